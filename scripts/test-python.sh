@@ -5,7 +5,7 @@ cd "$(dirname "$0")/.."
 PYTHON=/usr/bin/python3
 export PYTHON
 packages=(python3-pandas python3-ipython python3-build python3-wheel python3-venv)
-$PYTHON -c 'import pandas, IPython, build, wheel, venv, ensurepip' 2>/dev/null || scripts/install-debian.sh "${packages[@]}"
+$PYTHON -c 'import pandas, IPython, build, wheel, venv, ensurepip' 2>/dev/null || bash scripts/install-debian.sh "${packages[@]}"
 node scripts/package-python.mjs
 
 folder=$(mktemp -d)
