@@ -4,7 +4,7 @@
  */
 import type { CableSpeed, NetworkPicture } from '../../runtime/api/network-picture.ts';
 import type { Frame } from './frame.ts';
-import { neighboursOf } from './layout/graph.ts';
+import { homesOf, neighboursOf } from './layout/graph.ts';
 
 /** The network as it is drawn. Ranks come first, also closed nodes among them. */
 export interface ClosedNodes {
@@ -78,29 +78,6 @@ export function closeNodes(
     nodeOf,
     frameOf: (frame) => drawnFrame(frame, placeOf, members.slice(0, nDrawnRanks), nRanks),
   };
-}
-
-/** The node of each vertex; -1 for switches between nodes. */
-function homesOf(
-  nRanks: number,
-  neighbours: readonly (readonly number[])[],
-  nodes: readonly (readonly number[])[],
-): readonly number[] {
-  const home: number[] = new Array(neighbours.length).fill(-1);
-  for (const [node, ranks] of nodes.entries()) for (const rank of ranks) home[rank] = node;
-  for (let isChanged = true; isChanged; ) {
-    isChanged = false;
-    for (let vertex = nRanks; vertex < neighbours.length; vertex++) {
-      if (home[vertex] >= 0 || neighbours[vertex].length === 0) continue;
-      const ranks = neighbours[vertex].filter((near) => near < nRanks);
-      const near = new Set((ranks.length > 0 ? ranks : neighbours[vertex]).map((other) => home[other]));
-      const [only] = near;
-      if (near.size > 1 || only < 0) continue;
-      home[vertex] = only;
-      isChanged = true;
-    }
-  }
-  return home;
 }
 
 /** Cables between the same drawn vertices are one, with the speed of the first and the traffic of the busiest. */

@@ -2,7 +2,7 @@
 import type { NetworkPicture } from '../../runtime/api/network-picture.ts';
 import type { ClosedNodes } from './closed-nodes.ts';
 import { cableWords, count, describeVertex, nameOf } from './describe.ts';
-import type { Hit } from './drawing.ts';
+import type { Hit } from './scene.ts';
 
 /** `heldBy`: what a rank holds while steps are played. */
 export function describeClosed(

@@ -8,12 +8,13 @@ import { createCableTable } from './cable-table.ts';
 import { type ClosedNodes, closeNodes, nodesOf } from './closed-nodes.ts';
 import { describeCable, describeNetwork, describeVertex, nameOf } from './describe.ts';
 import { describeClosed } from './describe-closed.ts';
-import { createDrawing, type Hit } from './drawing.ts';
+import { createDrawing } from './drawing.ts';
 import { settle } from './layout/loose.ts';
 import { placeNetwork } from './layout/place-network.ts';
 import type { Point } from './layout/points.ts';
 import { createLoadKey } from './load-key.ts';
 import { createPlayer } from './player.ts';
+import type { Hit } from './scene.ts';
 
 declare function acquireVsCodeApi(): {
   postMessage(message: FromNetworkPage): void;

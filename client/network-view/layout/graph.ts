@@ -90,3 +90,26 @@ export function completeSides(graph: Graph): readonly [readonly number[], readon
   );
   return isWhole && isSplit ? [left, right] : undefined;
 }
+
+/** The node of each vertex; -1 for switches between nodes. */
+export function homesOf(
+  nRanks: number,
+  neighbours: readonly (readonly number[])[],
+  nodes: readonly (readonly number[])[],
+): readonly number[] {
+  const home: number[] = new Array(neighbours.length).fill(-1);
+  for (const [node, ranks] of nodes.entries()) for (const rank of ranks) home[rank] = node;
+  for (let isChanged = true; isChanged; ) {
+    isChanged = false;
+    for (let vertex = nRanks; vertex < neighbours.length; vertex++) {
+      if (home[vertex] >= 0 || neighbours[vertex].length === 0) continue;
+      const ranks = neighbours[vertex].filter((near) => near < nRanks);
+      const near = new Set((ranks.length > 0 ? ranks : neighbours[vertex]).map((other) => home[other]));
+      const [only] = near;
+      if (near.size > 1 || only < 0) continue;
+      home[vertex] = only;
+      isChanged = true;
+    }
+  }
+  return home;
+}

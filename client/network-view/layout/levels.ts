@@ -1,5 +1,6 @@
 /** Layout of trees, fat-trees and rail-optimized clusters: switches in levels above the ranks, switches of a single node below it. */
 import type { Groups } from '../../../runtime/api/network.ts';
+import { homesOf } from './graph.ts';
 import { circle, type Point, row } from './points.ts';
 
 /** Nodes with more ranks have several lines. */
@@ -34,11 +35,10 @@ export function placeLevels(
   }
   const right = Math.max(1, left - GAP - 0.6);
   const rise = Math.max(2, 0.2 * right);
-  const nodeOf = new Map(nodes.flatMap((ranks, node) => ranks.map((rank) => [rank, node] as const)));
+  const home = homesOf(nRanks, neighbours, nodes);
+  // The row below the ranks has room for one level.
   const isInside = (vertex: number): boolean =>
-    nodes.length > 1 &&
-    neighbours[vertex].every((near) => near < nRanks) &&
-    new Set(neighbours[vertex].map((near) => nodeOf.get(near))).size === 1;
+    nodes.length > 1 && home[vertex] >= 0 && neighbours[vertex].every((near) => near < nRanks);
   const switches = neighbours.flatMap((_, vertex) => (vertex < nRanks ? [] : [vertex]));
   const inside = switches.filter(isInside);
   // If all or no switches belong to a single node, they are not separated.

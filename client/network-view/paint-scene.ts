@@ -1,0 +1,174 @@
+/** Paints a network, and a step of a schedule on it. Line widths do not depend on the zoom. */
+import type { ZoomTransform } from 'd3-zoom';
+import { colourRamp } from '../../runtime/drawing/colour-ramp.ts';
+import type { Theme } from '../webview/theme.ts';
+import { addCable, pointOn } from './cable-paths.ts';
+import type { ClosedNodes } from './closed-nodes.ts';
+import type { Frame } from './frame.ts';
+import { cablesAt, type Hit, type Scene, SWITCH_RADIUS } from './scene.ts';
+
+const RANK_RADIUS = 0.27;
+/** Half the side of a closed node. */
+const NODE_RADIUS = 0.37;
+/** From the edge of a vertex to the middle of its name. */
+const NAME_DISTANCE = 0.24;
+
+export interface Painted {
+  readonly theme: Theme;
+  readonly transform: ZoomTransform;
+  /** The element whose cables are highlighted. */
+  readonly hit: Hit | undefined;
+  readonly frame: Frame | undefined;
+}
+
+interface Brush extends Pick<Painted, 'theme' | 'transform'> {
+  readonly context: CanvasRenderingContext2D;
+  /** px per unit of the layout. */
+  readonly k: number;
+}
+
+export function paintScene(
+  context: CanvasRenderingContext2D,
+  scene: Scene,
+  { theme, transform, hit, frame }: Painted,
+): void {
+  const { picture, points, strokes, bends } = scene;
+  const { k, x, y } = transform;
+  const brush = { context, theme, transform, k };
+  const ratio = devicePixelRatio;
+  context.setTransform(k * ratio, 0, 0, k * ratio, x * ratio, y * ratio);
+  const ramp = colourRamp(theme.backdrop);
+  for (const { path, share, width } of strokes) {
+    context.strokeStyle = share === undefined || frame ? cableColour(theme) : ramp.colour(0.15 + 0.85 * share);
+    context.lineWidth = width / k;
+    context.stroke(path);
+  }
+  if (hit) {
+    context.strokeStyle = theme.palette[1];
+    context.lineWidth = 3 / k;
+    const marked = new Path2D();
+    for (const cable of cablesAt(picture, hit)) {
+      addCable(marked, points[picture.ends[2 * cable]], points[picture.ends[2 * cable + 1]], bends[cable]);
+    }
+    context.stroke(marked);
+  }
+  if (frame) paintWays(brush, scene, frame);
+  paintVertices(brush, scene);
+  if (frame) paintFinished(brush, scene, frame);
+  if (k >= 26) paintNumbers(brush, scene);
+  if (frame) paintChunks(brush, scene, frame);
+}
+
+/** Draws the cables in use, in one colour for reductions and another for copies. */
+function paintWays({ context, theme, k }: Brush, { points, bendBetween }: Scene, { transfers, route }: Frame): void {
+  const whole = new Path2D();
+  for (const way of route) {
+    for (let i = 1; i < way.length; i++)
+      addCable(whole, points[way[i - 1]], points[way[i]], bendBetween(way[i - 1], way[i]));
+  }
+  context.lineWidth = 3 / k;
+  context.strokeStyle = theme.foreground;
+  context.stroke(whole);
+  const paths = [new Path2D(), new Path2D()];
+  for (const { way, adds } of transfers) {
+    for (let i = 1; i < way.length; i++)
+      addCable(paths[adds ? 0 : 1], points[way[i - 1]], points[way[i]], bendBetween(way[i - 1], way[i]));
+  }
+  context.lineWidth = 3 / k;
+  for (const [i, path] of paths.entries()) {
+    context.strokeStyle = transferColour(theme, i === 0);
+    context.stroke(path);
+  }
+}
+
+const transferColour = (theme: Theme, adds: boolean): string => theme.palette[adds ? 1 : 2];
+
+function paintFinished({ context, theme, k }: Brush, { points, closed }: Scene, { finished }: Frame): void {
+  const path = new Path2D();
+  const radius = Math.max(RANK_RADIUS, 1.4 / k);
+  for (const [rank, share] of finished.entries()) {
+    if (share === 0) continue;
+    const [x, y] = points[rank];
+    if (isNode(closed, rank)) {
+      path.rect(x - NODE_RADIUS, y + NODE_RADIUS * (1 - 2 * share), 2 * NODE_RADIUS, 2 * NODE_RADIUS * share);
+      continue;
+    }
+    path.moveTo(x, y);
+    path.arc(x, y, radius, -Math.PI / 2, -Math.PI / 2 + 2 * Math.PI * share);
+    path.closePath();
+  }
+  context.fillStyle = transferColour(theme, false);
+  context.fill(path);
+}
+
+function paintChunks(
+  { context, theme, k }: Brush,
+  { points, bendBetween }: Scene,
+  { transfers, progress }: Frame,
+): void {
+  const half = Math.max(0.13, 2 / k);
+  context.font = `${Math.min(11 / k, 0.2)}px ${theme.fontFamily}`;
+  for (const { way, adds, label } of transfers) {
+    const along = progress === undefined ? way.length - 1.5 : Math.min(progress, 0.999) * (way.length - 1);
+    const [from, to] = [way[Math.floor(along)], way[Math.floor(along) + 1]];
+    const [x, y] = pointOn(points[from], points[to], bendBetween(from, to), along % 1);
+    context.fillStyle = transferColour(theme, adds);
+    context.fillRect(x - half, y - half, 2 * half, 2 * half);
+    if (k < 34) continue;
+    context.fillStyle = theme.background;
+    context.fillText(label, x, y);
+  }
+}
+
+function paintVertices({ context, theme, k }: Brush, { picture, points, closed }: Scene): void {
+  const { nRanks } = picture;
+  const [ranks, switches] = [new Path2D(), new Path2D()];
+  const radius = Math.max(RANK_RADIUS, 1.4 / k);
+  const half = Math.max(SWITCH_RADIUS, 2 / k);
+  for (const [v, [x, y]] of points.entries()) {
+    if (v < nRanks && isNode(closed, v))
+      ranks.roundRect(x - NODE_RADIUS, y - NODE_RADIUS, 2 * NODE_RADIUS, 2 * NODE_RADIUS, 0.1);
+    else if (v < nRanks) {
+      ranks.moveTo(x + radius, y);
+      ranks.arc(x, y, radius, 0, 2 * Math.PI);
+    } else switches.rect(x - half, y - half, 2 * half, 2 * half);
+  }
+  context.fillStyle = theme.palette[0];
+  context.fill(ranks);
+  context.fillStyle = theme.background;
+  context.fill(switches);
+  context.strokeStyle = theme.foreground;
+  context.lineWidth = 1.5 / k;
+  context.stroke(switches);
+}
+
+/** Draws the numbers of visible vertices, and their names below. */
+function paintNumbers(
+  { context, theme, k, transform }: Brush,
+  { picture: { nRanks, names }, points, closed }: Scene,
+): void {
+  const [left, top] = transform.invert([0, 0]);
+  const [right, bottom] = transform.invert([context.canvas.clientWidth, context.canvas.clientHeight]);
+  context.font = `${Math.min(13 / k, 0.3)}px ${theme.fontFamily}`;
+  context.textAlign = 'center';
+  context.textBaseline = 'middle';
+  for (const [v, [x, y]] of points.entries()) {
+    if (x < left - 1 || x > right + 1 || y < top - 1 || y > bottom + 1) continue;
+    context.fillStyle = v < nRanks ? theme.background : theme.foreground;
+    context.fillText(closed?.labels[v] ?? String(v < nRanks ? v : v - nRanks), x, y);
+    if (!names) continue;
+    context.fillStyle = theme.foreground;
+    // The outline keeps names readable on top of cables.
+    context.strokeStyle = theme.background;
+    context.lineWidth = 5 / k;
+    const below = y + (v < nRanks ? RANK_RADIUS : SWITCH_RADIUS) + NAME_DISTANCE;
+    context.strokeText(names[v], x, below);
+    context.fillText(names[v], x, below);
+  }
+}
+
+/** Opaque, because transparent lines would add up where thousands overlap. */
+const cableColour = ({ foreground, background, backdrop }: Theme): string =>
+  `color-mix(in srgb, ${foreground} ${/dark|light/.test(backdrop) ? 42 : 75}%, ${background})`;
+
+const isNode = (closed: ClosedNodes | undefined, vertex: number): boolean => (closed?.members[vertex].length ?? 1) > 1;

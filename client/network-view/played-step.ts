@@ -1,0 +1,81 @@
+/** One step of a played schedule, as a frame for the drawing and in words. */
+import type { PlayedSchedule, PlayedTransfer } from '../../runtime/api/network-picture.ts';
+import { routeOfChunk } from './chunk-route.ts';
+import type { Frame } from './frame.ts';
+import { holdingsAfter } from './holdings.ts';
+
+/** Longest lists of transfers of a step, and of chunks of a rank. */
+const MOST_TRANSFERS = 200;
+const MOST_CHUNKS = 8;
+
+export interface PlayedStep {
+  /** Without `progress`, the step stands still. */
+  frame(progress?: number): Frame;
+  readonly status: string;
+  /** A sentence for each transfer. */
+  transfers(nameOf: (vertex: number) => string): readonly string[];
+  /** What a rank holds after the step. */
+  describe(vertex: number): string;
+}
+
+/** `step` counts from 1. With `chosen`, only this chunk is shown. */
+export function playedStep(schedule: PlayedSchedule, step: number, chosen: number | undefined): PlayedStep {
+  const { steps, stepsPerPhase, algorithm, ways, nRanks, nChunks } = schedule;
+  const holdings = holdingsAfter(step, schedule);
+  const route = chosen === undefined ? [] : routeOfChunk(schedule, chosen, step);
+  const all = steps[step - 1] ?? [];
+  const now = chosen === undefined ? all : all.filter(([, chunk, count]) => chosen >= chunk && chosen < chunk + count);
+  const phase = step <= stepsPerPhase ? 'adding up' : 'spreading the sums';
+  const nTransfers = `${now.length} ${now.length === 1 ? 'transfer' : 'transfers'}`;
+  /** Fraction of the shown chunks that contain the sum of all ranks. */
+  const finishedBy = (rank: number): number => {
+    if (!holdings) return 0;
+    return chosen === undefined
+      ? holdings.finished(rank)
+      : Number(holdings.contributions(rank, chosen).length === nRanks);
+  };
+
+  return {
+    // Messages about algorithms count steps from 0, as ranks and chunks.
+    status: `${algorithm}, step ${step - 1} (last: ${steps.length - 1}), ${phase}: ${nTransfers}`,
+    frame(progress) {
+      const transfers = now.map(([adds, chunk, count, way]) => ({
+        way: ways[way],
+        adds: adds === 1,
+        label: count === 1 ? String(chunk) : `${chunk}+`,
+      }));
+      const finished = Array.from({ length: nRanks }, (_, rank) => finishedBy(rank));
+      return { transfers, route, ...(progress !== undefined && { progress }), finished };
+    },
+    transfers(nameOf) {
+      const listed = now.slice(0, MOST_TRANSFERS).map((transfer) => describeTransfer(schedule, transfer, nameOf));
+      return now.length > listed.length ? [...listed, `and ${now.length - listed.length} more`] : listed;
+    },
+    describe(vertex) {
+      if (!holdings) return '';
+      const listed =
+        chosen === undefined ? Array.from({ length: Math.min(nChunks, MOST_CHUNKS) }, (_, i) => i) : [chosen];
+      const lines = listed.map((chunk) => {
+        const from = holdings.contributions(vertex, chunk);
+        const whose =
+          from.length === nRanks
+            ? 'of all ranks'
+            : `of ${from.slice(0, 12).join(', ')}${from.length > 12 ? ', …' : ''}`;
+        return from.length === 0 ? `chunk ${chunk}: nothing` : `chunk ${chunk}: ${whose}`;
+      });
+      const rest = chosen === undefined && nChunks > MOST_CHUNKS ? [`and ${nChunks - MOST_CHUNKS} more chunks`] : [];
+      return ['', ...lines, ...rest].join('\n');
+    },
+  };
+}
+
+function describeTransfer(
+  { ways }: PlayedSchedule,
+  [adds, chunk, count, way]: PlayedTransfer,
+  nameOf: (vertex: number) => string,
+): string {
+  const vertices = ways[way];
+  const chunks = count === 1 ? `chunk ${chunk}` : `chunks ${chunk} to ${chunk + count - 1}`;
+  const [from, to] = [nameOf(vertices[0]), nameOf(vertices[vertices.length - 1])];
+  return `${from} sends ${chunks} to ${to}, which ${adds ? 'adds it to its own' : 'keeps it'}`;
+}

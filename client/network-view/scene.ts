@@ -1,0 +1,91 @@
+/** The geometry of a drawn network: the paths of its cables, its bounds, and what is at a point. */
+import type { NetworkPicture } from '../../runtime/api/network-picture.ts';
+import { addCable, type Bend, bendsOf, distanceTo } from './cable-paths.ts';
+import type { ClosedNodes } from './closed-nodes.ts';
+import type { Point } from './layout/points.ts';
+import { speedShares } from './speed-shares.ts';
+
+/** Number of colours for the traffic of cables. */
+const SHADES = 16;
+export const SWITCH_RADIUS = 0.32;
+
+export type Hit = { readonly vertex: number } | { readonly cable: number };
+
+export interface Scene {
+  readonly picture: NetworkPicture;
+  readonly closed: ClosedNodes | undefined;
+  readonly points: readonly Point[];
+  readonly bends: readonly Bend[];
+  bendBetween(from: number, to: number): Bend;
+  /** Cables with the same colour and width share a path. `share` of the colour ramp: the traffic, otherwise the speed. */
+  readonly strokes: readonly { readonly path: Path2D; readonly share: number | undefined; readonly width: number }[];
+}
+
+export function sceneOf(picture: NetworkPicture, points: readonly Point[], closed: ClosedNodes | undefined): Scene {
+  const lines = linesOf(picture, points);
+  return { picture, points, closed, ...lines, bendBetween: findBends(picture, lines.bends) };
+}
+
+/** Groups cables by appearance, so that a frame needs about ten strokes. */
+function linesOf(picture: NetworkPicture, points: readonly Point[]): Pick<Scene, 'bends' | 'strokes'> {
+  const { ends, speedOf, speeds, traffic } = picture;
+  const bends = bendsOf(points, ends);
+  const fastest = Math.max(...speeds.map(({ forward, back }) => Math.max(forward, back)));
+  const widths = speeds.map(({ forward, back }) => 1 + Math.sqrt(Math.max(forward, back) / fastest || 0));
+  const thinness = speedOf.length > 400 ? 0.6 : 1;
+  const most = traffic?.load.reduce((a, b) => Math.max(a, b), 0) ?? 0;
+  const { bandwidths, shares } = speedShares(speeds);
+  const strokes = new Map<string, Scene['strokes'][number]>();
+  for (let cable = 0; cable < speedOf.length; cable++) {
+    const load = traffic && Math.max(traffic.load[2 * cable], traffic.load[2 * cable + 1]);
+    const shareOfLoad = load && most > 0 ? Math.ceil((load / most) * SHADES) / SHADES : undefined;
+    const share = traffic || bandwidths.length < 2 ? shareOfLoad : shares[speedOf[cable]];
+    const width = (speeds.length > 1 ? widths[speedOf[cable]] : 1.6) * thinness;
+    const key = `${share} ${width}`;
+    const stroke = strokes.get(key) ?? { path: new Path2D(), share, width };
+    strokes.set(key, stroke);
+    addCable(stroke.path, points[ends[2 * cable]], points[ends[2 * cable + 1]], bends[cable]);
+  }
+  // The busiest or fastest cables are drawn last.
+  return { bends, strokes: [...strokes.values()].sort((a, b) => (a.share ?? 0) - (b.share ?? 0)) };
+}
+
+/** Finds the curve between two vertices; the index is created on first use. */
+function findBends({ ends }: NetworkPicture, bends: readonly Bend[]): Scene['bendBetween'] {
+  let byPair: Map<string, Bend> | undefined;
+  return (from, to) => {
+    byPair ??= new Map(bends.map((bend, cable) => [`${ends[2 * cable]} ${ends[2 * cable + 1]}`, bend]));
+    return byPair.get(from < to ? `${from} ${to}` : `${to} ${from}`);
+  };
+}
+
+export function cablesAt({ ends }: NetworkPicture, hit: Hit): number[] {
+  if ('cable' in hit) return [hit.cable];
+  const found: number[] = [];
+  for (let i = 0; i < ends.length; i++) if (ends[i] === hit.vertex) found.push(i >> 1);
+  return found;
+}
+
+/** The vertex at a point, otherwise the nearest cable within a few px. */
+export function hitOf({ picture: { ends }, points, bends }: Scene, place: Point, k: number): Hit | undefined {
+  const near = Math.max(SWITCH_RADIUS, 5 / k);
+  const vertex = points.findIndex(([x, y]) => Math.abs(x - place[0]) < near && Math.abs(y - place[1]) < near);
+  if (vertex >= 0) return { vertex };
+  let [closest, distance] = [-1, 5 / k];
+  for (let cable = 0; cable < bends.length; cable++) {
+    const found = distanceTo(place, points[ends[2 * cable]], points[ends[2 * cable + 1]], bends[cable]);
+    if (found < distance) [closest, distance] = [cable, found];
+  }
+  return closest < 0 ? undefined : { cable: closest };
+}
+
+export function boundsOf(points: readonly Point[]): readonly [number, number, number, number] {
+  let [left, top, right, bottom] = [Infinity, Infinity, -Infinity, -Infinity];
+  for (const [x, y] of points) {
+    left = Math.min(left, x);
+    right = Math.max(right, x);
+    top = Math.min(top, y);
+    bottom = Math.max(bottom, y);
+  }
+  return [left, top, right, bottom];
+}
