@@ -1,6 +1,6 @@
 /**
  * Draws and judges finished runs again while their file is edited: a changed `chart`, `expect` or `let` needs no run. Results become old only
- * if the experiment runs other points.
+ * if the experiment runs other points. After a stepped number, those of a quick experiment are replaced by a new run instead.
  */
 import type * as vscode from 'vscode';
 import type { Experiment, ExperimentPlan } from '../runtime/api/plan.ts';
@@ -8,12 +8,16 @@ import { hasSamePoints } from '../runtime/report/same-points.ts';
 import type { SynclineLanguage } from './language-client.ts';
 import type { Machine } from './machine.ts';
 import { isPlanned, type PlannedText, planText } from './plan-text.ts';
-import type { Results, RunController } from './run-controller.ts';
+import type { Results } from './results.ts';
+import type { RunController } from './run-controller.ts';
+import { runLive } from './run-live.ts';
+import type { NumberSteps } from './step-number.ts';
 
 export function createLiveResults(
   language: SynclineLanguage,
   { readStored }: Pick<Machine, 'readStored'>,
   runs: RunController,
+  steps: Pick<NumberSteps, 'isStepped'>,
 ): vscode.Disposable {
   /** What each run has drawn last, as text. */
   const drawn = new Map<string, string>();
@@ -54,13 +58,17 @@ export function createLiveResults(
     }
   }
 
-  async function judge(results: Results, { planned, quick, version }: PlannedText): Promise<void> {
+  async function judge(results: Results, edited: PlannedText): Promise<void> {
+    const { planned, quick, version } = edited;
     const { run = '', file } = results.view();
     const index = planned.plan.experiments.findIndex(({ name }) => name === results.experiment);
     const experiment = planned.plan.experiments[index];
     const text = experiment && (await runs.history.readRecords(run));
     const ran = text === undefined ? undefined : experimentIn(text);
-    if (!ran || !text || !hasSamePoints(ran, experiment)) return runs.judge(results, { isOld: true });
+    if (!ran || !text || !hasSamePoints(ran, experiment)) {
+      const isReplaced = ran && steps.isStepped(edited.uri) && (await runLive(runs, results, edited));
+      return isReplaced ? undefined : runs.judge(results, { isOld: true });
+    }
     const claimPlaces = planned.places.experiments[index].claims;
     const now = JSON.stringify([experiment, claimPlaces]);
     if (drawn.get(run) === now) return runs.judge(results, { isOld: false });

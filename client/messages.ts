@@ -39,6 +39,8 @@ export interface ResultsView {
   readonly mark?: { readonly nth: number; readonly axes: Readonly<Record<string, AxisValue>> };
   /** Whether the text of the file has changed since the run. */
   readonly changed?: boolean;
+  /** Whether the run follows a stepped number. Charts then keep the run before the first step in pale colours. */
+  readonly isLive?: boolean;
 }
 
 /** How the user has sorted and filtered the table; absent parts are as at first. */

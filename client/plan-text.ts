@@ -1,7 +1,7 @@
 /** A plan with the text it was made from, and run requests for its experiments. */
 import * as vscode from 'vscode';
 import type { PlanReply, SynclineLanguage } from './language-client.ts';
-import type { RunRequest } from './run-controller.ts';
+import type { RunRequest } from './start-run.ts';
 
 export interface TextReply extends PlanReply {
   readonly uri: vscode.Uri;

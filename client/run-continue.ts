@@ -7,7 +7,8 @@ import * as vscode from 'vscode';
 import { PLAN_VERSION } from '../runtime/api/plan.ts';
 import { shareIn } from './history/share-of-records.ts';
 import type { Machine } from './machine.ts';
-import type { RunController, RunRequest } from './run-controller.ts';
+import type { RunController } from './run-controller.ts';
+import type { RunRequest } from './start-run.ts';
 
 type Stored = Omit<RunRequest, 'uri' | 'version' | 'shows'>;
 

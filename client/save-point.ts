@@ -6,7 +6,7 @@ import { formatQuantity } from '../runtime/units/format.ts';
 import type { AskOfPoint, PlaceOfPoint } from './ask-of-point.ts';
 import { dataFileName } from './file-name.ts';
 import { POINT_FORMATS } from './point-formats.ts';
-import type { Results } from './run-controller.ts';
+import type { Results } from './results.ts';
 import { askForFile, say, write } from './save-results.ts';
 
 /** Arguments of the command; the user is asked for missing ones. */

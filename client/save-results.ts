@@ -10,7 +10,8 @@ import { EXPORTERS } from '../runtime/plugins/exporters.ts';
 import type { AskOfPoint } from './ask-of-point.ts';
 import { chartFileName, dataFileName } from './file-name.ts';
 import { POINT_FORMATS, type PointFormat } from './point-formats.ts';
-import type { Results, RunController } from './run-controller.ts';
+import type { Results } from './results.ts';
+import type { RunController } from './run-controller.ts';
 import { savePoint } from './save-point.ts';
 
 export { savePoint };

@@ -8,6 +8,7 @@ import { registerDiagnoseLog } from './diagnose-log.ts';
 import { registerHistoryCommands } from './history/history-commands.ts';
 import { createHistoryView, type HistoryView } from './history/history-view.ts';
 import { type SynclineLanguage, startLanguage } from './language-client.ts';
+import { createLiveResults } from './live-results.ts';
 import type { Machine } from './machine.ts';
 import type { ResultsView } from './messages.ts';
 import { registerModelTools } from './model-tools.ts';
@@ -18,17 +19,18 @@ import { offerBestValues } from './offer-best-values.ts';
 import { createPluginSources } from './plugin-sources.ts';
 import { registerPointLook } from './point-look.ts';
 import { restorePanels } from './restore-panels.ts';
+import type { Results } from './results.ts';
 import type { Drawn } from './results-panel.ts';
 import { revealLine } from './reveal-line.ts';
 import { registerRunCommands } from './run-commands.ts';
 import { continueRuns } from './run-continue.ts';
-import { createRunController, type Results, type ResultsRequest } from './run-controller.ts';
+import { createRunController, type ResultsRequest } from './run-controller.ts';
 import { registerRunDebug } from './run-debug.ts';
-import { createLiveResults } from './run-live.ts';
 import { createRunStatusBar } from './run-status-bar.ts';
 import { registerStart } from './start/commands.ts';
 import type { ReferencePage } from './start/open-reference.ts';
 import type { Status } from './status-text.ts';
+import { registerNumberSteps } from './step-number.ts';
 import { createTestExplorer, type TestExplorer } from './tests/test-explorer.ts';
 
 /** The return value of `activate`: the public API, and members for tests. */
@@ -60,7 +62,8 @@ export function startExtension(context: vscode.ExtensionContext, machine: Machin
   const runs = createRunController({ context, machine, claims, statusBar, onRequest });
   const serializer = restorePanels(runs);
   context.subscriptions.push(plugins, language, claims, statusBar, runs, serializer);
-  context.subscriptions.push(createLiveResults(client, machine, runs));
+  const steps = registerNumberSteps(client, runs);
+  context.subscriptions.push(steps, createLiveResults(client, machine, runs, steps));
   void continueRuns(runs, machine).catch((error: Error) => console.error(error.message));
   const traffic = createRunTraffic(runs, ask);
   context.subscriptions.push(traffic, registerPointLook(ask, traffic.choose));

@@ -1,6 +1,7 @@
 /** The view of runs: current ones with their progress, then pinned ones, then the others. Selecting one opens its results. */
 import * as vscode from 'vscode';
-import type { Results, RunController } from '../run-controller.ts';
+import type { Results } from '../results.ts';
+import type { RunController } from '../run-controller.ts';
 import { outcomeOf as outcomeOfView } from '../status-text.ts';
 import { throttle } from '../throttle.ts';
 import type { PastRun } from './past-run.ts';

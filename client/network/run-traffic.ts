@@ -7,7 +7,8 @@ import type { PointTraffic } from '../../runtime/api/look.ts';
 import type { NetworkPicture, PointKinds } from '../../runtime/api/network-picture.ts';
 import { formatQuantity } from '../../runtime/units/format.ts';
 import type { AskOfPoint, PlaceOfPoint } from '../ask-of-point.ts';
-import type { Results, RunController } from '../run-controller.ts';
+import type { Results } from '../results.ts';
+import type { RunController } from '../run-controller.ts';
 
 export interface CountedPoint extends PointKinds {
   /** The picture with the traffic of the point, if it has the same cables. */

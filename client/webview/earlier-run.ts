@@ -21,11 +21,14 @@ export interface EarlierRun {
 export function createEarlierRun(): EarlierRun {
   let latest: ExperimentReport | undefined;
   let before: ExperimentReport | undefined;
+  let wasLive = false;
   return {
-    beside({ report }) {
+    beside({ report, isLive = false }) {
       // A new run has no report yet, or fewer finished runs than the previous one.
       if (report && latest && report.experiment !== latest.experiment) latest = undefined;
-      if (latest && (!report || report.progress.done < latest.progress.done)) before = latest;
+      const isNew = isLive ? !wasLive : !report || report.progress.done < (latest?.progress.done ?? 0);
+      if (latest && isNew) before = latest;
+      wasLive = isLive;
       latest = report ?? undefined;
       if (!report) return [];
       return before?.experiment === report.experiment

@@ -136,7 +136,7 @@ describe('ten tasks of new users', () => {
     await panel.getByText(/reaches a loss of .* first, after .* s; /).waitFor();
   });
 
-  it('mends a mistake by a quick fix', async () => {
+  it('mends a mistake by a quick fix, and steps a number', async () => {
     writeFileSync(path.join(folder, 'mistake.syncline'), 'topology pod = tours(4, 4, bandwidth: 25 GB/s)\n');
     await workbench.openFile('mistake.syncline');
     await page.locator('.editor-group-container.active .squiggly-error').first().waitFor();
@@ -146,6 +146,9 @@ describe('ten tasks of new users', () => {
     await page.locator('.action-widget', { hasText: 'Replace by `torus`' }).waitFor();
     await person.press('Enter');
     await line('topology pod = torus(').waitFor();
+    await workbench.putCursorBehind('bandwidth: 2', { line: 'topology pod' });
+    await person.press('Control+ArrowUp', 'Control+ArrowUp');
+    await line('27 GB/s').waitFor();
   });
 
   it('plays an all-reduce step by step', async () => {

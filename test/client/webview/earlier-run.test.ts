@@ -33,6 +33,17 @@ describe('the previous run in a chart', () => {
     ]);
   });
 
+  it('stays the one before the first step while a number is stepped', () => {
+    const run = createEarlierRun();
+    const live = (state: ResultsView['state'], model?: ChartModel) => ({ ...view(state, model), isLive: true });
+    run.beside(view('done', chart(2)));
+    assert.deepEqual(rolesOf(run.beside(live('done', chart(3)))).at(-1), ['earlier', 2]);
+    run.beside(live('running'));
+    assert.deepEqual(rolesOf(run.beside(live('done', chart(4)))).at(-1), ['earlier', 2]);
+    run.beside(view('running'));
+    assert.deepEqual(rolesOf(run.beside(view('done', chart(5)))).at(-1), ['earlier', 4]);
+  });
+
   it('has the colours of series with the same name, or with the same place if they were renamed', () => {
     const named = (names: readonly string[], y: number) => {
       const series = names.map((name, i) => ({ name, points: [{ x: 1, y: y + i }] }));

@@ -45,4 +45,60 @@ describe('results of a file that is edited', () => {
     await replace(document, '8 GB/s', '16 GB/s');
     await until('the results are current', () => view()?.changed === undefined);
   });
+
+  describe('after a step of a number', () => {
+    const settings = () => vscode.workspace.getConfiguration('syncline.liveRuns');
+    const time = () => Number(view()?.report?.rows.at(-1)?.time);
+    const nPastRuns = async () => (await api.history.items()).filter((item) => 'past' in item).length;
+    const isDrawn = () => view()?.state === 'done' && view()?.changed === undefined;
+    async function step(text: string, command: string, n = 1): Promise<void> {
+      const editor = await vscode.window.showTextDocument(document, vscode.ViewColumn.One);
+      const position = document.positionAt(document.getText().indexOf(text) + 1);
+      editor.selection = new vscode.Selection(position, position);
+      await Promise.all(Array.from({ length: n }, () => vscode.commands.executeCommand(`syncline.${command}Number`)));
+    }
+    let first: number;
+    let nBefore: number;
+
+    before(async () => {
+      // No run is too slow, also on a busy machine.
+      await settings().update('seconds', 600, true);
+      first = time();
+      nBefore = await nPastRuns();
+    });
+    after(() => settings().update('seconds', undefined, true));
+
+    it('are run again, and the history keeps the last of the steps', async () => {
+      await step('16 GB/s', 'increase');
+      await until('the results are those of 17 GB/s', () => isDrawn() && time() < first);
+      const second = time();
+      await step('17 GB/s', 'increase', 3);
+      assert.match(document.getText(), /20 GB\/s/);
+      await until('the results are those of 20 GB/s', () => isDrawn() && time() < second * 0.9);
+      await until('one run has been added', async () => (await nPastRuns()) === nBefore + 1);
+    });
+
+    it('are the first ones again when the steps are undone', async () => {
+      // An automatic save between two steps makes them two edits.
+      while (!document.getText().includes('16 GB/s')) {
+        const { version } = document;
+        await vscode.commands.executeCommand('undo');
+        await until('a step is undone', () => document.version > version);
+      }
+      await until('the results are back', () => isDrawn() && time() === first);
+    });
+
+    it('become old if their run takes long, or if the number is typed', async () => {
+      const before = run();
+      await replace(document, '16 GB/s', '8 GB/s');
+      await until('the results are old', () => view()?.changed === true);
+      await replace(document, '8 GB/s', '16 GB/s');
+      await until('the results are current', isDrawn);
+      await settings().update('seconds', 1e-6, true);
+      await step('16 GB/s', 'decrease');
+      await until('the results are old', () => view()?.changed === true);
+      assert.match(document.getText(), /15 GB\/s/);
+      assert.equal(run(), before);
+    });
+  });
 });

@@ -1,0 +1,50 @@
+/** Reports the results of an experiment to the Test Explorer: the verdict of each claim, and a summary as output. */
+import * as vscode from 'vscode';
+import type { ClaimResult } from '../../runtime/api/report.ts';
+import type { ResultsView } from '../messages.ts';
+import { claimMessage } from './claim-message.ts';
+import { claimsOf } from './test-items.ts';
+
+export function reportTests(testRun: vscode.TestRun, item: vscode.TestItem, view: ResultsView, ms?: number): void {
+  const claims = view.report?.expectations ?? [];
+  const failures = view.report?.failures ?? [];
+  const judged = claimsOf(item).map((one) => [one, claims.find(({ text }) => text === one.label)] as const);
+  for (const [one, claim] of judged) {
+    if (!claim || claim.passed === null) testRun.skipped(one);
+    else if (claim.passed) testRun.passed(one, ms);
+    else testRun.failed(one, messageOf(one, claim, view), ms);
+  }
+  testRun.appendOutput(`${outputOf(view)}\r\n`, undefined, item);
+  if (view.state === 'cancelled') testRun.skipped(item);
+  else if (view.state === 'failed') testRun.errored(item, new vscode.TestMessage(view.problem ?? 'the run failed'), ms);
+  else if (failures.length > 0) {
+    const [{ message }] = failures;
+    const n = failures.length === 1 ? '1 point' : `${failures.length} points`;
+    testRun.failed(item, new vscode.TestMessage(`${n} failed: ${message}`), ms);
+  } else if (claims.some(({ passed }) => passed === false)) testRun.failed(item, [], ms);
+  else testRun.passed(item, ms);
+}
+
+function messageOf(item: vscode.TestItem, claim: ClaimResult, { experiment }: ResultsView): vscode.TestMessage {
+  const { text } = claimMessage(claim);
+  const markdown = new vscode.MarkdownString();
+  markdown.isTrusted = { enabledCommands: ['syncline.showResults'] };
+  markdown.appendText(text);
+  const args = encodeURIComponent(JSON.stringify([String(item.uri), experiment, claim.text]));
+  markdown.appendMarkdown(`\n\n[Show the worst point](command:syncline.showResults?${args})`);
+  const message = new vscode.TestMessage(markdown);
+  if (item.uri && item.range) message.location = new vscode.Location(item.uri, item.range);
+  return message;
+}
+
+function outputOf({ experiment, state, report }: ResultsView): string {
+  const claims = report?.expectations ?? [];
+  const lines = claims.map((claim) => {
+    const mark = claim.passed === null ? '-' : claim.passed ? '✓' : '✗';
+    return `  ${mark} ${claim.text}: ${claimMessage(claim).measured}`;
+  });
+  return [
+    `${experiment}: ${state}, ${report?.progress.done ?? 0} of ${report?.progress.total ?? 0} points`,
+    ...lines,
+  ].join('\r\n');
+}
