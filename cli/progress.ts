@@ -1,10 +1,17 @@
 /** Progress on standard error: a bar in a terminal, two lines in a log. */
-import { Presets, SingleBar } from 'cli-progress';
+import type { Writable } from 'node:stream';
+import yoctoSpinner from 'yocto-spinner';
 import type { HeaderRecord, RunRecord } from '../runtime/api/run.ts';
 import { runsOf } from '../runtime/host/shards/division.ts';
+import { createTimeLeft } from '../runtime/units/time-left.ts';
 import { count } from './count.ts';
 import type { Output } from './environment.ts';
 import { plainText } from './plain-text.ts';
+
+/** In characters. */
+const BAR_LENGTH = 20;
+/** Least ms between two texts. */
+const INTERVAL = 100;
 
 export interface Progress {
   record(record: RunRecord): void;
@@ -17,7 +24,7 @@ export function showProgress(
   stderr: Output,
   noteOf: (record: RunRecord) => string = () => '',
 ): Progress {
-  return stderr.isTTY && process.env.TERM !== 'dumb'
+  return stderr.isTTY && process.env.TERM !== 'dumb' && !('CI' in process.env)
     ? barProgress(experiment, stderr, noteOf)
     : plainProgress(experiment, stderr);
 }
@@ -26,26 +33,49 @@ export function showProgress(
 const nRunsOf = ({ nPoints, nRepeats, nRuns, shard }: HeaderRecord): number =>
   nRuns ?? runsOf(nPoints * nRepeats, shard).length;
 
+/** The spinner keeps its line below what others write to the stream. */
 function barProgress(experiment: string, stream: Output, noteOf: (record: RunRecord) => string): Progress {
-  const format = '{experiment} {bar} {value}/{total} {noun}, {eta_formatted} left{failed}{note}';
-  const bar = new SingleBar({ stream, format, clearOnComplete: true, hideCursor: true }, Presets.shades_classic);
+  const spinner = yoctoSpinner({ stream: stream as Writable, handleSignals: false });
+  const timeLeft = createTimeLeft(performance.now());
+  const runs = { done: 0, total: 0 };
+  let noun = 'points';
   let nFailed = 0;
+  let note = '';
+  let shownAt = 0;
+  let timer: ReturnType<typeof setInterval> | undefined;
+
+  function show(): void {
+    shownAt = performance.now();
+    timeLeft.note(shownAt, runs);
+    const bar = '█'.repeat(Math.floor((BAR_LENGTH * runs.done) / Math.max(1, runs.total))).padEnd(BAR_LENGTH, '░');
+    const parts = [
+      `${runs.done}/${runs.total} ${noun}`,
+      timeLeft.words(shownAt),
+      nFailed > 0 && `${nFailed} failed`,
+      note,
+    ];
+    const text = `${experiment} ${bar} ${parts.filter(Boolean).join(', ')}`;
+    if (!spinner.isSpinning) spinner.start(text);
+    else if (text !== spinner.text) spinner.text = text;
+  }
+
   return {
     record(record) {
-      if (record.type === 'header')
-        bar.start(nRunsOf(record), 0, {
-          experiment,
-          noun: record.nRepeats > 1 ? 'runs' : 'points',
-          failed: '',
-          note: '',
-        });
+      note = plainText(noteOf(record));
+      if (record.type === 'header') {
+        runs.total = nRunsOf(record);
+        noun = record.nRepeats > 1 ? 'runs' : 'points';
+        timer ??= setInterval(show, INTERVAL);
+      }
       if (record.type === 'failure') nFailed++;
-      const failed = nFailed > 0 ? `, ${nFailed} failed` : '';
-      const note = plainText(noteOf(record));
-      if (record.type === 'summary' || record.type === 'failure')
-        bar.increment(1, { failed, note: note === '' ? '' : `, ${note}` });
+      if (record.type === 'summary' || record.type === 'failure') runs.done++;
+      // Timers wait while points run in this process.
+      if (record.type === 'header' || performance.now() - shownAt >= INTERVAL) show();
     },
-    end: () => bar.stop(),
+    end() {
+      clearInterval(timer);
+      spinner.stop();
+    },
   };
 }
 

@@ -74,14 +74,16 @@ export async function runOne(
     ...(store && { store }),
     ...(shard && { shard }),
   };
-  const { end, crash } = await runner.run(request, { signal: interrupt, onRecord }).then(
-    (ended) => ({ end: ended, crash: undefined }),
-    (error: unknown) => {
-      if (!(error instanceof RunCrash)) throw error;
-      return { end: 'crashed' as const, crash: error };
-    },
-  );
-  progress.end();
+  const { end, crash } = await runner
+    .run(request, { signal: interrupt, onRecord })
+    .then(
+      (ended) => ({ end: ended, crash: undefined }),
+      (error: unknown) => {
+        if (!(error instanceof RunCrash)) throw error;
+        return { end: 'crashed' as const, crash: error };
+      },
+    )
+    .finally(progress.end);
   const sorted = inOrderOfRuns(records);
   if (crash) stderr.write(`error: ${experiment.name}: ${crash.message}\n`);
   const why = crash && { problem: crash.message, isPassing: crash.isPassing || records.length > 0 };

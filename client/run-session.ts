@@ -5,8 +5,8 @@
 import type { ExperimentReport, RunsDone } from '../runtime/api/report.ts';
 import type { ReadAnswer } from '../runtime/host/report-answer.ts';
 import { withDifference } from '../runtime/report/difference.ts';
+import { createTimeLeft } from '../runtime/units/time-left.ts';
 import type { ResultsView, RunState } from './messages.ts';
-import { createTimeLeft } from './time-left.ts';
 
 export interface RunSessionOptions {
   readonly experiment: string;

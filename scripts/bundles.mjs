@@ -87,7 +87,7 @@ const startOfProcess = (name) => {
 const SELDOM_USED = [
   ...['marked', 'yaml', 'papaparse', 'hyparquet-writer', '@rgrove/parse-xml', 'jsonc-parser', 'simple-statistics'],
   ...['table', 'vscode-languageserver-protocol'],
-  ...['node:child_process', 'node:crypto', 'node:fs/promises', 'node:worker_threads', 'readline'],
+  ...['node:child_process', 'node:crypto', 'node:fs/promises', 'node:worker_threads'],
 ];
 /** Exports of these packages that every command needs, with the smaller modules that define them. */
 const OFTEN_USED = {

@@ -1,5 +1,5 @@
 /** Names close to a misspelt one, best first, for hints and quick fixes. */
-import { distance } from 'fastest-levenshtein';
+import distance from 'leven';
 
 export function nearest(name: string, candidates: Iterable<string>, most = 3): string[] {
   const lower = name.toLowerCase();

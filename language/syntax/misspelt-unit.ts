@@ -1,5 +1,5 @@
 /** Finds the unit meant by an unknown word after a number: `16 gb/s`, `150 nanoseconds`. */
-import { distance } from 'fastest-levenshtein';
+import distance from 'leven';
 import { sameDimension } from '../../runtime/units/dimension.ts';
 import { unitsMeantBy } from '../../runtime/units/unit-spellings.ts';
 import { UNITS } from '../../runtime/units/unit-table.ts';

@@ -2,8 +2,6 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { Writable } from 'node:stream';
-import { showPluginOutput } from '../../cli/plugin-output.ts';
 import { decodeRecords } from '../../runtime/records/decode.ts';
 import { bundle } from '../bundles.ts';
 import { inFolder } from './call-cli.ts';
@@ -34,16 +32,6 @@ const files = {
   'plugins/star.ts': STAR,
   'plugins/star/count-links.ts': COUNT_LINKS,
 };
-
-class Terminal extends Writable {
-  readonly isTTY = true;
-  readonly columns = 100;
-  text = '';
-  override _write(piece: Buffer, _: string, done: () => void): void {
-    this.text += piece;
-    done();
-  }
-}
 
 describe('plugins on the command line', function () {
   // Builds bundles and starts processes.
@@ -80,14 +68,6 @@ describe('plugins on the command line', function () {
       const [checked, ran] = run.stderr.split('stars: running 2 points\n').map((text) => text.split('\n'));
       for (const line of said) assert.ok(checked.includes(line) && ran.includes(line), `${line}\n${run.stderr}`);
     }));
-
-  it('print whole lines above a progress bar', () => {
-    const stderr = new Terminal();
-    const output = showPluginOutput(stderr);
-    for (const text of ['a\nb', 'c\n', 'd']) output.add(text);
-    output.end();
-    assert.deepEqual(stderr.text.split('\r\u001b[K'), ['', 'a\n', 'bc\n', 'd\n']);
-  });
 
   it('of a configuration are loaded once its folder is trusted, and explained before', () =>
     inFolder({ ...files, 'syncline.config.json': CONFIG }, async ({ call }) => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { createTimeLeft, formatDuration } from '../../client/time-left.ts';
+import { createTimeLeft, formatDuration } from '../../../runtime/units/time-left.ts';
 
 describe('time left', () => {
   it('is unknown at first, then assumes a constant pace', () => {

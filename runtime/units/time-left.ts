@@ -1,5 +1,5 @@
 /** Estimates the remaining time of a run from its recent pace, because later points are often larger. */
-import type { RunsDone } from '../runtime/api/report.ts';
+import type { RunsDone } from '../api/report.ts';
 
 /** ms before the first estimate. */
 const FIRST_WORD = 1500;
