@@ -1,5 +1,7 @@
 /** Validates messages of the results panel; invalid ones are ignored. */
+
 import * as v from 'valibot';
+import { SERIES_FORMS } from '../runtime/api/report.ts';
 import type { FromPanel } from './messages.ts';
 
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
@@ -17,7 +19,7 @@ const expression = v.pipe(
 const axes = v.record(v.string(), v.nullable(v.union([v.number(), v.string(), v.boolean()])));
 
 const choice = v.strictObject({
-  kind: v.optional(v.picklist(['line', 'bar', 'scatter'])),
+  kind: v.optional(v.picklist(SERIES_FORMS)),
   x: v.optional(expression),
   y: v.optional(expression),
   series: v.optional(v.union([v.literal(''), name])),

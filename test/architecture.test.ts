@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 import { ROLES } from '../runtime/api/problem.ts';
-import { CHART_FORMS } from '../runtime/api/report.ts';
+import { SERIES_FORMS } from '../runtime/api/report.ts';
 import { MEASURE_KINDS } from '../runtime/api/statement-kinds.ts';
 import { FOLDS } from '../runtime/expr/folds.ts';
 import { builtinCatalog } from '../runtime/plugins/catalog.ts';
@@ -82,7 +82,7 @@ describe('rules for the code', () => {
     for (const word of [...choices, ...ROLES, 'none']) other.add(word);
     for (const { name } of [...MEASURE_KINDS, ...FOLDS]) other.add(name);
     // The forms of charts, some of which are also names of kinds.
-    for (const form of CHART_FORMS) other.add(form);
+    for (const form of [...SERIES_FORMS, 'heatmap']) other.add(form);
     // Names of formats, such as `csv`, occur in the code of many tools.
     const named = builtinCatalog.kinds.filter(({ category }) => category !== 'exporter').map(({ name }) => name);
     const names = new Set(named.filter((name) => !other.has(name)));

@@ -1,7 +1,9 @@
 /** Draws charts as text for terminals. Available packages lack logarithmic axes, and need colours to distinguish series. */
+
 import pc from 'picocolors';
 import type { ChartModel } from '../../runtime/api/report.ts';
 import { answerOf } from '../../runtime/drawing/answer.ts';
+import { FORMS } from '../../runtime/drawing/chart-forms.ts';
 import { unreachedText } from '../../runtime/drawing/unreached-text.ts';
 import { plainText } from '../plain-text.ts';
 import { drawBars } from './draw-bars.ts';
@@ -40,7 +42,7 @@ function linesOf(chart: ChartModel, width: number, paint: Paint): readonly strin
   if (field && chart.series.length === 0) return drawField(named(field), width);
   if (chart.series.every(({ points }) => points.length === 0)) return ['  no point has a figure'];
   const series = chart.series.map((one) => ({ ...one, name: plainText(one.name) }));
-  if (chart.kind === 'bar') return drawBars({ ...chart, series }, width, paint);
+  if (FORMS[chart.kind].isGrouped) return drawBars({ ...chart, series }, width, paint);
   const unreached = unreachedText(chart);
   return [...drawSeries({ ...chart, series }, width, paint), ...(unreached ? [`  ${plainText(unreached)}`] : [])];
 }

@@ -1,6 +1,8 @@
 /** The tooltip of a chart, with one line per series. It is an HTML element, so that long names wrap and nothing is cut off at the canvas. */
+
 import type { Chart, TooltipModel } from 'chart.js';
 import type { SeriesChartModel } from '../../runtime/api/report.ts';
+import { FORMS } from '../../runtime/drawing/chart-forms.ts';
 import { sampleOf } from '../../runtime/drawing/legend.ts';
 import { type DrawnPoint, tipText } from './chart-tooltip.ts';
 import { element } from './element.ts';
@@ -74,8 +76,8 @@ const hasRuns = ({ series }: SeriesChartModel, index: number): boolean =>
 function marksOf(chart: Chart, { kind }: SeriesChartModel): Spot[] {
   return chart.getSortedVisibleDatasetMetas().flatMap(({ data }) => {
     const points = data.map(({ x, y }) => ({ x, y }));
-    if (kind === 'line') return alongLine(points);
-    if (kind === 'scatter') return points;
+    if (FORMS[kind].isConnected) return alongLine(points);
+    if (!FORMS[kind].isGrouped) return points;
     // Bars cover their whole height.
     return data.flatMap((bar) =>
       alongLine([

@@ -1,6 +1,8 @@
 /** The texts of chart tooltips, with four digits; the table has exact values. */
+
 import type { TooltipItem } from 'chart.js';
 import type { ChartPoint, SeriesChartModel } from '../../runtime/api/report.ts';
+import { hasPositions } from '../../runtime/drawing/chart-forms.ts';
 import { readableCell } from '../../runtime/drawing/format-cell.ts';
 import type { AxisFormat } from '../../runtime/units/axis-format.ts';
 
@@ -47,7 +49,7 @@ export function tipText(
   const [first] = points;
   const at = (label: string, value: number | string, unit: string) => `${label} = ${readableCell(value, unit)}`;
   const place = at(x.label, first.point.exactX, x.unit);
-  if (kind !== 'scatter') {
+  if (hasPositions(kind)) {
     return {
       place,
       lines: points.map(({ point, index }) => ({

@@ -2,7 +2,9 @@
  * Reduces the stored state of a panel, because VS Code reads all of it at each start. First the rows of the table are dropped, then points of
  * long lines, then the report.
  */
+
 import type { ChartModel, ExperimentReport } from '../../runtime/api/report.ts';
+import { FORMS } from '../../runtime/drawing/chart-forms.ts';
 import { decimate } from '../../runtime/drawing/decimate.ts';
 import type { PanelState } from '../messages.ts';
 
@@ -40,7 +42,7 @@ function withThinLines(report: ExperimentReport): ExperimentReport {
 }
 
 function withThinLine(chart: ChartModel): ChartModel {
-  if (chart.kind !== 'line') return chart;
+  if (chart.kind === 'heatmap' || !FORMS[chart.kind].isConnected) return chart;
   const place = chart.x.scale === 'log' ? Math.log : (x: number) => x;
   const series = chart.series.map((line) => {
     if (!line.points.every(({ x }) => typeof x === 'number')) return line;

@@ -3,7 +3,7 @@
  * terminal draw. `runtime/report` evaluates the figures first, so a kind of chart only converts data and runs anywhere.
  */
 import type { Descriptor, Params, PlainValue, ValuesOf } from './descriptor.ts';
-import type { ChartModel } from './report.ts';
+import type { ChartModel, SeriesForm } from './report.ts';
 import type { AxisValue, Field } from './run.ts';
 
 /** Value of a parameter of the kind `figure`. The numbers are in the samples. */
@@ -86,7 +86,7 @@ export function defineChart<const P extends Params>(descriptor: Omit<ChartDescri
 
 /** Chart options that can be changed in the panel; missing fields stay as they are in the file. */
 export interface ChartChoice {
-  readonly kind?: 'line' | 'bar' | 'scatter';
+  readonly kind?: SeriesForm;
   readonly x?: string;
   /** A metric, or a fold of one: `time`, `median(time)`. */
   readonly y?: string;

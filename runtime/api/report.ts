@@ -89,15 +89,16 @@ export interface ClaimResult {
 
 export type ChartModel = SeriesChartModel | HeatmapModel;
 
-/** Chart types that the panel and the terminal can draw. Each kind of chart converts its data to one of them. */
-export const CHART_FORMS = ['line', 'bar', 'scatter', 'heatmap'] as const;
+/** The forms of charts with series; `runtime/drawing/chart-forms.ts` describes each. A kind of chart converts its data to one, or to a heatmap. */
+export const SERIES_FORMS = ['line', 'bar', 'scatter'] as const;
+export type SeriesForm = (typeof SERIES_FORMS)[number];
 
 /** The x axis of the course of searches, whose lines answer different questions. */
 export const COURSE = 'runs of the search';
 
 /** Points over two axes, drawn as lines, bars or single points. */
 export interface SeriesChartModel {
-  readonly kind: 'line' | 'bar' | 'scatter';
+  readonly kind: SeriesForm;
   readonly title: string;
   readonly x: ChartModelAxis;
   readonly y: ChartModelAxis;

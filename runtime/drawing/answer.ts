@@ -2,6 +2,7 @@
  * Says in one sentence what a chart shows: which series is best, up to where, and by how much. Computed from the drawn points alone, so that
  * panel, pages and terminal say the same.
  */
+
 import {
   type ChartModel,
   type ChartModelAxis,
@@ -12,6 +13,7 @@ import {
 } from '../api/report.ts';
 import { CLOCKS } from '../api/training.ts';
 import { formatQuantity } from '../units/format.ts';
+import { FORMS, hasPositions } from './chart-forms.ts';
 import { drawnAxes, groupLabel } from './drawn-axes.ts';
 
 /** Differences below this fraction are no difference. */
@@ -28,10 +30,10 @@ type Goal = 'low' | 'high';
 export function answerOf(chart: ChartModel): string | undefined {
   if (chart.kind === 'heatmap') return byLabels(chart) ?? bestCell(chart);
   const goal = chart.x.label === COURSE ? undefined : goalOf(chart.y);
-  if (!goal || chart.contours || chart.kind === 'scatter') return undefined;
+  if (!goal || chart.contours || !hasPositions(chart.kind)) return undefined;
   const series = chart.series.filter(({ role, points }) => role === undefined && points.length > 0);
   if (
-    chart.kind === 'line' &&
+    FORMS[chart.kind].isConnected === true &&
     goal === 'low' &&
     (chart.x.label === 'step' || CLOCKS.some((name) => name === chart.x.label))
   )

@@ -1,5 +1,5 @@
 /** The forms of charts over two axes, each with what distinguishes it when it is drawn. Panel, files and terminals read them here. */
-import type { ChartSeries, SeriesChartModel } from '../api/report.ts';
+import type { ChartSeries, SeriesChartModel, SeriesForm } from '../api/report.ts';
 import { barsLook, besideLook, lineLook, pointsLook, type SeriesLook } from './series-look.ts';
 
 export interface ChartForm {
@@ -17,14 +17,43 @@ export interface ChartForm {
   readonly fromZero?: boolean;
   /** Margin around the points, as a fraction of their range. */
   readonly room?: number;
+  /** Its mark in Vega-Lite. */
+  readonly mark: Readonly<Record<string, string | boolean>>;
   look(series: ChartSeries, index: number): SeriesLook;
 }
 
-export const FORMS: Readonly<Record<SeriesChartModel['kind'], ChartForm>> = {
-  line: { name: 'lines', title: 'Line chart', one: 'line', isConnected: true, fromZero: true, look: lineLook },
-  bar: { name: 'bars', title: 'Bar chart', one: 'bar', isGrouped: true, fromZero: true, look: barsLook },
-  scatter: { name: 'points', title: 'Scatter chart', one: 'cloud of points', room: 0.05, look: pointsLook },
+export const FORMS: Readonly<Record<SeriesForm, ChartForm>> = {
+  line: {
+    name: 'lines',
+    title: 'Line chart',
+    one: 'line',
+    isConnected: true,
+    fromZero: true,
+    mark: { type: 'line' },
+    look: lineLook,
+  },
+  bar: {
+    name: 'bars',
+    title: 'Bar chart',
+    one: 'bar',
+    isGrouped: true,
+    fromZero: true,
+    mark: { type: 'bar' },
+    look: barsLook,
+  },
+  scatter: {
+    name: 'points',
+    title: 'Scatter chart',
+    one: 'cloud of points',
+    room: 0.05,
+    mark: { type: 'point', filled: true },
+    look: pointsLook,
+  },
 };
+
+/** Whether the points of the series share positions on x, at which they can be compared. */
+export const hasPositions = (kind: SeriesForm): boolean =>
+  FORMS[kind].isConnected === true || FORMS[kind].isGrouped === true;
 
 /** `index` counts all series of the chart. References of grouped charts are horizontal lines, which `levelsAcross` draws. */
 export function lookOf({ kind }: Pick<SeriesChartModel, 'kind'>, series: ChartSeries, index: number): SeriesLook {

@@ -3,7 +3,7 @@
  * others cannot be drawn.
  */
 import * as v from 'valibot';
-import type { ChartModel } from '../api/report.ts';
+import { type ChartModel, SERIES_FORMS } from '../api/report.ts';
 
 const list = <S extends v.GenericSchema>(item: S) => v.pipe(v.array(item), v.readonly());
 const figure = v.pipe(v.number(), v.finite());
@@ -29,7 +29,7 @@ const contours = v.object({ value: v.object(axis), levels: list(v.object({ level
 
 export const chartSchema = v.variant('kind', [
   v.object({
-    kind: v.picklist(['line', 'bar', 'scatter']),
+    kind: v.picklist(SERIES_FORMS),
     title: v.string(),
     x: v.object(axis),
     y: v.object(axis),

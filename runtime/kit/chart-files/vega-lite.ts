@@ -2,6 +2,7 @@
  * Exports charts as Vega-Lite 6 specifications that contain their data, for notebooks, web pages and other tools. The Vega-Lite package (7
  * MB) is not needed, because a specification is plain JSON.
  */
+
 import type {
   ChartModel,
   ChartModelAxis,
@@ -10,6 +11,7 @@ import type {
   HeatmapModel,
   SeriesChartModel,
 } from '../../api/report.ts';
+import { FORMS } from '../../drawing/chart-forms.ts';
 
 export const SCHEMA = 'https://vega.github.io/schema/vega-lite/v6.json';
 
@@ -87,7 +89,8 @@ function seriesView(chart: SeriesChartModel): Specification {
   const { kind, x, y, series, verticals = [], contours } = chart;
   if (contours?.heights && series.length === 0) return heightsView(chart);
   const points = series.flatMap((one) => one.points);
-  const isNamed = kind === 'bar' || points.some((point) => typeof point.x === 'string');
+  const { isGrouped, isConnected, mark } = FORMS[kind];
+  const isNamed = isGrouped || points.some((point) => typeof point.x === 'string');
   const along = isNamed ? place('x', x) : quantity('x', x);
   const up = quantity('y', y);
   const color = { field: 'series', type: 'nominal', title: null, sort: series.map(({ name }) => name) };
@@ -96,12 +99,7 @@ function seriesView(chart: SeriesChartModel): Specification {
     if (own.length === 0) return [];
     return [{ data: { values: own.flatMap(rowsOf) }, mark, encoding: { x: along, y: up, color, ...encoding } }];
   };
-  const beside = kind === 'bar' ? { xOffset: { field: 'series', sort: series.map(({ name }) => name) } } : {};
-  const marks: Record<SeriesChartModel['kind'], Specification> = {
-    line: { type: 'line', tooltip: true, point: points.length < 1000 },
-    bar: { type: 'bar', tooltip: true },
-    scatter: { type: 'point', filled: true, tooltip: true },
-  };
+  const beside = isGrouped ? { xOffset: { field: 'series', sort: series.map(({ name }) => name) } } : {};
   const banded = series.map((one) => ({ ...one, points: one.points.filter(({ low }) => low !== undefined) }));
   const bands = banded.flatMap(rowsOf);
   const ends = { x: along, y: quantity('low', y), y2: { field: 'high' }, color };
@@ -111,13 +109,13 @@ function seriesView(chart: SeriesChartModel): Specification {
         ? [
             {
               data: { values: bands },
-              mark: kind === 'bar' ? { type: 'rule' } : { type: 'area', opacity: 0.2 },
+              mark: isGrouped ? { type: 'rule' } : { type: 'area', opacity: 0.2 },
               encoding: { ...ends, ...beside },
             },
           ]
         : []),
-      ...layerOf(undefined, marks[kind], beside),
-      ...layerOf('reference', kind === 'bar' ? { type: 'tick', thickness: 2 } : { type: 'line', strokeDash: [6, 4] }),
+      ...layerOf(undefined, { ...mark, tooltip: true, ...(isConnected && { point: points.length < 1000 }) }, beside),
+      ...layerOf('reference', isGrouped ? { type: 'tick', thickness: 2 } : { type: 'line', strokeDash: [6, 4] }),
       ...layerOf('measured', { type: 'point', tooltip: true }),
       ...verticals.map(({ name, x: at }) => ({
         data: { values: [{ x: at, name }] },
