@@ -64,7 +64,7 @@ export async function run<R extends Row = Row>(
 }
 
 /**
- * The same, but yields each run when it finishes. With several workers, they finish in any order. Leaving the loop cancels the runs.
+ * The same, but yields each run when it has finished, in the order of the grid. Leaving the loop cancels the runs.
  * @throws as `run` does.
  */
 export async function* sweep<R extends Row = Row>(
@@ -95,7 +95,7 @@ async function runAll(
   source: Source,
   { experiment, seed, jobs, quick, ...options }: RunOptions,
   signal = new AbortController().signal,
-  onRun: (run: FinishedRun) => void = () => {},
+  onRun?: (run: FinishedRun) => void,
 ): Promise<readonly Report[]> {
   signal.throwIfAborted();
   return opened(source, options, signal, experiment, async (loaded, environment) => {
@@ -109,8 +109,8 @@ async function runAll(
     return borrowRunner(environment, async (runner) => {
       const reports: Report[] = [];
       for (const each of prepared) {
-        const onRecord = followRuns(each.experiment, onRun);
-        const outcome = await runOne(planned, each, { seed, jobs, origin, onRecord }, runner, environment);
+        const followed = onRun && { onRecord: followRuns(each.experiment, onRun), inOrder: true };
+        const outcome = await runOne(planned, each, { seed, jobs, origin, ...followed }, runner, environment);
         if (outcome.end === 'cancelled') signal.throwIfAborted();
         if (outcome.problem !== undefined) throw new SynclineError(`${each.experiment.name}: ${outcome.problem}`);
         reports.push({ ...exportedReport(outcome), issues });

@@ -41,7 +41,7 @@ provider.readFile = async (uri?: URI) => {
 const { shared, background } = createSynclineServices({ fileSystemProvider: () => provider }, builtinCatalog);
 
 /**
- * Most random programs are rejected for some reason. So each seed tries up to this many and takes the first accepted one, or sometimes
+ * Most random programs are rejected for some reason. So each seed tries up to this many and takes the first accepted small one, or sometimes
  * simply the first.
  */
 const DRAFTS = 10;
@@ -66,7 +66,7 @@ export async function trySeed(seed: number): Promise<Tried> {
 
 const FORETOLD = /fails? .* times on average|a run fails if it lasts longer than `after`/;
 
-/** `undefined` for rejected programs if only accepted ones are wanted. */
+/** `undefined` for rejected and large programs if only accepted ones are wanted. */
 async function tryProgram(program: Program, isOnlySound: boolean): Promise<Omit<Tried, 'program'> | undefined> {
   const { DocumentBuilder, LangiumDocuments, LangiumDocumentFactory } = shared.workspace;
   files = program.files;
@@ -77,7 +77,7 @@ async function tryProgram(program: Program, isOnlySound: boolean): Promise<Omit<
     const { issues, experiments } = elaborated(document, builtinCatalog);
     if (isOnlySound && issues.some(({ severity }) => severity === 'error')) return undefined;
     const experiment = experiments[0]?.plan;
-    if (experiment && isLarge(experiment)) return { outcome: 'large' };
+    if (experiment && isLarge(experiment)) return isOnlySound ? undefined : { outcome: 'large' };
     // Continues with the checks that the first build omitted.
     await DocumentBuilder.build([document], { validation: true });
     await background.finished(document.uri);

@@ -61,7 +61,7 @@ export const KIND_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'dataset/choice',
     severity: 'error',
-    when: '`prepared` names a class that the data do not have, or blocks of pixels into which the images cannot be divided.',
+    when: 'the kind `prepared` names a class that the data do not have, or blocks of pixels into which the images cannot be divided.',
     why: 'There would be no such samples.',
     fix: 'Choose among the classes or sizes that the message names.',
   },
