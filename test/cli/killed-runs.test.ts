@@ -49,7 +49,7 @@ const NAMES = ['sweep.json', 'sweep.jsonl'];
 
 interface Kill {
   readonly victim: 'command' | 'runner' | 'worker';
-  /** ms after the start. For `atWrite` a hundredth of it, after the first change in the folder of results. */
+  /** Percent of the time of a whole run, which is longer on a busy machine. For `atWrite` 0.15 ms each, after the first change in the folder. */
   readonly after: number;
   readonly atWrite: boolean;
   readonly isOverWhole: boolean;
@@ -58,7 +58,7 @@ interface Kill {
 
 const kills: fc.Arbitrary<Kill> = fc.record({
   victim: fc.constantFrom('command', 'command', 'runner', 'worker'),
-  after: fc.integer({ min: 0, max: 1500 }),
+  after: fc.noBias(fc.integer({ min: 0, max: 100 })),
   atWrite: fc.boolean(),
   isOverWhole: fc.boolean(),
   isFresh: fc.boolean(),
@@ -94,9 +94,12 @@ describe('a run that is killed at any moment', function () {
         return NAMES.map((name) => readFileSync(path.join(out, name), 'utf8'));
       };
       const whole = new Map<string, readonly string[]>();
+      const durations = new Map<string, number>();
       for (const file of ['ring.syncline', 'train.syncline']) {
         rmSync(out, { recursive: true, force: true });
+        const begin = performance.now();
         whole.set(file, await finish(file));
+        durations.set(file, performance.now() - begin);
       }
 
       const killOne = async ({ victim, after, atWrite, isOverWhole, isFresh }: Kill): Promise<void> => {
@@ -113,8 +116,8 @@ describe('a run that is killed at any moment', function () {
           const watcher = watch(out);
           await Promise.race([ended, once(watcher, 'change')]);
           watcher.close();
-          await setTimeout(after / 100);
-        } else await Promise.race([ended, setTimeout(after)]);
+          await setTimeout(after * 0.15);
+        } else await Promise.race([ended, setTimeout((after / 100) * (durations.get(file) ?? 0))]);
         if (victim === 'worker') writeFileSync(path.join(cwd, 'stop'), '');
         else if (victim === 'runner') for (const pid of childrenOf(child)) killIfAlive(pid);
         else child.kill('SIGKILL');
