@@ -5,6 +5,7 @@ import { type FileTexts, fileTextsOf } from './data-files.ts';
 import type { Model } from './generated/ast.ts';
 import { memoryOf } from './incremental/memory.ts';
 import { type ElaboratedFile, elaborateFile } from './semantics/elaborate-file.ts';
+import { finished } from './semantics/run-steps.ts';
 import { importedTrees, sameTrees } from './semantics/visible-declarations.ts';
 
 interface Known {
@@ -20,6 +21,11 @@ const known = new WeakMap<object, Known>();
 
 /** Needs a linked document. The result is cached by parse result, and computed again if an imported file, a data file or the catalog has changed. */
 export function elaborated(document: LangiumDocument, catalog: Catalog): ElaboratedFile {
+  return finished(elaboration(document, catalog));
+}
+
+/** The steps of `elaborated`, for a build that pauses between two declarations. */
+export function* elaboration(document: LangiumDocument, catalog: Catalog): Generator<void, ElaboratedFile, void> {
   const key = document.parseResult;
   const model = document.parseResult.value as Model;
   const imported = importedTrees(model);
@@ -27,7 +33,7 @@ export function elaborated(document: LangiumDocument, catalog: Catalog): Elabora
   const found = known.get(key);
   const isCurrent = found?.catalog === catalog && sameTrees(found.imported, imported);
   if (isCurrent && texts.every((one, i) => one === found.texts[i])) return found.result;
-  const result = elaborateFile(model, catalog, memoryOf(model, texts));
+  const result = yield* elaborateFile(model, catalog, memoryOf(model, texts));
   known.set(key, { catalog, result, imported, texts });
   return result;
 }

@@ -64,7 +64,7 @@ export function createSynclineServices(
     createDefaultModule({ shared }),
     SynclineGeneratedModule,
     plainModule(catalogs, () => background, client),
-    editorModule(catalogs, nWorkers, client),
+    editorModule(catalogs, nWorkers, client, inBackground),
   );
   const background: BackgroundChecks = connect(shared, syncline, catalogs, inBackground);
   shared.workspace.ConfigurationProvider.onConfigurationSectionUpdate(() => {
@@ -94,6 +94,7 @@ function editorModule(
   catalogs: Catalogs,
   nWorkers: number,
   client: AskClient,
+  { delegate }: Background,
 ): Module<LangiumServices, PartialLangiumServices> {
   return {
     parser: {
@@ -115,7 +116,8 @@ function editorModule(
       DocumentLinkProvider: () => new SynclineDocumentLinkProvider(catalogs),
       CodeLensProvider: () => new SynclineCodeLensProvider(catalogs, client),
       DocumentSymbolProvider: () => new SynclineDocumentSymbolProvider(),
-      InlayHintProvider: ({ shared }) => new SynclineInlayHintProvider(catalogs, nWorkers, () => hintSettings(shared)),
+      InlayHintProvider: ({ shared }) =>
+        new SynclineInlayHintProvider(catalogs, nWorkers, () => hintSettings(shared), delegate),
       FoldingRangeProvider: () => new SynclineFoldingRangeProvider(),
       Formatter: () => new SynclineFormatter(),
     },

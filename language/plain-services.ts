@@ -29,7 +29,7 @@ import { withSlimTrees } from './incremental/slim-tree.ts';
 import {
   ImportAwareDocumentBuilder,
   IncrementalDocumentFactory,
-  NoLocalSymbols,
+  NoSymbols,
   ReferencesOnDemand,
 } from './incremental/workspace.ts';
 import { loadImportsAfterBuild } from './load-imports.ts';
@@ -116,7 +116,7 @@ export function plainModule(
       NameProvider: () => new SynclineNameProvider(),
       References: (services) => new SynclineReferences(services),
       ScopeProvider: (services) => new SynclineScopeProvider(services, catalogs),
-      ScopeComputation: (services) => new NoLocalSymbols(services),
+      ScopeComputation: (services) => new NoSymbols(services),
       Linker: (services) => new IncrementalLinker(services, catalogs),
     },
     validation: { DocumentValidator: (services) => new SynclineDocumentValidator(services, background, client) },

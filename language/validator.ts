@@ -2,9 +2,11 @@
 import {
   type AstNode,
   AstUtils,
+  type Cancellation,
   DefaultDocumentValidator,
   type DiagnosticInfo,
   GrammarUtils,
+  isOperationCancelled,
   type LangiumCoreServices,
   type LangiumDocument,
   type Lexer,
@@ -17,7 +19,7 @@ import type { Fix, Issue } from '../runtime/api/issue.ts';
 import type { BackgroundChecks } from './background/background-checks.ts';
 import type { Catalogs } from './catalogs.ts';
 import { DIAGNOSTIC_CODES } from './docs/diagnostics/list.ts';
-import { elaborated } from './document-analysis.ts';
+import { elaboration } from './document-analysis.ts';
 import type { AskClient } from './editor/client-abilities.ts';
 import { pageUri } from './editor/reference-pages.ts';
 import type { Model } from './generated/ast.ts';
@@ -26,7 +28,9 @@ import { isDeleted } from './incremental/workspace.ts';
 import { plainRuleName } from './parser-messages.ts';
 import { readErrorOf } from './read-errors.ts';
 import type { SpottedIssue } from './semantics/context.ts';
+import { withoutEchoes } from './semantics/elaborate-file.ts';
 import { ownFault } from './semantics/own-fault.ts';
+import { finishedWithPauses } from './semantics/run-steps.ts';
 import { spanOf } from './semantics/span.ts';
 import { suppressWarnings } from './suppression/suppress-warnings.ts';
 import { divisionComments } from './syntax/division-comments.ts';
@@ -49,8 +53,8 @@ export function checkModel(
   catalogs: Catalogs,
   background: BackgroundChecks,
   log: LogFault,
-): (model: Model, accept: ValidationAcceptor) => void {
-  return (model, accept) => {
+): (model: Model, accept: ValidationAcceptor, token: Cancellation.CancellationToken) => Promise<void> {
+  return async (model, accept, token) => {
     const document = model.$document;
     if (!document) return;
     const error = readErrorOf(model);
@@ -62,21 +66,25 @@ export function checkModel(
       });
       return;
     }
-    for (const issue of issuesOf(document, catalogs, background)) {
+    for (const issue of await issuesOf(document, catalogs, background, token)) {
       if (issue.cause) log('a check failed', issue.cause);
       accept(issue.severity, messageOf(issue), infoOf(issue));
     }
   };
 }
 
-function issuesOf(
+async function issuesOf(
   document: LangiumDocument,
   catalogs: Catalogs,
   background: BackgroundChecks,
-): readonly SpottedIssue[] {
+  token: Cancellation.CancellationToken,
+): Promise<readonly SpottedIssue[]> {
   try {
-    return [...elaborated(document, catalogs(document)).issues, ...background.issuesOf(document)];
+    const { issues } = await finishedWithPauses(elaboration(document, catalogs(document)), token);
+    await finishedWithPauses(background.listTasks(document), token);
+    return withoutEchoes([...issues, ...background.issuesOf(document)]);
   } catch (error) {
+    if (isOperationCancelled(error)) throw error;
     const model = document.parseResult.value as Model;
     return [ownFault(error, model.declarations[0] ?? model)];
   }
@@ -194,7 +202,7 @@ export class SynclineDocumentValidator extends DefaultDocumentValidator {
     const { parserErrors, value } = result;
     const text = value.$document?.textDocument.getText() ?? '';
     let before = Number.NEGATIVE_INFINITY;
-    const apart = parserErrors.filter(({ token }) => {
+    const independent = parserErrors.filter(({ token }) => {
       const offset = isEnd(token) ? text.length : token.startOffset;
       const isNew = !isSoonAfter(before, offset, text);
       before = offset;
@@ -202,7 +210,7 @@ export class SynclineDocumentValidator extends DefaultDocumentValidator {
     });
     // After a missing bracket, the parser reads the next line as the content of the bracket.
     const swallowed = new Set<number>();
-    return apart.flatMap((error) => {
+    return independent.flatMap((error) => {
       if (swallowed.has(error.token.startLine ?? 0)) return [];
       const found = isEnd(error.token) ? undefined : error.token;
       const previous = tokenBefore(found?.startOffset ?? text.length, result, this.lexer());

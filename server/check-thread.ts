@@ -58,7 +58,7 @@ export function createCheckThread(path: string): Delegate {
   };
 }
 
-/** Works on one order after the other. A message without an order cancels the one with this number. */
+/** Works on the orders in turn, so that a hint does not wait for a long proof. A message without an order cancels the one with this number. */
 export function answerOrders(): void {
   const orders = new Map<number, Generator<void, unknown, void>>();
   let isWorking = false;
@@ -76,8 +76,7 @@ export function answerOrders(): void {
   };
   const work = (): void => {
     const end = performance.now() + SLICE;
-    while (orders.size > 0 && performance.now() < end)
-      for (const [id, steps] of [...orders].slice(0, 1)) step(id, steps);
+    while (orders.size > 0 && performance.now() < end) for (const [id, steps] of orders) step(id, steps);
     isWorking = orders.size > 0;
     if (isWorking) setImmediate(work);
   };

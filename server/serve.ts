@@ -1,5 +1,5 @@
 /** Sets up the language server on a connection. Shared by the Node process and the browser worker, which provide files and catalogs. */
-import { type FileSystemProvider, type Module, URI } from 'langium';
+import { DocumentState, type FileSystemProvider, type Module, URI } from 'langium';
 import type { LangiumSharedServices, PartialLangiumSharedServices } from 'langium/lsp';
 import { startLanguageServer } from 'langium/lsp';
 import type { Connection } from 'vscode-languageserver';
@@ -10,6 +10,7 @@ import { createSynclineServices, type SynclineServices } from '../language/modul
 import { PLAN_REQUEST, planDocument } from '../language/plan-request.ts';
 import type { PluginRef } from '../runtime/api/plugin.ts';
 import { usesPlugins } from '../runtime/host/plugins/uses-plugins.ts';
+import { answerHints } from './answer-hints.ts';
 import { answerLog, DIAGNOSE_REQUEST, type LogQuestion } from './answer-log.ts';
 import { createIdleScheduler } from './idle-scheduler.ts';
 import { PacedUpdateHandler, type WatchFiles } from './paced-updates.ts';
@@ -57,5 +58,10 @@ export function prepareServer(host: ServerHost): { readonly services: SynclineSe
     answerLog(question, catalogs({ uri: URI.parse('file:///measured.syncline') })),
   );
   answerRequests(connection, services, catalogs, flush);
-  return { services, start: () => startLanguageServer(shared) };
+  const start = (): void => {
+    // Lenses read the elaborated file, which the build makes in steps.
+    startLanguageServer(shared, { CodeLensProvider: DocumentState.Validated });
+    answerHints(connection, shared);
+  };
+  return { services, start };
 }

@@ -68,9 +68,14 @@ export function createWorkspacePlugins(given: WorkspacePluginsOptions): Workspac
   const isTrusted = (config: PluginConfig | undefined): boolean =>
     options.trusted ?? (config !== undefined && trust.isTrusted(path.dirname(config.path)));
 
+  /** The last file, whose catalog is asked for at each name of its text. */
+  let asked: { readonly uri: string; readonly folder: string | undefined } | undefined;
   const configFor = (uri: string): string | undefined => {
-    const file = filePath(uri);
-    const folder = file && path.dirname(file);
+    if (asked?.uri !== uri) {
+      const file = filePath(uri);
+      asked = { uri, folder: file && path.dirname(file) };
+    }
+    const { folder } = asked;
     // Files outside of the workspace have no configuration, because it would not be covered by trust.
     const top = folder && folders.find((one) => folder === one || folder.startsWith(`${one}${path.sep}`));
     if (!folder || !top) return undefined;

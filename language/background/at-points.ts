@@ -37,11 +37,14 @@ export function* atPoints<T>(experiment: Experiment, read: (at: ValuesAt) => T):
   }
 }
 
-/** Caches a result per experiment and catalog. */
-export function oncePerExperiment<T>(find: (experiment: Experiment, catalog: Catalog) => readonly T[]): typeof find {
+/** Steps that the build can pause between, with a list as their result. */
+export type Listing<T> = Generator<undefined, readonly T[], void>;
+
+/** Caches a result per experiment, whose plan is another object with another catalog. */
+export function oncePerExperiment<T>(find: (experiment: Experiment, catalog: Catalog) => Listing<T>): typeof find {
   const known = new WeakMap<Experiment, readonly T[]>();
-  return (experiment, catalog) => {
-    const found = known.get(experiment) ?? find(experiment, catalog);
+  return function* (experiment, catalog) {
+    const found = known.get(experiment) ?? (yield* find(experiment, catalog));
     known.set(experiment, found);
     return found;
   };

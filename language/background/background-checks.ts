@@ -3,8 +3,8 @@
  *
  * A check is a function from an elaborated file to tasks, called after every build:
  *
- *     const proofs: BackgroundCheck = ({ experiments }, catalog) =>
- *       experiments.flatMap(({ node, plan }) => pairsOf(plan).map((pair) => task({
+ *     const proofs: BackgroundCheck = function* ({ experiments }, catalog) {
+ *       for (const { node, plan } of experiments) for (const pair of yield* pairsOf(plan, catalog)) yield task({
  *         key: contentKey('proof', pair),            // all data that the result depends on
  *         sentence: node,                            // the place for errors of plugins
  *         *work() {                                  // must not use the tree; `yield` about every millisecond
@@ -12,11 +12,12 @@
  *           return defects;                          // plain data, which is cached
  *         },                                         // `portable` tasks run in another thread, if there is one
  *         issuesOf: (defects) => defects.map((defect) => ({ ...issueOf(defect), spot: { node } })),
- *       })));
+ *       });
+ *     };
  *
- * Checks are listed in `checks.ts`. They must be fast, because each change calls them for the whole file. Results are cached by key, so
- * those of unchanged declarations are part of the first diagnostics. Tasks that a newer version does not need are cancelled. Runs await
- * `finished` to get all results.
+ * Checks are listed in `checks.ts`. Each change calls them for the whole file, and the build can pause at each `yield`, also at one without a
+ * task. Results are cached by key, so those of unchanged declarations are part of the first diagnostics. Tasks that a newer version does not
+ * need are cancelled. Runs await `finished` to get all results.
  */
 import {
   type AstNode,
@@ -37,6 +38,7 @@ import { brokenPlugin } from '../semantics/broken-plugin.ts';
 import type { SpottedIssue } from '../semantics/context.ts';
 import type { ElaboratedFile } from '../semantics/elaborate-file.ts';
 import { ownFault } from '../semantics/own-fault.ts';
+import { finished } from '../semantics/run-steps.ts';
 import { type BackgroundIssue, mergeByPlace } from './merge-by-place.ts';
 import type { Delegate, Order, PortableWork } from './portable-work.ts';
 import { createWorkQueue, type Idle, type Steps, type Work } from './work-queue.ts';
@@ -48,7 +50,7 @@ export interface BackgroundTask extends Work<unknown> {
   issuesOf(found: unknown): readonly BackgroundIssue[];
 }
 
-export type BackgroundCheck = (file: ElaboratedFile, catalog: Catalog) => readonly BackgroundTask[];
+export type BackgroundCheck = (file: ElaboratedFile, catalog: Catalog) => Iterable<BackgroundTask | undefined>;
 
 /** Removes the type of the result between `work` and `issuesOf`. An error in `work` is reported at the sentence, or where the kind of a broken plugin is used. */
 export function task<T>({
@@ -134,20 +136,23 @@ function* done<T>(result: T): Generator<void, T, void> {
   return result;
 }
 
-function unlessBroken(
+function* unlessBroken(
   check: BackgroundCheck,
   { parseResult }: LangiumDocument,
   file: ElaboratedFile,
   catalog: Catalog,
-): readonly BackgroundTask[] {
+): Iterable<BackgroundTask | undefined> {
   try {
-    return check(file, catalog);
+    yield* check(file, catalog);
   } catch (error) {
     const model = parseResult.value as Model;
     const found = new Failure(error);
-    return [
-      task({ key: `${error}`, sentence: model.declarations[0] ?? model, work: () => done(found), issuesOf: () => [] }),
-    ];
+    yield task({
+      key: `${error}`,
+      sentence: model.declarations[0] ?? model,
+      work: () => done(found),
+      issuesOf: () => [],
+    });
   }
 }
 
@@ -179,6 +184,8 @@ function textOf(data: object | string | number | null): string {
 }
 
 export interface BackgroundChecks {
+  /** Lists the tasks of a linked document in steps, so that the other functions need no time for it. */
+  listTasks(document: LangiumDocument): Generator<void, unknown, void>;
   /** The results that are known for a linked document. */
   issuesOf(document: LangiumDocument): readonly SpottedIssue[];
   isFinished(uri: URI): boolean;
@@ -217,22 +224,24 @@ export function createBackgroundChecks(
   /** Cached, because it is needed several times after each change. */
   const tasks = new WeakMap<ElaboratedFile, readonly BackgroundTask[]>();
 
-  const tasksOf = (document: LangiumDocument): readonly BackgroundTask[] => {
+  function* listTasks(document: LangiumDocument): Generator<void, readonly BackgroundTask[], void> {
     const catalog = catalogs(document);
     const file = elaborated(document, catalog);
     const known = tasks.get(file);
     if (known) return known;
-    // A plugin that was edited can replace a kind by one with the same name.
-    const found = checks
-      .flatMap((check) => unlessBroken(check, document, file, catalog))
-      .map((one) => ({
-        ...one,
-        key: `${numberOf(catalog)} ${one.key}`,
-        work: () => delegated(one, catalog, delegate),
-      }));
+    const found: BackgroundTask[] = [];
+    for (const check of checks) {
+      for (const one of unlessBroken(check, document, file, catalog)) {
+        // A plugin that was edited can replace a kind by one with the same name.
+        if (one)
+          found.push({ ...one, key: `${numberOf(catalog)} ${one.key}`, work: () => delegated(one, catalog, delegate) });
+        yield;
+      }
+    }
     tasks.set(file, found);
     return found;
-  };
+  }
+  const tasksOf = (document: LangiumDocument): readonly BackgroundTask[] => finished(listTasks(document));
 
   /** Publishes all diagnostics again, unless a newer version of the text will do so. */
   const publish = (document: LangiumDocument, tree: unknown): Promise<void> =>
@@ -272,6 +281,7 @@ export function createBackgroundChecks(
   });
 
   return {
+    listTasks,
     issuesOf: (document) =>
       mergeByPlace(
         tasksOf(document).flatMap(({ key, issuesOf }) => {

@@ -3,5 +3,13 @@ import type { BackgroundCheck } from './background-checks.ts';
 import { checkChunkSizes } from './chunk-sizes.ts';
 import { checkFitOnGraph } from './fit-on-graph.ts';
 import { proveAlgorithms } from './prove-algorithms.ts';
+import { checkRunTime } from './run-time.ts';
+import { runSlowChecks } from './slow-checks.ts';
 
-export const BACKGROUND_CHECKS: readonly BackgroundCheck[] = [proveAlgorithms, checkChunkSizes, checkFitOnGraph];
+export const BACKGROUND_CHECKS: readonly BackgroundCheck[] = [
+  runSlowChecks,
+  checkRunTime,
+  proveAlgorithms,
+  checkChunkSizes,
+  checkFitOnGraph,
+];

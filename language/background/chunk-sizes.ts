@@ -14,12 +14,12 @@ import type { PortableWork } from './portable-work.ts';
 const LARGE = 2 ** 20;
 
 /** Reports one issue per experiment, for the pair with the smallest chunks. */
-export const checkChunkSizes: BackgroundCheck = ({ experiments }, catalog) =>
-  experiments.flatMap(({ node, plan }) => {
+export const checkChunkSizes: BackgroundCheck = function* ({ experiments }, catalog) {
+  for (const { node, plan } of experiments) {
     const sentence = node.statements.find(ast.isAllReduce);
-    const pairs = pairsOf(plan, catalog).filter(({ least }) => least < LARGE);
-    if (!sentence || pairs.length === 0) return [];
-    return portable({
+    const pairs = (yield* pairsOf(plan, catalog)).filter(({ least }) => least < LARGE);
+    if (!sentence || pairs.length === 0) continue;
+    yield portable({
       key: contentKey('chunks', ...pairs.flatMap(({ topology, algorithm, least }) => [topology, algorithm, least])),
       sentence,
       work: CHUNKS,
@@ -27,7 +27,8 @@ export const checkChunkSizes: BackgroundCheck = ({ experiments }, catalog) =>
       catalog,
       issuesOf: (worst) => (worst ? [issueOf(worst, sentence)] : []),
     });
-  });
+  }
+};
 
 interface Shortage {
   readonly pair: Pair;

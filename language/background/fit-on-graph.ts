@@ -10,7 +10,7 @@ import { graphOf } from '../../runtime/kit/training/graph-of.ts';
 import * as ast from '../generated/ast.ts';
 import { simpleError } from '../semantics/issues.ts';
 import { validKind } from '../semantics/valid-kind.ts';
-import { atPoints, oncePerExperiment } from './at-points.ts';
+import { atPoints, type Listing, oncePerExperiment } from './at-points.ts';
 import { type BackgroundCheck, contentKey, portable } from './background-checks.ts';
 import { smallNetwork } from './pairs.ts';
 import type { PortableWork } from './portable-work.ts';
@@ -23,12 +23,12 @@ interface Together {
   readonly topology: KindValue;
 }
 
-export const checkFitOnGraph: BackgroundCheck = ({ experiments }, catalog) =>
-  experiments.flatMap(({ node, plan }) => {
+export const checkFitOnGraph: BackgroundCheck = function* ({ experiments }, catalog) {
+  for (const { node, plan } of experiments) {
     const sentence = node.statements.find(ast.isTrain);
-    if (!sentence) return [];
-    return togetherIn(plan, catalog).map(({ key, ...together }) =>
-      portable({
+    if (!sentence) continue;
+    for (const { key, ...together } of yield* togetherIn(plan, catalog)) {
+      yield portable({
         key,
         sentence,
         work: FIT,
@@ -39,9 +39,10 @@ export const checkFitOnGraph: BackgroundCheck = ({ experiments }, catalog) =>
           const among = `\`${together.optimizer.label}\` on \`${together.topology.label}\``;
           return [{ ...simpleError(fault.code, fault.message, fault.hint), spot: { node: sentence.optimizer }, among }];
         },
-      }),
-    );
-  });
+      });
+    }
+  }
+};
 
 /** The error of an optimizer on the links of a network. */
 export const FIT: PortableWork<Together, Finding | undefined> = {
@@ -53,7 +54,7 @@ export const FIT: PortableWork<Together, Finding | undefined> = {
 };
 
 /** Without duplicates, each with the key of its task. */
-const togetherIn = oncePerExperiment((experiment): readonly (Together & { readonly key: string })[] => {
+const togetherIn = oncePerExperiment(function* (experiment): Listing<Together & { readonly key: string }> {
   const { run } = experiment;
   if (run.sentence !== 'train') return [];
   const { problem, optimizer, workers, topology, algorithm } = run;
@@ -65,10 +66,12 @@ const togetherIn = oncePerExperiment((experiment): readonly (Together & { readon
     workers: workers && kind(workers),
     topology: kind(topology),
   }));
-  const found = [...all].map((parts) => {
-    return { ...parts, key: contentKey('fit', parts.problem, parts.optimizer, parts.workers, parts.topology) };
-  });
-  return [...new Map(found.map((one) => [one.key, one])).values()];
+  const found = new Map<string, Together>();
+  for (const parts of all) {
+    yield;
+    found.set(contentKey('fit', parts.problem, parts.optimizer, parts.workers, parts.topology), parts);
+  }
+  return [...found].map(([key, parts]) => ({ ...parts, key }));
 });
 
 /** Errors of the values of a kind or of a network are reported by other checks. */

@@ -13,13 +13,13 @@ export function mergeByPlace(issues: readonly BackgroundIssue[]): readonly Spott
     const { node, property = '', index = '' } = issue.spot;
     const atNode = places.get(node) ?? new Map<string, BackgroundIssue[]>();
     places.set(node, atNode);
-    const place = [issue.code, property, index].join(' ');
+    const place = [issue.code, property, index, issue.among === undefined ? issue.message : ''].join(' ');
     atNode.set(place, [...(atNode.get(place) ?? []), issue]);
   }
-  return [...places.values()].flatMap((atNode) => [...atNode.values()].map(told));
+  return [...places.values()].flatMap((atNode) => [...atNode.values()].map(merged));
 }
 
-function told([{ among, ...first }, ...others]: readonly BackgroundIssue[]): SpottedIssue {
+function merged([{ among, ...first }, ...others]: readonly BackgroundIssue[]): SpottedIssue {
   if (among === undefined) return first;
   const more = others.length === 0 ? '' : `, and ${others.length} more`;
   return { ...first, message: `${first.message} (${among}${more})` };

@@ -9,7 +9,7 @@ import { halvesOf } from '../../runtime/schedule/collective-refusal.ts';
 import { networkOfGroup, unfitGroups } from '../../runtime/schedule/in-groups.ts';
 import { createSentInStep, type Sent } from '../semantics/sent-in-step.ts';
 import { validKind } from '../semantics/valid-kind.ts';
-import { atPoints, oncePerExperiment } from './at-points.ts';
+import { atPoints, type Listing, oncePerExperiment } from './at-points.ts';
 import { contentKey } from './background-checks.ts';
 
 /** Limit of the ranks of a network that is built while typing; the proof for 1,024 ranks takes less than a second. */
@@ -24,7 +24,7 @@ export interface Pair extends Sent {
 }
 
 /** One entry per pair and collective. */
-export const pairsOf = oncePerExperiment((experiment, catalog): readonly Pair[] => {
+export const pairsOf = oncePerExperiment(function* (experiment, catalog): Listing<Pair> {
   const { run } = experiment;
   if (run.sentence === 'train' || run.sentence === 'pretrain') return [];
   const sentInStep = createSentInStep(catalog);
@@ -44,9 +44,12 @@ export const pairsOf = oncePerExperiment((experiment, catalog): readonly Pair[] 
     }));
   });
   const pairs = new Map<string, Pair>();
-  for (const pair of [...all].flat()) {
-    const key = keyOfPair(pair);
-    pairs.set(key, { ...pair, least: Math.min(pairs.get(key)?.least ?? NOTHING, pair.least) });
+  for (const atPoint of all) {
+    yield;
+    for (const pair of atPoint) {
+      const key = keyOfPair(pair);
+      pairs.set(key, { ...pair, least: Math.min(pairs.get(key)?.least ?? NOTHING, pair.least) });
+    }
   }
   return [...pairs.values()];
 });

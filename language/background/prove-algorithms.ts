@@ -24,15 +24,15 @@ import type { PortableWork } from './portable-work.ts';
 /** Limit of chunks times ranks; the proof needs 12 bytes for each. */
 const MOST_CELLS = 8_000_000;
 
-export const proveAlgorithms: BackgroundCheck = ({ experiments }, catalog) =>
-  experiments.flatMap(({ node, plan }) => {
+export const proveAlgorithms: BackgroundCheck = function* ({ experiments }, catalog) {
+  for (const { node, plan } of experiments) {
     const sentence = node.statements.find(ast.isAllReduce);
-    if (!sentence) return [];
-    return pairsOf(plan, catalog).flatMap((pair) => {
+    if (!sentence) continue;
+    for (const pair of yield* pairsOf(plan, catalog)) {
       const { collective = 'allReduce' } = pair;
       // Without an all-reduce there is no schedule to prove.
-      if (infoOf(collective).madeBy) return [];
-      return portable({
+      if (infoOf(collective).madeBy) continue;
+      yield portable({
         key: contentKey('proof', keyOfPair(pair)),
         sentence,
         work: PROOF,
@@ -40,8 +40,9 @@ export const proveAlgorithms: BackgroundCheck = ({ experiments }, catalog) =>
         catalog,
         issuesOf: (found) => (found ? [issueOf(found, pair, sentence)] : []),
       });
-    });
-  });
+    }
+  }
+};
 
 /** The error of an algorithm on a network. */
 export const PROOF: PortableWork<Pair & { readonly collective: Collective }, Finding | undefined> = {

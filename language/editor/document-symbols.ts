@@ -2,29 +2,42 @@
  * The outline: declarations, and the sentence, axes, columns, charts and claims of experiments. It contains all nodes with a name that can
  * be referred to, and the lines listed in `lineName`.
  */
-import { type AstNode, AstUtils, GrammarUtils, type LangiumDocument } from 'langium';
+import { type AstNode, Cancellation, GrammarUtils, interruptAndCheck, type LangiumDocument } from 'langium';
 import type { DocumentSymbolProvider } from 'langium/lsp';
-import { type DocumentSymbol, SymbolKind } from 'vscode-languageserver';
+import { type DocumentSymbol, type DocumentSymbolParams, SymbolKind } from 'vscode-languageserver';
 import * as ast from '../generated/ast.ts';
 import { sourceText } from '../semantics/context.ts';
 import { isSentence } from '../semantics/expectation.ts';
+import { childrenOf } from '../syntax/walk-tree.ts';
 
 export class SynclineDocumentSymbolProvider implements DocumentSymbolProvider {
-  getSymbols(document: LangiumDocument): DocumentSymbol[] {
-    return symbolsBelow(document.parseResult.value);
+  async getSymbols(
+    document: LangiumDocument,
+    _params: DocumentSymbolParams,
+    token: Cancellation.CancellationToken = Cancellation.CancellationToken.None,
+  ): Promise<DocumentSymbol[]> {
+    const symbols: DocumentSymbol[] = [];
+    for (const node of childrenOf(document.parseResult.value)) {
+      await interruptAndCheck(token);
+      symbols.push(...symbolsAt(node));
+    }
+    return symbols;
   }
 }
 
 /** Symbols of the nodes inside of a node, nested like the tree. */
 export function symbolsBelow(node: AstNode): DocumentSymbol[] {
-  return AstUtils.streamContents(node)
-    .flatMap((child) => symbolOf(child) ?? symbolsBelow(child))
-    .toArray();
+  return childrenOf(node).flatMap(symbolsAt);
+}
+
+function symbolsAt(node: AstNode): DocumentSymbol[] {
+  const symbol = symbolOf(node);
+  return symbol ? [symbol] : symbolsBelow(node);
 }
 
 function symbolOf(node: AstNode): DocumentSymbol | undefined {
-  const range = node.$cstNode?.range;
   const name = isDeclared(node) ? node.name : lineName(node);
+  const range = name && node.$cstNode?.range;
   // Unfinished declarations have no name yet.
   if (!range || !name) return undefined;
   const selectionRange = GrammarUtils.findNodeForProperty(node.$cstNode, 'name')?.range ?? range;

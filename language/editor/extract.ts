@@ -40,7 +40,11 @@ function selectedExpression(
   const text = textDocument.getText({ start, end });
   const from = textDocument.offsetAt(start) + text.length - text.trimStart().length;
   const to = textDocument.offsetAt(start) + text.trimEnd().length;
-  return AstUtils.streamAst(parseResult.value)
+  const around = (parseResult.value as ast.Model).declarations.find(
+    ({ $cstNode }) => $cstNode && $cstNode.offset <= from && to <= $cstNode.end,
+  );
+  if (!around) return undefined;
+  return AstUtils.streamAst(around)
     .filter(ast.isExpression)
     .find((node) => {
       const span = spanOf(node);

@@ -2,40 +2,42 @@
  * Folding of brackets over several lines, comments, and imports. Based on tokens, so that it works in unfinished text. The line with the
  * closing bracket stays visible.
  */
-import { AstUtils, type LangiumDocument } from 'langium';
+import type { LangiumDocument, LeafCstNode } from 'langium';
 import type { FoldingRangeProvider } from 'langium/lsp';
 import { type FoldingRange, FoldingRangeKind } from 'vscode-languageserver';
-import { type Piece, piecesOf } from './formatting/pieces.ts';
+import type { Model } from '../generated/ast.ts';
+import { leavesOf } from '../syntax/walk-tree.ts';
 
 type LineOf = (offset: number) => number;
 
 export class SynclineFoldingRangeProvider implements FoldingRangeProvider {
   getFoldingRanges(document: LangiumDocument): FoldingRange[] {
-    const root = document.parseResult.value;
-    const pieces = piecesOf(root);
+    const root = document.parseResult.value as Model;
+    const leaves = leavesOf(root.$cstNode);
     const lineOf: LineOf = (offset) => document.textDocument.positionAt(offset).line;
-    const imports = AstUtils.streamContents(root)
-      .filter(({ $containerProperty }) => $containerProperty === 'imports')
-      .flatMap(({ $cstNode }) => ($cstNode ? [$cstNode.range] : []))
-      .toArray();
+    const imports = root.imports.flatMap(({ $cstNode }) => ($cstNode ? [$cstNode.range] : []));
     const importLines = imports.map(({ start, end }) => ({ first: start.line, last: end.line }));
     return [
-      ...bracketFolds(pieces, lineOf),
-      ...linesFolds(ownComments(pieces, lineOf), FoldingRangeKind.Comment),
+      ...bracketFolds(leaves, lineOf),
+      ...linesFolds(ownComments(leaves, lineOf), FoldingRangeKind.Comment),
       ...linesFolds(importLines, FoldingRangeKind.Imports),
     ];
   }
 }
 
+const OPENING: ReadonlySet<string> = new Set('{([');
+const CLOSING: ReadonlySet<string> = new Set('})]');
+
 /** One fold per line: the outermost of the brackets that open on it. */
-function bracketFolds(pieces: readonly Piece[], lineOf: LineOf): FoldingRange[] {
+function bracketFolds(leaves: readonly LeafCstNode[], lineOf: LineOf): FoldingRange[] {
   const folds = new Map<number, FoldingRange>();
   const open: number[] = [];
-  for (const { opens, closes, start } of pieces) {
-    if (opens) open.push(lineOf(start));
-    const startLine = closes && open.pop();
-    const endLine = lineOf(start) - 1;
-    if (startLine !== undefined && endLine > startLine) folds.set(startLine, { startLine, endLine });
+  for (const { tokenType, offset } of leaves) {
+    if (OPENING.has(tokenType.name)) open.push(lineOf(offset));
+    const startLine = CLOSING.has(tokenType.name) ? open.pop() : undefined;
+    if (startLine === undefined) continue;
+    const endLine = lineOf(offset) - 1;
+    if (endLine > startLine) folds.set(startLine, { startLine, endLine });
   }
   return [...folds.values()];
 }
@@ -48,12 +50,15 @@ interface Lines {
 }
 
 /** Comments that begin their line. */
-function ownComments(pieces: readonly Piece[], lineOf: LineOf): Lines[] {
-  return pieces.flatMap(({ comment, start, end }, index) => {
-    const first = lineOf(start);
-    const isOwn = index === 0 || lineOf(pieces[index - 1].end) < first;
-    return comment && isOwn ? [{ first, last: lineOf(end), isAlone: comment === 'block' }] : [];
+function ownComments(leaves: readonly LeafCstNode[], lineOf: LineOf): Lines[] {
+  const comments: Lines[] = [];
+  leaves.forEach((leaf, index) => {
+    if (!leaf.hidden) return;
+    const first = lineOf(leaf.offset);
+    const isOwn = index === 0 || lineOf(leaves[index - 1].end) < first;
+    if (isOwn) comments.push({ first, last: lineOf(leaf.end), isAlone: !leaf.text.startsWith('//') });
   });
+  return comments;
 }
 
 /** Joins consecutive lines into one fold. */

@@ -1,5 +1,12 @@
 /** Inlay hints, each with a setting `syncline.inlayHints.<kind>`. The table maps each kind to its function; nothing is simulated. */
-import { type AstNode, AstUtils, type CstNode, GrammarUtils, type LangiumDocument } from 'langium';
+import {
+  type AstNode,
+  Cancellation,
+  type CstNode,
+  GrammarUtils,
+  interruptAndCheck,
+  type LangiumDocument,
+} from 'langium';
 import type { InlayHintProvider } from 'langium/lsp';
 import { type InlayHint, InlayHintKind, type InlayHintParams } from 'vscode-languageserver';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
@@ -7,18 +14,23 @@ import type { AxisGroup, Experiment } from '../../runtime/api/plan.ts';
 import { rowsOf } from '../../runtime/expr/axis-values.ts';
 import { countPoints } from '../../runtime/expr/grid.ts';
 import { countRuns } from '../../runtime/expr/searched-axes.ts';
+import { PluginFault } from '../../runtime/plugin-validation/plugin-fault.ts';
 import { formatQuantity } from '../../runtime/units/format.ts';
+import { askThread } from '../background/ask-thread.ts';
+import type { Delegate, PortableWork } from '../background/portable-work.ts';
+import { ESTIMATE, estimatedPart } from '../background/run-time.ts';
 import type { Catalogs } from '../catalogs.ts';
 import { elaborated } from '../document-analysis.ts';
 import * as ast from '../generated/ast.ts';
 import { constantOf } from '../semantics/context.ts';
 import type { ElaboratedFile } from '../semantics/elaborate-file.ts';
-import { estimateSeconds, roughTime } from '../semantics/estimate-time.ts';
+import { type Estimated, NEEDS_SCHEDULE, quickEstimate, roughTime } from '../semantics/estimate-time.ts';
 import { paramAt } from '../semantics/expectation.ts';
 import { unitOfType } from '../semantics/types.ts';
+import { childrenOf } from '../syntax/walk-tree.ts';
 import { countOf } from './count-of.ts';
 import { describeShape } from './describe-shape.ts';
-import { lowerBoundText } from './lower-bound.ts';
+import { LOWER_BOUND } from './lower-bound.ts';
 import { memoryText } from './memory-text.ts';
 
 /** Names of the settings. */
@@ -32,9 +44,13 @@ interface Known {
   readonly file: ElaboratedFile;
   /** Worker threads of a run. */
   readonly nWorkers: number;
+  /** Does slow work in another thread; `undefined` if it has no result. */
+  readonly ask: <T>(work: PortableWork<Estimated, T>, experiment: Experiment) => Promise<T | undefined>;
 }
 
-type HintsOf = (node: AstNode, known: Known) => InlayHint | undefined;
+type Hint = InlayHint | undefined;
+/** Must not read the tree after it has returned. */
+type HintsOf = (node: AstNode, known: Known) => Hint | Promise<Hint>;
 
 export const HINTS: Readonly<Record<HintKind, HintsOf>> = {
   networkSizes: networkSize,
@@ -49,27 +65,76 @@ export class SynclineInlayHintProvider implements InlayHintProvider {
   private readonly catalogs: Catalogs;
   private readonly readSettings: ReadHintSettings;
   private readonly nWorkers: number;
+  private readonly delegate: Delegate | undefined;
+  /** Results of slow work by its name. A plan stays the same object until its experiment or the catalog changes. */
+  private readonly results = new WeakMap<Experiment, Map<string, unknown>>();
 
-  constructor(catalogs: Catalogs, nWorkers: number, readSettings: ReadHintSettings) {
+  constructor(catalogs: Catalogs, nWorkers: number, readSettings: ReadHintSettings, delegate?: Delegate) {
     this.nWorkers = nWorkers;
     this.catalogs = catalogs;
     this.readSettings = readSettings;
+    this.delegate = delegate;
   }
 
-  async getInlayHints(document: LangiumDocument, { range }: InlayHintParams): Promise<InlayHint[]> {
+  async getInlayHints(document: LangiumDocument, params: InlayHintParams): Promise<InlayHint[]> {
+    return (await this.beginHints(document, params, Cancellation.CancellationToken.None)).hints;
+  }
+
+  /** Resolves when the tree is not needed any more; `hints` may still wait for labels from another thread. */
+  async beginHints(
+    document: LangiumDocument,
+    { range }: InlayHintParams,
+    token: Cancellation.CancellationToken,
+  ): Promise<{ readonly hints: Promise<InlayHint[]> }> {
     const settings = (await this.readSettings()) ?? {};
     const wanted = Object.entries(HINTS).filter(([kind]) => settings[kind as HintKind] !== false);
     const catalog = this.catalogs(document);
-    const known = { catalog, file: elaborated(document, catalog), nWorkers: this.nWorkers };
-    return AstUtils.streamAst(document.parseResult.value, { range })
-      .flatMap((node) => wanted.flatMap(([, hintOf]) => hintOf(node, known) ?? []))
-      .filter(({ position: { line } }) => line >= range.start.line && line <= range.end.line)
-      .toArray();
+    const ask: Known['ask'] = (work, experiment) => this.resultOf(work, experiment, catalog, token);
+    const known = { catalog, file: elaborated(document, catalog), nWorkers: this.nWorkers, ask };
+    const { start, end } = range;
+    const begun: (Hint | Promise<Hint>)[] = [];
+    const visit = (node: AstNode): void => {
+      for (const [, hintOf] of wanted) {
+        const hint = hintOf(node, known);
+        if (hint) begun.push(hint);
+        // Nobody waits for it if the request is cancelled.
+        if (hint instanceof Promise) hint.catch(() => undefined);
+      }
+      for (const child of childrenOf(node)) visit(child);
+    };
+    for (const declaration of (document.parseResult.value as ast.Model).declarations) {
+      const lines = declaration.$cstNode?.range;
+      if (!lines || lines.end.line < start.line || lines.start.line > end.line) continue;
+      await interruptAndCheck(token);
+      visit(declaration);
+    }
+    const isInRange = (hint: Hint): hint is InlayHint =>
+      hint !== undefined && hint.position.line >= start.line && hint.position.line <= end.line;
+    return { hints: Promise.all(begun).then((hints) => hints.filter(isInRange)) };
+  }
+
+  private async resultOf<T>(
+    work: PortableWork<Estimated, T>,
+    experiment: Experiment,
+    catalog: Catalog,
+    token: Cancellation.CancellationToken,
+  ): Promise<T | undefined> {
+    const results = this.results.get(experiment) ?? new Map<string, unknown>();
+    this.results.set(experiment, results);
+    if (!results.has(work.name)) {
+      const answer = await askThread(work, estimatedPart(experiment), catalog, this.delegate, token).catch((error) => {
+        // The checks report the fault of a plugin; the hint is left out.
+        if (error instanceof PluginFault) return undefined;
+        throw error;
+      });
+      if (answer) results.set(work.name, answer.found);
+    }
+    return results.get(work.name) as T | undefined;
   }
 }
 
 /** `64 ranks, 256 directed links` after a topology, `54 gradients, 97.29 MiB` after a workload. */
-function networkSize(node: AstNode, { catalog, file }: Known): InlayHint | undefined {
+function networkSize(node: AstNode, { catalog, file }: Known): Hint {
   const found = ast.isKindDeclaration(node) && file.declarations.get(node);
   if (!found || found === 'open' || found.expr?.op !== 'kind') return undefined;
   // After a body the hint would be far below the name.
@@ -80,20 +145,24 @@ function networkSize(node: AstNode, { catalog, file }: Known): InlayHint | undef
 }
 
 /** `36 points × 5 seeds, ~2 s` after the title of an experiment; times below 1 s are left out. */
-function pointCount(node: AstNode, { file, catalog, nWorkers }: Known): InlayHint | undefined {
+function pointCount(node: AstNode, { file, catalog, nWorkers, ask }: Known): Hint | Promise<Hint> {
   const experiment = ast.isExperiment(node) ? plannedOf(node, file) : undefined;
   if (!experiment || !ast.isExperiment(node)) return undefined;
   const nRuns = countRuns(experiment);
-  const seconds = (estimateSeconds(experiment, catalog) ?? 0) / Math.min(nWorkers, nRuns);
-  const time = seconds < 1 ? '' : `, ~${roughTime(seconds)}`;
   const seeds = experiment.repeat > 1 ? ` × ${countOf(experiment.repeat, 'seed')}` : '';
   const property = node.title === undefined ? 'name' : 'title';
   const amount = experiment.search ? countOf(nRuns, 'run') : countOf(countPoints(experiment.axes), 'point') + seeds;
-  return behind(GrammarUtils.findNodeForProperty(node.$cstNode, property), amount + time);
+  const hint = behind(GrammarUtils.findNodeForProperty(node.$cstNode, property), amount);
+  const withTime = (onOneCore: number | null | undefined): Hint => {
+    const seconds = (onOneCore ?? 0) / Math.min(nWorkers, nRuns);
+    return hint && seconds >= 1 ? { ...hint, label: `${amount}, ~${roughTime(seconds)}` } : hint;
+  };
+  const quick = quickEstimate(experiment, catalog);
+  return quick === NEEDS_SCHEDULE ? ask(ESTIMATE, experiment).then(withTime) : withTime(quick);
 }
 
 /** `12 values` after a `vary` line. */
-function valueCount(node: AstNode, { file }: Known): InlayHint | undefined {
+function valueCount(node: AstNode, { file }: Known): Hint {
   const group = ast.isVary(node) && groupOf(node, file);
   return group && group.searched?.form !== 'between'
     ? behind(node.$cstNode, countOf(rowsOf(group).length, 'value'))
@@ -101,15 +170,17 @@ function valueCount(node: AstNode, { file }: Known): InlayHint | undefined {
 }
 
 /** `time ≥ 960 ns … 1.966 ms` after an all-reduce, `69.7 of 80 GB per GPU` after a `pretrain` line or one with sites. */
-function lowerBound(node: AstNode, { catalog, file }: Known): InlayHint | undefined {
+function lowerBound(node: AstNode, { catalog, file, ask }: Known): Hint | Promise<Hint> {
   const pretraining = (ast.isPretrain(node) || ast.isTrain(node)) && plannedOf(node.$container, file);
   if (pretraining) return behind(node.$cstNode, memoryText(pretraining, catalog));
   const experiment = ast.isAllReduce(node) && plannedOf(node.$container, file);
-  return experiment ? behind(node.$cstNode, lowerBoundText(experiment, catalog) ?? '') : undefined;
+  const position = node.$cstNode?.range.end;
+  if (!experiment || !position || experiment.run.sentence !== 'allreduce') return undefined;
+  return ask(LOWER_BOUND, experiment).then((label) => (label ? { position, label, paddingLeft: true } : undefined));
 }
 
 /** `= 64 MiB` after a `let` with a calculation. */
-function constantValue(node: AstNode, { file }: Known): InlayHint | undefined {
+function constantValue(node: AstNode, { file }: Known): Hint {
   if (!ast.isLetDeclaration(node) || isLiteral(node.value)) return undefined;
   const found = file.declarations.get(node);
   if (!found || found === 'open') return undefined;
@@ -120,7 +191,7 @@ function constantValue(node: AstNode, { file }: Known): InlayHint | undefined {
 }
 
 /** `x:` before a positional argument, except for items of a list. */
-function parameterName(node: AstNode, { catalog }: Known): InlayHint | undefined {
+function parameterName(node: AstNode, { catalog }: Known): Hint {
   if (!ast.isArgument(node) || node.name !== undefined || !node.value) return undefined;
   const name = parameterOf(node, catalog);
   const start = node.$cstNode?.range.start;
@@ -150,6 +221,6 @@ function groupOf(node: ast.Vary, file: ElaboratedFile): AxisGroup | undefined {
   return plannedOf(node.$container, file)?.axes[index];
 }
 
-function behind(place: CstNode | undefined, label: string): InlayHint | undefined {
+function behind(place: CstNode | undefined, label: string): Hint {
   return place && label !== '' ? { position: place.range.end, label, paddingLeft: true } : undefined;
 }

@@ -6,12 +6,12 @@ import type { Catalog } from '../../runtime/api/descriptor.ts';
 import type { KindValue, Value } from '../../runtime/api/expr.ts';
 import type { Network } from '../../runtime/api/network.ts';
 import type { Experiment } from '../../runtime/api/plan.ts';
-import { boundValues } from '../../runtime/bodies/bind-kinds.ts';
-import { descriptorIn } from '../../runtime/bodies/kind-of-value.ts';
 import { beforeRun, spreadPoints } from '../../runtime/expr/before-run.ts';
 import { EvaluationError, evaluate } from '../../runtime/expr/evaluate.ts';
 import { collectiveLowerBound } from '../../runtime/schedule/collective-bound.ts';
 import { formatQuantity } from '../../runtime/units/format.ts';
+import type { PortableWork } from '../background/portable-work.ts';
+import { validKind } from '../semantics/valid-kind.ts';
 
 /** Limit of directed links; building such a network takes a few milliseconds. */
 const MOST_LINKS = 20_000;
@@ -24,10 +24,14 @@ const networks = new WeakMap<Catalog, Map<string, Network | undefined>>();
 /** B; the time of smaller messages consists mostly of latencies. */
 const SMALL = 16 * 1024;
 
-/** `time ≥ 960 ns … 1.966 ms`, and a note if small messages are sent on links without latency; `undefined` if unknown. */
-export function lowerBoundText(experiment: Experiment, catalog: Catalog): string | undefined {
-  const bounds = boundsOf(experiment, catalog);
-  if (bounds.length === 0) return undefined;
+type Bounded = Pick<Experiment, 'axes' | 'columns' | 'run'>;
+
+/** `time ≥ 960 ns … 1.966 ms`, and a note if small messages are sent on links without latency; empty if unknown. */
+export const LOWER_BOUND: PortableWork<Bounded, string> = { name: 'lower bound', run: lowerBoundText };
+
+function* lowerBoundText(experiment: Bounded, catalog: Catalog): Generator<void, string, void> {
+  const bounds = yield* boundsOf(experiment, catalog);
+  if (bounds.length === 0) return '';
   const times = bounds.map(({ seconds }) => seconds);
   const [least, most] = [Math.min(...times), Math.max(...times)].map((bound) => formatQuantity(bound, 's', 3));
   const note = bounds.some(({ lacksLatency }) => lacksLatency) ? ' (the network has no latencies)' : '';
@@ -39,12 +43,13 @@ interface Bound {
   readonly lacksLatency: boolean;
 }
 
-function boundsOf(experiment: Experiment, catalog: Catalog): Bound[] {
+function* boundsOf(experiment: Bounded, catalog: Catalog): Generator<void, Bound[], void> {
   const { run } = experiment;
   if (run.sentence !== 'allreduce') return [];
   const { grid, scopeAt } = beforeRun(experiment);
   const bounds: Bound[] = [];
   for (const point of spreadPoints(grid.nPoints, MOST_POINTS)) {
+    yield;
     try {
       const size = evaluate(run.size, scopeAt(point));
       const network = networkOf(evaluate(run.topology, scopeAt(point)), catalog);
@@ -69,10 +74,9 @@ function networkOf(value: Value, catalog: Catalog): Network | undefined {
   if (!known.has(key)) {
     // Bounds the memory of networks that were edited away.
     if (known.size > 100) known.clear();
-    const descriptor = descriptorIn('topology', value as KindValue, catalog);
-    const values = descriptor ? boundValues(args, catalog) : {};
-    const isSmall = descriptor && descriptor.shape(values).nLinks <= MOST_LINKS;
-    known.set(key, isSmall ? descriptor.build(values) : undefined);
+    const valid = validKind('topology', value as KindValue, catalog);
+    const isSmall = valid && valid.descriptor.shape(valid.values).nLinks <= MOST_LINKS;
+    known.set(key, isSmall ? valid.descriptor.build(valid.values) : undefined);
   }
   return known.get(key);
 }

@@ -1,6 +1,7 @@
 /** Replaces Langium's services for documents, builds and references by versions that process only the changed part of a workspace. */
 import {
   type AstNode,
+  type AstNodeDescription,
   AstUtils,
   type Cancellation,
   CstUtils,
@@ -297,8 +298,12 @@ function referencesIn(document: LangiumDocument) {
   );
 }
 
-/** Disables Langium's table of symbols; `semantics/scope-provider.ts` looks names up in the tree. */
-export class NoLocalSymbols extends DefaultScopeComputation {
+/** Disables Langium's tables of symbols; `semantics/scope-provider.ts` looks names up in the tree. */
+export class NoSymbols extends DefaultScopeComputation {
+  override async collectExportedSymbols(): Promise<AstNodeDescription[]> {
+    return [];
+  }
+
   override async collectLocalSymbols(): Promise<LocalSymbols> {
     return new MultiMap();
   }

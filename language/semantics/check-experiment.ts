@@ -8,8 +8,8 @@ import { namesIn } from '../../runtime/expr/walk.ts';
 import type { PluginFault } from '../../runtime/plugin-validation/plugin-fault.ts';
 import * as ast from '../generated/ast.ts';
 import { brokenPlugin } from './broken-plugin.ts';
-import type { Context } from './context.ts';
-import { estimateSeconds, roughTime } from './estimate-time.ts';
+import type { Context, SpottedIssue } from './context.ts';
+import { type Estimated, NEEDS_SCHEDULE, quickEstimate, roughTime } from './estimate-time.ts';
 import { duplicateName, simpleError, warning } from './issues.ts';
 import { lineOf } from './line-of.ts';
 import { metricsOf } from './metrics-of.ts';
@@ -85,31 +85,42 @@ export function namesRead(exprs: readonly Expr[], columns: readonly Column[]): S
   return read;
 }
 
-/** Reports grids with many points or a long run time. The estimate is for one core, so that a file has the same issues on every machine. */
-export function checkRunCount(
-  node: ast.Experiment,
-  experiment: Pick<Experiment, 'axes' | 'columns' | 'run' | 'repeat' | 'search'>,
-  context: Context,
-): void {
-  const count = experiment.search ? countRuns(experiment) : countPoints(experiment.axes);
-  const spot = { node, property: 'name' };
-  const hint = 'vary fewer axes or fewer values; `by *4` instead of `by *2` halves an axis';
-  // Formatted on demand: the first use of a locale takes 20 ms.
-  const points = (): string => `${count.toLocaleString('en')} ${count === 1 ? 'point' : 'points'}`;
+const FEWER_POINTS = 'vary fewer axes or fewer values; `by *4` instead of `by *2` halves an axis';
+
+const countOf = (experiment: Estimated): number =>
+  experiment.search ? countRuns(experiment) : countPoints(experiment.axes);
+
+/** Called only for a message, because the first use of a locale takes 20 ms. */
+const pointsText = (count: number): string => `${count.toLocaleString('en')} ${count === 1 ? 'point' : 'points'}`;
+
+/** Reports grids with many points or a long run time. An estimate that needs a schedule is left to `background/run-time.ts`. */
+export function checkRunCount(node: ast.Experiment, experiment: Estimated, context: Context): void {
+  const count = countOf(experiment);
   if (count > MAX_POINTS) {
-    const refusal = `\`${node.name}\` has ${points()}, at most ${MAX_POINTS.toLocaleString('en')} can be run`;
-    context.report({ ...simpleError('experiment/too-many-runs', refusal, hint), spot });
+    const refusal = `\`${node.name}\` has ${pointsText(count)}, at most ${MAX_POINTS.toLocaleString('en')} can be run`;
+    const spot = { node, property: 'name' };
+    context.report({ ...simpleError('experiment/too-many-runs', refusal, FEWER_POINTS), spot });
     return;
   }
   let fault: PluginFault | undefined;
-  const seconds = estimateSeconds(experiment, context.catalog, (found) => {
+  const seconds = quickEstimate(experiment, context.catalog, (found) => {
     fault ??= found;
   });
   if (fault) context.report(brokenPlugin(fault, node));
+  if (seconds !== NEEDS_SCHEDULE) for (const issue of longRunWarning(node, experiment, seconds)) context.report(issue);
+}
+
+/** One warning or none. `seconds` are those on one core, so that a file has the same issues on every machine. */
+export function longRunWarning(
+  node: ast.Experiment,
+  experiment: Estimated,
+  seconds: number | undefined,
+): SpottedIssue[] {
+  const count = countOf(experiment);
   const isLong = seconds !== undefined && seconds > LONG;
-  if (count <= MANY_RUNS && !isLong) return;
+  if (count > MAX_POINTS || (count <= MANY_RUNS && !isLong)) return [];
   const time = seconds === undefined ? '' : `, about ${roughTime(seconds)} on one core`;
-  const message = `\`${node.name}\` has ${points()}${time}`;
-  const shorter = isLong && count <= MANY_RUNS ? 'make each run smaller, or vary fewer values' : hint;
-  context.report({ ...warning('experiment/too-many-runs', message, shorter), spot });
+  const message = `\`${node.name}\` has ${pointsText(count)}${time}`;
+  const hint = isLong && count <= MANY_RUNS ? 'make each run smaller, or vary fewer values' : FEWER_POINTS;
+  return [{ ...warning('experiment/too-many-runs', message, hint), spot: { node, property: 'name' } }];
 }

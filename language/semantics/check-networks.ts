@@ -18,6 +18,7 @@ import { MESSAGE_SIZE, type Sentence } from './expectation.ts';
 import {
   boundAs,
   type CheckedKind,
+  FEW_STEPS,
   isError,
   kindAt,
   type Part,
@@ -55,10 +56,16 @@ export function checkNetworks(
 
   const topologyAt = kindAt({ node: sentence.topology, expr: run.topology }, columns, context);
   const algorithmAt = kindAt({ node: sentence.algorithm, expr: run.algorithm }, columns, context);
-  reportFindings(varied, context, picksOf(varied, namesRead(deciding, columns)), (pick) => {
-    const [topology, algorithm] = [topologyAt(pick), algorithmAt(pick)];
-    return topology && algorithm ? pairFindings(topology, algorithm, collective, sentAt, pick, context) : [];
-  });
+  reportFindings(
+    varied,
+    context,
+    picksOf(varied, namesRead(deciding, columns)),
+    (pick) => {
+      const [topology, algorithm] = [topologyAt(pick), algorithmAt(pick)];
+      return topology && algorithm ? pairFindings(topology, algorithm, collective, sentAt, pick, context) : [];
+    },
+    run.sentence === 'step' ? FEW_STEPS : undefined,
+  );
 }
 
 /** `fidelity packet(packetSize: size)` */

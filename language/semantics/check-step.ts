@@ -7,7 +7,7 @@ import { unfitGroups } from '../../runtime/schedule/in-groups.ts';
 import type * as ast from '../generated/ast.ts';
 import { namesRead } from './check-experiment.ts';
 import type { Context } from './context.ts';
-import { type Placed, placed, reportFindings } from './findings-at-points.ts';
+import { FEW_STEPS, type Placed, placed, reportFindings } from './findings-at-points.ts';
 import { type Pick, picksOf, type Varied, valueAt } from './picks.ts';
 import { createSentInStep, type Sent } from './sent-in-step.ts';
 import { settingIn } from './setting-in.ts';
@@ -40,16 +40,22 @@ export function checkStep(
 ): void {
   const line = settingIn(sentence.$container, 'overlap');
   const picks = picksOf(varied, namesRead([run.workload, run.overlap, run.topology], columns));
-  reportFindings(varied, context, picks, (pick) => {
-    const topology = valueAt(run.topology, pick, columns);
-    const network = topology && isKindValue(topology) && validKind('topology', topology, context.catalog);
-    if (!network) return [];
-    const { nRanks } = network.descriptor.shape(network.values);
-    return sentAt(pick, nRanks).flatMap(({ groups, imbalance }): readonly Placed[] => {
-      const unfit = groups && unfitGroups(groups, nRanks);
-      if (unfit && line) return [placed(unfit, { node: line.value, expr: run.overlap }, pick, context)];
-      const uneven = imbalance && unfitImbalance(imbalance, nRanks);
-      return uneven ? [placed(uneven, { node: sentence.size, expr: run.workload }, pick, context)] : [];
-    });
-  });
+  reportFindings(
+    varied,
+    context,
+    picks,
+    (pick) => {
+      const topology = valueAt(run.topology, pick, columns);
+      const network = topology && isKindValue(topology) && validKind('topology', topology, context.catalog);
+      if (!network) return [];
+      const { nRanks } = network.descriptor.shape(network.values);
+      return sentAt(pick, nRanks).flatMap(({ groups, imbalance }): readonly Placed[] => {
+        const unfit = groups && unfitGroups(groups, nRanks);
+        if (unfit && line) return [placed(unfit, { node: line.value, expr: run.overlap }, pick, context)];
+        const uneven = imbalance && unfitImbalance(imbalance, nRanks);
+        return uneven ? [placed(uneven, { node: sentence.size, expr: run.workload }, pick, context)] : [];
+      });
+    },
+    FEW_STEPS,
+  );
 }

@@ -37,6 +37,12 @@ export interface SpottedIssue extends Issue {
   readonly cause?: unknown;
 }
 
+/** A check that takes too long for a key press. It runs in the background, and pauses at each `yield`. */
+export interface SlowCheck {
+  readonly declaration: AstNode;
+  readonly steps: () => Generator<void, readonly SpottedIssue[], void>;
+}
+
 /** What names can be read: constants, also axes (`run`), metrics at one step (`step`, for `until`), all results, or names of a body. */
 export type Phase = 'constant' | 'run' | 'step' | 'result' | 'body';
 
@@ -48,6 +54,10 @@ export interface Context {
   readonly report: (issue: SpottedIssue) => void;
   /** The `report` of the declaration around a node, so that its issues are stored with it. */
   readonly reportOf: (node: AstNode) => Context['report'];
+  /** Puts off a check of the current declaration. */
+  readonly defer: (steps: SlowCheck['steps']) => void;
+  /** Number of declarations whose elaboration waits for the current one. */
+  readonly depth: number;
   /** Elaborated declarations and columns; `'open'` during elaboration, to detect cycles. */
   readonly declarations: Map<AstNode, Elaborated | 'open'>;
   /** Elaborated bodies; `undefined` for one with an error. */

@@ -6,9 +6,9 @@ import { PluginFault } from '../../runtime/plugin-validation/plugin-fault.ts';
 import * as ast from '../generated/ast.ts';
 import { brokenPlugin } from './broken-plugin.ts';
 import { checkImports } from './check-imports.ts';
-import { BROKEN, type Context, type SpottedIssue } from './context.ts';
+import { BROKEN, type Context, type SlowCheck, type SpottedIssue } from './context.ts';
 import { elaborateExperiment } from './elaborate-experiment.ts';
-import { elaborateConstant, elaborateDeclaration, elaborateFn } from './elaborate-name.ts';
+import { elaborateImportable } from './elaborate-name.ts';
 import { duplicateName } from './issues.ts';
 import { lineOf } from './line-of.ts';
 import { ownFault } from './own-fault.ts';
@@ -22,6 +22,8 @@ export interface ElaboratedExperiment {
 
 export interface ElaboratedFile {
   readonly issues: readonly SpottedIssue[];
+  /** Their issues are not among `issues`, and do not prevent a plan. */
+  readonly slowChecks: readonly SlowCheck[];
   readonly planned: PlannedFile | undefined;
   readonly experiments: readonly ElaboratedExperiment[];
   /** Per declaration of the file, where it has a value. */
@@ -34,6 +36,7 @@ export interface ElaboratedFile {
 export interface ElaboratedDeclaration {
   /** Issues caused by it, including those reported in other declarations. */
   readonly issues: readonly SpottedIssue[];
+  readonly slowChecks: readonly SlowCheck[];
   /** Entries of the context tables for nodes inside of it. */
   readonly entries: readonly (readonly [AstNode, unknown])[][];
   /** Of an experiment without errors. */
@@ -50,14 +53,20 @@ const NO_MEMORY: Memory = { known: () => undefined, remember: () => {} };
 
 interface Part extends ElaboratedDeclaration {
   readonly issues: SpottedIssue[];
+  readonly slowChecks: SlowCheck[];
   readonly entries: [AstNode, unknown][][];
   plan?: Experiment;
 }
 
-/** Needs a linked document. Never throws on broken text. */
-export function elaborateFile(model: ast.Model, catalog: Catalog, memory: Memory = NO_MEMORY): ElaboratedFile {
+/** Needs a linked document, which must not change between the steps. Never throws on broken text. */
+export function* elaborateFile(
+  model: ast.Model,
+  catalog: Catalog,
+  memory: Memory = NO_MEMORY,
+): Generator<void, ElaboratedFile, void> {
   const general: SpottedIssue[] = [];
   const parts = new Map<AstNode, Part>();
+  let current: AstNode = model;
   const context: Context = {
     catalog,
     model,
@@ -65,6 +74,8 @@ export function elaborateFile(model: ast.Model, catalog: Catalog, memory: Memory
     report: (issue) => general.push(issue),
     // Cached declarations have contributed their issues already; reports addressed to them are dropped.
     reportOf: (node) => (issue) => parts.get(declarationAround(node) ?? model)?.issues.push(issue),
+    defer: (steps) => parts.get(current)?.slowChecks.push({ declaration: current, steps }),
+    depth: 0,
     declarations: new Map(),
     bodies: new Map(),
     locals: new Map(),
@@ -83,19 +94,23 @@ export function elaborateFile(model: ast.Model, catalog: Catalog, memory: Memory
   const tables: readonly Map<AstNode, unknown>[] = [context.declarations, context.bodies, context.locals];
   const known = new Map(model.declarations.map((declaration) => [declaration, memory.known(declaration)]));
   for (const [declaration, before] of known) {
-    if (!before) parts.set(declaration, { issues: [], entries: tables.map(() => []) });
+    if (!before) parts.set(declaration, { issues: [], slowChecks: [], entries: tables.map(() => []) });
     else
       for (const [i, entries] of before.entries.entries())
         for (const [node, value] of entries) tables[i].set(node, value);
   }
   const sizes = tables.map(({ size }) => size);
-  for (const [declaration, part] of parts) part.plan = unlessBroken(declaration as ast.Declaration, context);
+  for (const [declaration, part] of parts) {
+    yield;
+    current = declaration;
+    part.plan = unlessBroken(declaration as ast.Declaration, context);
+  }
   for (const [i, table] of tables.entries()) {
     for (const entry of [...table].slice(sizes[i]))
       parts.get(declarationAround(entry[0]) ?? model)?.entries[i].push(entry);
   }
   // Which declaration of a cycle gets the error depends on the order of the walk, so all are elaborated again without the cache.
-  if (memory !== NO_MEMORY && [...parts.values()].some(isCircular)) return elaborateFile(model, catalog);
+  if (memory !== NO_MEMORY && [...parts.values()].some(isCircular)) return yield* elaborateFile(model, catalog);
   for (const [declaration, part] of parts) memory.remember(declaration as ast.Declaration, part);
 
   const all = model.declarations.map((declaration) => known.get(declaration) ?? parts.get(declaration));
@@ -106,7 +121,8 @@ export function elaborateFile(model: ast.Model, catalog: Catalog, memory: Memory
   });
   const wrong = issues.some(({ severity }) => severity === 'error');
   const planned = wrong ? undefined : plannedFile(experiments);
-  return { issues, planned, experiments, declarations: context.declarations, locals: context.locals };
+  const slowChecks = all.flatMap((found) => found?.slowChecks ?? []);
+  return { issues, slowChecks, planned, experiments, declarations: context.declarations, locals: context.locals };
 }
 
 const isCircular = ({ issues }: Part): boolean => issues.some(({ code }) => code === 'name/cycle');
@@ -127,14 +143,12 @@ function unlessBroken(declaration: ast.Declaration, context: Context): Experimen
 function elaborateOne(declaration: ast.Declaration, file: Context): Experiment | undefined {
   const context = { ...file, report: file.reportOf(declaration) };
   if (ast.isExperiment(declaration)) return elaborateExperiment(declaration, context);
-  if (ast.isKindDeclaration(declaration)) elaborateDeclaration(declaration, undefined, context);
-  else if (ast.isFnDeclaration(declaration)) elaborateFn(declaration, undefined, context);
-  else elaborateConstant(declaration, undefined, context);
+  elaborateImportable(declaration, context);
   return undefined;
 }
 
 /** Drops repeated issues, which come from bodies that are used twice and from plugins that fail again. */
-function withoutEchoes(issues: readonly SpottedIssue[]): SpottedIssue[] {
+export function withoutEchoes(issues: readonly SpottedIssue[]): SpottedIssue[] {
   const said = new Map<AstNode, Set<string>>();
   return issues.filter(({ spot: { node }, code, message }) => {
     if (!ast.isBodyStatement(node) && code !== 'plugin/fault') return true;

@@ -14,6 +14,7 @@ import { valueOfLocal } from './bodies/elaborate-lists.ts';
 import { givenAt } from './bodies/given-names.ts';
 import { brokenImport } from './broken-import.ts';
 import { BROKEN, type Context, constantOf, type Elaborated, type SpottedIssue, sourceText } from './context.ts';
+import { MOST_NESTED, usedInOrder } from './deep-declarations.ts';
 import { definedByItself, openSince } from './defined-by-itself.ts';
 import { defaultKind, kindWithDefaults } from './elaborate-call.ts';
 import { elaborate, elaborateInPlace, literal } from './elaborate-expression.ts';
@@ -82,6 +83,13 @@ export function elaborateName(node: ast.NameReference, context: Context): Elabor
       return BROKEN;
     }
   }
+}
+
+/** Elaborates a declaration of a file without a use of it. */
+export function elaborateImportable(declaration: ast.Importable, context: Context): void {
+  if (ast.isKindDeclaration(declaration)) elaborateDeclaration(declaration, undefined, context);
+  else if (ast.isFnDeclaration(declaration)) elaborateFn(declaration, undefined, context);
+  else elaborateConstant(declaration, undefined, context);
 }
 
 /** A declared kind: its elaborated value, labelled with the name of the declaration. */
@@ -217,7 +225,11 @@ export function once(
   if (known) return known;
   context.declarations.set(declaration, 'open');
   const report = wholeModel(declaration) === context.model ? context.reportOf(declaration) : () => {};
-  const result = work({ ...context, report });
+  if (context.depth >= MOST_NESTED) {
+    for (const used of usedInOrder(declaration, (node) => context.declarations.has(node)))
+      elaborateImportable(used, { ...context, depth: 0 });
+  }
+  const result = work({ ...context, report, depth: context.depth + 1 });
   context.declarations.set(declaration, result);
   return result;
 }

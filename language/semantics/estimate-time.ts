@@ -35,7 +35,7 @@ import { stepOfSite } from '../../runtime/schedule/divided-step.ts';
 import { type SentPart, sentInStep } from '../../runtime/schedule/parts-of-step.ts';
 import { MAX_CHUNK_MOVES } from '../../runtime/schedule/size-limit.ts';
 import { type KnownFacts, reducedBytes, trainingSeconds } from './estimate-training.ts';
-import { type SampledTraffic, sampledTraffic } from './sampled-traffic.ts';
+import { assumedTraffic, type SampledTraffic, sampledTraffic, UNCONTENDED } from './sampled-traffic.ts';
 import { validKind, validKindAt } from './valid-kind.ts';
 
 /** s */
@@ -62,19 +62,22 @@ const MOST_NEEDED_CHUNKS = 4000;
 const MOST_POINTS = 8;
 
 type Sized = Pick<Experiment, 'axes' | 'columns' | 'run'>;
+export type Estimated = Sized & Pick<Experiment, 'repeat' | 'search'>;
+type TrafficOf = typeof sampledTraffic;
 type Reduction = Exclude<Experiment['run'], Train | Pretrain>;
 /** The network, algorithm and engine that simulate the messages of a run. */
 type Route = Pick<Reduction, 'topology' | 'algorithm' | 'engine'>;
 
 /** s on one core; `undefined` if unknown. `onFault` receives faults of plugins. */
 export function estimateSeconds(
-  experiment: Sized & Pick<Experiment, 'repeat' | 'search'>,
+  experiment: Estimated,
   catalog: Catalog,
   onFault?: OnFault,
+  trafficOf?: TrafficOf,
 ): number | undefined {
   const nPoints = countPoints(experiment.axes);
   if (nPoints > MAX_POINTS) return undefined;
-  const { secondsAt } = createTimes(experiment, catalog, onFault);
+  const { secondsAt } = createTimes(experiment, catalog, onFault, trafficOf);
   const points = spreadPoints(nPoints, MOST_POINTS);
   let sum = 0;
   for (const point of points) {
@@ -87,6 +90,29 @@ export function estimateSeconds(
   return (sum / points.length) * countRuns(experiment);
 }
 
+export const NEEDS_SCHEDULE = 'needs a schedule';
+type QuickEstimate = number | typeof NEEDS_SCHEDULE | undefined;
+
+/** By the line that an experiment runs, which is a new object after each elaboration. */
+const quickEstimates = new WeakMap<Experiment['run'], QuickEstimate>();
+
+/**
+ * As `estimateSeconds`, but quick enough for a key press, because it builds no schedule. Only for experiments as they were elaborated; the
+ * first call computes the estimate, and gets the faults.
+ */
+export function quickEstimate(experiment: Estimated, catalog: Catalog, onFault?: OnFault): QuickEstimate {
+  if (quickEstimates.has(experiment.run)) return quickEstimates.get(experiment.run);
+  let needsSchedule = false;
+  const seconds = estimateSeconds(experiment, catalog, onFault, (...pair) => {
+    const assumed = assumedTraffic(...pair);
+    needsSchedule ||= !assumed;
+    return assumed ?? UNCONTENDED;
+  });
+  const found = needsSchedule ? NEEDS_SCHEDULE : seconds;
+  quickEstimates.set(experiment.run, found);
+  return found;
+}
+
 export interface Times {
   /** s on one core of one run at a point; `undefined` if unknown. */
   secondsAt(point: number): number | undefined;
@@ -96,7 +122,12 @@ export interface Times {
 
 type OnFault = (fault: PluginFault) => void;
 
-export function createTimes({ run, ...experiment }: Sized, catalog: Catalog, onFault: OnFault = () => {}): Times {
+export function createTimes(
+  { run, ...experiment }: Sized,
+  catalog: Catalog,
+  onFault: OnFault = () => {},
+  trafficOf: TrafficOf = sampledTraffic,
+): Times {
   const { scopeAt } = beforeRun(experiment);
   const known: KnownFacts = new Map();
   const told = <T>(ask: () => T): T | undefined => {
@@ -114,12 +145,15 @@ export function createTimes({ run, ...experiment }: Sized, catalog: Catalog, onF
         const scope = scopeAt(point);
         if (run.sentence === 'pretrain')
           return PER_RUN + PER_RANK_OF_STEP * (shapeOf(run.topology, scope, catalog)?.nRanks ?? 0);
-        if (run.sentence !== 'train') return plus(PER_RUN, transferSeconds(run, scope, catalog));
+        if (run.sentence !== 'train') return plus(PER_RUN, transferSeconds(run, scope, catalog, trafficOf));
         const { topology, algorithm, engine } = run;
         const steps = plus(siteSeconds(run, scope, catalog), trainingSeconds(run, scope, catalog, known));
         const reduced = reducedBytes(run, scope, catalog);
         if (steps === undefined || !reduced || !topology || !algorithm || !engine) return plus(PER_RUN, steps);
-        return plus(PER_RUN + steps, secondsToSend({ topology, algorithm, engine }, scope, catalog)?.(reduced));
+        return plus(
+          PER_RUN + steps,
+          secondsToSend({ topology, algorithm, engine }, scope, catalog, trafficOf)?.(reduced),
+        );
       }),
     builtAt: (point) =>
       told(() => {
@@ -165,9 +199,9 @@ function shapeOf(topology: Expr, scope: Scope, catalog: Catalog): NetworkShape |
   return kind?.descriptor.shape(kind.values);
 }
 
-function transferSeconds(run: Reduction, scope: Scope, catalog: Catalog): number | undefined {
+function transferSeconds(run: Reduction, scope: Scope, catalog: Catalog, trafficOf: TrafficOf): number | undefined {
   const nRanks = shapeOf(run.topology, scope, catalog)?.nRanks;
-  const secondsOf = secondsToSend(run, scope, catalog);
+  const secondsOf = secondsToSend(run, scope, catalog, trafficOf);
   if (nRanks === undefined || !secondsOf) return undefined;
   if (run.sentence === 'allreduce') return secondsOf(Number(evaluate(run.size, scope)));
   const sent = sentBy(run, nRanks, scope, catalog);
@@ -181,12 +215,13 @@ function secondsToSend(
   route: Route,
   scope: Scope,
   catalog: Catalog,
+  trafficOf: TrafficOf,
 ): ((size: number, nTogether?: number) => number) | undefined {
   const shape = shapeOf(route.topology, scope, catalog);
   if (!shape) return undefined;
   const { nRanks } = shape;
   const tried = validKindAt('algorithm', route.algorithm, scope, catalog)?.descriptor.candidates ? TRIED : 1;
-  const sampled = (): SampledTraffic => sampledTraffic(route.topology, route.algorithm, scope, catalog);
+  const sampled = (): SampledTraffic => trafficOf(route.topology, route.algorithm, scope, catalog);
   /** Some algorithms need far fewer transfers than estimated, which only matters in long runs. */
   const correction = (size: number): number => {
     const nEstimated = countTransfers(route, nRanks, size, scope, catalog);

@@ -2,6 +2,7 @@
  * Reports findings that occur at some points of the grid, once per place: at the item of the `vary` line that causes them, otherwise at
  * the argument, otherwise at the part of the sentence. Used by the checks of networks and of training.
  */
+import { type AstNode, AstUtils } from 'langium';
 import type {
   AnyDescriptor,
   BoundKind,
@@ -19,16 +20,21 @@ import { checkParamValue } from '../../runtime/expr/check-param.ts';
 import { isKindValue } from '../../runtime/expr/evaluate.ts';
 import * as ast from '../generated/ast.ts';
 import { namesRead } from './check-experiment.ts';
-import { type Context, constantOf } from './context.ts';
+import { type Context, constantOf, type SpottedIssue } from './context.ts';
 import { findingsOf } from './elaborate-call.ts';
 import { descriptorOfCall, paramOfArgument } from './expectation.ts';
 import { simpleError } from './issues.ts';
 import { describePick, oncePerValues, type Pick, type Varied, valueAt } from './picks.ts';
 import { referredName } from './referred-name.ts';
+import { finished } from './run-steps.ts';
 import { withArgument } from './with-argument.ts';
 
 /** Places that are reported. */
 const MOST_PLACES = 10;
+/** Points that are checked within a key press; one takes up to 0.1 ms. */
+const FEW_PICKS = 100;
+/** The same where a point needs the layers of a workload, which takes 1 ms. */
+export const FEW_STEPS = 10;
 
 /** A part of the sentence at one point of the grid. */
 export interface Part {
@@ -60,36 +66,56 @@ function worstByPlace(found: readonly Placed[]): ReadonlyMap<string, Placed> {
   const ranked = [...found.filter(isError), ...found.filter((placed) => !isError(placed))];
   const worst = new Map<string, Placed>();
   for (const placed of ranked) {
-    const key = `${placed.finding.code}@${placed.node.$cstNode?.offset}`;
+    const key = `${placed.finding.code}@${offsetInDeclaration(placed.node)}`;
     if (!worst.has(key)) worst.set(key, placed);
   }
   return worst;
 }
 
+/** Stays the same when text above is edited while a check has paused. */
+function offsetInDeclaration(node: AstNode): number {
+  const declaration = AstUtils.getContainerOfType(node, ast.isExperiment);
+  return (node.$cstNode?.offset ?? 0) - (declaration?.$cstNode?.offset ?? 0);
+}
+
+/** With more than `mostAtOnce` picks, the check runs in the background. */
 export function reportFindings(
   varied: readonly Varied[],
   context: Context,
   picks: Iterable<Pick>,
-  look: (pick: Pick) => readonly Placed[],
+  findingsAt: (pick: Pick) => readonly Placed[],
+  mostAtOnce = FEW_PICKS,
 ): void {
+  const all = [...picks];
+  const steps = () => issuesAtPicks(varied, all, findingsAt);
+  if (all.length > mostAtOnce) context.defer(steps);
+  else for (const issue of finished(steps())) context.report(issue);
+}
+
+function* issuesAtPicks(
+  varied: readonly Varied[],
+  picks: readonly Pick[],
+  findingsAt: (pick: Pick) => readonly Placed[],
+): Generator<void, readonly SpottedIssue[], void> {
   const said = new Map<string, Repeated>();
   for (const pick of picks) {
-    for (const [place, placed] of worstByPlace(look(pick))) {
-      // Errors and warnings are counted apart.
+    yield;
+    for (const [place, placed] of worstByPlace(findingsAt(pick))) {
+      // Errors and warnings are counted separately.
       const key = `${place} ${isError(placed)}`;
       const before = said.get(key);
       if (before) before.nOthers++;
       else if (said.size < MOST_PLACES) said.set(key, { ...placed, pick, nOthers: 0 });
     }
   }
-  for (const { finding, node, axis, pick, nOthers } of said.values()) {
+  return [...said.values()].map(({ finding, node, axis, pick, nOthers }) => {
     const point = describePick(pick, varied, axis);
     const others = nOthers === 0 ? '' : `, and at ${nOthers} more ${nOthers === 1 ? 'point' : 'points'}`;
     const message = point === '' ? finding.message : `${finding.message} (at ${point}${others})`;
     const fixes = finding.addArgument && withArgument(node, finding.addArgument);
     const severity = finding.severity ?? 'error';
-    context.report({ ...simpleError(finding.code, message, finding.hint, fixes), severity, spot: { node } });
-  }
+    return { ...simpleError(finding.code, message, finding.hint, fixes), severity, spot: { node } };
+  });
 }
 
 /** A kind at one point, and what is wrong with it alone. */

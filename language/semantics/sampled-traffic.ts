@@ -30,11 +30,11 @@ const SOME_STEPS = 64;
 const MOST_RANKS_OF_BODY = 64;
 
 /**
- * Assumed for kinds that try several algorithms, and for schedules that are not sampled. Most of the algorithms that are tried keep their
- * transfers apart.
+ * Assumed for kinds that try several algorithms, and for schedules that are not sampled. Most of the algorithms that are tried give each
+ * transfer its own links.
  */
 const TRIED: SampledTraffic = { nLinks: 2, meeting: 0.1 };
-const APART: SampledTraffic = { nLinks: 2, meeting: 0 };
+export const UNCONTENDED: SampledTraffic = { nLinks: 2, meeting: 0 };
 const CROWDED: SampledTraffic = { nLinks: 2, meeting: 0.5 };
 
 const MOST_KEPT = 200;
@@ -46,30 +46,49 @@ export function sampledTraffic(topology: Expr, algorithm: Expr, scope: Scope, ca
   const key = JSON.stringify([evaluate(topology, scope), evaluate(algorithm, scope)]);
   const before = kept.get(key);
   if (before) return before;
-  const found = find(topology, algorithm, scope, catalog);
+  const way = assumedOrSampler(topology, algorithm, scope, catalog);
+  const found = typeof way === 'function' ? way() : way;
   if (kept.size === MOST_KEPT) kept.clear();
   kept.set(key, found);
   return found;
 }
 
-function find(topology: Expr, algorithm: Expr, scope: Scope, catalog: Catalog): SampledTraffic {
+/** As `sampledTraffic`, but `undefined` if a schedule would have to be built. */
+export function assumedTraffic(
+  topology: Expr,
+  algorithm: Expr,
+  scope: Scope,
+  catalog: Catalog,
+): SampledTraffic | undefined {
+  const way = assumedOrSampler(topology, algorithm, scope, catalog);
+  return typeof way === 'function' ? undefined : way;
+}
+
+function assumedOrSampler(
+  topology: Expr,
+  algorithm: Expr,
+  scope: Scope,
+  catalog: Catalog,
+): SampledTraffic | (() => SampledTraffic) {
   const on = validKindAt('topology', topology, scope, catalog);
   const used = validKindAt('algorithm', algorithm, scope, catalog);
-  if (!on || !used) return APART;
+  if (!on || !used) return UNCONTENDED;
   const shape = on.descriptor.shape(on.values);
-  if (shape.complete) return APART;
+  if (shape.complete) return UNCONTENDED;
   if (used.descriptor.candidates) return TRIED;
   const { nRanks, nLinks } = shape;
   const hasBody = (evaluate(algorithm, scope) as KindValue).body !== undefined;
   const isLarge = nRanks > (hasBody ? MOST_RANKS_OF_BODY : MOST_RANKS) || nLinks > MOST_LINKS;
   if (used.descriptor.searches || isLarge) return withoutSchedule(used.descriptor, shape);
-  try {
-    return sample(on, used);
-  } catch (error) {
-    if (error instanceof PluginFault) throw error;
-    // Another check reports why the algorithm cannot run on this network.
-    return APART;
-  }
+  return () => {
+    try {
+      return sample(on, used);
+    } catch (error) {
+      if (error instanceof PluginFault) throw error;
+      // Another check reports why the algorithm cannot run on this network.
+      return UNCONTENDED;
+    }
+  };
 }
 
 function sample(
@@ -77,7 +96,7 @@ function sample(
   { descriptor, values }: BoundKind<AlgorithmDescriptor>,
 ): SampledTraffic {
   const network = on.descriptor.build(on.values);
-  if (descriptor.requires(network.shape, values).length > 0) return APART;
+  if (descriptor.requires(network.shape, values).length > 0) return UNCONTENDED;
   const schedule = descriptor.build(network, values);
   const isSymmetric = schedule.symmetry !== undefined && !schedule.symmetry.ranks;
   const nTransfers = roughCount(schedule);
@@ -97,5 +116,5 @@ function roughCount(schedule: Schedule): number {
 }
 
 function withoutSchedule(descriptor: AlgorithmDescriptor, shape: NetworkShape): SampledTraffic {
-  return descriptor.keepsLinksApart?.(shape) ? APART : CROWDED;
+  return descriptor.keepsLinksApart?.(shape) ? UNCONTENDED : CROWDED;
 }

@@ -2,7 +2,9 @@
  * Formats white space: between tokens, inside quantities, and at the margin of comments. Text with syntax errors is not changed. No other
  * characters are changed, which is checked at the end.
  */
-import type { LangiumDocument } from 'langium';
+import type { AstNode, LangiumDocument } from 'langium';
+import type { Span } from '../../semantics/span.ts';
+import { childrenOf } from '../../syntax/walk-tree.ts';
 import { alignColumns } from './align.ts';
 import { type Gap, layoutOf } from './layout.ts';
 import { type Piece, piecesOf } from './pieces.ts';
@@ -14,13 +16,28 @@ export interface Change {
   readonly text: string;
 }
 
-/** Minimal changes in order, without overlap; none for text with syntax errors. */
-export function formatChanges({ parseResult, textDocument }: LangiumDocument): Change[] {
+/** Minimal changes in order, without overlap; none for text with syntax errors. Without `within`, those of the whole text. */
+export function formatChanges({ parseResult, textDocument }: LangiumDocument, within?: Span): Change[] {
   if (parseResult.lexerErrors.length > 0 || parseResult.parserErrors.length > 0) return [];
   const text = textDocument.getText();
-  const pieces = piecesOf(parseResult.value);
-  const changes = changesFor(pieces, text);
+  const { start, end } = within ?? { start: 0, end: text.length };
+  const pieces = piecesOf(parseResult.value, partAround({ start, end }, parseResult.value, text));
+  const changes = changesFor(pieces, text).filter((change) => change.start >= start && change.end <= end);
   return sameLetters(text, applyChanges(text, changes)) ? changes : [];
+}
+
+const BLANK_LINE = /\n[ \t\r]*\n/;
+
+/** The text that decides the format of a span: its declarations up to a blank line, where alignment ends, and one more on each side. */
+function partAround({ start, end }: Span, root: AstNode, text: string): Span {
+  const tops = childrenOf(root)
+    .flatMap(({ $cstNode }) => ($cstNode ? [{ start: $cstNode.offset, end: $cstNode.end }] : []))
+    .sort((a, b) => a.start - b.start);
+  const isBlankBetween = (a: Span | undefined, b: Span | undefined): boolean =>
+    a !== undefined && b !== undefined && BLANK_LINE.test(text.slice(a.end, b.start));
+  const before = tops.findLast((top, i) => tops[i + 1]?.start <= start && isBlankBetween(top, tops[i + 1]));
+  const after = tops.find((top, i) => tops[i - 1]?.end >= end && isBlankBetween(tops[i - 1], top));
+  return { start: before?.start ?? 0, end: after?.end ?? text.length };
 }
 
 function applyChanges(text: string, changes: readonly Change[]): string {

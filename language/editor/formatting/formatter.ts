@@ -8,6 +8,7 @@ import type {
   DocumentRangeFormattingParams,
   TextEdit,
 } from 'vscode-languageserver';
+import { childrenOf } from '../../syntax/walk-tree.ts';
 import { type Change, formatChanges } from './format-text.ts';
 import { isLineProperty } from './spacing.ts';
 
@@ -34,7 +35,11 @@ export class SynclineFormatter implements Formatter {
 
   /** Formats the declaration or statement that ends with the typed brace. */
   private formatClosed(document: LangiumDocument, offset: number): TextEdit[] {
-    const closed = AstUtils.streamAllContents(document.parseResult.value).find(
+    const top = childrenOf(document.parseResult.value).find(
+      ({ $cstNode }) => $cstNode && $cstNode.offset < offset && offset <= $cstNode.end,
+    );
+    if (!top) return [];
+    const closed = AstUtils.streamAst(top).find(
       ({ $cstNode, $containerProperty }) => $cstNode?.end === offset && isLineProperty($containerProperty),
     )?.$cstNode;
     return closed ? editsWithin(document, lineStart(document, closed.range.start.line), closed.end) : [];
@@ -54,11 +59,8 @@ function formatParagraphAbove(document: LangiumDocument, line: number): TextEdit
 const lineStart = ({ textDocument }: LangiumDocument, line: number): number =>
   textDocument.offsetAt({ line, character: 0 });
 
-function editsWithin(document: LangiumDocument, from: number, to: number): TextEdit[] {
-  return editsOf(
-    document,
-    formatChanges(document).filter(({ start, end }) => start >= from && end <= to),
-  );
+function editsWithin(document: LangiumDocument, start: number, end: number): TextEdit[] {
+  return editsOf(document, formatChanges(document, { start, end }));
 }
 
 function editsOf({ textDocument }: LangiumDocument, changes: readonly Change[]): TextEdit[] {

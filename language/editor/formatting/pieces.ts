@@ -1,6 +1,8 @@
 /** The tokens and comments of a document, each with what decides the white space around it. */
-import { type AstNode, AstUtils, type CstNode, CstUtils, type LeafCstNode } from 'langium';
+import type { AstNode, CstNode, LeafCstNode } from 'langium';
 import { spellQuantity } from '../../../runtime/units/quantity.ts';
+import type { Span } from '../../semantics/span.ts';
+import { childrenOf, leavesOf } from '../../syntax/walk-tree.ts';
 import {
   canBeOneLine,
   isBlock,
@@ -36,7 +38,10 @@ export interface Piece {
   readonly continues: boolean;
 }
 
-export function piecesOf(root: AstNode): Piece[] {
+/** The pieces of the declarations and comments that lie in `part`. */
+export function piecesOf(root: AstNode, part: Span = { start: 0, end: Number.POSITIVE_INFINITY }): Piece[] {
+  const isInPart = (node: CstNode | undefined): boolean =>
+    node !== undefined && node.end > part.start && node.offset < part.end;
   const lines: Lines = { starts: new Set(), ends: new Set(), inline: new Set() };
   const visit = (node: AstNode, isInLine: boolean): void => {
     const { $containerProperty, $cstNode } = node;
@@ -46,12 +51,11 @@ export function piecesOf(root: AstNode): Piece[] {
     }
     const staysInLine = isInLine || isOnOneLine(node);
     if (staysInLine) lines.inline.add(node);
-    for (const inner of AstUtils.streamContents(node)) visit(inner, staysInLine);
+    for (const inner of childrenOf(node)) visit(inner, staysInLine);
   };
-  visit(root, false);
-  const { $cstNode: tree } = root;
-  const leaves = tree ? CstUtils.streamCst(tree).filter(isLeaf).toArray() : [];
-  return leaves.map((leaf) => (leaf.hidden ? commentPiece(leaf) : wordPiece(leaf, lines)));
+  for (const node of childrenOf(root)) if (isInPart(node.$cstNode)) visit(node, false);
+  const tops = root.$cstNode?.root.content.filter(isInPart) ?? [];
+  return tops.flatMap(leavesOf).map((leaf) => (leaf.hidden ? commentPiece(leaf) : wordPiece(leaf, lines)));
 }
 
 interface Lines {
@@ -68,8 +72,6 @@ function isOnOneLine({ $type, $cstNode }: AstNode): boolean {
   const { text } = $cstNode;
   return !/[\r\n]/.test(text) && text.slice(1, -1).trim() !== '';
 }
-
-const isLeaf = (node: CstNode): node is LeafCstNode => 'tokenType' in node && node.length > 0;
 
 function commentPiece({ text, offset, end }: LeafCstNode): Piece {
   const isLine = text.startsWith('//');
@@ -88,6 +90,9 @@ function commentPiece({ text, offset, end }: LeafCstNode): Piece {
   };
 }
 
+const OPENING: readonly string[] = ['(', '['];
+const CLOSING: readonly string[] = [')', ']'];
+
 function wordPiece(leaf: LeafCstNode, { starts, ends, inline }: Lines): Piece {
   const { text, offset, end, astNode, tokenType } = leaf;
   const type = astNode.$type;
@@ -97,8 +102,8 @@ function wordPiece(leaf: LeafCstNode, { starts, ends, inline }: Lines): Piece {
     text: isQuantity ? spellQuantity(text) : text,
     start: offset,
     end,
-    opens: bracketOf(text, type, block, '{', ['(', '[']),
-    closes: bracketOf(text, type, block, '}', [')', ']']),
+    opens: bracketOf(text, type, block, '{', OPENING),
+    closes: bracketOf(text, type, block, '}', CLOSING),
     tightBefore: isTightBefore(text, type),
     tightAfter: isTightAfter(text, type),
     startsLine: starts.has(offset),

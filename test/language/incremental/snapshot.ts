@@ -48,7 +48,7 @@ export function createEditor(): Editor {
 
 /** `places` are the offsets for hover, definition and similar requests. */
 export async function snapshot(
-  { syncline, shared, background }: Editor,
+  { syncline, background }: Editor,
   document: LangiumDocument,
   places: readonly number[],
 ): Promise<Record<string, unknown>> {
@@ -79,9 +79,6 @@ export async function snapshot(
     experiments: file.experiments.map(({ plan }) => plan),
     at,
     symbols: await lsp.DocumentSymbolProvider?.getSymbols(document, { textDocument }),
-    exported: shared.workspace.IndexManager.allElements(undefined, new Set([textDocument.uri]))
-      .map(({ name, path, selectionSegment }) => [name, path, selectionSegment?.range])
-      .toArray(),
     folds: await lsp.FoldingRangeProvider?.getFoldingRanges(document, { textDocument }),
     tokens: (await lsp.SemanticTokenProvider?.semanticHighlight(document, { textDocument }))?.data,
     hints: await lsp.InlayHintProvider?.getInlayHints(document, { textDocument, range }),

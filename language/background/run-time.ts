@@ -1,0 +1,43 @@
+/** Warns of long experiments whose estimate needs a schedule. Elaboration estimates all others (`semantics/check-experiment.ts`). */
+import type { Experiment } from '../../runtime/api/plan.ts';
+import { longRunWarning } from '../semantics/check-experiment.ts';
+import { type Estimated, estimateSeconds, NEEDS_SCHEDULE, quickEstimate } from '../semantics/estimate-time.ts';
+import { type BackgroundCheck, contentKey, portable } from './background-checks.ts';
+import type { PortableWork } from './portable-work.ts';
+
+/** s on one core; `null` if unknown. */
+export const ESTIMATE: PortableWork<Estimated, number | null> = {
+  name: 'estimate',
+  *run(experiment, catalog) {
+    yield;
+    // A fault of a plugin ends the work, and is reported.
+    const seconds = estimateSeconds(experiment, catalog, (fault) => {
+      throw fault;
+    });
+    return seconds ?? null;
+  },
+};
+
+/** The part of an experiment that its time depends on. */
+export const estimatedPart = ({ axes, columns, run, repeat, search }: Experiment): Estimated => ({
+  axes,
+  columns,
+  run,
+  repeat,
+  ...(search && { search }),
+});
+
+export const checkRunTime: BackgroundCheck = function* ({ experiments }, catalog) {
+  for (const { node, plan } of experiments) {
+    if (quickEstimate(plan, catalog) !== NEEDS_SCHEDULE) continue;
+    const { axes, columns, run, repeat, search = null } = plan;
+    yield portable({
+      key: contentKey('estimate', axes, columns, run, repeat, search),
+      sentence: node,
+      work: ESTIMATE,
+      input: estimatedPart(plan),
+      catalog,
+      issuesOf: (seconds) => longRunWarning(node, plan, seconds ?? undefined),
+    });
+  }
+};
