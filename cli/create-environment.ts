@@ -12,16 +12,13 @@ import type { Environment } from './environment.ts';
 import { readImported, readImportedBytes } from './read-imported.ts';
 
 /** What the command line and the library provide differently. */
-export type Surroundings = Pick<
-  Environment,
-  'stdout' | 'stderr' | 'input' | 'cwd' | 'colors' | 'interrupt' | 'catchSignals'
->;
+export type Caller = Pick<Environment, 'stdout' | 'stderr' | 'input' | 'cwd' | 'colors' | 'interrupt' | 'catchSignals'>;
 
 /** `folder` contains the bundles. */
-export function createEnvironment(surroundings: Surroundings, folder: string): Environment {
+export function createEnvironment(caller: Caller, folder: string): Environment {
   let override: Environment['override'] | undefined;
   return {
-    ...surroundings,
+    ...caller,
     repository: process.env.GITHUB_WORKSPACE,
     version: manifest.version,
     catalog: builtinCatalog,

@@ -48,7 +48,7 @@ export function commandLine(folder: string): void {
   // Nothing is left to do or to write then. By itself, Node would first free all memory object by object.
   process.once('beforeExit', () => process.exit());
 
-  const surroundings = {
+  const caller = {
     stdout,
     stderr,
     input: () => buffer(process.stdin),
@@ -59,7 +59,7 @@ export function commandLine(folder: string): void {
     runsHere: true,
   };
 
-  runCli(process.argv.slice(2), createEnvironment(surroundings, folder)).then((code) => {
+  runCli(process.argv.slice(2), createEnvironment(caller, folder)).then((code) => {
     process.exitCode = code === 130 ? stopped : code;
   });
 }

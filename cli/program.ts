@@ -30,24 +30,50 @@ import { parseIndex, parseJobs, parseSeed, parseSetting, parseShard, parseTasks 
 import { runShard } from './shards/run-shard.ts';
 import { withPlugins } from './with-plugins.ts';
 
+interface CommandHost {
+  /** Replaced by one with plugins before a command that needs them. */
+  environment: Environment;
+  readonly done: (code: ExitCode) => void;
+}
+
 /** `done` receives the exit code. */
 export function createProgram(bare: Environment, done: (code: ExitCode) => void): Command {
   const program = createRoot(bare).addOption(pluginOption());
-  /** Replaced by one with plugins before a command that needs them. */
-  let environment = bare;
+  const host: CommandHost = { environment: bare, done };
   program.hook('preAction', async (_, command) => {
     if (!USES_KINDS.has(command.name())) return;
     const named = [program, command].flatMap((one) => (one.opts().plugin as readonly string[] | undefined) ?? []);
-    environment = await withPlugins(bare, named, filesOf(command));
+    host.environment = await withPlugins(bare, named, filesOf(command));
   });
 
+  addRunCommands(program, host);
+  addQueryCommands(program, host);
+  for (const command of program.commands) if (USES_KINDS.has(command.name())) command.addOption(pluginOption());
+
+  addSetupCommands(program, host);
+  for (const command of program.commands) command.showHelpAfterError(`(see \`syncline help ${command.name()}\`)`);
+
+  program
+    .command('__complete', { hidden: true })
+    .argument('[WORDS...]')
+    .action(async (words: string[]) => {
+      const offered = await complete(words, program, host.environment);
+      host.environment.stdout.write(offered.map((word) => `${word}\n`).join(''));
+    });
+
+  return program;
+}
+
+/** Commands that check and run files, or print their results. */
+function addRunCommands(program: Command, host: CommandHost): void {
+  const { done } = host;
   program
     .command('check')
     .description('report errors and warnings of files without running them')
     .addArgument(filesArgument())
     .addOption(choice('--format <FORMAT>', 'how issues are printed', ['text', 'json', 'sarif', 'github']))
     .addHelpText('after', HELP.check)
-    .action(async (files, options) => done(await check(files, options, environment)));
+    .action(async (files, options) => done(await check(files, options, host.environment)));
 
   const runCommand = program
     .command('run')
@@ -55,7 +81,7 @@ export function createProgram(bare: Environment, done: (code: ExitCode) => void)
     .addArgument(fileArgument())
     .argument('[EXPERIMENT]', 'experiment to run; by default all of the file');
   addSweepOptions(runCommand)
-    .addOption(formatOption(formatNames(bare.catalog)))
+    .addOption(formatOption(formatNames(host.environment.catalog)))
     .addOption(allOption())
     .option('--out <DIR>', 'also write <experiment>.jsonl (records) and <experiment>.json (report) into DIR')
     .option('--force', 'let --out replace results of another file or of other settings')
@@ -66,7 +92,7 @@ export function createProgram(bare: Environment, done: (code: ExitCode) => void)
     .addHelpText('after', HELP.run)
     .action(async (file, experiment, options) => {
       const runPart = options.shard ? runShard : run;
-      done(await runPart(file, experiment, options, environment));
+      done(await runPart(file, experiment, options, host.environment));
     });
 
   program
@@ -75,9 +101,9 @@ export function createProgram(bare: Environment, done: (code: ExitCode) => void)
     .argument('<DIR...>', 'folders with shards, or their files')
     .option('--out <DIR>', 'folder for the results; by default the first input folder')
     .option('--force', 'let --out replace results of another file or of other settings')
-    .addOption(formatOption(formatNames(bare.catalog)))
+    .addOption(formatOption(formatNames(host.environment.catalog)))
     .addHelpText('after', HELP.merge)
-    .action(async (places, options) => done(await merge(places, options, environment)));
+    .action(async (places, options) => done(await merge(places, options, host.environment)));
 
   program
     .command('submit')
@@ -101,7 +127,7 @@ export function createProgram(bare: Environment, done: (code: ExitCode) => void)
     .addHelpText('after', HELP.submit)
     .action(async (file, experiment, options, command) => {
       const plugin = [program, command].flatMap((one) => one.opts().plugin ?? []);
-      done(await submit(file, experiment, { ...options, plugin }, environment));
+      done(await submit(file, experiment, { ...options, plugin }, host.environment));
     });
 
   program
@@ -109,11 +135,11 @@ export function createProgram(bare: Environment, done: (code: ExitCode) => void)
     .description('print stored results again, as a table with claims or in another format, without running anything')
     .argument('<RESULTS>', 'a .jsonl or .json file that `run` has written, or the folder of `--out`')
     .argument('[EXPERIMENT]', 'experiment to print; by default all')
-    .addOption(formatOption(formatNames(bare.catalog).filter((name) => name !== 'jsonl')))
+    .addOption(formatOption(formatNames(host.environment.catalog).filter((name) => name !== 'jsonl')))
     .addOption(allOption())
     .option('--from <FILE>', 'the .syncline file, for results of 0.1.0, which do not hold their experiment')
     .addHelpText('after', HELP.report)
-    .action(async (results, experiment, options) => done(await report(results, experiment, options, environment)));
+    .action(async (results, experiment, options) => done(await report(results, experiment, options, host.environment)));
 
   const testCommand = program
     .command('test')
@@ -123,14 +149,18 @@ export function createProgram(bare: Environment, done: (code: ExitCode) => void)
     .addOption(choice('--reporter <REPORTER>', 'how verdicts are printed', Object.keys(REPORTERS)))
     .addOption(elsewhere('--format <FORMAT>', '--reporter'))
     .addHelpText('after', HELP.test)
-    .action(async (files, options) => done(await test(files, options, environment)));
+    .action(async (files, options) => done(await test(files, options, host.environment)));
+}
 
+/** Commands that answer a question without running a file. */
+function addQueryCommands(program: Command, host: CommandHost): void {
+  const { done } = host;
   program
     .command('plan')
     .description('print the checked plan of a file as JSON, with resolved names, defaults and base units')
     .addArgument(fileArgument())
     .addHelpText('after', HELP.plan)
-    .action(async (file) => done(await plan(file, environment)));
+    .action(async (file) => done(await plan(file, host.environment)));
 
   program
     .command('schedule')
@@ -143,7 +173,7 @@ export function createProgram(bare: Environment, done: (code: ExitCode) => void)
     .addOption(choice('--format <FORMAT>', 'how it is printed', ['text', 'json', 'csv', ...POINT_FILE_FORMATS]))
     .option('--size <SIZE>', 'message size of the trace, such as 64 MiB; by default 1 MiB')
     .addHelpText('after', HELP.schedule)
-    .action(async (algorithm, options) => done(await schedule(algorithm, options, environment)));
+    .action(async (algorithm, options) => done(await schedule(algorithm, options, host.environment)));
 
   program
     .command('plan-training')
@@ -157,7 +187,7 @@ export function createProgram(bare: Environment, done: (code: ExitCode) => void)
     .addOption(choice('--format <FORMAT>', 'how it is printed', ['text', 'json', 'megatron', 'torchtitan']))
     .option('--write <FILE>', 'also write a .syncline file that compares the plans')
     .addHelpText('after', HELP.planTraining)
-    .action(async (model, options) => done(await planTraining(model, options, environment)));
+    .action(async (model, options) => done(await planTraining(model, options, host.environment)));
 
   program
     .command('diagnose')
@@ -174,7 +204,7 @@ export function createProgram(bare: Environment, done: (code: ExitCode) => void)
     .option('--calibrate', 'also find the parameters of a simulation that fits the log')
     .addOption(choice('--format <FORMAT>', 'how the answer is printed', ['text', 'markdown', 'json']))
     .addHelpText('after', HELP.diagnose)
-    .action(async (logs, options) => done(await diagnose(logs, options, environment)));
+    .action(async (logs, options) => done(await diagnose(logs, options, host.environment)));
 
   program
     .command('list')
@@ -182,7 +212,7 @@ export function createProgram(bare: Environment, done: (code: ExitCode) => void)
     .addArgument(new Argument('[CATEGORY]', 'topology, algorithm, problem, optimizer, metric, function, ...'))
     .addOption(choice('--format <FORMAT>', 'how the list is printed', ['table', 'json']))
     .addHelpText('after', HELP.list)
-    .action((category, options) => done(list(category, options, environment)));
+    .action((category, options) => done(list(category, options, host.environment)));
 
   program
     .command('describe')
@@ -190,10 +220,12 @@ export function createProgram(bare: Environment, done: (code: ExitCode) => void)
     .argument('<NAME>', 'a name, or CATEGORY/NAME where several categories have it')
     .addOption(choice('--format <FORMAT>', 'how the page is printed', ['text', 'markdown', 'json']))
     .addHelpText('after', HELP.describe)
-    .action((name, options) => done(describe(name, options, environment)));
+    .action((name, options) => done(describe(name, options, host.environment)));
+}
 
-  for (const command of program.commands) if (USES_KINDS.has(command.name())) command.addOption(pluginOption());
-
+/** Commands for new files, trust, the cache and other programs. */
+function addSetupCommands(program: Command, host: CommandHost): void {
+  const { done } = host;
   program
     .command('new')
     .description('create an experiment from a template, or a plugin package with a kind, tests and an example')
@@ -206,7 +238,7 @@ export function createProgram(bare: Environment, done: (code: ExitCode) => void)
     )
     .argument('[NAME]', 'name of the file (by default that of the template) or of the kind, in camel case')
     .addHelpText('after', HELP.new)
-    .action((what, from, name) => done(begin(what, from, name, environment)));
+    .action((what, from, name) => done(begin(what, from, name, host.environment)));
 
   program
     .command('trust')
@@ -215,14 +247,14 @@ export function createProgram(bare: Environment, done: (code: ExitCode) => void)
     .option('--revoke', 'stop trusting the folder')
     .option('--list', 'print the trusted folders')
     .addHelpText('after', HELP.trust)
-    .action((folder, options) => done(trust(folder, options, environment)));
+    .action((folder, options) => done(trust(folder, options, host.environment)));
 
   program
     .command('cache')
     .description('show the folder and the size of the cache of results')
     .option('--clear', 'delete all cached results')
     .addHelpText('after', HELP.cache)
-    .action((options) => done(cache(options, environment)));
+    .action((options) => done(cache(options, host.environment)));
 
   program
     .command('mcp')
@@ -232,7 +264,7 @@ export function createProgram(bare: Environment, done: (code: ExitCode) => void)
     .addHelpText('after', HELP.mcp)
     .action(async (folders, _, command) => {
       const plugin = [program, command].flatMap((one) => one.opts().plugin ?? []);
-      done(await mcp(folders, { plugin }, environment));
+      done(await mcp(folders, { plugin }, host.environment));
     });
 
   program
@@ -240,19 +272,7 @@ export function createProgram(bare: Environment, done: (code: ExitCode) => void)
     .description('print a shell script that completes commands, files and names with Tab')
     .addArgument(new Argument('<SHELL>', 'your shell').choices(Object.keys(COMPLETION_SCRIPTS)))
     .addHelpText('after', HELP.completion)
-    .action((shell: string) => void environment.stdout.write(COMPLETION_SCRIPTS[shell]));
-
-  for (const command of program.commands) command.showHelpAfterError(`(see \`syncline help ${command.name()}\`)`);
-
-  program
-    .command('__complete', { hidden: true })
-    .argument('[WORDS...]')
-    .action(async (words: string[]) => {
-      const offered = await complete(words, program, environment);
-      environment.stdout.write(offered.map((word) => `${word}\n`).join(''));
-    });
-
-  return program;
+    .action((shell: string) => void host.environment.stdout.write(COMPLETION_SCRIPTS[shell]));
 }
 
 function createRoot({ version, stdout, stderr, colors }: Environment): Command {

@@ -41,14 +41,14 @@ export async function withRunner<T>(
   const { catalog } = environment;
   environment.catchSignals?.();
   const output = showPluginOutput(environment.stderr);
-  const apart = createRunner({ ...environment, onOutput: output.add });
+  const inOwnProcess = createRunner({ ...environment, onOutput: output.add });
   const engine = path.join(path.dirname(environment.runnerPath), 'engine.cjs');
   const runner = environment.runsHere
-    ? runHereIfShort(apart, {
+    ? runHereIfShort(inOwnProcess, {
         limitOf: (experiment, jobs) => limitOf(experiment, catalog, jobs),
         openStore: (request) => openStore(request, idOfCode(engine)),
       })
-    : apart;
+    : inOwnProcess;
   try {
     return await use(runner);
   } finally {

@@ -28,16 +28,16 @@ const CLOCK: Clock = { now: () => performance.now(), later: (work, wait) => void
 export function createIdleScheduler({ now, later }: Clock = CLOCK): IdleScheduler {
   let quietFrom = 0;
   const idle: Idle = (slice) => {
-    const look = (): void => {
+    const whenQuiet = (): void => {
       const left = quietFrom - now();
       if (left > 0) {
-        later(look, left);
+        later(whenQuiet, left);
         return;
       }
       const end = now() + SLICE;
       slice(() => now() < end);
     };
-    later(look, Math.max(REST, quietFrom - now()));
+    later(whenQuiet, Math.max(REST, quietFrom - now()));
   };
   return {
     idle,

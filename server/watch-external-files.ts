@@ -31,12 +31,12 @@ export function watchExternalFiles({ workspace }: LangiumSharedServices, onChang
   /** `watchFile` takes a file as it first finds it, and does not report what was written since the document read it. */
   const reportEarlyChange = (uri: string): void => {
     const begun = Date.now();
-    const look = (): void =>
+    const poll = (): void =>
       stat(fileURLToPath(uri), (error, found) => {
         const isRecent = !error && found.mtimeMs > begun - LONGEST_START;
         if (isRecent && watched.has(uri)) onChange({ uri, type: FileChangeType.Changed });
       });
-    setTimeout(look, INTERVAL).unref();
+    setTimeout(poll, INTERVAL).unref();
   };
 
   DocumentBuilder.onBuildPhase(DocumentState.Validated, () => {

@@ -91,7 +91,7 @@ export function createWorkspacePlugins(given: WorkspacePluginsOptions): Workspac
     const set = createPluginSet({
       base,
       host: isTrusted(config) ? hostNow() : undefined,
-      entries: entriesOf(config),
+      entries: entriesOf(config, options, folders),
       hint: options.trusted === undefined ? TRUST_FOLDER : TRUST_WORKSPACE,
       onChange: () => {
         publisher.publish([...groups.values()]);
@@ -103,19 +103,6 @@ export function createWorkspacePlugins(given: WorkspacePluginsOptions): Workspac
     publisher.publish([...groups.values()]);
     return group;
   };
-
-  const entriesOf = (config: PluginConfig | undefined): PluginEntry[] => [
-    ...options.contributed.map(({ extension, module, from, kinds }) => ({
-      ref: { module, from },
-      namedBy: `the extension ${extension}`,
-      ...(kinds && { kinds }),
-    })),
-    ...options.modules.map((module) => ({
-      ref: { module, from: pathToFileURL(`${folders[0] ?? process.cwd()}${path.sep}`).href },
-      namedBy: 'the setting syncline.plugins',
-    })),
-    ...(config?.plugins ?? []).map(({ ref }) => ({ ref, namedBy: path.basename(config?.path ?? '') })),
-  ];
 
   /** A deleted folder has no events for its files. */
   const isOfConfig = ({ uri, type }: FileEvent): boolean => {
@@ -157,6 +144,24 @@ export function createWorkspacePlugins(given: WorkspacePluginsOptions): Workspac
     },
   };
 }
+
+/** The plugins of extensions, of the settings and of the configuration. */
+const entriesOf = (
+  config: PluginConfig | undefined,
+  options: PluginOptions,
+  folders: readonly string[],
+): PluginEntry[] => [
+  ...options.contributed.map(({ extension, module, from, kinds }) => ({
+    ref: { module, from },
+    namedBy: `the extension ${extension}`,
+    ...(kinds && { kinds }),
+  })),
+  ...options.modules.map((module) => ({
+    ref: { module, from: pathToFileURL(`${folders[0] ?? process.cwd()}${path.sep}`).href },
+    namedBy: 'the setting syncline.plugins',
+  })),
+  ...(config?.plugins ?? []).map(({ ref }) => ({ ref, namedBy: path.basename(config?.path ?? '') })),
+];
 
 /** `undefined` for virtual workspaces, which cannot have plugins. */
 function filePath(uri: string): string | undefined {

@@ -67,8 +67,8 @@ export async function run(
   const prepared = prepareRuns(planned, experiments, { ...sweep, isChanged, reducedAxes }, environment.catalog);
   const onRecord = format === 'jsonl' ? (record: RunRecord) => stdout.write(encodeRecord(record)) : undefined;
   // Only runs in another process use the store of finished points.
-  const surroundings = earlier.length > 0 ? { ...environment, runsHere: false } : environment;
-  return withRunner(surroundings, async (runner) => {
+  const ofRunner = earlier.length > 0 ? { ...environment, runsHere: false } : environment;
+  return withRunner(ofRunner, async (runner) => {
     let code: ExitCode = 0;
     // Exporters that combine all experiments in one text are called at the end.
     const waiting: RunOutcome[] = [];

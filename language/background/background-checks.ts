@@ -183,6 +183,34 @@ function textOf(data: object | string | number | null): string {
   return text;
 }
 
+/** Returns a function that lists the tasks of all checks for a linked document, in steps. */
+function createTaskLists(
+  checks: readonly BackgroundCheck[],
+  catalogs: Catalogs,
+  delegate: Delegate | undefined,
+): (document: LangiumDocument) => Generator<void, readonly BackgroundTask[], void> {
+  /** Cached, because it is needed several times after each change. */
+  const tasks = new WeakMap<ElaboratedFile, readonly BackgroundTask[]>();
+
+  return function* (document) {
+    const catalog = catalogs(document);
+    const file = elaborated(document, catalog);
+    const known = tasks.get(file);
+    if (known) return known;
+    const found: BackgroundTask[] = [];
+    for (const check of checks) {
+      for (const one of unlessBroken(check, document, file, catalog)) {
+        // A plugin that was edited can replace a kind by one with the same name.
+        if (one)
+          found.push({ ...one, key: `${numberOf(catalog)} ${one.key}`, work: () => delegated(one, catalog, delegate) });
+        yield;
+      }
+    }
+    tasks.set(file, found);
+    return found;
+  };
+}
+
 export interface BackgroundChecks {
   /** Lists the tasks of a linked document in steps, so that the other functions need no time for it. */
   listTasks(document: LangiumDocument): Generator<void, unknown, void>;
@@ -221,26 +249,7 @@ export function createBackgroundChecks(
     for (const resolve of all) resolve();
   };
 
-  /** Cached, because it is needed several times after each change. */
-  const tasks = new WeakMap<ElaboratedFile, readonly BackgroundTask[]>();
-
-  function* listTasks(document: LangiumDocument): Generator<void, readonly BackgroundTask[], void> {
-    const catalog = catalogs(document);
-    const file = elaborated(document, catalog);
-    const known = tasks.get(file);
-    if (known) return known;
-    const found: BackgroundTask[] = [];
-    for (const check of checks) {
-      for (const one of unlessBroken(check, document, file, catalog)) {
-        // A plugin that was edited can replace a kind by one with the same name.
-        if (one)
-          found.push({ ...one, key: `${numberOf(catalog)} ${one.key}`, work: () => delegated(one, catalog, delegate) });
-        yield;
-      }
-    }
-    tasks.set(file, found);
-    return found;
-  }
+  const listTasks = createTaskLists(checks, catalogs, delegate);
   const tasksOf = (document: LangiumDocument): readonly BackgroundTask[] => finished(listTasks(document));
 
   /** Publishes all diagnostics again, unless a newer version of the text will do so. */
@@ -271,11 +280,11 @@ export function createBackgroundChecks(
   DocumentBuilder.onDocumentPhase(DocumentState.Validated, (document) => {
     const uri = document.uri.toString();
     const wanted = tasksOf(document);
-    const isAllSaid = wanted.every(({ key }) => queue.known(key));
+    const isComplete = wanted.every(({ key }) => queue.known(key));
     const tree = document.parseResult;
     pending.add(uri);
     queue.want(uri, wanted, () => {
-      if (isAllSaid) settle(uri);
+      if (isComplete) settle(uri);
       else void publish(document, tree).finally(() => settle(uri));
     });
   });

@@ -51,8 +51,7 @@ export function createWorkQueue<T>(idle: Idle, failed: (error: unknown) => void)
   const owners = new Map<string, Wanted<T>>();
   let running: { readonly key: string; readonly steps: Steps<T>; isWaiting?: boolean } | undefined;
   let isScheduled = false;
-  /** Number of results above which those without an owner are evicted. */
-  let limit = 2 * KEPT;
+  const forgetOld = createEviction(results, owners);
 
   const schedule = (): void => {
     if (isScheduled) return;
@@ -128,14 +127,6 @@ export function createWorkQueue<T>(idle: Idle, failed: (error: unknown) => void)
     forgetOld();
   };
 
-  const forgetOld = (): void => {
-    if (results.size <= limit) return;
-    const wanted = new Set([...owners.values()].flatMap(({ works }) => [...works.keys()]));
-    const unwanted = [...results.keys()].filter((key) => !wanted.has(key));
-    for (const key of unwanted.slice(0, Math.max(0, unwanted.length - KEPT))) results.delete(key);
-    limit = results.size + KEPT;
-  };
-
   return {
     known: (key) => results.get(key),
     want(owner, works, done) {
@@ -147,5 +138,18 @@ export function createWorkQueue<T>(idle: Idle, failed: (error: unknown) => void)
       else schedule();
     },
     forget: (owner) => void owners.delete(owner),
+  };
+}
+
+/** Returns a function that deletes the oldest results without an owner, if there are many. */
+function createEviction<T>(results: Map<string, Known<T>>, owners: ReadonlyMap<string, Wanted<T>>): () => void {
+  /** Number of results above which some are evicted. */
+  let limit = 2 * KEPT;
+  return () => {
+    if (results.size <= limit) return;
+    const wanted = new Set([...owners.values()].flatMap(({ works }) => [...works.keys()]));
+    const unwanted = [...results.keys()].filter((key) => !wanted.has(key));
+    for (const key of unwanted.slice(0, Math.max(0, unwanted.length - KEPT))) results.delete(key);
+    limit = results.size + KEPT;
   };
 }

@@ -14,7 +14,7 @@ interface Kept {
   readonly read: readonly unknown[];
   readonly found: ElaboratedDeclaration;
   /** Set if there are issues. */
-  readonly surroundings: string | undefined;
+  readonly lineAndNames: string | undefined;
 }
 
 const kept = new WeakMap<AstNode, Kept>();
@@ -22,21 +22,21 @@ const kept = new WeakMap<AstNode, Kept>();
 /** `read` are the data files of this file and of its imports; a changed file is a new object. */
 export function memoryOf(model: Model, read: readonly unknown[]): Memory {
   const names = namesOf(model);
-  const surroundingsOf = (declaration: Declaration) => `${declaration.$cstNode?.range.start.line} ${names}`;
+  const lineAndNamesOf = (declaration: Declaration) => `${declaration.$cstNode?.range.start.line} ${names}`;
   return {
     known: (declaration) => {
       const before = kept.get(declaration);
       if (!before || before.dependencies !== linkedDependencies(declaration)) return undefined;
       if (before.read.length !== read.length || before.read.some((one, i) => one !== read[i])) return undefined;
-      const fits = before.surroundings === undefined || before.surroundings === surroundingsOf(declaration);
+      const fits = before.lineAndNames === undefined || before.lineAndNames === lineAndNamesOf(declaration);
       return fits ? before.found : undefined;
     },
     remember: (declaration, found) => {
       const dependencies = linkedDependencies(declaration);
       const isBroken = found.issues.some(({ severity }) => severity === 'error');
       if (!dependencies || isBroken) return;
-      const surroundings = found.issues.length > 0 ? surroundingsOf(declaration) : undefined;
-      kept.set(declaration, { dependencies, read, found, surroundings });
+      const lineAndNames = found.issues.length > 0 ? lineAndNamesOf(declaration) : undefined;
+      kept.set(declaration, { dependencies, read, found, lineAndNames });
     },
   };
 }

@@ -225,24 +225,24 @@ export class ImportAwareDocumentBuilder extends DefaultDocumentBuilder {
     if (uris.length === 0) return Promise.resolve();
     return new Promise((resolve, reject) => {
       const end = (answer: () => void): void => {
-        this.waiting.delete(look);
+        this.waiting.delete(recheck);
         cancelled.dispose();
         answer();
       };
-      const look = (hasFailed: boolean): void => {
+      const recheck = (hasFailed: boolean): void => {
         const left = missing();
         if (left.length === 0) end(resolve);
         else if (hasFailed || left === 'never') end(() => reject(OperationCancelled));
       };
       const cancelled = token.onCancellationRequested(() => end(() => reject(OperationCancelled)));
-      this.waiting.add(look);
+      this.waiting.add(recheck);
       if (token.isCancellationRequested || uris === 'never') end(() => reject(OperationCancelled));
       else for (const uri of uris) this.onWait(uri);
     });
   }
 
   private tellWaiting(hasFailed = false): void {
-    for (const look of [...this.waiting]) look(hasFailed);
+    for (const recheck of [...this.waiting]) recheck(hasFailed);
   }
 
   protected override shouldRelink(document: LangiumDocument, changedUris: Set<string>): boolean {

@@ -130,7 +130,7 @@ export function createTimes(
 ): Times {
   const { scopeAt } = beforeRun(experiment);
   const known: KnownFacts = new Map();
-  const told = <T>(ask: () => T): T | undefined => {
+  const unlessUnknown = <T>(ask: () => T): T | undefined => {
     try {
       return ask();
     } catch (error) {
@@ -141,7 +141,7 @@ export function createTimes(
   };
   return {
     secondsAt: (point) =>
-      told(() => {
+      unlessUnknown(() => {
         const scope = scopeAt(point);
         if (run.sentence === 'pretrain')
           return PER_RUN + PER_RANK_OF_STEP * (shapeOf(run.topology, scope, catalog)?.nRanks ?? 0);
@@ -156,7 +156,7 @@ export function createTimes(
         );
       }),
     builtAt: (point) =>
-      told(() => {
+      unlessUnknown(() => {
         if (run.sentence === 'train' || run.sentence === 'pretrain') return undefined;
         const scope = scopeAt(point);
         const size = run.sentence === 'allreduce' ? Number(evaluate(run.size, scope)) : 0;

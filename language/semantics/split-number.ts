@@ -46,10 +46,10 @@ export function warnOfSplitNumbers(list: ast.List, context: Context): void {
   if (!isMixed) return;
   for (const split of splits) {
     if (!/^0,|,[0-9]{3}(?![0-9])/.test(split.text)) continue;
-    const apart = split.parts.map(sourceText).join(', ');
-    const message = `${code(split.text)} is ${split.parts.length} values, ${apart}`;
+    const listed = split.parts.map(sourceText).join(', ');
+    const message = `${code(split.text)} is ${split.parts.length} values, ${listed}`;
     const hint = `one number is written ${code(split.whole)}, several have a blank after the comma`;
-    const fixes = [replaceBy(split.whole), replaceBy(apart)];
+    const fixes = [replaceBy(split.whole), replaceBy(listed)];
     context.report({ ...warning('number/split', message, hint), fixes, spot: spotOf(split) });
   }
 }

@@ -13,8 +13,8 @@ import { type Frame, type Machine, spend } from './machine.ts';
 export type Compiled = (frame: Frame) => unknown;
 export type CompiledNumber = (frame: Frame) => number;
 
-/** Names such as `n` and functions such as `neighbors` that bodies of a category can use. */
-export interface Surroundings {
+/** What a body needs while it runs: the count of its statements, functions such as `neighbors`, and kinds. */
+export interface BodyRuntime {
   readonly machine: Machine;
   readonly functions: Readonly<Record<string, (...args: never[]) => unknown>>;
   kindOf(kind: KindExpr): AnyDescriptor;
@@ -36,12 +36,12 @@ export function slotOf(slots: Slots, name: string): number {
   return slot;
 }
 
-export function compileNumber(expr: Expr, slots: Slots, around: Surroundings): CompiledNumber {
-  return compile(expr, slots, around) as CompiledNumber;
+export function compileNumber(expr: Expr, slots: Slots, runtime: BodyRuntime): CompiledNumber {
+  return compile(expr, slots, runtime) as CompiledNumber;
 }
 
-export function compile(expr: Expr, slots: Slots, around: Surroundings): Compiled {
-  const inner = (part: Expr) => compile(part, slots, around);
+export function compile(expr: Expr, slots: Slots, runtime: BodyRuntime): Compiled {
+  const inner = (part: Expr) => compile(part, slots, runtime);
   switch (expr.op) {
     case 'literal': {
       const { value } = expr;
@@ -56,7 +56,7 @@ export function compile(expr: Expr, slots: Slots, around: Surroundings): Compile
       return (frame) => items.map((item) => item(frame));
     }
     case 'kind':
-      return compileKind(expr, slots, around);
+      return compileKind(expr, slots, runtime);
     case 'unary': {
       const value = inner(expr.value);
       if (expr.operator === 'not') return (frame) => !value(frame);
@@ -65,7 +65,7 @@ export function compile(expr: Expr, slots: Slots, around: Surroundings): Compile
     case 'binary':
       return compileBinary(expr.operator, inner(expr.left), inner(expr.right));
     case 'call':
-      return compileCall(expr.fn, expr.args.map(inner), around);
+      return compileCall(expr.fn, expr.args.map(inner), runtime);
     case 'index': {
       const target = inner(expr.target);
       const indices = expr.indices.map(inner);
@@ -73,9 +73,9 @@ export function compile(expr: Expr, slots: Slots, around: Surroundings): Compile
         indices.reduce((list, index) => itemAt(list as Value, index(frame) as Value), target(frame) as Value);
     }
     case 'span':
-      return compileSpan(expr, slots, around);
+      return compileSpan(expr, slots, runtime);
     case 'comprehension':
-      return compileComprehension(expr, slots, around);
+      return compileComprehension(expr, slots, runtime);
     case 'if': {
       const condition = inner(expr.condition);
       const whenTrue = inner(expr.whenTrue);
@@ -86,7 +86,7 @@ export function compile(expr: Expr, slots: Slots, around: Surroundings): Compile
       const args = expr.args.map(inner);
       const own: Slots = { of: new Map(), count: slots.count };
       const places = expr.params.map((name) => slotOf(own, name));
-      const body = compile(expr.body, own, around);
+      const body = compile(expr.body, own, runtime);
       return (frame) => {
         const values = args.map((arg) => arg(frame));
         for (let i = 0; i < places.length; i++) frame[places[i]] = values[i];
@@ -149,7 +149,7 @@ function exclusiveOr(x: unknown, y: unknown): unknown {
 
 const isSmall = (x: number): boolean => x >= 0 && (x | 0) === x;
 
-function compileCall(name: string, args: readonly Compiled[], { functions }: Surroundings): Compiled {
+function compileCall(name: string, args: readonly Compiled[], { functions }: BodyRuntime): Compiled {
   const own = Object.hasOwn(functions, name) ? (functions[name] as (...args: unknown[]) => unknown) : undefined;
   if (own) return (frame) => own(...args.map((arg) => arg(frame)));
   const fn = FUNCTIONS.find((known) => known.name === name);
@@ -162,9 +162,9 @@ function compileCall(name: string, args: readonly Compiled[], { functions }: Sur
   return (frame) => apply(...args.map((arg) => arg(frame) as number));
 }
 
-function compileKind(expr: KindExpr, slots: Slots, around: Surroundings): Compiled {
-  const args = Object.entries(expr.args).map(([name, arg]) => [name, compile(arg, slots, around)] as const);
-  const descriptor = around.kindOf(expr);
+function compileKind(expr: KindExpr, slots: Slots, runtime: BodyRuntime): Compiled {
+  const args = Object.entries(expr.args).map(([name, arg]) => [name, compile(arg, slots, runtime)] as const);
+  const descriptor = runtime.kindOf(expr);
   return (frame): BoundKind => ({
     descriptor,
     values: Object.fromEntries(args.map(([name, arg]) => [name, arg(frame) as BoundValue])),
@@ -172,20 +172,20 @@ function compileKind(expr: KindExpr, slots: Slots, around: Surroundings): Compil
   });
 }
 
-function compileSpan(expr: Extract<Expr, { op: 'span' }>, slots: Slots, around: Surroundings): Compiled {
-  const bounds = compileBounds(expr, slots, around);
+function compileSpan(expr: Extract<Expr, { op: 'span' }>, slots: Slots, runtime: BodyRuntime): Compiled {
+  const bounds = compileBounds(expr, slots, runtime);
   return (frame) => {
     const { start, step, length } = bounds(frame);
-    spend(around.machine, length);
+    spend(runtime.machine, length);
     return Array.from({ length }, (_, i) => start + i * step);
   };
 }
 
 /** The bounds of a range. Loops over a range need no list. */
-export function compileBounds(expr: Extract<Expr, { op: 'span' }>, slots: Slots, around: Surroundings) {
-  const from = compileNumber(expr.from, slots, around);
-  const to = compileNumber(expr.to, slots, around);
-  const by = expr.by ? compileNumber(expr.by, slots, around) : () => 1;
+export function compileBounds(expr: Extract<Expr, { op: 'span' }>, slots: Slots, runtime: BodyRuntime) {
+  const from = compileNumber(expr.from, slots, runtime);
+  const to = compileNumber(expr.to, slots, runtime);
+  const by = expr.by ? compileNumber(expr.by, slots, runtime) : () => 1;
   return (frame: Frame) => {
     const start = from(frame);
     const step = by(frame);
@@ -196,14 +196,14 @@ export function compileBounds(expr: Extract<Expr, { op: 'span' }>, slots: Slots,
 function compileComprehension(
   { item, bindings, filter }: Extract<Expr, { op: 'comprehension' }>,
   slots: Slots,
-  around: Surroundings,
+  runtime: BodyRuntime,
 ): Compiled {
   const loops = bindings.map(({ name, values }) => {
-    const list = compile(values, slots, around);
+    const list = compile(values, slots, runtime);
     return { list, slot: slotOf(slots, name) };
   });
-  const keep = filter ? compile(filter, slots, around) : undefined;
-  const value = compile(item, slots, around);
+  const keep = filter ? compile(filter, slots, runtime) : undefined;
+  const value = compile(item, slots, runtime);
   const visit = (frame: Frame, depth: number, items: unknown[]): void => {
     if (depth === loops.length) {
       if (!keep || keep(frame)) items.push(value(frame));
@@ -211,7 +211,7 @@ function compileComprehension(
     }
     const { list, slot } = loops[depth];
     for (const one of list(frame) as readonly unknown[]) {
-      spend(around.machine);
+      spend(runtime.machine);
       frame[slot] = one;
       visit(frame, depth + 1, items);
     }

@@ -1,6 +1,6 @@
 /** Compiles the statements that all categories share to closures. Statements of a single category are passed to `own`. */
 import type { BodyBinding, BodyStatement } from '../api/body.ts';
-import { type Compiled, compile, compileBounds, type Slots, type Surroundings, slotOf } from './compile-expr.ts';
+import { type BodyRuntime, type Compiled, compile, compileBounds, type Slots, slotOf } from './compile-expr.ts';
 import { BodyError, type Frame, type Run, spend } from './machine.ts';
 
 /** Compiles a statement that only one category has. */
@@ -9,11 +9,11 @@ export type CompileOwn = (statement: BodyStatement, inner: (body: readonly BodyS
 export function compileStatements(
   statements: readonly BodyStatement[],
   slots: Slots,
-  around: Surroundings,
+  runtime: BodyRuntime,
   own: CompileOwn,
 ): Run {
-  const { machine } = around;
-  const inner = (body: readonly BodyStatement[]) => compileStatements(body, slots, around, own);
+  const { machine } = runtime;
+  const inner = (body: readonly BodyStatement[]) => compileStatements(body, slots, runtime, own);
   const runs = statements.map((statement): Run => {
     const run = compileStatement(statement);
     const { at } = statement;
@@ -30,7 +30,7 @@ export function compileStatements(
   function compileStatement(statement: BodyStatement): Run {
     switch (statement.do) {
       case 'let': {
-        const value = compile(statement.value, slots, around);
+        const value = compile(statement.value, slots, runtime);
         const slot = slotOf(slots, statement.name);
         // A copy, so that later assignments do not change other variables.
         return (frame) => {
@@ -38,17 +38,17 @@ export function compileStatements(
         };
       }
       case 'assign':
-        return compileAssignment(statement, slots, around);
+        return compileAssignment(statement, slots, runtime);
       case 'for':
-        return compileLoop(statement.bindings, inner(statement.body), slots, around);
+        return compileLoop(statement.bindings, inner(statement.body), slots, runtime);
       case 'if': {
-        const condition = compile(statement.condition, slots, around);
+        const condition = compile(statement.condition, slots, runtime);
         const whenTrue = inner(statement.whenTrue);
         const whenFalse = inner(statement.whenFalse);
         return (frame) => (condition(frame) ? whenTrue : whenFalse)(frame);
       }
       case 'require': {
-        const condition = compile(statement.condition, slots, around);
+        const condition = compile(statement.condition, slots, runtime);
         const { at, message } = statement;
         return (frame) => {
           if (!condition(frame)) throw new BodyError('body/require', at, message);
@@ -64,13 +64,13 @@ export function compileStatements(
 export function compileRounds(
   statements: readonly BodyStatement[],
   slots: Slots,
-  around: Surroundings,
+  runtime: BodyRuntime,
   own: CompileOwn,
 ): readonly ((frame: Frame) => Iterator<void>)[] {
-  const { machine } = around;
+  const { machine } = runtime;
   return statements.map((statement) => {
     if (statement.do !== 'for') {
-      const run = compileStatements([statement], slots, around, own);
+      const run = compileStatements([statement], slots, runtime, own);
       return (frame) => ({
         next: () => {
           run(frame);
@@ -79,10 +79,10 @@ export function compileRounds(
       });
     }
     const [{ name, values }, ...inner] = statement.bindings;
-    const list = compile(values, slots, around);
+    const list = compile(values, slots, runtime);
     const slot = slotOf(slots, name);
-    const body = compileStatements(statement.body, slots, around, own);
-    const round = compileLoop(inner, body, slots, around);
+    const body = compileStatements(statement.body, slots, runtime, own);
+    const round = compileLoop(inner, body, slots, runtime);
     return function* (frame) {
       machine.at = statement.at;
       for (const value of list(frame) as readonly unknown[]) {
@@ -100,16 +100,16 @@ const copied = (value: unknown): unknown => (Array.isArray(value) ? value.map(co
 function compileAssignment(
   { name, indices, value, at }: Extract<BodyStatement, { do: 'assign' }>,
   slots: Slots,
-  around: Surroundings,
+  runtime: BodyRuntime,
 ): Run {
-  const set = compile(value, slots, around);
+  const set = compile(value, slots, runtime);
   const slot = slotOf(slots, name);
   if (indices.length === 0) {
     return (frame) => {
       frame[slot] = copied(set(frame));
     };
   }
-  const places = indices.map((index) => compile(index, slots, around));
+  const places = indices.map((index) => compile(index, slots, runtime));
   return (frame) => {
     let list = frame[slot] as unknown[];
     places.forEach((place, depth) => {
@@ -125,9 +125,9 @@ function compileAssignment(
 }
 
 /** Later bindings vary faster and may read earlier ones. */
-export function compileLoop(bindings: readonly BodyBinding[], body: Run, slots: Slots, around: Surroundings): Run {
+export function compileLoop(bindings: readonly BodyBinding[], body: Run, slots: Slots, runtime: BodyRuntime): Run {
   return bindings.reduceRight<Run>((run, { name, values }) => {
-    const each = compileEach(values, slots, around);
+    const each = compileEach(values, slots, runtime);
     const slot = slotOf(slots, name);
     return (frame) =>
       each(frame, (value) => {
@@ -139,10 +139,10 @@ export function compileLoop(bindings: readonly BodyBinding[], body: Run, slots: 
 
 type Each = (frame: Frame, visit: (value: unknown) => void) => void;
 
-function compileEach(values: BodyBinding['values'], slots: Slots, around: Surroundings): Each {
-  const { machine } = around;
+function compileEach(values: BodyBinding['values'], slots: Slots, runtime: BodyRuntime): Each {
+  const { machine } = runtime;
   if (values.op === 'span') {
-    const bounds = compileBounds(values, slots, around);
+    const bounds = compileBounds(values, slots, runtime);
     return (frame, visit) => {
       const { start, step, length } = bounds(frame);
       for (let i = 0; i < length; i++) {
@@ -151,7 +151,7 @@ function compileEach(values: BodyBinding['values'], slots: Slots, around: Surrou
       }
     };
   }
-  const list: Compiled = compile(values, slots, around);
+  const list: Compiled = compile(values, slots, runtime);
   return (frame, visit) => {
     for (const value of list(frame) as readonly unknown[]) {
       spend(machine);

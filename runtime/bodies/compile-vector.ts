@@ -6,7 +6,7 @@ import type { Expr } from '../api/expr.ts';
 import { arithmetic, EvaluationError } from '../expr/evaluate.ts';
 import { FUNCTIONS } from '../expr/functions.ts';
 import { withParts } from '../expr/walk.ts';
-import { type CompiledNumber, compileNumber, type Slots, type Surroundings, slotOf } from './compile-expr.ts';
+import { type BodyRuntime, type CompiledNumber, compileNumber, type Slots, slotOf } from './compile-expr.ts';
 import type { Frame, Run } from './machine.ts';
 import { LIST_FUNCTIONS_OF_VECTORS, VECTOR_FUNCTIONS } from './vector-names.ts';
 
@@ -15,7 +15,7 @@ type Component = (frame: Frame, i: number) => number;
 
 export interface VectorScope {
   readonly slots: Slots;
-  readonly around: Surroundings;
+  readonly runtime: BodyRuntime;
   readonly isVector: (name: string) => boolean;
   readonly dimension: number;
 }
@@ -44,7 +44,7 @@ export function isVectorExpr(expr: Expr, isVector: (name: string) => boolean): b
 export function compileScalar(expr: Expr, scope: VectorScope): CompiledNumber {
   const folds: Run[] = [];
   const plain = withoutFolds(expr, scope, folds);
-  const value = compileNumber(plain, scope.slots, scope.around);
+  const value = compileNumber(plain, scope.slots, scope.runtime);
   if (folds.length === 0) return value;
   return (frame) => {
     for (const fold of folds) fold(frame);
@@ -98,7 +98,7 @@ function unfolded({ params, args, body }: Extract<Expr, { op: 'apply' }>): Expr 
 function compileComponent(expr: Expr, scope: VectorScope): Component {
   const inner = (part: Expr) => compileComponent(part, scope);
   if (!isVectorExpr(expr, scope.isVector)) {
-    const value = compileNumber(expr, scope.slots, scope.around);
+    const value = compileNumber(expr, scope.slots, scope.runtime);
     return (frame) => value(frame);
   }
   switch (expr.op) {
@@ -113,7 +113,7 @@ function compileComponent(expr: Expr, scope: VectorScope): Component {
     case 'binary':
       return compileArithmetic(expr, inner(expr.left), inner(expr.right));
     case 'if': {
-      const condition = compileNumber(expr.condition, scope.slots, scope.around) as (frame: Frame) => unknown;
+      const condition = compileNumber(expr.condition, scope.slots, scope.runtime) as (frame: Frame) => unknown;
       const whenTrue = inner(expr.whenTrue);
       const whenFalse = inner(expr.whenFalse);
       return (frame, i) => (condition(frame) ? whenTrue(frame, i) : whenFalse(frame, i));

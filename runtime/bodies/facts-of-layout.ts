@@ -5,8 +5,9 @@
 import type { Finding } from '../api/issue.ts';
 import type { Network, NetworkPart, NetworkShape } from '../api/network.ts';
 import { unreachable } from '../kit/reachability.ts';
+import type { PlacedPart } from './compile-parts.ts';
 import { declaredGrid } from './declared-grid.ts';
-import type { LaidOut, PlacedPart } from './run-topology.ts';
+import type { LaidOut } from './run-topology.ts';
 
 /** Returns the part if the body contains nothing else. */
 export function onlyPart({ parts, own }: LaidOut): PlacedPart | undefined {
@@ -18,7 +19,7 @@ export function onlyPart({ parts, own }: LaidOut): PlacedPart | undefined {
  * What the body says of its network beside the links, and the number of ranks, switches and links. Everything else follows from the links:
  * see `describeLinks`.
  */
-export function saidOf(layout: LaidOut): NetworkShape {
+export function declaredShape(layout: LaidOut): NetworkShape {
   const { nRanks, nSwitches, from, routes } = layout;
   const grid = declaredGrid(layout);
   const reducers = reducersOf(layout);

@@ -2,7 +2,7 @@
 import type { Body, BodyStatement } from '../api/body.ts';
 import type { Method, State, Transform } from '../api/method.ts';
 import { gradientMethod } from '../kit/training/gradient-method.ts';
-import { compile, createSlots, type Surroundings, slotOf } from './compile-expr.ts';
+import { type BodyRuntime, compile, createSlots, slotOf } from './compile-expr.ts';
 import { compileLoop, compileStatements } from './compile-statements.ts';
 import { compileInto, compileScalar, isVectorExpr, type VectorScope } from './compile-vector.ts';
 import { createMachine, type Frame, MOST_STATEMENTS, type Run, runAll, spend } from './machine.ts';
@@ -12,12 +12,12 @@ type Values = Readonly<Record<string, unknown>>;
 type StateStatement = Extract<BodyStatement, { do: 'state' }>;
 
 /** A method with one iterate and one gradient per step. */
-export function bodyMethod(body: Body, values: Values, kindOf: Surroundings['kindOf']): Method {
+export function bodyMethod(body: Body, values: Values, kindOf: BodyRuntime['kindOf']): Method {
   return gradientMethod(bodyTransform(body, values, kindOf));
 }
 
 /** `state` vectors are stored with a run. All other variables only exist within a step. */
-function bodyTransform(body: Body, values: Values, kindOf: Surroundings['kindOf']): Transform {
+function bodyTransform(body: Body, values: Values, kindOf: BodyRuntime['kindOf']): Transform {
   const states = body.statements.filter((statement): statement is StateStatement => statement.do === 'state');
   let program: ReturnType<typeof compileProgram> | undefined;
   return {
@@ -35,14 +35,14 @@ function bodyTransform(body: Body, values: Values, kindOf: Surroundings['kindOf'
 function compileProgram(
   { params, statements }: Body,
   values: Values,
-  kindOf: Surroundings['kindOf'],
+  kindOf: BodyRuntime['kindOf'],
   dimension: number,
 ) {
   const machine = createMachine(MOST_STATEMENTS);
   const slots = createSlots();
-  const around: Surroundings = { machine, functions: {}, kindOf };
+  const runtime: BodyRuntime = { machine, functions: {}, kindOf };
   const vectors = new Set(STEP_NAMES.filter(({ type }) => type === 'vector').map(({ name }) => name));
-  const scope: VectorScope = { slots, around, isVector: (name) => vectors.has(name), dimension };
+  const scope: VectorScope = { slots, runtime, isVector: (name) => vectors.has(name), dimension };
   const stateNames: string[] = [];
 
   const frame: Frame = [];
@@ -88,14 +88,14 @@ function compileProgram(
         return (at) => (condition(at) ? whenTrue : whenFalse)(at);
       }
       if (statement.do === 'for') {
-        const loop = compileLoop(statement.bindings, lowered(statement.body), slots, around);
+        const loop = compileLoop(statement.bindings, lowered(statement.body), slots, runtime);
         return (frame) => {
           machine.at = statement.at;
           spend(machine);
           loop(frame);
         };
       }
-      return compileStatements([statement], slots, around, noOther);
+      return compileStatements([statement], slots, runtime, noOther);
     });
     return (at) => {
       for (const run of runs) run(at);
@@ -109,7 +109,7 @@ function compileProgram(
     init: (states: readonly StateStatement[]): State =>
       Object.fromEntries(
         states.map(({ name, value }) => {
-          const start = compile(value, slots, around)(frame) as number;
+          const start = compile(value, slots, runtime)(frame) as number;
           return [name, new Float64Array(dimension).fill(start)];
         }),
       ),

@@ -5,17 +5,17 @@ import type { Network } from '../api/network.ts';
 import { describeLinks, isArrangeable } from '../kit/arrange/arrange.ts';
 import { buildNetwork } from '../kit/network-builder.ts';
 import { unreachable } from '../kit/reachability.ts';
-import type { Surroundings } from './compile-expr.ts';
+import type { BodyRuntime } from './compile-expr.ts';
 import { checkGrid } from './declared-grid.ts';
 import {
   checkInterfaces,
+  declaredShape,
   groupsOfParts,
   interfacesOf,
   keepsOrder,
   onlyPart,
   partsWithPaths,
   reducersOf,
-  saidOf,
 } from './facts-of-layout.ts';
 import { asFinding } from './finding.ts';
 import { nameOfVertex } from './layout.ts';
@@ -28,7 +28,7 @@ const MOST_LINKS_SEARCHED = 2_000_000;
 
 export function topologyFunctions(
   body: Body,
-  kindOf: Surroundings['kindOf'],
+  kindOf: BodyRuntime['kindOf'],
 ): Pick<BodyTopology, 'check' | 'shape' | 'build' | 'layout'> {
   // Shape, check and build are called with the same values in turn, so the last layout is cached.
   let last: { readonly values: Values; readonly result: LaidOut; network?: Network } | undefined;
@@ -55,16 +55,16 @@ function build(laidOut: LaidOut): Network {
   const vertex = (code: number) => (code < 0 ? nRanks - 1 - code : code);
   const interfaces = interfacesOf(laidOut);
   const alone = onlyPart(laidOut)?.network;
-  const said = saidOf(laidOut);
+  const declared = declaredShape(laidOut);
   if (alone) {
     if (interfaces === alone.interfaces && !laidOut.grid) return alone;
-    return { ...alone, interfaces, shape: { ...alone.shape, ...(said.grid && { grid: said.grid }) } };
+    return { ...alone, interfaces, shape: { ...alone.shape, ...(declared.grid && { grid: declared.grid }) } };
   }
-  const isOrdered = keepsOrder(laidOut) || !isArrangeable(said);
+  const isOrdered = keepsOrder(laidOut) || !isArrangeable(declared);
   const groups = isOrdered && groupsOfParts(laidOut);
   // Without switches the paths are equivalent for all ranks, so that one rank can represent all.
   const isInTurn = isOrdered && laidOut.routes === undefined && nSwitches > 0;
-  const shape = { ...said, ...(isInTurn && { spread: 'inTurn' as const }), ...(groups && { groups }) };
+  const shape = { ...declared, ...(isInTurn && { spread: 'inTurn' as const }), ...(groups && { groups }) };
   const network = buildNetwork(shape, interfaces, (link) => {
     for (let i = 0; i < from.length; i++) link(vertex(from[i]), vertex(to[i]), bandwidth[i], latency[i]);
   });
@@ -85,9 +85,9 @@ function checkLayout(run: () => LaidOut): readonly Finding[] {
     const message = 'a topology needs at least one rank, found none';
     return [{ code: 'topology/empty', message, hint: 'declare ranks with `node`, or include a topology with `use`' }];
   }
-  const apart = laidOut.from.length > MOST_LINKS_SEARCHED ? undefined : apartIn(laidOut);
-  if (!apart) return [...checkGrid(laidOut), ...checkInterfaces(laidOut)];
-  const [a, b] = apart.map((rank) => `\`${nameOfVertex(rank, laidOut.names)}\` (rank ${rank})`);
+  const unconnected = laidOut.from.length > MOST_LINKS_SEARCHED ? undefined : unconnectedIn(laidOut);
+  if (!unconnected) return [...checkGrid(laidOut), ...checkInterfaces(laidOut)];
+  const [a, b] = unconnected.map((rank) => `\`${nameOfVertex(rank, laidOut.names)}\` (rank ${rank})`);
   const message = `expected a path between all ranks, found none from ${a} to ${b}`;
   return [
     { code: 'topology/disconnected', message, hint: 'add the missing `link`; `->` has one direction, `<->` both' },
@@ -95,7 +95,7 @@ function checkLayout(run: () => LaidOut): readonly Finding[] {
 }
 
 /** Two ranks without a path from the first to the second. */
-function apartIn({ nRanks, nSwitches, from, to }: LaidOut): readonly [number, number] | undefined {
+function unconnectedIn({ nRanks, nSwitches, from, to }: LaidOut): readonly [number, number] | undefined {
   const vertex = (code: number) => (code < 0 ? nRanks - 1 - code : code);
   return unreachable(nRanks, nRanks + nSwitches, from.map(vertex), to.map(vertex));
 }

@@ -118,17 +118,6 @@ export async function* runOnWorkers(
   };
 
   const header = encodeRecord(run.header);
-  /** A chart that crashes its thread or never returns does not fail the run. */
-  const draw = async (chart: number): Promise<string> => {
-    try {
-      const asked: Drawing = { chart, lines: finished ?? header + lines.all(), ...pool.cutOff() };
-      return await pool.threads.run(asked);
-    } catch (error) {
-      const { message } = pool.failureOf(error);
-      return encodeRecord({ type: 'chart', experiment: experiment.name, chart, model: null, message });
-    }
-  };
-
   const startOthers = (): void => {
     nThreads = jobs;
     work();
@@ -143,11 +132,27 @@ export async function* runOnWorkers(
       work();
       yield text;
     }
-    for (const chart of charts) yield await draw(chart);
+    for (const chart of charts) yield await draw(pool, experiment, chart, () => finished ?? header + lines.all());
     yield encodeRecord({ ...run.end(nFailed), nSucceeded: own.length - nFailed });
   } finally {
     if (timer) clearTimeout(timer);
     await pool.close();
+  }
+}
+
+/** A chart that crashes its thread or never returns does not fail the run. */
+async function draw(
+  pool: ReturnType<typeof startPool>,
+  experiment: Experiment,
+  chart: number,
+  lines: () => string,
+): Promise<string> {
+  try {
+    const asked: Drawing = { chart, lines: lines(), ...pool.cutOff() };
+    return await pool.threads.run(asked);
+  } catch (error) {
+    const { message } = pool.failureOf(error);
+    return encodeRecord({ type: 'chart', experiment: experiment.name, chart, model: null, message });
   }
 }
 

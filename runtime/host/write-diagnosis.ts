@@ -31,9 +31,9 @@ export function writeFindings({ sentence, suspects, next }: Pick<Diagnosis, 'sen
       ...lines.map((line) => `   - ${line}`),
     ].join('\n');
   });
-  const apart =
+  const nextTest =
     next && `To tell the first two apart, run \`${next.command}\`${next.where ? ` ${next.where}` : ''}: ${next.text}.`;
-  return `${[`**${sentence}**`, ...(items.length > 0 ? [items.join('\n')] : []), ...(apart ? [apart] : [])].join('\n\n')}\n`;
+  return `${[`**${sentence}**`, ...(items.length > 0 ? [items.join('\n')] : []), ...(nextTest ? [nextTest] : [])].join('\n\n')}\n`;
 }
 
 function tableOf({ rows }: Diagnosis): string {

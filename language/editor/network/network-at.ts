@@ -97,8 +97,8 @@ function once(all: readonly Omit<Shown, 'title'>[], catalog: Catalog): Shown[] {
   const pairs = [...different.values()].slice(0, MOST_PAIRS).map((pair) => ({ pair, texts: textsOf(pair, catalog) }));
   return pairs.map(({ pair, texts }) => {
     const twins = pairs.filter((other) => nameOf(other.pair) === nameOf(pair));
-    const apart = texts.filter((text, i) => twins.some((twin) => twin.texts[i] !== text));
-    return { ...pair, title: [nameOf(pair), ...apart].join(', ') };
+    const differing = texts.filter((text, i) => twins.some((twin) => twin.texts[i] !== text));
+    return { ...pair, title: [nameOf(pair), ...differing].join(', ') };
   });
 }
 

@@ -74,21 +74,9 @@ export function createPluginSet({ base, host, entries, hint, onChange }: PluginS
   let catalog = base;
   let loading: Promise<unknown> = Promise.resolve();
 
-  const missing = (name: string, category?: Category): string | undefined => {
-    const absent = members.filter(({ kinds }) => kinds.length === 0);
-    const declaring = absent.find(({ entry }) => declares(entry, name, category));
-    // The kinds of a plugin are usually only known after loading.
-    const loading = [declaring, ...absent].find((member) => member?.isLoading);
-    if (loading) return `the plugin \`${loading.entry.ref.module}\` is being loaded`;
-    if (!declaring) return undefined;
-    const { entry, fault } = declaring;
-    if (!fault) return `declared by a plugin, \`${entry.ref.module}\` of ${entry.namedBy}; ${hint}`;
-    return `declared by the plugin \`${entry.ref.module}\`, which could not be loaded: ${fault.message}`;
-  };
-
   const combine = (): void => {
     const loaded = members.map((member) => ({ key: member, kinds: member.kinds }));
-    const extended = catalogWith(base, loaded, missing);
+    const extended = catalogWith(base, loaded, (name, category) => whyMissing(members, hint, name, category));
     catalog = extended.catalog;
     clashes = extended.clashes.map(({ key, fault }) => problemOf(key, dataOfFault(fault)));
   };
@@ -169,6 +157,19 @@ export function createPluginSet({ base, host, entries, hint, onChange }: PluginS
       for (const { open } of members) open?.close();
     },
   };
+}
+
+/** Why the catalog lacks a kind, if a plugin may be the reason. */
+function whyMissing(members: readonly Member[], hint: string, name: string, category?: Category): string | undefined {
+  const absent = members.filter(({ kinds }) => kinds.length === 0);
+  const declaring = absent.find(({ entry }) => declares(entry, name, category));
+  // The kinds of a plugin are usually only known after loading.
+  const loading = [declaring, ...absent].find((member) => member?.isLoading);
+  if (loading) return `the plugin \`${loading.entry.ref.module}\` is being loaded`;
+  if (!declaring) return undefined;
+  const { entry, fault } = declaring;
+  if (!fault) return `declared by a plugin, \`${entry.ref.module}\` of ${entry.namedBy}; ${hint}`;
+  return `declared by the plugin \`${entry.ref.module}\`, which could not be loaded: ${fault.message}`;
 }
 
 /** The files of the plugin. If it was not found, its expected location. */

@@ -68,11 +68,11 @@ export function readPoints(folder: string): StoredPoints {
   };
 }
 
-const MOST_LOOKS = 4;
+const MOST_ATTEMPTS = 4;
 
 /** Tries again if a file is missing, because it is renamed when its writer begins or ends. */
 function openAll(folder: string): number[] {
-  for (let look = 1; ; look++) {
+  for (let attempt = 1; ; attempt++) {
     const names = namesIn(folder);
     const files = names.flatMap((name) => {
       try {
@@ -81,7 +81,7 @@ function openAll(folder: string): number[] {
         return [];
       }
     });
-    if (files.length === names.length || look === MOST_LOOKS) return files;
+    if (files.length === names.length || attempt === MOST_ATTEMPTS) return files;
     files.forEach(closeSync);
   }
 }

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { BinaryOperator, Expr, Value } from '../../../runtime/api/expr.ts';
-import { compile, createSlots, type Surroundings, slotOf } from '../../../runtime/bodies/compile-expr.ts';
+import { type BodyRuntime, compile, createSlots, slotOf } from '../../../runtime/bodies/compile-expr.ts';
 import { createMachine, type Frame } from '../../../runtime/bodies/machine.ts';
 import { EvaluationError, evaluate, type Scope } from '../../../runtime/expr/evaluate.ts';
 import { FUNCTIONS } from '../../../runtime/expr/functions.ts';
@@ -135,7 +135,7 @@ function walked(expr: Expr, names: Names): Result {
 
 /** Evaluated twice in one frame, as in a loop: the first evaluation must not change the second. */
 function compiled(expr: Expr, names: Names): Result {
-  const around: Surroundings = {
+  const around: BodyRuntime = {
     machine: createMachine(1e9),
     functions: {},
     kindOf: () => {
