@@ -3,6 +3,10 @@
  * prints medians and 95th percentiles of many key presses in one process with their goals. Build first (`npm run build`). Exits with 1 if a
  * goal is missed. Other load on the machine changes the results.
  */
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { longestBlock, measuredEditor, requestAfterKey, SLOW_TEXTS } from '../server/slow-texts.ts';
 import { type EditorClient, startEditor } from './editor-client.ts';
 
 const KEYS = 100;
@@ -168,6 +172,31 @@ async function measureMemory(nFiles: number, nLines: number): Promise<Row[]> {
   ];
 }
 
+/** The longest time without a look at new messages after each of ten keys, in processor time, which only Linux reports for a thread. */
+async function measureBlocks(): Promise<Row[]> {
+  if (!existsSync('/proc/thread-self/schedstat')) return [];
+  const folder = mkdtempSync(join(tmpdir(), 'syncline-blocks-'));
+  const rows: Row[] = [];
+  for (const [name, marked] of Object.entries(SLOW_TEXTS)) {
+    const log = join(folder, name);
+    const editor = await measuredEditor(log);
+    const offset = marked.indexOf('|');
+    await editor.open(marked.replace('|', '9'));
+    await requestAfterKey(editor, offset);
+    const values: number[] = [];
+    for (let digit = 0; digit < 10; digit++) {
+      const from = Date.now();
+      await editor.edit(offset, offset + 1, `${digit}`);
+      await requestAfterKey(editor, offset);
+      values.push(longestBlock(log, from, Date.now()));
+    }
+    editor.close();
+    rows.push({ what: `longest block: ${name}`, unit: 'ms', values, goal: 50 });
+  }
+  rmSync(folder, { recursive: true });
+  return rows;
+}
+
 /** Only Linux reports this for other processes without additional tools. */
 function residentMemory({ residentBytes }: EditorClient): readonly number[] | undefined {
   const bytes = residentBytes();
@@ -183,7 +212,7 @@ function print({ what, goal, unit, values }: Row): void {
     values.length === 1 ? `${high.toFixed(0)} ${unit}` : `${median.toFixed(0)} / ${high.toFixed(0)} ${unit}`;
   const verdict = goal === undefined ? '' : missed ? 'MISSED' : 'met';
   const cells = [
-    what.padEnd(42),
+    what.padEnd(52),
     (goal ? `${goal} ${unit}` : '').padStart(10),
     measured.padStart(16),
     verdict.padStart(8),
@@ -194,10 +223,11 @@ function print({ what, goal, unit, values }: Row): void {
 const at = (values: readonly number[], share: number) =>
   [...values].sort((a, b) => a - b)[Math.min(values.length - 1, Math.floor(values.length * share))];
 
-console.log(`${'language server'.padEnd(42)}  ${'goal'.padStart(10)}  ${'p50 / p95'.padStart(16)}`);
+console.log(`${'language server'.padEnd(52)}  ${'goal'.padStart(10)}  ${'p50 / p95'.padStart(16)}`);
 const rows = [
   ...(await measureTyping(1_000, { key: 60, completion: 30, afterKey: 30, burst: 1_000 })),
   ...(await measureTyping(10_000, { completion: 100, afterKey: 100, burst: 1_000 })).slice(1),
+  ...(await measureBlocks()),
   ...(await measureMemory(100, 200)),
 ];
 for (const row of rows) print(row);

@@ -3,11 +3,11 @@
  * best of several attempts counts, so that other processes do not matter.
  */
 import assert from 'node:assert/strict';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { requestAll } from './all-requests.ts';
-import { startProcessEditor } from './memory-editor.ts';
+import { longestBlock, measuredEditor, requestAfterKey, SLOW_TEXTS } from './slow-texts.ts';
 
 /** ms */
 const LONGEST = 50;
@@ -16,13 +16,6 @@ const PLACES = 8;
 
 const folder = mkdtempSync(join(tmpdir(), 'syncline-blocks-'));
 after(() => rmSync(folder, { recursive: true, force: true }));
-
-/** The longest block between two times, in ms. */
-function longestBlock(log: string, from: number, to: number): number {
-  const blocks = readFileSync(log, 'utf8').split('\n').filter(Boolean);
-  const inside = blocks.map((line) => line.split(' ').map(Number)).filter(([end]) => end >= from && end <= to);
-  return Math.max(0, ...inside.map(([, duration]) => duration));
-}
 
 describe('the language server', function () {
   this.timeout(300_000);
@@ -35,10 +28,7 @@ describe('the language server', function () {
     it(`never works longer than ${LONGEST} ms at once while somebody types in ${name}.syncline`, async () => {
       const text = readFileSync(`examples/${name}.syncline`, 'utf8');
       const log = join(folder, name);
-      writeFileSync(log, '');
-      const editor = await startProcessEditor(['--require', resolve('test/server/measure-blocks.cjs')], {
-        SYNCLINE_BLOCKS: log,
-      });
+      const editor = await measuredEditor(log);
       await editor.open(text);
       for (let place = 1; place <= PLACES; place++) {
         const offset = Math.floor((text.length * place) / PLACES);
@@ -56,6 +46,27 @@ describe('the language server', function () {
         assert.ok(Math.min(...attempts) < LONGEST, `${attempts.map(Math.round)} ms behind ${around}`);
       }
       editor.close();
+    });
+  }
+
+  for (const [name, marked] of Object.entries(SLOW_TEXTS)) {
+    it(`never works longer than ${LONGEST} ms at once after a key that changes ${name}`, async () => {
+      const log = join(folder, name);
+      const editor = await measuredEditor(log);
+      const offset = marked.indexOf('|');
+      await editor.open(marked.replace('|', '0'));
+      await requestAfterKey(editor, offset);
+      const attempts: number[] = [];
+      while (attempts.length < 2 * ATTEMPTS && !attempts.some((longest) => longest < LONGEST)) {
+        const from = Date.now();
+        // Another digit each time, so that no result is cached.
+        await editor.edit(offset, offset + 1, `${attempts.length + 1}`);
+        await requestAfterKey(editor, offset);
+        attempts.push(longestBlock(log, from, Date.now()));
+      }
+      editor.close();
+      assert.deepEqual(editor.errors, []);
+      assert.ok(Math.min(...attempts) < LONGEST, `${attempts.map(Math.round)} ms`);
     });
   }
 });

@@ -5,6 +5,7 @@ import fc from 'fast-check';
 import type { LangiumDocument } from 'langium';
 import type { TextEdit } from 'vscode-languageserver';
 import { TextDocument } from 'vscode-languageserver-textdocument';
+import { formatChanges } from '../../../language/editor/formatting/format-text.ts';
 import { type Piece, piecesOf } from '../../../language/editor/formatting/pieces.ts';
 import { spellQuantity } from '../../../runtime/units/quantity.ts';
 import { printedFile } from '../print-file.ts';
@@ -286,6 +287,18 @@ describe('formatting of any text', () => {
     await fc.assert(
       fc.asyncProperty(respaced, async (text) => {
         assert.deepEqual(wordsOf(await once(text)), wordsOf(text));
+      }),
+      { numRuns: 100, seed: 3 },
+    );
+  });
+
+  it('changes a part as it would change it in the whole text', () => {
+    fc.assert(
+      fc.property(respaced, fc.nat(), fc.nat(300), (text, at, length) => {
+        const document = parsed(text);
+        const start = at % text.length;
+        const inside = formatChanges(document).filter((one) => one.start >= start && one.end <= start + length);
+        assert.deepEqual(formatChanges(document, { start, end: start + length }), inside);
       }),
       { numRuns: 100, seed: 3 },
     );

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { RunRecord } from '../../../runtime/api/run.ts';
@@ -65,7 +65,10 @@ describe('reading a run', () => {
       const byArrival = path.join(folder, 'by-arrival.jsonl');
       const pieces = text.split(/(?<=\n)/);
       const reader = createRunReader({ experiment: SWEEP, claimPlaces: [], origin }, keepRecords(byArrival));
-      for (const piece of [pieces[0], pieces[4], pieces[2], pieces[1], pieces[3], pieces[5]]) reader.read(piece, false);
+      for (const piece of [pieces[0], pieces[4], pieces[2], pieces[1], pieces[3]]) reader.read(piece, false);
+      const unsorted = statSync(byArrival).ino;
+      reader.read(pieces[5], false);
+      assert.notEqual(statSync(byArrival).ino, unsorted, 'sorted in place, where a kill would lose records');
       assert.equal(readFileSync(byArrival, 'utf8'), readFileSync(store, 'utf8'));
       const nowhere = createRunReader(
         { experiment: SWEEP, claimPlaces: [], origin },

@@ -1,0 +1,64 @@
+/** Texts in which a key causes much work, and a server that logs how long it works without a pause (`measure-blocks.cjs`). */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import engineFlags from '../../server/engine-flags.json' with { type: 'json' };
+import { type MemoryEditor, startProcessEditor } from './memory-editor.ts';
+
+const experiment = (...lines: readonly string[]): string => `experiment e {\n  ${lines.join('\n  ')}\n}\n`;
+
+/** `|` stands for the digit that is typed. */
+export const SLOW_TEXTS: Readonly<Record<string, string>> = {
+  'a chain of 3,000 constants': `let c0 = 1|\n${Array.from({ length: 3_000 }, (_, i) => `let c${i + 1} = c${i} + 1\n`).join('')}`,
+  '`direct` on 4,096 ranks': experiment(
+    'allreduce 64 MiB on torus(64, 64, bandwidth: 1| GB/s, latency: 150 ns) using direct',
+  ),
+  'five algorithms on 1,024 ranks': experiment(
+    'allreduce 64 MiB on torus(32, 32, bandwidth: 1| GB/s, latency: 150 ns) using alg',
+    'vary alg = [ring, ring2d, halvingDoubling, direct, doubleBinaryTree]',
+  ),
+  '600 divisions of a model': experiment(
+    'pretrain llama3_70b with parallel(tensor: t, pipeline: p, batch: b) on h100(nodes: n) for 1|e12 tokens',
+    'vary t = [1, 2, 4, 8]',
+    'vary p = [1, 2, 4, 8, 16]',
+    'vary b = 4096 .. 65536 by *2',
+    'vary n = 16 .. 512 by *2',
+  ),
+  '88 steps of a workload': experiment(
+    'allreduce transformer(layers: l, hidden: 4096) on torus(n, n, bandwidth: 1| GB/s) using ring',
+    'vary l = 12 .. 96 by 12',
+    'vary n = 2 .. 12',
+  ),
+  '81 neural networks': experiment(
+    'train network([dense(49, a), activation(relu), dense(a, b), activation(relu), dense(b, 10)], data: digits)',
+    '  with sgd(lr: 0.1|) for 100 steps',
+    'vary a = 8 .. 2048 by *2',
+    'vary b = 8 .. 2048 by *2',
+  ),
+};
+
+export function measuredEditor(log: string): Promise<MemoryEditor> {
+  writeFileSync(log, '');
+  const options = [...engineFlags, '--require', resolve('test/server/measure-blocks.cjs')];
+  return startProcessEditor(options, { SYNCLINE_BLOCKS: log });
+}
+
+/** In ms, between two times of `Date.now`; 0 if all are shorter than 10 ms. */
+export function longestBlock(log: string, from: number, to: number): number {
+  const blocks = readFileSync(log, 'utf8').split('\n').filter(Boolean);
+  const inside = blocks.map((line) => line.split(' ').map(Number)).filter(([end]) => end >= from && end <= to);
+  return Math.max(0, ...inside.map(([, duration]) => duration));
+}
+
+/** What an editor asks for after each key. */
+export async function requestAfterKey({ request, positionAt }: MemoryEditor, offset: number): Promise<void> {
+  const position = positionAt(offset);
+  const visible = {
+    start: { line: Math.max(0, position.line - 100), character: 0 },
+    end: { line: position.line + 100, character: 0 },
+  };
+  await request('textDocument/completion', { position });
+  await request('textDocument/codeAction', { range: { start: position, end: position }, context: { diagnostics: [] } });
+  await request('textDocument/inlayHint', { range: visible });
+  for (const method of ['semanticTokens/full', 'foldingRange', 'documentSymbol', 'codeLens', 'documentLink'])
+    await request(`textDocument/${method}`);
+}
