@@ -24,6 +24,8 @@ export interface Gpu {
   readonly memory: number;
   /** s, to launch the kernels of one block in both passes. */
   readonly launch: number;
+  /** Share of computing that the kernels of a collective take while it runs beside other kernels. */
+  readonly messageShare: number;
   /** Dollars per hour. */
   readonly price: number;
   /** kW, with its share of the machine. */
@@ -63,8 +65,12 @@ export interface Division {
   readonly recompute: Recomputation;
   /** Whether attention runs in one kernel. */
   readonly fusedAttention: boolean;
-  /** B of a gradient, in memory and in messages. */
+  /** B of a weight, in memory and in messages. */
+  readonly weightBytes: number;
+  /** B of a gradient in memory. */
   readonly gradientBytes: number;
+  /** B of a gradient in messages. */
+  readonly sentGradientBytes: number;
   /** Whether gradients are sent during the backward pass, and divided weights during the next forward pass. */
   readonly overlap: boolean;
   readonly placement: readonly Placed[];
@@ -87,6 +93,8 @@ export interface DivisionDescriptor<P extends Params = Params> extends Descripto
   divide(values: ValuesOf<P>, nRanks: number, context: number): Division;
   /** Arguments of the divisions that a search tries, for a model and a number of ranks. They need not fit. */
   alternatives?(model: LanguageModel, nRanks: number): Iterable<Readonly<Record<string, PlainValue>>>;
+  /** The parameters that alone decide `tensor`, `context` and `pipeline`. A search leaves out all points with values of them that do not fit. */
+  readonly layout?: readonly string[];
   /** What ranks compute with, if the file says so; otherwise it follows from the network. */
   accelerator?(values: ValuesOf<P>): BoundKind<AcceleratorDescriptor> | undefined;
 }

@@ -63,18 +63,19 @@ function nameOf({ isBackward, isOfWeights, microBatch, part }: TaskSpan): string
 }
 
 function slowestRank({ run: { ends }, closings }: StepOfModel): number {
-  const whole = closings.map(({ exposed, update }, rank) => ends[rank] + exposed + update);
+  const whole = closings.map(({ slowed, exposed, update }, rank) => ends[rank] + slowed + exposed + update);
   return whole.indexOf(Math.max(...whole));
 }
 
 /** What follows the last micro-batch of each rank. A part of the exchange runs beside the last backward pass. */
 function closingBars({ run: { ends }, closings }: StepOfModel, slowest: number): readonly Bar[] {
-  const bars = closings.flatMap(({ hidden, exposed, update }, rank): Bar[] => {
-    const [end, sent] = [ends[rank], ends[rank] + exposed];
+  const bars = closings.flatMap(({ hidden, slowed, exposed, update }, rank): Bar[] => {
+    const [end, sent] = [ends[rank] + slowed, ends[rank] + slowed + exposed];
     const at = { microBatch: 0, part: rank, isBackward: true, isCritical: rank === slowest };
     const line = closings.length + rank;
     return [
       { ...at, line, start: end - hidden, end, name: 'gradients are sent beside computing', isCritical: false },
+      { ...at, line: rank, start: ends[rank], end, name: 'computing that the kernels of messages have delayed' },
       { ...at, line, start: end, end: sent, name: 'gradients and weights are sent, and nothing is computed' },
       { ...at, line: rank, start: sent, end: sent + update, name: 'update of the weights' },
     ];

@@ -6,7 +6,7 @@ import type { Division, DivisionDescriptor, Gpu } from '../api/pretraining.ts';
 import type { WorkersDescriptor } from '../api/team.ts';
 import type { AcceleratorDescriptor, WorkloadDescriptor } from '../api/workload.ts';
 import { type MemoryOfStep, memoryOfStep } from '../kit/pretraining/memory-of-step.ts';
-import { unfitDivision } from '../kit/pretraining/unfit-division.ts';
+import { unfitDivision, unfitLayout } from '../kit/pretraining/unfit-division.ts';
 import { unfitMemory } from '../kit/pretraining/unfit-memory.ts';
 
 export interface DividedStep {
@@ -27,6 +27,8 @@ export interface DividedStep {
 export interface UnfitStep {
   readonly part: 'workload' | 'division' | 'topology';
   readonly finding: Finding;
+  /** `true` if only the model, the network and the `layout` of the division cause it. */
+  readonly isOfLayout?: true;
 }
 
 export interface PartsOfLine {
@@ -52,6 +54,8 @@ export function dividedStep(
   const { gpu, accelerator } = used;
   const { nRanks, groups } = topology.descriptor.shape(topology.values);
   const division = how.descriptor.divide(how.values, nRanks, model.context);
+  const wrongLayout = unfitLayout(model, division, nRanks);
+  if (wrongLayout) return { part: 'division', finding: wrongLayout, isOfLayout: true };
   const unfit = unfitDivision(model, division, nRanks);
   if (unfit) return { part: 'division', finding: unfit };
   const memory = memoryOfStep(model, division);

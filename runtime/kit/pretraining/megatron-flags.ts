@@ -5,7 +5,7 @@
 import type { Division } from '../../api/pretraining.ts';
 
 /** The order of a pipeline and the placement of ranks have no flags with the same meaning. */
-type Divided = Omit<Division, 'data' | 'placement' | 'order' | 'fusedAttention' | 'gradientBytes' | 'imbalance'>;
+type Divided = Omit<Division, 'data' | 'placement' | 'order' | 'fusedAttention' | `${string}Bytes` | 'imbalance'>;
 
 /** Megatron-LM has no pipeline without bubbles. */
 export const isInMegatron = ({ order }: Readonly<Record<string, unknown>>): boolean => order !== 'zeroBubble';

@@ -6,10 +6,10 @@ import { heldWeights } from './held-weights.ts';
 import { blocksOfParts, countBlocks } from './parts-of-model.ts';
 import { partsInFlight } from './pipeline-order.ts';
 
-/** B per number, of weights and activations. */
+/** B per number of activations. */
 const HALF = 2;
-/** B per weight of Adam in mixed precision: a copy of the weight and two means in single precision. */
-const OPTIMIZER = 12;
+/** B per weight of Adam: two means in single precision, and a copy of the weight unless it has this precision itself. */
+const [MEANS, SINGLE] = [8, 4];
 /** B per logit: in half and in single precision, and its gradient. */
 const LOGIT = 8;
 /** B per number between blocks that a block keeps at all ranks of a tensor group: inputs of normalizations, and masks. */
@@ -62,11 +62,11 @@ export function memoryOfStep(model: LanguageModel, division: Division): MemoryOf
     );
     const flight = partsInFlight(division, rank, nMicroBatches) / interleaved;
     // Ranks that gather divided weights have those of two blocks at once.
-    const gathered = zero === 3 ? 2 * HALF * held[rank].largestBlock : 0;
+    const gathered = zero === 3 ? 2 * division.weightBytes * held[rank].largestBlock : 0;
     return {
-      weights: stateOf(rank, HALF, zero === 3) + gathered,
+      weights: stateOf(rank, division.weightBytes, zero === 3) + gathered,
       gradients: stateOf(rank, gradientBytes, zero >= 2),
-      optimizer: stateOf(rank, OPTIMIZER, zero >= 1),
+      optimizer: stateOf(rank, MEANS + (division.weightBytes < SINGLE ? SINGLE : 0), zero >= 1),
       activations: flight * sum + (recompute === 'all' ? largest : 0),
       logits: rank === pipeline - 1 ? (LOGIT * tokensOf(model, division) * model.vocabulary) / tensor : 0,
       workspace: WORKSPACE,

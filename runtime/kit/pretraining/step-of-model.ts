@@ -7,8 +7,8 @@ import { type HeldWeights, heldWeights } from './held-weights.ts';
 import { blocksOfParts } from './parts-of-model.ts';
 import { type PipelineRun, runPipeline } from './run-pipeline.ts';
 
-/** B of a weight in a message. */
-const WEIGHT = 2;
+/** Differences below this share of a step come from rounding. */
+const ROUNDING = 1e-9;
 /** B that Adam in mixed precision reads and writes per weight. */
 const UPDATED = 30;
 
@@ -39,6 +39,8 @@ export interface Closing {
   readonly hidden: number;
   /** The rest of it, and of the exchange of divided weights, while nothing is computed. */
   readonly exposed: number;
+  /** By which kernels of the hidden messages delay computing. */
+  readonly slowed: number;
   readonly update: number;
 }
 
@@ -79,10 +81,18 @@ const NOTHING: PartCosts = {
   data: 0,
 };
 
-const plus = (a: PartCosts, b: PartCosts, times = 1): PartCosts =>
-  Object.fromEntries(
-    Object.entries(a).map(([name, value]) => [name, value + times * b[name as keyof PartCosts]]),
-  ) as unknown as PartCosts;
+const plus = (a: PartCosts, b: PartCosts, times = 1): PartCosts => ({
+  forward: a.forward + times * b.forward,
+  backward: a.backward + times * b.backward,
+  freeForward: a.freeForward + times * b.freeForward,
+  freeBackward: a.freeBackward + times * b.freeBackward,
+  weightGradients: a.weightGradients + times * b.weightGradients,
+  computing: a.computing + times * b.computing,
+  tensor: a.tensor + times * b.tensor,
+  context: a.context + times * b.context,
+  expert: a.expert + times * b.expert,
+  data: a.data + times * b.data,
+});
 
 export function stepOfModel(
   model: LanguageModel,
@@ -121,7 +131,8 @@ export function stepOfModel(
     const exchanged = zero === 3 ? NO_EXCHANGE : exchangeTime(held[rank], division, own, timeOf);
     const weights = held[rank].common + held[rank].experts;
     const update = (weights * UPDATED) / gpu.memoryRate / (zero > 0 ? data * division.context : 1);
-    return { end: end + exchanged.exposed + update, own, ...exchanged, update };
+    const slowed = gpu.messageShare * exchanged.beside;
+    return { end: end + slowed + exchanged.exposed + update, own, ...exchanged, update, slowed };
   });
   const last = ranks.reduce((slowest, rank) => (rank.end > slowest.end ? rank : slowest));
   const place = ranks.indexOf(last);
@@ -131,7 +142,7 @@ export function stepOfModel(
   }, 0);
   const { computing, tensor, context, expert, data: gathering } = last.own;
   const times = {
-    computing: nMicroBatches * computing + last.update,
+    computing: nMicroBatches * computing + last.slowed + last.update,
     tensor: nMicroBatches * tensor,
     context: nMicroBatches * context,
     expert: nMicroBatches * expert,
@@ -139,10 +150,11 @@ export function stepOfModel(
     data: nMicroBatches * gathering + last.exposed,
   };
   const busy = Object.values(times).reduce((sum, time) => sum + time, 0);
-  return { times: { total: last.end, ...times, bubble: Math.max(0, last.end - busy) }, run, closings: ranks };
+  const bubble = last.end - busy > ROUNDING * last.end ? last.end - busy : 0;
+  return { times: { total: last.end, ...times, bubble }, run, closings: ranks };
 }
 
-const NO_EXCHANGE = { hidden: 0, exposed: 0 } as const;
+const NO_EXCHANGE = { hidden: 0, exposed: 0, beside: 0 } as const;
 
 /**
  * s of one block for one micro-batch. Divided gradients are sent for each micro-batch, because no rank can add up all of them, and divided
@@ -162,7 +174,7 @@ function blockCosts(
   const sumOf = (list: readonly GroupMessage[], among?: GroupMessage['among']): number =>
     list.reduce((sum, message) => sum + (!among || message.among === among ? timeOf(message) : 0), 0);
   const all = [...messages.forward, ...messages.backward];
-  const { zero, gradientBytes, overlap } = division;
+  const { zero, weightBytes, sentGradientBytes, overlap } = division;
   const isExchanged = division.data * division.context > 1 && (zero >= 2 || overlap);
   const free = (list: readonly GroupMessage[]): number =>
     list.reduce((sum, message) => {
@@ -172,20 +184,25 @@ function blockCosts(
   const freeForward = computed.forward + free(messages.forward);
   const freeBackward = computed.backward + free(messages.backward);
   const sent = division.data * division.context > 1 ? weights : 0;
-  const gather = zero === 3 && sent > 0 ? timeOf({ collective: 'allGather', size: WEIGHT * sent, among: 'data' }) : 0;
+  const gather =
+    zero === 3 && sent > 0 ? timeOf({ collective: 'allGather', size: weightBytes * sent, among: 'data' }) : 0;
   const scatter =
-    zero >= 2 && sent > 0 ? timeOf({ collective: 'reduceScatter', size: gradientBytes * sent, among: 'data' }) : 0;
+    zero >= 2 && sent > 0 ? timeOf({ collective: 'reduceScatter', size: sentGradientBytes * sent, among: 'data' }) : 0;
   const wait = {
     forward: Math.max(0, gather - freeForward),
     backward: overlap ? Math.max(0, gather + scatter - freeBackward) : Math.max(0, gather - freeBackward) + scatter,
   };
+  const slowed = {
+    forward: gpu.messageShare * Math.min(gather, computed.forward),
+    backward: gpu.messageShare * Math.min(overlap ? gather + scatter : gather, computed.backward),
+  };
   return {
-    forward: computed.forward + sumOf(messages.forward) + wait.forward,
-    backward: computed.backward + sumOf(messages.backward) + wait.backward,
+    forward: computed.forward + slowed.forward + sumOf(messages.forward) + wait.forward,
+    backward: computed.backward + slowed.backward + sumOf(messages.backward) + wait.backward,
     freeForward,
     freeBackward,
     weightGradients: computed.weightGradients,
-    computing: computed.forward + computed.backward,
+    computing: computed.forward + computed.backward + slowed.forward + slowed.backward,
     tensor: sumOf(all, 'tensor'),
     context: sumOf(all, 'context'),
     expert: sumOf(all, 'expert'),
@@ -193,24 +210,25 @@ function blockCosts(
   };
 }
 
-/** The exchange of gradients, and of divided weights after the update. */
+/** The exchange of gradients, and of divided weights after the update. `beside`: s of both during other work. */
 function exchangeTime(
   { common, experts }: HeldWeights,
-  { data, context, expert, zero, gradientBytes, overlap }: Division,
+  { data, context, expert, zero, weightBytes, sentGradientBytes, overlap }: Division,
   own: PartCosts,
   timeOf: (message: GroupMessage) => number,
-): Omit<Closing, 'update'> {
+): Pick<Closing, 'hidden' | 'exposed'> & { readonly beside: number } {
   const exchange = (weights: number, among: 'data' | 'replicas'): readonly [number, number] => {
-    const size = gradientBytes * weights;
+    const size = sentGradientBytes * weights;
     if (weights === 0 || data * context === (among === 'replicas' ? expert : 1)) return [0, 0];
     if (zero === 0) return [timeOf({ collective: 'allReduce', size, among }), 0];
     return [
       zero === 1 ? timeOf({ collective: 'reduceScatter', size, among }) : 0,
-      timeOf({ collective: 'allGather', size: WEIGHT * weights, among }),
+      timeOf({ collective: 'allGather', size: weightBytes * weights, among }),
     ];
   };
   const [sums, gathers] = [0, 1].map((i) => exchange(common, 'data')[i] + exchange(experts, 'replicas')[i]);
-  if (!overlap) return { hidden: 0, exposed: sums + gathers };
+  if (!overlap) return { ...NO_EXCHANGE, exposed: sums + gathers };
   const hidden = Math.min(sums, own.freeBackward);
-  return { hidden, exposed: sums - hidden + Math.max(0, gathers - own.freeForward) };
+  const beside = hidden + Math.min(gathers, own.freeForward);
+  return { hidden, exposed: sums - hidden + Math.max(0, gathers - own.freeForward), beside };
 }

@@ -5,11 +5,16 @@ import type { Division } from '../../api/pretraining.ts';
 import { countBlocks } from './parts-of-model.ts';
 
 /** The first thing that does not fit. */
-export function unfitDivision(model: LanguageModel, division: Division, nRanks: number): Finding | undefined {
-  const { tensor, context, pipeline, expert, data, batch, microBatch, interleaved } = division;
+export const unfitDivision = (model: LanguageModel, division: Division, nRanks: number): Finding | undefined =>
+  unfitLayout(model, division, nRanks) ?? unfitParts(model, division);
+
+/** What does not fit among the ranks of one copy of the model. */
+export function unfitLayout(
+  model: LanguageModel,
+  { tensor, context, pipeline }: Pick<Division, 'tensor' | 'context' | 'pipeline'>,
+  nRanks: number,
+): Finding | undefined {
   const { heads } = model.attention;
-  const nBlocks = countBlocks(model.blocks);
-  const experts = model.blocks.flatMap((blocks) => blocks.experts ?? []);
   const copies = tensor * context * pipeline;
   if (nRanks % copies !== 0) {
     return unfit(
@@ -25,6 +30,17 @@ export function unfitDivision(model: LanguageModel, division: Division, nRanks: 
       `use ${below(heads, tensor)}`,
     );
   }
+  if (model.context % context !== 0) {
+    const message = `${context} ranks cannot share ${model.context} tokens of a sample evenly`;
+    return unfit('context', message, `use ${below(model.context, context)}`);
+  }
+  return undefined;
+}
+
+function unfitParts(model: LanguageModel, division: Division): Finding | undefined {
+  const { context, pipeline, expert, data, batch, microBatch, interleaved } = division;
+  const nBlocks = countBlocks(model.blocks);
+  const experts = model.blocks.flatMap((blocks) => blocks.experts ?? []);
   if (pipeline * interleaved > nBlocks) {
     const parts = product({ pipeline, interleaved });
     return unfit(
@@ -32,10 +48,6 @@ export function unfitDivision(model: LanguageModel, division: Division, nRanks: 
       `the model has ${nBlocks} blocks, fewer than the ${parts} parts of the pipeline`,
       'use fewer parts',
     );
-  }
-  if (model.context % context !== 0) {
-    const message = `${context} ranks cannot share ${model.context} tokens of a sample evenly`;
-    return unfit('context', message, `use ${below(model.context, context)}`);
   }
   if (expert > 1) {
     if (experts.length === 0) return unfit('expert', 'the model has no experts to distribute', 'remove `expert`');

@@ -15,7 +15,12 @@ const PLACEMENTS = {
   pipelineDataTensor: ['pipeline', 'data', 'tensor'],
 } as const satisfies Readonly<Record<string, readonly Placed[]>>;
 
-const PRECISION = { fp32: 4, bf16: 2 } as const;
+const PRECISION = { fp32: 4, bf16: 2, fp8: 1 } as const;
+const FORMATS = {
+  fp32: 'Single precision: 4 B for each number.',
+  bf16: 'Half precision: 2 B for each number.',
+  fp8: 'Eight bits: 1 B for each number.',
+} as const;
 
 export const parallel = defineDivision({
   name: 'parallel',
@@ -37,12 +42,16 @@ The network simulates each of these with the algorithm of the line, in all group
 those of 4 and 8 nodes, because NCCL's choice among them would take minutes.
 
 **At the same time** Gradients and gathered weights are sent while a rank computes, and while it sends for \`tensor\`, \`context\` or \`expert\` over
-other links. Messages that need the same links take turns. What is left over is \`gradientTime\`.
+other links. Messages that need the same links take turns. What is left over is \`gradientTime\`. Hidden messages are not free: their kernels
+take the \`messageShare\` of the accelerator from computing.
+
+**Accumulation** With several micro-batches, \`zero: 3\` gathers the weights for each of them, and \`zero: 2\` once per step. Both send the gradients
+of each micro-batch; \`zero: 1\` sends their sum once.
 
 **Pipeline** Each rank begins with the backward pass as soon as it can. With p ranks, v = \`interleaved\` and the time T of a micro-batch at a
 rank, it waits for \`(p - 1) T / v\`. With \`order: zeroBubble\`, gradients of weights fill a part of this time.
 
-**Memory** per weight: 2 B, and as much or twice that for its gradient, 12 B for Adam. \`zero: 1\` divides the last, \`zero: 2\` also the
+**Memory** per weight, with the default formats: 2 B, 4 B for its gradient, 12 B for Adam. \`zero: 1\` divides the last, \`zero: 2\` also the
 gradients and \`zero: 3\` also the weights over all ranks with the same part of the model. Activations are those of Megatron-LM.
 
 **Not modelled**: failures, input of data, evaluation and checkpoints; sends of a pipeline that share links with gradients.
@@ -158,8 +167,8 @@ gradients and \`zero: 3\` also the weights over all ranks with the same part of 
     gradients: {
       kind: 'choice',
       default: 'fp32',
-      doc: 'Number format of gradients, in memory and in messages.',
-      choices: { fp32: 'Single precision: 4 B for each number.', bf16: 'Half precision: 2 B for each number.' },
+      doc: 'Number format of gradients in memory, and in messages unless `messages` says another one.',
+      choices: { fp32: FORMATS.fp32, bf16: FORMATS.bf16 },
     },
     overlap: {
       kind: 'boolean',
@@ -193,6 +202,18 @@ gradients and \`zero: 3\` also the weights over all ranks with the same part of 
       doc: 'What each rank computes with. Without it, machines such as `h100(nodes: 4)` have their own GPUs.',
       suggestions: ['h100', 'a100'],
     },
+    weights: {
+      kind: 'choice',
+      default: 'bf16',
+      doc: 'Number format of weights, in memory and when they are gathered. The speed of products is the `peak` of the accelerator.',
+      choices: FORMATS,
+    },
+    messages: {
+      kind: 'choice',
+      default: 'same',
+      doc: 'Number format in which gradients are sent.',
+      choices: { same: 'That of `gradients`.', ...FORMATS },
+    },
   },
   examples: [
     'parallel(zero: 3)',
@@ -202,8 +223,10 @@ gradients and \`zero: 3\` also the weights over all ranks with the same part of 
   ],
   accelerator: ({ accelerator }) => accelerator,
   alternatives: divisionsOf,
+  layout: ['tensor', 'context', 'pipeline'],
   divide: (values, nRanks, tokens) => {
-    const { tensor, context, pipeline, microBatch, interleaved, zero, gradients, placement } = values;
+    const { tensor, context, pipeline, microBatch, interleaved, zero, weights, gradients, messages, placement } =
+      values;
     const data = Math.max(1, Math.floor(nRanks / (tensor * context * pipeline)));
     const atOnce = data * microBatch * (interleaved > 1 ? pipeline : 1);
     return {
@@ -212,7 +235,9 @@ gradients and \`zero: 3\` also the weights over all ranks with the same part of 
       batch: values.batch || atOnce * Math.max(1, Math.round(USUAL_TOKENS / tokens / atOnce)),
       zero: zero as 0 | 1 | 2 | 3,
       sequence: values.sequence && tensor > 1,
+      weightBytes: PRECISION[weights],
       gradientBytes: PRECISION[gradients],
+      sentGradientBytes: PRECISION[messages === 'same' ? gradients : messages],
       placement: PLACEMENTS[placement],
     };
   },

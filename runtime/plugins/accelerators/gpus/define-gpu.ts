@@ -53,8 +53,7 @@ export function defineGpu(known: KnownGpu): AcceleratorDescriptor {
 ${100 * SHARES.memoryRate} % of the memory bandwidth of ${formatQuantity(memoryRate, 'B/s')}, whichever is longer. In \`pretrain\` lines, normalizations, softmax and
 launches of kernels have times of their own.
 
-**Efficiency** ${measured} It depends on the software, so measure one step of your own and change \`efficiency\` until the simulated step takes as
-long.
+**Efficiency** ${measured} It depends on the software, so measure one step of your own and give it to a \`calibrate\` line.
 
 **Price and power** are round figures: what clouds asked per hour in 2025, and the largest power of a machine divided by its GPUs.
 
@@ -114,6 +113,12 @@ long.
         suggestions: [String(power)],
       },
       samples: { kind: 'count', doc: 'Samples of a rank in one step.', default: 1, min: 1, max: 1_000_000 },
+      messageShare: {
+        kind: 'fraction',
+        default: 0,
+        doc: 'Share of computing that the kernels of a collective take while gradients or weights are sent beside it, in `pretrain` lines.',
+        suggestions: ['12%', '25%'],
+      },
     },
     examples: [name, `${name}(efficiency: 60%, price: 2)`],
     time: ({ forward, backward }, { peak, efficiency, memoryBandwidth, samples }) => {

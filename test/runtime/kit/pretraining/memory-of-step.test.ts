@@ -14,6 +14,14 @@ const divide = (given: Readonly<Record<string, unknown>>, nRanks: number, contex
 describe('memory of a training step', () => {
   const weights = 8_030_261_248;
   const model = modelOf(llama38b, 8192);
+  it('has 16 bytes per weight in single precision, and one less for weights of 1 B than for those of 2 B', () => {
+    const perWeight = (format: string): number => {
+      const { parts } = memoryOfStep(model, divide({ zero: 0, weights: format, batch: 64 }, 8, 8192));
+      return (parts.weights + parts.gradients + parts.optimizer) / weights;
+    };
+    assert.deepEqual(['fp32', 'bf16', 'fp8'].map(perWeight), [16, 18, 17]);
+  });
+
   for (const [zero, ofWeights, ofGradients, ofOptimizer] of [
     [0, 1, 1, 1],
     [1, 1, 1, 8],
