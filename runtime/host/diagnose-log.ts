@@ -16,7 +16,7 @@ import { fitMachine, MachineError } from '../kit/diagnosis/fit-machine.ts';
 import { type LogFacts, mayLackPeerToPeer, transportOf } from '../kit/diagnosis/log-facts.ts';
 import { type Machine, nRanksOf, type Transport } from '../kit/diagnosis/machine.ts';
 import { machineOfNetwork } from '../kit/diagnosis/machine-of-network.ts';
-import type { Point } from '../kit/diagnosis/rank-causes.ts';
+import type { Curve, Point } from '../kit/diagnosis/rank-causes.ts';
 import { topologyOfGpus } from '../plugins/topologies/machines/gpus-in-logs.ts';
 
 /** Something is wrong or missing; the message is a sentence for the user. */
@@ -88,7 +88,18 @@ export function diagnoseLog(
   found: FoundMachine,
   options: LogOptions = {},
 ): readonly DiagnosedRun[] {
-  return runsIn(log, options, found.machine).map((run) => diagnosedRun(log.name, run, found, options.transport));
+  const runs = runsIn(log, options, found.machine);
+  const alone = runs.map((run) => diagnosedRun(log.name, run, found, options.transport));
+  // Runs of the same collective may be from before and after a change.
+  return alone.map((one, i) => {
+    const sound = alone.flatMap(({ machine, collective, ranks, diagnosis }, other) =>
+      diagnosis.verdict === 'asExpected' && collective !== one.collective && ranks === one.ranks
+        ? [{ machine, collective, points: pointsOf(runs[other]) }]
+        : [],
+    );
+    const isOpen = one.diagnosis.verdict === 'slow' && sound.length > 0;
+    return isOpen ? diagnosedRun(log.name, runs[i], found, options.transport, sound) : one;
+  });
 }
 
 /** @throws DiagnosisError */
@@ -114,6 +125,7 @@ function diagnosedRun(
   run: FoundRun,
   { machine: described, facts, topology }: FoundMachine,
   transport: Transport | undefined,
+  sound: readonly Curve[] = [],
 ): DiagnosedRun {
   const { line, collective, nRanks: ranks, hosts, isNamed, hasTimes } = run;
   const own: LogFacts = { ...facts, ...(hosts.length > 0 && { hosts }) };
@@ -128,7 +140,7 @@ function diagnosedRun(
     ...(isNamed ? (['anotherCollective'] as const) : []),
     ...(hasTimes ? (['anotherUnit'] as const) : []),
   ];
-  const answerOn = (on: Machine): Diagnosis => diagnose({ machine: on, collective, points, facts: own, except });
+  const answerOn = (on: Machine): Diagnosis => diagnose({ machine: on, collective, points, facts: own, except, sound });
   const throughHost = { ...machine, peerToPeer: false };
   const isSound = mayLackPeerToPeer(own) && answerOn(throughHost).verdict === 'asExpected';
   const diagnosis = answerOn(isSound ? throughHost : machine);

@@ -59,6 +59,21 @@ describe('syncline diagnose', () => {
     });
   });
 
+  it('leaves out causes that would also slow the other collectives of the log', () =>
+    inFolder({ 'log.txt': readFileSync('examples/measurements/b200-2x8.txt', 'utf8') }, async ({ call }) => {
+      const { stdout } = await call(['diagnose', 'log.txt', '--format', 'json']);
+      const { collective, diagnosis } = JSON.parse(stdout).runs.at(-1);
+      const causes = diagnosis.suspects.map(({ cause }: { cause: string }) => cause);
+      assert.deepEqual([collective, causes], ['allToAll', ['betweenRails']]);
+    }));
+
+  it('takes some GPUs of a single node for a table of fewer ranks', () =>
+    inFolder({ 'log.csv': 'size (B),time (us),ranks\n1073741824,4500,4\n' }, async ({ call }) => {
+      const { code, stdout } = await call(['diagnose', 'log.csv', '--on', 'h100(1)']);
+      assert.equal(code, 0);
+      assert.match(stdout, /all-reduce on 4 GPUs/);
+    }));
+
   it('quotes the settings of the command that speak for a cause', async () => {
     const log = writeLog(await twoNodes(), 'fewerCards', { gpu: GPU });
     const files = { 'log.txt': `$ mpirun -np 16 -x NCCL_IB_HCA=mlx5_0 all_reduce_perf -b 8 -e 8G\n${log}` };
@@ -121,8 +136,9 @@ describe('syncline diagnose', () => {
     });
   });
 
+  // `betweenRails` does not slow an all-reduce; a published all-to-all tests it above.
   for (const { name } of CAUSES.filter(
-    (cause) => !['anotherCollective', 'anotherUnit', 'slowLink'].includes(cause.name),
+    (cause) => !['anotherCollective', 'anotherUnit', 'slowLink', 'betweenRails'].includes(cause.name),
   )) {
     it(`finds among the first two: ${name}`, async () => {
       const [topology, gpu] = ON[name] ?? ['h100(nodes: 2)', GPU];

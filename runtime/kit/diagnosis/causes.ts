@@ -41,6 +41,7 @@ export type CauseName =
   | 'tcp'
   | 'lateMessages'
   | 'slowLink'
+  | 'betweenRails'
   | 'slowGpu'
   | 'nvlinkUnused'
   | 'noPeerToPeer'
@@ -196,6 +197,22 @@ const slowLink: Cause = {
       : [],
   test: 'measure pairs of nodes, in one rack and across, and give all logs to `syncline diagnose`; `ibstat` shows cables that run at a lower rate',
   shows: 'a slow node shows in each of its pairs, and a switch in all pairs across it',
+};
+
+/** Rings and trees connect the same card of each node, so that only an all-to-all needs the switches above the rails. */
+const betweenRails: Cause = {
+  name: 'betweenRails',
+  price: 0,
+  variants: (machine, collective) =>
+    collective === 'allToAll' && hasNodes(machine) && machine.gpus > 1
+      ? SHARES.map((share) => ({
+          title: `the switches between rails or racks carry ${percent(share)} of what all cards send to all others`,
+          isFitted: true,
+          time: (on, other, size) => timeOf(on, other, size, other === 'allToAll' && on.gpus > 1 ? { share } : {}).time,
+        }))
+      : [],
+  test: 'run `all_reduce_perf` on the same nodes; unset `NCCL_PXN_DISABLE`, and ask how far the switches above the rails are oversubscribed',
+  shows: 'the all-reduce is as it should be, because it stays on its rails',
 };
 
 const slowGpu: Cause = {
@@ -372,6 +389,7 @@ export const CAUSES: readonly Cause[] = [
   tcp,
   lateMessages,
   slowLink,
+  betweenRails,
   slowGpu,
   nvlinkUnused,
   noPeerToPeer,

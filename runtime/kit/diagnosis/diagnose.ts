@@ -11,7 +11,15 @@ import { type Collapse, collapseIn } from './collapse.ts';
 import type { LogFacts } from './log-facts.ts';
 import { type Machine, nRanksOf } from './machine.ts';
 import { type NextMeasurement, nextMeasurement } from './next-measurement.ts';
-import { type Curve, type Explanation, fitOfSound, type Point, rankCauses, soundWithin } from './rank-causes.ts';
+import {
+  type Curve,
+  type Explanation,
+  fitOfSound,
+  type Point,
+  rankCauses,
+  soundWithin,
+  spares,
+} from './rank-causes.ts';
 import { timeOf } from './time-law.ts';
 
 /** `faster`: than the described machine can be. `collapses`: the rate of large messages falls. */
@@ -60,6 +68,8 @@ export interface Question {
   readonly facts?: LogFacts;
   /** Causes that the log excludes, such as another collective if it names its own. */
   readonly except?: readonly CauseName[];
+  /** Other collectives on the same machine that are as they should be. A cause that would slow them too is left out. */
+  readonly sound?: readonly Curve[];
 }
 
 const MOST_SUSPECTS = 3;
@@ -68,7 +78,7 @@ const FAR = 12;
 /** So are those that are further off than this, and than twice the best one. */
 const LOOSE = 0.4;
 
-export function diagnose({ machine, collective, points, facts, except }: Question): Diagnosis {
+export function diagnose({ machine, collective, points, facts, except, sound = [] }: Question): Diagnosis {
   const curve: Curve = { machine, collective, points };
   const rows = points.map(({ size, time }): DiagnosedRow => {
     const expected = timeOf(machine, collective, size).time;
@@ -87,7 +97,10 @@ export function diagnose({ machine, collective, points, facts, except }: Questio
   if (collapse) return { ...collapse, error, rows };
   const isFaster = rows.reduce((sum, { reached }) => sum + Math.log(reached), 0) / rows.length > Math.log1p(within) / 2;
   const ranked = rankCauses([curve], facts, except).filter(
-    ({ cause }) => !isFaster || cause.name === 'anotherUnit' || cause.name === 'anotherCollective',
+    ({ cause: { name }, variant }) =>
+      name === 'anotherUnit' ||
+      name === 'anotherCollective' ||
+      (!isFaster && sound.every((other) => spares(variant, other))),
   );
   const isUnexplained = !isFaster && (ranked.length === 0 || score < ranked[0].score);
   if (error < within || (isUnexplained && error < 2 * within)) {

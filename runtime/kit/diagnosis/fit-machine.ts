@@ -18,7 +18,8 @@ const MOST_OF_A_HOST = 16;
 /** @throws MachineError */
 export function fitMachine(machine: Machine, nRanks: number, { hosts, nNodes, cards, cardSpeed }: LogFacts): Machine {
   const { gpus, nodes, card } = machine;
-  const nHosts = new Set(hosts).size || nNodes || 0;
+  const fitsNode = nodes === 1 && nRanks < gpus;
+  const nHosts = new Set(hosts).size || nNodes || (fitsNode ? 1 : 0);
   if (nRanksOf(machine) === nRanks) {
     // Groups of GPUs in one host are joined by PCIe, and not by network cards.
     const isOneHost = nHosts === 1 && nodes > 1;

@@ -69,6 +69,10 @@ const deviationOf = (misses: readonly number[]): number => Math.expm1(mean(misse
 export const fitOfSound = (curves: readonly Curve[]): Fit =>
   fitOf(curves, (machine, collective, size) => timeOf(machine, collective, size).time);
 
+/** Whether times that are as they should be can also have this cause. */
+export const spares = ({ time }: Variant, curve: Curve): boolean =>
+  fitOf([curve], time).error <= Math.max(soundWithin(curve.collective), fitOfSound([curve]).error);
+
 /** The best first, each with the extent that fits best. `except`: causes that the log excludes. */
 export function rankCauses(
   curves: readonly Curve[],
