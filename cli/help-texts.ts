@@ -216,7 +216,7 @@ Examples:
   $ npx @modelcontextprotocol/inspector syncline mcp .     # tries the tools in a browser`;
 
 const PLAN_TRAINING = `
-Looks at all divisions by tensor, pipeline, expert and data parallelism, with and without ZeRO-3, recomputation and interleaved
+Looks at all divisions by tensor, pipeline, expert and data parallelism, with ZeRO-1 to 3, recomputation and interleaved
 pipelines, and simulates the messages of the best ones. \`parallel\` in a file has further settings.
 
 Examples:

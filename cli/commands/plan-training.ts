@@ -31,6 +31,12 @@ const PROGRAMS = {
   torchtitan: { has: isInTorchtitan, flagsOf: torchtitanFlags },
 } as const;
 
+const HINTS: Readonly<Record<string, string>> = {
+  'pretrain/memory': 'use more nodes, or GPUs with more memory',
+  'pretrain/accelerator':
+    "name a machine such as `--on 'h100(nodes: 8)'`, or search in a file with `parallel(accelerator: h100)`",
+};
+
 /** @throws UsageError if the model or the machine is unknown, or no division fits. */
 export async function planTraining(
   model: string,
@@ -43,7 +49,7 @@ export async function planTraining(
   const spec = await readSpec(name, on, count, environment);
   const program = format === 'text' || format === 'json' ? undefined : PROGRAMS[format];
   const found = planDivisions(catalog, spec, batch, createAllReduceRunner(catalog), program?.has);
-  if (!found.ok) throw new UsageError(found.failure.message);
+  if (!found.ok) throw new UsageError([found.failure.message, HINTS[found.failure.code] ?? []].flat().join('; '));
   const { plans } = found.value;
   const gpu = catalog.find('topology', spec.topology.kind)?.accelerator ?? '';
   const stepError = catalog.find('accelerator', gpu)?.stepError;
@@ -131,10 +137,12 @@ function callOf(kind: string, args: Readonly<Record<string, PlainValue>>): strin
 function summaryOf({ plans, nDivisions, leftOut, nSlower }: DivisionPlans): string {
   const nUnfit = Object.values(leftOut).reduce((sum, count) => sum + count, 0);
   const large = leftOut['pretrain/memory'] ?? 0;
+  const nOthers = nDivisions - plans.length - nUnfit - nSlower;
   const reasons = [
     ...(large > 0 ? [`${large} need more memory than a GPU has`] : []),
     ...(nUnfit > large ? [`${nUnfit - large} do not fit the model or the batch`] : []),
-    `${nSlower} are slower even without messages`,
+    ...(nSlower > 0 ? [`${nSlower} are slower even without messages`] : []),
+    ...(nOthers > 0 ? [`${nOthers} are slower with their messages`] : []),
   ];
   return `${plans.length} fastest of ${nDivisions} divisions: ${reasons.join(', ')}`;
 }

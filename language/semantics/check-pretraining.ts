@@ -2,7 +2,6 @@
  * Checks that a division fits its model, its ranks and their memory, at every point. Where an axis decides, the points that do not fit are only
  * warnings: the others can run.
  */
-import type { Finding } from '../../runtime/api/issue.ts';
 import type { Column } from '../../runtime/api/plan.ts';
 import type { Pretrain } from '../../runtime/api/pretraining.ts';
 import { dividedStep } from '../../runtime/schedule/divided-step.ts';
@@ -14,6 +13,9 @@ import type { Context } from './context.ts';
 import { STEP_TIME, TOKEN_COUNT } from './expectation.ts';
 import { boundAs, isError, kindAt, type Placed, placed, reportFindings } from './findings-at-points.ts';
 import { picksOf, type Varied } from './picks.ts';
+
+/** A search leaves out such points itself, and its answer counts them. */
+const LEFT_OUT: ReadonlySet<string> = new Set(['pretrain/division', 'pretrain/memory']);
 
 export function checkPretraining(
   sentence: ast.Pretrain,
@@ -48,6 +50,7 @@ function checkParts(
   };
   const [workloadAt, divisionAt, topologyAt] = Object.values(parts).map((part) => kindAt(part, columns, context));
   const names = namesRead([run.workload, run.division, run.topology], columns);
+  const isSearched = varied.some(({ group }) => group.searched && group.axes.some(({ name }) => names.has(name)));
   reportFindings(varied, context, picksOf(varied, names), (pick): readonly Placed[] => {
     const [model, how, network] = [workloadAt(pick), divisionAt(pick), topologyAt(pick)];
     if (!model || !how || !network) return [];
@@ -58,9 +61,9 @@ function checkParts(
     const topology = boundAs('topology', network);
     if (!workload || !division || !topology) return wrong;
     const found = dividedStep({ workload, division, topology }, context.catalog, ast.isCalibrate(sentence));
-    const at = (finding: Finding, part: keyof typeof parts): Placed =>
-      placed(names.size > 0 ? { ...finding, severity: 'warning' } : finding, parts[part], pick, context);
-    if ('finding' in found) return [...wrong, at(found.finding, found.part)];
-    return found.warning ? [...wrong, at(found.warning, 'division')] : wrong;
+    const finding = 'finding' in found ? found.finding : found.warning;
+    if (!finding || (isSearched && LEFT_OUT.has(finding.code))) return wrong;
+    const part = parts['finding' in found ? found.part : 'division'];
+    return [...wrong, placed(names.size > 0 ? { ...finding, severity: 'warning' } : finding, part, pick, context)];
   });
 }

@@ -1,7 +1,7 @@
 /**
  * The results of an experiment in the form in which they are shown: table, claims and charts. Plain JSON, independent of the chart library.
  */
-import type { AxisValue, Origin } from './run.ts';
+import type { AxisValue, Origin, Screening } from './run.ts';
 
 export type Cell = AxisValue | null;
 
@@ -49,6 +49,8 @@ export interface SearchResult {
   readonly nValid: number;
   /** How much each setting explains of the differences, with a sum of 1, most first. Empty after few runs. */
   readonly mattered: readonly { readonly axes: readonly string[]; readonly share: number }[];
+  /** The points that were judged without a run. */
+  readonly screening?: Screening;
 }
 
 /** Number of finished and failed runs, and of all runs: points times seeds. */

@@ -93,6 +93,8 @@ export interface HeaderRecord {
   readonly nRepeats: number;
   /** Largest number of runs of a search, which seldom makes all repeats of a point. Otherwise it is points times repeats. */
   readonly nRuns?: number;
+  /** For each combination of the varied axes of a search, if its points were judged before their runs. */
+  readonly screened?: readonly (Screening | null)[];
   readonly axes: readonly { readonly name: string; readonly unit: string }[];
   readonly metrics: readonly { readonly name: string; readonly unit: string }[];
   /** Absent in results of version 0.1.0, and in records that are sent between processes. */
@@ -103,6 +105,21 @@ export interface HeaderRecord {
   readonly claimPlaces?: readonly Place[];
   /** Present if the results are one shard of several. */
   readonly shard?: ShardInfo;
+}
+
+/** How many points of a search over divisions of a model were not run, and why. */
+export interface Screening {
+  readonly nPoints: number;
+  /** The division does not fit the model, the ranks or the batch. */
+  readonly nUnfit: number;
+  /** It needs more memory than a GPU has. */
+  readonly nTooLarge: number;
+  /** It is worse than those that ran even without messages. */
+  readonly nBounded: number;
+  /** It is worse with estimated messages. */
+  readonly nEstimated: number;
+  /** From estimates around the best point; absent if all points that fit have run. */
+  readonly mattered?: readonly { readonly axes: readonly string[]; readonly share: number }[];
 }
 
 /** Identifies a shard, and has what `syncline merge` needs for the report of the whole experiment. */

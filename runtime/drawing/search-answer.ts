@@ -1,5 +1,6 @@
 /** What a search has found, as sentences and a short table. Computed from the report alone, so that panel, pages and terminal say the same. */
 import type { Cell, ExperimentReport, SearchResult } from '../api/report.ts';
+import type { Screening } from '../api/run.ts';
 import { formatQuantity } from '../units/format.ts';
 
 export interface SearchAnswer {
@@ -22,7 +23,7 @@ export function answersOfSearches({ searches = [], axes }: ExperimentReport): re
 }
 
 function answerOfSearch(
-  { at, goals, best, mattered, nTried, nValid }: SearchResult,
+  { at, goals, best, mattered, nTried, nValid, screening }: SearchResult,
   axes: ExperimentReport['axes'],
 ): SearchAnswer {
   const describe = (values: SearchResult['at']): string =>
@@ -39,7 +40,9 @@ function answerOfSearch(
     ? `${figures.join(', ')} at ${describe(first.axes)}${equals}`
     : nTried === 0
       ? 'no run has ended yet'
-      : 'no run has reached its condition';
+      : screening
+        ? 'no point has a result'
+        : 'no run has reached its condition';
   const columns = [
     ...goals.map(({ label, unit }) => ({ name: label, unit })),
     ...axes.filter(({ name }) => best.some((point) => point.axes[name] !== undefined)),
@@ -50,13 +53,24 @@ function answerOfSearch(
   return {
     best: place === '' ? found : `${place}: ${found}`,
     ...(said.length > 0 && { mattered: [...said, ...others.map((name) => `${name} hardly`)].join(', ') }),
-    tried: `${nTried} ${nTried === 1 ? 'point' : 'points'} tried${nValid < nTried ? `, ${nValid} of them have a result` : ''}`,
+    tried: `${nTried} ${nTried === 1 ? 'point' : 'points'} tried${nValid < nTried ? `, ${nValid} of them have a result` : ''}${screening ? leftOut(screening) : ''}`,
     columns,
     rows: best.map((point) => ({
       ...point.axes,
       ...Object.fromEntries(goals.map(({ label }, i) => [label, point.values[i]])),
     })),
   };
+}
+
+function leftOut({ nPoints, nUnfit, nTooLarge, nBounded, nEstimated }: Screening): string {
+  const reasons = [
+    [nUnfit, 'do not fit the model, the ranks or the batch'],
+    [nTooLarge, 'need more memory than a GPU has'],
+    [nBounded, 'are worse even without messages'],
+    [nEstimated, 'are worse with estimated messages'],
+  ] as const;
+  const said = reasons.flatMap(([count, reason]) => (count > 0 ? [`${count.toLocaleString('en')} ${reason}`] : []));
+  return said.length > 0 ? `; of all ${nPoints.toLocaleString('en')}, ${said.join(', ')}` : '';
 }
 
 const print = (value: number | string | boolean, unit: string): string =>

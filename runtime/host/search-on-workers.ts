@@ -5,6 +5,7 @@
 import type { Experiment } from '../api/plan.ts';
 import type { RunRecordOfPoint } from '../jobs/experiment-run.ts';
 import type { RunFailure } from '../jobs/point-result.ts';
+import { builtinCatalog } from '../plugins/catalog.ts';
 import { encodeRecord } from '../records/encode.ts';
 import { outsideCharts } from '../report/outside-charts.ts';
 import { createExperimentSearch, type StartedRun } from '../search/run/experiment-search.ts';
@@ -25,7 +26,8 @@ export async function* searchOnWorkers(
   options: SearchOptions,
 ): AsyncGenerator<string, void, undefined> {
   const { seed, jobs, asFinished = false, keep } = options;
-  const search = createExperimentSearch(experiment, { seed });
+  // Plugins are only loaded in the workers.
+  const search = createExperimentSearch(experiment, builtinCatalog, { seed });
   const charts = outsideCharts(experiment);
   const pool = startPool(experiment, options, new Int32Array(new SharedArrayBuffer(4)));
   pool.threads.on('message', ({ entries }: FinishedRuns) => {

@@ -3,18 +3,16 @@
  * messages, and the search ends where this bound is above the plans that were found. The best ones are then simulated exactly.
  */
 import type { Catalog, PlainValue } from '../api/descriptor.ts';
-import type { KindValue } from '../api/expr.ts';
+import type { Finding } from '../api/issue.ts';
 import type { Division, PretrainSpec } from '../api/pretraining.ts';
 import type { AllReduceSpec, Metrics } from '../api/run.ts';
-import { type Correction, delayed, slowed } from '../kit/pretraining/correction.ts';
-import type { PartTimes } from '../kit/pretraining/run-pipeline.ts';
-import { type MessageTimes, type StepOfModel, stepOfModel } from '../kit/pretraining/step-of-model.ts';
+import { formatRounded } from '../kit/format-rounded.ts';
 import { type DividedStep, dividedStep } from '../schedule/divided-step.ts';
 import { correctionOf } from './calibration.ts';
-import { createEstimate } from './estimated-times.ts';
 import { createMessageTimer } from './message-timer.ts';
 import { failed, type PointResult } from './point-result.ts';
 import { type Prepared, prepareKind } from './prepare.ts';
+import { ESTIMATED_WITHIN, estimatedMessages, NO_MESSAGES, quickStep } from './quick-steps.ts';
 import { metricsOfStep, stepWith, trustInSteps } from './run-pretraining.ts';
 
 export interface PlannedDivision {
@@ -47,11 +45,6 @@ interface Candidate {
 /** Plans that are returned, and those that are simulated for them. */
 const [WANTED, SIMULATED] = [5, 8];
 
-/** Estimated steps of the best divisions of Llama 3 and Mixtral on 4 to 32 nodes are up to 2.0 % longer than simulated ones. */
-const ESTIMATED_WITHIN = 0.025;
-/** Nodes of the groups from which the search estimates larger ones. */
-const FEW_NODES = [2, 4] as const;
-
 /** `given`: samples per step, or 0 for the default of the division. `isWanted`: whether a division is looked at. */
 export function planDivisions(
   catalog: Catalog,
@@ -75,30 +68,25 @@ export function planDivisions(
   if (!corrected.ok) return corrected;
   const correction = corrected.value;
   const leftOut: Record<string, number> = {};
-  let reason: Extract<PointResult, { ok: false }> | undefined;
+  let unfit: Finding | undefined;
+  let smallest: DividedStep | undefined;
   const candidates = all.flatMap((args): readonly Candidate[] => {
     const division = { ...how.value, values: { ...how.value.values, ...args, batch } };
-    const found = dividedStep({ workload: workload.value, division, topology: topology.value }, catalog);
-    const finding = 'finding' in found ? found.finding : found.warning;
-    if ('finding' in found || finding) {
-      leftOut[finding!.code] = (leftOut[finding!.code] ?? 0) + 1;
-      reason ??= failed(finding!);
-      return [];
+    const found = dividedStep({ workload: workload.value, division, topology: topology.value }, catalog, true);
+    if ('memory' in found && found.memory.total <= found.gpu.memory) {
+      return [{ args, step: found, least: quickStep(found, NO_MESSAGES, correction).times.total }];
     }
-    return [{ args, step: found, least: quickStep(found, NO_MESSAGES, correction).times.total }];
+    const code = 'finding' in found ? found.finding.code : 'pretrain/memory';
+    leftOut[code] = (leftOut[code] ?? 0) + 1;
+    if ('finding' in found) unfit ??= found.finding;
+    else if (!smallest || found.memory.total < smallest.memory.total) smallest = found;
+    return [];
   });
-  if (candidates.length === 0)
-    return reason ?? failed({ code: 'pretrain/division', message: 'there is nothing to divide' });
+  if (candidates.length === 0) return failed(whyNone(smallest, unfit));
   candidates.sort((a, b) => a.least - b.least);
 
   const timer = createMessageTimer(catalog, spec, candidates[0].step, runAllReduce);
-  const estimated = createEstimate(
-    candidates[0].step.nodeSize,
-    // A reduce-scatter is an all-gather backwards.
-    ({ collective, ...message }, group) =>
-      timer.timeIn({ ...message, collective: collective === 'reduceScatter' ? 'allGather' : collective }, group),
-    FEW_NODES,
-  );
+  const messagesOf = estimatedMessages(timer, candidates[0].step.nodeSize);
   const found: (Candidate & { readonly time: number })[] = [];
   let nSlower = 0;
   for (const [i, candidate] of candidates.entries()) {
@@ -106,8 +94,7 @@ export function planDivisions(
       nSlower = candidates.length - i;
       break;
     }
-    const { division } = candidate.step;
-    const messages = { timeOf: estimated(division), sharedWithData: timer.sharedIn(division) };
+    const messages = messagesOf(candidate.step.division);
     found.push({ ...candidate, time: quickStep(candidate.step, messages, correction).times.total });
     found.sort((a, b) => a.time - b.time);
   }
@@ -129,30 +116,12 @@ export function planDivisions(
   return { ok: true, value: { plans: plans.slice(0, WANTED), nDivisions: all.length, leftOut, nSlower, note } };
 }
 
-/** The division as a kind with these arguments. */
-export const withArgs = (division: KindValue, args: PlannedDivision['args']): KindValue => ({
-  ...division,
-  args: { ...division.args, ...args },
-});
-
-const NO_MESSAGES: MessageTimes = { timeOf: () => 0, sharedWithData: () => 0 };
-
-const quickStep = ({ model, division, gpu }: DividedStep, messages: MessageTimes, by: Correction): StepOfModel =>
-  stepOfModel(model, division, slowed(gpu, by), delayed(messages, by), closedForm);
-
-/** The time of a pipeline without following each micro-batch: exact if all parts take equally long, apart from the last one. */
-function closedForm(
-  { pipeline, interleaved, order }: Pick<Division, 'pipeline' | 'interleaved' | 'order'>,
-  nMicroBatches: number,
-  parts: readonly PartTimes[],
-  sendTime: number,
-) {
-  const ofRank = (rank: number, timeOf = ({ forward, backward }: PartTimes): number => forward + backward): number =>
-    parts.reduce((sum, times, part) => sum + (part % pipeline === rank ? timeOf(times) : 0), 0);
-  const sends = pipeline > 1 ? 2 * interleaved * sendTime : 0;
-  // Other ranks do not wait for gradients of weights, and these fill the same time again.
-  const filled = order === 'zeroBubble' ? 2 * ofRank(0, ({ weightGradients }) => weightGradients) : 0;
-  const wait = ((pipeline - 1) / interleaved) * (ofRank(0) + sends - filled);
-  const end = nMicroBatches * (ofRank(pipeline - 1) + sends) + wait;
-  return { end, ends: Array.from({ length: pipeline }, () => end), spans: [] };
+/** `smallest`: the division that needs least memory. */
+function whyNone(smallest: DividedStep | undefined, unfit: Finding | undefined): Finding {
+  if (!smallest) return unfit ?? { code: 'pretrain/division', message: 'there is nothing to divide' };
+  const [needs, has] = [smallest.memory.total, smallest.gpu.memory].map((bytes) => formatRounded(bytes / 1e9));
+  return {
+    code: 'pretrain/memory',
+    message: `no division fits: a rank needs at least ${needs} GB of memory and has ${has} GB`,
+  };
 }

@@ -51,7 +51,11 @@ export function trustInSteps(
 }
 
 /** `wanted`: tokens of the whole training. */
-export function metricsOfStep(step: DividedStep, { times }: StepOfModel, wanted: number | null): Metrics {
+export function metricsOfStep(
+  step: DividedStep,
+  { times }: Pick<StepOfModel, 'times'>,
+  wanted: number | null,
+): Metrics {
   const { model, division, gpu, nRanks, memory } = step;
   const tokens = division.batch * model.context;
   const { parts } = memory;

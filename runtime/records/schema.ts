@@ -24,6 +24,15 @@ const ends = v.tuple([finite, finite]);
 const field = v.object({ label: text, x: ends, y: ends, values: v.array(v.array(figure)) });
 const trace = v.object({ every: index, steps: v.array(index), values: valuesByName(v.array(figure)) });
 
+const screening = v.object({
+  nPoints: index,
+  nUnfit: index,
+  nTooLarge: index,
+  nBounded: index,
+  nEstimated: index,
+  mattered: v.exactOptional(v.array(v.object({ axes: v.array(text), share: v.number() }))),
+});
+
 export const recordSchema: v.GenericSchema<unknown, RunRecord> = v.variant('type', [
   v.object({
     type: v.literal('header'),
@@ -33,6 +42,7 @@ export const recordSchema: v.GenericSchema<unknown, RunRecord> = v.variant('type
     nPoints: index,
     nRepeats: v.optional(index, 1),
     nRuns: v.exactOptional(index),
+    screened: v.exactOptional(v.array(v.nullable(screening))),
     axes: named,
     metrics: named,
     origin: v.optional(originSchema),

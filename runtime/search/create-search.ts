@@ -74,6 +74,12 @@ export function createSearch(space: Space, { seed, nRepeats, budget }: SearchOpt
   };
 }
 
+/** A search whose points are known before its first run. */
+export function searchOfPoints(points: readonly Point[]): PointSearch {
+  const runs = points.map((point, trial): SearchRun => ({ trial, repeat: 0, point }));
+  return { next: () => runs.shift(), finish: () => {} };
+}
+
 function trialsSoFar(
   runs: readonly SearchRun[],
   outcomeOf: (run: SearchRun, index: number) => Outcome | undefined,

@@ -78,13 +78,25 @@ export function allPoints(space: Space): readonly Point[] | undefined {
   return found;
 }
 
-function enumerate(space: Space): readonly Point[] {
-  let points: Point[] = [[]];
-  for (const axis of space.axes) {
-    const first = axis.form === 'range' ? axis.from : 0;
-    const values = Array.from({ length: valuesOn(axis) }, (_, i) => first + i);
-    points = points.flatMap((point) => values.map((value) => [...point, value]));
+function enumerate({ axes, simplify }: Space): readonly Point[] {
+  const points = [...eachPoint(axes)].map((point) => (simplify ? simplify(point) : point));
+  return [...new Map(points.map((point) => [keyOf(point), point])).values()];
+}
+
+/** All combinations of the finite axes that are `isFree`, the last one changing fastest. The others keep their values of `start`. */
+export function* eachPoint(
+  axes: readonly SearchAxis[],
+  isFree: (axis: number) => boolean = () => true,
+  start?: Point,
+): Generator<Point> {
+  const firsts = axes.map((axis) => (axis.form === 'range' ? axis.from : 0));
+  const free = axes.flatMap((_, i) => (isFree(i) ? [i] : [])).reverse();
+  const point = firsts.map((first, i) => (isFree(i) ? first : (start?.[i] ?? first)));
+  for (let hasMore = true; hasMore; ) {
+    yield [...point];
+    hasMore = free.some((i) => {
+      point[i] = firsts[i] + ((point[i] - firsts[i] + 1) % valuesOn(axes[i]));
+      return point[i] !== firsts[i];
+    });
   }
-  const { simplify } = space;
-  return [...new Map(points.map((point) => (simplify ? simplify(point) : point)).map((p) => [keyOf(p), p])).values()];
 }

@@ -2,6 +2,8 @@
 import type { KindValue } from '../../runtime/api/expr.ts';
 import { createPointRunner } from '../../runtime/jobs/run-point.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
+import { searchInThread } from '../../runtime/search/run/search-in-thread.ts';
+import { anyExperimentOf } from '../language/experiment-of.ts';
 import type { Case } from './cases.ts';
 
 const kind = (category: KindValue['category'], name: string, args: KindValue['args'] = {}): KindValue => ({
@@ -10,6 +12,16 @@ const kind = (category: KindValue['category'], name: string, args: KindValue['ar
   label: name,
   args,
 });
+
+const DIVISIONS = `experiment e {
+  pretrain gpt3_175b with parallel(tensor: t, pipeline: p, microBatch: m, recompute: r, zero: z, batch: 1536) on a100(nodes: 128)
+  search t = 1 .. 96
+  search p = 1 .. 96
+  search m = 1 .. 12
+  search r = [none, attention, all]
+  search z = 0 .. 3
+  minimize stepTime
+}`;
 
 export const PRETRAINING_CASES: readonly Case[] = [
   {
@@ -31,5 +43,10 @@ export const PRETRAINING_CASES: readonly Case[] = [
       if (!found.ok) throw new Error(found.failure.message);
       return found.metrics.stepTime!;
     },
+  },
+  {
+    name: 'search among 1.3 million divisions of GPT-3 175B on 1,024 GPUs',
+    goal: { time: 10 },
+    prepare: () => async () => [...searchInThread(await anyExperimentOf(DIVISIONS), builtinCatalog)].length,
   },
 ];

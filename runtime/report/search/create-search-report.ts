@@ -4,7 +4,7 @@
  */
 import type { Chart, Experiment, Place as TextPlace } from '../../api/plan.ts';
 import type { ExperimentReport, SearchResult } from '../../api/report.ts';
-import type { RunRecord } from '../../api/run.ts';
+import type { HeaderRecord, RunRecord } from '../../api/run.ts';
 import { createGrid } from '../../expr/grid.ts';
 import { variedAxes } from '../../expr/searched-axes.ts';
 import { namesIn } from '../../expr/walk.ts';
@@ -106,7 +106,12 @@ export function createSearchReport(
     expectations: experiment.claims.map((claim, i) => judge(claim, atBest, best.experiment.columns, claimPlaces[i])),
     charts: [...charts, ...(goals.length > 1 && named.length > 0 ? [frontChart(goals, named)] : []), ...ownCharts],
     progress: { done, total: hasEnded ? done : Math.max(done, total) },
-    searches: searchResults(experiment, ranked, hasEnded || ranked.length <= FEW),
+    searches: searchResults(
+      experiment,
+      ranked,
+      hasEnded || ranked.length <= FEW,
+      header?.type === 'header' ? header.screened : [],
+    ),
   };
 }
 
@@ -150,6 +155,7 @@ function searchResults(
   experiment: Experiment,
   ranked: readonly (readonly RankedTrial[])[],
   tellsShares: boolean,
+  screened: HeaderRecord['screened'] = [],
 ): readonly SearchResult[] {
   const grid = createGrid(variedAxes(experiment));
   const goals = experiment.search?.goals ?? [];
@@ -158,8 +164,10 @@ function searchResults(
     if (trials.length === 0) return [];
     const valid = trials.filter(isValid);
     const front = goals.length > 1 ? frontOf(trials) : differentPoints(valid, searched);
+    const screening = screened[point];
     const shares =
       tellsShares &&
+      !screening?.mattered &&
       importance(
         searched.space,
         trials
@@ -176,9 +184,12 @@ function searchResults(
         })),
         nTried: trials.length,
         nValid: valid.length,
-        mattered: (shares || [])
-          .map((share, i) => ({ axes: searched.groups[i].axes.map(({ name }) => name), share }))
-          .toSorted((a, b) => b.share - a.share),
+        ...(screening && { screening }),
+        mattered:
+          screening?.mattered ??
+          (shares || [])
+            .map((share, i) => ({ axes: searched.groups[i].axes.map(({ name }) => name), share }))
+            .toSorted((a, b) => b.share - a.share),
       },
     ];
   });

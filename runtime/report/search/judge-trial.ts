@@ -25,7 +25,8 @@ export function judgeTrial(experiment: Experiment, record: TrialRecord): Outcome
   const until = run.sentence === 'train' && run.stop.form === 'until' ? run.stop.condition : undefined;
   const reached = until && assess(until, scope, columns);
   // Without workers there is no clock, and only the condition tells.
-  const isMissed = hasNotArrived(record) || (reached?.known && !reached.holds && !('wallClock' in record.metrics));
+  const hasClock = typeof record.metrics.wallClock === 'number';
+  const isMissed = hasNotArrived(record) || (!hasClock && reached?.known && !reached.holds);
   const values = goals.map(({ expr, direction }) => {
     const value = valueIn(() => asNumber(evaluate(expr, scope), direction));
     return direction === 'minimize' ? value : -value;

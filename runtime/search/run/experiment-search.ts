@@ -2,16 +2,25 @@
  * The search of an experiment as runs that any number of workers can execute: one search for each combination of the varied axes. Each run is
  * that of an ordinary point, so that the cache of points and all readers of records know it.
  */
+import type { Catalog } from '../../api/descriptor.ts';
 import type { AxisGroup, Experiment } from '../../api/plan.ts';
-import type { AxisValue, EndRecord, HeaderRecord } from '../../api/run.ts';
+import type { AxisValue, EndRecord, HeaderRecord, Screening } from '../../api/run.ts';
 import { toAxisValue } from '../../expr/axis-values.ts';
 import { createGrid } from '../../expr/grid.ts';
 import { groupAt } from '../../expr/row-at.ts';
 import { trialsPerSearch, variedAxes } from '../../expr/searched-axes.ts';
 import type { RunRecordOfPoint } from '../../jobs/experiment-run.ts';
 import { judgeTrial } from '../../report/search/judge-trial.ts';
-import { searchedSpace } from '../../report/search/searched-space.ts';
-import { createSearch, type PointSearch, type SearchRun } from '../create-search.ts';
+import { type SearchedSpace, searchedSpace } from '../../report/search/searched-space.ts';
+import {
+  createSearch,
+  type PointSearch,
+  type SearchOptions,
+  type SearchRun,
+  searchOfPoints,
+} from '../create-search.ts';
+import type { OtherValue } from './scope-of-point.ts';
+import { createScreen } from './screen-divisions.ts';
 import { simplifier } from './simplify-point.ts';
 
 /** What a worker needs to execute a run: the experiment with these axes has one point. */
@@ -43,6 +52,9 @@ interface State {
   readonly search: PointSearch;
   readonly combination: number;
   readonly varied: Readonly<Record<string, AxisValue>>;
+  /** Largest number of its runs. */
+  readonly nRuns: number;
+  readonly screening?: Screening;
   nStarted: number;
   hasEnded: boolean;
 }
@@ -52,14 +64,42 @@ export interface ExperimentSearchOptions {
   readonly seed?: number;
 }
 
-/** @throws AxisValueError if the grid of the varied axes cannot be created. */
+function createStates(
+  experiment: Experiment,
+  searched: SearchedSpace,
+  catalog: Catalog,
+  options: SearchOptions,
+): readonly State[] {
+  const grid = createGrid(variedAxes(experiment));
+  const screen = createScreen(experiment, searched, catalog, options.budget);
+  return Array.from({ length: grid.nPoints }, (_, combination): State => {
+    const variedValue: OtherValue = (axis) => grid.valueAt(combination, axis);
+    const simplify = simplifier(experiment, searched, variedValue);
+    const space = { ...searched.space, ...(simplify && { simplify }) };
+    const { points, screening } = screen(space, variedValue) ?? {};
+    return {
+      search: points ? searchOfPoints(points) : createSearch(space, options),
+      combination,
+      varied: Object.fromEntries(grid.axes.map(({ name }) => [name, toAxisValue(variedValue(name) as AxisValue)])),
+      nRuns: points?.length ?? options.budget,
+      screening,
+      nStarted: 0,
+      hasEnded: false,
+    };
+  });
+}
+
+/**
+ * `catalog`: the kinds with which divisions are judged before their runs.
+ * @throws AxisValueError if the grid of the varied axes cannot be created.
+ */
 export function createExperimentSearch(
   experiment: Experiment,
+  catalog: Catalog,
   { seed = experiment.seed }: ExperimentSearchOptions = {},
 ): ExperimentSearch {
   const { name, metrics, axes, run: sentence } = experiment;
   const budget = experiment.search?.budget ?? { runs: 0 };
-  const grid = createGrid(variedAxes(experiment));
   const nTrials = trialsPerSearch(experiment);
   // All-reduces are deterministic: a repeat would tell nothing.
   const nRepeats = sentence.sentence === 'train' ? experiment.repeat : 1;
@@ -68,18 +108,7 @@ export function createExperimentSearch(
   let nSucceeded = 0;
   let nFailed = 0;
 
-  const searches = Array.from({ length: grid.nPoints }, (_, combination): State => {
-    const simplify = simplifier(experiment, ofAll, (axis) => grid.valueAt(combination, axis));
-    const space = { ...ofAll.space, ...(simplify && { simplify }) };
-    const variedValue = (axis: string): AxisValue => toAxisValue(grid.valueAt(combination, axis) as AxisValue);
-    return {
-      search: createSearch(space, { seed, nRepeats, budget: nRuns }),
-      combination,
-      varied: Object.fromEntries(grid.axes.map((axis) => [axis.name, variedValue(axis.name)])),
-      nStarted: 0,
-      hasEnded: false,
-    };
-  });
+  const searches = createStates(experiment, ofAll, catalog, { seed, nRepeats, budget: nRuns });
 
   const started = (state: State, run: SearchRun): StartedRun => {
     const { search, combination, varied } = state;
@@ -102,12 +131,15 @@ export function createExperimentSearch(
 
   return {
     header: {
-      ...{ type: 'header', format: 1, experiment: name, seed, nPoints: grid.nPoints * nTrials, nRepeats },
-      nRuns: grid.nPoints * nRuns,
+      ...{ type: 'header', format: 1, experiment: name, seed, nPoints: searches.length * nTrials, nRepeats },
+      nRuns: searches.reduce((sum, state) => sum + state.nRuns, 0),
       axes: axes.flatMap((group) => group.axes),
       metrics,
+      ...(searches.some(({ screening }) => screening) && {
+        screened: searches.map(({ screening }) => screening ?? null),
+      }),
     },
-    nSearches: grid.nPoints,
+    nSearches: searches.length,
     isSkipped: (order) => {
       const { hasEnded, nStarted } = searches[Math.floor(order / nRuns)] ?? { hasEnded: false, nStarted: 0 };
       return hasEnded && order % nRuns >= nStarted;

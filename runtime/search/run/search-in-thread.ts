@@ -22,7 +22,7 @@ export function* searchInThread(
   catalog: Catalog,
   options: ExperimentRunOptions = {},
 ): Generator<RunRecord, void, undefined> {
-  const search = createExperimentSearch(experiment, options);
+  const search = createExperimentSearch(experiment, catalog, options);
   yield search.header;
   for (let run = search.next(); run && run !== 'wait'; run = search.next()) {
     yield run.finish(recordOf(experiment, run, catalog, options));

@@ -70,6 +70,16 @@ describe('a search', () => {
     for (const row of report.rows) assert.equal(row.keep === null, row.rule === 'sgd(lr: rate)');
   });
 
+  it('has no answer in runs without workers that miss their condition', async () => {
+    const { report } = await searched(
+      'train quadratic(4) with sgd(lr: rate) until loss < 1e-3 within 200 steps',
+      'search rate = [1e-6, 1e-5, 0.1]',
+      'maximize steps',
+    );
+    const [{ best, nValid }] = report.searches ?? [];
+    assert.deepEqual([nValid, best.map(({ axes }) => axes.rate)], [1, [0.1]]);
+  });
+
   it('does not depend on names, spelling and the order of lines', async () => {
     const one = await searched(
       'train quadratic(4) with momentum(lr: rate, momentum: keep) for 50 steps',
