@@ -1,6 +1,6 @@
 /**
  * Collects garbage when the last change is some seconds ago. Node collects only when the heap is full, so after a workspace is opened half of
- * it stays garbage. A collection takes a quarter of a second, which would delay an answer while the user types. The extension starts the server
+ * it stays garbage. A collection takes 30 ms or more, which would delay an answer while the user types. The extension starts the server
  * with a small heap for new objects (`engine-flags.json`), because Node does not always return that memory.
  */
 import v8 from 'node:v8';
@@ -12,6 +12,8 @@ const REST = 5_000;
 const GROWN = 8e6;
 /** V8 returns memory to the system at the third collection in a row. */
 const ROUNDS = 3;
+/** ms between two of them. */
+const PAUSE = 10;
 
 export interface Memory {
   heapBytes(): number;
@@ -24,10 +26,14 @@ export interface Memory {
 export function createIdleCollector(memory: Memory = processMemory()): () => void {
   let forget = (): void => {};
   let kept = 0;
+  // With pauses, so that a key waits for one collection at most, and cancels the others.
+  const collect = (nLeft: number): void => {
+    memory.collect();
+    if (nLeft > 1) forget = memory.later(() => collect(nLeft - 1), PAUSE);
+    else kept = memory.heapBytes();
+  };
   const rest = (): void => {
-    if (memory.heapBytes() - kept < GROWN) return;
-    for (let round = 0; round < ROUNDS; round++) memory.collect();
-    kept = memory.heapBytes();
+    if (memory.heapBytes() - kept >= GROWN) collect(ROUNDS);
   };
   return () => {
     forget();

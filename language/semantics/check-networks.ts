@@ -18,7 +18,7 @@ import { MESSAGE_SIZE, type Sentence } from './expectation.ts';
 import {
   boundAs,
   type CheckedKind,
-  FEW_STEPS,
+  FEW_MODELS,
   isError,
   kindAt,
   type Part,
@@ -64,7 +64,7 @@ export function checkNetworks(
       const [topology, algorithm] = [topologyAt(pick), algorithmAt(pick)];
       return topology && algorithm ? pairFindings(topology, algorithm, collective, sentAt, pick, context) : [];
     },
-    run.sentence === 'step' ? FEW_STEPS : undefined,
+    run.sentence === 'step' ? FEW_MODELS : undefined,
   );
 }
 

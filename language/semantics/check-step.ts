@@ -7,7 +7,7 @@ import { unfitGroups } from '../../runtime/schedule/in-groups.ts';
 import type * as ast from '../generated/ast.ts';
 import { namesRead } from './check-experiment.ts';
 import type { Context } from './context.ts';
-import { FEW_STEPS, type Placed, placed, reportFindings } from './findings-at-points.ts';
+import { FEW_MODELS, type Placed, placed, reportFindings } from './findings-at-points.ts';
 import { type Pick, picksOf, type Varied, valueAt } from './picks.ts';
 import { createSentInStep, type Sent } from './sent-in-step.ts';
 import { settingIn } from './setting-in.ts';
@@ -56,6 +56,6 @@ export function checkStep(
         return uneven ? [placed(uneven, { node: sentence.size, expr: run.workload }, pick, context)] : [];
       });
     },
-    FEW_STEPS,
+    FEW_MODELS,
   );
 }

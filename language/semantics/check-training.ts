@@ -15,8 +15,16 @@ import { checkAmount, MOST_STEPS, STEPS } from './check-amount.ts';
 import { namesRead } from './check-experiment.ts';
 import { checkEngine } from './check-networks.ts';
 import type { Context } from './context.ts';
-import { type CheckedKind, isError, kindAt, type Placed, placed, reportFindings } from './findings-at-points.ts';
-import { type Pick, picksOf, type Varied, valueAt } from './picks.ts';
+import {
+  type CheckedKind,
+  FEW_MODELS,
+  isError,
+  kindAt,
+  type Placed,
+  placed,
+  reportFindings,
+} from './findings-at-points.ts';
+import { combinations, type Pick, picksOf, type Varied, valueAt } from './picks.ts';
 import { settingIn } from './setting-in.ts';
 
 /** The parts of the sentence that are kinds. */
@@ -50,7 +58,8 @@ export function checkTraining(
   checkOverlap(settingIn(sentence.$container, 'overlap'), run.overlap, varied, columns, context);
   const keepsField = statements.some((line) => ast.isMeasure(line) && line.kind === 'field');
   const overlaps = run.overlap !== undefined;
-  reportFindings(varied, context, picksOf(varied, names), (pick) => {
+  const hasManyProblems = combinations(varied, namesRead([run.problem], columns)) > FEW_MODELS;
+  const findingsAt = (pick: Pick): readonly Placed[] => {
     const parts = new Map<Part, CheckedKind>();
     for (const [part, at] of kinds) {
       const found = at(pick);
@@ -58,7 +67,8 @@ export function checkTraining(
       parts.set(part, found);
     }
     return partFindings(parts, pick, { keepsField, overlaps }, context);
-  });
+  };
+  reportFindings(varied, context, picksOf(varied, names), findingsAt, hasManyProblems ? FEW_MODELS : undefined);
 }
 
 /** Refuses kinds such as `overlap fsdp`: workers of a training run keep all parameters. */

@@ -33,8 +33,8 @@ import { withArgument } from './with-argument.ts';
 const MOST_PLACES = 10;
 /** Points that are checked within a key press; one takes up to 0.1 ms. */
 const FEW_PICKS = 100;
-/** The same where a point needs the layers of a workload, which takes 1 ms. */
-export const FEW_STEPS = 10;
+/** The same where a point needs the layers of a workload or of a neural network, which takes 1 ms. */
+export const FEW_MODELS = 10;
 
 /** A part of the sentence at one point of the grid. */
 export interface Part {

@@ -26,8 +26,8 @@ function byHand() {
       heap += bytes;
       changed();
     },
-    rest: () => {
-      for (let work = due; work; work = due) {
+    rest: (nTimers = Number.POSITIVE_INFINITY) => {
+      for (let work = due, n = 0; work && n < nTimers; work = due, n++) {
         due = undefined;
         work();
       }
@@ -44,6 +44,16 @@ describe('garbage collection of the language server', () => {
     assert.equal(nCollections(), 0);
     rest();
     assert.equal(nCollections(), 3);
+  });
+
+  it('gives way to a key after each collection', () => {
+    const { change, rest, nCollections } = byHand();
+    change(30 * MB);
+    rest(1);
+    assert.equal(nCollections(), 1);
+    change(0);
+    rest();
+    assert.equal(nCollections(), 4);
   });
 
   it('does not run if the heap has hardly grown', () => {
