@@ -3,6 +3,7 @@ import { type Collective, infoOf } from '../api/collective.ts';
 import type { Network } from '../api/network.ts';
 import { rankBandwidths, timeLowerBound } from './lower-bound.ts';
 import { type Cut, narrowCuts } from './narrow-cuts.ts';
+import { narrowestPerRank, raisedTo } from './narrowest-cuts.ts';
 import { reachOf } from './network-reach.ts';
 
 /**
@@ -15,6 +16,7 @@ import { reachOf } from './network-reach.ts';
  * - the data that all ranks send, divided by the bandwidth of all links. All-gather, broadcast and their reverses deliver every byte n - 1
  *   times. This does not apply if switches multicast and reduce.
  * - the data that must pass from one half of the ranks to the other, divided by the bandwidth of the links between them (`narrowCuts`).
+ * - for an all-gather or reduce-scatter, the same for the narrowest of all cuts (`narrowestPerRank`).
  * - for an all-to-all, the bandwidth that its messages need on shortest paths, summed over all links. On rings and grids this grows with
  *   the square of the ranks.
  */
@@ -92,13 +94,14 @@ export function collectiveLowerBound(
     const [there, back] = [nInside * share, (nRanks - nInside) * share];
     return isBackwards ? [back, there] : [there, back];
   };
-  return Math.max(
+  const ofTried = Math.max(
     most((rank) => received / gets[rank] + fromNext[rank]),
     most((rank) => share / gives[rank] + toAll[rank]),
     most((rank) => share / gets[rank] + fromAll[rank]),
     ofDeliveries,
     ofCuts(ofCut),
   );
+  return raisedTo(ofTried, share * narrowestPerRank(network, isBackwards));
 }
 
 /** Maximum number of ranks for which paths are counted, which takes about 100 ms. */

@@ -15,12 +15,16 @@ import { reachOf } from './network-reach.ts';
  *   other rank knows the sum by then, so each must still receive it: n-1 more. A delivery has one receiver, so 2(n-1)S bytes leave the
  *   ranks (Patarasuk and Yuan, Bandwidth Optimal All-reduce Algorithms for Clusters of Workstations, JPDC 2009). This does not apply if
  *   switches reduce and multicast (`shape.reduces`).
- * - `2(p-1)S / (sum of the outgoing bandwidth of p parts)`, for parts of the network such as nodes, for the same reason.
+ * - `2(p-1)S / (sum of the outgoing bandwidth of p parts)`, for parts of the network such as nodes, for the same reason. Switches inside
+ *   the parts may reduce.
  * - `S / (outgoing bandwidth of a rank)`, for each rank, because its contribution to every position must leave it, plus the latency to the
  *   farthest rank.
  * - `S / (incoming bandwidth of a rank)`, for each rank, because the contributions of others to every position must reach it, plus the
  *   latency from the farthest rank.
  * - `S / (bandwidth between two halves of the ranks)`, in both directions, because each half needs the sums of the other.
+ *
+ * The bound need not be reachable: only some divisions into parts are tried, and where switches reduce, it does not count the messages of the ranks that
+ * join them.
  *
  * With `network.interfaces` = k > 0, the bandwidth of a rank is that of its k fastest links per direction, because it sends and receives at
  * most k messages at once, each on another link.
@@ -43,9 +47,9 @@ export function timeLowerBound(network: Network, size: number): number {
   }
   const ofDeliveries = reduces ? 0 : (2 * (nRanks - 1) * size) / total + next;
   const ofCuts = narrowCuts(network).map(({ leaving, entering }) => size / Math.min(leaving, entering));
-  const ofParts = reduces
-    ? []
-    : divisions(network).map(({ nParts, leaving }) => (nParts > 1 ? (2 * (nParts - 1) * size) / leaving : 0));
+  const ofParts = divisions(network).map(({ nParts, leaving }) =>
+    nParts > 1 ? (2 * (nParts - 1) * size) / leaving : 0,
+  );
   return Math.max(ofDeliveries, least, ...ofCuts, ...ofParts);
 }
 

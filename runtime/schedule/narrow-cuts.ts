@@ -54,24 +54,24 @@ function partsOfFastLinks(network: Network): readonly Uint8Array[] {
 }
 
 /** Per speed: the part of each vertex, as one of its vertices. */
-function partsBySpeed({ shape, from, to, bandwidth }: Network): readonly Int32Array[] {
-  const nVertices = shape.nRanks + shape.nSwitches;
+function partsBySpeed(network: Network): readonly Int32Array[] {
+  const { bandwidth } = network;
   const speeds = [...new Set(bandwidth)].sort((a, b) => b - a).slice(1, 5);
-  return speeds.map((speed) => {
-    const partOf = Int32Array.from({ length: nVertices }, (_, vertex) => vertex);
-    const find = (vertex: number): number => {
-      let at = vertex;
-      while (partOf[at] !== at) {
-        partOf[at] = partOf[partOf[at]];
-        at = partOf[at];
-      }
-      return at;
-    };
-    bandwidth.forEach((own, link) => {
-      if (own > speed) partOf[find(from[link])] = find(to[link]);
-    });
-    return partOf.map((_, vertex) => find(vertex));
-  });
+  return speeds.map((speed) => partsOver(network, (link) => bandwidth[link] > speed));
+}
+
+function partsOver({ shape, from, to }: Network, joins: (link: number) => boolean): Int32Array {
+  const partOf = Int32Array.from({ length: shape.nRanks + shape.nSwitches }, (_, vertex) => vertex);
+  const find = (vertex: number): number => {
+    let at = vertex;
+    while (partOf[at] !== at) {
+      partOf[at] = partOf[partOf[at]];
+      at = partOf[at];
+    }
+    return at;
+  };
+  for (let link = 0; link < from.length; link++) if (joins(link)) partOf[find(from[link])] = find(to[link]);
+  return partOf.map((_, vertex) => find(vertex));
 }
 
 export interface Division {
@@ -83,21 +83,56 @@ export interface Division {
 
 const knownDivisions = new WeakMap<Network, readonly Division[]>();
 
-/** Divides the ranks into parts that are joined by slower links than the ranks within, such as nodes. */
+/**
+ * Divides the ranks into parts, such as nodes, that are joined by slower links than the ranks within, or only by switches. No switch between the parts
+ * can reduce.
+ */
 export function divisions(network: Network): readonly Division[] {
   const before = knownDivisions.get(network);
   if (before) return before;
   const { shape, from, to, bandwidth } = network;
-  const found = partsBySpeed(network).map((partOf) => {
+  const isCable = (link: number): boolean => from[link] < shape.nRanks && to[link] < shape.nRanks;
+  const byCables = shape.nSwitches > 0 && from.some((_, link) => isCable(link)) ? [partsOver(network, isCable)] : [];
+  const found = [...partsBySpeed(network), ...byCables].flatMap((partOf) => {
     const parts = new Set(partOf.subarray(0, shape.nRanks));
+    if (!partOf.every((part, vertex) => parts.has(part) || !canReduce(network, vertex))) return [];
+    joinSwitches(network, partOf, parts);
     let leaving = 0;
     bandwidth.forEach((own, link) => {
       if (partOf[from[link]] !== partOf[to[link]] && parts.has(partOf[from[link]])) leaving += own;
     });
-    return { nParts: parts.size, leaving };
+    return [{ nParts: parts.size, leaving }];
   });
   knownDivisions.set(network, found);
   return found;
+}
+
+const canReduce = ({ shape, reducers }: Network, vertex: number): boolean =>
+  shape.reduces !== undefined && (reducers === undefined || reducers[vertex - shape.nRanks] === 1);
+
+/**
+ * Adds a switch between the parts to the part that has more bandwidth into it than the switch has to all others. Messages of this part are then counted
+ * where they leave the switch, which is narrower.
+ */
+function joinSwitches({ from, to, bandwidth }: Network, partOf: Int32Array, parts: ReadonlySet<number>): void {
+  /** Per switch between the parts: B/s out of it, and per part, between it and the switch in both directions. */
+  const ofSwitch = new Map<number, { out: number; readonly withPart: Map<number, number> }>();
+  const at = (hub: number) => ofSwitch.get(hub) ?? ofSwitch.set(hub, { out: 0, withPart: new Map() }).get(hub)!;
+  bandwidth.forEach((own, link) => {
+    const [tail, head] = [partOf[from[link]], partOf[to[link]]];
+    if (tail === head) return;
+    if (!parts.has(tail)) at(tail).out += own;
+    if (parts.has(tail) === parts.has(head)) return;
+    const [hub, part] = parts.has(tail) ? [head, tail] : [tail, head];
+    at(hub).withPart.set(part, (at(hub).withPart.get(part) ?? 0) + own);
+  });
+  const joined = new Map<number, number>();
+  for (const [hub, { out, withPart }] of ofSwitch) {
+    for (const [part, both] of withPart) if (both > out * (1 + 1e-9)) joined.set(hub, part);
+  }
+  partOf.forEach((part, vertex) => {
+    partOf[vertex] = joined.get(part) ?? part;
+  });
 }
 
 /** Assigns each switch to the half to which it has more bandwidth. The bound is valid for any assignment. */

@@ -1,5 +1,5 @@
 /**
- * How near `treePacking` comes to the lower bound for 1 GiB: `node --import tsx test/bench/bound.ts [NAMES]`. The processor time is that of the all-gather, with the
+ * How near `treePacking`, or `best` where switches reduce, comes to the lower bound for 1 GiB: `node --import tsx test/bench/bound.ts [NAMES]`. The processor time is that of the slowest collective, with the
  * search, the proof and the simulation. Exits with 1 if a goal is missed.
  */
 import { createExperimentRun } from '../../runtime/jobs/experiment-run.ts';
@@ -10,7 +10,7 @@ const LEAST_SHARE = 0.97;
 const MOST_SECONDS = 10;
 
 const DECLARED = `
-topology a100(nodes: count) {
+topology twoSwitches(nodes: count) {
   node gpu[nodes, 8]
   switch nv[nodes]
   switch ib[2]
@@ -40,6 +40,11 @@ topology rails(nodes: count) {
     link gpu[m, g] <-> rail[g] (bandwidth: 50 GB/s)
   }
 }
+topology meshes(nodes: count) {
+  use mesh(3, 3, bandwidth: 100 GB/s) as host[nodes]
+  switch ib
+  for m in 0 ..< nodes, g in 0 ..< 9 { link host[m][g] <-> ib (bandwidth: 25 GB/s) }
+}
 topology dgx2(nodes: count) {
   node gpu[nodes, 16]
   switch nv[nodes]
@@ -52,27 +57,30 @@ topology dgx2(nodes: count) {
   for m in 0 ..< nodes, c in 0 ..< 8 { link card[m, c] <-> ib (bandwidth: 12.5 GB/s) }
 }`;
 
-const NETWORKS: readonly (readonly [name: string, topology: string])[] = [
-  ['2 x 8 A100', 'a100(2)'],
+const NETWORKS: readonly (readonly [name: string, topology: string, algorithm?: string])[] = [
+  ['2 x 8 A100', 'twoSwitches(2)'],
   ['16 dies of MI250', 'mi250(1)'],
   ['2 x 16 dies of MI250', 'mi250(2)'],
   ['2 x 16 V100 (DGX-2)', 'dgx2(2)'],
+  ['2 x 8 H100, best', 'h100(2)', 'best'],
+  ['2 x 8 MI300X', 'mi300x(2)'],
+  ['2 meshes of 3 x 3', 'meshes(2)'],
   ['4 x 8 GPUs on rails', 'rails(4)'],
   ['8 x 8 torus', 'torus(8, 8, bandwidth: 16 GB/s, latency: 150 ns)'],
   ['8 x 8 mesh', 'mesh(8, 8, bandwidth: 16 GB/s, latency: 150 ns)'],
-  ['64 x 8 A100', 'a100(64)'],
+  ['64 x 8 A100', 'twoSwitches(64)'],
 ];
 
 const row = (cells: readonly string[]): string =>
   cells.map((cell, i) => (i === 0 ? cell.padEnd(24) : cell.padStart(15))).join('');
 
 console.log(row(['treePacking, 1 GiB', 'processor', 'all-gather', 'reduce-scatter', 'all-reduce', '']));
-for (const [name, topology] of NETWORKS) {
+for (const [name, topology, algorithm = 'treePacking'] of NETWORKS) {
   if (process.argv.length > 2 && !process.argv.slice(2).includes(name)) continue;
   const shares: number[] = [];
   const seconds: number[] = [];
   for (const word of ['allgather', 'reducescatter', 'allreduce']) {
-    const text = `${DECLARED}\nexperiment e { ${word} 1 GiB on ${topology} using treePacking }`;
+    const text = `${DECLARED}\nexperiment e { ${word} 1 GiB on ${topology} using ${algorithm} }`;
     const run = createExperimentRun(await anyExperimentOf(text), builtinCatalog);
     const { user } = process.cpuUsage();
     const record = run.recordAt(0);
@@ -80,8 +88,8 @@ for (const [name, topology] of NETWORKS) {
     if (record.type === 'failure') throw new Error(record.message);
     shares.push(record.metrics.efficiency!);
   }
-  const isMet = Math.min(...shares) >= LEAST_SHARE && seconds[0] <= MOST_SECONDS;
+  const isMet = Math.min(...shares) >= LEAST_SHARE && Math.max(...seconds) <= MOST_SECONDS;
   if (!isMet) process.exitCode = 1;
   const cells = shares.map((share) => `${(100 * share).toFixed(1)} %`);
-  console.log(row([name, `${seconds[0].toFixed(2)} s`, ...cells, isMet ? 'met' : 'MISSED']));
+  console.log(row([name, `${Math.max(...seconds).toFixed(2)} s`, ...cells, isMet ? 'met' : 'MISSED']));
 }

@@ -35,26 +35,39 @@ export function starvedRank(graph: FlowGraph, nRanks: number): number {
   return rank < nRanks ? rank : -1;
 }
 
-/** The rate of each rank in an optimal all-gather, as a fraction of two whole numbers. @throws an error for the user if a rank reaches another one not. */
-export function optimalRate(network: Capacities): { readonly over: number; readonly under: number } {
-  const { nRanks, links } = network;
-  const into = new Float64Array(network.nVertices);
+/** A fraction of two whole numbers. */
+export interface Rate {
+  readonly over: number;
+  readonly under: number;
+}
+
+/** The rate of each rank in an optimal all-gather. @throws an error for the user if a rank reaches another one not. */
+export function optimalRate(network: Capacities): Rate {
+  const { over, under } = narrowestCut(network);
+  if (over === 0) throw new Error('expected links that join every rank with all others, found ranks without them');
+  return { over, under };
+}
+
+/** The set of vertices with the least capacity out of it (`over`) for its ranks (`under`), of those that lack a rank. */
+export function narrowestCut(network: Capacities): Rate & { readonly isInside: Uint8Array } {
+  const { nRanks, nVertices, links } = network;
+  const into = new Float64Array(nVertices);
   for (const { to, bandwidth } of links) into[to] += bandwidth;
   let over = into.subarray(0, nRanks).reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
   let under = nRanks - 1;
-  // Each round finds a narrower cut with fewer ranks outside.
-  for (;;) {
-    if (over === 0) throw new Error('expected links that join every rank with all others, found ranks without them');
+  const isInside = new Uint8Array(nVertices).fill(1);
+  isInside[into.indexOf(over)] = 0;
+  // Each round finds a narrower cut with fewer ranks inside.
+  while (over > 0) {
     const scale = under;
     const graph = graphOf(network, (bandwidth) => bandwidth * scale);
     graph.supply.fill(over, 0, nRanks);
-    if (starvedRank(graph, nRanks) < 0) return { over, under };
-    [over, under] = [0, 0];
-    for (const { from, to, bandwidth } of links) {
-      if (!graph.isBehindCut(from) && graph.isBehindCut(to)) over += bandwidth;
-    }
-    for (let rank = 0; rank < nRanks; rank++) if (!graph.isBehindCut(rank)) under++;
+    if (starvedRank(graph, nRanks) < 0) break;
+    for (let vertex = 0; vertex < nVertices; vertex++) isInside[vertex] = graph.isBehindCut(vertex) ? 0 : 1;
+    over = links.reduce((sum, { from, to, bandwidth }) => (isInside[from] > isInside[to] ? sum + bandwidth : sum), 0);
+    under = isInside.subarray(0, nRanks).reduce((sum, one) => sum + one, 0);
   }
+  return { over, under, isInside };
 }
 
 /** The shortest period in which every rank can send `nTrees` equal messages to all others, with whole numbers of messages on each link. */

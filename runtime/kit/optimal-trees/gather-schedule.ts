@@ -6,6 +6,7 @@ import type { Network } from '../../api/network.ts';
 import type { Schedule } from '../../api/schedule.ts';
 import { leastCommonMultiple } from '../least-common-multiple.ts';
 import { createPathList } from '../path-list.ts';
+import { hasSeparateRoutes } from './find-trees.ts';
 import type { GatherTrees } from './gather-trees.ts';
 import { listSends, withSteps } from './list-sends.ts';
 import { messagesOf } from './tree-messages.ts';
@@ -18,7 +19,12 @@ export function gatherSchedule(network: Network, { up, down }: GatherTrees, nChu
   const paths = createPathList(nLinks);
   const phases = [true, false].map((isUp) => {
     const packing = isUp ? up : down;
-    return listSends(network, messagesOf(network, packing, isUp, paths), isUp, nParts / packing.nTrees);
+    return listSends(
+      network,
+      messagesOf(network, packing, isUp, paths),
+      nParts / packing.nTrees,
+      hasSeparateRoutes(packing),
+    );
   });
   const nSteps = Math.max(...phases.map(({ start }) => start.length - 1));
   const [scatter, gather] = phases.map((sends) => withSteps(sends, nSteps));

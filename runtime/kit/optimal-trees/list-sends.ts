@@ -1,6 +1,7 @@
 /** Lists everything that is sent along trees, step by step. */
 import type { Network } from '../../api/network.ts';
 import { orderMessages } from './order-messages.ts';
+import { planSends } from './plan-sends.ts';
 import type { TreeMessage } from './tree-messages.ts';
 
 /** Step s sends `message[i]` with the chunks from `chunk[i]` on, among those of its root, for i in `start[s] .. start[s+1]-1`. */
@@ -11,20 +12,32 @@ export interface Sends {
   readonly chunk: Int32Array;
 }
 
-/** `nChunks` per tree. The chunks of the trees of a root take turns, so that equal trees send consecutive ones. Every step sends something. */
-export function listSends(network: Network, messages: readonly TreeMessage[], isUp: boolean, nChunks: number): Sends {
-  const { nRanks } = network.shape;
-  const { step, period, nSteps } = orderMessages(network, messages);
+/** Planning takes about half a second for this number of sends. Larger schedules are simulated without regard to their order. */
+const MOST_PLANNED = 100_000;
+
+/**
+ * `nChunks` per tree. The chunks of the trees of a root take turns, so that equal trees send consecutive ones. Every step sends something.
+ * `isSeparate`: messages meet only on their first link.
+ */
+export function listSends(
+  network: Network,
+  messages: readonly TreeMessage[],
+  nChunks: number,
+  isSeparate: boolean,
+): Sends {
+  const { nRanks, nLinks } = network.shape;
+  const isPlanned = isSeparate && messages.length * nChunks <= MOST_PLANNED;
+  const step = isPlanned ? planSends(messages, nChunks, nLinks) : orderMessages(network, messages, nChunks);
   const nTrees = messages.reduce((most, { part, count }) => Math.max(most, part + count), 0);
   /** Per step: the end of its part of the list; at first, the number of messages. */
-  const place = new Int32Array(nSteps + (nChunks - 1) * period + 1);
-  for (const first of step) for (let q = 0; q < nChunks; q++) place[first + q * period + 1]++;
+  const place = new Int32Array(step.reduce((a, b) => Math.max(a, b), 0) + 2);
+  for (const own of step) place[own + 1]++;
   for (let at = 1; at < place.length; at++) place[at] += place[at - 1];
   const start = [...new Set(place)];
   // Ranks send first to the next rank, then to the one after it, so that few of them send to the same one at once. On the way up, they also send the
   // data of the same root at the same time, so that their sum can go on early.
   const after = (one: number, other: number): number => (other - one + nRanks) % nRanks;
-  const fromRoot = ({ root, receiver }: TreeMessage): number => (isUp ? after(root, receiver) : 0);
+  const fromRoot = ({ root, receiver, isUp }: TreeMessage): number => (isUp ? after(root, receiver) : 0);
   const inOrder = Array.from(messages.keys()).sort((i, j) => {
     const [a, b] = [messages[i], messages[j]];
     return (
@@ -38,7 +51,7 @@ export function listSends(network: Network, messages: readonly TreeMessage[], is
   const chunk = new Int32Array(message.length);
   for (const i of inOrder) {
     for (let q = 0; q < nChunks; q++) {
-      const at = place[step[i] + q * period]++;
+      const at = place[step[q * messages.length + i]]++;
       message[at] = i;
       chunk[at] = q * nTrees + messages[i].part;
     }

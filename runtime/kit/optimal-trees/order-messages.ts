@@ -5,19 +5,20 @@ import type { Network } from '../../api/network.ts';
 import type { TreeMessage } from './tree-messages.ts';
 
 /** Steps for the first chunk of every tree. Chunk q follows `q * period` steps later. */
-export interface MessageOrder {
+interface MessageOrder {
   readonly step: Int32Array;
   readonly period: number;
-  readonly nSteps: number;
 }
 
 /**
  * Between ranks, a chunk goes before the next one, and what a long way still waits for goes first. Through a switch, all messages of a level go together:
  * one after the other, several senders would meet at a receiver while others are idle.
+ * Returns the step of chunk q of message i at `q * messages.length + i`.
  */
-export function orderMessages(network: Network, messages: readonly TreeMessage[]): MessageOrder {
-  const { nSwitches } = network.shape;
-  return nSwitches === 0 ? byChunks(network, messages) : byLevels(network, messages);
+export function orderMessages(network: Network, messages: readonly TreeMessage[], nChunks: number): Int32Array {
+  const { step, period } = network.shape.nSwitches === 0 ? byChunks(network, messages) : byLevels(network, messages);
+  const n = messages.length;
+  return new Int32Array(n * nChunks).map((_, t) => step[t % n] + Math.floor(t / n) * period);
 }
 
 /** Every message has its own step on its first link, after the message that brings its data. */
@@ -40,7 +41,7 @@ function byChunks({ shape }: Network, messages: readonly TreeMessage[]): Message
     lastOfLink[firstLink] = first;
     nSteps = Math.max(nSteps, first + 1);
   }
-  return { step, period: nSteps, nSteps };
+  return { step, period: nSteps };
 }
 
 /** A period is as long as the largest number of such messages on a link between ranks. */
@@ -65,5 +66,5 @@ function byLevels({ shape, to }: Network, messages: readonly TreeMessage[]): Mes
     period = Math.max(period, place[i] + 1);
   }
   const step = Int32Array.from(messages, ({ level }, i) => level * period + place[i]);
-  return { step, period, nSteps: step.reduce((most, each) => Math.max(most, each + 1), 0) };
+  return { step, period };
 }

@@ -10,13 +10,16 @@ export interface Pair {
   readonly count: number;
 }
 
+/** `many`: a sender divides its capacity among receivers, for shallow trees. `few`: it gives one receiver all, so that no messages meet at a port. */
+export type Partners = 'many' | 'few';
+
 export interface Pairing {
   /** Pairs the capacity that is left into a switch with that out of it, except for `refused` pairs, numbered `from * nVertices + to`. */
   at(hub: number): (refused: ReadonlySet<number>) => readonly Pair[];
 }
 
 /** Widths of paths are those of the graph as it is now, before switches are replaced. */
-export function createPairing(graph: FlowGraph): Pairing {
+export function createPairing(graph: FlowGraph, partners: Partners): Pairing {
   const cables = cablesOf(graph);
   return {
     at: (hub) => {
@@ -24,7 +27,7 @@ export function createPairing(graph: FlowGraph): Pairing {
       // Capacity of the switch is most valuable between vertices that have little without it.
       const widthsFrom = widestPaths(graph.nVertices, cables, hub);
       const besides = new Map(senders.map((from) => [from, widthsFrom(from)]));
-      return (refused) => pairUp(graph, hub, senders, receivers, besides, refused);
+      return (refused) => pairUp(graph, hub, senders, receivers, besides, refused, partners);
     },
   };
 }
@@ -90,6 +93,7 @@ function pairUp(
   receivers: readonly number[],
   besides: ReadonlyMap<number, Float64Array>,
   refused: ReadonlySet<number>,
+  partners: Partners,
 ): readonly Pair[] {
   const into = senders.map((from) => graph.get(from, hub));
   const out = receivers.map((to) => graph.get(hub, to));
@@ -104,17 +108,34 @@ function pairUp(
       if (into[i] <= 0) continue;
       const best = bestReceiver(i);
       if (best < 0) continue;
-      const count = Math.min(into[i], out[best], Math.max(1, Math.floor(into[i] / receivers.length)));
-      given[i][best] += count;
-      into[i] -= count;
-      out[best] -= count;
-      cover(covered[i], reach[best], best, count);
+      give(i, best);
+      if (partners === 'few') answer(senders[i], receivers[best]);
       isMoving = true;
     }
   }
   return senders.flatMap((from, i) =>
     receivers.map((to, j) => ({ from, to, count: given[i][j] })).filter(({ count }) => count > 0),
   );
+
+  /** A receiver sends back over the same cables, if it can, so that undirected trees can use the pair. */
+  function answer(from: number, to: number): void {
+    const [sender, receiver] = [senders.indexOf(to), receivers.indexOf(from)];
+    if (sender >= 0 && receiver >= 0 && !refused.has(to * graph.nVertices + from)) give(sender, receiver);
+  }
+
+  /** Capacity that is left to a receiver and to those that it reaches without the switch, such as its node. */
+  function leftAround(receiver: number): number {
+    return reach[receiver].others.reduce((sum, other) => sum + out[other.receiver], out[receiver]);
+  }
+
+  function give(sender: number, receiver: number): void {
+    const most = partners === 'few' ? into[sender] : Math.max(1, Math.floor(into[sender] / receivers.length));
+    const count = Math.min(into[sender], out[receiver], most);
+    given[sender][receiver] += count;
+    into[sender] -= count;
+    out[receiver] -= count;
+    cover(covered[sender], reach[receiver], receiver, count);
+  }
 
   function bestReceiver(sender: number): number {
     const from = senders[sender];
@@ -125,8 +146,13 @@ function pairUp(
       // Starting at the next receiver gives all senders the same pattern.
       const j = (sender + 1 + k) % receivers.length;
       if (out[j] <= 0 || refused.has(from * graph.nVertices + receivers[j])) continue;
+      if (best < 0) best = j;
       const gain =
-        best < 0 ? 1 : width[receivers[best]] - width[receivers[j]] || reached[best] - reached[j] || out[j] - out[best];
+        width[receivers[best]] - width[receivers[j]] ||
+        // Nodes get partners evenly, so that the last one is not left to pair its own ranks.
+        (partners === 'few' && leftAround(j) - leftAround(best)) ||
+        reached[best] - reached[j] ||
+        out[j] - out[best];
       if (gain > 0) best = j;
     }
     return best;

@@ -4,6 +4,7 @@
  */
 import type { Capacities } from './capacities.ts';
 import type { Packing } from './find-trees.ts';
+import type { Rate } from './gather-rate.ts';
 import type { Translations } from './translations.ts';
 
 interface PlainEdge {
@@ -20,7 +21,7 @@ const STEEPNESS = 24;
 export function repeatedTrees(
   network: Capacities,
   translations: Translations,
-  rate: { readonly over: number; readonly under: number },
+  rate: Rate,
   mostTrees: number,
   wantedShare: number,
 ): Packing {

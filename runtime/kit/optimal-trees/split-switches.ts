@@ -5,16 +5,16 @@
  */
 import type { FlowGraph } from './flow-graph.ts';
 import { starvedRank } from './gather-rate.ts';
-import { createPairing, type Pair } from './pair-ports.ts';
+import { createPairing, type Pair, type Partners } from './pair-ports.ts';
 import { createWays, type Ways } from './ways.ts';
 
 /** Pairs of a switch that may prove impossible before the rest of its capacity is given up. Each costs about ten checks. */
 const MOST_REFUSED = 1000;
 
 /** Afterwards, only ranks have capacity that counts. The supply of the graph is the number of trees of each rank. */
-export function splitSwitches(graph: FlowGraph, nRanks: number): Ways {
+export function splitSwitches(graph: FlowGraph, nRanks: number, partners: Partners): Ways {
   const ways = createWays(graph.nVertices);
-  const pairing = createPairing(graph);
+  const pairing = createPairing(graph, partners);
   const keep = (hub: number, plan: readonly Pair[]): void => {
     for (const { from, to, count } of plan) ways.join(from, hub, to, count);
   };
@@ -35,7 +35,7 @@ export function splitSwitches(graph: FlowGraph, nRanks: number): Ways {
       continue;
     }
     for (const [i, hub] of group.entries()) for (const pair of plans[i]) split(graph, hub, pair, -1);
-    if (group.length === 1) splitOne(graph, nRanks, group[0], pairing.at(group[0]), keep);
+    if (group.length === 1) splitOne(graph, nRanks, group[0], pairing.at(group[0]), keep, partners);
     next += group.length === 1 ? 1 : 0;
     atOnce = Math.ceil(group.length / 4);
   }
@@ -51,12 +51,13 @@ function splitOne(
   hub: number,
   pairUp: (refused: ReadonlySet<number>) => readonly Pair[],
   keep: (hub: number, plan: readonly Pair[]) => void,
+  partners: Partners,
 ): void {
   const refused = new Set<number>();
   while (refused.size <= MOST_REFUSED) {
     const plan = pairUp(refused);
     if (plan.length === 0) return;
-    const kept = longestPart(graph, nRanks, hub, plan);
+    const kept = longestPart(graph, nRanks, hub, plan, partners);
     for (const pair of kept) split(graph, hub, pair, 1);
     keep(hub, kept);
     const last = kept.at(-1);
@@ -82,8 +83,14 @@ function farthestFirst(graph: FlowGraph, nRanks: number): readonly number[] {
   return queue.slice(nRanks).sort((a, b) => distance[b] - distance[a] || a - b);
 }
 
-/** The longest part of a plan after which all ranks still receive their supply. Its last pair may have a smaller count. */
-function longestPart(graph: FlowGraph, nRanks: number, hub: number, plan: readonly Pair[]): readonly Pair[] {
+/** The longest part of a plan after which all ranks still receive their supply. With many partners, its last pair may have a smaller count. */
+function longestPart(
+  graph: FlowGraph,
+  nRanks: number,
+  hub: number,
+  plan: readonly Pair[],
+  partners: Partners,
+): readonly Pair[] {
   const fits = (pairs: readonly Pair[]): boolean => {
     for (const pair of pairs) split(graph, hub, pair, 1);
     const isFed = starvedRank(graph, nRanks) < 0;
@@ -92,7 +99,7 @@ function longestPart(graph: FlowGraph, nRanks: number, hub: number, plan: readon
   };
   const nWhole = longest(plan.length, (n) => fits(plan.slice(0, n)));
   const whole = plan.slice(0, nWhole);
-  if (nWhole === plan.length) return whole;
+  if (nWhole === plan.length || partners === 'few') return whole;
   const next = plan[nWhole];
   const part = longest(next.count - 1, (count) => fits([...whole, { ...next, count }]));
   return part > 0 ? [...whole, { ...next, count: part }] : whole;

@@ -1,7 +1,7 @@
 /** The messages along trees, with their paths through the network. Parallel links share them by their bandwidth. */
 import type { Network } from '../../api/network.ts';
 import type { PathList } from '../path-list.ts';
-import type { Packing } from './find-trees.ts';
+import { depthOf, type Packing } from './find-trees.ts';
 
 /** `count` parts of the data of `root`, from `part` on, over an edge of its trees. */
 export interface TreeMessage {
@@ -10,9 +10,13 @@ export interface TreeMessage {
   readonly count: number;
   readonly sender: number;
   readonly receiver: number;
+  /** Whether it leads to the root, and is added there. */
+  readonly isUp: boolean;
   readonly path: number;
   /** The link over which the sender begins. */
   readonly firstLink: number;
+  /** s on its slowest link, for parts of one byte. */
+  readonly duration: number;
   /** Messages of a level need only data of lower levels. All messages at the same distance from a root have the same level. */
   readonly level: number;
   /** Time in s per byte from the start of the message until its data are at the end of the tree, if nothing waits. */
@@ -22,7 +26,7 @@ export interface TreeMessage {
 /** `isUp`: the messages lead to the root, over the same vertices in reverse. */
 export function messagesOf(
   network: Network,
-  { trees }: Packing,
+  { trees }: Pick<Packing, 'trees'>,
   isUp: boolean,
   paths: PathList,
 ): readonly TreeMessage[] {
@@ -63,8 +67,10 @@ export function messagesOf(
           count: nParts,
           sender,
           receiver,
+          isUp,
           path: pathOver(links),
           firstLink: links[0],
+          duration: nParts / slowest,
           level: isUp ? deepest - depth[lower] : depth[upper],
           after: rest,
         });
@@ -75,16 +81,6 @@ export function messagesOf(
     nStarted[root] += count;
   }
   return messages;
-}
-
-function depthOf(trees: Packing['trees']): number {
-  let deepest = 0;
-  for (const { root, edges } of trees) {
-    const depth = new Map([[root, 0]]);
-    for (const { from, to } of edges) depth.set(to, depth.get(from)! + 1);
-    deepest = Math.max(deepest, ...depth.values());
-  }
-  return deepest;
 }
 
 /** Chooses the parallel link that has carried least for its bandwidth. */

@@ -5,11 +5,27 @@ export interface Way {
   readonly count: number;
 }
 
+/** A rank, the switches on a way, and the rank at its end. */
+export type Route = readonly number[];
+
+/** Whether no two different routes share a link. */
+export function areSeparate(routes: readonly Route[]): boolean {
+  const different = [...new Map(routes.map((route) => [route.join(), route])).values()];
+  const links = different.flatMap((route) => route.slice(1).map((next, i) => `${route[i]} ${next}`));
+  return new Set(links).size === links.length;
+}
+
+/** The routes, and each of them backwards. */
+export const bothWays = (routes: readonly Route[]): readonly Route[] =>
+  routes.flatMap((route) => [route, [...route].reverse()]);
+
 export interface Ways {
   /** Removes ways for `count` units. Capacity without ways is a direct link. */
   take(from: number, to: number, count: number): readonly Way[];
   /** Joins ways to a switch with ways from it, unit by unit. */
   join(from: number, hub: number, to: number, count: number): void;
+  /** The vertices along all ways that are left between ranks. */
+  routes(nRanks: number): readonly Route[];
 }
 
 export function createWays(nVertices: number): Ways {
@@ -32,6 +48,11 @@ export function createWays(nVertices: number): Ways {
 
   return {
     take,
+    routes: (nRanks) =>
+      [...lists].flatMap(([key, list]) => {
+        const [from, to] = [Math.floor(key / nVertices), key % nVertices];
+        return from < nRanks && to < nRanks ? list.map(({ switches }) => [from, ...switches, to]) : [];
+      }),
     join: (from, hub, to, count) => {
       const [before, after] = [take(from, hub, count), take(hub, to, count)];
       // Capacity that returns to its sender is of no use.

@@ -3,9 +3,9 @@ import type { AlgorithmCandidate, AlgorithmDescriptor, Catalog } from '../../api
 import { defineAlgorithm } from '../../api/descriptor.ts';
 import type { Network } from '../../api/network.ts';
 import type { Schedule } from '../../api/schedule.ts';
-import { areTried, mostChannels } from '../../kit/channels.ts';
 import { hasLikeRanks } from '../../kit/optimal-trees/gather-trees.ts';
 import { joinsSwitches } from '../../kit/optimal-trees/joins-switches.ts';
+import { MOST_RANKS_IN_DETAIL, otherSettings } from './best/other-settings.ts';
 import { ring } from './ring.ts';
 import { treePacking } from './tree-packing.ts';
 
@@ -19,14 +19,16 @@ export const best = defineAlgorithm({
   name: 'best',
   summary: 'The fastest algorithm of the catalog at each point; the results name it.',
   doc: `Runs every algorithm of the catalog that works on the network, with its defaults, and takes the fastest one. The column \`chosen\` names
-it. Rings and double trees are also tried with one channel for each GPU of a node, and \`treePacking\` with few chunks. Algorithms from plugins are included, those written
-in a file are not.
+it. Rings and double trees are also tried with one channel for each GPU of a node. On up to ${MOST_RANKS_IN_DETAIL} ranks, so are the other values of every choice, such as
+\`fold: true\`, four times the chunks of a pipeline, and \`treePacking\` with few chunks and with one share. Algorithms from plugins are included, those written
+in a file are not. Settings that go by the numbers of ranks, such as \`ring(order: rank)\`, are left out, so that the time does not depend on how a network is written.
 
 **Cost** that of the fastest, at least \`L + 2 (n-1)/n S / B\` with a latency L and a bandwidth B of all links of a rank. A run takes as
 long as running all of them. On more than ${MOST_RANKS_SEARCHED} ranks, algorithms that search for their schedule, such as \`multitree\`,
 are omitted, except \`treePacking\` on up to ${MOST_RANKS_PACKED} ranks with switches; on more than 1,024, except on a torus, \`direct\` is too, because it sends millions of messages at once.
 
-**Validated**: no algorithm of the catalog is faster on any small network.`,
+**Validated**: no algorithm of the catalog is faster with its defaults on any small network. Of 60 other settings on ten networks from 1 KiB to 1 GiB, only
+other numbers of chunks were faster, by at most 1.3 %.`,
   cites: [
     {
       authors: 'R. Thakur, R. Rabenseifner, W. Gropp',
@@ -94,29 +96,19 @@ function candidatesOf(kind: AlgorithmDescriptor, network: Network, catalog: Cata
   const needsMore = Object.values(values).some((value) => value === undefined || typeof value === 'object');
   // Parameters that take another kind have no plain default, and required parameters would need a value.
   if (needsMore || catalog.find('algorithm', kind.name) !== kind) return [];
-  const nChannels = mostChannels(network.shape);
-  const settings: readonly Readonly<Record<string, number>>[] = [
-    {},
-    ...('channels' in kind.params && nChannels > 1 && areTried(network.shape, nChannels)
-      ? [{ channels: nChannels }]
-      : []),
-    ...(kind === treePacking && network.shape.nRanks <= MOST_RANKS_IN_DETAIL
-      ? FEW_CHUNKS.map((chunks) => ({ chunks }))
-      : []),
-  ];
-  return settings
-    .map((given) => ({ given, args: { ...values, ...given } }))
-    .filter(({ args }) => kind.requires(network.shape, args as never).length === 0)
-    .map(({ given, args }) => {
-      const [changed] = Object.entries(given).map(([name, value]) => `${name}: ${value}`);
-      const label = changed ? `${kind.name}(${changed})` : kind.name;
-      return { algorithm: { category: 'algorithm', kind: kind.name, label, args } } as AlgorithmCandidate;
-    });
+  return (
+    [{}, ...otherSettings(kind, network.shape)]
+      .map((given) => ({ given, args: { ...values, ...given } }))
+      // The time of an algorithm that goes by the numbers of ranks would depend on how a file writes the network.
+      .filter(({ args }) => kind.ordersRanks?.(args as never) !== false)
+      .filter(({ args }) => kind.requires(network.shape, args as never).length === 0)
+      .map(({ given, args }) => {
+        const [changed] = Object.entries(given).map(([name, value]) => `${name}: ${value}`);
+        const label = changed ? `${kind.name}(${changed})` : kind.name;
+        return { algorithm: { category: 'algorithm', kind: kind.name, label, args } } as AlgorithmCandidate;
+      })
+  );
 }
-
-/** The best number of chunks for medium messages depends on where the trees meet, which only a simulation shows. */
-const FEW_CHUNKS = [2, 8];
-const MOST_RANKS_IN_DETAIL = 32;
 
 const defaultsOf = ({ params }: AlgorithmDescriptor): Readonly<Record<string, unknown>> =>
   Object.fromEntries(Object.entries(params).map(([name, param]) => [name, param.default]));

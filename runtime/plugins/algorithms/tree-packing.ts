@@ -6,10 +6,11 @@ import type { Schedule } from '../../api/schedule.ts';
 import { defineOrderingAlgorithm } from '../../kit/arrange/ordering-algorithm.ts';
 import { gatherSchedule } from '../../kit/optimal-trees/gather-schedule.ts';
 import { gatherTrees } from '../../kit/optimal-trees/gather-trees.ts';
+import { sumSchedule } from '../../kit/optimal-trees/sum-schedule.ts';
 import { pipelinedTrees } from '../../kit/pipelined-trees.ts';
 import { chooseChunks } from './tree-packing/choose-chunks.ts';
-import { chooseGatherChunks } from './tree-packing/choose-gather-chunks.ts';
-import { halvesAreAsFast } from './tree-packing/halves-are-as-fast.ts';
+import { chooseGatherChunks, chooseSumChunks } from './tree-packing/choose-gather-chunks.ts';
+import { chooseTrees } from './tree-packing/choose-trees.ts';
 import { packTrees } from './tree-packing/pack-trees.ts';
 
 /** The packing takes about a second with this number of ranks. */
@@ -25,17 +26,22 @@ export const treePacking = defineOrderingAlgorithm({
   name: 'treePacking',
   summary: 'As many spanning trees as the links allow, with pipelined chunks, on any network.',
   doc: `Spanning trees are packed into the network so that together they use nearly all of its bandwidth. Each tree carries an equal part of the
-message of S bytes, cut into c chunks that follow each other. There are two kinds of trees.
+message of S bytes, cut into c chunks that follow each other. There are three kinds of trees.
 
-**For an all-gather or reduce-scatter, and with switches, one-way or unequal links**, every rank is the root of up to \`shares\` trees: a reduce-scatter goes up the trees, then an all-gather
+**For an all-gather or reduce-scatter, and an all-reduce with switches or one-way links**, every rank is the root of up to \`shares\` trees: a reduce-scatter goes up the trees, then an all-gather
 down. The least time of an all-gather is \`S / n\` times the maximum of \`ranks / bandwidth out\` over all sets of ranks and switches that leave
 out a rank. Trees that reach it exist on every network with equal links in both directions, and are found in three steps (ForestColl): a
 search for the bound by maximum flows, the replacement of switches by direct links between ranks, and the packing of trees by Edmonds'
 theorem. The messages take the paths through switches that the trees were made for, and not the routes of the network. Where all ranks are
 alike, as in equal nodes on rails or in a fat-tree, the trees of one rank are found, and repeated for the others: all then do the same at the
-same time, and share switches evenly.
+same time, and share switches evenly. Where ranks differ and trees are deep, each port of a switch gets one partner if that costs no bandwidth. Messages
+then never meet in a switch, and their order on every link is planned, as it is without switches.
 
-**For an all-reduce on a direct network of equal links**, and where the first kind would be slower, the trees are undirected. Every cable is cut into q shares, and K trees are packed into them. A chunk is added up from the
+**For an all-reduce on up to 64 unlike ranks with switches or unequal links**, the trees are undirected if that is faster: a rank with little bandwidth is
+a leaf, and sends the message once instead of twice. Up to 12 times \`shares\` trees are grown one after the other, each the cheapest at prices that rise with
+the load of a cable.
+
+**For an all-reduce on a direct network of equal links**, and where the other kinds would be slower, the trees are undirected too. Every cable is cut into q shares, and K trees are packed into them. A chunk is added up from the
 leaves to the root, and goes down again while the next ones are still going up. The rate \`K B / q\` has the limit of Tutte and Nash-Williams:
 for every way to divide the ranks into p groups, the bandwidth of all cables between groups over p - 1. The trees are packed exactly, by matroid
 partition (Roskind and Tarjan), and then made flat by exchanging cables. Of all numbers of shares up to \`shares\`, the smallest is taken whose
@@ -54,8 +60,11 @@ size do the same in real systems.
 **Needs** at most 512 ranks, 2,048 ranks and switches, and 16,384 links. The search takes less than a second for 32 ranks, and some seconds for 512. Where
 ranks differ and switches are joined to each other, at most 256 ranks.
 
+**Limits** The trees do not use switches that reduce; \`inSwitch\` and \`nvlsTree\` do. A schedule is planned with at most 100,000 messages, so unlike ranks get fewer
+chunks the more there are: four nodes of MI250 reach 91 to 94 % of the bound.
+
 **Validated** the bound equals the published optimum of ForestColl for two nodes of A100 and for one and two of MI250, and a search over all cuts on
-random networks. Packings on direct networks equal a search over all divisions of the ranks on random multigraphs. At 64 MiB, 16 GB/s and 150
+random networks. On 155 of 160 random networks of 3 to 12 ranks, all three collectives run at 97 % of the bound or more, on the others at 90 %. Packings on direct networks equal a search over all divisions of the ranks on random multigraphs. At 64 MiB, 16 GB/s and 150
 ns, meshes and tori from 3 x 3 to 16 x 16 and 8 x 8 x 8 run at 97 % of the bandwidth bound or more; the 16 x 16 mesh sends six million messages for
 it and takes 7 s.`,
   cites: [
@@ -92,7 +101,7 @@ it and takes 7 s.`,
       min: 1,
       max: 64,
       default: 16,
-      doc: 'Largest number of trees that share a cable. With 1, no two trees use the same cable. With switches or one-way links: largest number of trees of each rank.',
+      doc: 'Largest number of trees that share a cable. With 1, no two trees use the same cable. With switches, one-way or unequal links: largest number of trees of each rank.',
       suggestions: ['1', '16', '32'],
     },
   },
@@ -103,7 +112,9 @@ it and takes 7 s.`,
     const { shape } = network;
     if (values.chunks > 0 || shape.nRanks === 1 || whatIsInTheWay(shape)) return values;
     const isHalf = collective === 'allGather' || collective === 'reduceScatter';
-    if (isHalf || needsGather(network, values.shares)) {
+    const chosen = isHalf ? 'halves' : chooseTrees(network, values.shares);
+    if (typeof chosen === 'object') return { ...values, chunks: chooseSumChunks(network, chosen, size) };
+    if (chosen === 'halves') {
       const trees = gatherTrees(network, values.shares);
       return { ...values, chunks: chooseGatherChunks(network, trees, size, isHalf ? 1 : 2) };
     }
@@ -111,7 +122,9 @@ it and takes 7 s.`,
     return { ...values, chunks: chooseChunks(network, trees, shares, size) };
   },
   build: (network, { chunks, shares }) => {
-    if (needsGather(network, shares)) return buildInHalves(network, { chunks, shares });
+    const chosen = chooseTrees(network, shares);
+    if (typeof chosen === 'object') return sumSchedule(network, chosen, chunks || GATHER_CHUNKS_OF_NO_MESSAGE);
+    if (chosen === 'halves') return buildInHalves(network, { chunks, shares });
     const packed = network.shape.nRanks === 1 ? { trees: [], shares } : packTrees(network, shares);
     return pipelinedTrees(network, packed.trees, chunks || CHUNKS_OF_NO_MESSAGE, packed.shares);
   },
@@ -122,16 +135,6 @@ function buildInHalves(network: Network, values: { readonly chunks: number; read
   const chunks = values.chunks || GATHER_CHUNKS_OF_NO_MESSAGE;
   if (network.shape.nRanks === 1) return pipelinedTrees(network, [], chunks, 1);
   return gatherSchedule(network, gatherTrees(network, values.shares), chunks);
-}
-
-/**
- * Whether trees from every rank are used for an all-reduce: where a cable cannot be a part of an undirected tree, and where links differ and such
- * trees are as fast, because fewer of them fill the links.
- */
-function needsGather(network: Network, shares: number): boolean {
-  const { nRanks, nSwitches, oneWay, uneven } = network.shape;
-  if (nSwitches > 0 || oneWay) return true;
-  return nRanks > 2 && uneven === true && halvesAreAsFast(network, shares);
 }
 
 function needsFewCables(shape: NetworkShape): readonly Finding[] {

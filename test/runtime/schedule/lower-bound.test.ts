@@ -1,12 +1,20 @@
 import assert from 'node:assert/strict';
 import type { Collective } from '../../../runtime/api/collective.ts';
+import { addCable } from '../../../runtime/kit/cable.ts';
 import { buildNetwork } from '../../../runtime/kit/network-builder.ts';
 import { collectiveLowerBound } from '../../../runtime/schedule/collective-bound.ts';
 import { timeLowerBound } from '../../../runtime/schedule/lower-bound.ts';
+import { divisions } from '../../../runtime/schedule/narrow-cuts.ts';
 import { buildTopology } from './built.ts';
 
 const near = (actual: number, expected: number) =>
   assert.ok(Math.abs(actual - expected) <= 1e-12 * expected, `expected ${expected}, found ${actual}`);
+
+/** Cables with their GB/s in both directions. */
+const cabled = (nRanks: number, nSwitches: number, cables: readonly (readonly [number, number, number])[]) =>
+  buildNetwork({ nRanks, nSwitches, nLinks: 2 * cables.length }, 0, (link) => {
+    for (const [a, b, speed] of cables) addCable(link, a, b, speed * 1e9, 0);
+  });
 
 describe('timeLowerBound', () => {
   it('on a torus is 2(n-1)S over all its links', () => {
@@ -98,6 +106,31 @@ describe('timeLowerBound', () => {
     near(bound('reduceScatter'), 0.5);
     near(bound('allToAll'), 2);
     near(bound('broadcast'), 1);
+  });
+
+  it('counts the messages of a node with faster cards where they leave the switch between the nodes', () => {
+    // Ranks 0 and 1 have 3 + 1 GB/s, and the switch gives them 2 GB/s of what ranks 2 and 3 send: 2 * 2 S / (8 + 2 GB/s).
+    const slow = [0, 1].flatMap((rank) => [[rank, 4, 3] as const, [rank, 6, 1] as const]);
+    const fast = [2, 3].flatMap((rank) => [[rank, 5, 20] as const, [rank, 6, 2] as const]);
+    near(divisions(cabled(4, 3, [...slow, ...fast])).find(({ nParts }) => nParts === 3)!.leaving, 10e9);
+  });
+
+  it('counts the messages between nodes whose own switches reduce', () => {
+    // Four nodes with 8 x 50 GB/s each.
+    near(timeLowerBound(buildTopology('h100', { nodes: 4 }), 1e12), (2 * 3 * 1e12) / (4 * 400e9));
+  });
+
+  it('counts the messages between parts that only a switch joins', () => {
+    const pairs = [0, 2, 4].flatMap((rank) => [[rank, rank + 1, 1] as const, [rank, 6, 1] as const]);
+    near(timeLowerBound(cabled(6, 1, pairs), 1e9), (2 * 2) / 3);
+  });
+
+  it('of an all-gather is that of the narrowest cut, also if the ranks behind it are no half', () => {
+    // Two triangles and a rank between them, all cables equal: ranks 0, 2 and 4 receive the parts of the four others over one cable.
+    const triangle = (a: number, b: number, c: number) => [[a, b, 1] as const, [b, c, 1] as const, [a, c, 1] as const];
+    const network = cabled(7, 0, [...triangle(0, 2, 4), ...triangle(1, 3, 5), [4, 6, 1], [6, 5, 1]]);
+    near(collectiveLowerBound(network, 'allGather', 7e9), 4);
+    near(collectiveLowerBound(network, 'reduceScatter', 7e9), 4);
   });
 
   it('of a reduce-scatter counts what each rank must send, also if switches add up', () => {

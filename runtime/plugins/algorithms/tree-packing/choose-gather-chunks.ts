@@ -1,10 +1,14 @@
 /** Selects the number of chunks per tree for trees of every rank, if none is given. */
 import type { Network } from '../../../api/network.ts';
+import { hasSeparateRoutes, type Packing } from '../../../kit/optimal-trees/find-trees.ts';
 import type { GatherTrees } from '../../../kit/optimal-trees/gather-trees.ts';
+import type { SumTrees } from '../../../kit/optimal-trees/sum-trees.ts';
 
 /** Chunks of all trees together, divided by the ranks, that fill the links to within some percent. Found by tests with 8 to 512 ranks. */
 const TO_FILL = 1536;
 const MOST_CHUNKS = 40;
+/** Chunks of all undirected trees together that do the same. */
+const SUMS_TO_FILL = 2048;
 /** Messages of one half, which take about two seconds to simulate. */
 const MOST_MESSAGES = 2 ** 18;
 /**
@@ -21,13 +25,29 @@ const LEAST_CHUNK = 0.1;
 /** `nHalves` is 2 for an all-reduce, which is a reduce-scatter and an all-gather. */
 export function chooseGatherChunks(network: Network, { down }: GatherTrees, size: number, nHalves: 1 | 2): number {
   const { nRanks } = network.shape;
+  const most = Math.min(MOST_CHUNKS, TO_FILL / nRanks, mostToSimulate(network, down, nHalves));
+  return chunksOf(network, size / (nRanks * down.nTrees), most);
+}
+
+export function chooseSumChunks(network: Network, sums: SumTrees, size: number): number {
+  const most = Math.min(SUMS_TO_FILL / sums.trees.length, mostToSimulate(network, sums, 2));
+  return chunksOf(network, size / sums.trees.length, most);
+}
+
+function mostToSimulate({ shape }: Network, packing: Pick<Packing, 'trees' | 'routes'>, nHalves: 1 | 2): number {
+  let nMessages = 0;
+  for (const { edges } of packing.trees) for (const { ways } of edges) nMessages += ways.length;
+  const inDetail = Math.floor(MOST_IN_DETAIL / (nHalves * nMessages));
+  const isPlanned = shape.nSwitches > 0 && hasSeparateRoutes(packing);
+  const isInDetail = isPlanned ? inDetail >= 1 : shape.nRanks <= MOST_RANKS_IN_DETAIL && inDetail >= FEWEST_IN_DETAIL;
+  return isInDetail ? inDetail : MOST_MESSAGES / nMessages;
+}
+
+/** `size`: the bytes of one tree. */
+function chunksOf(network: Network, size: number, most: number): number {
   const [bandwidth, latency] = [network.bandwidth, network.latency].map((values) =>
     values.reduce((a, b) => Math.max(a, b), 0),
   );
-  const nMessages = nRanks * (nRanks - 1) * down.nTrees;
-  const inDetail = Math.floor(MOST_IN_DETAIL / (nHalves * nMessages));
-  const most = nRanks <= MOST_RANKS_IN_DETAIL && inDetail >= FEWEST_IN_DETAIL ? inDetail : MOST_MESSAGES / nMessages;
-  const toFill = Math.min(MOST_CHUNKS, TO_FILL / nRanks, most);
-  const ofSize = size / (nRanks * down.nTrees) / (LEAST_CHUNK * latency * bandwidth);
-  return Math.max(1, Math.floor(Math.min(toFill, ofSize)));
+  const ofSize = size === 0 ? 1 : size / (LEAST_CHUNK * latency * bandwidth);
+  return Math.max(1, Math.floor(Math.min(most, ofSize)));
 }

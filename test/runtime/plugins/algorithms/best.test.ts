@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { createExperimentRun } from '../../../../runtime/jobs/experiment-run.ts';
+import { best } from '../../../../runtime/plugins/algorithms/best.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { anyExperimentOf } from '../../../language/experiment-of.ts';
+import { topology } from '../topologies/topology.ts';
 
 /** Two nodes of eight A100 with a switch each, and two switches between them. */
 const A100 = `topology a100 {
@@ -14,17 +16,29 @@ const A100 = `topology a100 {
   }
 }`;
 
-/** A node of 16 dies, with one to four cables between neighbours. */
-const MI250 = `topology mi250 {
-  node gpu[16]
-  for (a, b, n) in [(0, 1, 4), (0, 4, 2), (0, 8, 1), (1, 5, 1), (1, 9, 1), (1, 10, 1), (2, 3, 4), (2, 6, 1), (2, 9, 1), (2, 10, 1),
+/** Nodes of 16 dies, with one to four cables between neighbours, and a switch between the nodes. */
+const MI250 = `topology mi250(nodes: count = 1) {
+  node gpu[nodes, 16]
+  for m in 0 ..< nodes, (a, b, n) in [(0, 1, 4), (0, 4, 2), (0, 8, 1), (1, 5, 1), (1, 9, 1), (1, 10, 1), (2, 3, 4), (2, 6, 1), (2, 9, 1), (2, 10, 1),
     (3, 7, 2), (3, 11, 1), (4, 5, 4), (4, 6, 1), (5, 6, 1), (5, 7, 1), (6, 7, 4), (8, 9, 4), (8, 12, 2), (9, 13, 1), (10, 11, 4),
     (10, 14, 1), (11, 15, 2), (12, 13, 4), (12, 14, 1), (13, 14, 1), (13, 15, 1), (14, 15, 4)] {
-    link gpu[a] <-> gpu[b] (bandwidth: n * 50 GB/s)
+    link gpu[m, a] <-> gpu[m, b] (bandwidth: n * 50 GB/s)
   }
+  if nodes > 1 {
+    switch ib
+    for m in 0 ..< nodes, g in 0 ..< 16 { link gpu[m, g] <-> ib (bandwidth: 16 GB/s) }
+  }
+}`;
+/** Two nodes of a kind, with a card for each rank. */
+const twoOf = (kind: string, nRanks: number): string => `topology two {
+  use ${kind}, bandwidth: 100 GB/s) as host[2]
+  switch ib
+  for m in 0 ..< 2, g in 0 ..< ${nRanks} { link host[m][g] <-> ib (bandwidth: 25 GB/s) }
 }`;
 const SUPERPOD =
   'topology pod = superpod(2, bandwidth: 450 GB/s, latency: 1 us, networkBandwidth: 400 Gbps, networkLatency: 1 us)';
+
+const WORDS = ['allgather', 'reducescatter', 'allreduce'];
 
 describe('best', () => {
   for (const [name, declaration] of [
@@ -32,7 +46,7 @@ describe('best', () => {
     ['mi250', MI250],
     ['pod', SUPERPOD],
   ]) {
-    for (const word of ['allgather', 'reducescatter', 'allreduce']) {
+    for (const word of WORDS) {
       it(`comes within 3 % of the lower bound of a large ${word} on ${name}`, async () => {
         const experiment = await anyExperimentOf(
           `${declaration}\nexperiment e { ${word} 1 GiB on ${name} using best }`,
@@ -42,6 +56,31 @@ describe('best', () => {
       });
     }
   }
+
+  for (const [what, declaration, on, algorithm, words] of [
+    ['two nodes of MI250', MI250, 'mi250(2)', 'treePacking', WORDS],
+    ['two lines', twoOf('line(5', 5), 'two', 'treePacking', WORDS],
+    ['two dragonflies', twoOf('dragonfly(2, 2, 1', 12), 'two', 'treePacking', ['reducescatter']],
+    ['two nodes of H100, whose switches reduce', '', 'h100(2)', 'best', ['allreduce']],
+  ] as const) {
+    for (const word of words) {
+      it(`has a candidate within 3 % of the lower bound of a large ${word} on ${what}`, async () => {
+        const text = `${declaration}\nexperiment e { ${word} 1 GiB on ${on} using ${algorithm} }`;
+        const record = createExperimentRun(await anyExperimentOf(text), builtinCatalog).recordAt(0);
+        assert(record.type === 'summary', JSON.stringify(record));
+        const { efficiency } = record.metrics;
+        assert(efficiency! >= 0.97 && efficiency! <= 1 + 1e-9, `found ${efficiency}`);
+      });
+    }
+  }
+
+  it('tries other choices, except those that go by the numbers of ranks', () => {
+    const network = topology('switched', { nodes: 6, inNetworkReduction: true });
+    const labels = best.candidates!(network, {}, builtinCatalog).map(({ algorithm }) => algorithm.label);
+    for (const label of ['treePacking(shares: 1)', 'inSwitch(sums: fromRank)', 'recursiveDoubling(fold: true)'])
+      assert(labels.includes(label), `found ${labels}`);
+    assert(!labels.includes('ring(order: rank)'));
+  });
 
   it('is never slower than other settings of the catalog', async () => {
     const others = ['hierarchical(group: 8)', 'ring(channels: 8)', 'treePacking(chunks: 2)', 'synthesized', 'direct'];

@@ -1,0 +1,31 @@
+/** The arguments with which `best` tries an algorithm beside its defaults. Each setting changes one parameter. */
+import type { AlgorithmDescriptor } from '../../../api/descriptor.ts';
+import type { NetworkShape } from '../../../api/network.ts';
+import { areTried, mostChannels } from '../../../kit/channels.ts';
+import { treePacking } from '../tree-packing.ts';
+
+type Setting = Readonly<Record<string, number | string | boolean>>;
+
+/** Up to this number of ranks, a run is short enough to try many settings. */
+export const MOST_RANKS_IN_DETAIL = 32;
+/** The best number of chunks for medium messages depends on where the trees meet, which only a simulation shows. */
+const FEW_CHUNKS = [2, 3, 8];
+/** Default chunks leave some percent of the time of a large message to filling the pipeline. */
+const MORE_CHUNKS = 4;
+
+export function otherSettings(kind: AlgorithmDescriptor, shape: NetworkShape): readonly Setting[] {
+  const channels = mostChannels(shape);
+  const ofChannels = 'channels' in kind.params && channels > 1 && areTried(shape, channels) ? [{ channels }] : [];
+  if (shape.nRanks > MOST_RANKS_IN_DETAIL) return ofChannels;
+  if (kind === treePacking) return [...FEW_CHUNKS.map((chunks) => ({ chunks })), { shares: 1 }];
+  const ofParams = Object.entries(kind.params).flatMap(([name, param]): readonly Setting[] => {
+    if (param.kind === 'boolean') return [{ [name]: !param.default }];
+    if (param.kind === 'choice') {
+      const others = Object.keys(param.choices ?? {}).filter((choice) => choice !== param.default);
+      return others.map((choice) => ({ [name]: choice }));
+    }
+    if (name !== 'chunks' || param.kind !== 'count' || typeof param.default !== 'number') return [];
+    return [{ chunks: Math.min(MORE_CHUNKS * param.default, param.max ?? Number.POSITIVE_INFINITY) }];
+  });
+  return [...ofChannels, ...ofParams];
+}
