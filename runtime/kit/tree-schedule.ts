@@ -29,11 +29,11 @@ export function treeSchedule(network: Network, trees: Trees): Schedule {
   const { paths, back } = withReversePaths(network, trees.paths);
   const parentOf = (edge: number) => network.from[paths.links[paths.start[path[edge]]]];
   const childOf = (edge: number) => network.to[paths.links[paths.start[path[edge] + 1] - 1]];
-  const grownIn = (step: number) => (step < nSteps ? nSteps - 1 - step : step - nSteps);
+  const stepOfEdges = (step: number) => (step < nSteps ? nSteps - 1 - step : step - nSteps);
   const emit: Schedule['emit'] = (step, out) => {
-    const grown = grownIn(step);
+    const own = stepOfEdges(step);
     const isGathering = step >= nSteps;
-    for (let e = stepStart[grown]; e < stepStart[grown + 1]; e++) {
+    for (let e = stepStart[own]; e < stepStart[own + 1]; e++) {
       if (isGathering) out.copy(root[e], parentOf(e), childOf(e), 1, path[e]);
       else out.reduce(root[e], childOf(e), parentOf(e), 1, back[path[e]]);
     }

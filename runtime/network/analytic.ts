@@ -6,8 +6,8 @@
  */
 import type { TimedRun } from '../api/engine.ts';
 import type { Network } from '../api/network.ts';
-import type { Schedule, WrittenSchedule } from '../api/schedule.ts';
-import { createEventQueue } from './event-queue.ts';
+import type { Dependencies, Schedule, WrittenSchedule } from '../api/schedule.ts';
+import { createEventQueue, type EventQueue } from './event-queue.ts';
 import { createInterfaceGate } from './interface-gate.ts';
 import { linkTimes } from './link-times.ts';
 import { createWaitingLines } from './waiting-lines.ts';
@@ -60,9 +60,6 @@ export function simulateWritten(
   { order = 'arrival', onHold, limit = Number.POSITIVE_INFINITY, onMeeting }: AnalyticOptions = {},
 ): TimedRun {
   const { nTransfers, src, dst, count } = transfers;
-  const { nJoins, successorStart, successors } = waits;
-  /** Number of nodes that each transfer and join still waits for. */
-  const nPending = waits.nPending.slice();
   const { perChunk, latency } = linkTimes(network, size, nChunks);
   const { nRanks } = network.shape;
   const gate = network.interfaces > 0 ? createInterfaceGate(network, nTransfers, order) : undefined;
@@ -71,20 +68,16 @@ export function simulateWritten(
   const lines = createWaitingLines(latency.length);
   const linkFree = new Float64Array(latency.length);
   const linkBusy = new Float64Array(latency.length);
-  /** Per transfer and join: its completion; before that, the latest completion among the nodes that it waits for. */
-  const finish = new Float64Array(nTransfers + nJoins);
   /** For transfers over several links: the current hop, and the arrival of the last byte at that hop. */
   let hopOf: Int32Array | undefined;
   let lastByte: Float64Array | undefined;
-  let nComplete = 0;
-  let time = 0;
   /** Per link: when the last byte of its last message has passed. A message can arrive more slowly than its link could send it. */
   const inUse = onMeeting && new Float64Array(latency.length);
   let hasMet = false;
 
   /** Events below nTransfers: the head of this transfer arrives at its next link. Other events: a link becomes free. */
   const queue = createEventQueue();
-  for (let t = 0; t < nTransfers; t++) if (nPending[t] === 0) queue.push(0, t);
+  const done = createCompletions(waits, nTransfers, queue);
 
   const arrive = (t: number, now: number): void => {
     const link = order === 'arrival' || (hopOf !== undefined && hopOf[t] > 0) ? -1 : pathOf(t)[0];
@@ -121,31 +114,13 @@ export function simulateWritten(
       inUse[link] = Math.max(end, cameIn);
     }
     if (hop === path.length - 1) {
-      complete(t, goesOut);
+      done.complete(t, goesOut);
     } else {
       hopOf ??= new Int32Array(nTransfers);
       lastByte ??= new Float64Array(nTransfers);
       hopOf[t] = hop + 1;
       lastByte[t] = goesOut;
       queue.push(start + latency[link], t);
-    }
-  };
-
-  const complete = (t: number, at: number): void => {
-    nComplete++;
-    finish[t] = at;
-    time = Math.max(time, at);
-    release(t, at);
-  };
-
-  // The completion is known when the last link is occupied, so dependent transfers are informed now, without an event.
-  const release = (node: number, at: number): void => {
-    for (let i = successorStart[node]; i < successorStart[node + 1]; i++) {
-      const waiting = successors[i];
-      finish[waiting] = Math.max(finish[waiting], at);
-      if (--nPending[waiting] > 0) continue;
-      if (waiting < nTransfers) queue.push(finish[waiting], waiting);
-      else release(waiting, finish[waiting]);
     }
   };
 
@@ -158,7 +133,7 @@ export function simulateWritten(
     gate?.arrive(t, path[hop], now, sender, receiver);
   };
 
-  while (!queue.isEmpty() && time <= limit && !hasMet) {
+  while (!queue.isEmpty() && done.time <= limit && !hasMet) {
     const event = queue.pop();
     const now = queue.now();
     if (gate === undefined) {
@@ -172,7 +147,41 @@ export function simulateWritten(
     if (queue.isEmpty() || queue.nextTime() > now) for (const t of gate.admit()) enter(t, now);
   }
   if (hasMet) onMeeting?.();
-  else if (nComplete !== nTransfers && time <= limit)
-    throw new Error(`expected ${nTransfers} transfers to complete, found ${nComplete}`);
-  return { time, linkBusy, finish: finish.subarray(0, nTransfers) };
+  else if (done.count !== nTransfers && done.time <= limit)
+    throw new Error(`expected ${nTransfers} transfers to complete, found ${done.count}`);
+  return { time: done.time, linkBusy, finish: done.finish.subarray(0, nTransfers) };
+}
+
+/** Puts a transfer into the queue when those that it waits for are complete. This is `createWaiting` with one array for all times, to save memory. */
+function createCompletions(waits: Dependencies, nTransfers: number, queue: EventQueue) {
+  const { nJoins, successorStart, successors } = waits;
+  /** Number of nodes that each transfer and join still waits for. */
+  const nPending = waits.nPending.slice();
+  /** Per transfer and join: its completion; before that, the latest completion among the nodes that it waits for. */
+  const finish = new Float64Array(nTransfers + nJoins);
+  for (let t = 0; t < nTransfers; t++) if (nPending[t] === 0) queue.push(0, t);
+
+  // The completion is known when the last link is occupied, so dependent transfers are informed now, without an event.
+  const release = (node: number, at: number): void => {
+    for (let i = successorStart[node]; i < successorStart[node + 1]; i++) {
+      const waiting = successors[i];
+      finish[waiting] = Math.max(finish[waiting], at);
+      if (--nPending[waiting] > 0) continue;
+      if (waiting < nTransfers) queue.push(finish[waiting], waiting);
+      else release(waiting, finish[waiting]);
+    }
+  };
+  const done = {
+    finish,
+    count: 0,
+    /** s, of the latest completion. */
+    time: 0,
+    complete: (t: number, at: number): void => {
+      done.count++;
+      finish[t] = at;
+      done.time = Math.max(done.time, at);
+      release(t, at);
+    },
+  };
+  return done;
 }

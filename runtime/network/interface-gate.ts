@@ -33,16 +33,13 @@ export function createInterfaceGate(
   const isHeld = new Uint8Array(nLinks);
   const heldSender = new Int32Array(nLinks);
   const heldReceiver = new Int32Array(nLinks);
-  /** The queue of each link as a linked list: its first and last transfer, and the transfer behind each one; -1 for none. */
-  const first = new Int32Array(nLinks).fill(-1);
-  const last = new Int32Array(nLinks).fill(-1);
-  const behind = new Int32Array(nTransfers);
   /**
    * For waiting transfers. They are stored per transfer, because a transfer can wait at one link while it still occupies the previous one.
    */
   const arrival = new Float64Array(nTransfers);
   const senderOf = new Int32Array(nTransfers);
   const receiverOf = new Int32Array(nTransfers);
+  const { first, behind, insert } = createLinkQueues(nLinks, senderOf, order);
 
   /** Links whose first transfer may be able to start because of a change. */
   let touched: number[] = [];
@@ -57,27 +54,8 @@ export function createInterfaceGate(
     arrival[transfer] = time;
     senderOf[transfer] = sender;
     receiverOf[transfer] = receiver;
-    const before = order === 'arrival' ? last[link] : lastAhead(transfer, link, sender);
-    if (first[link] < 0 || before < 0) {
-      behind[transfer] = first[link];
-      first[link] = transfer;
-    } else {
-      behind[transfer] = behind[before];
-      behind[before] = transfer;
-    }
-    if (behind[transfer] < 0) last[link] = transfer;
+    insert(transfer, link, sender);
     touch(link);
-  };
-
-  /** For `order: 'step'`: the transfer after which a new one is inserted, -1 for the front of the queue. */
-  const lastAhead = (transfer: number, link: number, sender: number): number => {
-    let before = -1;
-    for (let next = first[link]; next >= 0; next = behind[next]) {
-      const isAhead = senderOf[next] < 0 || (sender >= 0 && next < transfer);
-      if (!isAhead) break;
-      before = next;
-    }
-    return before;
   };
 
   const release: InterfaceGate['release'] = (link) => {
@@ -120,6 +98,38 @@ export function createInterfaceGate(
   };
 
   return { arrive, release, admit };
+}
+
+/** `senderOf`: per waiting transfer, its rank if it waits there, or -1. */
+function createLinkQueues(nLinks: number, senderOf: Int32Array, order: 'arrival' | 'step') {
+  /** The queue of each link as a linked list: its first and last transfer, and the transfer behind each one; -1 for none. */
+  const first = new Int32Array(nLinks).fill(-1);
+  const last = new Int32Array(nLinks).fill(-1);
+  const behind = new Int32Array(senderOf.length);
+
+  /** For `order: 'step'`: the transfer after which a new one is inserted, -1 for the front of the queue. */
+  const lastAhead = (transfer: number, link: number, sender: number): number => {
+    let before = -1;
+    for (let next = first[link]; next >= 0; next = behind[next]) {
+      const isAhead = senderOf[next] < 0 || (sender >= 0 && next < transfer);
+      if (!isAhead) break;
+      before = next;
+    }
+    return before;
+  };
+
+  const insert = (transfer: number, link: number, sender: number): void => {
+    const before = order === 'arrival' ? last[link] : lastAhead(transfer, link, sender);
+    if (first[link] < 0 || before < 0) {
+      behind[transfer] = first[link];
+      first[link] = transfer;
+    } else {
+      behind[transfer] = behind[before];
+      behind[before] = transfer;
+    }
+    if (behind[transfer] < 0) last[link] = transfer;
+  };
+  return { first, behind, insert };
 }
 
 /** The incoming links of each rank. */

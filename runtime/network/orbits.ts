@@ -1,7 +1,7 @@
 /**
  * Simulates a symmetric schedule on a symmetric network with one rank. Every event happens at all n ranks at the same time, so one transfer
  * represents its orbit, which are its n translations, and one link represents all links in its direction. The engine runs this reduced
- * problem (the quotient) like any other, with 1/n of the work and memory. The complete schedule is never generated.
+ * problem like any other, with 1/n of the work and memory. The complete schedule is never generated.
  *
  * The result is exact. Each rank sends one transfer of an orbit and receives one, and steps emit their transfers orbit by orbit, so ties at
  * a link are decided equally at all ranks. Schedules declare their symmetry, which tests compare with complete runs; that of the network is
@@ -15,7 +15,7 @@ import { createHopCounter, createRouter } from '../schedule/routing.ts';
 import { TooLargeError } from '../schedule/size-limit.ts';
 import { isTranslationInvariant } from './translations.ts';
 
-export interface Quotient {
+export interface ReducedProblem {
   /** A single rank whose links all lead back to itself. */
   readonly network: Network;
   readonly written: WrittenSchedule;
@@ -27,13 +27,13 @@ export interface Quotient {
 const MOST_HOPS = 2 ** 25;
 
 /** Returns `undefined` if the schedule declares no symmetry, or if the network does not have it. */
-export function quotientOf(network: Network, schedule: Schedule): Quotient | undefined {
+export function reduceToOneRank(network: Network, schedule: Schedule): ReducedProblem | undefined {
   const { symmetry, nRanks } = schedule;
   if (!symmetry || symmetry.ranks || schedule.paths || network.shape.spread || nRanks < 2) return undefined;
   if (!isTranslationInvariant(network, symmetry.dims)) return undefined;
   const { outStart, outLinks, from } = network;
   const degree = outStart[1];
-  const orbits = readOrbits(schedule, symmetry);
+  const orbits = orbitsOfRanks(schedule, symmetry);
   const { transfers, destination } = orbits;
   const route = createRouter(network);
   const direction = new Int32Array(from.length);
@@ -95,7 +95,7 @@ interface Orbits {
  * Collects the chunks that rank 0 reads for its transfers, and those that it writes for received transfers. The k-th of each in a step
  * belong to the same orbit.
  */
-function readOrbits({ nChunks, nSteps, lockstep }: Schedule, { emitAtZero }: Symmetry): Orbits {
+function orbitsOfRanks({ nChunks, nSteps, lockstep }: Schedule, { emitAtZero }: Symmetry): Orbits {
   const steps: number[] = [];
   const ops: number[] = [];
   const counts: number[] = [];

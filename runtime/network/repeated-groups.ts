@@ -8,19 +8,19 @@ import { COPY, REDUCE, type Schedule, type Symmetry, type Transfers } from '../a
 import { dependencies } from '../schedule/dependencies.ts';
 import { createRouter } from '../schedule/routing.ts';
 import { createChunkTranslation } from '../schedule/translated-chunk.ts';
-import type { Quotient } from './orbits.ts';
+import type { ReducedProblem } from './orbits.ts';
 import { repeatedLinks } from './repeated-links.ts';
 
 /** Maximum number of messages of one group, with about 200 bytes each. */
 const MOST_MESSAGES = 2 ** 22;
 
 /** Returns `undefined` if the schedule or the network does not have this symmetry. */
-export function quotientOfGroups(network: Network, schedule: Schedule): Quotient | undefined {
+export function reduceToOneGroup(network: Network, schedule: Schedule): ReducedProblem | undefined {
   const { symmetry, nRanks, nSwitches = 0, paths, lockstep } = schedule;
   if (!symmetry || symmetry.ranks || symmetry.dims.length !== 1 || paths || nSwitches > 0 || lockstep) return undefined;
   // Without latency, a message reaches its next link at the same time, and the order of messages would depend on their numbers.
   if (network.interfaces > 0 || network.latency.some((each) => each === 0)) return undefined;
-  const orbits = readOrbits(schedule, symmetry);
+  const orbits = singleChunkOrbits(schedule, symmetry);
   const repeated = orbits && repeatedLinks(network);
   if (!repeated || orbits.length * repeated.size > MOST_MESSAGES) return undefined;
   const { size, classOf } = repeated;
@@ -64,7 +64,7 @@ interface Orbit {
 }
 
 /** In the order of the schedule. Returns `undefined` if a message has several chunks. */
-function readOrbits({ nSteps }: Schedule, { emitAtZero }: Symmetry): readonly Orbit[] | undefined {
+function singleChunkOrbits({ nSteps }: Schedule, { emitAtZero }: Symmetry): readonly Orbit[] | undefined {
   const orbits: Orbit[] = [];
   let isSingle = true;
   let step = 0;

@@ -31,33 +31,26 @@ export function simulateByStep(
   const nVertices = nRanks + nSwitches;
   const nCells = nVertices * nChunks;
   if (network.interfaces > 0 || nCells > MOST_CELLS) return undefined;
-  const { perChunk, latency } = linkTimes(network, size, nChunks);
   const route = createRouter(network);
-  const linkFree = new Float64Array(latency.length);
-  const linkBusy = new Float64Array(latency.length);
-  /** Arrival of the last head at each link, and the last step in which the link was used. */
-  const reached = new Float64Array(latency.length);
-  const usedIn = new Int32Array(latency.length).fill(-1);
   /** Arrival time of each chunk at each rank. The ranks of a chunk are adjacent, because a chunk moves from rank to rank. */
   const there = new Float64Array(nCells);
   /** The last path from each rank, because consecutive messages often have the same destination. */
   const lastWay = new Array<Int32Array>(nVertices);
   const lastTarget = new Int32Array(nVertices).fill(-1);
   const step = createStep();
-  const queue = createEventQueue();
-  let time = 0;
+  const { run, linkBusy, latest } = createStepRunner(linkTimes(network, size, nChunks), step);
 
   const out: TransferSink = {
     reduce: (chunk, src, dst, count = 1, path = -1, after = -1) => read(0, chunk, src, dst, count, path, after),
     copy: (chunk, src, dst, count = 1, path = -1, after = -1) => read(1, chunk, src, dst, count, path, after),
   };
-  for (let now = 0; now < nSteps && time <= limit; now++) {
+  for (let now = 0; now < nSteps && latest() <= limit; now++) {
     step.n = 0;
     schedule.emit(now, out);
     if (step.n > MOST_IN_STEP || !run(now)) return undefined;
     write();
   }
-  return { time, linkBusy };
+  return { time: latest(), linkBusy };
 
   function read(
     copies: number,
@@ -71,7 +64,7 @@ export function simulateByStep(
     if (step.n > MOST_IN_STEP) return;
     const t = addTransfer(step, copies, chunk, dst, count);
     step.paths[t] = path < 0 ? pathTo(src, dst) : paths!.links.subarray(paths!.start[path], paths!.start[path + 1]);
-    let ready = lockstep ? time : 0;
+    let ready = lockstep ? latest() : 0;
     if (!lockstep) {
       const end = (chunk + count) * nVertices + src;
       for (let c = chunk * nVertices + src; c < end; c += nVertices) if (there[c] > ready) ready = there[c];
@@ -87,6 +80,27 @@ export function simulateByStep(
     }
     return lastWay[src];
   }
+
+  function write(): void {
+    for (let t = 0; t < step.n; t++) {
+      const first = step.chunk[t] * nVertices + step.dst[t];
+      const end = first + step.count[t] * nVertices;
+      const at = step.lastByte[t];
+      for (let c = first; c < end; c += nVertices) if (step.copies[t] || there[c] < at) there[c] = at;
+    }
+  }
+}
+
+/** Moves the transfers of `step` over their links. `latest`: s, of the last arrival so far. */
+function createStepRunner({ perChunk, latency }: ReturnType<typeof linkTimes>, step: Step) {
+  const linkFree = new Float64Array(latency.length);
+  const linkBusy = new Float64Array(latency.length);
+  /** Arrival of the last head at each link, and the last step in which the link was used. */
+  const reached = new Float64Array(latency.length);
+  const usedIn = new Int32Array(latency.length).fill(-1);
+  const queue = createEventQueue();
+  let time = 0;
+  return { run, linkBusy, latest: () => time };
 
   /** Runs all transfers of the step. Returns `false` if one reaches a link before a transfer of an earlier step. */
   function run(now: number): boolean {
@@ -134,15 +148,6 @@ export function simulateByStep(
     if (++step.hop[t] < path.length) return start + latency[link];
     if (step.lastByte[t] > time) time = step.lastByte[t];
     return -1;
-  }
-
-  function write(): void {
-    for (let t = 0; t < step.n; t++) {
-      const first = step.chunk[t] * nVertices + step.dst[t];
-      const end = first + step.count[t] * nVertices;
-      const at = step.lastByte[t];
-      for (let c = first; c < end; c += nVertices) if (step.copies[t] || there[c] < at) there[c] = at;
-    }
   }
 }
 

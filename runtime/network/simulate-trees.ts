@@ -45,13 +45,10 @@ export function simulateTrees(
   const queue = createEventQueue();
   const calendar = createEventCalendar(bucketWidth(network, size / nChunks));
   const push = isInstant ? queue.push : calendar.push;
+  const rankOf = (cell: number): number => (cell / STRIDE) % nRanks;
   let time = 0;
 
-  for (let cell = 0; cell < cells.length; cell += STRIDE) {
-    const nIncoming = cells[cell + INCOMING] >>> 16;
-    cells[cell + INCOMING] = (nIncoming << 16) | nIncoming;
-    times[(cell + TIME) >> 1] = 0;
-  }
+  resetCells(cells, times);
   // Transfers without dependencies start first.
   for (let t = 0; t < cellOf.length && time <= limit; t++) {
     if ((cellOf[t] & IS_FIRST) === 0) continue;
@@ -126,9 +123,14 @@ export function simulateTrees(
       rank = cells[to + NEXT] & LOWER;
     }
   }
+}
 
-  function rankOf(cell: number): number {
-    return (cell / STRIDE) % nRanks;
+/** Removes what an earlier run has left. */
+function resetCells(cells: ChunkTrees['cells'], times: Float64Array): void {
+  for (let cell = 0; cell < cells.length; cell += STRIDE) {
+    const nIncoming = cells[cell + INCOMING] >>> 16;
+    cells[cell + INCOMING] = (nIncoming << 16) | nIncoming;
+    times[(cell + TIME) >> 1] = 0;
   }
 }
 

@@ -11,7 +11,7 @@ import { simulateAnalytic, simulateWritten } from '../../runtime/network/analyti
 import { simulateFlow } from '../../runtime/network/flow/simulate-flow.ts';
 import type { PacketOptions } from '../../runtime/network/packet/options.ts';
 import { simulatePacket } from '../../runtime/network/packet/simulate-packet.ts';
-import { simulateByOrbits } from '../../runtime/network/simulate-by-orbits.ts';
+import { runAnalytic } from '../../runtime/network/run-analytic.ts';
 import { writeSchedule } from '../../runtime/network/written-schedule.ts';
 import { growTrees } from '../../runtime/plugins/algorithms/multitree/grow-trees.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
@@ -96,7 +96,7 @@ function byOrbits(topology: string, values: Readonly<Record<string, ParamValue>>
   };
   return () => {
     const schedule = buildAlgorithm(algorithm, network);
-    return simulateByOrbits(network, { schedule, nTransfers: 0, written }, 64 * 1024 ** 2, 'arrival').time;
+    return runAnalytic(network, { schedule, nTransfers: 0, written }, 64 * 1024 ** 2, 'arrival').time;
   };
 }
 

@@ -34,16 +34,87 @@ export interface FlowGraph {
   isBehindCut(vertex: number): boolean;
 }
 
-export function createFlowGraph(nVertices: number): FlowGraph {
+interface Edges {
+  readonly nVertices: number;
+  nEdges: number;
   /** Two joined vertices share a pair of edges, `e` and `e ^ 1`, one per direction. */
-  const edgeOf = new Int32Array(nVertices * nVertices).fill(-1);
+  readonly edgeOf: Int32Array;
   /** The edges of a vertex are a list: its first edge, and the next one of each edge; -1 at the end. */
-  const firstEdge = new Int32Array(nVertices).fill(-1);
-  let nextEdge = new Int32Array(64);
-  let head = new Int32Array(64);
-  let capacity = new Float64Array(64);
-  let nEdges = 0;
+  readonly firstEdge: Int32Array;
+  nextEdge: Int32Array;
+  head: Int32Array;
+  capacity: Float64Array;
+}
+
+export function createFlowGraph(nVertices: number): FlowGraph {
+  const edges: Edges = {
+    nVertices,
+    nEdges: 0,
+    edgeOf: new Int32Array(nVertices * nVertices).fill(-1),
+    firstEdge: new Int32Array(nVertices).fill(-1),
+    nextEdge: new Int32Array(64),
+    head: new Int32Array(64),
+    capacity: new Float64Array(64),
+  };
   const supply = new Float64Array(nVertices);
+  return {
+    nVertices,
+    supply,
+    get: (from, to) => {
+      const edge = edges.edgeOf[from * nVertices + to];
+      return edge < 0 ? 0 : edges.capacity[edge];
+    },
+    add: (from, to, amount) => {
+      // The edge first, because a new one may move the array.
+      const edge = edgeBetween(edges, from, to);
+      edges.capacity[edge] += amount;
+    },
+    successors: (from) => neighbours(edges, from, 0),
+    predecessors: (to) => neighbours(edges, to, 1),
+    ...createFlowSearch(edges, supply),
+  };
+}
+
+function edgeBetween(edges: Edges, from: number, to: number): number {
+  const { nVertices, edgeOf, firstEdge } = edges;
+  const known = edgeOf[from * nVertices + to];
+  if (known >= 0) return known;
+  const edge = edges.nEdges;
+  edges.nEdges += 2;
+  if (edges.nEdges > edges.head.length) {
+    edges.nextEdge = enlarged(edges.nextEdge);
+    edges.head = enlarged(edges.head);
+    edges.capacity = enlarged(edges.capacity);
+  }
+  edges.head[edge] = to;
+  edges.head[edge + 1] = from;
+  edges.nextEdge[edge] = firstEdge[from];
+  firstEdge[from] = edge;
+  edges.nextEdge[edge + 1] = firstEdge[to];
+  firstEdge[to] = edge + 1;
+  edgeOf[from * nVertices + to] = edge;
+  edgeOf[to * nVertices + from] = edge + 1;
+  return edge;
+}
+
+/** Vertices at the other ends of edges with capacity, out of a vertex or into it. */
+function neighbours({ firstEdge, nextEdge, head, capacity }: Edges, vertex: number, into: 0 | 1): readonly number[] {
+  const found: number[] = [];
+  for (let edge = firstEdge[vertex]; edge >= 0; edge = nextEdge[edge]) {
+    if (capacity[edge ^ into] > 0) found.push(head[edge]);
+  }
+  return found.reverse();
+}
+
+function visit(): void {
+  if (++visited > mostVisited)
+    throw new Error(
+      'expected a network with fewer switches between ranks, found one whose trees take too long to find',
+    );
+}
+
+function createFlowSearch(edges: Edges, supply: Float64Array): Pick<FlowGraph, 'flow' | 'isBehindCut'> {
+  const { nVertices, firstEdge } = edges;
   const level = new Int32Array(nVertices);
   const current = new Int32Array(nVertices);
   const queue = new Int32Array(nVertices);
@@ -51,32 +122,9 @@ export function createFlowGraph(nVertices: number): FlowGraph {
   const changed: number[] = [];
   const amounts: number[] = [];
 
-  const edgeBetween = (from: number, to: number): number => {
-    const known = edgeOf[from * nVertices + to];
-    if (known >= 0) return known;
-    const edge = nEdges;
-    nEdges += 2;
-    if (nEdges > head.length) [nextEdge, head, capacity] = [enlarged(nextEdge), enlarged(head), enlarged(capacity)];
-    head[edge] = to;
-    head[edge + 1] = from;
-    nextEdge[edge] = firstEdge[from];
-    firstEdge[from] = edge;
-    nextEdge[edge + 1] = firstEdge[to];
-    firstEdge[to] = edge + 1;
-    edgeOf[from * nVertices + to] = edge;
-    edgeOf[to * nVertices + from] = edge + 1;
-    return edge;
-  };
-
-  const visit = (): void => {
-    if (++visited > mostVisited)
-      throw new Error(
-        'expected a network with fewer switches between ranks, found one whose trees take too long to find',
-      );
-  };
-
   /** Sets the distances to the sink, up to the nearest vertices with supply. `false` if there are none. */
   const findLevels = (sink: number): boolean => {
+    const { nextEdge, head, capacity } = edges;
     level.fill(-1);
     level[sink] = 0;
     queue[0] = sink;
@@ -99,6 +147,7 @@ export function createFlowGraph(nVertices: number): FlowGraph {
 
   /** Brings up to `limit` from the sources to a vertex, over vertices that are ever farther from the sink. */
   const pull = (vertex: number, limit: number): number => {
+    const { nextEdge, head, capacity } = edges;
     let pulled = 0;
     visit();
     if (supply[vertex] > 0) {
@@ -127,16 +176,8 @@ export function createFlowGraph(nVertices: number): FlowGraph {
     return pulled;
   };
 
-  /** Vertices at the other ends of edges with capacity, out of a vertex or into it. */
-  const neighbours = (vertex: number, into: 0 | 1): readonly number[] => {
-    const found: number[] = [];
-    for (let edge = firstEdge[vertex]; edge >= 0; edge = nextEdge[edge]) {
-      if (capacity[edge ^ into] > 0) found.push(head[edge]);
-    }
-    return found.reverse();
-  };
-
   const restore = (): void => {
+    const { capacity } = edges;
     for (let i = 0; i < changed.length; i++) {
       const edge = changed[i];
       if (edge < 0) supply[~edge] += amounts[i];
@@ -150,19 +191,6 @@ export function createFlowGraph(nVertices: number): FlowGraph {
   };
 
   return {
-    nVertices,
-    supply,
-    get: (from, to) => {
-      const edge = edgeOf[from * nVertices + to];
-      return edge < 0 ? 0 : capacity[edge];
-    },
-    add: (from, to, amount) => {
-      // The edge first, because a new one may move the array.
-      const edge = edgeBetween(from, to);
-      capacity[edge] += amount;
-    },
-    successors: (from) => neighbours(from, 0),
-    predecessors: (to) => neighbours(to, 1),
     flow: (sink, wanted) => {
       let total = 0;
       while (total < wanted && findLevels(sink)) {

@@ -40,6 +40,98 @@ interface Partial {
 /** The supply of the graph is the number of trees that wait, per root. */
 export function createForest(graph: FlowGraph, nRanks: number): Forest {
   const waiting = graph.supply;
+  const { wait, use, permitted, work, setTested } = createCapacity(graph, nRanks);
+
+  const remove = ({ root, count, edges }: EqualTrees): void => {
+    for (const edge of edges) use(edge, -count);
+    wait(root, count);
+  };
+
+  /** Grows as many of the waiting trees of a root as can be equal. */
+  const growOne = (root: number): EqualTrees | undefined => {
+    const edges: Edge[] = [];
+    const depthOf = new Int32Array(nRanks).fill(-1);
+    depthOf[root] = 0;
+    let count = waiting[root];
+    let deepest = 0;
+    wait(root, -count);
+    const reach = (edge: Edge): void => {
+      use(edge, count);
+      edges.push(edge);
+      depthOf[edge.to] = depthOf[edge.from] + 1;
+      deepest = Math.max(deepest, depthOf[edge.to]);
+    };
+    let partial: Partial[] = [];
+    for (let depth = 0; edges.length < nRanks - 1; depth++) {
+      if (depth > deepest) {
+        // No edge is left that all can use. Some trees go back, so that the others can go on.
+        const best = widest(
+          permitted,
+          partial.filter(({ edge }) => depthOf[edge.to] < 0),
+        );
+        if (!best) {
+          remove({ root, count, edges, depth: deepest });
+          return undefined;
+        }
+        const returned = count - best.part;
+        for (const edge of edges) use(edge, -returned);
+        count = best.part;
+        wait(root, returned);
+        reach(best.edge);
+        partial = [];
+        depth = 0;
+      }
+      for (const edge of edgesFrom(graph, depth, depthOf)) {
+        if (depthOf[edge.to] >= 0) continue;
+        const part = permitted(edge, count);
+        if (part === count) reach(edge);
+        else if (part > 0) partial.push({ edge, part });
+      }
+    }
+    return { root, count, edges, depth: deepest };
+  };
+
+  const grow = (root: number): readonly EqualTrees[] | undefined => {
+    const found: EqualTrees[] = [];
+    while (waiting[root] > 0) {
+      const trees = growOne(root);
+      if (!trees) {
+        for (const each of found) remove(each);
+        return undefined;
+      }
+      found.push(trees);
+    }
+    return found;
+  };
+
+  return {
+    work,
+    grow,
+    growUntested: (first, end) => {
+      const found: EqualTrees[] = [];
+      setTested(false);
+      let isWhole = true;
+      for (let root = first; root < end && isWhole; root++) {
+        const trees = grow(root);
+        if (trees) found.push(...trees);
+        else isWhole = false;
+      }
+      setTested(true);
+      if (isWhole && starvedRank(graph, nRanks) < 0) return found;
+      for (const trees of found) remove(trees);
+      return undefined;
+    },
+    remove,
+    restore: ({ root, count, edges }) => {
+      for (const edge of edges) use(edge, count);
+      wait(root, -count);
+    },
+  };
+}
+
+/** Keeps count of the capacity that trees take, and of the trees that wait. Without tests, `permitted` computes no flows. */
+function createCapacity(graph: FlowGraph, nRanks: number) {
+  const waiting = graph.supply;
   let nWaiting = waiting.reduce((sum, each) => sum + each, 0);
   let nFlows = 0;
   let isTested = true;
@@ -78,109 +170,31 @@ export function createForest(graph: FlowGraph, nRanks: number): Forest {
     return Math.max(0, spare);
   };
 
-  /** Edges from the ranks at a depth to new ranks. Those with the most capacity come first, so that all are used evenly. */
-  const edgesFrom = (depth: number, depthOf: Int32Array): readonly Edge[] => {
-    const edges: (Edge & { readonly capacity: number })[] = [];
-    for (let from = 0; from < nRanks; from++) {
-      if (depthOf[from] !== depth) continue;
-      for (const to of graph.successors(from)) {
-        if (depthOf[to] < 0) edges.push({ from, to, capacity: graph.get(from, to) });
-      }
+  const setTested = (value: boolean): void => {
+    isTested = value;
+  };
+  return { wait, use, permitted, setTested, work: () => nFlows * nEdges };
+}
+
+/** Edges from the ranks at a depth to new ranks. Those with the most capacity come first, so that all are used evenly. */
+function edgesFrom(graph: FlowGraph, depth: number, depthOf: Int32Array): readonly Edge[] {
+  const edges: (Edge & { readonly capacity: number })[] = [];
+  for (let from = 0; from < depthOf.length; from++) {
+    if (depthOf[from] !== depth) continue;
+    for (const to of graph.successors(from)) {
+      if (depthOf[to] < 0) edges.push({ from, to, capacity: graph.get(from, to) });
     }
-    return edges.sort((a, b) => b.capacity - a.capacity);
-  };
+  }
+  return edges.sort((a, b) => b.capacity - a.capacity);
+}
 
-  /** The edge that the most of the equal trees can use. */
-  const widest = (candidates: readonly Partial[]): Partial | undefined => {
-    let best: Partial | undefined;
-    for (const { edge, part } of [...candidates].sort((a, b) => b.part - a.part)) {
-      if (best && part <= best.part) break;
-      const left = permitted(edge, part);
-      if (left > (best?.part ?? 0)) best = { edge, part: left };
-    }
-    return best;
-  };
-
-  const remove = ({ root, count, edges }: EqualTrees): void => {
-    for (const edge of edges) use(edge, -count);
-    wait(root, count);
-  };
-
-  /** Grows as many of the waiting trees of a root as can be equal. */
-  const growOne = (root: number): EqualTrees | undefined => {
-    const edges: Edge[] = [];
-    const depthOf = new Int32Array(nRanks).fill(-1);
-    depthOf[root] = 0;
-    let count = waiting[root];
-    let deepest = 0;
-    wait(root, -count);
-    const reach = (edge: Edge): void => {
-      use(edge, count);
-      edges.push(edge);
-      depthOf[edge.to] = depthOf[edge.from] + 1;
-      deepest = Math.max(deepest, depthOf[edge.to]);
-    };
-    let partial: Partial[] = [];
-    for (let depth = 0; edges.length < nRanks - 1; depth++) {
-      if (depth > deepest) {
-        // No edge is left that all can use. Some trees go back, so that the others can go on.
-        const best = widest(partial.filter(({ edge }) => depthOf[edge.to] < 0));
-        if (!best) {
-          remove({ root, count, edges, depth: deepest });
-          return undefined;
-        }
-        const returned = count - best.part;
-        for (const edge of edges) use(edge, -returned);
-        count = best.part;
-        wait(root, returned);
-        reach(best.edge);
-        partial = [];
-        depth = 0;
-      }
-      for (const edge of edgesFrom(depth, depthOf)) {
-        if (depthOf[edge.to] >= 0) continue;
-        const part = permitted(edge, count);
-        if (part === count) reach(edge);
-        else if (part > 0) partial.push({ edge, part });
-      }
-    }
-    return { root, count, edges, depth: deepest };
-  };
-
-  const grow = (root: number): readonly EqualTrees[] | undefined => {
-    const grown: EqualTrees[] = [];
-    while (waiting[root] > 0) {
-      const trees = growOne(root);
-      if (!trees) {
-        for (const each of grown) remove(each);
-        return undefined;
-      }
-      grown.push(trees);
-    }
-    return grown;
-  };
-
-  return {
-    work: () => nFlows * nEdges,
-    grow,
-    growUntested: (first, end) => {
-      const grown: EqualTrees[] = [];
-      isTested = false;
-      let isWhole = true;
-      for (let root = first; root < end && isWhole; root++) {
-        const trees = grow(root);
-        if (trees) grown.push(...trees);
-        else isWhole = false;
-      }
-      isTested = true;
-      if (isWhole && starvedRank(graph, nRanks) < 0) return grown;
-      for (const trees of grown) remove(trees);
-      return undefined;
-    },
-    remove,
-    restore: ({ root, count, edges }) => {
-      for (const edge of edges) use(edge, count);
-      wait(root, -count);
-    },
-  };
+/** The edge that the most of the equal trees can use. */
+function widest(permitted: (edge: Edge, count: number) => number, candidates: readonly Partial[]): Partial | undefined {
+  let best: Partial | undefined;
+  for (const { edge, part } of [...candidates].sort((a, b) => b.part - a.part)) {
+    if (best && part <= best.part) break;
+    const left = permitted(edge, part);
+    if (left > (best?.part ?? 0)) best = { edge, part: left };
+  }
+  return best;
 }

@@ -47,8 +47,8 @@ export function sumTrees(network: Capacities, routes: readonly Route[], mostTree
   const busyFor = (cable: number): number => load[cable] / bandwidth[cable];
   const busiest = (): number => load.reduce((most, _, cable) => (busyFor(cable) > busyFor(most) ? cable : most), 0);
   const trees: (readonly Edge[])[] = [];
-  let nGrown = 0;
-  const grow = (): void => void trees.push(cheapestTree(around, nGrown++ % nRanks, price, use));
+  let nStarted = 0;
+  const grow = (): void => void trees.push(cheapestTree(around, nStarted++ % nRanks, price, use));
   let best = { trees, time: Number.POSITIVE_INFINITY, score: Number.POSITIVE_INFINITY };
   while (trees.length < mostTrees) {
     grow();

@@ -29,10 +29,73 @@ export function createFairRates(
   resourcesOf: (flow: number) => Int32Array,
 ): FairRates {
   const nResources = capacity.length;
-  /** Active flows per resource. */
-  const flowsOn: number[][] = Array.from({ length: nResources }, () => []);
+  const { flowsOn, reached, flowMark, round, add, remove, spread, nextRound } = createActiveFlows(
+    nResources,
+    nFlows,
+    resourcesOf,
+  );
   const rate = new Float64Array(nFlows);
 
+  /** During the filling: the remaining capacity of a resource, and the number of flows without a fixed rate. */
+  const left = new Float64Array(nResources);
+  const nOpen = new Int32Array(nResources);
+  /** Resources by their share per flow at the time of insertion. A share can only increase while other resources are filled. */
+  const byShare = createEventQueue();
+
+  const settle: FairRates['settle'] = (onRate) => {
+    spread();
+    for (const resource of reached) {
+      left[resource] = capacity[resource];
+      nOpen[resource] = flowsOn[resource].length;
+      if (nOpen[resource] > 0) byShare.push(left[resource] / nOpen[resource], resource);
+    }
+    let level = 0;
+    while (!byShare.isEmpty()) {
+      const resource = byShare.pop();
+      if (nOpen[resource] === 0) continue;
+      const share = left[resource] / nOpen[resource];
+      if (share > byShare.now() * SAME_LEVEL) {
+        byShare.push(share, resource);
+        continue;
+      }
+      if (share > level * SAME_LEVEL) level = share;
+      fill(resource, level, onRate);
+    }
+    nextRound();
+  };
+
+  /** Fixes the rates of the remaining flows of a full resource. */
+  const fill = (full: number, level: number, onRate: (flow: number, rate: number) => void): void => {
+    const open = round();
+    for (const flow of flowsOn[full]) {
+      if (flowMark[flow] !== open) continue;
+      flowMark[flow] = 0;
+      const resources = resourcesOf(flow);
+      for (let i = 0; i < resources.length; i++) {
+        const resource = resources[i];
+        left[resource] = Math.max(0, left[resource] - level);
+        nOpen[resource]--;
+      }
+      if (rate[flow] === level) continue;
+      rate[flow] = level;
+      onRate(flow, level);
+    }
+  };
+
+  return {
+    add,
+    remove: (flow) => {
+      remove(flow);
+      rate[flow] = 0;
+    },
+    settle,
+  };
+}
+
+/** The flows on each resource, and the resources and flows that a change reaches. */
+function createActiveFlows(nResources: number, nFlows: number, resourcesOf: (flow: number) => Int32Array) {
+  /** Active flows per resource. */
+  const flowsOn: number[][] = Array.from({ length: nResources }, () => []);
   /**
    * Resources that are affected by a change. `round` in the arrays below marks resources in this list, and flows whose rate is not yet
    * fixed.
@@ -41,11 +104,6 @@ export function createFairRates(
   const resourceMark = new Uint32Array(nResources);
   const flowMark = new Uint32Array(nFlows);
   let round = 1;
-  /** During the filling: the remaining capacity of a resource, and the number of flows without a fixed rate. */
-  const left = new Float64Array(nResources);
-  const nOpen = new Int32Array(nResources);
-  /** Resources by their share per flow at the time of insertion. A share can only increase while other resources are filled. */
-  const byShare = createEventQueue();
 
   const reach = (resource: number): void => {
     if (resourceMark[resource] === round) return;
@@ -69,7 +127,6 @@ export function createFairRates(
       flows.pop();
       reach(resource);
     }
-    rate[flow] = 0;
   };
 
   const spread = (): void => {
@@ -83,45 +140,9 @@ export function createFairRates(
     }
   };
 
-  const settle: FairRates['settle'] = (onRate) => {
-    spread();
-    for (const resource of reached) {
-      left[resource] = capacity[resource];
-      nOpen[resource] = flowsOn[resource].length;
-      if (nOpen[resource] > 0) byShare.push(left[resource] / nOpen[resource], resource);
-    }
-    let level = 0;
-    while (!byShare.isEmpty()) {
-      const resource = byShare.pop();
-      if (nOpen[resource] === 0) continue;
-      const share = left[resource] / nOpen[resource];
-      if (share > byShare.now() * SAME_LEVEL) {
-        byShare.push(share, resource);
-        continue;
-      }
-      if (share > level * SAME_LEVEL) level = share;
-      fill(resource, level, onRate);
-    }
+  const nextRound = (): void => {
     reached.length = 0;
     round++;
   };
-
-  /** Fixes the rates of the remaining flows of a full resource. */
-  const fill = (full: number, level: number, onRate: (flow: number, rate: number) => void): void => {
-    for (const flow of flowsOn[full]) {
-      if (flowMark[flow] !== round) continue;
-      flowMark[flow] = 0;
-      const resources = resourcesOf(flow);
-      for (let i = 0; i < resources.length; i++) {
-        const resource = resources[i];
-        left[resource] = Math.max(0, left[resource] - level);
-        nOpen[resource]--;
-      }
-      if (rate[flow] === level) continue;
-      rate[flow] = level;
-      onRate(flow, level);
-    }
-  };
-
-  return { add, remove, settle };
+  return { flowsOn, reached, flowMark, round: () => round, add, remove, spread, nextRound };
 }

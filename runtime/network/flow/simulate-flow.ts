@@ -12,6 +12,7 @@ import { createEventQueue } from '../event-queue.ts';
 import { createWaiting } from '../waiting.ts';
 import { createFairRates } from './fair-rates.ts';
 import { createInterfaceOrder } from './interface-order.ts';
+import { createProgress, eventsOf } from './progress.ts';
 import { createSendOrder } from './send-order.ts';
 import { sharedResources } from './shared-resources.ts';
 
@@ -42,7 +43,6 @@ export function simulateFlow(
 ): TimedRun {
   const { nChunks, transfers, pathOf } = written;
   const { nTransfers, count } = transfers;
-  const { bandwidth, latency } = network;
   const chunkSize = size / nChunks;
   const resources = sharedResources(network, transfers);
   /** Resources of each active transfer. */
@@ -52,61 +52,29 @@ export function simulateFlow(
   const order =
     network.interfaces > 0
       ? createInterfaceOrder(network, transfers)
-      : createSendOrder(bandwidth.length, transfers.step);
+      : createSendOrder(network.bandwidth.length, transfers.step);
 
-  const linkBusy = new Float64Array(bandwidth.length);
   const finish = new Float64Array(nTransfers);
-  /** For active transfers: the remaining bytes at the time `since`, the rate since then, and the resulting arrival of the last byte. */
-  const toGo = new Float64Array(nTransfers);
-  const since = new Float64Array(nTransfers);
-  const rate = new Float64Array(nTransfers);
-  const endsAt = new Float64Array(nTransfers);
-  /** When the last byte leaves the source, as known so far; NaN before the transfer starts and after the byte has left. */
-  const leavesAt = new Float64Array(nTransfers).fill(NaN);
-  /** Per link: when all messages that ranks have sent over it so far can have left them, at its full bandwidth. */
-  const sentBy = new Float64Array(bandwidth.length);
   let now = 0;
   let nEnded = 0;
 
-  /**
-   * An event is the number of a transfer plus one of these multiples of nTransfers. When a time changes, the old event remains in the queue
-   * and is ignored.
-   */
-  const READY = 0;
-  const FIRST_BYTE = nTransfers;
-  const LEAVES = 2 * nTransfers;
-  const ENDS = 3 * nTransfers;
+  const { READY, FIRST_BYTE, LEAVES, ENDS } = eventsOf(nTransfers);
   const queue = createEventQueue();
+  const { linkBusy, toGo, since, endsAt, leavesAt, latencyOf, send, setRate } = createProgress(
+    network,
+    written,
+    chunkSize,
+    queue,
+  );
+  const onRate = (t: number, rate: number): void => setRate(t, rate, now);
   const waits =
     calls === 'blocking' ? blockingWaits(transfers, network.shape.nRanks + network.shape.nSwitches) : written.waits;
   const waiting = createWaiting(waits, nTransfers, (t, ready) => queue.push(ready, READY + t));
-
-  const latencyOf = (t: number): number => {
-    let sum = 0;
-    for (const link of pathOf(t)) sum += latency[link];
-    return sum;
-  };
 
   const becomeReady = (t: number): void => {
     // An empty transfer needs no bandwidth.
     if (count[t] * chunkSize === 0) queue.push(now + latencyOf(t), FIRST_BYTE + t);
     else order.add(t, pathOf(t)[0]);
-  };
-
-  const send = (t: number): void => {
-    const path = pathOf(t);
-    const bytes = count[t] * chunkSize;
-    let duration = 0;
-    for (let i = 0; i < path.length; i++) {
-      linkBusy[path[i]] += bytes / bandwidth[path[i]];
-      duration = Math.max(duration, bytes / bandwidth[path[i]]);
-    }
-    toGo[t] = bytes;
-    // Messages that are shorter than the latency leave one after the other too, although their rates are not known yet.
-    sentBy[path[0]] = Math.max(now, sentBy[path[0]]) + bytes / bandwidth[path[0]];
-    leavesAt[t] = Math.max(now + duration, sentBy[path[0]]);
-    queue.push(leavesAt[t], LEAVES + t);
-    queue.push(now + latencyOf(t), FIRST_BYTE + t);
   };
 
   const arrive = (t: number): void => {
@@ -130,20 +98,8 @@ export function simulateFlow(
     waiting.complete(t, now);
   };
 
-  const setRate = (t: number, newRate: number): void => {
-    toGo[t] = Math.max(0, toGo[t] - rate[t] * (now - since[t]));
-    since[t] = now;
-    rate[t] = newRate;
-    endsAt[t] = now + toGo[t] / newRate;
-    queue.push(endsAt[t], ENDS + t);
-    if (Number.isNaN(leavesAt[t])) return;
-    // The last byte leaves the source one latency before it arrives.
-    leavesAt[t] = Math.max(now, endsAt[t] - latencyOf(t));
-    queue.push(leavesAt[t], LEAVES + t);
-  };
-
   /** Handles an event. Returns `false` for events whose time has changed since they were added. */
-  const hear = (event: number): boolean => {
+  const handle = (event: number): boolean => {
     const t = event % nTransfers;
     if (event < FIRST_BYTE) becomeReady(t);
     else if (event < LEAVES) arrive(t);
@@ -168,11 +124,11 @@ export function simulateFlow(
     // Handles all events of this time before new transfers start and rates are computed, so that the order of the events does not matter.
     let isChanged = false;
     for (const moment = now * SAME_MOMENT; !queue.isEmpty() && queue.nextTime() <= moment; ) {
-      if (hear(queue.pop())) isChanged = true;
+      if (handle(queue.pop())) isChanged = true;
     }
     if (!isChanged) continue;
-    for (const t of order.admit()) send(t);
-    rates.settle(setRate);
+    for (const t of order.admit()) send(t, now);
+    rates.settle(onRate);
   }
   return { time: finish.reduce((latest, at) => Math.max(latest, at), 0), linkBusy, finish };
 }

@@ -21,76 +21,30 @@ const N_BUCKETS = 4096;
 
 /** `width` of a bucket in ticks. Times are 0 or more, and not before the current timestamp. */
 export function createEventCalendar(width: number): EventCalendar {
-  /**
-   * Linked lists: the first timestamp of each bucket, the next timestamp in the same bucket, and the events of a timestamp; -1 ends a list.
-   */
+  /** The first timestamp of each bucket; -1 if it has none. */
   const firstInBucket = new Int32Array(N_BUCKETS).fill(-1);
-  let times = new Float64Array(256);
-  let nextTimestamp = new Int32Array(256);
-  let firstEvent = new Int32Array(256);
-  let unusedTimestamp = -1;
-  let nTimestamps = 0;
-  let events = new Int32Array(1024);
-  let nextEvent = new Int32Array(1024);
-  let unusedEvent = -1;
-  let nEvents = 0;
-
+  const lists = createLists();
   const overflow = createEventQueue();
   let current = 0;
   /** Number of timestamps in the buckets. */
   let nInCalendar = 0;
   let bucketOfOverflow = Number.POSITIVE_INFINITY;
-  /** Events of the current timestamp. */
-  let present = new Int32Array(64);
-  let nPresent = 0;
-
-  const newTimestamp = (time: number, next: number): number => {
-    let timestamp = unusedTimestamp;
-    if (timestamp >= 0) unusedTimestamp = nextTimestamp[timestamp];
-    else {
-      if (nTimestamps === times.length) {
-        times = enlarged(times);
-        nextTimestamp = enlarged(nextTimestamp);
-        firstEvent = enlarged(firstEvent);
-      }
-      timestamp = nTimestamps++;
-    }
-    times[timestamp] = time;
-    nextTimestamp[timestamp] = next;
-    firstEvent[timestamp] = -1;
-    nInCalendar++;
-    return timestamp;
-  };
-
-  const addEvent = (timestamp: number, event: number): void => {
-    let place = unusedEvent;
-    if (place >= 0) unusedEvent = nextEvent[place];
-    else {
-      if (nEvents === events.length) {
-        events = enlarged(events);
-        nextEvent = enlarged(nextEvent);
-      }
-      place = nEvents++;
-    }
-    events[place] = event;
-    nextEvent[place] = firstEvent[timestamp];
-    firstEvent[timestamp] = place;
-  };
 
   const insert = (bucket: number, time: number, event: number): void => {
     const slot = bucket & (N_BUCKETS - 1);
     let before = -1;
     let timestamp = firstInBucket[slot];
-    while (timestamp >= 0 && times[timestamp] < time) {
+    while (timestamp >= 0 && lists.times[timestamp] < time) {
       before = timestamp;
-      timestamp = nextTimestamp[timestamp];
+      timestamp = lists.nextTimestamp[timestamp];
     }
-    if (timestamp < 0 || times[timestamp] !== time) {
-      timestamp = newTimestamp(time, timestamp);
+    if (timestamp < 0 || lists.times[timestamp] !== time) {
+      timestamp = newTimestamp(lists, time, timestamp);
+      nInCalendar++;
       if (before < 0) firstInBucket[slot] = timestamp;
-      else nextTimestamp[before] = timestamp;
+      else lists.nextTimestamp[before] = timestamp;
     }
-    addEvent(timestamp, event);
+    addEvent(lists, timestamp, event);
   };
 
   const push = (time: number, event: number): void => {
@@ -109,21 +63,6 @@ export function createEventCalendar(width: number): EventCalendar {
       insert(bucketOfOverflow, overflow.now(), event);
       bucketOfOverflow = overflow.isEmpty() ? Number.POSITIVE_INFINITY : Math.floor(overflow.nextTime() / width);
     }
-  };
-
-  /** Removes the events of a timestamp from their list and sorts them. Usually there are few. */
-  const collect = (first: number): void => {
-    nPresent = 0;
-    for (let place = first; place >= 0; ) {
-      if (nPresent === present.length) present = enlarged(present);
-      present[nPresent++] = events[place];
-      const next = nextEvent[place];
-      nextEvent[place] = unusedEvent;
-      unusedEvent = place;
-      place = next;
-    }
-    if (nPresent > 16) present.subarray(0, nPresent).sort();
-    else sortFew(present, nPresent);
   };
 
   /** Moves to the bucket of the next timestamp and returns its index; -1 if there is none. */
@@ -146,20 +85,87 @@ export function createEventCalendar(width: number): EventCalendar {
       const slot = toNextBucket();
       if (slot < 0) return -1;
       const timestamp = firstInBucket[slot];
-      firstInBucket[slot] = nextTimestamp[timestamp];
-      nextTimestamp[timestamp] = unusedTimestamp;
-      unusedTimestamp = timestamp;
+      firstInBucket[slot] = lists.nextTimestamp[timestamp];
       nInCalendar--;
-      collect(firstEvent[timestamp]);
-      return times[timestamp];
+      makePresent(lists, timestamp);
+      return lists.times[timestamp];
     },
     nextTime: () => {
       const slot = toNextBucket();
-      return slot < 0 ? Number.POSITIVE_INFINITY : times[firstInBucket[slot]];
+      return slot < 0 ? Number.POSITIVE_INFINITY : lists.times[firstInBucket[slot]];
     },
-    count: () => nPresent,
-    at: (i) => present[i],
+    count: () => lists.nPresent,
+    at: (i) => lists.present[i],
   };
+}
+
+/** Linked lists of the timestamps of a bucket, of the events of a timestamp, and of unused places; -1 ends a list. */
+const createLists = () => ({
+  times: new Float64Array(256),
+  nextTimestamp: new Int32Array(256),
+  firstEvent: new Int32Array(256),
+  unusedTimestamp: -1,
+  nTimestamps: 0,
+  events: new Int32Array(1024),
+  nextEvent: new Int32Array(1024),
+  unusedEvent: -1,
+  nEvents: 0,
+  /** Events of the current timestamp. */
+  present: new Int32Array(64),
+  nPresent: 0,
+});
+
+type Lists = ReturnType<typeof createLists>;
+
+function newTimestamp(lists: Lists, time: number, next: number): number {
+  let timestamp = lists.unusedTimestamp;
+  if (timestamp >= 0) lists.unusedTimestamp = lists.nextTimestamp[timestamp];
+  else {
+    if (lists.nTimestamps === lists.times.length) {
+      lists.times = enlarged(lists.times);
+      lists.nextTimestamp = enlarged(lists.nextTimestamp);
+      lists.firstEvent = enlarged(lists.firstEvent);
+    }
+    timestamp = lists.nTimestamps++;
+  }
+  lists.times[timestamp] = time;
+  lists.nextTimestamp[timestamp] = next;
+  lists.firstEvent[timestamp] = -1;
+  return timestamp;
+}
+
+function addEvent(lists: Lists, timestamp: number, event: number): void {
+  let place = lists.unusedEvent;
+  if (place >= 0) lists.unusedEvent = lists.nextEvent[place];
+  else {
+    if (lists.nEvents === lists.events.length) {
+      lists.events = enlarged(lists.events);
+      lists.nextEvent = enlarged(lists.nextEvent);
+    }
+    place = lists.nEvents++;
+  }
+  lists.events[place] = event;
+  lists.nextEvent[place] = lists.firstEvent[timestamp];
+  lists.firstEvent[timestamp] = place;
+}
+
+/** Removes a timestamp and its events from their lists, and sorts the events. Usually there are few. */
+function makePresent(lists: Lists, timestamp: number): void {
+  const { events, nextEvent } = lists;
+  lists.nextTimestamp[timestamp] = lists.unusedTimestamp;
+  lists.unusedTimestamp = timestamp;
+  let n = 0;
+  for (let place = lists.firstEvent[timestamp]; place >= 0; ) {
+    if (n === lists.present.length) lists.present = enlarged(lists.present);
+    lists.present[n++] = events[place];
+    const next = nextEvent[place];
+    nextEvent[place] = lists.unusedEvent;
+    lists.unusedEvent = place;
+    place = next;
+  }
+  lists.nPresent = n;
+  if (n > 16) lists.present.subarray(0, n).sort();
+  else sortFew(lists.present, n);
 }
 
 /** Insertion sort. */

@@ -42,7 +42,6 @@ export function createMessageFabric(traffic: Traffic, { ofLink, ofSender }: Buff
   const { nTransfers, packetPathOf, cutOf, priorityOf, sender, push } = traffic;
   const maxWindow = ofLink.reduce((a, b) => Math.max(a, b), ofSender);
   const legs = createMessageLegs(Math.min(maxWindow, traffic.nMostPackets));
-  const { perStep, mask } = legs;
   const firstLeg = new Int32Array(nTransfers).fill(-1);
   const { total } = traffic.servers;
   const nExpected = new Int32Array(total);
@@ -99,30 +98,11 @@ export function createMessageFabric(traffic: Traffic, { ofLink, ofSender }: Buff
     refresh(legs, first);
   };
 
-  const resume = (t: number, { nStarted, startAt }: Standing): void => {
+  const resume = (t: number, standing: Standing): void => {
     enter(t);
     const { last } = packetPathOf(t);
-    const { nPackets } = cutOf(t);
-    const first = firstLeg[t];
-    for (let place = 0; place <= last; place++) {
-      const leg = first + place * STEP;
-      const n = nStarted[place];
-      legs.numbers[leg + STARTED] = n;
-      if (n > 0) legs.ticks[leg + LAST] = startAt(place, n - 1);
-      for (let j = Math.max(0, n - 1 - mask); j < n; j++) legs.starts[leg * perStep + (j & mask)] = startAt(place, j);
-    }
-    refresh(legs, first);
-    for (let place = 1; place <= last; place++) {
-      const leg = first + place * STEP;
-      const server = legs.numbers[leg + SERVER];
-      refresh(legs, leg);
-      if (nStarted[place] === nPackets) nExpected[server]--;
-      else if (nStarted[place - 1] > 0) {
-        if (isAtCrossbar(legs, leg)) servers.nWaiting[server]++;
-        if (legs.ticks[leg + READY] < Infinity) askFor(servers, leg);
-      }
-    }
-    if (nStarted[last] === nPackets) end(t);
+    restoreLegs(servers, firstLeg[t], last, cutOf(t).nPackets, standing);
+    if (standing.nStarted[last] === cutOf(t).nPackets) end(t);
   };
 
   return {
@@ -154,6 +134,36 @@ export function createMessageFabric(traffic: Traffic, { ofLink, ofSender }: Buff
     },
     ...arrivals,
   };
+}
+
+/** Gives the legs of a transfer, from `first` on, the state that its packets had as a train. `last` is its last place. */
+function restoreLegs(
+  servers: MessageServers,
+  first: number,
+  last: number,
+  nPackets: number,
+  { nStarted, startAt }: Standing,
+): void {
+  const { legs, nExpected } = servers;
+  const { perStep, mask } = legs;
+  for (let place = 0; place <= last; place++) {
+    const leg = first + place * STEP;
+    const n = nStarted[place];
+    legs.numbers[leg + STARTED] = n;
+    if (n > 0) legs.ticks[leg + LAST] = startAt(place, n - 1);
+    for (let j = Math.max(0, n - 1 - mask); j < n; j++) legs.starts[leg * perStep + (j & mask)] = startAt(place, j);
+  }
+  refresh(legs, first);
+  for (let place = 1; place <= last; place++) {
+    const leg = first + place * STEP;
+    const server = legs.numbers[leg + SERVER];
+    refresh(legs, leg);
+    if (nStarted[place] === nPackets) nExpected[server]--;
+    else if (nStarted[place - 1] > 0) {
+      if (isAtCrossbar(legs, leg)) servers.nWaiting[server]++;
+      if (legs.ticks[leg + READY] < Infinity) askFor(servers, leg);
+    }
+  }
 }
 
 /**

@@ -38,60 +38,34 @@ export interface Ranks {
 export function createRanks(
   schedule: Schedule,
   waits: Dependencies,
-  { transfers: table, start: tableStart, split, nReceived, stepOf, dstOf, srcOf }: Tables,
-  { firstOut, vertexOfSender, senderOf }: Interfaces,
+  tables: Tables,
+  interfaces: Interfaces,
   { isStrict, nop, lookup }: Pace,
   freeInterfaces: (n: number) => FreeInterfaces,
   push: Push,
   give: (transfer: number, sender: number, now: number) => void,
 ): Ranks {
   const { nSteps } = schedule;
+  const { transfers: table, start: tableStart, split, nReceived, stepOf, dstOf, srcOf } = tables;
   /** Includes switches that reduce. */
   const nRanks = tableStart.length - 1;
   const nTransfers = table.length;
   const isReady = new Uint8Array(nTransfers);
   const isGiven = new Uint8Array(nTransfers);
-  const isFree = new Uint8Array(vertexOfSender.length).fill(1);
-  const free = Array.from({ length: nRanks }, (_, rank) => freeInterfaces(firstOut[rank + 1] - firstOut[rank]));
-  const nFree = Int32Array.from({ length: nRanks }, (_, rank) => firstOut[rank + 1] - firstOut[rank]);
-  /** Per rank: the current or next entry, `entry .. entryEnd-1` in the table, and the number of its transfers that have been assigned. */
-  const entry = tableStart.slice(0, nRanks);
-  const entryEnd = entry.slice();
-  const nGiven = new Int32Array(nRanks);
-  const lastStep = new Int32Array(nRanks).fill(-1);
-  const notBefore = new Float64Array(nRanks);
-  /** The steps of the current table of a rank end before this one. */
-  const tableEnd = new Int32Array(nRanks).fill(split > 0 ? split : nSteps);
+  const { nFree, allFree, freeSender, take, release } = createFreeSenders(nRanks, interfaces, freeInterfaces);
+  const { entry, entryEnd, nGiven, lastStep, notBefore, tableEnd, advance, end } = createEntries(
+    tables,
+    nSteps,
+    nop,
+    push,
+  );
   /** Number of transfers of the first table that each rank has not received yet. */
   const nAwaited = nReceived.slice();
-  let end = 0;
 
   const waiting = createWaiting(waits, nTransfers, (t) => {
     isReady[t] = 1;
     touch(srcOf[t]);
   });
-
-  const allFree = (rank: number): boolean => nFree[rank] === firstOut[rank + 1] - firstOut[rank];
-
-  /** Moves to the next entry, or to the end of the table, and schedules the NOPs before it. */
-  const advance = (rank: number, from: number, comesAfterEntry: boolean): void => {
-    entry[rank] = entryEnd[rank];
-    nGiven[rank] = 0;
-    const first = entry[rank];
-    const isLast = first === tableStart[rank + 1] || stepOf[table[first]] >= tableEnd[rank];
-    const step = isLast ? tableEnd[rank] : stepOf[table[first]];
-    if (!isLast) {
-      let next = first;
-      while (next < tableStart[rank + 1] && stepOf[table[next]] === step) next++;
-      entryEnd[rank] = next;
-    }
-    const nNops = step - lastStep[rank] - 1;
-    lastStep[rank] = step;
-    notBefore[rank] = from + (nop > 0 && nNops > 0 ? (nNops + (comesAfterEntry ? 1 : 0)) * nop : 0);
-    if (notBefore[rank] === from) return;
-    push(notBefore[rank], EVENT.rank, rank);
-    end = Math.max(end, notBefore[rank]);
-  };
 
   const run = (rank: number, now: number): void => {
     while (now >= notBefore[rank]) {
@@ -121,17 +95,9 @@ export function createRanks(
       if (sender < 0) continue;
       isGiven[t] = 1;
       nGiven[rank]++;
-      isFree[sender] = 0;
-      free[rank].take(sender - firstOut[rank]);
-      nFree[rank]--;
+      take(sender, rank);
       give(t, sender, now);
     }
-  };
-
-  const freeSender = (t: number, rank: number): number => {
-    const only = senderOf(t);
-    if (only >= 0) return isFree[only] ? only : -1;
-    return firstOut[rank] + free[rank].first();
   };
 
   const { touch, drain } = createWorklist(nRanks, run);
@@ -145,13 +111,7 @@ export function createRanks(
       waiting.start();
     },
     touch,
-    freeInterface: (sender) => {
-      const rank = vertexOfSender[sender];
-      isFree[sender] = 1;
-      free[rank].free(sender - firstOut[rank]);
-      nFree[rank]++;
-      touch(rank);
-    },
+    freeInterface: (sender) => touch(release(sender)),
     settle: (t, now) => {
       if (stepOf[t] < split) {
         nAwaited[dstOf[t]]--;
@@ -160,6 +120,82 @@ export function createRanks(
       waiting.complete(t, now);
     },
     decide: drain,
-    end: () => end,
+    end,
   };
+}
+
+/** Where each rank is in its table. `end`: that of the last NOP of all ranks. */
+function createEntries(
+  { transfers: table, start: tableStart, split, stepOf }: Tables,
+  nSteps: number,
+  nop: number,
+  push: Push,
+) {
+  const nRanks = tableStart.length - 1;
+  /** Per rank: the current or next entry, `entry .. entryEnd-1` in the table, and the number of its transfers that have been assigned. */
+  const entry = tableStart.slice(0, nRanks);
+  const entryEnd = entry.slice();
+  const nGiven = new Int32Array(nRanks);
+  const lastStep = new Int32Array(nRanks).fill(-1);
+  const notBefore = new Float64Array(nRanks);
+  /** The steps of the current table of a rank end before this one. */
+  const tableEnd = new Int32Array(nRanks).fill(split > 0 ? split : nSteps);
+  let end = 0;
+
+  /** Moves to the next entry, or to the end of the table, and schedules the NOPs before it. */
+  const advance = (rank: number, from: number, comesAfterEntry: boolean): void => {
+    entry[rank] = entryEnd[rank];
+    nGiven[rank] = 0;
+    const first = entry[rank];
+    const isLast = first === tableStart[rank + 1] || stepOf[table[first]] >= tableEnd[rank];
+    const step = isLast ? tableEnd[rank] : stepOf[table[first]];
+    if (!isLast) {
+      let next = first;
+      while (next < tableStart[rank + 1] && stepOf[table[next]] === step) next++;
+      entryEnd[rank] = next;
+    }
+    const nNops = step - lastStep[rank] - 1;
+    lastStep[rank] = step;
+    notBefore[rank] = from + (nop > 0 && nNops > 0 ? (nNops + (comesAfterEntry ? 1 : 0)) * nop : 0);
+    if (notBefore[rank] === from) return;
+    push(notBefore[rank], EVENT.rank, rank);
+    end = Math.max(end, notBefore[rank]);
+  };
+
+  return { entry, entryEnd, nGiven, lastStep, notBefore, tableEnd, advance, end: () => end };
+}
+
+/** The sending interfaces that can take a transfer. */
+function createFreeSenders(
+  nRanks: number,
+  { firstOut, vertexOfSender, senderOf }: Interfaces,
+  freeInterfaces: (n: number) => FreeInterfaces,
+) {
+  const isFree = new Uint8Array(vertexOfSender.length).fill(1);
+  const free = Array.from({ length: nRanks }, (_, rank) => freeInterfaces(firstOut[rank + 1] - firstOut[rank]));
+  const nFree = Int32Array.from({ length: nRanks }, (_, rank) => firstOut[rank + 1] - firstOut[rank]);
+
+  const allFree = (rank: number): boolean => nFree[rank] === firstOut[rank + 1] - firstOut[rank];
+
+  const freeSender = (t: number, rank: number): number => {
+    const only = senderOf(t);
+    if (only >= 0) return isFree[only] ? only : -1;
+    return firstOut[rank] + free[rank].first();
+  };
+
+  const take = (sender: number, rank: number): void => {
+    isFree[sender] = 0;
+    free[rank].take(sender - firstOut[rank]);
+    nFree[rank]--;
+  };
+
+  /** Returns the rank of the interface. */
+  const release = (sender: number): number => {
+    const rank = vertexOfSender[sender];
+    isFree[sender] = 1;
+    free[rank].free(sender - firstOut[rank]);
+    nFree[rank]++;
+    return rank;
+  };
+  return { nFree, allFree, freeSender, take, release };
 }

@@ -5,21 +5,21 @@
  */
 import type { TimedRun } from '../../api/engine.ts';
 import type { Network } from '../../api/network.ts';
-import type { Schedule, WrittenSchedule } from '../../api/schedule.ts';
+import type { Schedule, Transfers, WrittenSchedule } from '../../api/schedule.ts';
 import { REDUCE } from '../../api/schedule.ts';
 import { createAdders } from './adders.ts';
 import { planBuffers } from './buffer-plan.ts';
 import type { Carrier } from './carrier.ts';
 import { type Clock, createClock } from './clock.ts';
 import { type Cut, cutTransfer } from './cut.ts';
-import { createEventCalendar } from './event-calendar.ts';
+import { createEventCalendar, type EventCalendar } from './event-calendar.ts';
 import { createFlitCarrier, type FlitPaths } from './flits/carrier.ts';
 import { BY_NUMBER, type HostOrder } from './host-order.ts';
 import { numberInterfaces } from './interfaces.ts';
 import { PACKET_DEFAULTS, type PacketOptions } from './options.ts';
 import { createPacketCarrier, type Optimizations } from './packet-carrier.ts';
 import { createPacketPaths } from './packet-paths.ts';
-import { createRanks, type Pace } from './ranks.ts';
+import { createRanks, type Pace, type Ranks } from './ranks.ts';
 import { numberServers } from './server-numbers.ts';
 import { writeTables } from './tables.ts';
 import { otherPaths, randomTiedPaths, tiedPaths } from './tied-paths.ts';
@@ -52,7 +52,7 @@ export function simulatePacket(
   const inFlits = options.sharing === 'flit';
   const written = inFlits || options.ties === 'plus' ? routed : { ...routed, pathOf: tiedPaths(network, routed) };
   const { transfers, nChunks, waits } = written;
-  const { nTransfers, step, dst, op, count } = transfers;
+  const { nTransfers, step, count } = transfers;
   const { nRanks, nLinks } = network.shape;
   const nVertices = network.outStart.length - 1;
   const clock = createClock(network, options.flit, size);
@@ -117,6 +117,33 @@ export function simulatePacket(
     push,
   );
 
+  const { end, finish } = runEvents({ calendar, ranks, carrier, adders, clock }, transfers, nRanks);
+
+  const linkFlits = carrier.linkFlits();
+  return {
+    time: clock.seconds(end),
+    quiet: clock.seconds(Math.max(end, carrier.lastCredit(), ranks.end())),
+    aggregation: clock.seconds(adders.busiest()),
+    linkFlits,
+    linkBusy: linkFlits.map((n, link) => (n * options.flit) / network.bandwidth[link]),
+    finish,
+  };
+}
+
+interface Parts {
+  readonly calendar: EventCalendar;
+  readonly ranks: Ranks;
+  readonly carrier: Carrier;
+  readonly adders: ReturnType<typeof createAdders>;
+  readonly clock: Clock;
+}
+
+/** The event loop. `end`: the tick at which the last transfer was received and summed. `finish`: s, of the arrival of each transfer. */
+function runEvents(
+  { calendar, ranks, carrier, adders, clock }: Parts,
+  { nTransfers, op, dst }: Transfers,
+  nRanks: number,
+) {
   const finish = new Float64Array(nTransfers);
   let nSettled = 0;
   let end = 0;
@@ -132,7 +159,7 @@ export function simulatePacket(
     if (op[t] === REDUCE && dst[t] < nRanks) adders.add(t, dst[t]);
     else settle(t, now);
   };
-  const hear = (kind: number, subject: number, now: number): void => {
+  const handle = (kind: number, subject: number, now: number): void => {
     if (kind === EVENT.complete) complete(subject, now);
     else if (kind === EVENT.rank) ranks.touch(subject);
     else if (kind === EVENT.added) settle(adders.finish(subject, now), now);
@@ -147,23 +174,14 @@ export function simulatePacket(
     // All events of a timestamp are handled before anything is decided.
     for (let i = 0; i < calendar.count(); i++) {
       const event = calendar.at(i);
-      hear(event & (N_EVENT_KINDS - 1), event >> EVENT_BITS, now);
+      handle(event & (N_EVENT_KINDS - 1), event >> EVENT_BITS, now);
     }
     adders.decide(now);
     ranks.decide(now);
     carrier.decide(now);
   }
   if (nSettled !== nTransfers) throw new Error(`expected ${nTransfers} transfers to complete, found ${nSettled}`);
-
-  const linkFlits = carrier.linkFlits();
-  return {
-    time: clock.seconds(end),
-    quiet: clock.seconds(Math.max(end, carrier.lastCredit(), ranks.end())),
-    aggregation: clock.seconds(adders.busiest()),
-    linkFlits,
-    linkBusy: linkFlits.map((n, link) => (n * options.flit) / network.bandwidth[link]),
-    finish,
-  };
+  return { end, finish };
 }
 
 /** If both directions around a torus are equally long, each packet selects one at random. */

@@ -20,6 +20,13 @@ export interface Trains {
   readonly arrive: (transfer: number) => void;
 }
 
+/** Per place: the time, the train, and the result of `passThrough`. */
+interface Reservations {
+  readonly freeAt: Float64Array;
+  readonly owner: Int32Array;
+  readonly turn: Int32Array;
+}
+
 /**
  * `onBreak` is called when a train is replaced by its packets, with the number of packets that have left the interface, and the time until
  * which the interface is occupied.
@@ -35,39 +42,9 @@ export function createTrains(
   const start = new Float64Array(nTransfers).fill(-1);
   /** Per server: the last train that has reserved it; -1 if there is none. */
   const owner = new Int32Array(servers.total).fill(-1);
-  /**
-   * The previous reservations of the servers of each train, so that they can be restored: the time, the train, and the result of
-   * `passThrough`, per place.
-   */
-  const replaced = new Map<
-    number,
-    { readonly freeAt: Float64Array; readonly owner: Int32Array; readonly turn: Int32Array }
-  >();
-
-  /** When packet j starts at a place. */
-  const startAt = (t: number, place: number, j: number): number => {
-    const packetPath = packetPathOf(t);
-    const { before, flits } = cutOf(t);
-    return start[t] + offsetAt(packetPath, place, flits(j)) + before(j) * packetPath.flit[0];
-  };
-  /** When the first `n` packets have left a place. */
-  const goneAt = (t: number, place: number, n: number): number =>
-    startAt(t, place, n - 1) + cutOf(t).flits(n - 1) * packetPathOf(t).flit[place];
-  const endAt = (t: number, place: number): number => goneAt(t, place, cutOf(t).nPackets);
-
-  /** Number of packets that have started at a place until `now`, inclusive. */
-  const startedBy = (t: number, place: number, now: number): number => {
-    const { nPackets } = cutOf(t);
-    if (startAt(t, place, 0) > now) return 0;
-    let low = 1;
-    let high = nPackets;
-    while (low < high) {
-      const middle = (low + high + 1) >> 1;
-      if (startAt(t, place, middle - 1) <= now) low = middle;
-      else high = middle - 1;
-    }
-    return low;
-  };
+  /** The previous reservations of the servers of each train, so that they can be restored. */
+  const replaced = new Map<number, Reservations>();
+  const { startAt, goneAt, endAt, startedBy } = timesOfTrains(traffic, start);
 
   const depart = (t: number, now: number): boolean => {
     const packetPath = packetPathOf(t);
@@ -148,4 +125,34 @@ export function createTrains(
       replaced.delete(t);
     },
   };
+}
+
+/** The closed form. `start`: when packet 0 of each train left its interface. */
+function timesOfTrains({ packetPathOf, cutOf }: Traffic, start: Float64Array) {
+  /** When packet j starts at a place. */
+  const startAt = (t: number, place: number, j: number): number => {
+    const packetPath = packetPathOf(t);
+    const { before, flits } = cutOf(t);
+    return start[t] + offsetAt(packetPath, place, flits(j)) + before(j) * packetPath.flit[0];
+  };
+  /** When the first `n` packets have left a place. */
+  const goneAt = (t: number, place: number, n: number): number =>
+    startAt(t, place, n - 1) + cutOf(t).flits(n - 1) * packetPathOf(t).flit[place];
+  const endAt = (t: number, place: number): number => goneAt(t, place, cutOf(t).nPackets);
+
+  /** Number of packets that have started at a place until `now`, inclusive. */
+  const startedBy = (t: number, place: number, now: number): number => {
+    const { nPackets } = cutOf(t);
+    if (startAt(t, place, 0) > now) return 0;
+    let low = 1;
+    let high = nPackets;
+    while (low < high) {
+      const middle = (low + high + 1) >> 1;
+      if (startAt(t, place, middle - 1) <= now) low = middle;
+      else high = middle - 1;
+    }
+    return low;
+  };
+
+  return { startAt, goneAt, endAt, startedBy };
 }

@@ -1,6 +1,6 @@
 /** The analytic engine: whole messages over links in the alpha-beta model, with contention. */
 import { defineEngine } from '../../api/engine.ts';
-import { simulateByOrbits } from '../../network/simulate-by-orbits.ts';
+import { runAnalytic } from '../../network/run-analytic.ts';
 
 /** Number of transfers from which the estimated time of a run depends on the schedule. Smaller schedules take less time than the rest of a run. */
 const MANY = 5_000;
@@ -47,5 +47,5 @@ torus, only one rank is simulated. This is exact, and takes milliseconds for 65,
     if (nTransfers < MANY) return 1;
     return contention().isSymmetric ? 0.01 : 0.2;
   },
-  simulate: (network, runnable, size, { order }, limit) => simulateByOrbits(network, runnable, size, order, limit),
+  simulate: (network, runnable, size, { order }, limit) => runAnalytic(network, runnable, size, order, limit),
 });

@@ -3,7 +3,7 @@ import type { EngineRun, RunnableSchedule, RunSize } from '../../api/engine.ts';
 import { defineEngine } from '../../api/engine.ts';
 import type { Network } from '../../api/network.ts';
 import { simulateFlow } from '../../network/flow/simulate-flow.ts';
-import { simulateByOrbits } from '../../network/simulate-by-orbits.ts';
+import { runAnalytic } from '../../network/run-analytic.ts';
 import { analytic } from './analytic.ts';
 import { flow } from './flow.ts';
 
@@ -52,10 +52,10 @@ function withoutMeetings(
   size: number,
   limit: number | undefined,
 ): EngineRun | undefined {
-  if (runnable.nTransfers > MOST_TRANSFERS) return simulateByOrbits(network, runnable, size, 'arrival', limit);
+  if (runnable.nTransfers > MOST_TRANSFERS) return runAnalytic(network, runnable, size, 'arrival', limit);
   let hasMet = network.interfaces > 0;
   if (hasMet) return undefined;
-  const found = simulateByOrbits(network, runnable, size, 'arrival', limit, () => {
+  const found = runAnalytic(network, runnable, size, 'arrival', limit, () => {
     hasMet = true;
   });
   return hasMet ? undefined : found;

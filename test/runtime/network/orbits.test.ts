@@ -7,8 +7,8 @@ import type { Network } from '../../../runtime/api/network.ts';
 import type { Schedule, TransferSink } from '../../../runtime/api/schedule.ts';
 import { buildNetwork } from '../../../runtime/kit/network-builder.ts';
 import { simulateAnalytic, simulateWritten } from '../../../runtime/network/analytic.ts';
-import { quotientOf } from '../../../runtime/network/orbits.ts';
-import { simulateByOrbits } from '../../../runtime/network/simulate-by-orbits.ts';
+import { reduceToOneRank } from '../../../runtime/network/orbits.ts';
+import { runAnalytic } from '../../../runtime/network/run-analytic.ts';
 import { writeSchedule } from '../../../runtime/network/written-schedule.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 import { countTransfers } from '../../../runtime/schedule/write-out.ts';
@@ -45,8 +45,8 @@ const CASES = NETWORKS.flatMap(({ label, network }) =>
     const values = withDefaults(kind, {}) as never;
     if (kind.requires(network.shape, values).length > 0) return [];
     const schedule = kind.build(network, values);
-    const quotient = quotientOf(network, schedule);
-    return quotient ? [{ title: `${kind.name} on ${label}`, name: kind.name, network, schedule, quotient }] : [];
+    const reduced = reduceToOneRank(network, schedule);
+    return reduced ? [{ title: `${kind.name} on ${label}`, name: kind.name, network, schedule, reduced }] : [];
   }),
 );
 
@@ -73,22 +73,22 @@ describe('a schedule that looks the same from every rank', () => {
     assert.ok(CASES.length >= 40);
   });
 
-  for (const { title, network, schedule, quotient } of CASES) {
+  for (const { title, network, schedule, reduced } of CASES) {
     it(`${title}: has the same time and busy links, to the last digit`, () => {
       const written = writeSchedule(network, schedule);
       for (const order of ['arrival', 'step'] as const) {
         for (const size of [0, 1, 1e6]) {
           const whole = simulateWritten(network, written, size, { order });
-          const one = simulateWritten(quotient.network, quotient.written, size, { order });
+          const one = simulateWritten(reduced.network, reduced.written, size, { order });
           assert.equal(one.time, whole.time);
-          assert.deepEqual(quotient.perLink(one.linkBusy), whole.linkBusy);
+          assert.deepEqual(reduced.perLink(one.linkBusy), whole.linkBusy);
         }
       }
     });
 
     it(`${title}: has the same time in lockstep`, () => {
       const inLockstep = { ...schedule, lockstep: true };
-      const one = quotientOf(network, inLockstep);
+      const one = reduceToOneRank(network, inLockstep);
       assert.ok(one);
       const whole = simulateWritten(network, writeSchedule(network, inLockstep), 1e6);
       assert.equal(simulateWritten(one.network, one.written, 1e6).time, whole.time);
@@ -125,20 +125,23 @@ describe('a schedule that looks the same from every rank', () => {
     for (const network of [links(2, 0), links(-1, 1)]) {
       const schedule = buildAlgorithm('ring', network);
       assert.ok(schedule.symmetry);
-      assert.equal(quotientOf(network, schedule), undefined);
+      assert.equal(reduceToOneRank(network, schedule), undefined);
       assert.equal(byOrbits(network, schedule, 1e6), simulateAnalytic(network, schedule, 1e6).time);
     }
     const mesh = buildTopology('mesh', { dims: [3, 3], bandwidth: 16e9, latency: 0 });
-    assert.equal(quotientOf(mesh, buildAlgorithm('hierarchical', mesh)), undefined);
+    assert.equal(reduceToOneRank(mesh, buildAlgorithm('hierarchical', mesh)), undefined);
     const switched = buildTopology('switched', { nodes: 5, bandwidth: 16e9, latency: 0 });
-    assert.equal(quotientOf(switched, buildAlgorithm('ring', switched)), undefined);
+    assert.equal(reduceToOneRank(switched, buildAlgorithm('ring', switched)), undefined);
   });
 
   it('that emits a send without its receive at rank 0 is rejected', () => {
     const network = buildTopology('ring', { nodes: 3, bandwidth: 1e9, latency: 0 });
     const schedule = buildAlgorithm('ring', network);
     const symmetry = { dims: [3], parts: [], emitAtZero: (_: number, out: TransferSink) => out.reduce(0, 0, 1) };
-    assert.throws(() => quotientOf(network, { ...schedule, symmetry }), /found 1 sent and 0 received up to step 0/);
+    assert.throws(
+      () => reduceToOneRank(network, { ...schedule, symmetry }),
+      /found 1 sent and 0 received up to step 0/,
+    );
   });
 
   it('of 65,536 ranks is simulated without its complete table of transfers', () => {
@@ -163,5 +166,5 @@ function byOrbits(network: Network, schedule: Schedule, size: number): number {
     return writeSchedule(network, schedule);
   };
   const nTransfers = network.shape.nRanks > 1000 ? 0 : countTransfers(schedule);
-  return simulateByOrbits(network, { schedule, nTransfers, written }, size, 'arrival').time;
+  return runAnalytic(network, { schedule, nTransfers, written }, size, 'arrival').time;
 }

@@ -3,7 +3,7 @@
  */
 import assert from 'node:assert/strict';
 import { simulateWritten } from '../../../runtime/network/analytic.ts';
-import { quotientOfGroups } from '../../../runtime/network/repeated-groups.ts';
+import { reduceToOneGroup } from '../../../runtime/network/repeated-groups.ts';
 import { writeSchedule } from '../../../runtime/network/written-schedule.ts';
 import { buildAlgorithm, buildTopology } from '../schedule/built.ts';
 
@@ -25,16 +25,16 @@ describe('a schedule on a network of equal groups', () => {
       it(`${algorithm} on ${name} ${JSON.stringify(values)}: equal to the last digit`, () => {
         const network = buildTopology(name, values);
         const schedule = buildAlgorithm(algorithm, network);
-        const quotient = quotientOfGroups(network, schedule);
-        assert.ok(quotient);
+        const reduced = reduceToOneGroup(network, schedule);
+        assert.ok(reduced);
         const written = writeSchedule(network, schedule);
-        assert.ok(quotient.written.transfers.nTransfers < written.transfers.nTransfers);
+        assert.ok(reduced.written.transfers.nTransfers < written.transfers.nTransfers);
         for (const order of ['arrival', 'step'] as const) {
           for (const size of [0, 1, 1e6, 1e9]) {
             const whole = simulateWritten(network, written, size, { order });
-            const group = simulateWritten(quotient.network, quotient.written, size, { order });
+            const group = simulateWritten(reduced.network, reduced.written, size, { order });
             assert.equal(group.time, whole.time);
-            assert.deepEqual(quotient.perLink(group.linkBusy), whole.linkBusy);
+            assert.deepEqual(reduced.perLink(group.linkBusy), whole.linkBusy);
           }
         }
       });
@@ -44,16 +44,16 @@ describe('a schedule on a network of equal groups', () => {
   it('is not used if links or routes differ, latencies are zero or messages arrive at the same time', () => {
     const network = buildTopology('superpod', { ...POD, nodes: 4, gpus: 2 });
     const schedule = buildAlgorithm('direct', network);
-    assert.ok(quotientOfGroups(network, schedule));
+    assert.ok(reduceToOneGroup(network, schedule));
     for (const name of ['bandwidth', 'latency'] as const) {
       const slower = network[name].map((each, link) => (link === 5 ? each / 2 : each));
-      assert.equal(quotientOfGroups({ ...network, [name]: slower }, schedule), undefined);
+      assert.equal(reduceToOneGroup({ ...network, [name]: slower }, schedule), undefined);
     }
     const instant = buildTopology('superpod', { ...POD, nodes: 4, gpus: 2, latency: 0 });
-    assert.equal(quotientOfGroups(instant, schedule), undefined);
+    assert.equal(reduceToOneGroup(instant, schedule), undefined);
     const narrow = buildTopology('fatTree', { arity: 4, bandwidth: 1e9, latency: 1e-6, oversubscription: 2 });
-    assert.equal(quotientOfGroups(narrow, buildAlgorithm('direct', narrow)), undefined);
+    assert.equal(reduceToOneGroup(narrow, buildAlgorithm('direct', narrow)), undefined);
     const units = buildTopology('superpod', { ...POD, nodes: 4, gpus: 2, nodesPerUnit: 2 });
-    assert.equal(quotientOfGroups(units, buildAlgorithm('direct', units)), undefined);
+    assert.equal(reduceToOneGroup(units, buildAlgorithm('direct', units)), undefined);
   });
 });

@@ -45,14 +45,14 @@ interface Sending {
 export const QUEUEING = 2;
 
 export function createFlitSenders(
-  { cutOf, receiver, priorityOf, servers }: Traffic,
+  traffic: Traffic,
   routers: Routers,
   { queue, injection, flit, flowControl }: PacketOptions,
-  { routeOf, periodOf, hasRouter, isPrompt, onHandedOver }: SenderLinks,
+  links: SenderLinks,
 ): FlitSenders {
-  const { ports, packets, timing, isTaken, room } = routers;
+  const { cutOf, servers } = traffic;
+  const { periodOf, isPrompt, onHandedOver } = links;
   const n = servers.total - servers.senders;
-  const inMessages = flowControl === 'message';
   const nWireFlits = Math.floor(injection / flit);
   const sendings: Sending[][] = Array.from({ length: n }, () => []);
   const nQueued = new Int32Array(n);
@@ -62,12 +62,7 @@ export function createFlitSenders(
   const cameAt = new Float64Array(n).fill(Number.NEGATIVE_INFINITY);
   const leftAt = new Float64Array(n).fill(Number.NEGATIVE_INFINITY);
   const nextPayloadAt = new Float64Array(n);
-  const wireFreeAt = new Float64Array(n);
-  /** The packet that is being sent, or -1; the number of its sent flits; its channel, or -1 before one is allocated. */
-  const packet = new Int32Array(n).fill(-1);
-  const nGone = new Int32Array(n);
-  const channel = new Int32Array(n).fill(-1);
-  const lastChannel = new Int32Array(n).fill(-1);
+  const transmit = createTransmitter(traffic, routers, flowControl === 'message', links, sendings, nFlits);
 
   /** Divides the first payload of the queue into flits, if there is space for them. */
   const cut = (ni: number, now: number): void => {
@@ -84,83 +79,6 @@ export function createFlitSenders(
     nFlits[ni] += flits;
     leftAt[ni] = now;
     wake(routers, now + 1);
-  };
-
-  const beginPacket = (ni: number): void => {
-    const { transfer, nSent } = sendings[ni][0];
-    const p = newPacket(packets);
-    const { nFlits: ofAll, flits } = cutOf(transfer);
-    packet[ni] = p;
-    nGone[ni] = 0;
-    packets.transfer[p] = transfer;
-    packets.nFlits[p] = inMessages ? ofAll : flits(nSent);
-    packets.need[p] = inMessages ? flits(0) : packets.nFlits[p];
-    packets.route[p] = routeOf(transfer);
-    packets.hop[p] = hasRouter(ni) ? 0 : 1;
-    packets.receiver[p] = ports.receivers + receiver[transfer];
-    packets.priority[p] = priorityOf[transfer];
-  };
-
-  /** The next channel after the last used one that is free and has space; -1 if there is none. */
-  const freeChannel = (ni: number, first: number, nChannels: number): number => {
-    for (let i = 1; i <= nChannels; i++) {
-      const found = first + ((lastChannel[ni] + i) % nChannels);
-      if (isTaken[found] === 0 && room[found] >= packets.need[packet[ni]]) return found;
-    }
-    return -1;
-  };
-
-  const transmit = (ni: number, now: number): void => {
-    if (nFlits[ni] === 0) return;
-    if (wireFreeAt[ni] > now) {
-      wake(routers, wireFreeAt[ni]);
-      return;
-    }
-    if (packet[ni] < 0) beginPacket(ni);
-    const p = packet[ni];
-    const { links, first, last } = packets.route[p];
-    const isWired = hasRouter(ni);
-    // A router puts a flit on the link one cycle after the crossbar has passed it.
-    const granted = now - 1;
-    if (!isWired && routers.freeAt[links[0]] > granted) {
-      wake(routers, routers.freeAt[links[0]] + 1);
-      return;
-    }
-    if (channel[ni] < 0) {
-      const base = (isWired ? ports.senders + ni : links[0]) * ports.nChannels;
-      const found = isWired
-        ? freeChannel(ni, base, ports.nChannels)
-        : freeChannel(ni, base + first[0], last[0] - first[0] + 1);
-      if (found < 0) return;
-      channel[ni] = found;
-      lastChannel[ni] = found - base - (isWired ? 0 : first[0]);
-      isTaken[found] = 1;
-    }
-    const into = channel[ni];
-    if (room[into] === 0) return;
-    const n = ++nGone[ni];
-    nFlits[ni]--;
-    wireFreeAt[ni] = (now - wireFreeAt[ni] < 1 ? wireFreeAt[ni] : now) + periodOf(packets.transfer[p]);
-    if (isWired) putOnWire(ni, into, n, now);
-    else putOnLink(routers, into, p, n, granted);
-    if (n === packets.nFlits[p]) endPacket(ni);
-    wake(routers, now + 1);
-  };
-
-  const putOnWire = (ni: number, into: number, n: number, now: number): void => {
-    const p = packet[ni];
-    const buffer = ports.senders + ni;
-    room[into]--;
-    if (n === packets.nFlits[p]) isTaken[into] = 0;
-    addItemTo(routers.flits, buffer, now + timing.inject, p * ports.nChannels + (into - buffer * ports.nChannels));
-  };
-
-  const endPacket = (ni: number): void => {
-    const sending = sendings[ni][0];
-    packet[ni] = -1;
-    channel[ni] = -1;
-    sending.nSent++;
-    if (inMessages || sending.nSent === sending.nPayloads) sendings[ni].shift();
   };
 
   /** Adds a payload to the queue, if there is space. */
@@ -197,4 +115,101 @@ export function createFlitSenders(
       }
     },
   };
+}
+
+/** Returns a function that sends the next flit of an interface, if it can. `nFlits`: those that are ready, per interface. */
+function createTransmitter(
+  { cutOf, receiver, priorityOf }: Traffic,
+  routers: Routers,
+  inMessages: boolean,
+  { routeOf, periodOf, hasRouter }: SenderLinks,
+  sendings: readonly Sending[][],
+  nFlits: Int32Array,
+): (sender: number, now: number) => void {
+  const { ports, packets, timing, isTaken, room } = routers;
+  const wireFreeAt = new Float64Array(nFlits.length);
+  /** The packet that is being sent, or -1; the number of its sent flits; its channel, or -1 before one is allocated. */
+  const packet = new Int32Array(nFlits.length).fill(-1);
+  const nGone = new Int32Array(nFlits.length);
+  const channel = new Int32Array(nFlits.length).fill(-1);
+  const lastChannel = new Int32Array(nFlits.length).fill(-1);
+
+  const beginPacket = (ni: number): void => {
+    const { transfer, nSent } = sendings[ni][0];
+    const p = newPacket(packets);
+    const { nFlits: ofAll, flits } = cutOf(transfer);
+    packet[ni] = p;
+    nGone[ni] = 0;
+    packets.transfer[p] = transfer;
+    packets.nFlits[p] = inMessages ? ofAll : flits(nSent);
+    packets.need[p] = inMessages ? flits(0) : packets.nFlits[p];
+    packets.route[p] = routeOf(transfer);
+    packets.hop[p] = hasRouter(ni) ? 0 : 1;
+    packets.receiver[p] = ports.receivers + receiver[transfer];
+    packets.priority[p] = priorityOf[transfer];
+  };
+
+  const transmit = (ni: number, now: number): void => {
+    if (nFlits[ni] === 0) return;
+    if (wireFreeAt[ni] > now) {
+      wake(routers, wireFreeAt[ni]);
+      return;
+    }
+    if (packet[ni] < 0) beginPacket(ni);
+    const p = packet[ni];
+    const { links, first, last } = packets.route[p];
+    const isWired = hasRouter(ni);
+    // A router puts a flit on the link one cycle after the crossbar has passed it.
+    const granted = now - 1;
+    if (!isWired && routers.freeAt[links[0]] > granted) {
+      wake(routers, routers.freeAt[links[0]] + 1);
+      return;
+    }
+    if (channel[ni] < 0) {
+      const base = (isWired ? ports.senders + ni : links[0]) * ports.nChannels;
+      const least = isWired ? 0 : first[0];
+      const nChannels = isWired ? ports.nChannels : last[0] - least + 1;
+      const found = freeChannel(routers, base + least, nChannels, lastChannel[ni], packets.need[p]);
+      if (found < 0) return;
+      channel[ni] = found;
+      lastChannel[ni] = found - base - least;
+      isTaken[found] = 1;
+    }
+    const into = channel[ni];
+    if (room[into] === 0) return;
+    const n = ++nGone[ni];
+    nFlits[ni]--;
+    wireFreeAt[ni] = (now - wireFreeAt[ni] < 1 ? wireFreeAt[ni] : now) + periodOf(packets.transfer[p]);
+    if (isWired) putOnWire(ni, into, n, now);
+    else putOnLink(routers, into, p, n, granted);
+    if (n === packets.nFlits[p]) endPacket(ni);
+    wake(routers, now + 1);
+  };
+
+  const putOnWire = (ni: number, into: number, n: number, now: number): void => {
+    const p = packet[ni];
+    const buffer = ports.senders + ni;
+    room[into]--;
+    if (n === packets.nFlits[p]) isTaken[into] = 0;
+    addItemTo(routers.flits, buffer, now + timing.inject, p * ports.nChannels + (into - buffer * ports.nChannels));
+  };
+
+  const endPacket = (ni: number): void => {
+    const sending = sendings[ni][0];
+    packet[ni] = -1;
+    channel[ni] = -1;
+    sending.nSent++;
+    if (inMessages || sending.nSent === sending.nPayloads) sendings[ni].shift();
+  };
+
+  return transmit;
+}
+
+/** Of the channels from `first` on, the next after the `last` used one that is free and has space for `need` flits; -1 if there is none. */
+function freeChannel({ isTaken, room }: Routers, first: number, nChannels: number, last: number, need: number): number {
+  for (let i = 1; i <= nChannels; i++) {
+    const found = first + ((last + i) % nChannels);
+    if (isTaken[found] === 0 && room[found] >= need) return found;
+  }
+  return -1;
 }

@@ -33,9 +33,8 @@ export function packForests(
   plant();
 
   const components = members.map((forest) => createComponents(nVertices, forest, end));
-  const parent = new Int32Array(nTrees * nVertices);
-  const isRooted = new Uint8Array(nTrees);
   const label = new Int32Array(nCopies);
+  const { isRooted, rootAt, joins, circle } = createRootedForests(nVertices, members, label, end);
   let missing = nTrees * (nVertices - 1) - members.reduce((sum, { size }) => sum + size, 0);
   for (let copy = 0; copy < nCopies && missing > 0; copy++) {
     if (forestOf[copy] < 0 && (insert(copy) || augment(copy))) missing--;
@@ -95,6 +94,31 @@ export function packForests(
     return false;
   }
 
+  /** Follows the labels back to the start; each copy replaces the one for which it was visited. */
+  function exchange(last: number, forest: number): void {
+    let into = forest;
+    for (let copy = last; ; copy = label[copy]) {
+      const from = forestOf[copy];
+      if (from >= 0) members[from].delete(copy);
+      members[into].add(copy);
+      forestOf[copy] = into;
+      if (label[copy] === copy) return;
+      into = from;
+    }
+  }
+}
+
+/** The forests as parents of their vertices, for one search. `label` is not negative for the copies that it has visited. */
+function createRootedForests(
+  nVertices: number,
+  members: readonly ReadonlySet<number>[],
+  label: Int32Array,
+  end: (copy: number, side: 0 | 1) => number,
+) {
+  const parent = new Int32Array(members.length * nVertices);
+  const isRooted = new Uint8Array(members.length);
+  return { isRooted, rootAt, joins, circle };
+
   /**
    * Parents of all vertices that are connected with the root in this forest, as the copy that leads there; -2 at the root, -1 for other
    * vertices.
@@ -141,19 +165,6 @@ export function packForests(
       if (branch.length > 0) break;
     }
     return path;
-  }
-
-  /** Follows the labels back to the start; each copy replaces the one for which it was visited. */
-  function exchange(last: number, forest: number): void {
-    let into = forest;
-    for (let copy = last; ; copy = label[copy]) {
-      const from = forestOf[copy];
-      if (from >= 0) members[from].delete(copy);
-      members[into].add(copy);
-      forestOf[copy] = into;
-      if (label[copy] === copy) return;
-      into = from;
-    }
   }
 }
 

@@ -11,8 +11,8 @@ import { createHopCounter, createRouter } from '../schedule/routing.ts';
 import { MAX_CHUNK_MOVES, TooLargeError } from '../schedule/size-limit.ts';
 import { type SendOrder, simulateWritten } from './analytic.ts';
 import { longestChain } from './longest-chain.ts';
-import { type Quotient, quotientOf } from './orbits.ts';
-import { quotientOfGroups } from './repeated-groups.ts';
+import { type ReducedProblem, reduceToOneRank } from './orbits.ts';
+import { reduceToOneGroup } from './repeated-groups.ts';
 import { MOST_IN_STEP, simulateByStep } from './simulate-by-step.ts';
 import { simulateTrees } from './simulate-trees.ts';
 
@@ -21,14 +21,14 @@ const MOST_CROSSINGS = 150_000_000;
 /** One of so many transfers is used for the estimate. It is a prime number, to avoid regular patterns of the schedule. */
 const EACH_LOOKED_AT = 10_007;
 
-type FindQuotient = (network: Network, schedule: Schedule) => Quotient | undefined;
-type KnownQuotients = WeakMap<Schedule, { readonly network: Network; readonly quotient: Quotient | undefined }>;
+type Reduce = (network: Network, schedule: Schedule) => ReducedProblem | undefined;
+type KnownProblems = WeakMap<Schedule, { readonly network: Network; readonly reduced: ReducedProblem | undefined }>;
 
-/** Results by schedule, because finding a quotient takes longer than running it, and a sweep over sizes needs it several times. */
-const ofRanks: KnownQuotients = new WeakMap();
-const ofGroups: KnownQuotients = new WeakMap();
+/** Results by schedule, because reducing a problem takes longer than running it, and a sweep over sizes needs it several times. */
+const ofRanks: KnownProblems = new WeakMap();
+const ofGroups: KnownProblems = new WeakMap();
 
-export function simulateByOrbits(
+export function runAnalytic(
   network: Network,
   runnable: RunnableSchedule,
   size: number,
@@ -38,34 +38,34 @@ export function simulateByOrbits(
 ): EngineRun {
   const { schedule, nTransfers } = runnable;
   const isLarge = nTransfers > MOST_WRITTEN;
-  let quotient = quotientKept(ofRanks, quotientOf, network, schedule);
-  if (!quotient && isLarge) {
+  let reduced = reducedOnce(ofRanks, reduceToOneRank, network, schedule);
+  if (!reduced && isLarge) {
     if (limit < Number.POSITIVE_INFINITY) {
       const time = longestChain(network, schedule, size);
       if (time > limit) return { time, linkBusy: new Float64Array(network.shape.nLinks) };
     }
-    quotient = quotientKept(ofGroups, quotientOfGroups, network, schedule);
+    reduced = reducedOnce(ofGroups, reduceToOneGroup, network, schedule);
   }
-  if (quotient) {
-    const { time, linkBusy } = simulateWritten(quotient.network, quotient.written, size, { order, limit, onMeeting });
-    return { time, linkBusy: quotient.perLink(linkBusy) };
+  if (reduced) {
+    const { time, linkBusy } = simulateWritten(reduced.network, reduced.written, size, { order, limit, onMeeting });
+    return { time, linkBusy: reduced.perLink(linkBusy) };
   }
   const isReadOnce = isLarge && nTransfers <= MAX_CHUNK_MOVES && order === 'arrival';
   const found = isReadOnce ? simulateLarge(network, runnable, size, limit) : undefined;
   return found ?? simulateWritten(network, runnable.written(), size, { order, limit, onMeeting });
 }
 
-function quotientKept(
-  known: KnownQuotients,
-  find: FindQuotient,
+function reducedOnce(
+  known: KnownProblems,
+  find: Reduce,
   network: Network,
   schedule: Schedule,
-): Quotient | undefined {
+): ReducedProblem | undefined {
   const kept = known.get(schedule);
-  if (kept?.network === network) return kept.quotient;
-  const quotient = find(network, schedule);
-  known.set(schedule, { network, quotient });
-  return quotient;
+  if (kept?.network === network) return kept.reduced;
+  const reduced = find(network, schedule);
+  known.set(schedule, { network, reduced });
+  return reduced;
 }
 
 /** Simulates a large schedule without a list of its transfers. Returns `undefined` if this is not possible. */
