@@ -19,7 +19,14 @@ export function withLimitedFlows<T>(most: number, search: () => T): T {
   }
 }
 
-export interface FlowGraph {
+interface FlowSearch {
+  /** The maximum flow from the sources to `sink`, at most `wanted`. */
+  flow(sink: number, wanted: number): number;
+  /** After a flow below `wanted`: whether a vertex is on the side of the sink of a smallest cut. */
+  isBehindCut(vertex: number): boolean;
+}
+
+export interface FlowGraph extends FlowSearch {
   readonly nVertices: number;
   get(from: number, to: number): number;
   add(from: number, to: number, amount: number): void;
@@ -28,10 +35,6 @@ export interface FlowGraph {
   predecessors(to: number): readonly number[];
   /** Capacity from an unlimited source to a vertex; `Infinity` makes the vertex a source. */
   readonly supply: Float64Array;
-  /** The maximum flow from the sources to `sink`, at most `wanted`. */
-  flow(sink: number, wanted: number): number;
-  /** After a flow below `wanted`: whether a vertex is on the side of the sink of a smallest cut. */
-  isBehindCut(vertex: number): boolean;
 }
 
 interface Edges {
@@ -113,7 +116,7 @@ function visit(): void {
     );
 }
 
-function createFlowSearch(edges: Edges, supply: Float64Array): Pick<FlowGraph, 'flow' | 'isBehindCut'> {
+function createFlowSearch(edges: Edges, supply: Float64Array): FlowSearch {
   const { nVertices, firstEdge } = edges;
   const level = new Int32Array(nVertices);
   const current = new Int32Array(nVertices);
