@@ -167,22 +167,22 @@ function sampleReports(): readonly ExperimentReport[] {
     title: 'A | title, "quoted"',
     axes: [
       { name: 'size', unit: 'B' },
-      { name: 'alg', unit: '' },
+      { name: 'protocol', unit: '' },
     ],
     metrics: [{ name: 'time', unit: 's' }],
     engines: [],
     rows: [
-      { size: 1, alg: 'nccl', time: 0.5 },
-      { size: 2, alg: 'nccl', time: null },
+      { size: 1, protocol: 'Simple', time: 0.5 },
+      { size: 2, protocol: 'Simple', time: null },
     ],
-    failures: [{ point: 1, axes: { size: 2, alg: 'nccl' }, code: 'run/failed', message: 'no way' }],
+    failures: [{ point: 1, axes: { size: 2, protocol: 'Simple' }, code: 'run/failed', message: 'no way' }],
     expectations: [{ text: 'time < 1 s', passed: null, measured: null, unit: 's', detail: 'not yet', line: 1 }],
     charts: [],
     progress: { done: 2, total: 2 },
   };
   return [
     report,
-    { ...report, rows: [{ size: 1, alg: 'nccl(protocol: LL)', time: 0.25 }] },
+    { ...report, rows: [{ size: 1, protocol: 'LL', time: 0.25 }] },
     { ...report, rows: [], failures: [], expectations: [] },
   ];
 }
