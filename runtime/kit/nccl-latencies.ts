@@ -26,3 +26,9 @@ export const TREE_STEPS: Readonly<Record<NcclProtocol, StepTimes>> = {
 
 /** Sums in the switches of a node, and trees between nodes. */
 export const SWITCH_STEPS: StepTimes = { startup: 0, nvlink: 25, pcie: 25, network: 20.9 };
+
+/** Faster NVLinks than this, in B/s per GPU, are those of Blackwell. */
+const FASTEST_NVLINK4 = 800e9;
+
+/** Fraction of the rate of copies that NCCL expects of sums in switches, for GPUs with this bandwidth in B/s. */
+export const shareOfSums = (bandwidth: number): number => (bandwidth < FASTEST_NVLINK4 ? 0.85 : 0.74);

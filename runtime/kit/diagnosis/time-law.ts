@@ -3,7 +3,14 @@
  * one counts. It takes microseconds, so that a log can be compared with dozens of faults. `docs/diagnose.md` says how close it is.
  */
 import type { Measured } from '../collectives.ts';
-import { type NcclProtocol, RING_STEPS, type StepTimes, SWITCH_STEPS, TREE_STEPS } from '../nccl-latencies.ts';
+import {
+  type NcclProtocol,
+  RING_STEPS,
+  type StepTimes,
+  SWITCH_STEPS,
+  shareOfSums,
+  TREE_STEPS,
+} from '../nccl-latencies.ts';
 import { type Machine, nRanksOf, type Transport } from './machine.ts';
 
 export type NcclAlgorithm = 'Ring' | 'Tree' | 'NVLS';
@@ -41,9 +48,6 @@ const SHARES: Readonly<Record<NcclProtocol, readonly [inside: number, between: n
   LL128: [1, 0.94],
   Simple: [1, 1],
 };
-const REACHED_SUMS = { nvlink4: 0.85, nvlink5: 0.74 };
-/** Faster NVLinks than this are those of Blackwell. */
-const FASTEST_NVLINK4 = 800e9;
 /** Rings with one round, such as an all-gather, cannot send other data while they wait for the step between nodes. */
 const HALF_RING = 0.86;
 /** us that a GPU needs to hand a message to its network card; `Simple` does so three times. */
@@ -179,7 +183,7 @@ function tree(machine: Machine, protocol: NcclProtocol, { inside, node }: Rates,
 function sums(machine: Machine, { inside, node }: Rates, conditions: Conditions): Line {
   const { gpus, nodes } = machine;
   const times = stepsOn(machine, SWITCH_STEPS, conditions);
-  const reached = machine.inside < FASTEST_NVLINK4 ? REACHED_SUMS.nvlink4 : REACHED_SUMS.nvlink5;
+  const reached = shareOfSums(machine.inside);
   return {
     name: nodes > 1 ? 'NVLSTree, Simple' : 'NVLS, Simple',
     latency: times.startup + times.inside + 2 * depthOf(nodes) * times.between,

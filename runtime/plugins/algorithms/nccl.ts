@@ -10,6 +10,7 @@ import { linkPlaces } from './nccl/link-places.ts';
 import {
   HALF_SHARE,
   LONGER,
+  PAYLOAD,
   type ProtocolName,
   protocolOn,
   protocolRows,
@@ -43,7 +44,12 @@ ${protocolRows()}
 The bandwidth in nodes is the published one times \`reach\` and the share of the protocol; GPUs with a link to each other one reach 89 % of
 that. The values are those that NCCL uses for
 planning, with two changes that fit published measurements of all systems: \`LL128\` reaches half of the bandwidth between nodes, and the
-92 % that NCCL assumes only where \`protocol: LL128\` forces it; and all times are multiplied by ${LONGER}.
+92 % that NCCL assumes only where \`protocol: LL128\` forces it; and all times are multiplied by ${LONGER}. Headers of packets leave
+${100 * PAYLOAD} % of a cable between nodes. Sums in the switches of a single node of Blackwell reach 74 %, as NCCL assumes. \`LL128\` is not chosen
+through the memory of the host.
+
+**Rings over several nodes** with \`Simple\` have two chunks on their way between two ranks, as NCCL's buffers allow. So each step takes at least
+half of the latency between nodes, which shows up to about a MiB per rank and channel.
 
 **Cost** the minimum of \`start + steps L + x S / B\` over algorithms and protocols, with the latency L and the bandwidth B of the
 protocol, and the steps and the share x of the message of S bytes of the kinds above.
@@ -167,7 +173,7 @@ and one latency. The special algorithms of NCCL for small all-gathers are not mo
     const ringUse = collective === 'allGather' || collective === 'reduceScatter' ? 'half' : 'allReduce';
     return (collective ? ringsOn(network, values) : algorithmsOn(network, values)).flatMap(
       ({ name, kind, args, sums }) =>
-        protocolsOf(values.protocol, sums).map((protocol): AlgorithmCandidate => {
+        protocolsOf(values, sums).map((protocol): AlgorithmCandidate => {
           const algorithm = { category: 'algorithm', kind: kind.name, label: name, args } as const;
           return {
             algorithm,
@@ -187,9 +193,11 @@ const inOneGroup = (values: Values): AlgorithmCandidate => ({
 });
 
 /** Sums in switches always use `Simple`, whatever the user requests, as in NCCL. */
-function protocolsOf(asked: 'auto' | ProtocolName, sums = false): readonly ProtocolName[] {
+function protocolsOf({ protocol, transport, peerToPeer }: Values, sums = false): readonly ProtocolName[] {
   if (sums) return ['Simple'];
-  return asked === 'auto' ? ['LL', 'LL128', 'Simple'] : [asked];
+  if (protocol !== 'auto') return [protocol];
+  // `LL128` needs writes of 128 bytes that arrive at once, which the memory of the host does not promise.
+  return transport === 'host' || !peerToPeer ? ['LL', 'Simple'] : ['LL', 'LL128', 'Simple'];
 }
 
 interface Chosen {

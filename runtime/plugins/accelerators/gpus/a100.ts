@@ -9,7 +9,7 @@ export const a100Gpu = defineGpu({
   memory: 8e10,
   efficiency: 0.775,
   measured: 'Fitted to 106 published steps of GPT-like models on up to 3,072 GPUs with Megatron-LM and LLM Foundry.',
-  stepError: 0.057,
+  stepError: 0.056,
   price: 1.8,
   power: 0.81,
   cites: [

@@ -34,6 +34,8 @@ const SHARES = {
   fused: 0.29,
   /** s, to launch the kernels of a block in both passes. */
   launch: 3.8e-3,
+  /** Of the multiprocessors, by the kernels of NCCL: about one for each of 16 channels, of 132 on an H100. */
+  messages: 0.12,
 } as const;
 
 /** B per number. */
@@ -115,9 +117,9 @@ launches of kernels have times of their own.
       samples: { kind: 'count', doc: 'Samples of a rank in one step.', default: 1, min: 1, max: 1_000_000 },
       messageShare: {
         kind: 'fraction',
-        default: 0,
+        default: SHARES.messages,
         doc: 'Share of computing that the kernels of a collective take while gradients or weights are sent beside it, in `pretrain` lines.',
-        suggestions: ['12%', '25%'],
+        suggestions: ['0%', '25%'],
       },
     },
     examples: [name, `${name}(efficiency: 60%, price: 2)`],

@@ -63,6 +63,19 @@ describe('selection of an algorithm as in NCCL', () => {
     assert(Math.abs(switches / 4.4e-3 - 1) < 0.05, `found ${switches} s`);
   });
 
+  it('paces the steps of rings between nodes by half of the latency of the network', () => {
+    const [rdma, efa] = ['rdma', 'efa'].map(
+      (transport) => timed(pod(false), 'nccl', 16, { algorithm: 'Ring', protocol: 'Simple', transport })!.time,
+    );
+    // EFA adds 10 us. Of the 30 steps of a chunk, at most four are between nodes.
+    assert(Math.abs((efa - rdma) / ((26 * 5 + 4 * 10) * 1e-6) - 1) < 0.01, `found ${efa - rdma} s`);
+  });
+
+  it('does not choose `LL128` through the memory of the host', () => {
+    assert.equal(timed(pod(false), 'nccl', 2 ** 24)?.chosen, 'Ring, LL128');
+    assert.doesNotMatch(timed(pod(false), 'nccl', 2 ** 24, { transport: 'host' })!.chosen!, /LL128/);
+  });
+
   it('uses the given algorithm and protocol as far as NCCL supports them', () => {
     assert.equal(timed(pod(true), 'nccl', 2 ** 30, { algorithm: 'Tree', protocol: 'LL' })?.chosen, 'Tree, LL');
     assert.equal(timed(pod(true), 'nccl', 2 ** 10, { algorithm: 'NVLS', protocol: 'LL' })?.chosen, 'NVLSTree, Simple');
