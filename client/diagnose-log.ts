@@ -1,5 +1,6 @@
 /** `Syncline: Diagnose Log of a Benchmark`: says whether the open log of nccl-tests is as fast as its machine allows, and if not, why. */
 import * as vscode from 'vscode';
+import { dataText } from '../runtime/text/data-text.ts';
 import type { SynclineLanguage } from './language-client.ts';
 import { uriArgument } from './run-target.ts';
 
@@ -48,7 +49,7 @@ async function askUntilAnswered(
   log: vscode.TextDocument,
   given: string | undefined,
 ): Promise<string | undefined> {
-  const question = { name: log.uri.path.split('/').at(-1) ?? 'log', text: log.getText() };
+  const question = { name: log.uri.path.split('/').at(-1) ?? 'log', text: dataText(log.getText()) };
   for (let topology = given; ; ) {
     const { markdown, problem } = await language.ask<Answer>('syncline/diagnose', { ...question, topology });
     if (markdown !== undefined) return markdown;

@@ -1,6 +1,7 @@
 /** Reads a log of any program. Bytes that are no text are passed over, as in the editor. */
 import path from 'node:path';
 import { readText } from '../../runtime/host/read-text.ts';
+import { dataText } from '../../runtime/text/data-text.ts';
 import { decodeText, TextError } from '../../runtime/text/decode-text.mjs';
 import type { Environment } from '../environment.ts';
 import { textOf } from '../load-file.ts';
@@ -8,11 +9,12 @@ import { textOf } from '../load-file.ts';
 /** `-` is standard input. @throws UsageError */
 export async function readLog(file: string, { cwd, input }: Environment): Promise<string> {
   const reading = file === '-' ? input().then(decodeText) : readText(path.resolve(cwd, file));
-  return textOf(
+  const text = await textOf(
     file,
     reading.catch((error: unknown) => {
       if (error instanceof TextError && error.text !== undefined) return error.text;
       throw error;
     }),
   );
+  return dataText(text);
 }

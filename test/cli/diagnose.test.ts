@@ -19,6 +19,22 @@ describe('syncline diagnose', () => {
       assert.match(stdout, /\nAs it should be: within 8 % of/);
     }));
 
+  it('answers the same for a log with other line ends, colours or invisible characters', () => {
+    const log = readFileSync('examples/measurements/h100-2x8.txt', 'utf8');
+    const forms = [
+      log.replaceAll('\n', '\r'),
+      log.replace(/^.+$/gm, '\x1b[32m$&\x1b[0m'),
+      log.replace(/\d+/g, '$&\u200b'),
+    ];
+    const files = Object.fromEntries([log, ...forms].map((text, i) => [`${i}/log.txt`, text]));
+    return inFolder(files, async ({ call }) => {
+      const runsOf = async (file: string) =>
+        JSON.parse((await call(['diagnose', file, '--format', 'json'])).stdout).runs;
+      const [clean, ...others] = Object.keys(files);
+      for (const other of others) assert.deepEqual(await runsOf(other), await runsOf(clean), other);
+    });
+  });
+
   it('names one network card of eight, how to test it, and exits with 1', async () =>
     inFolder({ 'log.txt': writeLog(await twoNodes(), 'fewerCards', { gpu: GPU }) }, async ({ call }) => {
       const { code, stdout } = await call(['diagnose', 'log.txt', '--on', 'h100(nodes: 2)']);
