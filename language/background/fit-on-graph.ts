@@ -9,9 +9,10 @@ import { fitFindings, type TrainedParts } from '../../runtime/expr/check-fit.ts'
 import { graphOf } from '../../runtime/kit/training/graph-of.ts';
 import * as ast from '../generated/ast.ts';
 import { simpleError } from '../semantics/issues.ts';
+import { keyOf } from '../semantics/key-of.ts';
 import { validKind } from '../semantics/valid-kind.ts';
 import { atPoints, type Listing, oncePerExperiment } from './at-points.ts';
-import { type BackgroundCheck, contentKey, portable } from './background-checks.ts';
+import { type BackgroundCheck, portable } from './background-checks.ts';
 import { smallNetwork } from './pairs.ts';
 import type { PortableWork } from './portable-work.ts';
 
@@ -69,7 +70,7 @@ const togetherIn = oncePerExperiment(function* (experiment): Listing<Together & 
   const found = new Map<string, Together>();
   for (const parts of all) {
     yield;
-    found.set(contentKey('fit', parts.problem, parts.optimizer, parts.workers, parts.topology), parts);
+    found.set(`fit ${keyOf(parts)}`, parts);
   }
   return [...found].map(([key, parts]) => ({ ...parts, key }));
 });

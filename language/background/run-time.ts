@@ -2,7 +2,8 @@
 import type { Experiment } from '../../runtime/api/plan.ts';
 import { longRunWarning } from '../semantics/check-experiment.ts';
 import { type Estimated, estimateSeconds, NEEDS_SCHEDULE, quickEstimate } from '../semantics/estimate-time.ts';
-import { type BackgroundCheck, contentKey, portable } from './background-checks.ts';
+import { keyOf } from '../semantics/key-of.ts';
+import { type BackgroundCheck, portable } from './background-checks.ts';
 import type { PortableWork } from './portable-work.ts';
 
 /** s on one core; `null` if unknown. */
@@ -30,12 +31,12 @@ export const estimatedPart = ({ axes, columns, run, repeat, search }: Experiment
 export const checkRunTime: BackgroundCheck = function* ({ experiments }, catalog) {
   for (const { node, plan } of experiments) {
     if (quickEstimate(plan, catalog) !== NEEDS_SCHEDULE) continue;
-    const { axes, columns, run, repeat, search = null } = plan;
+    const input = estimatedPart(plan);
     yield portable({
-      key: contentKey('estimate', axes, columns, run, repeat, search),
+      key: `estimate ${keyOf(input)}`,
       sentence: node,
       work: ESTIMATE,
-      input: estimatedPart(plan),
+      input,
       catalog,
       issuesOf: (seconds) => longRunWarning(node, plan, seconds ?? undefined),
     });

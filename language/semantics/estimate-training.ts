@@ -14,6 +14,7 @@ import type { OptimizerFacts } from '../../runtime/api/method.ts';
 import type { Train } from '../../runtime/api/plan.ts';
 import type { ProblemFacts } from '../../runtime/api/problem.ts';
 import { evaluate, type Scope } from '../../runtime/expr/evaluate.ts';
+import { keyOf } from './key-of.ts';
 import { validKindAt } from './valid-kind.ts';
 
 /** s */
@@ -41,7 +42,7 @@ export function trainingSeconds(run: Train, scope: Scope, catalog: Catalog, know
   const limit = stop.form === 'steps' ? stop.count : stop.within;
   const problem = validKindAt('problem', run.problem, scope, catalog);
   if (!limit || !problem) return undefined;
-  const key = JSON.stringify(evaluate(run.problem, scope));
+  const key = keyOf(evaluate(run.problem, scope));
   const facts = known.get(key) ?? problem.descriptor.facts(problem.values);
   known.set(key, facts);
   const nWorkers = workersOf(run, scope, catalog);
@@ -49,11 +50,11 @@ export function trainingSeconds(run: Train, scope: Scope, catalog: Catalog, know
   const optimizer = validKindAt('optimizer', run.optimizer, scope, catalog);
   const ofOptimizer = optimizer?.descriptor.facts(optimizer.values);
   const perStep = stepSeconds(facts, ofOptimizer, nWorkers);
-  const perLook = stop.form === 'steps' ? 0 : lookSeconds(facts, ofOptimizer, nWorkers);
+  const perMeasurement = stop.form === 'steps' ? 0 : measureSeconds(facts, ofOptimizer, nWorkers);
   const most = Number(evaluate(limit, scope));
   const expected = stop.form === 'until' ? expectedSteps(stop.condition, run, ofOptimizer, scope, catalog) : undefined;
   const started = run.workers ? nWorkers * PER_WORKER : 0;
-  return started + Math.min(most, expected ?? most) * (perStep + perLook);
+  return started + Math.min(most, expected ?? most) * (perStep + perMeasurement);
 }
 
 /** Steps until a condition such as `relativeError <= 1e-6` holds, if the optimizer can tell. */
@@ -82,7 +83,7 @@ function stepSeconds(facts: ProblemFacts, optimizer: OptimizerFacts | undefined,
 }
 
 /** s to measure an iterate, including the mean over workers where each has its own. */
-function lookSeconds(facts: ProblemFacts, optimizer: OptimizerFacts | undefined, nWorkers: number): number {
+function measureSeconds(facts: ProblemFacts, optimizer: OptimizerFacts | undefined, nWorkers: number): number {
   const { dimension, gradientWork = dimension, measureWork = gradientWork } = facts;
   const hasRows = optimizer?.talks === 'neighbours' || optimizer?.talks === 'everyone';
   return PER_STEP + (measureWork + (hasRows ? nWorkers * dimension : 0)) * PER_MULTIPLICATION;

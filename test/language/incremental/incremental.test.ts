@@ -8,7 +8,7 @@ import { piecesOf } from '../../../language/incremental/blocks.ts';
 import { type Edit, edit, place, word } from '../mutations.ts';
 import { createEditor, snapshot } from './snapshot.ts';
 
-const SEED = 20_261_126;
+const SEED = Number(process.env.SYNCLINE_SEED) || 20_261_126;
 /** For more edits: `SYNCLINE_EDITS=1000 npx mocha test/language/incremental/incremental.test.ts`. */
 const RUNS = Number(process.env.SYNCLINE_EDITS ?? 10);
 
