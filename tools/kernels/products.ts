@@ -1,6 +1,6 @@
 /**
  * Matrix products with vector instructions, and what stands between them in a network, in AssemblyScript. Each sum keeps the order of a plain loop and products are rounded before they
- * are added, so that the results are equal to those of `plain-products.ts` to the last bit. Strides are in numbers, pointers in bytes.
+ * are added, so that the results are equal to those of the plain loops in runtime/kit/vector to the last bit. Strides are in numbers, pointers in bytes.
  */
 
 // @ts-nocheck: AssemblyScript has types and functions that TypeScript does not know.
@@ -155,4 +155,115 @@ export function keepPositive64(values: usize, signs: usize, to: usize, n: i32): 
 }
 export function keepPositive32(values: usize, signs: usize, to: usize, n: i32): void {
   keepPositive<f32>(values, signs, to, n);
+}
+
+/** to[i] = from[i], or with `adds` to[i] += from[i], for so many bytes. */
+@inline function moveRun<T>(from: usize, to: usize, bytes: usize, adds: bool): void {
+  let at: usize = 0;
+  for (; at + 16 <= bytes; at += 16) {
+    v128.store(to + at, adds ? v128.add<T>(v128.load(to + at), v128.load(from + at)) : v128.load(from + at));
+  }
+  for (; at < bytes; at += sizeof<T>()) store<T>(to + at, adds ? load<T>(to + at) + load<T>(from + at) : load<T>(from + at));
+}
+
+/**
+ * Copies the window of each position of `count` images to a row of `rows`, or with `isBack` adds the rows to the images. Pixels outside of the
+ * image are skipped.
+ */
+@inline function windows<T>(images: usize, rows: usize, count: i32, input: i32, channels: i32, filter: i32, stride: i32, padding: i32, isBack: bool): void {
+  const pixel = <usize>channels * sizeof<T>(), line = <usize>filter * pixel;
+  const last = input + padding - filter;
+  for (let k = 0; k < count; k++, images += <usize>(input * input) * pixel) {
+    for (let top = -padding; top <= last; top += stride) {
+      for (let left = -padding; left <= last; left += stride) {
+        const from = max(left, 0), width = min(left + filter, input) - from;
+        for (let y = top; y < top + filter; y++, rows += line) {
+          if (y < 0 || y >= input || width <= 0) continue;
+          const inImage = images + <usize>(y * input + from) * pixel, inRow = rows + <usize>(from - left) * pixel;
+          if (isBack) moveRun<T>(inRow, inImage, <usize>width * pixel, true);
+          else moveRun<T>(inImage, inRow, <usize>width * pixel, false);
+        }
+      }
+    }
+  }
+}
+export function windows64(images: usize, rows: usize, count: i32, input: i32, channels: i32, filter: i32, stride: i32, padding: i32, isBack: bool): void {
+  windows<f64>(images, rows, count, input, channels, filter, stride, padding, isBack);
+}
+export function windows32(images: usize, rows: usize, count: i32, input: i32, channels: i32, filter: i32, stride: i32, padding: i32, isBack: bool): void {
+  windows<f32>(images, rows, count, input, channels, filter, stride, padding, isBack);
+}
+
+export function add64(from: usize, to: usize, n: i32): void {
+  moveRun<f64>(from, to, <usize>n * 8, true);
+}
+export function add32(from: usize, to: usize, n: i32): void {
+  moveRun<f32>(from, to, <usize>n * 4, true);
+}
+
+/** sums[c] += a[r][c] and products[c] += a[r][c] b[r][c], row after row. */
+@inline function sumColumns<T>(a: usize, b: usize, sums: usize, products: usize, nRows: i32, nColumns: i32): void {
+  const row = <usize>nColumns * sizeof<T>(), end = <usize>nRows * row;
+  let c: usize = 0;
+  for (; c + 16 <= row; c += 16) {
+    let s = v128.load(sums + c), p = v128.load(products + c);
+    for (let at = c; at < end; at += row) {
+      const x = v128.load(a + at);
+      s = v128.add<T>(s, x); p = madd<T>(p, x, v128.load(b + at));
+    }
+    v128.store(sums + c, s); v128.store(products + c, p);
+  }
+  for (; c < row; c += sizeof<T>()) {
+    let s = load<T>(sums + c), p = load<T>(products + c);
+    for (let at = c; at < end; at += row) { s += load<T>(a + at); p += load<T>(a + at) * load<T>(b + at); }
+    store<T>(sums + c, s); store<T>(products + c, p);
+  }
+}
+export function sumColumns64(a: usize, b: usize, sums: usize, products: usize, nRows: i32, nColumns: i32): void {
+  sumColumns<f64>(a, b, sums, products, nRows, nColumns);
+}
+export function sumColumns32(a: usize, b: usize, sums: usize, products: usize, nRows: i32, nColumns: i32): void {
+  sumColumns<f32>(a, b, sums, products, nRows, nColumns);
+}
+
+/** to[r][c] = s[c] + p[c] a[r][c] + q[c] b[r][c]. `factors` has the rows p, q and s. */
+@inline function mixColumns<T>(a: usize, b: usize, factors: usize, to: usize, nRows: i32, nColumns: i32): void {
+  const row = <usize>nColumns * sizeof<T>(), end = <usize>nRows * row;
+  let c: usize = 0;
+  for (; c + 16 <= row; c += 16) {
+    const p = v128.load(factors + c), q = v128.load(factors + row + c), s = v128.load(factors + 2 * row + c);
+    for (let at = c; at < end; at += row) v128.store(to + at, madd<T>(madd<T>(s, p, v128.load(a + at)), q, v128.load(b + at)));
+  }
+  for (; c < row; c += sizeof<T>()) {
+    const p = load<T>(factors + c), q = load<T>(factors + row + c), s = load<T>(factors + 2 * row + c);
+    for (let at = c; at < end; at += row) store<T>(to + at, s + p * load<T>(a + at) + q * load<T>(b + at));
+  }
+}
+export function mixColumns64(a: usize, b: usize, factors: usize, to: usize, nRows: i32, nColumns: i32): void {
+  mixColumns<f64>(a, b, factors, to, nRows, nColumns);
+}
+export function mixColumns32(a: usize, b: usize, factors: usize, to: usize, nRows: i32, nColumns: i32): void {
+  mixColumns<f32>(a, b, factors, to, nRows, nColumns);
+}
+
+/** The steps of `plainExponential` in runtime/kit/vector/exponentials.ts. */
+@inline function exponential(value: v128): v128 {
+  const x = f32x4.pmax(f32x4.pmin(value, f32x4.splat(88)), f32x4.splat(-87));
+  const n = f32x4.floor(madd<f32>(f32x4.splat(0.5), x, f32x4.splat(1.44269504)));
+  const r = madd<f32>(madd<f32>(x, n, f32x4.splat(-0.693359375)), n, f32x4.splat(2.12194440e-4));
+  let sum = f32x4.splat(1.0 / 5040);
+  sum = madd<f32>(f32x4.splat(1.0 / 720), sum, r);
+  sum = madd<f32>(f32x4.splat(1.0 / 120), sum, r);
+  sum = madd<f32>(f32x4.splat(1.0 / 24), sum, r);
+  sum = madd<f32>(f32x4.splat(1.0 / 6), sum, r);
+  sum = madd<f32>(f32x4.splat(0.5), sum, r);
+  sum = madd<f32>(f32x4.splat(1), sum, r);
+  sum = madd<f32>(f32x4.splat(1), sum, r);
+  const power = i32x4.shl(i32x4.add(i32x4.trunc_sat_f32x4_s(n), i32x4.splat(127)), 23);
+  return v128.andnot(f32x4.mul(sum, power), f32x4.lt(value, f32x4.splat(-87)));
+}
+export function exponentials32(values: usize, n: i32): void {
+  const end = values + <usize>n * 4;
+  for (; values + 16 <= end; values += 16) v128.store(values, exponential(v128.load(values)));
+  for (; values < end; values += 4) store<f32>(values, f32x4.extract_lane(exponential(v128.load32_splat(values)), 0));
 }

@@ -22,6 +22,11 @@ export function chainOf(kinds: readonly BoundKind<LayerDescriptor>[], input: For
     sizes.push(sizeOfForm(form));
   }
   const last = layers.length - 1;
+  /** Layers before this one have no gradient. */
+  const firstTrained = Math.max(
+    0,
+    layers.findIndex(({ parameters }) => parameters > 0),
+  );
   const widest = Math.max(...sizes);
   const offsets = layers.map((_, i) => layers.slice(0, i).reduce((sum, { parameters }) => sum + parameters, 0));
 
@@ -64,9 +69,10 @@ export function chainOf(kinds: readonly BoundKind<LayerDescriptor>[], input: For
     backward({ count, weights, inputs, outputs, memory, slopes, back, gradient }) {
       const { parts, slopes: between } = partsOf(count, weights, memory, inputs, outputs);
       let ahead = slopes;
-      for (let i = last; i >= 0; i--) {
+      const first = back ? 0 : firstTrained;
+      for (let i = last; i >= first; i--) {
         const own = gradient.subarray(offsets[i], offsets[i] + layers[i].parameters);
-        const below = i === 0 ? back : between[i % 2];
+        const below = i === first ? back : between[i % 2];
         layers[i].backward({ ...parts[i], slopes: ahead, gradient: own, back: below });
         if (below) ahead = below;
       }

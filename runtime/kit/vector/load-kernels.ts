@@ -17,6 +17,19 @@ type Multiply = (
 
 type Turn = (from: number, rowOfFrom: number, to: number, rowOfTo: number, nRows: number, nColumns: number) => void;
 type KeepPositive = (values: number, signs: number, to: number, n: number) => void;
+type Add = (from: number, to: number, n: number) => void;
+type Columns = (a: number, b: number, first: number, second: number, nRows: number, nColumns: number) => void;
+type Windows = (
+  images: number,
+  rows: number,
+  count: number,
+  input: number,
+  channels: number,
+  filter: number,
+  stride: number,
+  padding: number,
+  isBack: boolean,
+) => void;
 
 export interface Kernels {
   readonly multiply64: Multiply;
@@ -25,6 +38,15 @@ export interface Kernels {
   readonly turn32: Turn;
   readonly keepPositive64: KeepPositive;
   readonly keepPositive32: KeepPositive;
+  readonly windows64: Windows;
+  readonly windows32: Windows;
+  readonly add64: Add;
+  readonly add32: Add;
+  readonly sumColumns64: Columns;
+  readonly sumColumns32: Columns;
+  readonly mixColumns64: Columns;
+  readonly mixColumns32: Columns;
+  readonly exponentials32: (values: number, n: number) => void;
 }
 
 /** B, the unit in which memory grows. */

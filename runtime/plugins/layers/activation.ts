@@ -1,27 +1,58 @@
 /** A function of every value between two layers. */
+import type { BackwardPass, Numbers } from '../../api/trained-layer.ts';
 import { defineLayer } from '../../api/workload.ts';
+import { exponentials } from '../../kit/vector/exponentials.ts';
 import { keepPositive } from '../../kit/vector/keep-positive.ts';
 
-/** All but relu. `slope` gets the input and the output. */
-const FUNCTIONS = {
+interface Smooth {
+  values(inputs: Numbers, outputs: Numbers, n: number): void;
+  slopes(pass: BackwardPass, back: Numbers, n: number): void;
+}
+
+/** All but relu. Each has its own loops, because a call for each number would take as long as the function. */
+const FUNCTIONS: Readonly<Record<'gelu' | 'tanh' | 'sigmoid', Smooth>> = {
   gelu: {
-    value: (z: number) => z * shareOf(z),
-    slope(z: number, a: number) {
-      // Saves an exponential function.
-      const share = z === 0 ? 0.5 : a / z;
-      return share + 2 * z * share * (1 - share) * FACTOR * (1 + 3 * CUBIC * z * z);
+    values(inputs, outputs, n) {
+      for (let i = 0; i < n; i++) {
+        const z = inputs[i];
+        outputs[i] = -2 * FACTOR * (z + CUBIC * z * z * z);
+      }
+      exponentials(outputs, 0, n);
+      // (1 + tanh(u)) / 2 = 1 / (1 + exp(-2 u))
+      for (let i = 0; i < n; i++) outputs[i] = inputs[i] / (1 + outputs[i]);
+    },
+    slopes({ inputs, outputs, slopes }, back, n) {
+      for (let i = 0; i < n; i++) {
+        const z = inputs[i];
+        // Saves an exponential function.
+        const share = z === 0 ? 0.5 : outputs[i] / z;
+        back[i] = slopes[i] * (share + 2 * z * share * (1 - share) * FACTOR * (1 + 3 * CUBIC * z * z));
+      }
     },
   },
-  tanh: { value: Math.tanh, slope: (_z: number, a: number) => 1 - a * a },
-  sigmoid: { value: (z: number) => 1 / (1 + Math.exp(-z)), slope: (_z: number, a: number) => a * (1 - a) },
-} as const;
+  tanh: {
+    values(inputs, outputs, n) {
+      for (let i = 0; i < n; i++) outputs[i] = Math.tanh(inputs[i]);
+    },
+    slopes({ outputs, slopes }, back, n) {
+      for (let i = 0; i < n; i++) back[i] = slopes[i] * (1 - outputs[i] * outputs[i]);
+    },
+  },
+  sigmoid: {
+    values(inputs, outputs, n) {
+      for (let i = 0; i < n; i++) outputs[i] = -inputs[i];
+      exponentials(outputs, 0, n);
+      for (let i = 0; i < n; i++) outputs[i] = 1 / (1 + outputs[i]);
+    },
+    slopes({ outputs, slopes }, back, n) {
+      for (let i = 0; i < n; i++) back[i] = slopes[i] * (outputs[i] * (1 - outputs[i]));
+    },
+  },
+};
 
 /** Of the approximation that GPT-2 uses for the normal distribution. */
 const CUBIC = 0.044715;
 const FACTOR = Math.sqrt(2 / Math.PI);
-
-/** `(1 + tanh(u)) / 2 = 1 / (1 + exp(-2 u))` */
-const shareOf = (z: number): number => 1 / (1 + Math.exp(-2 * FACTOR * (z + CUBIC * z * z * z)));
 
 export const activation = defineLayer({
   name: 'activation',
@@ -63,14 +94,12 @@ It has no weights, and takes no time on an accelerator.
         },
       };
     }
-    const { value, slope } = FUNCTIONS[how];
+    const smooth = FUNCTIONS[how];
     return {
       ...plain,
-      forward({ count, inputs, outputs }) {
-        for (let i = 0; i < count * size; i++) outputs[i] = value(inputs[i]);
-      },
-      backward({ count, inputs, outputs, slopes, back }) {
-        if (back) for (let i = 0; i < count * size; i++) back[i] = slopes[i] * slope(inputs[i], outputs[i]);
+      forward: ({ count, inputs, outputs }) => smooth.values(inputs, outputs, count * size),
+      backward(pass) {
+        if (pass.back) smooth.slopes(pass, pass.back, pass.count * size);
       },
     };
   },

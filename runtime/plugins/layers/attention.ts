@@ -25,7 +25,7 @@ the heads. There are no biases.
 
 **Parameters** \`4 width^2\`.
 
-**Validated** gradients against finite differences; a position does not depend on later ones.`,
+**Validated** losses of a training against PyTorch within 1e-9; gradients against finite differences; a position does not depend on later ones.`,
   cites: [
     {
       authors: 'A. Vaswani, N. Shazeer, N. Parmar, J. Uszkoreit, L. Jones, A. N. Gomez, L. Kaiser, I. Polosukhin',

@@ -5,6 +5,7 @@ import { defineLayer, type LayerDescriptor, type LayerWork } from '../../api/wor
 import { chainOf } from '../../kit/network/chain.ts';
 import { FormError, sizeOfForm } from '../../kit/network/form.ts';
 import { createTaker } from '../../kit/network/taker.ts';
+import { addNumbers } from '../../kit/vector/add-numbers.ts';
 
 type Layers = readonly BoundKind<LayerDescriptor>[];
 
@@ -17,7 +18,7 @@ of 1 x 1 pixels, for example.
 
 **Parameters and time** are those of its layers.
 
-**Validated** gradients against finite differences.`,
+**Validated** losses of a training against PyTorch within 1e-9; gradients against finite differences.`,
   cites: [
     {
       authors: 'K. He, X. Zhang, S. Ren, J. Sun',
@@ -74,7 +75,7 @@ of 1 x 1 pixels, for example.
         side: take(side?.memory(count) ?? 0),
         results: take(count * after),
         added: take(side ? count * after : 0),
-        room: take(count * before),
+        room: take(side ? count * before : 0),
       };
     };
     return {
@@ -89,7 +90,7 @@ of 1 x 1 pixels, for example.
           offset: main.parameters + block.offset,
         })),
       ],
-      memory: (count) => main.memory(count) + (side?.memory(count) ?? 0) + count * ((side ? 2 : 1) * after + before),
+      memory: (count) => main.memory(count) + (side?.memory(count) ?? 0) + count * (side ? 2 * after + before : after),
       start(weights, random) {
         main.start(weights.subarray(0, main.parameters), random);
         side?.start(weights.subarray(main.parameters), random);
@@ -103,8 +104,8 @@ of 1 x 1 pixels, for example.
           const own = { weights: weights.subarray(main.parameters), memory: parts.side, outputs: parts.added };
           side.forward({ ...pass, ...own });
         }
-        const added = side ? parts.added : inputs;
-        for (let i = 0; i < count * after; i++) outputs[i] = results[i] + added[i];
+        outputs.set(results);
+        addNumbers(side ? parts.added : inputs, outputs, count * after);
       },
       backward(pass) {
         const { count, weights, gradient, slopes, back, memory } = pass;
@@ -112,7 +113,7 @@ of 1 x 1 pixels, for example.
         if (side) {
           const own = { weights: weights.subarray(main.parameters), gradient: gradient.subarray(main.parameters) };
           side.backward({ ...pass, ...own, memory: parts.side, outputs: added, back: back && room });
-        } else if (back) room.set(slopes.subarray(0, count * after));
+        }
         main.backward({
           ...pass,
           weights: weights.subarray(0, main.parameters),
@@ -120,7 +121,7 @@ of 1 x 1 pixels, for example.
           memory: parts.main,
           outputs: results,
         });
-        if (back) for (let i = 0; i < count * before; i++) back[i] += room[i];
+        if (back) addNumbers(side ? room : slopes, back, count * before);
       },
     };
   },

@@ -1,6 +1,7 @@
 /** The weighted means of attention, and their derivatives. */
 import type { Numbers } from '../../../api/trained-layer.ts';
 import { addProduct } from '../../../kit/vector/add-product.ts';
+import { exponentials } from '../../../kit/vector/exponentials.ts';
 import { turn } from '../../../kit/vector/turn.ts';
 
 export interface AttentionForm {
@@ -90,12 +91,12 @@ function eachHead(
 
 /** Replaces the first `seen` of `n` numbers by their softmax, and the others by 0. */
 function softmax(values: Numbers, from: number, n: number, seen: number, scale: number): void {
-  let [most, sum] = [Number.NEGATIVE_INFINITY, 0];
-  for (let j = from; j < from + seen; j++) most = Math.max(most, values[j]);
-  for (let j = from; j < from + seen; j++) {
-    values[j] = Math.exp(scale * (values[j] - most));
-    sum += values[j];
-  }
+  let most = Number.NEGATIVE_INFINITY;
+  let sum = 0;
+  for (let j = from; j < from + seen; j++) if (values[j] > most) most = values[j];
+  for (let j = from; j < from + seen; j++) values[j] = scale * (values[j] - most);
+  exponentials(values, from, seen);
+  for (let j = from; j < from + seen; j++) sum += values[j];
   for (let j = from; j < from + seen; j++) values[j] /= sum;
   values.fill(0, from + seen, from + n);
 }

@@ -5,8 +5,8 @@ import type { Numbers, TrainedLayer } from '../../../api/trained-layer.ts';
 import { crossEntropy } from '../../../kit/training/cross-entropy.ts';
 import { createWorkspace } from '../../../kit/vector/workspace.ts';
 
-/** Maximum number of samples per block. */
-const BLOCK = 32;
+/** Maximum numbers of samples per block. Networks that consist mostly of weights take the larger one, so that these are read less often. */
+const [SMALL_BLOCK, LARGE_BLOCK] = [32, 128];
 
 export interface GradientOrder {
   readonly count: number;
@@ -38,17 +38,18 @@ export function createNetworkPasses(
   const nLabels = train.nSamples === 0 ? 1 : train.labels.length / train.nSamples;
   const width = nClasses ?? 1;
   const size = nLabels * width;
+  const block = chain.memory(LARGE_BLOCK) <= 2 * chain.parameters ? LARGE_BLOCK : SMALL_BLOCK;
   const lengths = {
     weights: chain.parameters,
     gradient: chain.parameters,
-    inputs: BLOCK * nFeatures,
-    outputs: BLOCK * size,
-    slopes: BLOCK * size,
-    memory: chain.memory(BLOCK),
+    inputs: block * nFeatures,
+    outputs: block * size,
+    slopes: block * size,
+    memory: chain.memory(block),
   };
   const workspace: () => Readonly<Record<keyof typeof lengths, Numbers>> = createWorkspace(lengths, type as never);
   const scores = new Float64Array(width);
-  const samples = new Int32Array(BLOCK);
+  const samples = new Int32Array(block);
 
   /** Returns the loss of the scores from index `at` on, and writes its derivatives, times `weight`, to `slopes`. */
   function lossAt(at: number, label: number, weight: number): number {
@@ -76,8 +77,8 @@ export function createNetworkPasses(
       const { weights, gradient, inputs, outputs, slopes, memory } = workspace();
       weights.set(x);
       gradient.fill(0);
-      for (let from = 0; from < total; from += BLOCK) {
-        const count = Math.min(BLOCK, total - from);
+      for (let from = 0; from < total; from += block) {
+        const count = Math.min(block, total - from);
         for (let k = 0; k < count; k++) samples[k] = draw(from + k);
         forward(train.features, count, random);
         for (let k = 0; k < count * nLabels; k++) {
@@ -96,8 +97,8 @@ export function createNetworkPasses(
       const { weights, outputs } = workspace();
       weights.set(x);
       let [sum, right] = [0, 0];
-      for (let from = 0; from < nSamples; from += BLOCK) {
-        const count = Math.min(BLOCK, nSamples - from);
+      for (let from = 0; from < nSamples; from += block) {
+        const count = Math.min(block, nSamples - from);
         for (let k = 0; k < count; k++) samples[k] = from + k;
         forward(features, count);
         for (let k = 0, at = 0; k < count * nLabels; k++, at += width) {

@@ -1,0 +1,136 @@
+/** The passes of normalization, over the channels of each position or over groups of channels. Weights are the scales, then the shifts. */
+import type { Form, Numbers, TrainedLayer } from '../../../api/trained-layer.ts';
+import { createTaker } from '../../../kit/network/taker.ts';
+import { addNumbers } from '../../../kit/vector/add-numbers.ts';
+import { mixColumns, sumColumns } from '../../../kit/vector/columns.ts';
+
+type Passes = Pick<TrainedLayer, 'memory' | 'forward' | 'backward'>;
+
+/** Added to the variance, as in PyTorch. */
+const EPSILON = 1e-5;
+
+export function passesByPosition({ positions, channels }: Form): Passes {
+  const partsOf = (memory: Numbers, nRows: number) => {
+    const take = createTaker(memory);
+    /** `inverses`: one over the deviation at each position. */
+    return { scaled: take(nRows * channels), inverses: take(nRows), sums: take(2 * channels) };
+  };
+  return {
+    memory: (count) => count * positions * (channels + 1) + 2 * channels,
+    forward({ count, weights, inputs, outputs, memory }) {
+      const [n, nRows] = [channels, count * positions];
+      const { scaled, inverses } = partsOf(memory, nRows);
+      for (let row = 0, at = 0; row < nRows; row++, at += n) {
+        const mean = sumOf(inputs, at, n) / n;
+        let squares = 0;
+        for (let j = at; j < at + n; j++) squares += (inputs[j] - mean) * (inputs[j] - mean);
+        const inverse = 1 / Math.sqrt(squares / n + EPSILON);
+        inverses[row] = inverse;
+        for (let j = 0; j < n; j++) {
+          const value = (inputs[at + j] - mean) * inverse;
+          scaled[at + j] = value;
+          outputs[at + j] = weights[j] * value + weights[n + j];
+        }
+      }
+    },
+    backward({ count, weights, slopes, back, gradient, memory }) {
+      const [n, nRows] = [channels, count * positions];
+      const { scaled, inverses, sums } = partsOf(memory, nRows);
+      sumColumns({ a: slopes, b: scaled, nRows, nColumns: n }, sums);
+      addNumbers(sums.subarray(n), gradient, n);
+      addNumbers(sums, gradient.subarray(n), n);
+      if (!back) return;
+      for (let row = 0, at = 0; row < nRows; row++, at += n) {
+        let sum = 0;
+        let product = 0;
+        for (let j = 0; j < n; j++) {
+          const slope = slopes[at + j] * weights[j];
+          sum += slope;
+          product += slope * scaled[at + j];
+        }
+        const inverse = inverses[row];
+        sum /= n;
+        product /= n;
+        for (let j = 0; j < n; j++)
+          back[at + j] = inverse * (slopes[at + j] * weights[j] - sum - scaled[at + j] * product);
+      }
+    },
+  };
+}
+
+export function passesByGroup({ positions, channels }: Form, groups: number): Passes {
+  const size = positions * channels;
+  const width = channels / groups;
+  const length = width * positions;
+  const partsOf = (memory: Numbers, count: number) => {
+    const take = createTaker(memory);
+    /** `centred`: the inputs less the mean of their group. `inverses`: one over the deviation of each group. */
+    return {
+      centred: take(count * size),
+      inverses: take(count * groups),
+      sums: take(2 * channels),
+      factors: take(3 * channels),
+    };
+  };
+  const pairOf = (a: Numbers, b: Numbers) => ({ a, b, nRows: positions, nColumns: channels });
+  const [SECOND, CONSTANT] = [channels, 2 * channels];
+  return {
+    memory: (count) => count * (size + groups) + 5 * channels,
+    forward({ count, weights, inputs, outputs, memory }) {
+      const { centred, inverses, sums, factors } = partsOf(memory, count);
+      factors.fill(0);
+      for (let k = 0; k < count; k++) {
+        const [given, own] = [inputs.subarray(k * size), centred.subarray(k * size)];
+        sumColumns(pairOf(given, given), sums);
+        for (let from = 0; from < channels; from += width) {
+          const mean = sumOf(sums, from, width) / length;
+          for (let c = from; c < from + width; c++) {
+            factors[c] = 1;
+            factors[CONSTANT + c] = -mean;
+          }
+        }
+        mixColumns(pairOf(given, given), factors, own);
+        sumColumns(pairOf(own, own), sums);
+        for (let group = 0, from = 0; group < groups; group++, from += width) {
+          const inverse = 1 / Math.sqrt(sumOf(sums, SECOND + from, width) / length + EPSILON);
+          inverses[k * groups + group] = inverse;
+          for (let c = from; c < from + width; c++) {
+            factors[c] = inverse * weights[c];
+            factors[CONSTANT + c] = weights[channels + c];
+          }
+        }
+        mixColumns(pairOf(own, own), factors, outputs.subarray(k * size));
+      }
+    },
+    backward({ count, weights, slopes, back, gradient, memory }) {
+      const { centred, inverses, sums, factors } = partsOf(memory, count);
+      for (let k = 0; k < count; k++) {
+        const pair = pairOf(slopes.subarray(k * size), centred.subarray(k * size));
+        sumColumns(pair, sums);
+        for (let group = 0, from = 0; group < groups; group++, from += width) {
+          const inverse = inverses[k * groups + group];
+          let sum = 0;
+          let product = 0;
+          for (let c = from; c < from + width; c++) {
+            gradient[c] += inverse * sums[SECOND + c];
+            gradient[channels + c] += sums[c];
+            sum += weights[c] * sums[c];
+            product += weights[c] * sums[SECOND + c];
+          }
+          for (let c = from; c < from + width; c++) {
+            factors[c] = inverse * weights[c];
+            factors[SECOND + c] = (-inverse * inverse * inverse * product) / length;
+            factors[CONSTANT + c] = (-inverse * sum) / length;
+          }
+        }
+        if (back) mixColumns(pair, factors, back.subarray(k * size));
+      }
+    },
+  };
+}
+
+function sumOf(values: Numbers, from: number, n: number): number {
+  let sum = 0;
+  for (let i = from; i < from + n; i++) sum += values[i];
+  return sum;
+}
