@@ -4,6 +4,7 @@
  */
 import { AstUtils, DocumentState, type LangiumDocument, type LangiumSharedCoreServices, type URI } from 'langium';
 import type { AnyDescriptor, Catalog } from '../runtime/api/descriptor.ts';
+import { readParquet } from '../runtime/kit/data-file/parquet/read-parquet.ts';
 import { binaryText } from '../runtime/text/binary-text.ts';
 import { dataText } from '../runtime/text/data-text.ts';
 import { TextError } from '../runtime/text/decode-text.mjs';
@@ -27,6 +28,7 @@ export function readDataFiles({ workspace }: LangiumSharedCoreServices, catalogs
   const { DocumentBuilder, FileSystemProvider } = workspace;
   const read = async (uri: URI, isBinary = false): Promise<string | TextError | undefined> => {
     try {
+      if (/\.parquet$/i.test(uri.path)) return await parquetText(await FileSystemProvider.readBinary(uri), isBinary);
       if (isBinary) return await binaryText(await FileSystemProvider.readBinary(uri));
       return dataText(await FileSystemProvider.readFile(uri));
     } catch (error) {
@@ -43,6 +45,16 @@ export function readDataFiles({ workspace }: LangiumSharedCoreServices, catalogs
       if (!sameTexts(known.get(document), texts)) known.set(document, texts.size > 0 ? texts : NONE);
     }
   });
+}
+
+/** Parameters for binary files get arrays, and others a table. */
+async function parquetText(bytes: Uint8Array, isBinary: boolean): Promise<string | TextError> {
+  try {
+    return isBinary ? await readParquet(bytes, 'arrays') : dataText(await readParquet(bytes, 'table'));
+  } catch (error) {
+    const { message, hint = '' } = error as { readonly message: string; readonly hint?: string };
+    return Object.assign(new TextError('', hint), { message });
+  }
 }
 
 /** Documents that name this data file, or a file in this folder, and must be built again when it changes. */

@@ -18,8 +18,9 @@ const SMALL_LABELS = idx(
 export const fromArrays = defineDataset({
   name: 'fromArrays',
   since: '0.3.0',
-  summary: 'Images or other samples from binary files: IDX (MNIST), NPY, NPZ, CIFAR; also packed with gzip.',
-  doc: `The format follows from the content:
+  summary:
+    'Images or other samples from binary files: IDX (MNIST), NPY, NPZ, CIFAR, also packed with gzip, and Parquet.',
+  doc: `The format follows from the content, and for Parquet from the name:
 
 | format | samples | labels |
 | --- | --- | --- |
@@ -27,14 +28,17 @@ export const fromArrays = defineDataset({
 | NPY of NumPy | \`fromArrays("./x.npy", labels: "./y.npy")\` | in a file of their own |
 | NPZ of NumPy | \`fromArrays("./data.npz")\` | the array with one number per sample |
 | binary batches of CIFAR-10 and CIFAR-100 | \`fromArrays("./data_batch_1.bin")\` | in the same file |
+| Parquet with lists of numbers or PNG images, as on Hugging Face | \`fromArrays("./train.parquet")\` | the column \`label\`, \`fine_label\`, \`labels\`, \`target\` or \`class\`, or else the last |
 
 Each sample is a row of features, image row after image row, with the colours of a pixel side by side. Bytes become numbers from 0 to 1. Whole
 labels are classes, numbered in their order; others are real labels.
 
+**Parquet** may be compressed with Snappy, as pandas and PyArrow do. \`fromCsv\` reads files with a column for each feature.
+
 **Size** A plan contains the first 16 MB of a file: 20,400 images of MNIST, 5,200 of CIFAR. A warning says if samples are left out. In each
 class, every \`judged\`-th sample is a test sample.
 
-**Validated** files of all formats, written by hand.`,
+**Validated** files of all formats, written by hand; Parquet files of PyArrow with images of Pillow.`,
   cites: [],
   params: {
     file: {

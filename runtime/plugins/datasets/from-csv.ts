@@ -7,7 +7,7 @@ import { samplesIn } from './from-csv/samples.ts';
 
 export const fromCsv = defineDataset({
   name: 'fromCsv',
-  summary: 'Samples from a CSV file with a header: `height,weight,class`.',
+  summary: 'Samples from a CSV or Parquet file with a header: `height,weight,class`.',
   doc: `One sample per row. The column \`label\` has the labels; every other column is a feature. Words, and whole numbers with up to 20 different
 values, are classes; other numbers are real labels.
 
@@ -17,7 +17,7 @@ values, are classes; other numbers are real labels.
 - **Ignored** are rows without a label, and columns with more than 20 different words; a warning names them.
 
 In each class, every \`judged\`-th row is a test sample. The table can come from a spreadsheet: commas, semicolons or tabs, decimal points
-or commas.
+or commas. A file whose name ends with \`.parquet\` is read as Parquet, with Snappy or without compression.
 
 **Validated** training on a table of the iris flowers equals training on \`iris\`.`,
   cites: [],
@@ -50,6 +50,7 @@ or commas.
     },
   },
   examples: ['fromCsv("./mine.csv", label: "class")'],
+  calledElsewhere: ['fromparquet'],
   check: (values): readonly Finding[] => {
     try {
       return samplesIn(values).notes.map((message) => ({

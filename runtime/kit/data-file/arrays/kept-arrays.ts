@@ -3,7 +3,7 @@ import { FileError } from '../file-error.ts';
 import { bytesOf, type NumberArray, readArrays } from './read-arrays.ts';
 
 /** B of an array; larger ones lose their last samples. */
-const MOST_BYTES = 16e6;
+export const MOST_BYTES = 16e6;
 
 const START = 'arrays ';
 
@@ -18,12 +18,15 @@ export interface KeptArray extends NumberArray {
 /** For `keep` of a parameter. Files that cannot be read stay as they are, up to the error in their first bytes. */
 export function keepArrays(text: string): string {
   try {
-    return START + JSON.stringify(readKeptArrays(text).map((array) => ({ ...array, content: btoa(array.content) })));
+    return keptText(readKeptArrays(text));
   } catch (error) {
     if (error instanceof FileError) return text.slice(0, 1000);
     throw error;
   }
 }
+
+export const keptText = (arrays: readonly KeptArray[]): string =>
+  START + JSON.stringify(arrays.map((array) => ({ ...array, content: btoa(array.content) })));
 
 /** Reads a file, or what `keepArrays` has kept of it. @throws FileError */
 export function readKeptArrays(text: string): readonly KeptArray[] {

@@ -1,0 +1,29 @@
+/** The rows of a Parquet file as CSV, for the readers of tables. */
+import Papa from 'papaparse';
+import { FileError } from '../file-error.ts';
+import type { ParquetFile } from './open-parquet.ts';
+
+/** B. Larger files would not fit into a plan, and take long to convert. */
+const LARGEST = 64 * 2 ** 20;
+
+/** @throws FileError */
+export async function parquetTable({ columns, nRows, size, rows }: ParquetFile): Promise<string> {
+  if (size > LARGEST) {
+    const message = `expected a table of at most ${LARGEST / 2 ** 20} MiB, found ${Math.ceil(size / 2 ** 20)} MiB`;
+    throw new FileError(1, message, 'write a file with fewer rows');
+  }
+  const names = columns.map(({ name }) => name);
+  const cells = (await rows(nRows)).map((row) => names.map((name) => cellOf(row[name])));
+  return Papa.unparse([names, ...cells], { newline: '\n' });
+}
+
+/** Lists and records become JSON, which readers of tables take as words. */
+function cellOf(value: unknown): string {
+  if (value === null || value === undefined || Number.isNaN(value)) return '';
+  if (value instanceof Date) return value.toISOString();
+  if (typeof value !== 'object') return String(value);
+  return JSON.stringify(value, (_, part) => {
+    if (typeof part === 'bigint') return Number(part);
+    return part instanceof Uint8Array ? `${part.length} B` : part;
+  });
+}
