@@ -1,6 +1,6 @@
 /**
  * Runs the published experiments in `examples/papers`: `npm run papers`, or only some of them: `npm run papers -- momentum feedback`. Before, it
- * writes the images on which they train to `examples/papers/data`, if these are missing. `npm run papers:data` writes only the images.
+ * writes the images and the text on which they train to `examples/papers/data`, if these are missing. `npm run papers:data` writes only these.
  */
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -14,6 +14,7 @@ const SIDE = 28;
 
 const words = process.argv.slice(2);
 if (!existsSync(`${DATA}/fashion-labels.idx`)) writeImages();
+if (!existsSync(`${DATA}/text.txt`)) writeText();
 if (words[0] !== '--data') process.exitCode = runExperiments();
 
 function runExperiments(): number {
@@ -39,6 +40,16 @@ function writeImages(): void {
   const images = labels.flatMap((label, i) => classes[label][Math.floor(i / 10)]);
   writeFileSync(`${DATA}/fashion-images.idx`, idx([labels.length, SIDE, SIDE], images));
   writeFileSync(`${DATA}/fashion-labels.idx`, idx([labels.length], labels));
+}
+
+/** The manual and the reference of Syncline, as the text for a language model. The parts take turns, so that the test set is like the rest. */
+function writeText(): void {
+  const names = readdirSync('docs', { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.md'))
+    .sort();
+  const pages = names.map((name) => readFileSync(`docs/${name}`, 'utf8'));
+  const turns = Array.from({ length: 10 }, (_, turn) => pages.filter((_, i) => i % 10 === turn));
+  writeFileSync(`${DATA}/text.txt`, turns.flat().join('\n'));
 }
 
 /** An IDX file of unsigned bytes. */

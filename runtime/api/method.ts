@@ -159,6 +159,8 @@ export interface OptimizerFacts {
   readonly reductions?: number;
   /** Share of the iterate that each all-reduce sends, for methods that send its parts in turn; 1 if absent. */
   readonly sentShare?: number;
+  /** Size of an all-gather that follows the all-reduces of each step, relative to the model in single precision; none if absent. */
+  readonly gatheredShare?: (problem: ProblemFacts) => number;
   /**
    * For `neighbours`: how often per step each worker sends to all its neighbours; 1 if absent. 0 if the method itself reports the exchanges
    * to the clock.

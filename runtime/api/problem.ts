@@ -20,6 +20,8 @@ export interface Layer {
   readonly offset: number;
   readonly rows: number;
   readonly columns: number;
+  /** `true` if each row belongs to an input. Otherwise each row belongs to an output, as in PyTorch. */
+  readonly isTransposed?: boolean;
 }
 
 /** Properties of a problem that are known without a run, for diagnostics, bounds and hover. */
@@ -56,6 +58,8 @@ export interface ProblemFacts {
    * then computed once for all of them.
    */
   readonly sharedGradient?: boolean;
+  /** `true` if all workers need equal random numbers for their gradients, because each takes its part of one batch. */
+  readonly drawsTogether?: boolean;
   /**
    * Maximum number of workers if each has samples of its own, because a further worker would have none. Absent if all workers draw from the
    * same samples.

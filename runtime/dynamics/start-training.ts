@@ -71,15 +71,19 @@ export interface Training {
 
 export function startTraining(parts: TrainingParts, seed: number, repeat: number): Training {
   const { graph = null } = parts;
+  const facts = parts.problem.descriptor.facts(parts.problem.values);
   const streams = new Map<string, RandomStream>();
-  const named = (name: string): RandomStream => {
-    const known = streams.get(name) ?? createStream(seed, repeat, name);
+  const named = (name: string, seeding = name): RandomStream => {
+    const known = streams.get(name) ?? createStream(seed, repeat, seeding);
     streams.set(name, known);
     return known;
   };
   const passing = createTemporaryStreams(seed, repeat);
   const stream = withTemporaryStreams(
-    (purpose, worker = 0) => named(workerPurpose(purpose, worker)),
+    (purpose, worker = 0) => {
+      const isCopy = facts.drawsTogether && purpose === 'sample';
+      return named(workerPurpose(purpose, worker), workerPurpose(purpose, isCopy ? 0 : worker));
+    },
     (purpose, worker = 0) => passing(workerPurpose(purpose, worker)),
   );
   // The types of the parameters are lost in the catalog.
@@ -87,7 +91,6 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
   const ofOptimizer = parts.optimizer.values;
   const ofWorkers = parts.workers?.descriptor.facts(parts.workers.values);
   const nWorkers = ofWorkers?.nWorkers ?? graph?.nNodes ?? parts.shape?.nRanks ?? 1;
-  const facts = parts.problem.descriptor.facts(ofProblem);
   const built = parts.problem.descriptor.build(ofProblem, { nWorkers, random: stream('data') });
   const isShared = nWorkers > 1 && facts.sharedGradient;
   const shares = nWorkers > 1 && (facts.gradientWork ?? facts.dimension) >= LEAST_SHARED ? parts.shares : undefined;

@@ -108,7 +108,21 @@ function trafficOn(
   if (how?.value.descriptor.plan) return failed(wholeStepOnly(how.value.descriptor.name));
   const { nRanks } = network.shape;
   const spec = { id, seed, topology, algorithm, engine };
-  return reductionTimes(catalog, sending, { nRanks, spec, overlap: how?.value, runAllReduce });
+  const reduced = reductionTimes(catalog, sending, { nRanks, spec, overlap: how?.value, runAllReduce });
+  const size = gatheredAfter(parts, sending) / nRanks;
+  if (!reduced.ok || size === 0) return reduced;
+  const after = reductionTimes(catalog, { size, reached, isGathered: true }, { nRanks, spec, runAllReduce });
+  if (!after.ok) return after;
+  return {
+    ok: true,
+    value: { ...reduced.value, reductions: [...reduced.value.reductions, ...after.value.reductions] },
+  };
+}
+
+/** B, of what the optimizer gathers from all ranks together after the gradients are reduced. */
+function gatheredAfter({ problem, optimizer }: TrainingParts, { size, model = size }: Sending): number {
+  const { gatheredShare } = optimizer.descriptor.facts(optimizer.values);
+  return gatheredShare ? model * gatheredShare(problem.descriptor.facts(problem.values)) : 0;
 }
 
 /** An optimizer that combines the gradients itself needs each of them. */

@@ -96,6 +96,7 @@ import { pareto } from './laws/pareto.ts';
 import { uniform } from './laws/uniform.ts';
 import { activation } from './layers/activation.ts';
 import { attention } from './layers/attention.ts';
+import { augmentation } from './layers/augmentation.ts';
 import { convolution } from './layers/convolution.ts';
 import { dense } from './layers/dense.ts';
 import { dropout } from './layers/dropout.ts';
@@ -163,11 +164,13 @@ import { doubleWellCluster } from './problems/double-well-cluster.ts';
 import { energyNetwork } from './problems/energy-network.ts';
 import { gan } from './problems/gan.ts';
 import { gaussianMixture } from './problems/gaussian-mixture.ts';
+import { imageEnergy } from './problems/image-energy.ts';
 import { leastSquares } from './problems/least-squares.ts';
 import { logisticRegression } from './problems/logistic-regression.ts';
 import { meanMatchingGan } from './problems/mean-matching-gan.ts';
 import { minMax } from './problems/min-max.ts';
 import { network } from './problems/network.ts';
+import { pretrained } from './problems/pretrained.ts';
 import { quadratic } from './problems/quadratic.ts';
 import { randomFeatures } from './problems/random-features.ts';
 import { scaledEnergy } from './problems/scaled-energy.ts';
@@ -346,6 +349,7 @@ export const builtinCatalog: Catalog = createCatalog([
   normalization,
   residual,
   dropout,
+  augmentation,
   embedding,
   attention,
   timed,
@@ -357,11 +361,13 @@ export const builtinCatalog: Catalog = createCatalog([
   twoLayerNetwork,
   deepNetwork,
   network,
+  pretrained,
   gaussianMixture,
   circles,
   doubleWellCluster,
   scaledEnergy,
   energyNetwork,
+  imageEnergy,
   randomFeatures,
   teacherStudent,
   uvToy,

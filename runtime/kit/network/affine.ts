@@ -17,7 +17,7 @@ export const weightsOf = ({ inputs, outputs, biases }: Affine): number => (input
 
 export function blocksOf({ inputs, outputs, biases }: Affine, offset = 0, name = 'weights'): readonly Layer[] {
   return [
-    { name, offset, rows: inputs, columns: outputs },
+    { name, offset, rows: inputs, columns: outputs, isTransposed: true },
     ...(biases ? [{ name: `${name} biases`, offset: offset + inputs * outputs, rows: outputs, columns: 1 }] : []),
   ];
 }

@@ -15,3 +15,6 @@ export function lengthOf(x: Float64Array, layer: Layer): number {
 export function trustRatio(layer: number, step: number): number {
   return layer > 0 && step > 0 ? layer / step : 1;
 }
+
+/** The layer of a network to which a block of weights belongs: `3` for the block `3.weights`. */
+export const layerOf = ({ name }: Layer): string => name.split('.')[0];

@@ -17,6 +17,13 @@ export const ACCURACY_METRICS = [
   },
 ] as const satisfies readonly ProblemMetric[];
 
+/** For networks, with classes or real labels. */
+export const NETWORK_METRICS = [
+  { name: 'loss', unit: '', fold: 'last', doc: 'Mean loss over the training samples.' },
+  ...ACCURACY_METRICS,
+  { name: 'testLoss', unit: '', fold: 'last', doc: 'Mean loss over the test samples. No value if there are none.' },
+] as const satisfies readonly ProblemMetric[];
+
 /** For densities with known samples. */
 export const LOG_DENSITY_METRICS = [
   {

@@ -3,14 +3,17 @@ import { type DatasetDescriptor, defineDataset, type SplitDataset } from '../../
 import type { BoundKind } from '../../api/descriptor.ts';
 import type { Finding } from '../../api/issue.ts';
 import type { Dataset } from '../../api/oracles.ts';
+import { createStream } from '../../kit/random-stream.ts';
 import { shapeOf } from '../../kit/training/data-params.ts';
 
 export const prepared = defineDataset({
   name: 'prepared',
   since: '0.3.0',
-  summary: 'Some classes or samples of another data set, with smaller images or scaled features.',
+  summary: 'Some classes or samples of another data set, with smaller images, scaled features or random labels.',
   doc: `In this order: samples of the \`classes\` are chosen, and the first \`samples\` of them; images shrink; features are scaled. The chosen classes get
 the numbers from 0 on. Test samples are prepared in the same way; all of the chosen classes remain.
+
+**Random labels** With \`pretrained\`, a network that has learnt them is a bad start for the true labels: see \`examples/papers/noise.syncline\`.
 
 **Validated** by hand on small images.`,
   cites: [],
@@ -46,8 +49,22 @@ the numbers from 0 on. Test samples are prepared in the same way; all of the cho
         equalLength: 'Each sample is divided by the root of its mean square, so that all have the same length.',
       },
     },
+    labels: {
+      kind: 'choice',
+      doc: 'The labels of the training samples.',
+      default: 'given',
+      choices: {
+        given: 'Labels stay as they are.',
+        random:
+          'Labels are shuffled, always in the same way, so that a network can only learn them by heart. Test samples keep theirs.',
+      },
+    },
   },
-  examples: ['prepared(digits, classes: [0, 1])', 'prepared(digits, samples: 100, scale: equalLength)'],
+  examples: [
+    'prepared(digits, classes: [0, 1])',
+    'prepared(digits, samples: 100, scale: equalLength)',
+    'prepared(iris, labels: random)',
+  ],
   check: ({ data, classes, shrink }): readonly Finding[] => {
     const { nClasses, nFeatures } = shapeOf(data);
     const unknown = classes.find((label, i) => label >= (nClasses ?? 0) || classes.indexOf(label) !== i);
@@ -74,18 +91,22 @@ interface Choice {
   readonly samples: number;
   readonly shrink: number;
   readonly scale: 'none' | 'signed' | 'equalLength';
+  readonly labels: 'given' | 'random';
 }
 
-/** The last result of each data set, because the editor asks for it after each key press. */
-const known = new WeakMap<Dataset, { readonly choice: string; readonly split: SplitDataset }>();
+/** The last results of each data set, newest first, because the editor asks for them after each key press. */
+const known = new WeakMap<Dataset, readonly { readonly choice: string; readonly split: SplitDataset }[]>();
+const MOST_KEPT = 3;
 
 function preparedOf({ data, ...choice }: Choice & { readonly data: BoundKind<DatasetDescriptor> }): SplitDataset {
   const { train, test } = data.descriptor.build(data.values);
   const key = JSON.stringify(choice);
-  const last = known.get(train);
-  if (last?.choice === key) return last.split;
+  const recent = known.get(train) ?? [];
+  const found = recent.find((one) => one.choice === key);
+  if (found) return found.split;
   const split = { train: prepare(train, choice), test: prepare(test, { ...choice, samples: 0 }) };
-  known.set(train, { choice: key, split });
+  if (choice.labels === 'random') shuffle(split.train.labels);
+  known.set(train, [{ choice: key, split }, ...recent].slice(0, MOST_KEPT));
   return split;
 }
 
@@ -108,6 +129,14 @@ function prepare(from: Dataset, { classes, samples, shrink, scale }: Choice): Da
     }
   }
   return { ...from, nSamples: rows.length, nFeatures, nClasses: classes.length || from.nClasses, features, labels };
+}
+
+function shuffle(labels: Float64Array): void {
+  const random = createStream(0, 0, 'labels');
+  for (let i = labels.length - 1; i > 0; i--) {
+    const other = random.integer(i + 1);
+    [labels[i], labels[other]] = [labels[other], labels[i]];
+  }
 }
 
 function shrinkImage(image: Float64Array, block: number, out: Float64Array): void {

@@ -14,7 +14,7 @@ export const embedding = defineLayer({
 
 **Parameters** \`(vocabulary + positions) width\`; it takes no time on an accelerator.
 
-**Validated** gradients against finite differences.`,
+**Validated** losses of a training against PyTorch within 1e-9; gradients against finite differences.`,
   cites: [],
   params: {
     vocabulary: { kind: 'count', min: 1, doc: 'Number of different tokens.', suggestions: ['95', '50257'] },

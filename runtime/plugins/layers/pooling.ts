@@ -11,7 +11,7 @@ the whole image. The image comes from a layer before, such as \`convolution\`.
 
 It has no weights, and takes no time on an accelerator.
 
-**Validated** gradients against finite differences.`,
+**Validated** losses of a training against PyTorch within 1e-9; gradients against finite differences.`,
   cites: [],
   params: {
     size: {

@@ -25,7 +25,7 @@ Steps are relative to the size of the weights, so the same \`lr\` fits layers of
 
 **The same as** \`Adafactor\` of PyTorch, whose parameters \`d\`, \`beta2_decay\` and \`eps\` are \`threshold\`, minus \`decay\` and \`smallest\`.
 
-**Validated** the steps of a matrix and of a vector by hand; a gradient of rank 1 gets steps of the same size in each coordinate.`,
+**Validated** equal to \`Adafactor\` of PyTorch within 1e-9 on a network; the steps of a matrix and of a vector by hand; a gradient of rank 1 gets steps of the same size in each coordinate.`,
   cites: [
     {
       authors: 'N. Shazeer, M. Stern',

@@ -3,7 +3,7 @@ import { defineOptimizer } from '../../api/method.ts';
 import type { Layer } from '../../api/problem.ts';
 import { checkMomentum, LR_PARAM, scheduled } from '../../kit/step-params.ts';
 import { gradientMethod } from '../../kit/training/gradient-method.ts';
-import { sizeOf } from '../../kit/training/layer-norms.ts';
+import { layerOf, sizeOf } from '../../kit/training/layer-norms.ts';
 import { createOrthogonalizer } from '../../kit/training/orthogonalize.ts';
 import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
 import { biasOf, createMoments, type Moments, normalized } from './adam/moments.ts';
@@ -11,21 +11,30 @@ import { biasOf, createMoments, type Moments, normalized } from './adam/moments.
 /** Of the Adam for vectors, as in the published runs. */
 const VECTORS = { beta1: 0.9, beta2: 0.95, epsilon: 1e-10 };
 
+/** Size of a gathered number, relative to one of a gradient. */
+const HALF_PRECISION = 0.5;
+
 export const muon = defineOptimizer({
   name: 'muon',
   since: '0.3.0',
   summary: 'Momentum whose step is orthogonalized for each matrix, so that it changes all directions equally.',
-  doc: `For each matrix of weights with n rows and m columns: \`b = momentum b + (1 - momentum) g\`, \`u = (1 - momentum) g + momentum b\`, and
+  doc: `For each matrix of weights with n outputs and m inputs: \`b = momentum b + (1 - momentum) g\`, \`u = (1 - momentum) g + momentum b\`, and
 \`x = (1 - lr weightDecay) x - lr s O(u)\`. \`O(u)\` is close to the nearest matrix with orthonormal rows or columns, by \`iterations\` steps
 of Newton and Schulz, and s is a factor for its size (\`scale\`).
 
 **Vectors** such as biases get the steps of Adam with the step size \`vectorLr\`, \`beta1 = 0.9\` and \`beta2 = 0.95\`. A problem without matrices
-is a single vector.
+is a single vector. With \`matrices: hidden\`, the first and last layers of a network get these steps too, as recommended for the embedding and
+the output of a language model.
 
-**Cost** \`4 n m min(n, m)\` multiplications per iteration and matrix. Every worker has the whole gradient after the all-reduce and computes
-the same step, so nothing else is sent.
+**Cost** \`4 n m min(n, m)\` multiplications per iteration and matrix. If every worker has the whole momentum, all compute the same step after the
+all-reduce, and nothing else is sent.
 
-**Validated** equal to \`Muon\` of PyTorch within 1e-9, if that computes with 64 instead of 16 bits. On vectors, it is \`adam\`.`,
+**Gathering** With \`state: divided\`, each worker keeps a part of the momentum, as with ZeRO-1, and the all-reduce stands for the reduce-scatter of the
+gradients and the all-gather of the weights. Adam needs nothing else then, but \`O\` needs whole matrices: each step has a further all-gather of
+the matrices with 16 bits per number, which cannot overlap with computing. On a ring this sends up to 25 % more, the bound of Liu and others. The
+steps are the same. For workers with a stated \`gradient\`, matrices have the same share of it as in the problem.
+
+**Validated** equal to \`Muon\` of PyTorch within 1e-9, if that computes with 64 instead of 16 bits. Gathering adds 25 % to the bytes on a ring. On vectors, it is \`adam\`.`,
   cites: [
     {
       authors: 'K. Jordan, Y. Jin, V. Boza, J. You, F. Cesista, L. Newhouse, J. Bernstein',
@@ -85,35 +94,68 @@ the same step, so nothing else is sent.
       default: 5,
       suggestions: ['5'],
     },
+    matrices: {
+      kind: 'choice',
+      doc: 'Which matrices are orthogonalized; the others get the steps of vectors.',
+      default: 'all',
+      choices: {
+        all: 'Those of all layers.',
+        hidden: 'All except those of the first and the last layer with weights.',
+      },
+    },
+    state: {
+      kind: 'choice',
+      doc: 'Where workers keep the momentum, which decides what they send.',
+      default: 'copied',
+      choices: {
+        copied: 'Every worker has all of it.',
+        divided: 'Every worker has a part, so that the matrices are gathered in each step.',
+      },
+    },
   },
-  examples: ['muon(lr: 0.02)', 'muon(lr: 0.01, weightDecay: 0.1, scale: adam)'],
+  examples: [
+    'muon(lr: 0.02)',
+    'muon(lr: 0.01, weightDecay: 0.1, scale: adam)',
+    'muon(lr: 0.02, vectorLr: 0.003, matrices: hidden, state: divided)',
+  ],
   metrics: [],
   check: ({ momentum }) => checkMomentum(momentum),
-  facts: ({ iterations }) => ({
+  facts: ({ iterations, matrices, state }) => ({
     effectiveStep: null,
     accepts: ['minimum'],
     stepWork: ({ dimension, layers = [] }, nWorkers, gradientWork) =>
       nWorkers * (gradientWork + dimension) +
-      layers.reduce((sum, { rows, columns }) => sum + 4 * iterations * rows * columns * Math.min(rows, columns), 0),
+      matricesOf(layers, matrices).reduce(
+        (sum, { rows, columns }) => sum + 4 * iterations * rows * columns * Math.min(rows, columns),
+        0,
+      ),
+    ...(state === 'divided' && {
+      gatheredShare: ({ dimension, layers = [] }) =>
+        (HALF_PRECISION * matricesOf(layers, matrices).reduce((sum, layer) => sum + sizeOf(layer), 0)) / dimension,
+    }),
   }),
   bounds: () => ({}),
   requires: () => [],
-  build: ({ lr, momentum, weightDecay, schedule, nesterov, scale, vectorLr, iterations }) => {
+  build: ({ lr, momentum, weightDecay, schedule, nesterov, scale, vectorLr, iterations, matrices: which }) => {
     const rateAt = scheduled(lr, schedule);
     const vectorRateAt = scheduled(vectorLr || lr, schedule);
-    const factorOf = ({ rows, columns }: Layer): number =>
-      scale === 'shape' ? Math.sqrt(Math.max(1, rows / columns)) : 0.2 * Math.sqrt(Math.max(rows, columns));
+    const factorOf = ({ rows, columns, isTransposed }: Layer): number =>
+      scale === 'shape'
+        ? Math.sqrt(Math.max(1, isTransposed ? columns / rows : rows / columns))
+        : 0.2 * Math.sqrt(Math.max(rows, columns));
     let matrices: readonly { readonly layer: Layer; readonly factor: number; orthogonalize(x: Float64Array): void }[] =
       [];
     let vectors: readonly Layer[] = [];
     let direction = new Float64Array(0);
     return gradientMethod({
       init(dimension, layers) {
-        const isMatrix = ({ rows, columns }: Layer): boolean => rows > 1 && columns > 1;
-        matrices = layers
-          .filter(isMatrix)
-          .map((layer) => ({ layer, factor: factorOf(layer), orthogonalize: createOrthogonalizer(layer, iterations) }));
-        vectors = layers.filter((layer) => !isMatrix(layer));
+        const chosen = matricesOf(layers, which);
+        matrices = chosen.map((layer) => ({
+          layer,
+          factor: factorOf(layer),
+          orthogonalize: createOrthogonalizer(layer, iterations),
+        }));
+        vectors = layers.filter((layer) => !chosen.includes(layer));
         direction = new Float64Array(dimension);
         return createMoments(dimension);
       },
@@ -144,3 +186,9 @@ the same step, so nothing else is sent.
     });
   },
 });
+
+function matricesOf(blocks: readonly Layer[], which: 'all' | 'hidden'): readonly Layer[] {
+  const all = blocks.filter(({ rows, columns }) => rows > 1 && columns > 1);
+  if (which === 'all') return all;
+  return all.filter((block) => layerOf(block) !== layerOf(blocks[0]) && layerOf(block) !== layerOf(blocks.at(-1)!));
+}

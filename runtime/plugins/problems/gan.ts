@@ -5,7 +5,7 @@ import { defineProblem } from '../../api/problem.ts';
 import type { TrainedLayer } from '../../api/trained-layer.ts';
 import type { LayerDescriptor } from '../../api/workload.ts';
 import { chainOf } from '../../kit/network/chain.ts';
-import { FormError, sizeOfForm } from '../../kit/network/form.ts';
+import { checkChain } from '../../kit/network/check-chain.ts';
 import { type Layers, productsOf } from '../../kit/network/works.ts';
 import { createSampler, DATA_PARAM, MIXTURE_PARAMS, SAMPLING_PARAMS, shapeOf } from '../../kit/training/data-params.ts';
 import { activation } from '../layers/activation.ts';
@@ -155,15 +155,4 @@ function discriminatorOf(layers: Layers, nInputs: number): Layers {
   const densely = (inputs: number, outputs: number) =>
     one(dense, { inputs, outputs, positions: 1, biases: true, parametrization: 'standard' });
   return [densely(nInputs, USUAL), one(activation, { how: 'relu' }), densely(USUAL, 1)];
-}
-
-function checkChain(param: string, layers: Layers, nInputs: number, expected: number): readonly Finding[] {
-  try {
-    const found = sizeOfForm(networkOf(layers, nInputs).output);
-    if (found === expected) return [];
-    return [{ code: 'problem/layers', message: `expected ${expected} outputs, found ${found}`, param }];
-  } catch (error) {
-    if (!(error instanceof FormError)) throw error;
-    return [{ code: 'problem/layers', message: error.message, param }];
-  }
 }

@@ -16,7 +16,9 @@ import {
   shapeOf,
   workOnSamples,
 } from '../../kit/training/data-params.ts';
-import { ACCURACY_METRICS } from '../../kit/training/shared-metrics.ts';
+import { layerOf } from '../../kit/training/layer-norms.ts';
+import { NETWORK_METRICS } from '../../kit/training/shared-metrics.ts';
+import { createCommonSampler } from './network/common-sampler.ts';
 import { createNetworkPasses, type GradientOrder } from './network/passes.ts';
 
 export const network = defineProblem({
@@ -27,7 +29,8 @@ export const network = defineProblem({
 last one gives a score per class, and the loss is the cross-entropy; for real labels it gives one number, and the loss is \`1/2 (f - y)^2\`. If
 the data have a label for each position, such as the next character of a text, the last layer gives scores at each position.
 
-**Start** weights are uniform up to \`1 / sqrt(inputs)\`, as in PyTorch. The pages of the layers name exceptions.
+**Start** weights are uniform up to \`1 / sqrt(inputs)\`, as in PyTorch. The pages of the layers name exceptions. \`pretrained\` starts from the
+weights of an earlier training.
 
 **Time** With \`workers(8, accelerator: throughput(312 TFLOP/s, samples: 32))\`, the layers give the compute time of a step and the sizes of its
 messages, also to \`overlap\`.
@@ -38,10 +41,13 @@ messages, also to \`overlap\`.
 
 **Cores** In a long run with several workers, threads on free cores compute some of the gradients. The results are the same for any number.
 
+**One batch** With \`draws: together\`, 4 synchronous workers with \`batch: 4\` get the samples of one worker with \`batch: 16\`, and the same losses up to
+rounding. Random layers such as \`dropout\` then make the same choices in all workers, and the runs are no longer equal.
+
 **Optimizers** such as \`muon\` and \`lars\` treat each matrix of weights separately.
 
 **Validated** gradients of every layer against finite differences; in double precision, a network of dense layers equals
-\`deepNetwork\`.`,
+\`deepNetwork\`, and the losses of convolutional networks and transformers equal those of PyTorch within 1e-9 after 20 steps.`,
   cites: [],
   params: {
     layers: {
@@ -79,17 +85,26 @@ messages, also to \`overlap\`.
         squares: 'Half the squared distance of the scores from 1 for the class and 0 for the others.',
       },
     },
+    draws: {
+      kind: 'choice',
+      doc: 'How several workers draw their batches from shared samples.',
+      default: 'separate',
+      choices: {
+        separate: 'Each worker draws with its own random numbers.',
+        together: 'One batch is drawn for all workers, and each takes `batch` samples of it.',
+      },
+    },
   },
   examples: [
     'network([dense(49, 16, biases: true), activation, dense(16, 10, biases: true)], data: digits, batch: 32)',
     'network([convolution(3, channels: 1, filters: 4, input: 7), activation, dense(100, 10)], data: digits, batch: 16)',
   ],
-  metrics: [
-    { name: 'loss', unit: '', fold: 'last', doc: 'Mean loss over the training samples.' },
-    ...ACCURACY_METRICS,
-    { name: 'testLoss', unit: '', fold: 'last', doc: 'Mean loss over the test samples. No value if there are none.' },
-  ],
-  check: ({ layers, data }): readonly Finding[] => {
+  metrics: NETWORK_METRICS,
+  check: ({ layers, data, batch, split, draws }): readonly Finding[] => {
+    if (draws === 'together' && (batch === 0 || split !== 'shared')) {
+      const message = '`draws: together` needs a `batch` from shared samples';
+      return [{ code: 'problem/data', message, hint: 'give a `batch`, and leave out `split`', param: 'draws' }];
+    }
     const { nFeatures, nClasses, nLabels = 1 } = shapeOf(data);
     try {
       const { output } = chainOf(layers as Layers, { positions: 1, channels: nFeatures });
@@ -109,7 +124,7 @@ messages, also to \`overlap\`.
       return [{ code: 'problem/layers', message: error.message, param: 'layers' }];
     }
   },
-  facts: ({ layers, data, batch, split }) => {
+  facts: ({ layers, data, batch, split, draws }) => {
     const { nSamples, nFeatures, nClasses } = shapeOf(data);
     const { parameters, blocks, isRandom } = chainOf(layers as Layers, { positions: 1, channels: nFeatures });
     const perGradient = samplesPerGradient({ batch, split }, nSamples);
@@ -118,6 +133,7 @@ messages, also to \`overlap\`.
       dimension: parameters,
       ...work,
       sharedGradient: work.sharedGradient && !isRandom,
+      ...(draws === 'together' && { drawsTogether: true }),
       role: 'minimum',
       layers: blocks,
       nClasses,
@@ -126,7 +142,7 @@ messages, also to \`overlap\`.
       offers: ['labels', 'data', ...(behindFirst(blocks) === undefined ? [] : (['feedback'] as const))],
     };
   },
-  build: ({ layers, data, batch, split, concentration, precision, measured, loss: lossOfClasses }, setting) => {
+  build: ({ layers, data, batch, split, concentration, precision, measured, loss: lossOfClasses, draws }, setting) => {
     const { train, test } = data.descriptor.build(data.values);
     const { nFeatures, nClasses } = train;
     const chain: TrainedLayer = chainOf(layers as Layers, { positions: 1, channels: nFeatures });
@@ -136,7 +152,10 @@ messages, also to \`overlap\`.
       precision === 'single' ? Float32Array : Float64Array,
       lossOfClasses,
     );
-    const sampler = createSampler(train, { batch, split, concentration }, setting);
+    const sampler =
+      draws === 'together'
+        ? createCommonSampler(train.nSamples, batch, setting.nWorkers)
+        : createSampler(train, { batch, split, concentration }, setting);
     const shown: Dataset = measured > 0 ? { ...train, nSamples: Math.min(measured, train.nSamples) } : train;
     const order = (random: RandomStream, worker: number, relabel?: Relabel): GradientOrder => ({
       draw: (k) => sampler.draw(worker, random, k),
@@ -170,6 +189,5 @@ messages, also to \`overlap\`.
 
 /** Index of the first weight behind the first layer with weights; `undefined` if there is none. */
 function behindFirst(blocks: readonly Layer[]): number | undefined {
-  const layerOf = ({ name }: Layer): string => name.split('.')[0];
   return blocks.find((block) => layerOf(block) !== layerOf(blocks[0]))?.offset;
 }

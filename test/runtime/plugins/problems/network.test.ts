@@ -104,6 +104,23 @@ describe('network', () => {
     assert(lossOf() < 1, `${lossOf()}`);
   });
 
+  it('trains with 4 workers of 4 samples as with one of 16', async () => {
+    const layers = 'convolution(3, 1, 4, input: 7), normalization(4, groups: 2), activation, dense(100, 10)';
+    const lossesOf = async (samples: string) => {
+      const train = `train network([${layers}], ${samples}, precision: double) with adam(0.01) across workers(n) for 50 steps`;
+      return (await runText(train, 'vary n = [1, 4]')).map(({ loss }) => loss!);
+    };
+    for (const samples of [
+      'data: digits, batch: 16 / n, draws: together',
+      'data: prepared(digits, samples: 16), split: dealt',
+    ]) {
+      const [one, four] = await lossesOf(samples);
+      assert(Math.abs(four / one - 1) < 1e-12, `${samples}: ${one}, ${four}`);
+    }
+    const [one, four] = await lossesOf('data: digits, batch: 16 / n');
+    assert(Math.abs(four / one - 1) > 1e-4);
+  });
+
   it('names the layer that does not fit', async () => {
     const messageOf = async (text: string) => {
       const { issues } = await analyze(`experiment e {\n  train ${text} with sgd(0.1) for 9 steps\n}\n`);

@@ -1,0 +1,107 @@
+/** A problem that starts from the weights of an earlier training. */
+import type { BoundKind } from '../../api/descriptor.ts';
+import type { Finding } from '../../api/issue.ts';
+import type { OptimizerDescriptor } from '../../api/method.ts';
+import { defineProblem, type ProblemDescriptor, type ProblemFacts } from '../../api/problem.ts';
+import { writeMeasured } from '../../kit/training/measured-figures.ts';
+import { NETWORK_METRICS } from '../../kit/training/shared-metrics.ts';
+import { trainedWeights } from './pretrained/trained-weights.ts';
+
+/** One more than the largest seed of an earlier training. */
+const SEEDS = 2 ** 31;
+
+export const pretrained = defineProblem({
+  name: 'pretrained',
+  since: '0.3.0',
+  summary: 'A problem that starts from the weights of an earlier training, on the same or other data.',
+  doc: `Before the first step, one worker trains \`before\` with \`rule\` for \`steps\` steps. The result is the start of \`problem\`, the same for all
+workers. Steps and simulated time of the run begin at 0 afterwards. \`before\` can be \`pretrained\` itself, for a training in several stages.
+
+**Seeds** The earlier training has random numbers of its own, which follow from the seed of the run. Runs with the same seed and the same earlier
+training have the same start; each thread computes it once.
+
+**Metrics** are those of \`problem\` with the same names; the others have no value. If the earlier training diverges, the run has diverged too.
+
+**Validated** without randomness, 5 earlier and 7 later steps of \`sgd\` equal 12 steps, to the last bit.`,
+  cites: [],
+  params: {
+    problem: {
+      kind: 'kind',
+      of: 'problem',
+      doc: 'The problem of the run, whose loss is minimized.',
+      suggestions: ['softmaxRegression(digits)'],
+    },
+    rule: {
+      kind: 'kind',
+      of: 'optimizer',
+      doc: 'The optimizer of the earlier training.',
+      suggestions: ['adam(lr: 0.003)'],
+    },
+    steps: { kind: 'count', min: 1, doc: 'Steps of the earlier training.', suggestions: ['100', '1000'] },
+    before: {
+      kind: 'kind',
+      of: 'problem',
+      optional: true,
+      doc: 'The problem of the earlier training, with as many weights; `problem` if absent.',
+      suggestions: ['softmaxRegression(prepared(digits, labels: random))'],
+    },
+  },
+  examples: [
+    'pretrained(softmaxRegression(iris), sgd(lr: 0.1), steps: 20)',
+    'pretrained(softmaxRegression(iris), adam(lr: 0.1), steps: 20, before: softmaxRegression(prepared(iris, labels: random)))',
+  ],
+  calledElsewhere: ['finetune', 'finetuning', 'warmstart'],
+  metrics: NETWORK_METRICS.map((metric) =>
+    metric.name === 'loss' ? metric : { ...metric, doc: `${metric.doc} No value if the problem lacks this metric.` },
+  ),
+  check: ({ problem, rule, before = problem }) => {
+    const wrong = [...checkProblem(problem, 'problem'), ...(before === problem ? [] : checkProblem(before, 'before'))];
+    if (wrong.length > 0) return wrong;
+    const [now, earlier] = [factsOf(problem), factsOf(before)];
+    if (now.dimension === earlier.dimension) return checkRule(rule, earlier);
+    const message = `expected ${now.dimension} weights in the earlier training, found ${earlier.dimension}`;
+    return [{ code: 'problem/layers', message, hint: 'give both problems the same layers', param: 'before' }];
+  },
+  facts: ({ problem }) => factsOf(problem),
+  build: ({ problem, rule, steps, before = problem }, setting) => {
+    const own = problem.descriptor.build(problem.values, setting);
+    const seed = setting.random.integer(SEEDS);
+    const { metrics } = problem.descriptor;
+    const places = NETWORK_METRICS.map(({ name }) => metrics.findIndex((metric) => metric.name === name));
+    const values = new Float64Array(metrics.length);
+    const { measureLargest: _, ...parts } = own;
+    return {
+      ...parts,
+      start(x, random, worker) {
+        // Problems may keep their start for metrics.
+        own.start(x, random, worker);
+        x.set(trainedWeights({ problem: before, rule, steps, seed }));
+      },
+      measure(x, at) {
+        writeMeasured(own.measure(x, at, values), metrics, values);
+        return Object.fromEntries(NETWORK_METRICS.map(({ name }, i) => [name, values[places[i]] ?? Number.NaN]));
+      },
+    };
+  },
+});
+
+const factsOf = ({ descriptor, values }: BoundKind<ProblemDescriptor>): ProblemFacts => descriptor.facts(values);
+
+function checkProblem(problem: BoundKind<ProblemDescriptor>, param: string): readonly Finding[] {
+  const hasLoss = problem.descriptor.metrics.some(({ name }) => name === 'loss');
+  if (hasLoss && factsOf(problem).role === 'minimum') return [];
+  const message = `\`${param}\` must be a problem whose loss is minimized, found \`${problem.label}\``;
+  return [{ code: 'problem/data', message, hint: 'use one such as `network([...])`', param }];
+}
+
+function checkRule({ descriptor, values, label }: BoundKind<OptimizerDescriptor>, facts: ProblemFacts): Finding[] {
+  const { accepts = ['minimum'], needs = [], talks = 'server' } = descriptor.facts(values);
+  const fits = accepts.includes('minimum') && needs.every((oracle) => facts.offers?.includes(oracle));
+  if (fits && (talks === 'server' || talks === 'none')) {
+    return descriptor
+      .requires(facts, values, { nWorkers: 1, shape: null, graph: null })
+      .map(({ addArgument: _, ...finding }) => ({ ...finding, param: 'rule' }));
+  }
+  const message = `\`rule\` must be an optimizer with which one worker can train the earlier problem, found \`${label}\``;
+  return [{ code: 'optimizer/problem-mismatch', message, hint: 'use one such as `adam(lr: 0.003)`', param: 'rule' }];
+}
