@@ -10,6 +10,7 @@ for (const file of [
   'large.ts',
   'quick-runs.ts',
   'run.ts',
+  'networks.ts',
   'bound.ts',
 ]) {
   const script = fileURLToPath(new URL(file, import.meta.url));

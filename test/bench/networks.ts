@@ -1,0 +1,62 @@
+/**
+ * Speed of the gradients of dense networks on one core, beside NumPy and PyTorch: `node --import tsx test/bench/networks.ts`. `PYTHON` names
+ * a Python that has these libraries. Exits with 1 if a goal is missed. The measurement is bundled, for the reason that `run.ts` gives.
+ */
+import { spawnSync } from 'node:child_process';
+import { buildSync } from 'esbuild';
+
+const BUNDLE = 'out/network-speed.cjs';
+
+/** Gflop/s */
+const GOALS = { double: 10, single: 25 };
+
+const NETWORKS = [
+  { widths: [784, 128, 64, 10], batch: 32 },
+  { widths: [784, 1000, 640, 10], batch: 128 },
+];
+
+const LIBRARIES = { numpy: 'NumPy', torch: 'PyTorch' };
+
+const python = process.env.PYTHON ?? 'python3';
+const env = { ...process.env, OMP_NUM_THREADS: '1', OPENBLAS_NUM_THREADS: '1', MKL_NUM_THREADS: '1' };
+
+buildSync({
+  entryPoints: ['test/bench/network-speed.ts'],
+  outfile: BUNDLE,
+  bundle: true,
+  platform: 'node',
+  packages: 'external',
+  logLevel: 'error',
+});
+const settings = NETWORKS.flatMap((network) =>
+  Object.entries(GOALS).map(([precision, goal]) => ({ ...network, precision, goal })),
+);
+const ours = secondsOf(process.execPath, BUNDLE);
+if (!ours) throw new Error(`expected ${BUNDLE} to end well`);
+const others = Object.keys(LIBRARIES).map((library) => secondsOf(python, 'test/bench/networks.py', library));
+
+console.log(row(['gradients, Gflop/s of processor time', 'Syncline', 'goal', '', ...Object.values(LIBRARIES)]));
+for (const [i, { widths, batch, precision, goal }] of settings.entries()) {
+  const weights = widths.slice(1).map((width, layer) => widths[layer] * width);
+  // Three products per layer, except that the first propagates nothing back.
+  const work = (2 * batch * (3 * weights.reduce((sum, n) => sum + n) - weights[0])) / 1e9;
+  const isMet = work / ours[i] >= goal;
+  if (!isMet) process.exitCode = 1;
+  const [own, ...beside] = [ours, ...others].map((seconds) => (seconds ? (work / seconds[i]).toFixed(1) : 'skipped'));
+  console.log(
+    row([`${widths.join('-')}, batch ${batch}, ${precision}`, own, `${goal}`, isMet ? 'met' : 'MISSED', ...beside]),
+  );
+}
+for (const [i, name] of Object.values(LIBRARIES).entries()) {
+  if (!others[i]) console.log(`${name} is skipped, because ${python} cannot run it; set PYTHON to a Python that can`);
+}
+
+/** s of processor time for a gradient, for each setting; `undefined` if the program fails. */
+function secondsOf(program: string, ...words: readonly string[]): readonly number[] | undefined {
+  const { status, stdout } = spawnSync(program, [...words, JSON.stringify(settings)], { encoding: 'utf8', env });
+  return status === 0 ? JSON.parse(stdout) : undefined;
+}
+
+function row([name, ...cells]: readonly string[]): string {
+  return name.padEnd(42) + cells.map((cell) => cell.padStart(10)).join('');
+}
