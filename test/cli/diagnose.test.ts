@@ -29,7 +29,7 @@ describe('syncline diagnose', () => {
     const files = Object.fromEntries([log, ...forms].map((text, i) => [`${i}/log.txt`, text]));
     return inFolder(files, async ({ call }) => {
       const runsOf = async (file: string) =>
-        JSON.parse((await call(['diagnose', file, '--format', 'json'])).stdout).runs;
+        JSON.parse((await call(['diagnose', file, '--format', 'json'])).stdout.replaceAll(file, 'log')).runs;
       const [clean, ...others] = Object.keys(files);
       for (const other of others) assert.deepEqual(await runsOf(other), await runsOf(clean), other);
     });
