@@ -8,6 +8,7 @@ import { completeKind } from '../../runtime/bodies/complete-kind.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { createCheckThread } from '../../server/check-thread.ts';
 import { bundle } from '../bundles.ts';
+import { type MemoryEditor, startMemoryEditor, startProcessEditor } from './memory-editor.ts';
 
 const kind = (category: Category, name: string, args: KindValue['args'] = {}) =>
   completeKind({ category, kind: name, label: name, args }, builtinCatalog);
@@ -37,6 +38,25 @@ describe('the thread for checks', () => {
       stop();
     }
     assert.match(JSON.stringify(here(orders[1])), /"nChunks":/);
+  });
+
+  it('computes the hints that a server without a thread has', async function () {
+    this.timeout(120_000);
+    const labelsOf = async (editor: MemoryEditor): Promise<string[]> => {
+      await editor.open(`experiment e {
+  allreduce n * 1 MiB on mesh(8, 8, bandwidth: 1 GB/s, latency: 1 us) using direct
+  vary n = 1 .. 50
+  fidelity packet
+}`);
+      const range = { start: { line: 0, character: 0 }, end: { line: 5, character: 0 } };
+      const hints = await editor.request<{ label: string }[]>('textDocument/inlayHint', { range });
+      editor.close();
+      // The time depends on the number of cores.
+      return hints.map(({ label }) => label.replace(/~.*/, '~'));
+    };
+    const labels = await labelsOf(await startProcessEditor([], {}));
+    assert.deepEqual(labels, await labelsOf(await startMemoryEditor()));
+    assert.match(labels.join('\n'), /^50 points, ~\n(.*\n)*time ≥ /);
   });
 
   it('tells of errors, and goes on after them', async () => {
