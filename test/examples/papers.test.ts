@@ -13,8 +13,10 @@ import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 const FOLDER = 'examples/papers';
 
 const override = createOverride(builtinCatalog);
-const analyze = createAnalyzer(builtinCatalog, undefined, async (address) =>
-  readFileSync(`test/fixtures/mnist/${address.includes('labels') ? 'labels' : 'images'}.idx.gz`),
+const analyze = createAnalyzer(
+  builtinCatalog,
+  async () => readFileSync('test/fixtures/training/sentences.txt', 'utf8').repeat(10),
+  async (address) => readFileSync(`test/fixtures/mnist/${address.includes('labels') ? 'labels' : 'images'}.idx.gz`),
 );
 
 const checked = (file: string, values: Readonly<Record<string, string | number>> = {}): Promise<Analysis> => {
