@@ -5,14 +5,26 @@ import type { ResultsView } from '../messages.ts';
 import { claimMessage } from './claim-message.ts';
 import { claimsOf } from './test-items.ts';
 
-export function reportTests(testRun: vscode.TestRun, item: vscode.TestItem, view: ResultsView, ms?: number): void {
+export interface ReportOptions {
+  /** The time of the run. */
+  readonly ms?: number;
+  /** Leaves out the messages of claims, which the editor may open over the text. */
+  readonly isEditing?: boolean;
+}
+
+export function reportTests(
+  testRun: vscode.TestRun,
+  item: vscode.TestItem,
+  view: ResultsView,
+  { ms, isEditing }: ReportOptions,
+): void {
   const claims = view.report?.expectations ?? [];
   const failures = view.report?.failures ?? [];
   const judged = claimsOf(item).map((one) => [one, claims.find(({ text }) => text === one.label)] as const);
   for (const [one, claim] of judged) {
     if (!claim || claim.passed === null) testRun.skipped(one);
     else if (claim.passed) testRun.passed(one, ms);
-    else testRun.failed(one, messageOf(one, claim, view), ms);
+    else testRun.failed(one, isEditing ? [] : messageOf(one, claim, view), ms);
   }
   testRun.appendOutput(`${outputOf(view)}\r\n`, undefined, item);
   if (view.state === 'cancelled') testRun.skipped(item);

@@ -120,12 +120,12 @@ async function runFile(
       underTest.delete(item.id);
     });
     if (view.run !== undefined) reported.set(view.run, verdictsOf(view));
-    reportTests(testRun, item, view, performance.now() - start);
+    reportTests(testRun, item, view, { ms: performance.now() - start });
   }
 }
 
-/** Reports runs that were started by a code lens or command. */
-function reportOtherRuns({ runs, items: { controller }, underTest, reported }: State): void {
+/** Reports runs that were started by a code lens or command, and their verdicts after an edit of the file. */
+function reportOtherRuns({ runs, items, underTest, reported }: State): void {
   for (const { uri, experiment, view } of runs.results()) {
     const latest = view();
     const { run: id, state } = latest;
@@ -135,16 +135,19 @@ function reportOtherRuns({ runs, items: { controller }, underTest, reported }: S
     const isChanged = reported.has(id);
     reported.set(id, verdicts);
     const key = experimentId(uri, experiment);
-    const item = controller.items.get(String(uri))?.children.get(key);
-    if (!item || underTest.has(key)) continue;
-    // A claim that was edited after the run is judged at its line. Its mark as a test is of the text before.
-    if (isChanged) {
-      controller.invalidateTestResults(item);
-      continue;
-    }
-    const testRun = controller.createTestRun(new vscode.TestRunRequest([item]), experiment);
-    reportTests(testRun, item, latest);
-    testRun.end();
+    const file = items.controller.items.get(String(uri));
+    if (!file || underTest.has(key)) continue;
+    const report = (): void => {
+      const item = file.children.get(key);
+      if (!item || reported.get(id) !== verdicts) return;
+      const isEditing = isChanged || latest.isLive === true;
+      const testRun = items.controller.createTestRun(new vscode.TestRunRequest([item]), experiment, !isEditing);
+      reportTests(testRun, item, latest, { isEditing });
+      testRun.end();
+    };
+    // Claims that were edited after the run have other texts than their tests.
+    if (isChanged) void items.readFile(file).then(report);
+    else report();
   }
 }
 

@@ -13,7 +13,7 @@ export interface Comparison {
 }
 
 export function createComparison(): Comparison {
-  const root = element('section', { class: 'card comparison', hidden: true });
+  const root = element('section', { class: 'card comparison leads', hidden: true });
   let drawn: ResultsView['before'];
   return {
     element: root,

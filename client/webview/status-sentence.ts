@@ -15,8 +15,8 @@ export function statusSentence(view: ResultsView): string {
   if (view.left) parts.push(view.left);
   // The word of the file, which has a hover there.
   if (engines.length > 0) parts.push(`network simulated with fidelity ${engines.join(' and ')}`);
-  for (const note of view.report.notes ?? []) parts.push(note.replaceAll('`', ''));
-  return parts.join(', ');
+  const notes = (view.report.notes ?? []).map((note) => note.replaceAll('`', ''));
+  return [parts.join(', '), ...notes].join('; ');
 }
 
 /** A claim is undecided if the run ended before its last point. */

@@ -47,7 +47,8 @@ function tableOf({ rows }: Diagnosis): string {
       formatQuantity(busBandwidth, 'B/s', 3),
       `${Math.round(100 * reached)} %`,
     ];
-    return `| ${cells.join(' | ')} |`;
+    // A number keeps its unit in a narrow window.
+    return `| ${cells.map((cell) => cell.replace(' ', '\u00a0')).join(' | ')} |`;
   });
   return `${[head, ...lines].join('\n')}\n`;
 }

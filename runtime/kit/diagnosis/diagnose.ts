@@ -105,7 +105,7 @@ export function diagnose({ machine, collective, points, facts, except, sound = [
   const isUnexplained = !isFaster && (ranked.length === 0 || score < ranked[0].score);
   if (error < within || (isUnexplained && error < 2 * within)) {
     const rest = error < within ? '' : '; no common fault explains the rest';
-    const sentence = `As it should be: within ${percent(error)} of what ${systemText(machine)} usually reach${nRanksOf(machine) === 1 ? 'es' : ''}${rest}.`;
+    const sentence = `As it should be: within ${percent(error)} of what ${systemText(machine)} usually reach${nRanksOf(machine) === 1 ? 'es' : ''}, on average over all sizes${rest}.`;
     return { verdict: 'asExpected', sentence, error, rows, suspects: [] };
   }
   const most = isFaster ? within : Math.max(LOOSE, 2 * (ranked[0]?.error ?? 0));

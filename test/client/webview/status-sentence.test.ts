@@ -45,7 +45,7 @@ describe('status sentence', () => {
 
   it('says what the times of the runs leave out', () => {
     const notes = ['compressing gradients takes no time, as `compressionTime` says'];
-    const sentence = '12 of 48 points, compressing gradients takes no time, as compressionTime says';
+    const sentence = '12 of 48 points; compressing gradients takes no time, as compressionTime says';
     assert.equal(statusSentence(view({ report: { ...report, notes } })), sentence);
   });
 
