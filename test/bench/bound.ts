@@ -4,6 +4,7 @@
  */
 import { createExperimentRun } from '../../runtime/jobs/experiment-run.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
+import { plainTopology, randomCabling } from '../conformance/random-networks.ts';
 import { anyExperimentOf } from '../language/experiment-of.ts';
 
 const LEAST_SHARE = 0.97;
@@ -74,22 +75,43 @@ const NETWORKS: readonly (readonly [name: string, topology: string, algorithm?: 
 const row = (cells: readonly string[]): string =>
   cells.map((cell, i) => (i === 0 ? cell.padEnd(24) : cell.padStart(15))).join('');
 
-console.log(row(['treePacking, 1 GiB', 'processor', 'all-gather', 'reduce-scatter', 'all-reduce', '']));
-for (const [name, topology, algorithm = 'treePacking'] of NETWORKS) {
-  if (process.argv.length > 2 && !process.argv.slice(2).includes(name)) continue;
+/** The shares of the bound, and the processor time in s of the slowest collective. */
+async function measure(declared: string, rest: string): Promise<{ shares: number[]; seconds: number }> {
   const shares: number[] = [];
-  const seconds: number[] = [];
+  let seconds = 0;
   for (const word of ['allgather', 'reducescatter', 'allreduce']) {
-    const text = `${DECLARED}\nexperiment e { ${word} 1 GiB on ${topology} using ${algorithm} }`;
-    const run = createExperimentRun(await anyExperimentOf(text), builtinCatalog);
+    const run = createExperimentRun(
+      await anyExperimentOf(`${declared}\nexperiment e { ${word} ${rest} }`),
+      builtinCatalog,
+    );
     const { user } = process.cpuUsage();
     const record = run.recordAt(0);
-    seconds.push((process.cpuUsage().user - user) / 1e6);
+    seconds = Math.max(seconds, (process.cpuUsage().user - user) / 1e6);
     if (record.type === 'failure') throw new Error(record.message);
     shares.push(record.metrics.efficiency!);
   }
-  const isMet = Math.min(...shares) >= LEAST_SHARE && Math.max(...seconds) <= MOST_SECONDS;
+  return { shares, seconds };
+}
+
+const percent = (share: number): string => `${(100 * share).toFixed(1)} %`;
+const isAsked = (name: string): boolean => process.argv.length === 2 || process.argv.slice(2).includes(name);
+
+console.log(row(['treePacking, 1 GiB', 'processor', 'all-gather', 'reduce-scatter', 'all-reduce', '']));
+for (const [name, topology, algorithm = 'treePacking'] of NETWORKS.filter(([name]) => isAsked(name))) {
+  const { shares, seconds } = await measure(DECLARED, `1 GiB on ${topology} using ${algorithm}`);
+  const isMet = Math.min(...shares) >= LEAST_SHARE && seconds <= MOST_SECONDS;
   if (!isMet) process.exitCode = 1;
-  const cells = shares.map((share) => `${(100 * share).toFixed(1)} %`);
-  console.log(row([name, `${Math.max(...seconds).toFixed(2)} s`, ...cells, isMet ? 'met' : 'MISSED']));
+  console.log(row([name, `${seconds.toFixed(2)} s`, ...shares.map(percent), isMet ? 'met' : 'MISSED']));
+}
+
+if (isAsked('random')) {
+  const least: number[] = [];
+  for (let seed = 1000; seed < 1100; seed++) {
+    const { shares } = await measure(plainTopology(randomCabling(seed)), '64 GiB on plain using treePacking');
+    least.push(Math.min(...shares));
+  }
+  const nMet = least.filter((share) => share >= LEAST_SHARE).length;
+  console.log(
+    `${nMet} of ${least.length} random networks reach ${percent(LEAST_SHARE)} at 64 GiB, all ${percent(Math.min(...least))}`,
+  );
 }

@@ -120,12 +120,18 @@ function linesOf({ nRanks, links }: Cabling, rankAt: (rank: number) => string): 
 
 const topology = (name: string, lines: readonly string[]): string => `topology ${name} {\n${lines.join('\n')}\n}`;
 
+const hubsOf = ({ nSwitches }: Cabling): string[] => (nSwitches > 0 ? [`switch hub[${nSwitches}]`] : []);
+const gpu = (rank: number): string => `gpu[${rank}]`;
+
+/** Declares `plain`, with the numbers of the cabling. */
+export const plainTopology = (cabling: Cabling): string =>
+  topology('plain', [`node gpu[${cabling.nRanks}]`, ...hubsOf(cabling), ...linesOf(cabling, gpu)]);
+
 /** Declares the topologies of `SPELLINGS`. `file` is the text of `./net.json`. */
 export function spelled(cabling: Cabling, seed: number): { readonly text: string; readonly file: string } {
   const integer = integersOf(seed, 'spelling');
   const { nRanks, nSwitches } = cabling;
-  const hubs = nSwitches > 0 ? [`switch hub[${nSwitches}]`] : [];
-  const gpu = (rank: number): string => `gpu[${rank}]`;
+  const hubs = hubsOf(cabling);
   const [mixed, ofParts, ofFile] = range(3).map(() => renumbered(cabling, integer));
   // Some ranks and the links between them are a part, which the rest surrounds.
   const part = joinedRanks(ofParts, 1 + integer(nRanks - 1));
@@ -135,7 +141,7 @@ export function spelled(cabling: Cabling, seed: number): { readonly text: string
   const outside = { ...ofParts, links: ofParts.links.filter((link) => !isInside(link)) };
   const inPart = (rank: number): string => gpu(part.indexOf(rank));
   const text = [
-    topology('plain', [`node gpu[${nRanks}]`, ...hubs, ...linesOf(cabling, gpu)]),
+    plainTopology(cabling),
     topology('used', ['use mixed as whole']),
     topology('mixed', [...hubs, `node gpu[${nRanks}]`, ...linesOf(mixed, gpu)]),
     topology('some', [`node gpu[${part.length}]`, ...linesOf(inside, inPart)]),

@@ -27,8 +27,7 @@ in a file are not. Settings that go by the numbers of ranks, such as \`ring(orde
 long as running all of them. On more than ${MOST_RANKS_SEARCHED} ranks, algorithms that search for their schedule, such as \`multitree\`,
 are omitted, except \`treePacking\` on up to ${MOST_RANKS_PACKED} ranks with switches; on more than 1,024, except on a torus, \`direct\` is too, because it sends millions of messages at once.
 
-**Validated**: no algorithm of the catalog is faster with its defaults on any small network. Of 60 other settings on ten networks from 1 KiB to 1 GiB, only
-other numbers of chunks were faster, by at most 1.3 %.`,
+**Validated**: no algorithm of the catalog is faster with its defaults on any small network. A number of chunks that is not tried can be faster by about one percent.`,
   cites: [
     {
       authors: 'R. Thakur, R. Rabenseifner, W. Gropp',

@@ -50,7 +50,7 @@ trees come within half a percent of the best: 16 trees in 9 shares on an 8 x 8 m
 **Cost** \`S / R (1 + f / c) + 2 h L\` with the rate R of all trees, the latency L, the height h of the tallest tree and f the chunks that it takes to
 fill the pipeline, about h. On a direct network of equal links, R is \`links B / (2 (n - 1))\` where the bandwidth bound allows it.
 
-**Chunks** are as many as fill the pipeline: up to 40 for trees of every rank, some 400 for 64 MiB on an 8 x 8 mesh and 1,700 on the torus. Small
+**Chunks** are as many as fill the pipeline: up to 40 for trees of every rank, or for each of their levels if ranks differ and messages meet in switches, some 400 for 64 MiB on an 8 x 8 mesh and 1,700 on the torus. Small
 messages are cut into fewer, since a chunk that takes less time than a latency gains nothing.
 
 **Pacing** On direct networks, links that serve in order of arrival would be blocked if leaves sent all chunks at once. Where trees share links, a
@@ -64,7 +64,8 @@ ranks differ and switches are joined to each other, at most 256 ranks.
 chunks the more there are: four nodes of MI250 reach 91 to 94 % of the bound.
 
 **Validated** the bound equals the published optimum of ForestColl for two nodes of A100 and for one and two of MI250, and a search over all cuts on
-random networks. On 155 of 160 random networks of 3 to 12 ranks, all three collectives run at 97 % of the bound or more, on the others at 90 %. Packings on direct networks equal a search over all divisions of the ranks on random multigraphs. At 64 MiB, 16 GB/s and 150
+random networks. On 93 of 100 random networks of 3 to 12 ranks, all three collectives run at 97 % of the bound or more, on the others at 86 % or more
+(\`npm run bench\`). Packings on direct networks equal a search over all divisions of the ranks on random multigraphs. At 64 MiB, 16 GB/s and 150
 ns, meshes and tori from 3 x 3 to 16 x 16 and 8 x 8 x 8 run at 97 % of the bandwidth bound or more; the 16 x 16 mesh sends six million messages for
 it and takes 7 s.`,
   cites: [
@@ -123,7 +124,8 @@ it and takes 7 s.`,
   },
   build: (network, { chunks, shares }) => {
     const chosen = chooseTrees(network, shares);
-    if (typeof chosen === 'object') return sumSchedule(network, chosen, chunks || GATHER_CHUNKS_OF_NO_MESSAGE);
+    if (typeof chosen === 'object')
+      return sumSchedule(network, chosen, chunks || Math.ceil(CHUNKS_OF_NO_MESSAGE / chosen.trees.length));
     if (chosen === 'halves') return buildInHalves(network, { chunks, shares });
     const packed = network.shape.nRanks === 1 ? { trees: [], shares } : packTrees(network, shares);
     return pipelinedTrees(network, packed.trees, chunks || CHUNKS_OF_NO_MESSAGE, packed.shares);

@@ -1,12 +1,14 @@
 /** Selects the number of chunks per tree for trees of every rank, if none is given. */
 import type { Network } from '../../../api/network.ts';
-import { hasSeparateRoutes, type Packing } from '../../../kit/optimal-trees/find-trees.ts';
+import { depthOf, hasSeparateRoutes, type Packing } from '../../../kit/optimal-trees/find-trees.ts';
 import type { GatherTrees } from '../../../kit/optimal-trees/gather-trees.ts';
 import type { SumTrees } from '../../../kit/optimal-trees/sum-trees.ts';
 
 /** Chunks of all trees together, divided by the ranks, that fill the links to within some percent. Found by tests with 8 to 512 ranks. */
 const TO_FILL = 1536;
 const MOST_CHUNKS = 40;
+/** Chunks for each level of trees that unlike ranks fill one after the other, because their messages meet in switches. */
+const PER_LEVEL = 40;
 /** Chunks of all undirected trees together that do the same. */
 const SUMS_TO_FILL = 2048;
 /** Messages of one half, which take about two seconds to simulate. */
@@ -25,7 +27,10 @@ const LEAST_CHUNK = 0.1;
 /** `nHalves` is 2 for an all-reduce, which is a reduce-scatter and an all-gather. */
 export function chooseGatherChunks(network: Network, { down }: GatherTrees, size: number, nHalves: 1 | 2): number {
   const { nRanks } = network.shape;
-  const most = Math.min(MOST_CHUNKS, TO_FILL / nRanks, mostToSimulate(network, down, nHalves));
+  const isUnplanned = down.routes !== undefined && !hasSeparateRoutes(down);
+  const ofLevels = isUnplanned && nRanks <= MOST_RANKS_IN_DETAIL ? PER_LEVEL * (depthOf(down.trees) - 1) : 0;
+  const toFill = Math.max(Math.min(MOST_CHUNKS, TO_FILL / nRanks), ofLevels);
+  const most = Math.min(toFill, mostToSimulate(network, down, nHalves));
   return chunksOf(network, size / (nRanks * down.nTrees), most);
 }
 

@@ -35,6 +35,17 @@ const twoOf = (kind: string, nRanks: number): string => `topology two {
   switch ib
   for m in 0 ..< 2, g in 0 ..< ${nRanks} { link host[m][g] <-> ib (bandwidth: 25 GB/s) }
 }`;
+/** Two switches of four GPUs in a node, and a card at one of them. */
+const PCIE = `topology pcie {
+  node gpu[2, 8]
+  switch pci[2, 2]
+  switch ib
+  for m in 0 ..< 2, g in 0 ..< 8 { link gpu[m, g] <-> pci[m, floor(g / 4)] (bandwidth: 32 GB/s) }
+  for m in 0 ..< 2 {
+    link pci[m, 0] <-> pci[m, 1] (bandwidth: 32 GB/s)
+    link pci[m, 0] <-> ib (bandwidth: 25 GB/s)
+  }
+}`;
 const SUPERPOD =
   'topology pod = superpod(2, bandwidth: 450 GB/s, latency: 1 us, networkBandwidth: 400 Gbps, networkLatency: 1 us)';
 
@@ -59,6 +70,7 @@ describe('best', () => {
 
   for (const [what, declaration, on, algorithm, words] of [
     ['two nodes of MI250', MI250, 'mi250(2)', 'treePacking', WORDS],
+    ['two nodes on PCIe', PCIE, 'pcie', 'treePacking', ['allgather']],
     ['two lines', twoOf('line(5', 5), 'two', 'treePacking', WORDS],
     ['two dragonflies', twoOf('dragonfly(2, 2, 1', 12), 'two', 'treePacking', ['reducescatter']],
     ['two nodes of H100, whose switches reduce', '', 'h100(2)', 'best', ['allreduce']],
