@@ -37,7 +37,7 @@ alike, as in equal nodes on rails or in a fat-tree, the trees of one rank are fo
 same time, and share switches evenly. Where ranks differ and trees are deep, each port of a switch gets one partner if that costs no bandwidth. Messages
 then never meet in a switch, and their order on every link is planned, as it is without switches.
 
-**For an all-reduce on up to 64 unlike ranks with switches or unequal links**, the trees are undirected if that is faster: a rank with little bandwidth is
+**For an all-reduce on up to 64 unlike ranks with switches or unequal links** (32 if messages meet in switches), the trees are undirected if that is faster: a rank with little bandwidth is
 a leaf, and sends the message once instead of twice. Up to 12 times \`shares\` trees are grown one after the other, each the cheapest at prices that rise with
 the load of a cable.
 

@@ -7,6 +7,7 @@ import { capacitiesOf } from '../../../kit/optimal-trees/capacities.ts';
 import { hasSeparateRoutes, type Tree } from '../../../kit/optimal-trees/find-trees.ts';
 import { gatherTrees } from '../../../kit/optimal-trees/gather-trees.ts';
 import { type SumTrees, sumTrees } from '../../../kit/optimal-trees/sum-trees.ts';
+import { bothWays } from '../../../kit/optimal-trees/ways.ts';
 import { cacheRecent } from '../../../kit/recent-results.ts';
 import { packTrees } from './pack-trees.ts';
 
@@ -15,8 +16,8 @@ export type ChosenTrees = 'halves' | 'cables' | SumTrees;
 
 /** The search of `sumTrees` takes about a second for this number of ranks. */
 const MOST_RANKS = 64;
-/** On more ranks, `packTrees` has many more chunks than can be planned. */
-const MOST_RANKS_PREFERRED = 32;
+/** On more ranks, each tree gets few chunks: fewer than those of `packTrees`, and too few for messages that meet in switches. */
+const MOST_RANKS_IN_DETAIL = 32;
 /** Undirected trees that are tried, for each one that a rank may have in an all-gather. */
 const TREES_PER_SHARE = 12;
 /** Times within this factor count as equal. */
@@ -38,10 +39,11 @@ export const chooseTrees = cacheRecent((network: Network, shares: number): Chose
   const [plain, time] =
     ofHalves <= ALIKE * ofCables ? (['halves', ofHalves] as const) : (['cables', ofCables] as const);
   if (!routes || (isDirect && shares === 1)) return plain;
+  if (nRanks > MOST_RANKS_IN_DETAIL && !hasSeparateRoutes({ routes: bothWays(routes) })) return plain;
   const sums = sumTrees(capacitiesOf(network), routes, TREES_PER_SHARE * shares);
   const ofSums = timeOf(network, sums.trees, true) / sums.trees.length;
   // Planned messages fill deep trees once instead of twice, and need no window, which `pipelinedTrees` estimates for equal links.
-  const isPreferred = isDirect ? plain === 'cables' && nRanks <= MOST_RANKS_PREFERRED : hasSeparateRoutes(sums);
+  const isPreferred = isDirect ? plain === 'cables' && nRanks <= MOST_RANKS_IN_DETAIL : hasSeparateRoutes(sums);
   return (isPreferred ? ofSums < ALIKE * time : ALIKE * ofSums < time) ? sums : plain;
 });
 
