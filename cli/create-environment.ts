@@ -9,7 +9,7 @@ import { createTrustStore, trustFile } from '../runtime/host/plugins/trust-store
 import { storeOf } from '../runtime/host/store/cache-folder.ts';
 import { builtinCatalog } from '../runtime/plugins/catalog.ts';
 import type { Environment } from './environment.ts';
-import { readImported, readImportedBytes } from './read-imported.ts';
+import { readImported, readImportedBytes, readImportedFolder } from './read-imported.ts';
 
 /** What the command line and the library provide differently. */
 export type Caller = Pick<Environment, 'stdout' | 'stderr' | 'input' | 'cwd' | 'colors' | 'interrupt' | 'catchSignals'>;
@@ -22,7 +22,7 @@ export function createEnvironment(caller: Caller, folder: string): Environment {
     repository: process.env.GITHUB_WORKSPACE,
     version: manifest.version,
     catalog: builtinCatalog,
-    analyze: createAnalyzer(builtinCatalog, readImported, readImportedBytes),
+    analyze: createAnalyzer(builtinCatalog, readImported, readImportedBytes, readImportedFolder),
     // Creates a second parser, so only on demand.
     override: (...given) => {
       override ??= createOverride(builtinCatalog);

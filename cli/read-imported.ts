@@ -1,5 +1,5 @@
 /** Reads an imported file for the analyzer; `undefined` if it does not exist, which the analyzer reports. */
-import { readFile } from 'node:fs';
+import { readdir, readFile } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { readText } from '../runtime/host/read-text.ts';
@@ -18,3 +18,6 @@ export async function readImported(uri: string): Promise<string | undefined> {
 /** The same for binary data files. */
 export const readImportedBytes = (uri: string): Promise<Uint8Array | undefined> =>
   promisify(readFile)(fileURLToPath(uri)).catch(() => undefined);
+
+/** The entries of a folder of data files. */
+export const readImportedFolder = (uri: string) => promisify(readdir)(fileURLToPath(uri), { withFileTypes: true });

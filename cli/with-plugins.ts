@@ -12,7 +12,7 @@ import type { PluginHost } from '../runtime/host/plugins/plugin-host.ts';
 import { withFaultsAsFindings } from '../runtime/plugin-validation/faults-as-findings.ts';
 import type { FaultData } from '../runtime/plugin-validation/plugin-fault.ts';
 import { type Environment, UsageError } from './environment.ts';
-import { readImported, readImportedBytes } from './read-imported.ts';
+import { readImported, readImportedBytes, readImportedFolder } from './read-imported.ts';
 
 /**
  * `named` are the values of `--plugin`. Without `files`, the configuration of the working directory is used.
@@ -39,7 +39,7 @@ export async function withPlugins(
   return {
     ...environment,
     catalog: extended,
-    analyze: createAnalyzer(extended, readImported, readImportedBytes),
+    analyze: createAnalyzer(extended, readImported, readImportedBytes, readImportedFolder),
     override: (...given) => createOverride(extended)(...given),
     plugins: { ...environment.plugins, refs },
   };

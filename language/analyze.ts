@@ -1,5 +1,12 @@
 /** Analyses a text without an editor, for the command line and tests: returns issues and the plan. */
-import { DocumentState, EmptyFileSystemProvider, type FileSystemProvider, type LangiumDocument, URI } from 'langium';
+import {
+  DocumentState,
+  EmptyFileSystemProvider,
+  type FileSystemProvider,
+  type LangiumDocument,
+  URI,
+  UriUtils,
+} from 'langium';
 import type { Diagnostic } from 'vscode-languageserver';
 import type { Catalog } from '../runtime/api/descriptor.ts';
 import type { Issue, Severity } from '../runtime/api/issue.ts';
@@ -27,6 +34,11 @@ export type ReadFile = (uri: string) => Promise<string | undefined>;
 /** The content of a binary data file, `undefined` if it does not exist. */
 export type ReadBytes = (uri: string) => Promise<Uint8Array | undefined>;
 
+/** The entries of a folder of data files. @throws if it is not a folder */
+export type ReadFolder = (
+  uri: string,
+) => Promise<readonly { readonly name: string; isFile(): boolean; isDirectory(): boolean }[]>;
+
 export type Analyze = (text: string, uri: string) => Promise<Analysis>;
 
 /** Creates the services once for many files. Without `read`, imports are not found. */
@@ -34,9 +46,10 @@ export function createAnalyzer(
   catalog: Catalog,
   read: ReadFile = async () => undefined,
   readBytes: ReadBytes = async () => undefined,
+  readFolder: ReadFolder = async () => [],
 ): Analyze {
   const { shared, background } = createPlainServices(
-    { fileSystemProvider: () => namedFiles(read, readBytes) },
+    { fileSystemProvider: () => namedFiles(read, readBytes, readFolder) },
     catalog,
   );
   const { DocumentBuilder: builder, LangiumDocuments: documents, LangiumDocumentFactory: factory } = shared.workspace;
@@ -76,8 +89,8 @@ export function createAnalyzer(
   };
 }
 
-/** A file system that reads single files and has no folders. */
-function namedFiles(read: ReadFile, readBytes: ReadBytes): FileSystemProvider {
+/** A file system that only reads what a document names. */
+function namedFiles(read: ReadFile, readBytes: ReadBytes, readFolder: ReadFolder): FileSystemProvider {
   const files: FileSystemProvider = new EmptyFileSystemProvider();
   files.readBinary = async (uri) => {
     const bytes = await readBytes(uri.toString());
@@ -89,6 +102,12 @@ function namedFiles(read: ReadFile, readBytes: ReadBytes): FileSystemProvider {
     if (text === undefined) throw new Error(`there is no file \`${uri.path}\``);
     return text;
   };
+  files.readDirectory = async (uri) =>
+    (await readFolder(uri.toString())).map((entry) => ({
+      uri: UriUtils.joinPath(uri, entry.name),
+      isFile: entry.isFile(),
+      isDirectory: entry.isDirectory(),
+    }));
   return files;
 }
 

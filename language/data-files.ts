@@ -3,18 +3,22 @@
  * texts are stored until the next build of the document.
  */
 import { AstUtils, DocumentState, type LangiumDocument, type LangiumSharedCoreServices, type URI } from 'langium';
-import type { AnyDescriptor, Catalog } from '../runtime/api/descriptor.ts';
+import type { AnyDescriptor, Catalog, Param } from '../runtime/api/descriptor.ts';
 import { readParquet } from '../runtime/kit/data-file/parquet/read-parquet.ts';
 import { binaryText } from '../runtime/text/binary-text.ts';
 import { dataText } from '../runtime/text/data-text.ts';
 import { TextError } from '../runtime/text/decode-text.mjs';
 import type { Catalogs } from './catalogs.ts';
+import { folderText } from './folder-text.ts';
 import * as ast from './generated/ast.ts';
 import { expectationAt } from './semantics/expectation.ts';
 import { uriFrom } from './semantics/imported-uri.ts';
 
 /** By address: the text or its error; `undefined` if the file does not exist. */
 export type FileTexts = ReadonlyMap<string, string | TextError | undefined>;
+
+/** Characters of a file, about a graph of a million links; plans are sent between processes. */
+export const MOST_CHARACTERS = 32 * 2 ** 20;
 
 const known = new WeakMap<LangiumDocument, FileTexts>();
 const NONE: FileTexts = new Map();
@@ -26,8 +30,13 @@ export function fileTextsOf(document: LangiumDocument): FileTexts | undefined {
 
 export function readDataFiles({ workspace }: LangiumSharedCoreServices, catalogs: Catalogs): void {
   const { DocumentBuilder, FileSystemProvider } = workspace;
-  const read = async (uri: URI, isBinary = false): Promise<string | TextError | undefined> => {
+  const read = async (
+    uri: URI,
+    { isBinary = false, takesFolder }: Partial<Param> = {},
+  ): Promise<string | TextError | undefined> => {
     try {
+      const joined = takesFolder ? await folderText(FileSystemProvider, uri, MOST_CHARACTERS) : undefined;
+      if (joined !== undefined) return dataText(joined);
       if (/\.parquet$/i.test(uri.path)) return await parquetText(await FileSystemProvider.readBinary(uri), isBinary);
       if (isBinary) return await binaryText(await FileSystemProvider.readBinary(uri));
       return dataText(await FileSystemProvider.readFile(uri));
@@ -38,8 +47,8 @@ export function readDataFiles({ workspace }: LangiumSharedCoreServices, catalogs
   DocumentBuilder.onBuildPhase(DocumentState.Linked, async (documents) => {
     for (const document of documents) {
       const texts = new Map<string, string | TextError | undefined>();
-      for (const { uri, isBinary } of pathsOfData(document, catalogs(document))) {
-        if (!texts.has(uri.toString())) texts.set(uri.toString(), await read(uri, isBinary));
+      for (const { uri, param } of pathsOfData(document, catalogs(document))) {
+        if (!texts.has(uri.toString())) texts.set(uri.toString(), await read(uri, param));
       }
       // Unchanged files keep their object, which is the key of caches.
       if (!sameTexts(known.get(document), texts)) known.set(document, texts.size > 0 ? texts : NONE);
@@ -57,13 +66,15 @@ async function parquetText(bytes: Uint8Array, isBinary: boolean): Promise<string
   }
 }
 
-/** Documents that name this data file, or a file in this folder, and must be built again when it changes. */
+/** Documents that name this data file, a file in this folder or a folder with this file, and must be built again when it changes. */
 export function documentsNaming({ workspace }: LangiumSharedCoreServices, uri: URI): URI[] {
   const changed = uri.toString();
   return workspace.LangiumDocuments.all
     .filter((document) => {
       const named = [...(fileTextsOf(document)?.keys() ?? [])];
-      return named.some((file) => file === changed || file.startsWith(`${changed}/`));
+      return named.some(
+        (file) => file === changed || file.startsWith(`${changed}/`) || changed.startsWith(file.replace(/\/?$/, '/')),
+      );
     })
     .map((document) => document.uri)
     .toArray();
@@ -85,7 +96,7 @@ function kindsWithFile(catalog: Catalog): readonly string[] {
 export function pathsOfData(
   document: LangiumDocument,
   catalog: Catalog,
-): { readonly node: ast.Text; readonly uri: URI; readonly isBinary?: boolean }[] {
+): { readonly node: ast.Text; readonly uri: URI; readonly param?: Param }[] {
   const text = document.textDocument.getText();
   // Skips the search in files without such kinds.
   if (!kindsWithFile(catalog).some((name) => text.includes(name))) return [];
@@ -95,7 +106,7 @@ export function pathsOfData(
     .flatMap((node) => {
       const { type, param } = expectationAt(node, catalog) ?? {};
       const uri = type?.is === 'file' ? uriFrom(node, node.value) : undefined;
-      return uri ? [{ node, uri, isBinary: param?.isBinary }] : [];
+      return uri ? [{ node, uri, param }] : [];
     });
 }
 

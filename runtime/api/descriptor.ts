@@ -96,6 +96,8 @@ export interface Param {
   readonly isLog?: boolean;
   /** For `file`: the file is binary. Its text has one character per byte; packed files are unpacked. */
   readonly isBinary?: boolean;
+  /** For `file`: the path may be that of a folder, whose text files are then joined. */
+  readonly takesFolder?: boolean;
   /** For `file`: contents of short files, small and large, that the tests of the kind use. */
   readonly samples?: readonly string[];
   /**

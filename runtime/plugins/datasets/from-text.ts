@@ -13,10 +13,12 @@ const ASCII = ['\n', ...Array.from({ length: 95 }, (_, i) => String.fromCharCode
 export const fromText = defineDataset({
   name: 'fromText',
   since: '0.3.0',
-  summary: 'Characters of a text file, to predict the next one.',
+  summary: 'Characters of a text file or a folder of them, to predict the next one.',
   doc: `The text is cut into pieces of \`context\` characters. The labels of a piece are the characters that follow each of its characters, so that a
 language model learns from all positions. Different characters are classes, numbered in the order of their codes. The last tenth of the text
 is the test set. Data sets of Hugging Face have their texts in a column: \`fromText("./train.parquet", column: "text")\`.
+
+**A folder** gives the text files in it and in its subfolders, in the order of their paths. Hidden files and files that are not text are left out.
 
 **A transformer** of one block, in which more blocks can follow the first one:
 
@@ -35,7 +37,8 @@ train network([
   params: {
     file: {
       kind: 'file',
-      doc: 'Path of the text file in quotes, relative to this file. The text becomes part of the plan.',
+      takesFolder: true,
+      doc: 'Path of the text file or folder in quotes, relative to this file. The text becomes part of the plan.',
       suggestions: ['"./book.txt"'],
       samples: ['to be or not to be, that is the question', 'abababababababab\n'.repeat(10)],
     },
