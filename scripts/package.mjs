@@ -21,7 +21,10 @@ rmSync(folder, { recursive: true, force: true });
 
 for (const wanted of ['dist', folder]) mkdirSync(wanted, { recursive: true });
 const allowed = readFileSync('.vscodeignore', 'utf8').matchAll(/^!(.+?)(?:\/\*)?$/gm);
-for (const [, file] of allowed) cpSync(file.replace(/^dist\b/, BUILT), path.join(folder, file), { recursive: true });
+// These experiments need images that only a clone fetches.
+const filter = (file) => path.normalize(file) !== path.normalize('examples/papers');
+for (const [, file] of allowed)
+  cpSync(file.replace(/^dist\b/, BUILT), path.join(folder, file), { recursive: true, filter });
 
 const manifest = JSON.parse(readFileSync('package.json', 'utf8'));
 // Without the scripts, because vsce would run them again.

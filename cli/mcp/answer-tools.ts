@@ -12,7 +12,7 @@ import { chooseExperiments } from '../choose-experiments.ts';
 import { type Environment, UsageError } from '../environment.ts';
 import { loadFile } from '../load-file.ts';
 import { prepareRuns } from '../prepare-runs.ts';
-import { readImported } from '../read-imported.ts';
+import { readImported, readImportedBytes, readImportedFolder } from '../read-imported.ts';
 import { runOne } from '../run-one.ts';
 import { withPlugins } from '../with-plugins.ts';
 import { withRunner } from '../with-runner.ts';
@@ -45,17 +45,26 @@ export type AnswerTool = (name: ToolName, given: unknown, call: Call) => Promise
 export function createTools(bare: Environment, plugins: readonly string[], readable: ReadableFiles): AnswerTool {
   /** Paths that files name and that may not be read. */
   const refused = new Set<string>();
-  const read = async (uri: string): Promise<string | undefined> => {
-    const file = fileURLToPath(uri);
-    if (await readable.includes(file)) return readImported(uri);
-    refused.add(file);
-    return undefined;
-  };
-  const analyzeWithoutPlugins = createAnalyzer(bare.catalog, read);
+  const ifReadable =
+    <T>(read: (uri: string) => Promise<T>, otherwise: T) =>
+    async (uri: string): Promise<T> => {
+      const file = fileURLToPath(uri);
+      if (await readable.includes(file)) return read(uri);
+      refused.add(file);
+      return otherwise;
+    };
+  const analyzerOf = (catalog: Catalog) =>
+    createAnalyzer(
+      catalog,
+      ifReadable(readImported, undefined),
+      ifReadable(readImportedBytes, undefined),
+      ifReadable(readImportedFolder, []),
+    );
+  const analyzeWithoutPlugins = analyzerOf(bare.catalog);
 
   async function environmentOf(files: readonly string[]): Promise<Environment> {
     const found = await withPlugins(bare, plugins, files);
-    const analyze = found.catalog === bare.catalog ? analyzeWithoutPlugins : createAnalyzer(found.catalog, read);
+    const analyze = found.catalog === bare.catalog ? analyzeWithoutPlugins : analyzerOf(found.catalog);
     return { ...found, analyze };
   }
 

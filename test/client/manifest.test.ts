@@ -112,6 +112,15 @@ describe('package', () => {
     for (const name of [...names, 'webview.js', 'webview.css', 'network.js', 'network.css'])
       assert.ok(allowed.includes(`!dist/${name}`), name);
   });
+
+  it('and the npm package have the threads that a run starts', () => {
+    const threads = [...readFileSync('runtime/host/runner.ts', 'utf8').matchAll(/besideThisFile\('([\w-]+)'\)/g)];
+    assert.ok(threads.length > 1);
+    for (const list of ['.vscodeignore', '.npmignore']) {
+      const allowed = readFileSync(list, 'utf8').split('\n');
+      for (const [, name] of threads) assert.ok(allowed.includes(`!dist/${name}.cjs`), `${name} in ${list}`);
+    }
+  });
 });
 
 describe('language configuration', () => {

@@ -1,6 +1,6 @@
 /** Drives `syncline mcp` with the client of the official SDK. */
 import assert from 'node:assert/strict';
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -92,6 +92,24 @@ describe('syncline mcp', function () {
     });
     // The client ignores what arrives together with the result.
     assert.ok(seen.length > 100 && seen[0] === 1);
+  });
+
+  it('reads binary data and folders of text, only where they are open', async () => {
+    const on = (data: string) =>
+      call('check', { text: `experiment x {\n  train ${data} with sgd(lr: 1) for 1 steps\n}\n` });
+    for (const each of [opened, other]) {
+      cpSync('test/fixtures/mnist', path.join(each, 'mnist'), { recursive: true });
+      mkdirSync(path.join(each, 'books'));
+      writeFileSync(path.join(each, 'books/a.txt'), 'some words to learn from\n');
+    }
+    const images = (at: string) =>
+      `softmaxRegression(fromArrays("${at}/mnist/images.idx.gz", labels: "${at}/mnist/labels.idx.gz"))`;
+    const books = (at: string) =>
+      `network([embedding(96, 96, positions: 1)], data: fromText("${at}/books", context: 1, alphabet: ascii))`;
+    for (const data of [images, books]) {
+      assert.match(await on(data('.')), /^no errors/);
+      assert.match(await on(data('../other')), /not read, because the user has not opened or named its folder/);
+    }
   });
 
   it('reads only files of folders that are open or named', async () => {
