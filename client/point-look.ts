@@ -1,4 +1,4 @@
-/** The command that analyses one point for the panel: the timeline of its messages, or the course of its training. */
+/** The command that analyses one point for the panel: the timeline of its messages, or the trace of its training. */
 import * as vscode from 'vscode';
 import type { PointLook } from '../runtime/api/look.ts';
 import type { AskOfPoint, PlaceOfPoint } from './ask-of-point.ts';

@@ -2,7 +2,7 @@
 import { unifiedMergeView } from '@codemirror/merge';
 import { EditorState } from '@codemirror/state';
 import { EditorView, lineNumbers } from '@codemirror/view';
-import { editorLook } from './editor-look.ts';
+import { editorStyle } from './editor-style.ts';
 import { synclineColours, synclineLanguage } from './highlight.ts';
 
 export function showDifference(then: string, now: string): void {
@@ -24,7 +24,7 @@ export function showDifference(then: string, now: string): void {
     state: EditorState.create({
       doc: now,
       extensions: [
-        ...[lineNumbers(), synclineLanguage, synclineColours, editorLook, EditorView.lineWrapping],
+        ...[lineNumbers(), synclineLanguage, synclineColours, editorStyle, EditorView.lineWrapping],
         ...[EditorState.readOnly.of(true), EditorView.editable.of(false)],
         unifiedMergeView({ original: then, mergeControls: false, collapseUnchanged: { margin: 3, minSize: 6 } }),
       ],

@@ -7,7 +7,7 @@ import { EditorState, Prec } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';
 import { basicSetup } from 'codemirror';
 import { claimMarks } from './claim-marks.ts';
-import { editorLook } from './editor-look.ts';
+import { editorStyle } from './editor-style.ts';
 import { synclineColours, synclineLanguage } from './highlight.ts';
 import { uriOf } from './language.ts';
 import { type CallCommand, lenses } from './lenses.ts';
@@ -56,7 +56,7 @@ export function createEditor({ parent, client, call, onRun, onChange }: EditorOp
     lintGutter(),
     synclineLanguage,
     synclineColours,
-    editorLook,
+    editorStyle,
     EditorView.lineWrapping,
     client.plugin(uriOf(file), 'syncline'),
     lenses(call),

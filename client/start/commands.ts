@@ -29,11 +29,11 @@ export function registerStart(
 
 /** Sets the context that completes the first step of the walkthrough when a file is opened. */
 function tellOfFiles(): vscode.Disposable {
-  const look = ({ languageId }: vscode.TextDocument) => {
+  const onOpen = ({ languageId }: vscode.TextDocument) => {
     if (languageId === LANGUAGE) void vscode.commands.executeCommand('setContext', 'syncline.hasFile', true);
   };
-  for (const document of vscode.workspace.textDocuments) look(document);
-  return vscode.workspace.onDidOpenTextDocument(look);
+  for (const document of vscode.workspace.textDocuments) onOpen(document);
+  return vscode.workspace.onDidOpenTextDocument(onOpen);
 }
 
 const textArgument = (argument: unknown): string | undefined => (typeof argument === 'string' ? argument : undefined);

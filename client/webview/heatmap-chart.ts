@@ -84,11 +84,11 @@ export function createHeatmapChart({ onSave, onWrite, onRedraw }: HeatmapChartOp
     const context = canvas.getContext('2d')!;
     context.scale(ratio, ratio);
     paintShapes(context, drawn.shapes, theme);
-    if (focus) look(focus);
+    if (focus) pointAt(focus);
   }
 
   /** Marks a cell and shows its tooltip. */
-  function look(place: CellPlace): void {
+  function pointAt(place: CellPlace): void {
     if (!drawn) return;
     const cell = drawn.layout.cell(place.row, place.column);
     const text = cellText(drawn.model, place);
@@ -107,26 +107,26 @@ export function createHeatmapChart({ onSave, onWrite, onRedraw }: HeatmapChartOp
     Object.assign(tip.style, { left: `${Math.max(0, left)}px`, top: `${top}px` });
   }
 
-  function lookAway(): void {
+  function pointAway(): void {
     mark.hidden = tip.hidden = true;
   }
 
   plot.addEventListener('pointermove', ({ offsetX, offsetY }) => {
     const place = drawn?.layout.cellAt(offsetX, offsetY);
-    if (place) look(place);
-    else if (focus) look(focus);
-    else lookAway();
+    if (place) pointAt(place);
+    else if (focus) pointAt(focus);
+    else pointAway();
   });
-  plot.addEventListener('pointerleave', () => (focus ? look(focus) : lookAway()));
+  plot.addEventListener('pointerleave', () => (focus ? pointAt(focus) : pointAway()));
   plot.addEventListener('focus', () => {
     // Only for focus by keyboard; a click selects its own cell.
     if (!plot.matches(':focus-visible') || !drawn || drawn.model.cells.length === 0) return;
     focus = focus ?? { row: drawn.layout.upwards ? drawn.model.cells.length - 1 : 0, column: 0 };
-    look(focus);
+    pointAt(focus);
   });
   plot.addEventListener('blur', () => {
     focus = undefined;
-    lookAway();
+    pointAway();
   });
   plot.addEventListener('keydown', (event) => {
     if (!drawn || drawn.model.cells.length === 0) return;
@@ -134,7 +134,7 @@ export function createHeatmapChart({ onSave, onWrite, onRedraw }: HeatmapChartOp
     if (!next) return;
     event.preventDefault();
     focus = next;
-    look(next);
+    pointAt(next);
   });
   const observer = new ResizeObserver(redraw);
   observer.observe(plot);

@@ -1,6 +1,6 @@
 /** Paints the shapes of a chart on a canvas, in the colours of the theme. */
 import { colourRamp } from '../../runtime/drawing/colour-ramp.ts';
-import { colourIndex } from '../../runtime/drawing/series-look.ts';
+import { colourIndex } from '../../runtime/drawing/series-style.ts';
 import {
   type Ink,
   type Label,

@@ -1,4 +1,4 @@
-/** The analysis of one point below the charts: the timeline of its messages, or the course of its training. */
+/** The analysis of one point below the charts: the timeline of its messages, or the trace of its training. */
 import type { PointLook } from '../../runtime/api/look.ts';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
 import type { ChartView } from './chart-card.ts';
@@ -55,7 +55,7 @@ export function createPointView(onSave: () => void): PointView {
       } else {
         const views = look.charts.map(() => createSeriesChart({ hidden: new Set(), onToggle: () => {} }));
         drawn = views;
-        content.replaceChildren(element('div', { class: 'courses' }, ...views.map((view) => view.element)));
+        content.replaceChildren(element('div', { class: 'training-charts' }, ...views.map((view) => view.element)));
         views.forEach((view, i) => {
           view.show(look.charts[i], NO_REPORT);
         });

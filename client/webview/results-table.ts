@@ -37,7 +37,7 @@ interface Column {
 
 type Row = ExperimentReport['rows'][number];
 
-const LOOK = 'Open the timeline or the course of this run';
+const LOOK = 'Open the timeline or the trace of this run';
 
 /** Height of a row in px, until one has been measured. */
 const ROW_HEIGHT = 26;

@@ -231,7 +231,7 @@ export function createSeriesChart({
           const layers = createUnderlay();
           layers.show({ model, theme, hidden });
           const plugins = [layers.plugin, createEqualScales(() => model.isPlane === true)];
-          paintApart(context, configuration(model, theme, IMAGE_RATIO), plugins, { width, height });
+          paintOffscreen(context, configuration(model, theme, IMAGE_RATIO), plugins, { width, height });
         },
       });
     },
@@ -251,7 +251,7 @@ function withTip({ options, ...rest }: Configuration, tip: ChartTip): Configurat
 }
 
 /** Draws the chart at the resolution of the image on a hidden canvas, and copies it. */
-function paintApart(
+function paintOffscreen(
   context: CanvasRenderingContext2D,
   { type, data, options }: Configuration,
   plugins: Plugin<'line' | 'bar'>[],

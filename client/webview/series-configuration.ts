@@ -1,12 +1,12 @@
 /** Creates the chart.js configuration of a line, bar or scatter chart from its form and the looks of its series. */
 import type { ChartConfiguration, ChartDataset } from 'chart.js';
 import type { ChartSeries, ContourModel, SeriesChartModel } from '../../runtime/api/report.ts';
-import { FORMS, lookOf } from '../../runtime/drawing/chart-forms.ts';
+import { FORMS, styleOf } from '../../runtime/drawing/chart-forms.ts';
 import { coveredBy } from '../../runtime/drawing/coinciding.ts';
 import { thinned } from '../../runtime/drawing/decimate.ts';
 import { drawnAxes, groupLabel } from '../../runtime/drawing/drawn-axes.ts';
 import { radiusOfSize, WIDER } from '../../runtime/drawing/marks.ts';
-import { isStrokes, type SeriesLook } from '../../runtime/drawing/series-look.ts';
+import { isStrokes, type SeriesStyle } from '../../runtime/drawing/series-style.ts';
 import { barFill } from './bar-pattern.ts';
 import { bandEnds, categoryScale, numericScale, PADDING, rangeOf } from './chart-scales.ts';
 import { type DrawnPoint, drawnPoint, isFigure } from './chart-tooltip.ts';
@@ -30,11 +30,11 @@ export function seriesConfiguration(model: SeriesChartModel, drawing: Drawing): 
   const heights = model.contours?.heights;
   const nAbove = isConnected ? coveredBy(model.series, model.y, hidden) : [];
   const datasets = model.series.map((series, index): Dataset => {
-    const look = lookOf(model, series, index);
+    const style = styleOf(model, series, index);
     const common = { label: series.name, hidden: hidden.has(series.name), data: pointsOf(series, model) };
-    return look.hatch === undefined
-      ? { ...common, ...points(series, look, model, theme, nAbove[index]) }
-      : { ...common, ...bars(look.hatch, theme, drawing.pixelRatio, model.series.length > 1) };
+    return style.hatch === undefined
+      ? { ...common, ...points(series, style, model, theme, nAbove[index]) }
+      : { ...common, ...bars(style.hatch, theme, drawing.pixelRatio, model.series.length > 1) };
   });
   return {
     type: isGrouped ? 'bar' : 'line',
@@ -99,8 +99,8 @@ function pointsOf(series: ChartSeries, model: SeriesChartModel): DrawnPoint[] {
 /** Measurements are above all other series, earlier runs below. */
 const ORDER = { measured: -1, earlier: 100, reference: 0 } as const;
 
-function points(series: ChartSeries, look: SeriesLook, model: SeriesChartModel, theme: Theme, nAbove = 0) {
-  const { ink, line, marker, opacity = 1 } = look;
+function points(series: ChartSeries, style: SeriesStyle, model: SeriesChartModel, theme: Theme, nAbove = 0) {
+  const { ink, line, marker, opacity = 1 } = style;
   const colour = faded(inkColour(ink, theme), opacity);
   const isOpen = marker !== undefined && (marker.isHollow || isStrokes(marker.shape));
   // `layers.ts` draws the references of grouped charts.
@@ -129,7 +129,7 @@ function points(series: ChartSeries, look: SeriesLook, model: SeriesChartModel, 
   };
 }
 
-function radiiOf({ points: all }: ChartSeries, { radius, stride = 1 }: NonNullable<SeriesLook['marker']>) {
+function radiiOf({ points: all }: ChartSeries, { radius, stride = 1 }: NonNullable<SeriesStyle['marker']>) {
   if (stride <= 1 && all.every(({ size }) => size === undefined)) return radius;
   return all.map(({ size }, i) => (i % stride !== 0 ? 0 : size === undefined ? radius : radiusOfSize(size)));
 }

@@ -88,7 +88,7 @@ export interface Traffic {
   /** The all-reduces of a step, one after the other; absent if the run names none. */
   readonly reductions?: readonly Reduction[];
   /** Messages between neighbours; absent if the run names no network, or an all-reduce on it. */
-  readonly exchange?: Exchange;
+  readonly exchange?: NeighbourTraffic;
   /** Messages between asynchronous workers and their servers. */
   readonly server?: ServerTraffic;
   /** The reason why messages do not arrive; absent if they do. */
@@ -108,7 +108,7 @@ export interface Reduction {
   readonly left: number;
 }
 
-export interface Exchange {
+export interface NeighbourTraffic {
   /** B, per message. */
   readonly size: number;
   /**

@@ -5,7 +5,7 @@
 
 import type { BarrierDescriptor } from './barrier.ts';
 import type { AxisInfo, ChartDescriptor, FigureInfo } from './chart.ts';
-import type { Collective, Exchange, Loads } from './collective.ts';
+import type { AllToAll, Collective, Loads } from './collective.ts';
 import type { DatasetDescriptor } from './dataset.ts';
 import type { EngineDescriptor } from './engine.ts';
 import type { ExporterDescriptor } from './exporter.ts';
@@ -317,7 +317,7 @@ export interface AlgorithmDescriptor<P extends Params = Params> extends Descript
    */
   buildInHalves?(network: Network, values: ValuesOf<P>): Schedule;
   /** The all-to-all of this algorithm, which is independent of its all-reduce. Absent if it has none. */
-  exchange?(network: Network, values: ValuesOf<P>, loads: Loads): Exchange;
+  exchange?(network: Network, values: ValuesOf<P>, loads: Loads): AllToAll;
   /**
    * For `sendrecv`: the rank to which each rank sends. They must form one cycle through all ranks. Absent if the algorithm does not forward
    * messages unchanged.

@@ -1,9 +1,9 @@
-/** Details of one point of an experiment, as plain JSON: the use of links during its all-reduce, or the course of its training. */
+/** Details of one point of an experiment, as plain JSON: the use of links during its all-reduce, or the trace of its training. */
 import type { PointKinds, Traffic, TrafficRun } from './network-picture.ts';
 import type { SeriesChartModel } from './report.ts';
 import type { AxisValue } from './run.ts';
 
-export type PointLook = Timeline | Course | { readonly kind: 'problem'; readonly message: string };
+export type PointLook = Timeline | TrainingCharts | { readonly kind: 'problem'; readonly message: string };
 
 /** Which message used which link at what time. All lists of `bars` have the same length. The bars of a line are sorted by time. */
 export interface Timeline {
@@ -35,8 +35,8 @@ export interface Timeline {
   readonly note?: string;
 }
 
-export interface Course {
-  readonly kind: 'course';
+export interface TrainingCharts {
+  readonly kind: 'training';
   readonly title: string;
   readonly charts: readonly SeriesChartModel[];
 }

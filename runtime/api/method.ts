@@ -40,11 +40,11 @@ export interface Transform {
 
 export interface Method {
   /** Draws the initial iterate and allocates all memory of the run. */
-  start(setting: Setting): Course;
+  start(setting: Setting): OptimizerRun;
 }
 
 /** State of a method during a run. */
-export interface Course {
+export interface OptimizerRun {
   /** The iterates whose metrics are computed, row after row. Most methods have one row, of the dimension of the problem. */
   readonly x: Float64Array;
   readonly nRows: number;
@@ -194,7 +194,7 @@ export interface OptimizerDescriptor<P extends Params = Params> extends Descript
   readonly category: 'optimizer';
   /**
    * Metrics without a `fold` are closed formulas for the combination of problem and optimizer, such as a stability bound, and are known
-   * before the first step. Metrics with a `fold` are computed during the run by `Course.measure`.
+   * before the first step. Metrics with a `fold` are computed during the run by `OptimizerRun.measure`.
    */
   readonly metrics: readonly (MetricInfo | ProblemMetric)[];
   facts(values: ValuesOf<P>): OptimizerFacts;

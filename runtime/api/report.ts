@@ -95,8 +95,8 @@ export type ChartModel = SeriesChartModel | HeatmapModel;
 export const SERIES_FORMS = ['line', 'bar', 'scatter'] as const;
 export type SeriesForm = (typeof SERIES_FORMS)[number];
 
-/** The x axis of the course of searches, whose lines answer different questions. */
-export const COURSE = 'runs of the search';
+/** The x axis of the progress of searches, whose lines answer different questions. */
+export const SEARCH_RUNS = 'runs of the search';
 
 /** Points over two axes, drawn as lines, bars or single points. */
 export interface SeriesChartModel {

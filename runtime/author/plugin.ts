@@ -35,11 +35,13 @@ export type { Finding, Severity } from '../api/issue.ts';
 export { defineLaw, type LawDescriptor } from '../api/law.ts';
 export { defineMeasurement, type MeasuredRow, type MeasurementDescriptor } from '../api/measurement.ts';
 export type {
-  Course,
   GradientSource,
   Method,
   OptimizerDescriptor,
   OptimizerFacts,
+  OptimizerRun,
+  /** The first name of `OptimizerRun`. */
+  OptimizerRun as Course,
   Setting,
   State,
   Transform,

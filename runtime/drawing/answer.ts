@@ -7,8 +7,8 @@ import {
   type ChartModel,
   type ChartModelAxis,
   type ChartPoint,
-  COURSE,
   type HeatmapModel,
+  SEARCH_RUNS,
   type SeriesChartModel,
 } from '../api/report.ts';
 import { CLOCKS } from '../api/training.ts';
@@ -29,7 +29,7 @@ type Goal = 'low' | 'high';
 /** Absent if there is nothing to compare, or if neither low nor high values are better. */
 export function answerOf(chart: ChartModel): string | undefined {
   if (chart.kind === 'heatmap') return byLabels(chart) ?? bestCell(chart);
-  const goal = chart.x.label === COURSE ? undefined : goalOf(chart.y);
+  const goal = chart.x.label === SEARCH_RUNS ? undefined : goalOf(chart.y);
   if (!goal || chart.contours || !hasPositions(chart.kind)) return undefined;
   const series = chart.series.filter(({ role, points }) => role === undefined && points.length > 0);
   if (

@@ -1,6 +1,6 @@
 /** The forms of charts over two axes, each with what distinguishes it when it is drawn. Panel, files and terminals read them here. */
 import type { ChartSeries, SeriesChartModel, SeriesForm } from '../api/report.ts';
-import { barsLook, besideLook, lineLook, pointsLook, type SeriesLook } from './series-look.ts';
+import { barsStyle, besideStyle, lineStyle, pointsStyle, type SeriesStyle } from './series-style.ts';
 
 export interface ChartForm {
   /** Its name in a list of forms: `lines`. */
@@ -19,7 +19,7 @@ export interface ChartForm {
   readonly room?: number;
   /** Its mark in Vega-Lite. */
   readonly mark: Readonly<Record<string, string | boolean>>;
-  look(series: ChartSeries, index: number): SeriesLook;
+  style(series: ChartSeries, index: number): SeriesStyle;
 }
 
 export const FORMS: Readonly<Record<SeriesForm, ChartForm>> = {
@@ -30,7 +30,7 @@ export const FORMS: Readonly<Record<SeriesForm, ChartForm>> = {
     isConnected: true,
     fromZero: true,
     mark: { type: 'line' },
-    look: lineLook,
+    style: lineStyle,
   },
   bar: {
     name: 'bars',
@@ -39,7 +39,7 @@ export const FORMS: Readonly<Record<SeriesForm, ChartForm>> = {
     isGrouped: true,
     fromZero: true,
     mark: { type: 'bar' },
-    look: barsLook,
+    style: barsStyle,
   },
   scatter: {
     name: 'points',
@@ -47,7 +47,7 @@ export const FORMS: Readonly<Record<SeriesForm, ChartForm>> = {
     one: 'cloud of points',
     room: 0.05,
     mark: { type: 'point', filled: true },
-    look: pointsLook,
+    style: pointsStyle,
   },
 };
 
@@ -56,8 +56,8 @@ export const hasPositions = (kind: SeriesForm): boolean =>
   FORMS[kind].isConnected === true || FORMS[kind].isGrouped === true;
 
 /** `index` counts all series of the chart. References of grouped charts are horizontal lines, which `levelsAcross` draws. */
-export function lookOf({ kind }: Pick<SeriesChartModel, 'kind'>, series: ChartSeries, index: number): SeriesLook {
-  if (series.role === undefined) return FORMS[kind].look(series, index);
-  const look = besideLook(series, index);
-  return FORMS[kind].isGrouped && series.role !== 'reference' ? { ...look, line: undefined } : look;
+export function styleOf({ kind }: Pick<SeriesChartModel, 'kind'>, series: ChartSeries, index: number): SeriesStyle {
+  if (series.role === undefined) return FORMS[kind].style(series, index);
+  const style = besideStyle(series, index);
+  return FORMS[kind].isGrouped && series.role !== 'reference' ? { ...style, line: undefined } : style;
 }

@@ -1,6 +1,6 @@
 /** What is drawn below and above the marks of a chart: contours, error bands and bars, vertical lines, reference levels, missing values. */
 import type { ChartSeries, SeriesChartModel } from '../api/report.ts';
-import { FORMS, lookOf } from './chart-forms.ts';
+import { FORMS, styleOf } from './chart-forms.ts';
 import { drawnAxes } from './drawn-axes.ts';
 import type { Plot } from './plot.ts';
 import type { Label, Lines, Point, Shape } from './shape.ts';
@@ -52,7 +52,7 @@ function bands(model: SeriesChartModel, plot: Plot, shown: Shown): readonly Line
   const drawn = pointed === undefined ? all : all.filter(([, { name }]) => name === pointed);
   const opacity = BAND_OPACITY * Math.min(1, (MOST_BANDS / Math.max(1, drawn.length)) ** 1.5);
   return drawn.map(([index, series]) => {
-    const { ink } = lookOf(model, series, index);
+    const { ink } = styleOf(model, series, index);
     const above = series.points.map(({ x, y, high = y }): Point => [plot.x(x), plot.y(high)]);
     const below = series.points.map(({ x, y, low = y }): Point => [plot.x(x), plot.y(low)]);
     return {
@@ -94,7 +94,7 @@ function levelsAcross(model: SeriesChartModel, plot: Plot, { hidden }: Shown): r
   const room = plot.area.width / groups.length;
   return model.series.flatMap((series, index) => {
     if (series.role !== 'reference' || hidden?.has(series.name)) return [];
-    const { ink, line } = lookOf(model, series, index);
+    const { ink, line } = styleOf(model, series, index);
     const lines: Point[][] = [];
     let before: number | undefined;
     for (const [place, group] of groups.entries()) {

@@ -1,9 +1,9 @@
 /** The legend of a chart: a sample of each named series, and the values of contours. */
 import type { SeriesChartModel } from '../api/report.ts';
 import { formatQuantity } from '../units/format.ts';
-import { FORMS, lookOf } from './chart-forms.ts';
+import { FORMS, styleOf } from './chart-forms.ts';
 import { hatched } from './hatch.ts';
-import { isStrokes } from './series-look.ts';
+import { isStrokes } from './series-style.ts';
 import { rectangle, type Shape } from './shape.ts';
 
 /** Size of a sample in px. */
@@ -40,7 +40,7 @@ const BAR = rectangle(BOX);
 
 export function sampleOf(model: SeriesChartModel, index: number): readonly Shape[] {
   const series = model.series[index];
-  const { ink, opacity, line, marker, hatch } = lookOf(model, series, index);
+  const { ink, opacity, line, marker, hatch } = styleOf(model, series, index);
   const middle = SAMPLE.height / 2;
   if (hatch !== undefined) {
     const strokes = hatched(BOX, hatch);

@@ -1,12 +1,12 @@
 /** The lines, markers and bars of a chart, for files. In the panel, chart.js draws them with the same looks. */
 import type { ChartSeries, SeriesChartModel } from '../api/report.ts';
-import { FORMS, lookOf } from './chart-forms.ts';
+import { FORMS, styleOf } from './chart-forms.ts';
 import { coveredBy } from './coinciding.ts';
 import { thinned } from './decimate.ts';
 import { drawnAxes, groupLabel } from './drawn-axes.ts';
 import { hatched } from './hatch.ts';
 import type { Plot } from './plot.ts';
-import { isStrokes, type SeriesLook } from './series-look.ts';
+import { isStrokes, type SeriesStyle } from './series-style.ts';
 import { type Point, type Rectangle, rectangle, type Shape } from './shape.ts';
 
 /** Area of the smallest mark relative to the largest, so that all stay visible. */
@@ -38,16 +38,16 @@ export function marksOf(model: SeriesChartModel, plot: Plot): readonly Shape[] {
     .toSorted(([, a], [, b]) => order[a.role ?? 'none'] - order[b.role ?? 'none'])
     .flatMap(([index, series]): readonly Shape[] => {
       if (isGrouped && series.role === 'reference') return [];
-      const look = lookOf(model, series, index);
-      if (look.hatch !== undefined) return barShapes(model, index, look, plot);
+      const style = styleOf(model, series, index);
+      if (style.hatch !== undefined) return barShapes(model, index, style, plot);
       const points = isConnected ? thinned(series, model.x.scale) : series.points;
-      return pointShapes({ ...series, points }, look, plot, nAbove[index]);
+      return pointShapes({ ...series, points }, style, plot, nAbove[index]);
     });
 }
 
 /** `nAbove` coinciding lines are drawn above this one, so it is wider. */
-function pointShapes({ name, points }: ChartSeries, look: SeriesLook, plot: Plot, nAbove = 0): readonly Shape[] {
-  const { ink, line, marker, opacity } = look;
+function pointShapes({ name, points }: ChartSeries, style: SeriesStyle, plot: Plot, nAbove = 0): readonly Shape[] {
+  const { ink, line, marker, opacity } = style;
   const places = points.map(({ x, y }): Point => [plot.x(x), plot.y(y)]);
   const isOpen = marker !== undefined && (marker.isHollow || isStrokes(marker.shape));
   const stroke = isOpen ? { ink, width: 2, opacity } : { ink: 'background' as const, width: 1, opacity };
@@ -70,7 +70,7 @@ function pointShapes({ name, points }: ChartSeries, look: SeriesLook, plot: Plot
   ];
 }
 
-function barShapes(model: SeriesChartModel, index: number, { ink, hatch }: SeriesLook, plot: Plot): readonly Shape[] {
+function barShapes(model: SeriesChartModel, index: number, { ink, hatch }: SeriesStyle, plot: Plot): readonly Shape[] {
   const { x: xAxis, y: yAxis, series } = model;
   const { name, points } = series[index];
   const groups = drawnAxes(model).groups ?? [];

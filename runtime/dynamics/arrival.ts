@@ -22,11 +22,11 @@ export interface Arrival {
 }
 
 export function createArrival(
-  { exchanges, clock, course, problem }: Training,
+  { exchanges, clock, optimizerRun, problem }: Training,
   { until = () => true, reads }: Stop,
   ofProblem: readonly ProblemMetric[],
 ): Arrival {
-  const { x: rows, nRows } = course;
+  const { x: rows, nRows } = optimizerRun;
   const dimension = rows.length / nRows;
   /** Conditions such as `wallClock >= 1 h` need no model. */
   const isOfModel = !reads || ofProblem.some(({ name }) => reads.has(name));

@@ -2,7 +2,7 @@
 import type { FieldOracle } from '../api/oracles.ts';
 import type { Field, Particles } from '../api/run.ts';
 
-/** `rows` must be up to date (`Course.present`). */
+/** `rows` must be up to date (`OptimizerRun.present`). */
 export function particlesIn(rows: Float64Array, nRows: number): Particles {
   const dimension = rows.length / nRows;
   return {

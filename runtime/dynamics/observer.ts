@@ -42,11 +42,13 @@ export interface Observer {
 }
 
 export function createObserver(training: Training, { ofProblem, ofMethod, known }: TrainOptions): Observer {
-  const { problem, course, gradients, clock } = training;
-  const { x: rows, nRows } = course;
+  const { problem, optimizerRun, gradients, clock } = training;
+  const { x: rows, nRows } = optimizerRun;
   const ofIterates = [...ofProblem, ...ofMethod, CONSENSUS_ERROR];
   const taken = new Set(ofIterates.map(({ name }) => name));
-  const ofClock = clock.isRunning ? [WALL_CLOCK, ...OF_CLOCK.map((metric) => aside(metric, taken))] : [WALL_CLOCK];
+  const ofClock = clock.isRunning
+    ? [WALL_CLOCK, ...OF_CLOCK.map((metric) => withFreeName(metric, taken))]
+    : [WALL_CLOCK];
   const metrics = [...ofIterates, FLOW_TIME, ...ofClock];
   const values = new Float64Array(metrics.length);
   const valuesOfProblem = values.subarray(0, ofProblem.length);
@@ -56,17 +58,17 @@ export function createObserver(training: Training, { ofProblem, ofMethod, known 
   const standing = { step: 0, flowTime: 0, rows, nRows } satisfies Standing;
   const folds = createFolds(metrics, values);
   const record: Record<string, number | null> = {};
-  const unfinished = course.unfinished ?? gradients.unfinished;
+  const unfinished = optimizerRun.unfinished ?? gradients.unfinished;
   // Whether the problem computes everything that is needed of intermediate steps, which are then only maxima.
   const foldsAlone = problem.measureLargest !== undefined && ofMethod.every(({ fold }) => fold !== 'max');
   const needs = !folds.needsEveryStep ? 'asked' : foldsAlone ? 'largest' : 'all';
-  const flowTime = course.flowTime ? (step: number) => course.flowTime!(step) : training.flowTime;
+  const flowTime = optimizerRun.flowTime ? (step: number) => optimizerRun.flowTime!(step) : training.flowTime;
   const flowTimeAt = (step: number): number => (typeof flowTime === 'number' ? step * flowTime : flowTime(step));
   const flowTimes = new Float64Array(needs === 'largest' ? MOST_SEEN : 0);
   const path = { count: 0, rows, first: 0, flowTimes } satisfies Path;
 
   function stand(step: number): void {
-    course.present?.();
+    optimizerRun.present?.();
     standing.step = step;
     standing.flowTime = flowTimeAt(step);
     if (nRows > 1) meanOfRows(rows, nRows, mean);
@@ -82,13 +84,13 @@ export function createObserver(training: Training, { ofProblem, ofMethod, known 
     metrics,
     values,
     mean,
-    toTheEnd: clock.isRunning ? [WALL_CLOCK, aside(COST, taken)].map(({ name }) => name) : [],
+    toTheEnd: clock.isRunning ? [WALL_CLOCK, withFreeName(COST, taken)].map(({ name }) => name) : [],
     needs,
     path,
     measure(step) {
       stand(step);
       writeMeasured(problem.measure(mean, standing, valuesOfProblem), ofProblem, valuesOfProblem);
-      writeMeasured(course.measure?.(valuesOfMethod), ofMethod, valuesOfMethod);
+      writeMeasured(optimizerRun.measure?.(valuesOfMethod), ofMethod, valuesOfMethod);
       values[spread] = nRows === 1 ? 0 : squaredSpread(rows, nRows, mean);
       values[flow] = standing.flowTime;
       clock.measure(values, wall);
@@ -122,7 +124,7 @@ export function createObserver(training: Training, { ofProblem, ofMethod, known 
 }
 
 /** Renames a metric of the clock if the problem or the method has one with the same name. */
-function aside(metric: ProblemMetric, taken: ReadonlySet<string>): ProblemMetric {
+function withFreeName(metric: ProblemMetric, taken: ReadonlySet<string>): ProblemMetric {
   return taken.has(metric.name) ? { ...metric, name: `clock.${metric.name}` } : metric;
 }
 

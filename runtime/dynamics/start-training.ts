@@ -5,7 +5,7 @@
 import type { Traffic } from '../api/clock.ts';
 import type { BoundKind } from '../api/descriptor.ts';
 import type { Graph } from '../api/graph.ts';
-import type { Course, GradientSource, OptimizerDescriptor, OptimizerFacts, State } from '../api/method.ts';
+import type { GradientSource, OptimizerDescriptor, OptimizerFacts, OptimizerRun, State } from '../api/method.ts';
 import type { NetworkShape } from '../api/network.ts';
 import type { Problem, ProblemDescriptor, ProblemFacts } from '../api/problem.ts';
 import type { RandomStream } from '../api/random.ts';
@@ -49,7 +49,7 @@ export interface Checkpoint {
 export interface Training {
   readonly problem: Problem;
   readonly facts: ProblemFacts;
-  readonly course: Course;
+  readonly optimizerRun: OptimizerRun;
   readonly gradients: GradientSource;
   /** Flow time after a number of steps, for methods without their own `flowTime`. */
   readonly flowTime: FlowTime;
@@ -110,7 +110,7 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
     return source;
   };
   const method = parts.optimizer.descriptor.build(ofOptimizer);
-  const course = method.start({
+  const optimizerRun = method.start({
     problem,
     facts,
     nWorkers,
@@ -125,7 +125,7 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
   });
   const gradients = source ?? collect(problem.gradient);
   const state: State = {
-    ...course.state,
+    ...optimizerRun.state,
     ...prefixed('workers', gradients.state),
     ...prefixed('clock', clock.state),
   };
@@ -141,13 +141,15 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
   return {
     problem,
     facts,
-    course,
+    optimizerRun,
     gradients,
     flowTime: flowTimeOf(optimizerFacts, parts.optimizer.values),
     nWorkers,
     clock,
     exchanges:
-      clock.isRunning && nWorkers > 1 && course.nRows === nWorkers ? exchangesOf(optimizerFacts, facts) : undefined,
+      clock.isRunning && nWorkers > 1 && optimizerRun.nRows === nWorkers
+        ? exchangesOf(optimizerFacts, facts)
+        : undefined,
     ...(ofWorkers?.changes && { begin: clock.begin }),
     keepTime: withCheckpoints(keepsTime, clock),
     save: () => ({

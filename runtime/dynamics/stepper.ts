@@ -11,14 +11,14 @@ export interface Stepper {
 }
 
 /** `last` is the maximum number of steps of the run. */
-export function createStepper({ course, begin, keepTime }: Training, observer: Observer, last: number): Stepper {
-  const { x: rows, nRows } = course;
+export function createStepper({ optimizerRun, begin, keepTime }: Training, observer: Observer, last: number): Stepper {
+  const { x: rows, nRows } = optimizerRun;
   const foldsAll = observer.needs === 'largest';
   // If a step changes only few components, divergence takes many steps and is checked less often.
-  const checkEvery = Math.max(1, Math.floor(rows.length / (course.touched ?? rows.length)));
+  const checkEvery = Math.max(1, Math.floor(rows.length / (optimizerRun.touched ?? rows.length)));
   // The iterate can be read without an update, so the loop of a method detects divergence itself.
-  const isPlain = nRows === 1 && checkEvery === 1 && !course.present && !course.flowTime;
-  const loop = !keepTime && !begin && (isPlain || !foldsAll) ? loopOf(course.step) : undefined;
+  const isPlain = nRows === 1 && checkEvery === 1 && !optimizerRun.present && !optimizerRun.flowTime;
+  const loop = !keepTime && !begin && (isPlain || !foldsAll) ? loopOf(optimizerRun.step) : undefined;
   let untilCheck = checkEvery;
   let hasDiverged = !staysBounded(rows);
 
@@ -28,7 +28,7 @@ export function createStepper({ course, begin, keepTime }: Training, observer: O
     const [every, end, x, folds] = [checkEvery, last, rows, foldsAll];
     for (let at = from; ; ) {
       begin?.(at);
-      course.step(at);
+      optimizerRun.step(at);
       keepTime?.(at);
       at++;
       if (--left === 0 || at === end) {

@@ -51,7 +51,7 @@ export interface TrainOptions {
 
 export function train(training: Training, stop: Stop, options: TrainOptions): TrainingResult {
   const { watches = [], trace } = options;
-  const { course, problem } = training;
+  const { optimizerRun, problem } = training;
   const observer = createObserver(training, options);
   const stepper = createStepper(training, observer, stop.steps);
   const recorder = trace && createRecorder(observer.metrics, trace.every);
@@ -96,7 +96,7 @@ export function train(training: Training, stop: Stop, options: TrainOptions): Tr
     return {
       metrics,
       ...(recorder && { trace: recorder.trace() }),
-      ...(options.particles && !stepper.hasDiverged && { particles: particlesIn(course.x, course.nRows) }),
+      ...(options.particles && !stepper.hasDiverged && { particles: particlesIn(optimizerRun.x, optimizerRun.nRows) }),
       ...(options.field && problem.field && { field: sampleField(problem.field, options.field.points) }),
     };
   }

@@ -6,12 +6,12 @@
  * gives each of them 1/k of its bandwidth, and a rank with fewer interfaces than neighbours sends one message after the other. Exact if all
  * messages share links with equally many others, as in every regular network; otherwise an upper bound.
  */
-import type { Exchange } from '../api/clock.ts';
+import type { NeighbourTraffic } from '../api/clock.ts';
 import type { Graph } from '../api/graph.ts';
 import type { Network } from '../api/network.ts';
 import { createRouter, type Router } from '../schedule/routing.ts';
 
-export function exchangeTimes(network: Network, { nNodes, start, neighbours }: Graph, size: number): Exchange {
+export function exchangeTimes(network: Network, { nNodes, start, neighbours }: Graph, size: number): NeighbourTraffic {
   const { bandwidth, latency, interfaces } = network;
   const pathFrom = createDirectRouter(network);
   /** Number of messages on each link: while all ranks send to all neighbours, and without them. */

@@ -1,11 +1,10 @@
-/** Details of one point: the timeline of its messages, the course of its training, or its messages as a file for another program. */
+/** Details of one point: the timeline of its messages, the trace of its training, or its messages as a file for another program. */
 import type { Catalog } from '../api/descriptor.ts';
 import type { PointLook, PointQuestion } from '../api/look.ts';
 import type { Experiment } from '../api/plan.ts';
 import type { RunSpec } from '../api/run.ts';
 import { groupAt } from '../expr/row-at.ts';
 import { createExpansion } from './expand.ts';
-import { pointCourse } from './point-course.ts';
 import { pointFile } from './point-file.ts';
 import { pointSchedule } from './point-schedule.ts';
 import { pointTimeline } from './point-timeline.ts';
@@ -13,6 +12,7 @@ import { pointTraffic } from './point-traffic.ts';
 import { pretrainingTimeline } from './pretraining-timeline.ts';
 import { createPointRunner } from './run-point.ts';
 import { stepTimeline } from './step-timeline.ts';
+import { trainingCharts } from './training-charts.ts';
 
 /** There is no such point, or no such file for it. The message is for the user. */
 export class PointError extends Error {}
@@ -63,7 +63,7 @@ function drawn(catalog: Catalog, experiment: Experiment, spec: RunSpec): PointLo
   if (spec.sentence === 'allreduce') return pointTimeline(catalog, spec);
   if (spec.sentence === 'train') {
     const units = new Map(experiment.metrics.map(({ name, unit }) => [name, unit]));
-    return pointCourse(createPointRunner(catalog), spec, units);
+    return trainingCharts(createPointRunner(catalog), spec, units);
   }
   if (spec.sentence === 'pretrain') return pretrainingTimeline(catalog, spec, createPointRunner(catalog));
   return stepTimeline(catalog, spec, createPointRunner(catalog));

@@ -106,10 +106,10 @@ export function scheduleSvg(network: Network, schedule: Schedule, title: string)
       opacities,
       shares.map((_, step) => (step === 0 ? 0 : step - 1 + MOVING)),
     );
-    const look = { cx: x, cy: y, r: RADIUS, stroke: COLOURS.text };
+    const style = { cx: x, cy: y, r: RADIUS, stroke: COLOURS.text };
     return (
-      tag('circle', { ...look, fill: '#fff' }) +
-      tag('circle', { ...look, fill: COLOURS.done, 'fill-opacity': 0 }, filled) +
+      tag('circle', { ...style, fill: '#fff' }) +
+      tag('circle', { ...style, fill: COLOURS.done, 'fill-opacity': 0 }, filled) +
       tag('text', { x, y: y + 4, 'text-anchor': 'middle' }, String(vertex))
     );
   });

@@ -2,7 +2,7 @@
  * All-to-all algorithms on slots. Slot k of a rank initially has the data for the rank k positions further, and finally those from the rank
  * k positions before.
  */
-import type { Exchange, Loads } from '../api/collective.ts';
+import type { AllToAll, Loads } from '../api/collective.ts';
 import type { Schedule, TransferSink } from '../api/schedule.ts';
 
 /** `emit` receives a slot and the rank that its data are for. Destinations that receive nothing are skipped. */
@@ -11,9 +11,9 @@ type SlotSink = (slot: number, src: number, dst: number, destination: number) =>
 function exchangeOf(
   { nRanks, units, mostUnits }: Loads,
   nSteps: number,
-  destination: Exchange['destination'],
+  destination: AllToAll['destination'],
   emit: (step: number, send: SlotSink) => void,
-): Exchange {
+): AllToAll {
   const schedule: Schedule = {
     nRanks,
     nChunks: nRanks * mostUnits,
@@ -28,7 +28,7 @@ function exchangeOf(
 }
 
 /** Every rank sends directly to each other rank, nearest first: n - 1 messages of one part. */
-export function directExchange(loads: Loads): Exchange {
+export function directExchange(loads: Loads): AllToAll {
   const { nRanks } = loads;
   const onward = (rank: number, by: number): number => (rank + by) % nRanks;
   return exchangeOf(loads, nRanks > 1 ? 1 : 0, onward, (_, send) => {
@@ -39,7 +39,7 @@ export function directExchange(loads: Loads): Exchange {
 }
 
 /** Bruck's algorithm: a part moves by each power of two in its distance. ceil(log2 n) messages of about half of all parts. */
-export function bruckExchange(loads: Loads): Exchange {
+export function bruckExchange(loads: Loads): AllToAll {
   const { nRanks } = loads;
   const onward = (rank: number, by: number): number => (rank + by) % nRanks;
   return exchangeOf(loads, Math.ceil(Math.log2(nRanks)), onward, (step, send) => {
@@ -59,7 +59,7 @@ export function bruckExchange(loads: Loads): Exchange {
  * First exchanges parts within nodes of `size` ranks, so that each is at the position of its destination; then between equal positions of
  * the nodes.
  */
-export function nodeExchange(loads: Loads, size: number): Exchange {
+export function nodeExchange(loads: Loads, size: number): AllToAll {
   const { nRanks } = loads;
   const nNodes = nRanks / size;
   const place = (rank: number): number => rank % size;

@@ -91,10 +91,10 @@ function checkCrossings(network: Network, schedule: Schedule, nTransfers: number
   const hopsBetween = createHopCounter(network, createRouter(network));
   let nSeen = 0;
   let nHops = 0;
-  const look = (_chunk: number, src: number, dst: number): void => {
+  const visit = (_chunk: number, src: number, dst: number): void => {
     if (nSeen++ % EACH_LOOKED_AT === 0) nHops += hopsBetween(src, dst);
   };
-  for (let step = 0; step < schedule.nSteps; step++) schedule.emit(step, { reduce: look, copy: look });
+  for (let step = 0; step < schedule.nSteps; step++) schedule.emit(step, { reduce: visit, copy: visit });
   const found = (nHops / Math.ceil(nSeen / EACH_LOOKED_AT)) * nTransfers;
   if (found <= MOST_CROSSINGS) return;
   const [most, all] = [MOST_CROSSINGS, Number(found.toPrecision(2))].map((n) => n.toLocaleString('en'));

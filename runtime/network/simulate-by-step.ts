@@ -104,7 +104,7 @@ function createStepRunner({ perChunk, latency }: ReturnType<typeof linkTimes>, s
 
   /** Runs all transfers of the step. Returns `false` if one reaches a link before a transfer of an earlier step. */
   function run(now: number): boolean {
-    if (isApart(now)) {
+    if (sharesNoLink(now)) {
       for (let t = 0; t < step.n; t++) {
         for (let at = step.arrival[t]; at >= 0; ) {
           at = enter(t, at);
@@ -124,7 +124,7 @@ function createStepRunner({ perChunk, latency }: ReturnType<typeof linkTimes>, s
   }
 
   /** Whether no two transfers of the step share a link, so that their order does not matter. */
-  function isApart(now: number): boolean {
+  function sharesNoLink(now: number): boolean {
     for (let t = 0; t < step.n; t++) {
       for (const link of step.paths[t]) {
         if (usedIn[link] === now) return false;

@@ -102,7 +102,7 @@ function guardedMethods(built: object, plugin: string, kind: string, watch: Watc
   const methods = [...names].map((name) => {
     const method = (built as Record<string, AnyFunction>)[name].bind(built);
     const call = guardedCall(method, { plugin, kind, what: `\`${name}\` of \`${kind}\`` }, watch);
-    // Starting a method returns a course, whose steps are wrapped too.
+    // Starting a method returns its run, whose steps are wrapped too.
     return [name, (...args: unknown[]) => watched(call(...args), plugin, kind, watch)];
   });
   return Object.assign(Object.create(Object.getPrototypeOf(built)), built, Object.fromEntries(methods));

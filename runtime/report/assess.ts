@@ -21,7 +21,7 @@ export type Assessment =
       readonly against?: number;
       readonly unit: string;
       /** Left sides of the other comparisons of an `and` or `or`. */
-      readonly others?: readonly Figure[];
+      readonly others?: readonly Amount[];
     }
   | {
       /** A value is missing, so the condition is undecided. */
@@ -34,7 +34,7 @@ export type Assessment =
 
 export type Known = Extract<Assessment, { known: true }>;
 
-export interface Figure {
+export interface Amount {
   readonly value: number;
   readonly unit: string;
 }
@@ -102,7 +102,7 @@ function both(a: Assessment, b: Assessment): Assessment {
   return !a.known && a.reason === 'pending' ? a : b;
 }
 
-function figuresOf({ measured, unit, others = [] }: Known): readonly Figure[] {
+function figuresOf({ measured, unit, others = [] }: Known): readonly Amount[] {
   return measured === null ? others : [{ value: measured, unit }, ...others];
 }
 

@@ -22,7 +22,7 @@ type Axis = Results['grid']['axes'][number];
 /** Axes with a group per value: those that the chart names as series, and those that figures read and the chart does not show otherwise. */
 export interface TellingAxes {
   readonly series: readonly Axis[];
-  readonly apart: readonly Axis[];
+  readonly otherAxes: readonly Axis[];
 }
 
 /**
@@ -36,14 +36,14 @@ export function groupsOf(
   columns: readonly Column[],
   moves: boolean,
 ): readonly Group[] {
-  const { series, apart } = distinguishingAxes(chart, figures, { grid }, columns, moves);
-  const keyOf = grid.keyBy([...series, ...apart].map(({ name }) => name));
+  const { series, otherAxes } = distinguishingAxes(chart, figures, { grid }, columns, moves);
+  const keyOf = grid.keyBy([...series, ...otherAxes].map(({ name }) => name));
   const groups = new Map<number, Group>();
   for (let point = 0; point < grid.nPoints; point++) {
     const key = keyOf(point);
     const group = groups.get(key);
     if (group) group.points.push(point);
-    else groups.set(key, { name: nameOf(grid, point, series, apart), points: [point] });
+    else groups.set(key, { name: nameOf(grid, point, series, otherAxes), points: [point] });
   }
   return [...groups.values()];
 }
@@ -67,13 +67,13 @@ export function distinguishingAxes(
   const bySeries = args.flatMap(([param, arg]) => (arg.is === 'axis' && param === SERIES ? [arg.name] : []));
   const series = grid.axes.filter(({ name }) => bySeries.includes(name));
   const told = new Set([...bySeries, ...placed].flatMap((axis) => [axis, ...along(axis)]));
-  return { series, apart: grid.axes.filter(({ name }) => read.has(name) && !told.has(name)) };
+  return { series, otherAxes: grid.axes.filter(({ name }) => read.has(name) && !told.has(name)) };
 }
 
 /** `multitree`, `64 MiB`; with the axis, as in `latency = 150 ns`, if the value alone is unclear or there are other axes. */
-function nameOf(grid: Results['grid'], point: number, series: readonly Axis[], apart: readonly Axis[]): string {
+function nameOf(grid: Results['grid'], point: number, series: readonly Axis[], otherAxes: readonly Axis[]): string {
   const value = ({ name, unit }: Axis) => printAxisValue(axisValueAt(grid, point, name), unit);
   const named = (axis: Axis) => `${axis.name} = ${value(axis)}`;
   const saysEnough = ({ name, unit }: Axis) => unit !== '' || typeof axisValueAt(grid, point, name) === 'string';
-  return [...series.map((axis) => (saysEnough(axis) ? value(axis) : named(axis))), ...apart.map(named)].join(', ');
+  return [...series.map((axis) => (saysEnough(axis) ? value(axis) : named(axis))), ...otherAxes.map(named)].join(', ');
 }

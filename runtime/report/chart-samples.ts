@@ -66,7 +66,7 @@ export function samplesOf(
   // The points of a group differ only in axes that no figure reads, so one is enough.
   const [point] = points;
   if (finished[0] !== point) return [];
-  return over === 'steps' ? course(point, asked, results, trace?.every ?? 1) : particlesAt(point, asked, results);
+  return over === 'steps' ? traceSamples(point, asked, results, trace?.every ?? 1) : particlesAt(point, asked, results);
 }
 
 function sampleAt(point: number, asked: Asked, results: Results, scopeAt: Results['scopeAt']): Sample {
@@ -124,7 +124,7 @@ function spreadOf(heights: readonly number[]): Spread {
 }
 
 /** Samples over steps, up to the end of the shortest repeat; missing values are gaps. */
-function course(point: number, asked: Asked, results: Results, every: number): Sample[] {
+function traceSamples(point: number, asked: Asked, results: Results, every: number): Sample[] {
   const { nRepeats, finished } = results;
   const runs = results.repeatsOf(point).map((repeat) => finished[point * nRepeats + repeat]);
   const nSamples = Math.min(...runs.map((run) => (run?.type === 'summary' ? (run.trace?.steps.length ?? 0) : 0)));

@@ -20,7 +20,7 @@ export function measuredGroups(
   telling: TellingAxes,
 ): SampleGroup[] {
   const placed = Object.hasOwn(figures, PLACE) ? namesIn(figures[PLACE].expr) : [];
-  const words = wordsApart(rows, new Set([...placed, ...telling.series, ...telling.apart].map(nameOf)));
+  const words = distinctWords(rows, new Set([...placed, ...telling.series, ...telling.otherAxes].map(nameOf)));
   const groups = new Map<string, Sample[]>();
   for (const row of rows) {
     const scope = measuredScope(row, columns);
@@ -37,9 +37,9 @@ export function measuredGroups(
 const nameOf = (axis: string | { readonly name: string }): string => (typeof axis === 'string' ? axis : axis.name);
 
 /** Named like the groups of simulated results. */
-function axesOf(row: MeasuredRow, { series, apart }: TellingAxes): string[] {
+function axesOf(row: MeasuredRow, { series, otherAxes }: TellingAxes): string[] {
   const values: Readonly<Record<string, number | string>> = { ...row.words, ...row.values };
-  return [...series, ...apart].flatMap((axis) => {
+  return [...series, ...otherAxes].flatMap((axis) => {
     if (!Object.hasOwn(values, axis.name)) return [];
     const value = values[axis.name];
     const text = printAxisValue(value, axis.unit);
@@ -48,7 +48,7 @@ function axesOf(row: MeasuredRow, { series, apart }: TellingAxes): string[] {
 }
 
 /** Text columns that distinguish groups of rows; columns that differ in every row, such as dates, do not count. */
-function wordsApart(rows: readonly MeasuredRow[], except: ReadonlySet<string>): string[] {
+function distinctWords(rows: readonly MeasuredRow[], except: ReadonlySet<string>): string[] {
   const found = new Map<string, Set<string>>();
   for (const { words = {} } of rows) {
     for (const [name, word] of Object.entries(words)) found.set(name, (found.get(name) ?? new Set()).add(word));

@@ -1,5 +1,5 @@
 /** Builds the schedule of an algorithm for a collective, and returns why it cannot run. Used by checks and by runs. */
-import { type Collective, type Exchange, infoOf, type Loads } from '../api/collective.ts';
+import { type AllToAll, type Collective, infoOf, type Loads } from '../api/collective.ts';
 import type { AlgorithmDescriptor, AnyValues } from '../api/descriptor.ts';
 import type { Finding } from '../api/issue.ts';
 import type { Network, NetworkShape } from '../api/network.ts';
@@ -75,7 +75,7 @@ export function scheduleOfCollective(
   collective: Collective,
   loads: Loads,
   schedule?: Schedule,
-): CollectiveSchedule | Exchange | Finding {
+): CollectiveSchedule | AllToAll | Finding {
   const lacks = noWayFor(collective, { ...descriptor, candidates: undefined });
   if (lacks) return lacks;
   const { madeBy } = infoOf(collective);
@@ -90,7 +90,7 @@ export function scheduleOfCollective(
  * `mostCells` cells.
  */
 export function* collectiveRefusal(
-  found: CollectiveSchedule | Exchange,
+  found: CollectiveSchedule | AllToAll,
   network: Network,
   loads: Loads | undefined,
   mostCells = Number.POSITIVE_INFINITY,

@@ -37,9 +37,9 @@ export function gridHops({ dims, wrap, complete }: Grid, src: number, dst: numbe
   let stride = 1;
   for (let d = dims.length - 1; d >= 0; d--) {
     const side = dims[d];
-    const apart = Math.abs((Math.floor(dst / stride) % side) - (Math.floor(src / stride) % side));
-    if (complete) nHops += Math.min(apart, 1);
-    else nHops += wrap ? Math.min(apart, side - apart) : apart;
+    const distance = Math.abs((Math.floor(dst / stride) % side) - (Math.floor(src / stride) % side));
+    if (complete) nHops += Math.min(distance, 1);
+    else nHops += wrap ? Math.min(distance, side - distance) : distance;
     stride *= side;
   }
   return nHops;

@@ -2,7 +2,7 @@
  * Proof of an all-to-all: every message must arrive at its destination exactly once, and no messages may be summed. Each message is represented by a
  * number for its source and destination, and the schedule is run with these numbers.
  */
-import type { Exchange, Loads } from '../api/collective.ts';
+import type { AllToAll, Loads } from '../api/collective.ts';
 import type { Network } from '../api/network.ts';
 import type { TransferSink } from '../api/schedule.ts';
 import { type ScheduleFault, shapeFault } from './schedule-fault.ts';
@@ -10,7 +10,7 @@ import { type ScheduleFault, shapeFault } from './schedule-fault.ts';
 const EMPTY = -1;
 
 export function proveExchange(
-  { schedule, destination }: Exchange,
+  { schedule, destination }: AllToAll,
   loads: Loads,
   network?: Network,
 ): ScheduleFault | undefined {

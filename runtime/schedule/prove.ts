@@ -169,10 +169,10 @@ function secondWrite(schedule: Schedule, step: number, rank: number, chunk: numb
   let index = -1;
   let nWrites = 0;
   let found = -1;
-  const look = (first: number, _src: number, dst: number, count = 1): void => {
+  const visit = (first: number, _src: number, dst: number, count = 1): void => {
     index++;
     if (dst === rank && first <= chunk && chunk < first + count && ++nWrites === 2) found = index;
   };
-  schedule.emit(step, { reduce: look, copy: look });
+  schedule.emit(step, { reduce: visit, copy: visit });
   return found;
 }

@@ -74,12 +74,13 @@ export function suggest(space: Space, seed: number, trials: readonly Trial[]): P
   const candidates: { readonly place: Place; readonly point: Point; readonly gain: number }[] = [];
   const triedPlaces = [...samples.places, ...pending];
   const least = LEAST_DISTANCE / trials.length;
-  const isApart = (place: Place): boolean =>
+  const isFarFromTried = (place: Place): boolean =>
     !triedPlaces.some((other) => place.every((share, i) => Math.abs(share - other[i]) < least));
   const considerPoint = (point: Point): (typeof candidates)[number] => {
     const place = placeOf(space, point);
     const { mean, deviation } = model.predict(place);
-    const gain = isNew(point) && isApart(place) ? logImprovement(lowest - mean, deviation) : Number.NEGATIVE_INFINITY;
+    const gain =
+      isNew(point) && isFarFromTried(place) ? logImprovement(lowest - mean, deviation) : Number.NEGATIVE_INFINITY;
     candidates.push({ place, point, gain });
     return candidates[candidates.length - 1];
   };

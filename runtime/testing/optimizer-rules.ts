@@ -128,15 +128,15 @@ export function optimizerRules(
         const checkpoints = new Map<number, string>();
         for (let step = 0; step < 40; step++) {
           // A diverged run has ended, and JSON has no numbers for it.
-          const isPause = (step === 1 || step === 20) && straight.course.x.every(Number.isFinite);
+          const isPause = (step === 1 || step === 20) && straight.optimizerRun.x.every(Number.isFinite);
           if (isPause) checkpoints.set(step, JSON.stringify(straight.save()));
-          straight.course.step(step);
+          straight.optimizerRun.step(step);
         }
         const end = JSON.stringify(straight.save());
         for (const [pause, checkpoint] of checkpoints) {
           const resumed = startTraining(parts, 1, 0);
           resumed.resume(JSON.parse(checkpoint));
-          for (let step = pause; step < 40; step++) resumed.course.step(step);
+          for (let step = pause; step < 40; step++) resumed.optimizerRun.step(step);
           assert.equal(JSON.stringify(resumed.save()), end, `${label}, from step ${pause}`);
         }
       }
@@ -153,11 +153,11 @@ export function optimizerRules(
 
     rule('changes the iterates', () => {
       for (const { label, parts } of fitting()) {
-        const { course } = startTraining(parts, 1, 0);
-        const before = Float64Array.from(course.x);
-        for (let step = 0; step < 20; step++) course.step(step);
-        course.present?.();
-        assert.notDeepEqual(course.x, before, label);
+        const { optimizerRun } = startTraining(parts, 1, 0);
+        const before = Float64Array.from(optimizerRun.x);
+        for (let step = 0; step < 20; step++) optimizerRun.step(step);
+        optimizerRun.present?.();
+        assert.notDeepEqual(optimizerRun.x, before, label);
       }
     }),
   ];

@@ -52,9 +52,9 @@ describe('estimated work', () => {
             ...(talks === 'neighbours' && PAIR),
           };
           if (fitFindings({ ...parts, reduces: false }).length > 0) continue;
-          const { course, nWorkers } = startTraining(parts, 1, 0);
+          const { optimizerRun, nWorkers } = startTraining(parts, 1, 0);
           counted = 0;
-          for (let step = 0; step < STEPS; step++) course.step(step);
+          for (let step = 0; step < STEPS; step++) optimizerRun.step(step);
           // Methods that compute gradients themselves use other oracles.
           if (counted === 0 || (nWorkers > 1 && facts.sharedGradient)) continue;
           const estimated = stepWork ? stepWork(facts, nWorkers, LARGE) / LARGE : nWorkers;

@@ -68,14 +68,14 @@ export function hammingDims(graph: Graph): readonly number[] | undefined {
 }
 
 function isOnLine(a: number, b: number, dims: readonly number[]): boolean {
-  let nApart = 0;
+  let nDiffering = 0;
   let [restA, restB] = [a, b];
   for (const side of dims.toReversed()) {
-    if (restA % side !== restB % side) nApart++;
+    if (restA % side !== restB % side) nDiffering++;
     restA = Math.floor(restA / side);
     restB = Math.floor(restB / side);
   }
-  return nApart === 1;
+  return nDiffering === 1;
 }
 
 /** The two sides of a complete bipartite graph; `undefined` for other graphs. */

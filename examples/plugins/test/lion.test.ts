@@ -7,7 +7,7 @@ const VALUES = { lr: 0.1, beta1: 0.9, beta2: 0.99, weightDecay: 0.5 };
 
 /** The iterate after each step, starting at 1. The gradients are a list, or a function of the iterate. */
 function iterates(values: object, gradients: readonly number[] | ((x: number) => number), steps: number): number[] {
-  const course = lion.build({ ...VALUES, ...values } as never).start({
+  const optimizerRun = lion.build({ ...VALUES, ...values } as never).start({
     problem: {
       dimension: 1,
       start: (x: Float64Array) => void x.fill(1),
@@ -26,8 +26,8 @@ function iterates(values: object, gradients: readonly number[] | ((x: number) =>
   let step = 0;
   const seen: number[] = [];
   for (; step < steps; step++) {
-    course.step(step);
-    seen.push(course.x[0]);
+    optimizerRun.step(step);
+    seen.push(optimizerRun.x[0]);
   }
   return seen;
 }

@@ -1,6 +1,6 @@
 /** Writes the shapes of a chart as SVG. The colours are legible on light and dark backgrounds. */
 import { colourRamp } from '../../drawing/colour-ramp.ts';
-import { colourIndex } from '../../drawing/series-look.ts';
+import { colourIndex } from '../../drawing/series-style.ts';
 import {
   type Ink,
   type Label,

@@ -1,5 +1,5 @@
 /** Times of messages along the edges of a graph, for workers that only wait for their neighbours. */
-import type { Exchange } from '../../api/clock.ts';
+import type { NeighbourTraffic } from '../../api/clock.ts';
 import type { Graph } from '../../api/graph.ts';
 import type { Ledger } from './ledger.ts';
 import { ticksOf } from './ticks.ts';
@@ -16,7 +16,7 @@ export interface Neighbours {
 export function createNeighbours(
   ledger: Ledger,
   graph: Graph,
-  { size, timeWith, ...times }: Exchange,
+  { size, timeWith, ...times }: NeighbourTraffic,
   before: Float64Array,
 ): Neighbours {
   const { nNodes, start, neighbours } = graph;

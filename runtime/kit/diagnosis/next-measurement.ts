@@ -56,19 +56,19 @@ export function nextMeasurement(
       sizes: nodes > 1 && gpus > 1 ? [...SMALL, ...LARGE] : [],
     },
   ];
-  let best: (NextMeasurement & { readonly apart: number }) | undefined;
+  let best: (NextMeasurement & { readonly ratio: number }) | undefined;
   for (const run of runs) {
     for (const size of run.sizes) {
       const [a, b] = [first, second].map(({ variant }) => variant.time(run.machine, collective, size));
-      const apart = Math.max(a / b, b / a);
-      if (!(apart > (best && best.command !== run.command ? best.apart * MORE_WORK : (best?.apart ?? TELLING))))
+      const ratio = Math.max(a / b, b / a);
+      if (!(ratio > (best && best.command !== run.command ? best.ratio * MORE_WORK : (best?.ratio ?? TELLING))))
         continue;
       const [one, other] = [a, b].map((time) => formatQuantity(time, 's', 2));
       const text = `${formatQuantity(size, 'B')} takes ${one} with the first cause, and ${other} with the second`;
-      best = { command: run.command, ...(run.where && { where: run.where }), size, times: [a, b], text, apart };
+      best = { command: run.command, ...(run.where && { where: run.where }), size, times: [a, b], text, ratio };
     }
   }
   if (!best) return undefined;
-  const { apart: _, ...found } = best;
+  const { ratio: _, ...found } = best;
   return found;
 }

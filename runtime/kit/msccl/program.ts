@@ -76,9 +76,12 @@ export function readProgram(text: string): Program {
     seen.add(rank);
     return gpu.children.filter((child) => isNamed(child, 'tb')).map((tb, id) => blockOf(tb, rank, id, nRanks));
   });
-  const isApart = root.attributes.outofplace === '1';
+  const isOutOfPlace = root.attributes.outofplace === '1';
   // Old files have neither attribute and are in place.
-  const inPlace = [...(root.attributes.inplace === '1' || !isApart ? [true] : []), ...(isApart ? [false] : [])];
+  const inPlace = [
+    ...(root.attributes.inplace === '1' || !isOutOfPlace ? [true] : []),
+    ...(isOutOfPlace ? [false] : []),
+  ];
   return { name: root.attributes.name ?? '', nRanks, nChunks, inPlace, blocks };
 }
 

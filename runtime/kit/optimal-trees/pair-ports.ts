@@ -108,7 +108,7 @@ function pairUp(
       if (into[i] <= 0) continue;
       const best = bestReceiver(i);
       if (best < 0) continue;
-      give(i, best);
+      pair(i, best);
       if (partners === 'few') answer(senders[i], receivers[best]);
       isMoving = true;
     }
@@ -120,7 +120,7 @@ function pairUp(
   /** A receiver sends back over the same cables, if it can, so that undirected trees can use the pair. */
   function answer(from: number, to: number): void {
     const [sender, receiver] = [senders.indexOf(to), receivers.indexOf(from)];
-    if (sender >= 0 && receiver >= 0 && !refused.has(to * graph.nVertices + from)) give(sender, receiver);
+    if (sender >= 0 && receiver >= 0 && !refused.has(to * graph.nVertices + from)) pair(sender, receiver);
   }
 
   /** Capacity that is left to a receiver and to those that it reaches without the switch, such as its node. */
@@ -128,7 +128,7 @@ function pairUp(
     return reach[receiver].others.reduce((sum, other) => sum + out[other.receiver], out[receiver]);
   }
 
-  function give(sender: number, receiver: number): void {
+  function pair(sender: number, receiver: number): void {
     const most = partners === 'few' ? into[sender] : Math.max(1, Math.floor(into[sender] / receivers.length));
     const count = Math.min(into[sender], out[receiver], most);
     given[sender][receiver] += count;

@@ -8,16 +8,16 @@
 /** The angle between unit vectors. It is computed from the chord, because the cosine is too inaccurate for nearly parallel vectors. */
 export function angleBetween(a: Float64Array, fromA: number, b: Float64Array, fromB: number, n: number): number {
   let dot = 0;
-  let apart = 0;
-  let together = 0;
+  let ofDifference = 0;
+  let ofSum = 0;
   for (let j = 0; j < n; j++) {
     const x = a[fromA + j];
     const y = b[fromB + j];
     dot += x * y;
-    apart += (x - y) * (x - y);
-    together += (x + y) * (x + y);
+    ofDifference += (x - y) * (x - y);
+    ofSum += (x + y) * (x + y);
   }
-  return dot >= 0 ? 2 * Math.asin(Math.sqrt(apart) / 2) : Math.PI - 2 * Math.asin(Math.sqrt(together) / 2);
+  return dot >= 0 ? 2 * Math.asin(Math.sqrt(ofDifference) / 2) : Math.PI - 2 * Math.asin(Math.sqrt(ofSum) / 2);
 }
 
 /**

@@ -2,7 +2,7 @@
  * Converts a `Transform` to a method with one iterate and one gradient per step. Optimizers of this form only differ in their `Transform`,
  * and support workers, attacks, compression and delays.
  */
-import type { Course, GradientSource, Method, Setting, State, Transform } from '../../api/method.ts';
+import type { GradientSource, Method, OptimizerRun, Setting, State, Transform } from '../../api/method.ts';
 import type { Layer, ProblemFacts } from '../../api/problem.ts';
 import type { RandomStream } from '../../api/random.ts';
 import { DIVERGENCE_BOUND, staysBounded, sumOfSizes } from './bounded.ts';
@@ -29,7 +29,7 @@ export function startGradientMethod(
   transform: Transform,
   { problem, facts, gradients, stream }: Pick<Setting, 'problem' | 'facts' | 'gradients' | 'stream'>,
   late?: Late,
-): Course {
+): OptimizerRun {
   const x = new Float64Array(problem.dimension);
   const gradient = new Float64Array(problem.dimension);
   problem.start(x, stream('start'), 0);

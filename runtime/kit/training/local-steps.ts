@@ -5,10 +5,10 @@
 import type { BoundKind, Params } from '../../api/descriptor.ts';
 import type { Finding } from '../../api/issue.ts';
 import type {
-  Course,
   GradientSource,
   OptimizerDescriptor,
   OptimizerFacts,
+  OptimizerRun,
   Setting,
   State,
   Surroundings,
@@ -68,36 +68,36 @@ function stepsOf(rule: Optimizer, setting: Setting): LocalSteps {
   const asked = new Float64Array(n);
   /** Where the gradient of the current step was begun, if not at the iterate. */
   let old: Float64Array | undefined;
-  const courses = Array.from({ length: nWorkers }, (_, worker) => {
-    const course: Course = courseOf(rule, setting, worker, (at) => {
+  const optimizerRuns = Array.from({ length: nWorkers }, (_, worker) => {
+    const optimizerRun: OptimizerRun = optimizerRunOf(rule, setting, worker, (at) => {
       if (!old) return at;
-      if (at === course.x) return old;
+      if (at === optimizerRun.x) return old;
       // An optimizer that looks ahead does so from the old iterate.
-      for (let i = 0; i < n; i++) asked[i] = old[i] + at[i] - course.x[i];
+      for (let i = 0; i < n; i++) asked[i] = old[i] + at[i] - optimizerRun.x[i];
       return asked;
     });
-    return course;
+    return optimizerRun;
   });
   return {
     expect: setting.gradients.expect,
-    state: Object.assign({}, ...courses.map(({ state }, worker) => prefixed(`inner${worker}`, state))),
+    state: Object.assign({}, ...optimizerRuns.map(({ state }, worker) => prefixed(`inner${worker}`, state))),
     take(worker, x, begun, out, step) {
-      const course = courses[worker];
-      course.x.set(x);
+      const optimizerRun = optimizerRuns[worker];
+      optimizerRun.x.set(x);
       old = begun === x ? undefined : begun;
-      course.step(step);
-      out.set(course.x);
+      optimizerRun.step(step);
+      out.set(optimizerRun.x);
     },
   };
 }
 
 /** A run of a single worker with gradients of its own samples, at the iterate that `placeOf` returns. */
-function courseOf(
+function optimizerRunOf(
   { descriptor, values }: Optimizer,
   { problem, facts, gradients, stream }: Setting,
   worker: number,
   placeOf: (x: Float64Array) => Float64Array,
-): Course {
+): OptimizerRun {
   const own = (x: Float64Array, out: Float64Array): void => gradients.own(worker, placeOf(x), out);
   return descriptor.build(values).start({
     problem,

@@ -2,7 +2,7 @@
  * Loops over several steps, for methods on short vectors. For these, the call of a step and the access to its data take as long as the step
  * itself; a loop does both once.
  */
-import type { Course } from '../../api/method.ts';
+import type { OptimizerRun } from '../../api/method.ts';
 import { DIVERGENCE_BOUND } from './bounded.ts';
 
 /**
@@ -18,14 +18,14 @@ export interface Trail {
 }
 
 /** By the step function, so that a method that wraps the step of another one does not use its loop. */
-const LOOPS = new WeakMap<Course['step'], StepLoop>();
+const LOOPS = new WeakMap<OptimizerRun['step'], StepLoop>();
 
-export function withLoop(step: Course['step'], loop: StepLoop): Course['step'] {
+export function withLoop(step: OptimizerRun['step'], loop: StepLoop): OptimizerRun['step'] {
   LOOPS.set(step, loop);
   return step;
 }
 
-export const loopOf = (step: Course['step']): StepLoop | undefined => LOOPS.get(step);
+export const loopOf = (step: OptimizerRun['step']): StepLoop | undefined => LOOPS.get(step);
 
 /** Writes `x` to a row, and returns whether it is within the bounds. */
 export function follow(x: Float64Array, rows: Float64Array, row: number): boolean {

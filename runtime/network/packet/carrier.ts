@@ -4,9 +4,9 @@
  */
 export interface Carrier {
   /** Assigns a transfer to an interface at `now`. */
-  readonly give: (transfer: number, sender: number, now: number) => void;
+  readonly enqueue: (transfer: number, sender: number, now: number) => void;
   /** Handles an event that the carrier has added to the queue. */
-  readonly hear: (kind: number, subject: number, now: number) => void;
+  readonly onEvent: (kind: number, subject: number, now: number) => void;
   /** Whether a transfer is complete at `now`. Returns `true` only once per transfer. */
   readonly isComplete: (transfer: number, now: number) => boolean;
   /** Starts everything that can start now. Called after all events of this time. */

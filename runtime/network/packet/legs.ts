@@ -56,7 +56,7 @@ export function createLegs(maxWindow: number): Legs {
       }
       return first;
     },
-    release: rows.giveBack,
+    release: rows.release,
     startOf: (leg, j) => starts[leg * nKept + (j & (nKept - 1))],
     noteStart: (leg, j, at) => {
       starts[leg * nKept + (j & (nKept - 1))] = at;

@@ -105,7 +105,7 @@ export function createMessageLegs(nToKeep: number): MessageLegs {
       }
       return first;
     },
-    release: (first, { last }) => rows.giveBack(first / STEP, last + 1),
+    release: (first, { last }) => rows.release(first / STEP, last + 1),
   };
   return legs;
 }

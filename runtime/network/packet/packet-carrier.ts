@@ -40,12 +40,12 @@ export function createPacketCarrier(
   const senders = createSenders(traffic, fabric, { room, trains });
 
   return {
-    give: (t, sender, now) => {
+    enqueue: (t, sender, now) => {
       // An interface receives one payload per flit time.
       const asked = cutOf(t).nPackets * packetPathOf(t).flit[0];
-      senders.give(t, sender, now + inject, now + lookup + asked);
+      senders.enqueue(t, sender, now + inject, now + lookup + asked);
     },
-    hear: (kind, subject, now) => {
+    onEvent: (kind, subject, now) => {
       if (kind === EVENT.arrive) fabric.arrive(subject);
       else if (kind === EVENT.server) fabric.touch(subject);
       else if (kind === EVENT.sender) senders.touch(subject);

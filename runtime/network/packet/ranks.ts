@@ -34,7 +34,7 @@ export interface Ranks {
   readonly end: () => number;
 }
 
-/** `give` is called with each transfer and its interface. */
+/** `enqueue` is called with each transfer and its interface. */
 export function createRanks(
   schedule: Schedule,
   waits: Dependencies,
@@ -43,7 +43,7 @@ export function createRanks(
   { isStrict, nop, lookup }: Pace,
   freeInterfaces: (n: number) => FreeInterfaces,
   push: Push,
-  give: (transfer: number, sender: number, now: number) => void,
+  enqueue: (transfer: number, sender: number, now: number) => void,
 ): Ranks {
   const { nSteps } = schedule;
   const { transfers: table, start: tableStart, split, nReceived, stepOf, dstOf, srcOf } = tables;
@@ -80,14 +80,14 @@ export function createRanks(
         return;
       }
       if (isStrict && nGiven[rank] === 0 && !allFree(rank)) return;
-      giveReady(rank, now);
+      enqueueReady(rank, now);
       if (nGiven[rank] < entryEnd[rank] - entry[rank]) return;
       advance(rank, now + lookup, true);
       if (notBefore[rank] === now + lookup) notBefore[rank] = now;
     }
   };
 
-  const giveReady = (rank: number, now: number): void => {
+  const enqueueReady = (rank: number, now: number): void => {
     for (let i = entry[rank]; i < entryEnd[rank] && nFree[rank] > 0; i++) {
       const t = table[i];
       if (isGiven[t] || !isReady[t]) continue;
@@ -96,7 +96,7 @@ export function createRanks(
       isGiven[t] = 1;
       nGiven[rank]++;
       take(sender, rank);
-      give(t, sender, now);
+      enqueue(t, sender, now);
     }
   };
 

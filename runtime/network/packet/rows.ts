@@ -4,7 +4,7 @@
 export interface Rows {
   /** Allocates `n` consecutive numbers and returns the first one. */
   readonly take: (n: number) => number;
-  readonly giveBack: (first: number, n: number) => void;
+  readonly release: (first: number, n: number) => void;
 }
 
 export const FIRST_CAPACITY = 64;
@@ -26,7 +26,7 @@ export function createRows(grow: (capacity: number) => void): Rows {
   };
   return {
     take: (n) => unused[n]?.pop() ?? append(n),
-    giveBack: (first, n) => {
+    release: (first, n) => {
       unused[n] ??= [];
       unused[n].push(first);
     },

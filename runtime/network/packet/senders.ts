@@ -10,7 +10,7 @@ import { createWorklist } from './worklist.ts';
 
 export interface Senders {
   /** Adds a transfer to the queue of an interface. It can start at `ready`, and it has been requested completely at `issued`. */
-  readonly give: (transfer: number, sender: number, ready: number, issued: number) => void;
+  readonly enqueue: (transfer: number, sender: number, ready: number, issued: number) => void;
   readonly touch: (sender: number) => void;
   /**
    * Called at the time `issued`: whether the interface can accept the next transfer now. If not, `isHandedOver` reports later when it can.
@@ -110,7 +110,7 @@ export function createSenders(traffic: Traffic, fabric: Fabric, limits: SenderLi
   const { touch, drain } = createWorklist(n, startFront);
 
   return {
-    give: (t, ni, ready, issued) => {
+    enqueue: (t, ni, ready, issued) => {
       sender[t] = ni;
       readyAt[t] = ready;
       add(t, ni);

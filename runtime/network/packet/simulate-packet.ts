@@ -106,7 +106,7 @@ export function simulatePacket(
         optimizations,
         free,
       );
-  const ranks = createRanks(schedule, waits, tables, interfaces, pace, order.freeInterfaces, push, carrier.give);
+  const ranks = createRanks(schedule, waits, tables, interfaces, pace, order.freeInterfaces, push, carrier.enqueue);
   const adders = createAdders(
     network,
     clock,
@@ -163,7 +163,7 @@ function runEvents(
     if (kind === EVENT.complete) complete(subject, now);
     else if (kind === EVENT.rank) ranks.touch(subject);
     else if (kind === EVENT.added) settle(adders.finish(subject, now), now);
-    else carrier.hear(kind, subject, now);
+    else carrier.onEvent(kind, subject, now);
   };
 
   ranks.start();

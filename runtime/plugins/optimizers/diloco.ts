@@ -4,7 +4,7 @@
  */
 import type { BoundKind } from '../../api/descriptor.ts';
 import type { Finding } from '../../api/issue.ts';
-import { type Course, defineOptimizer, type OptimizerDescriptor, type Setting } from '../../api/method.ts';
+import { defineOptimizer, type OptimizerDescriptor, type OptimizerRun, type Setting } from '../../api/method.ts';
 import { COMBINES, combineChanges } from '../../kit/training/combine-changes.ts';
 import { prefixed } from '../../kit/training/gradient-method.ts';
 import { checkRule, checkRuleOn, factsOfRule, localSteps } from '../../kit/training/local-steps.ts';
@@ -130,7 +130,7 @@ every \`period\` steps (Streaming DiLoCo), so that the network needs a quarter o
       problem.start(common, setting.stream('start'), 0);
       const parts = Array.from({ length: fragments }, (_, part) => {
         const [from, to] = [part, part + 1].map((end) => Math.floor((end * n) / fragments));
-        return { from, to, course: outerCourse(setting, outer, common.slice(from, to), sent.subarray(from, to)) };
+        return { from, to, optimizerRun: outerRun(setting, outer, common.slice(from, to), sent.subarray(from, to)) };
       });
       /** Whose turn it is after a step: one part after the other, each once per period. */
       const partAfter = (step: number): (typeof parts)[number] | undefined => {
@@ -160,9 +160,9 @@ every \`period\` steps (Streaming DiLoCo), so that the network needs a quarter o
         sent.fill(0, from, to);
         for (const worker of workers) for (let i = from; i < to; i++) sent[i] += rows[worker][i] / workers.length;
       }
-      function arrive({ from, to, course }: (typeof parts)[number], kept: number): void {
-        course.step(Math.floor(outerSteps[0]++ / fragments));
-        common.set(course.x, from);
+      function arrive({ from, to, optimizerRun }: (typeof parts)[number], kept: number): void {
+        optimizerRun.step(Math.floor(outerSteps[0]++ / fragments));
+        common.set(optimizerRun.x, from);
         for (const own of rows) {
           for (let i = from; i < to; i++) own[i] = kept * own[i] + (1 - kept) * common[i];
         }
@@ -177,7 +177,7 @@ every \`period\` steps (Streaming DiLoCo), so that the network needs a quarter o
           ...(fragments > 1 && { common }),
           ...Object.assign(
             {},
-            ...parts.map(({ course }, i) => prefixed(i === 0 ? 'outer' : `outer${i}`, course.state)),
+            ...parts.map(({ optimizerRun }, i) => prefixed(i === 0 ? 'outer' : `outer${i}`, optimizerRun.state)),
           ),
           ...rounds.state,
           ...changes?.state,
@@ -213,7 +213,12 @@ const ROUNDING = 1e-9;
  * A method whose gradient is the difference between its own iterate, which begins at `begin`, and `mean`, the mean iterate of the workers. Both
  * can be a part of the model.
  */
-function outerCourse(setting: Setting, { descriptor, values }: Bound, begin: Float64Array, mean: Float64Array): Course {
+function outerRun(
+  setting: Setting,
+  { descriptor, values }: Bound,
+  begin: Float64Array,
+  mean: Float64Array,
+): OptimizerRun {
   const isWhole = begin.length === setting.problem.dimension;
   const problem = { ...setting.problem, dimension: begin.length, start: (x: Float64Array) => x.set(begin) };
   const facts = isWhole ? setting.facts : { ...setting.facts, dimension: begin.length, layers: undefined };

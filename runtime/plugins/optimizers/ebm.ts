@@ -98,9 +98,9 @@ which uses exact gradients from a grid.
       const energy = setting.problem.energy!;
       const { dimension } = setting.facts.models!;
       const inner = samplingOf(setting, sampler);
-      const { course } = inner;
-      const points = Array.from({ length: course.nRows }, (_, i) =>
-        course.x.subarray(i * dimension, (i + 1) * dimension),
+      const { optimizerRun } = inner;
+      const points = Array.from({ length: optimizerRun.nRows }, (_, i) =>
+        optimizerRun.x.subarray(i * dimension, (i + 1) * dimension),
       );
       const truth = new Float64Array(dimension);
       const [draws, resets] = [setting.stream('true samples'), setting.stream('reset')];
@@ -110,8 +110,8 @@ which uses exact gradients from a grid.
       function contrast(x: Float64Array, out: Float64Array): void {
         inner.at(x);
         for (const point of points) if (resets.uniform() < reset) energy.startPoint(point, resets);
-        for (let k = 0; k < sweeps; k++) course.step(done[0]++);
-        course.present?.();
+        for (let k = 0; k < sweeps; k++) optimizerRun.step(done[0]++);
+        optimizerRun.present?.();
         out.fill(0);
         let difference = 0;
         for (let i = 0; i < batch; i++) {
@@ -133,7 +133,7 @@ which uses exact gradients from a grid.
         .start({ problem, facts, nWorkers, graph, stream, gradients, collect });
       return {
         ...outer,
-        state: { ...outer.state, ...prefixed('sampler', course.state), figures, done },
+        state: { ...outer.state, ...prefixed('sampler', optimizerRun.state), figures, done },
         measure: (out) => out.set(figures),
       };
     },
@@ -157,7 +157,7 @@ function samplingOf({ problem, facts, stream }: Setting, { descriptor, values }:
     samples: { draw: (point, random) => energy.draw(point, random) },
   };
   const own = (purpose: string, worker?: number) => stream(`sampler ${purpose}`, worker);
-  const course = descriptor.build(values).start({
+  const optimizerRun = descriptor.build(values).start({
     problem: density,
     facts: models,
     nWorkers: 1,
@@ -169,7 +169,7 @@ function samplingOf({ problem, facts, stream }: Setting, { descriptor, values }:
   const at = (parameters: Float64Array): void => {
     x = parameters as Float64Array<ArrayBuffer>;
   };
-  return { course, at };
+  return { optimizerRun, at };
 }
 
 function checkRule(rule: Bound): readonly Finding[] {

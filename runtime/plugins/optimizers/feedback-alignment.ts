@@ -115,7 +115,7 @@ below 0.1 without decay and above 0.75 with it at width 1600.`,
           ? problem.gradient
           : (x, out, random, worker, relabel) => gradient(x, feedback, out, random, worker, relabel),
       );
-      const course = startGradientMethod(
+      const optimizerRun = startGradientMethod(
         {
           init: () => ({}),
           update(_state, x, g, step) {
@@ -128,9 +128,9 @@ below 0.1 without decay and above 0.75 with it at width 1600.`,
         { problem, facts, stream, gradients },
       );
       return {
-        ...course,
-        state: { ...course.state, feedback },
-        measure: () => ({ alignment: isOwn ? 1 : cosine(feedback, course.x, offset) }),
+        ...optimizerRun,
+        state: { ...optimizerRun.state, feedback },
+        measure: () => ({ alignment: isOwn ? 1 : cosine(feedback, optimizerRun.x, offset) }),
       };
     },
   }),

@@ -127,7 +127,7 @@ with momentum; without noise a run has the bytes of SGD.`,
         problem.gradient(x, out, samples, worker, noisy);
       });
       const rateAt = scheduled(lr, schedule);
-      const course = startGradientMethod(
+      const optimizerRun = startGradientMethod(
         {
           init: (dimension) => ({ velocity: new Float64Array(momentum === 0 ? 0 : dimension) }),
           update({ velocity }, x, g, step) {
@@ -146,9 +146,9 @@ with momentum; without noise a run has the bytes of SGD.`,
       );
       const { curvatures } = problem;
       return {
-        ...course,
+        ...optimizerRun,
         measure: () => ({
-          regularizer: curvatures ? implicitRegularizer(curvatures, course.x, lr, momentum) : Number.NaN,
+          regularizer: curvatures ? implicitRegularizer(curvatures, optimizerRun.x, lr, momentum) : Number.NaN,
         }),
       };
     },

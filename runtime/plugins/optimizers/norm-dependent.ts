@@ -48,7 +48,7 @@ a wide student finds the teacher.`,
     start(setting) {
       const { count, nInputs, inner, outer } = setting.problem.neurons!;
       const rateAt = scheduled(lr, schedule);
-      const course = startGradientMethod(
+      const optimizerRun = startGradientMethod(
         {
           init: () => ({}),
           update(_state, x, g, step) {
@@ -67,13 +67,13 @@ a wide student finds the teacher.`,
         },
         setting,
       );
-      const signs = Float64Array.from({ length: count }, (_, j) => Math.sign(course.x[outer + j]));
+      const signs = Float64Array.from({ length: count }, (_, j) => Math.sign(optimizerRun.x[outer + j]));
       return {
-        ...course,
-        state: { ...course.state, signs },
+        ...optimizerRun,
+        state: { ...optimizerRun.state, signs },
         measure() {
           let signChanges = 0;
-          for (let j = 0; j < count; j++) if (Math.sign(course.x[outer + j]) !== signs[j]) signChanges++;
+          for (let j = 0; j < count; j++) if (Math.sign(optimizerRun.x[outer + j]) !== signs[j]) signChanges++;
           return { signChanges };
         },
       };

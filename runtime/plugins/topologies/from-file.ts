@@ -214,9 +214,9 @@ function findingsIn(graph: Graph, values: Values): readonly Finding[] {
   }
   const from = Int32Array.from(links, (link) => link.from);
   const to = Int32Array.from(links, (link) => link.to);
-  const apart = unreachable(nRanks, nRanks + nSwitches, from, to);
-  if (apart) {
-    const message = `expected a path between all ranks, found none from rank ${apart[0]} to rank ${apart[1]}`;
+  const unconnected = unreachable(nRanks, nRanks + nSwitches, from, to);
+  if (unconnected) {
+    const message = `expected a path between all ranks, found none from rank ${unconnected[0]} to rank ${unconnected[1]}`;
     return [{ code: 'topology/disconnected', message, hint: 'add the missing link to the file', param: 'file' }];
   }
   return [

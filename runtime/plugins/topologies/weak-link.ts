@@ -132,9 +132,9 @@ function checkWays(network: Inner, from: number, to: number, after: number): rea
   const { nRanks, nSwitches } = whole.shape;
   const left = otherLinks(whole, from, to);
   const ends = (of: Int32Array): Int32Array => Int32Array.from(left, (link) => of[link]);
-  const apart = unreachable(nRanks, nRanks + nSwitches, ends(whole.from), ends(whole.to));
-  if (!apart) return [];
-  const lost = `no path from rank ${apart[0]} to rank ${apart[1]} without the cable between ${from} and ${to}`;
+  const unconnected = unreachable(nRanks, nRanks + nSwitches, ends(whole.from), ends(whole.to));
+  if (!unconnected) return [];
+  const lost = `no path from rank ${unconnected[0]} to rank ${unconnected[1]} without the cable between ${from} and ${to}`;
   const code = 'topology/disconnected';
   const hint = 'give it a `speed` above 0, or use a network with a second path';
   if (after === 0) return [{ code, message: `there is ${lost}`, hint, param: 'speed' }];

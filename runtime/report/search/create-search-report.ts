@@ -14,7 +14,7 @@ import { createChart } from '../charts.ts';
 import { judge } from '../claims.ts';
 import { axisValueAt, collectResults, type Results } from '../results.ts';
 import { frontOf, isValid, type RankedTrial, rankedTrials } from './rank-trials.ts';
-import { courseChart, frontChart, goalValue, type NamedSearch } from './search-charts.ts';
+import { frontChart, goalValue, type NamedSearch, progressChart } from './search-charts.ts';
 import { type SearchedSpace, searchedSpace } from './searched-space.ts';
 import { triedPoints } from './trials.ts';
 import { describeSearched, type View, viewOfAll, viewOfBest } from './views.ts';
@@ -95,7 +95,7 @@ export function createSearchReport(
       : createChart(chart, place, atBest, best.experiment),
   );
   const named = namedSearches(experiment, ranked).filter((search) => search.ranked.length > 0);
-  const ownCharts = named.length === 0 ? [] : [courseChart(goals, named)];
+  const ownCharts = named.length === 0 ? [] : [progressChart(goals, named)];
   const header = records.find((record) => record.type === 'header');
   const done = ranked.flat().reduce((n, trial) => n + trial.records.length, 0);
   const hasEnded = records.some(({ type }) => type === 'end');

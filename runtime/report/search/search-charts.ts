@@ -1,10 +1,10 @@
-/** Charts that every search has: its course over the runs, and with two goals the front of both. */
+/** Charts that every search has: its progress over the runs, and with two goals the front of both. */
 import type { Goal } from '../../api/plan.ts';
 import {
   type ChartModelAxis,
   type ChartPoint,
   type ChartSeries,
-  COURSE,
+  SEARCH_RUNS,
   type SeriesChartModel,
 } from '../../api/report.ts';
 import { frontOf, isValid, type RankedTrial } from './rank-trials.ts';
@@ -19,9 +19,9 @@ export interface NamedSearch {
 const WIDE = 20;
 
 /** The best value after each run. For a single search also the value of each run. */
-export function courseChart([goal]: readonly Goal[], searches: readonly NamedSearch[]): SeriesChartModel {
+export function progressChart([goal]: readonly Goal[], searches: readonly NamedSearch[]): SeriesChartModel {
   const isSingle = searches.length === 1;
-  const courses = searches.map(({ name, ranked }) => {
+  const histories = searches.map(({ name, ranked }) => {
     const points = ranked
       .toSorted((a, b) => a.point - b.point)
       .flatMap((trial, index): ChartPoint[] =>
@@ -29,19 +29,19 @@ export function courseChart([goal]: readonly Goal[], searches: readonly NamedSea
       );
     return { name, points, best: bestSoFar(points, ranked.length, goal) };
   });
-  const best = courses.map(
+  const best = histories.map(
     ({ name, best: points }): ChartSeries =>
       isSingle ? { name: 'best so far', role: 'reference', points } : { name, points },
   );
   return {
     kind: isSingle ? 'scatter' : 'line',
     title: `Course of the search: ${goal.label}`,
-    x: { label: COURSE, unit: '', scale: 'linear' },
+    x: { label: SEARCH_RUNS, unit: '', scale: 'linear' },
     y: axisFor(
       goal,
-      courses.flatMap(({ points }) => points),
+      histories.flatMap(({ points }) => points),
     ),
-    series: [...(isSingle ? [{ name: 'runs', points: courses[0].points }] : []), ...best],
+    series: [...(isSingle ? [{ name: 'runs', points: histories[0].points }] : []), ...best],
   };
 }
 

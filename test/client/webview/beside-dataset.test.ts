@@ -4,7 +4,7 @@ import type { DrawnPoint } from '../../../client/webview/chart-tooltip.ts';
 import { seriesConfiguration } from '../../../client/webview/series-configuration.ts';
 import type { Theme } from '../../../client/webview/theme.ts';
 import type { ChartSeries, SeriesChartModel } from '../../../runtime/api/report.ts';
-import { besideLook } from '../../../runtime/drawing/series-look.ts';
+import { besideStyle } from '../../../runtime/drawing/series-style.ts';
 
 const theme = { palette: ['#111111', '#222222'], fontSize: 13, fontFamily: 'sans-serif' } as unknown as Theme;
 
@@ -37,7 +37,7 @@ describe('measured values and closed forms in a chart', () => {
   it('measured values have a marker that can be open, in every series', () => {
     const markers = Array.from(
       { length: 12 },
-      (_, i) => besideLook({ name: '', role: 'measured', points }, i).marker!.shape,
+      (_, i) => besideStyle({ name: '', role: 'measured', points }, i).marker!.shape,
     );
     assert.deepEqual([...new Set(markers)].sort(), ['circle', 'rect', 'rectRot', 'triangle']);
     for (let i = 1; i < markers.length; i++) assert.notEqual(markers[i], markers[i - 1]);

@@ -84,11 +84,11 @@ describe('optimizers written in the language', () => {
   });
 
   it('limit the length of a step in `clipped`', () => {
-    const course = courseOn(written('clipped', { lr: 0.5, limit: 0.125 }), wavy, START);
+    const optimizerRun = courseOn(written('clipped', { lr: 0.5, limit: 0.125 }), wavy, START);
     for (let step = 0; step < N_STEPS; step++) {
-      const before = course.x.slice();
-      course.step(step);
-      const length = Math.hypot(...course.x.map((x, i) => x - before[i]));
+      const before = optimizerRun.x.slice();
+      optimizerRun.step(step);
+      const length = Math.hypot(...optimizerRun.x.map((x, i) => x - before[i]));
       assert.ok(length <= 0.125 * (1 + 1e-12), `${length}`);
       if (step === 0) assert.ok(Math.abs(length - 0.125) < 1e-12);
     }

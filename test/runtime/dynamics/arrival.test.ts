@@ -12,7 +12,7 @@ describe('the condition of `until`', () => {
       const training = {
         exchanges: 'everyone',
         clock: { hasReduced: () => true },
-        course: { x: Float64Array.from(rows), nRows: 2 },
+        optimizerRun: { x: Float64Array.from(rows), nRows: 2 },
         problem: { measure: (x: Float64Array) => ({ loss: Math.abs(x[0] - 1) }) },
       } as unknown as Training;
       const loss = { name: 'loss', unit: '', doc: 'Distance to 1.', fold: 'last' } as const;

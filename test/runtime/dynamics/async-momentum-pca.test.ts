@@ -55,9 +55,9 @@ describe('asynchronous momentum on streaming PCA', () => {
     const v2 = next(v1, v0, v0);
     const v3 = next(v2, v1, v1);
 
-    const course = courseOn(method, (x, out) => pca.gradient(x, out, ALONE.random), v0);
-    for (const step of [0, 1, 2]) course.step(step);
-    for (const [i, value] of course.x.entries()) assert(Math.abs(value - v3[i]) < 1e-14);
+    const optimizerRun = courseOn(method, (x, out) => pca.gradient(x, out, ALONE.random), v0);
+    for (const step of [0, 1, 2]) optimizerRun.step(step);
+    for (const [i, value] of optimizerRun.x.entries()) assert(Math.abs(value - v3[i]) < 1e-14);
   });
 
   for (const mu of [0, 0.5, 0.9]) {

@@ -3,10 +3,10 @@ import { createAnalyzer } from '../../../language/analyze.ts';
 import type { Timeline } from '../../../runtime/api/look.ts';
 import type { AllReduceSpec, StepSpec, TrainSpec } from '../../../runtime/api/run.ts';
 import { createExpansion } from '../../../runtime/jobs/expand.ts';
-import { pointCourse } from '../../../runtime/jobs/point-course.ts';
 import { pointTimeline } from '../../../runtime/jobs/point-timeline.ts';
 import { createPointRunner } from '../../../runtime/jobs/run-point.ts';
 import { stepTimeline } from '../../../runtime/jobs/step-timeline.ts';
+import { trainingCharts } from '../../../runtime/jobs/training-charts.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 
 const analyze = createAnalyzer(builtinCatalog);
@@ -116,8 +116,8 @@ describe('timeline of a step that sends more than gradients', () => {
 describe('course of a point', () => {
   it('has the metrics that change, over steps', async () => {
     const spec = (await specOf('train quadratic(4, 1) with sgd(lr: 0.1) for 50 steps')) as TrainSpec;
-    const look = pointCourse(createPointRunner(builtinCatalog), spec, new Map());
-    assert.ok(look.kind === 'course');
+    const look = trainingCharts(createPointRunner(builtinCatalog), spec, new Map());
+    assert.ok(look.kind === 'training');
     const [loss] = look.charts;
     assert.equal(loss.title, 'loss over steps');
     assert.equal(loss.series[0].points.length, 51);

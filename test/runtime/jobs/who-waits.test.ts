@@ -73,11 +73,11 @@ describe('asynchronous workers', () => {
     };
     const found = new Float64Array(41);
     for (let seed = 0; seed < nRuns; seed++) {
-      const { course } = startTraining(parts, seed, 0);
-      const start = course.x[0];
+      const { optimizerRun } = startTraining(parts, seed, 0);
+      const start = optimizerRun.x[0];
       for (let step = 0; step <= 40; step++) {
-        found[step] += course.x[0] / start / nRuns;
-        course.step(step);
+        found[step] += optimizerRun.x[0] / start / nRuns;
+        optimizerRun.step(step);
       }
     }
     // The heavy ball whose first velocity is one step of the first gradient.

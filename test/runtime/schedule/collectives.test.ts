@@ -1,7 +1,7 @@
 /** Other collectives: their schedules are proved, wrong ones are rejected, and no run is faster than its bound. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import type { Collective, Exchange, Loads } from '../../../runtime/api/collective.ts';
+import type { AllToAll, Collective, Loads } from '../../../runtime/api/collective.ts';
 import type { Network } from '../../../runtime/api/network.ts';
 import type { Schedule, TransferSink } from '../../../runtime/api/schedule.ts';
 import { bruckExchange, directExchange, nodeExchange } from '../../../runtime/kit/exchange.ts';
@@ -73,7 +73,7 @@ describe('halves of an all-reduce', function () {
 });
 
 describe('all-to-all', () => {
-  const exchanges = (loads: Loads): readonly Exchange[] => [
+  const exchanges = (loads: Loads): readonly AllToAll[] => [
     directExchange(loads),
     bruckExchange(loads),
     ...[2, 3, 4].filter((size) => loads.nRanks % size === 0).map((size) => nodeExchange(loads, size)),

@@ -34,7 +34,7 @@ export function headIn(line: string): Head | undefined {
   const readings = [
     ...DELIMITERS.filter((mark) => content.includes(mark)).map((mark) => ({
       delimiter: mark,
-      cells: apart(content, mark),
+      cells: splitCells(content, mark),
     })),
     { delimiter: undefined, cells: places(content, /\S+(?: \S+)*/g) },
     {
@@ -52,7 +52,7 @@ export function headIn(line: string): Head | undefined {
 /** The cells of a line below the head, in the order of its columns. */
 export function cellsIn(line: string, head: Head): readonly Cell[] {
   const content = plain(line);
-  if (head.delimiter !== undefined) return apart(content, head.delimiter);
+  if (head.delimiter !== undefined) return splitCells(content, head.delimiter);
   // `1.0 MB` and `8.72 ms` are one cell.
   const cells = places(content, /\d[\d.,]*\s(?:[KMGT]?i?B|[mnuµ]?s)(?!\S)|\S+/gi);
   const [first] = cells;
@@ -96,7 +96,7 @@ function plain(line: string): string {
 const places = (line: string, form: RegExp): readonly Cell[] =>
   Array.from(line.matchAll(form), ({ 0: text, index }) => ({ text, start: index, end: index + text.length }));
 
-const apart = (line: string, mark: string): readonly Cell[] =>
+const splitCells = (line: string, mark: string): readonly Cell[] =>
   (Papa.parse<string[]>(line, { delimiter: mark }).data[0] ?? []).map((text) => ({
     text: text.trim(),
     start: 0,

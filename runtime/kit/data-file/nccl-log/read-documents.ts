@@ -4,7 +4,7 @@
  */
 import type { LocatedValues } from '../read-json.ts';
 import { fieldsOf, itemsOf, numberOf, textOf } from './json-fields.ts';
-import { type Figure, type Row, sharesOf, type Table } from './table.ts';
+import { type Rounded, type Row, sharesOf, type Table } from './table.ts';
 
 const MICROSECOND = 1e-6;
 
@@ -58,7 +58,7 @@ function singleTimesIn(iterations: unknown): readonly number[] {
 }
 
 /** Numbers have six decimals. */
-function figureOf(value: unknown): Figure {
+function figureOf(value: unknown): Rounded {
   const figure = numberOf(value);
   return { value: figure, error: Math.max(5e-7, 1e-9 * figure) };
 }

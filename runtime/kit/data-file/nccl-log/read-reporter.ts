@@ -4,7 +4,7 @@
  */
 import type { LocatedValues } from '../read-json.ts';
 import { type Fields, fieldsOf, itemsOf } from './json-fields.ts';
-import type { Figure, Row, Table } from './table.ts';
+import type { Rounded, Row, Table } from './table.ts';
 
 const MICROSECOND = 1e-6;
 const CSV_HEAD = /^\s*(?:numCycle|collective|name),.*\balgbw,busbw,/i;
@@ -104,7 +104,7 @@ function rowOf({ fields: { size, redop, time, algBw, busBw }, line }: Entry): Ro
 }
 
 /** Numbers have six digits. */
-function figureOf(cell: unknown): Figure {
+function figureOf(cell: unknown): Rounded {
   const value = Number(cell);
   return { value, error: Math.max(5e-7, 5e-6 * value) };
 }

@@ -2,7 +2,7 @@
  * Parses a row of a printed table. It is recognized by its data type, such as `float`, after two integers; text before them is the prefix
  * of a launcher. If other programs interrupt a row, its rest is in a later line.
  */
-import { type Figure, type Row, sharesOf } from './table.ts';
+import { type Rounded, type Row, sharesOf } from './table.ts';
 
 /** Column names and the unit of the times. */
 export interface Layout {
@@ -137,7 +137,7 @@ function cellsIn(rest: string, columns: readonly string[]): Cells {
 }
 
 /** Long times are printed with few digits, such as `1.2e+07` for ten seconds. They are then computed from the bandwidth. */
-function preciseTime(size: number, { value, error }: Figure, algBandwidth: Figure, unit: number): number {
+function preciseTime(size: number, { value, error }: Rounded, algBandwidth: Rounded, unit: number): number {
   const better = size / (algBandwidth.value * 1e9);
   const isBetter = error > 0.01 * value && Math.abs(better / (value * unit) - 1) < 0.1;
   return isBetter ? better : value * unit;
@@ -146,7 +146,7 @@ function preciseTime(size: number, { value, error }: Figure, algBandwidth: Figur
 const numberIn = (word: string | undefined): number => Number(word?.replace(/[,'_\u00a0\u202f]/g, '') ?? Number.NaN);
 
 /** Rounded to the last digit. */
-function printed(word: string): Figure {
+function printed(word: string): Rounded {
   const [, decimals = '', exponent = '0'] = /(?:\.(\d*))?(?:e([+-]?\d+))?$/i.exec(word) ?? [];
   const value = numberIn(word);
   // Even with all digits of a floating-point number, a value has the rounding error of a division.

@@ -6,7 +6,7 @@ import { FileError } from '../file-error.ts';
 import { figureIn, numberIn } from '../table-numbers.ts';
 import { inBaseUnits, unitsMeant } from '../table-units.ts';
 import type { Column, Role } from './log-columns.ts';
-import type { Figure, Row } from './table.ts';
+import type { Rounded, Row } from './table.ts';
 
 export interface RawRow {
   readonly line: number;
@@ -45,7 +45,7 @@ export function rowsOf(raw: readonly RawRow[], { columns, delimiter, line, fromL
     );
     return { line: at, size: found('size')[0], time: times[place], alg: algs[place], bus: buses[place] };
   });
-  const bandwidthOf = (amount: Amount | undefined): Figure =>
+  const bandwidthOf = (amount: Amount | undefined): Rounded =>
     amount ? scaled(amount, factorOf(amount.unit, BANDWIDTH) ?? 1e9, 1e9) : { value: Number.NaN, error: 0 };
 
   const time = (amount: Amount | undefined, factor: number | undefined): number =>
@@ -101,13 +101,13 @@ function refuseSeveral(columns: readonly Column[], line: number): void {
   throw new FileError(line, `expected one column of times, found ${names.join(' and ')}`, 'leave the others out');
 }
 
-interface Amount extends Figure {
+interface Amount extends Rounded {
   /** As written in the cell, or in the head. */
   readonly unit: string | undefined;
   readonly isInCell: boolean;
 }
 
-const scaled = ({ value, error }: Figure, factor: number, base: number): Figure => ({
+const scaled = ({ value, error }: Rounded, factor: number, base: number): Rounded => ({
   value: (value * factor) / base,
   error: (error * factor) / base,
 });

@@ -42,12 +42,12 @@ export interface Row {
   /** s, of each repetition (`-I 1`). */
   readonly singleTimes?: readonly number[];
   /** GB/s, as printed. */
-  readonly algBandwidth: Figure;
-  readonly busBandwidth: Figure;
+  readonly algBandwidth: Rounded;
+  readonly busBandwidth: Rounded;
 }
 
 /** A rounded number with its maximum error. */
-export interface Figure {
+export interface Rounded {
   readonly value: number;
   readonly error: number;
 }

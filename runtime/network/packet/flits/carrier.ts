@@ -115,11 +115,11 @@ export function createFlitCarrier(
 
   return {
     ...arrivals,
-    give: (t, sender, at) => {
+    enqueue: (t, sender, at) => {
       traffic.sender[t] = sender;
-      senders.give(t, sender, Math.ceil(Math.max(at, at + inject - QUEUEING * cycle) / cycle));
+      senders.enqueue(t, sender, Math.ceil(Math.max(at, at + inject - QUEUEING * cycle) / cycle));
     },
-    hear: (_kind, subject) => onFree(subject),
+    onEvent: (_kind, subject) => onFree(subject),
     decide: () => {},
     runTo: (limit) => {
       end = limit;

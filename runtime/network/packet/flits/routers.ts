@@ -56,7 +56,7 @@ export function createRouters(
   ports: Ports,
   timing: Timing,
   capacity: Int32Array,
-  hear: Pick<Routers, 'onFlit' | 'onTail' | 'onLastCredit'>,
+  listeners: Pick<Routers, 'onFlit' | 'onTail' | 'onLastCredit'>,
 ): Routers {
   const n = ports.bufferOf.length;
   return {
@@ -81,7 +81,7 @@ export function createRouters(
     turn: new Int32Array(ports.nBuffers),
     flits: createDelayLines(ports.nBuffers),
     credits: createDelayLines(ports.nBuffers),
-    ...hear,
+    ...listeners,
   };
 }
 

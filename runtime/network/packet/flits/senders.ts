@@ -11,7 +11,7 @@ import type { Route } from './routes.ts';
 
 export interface FlitSenders {
   /** Assigns a transfer to an interface. Its first payload arrives in cycle `from`. */
-  readonly give: (transfer: number, sender: number, from: number) => void;
+  readonly enqueue: (transfer: number, sender: number, from: number) => void;
   /** Runs cycle `now` for all interfaces. */
   readonly step: (now: number) => void;
 }
@@ -101,7 +101,7 @@ export function createFlitSenders(
   };
 
   return {
-    give: (t, ni, from) => {
+    enqueue: (t, ni, from) => {
       wake(routers, from);
       const nPayloads = cutOf(t).nPackets;
       sendings[ni].push({ transfer: t, nPayloads, from, nQueued: 0, nCut: 0, nSent: 0 });

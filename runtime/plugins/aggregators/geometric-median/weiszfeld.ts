@@ -30,7 +30,7 @@ export function createWeiszfeld(
   const seen: View = { sum: 0, weight: 0, nUnder: 0, nearest: 0, nearestWeight: 0, slope: 0 };
 
   function isSolution(rows: Float64Array, at: Float64Array): boolean {
-    look(rows, at, pull, seen);
+    measurePull(rows, at, pull, seen);
     return Math.max(0, seen.slope - seen.nUnder) <= goal;
   }
   /** The step of Weiszfeld is pull / weight. Points at the iterate reduce it. */
@@ -47,7 +47,7 @@ export function createWeiszfeld(
     for (let i = 0; i < dimension; i++) trial[i] = rows[nearest * dimension + i];
     if (!isSolution(rows, trial)) {
       stepFrom(trial);
-      look(rows, trial, pull, seen);
+      measurePull(rows, trial, pull, seen);
       if (!(seen.sum < sum)) return false;
     }
     out.set(trial);
@@ -62,7 +62,7 @@ export function createWeiszfeld(
       if (2 * seen.nearestWeight > seen.weight && wasAsked[seen.nearest] === 0) {
         wasAsked[seen.nearest] = 1;
         if (tryNearest(rows, out)) continue;
-        look(rows, out, pull, seen);
+        measurePull(rows, out, pull, seen);
       }
       stepFrom(out);
     }
@@ -84,7 +84,7 @@ interface View {
   slope: number;
 }
 
-function look(rows: Float64Array, at: Float64Array, pull: Float64Array, seen: View): void {
+function measurePull(rows: Float64Array, at: Float64Array, pull: Float64Array, seen: View): void {
   const n = at.length;
   let [sum, weight, nUnder, nearest, nearestWeight] = [0, 0, 0, 0, 0];
   pull.fill(0);

@@ -35,7 +35,7 @@ function train({ problem: kind, rule, steps, seed }: EarlierTraining): Float64Ar
     return streams.get(name)!;
   };
   const problem = kind.descriptor.build(kind.values, { nWorkers: 1, random: stream('data') });
-  const course = rule.descriptor.build(rule.values).start({
+  const optimizerRun = rule.descriptor.build(rule.values).start({
     problem,
     facts: kind.descriptor.facts(kind.values),
     nWorkers: 1,
@@ -44,9 +44,9 @@ function train({ problem: kind, rule, steps, seed }: EarlierTraining): Float64Ar
     graph: null,
     stream,
   });
-  for (let step = 0; step < steps && staysBounded(course.x); step++) course.step(step);
-  course.present?.();
-  return course.x.slice(0, problem.dimension);
+  for (let step = 0; step < steps && staysBounded(optimizerRun.x); step++) optimizerRun.step(step);
+  optimizerRun.present?.();
+  return optimizerRun.x.slice(0, problem.dimension);
 }
 
 /** Compares values of parameters. Descriptors are equal if they are the same object. */

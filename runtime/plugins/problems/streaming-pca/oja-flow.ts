@@ -43,7 +43,7 @@ export function createOjaFlow(eigenvalues: readonly number[]): OjaFlow {
     return distanceOf(v, point, 1 / Math.sqrt(squaredLength));
   }
   /** Computes the distance of `seen` at time t. */
-  function look(t: number): number {
+  function distanceOfFlow(t: number): number {
     seenAt = t;
     seenDistance = distanceAt(seen, t);
     if (!(seenDistance <= largest)) largest = seenDistance;
@@ -71,7 +71,7 @@ export function createOjaFlow(eigenvalues: readonly number[]): OjaFlow {
     },
     distance(v, t) {
       for (let i = 0; i < n; i++) seen[i] = v[i];
-      return look(t);
+      return distanceOfFlow(t);
     },
     largestOn(path) {
       const { count, rows, first, flowTimes } = path;
@@ -82,7 +82,7 @@ export function createOjaFlow(eigenvalues: readonly number[]): OjaFlow {
         k = firstBeyond(path, k, seen, (1 - 1e-9) * largest - seenDistance + moves * seenAt, moves);
         if (k === count) break;
         for (let i = 0; i < n; i++) seen[i] = rows[(first + k) * n + i];
-        const distance = look(flowTimes[k]);
+        const distance = distanceOfFlow(flowTimes[k]);
         if (found === undefined || !(distance <= found || Number.isNaN(found))) found = distance;
       }
       return found;

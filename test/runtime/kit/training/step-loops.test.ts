@@ -25,10 +25,10 @@ function results([problem, ofProblem]: Kind, [optimizer, ofOptimizer]: Kind, eve
   };
   const looped = startTraining(parts, 1, 0);
   const single = startTraining(parts, 1, 0);
-  assert(loopOf(looped.course.step));
-  const { course } = single;
+  assert(loopOf(looped.optimizerRun.step));
+  const { optimizerRun } = single;
   // An optimizer around another one has no loop.
-  const alone = { ...single, course: { ...course, step: (step: number) => course.step(step) } };
+  const alone = { ...single, optimizerRun: { ...optimizerRun, step: (step: number) => optimizerRun.step(step) } };
   return [train(looped, { steps }, options), train(alone, { steps }, options)] as const;
 }
 

@@ -43,9 +43,9 @@ function distanceAfter(
   const facts = { dimension: DIMENSION, role: 'minimum' } as const;
   const { method } = optimizer('sgd', { lr });
   const collect = () => gradients;
-  const course = method.start({ problem, facts, nWorkers: N_WORKERS, gradients, collect, graph: null, stream });
-  for (let step = 0; step < steps; step++) course.step(step);
-  return Math.hypot(...course.x.map((x, i) => x - OPTIMUM[i]));
+  const optimizerRun = method.start({ problem, facts, nWorkers: N_WORKERS, gradients, collect, graph: null, stream });
+  for (let step = 0; step < steps; step++) optimizerRun.step(step);
+  return Math.hypot(...optimizerRun.x.map((x, i) => x - OPTIMUM[i]));
 }
 
 describe('error feedback', () => {

@@ -57,10 +57,10 @@ describe('piecewise compressors', () => {
       graph: graphOf(ring.descriptor.build(ring.values as never)),
     } as TrainingParts;
     const start = () => startTraining(parts, 1, 0);
-    const advance = ({ begin, course }: ReturnType<typeof start>, from: number, to: number): void => {
+    const advance = ({ begin, optimizerRun }: ReturnType<typeof start>, from: number, to: number): void => {
       for (let step = from; step < to; step++) {
         begin?.(step);
-        course.step(step);
+        optimizerRun.step(step);
       }
     };
     const [straight, resumed] = [start(), start()];
@@ -68,6 +68,6 @@ describe('piecewise compressors', () => {
     resumed.resume(JSON.parse(JSON.stringify(straight.save())));
     advance(straight, 30, 50);
     advance(resumed, 30, 50);
-    assert.deepEqual(resumed.course.x, straight.course.x);
+    assert.deepEqual(resumed.optimizerRun.x, straight.optimizerRun.x);
   });
 });

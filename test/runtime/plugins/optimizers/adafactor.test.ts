@@ -13,10 +13,12 @@ describe('adafactor', () => {
     ];
     let at = 0;
     const start = [1, 2, 3, 4, 0.5, -0.5];
-    const course = courseOn(optimizer('adafactor', { lr: 0.1 }).method, (_x, out) => out.set(gradients[at++]), start, [
-      MATRIX,
-      VECTOR,
-    ]);
+    const optimizerRun = courseOn(
+      optimizer('adafactor', { lr: 0.1 }).method,
+      (_x, out) => out.set(gradients[at++]),
+      start,
+      [MATRIX, VECTOR],
+    );
     const x = [...start];
     let [r, c, v] = [
       [0, 0],
@@ -26,7 +28,7 @@ describe('adafactor', () => {
     const rms = (values: readonly number[]) =>
       Math.sqrt(values.reduce((sum, one) => sum + one * one, 0) / values.length);
     for (const [step, g] of gradients.entries()) {
-      course.step(step);
+      optimizerRun.step(step);
       const b = (step + 1) ** -0.8;
       r = r.map((old, i) => old + b * ((g[2 * i] ** 2 + g[2 * i + 1] ** 2) / 2 - old));
       c = c.map((old, j) => old + b * ((g[j] ** 2 + g[2 + j] ** 2) / 2 - old));
@@ -42,6 +44,7 @@ describe('adafactor', () => {
         for (const [i, value] of u.entries()) x[4 * k + i] -= factor * value;
       }
     }
-    for (const [i, value] of x.entries()) assert(Math.abs(course.x[i] - value) < 1e-12, `${course.x}, expected ${x}`);
+    for (const [i, value] of x.entries())
+      assert(Math.abs(optimizerRun.x[i] - value) < 1e-12, `${optimizerRun.x}, expected ${x}`);
   });
 });

@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import type { BoundValue } from '../../../../runtime/api/descriptor.ts';
-import type { Course } from '../../../../runtime/api/method.ts';
+import type { OptimizerRun } from '../../../../runtime/api/method.ts';
 import type { Problem } from '../../../../runtime/api/problem.ts';
 import type { Metrics } from '../../../../runtime/api/run.ts';
 import { measureTraining } from '../../../../runtime/dynamics/measure-training.ts';
@@ -39,7 +39,7 @@ function metricsOf({ problem, optimizer: [name, given], workers, steps, seed = 1
 }
 
 /** A method whose workers always send these rows, starting at zero. */
-function courseOn(given: Values, rowsAt: (step: number) => Rows): Course {
+function courseOn(given: Values, rowsAt: (step: number) => Rows): OptimizerRun {
   const [nWorkers, dimension] = [rowsAt(0).length, rowsAt(0)[0].length];
   let calls = 0;
   const problem: Problem = {
@@ -113,9 +113,9 @@ describe('special cases of bgmd', () => {
 
 describe('the block of bgmd', () => {
   const residualOf = (rows: Rows, given: Values): number => {
-    const course = courseOn({ lr: 1, ...given }, () => rows);
-    course.step(0);
-    return figuresOf(course).residual;
+    const optimizerRun = courseOn({ lr: 1, ...given }, () => rows);
+    optimizerRun.step(0);
+    return figuresOf(optimizerRun).residual;
   };
   const normal = normalRows(20, 200);
   // Multiplies each column by a Cauchy number, so that a few columns dominate.
@@ -133,11 +133,11 @@ describe('the block of bgmd', () => {
 
   it('omits 1 - k/d on average if it is random, and less if columns are drawn by their length', () => {
     const meanOf = (rows: Rows, selection: string): number => {
-      const course = courseOn({ lr: 1, share: 0.1, memory: 'none', selection }, () => rows);
+      const optimizerRun = courseOn({ lr: 1, share: 0.1, memory: 'none', selection }, () => rows);
       let sum = 0;
       for (let step = 0; step < 400; step++) {
-        course.step(step);
-        sum += figuresOf(course).residual / 400;
+        optimizerRun.step(step);
+        sum += figuresOf(optimizerRun).residual / 400;
       }
       return sum;
     };
@@ -147,10 +147,10 @@ describe('the block of bgmd', () => {
   });
 
   it('draws columns in proportion to their length: the longer of two, with three times the length, in 3/4 of the steps', () => {
-    const course = courseOn({ lr: 1, share: 0.5, memory: 'none', selection: 'sampled' }, () => [[3, 1]]);
-    for (let step = 0; step < 4000; step++) course.step(step);
+    const optimizerRun = courseOn({ lr: 1, share: 0.5, memory: 'none', selection: 'sampled' }, () => [[3, 1]]);
+    for (let step = 0; step < 4000; step++) optimizerRun.step(step);
     // Three standard errors of a share of 3/4 for 4000 samples.
-    assert(Math.abs(-course.x[0] / 3 / 4000 - 0.75) < 0.021, `${course.x}`);
+    assert(Math.abs(-optimizerRun.x[0] / 3 / 4000 - 0.75) < 0.021, `${optimizerRun.x}`);
   });
 });
 
@@ -160,11 +160,11 @@ describe('the memory of bgmd', () => {
     const rows = normalRows(20, 50).map((row, worker) =>
       row.map((z, j) => (j < 5 ? 1e4 + z : worker < f ? c : noise * z)),
     );
-    const course = courseOn({ lr: 1, share: 0.1, ...given }, () => rows);
-    course.step(0);
-    const { memoryNorm } = figuresOf(course);
-    assert(Math.abs(memoryNorm - Math.hypot(...course.state.memory)) < 1e-9 * (1 + memoryNorm));
-    return Array.from(course.state.memory);
+    const optimizerRun = courseOn({ lr: 1, share: 0.1, ...given }, () => rows);
+    optimizerRun.step(0);
+    const { memoryNorm } = figuresOf(optimizerRun);
+    assert(Math.abs(memoryNorm - Math.hypot(...optimizerRun.state.memory)) < 1e-9 * (1 + memoryNorm));
+    return Array.from(optimizerRun.state.memory);
   };
 
   it('as a mean is psi c if a share psi of the workers sends c outside the block, for any aggregator of the block', () => {

@@ -4,7 +4,7 @@ import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { analyze } from '../../../language/marks.ts';
 import { runText } from '../../jobs/run-text.ts';
 import { bound } from '../with-defaults.ts';
-import { C, courseOf, H, largestGap, N } from './quadratic-team.ts';
+import { C, H, largestGap, N, optimizerRunOf } from './quadratic-team.ts';
 
 const period = bound(builtinCatalog.find('schedule', 'piecewise')!, { at: [10], values: [1, 5] });
 
@@ -15,7 +15,7 @@ describe('a period that changes', () => {
       for (let v = 0; v < N; v++) x[v] -= 0.1 * H[v] * (x[v] - C[v]);
       if (step <= 10 || step % 5 === 0) x.fill(x.reduce((sum, value) => sum + value) / N);
     }
-    assert(largestGap(courseOf('localSgd', { lr: 0.1, period }, null, 30).x, x) < 1e-14);
+    assert(largestGap(optimizerRunOf('localSgd', { lr: 0.1, period }, null, 30).x, x) < 1e-14);
   });
 
   it('takes the time of these averages', async () => {

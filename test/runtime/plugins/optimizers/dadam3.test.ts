@@ -50,10 +50,10 @@ describe('dadam3', () => {
   it('averages as often as `rounds` says: two rounds use the squared matrix', () => {
     // On a line of three with a weight of 1/3 per edge, W^2 has these rows.
     const spread = { lr: 1e-9, secondMoment: 'none', rounds: 2 };
-    const { course } = begun(partsOf(['minMax', {}], ['dadam3', spread], line(3)));
-    course.state.base.set([9, 0, 0, 0, 0, 0]);
-    course.step(0);
-    const [first, second, third] = [0, 2, 4].map((i) => course.state.base[i]);
+    const { optimizerRun } = begun(partsOf(['minMax', {}], ['dadam3', spread], line(3)));
+    optimizerRun.state.base.set([9, 0, 0, 0, 0, 0]);
+    optimizerRun.step(0);
+    const [first, second, third] = [0, 2, 4].map((i) => optimizerRun.state.base[i]);
     for (const [found, expected] of [
       [first, 9 * (4 / 9 + 1 / 9)],
       [second, 9 * (2 / 9 + 1 / 9)],

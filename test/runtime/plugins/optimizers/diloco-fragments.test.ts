@@ -29,17 +29,18 @@ describe('fragments of diloco', () => {
     const { method } = optimizer('diloco', { inner: sgd(0.1), outer: sgd(1), period: 4, fragments: 2 });
     const gradients = collect(problem.gradient);
     const facts = { dimension: 2, role: 'minimum' } as const;
-    const course = method.start({ problem, facts, nWorkers: 2, gradients, collect, graph: null, stream });
+    const optimizerRun = method.start({ problem, facts, nWorkers: 2, gradients, collect, graph: null, stream });
     const x = targets.map(() => [0, 0]);
     for (let step = 1; step <= 12; step++) {
-      course.step(step - 1);
+      optimizerRun.step(step - 1);
       for (const [v, row] of x.entries()) for (let i = 0; i < 2; i++) row[i] -= 0.1 * (row[i] - targets[v][i]);
       if (step % 2 > 0) continue;
       const part = (step / 2 + 1) % 2;
       const mean = (x[0][part] + x[1][part]) / 2;
       for (const row of x) row[part] = mean;
     }
-    for (const [i, value] of x.flat().entries()) assert(Math.abs(course.x[i] - value) < 1e-14, `${course.x}`);
+    for (const [i, value] of x.flat().entries())
+      assert(Math.abs(optimizerRun.x[i] - value) < 1e-14, `${optimizerRun.x}`);
   });
 
   it('send as many bytes in smaller messages, which a short delay can hide', async () => {

@@ -59,9 +59,9 @@ describe('ebm', () => {
     // A sampler that returns true samples: with theta = 1, they are also samples of the model.
     const many = ebm({ sampler: exactSampler(2000), sweeps: 1, batch: 2000 });
     const training = startTraining({ problem: problem('scaledEnergy', { of: FOUR, start: 1 }), optimizer: many }, 1, 0);
-    training.course.step(0);
+    training.optimizerRun.step(0);
     // lr 0.02 times a gradient with standard error sqrt(2 / 2000).
-    assert(Math.abs(training.course.x[0] - 1) < 5 * 0.02 * Math.sqrt(2 / 2000), `${training.course.x[0]}`);
+    assert(Math.abs(training.optimizerRun.x[0] - 1) < 5 * 0.02 * Math.sqrt(2 / 2000), `${training.optimizerRun.x[0]}`);
   });
 
   it('restarts particles with the given probability', () => {
@@ -72,10 +72,10 @@ describe('ebm', () => {
         sweeps: 1,
         batch: 1,
       });
-      const { course } = startTraining({ problem: SCALED, optimizer: still }, 1, 0);
-      const rows = course.state['sampler.x'];
+      const { optimizerRun } = startTraining({ problem: SCALED, optimizer: still }, 1, 0);
+      const rows = optimizerRun.state['sampler.x'];
       const before = Float64Array.from(rows);
-      course.step(0);
+      optimizerRun.step(0);
       return rows.filter((value, c) => Math.abs(value - before[c]) > 1e-6).length / rows.length;
     };
     assert.equal(after(0), 0);

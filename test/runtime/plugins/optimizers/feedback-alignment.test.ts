@@ -24,9 +24,9 @@ const parts = (name: string, settings: Values, more: Partial<TrainingParts> = {}
   ...more,
 });
 const iterateAfter = (steps: number, of: TrainingParts): Float64Array => {
-  const { course } = startTraining(of, 3, 0);
-  for (let step = 0; step < steps; step++) course.step(step);
-  return course.x;
+  const { optimizerRun } = startTraining(of, 3, 0);
+  for (let step = 0; step < steps; step++) optimizerRun.step(step);
+  return optimizerRun.x;
 };
 /** Inner weights come first, 12 rows of 6. */
 const OUTER = 72;

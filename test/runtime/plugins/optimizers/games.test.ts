@@ -91,10 +91,10 @@ describe('ogda', () => {
 describe('dadam3 with a single worker', () => {
   it('is OGDA without scaling', () => {
     const game: Named = ['minMax', { couplings: [1, 2], convexity: 0.3, start: 'random' }];
-    const left = begun(partsOf(game, ['dadam3', { lr: 0.1, secondMoment: 'none' }], ALONE)).course;
-    const right = begun(partsOf(game, ['ogda', { lr: 0.1 }])).course;
+    const left = begun(partsOf(game, ['dadam3', { lr: 0.1, secondMoment: 'none' }], ALONE)).optimizerRun;
+    const right = begun(partsOf(game, ['ogda', { lr: 0.1 }])).optimizerRun;
     for (let step = 0; step < 200; step++) {
-      for (const course of [left, right]) course.step(step);
+      for (const optimizerRun of [left, right]) optimizerRun.step(step);
       for (const [i, z] of left.x.entries()) assert(Math.abs(z - right.x[i]) < 1e-12);
     }
   });

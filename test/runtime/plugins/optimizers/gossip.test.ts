@@ -90,10 +90,10 @@ describe('gossip', () => {
 
     it(`${name} accepts one rate per edge: an edge with a rate near 0 separates the network`, () => {
       const given = { edgeRates: [1, 1e-9, 1] };
-      const { course } = begun(gossip(name, line(4), given, ['consensus', { start: 'ramp' }]));
-      for (let step = 0; step < 2000; step++) course.step(step);
-      course.present?.();
-      if (name === 'randomizedGossip') assert.deepEqual(Array.from(course.x), [0.5, 0.5, 2.5, 2.5]);
+      const { optimizerRun } = begun(gossip(name, line(4), given, ['consensus', { start: 'ramp' }]));
+      for (let step = 0; step < 2000; step++) optimizerRun.step(step);
+      optimizerRun.present?.();
+      if (name === 'randomizedGossip') assert.deepEqual(Array.from(optimizerRun.x), [0.5, 0.5, 2.5, 2.5]);
       assert.deepEqual(foundIn(gossip(name, line(4), { edgeRates: [1, 2] })), ['optimizer/network edgeRates']);
       const { descriptor, values } = gossip(name, line(4), { edgeRates: [1, 1, 1], rates: 'workers' }).optimizer;
       assert.deepEqual(
@@ -106,14 +106,14 @@ describe('gossip', () => {
   it('continuizedGossip follows its differential equation between two events', () => {
     const graph = line(4);
     const training = begun(gossip('continuizedGossip', graph));
-    const { course } = training;
+    const { optimizerRun } = training;
     const { connectivity, resistance } = {
       connectivity: 2 * boundsOf('continuizedGossip', graph).spectralGap!,
       resistance: 3,
     };
     const [eta, gain] = [Math.sqrt(connectivity / (2 * resistance)), 1 / Math.sqrt(2 * connectivity * resistance)];
-    const x = Array.from(course.x);
-    const z = Array.from(course.x);
+    const x = Array.from(optimizerRun.x);
+    const z = Array.from(optimizerRun.x);
     // The same clock, event by event.
     const clock = createEdgeClock(new Float64Array(3).fill(1 / 3), graph.ends, createStream(1, 0, 'clock'));
     for (let step = 0; step < 12; step++) {
@@ -132,16 +132,16 @@ describe('gossip', () => {
       [x[edge], x[edge + 1]] = [(x[edge] + x[edge + 1]) / 2, (x[edge] + x[edge + 1]) / 2];
       z[edge] -= gain * difference;
       z[edge + 1] += gain * difference;
-      course.step(step);
-      course.present?.();
-      for (let v = 0; v < 4; v++) assert(Math.abs(course.x[v] - x[v]) < 1e-4);
+      optimizerRun.step(step);
+      optimizerRun.present?.();
+      for (let v = 0; v < 4; v++) assert(Math.abs(optimizerRun.x[v] - x[v]) < 1e-4);
     }
   });
 
   it('continuizedGossip: reading the state does not change it', () => {
-    const [seen, unseen] = [0, 1].map(() => begun(gossip('continuizedGossip', ring(6))).course);
+    const [seen, unseen] = [0, 1].map(() => begun(gossip('continuizedGossip', ring(6))).optimizerRun);
     for (let step = 0; step < 200; step++) {
-      for (const course of [seen, unseen]) course.step(step);
+      for (const optimizerRun of [seen, unseen]) optimizerRun.step(step);
       seen.present?.();
     }
     unseen.present?.();

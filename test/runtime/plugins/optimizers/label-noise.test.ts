@@ -17,18 +17,19 @@ const parts = (problem: string, given: Values, name: string, settings: Values, w
   ...(workers && { workers: bound(builtinCatalog.find('workers', 'workers')!, workers) }),
 });
 const iterateAfter = (steps: number, of: TrainingParts): Float64Array => {
-  const { course } = startTraining(of, 3, 0);
-  for (let step = 0; step < steps; step++) course.step(step);
-  return course.x;
+  const { optimizerRun } = startTraining(of, 3, 0);
+  for (let step = 0; step < steps; step++) optimizerRun.step(step);
+  return optimizerRun.x;
 };
 
 /** Mean decay of log |u^2 - v^2| per step, after the residual has reached its stationary distribution. */
 function decayRate(settings: Values, steps: number, workers?: Values, given: Values = {}): number {
-  const { course } = startTraining(parts('uvToy', given, 'labelNoise', settings, workers), 5, 0);
-  const logImbalance = () => Math.log(Math.abs((course.x[0] - course.x[1]) * (course.x[0] + course.x[1])));
-  for (let step = 0; step < 500; step++) course.step(step);
+  const { optimizerRun } = startTraining(parts('uvToy', given, 'labelNoise', settings, workers), 5, 0);
+  const logImbalance = () =>
+    Math.log(Math.abs((optimizerRun.x[0] - optimizerRun.x[1]) * (optimizerRun.x[0] + optimizerRun.x[1])));
+  for (let step = 0; step < 500; step++) optimizerRun.step(step);
   const before = logImbalance();
-  for (let step = 500; step < 500 + steps; step++) course.step(step);
+  for (let step = 500; step < 500 + steps; step++) optimizerRun.step(step);
   return (before - logImbalance()) / steps;
 }
 
@@ -74,17 +75,17 @@ describe('labelNoise', () => {
       // As many features as samples, which are orthogonal: every curvature is 1 / samples.
       const given = { data: data('gaussianRegression', { samples, features: samples, inputs: 'orthonormal' }) };
       const of = parts('leastSquares', given, 'labelNoise', { lr, momentum, sigma });
-      const { course } = startTraining(of, 7, 0);
+      const { optimizerRun } = startTraining(of, 7, 0);
       const { labels, features } = builtinCatalog
         .find('dataset', 'gaussianRegression')!
         .build(given.data.values as never).train;
-      const optimum = course.x.map((_, j) => labels.reduce((s, y, i) => s + y * features[i * samples + j], 0));
+      const optimum = optimizerRun.x.map((_, j) => labels.reduce((s, y, i) => s + y * features[i * samples + j], 0));
       let sum = 0;
       const [burn, steps] = [1000, 100_000];
       for (let step = 0; step < burn + steps; step++) {
-        course.step(step);
+        optimizerRun.step(step);
         if (step < burn) continue;
-        for (let j = 0; j < samples; j++) sum += (course.x[j] - optimum[j]) ** 2;
+        for (let j = 0; j < samples; j++) sum += (optimizerRun.x[j] - optimum[j]) ** 2;
       }
       const lambda = (lr * sigma ** 2) / (samples * (1 - momentum));
       const { bounds } = optimizer('labelNoise', { lr, momentum, sigma });
@@ -156,7 +157,7 @@ describe('labelNoise', () => {
     const random = createStream(1, 0, 'sample');
     const facts = kind.facts(withDefaults(kind, { data: data('blobs', { classes: 4 }) }) as never);
     const settings = withDefaults(builtinCatalog.find('optimizer', 'labelNoise')!, { lr: 0.1, flip: 0.3 });
-    const course = builtinCatalog
+    const optimizerRun = builtinCatalog
       .find('optimizer', 'labelNoise')!
       .build(settings as never)
       .start({
@@ -183,7 +184,7 @@ describe('labelNoise', () => {
         graph: null,
         stream: (purpose) => createStream(1, 0, purpose),
       });
-    for (let k = 0; k < 20_000; k++) course.step(k);
+    for (let k = 0; k < 20_000; k++) optimizerRun.step(k);
     // The attack first changes 2 to 1.
     for (const [label, share] of [0.1, 0.7, 0.1, 0.1].entries()) {
       assert(Math.abs(seen[label] / 20_000 - share) < 0.015, `${seen}`);
@@ -218,8 +219,12 @@ describe('labelNoise', () => {
   ] as const) {
     it(`computes the regularizer from the whole Hessian, also if the samples are not fitted: ${label}`, () => {
       const [lr, momentum, h] = [0.05, 0.5, 1e-5];
-      const { course, problem: built } = startTraining(parts(problem, given, 'labelNoise', { lr, momentum }), 1, 0);
-      const x = Float64Array.from(course.x);
+      const { optimizerRun, problem: built } = startTraining(
+        parts(problem, given, 'labelNoise', { lr, momentum }),
+        1,
+        0,
+      );
+      const x = Float64Array.from(optimizerRun.x);
       const gradientAt = (i: number, shift: number) => {
         const out = new Float64Array(x.length);
         built.gradient(
@@ -236,7 +241,7 @@ describe('labelNoise', () => {
       const share = lr / (2 * (1 + momentum));
       const eigenvalues = new EigenvalueDecomposition(new Matrix(hessian)).realEigenvalues;
       const expected = -eigenvalues.reduce((sum, value) => sum + Math.log(1 - share * value), 0) / (4 * share);
-      const { regularizer } = figuresOf(course);
+      const { regularizer } = figuresOf(optimizerRun);
       assert(Math.abs(regularizer / expected - 1) < 1e-7, `${regularizer} for ${expected}`);
     });
   }

@@ -4,7 +4,7 @@ import type { OptimizerDescriptor } from '../../../../runtime/api/method.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { analyze } from '../../../language/marks.ts';
 import { bound } from '../with-defaults.ts';
-import { C, courseOf, H, largestGap, matrixOf, N, ring } from './quadratic-team.ts';
+import { C, H, largestGap, matrixOf, N, optimizerRunOf, ring } from './quadratic-team.ts';
 
 const rule = (name: string, given: Parameters<typeof bound>[1]) =>
   bound(builtinCatalog.find('optimizer', name) as OptimizerDescriptor, given);
@@ -27,15 +27,15 @@ describe('an optimizer in the place of a step size', () => {
         x = from.map((value, v) => value - lr * buffer[v]);
         if (order === 'stepFirst') x = mix(x);
       }
-      assert(largestGap(courseOf('gossipSgd', { lr: heavyBall, order }, ring, STEPS).x, x) < 1e-13);
+      assert(largestGap(optimizerRunOf('gossipSgd', { lr: heavyBall, order }, ring, STEPS).x, x) < 1e-13);
     });
   }
 
   it('gives asynchronous gossip gradients of old iterates, and a step number for each worker', () => {
     const schedule = bound(builtinCatalog.find('schedule', 'stepDecay')!, { every: 2, factor: 0.5 });
     const [changing, plain] = [
-      courseOf('adPsgd', { lr: rule('sgd', { lr, schedule }) }, ring, 2 * N),
-      courseOf('adPsgd', { lr: rule('sgd', { lr }) }, ring, 2 * N),
+      optimizerRunOf('adPsgd', { lr: rule('sgd', { lr, schedule }) }, ring, 2 * N),
+      optimizerRunOf('adPsgd', { lr: rule('sgd', { lr }) }, ring, 2 * N),
     ];
     // Without compute times the workers take turns, so that each has made two steps.
     assert.deepEqual(changing.x, plain.x);
@@ -46,7 +46,7 @@ describe('an optimizer in the place of a step size', () => {
 
   it('is the same as a step size for `sgd`', () => {
     for (const name of ['gossipSgd', 'adPsgd', 'localSgd']) {
-      const [given, own] = [rule('sgd', { lr }), lr].map((lr) => courseOf(name, { lr }, ring, STEPS).x);
+      const [given, own] = [rule('sgd', { lr }), lr].map((lr) => optimizerRunOf(name, { lr }, ring, STEPS).x);
       assert.deepEqual(given, own, name);
     }
   });
@@ -60,7 +60,7 @@ describe('an optimizer in the place of a step size', () => {
       }
       if (step % 5 === 0) x.fill(x.reduce((sum, value) => sum + value) / N);
     }
-    assert(largestGap(courseOf('localSgd', { lr: heavyBall, period: 5 }, null, STEPS).x, x) < 1e-13);
+    assert(largestGap(optimizerRunOf('localSgd', { lr: heavyBall, period: 5 }, null, STEPS).x, x) < 1e-13);
   });
 
   it('must make steps of gradients, and has its own schedule', async () => {

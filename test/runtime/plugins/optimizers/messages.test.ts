@@ -4,7 +4,7 @@ import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { analyze } from '../../../language/marks.ts';
 import { runText } from '../../jobs/run-text.ts';
 import { bound } from '../with-defaults.ts';
-import { C, complete, courseOf, H, largestGap, matrixOf, N, ring } from './quadratic-team.ts';
+import { C, complete, H, largestGap, matrixOf, N, optimizerRunOf, ring } from './quadratic-team.ts';
 
 const workers = (given: Parameters<typeof bound>[1]) =>
   bound(builtinCatalog.find('workers', 'workers')!, { count: N, ...given });
@@ -42,7 +42,7 @@ describe('messages of workers with their own iterates', () => {
       }
       common -= sum / N;
     }
-    const { x } = courseOf('localSgd', { lr, period: 4 }, null, 40, team);
+    const { x } = optimizerRunOf('localSgd', { lr, period: 4 }, null, 40, team);
     assert(largestGap(x, new Float64Array(N).fill(common)) < 1e-14);
   });
 
@@ -62,8 +62,8 @@ describe('messages of workers with their own iterates', () => {
       x = moved.map((own, v) => own + gamma * W[v].reduce((sum, w, u) => sum + w * (copies[u] - copies[v]), 0));
     }
     const team = workers({ compressor: half, errorFeedback: true });
-    const course = courseOf('gossipSgd', { lr, consensusStep: gamma }, ring, 30, team);
-    assert(largestGap(course.x, x) < 1e-14, String(largestGap(course.x, x)));
+    const optimizerRun = optimizerRunOf('gossipSgd', { lr, consensusStep: gamma }, ring, 30, team);
+    assert(largestGap(optimizerRun.x, x) < 1e-14, String(largestGap(optimizerRun.x, x)));
   });
 
   it('gossipSgd takes the median of a worker and its neighbours (BRIDGE-M)', () => {
@@ -72,7 +72,7 @@ describe('messages of workers with their own iterates', () => {
       const moved = x.map(stepOf);
       x = moved.map((own, v) => middleOf([own, moved[(v + 1) % N], moved[(v + N - 1) % N]]));
     }
-    assert(largestGap(courseOf('gossipSgd', { lr }, ring, 30, workers({ aggregator: median })).x, x) < 1e-14);
+    assert(largestGap(optimizerRunOf('gossipSgd', { lr }, ring, 30, workers({ aggregator: median })).x, x) < 1e-14);
   });
 
   it('an aggregator protects local steps and gossip from corrupted workers', () => {
@@ -81,9 +81,9 @@ describe('messages of workers with their own iterates', () => {
       ['localSgd', null],
       ['gossipSgd', complete],
     ] as const) {
-      const honest = courseOf(name, { lr }, graph, 400).x[N - 1];
+      const honest = optimizerRunOf(name, { lr }, graph, 400).x[N - 1];
       const gapWith = (given: Parameters<typeof bound>[1]) =>
-        Math.abs(courseOf(name, { lr }, graph, 400, workers({ ...attacked, ...given })).x[N - 1] - honest);
+        Math.abs(optimizerRunOf(name, { lr }, graph, 400, workers({ ...attacked, ...given })).x[N - 1] - honest);
       assert(gapWith({ aggregator: median }) < 0.5, name);
       assert(!(gapWith({}) < 10), `${name}: ${gapWith({})}`);
     }

@@ -23,15 +23,15 @@ const parts = (name: string, settings: Values, given: Values = {}): TrainingPart
 
 /** Losses of 50 steps, where each neuron starts as (a / c, c w) with a different c. */
 function losses(name: string, split: (neuron: number) => number, given: Values = {}): number[] {
-  const { problem, course } = startTraining(parts(name, { lr: 0.05 }, given), 4, 0);
+  const { problem, optimizerRun } = startTraining(parts(name, { lr: 0.05 }, given), 4, 0);
   const { count, nInputs, outer } = problem.neurons!;
   for (let j = 0; j < count; j++) {
-    course.x[outer + j] /= split(j);
-    for (let i = 0; i < nInputs; i++) course.x[j * nInputs + i] *= split(j);
+    optimizerRun.x[outer + j] /= split(j);
+    for (let i = 0; i < nInputs; i++) optimizerRun.x[j * nInputs + i] *= split(j);
   }
   return Array.from({ length: 50 }, (_, step) => {
-    course.step(step);
-    return measured(problem, course.x).loss;
+    optimizerRun.step(step);
+    return measured(problem, optimizerRun.x).loss;
   });
 }
 const apart = (a: readonly number[], b: readonly number[]) => Math.max(...a.map((value, i) => Math.abs(value - b[i])));
@@ -61,22 +61,22 @@ describe('normDependent', () => {
   it('is sgd if both norms of every neuron are equal', () => {
     // The start of the problem, for one step.
     const [own, plain] = ['normDependent', 'sgd'].map((name) => {
-      const { course } = startTraining(parts(name, { lr: 0.05 }), 4, 0);
-      course.step(0);
-      return course.x;
+      const { optimizerRun } = startTraining(parts(name, { lr: 0.05 }), 4, 0);
+      optimizerRun.step(0);
+      return optimizerRun.x;
     });
     for (const [i, value] of plain.entries()) assert(Math.abs(own[i] - value) < 1e-15);
   });
 
   it('does not change neurons with weights of zero', () => {
-    const { course } = startTraining(parts('normDependent', { lr: 0.05 }), 4, 0);
-    course.x[STUDENTS * FEATURES] = 0;
-    course.x.fill(0, FEATURES, 2 * FEATURES);
-    const before = Float64Array.from(course.x);
-    course.step(0);
-    assert.deepEqual(course.x.slice(0, 2 * FEATURES), before.slice(0, 2 * FEATURES));
-    assert.equal(course.x[STUDENTS * FEATURES], 0);
-    assert(course.x.every(Number.isFinite) && course.x[4 * FEATURES] !== before[4 * FEATURES]);
+    const { optimizerRun } = startTraining(parts('normDependent', { lr: 0.05 }), 4, 0);
+    optimizerRun.x[STUDENTS * FEATURES] = 0;
+    optimizerRun.x.fill(0, FEATURES, 2 * FEATURES);
+    const before = Float64Array.from(optimizerRun.x);
+    optimizerRun.step(0);
+    assert.deepEqual(optimizerRun.x.slice(0, 2 * FEATURES), before.slice(0, 2 * FEATURES));
+    assert.equal(optimizerRun.x[STUDENTS * FEATURES], 0);
+    assert(optimizerRun.x.every(Number.isFinite) && optimizerRun.x[4 * FEATURES] !== before[4 * FEATURES]);
   });
 
   it('trains other networks with one output', () => {

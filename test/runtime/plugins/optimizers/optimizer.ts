@@ -1,7 +1,7 @@
 /** Optimizers of the catalog by name, with defaults for missing values. */
 import type { BoundValue } from '../../../../runtime/api/descriptor.ts';
 import type { Finding } from '../../../../runtime/api/issue.ts';
-import type { Course, Method, OptimizerDescriptor, Surroundings } from '../../../../runtime/api/method.ts';
+import type { Method, OptimizerDescriptor, OptimizerRun, Surroundings } from '../../../../runtime/api/method.ts';
 import type { Layer, Problem, ProblemFacts } from '../../../../runtime/api/problem.ts';
 import { createStream, workerPurpose } from '../../../../runtime/kit/random-stream.ts';
 import { boundsOf } from '../../../../runtime/kit/training/measured-figures.ts';
@@ -45,7 +45,8 @@ export const OPAQUE_FACTS: ProblemFacts = { dimension: 4, role: 'minimum' };
 type GradientOf = (x: Float64Array, out: Float64Array) => void;
 
 /** Metrics that a method measures during the run. */
-export const figuresOf = (course: Course) => course.measure!(new Float64Array(0)) as Record<string, number>;
+export const figuresOf = (optimizerRun: OptimizerRun) =>
+  optimizerRun.measure!(new Float64Array(0)) as Record<string, number>;
 
 /** A running method on a deterministic problem with a given start. */
 export function courseOn(
@@ -53,7 +54,7 @@ export function courseOn(
   gradientOf: GradientOf,
   start: readonly number[],
   layers?: readonly Layer[],
-): Course {
+): OptimizerRun {
   const dimension = start.length;
   const problem: Problem = { dimension, start: (x) => x.set(start), gradient: gradientOf, measure: () => undefined };
   const stream = (purpose: string, worker = 0) => createStream(1, 0, workerPurpose(purpose, worker));
@@ -71,9 +72,9 @@ export function bowl(h: readonly number[]): GradientOf {
 
 /** The weights after this number of steps on 1/2 sum h w^2, h = (2, 1, 4), from (1, -2, 0.5), the common test problem of the optimizers. */
 export function weightsAfter(nSteps: number, name: string, given: Values): readonly number[] {
-  const course = courseOn(optimizer(name, given).method, bowl([2, 1, 4]), [1, -2, 0.5]);
-  for (let step = 0; step < nSteps; step++) course.step(step);
-  return Array.from(course.x);
+  const optimizerRun = courseOn(optimizer(name, given).method, bowl([2, 1, 4]), [1, -2, 0.5]);
+  for (let step = 0; step < nSteps; step++) optimizerRun.step(step);
+  return Array.from(optimizerRun.x);
 }
 
 /**
@@ -81,11 +82,11 @@ export function weightsAfter(nSteps: number, name: string, given: Values): reado
  * converges. Sizes are the maximum over several steps, because an unstable run can oscillate.
  */
 export function growth(name: string, given: Values, mode: number, nSteps: number): number {
-  const course = courseOn(optimizer(name, given).method, bowl([mode]), [1]);
+  const optimizerRun = courseOn(optimizer(name, given).method, bowl([mode]), [1]);
   const path = [1];
   for (let step = 0; step < nSteps; step++) {
-    course.step(step);
-    path.push(course.x[0]);
+    optimizerRun.step(step);
+    path.push(optimizerRun.x[0]);
   }
   const quarter = Math.floor(nSteps / 4);
   const largest = (from: number) => path.slice(from, from + quarter).reduce((a, b) => Math.max(a, Math.abs(b)), 0);
@@ -94,11 +95,11 @@ export function growth(name: string, given: Values, mode: number, nSteps: number
 
 /** Length of a step after many steps with a constant gradient of 1, which `effectiveStep` states. */
 export function stepUnderForce(name: string, given: Values): number {
-  const course = courseOn(optimizer(name, given).method, (_x, out) => out.fill(-1), [0]);
-  for (let step = 0; step < 1000; step++) course.step(step);
-  const before = course.x[0];
-  course.step(1000);
-  return course.x[0] - before;
+  const optimizerRun = courseOn(optimizer(name, given).method, (_x, out) => out.fill(-1), [0]);
+  for (let step = 0; step < 1000; step++) optimizerRun.step(step);
+  const before = optimizerRun.x[0];
+  optimizerRun.step(1000);
+  return optimizerRun.x[0] - before;
 }
 
 export function assertClose(actual: readonly number[], expected: readonly number[], tolerance: number): void {

@@ -4,7 +4,7 @@ import type { OptimizerDescriptor } from '../../../../runtime/api/method.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { runText } from '../../jobs/run-text.ts';
 import { bound } from '../with-defaults.ts';
-import { C, courseOf, H, largestGap, N } from './quadratic-team.ts';
+import { C, H, largestGap, N, optimizerRunOf } from './quadratic-team.ts';
 
 const sgd = (lr: number) => bound(builtinCatalog.find('optimizer', 'sgd') as OptimizerDescriptor, { lr });
 const median = bound(builtinCatalog.find('workers', 'workers')!, {
@@ -18,17 +18,17 @@ describe('participation', () => {
     ['diloco', { inner: sgd(0.1), outer: sgd(1) }],
   ] as const) {
     it(`${name}: a quarter of the workers trains in a round, and all continue from their mean`, () => {
-      const course = courseOf(name, { ...given, period: 2, participation: 0.25 }, null, 0);
+      const optimizerRun = optimizerRunOf(name, { ...given, period: 2, participation: 0.25 }, null, 0);
       const taken = new Set<number>();
       for (let round = 0; round < 20; round++) {
-        const common = course.x[0];
-        course.step(2 * round);
-        const moved = Array.from(course.x.keys()).filter((v) => course.x[v] !== common);
+        const common = optimizerRun.x[0];
+        optimizerRun.step(2 * round);
+        const moved = Array.from(optimizerRun.x.keys()).filter((v) => optimizerRun.x[v] !== common);
         assert.equal(moved.length, N / 4);
-        const next = moved.map((v) => course.x[v] - 0.1 * H[v] * (course.x[v] - C[v]));
-        course.step(2 * round + 1);
+        const next = moved.map((v) => optimizerRun.x[v] - 0.1 * H[v] * (optimizerRun.x[v] - C[v]));
+        optimizerRun.step(2 * round + 1);
         const mean = next.reduce((a, b) => a + b) / next.length;
-        assert(largestGap(course.x, new Float64Array(N).fill(mean)) < 1e-14);
+        assert(largestGap(optimizerRun.x, new Float64Array(N).fill(mean)) < 1e-14);
         for (const v of moved) taken.add(v);
       }
       assert.equal(taken.size, N);
@@ -36,11 +36,11 @@ describe('participation', () => {
   }
 
   it('an aggregator combines those that take part', () => {
-    const course = courseOf('localSgd', { lr: 0.1, period: 1, participation: 0.2 }, null, 1, median);
+    const optimizerRun = optimizerRunOf('localSgd', { lr: 0.1, period: 1, participation: 0.2 }, null, 1, median);
     const steps = H.map((h, v) => 0.1 * h * C[v]);
     // Three of sixteen workers: the median is one of their steps.
-    assert(steps.some((step) => Math.abs(step - course.x[0]) < 1e-15));
-    assert(largestGap(course.x, new Float64Array(N).fill(course.x[0])) === 0);
+    assert(steps.some((step) => Math.abs(step - optimizerRun.x[0]) < 1e-15));
+    assert(largestGap(optimizerRun.x, new Float64Array(N).fill(optimizerRun.x[0])) === 0);
   });
 
   it('does not wait for workers that rest', async () => {

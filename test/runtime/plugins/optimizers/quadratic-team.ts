@@ -2,7 +2,7 @@
 import { Matrix } from 'ml-matrix';
 import type { BoundKind, BoundValue } from '../../../../runtime/api/descriptor.ts';
 import type { Graph } from '../../../../runtime/api/graph.ts';
-import type { Course } from '../../../../runtime/api/method.ts';
+import type { OptimizerRun } from '../../../../runtime/api/method.ts';
 import type { Problem } from '../../../../runtime/api/problem.ts';
 import type { WorkersDescriptor } from '../../../../runtime/api/team.ts';
 import { createStream, workerPurpose } from '../../../../runtime/kit/random-stream.ts';
@@ -21,13 +21,13 @@ export const ring = ringOf(N);
 export const complete = completeOf(N);
 
 /** The state after this number of steps from 0. */
-export function courseOf(
+export function optimizerRunOf(
   name: string,
   given: Readonly<Record<string, BoundValue>>,
   graph: Graph | null,
   steps: number,
   workers?: BoundKind<WorkersDescriptor>,
-): Course {
+): OptimizerRun {
   const problem: Problem = {
     dimension: 1,
     start: (x) => x.fill(0),
@@ -43,7 +43,7 @@ export function courseOf(
       : plainSource({ ...problem, gradient }, N, stream);
   const gradients = collect(problem.gradient);
   const facts = { dimension: 1, role: 'minimum' } as const;
-  const course = optimizer(name, given).method.start({
+  const optimizerRun = optimizer(name, given).method.start({
     problem,
     facts,
     nWorkers: N,
@@ -52,8 +52,8 @@ export function courseOf(
     graph,
     stream,
   });
-  for (let step = 0; step < steps; step++) course.step(step);
-  return course;
+  for (let step = 0; step < steps; step++) optimizerRun.step(step);
+  return optimizerRun;
 }
 
 export const meanOf = (x: Float64Array) => x.reduce((sum, value) => sum + value, 0) / x.length;

@@ -59,9 +59,9 @@ describe('optimizers of recent years', () => {
     it(`${name} equals twelve steps of NumPy within 1e-9`, () => {
       const start = [1, -2, 0.5, 1.5, -0.5, 1];
       const layers = [{ name: 'w', offset: 0, rows: 2, columns: 3 }];
-      const course = courseOn(optimizer(name, given).method, bowl([2, 1, 4, 0.5, 3, 1.5]), start, layers);
-      for (let step = 0; step < 12; step++) course.step(step);
-      assertClose(Array.from(course.x), expected, 1e-9);
+      const optimizerRun = courseOn(optimizer(name, given).method, bowl([2, 1, 4, 0.5, 3, 1.5]), start, layers);
+      for (let step = 0; step < 12; step++) optimizerRun.step(step);
+      assertClose(Array.from(optimizerRun.x), expected, 1e-9);
     });
   }
 

@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict';
 import { runText } from '../../jobs/run-text.ts';
 import type { Values } from './optimizer.ts';
-import { C, courseOf, H, largestGap, N, OPTIMUM as optimum } from './quadratic-team.ts';
+import { C, H, largestGap, N, optimizerRunOf, OPTIMUM as optimum } from './quadratic-team.ts';
 
 describe('scaffold', () => {
   it('reaches the optimum of workers with different data, which `localSgd` does not', () => {
     const [corrected, plain] = ['scaffold', 'localSgd'].map(
-      (name) => courseOf(name, { lr: 0.05, period: 10 }, null, 3000).x[0],
+      (name) => optimizerRunOf(name, { lr: 0.05, period: 10 }, null, 3000).x[0],
     );
     assert(Math.abs(corrected - optimum) < 1e-9, `${corrected}, expected ${optimum}`);
     assert(Math.abs(plain - optimum) > 1e-3);
@@ -15,7 +15,7 @@ describe('scaffold', () => {
 
   it('also reaches it with some of the workers in each round, and with a proximal term', () => {
     for (const given of [{ participation: 0.5 }, { proximal: 0.5 }] as readonly Values[]) {
-      const { x } = courseOf('scaffold', { lr: 0.05, period: 10, ...given }, null, 20_000);
+      const { x } = optimizerRunOf('scaffold', { lr: 0.05, period: 10, ...given }, null, 20_000);
       assert(Math.abs(x[0] - optimum) < 1e-6, `${JSON.stringify(given)}: ${x[0]}, expected ${optimum}`);
     }
   });
@@ -46,7 +46,7 @@ describe('FedProx', () => {
         x.fill(center);
       }
     }
-    assert(largestGap(courseOf('localSgd', { lr: 0.1, period: 5, proximal: 0.7 }, null, 20).x, x) < 1e-14);
+    assert(largestGap(optimizerRunOf('localSgd', { lr: 0.1, period: 5, proximal: 0.7 }, null, 20).x, x) < 1e-14);
   });
 });
 

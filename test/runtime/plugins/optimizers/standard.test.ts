@@ -54,13 +54,13 @@ describe('nesterov', () => {
 
   const h = Array.from({ length: 50 }, (_, i) => 10 ** (-3 * (i / 49)));
   const lossAfter = (given: Values, steps: number) => {
-    const course = courseOn(
+    const optimizerRun = courseOn(
       optimizer('nesterov', { lr: 1, ...given }).method,
       bowl(h),
       h.map(() => 1),
     );
-    for (let step = 0; step < steps; step++) course.step(step);
-    return course.x.reduce((sum, x, i) => sum + (h[i] * x * x) / 2, 0);
+    for (let step = 0; step < steps; step++) optimizerRun.step(step);
+    return optimizerRun.x.reduce((sum, x, i) => sum + (h[i] * x * x) / 2, 0);
   };
 
   it('reaches the accelerated rate of strongly convex problems', () => {
@@ -139,13 +139,13 @@ describe('momentum with a step size that changes', () => {
   it('with `lrPlace: inside` keeps the step size of each gradient in the buffer', () => {
     // One coordinate with curvature 1 from 1, momentum 1/2, step sizes 0.1, 0.1, 0.05.
     const given = { lr: 0.1, momentum: 0.5, lrPlace: 'inside', schedule: halving };
-    const course = courseOn(optimizer('momentum', given).method, bowl([1]), [1]);
+    const optimizerRun = courseOn(optimizer('momentum', given).method, bowl([1]), [1]);
     let [x, b] = [1, 0];
     for (const [step, rate] of [0.1, 0.1, 0.05].entries()) {
-      course.step(step);
+      optimizerRun.step(step);
       b = 0.5 * b + rate * x;
       x -= b;
-      assert(Math.abs(course.x[0] - x) < 1e-15);
+      assert(Math.abs(optimizerRun.x[0] - x) < 1e-15);
     }
   });
 });
@@ -165,17 +165,17 @@ describe('adam and adamw', () => {
       ['lr', 0.98],
       ['schedule', 0.8],
     ] as const) {
-      const course = still(scale);
-      course.step(0);
-      assert(Math.abs(course.x[0] - kept) < 1e-15, scale);
+      const optimizerRun = still(scale);
+      optimizerRun.step(0);
+      assert(Math.abs(optimizerRun.x[0] - kept) < 1e-15, scale);
     }
   });
 
   it('have a first step of about the step size for any gradient', () => {
     for (const scale of [1e-3, 1, 1e6]) {
-      const course = courseOn(optimizer('adam', { lr: 0.1 }).method, (_x, out) => out.fill(scale), [0]);
-      course.step(0);
-      assert(Math.abs(course.x[0] + 0.1) < 1e-5);
+      const optimizerRun = courseOn(optimizer('adam', { lr: 0.1 }).method, (_x, out) => out.fill(scale), [0]);
+      optimizerRun.step(0);
+      assert(Math.abs(optimizerRun.x[0] + 0.1) < 1e-5);
     }
   });
 
@@ -184,15 +184,15 @@ describe('adam and adamw', () => {
       const gradients = [1, 3, -2, 5, 0.5];
       const given = { lr: 0.1, beta2: 0.9, weightDecay: 0, frozenFrom: 2 };
       let at = 0;
-      const course = courseOn(optimizer(name, given).method, (_x, out) => out.fill(gradients[at++]), [0]);
+      const optimizerRun = courseOn(optimizer(name, given).method, (_x, out) => out.fill(gradients[at++]), [0]);
       let [x, m] = [0, 0];
       for (const [step, g] of gradients.entries()) {
-        course.step(step);
+        optimizerRun.step(step);
         m = 0.9 * m + 0.1 * g;
         const v = step === 0 ? 1 : (0.9 * 0.1 + 0.1 * 9) / (1 - 0.9 ** 2);
         x -= (0.1 * m) / (1 - 0.9 ** (step + 1)) / Math.sqrt(v);
       }
-      assert(Math.abs(course.x[0] - x) < 1e-8, `${name}: ${course.x[0]}, expected ${x}`);
+      assert(Math.abs(optimizerRun.x[0] - x) < 1e-8, `${name}: ${optimizerRun.x[0]}, expected ${x}`);
     }
   });
 
@@ -215,9 +215,9 @@ describe('lamb and lars', () => {
   ];
   const start = [3, 4, 0, 0.1];
   const stepOf = (name: string, given: Values) => {
-    const course = courseOn(optimizer(name, given).method, bowl([1, 2, 3, 4]), start, layers);
-    course.step(0);
-    const moved = course.x.map((x, i) => x - start[i]);
+    const optimizerRun = courseOn(optimizer(name, given).method, bowl([1, 2, 3, 4]), start, layers);
+    optimizerRun.step(0);
+    const moved = optimizerRun.x.map((x, i) => x - start[i]);
     return [Math.hypot(moved[0], moved[1]), Math.hypot(moved[2], moved[3])];
   };
 
@@ -231,9 +231,13 @@ describe('lamb and lars', () => {
 
   it('can leave weights of zero', () => {
     for (const name of ['lamb', 'lars']) {
-      const course = courseOn(optimizer(name, { lr: 0.1, weightDecay: 0 }).method, (_x, out) => out.fill(-1), [0, 0]);
-      course.step(0);
-      assert(course.x[0] > 0, name);
+      const optimizerRun = courseOn(
+        optimizer(name, { lr: 0.1, weightDecay: 0 }).method,
+        (_x, out) => out.fill(-1),
+        [0, 0],
+      );
+      optimizerRun.step(0);
+      assert(optimizerRun.x[0] > 0, name);
     }
   });
 });

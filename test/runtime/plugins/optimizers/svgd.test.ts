@@ -49,10 +49,10 @@ describe('svgd', () => {
   it('returns particles with all images if `images` is set, with the same steps', () => {
     const sampler = { lr: 0.1, particles: 7, kernel: 'equivariant', group: C4 };
     const [alone, all] = [false, true].map(
-      (images) => startTraining(parts('gaussianMixture', {}, { ...sampler, images }), 3, 0).course,
+      (images) => startTraining(parts('gaussianMixture', {}, { ...sampler, images }), 3, 0).optimizerRun,
     );
     assert.deepEqual([alone.nRows, all.nRows], [7, 28]);
-    for (let step = 0; step < 20; step++) for (const course of [alone, all]) course.step(step);
+    for (let step = 0; step < 20; step++) for (const optimizerRun of [alone, all]) optimizerRun.step(step);
     all.present!();
     assert.deepEqual(all.x.slice(0, 14), alone.x);
     assert.deepEqual(Array.from(all.x.slice(14, 16)), [-all.x[1], all.x[0]]);
@@ -63,9 +63,9 @@ describe('svgd', () => {
     const [a, b] = [sampler, { ...sampler, trueSamples: 0 }].map((values) =>
       startTraining(parts('gaussianMixture', {}, values), 1, 0),
     );
-    assert.deepEqual(a.course.x, b.course.x);
-    for (const { course } of [a, b]) for (let step = 0; step < 5; step++) course.step(step);
-    assert.notDeepEqual(a.course.x, b.course.x);
+    assert.deepEqual(a.optimizerRun.x, b.optimizerRun.x);
+    for (const { optimizerRun } of [a, b]) for (let step = 0; step < 5; step++) optimizerRun.step(step);
+    assert.notDeepEqual(a.optimizerRun.x, b.optimizerRun.x);
     assert.deepEqual(optimizer('svgd', sampler).facts.needs, ['samples']);
   });
 

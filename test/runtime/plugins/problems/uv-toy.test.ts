@@ -5,7 +5,7 @@ import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { bound } from '../with-defaults.ts';
 import { problem, type Values } from './problem.ts';
 
-const courseOf = (settings: Values, given: Values = {}) =>
+const optimizerRunOf = (settings: Values, given: Values = {}) =>
   startTraining(
     {
       problem: bound(builtinCatalog.find('problem', 'uvToy')!, given),
@@ -13,7 +13,7 @@ const courseOf = (settings: Values, given: Values = {}) =>
     },
     1,
     0,
-  ).course;
+  ).optimizerRun;
 const imbalance = ([u, v]: ArrayLike<number> & Iterable<number>) => (u - v) * (u + v);
 
 describe('uvToy', () => {
@@ -41,7 +41,7 @@ describe('uvToy', () => {
       [0.05, 1],
       [0.15, 0.05],
     ]) {
-      const { x, step } = courseOf({ lr, sigma });
+      const { x, step } = optimizerRunOf({ lr, sigma });
       for (let k = 0; k < 200; k++) {
         const before = Float64Array.from(x);
         step(k);

@@ -30,7 +30,7 @@ describe('SGD on random features', () => {
           average,
         },
       );
-      const { course, problem } = startTraining(parts, 1, 0);
+      const { optimizerRun, problem } = startTraining(parts, 1, 0);
       const { spectrum, curvature } = problem.grid!;
       const probabilities = normalized(spectrum);
       const frequencies = drawFrequencies(probabilities, features, createStream(1, 0, 'features'));
@@ -50,7 +50,7 @@ describe('SGD on random features', () => {
       const slopes = new Float64Array(side);
       const T = 50;
       for (let t = 1; t <= T; t++) {
-        course.step(t - 1);
+        optimizerRun.step(t - 1);
         problem.gradient(scores(w), slopes, samples);
         const rate = 2 / (lambda * (offset + t));
         w = w.map((value, i) => value - rate * (lambda * value + slopes.reduce((s, g, x) => s + g * z(x)[i], 0)));
@@ -60,7 +60,7 @@ describe('SGD on random features', () => {
         path.reduce((sum, at, k) => sum + (2 * (offset + k) * at[i]) / ((2 * offset + T) * (T + 1)), 0),
       );
       const expected = scores(average === 'last' ? w : mean);
-      for (let x = 0; x < side; x++) assert(Math.abs(course.x[x] - expected[x]) < 1e-12);
+      for (let x = 0; x < side; x++) assert(Math.abs(optimizerRun.x[x] - expected[x]) < 1e-12);
     });
   }
 
@@ -76,12 +76,12 @@ describe('SGD on random features', () => {
     // With the exact kernel on uniform data, frequencies are eigenvectors, and each shrinks by a / (a + lambda).
     const task = { side: 8, period: 8, task: 'regression', target: 'sine', gamma: 0.3, batch: 0 };
     const parts = partsOf(task, { sampling: 'plain', features: 100_000, regularization: 0.01 });
-    const { course, problem } = startTraining(parts, 1, 0);
-    for (let step = 0; step < 20_000; step++) course.step(step);
+    const { optimizerRun, problem } = startTraining(parts, 1, 0);
+    for (let step = 0; step < 20_000; step++) optimizerRun.step(step);
     const a = problem.grid!.spectrum[1] / 8;
     for (let x = 0; x < 8; x++) {
       const expected = (Math.sin((2 * Math.PI * (x + 0.5)) / 8) * a) / (a + 0.01);
-      assert(Math.abs(course.x[x] - expected) < 2e-3, `${course.x[x]} and ${expected}`);
+      assert(Math.abs(optimizerRun.x[x] - expected) < 2e-3, `${optimizerRun.x[x]} and ${expected}`);
     }
   });
 });

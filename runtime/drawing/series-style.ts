@@ -2,7 +2,7 @@
 import type { ChartSeries } from '../api/report.ts';
 import type { Ink, Marker } from './shape.ts';
 
-export interface SeriesLook {
+export interface SeriesStyle {
   readonly ink: Ink;
   /** Below 1 for the series of an earlier run. */
   readonly opacity?: number;
@@ -57,7 +57,7 @@ export const colourIndex = (series: number, nColours: number): number =>
   (series + Math.floor(series / nColours)) % nColours;
 
 /** Five dashes and six markers have no common factor, so thirty lines have different combinations. `index` counts from 0. */
-export function lineLook({ points }: ChartSeries, index: number): SeriesLook {
+export function lineStyle({ points }: ChartSeries, index: number): SeriesStyle {
   const isMarked = points.length <= LONGEST_MARKED;
   const { shape, radius } = pointMarker(index);
   return {
@@ -67,12 +67,12 @@ export function lineLook({ points }: ChartSeries, index: number): SeriesLook {
   };
 }
 
-export const pointsLook = (_: ChartSeries, index: number): SeriesLook => ({
+export const pointsStyle = (_: ChartSeries, index: number): SeriesStyle => ({
   ink: { series: index },
   marker: pointMarker(index),
 });
 
-export const barsLook = (_: ChartSeries, index: number): SeriesLook => ({ ink: { series: index }, hatch: index });
+export const barsStyle = (_: ChartSeries, index: number): SeriesStyle => ({ ink: { series: index }, hatch: index });
 
 function pointMarker(index: number) {
   const shape = MARKERS[index % MARKERS.length];
@@ -80,10 +80,10 @@ function pointMarker(index: number) {
 }
 
 /** References, measurements and earlier runs look the same in all charts. */
-export function besideLook(
+export function besideStyle(
   { role, points, like }: ChartSeries & { readonly like?: number },
   index: number,
-): SeriesLook {
+): SeriesStyle {
   if (role === 'reference') {
     return {
       ink: 'text',

@@ -1,5 +1,5 @@
-/** The course of one training run: charts of its metrics against steps, and against seconds if the run has simulated time. */
-import type { Course, PointLook } from '../api/look.ts';
+/** The trace of one training run: charts of its metrics against steps, and against seconds if the run has simulated time. */
+import type { PointLook, TrainingCharts } from '../api/look.ts';
 import type { ChartModelAxis, SeriesChartModel } from '../api/report.ts';
 import type { TrainSpec } from '../api/run.ts';
 import type { PointRunner } from './run-point.ts';
@@ -20,12 +20,12 @@ const CLOCKS = [
 ];
 const MOST_CHARTS = 3;
 
-export function pointCourse(run: PointRunner, spec: TrainSpec, units: ReadonlyMap<string, string>): PointLook {
+export function trainingCharts(run: PointRunner, spec: TrainSpec, units: ReadonlyMap<string, string>): PointLook {
   const every = Math.max(1, Math.ceil(spec.stop.maxSteps / PLACES));
   const result = run({ ...spec, trace: spec.trace ?? { every: Math.min(every, 10_000) } });
   if (!result.ok) return { kind: 'problem', message: result.failure.message };
   const trace = result.kept?.trace;
-  if (!trace) return { kind: 'problem', message: 'the run has kept no course' };
+  if (!trace) return { kind: 'problem', message: 'the run has kept no trace' };
   const moving = Object.entries(trace.values).filter(([name, values]) => !CLOCKS.includes(name) && differ(values));
   const seconds = trace.values.wallClock;
   const axis = (label: string, scale: ChartModelAxis['scale'] = 'linear') => ({
@@ -50,13 +50,13 @@ export function pointCourse(run: PointRunner, spec: TrainSpec, units: ReadonlyMa
         },
       ],
     });
-  const charts: Course['charts'] = moving
+  const charts: TrainingCharts['charts'] = moving
     .slice(0, MOST_CHARTS)
     .flatMap(([name, values]) => [
       over('step', trace.steps)(name, values),
       ...(seconds && differ(seconds) ? [over('wallClock', seconds)(name, values)] : []),
     ]);
-  return { kind: 'course', title: `${spec.problem.label} with ${spec.optimizer.label}`, charts };
+  return { kind: 'training', title: `${spec.problem.label} with ${spec.optimizer.label}`, charts };
 }
 
 const differ = (values: readonly (number | null)[]): boolean =>

@@ -8,7 +8,7 @@ const surface = {
 };
 const selection = { backgroundColor: 'var(--selection)' };
 
-export const editorLook = EditorView.theme({
+export const editorStyle = EditorView.theme({
   '&': { height: '100%', fontSize: '13px', color: 'inherit', backgroundColor: 'transparent' },
   '&.cm-focused': { outline: 'none' },
   '.cm-scroller': { fontFamily: 'var(--vscode-editor-font-family)', lineHeight: '1.5' },
