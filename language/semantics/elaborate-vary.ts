@@ -42,10 +42,29 @@ export function elaborateVary(
     const group: AxisGroup = { axes, values: written };
     return rowsAreGood(node, group, context) ? group : undefined;
   }
-  const { rows, choices } = written.form === 'list' ? withExamples(written.rows, before) : {};
+  const examples = written.form === 'list' ? examplesOrError(written.rows, before, node, context) : {};
+  if (!examples) return undefined;
+  const { rows, choices } = examples;
   const values: AxisValues = rows ? { form: 'list', rows } : written;
   const group: AxisGroup = { axes, values, searched: between ?? { form: 'values', ...(choices && { choices }) } };
   return rowsAreGood(node, group, context) ? group : undefined;
+}
+
+/** Reports choices without a value, such as one that reads an axis whose own line has an error. */
+function examplesOrError(
+  rows: readonly (readonly Expr[])[],
+  before: readonly AxisGroup[],
+  node: ast.Vary,
+  context: Context,
+): Partial<ReturnType<typeof withExamples>> | undefined {
+  try {
+    return withExamples(rows, before);
+  } catch (error) {
+    if (!(error instanceof EvaluationError)) throw error;
+    const message = `a choice cannot be computed: ${error.message}`;
+    context.report({ ...simpleError('value/range', message), spot: { node: node.values } });
+    return undefined;
+  }
 }
 
 const wordOf = ({ searched }: ast.Vary): string => (searched ? 'search' : 'vary');
