@@ -37,8 +37,9 @@ export function readDataFiles({ workspace }: LangiumSharedCoreServices, catalogs
     try {
       const joined = takesFolder ? await folderText(FileSystemProvider, uri, MOST_CHARACTERS) : undefined;
       if (joined !== undefined) return dataText(joined);
-      if (/\.parquet$/i.test(uri.path)) return await parquetText(await FileSystemProvider.readBinary(uri), isBinary);
-      if (isBinary) return await binaryText(await FileSystemProvider.readBinary(uri));
+      const decodeParquet = isBinary ? decodeParquetArrays : decodeParquetTable;
+      if (/\.parquet$/i.test(uri.path)) return await decodeParquet(await FileSystemProvider.readBinary(uri));
+      if (isBinary) return await decodeArrays(await FileSystemProvider.readBinary(uri));
       return dataText(await FileSystemProvider.readFile(uri));
     } catch (error) {
       return error instanceof TextError ? error : undefined;
@@ -65,6 +66,20 @@ async function parquetText(bytes: Uint8Array, isBinary: boolean): Promise<string
     return Object.assign(new TextError('', hint), { message });
   }
 }
+
+/** The server returns the same bytes while a large file is unchanged; decoding 10,000 images takes 400 ms. */
+function once<T>(decode: (bytes: Uint8Array) => T): (bytes: Uint8Array) => T {
+  const decoded = new WeakMap<Uint8Array, T>();
+  return (bytes) => {
+    const text = decoded.get(bytes) ?? decode(bytes);
+    decoded.set(bytes, text);
+    return text;
+  };
+}
+
+const decodeArrays = once(binaryText);
+const decodeParquetArrays = once((bytes) => parquetText(bytes, true));
+const decodeParquetTable = once((bytes) => parquetText(bytes, false));
 
 /** Documents that name this data file, a file in this folder or a folder with this file, and must be built again when it changes. */
 export function documentsNaming({ workspace }: LangiumSharedCoreServices, uri: URI): URI[] {
