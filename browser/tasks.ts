@@ -3,8 +3,8 @@
  * the task. Import only types from here, so that the page does not contain the catalog.
  */
 
-import type { PointQuestion } from '../runtime/api/look.ts';
 import type { Experiment } from '../runtime/api/plan.ts';
+import type { PointQuestion } from '../runtime/api/point-details.ts';
 import type { ReadAnswer, ReadText, StoredAnswer } from '../runtime/host/report-answer.ts';
 import type { Judging, RunReaderOptions } from '../runtime/host/run-reader.ts';
 

@@ -3,7 +3,7 @@ import { Argument, Command, InvalidArgumentError, Option } from 'commander';
 import pc from 'picocolors';
 import { CATEGORY_NAMES } from '../runtime/api/categories.ts';
 import { COLLECTIVE_NAMES, infoOf } from '../runtime/api/collective.ts';
-import { POINT_FILE_FORMATS } from '../runtime/api/look.ts';
+import { POINT_FILE_FORMATS } from '../runtime/api/point-details.ts';
 import { cache } from './commands/cache.ts';
 import { check } from './commands/check.ts';
 import { describe } from './commands/describe.ts';

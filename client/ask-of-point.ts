@@ -1,6 +1,6 @@
 /** Requests an analysis of one point of an experiment, for the current text of its file. */
 import * as vscode from 'vscode';
-import type { PointQuestion } from '../runtime/api/look.ts';
+import type { PointQuestion } from '../runtime/api/point-details.ts';
 import type { SynclineLanguage } from './language-client.ts';
 import type { Machine, PointAnswer } from './machine.ts';
 

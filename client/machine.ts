@@ -4,9 +4,9 @@
  */
 import type * as vscode from 'vscode';
 import type { BaseLanguageClient, LanguageClientOptions } from 'vscode-languageclient';
-import type { PointQuestion } from '../runtime/api/look.ts';
 import type { ExperimentPlan } from '../runtime/api/plan.ts';
 import type { PluginRef } from '../runtime/api/plugin.ts';
+import type { PointQuestion } from '../runtime/api/point-details.ts';
 import type { ChartModel } from '../runtime/api/report.ts';
 import type { StoredResult } from '../runtime/host/read-results.ts';
 import type { Redraw } from '../runtime/host/redraw.ts';

@@ -3,7 +3,7 @@
  * `read-panel-message.ts` validates messages of the panel.
  */
 import type { ChartChoice } from '../runtime/api/chart.ts';
-import type { PointLook } from '../runtime/api/look.ts';
+import type { PointDetails } from '../runtime/api/point-details.ts';
 import type { ChartModel, ExperimentReport } from '../runtime/api/report.ts';
 import type { AxisValue } from '../runtime/api/run.ts';
 import type { Difference } from '../runtime/report/difference.ts';
@@ -73,7 +73,7 @@ export type ToPanel =
   /** The difference to the previous view. */
   | { readonly type: 'change'; readonly difference: Difference }
   /** The analysis of the point that was requested last. */
-  | { readonly type: 'look'; readonly look: PointLook }
+  | { readonly type: 'details'; readonly details: PointDetails }
   /** The answer to `drawChart`; `null` if there is none. */
   | { readonly type: 'chart'; readonly nth: number; readonly model: ChartModel | null }
   /** Requests an `image` of the chart with this index. */
@@ -94,8 +94,8 @@ export type FromPanel =
   | { readonly type: 'saveData' }
   /** Save the messages of the run with these axis values. */
   | { readonly type: 'savePoint'; readonly axes: Readonly<Record<string, AxisValue | null>> }
-  /** Analyse the run with these axis values; the answer is `look`. */
-  | { readonly type: 'look'; readonly axes: Readonly<Record<string, AxisValue | null>> }
+  /** Analyse the run with these axis values; the answer is `details`. */
+  | { readonly type: 'details'; readonly axes: Readonly<Record<string, AxisValue | null>> }
   /** Draw a chart with other options; the answer is `chart`, with the same number. */
   | { readonly type: 'drawChart'; readonly nth: number; readonly chart: number; readonly choice: ChartChoice }
   /** Write the chart options to the source. */

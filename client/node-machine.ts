@@ -50,8 +50,8 @@ export function createNodeMachine(context: vscode.ExtensionContext): Machine {
       createReportReader(bundle('report-thread'), { ...options, ...(address && { store: fileURLToPath(address) }) }),
     readStored: (...asked) => readStored(bundle('report-thread'), ...asked),
     startRedrawing: () => startRedrawing(bundle('report-thread')),
-    askOfPoint: (request, look, token) =>
-      askPointProcess(bundle('look'), `${JSON.stringify({ ...request, look })}\n`, onOutput, token),
+    askOfPoint: (request, question, token) =>
+      askPointProcess(bundle('point-details'), `${JSON.stringify({ ...request, question })}\n`, onOutput, token),
   };
 }
 

@@ -1,5 +1,5 @@
 /** File formats for the messages of one point. */
-import type { PointFileFormat } from '../runtime/api/look.ts';
+import type { PointFileFormat } from '../runtime/api/point-details.ts';
 
 export interface PointFormat {
   readonly format: PointFileFormat;

@@ -45,7 +45,7 @@ const schema = v.variant('type', [
   v.strictObject({ type: v.literal('writeBest'), search: count }),
   v.strictObject({ type: v.literal('saveData') }),
   v.strictObject({ type: v.literal('savePoint'), axes }),
-  v.strictObject({ type: v.literal('look'), axes }),
+  v.strictObject({ type: v.literal('details'), axes }),
   v.strictObject({ type: v.literal('drawChart'), nth: count, chart: count, choice }),
   v.strictObject({ type: v.literal('writeChart'), chart: count, choice }),
   v.strictObject({

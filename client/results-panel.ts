@@ -4,12 +4,12 @@
  */
 import * as vscode from 'vscode';
 import type { ChartChoice } from '../runtime/api/chart.ts';
-import type { PointLook } from '../runtime/api/look.ts';
+import type { PointDetails } from '../runtime/api/point-details.ts';
 import type { ChartModel } from '../runtime/api/report.ts';
 import type { FirstView, FromPanel, ResultsView, ToPanel } from './messages.ts';
 import { freshNonce, panelHtml } from './panel-html.ts';
 import { panelStyle } from './panel-style.ts';
-import { LOOK_COMMAND } from './point-look.ts';
+import { DETAILS_COMMAND } from './point-details.ts';
 import { readPanelMessage } from './read-panel-message.ts';
 import { createViewSender } from './view-sender.ts';
 import { writeBest } from './write-best.ts';
@@ -25,7 +25,7 @@ export type Drawn = Extract<FromPanel, { type: 'drawn' }>;
 /** Actions of the user in the panel. */
 export type PanelRequest = Exclude<
   FromPanel,
-  { type: 'ready' | 'drawn' | 'image' | 'drawChart' | 'writeChart' | 'writeBest' | 'look' }
+  { type: 'ready' | 'drawn' | 'image' | 'drawChart' | 'writeChart' | 'writeBest' | 'details' }
 >;
 
 export interface ResultsPanelOptions {
@@ -90,14 +90,14 @@ export function adoptResultsPanel(panel: vscode.WebviewPanel, options: ResultsPa
       const png = message.png === null ? undefined : bytesOf(message.png);
       for (const one of waiting) if (one.chart === message.chart) one.resolve(png);
       waiting = waiting.filter(({ chart }) => chart !== message.chart);
-    } else if (message.type === 'look') {
-      const looking = vscode.commands.executeCommand<PointLook>(
-        LOOK_COMMAND,
+    } else if (message.type === 'details') {
+      const asking = vscode.commands.executeCommand<PointDetails>(
+        DETAILS_COMMAND,
         options.source,
         options.experiment,
         message.axes,
       );
-      void looking.then((look) => post({ type: 'look', look }));
+      void asking.then((details) => post({ type: 'details', details }));
     } else if (message.type === 'drawChart') {
       const { nth, chart, choice } = message;
       void options.redraw(chart, choice).then((model) => post({ type: 'chart', nth, model }));

@@ -1,6 +1,6 @@
 /** Saves the messages of one point as a file for another program. */
 import * as vscode from 'vscode';
-import type { PointFileFormat } from '../runtime/api/look.ts';
+import type { PointFileFormat } from '../runtime/api/point-details.ts';
 import type { Cell } from '../runtime/api/report.ts';
 import { formatQuantity } from '../runtime/units/format.ts';
 import type { AskOfPoint, PlaceOfPoint } from './ask-of-point.ts';

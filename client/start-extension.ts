@@ -17,7 +17,7 @@ import { createNetworkView, type DrawnNetwork } from './network/network-panel.ts
 import { createRunTraffic } from './network/run-traffic.ts';
 import { offerBestValues } from './offer-best-values.ts';
 import { createPluginSources } from './plugin-sources.ts';
-import { registerPointLook } from './point-look.ts';
+import { registerPointDetails } from './point-details.ts';
 import { restorePanels } from './restore-panels.ts';
 import type { Results } from './results.ts';
 import type { Drawn } from './results-panel.ts';
@@ -66,7 +66,7 @@ export function startExtension(context: vscode.ExtensionContext, machine: Machin
   context.subscriptions.push(steps, createLiveResults(client, machine, runs, steps));
   void continueRuns(runs, machine).catch((error: Error) => console.error(error.message));
   const traffic = createRunTraffic(runs, ask);
-  context.subscriptions.push(traffic, registerPointLook(ask, traffic.choose));
+  context.subscriptions.push(traffic, registerPointDetails(ask, traffic.choose));
   const network = createNetworkView(context.extensionUri, language, traffic);
   const pagesOf = (uri: vscode.Uri | undefined) =>
     client.ask<readonly ReferencePage[]>('syncline/reference', { uri: uri && String(uri) });

@@ -32,19 +32,19 @@ const WANTED: Readonly<Record<string, string>> = {
 
 export class SynclineParserMessages extends LangiumParserErrorMessageProvider {
   override buildMismatchTokenMessage(options: { expected: TokenType; actual: Token; ruleName: string }): string {
-    return sentence(spell(options.expected, options.actual, plainRuleName(options.ruleName)), options.actual);
+    return expectedFound(spell(options.expected, options.actual, plainRuleName(options.ruleName)), options.actual);
   }
 
   override buildNotAllInputParsedMessage(options: { firstRedundant: Token; ruleName: string }): string {
-    return sentence(DECLARATION, options.firstRedundant);
+    return expectedFound(DECLARATION, options.firstRedundant);
   }
 
   override buildNoViableAltMessage(options: { actual: Token[]; previous: Token; ruleName: string }): string {
-    return sentence(wantedIn(options.ruleName), options.actual[0]);
+    return expectedFound(wantedIn(options.ruleName), options.actual[0]);
   }
 
   override buildEarlyExitMessage(options: { actual: Token[]; previous: Token; ruleName: string }): string {
-    return sentence(wantedIn(options.ruleName), options.actual[0]);
+    return expectedFound(wantedIn(options.ruleName), options.actual[0]);
   }
 }
 
@@ -55,7 +55,7 @@ const wantedIn = (rule: string): string => WANTED[plainRuleName(rule)] ?? 'an ex
 
 const isEnd = (token: Token | undefined): boolean => !token || token.tokenType.name === 'EOF';
 
-function sentence(wanted: string, found: Token | undefined): string {
+function expectedFound(wanted: string, found: Token | undefined): string {
   return `expected ${wanted}, found ${isEnd(found) ? 'the end of the file' : `\`${found?.image}\``}`;
 }
 

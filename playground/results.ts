@@ -7,8 +7,8 @@ import { createChartRedrawer } from '../client/redraw-charts.ts';
 import { type RunSession, startRunSession } from '../client/run-session.ts';
 import { throttle } from '../client/throttle.ts';
 import { createViewSender, type ViewSender } from '../client/view-sender.ts';
-import type { PointLook } from '../runtime/api/look.ts';
 import type { Experiment, PlannedFile } from '../runtime/api/plan.ts';
+import type { PointDetails } from '../runtime/api/point-details.ts';
 import type { ClaimResult } from '../runtime/api/report.ts';
 import { showClaims } from './claim-marks.ts';
 import type { Editor } from './editor.ts';
@@ -74,11 +74,11 @@ export function createResults({ editor, onRunAgain, onState, onEnd, onReveal }: 
     else if (message.type === 'reveal' && editor.file() === file) onReveal(message.line);
     else if (message.type === 'compareFile') {
       void import('./difference.ts').then(({ showDifference }) => showDifference(text, editor.text()));
-    } else if (message.type === 'look') {
+    } else if (message.type === 'details') {
       void askOfPoint(startWorker, experiment, { axes: message.axes }).then((given) => {
-        const look: PointLook =
+        const details: PointDetails =
           'problem' in given ? { kind: 'problem', message: given.problem } : JSON.parse(given.text);
-        frame.post({ type: 'look', look });
+        frame.post({ type: 'details', details });
       });
     } else if (message.type === 'drawChart') {
       const { nth, chart, choice } = message;

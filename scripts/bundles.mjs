@@ -44,7 +44,7 @@ const processes = {
   runner: 'runtime/host/runner.ts',
   worker: 'runtime/host/worker.ts',
   'gradient-thread': 'runtime/host/gradients/gradient-thread.ts',
-  look: 'runtime/host/look.ts',
+  'point-details': 'runtime/host/point-details.ts',
   'report-thread': 'runtime/host/report-thread.ts',
   'plugin-process': 'runtime/host/plugins/plugin-process.ts',
   server: 'server/main.ts',

@@ -1,8 +1,8 @@
 /** `syncline schedule`: prints the transfers of an algorithm on a network by step, and its trees. */
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { PointFileFormat } from '../../runtime/api/look.ts';
 import type { Network } from '../../runtime/api/network.ts';
+import type { PointFileFormat } from '../../runtime/api/point-details.ts';
 import type { AllReduceSpec } from '../../runtime/api/run.ts';
 import type { Schedule } from '../../runtime/api/schedule.ts';
 import { createExpansion } from '../../runtime/jobs/expand.ts';

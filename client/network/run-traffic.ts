@@ -3,8 +3,8 @@
  * counted when it is asked for, and kept until the next run.
  */
 import * as vscode from 'vscode';
-import type { PointTraffic } from '../../runtime/api/look.ts';
 import type { NetworkPicture, PointKinds } from '../../runtime/api/network-picture.ts';
+import type { PointTraffic } from '../../runtime/api/point-details.ts';
 import { formatQuantity } from '../../runtime/units/format.ts';
 import type { AskOfPoint, PlaceOfPoint } from '../ask-of-point.ts';
 import type { Results } from '../results.ts';

@@ -26,14 +26,14 @@ export interface ChartsOptions {
   /** Called to save a chart as a file. */
   onSave(index: number): void;
   /** Called with the run of a mark that was clicked. */
-  onLook(row: ExperimentReport['rows'][number]): void;
+  onOpenPoint(row: ExperimentReport['rows'][number]): void;
   /** Draws a chart with other options. */
   onRedraw(index: number, choice: ChartChoice): ReturnType<Redraw>;
   /** Called to write the options of a chart to the source. */
   onWrite(index: number, choice: ChartChoice): void;
 }
 
-export function createCharts({ hidden, onToggle, onSave, onWrite, onRedraw, onLook }: ChartsOptions): Charts {
+export function createCharts({ hidden, onToggle, onSave, onWrite, onRedraw, onOpenPoint }: ChartsOptions): Charts {
   const placeholder = element('p', { class: 'placeholder card' });
   const root = element('div', { class: 'charts' }, placeholder);
   let charts: { readonly isHeatmap: boolean; readonly view: ChartView }[] = [];
@@ -49,7 +49,7 @@ export function createCharts({ hidden, onToggle, onSave, onWrite, onRedraw, onLo
     };
     return isHeatmap
       ? createHeatmapChart(common)
-      : createSeriesChart({ ...common, hidden: hidden[index], onToggle, onLook });
+      : createSeriesChart({ ...common, hidden: hidden[index], onToggle, onOpenPoint });
   }
 
   return {

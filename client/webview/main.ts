@@ -48,13 +48,13 @@ const charts = createCharts({
       const nth = redrawn.push(resolve) - 1;
       post({ type: 'drawChart', nth, chart, choice });
     }),
-  onLook: look,
+  onOpenPoint: openPoint,
 });
 const claims = createClaims(post);
 const failures = createFailures();
 const comparison = createComparison();
-const table = createResultsTable({ onLook: look, onChange: save, before: restored?.table });
-const point = createPointView(() => post({ type: 'savePoint', axes: lookedAxes }));
+const table = createResultsTable({ onOpenPoint: openPoint, onChange: save, before: restored?.table });
+const point = createPointView(() => post({ type: 'savePoint', axes: openAxes }));
 const searches = createSearches(post);
 const parts = [comparison.element, searches.element, claims.element, failures.element];
 const findings = element('div', { class: 'findings' }, ...parts);
@@ -65,8 +65,8 @@ document.body.append(header.element, element('main', {}, overview, point.element
 let drawn: ResultsView | undefined;
 let nCharts = 0;
 /** The run whose details are shown. */
-let looked = '';
-let lookedAxes: Extract<FromPanel, { type: 'look' }>['axes'] = {};
+let openPlace = '';
+let openAxes: Extract<FromPanel, { type: 'details' }>['axes'] = {};
 let waitingTable: number | undefined;
 let waitingSave: number | undefined;
 /** ms */
@@ -85,8 +85,8 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPanel>) => {
   } else if (data?.type === 'change' && current) {
     current = { ...current, view: withDifference(current.view, data.difference) as ResultsView };
     show(current.view);
-  } else if (data?.type === 'look') {
-    point.show(looked, data.look);
+  } else if (data?.type === 'details') {
+    point.show(openPlace, data.details);
   } else if (data?.type === 'chart') {
     redrawn[data.nth]?.(data.model);
   } else if (data?.type === 'paint') {
@@ -108,12 +108,12 @@ function firstView(): FirstView | undefined {
 }
 
 /** Requests the details of the run in this row. */
-function look(row: ExperimentReport['rows'][number]): void {
+function openPoint(row: ExperimentReport['rows'][number]): void {
   const axes = current?.view.report?.axes ?? [];
-  looked = placeOfRow(row, axes);
-  point.show(looked, undefined);
-  lookedAxes = Object.fromEntries(axes.map(({ name }) => [name, row[name] ?? null]));
-  post({ type: 'look', axes: lookedAxes });
+  openPlace = placeOfRow(row, axes);
+  point.show(openPlace, undefined);
+  openAxes = Object.fromEntries(axes.map(({ name }) => [name, row[name] ?? null]));
+  post({ type: 'details', axes: openAxes });
 }
 
 function show(view: ResultsView): void {

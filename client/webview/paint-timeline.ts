@@ -1,5 +1,5 @@
 /** Paints the visible bars of a timeline and its axis, and finds the bar at a place. */
-import type { Timeline } from '../../runtime/api/look.ts';
+import type { Timeline } from '../../runtime/api/point-details.ts';
 import { axisFormat } from '../../runtime/units/axis-format.ts';
 import { linearTicks } from '../../runtime/units/ticks.ts';
 import { readTheme } from './theme.ts';

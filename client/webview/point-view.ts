@@ -1,5 +1,5 @@
 /** The analysis of one point below the charts: the timeline of its messages, or the trace of its training. */
-import type { PointLook } from '../../runtime/api/look.ts';
+import type { PointDetails } from '../../runtime/api/point-details.ts';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
 import type { ChartView } from './chart-card.ts';
 import { element } from './element.ts';
@@ -9,7 +9,7 @@ import { createTimelineChart, type TimelineChart } from './timeline-chart.ts';
 export interface PointView {
   readonly element: HTMLElement;
   /** `place` is `size = 16 MiB, alg = ring`. Without `look` the analysis is still running. */
-  show(place: string, look: PointLook | undefined): void;
+  show(place: string, details: PointDetails | undefined): void;
   restyle(): void;
 }
 
@@ -39,25 +39,25 @@ export function createPointView(onSave: () => void): PointView {
 
   return {
     element: root,
-    show(place, look) {
+    show(place, details) {
       const wasHidden = root.hidden;
       root.hidden = false;
       heading.textContent = place || 'The only point';
-      title.textContent = look && look.kind !== 'problem' ? look.title : '';
-      save.hidden = look?.kind !== 'timeline' || look.bars.name !== undefined;
+      title.textContent = details && details.kind !== 'problem' ? details.title : '';
+      save.hidden = details?.kind !== 'timeline' || details.bars.name !== undefined;
       if (wasHidden) root.scrollIntoView({ block: 'nearest' });
-      if (!look) content.replaceChildren(element('p', { class: 'detail' }, 'Computing this point ...'));
-      else if (look.kind === 'problem') content.replaceChildren(element('p', {}, look.message));
-      else if (look.kind === 'timeline') {
-        const chart = createTimelineChart(look);
+      if (!details) content.replaceChildren(element('p', { class: 'detail' }, 'Computing this point ...'));
+      else if (details.kind === 'problem') content.replaceChildren(element('p', {}, details.message));
+      else if (details.kind === 'timeline') {
+        const chart = createTimelineChart(details);
         drawn = [chart];
         content.replaceChildren(chart.element);
       } else {
-        const views = look.charts.map(() => createSeriesChart({ hidden: new Set(), onToggle: () => {} }));
+        const views = details.charts.map(() => createSeriesChart({ hidden: new Set(), onToggle: () => {} }));
         drawn = views;
         content.replaceChildren(element('div', { class: 'training-charts' }, ...views.map((view) => view.element)));
         views.forEach((view, i) => {
-          view.show(look.charts[i], NO_REPORT);
+          view.show(details.charts[i], NO_REPORT);
         });
       }
     },

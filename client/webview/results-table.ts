@@ -21,7 +21,7 @@ export interface ResultsTable {
 
 export interface ResultsTableOptions {
   /** Called with a row that was clicked, to analyse its run. */
-  onLook(row: Row): void;
+  onOpenPoint(row: Row): void;
   /** Called after the user has sorted or filtered. */
   onChange(): void;
   /** The state of the same table before its page was destroyed. */
@@ -37,7 +37,7 @@ interface Column {
 
 type Row = ExperimentReport['rows'][number];
 
-const LOOK = 'Open the timeline or the trace of this run';
+const OPEN_POINT = 'Open the timeline or the trace of this run';
 
 /** Height of a row in px, until one has been measured. */
 const ROW_HEIGHT = 26;
@@ -46,7 +46,7 @@ const SAMPLE = 200;
 /** Columns are measured again when there are so many times the rows of the last time, because it takes as long as drawing the table. */
 const MEASURED_AGAIN = 2;
 
-export function createResultsTable({ onLook, onChange, before }: ResultsTableOptions): ResultsTable {
+export function createResultsTable({ onOpenPoint, onChange, before }: ResultsTableOptions): ResultsTable {
   const head = element('thead');
   const body = element('tbody');
   const caption = element('caption');
@@ -145,7 +145,7 @@ export function createResultsTable({ onLook, onChange, before }: ResultsTableOpt
     const tr = target instanceof Element ? target.closest('tr') : null;
     const place = Number(tr?.getAttribute('aria-rowindex')) - 2;
     // A click that selects text does not open the run.
-    if (rows[place] && String(getSelection()) === '') onLook(rows[place]);
+    if (rows[place] && String(getSelection()) === '') onOpenPoint(rows[place]);
   });
   scroller.addEventListener('scroll', () => places.length > MOST_DRAWN && requestAnimationFrame(drawBody));
   return {
@@ -236,7 +236,7 @@ function bodyRow(row: Row, place: number, columns: readonly Column[]): HTMLEleme
       if (column === columns[0]) {
         // A button, so that the keyboard can open the run.
         const button = element('button', { type: 'button', class: 'link' }, text);
-        return element('th', { scope: 'row', ...attributes, title: LOOK }, button);
+        return element('th', { scope: 'row', ...attributes, title: OPEN_POINT }, button);
       }
       return column.isAxis ? element('th', { scope: 'row', ...attributes }, text) : element('td', attributes, text);
     }),

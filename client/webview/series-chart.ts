@@ -73,7 +73,7 @@ export interface SeriesChartOptions {
   /** Missing for charts without other options. */
   readonly onRedraw?: Redraw;
   /** Called with the run of a mark that was clicked. */
-  onLook?(row: ExperimentReport['rows'][number]): void;
+  onOpenPoint?(row: ExperimentReport['rows'][number]): void;
 }
 
 export function createSeriesChart({
@@ -82,7 +82,7 @@ export function createSeriesChart({
   onSave,
   onWrite,
   onRedraw = async () => null,
-  onLook,
+  onOpenPoint,
 }: SeriesChartOptions): ChartView {
   const canvas = element('canvas', { role: 'img' });
   const emphasis = createEmphasis();
@@ -101,7 +101,7 @@ export function createSeriesChart({
   });
   const levels = createLevelKey();
   const titles = createAxisTitles();
-  const tip = createChartTip(() => current && { model: current, theme: readTheme() }, onLook !== undefined);
+  const tip = createChartTip(() => current && { model: current, theme: readTheme() }, onOpenPoint !== undefined);
   const table = createPointsTable();
   const note = element('p', { class: 'chart-note', role: 'status', hidden: true });
   const editor = createChartEditor({
@@ -148,7 +148,7 @@ export function createSeriesChart({
     const point = chart?.data.datasets[pointed.datasetIndex].data[pointed.index] as DrawnPoint;
     const row = rowOfPoint(written.report, current, series.name, point);
     // In a zoomed chart, it may be the first half of a double click.
-    if (row) opening = setTimeout(() => onLook?.(row), zoom.isZoomed() ? DOUBLE_CLICK : 0);
+    if (row) opening = setTimeout(() => onOpenPoint?.(row), zoom.isZoomed() ? DOUBLE_CLICK : 0);
   });
   canvas.addEventListener('dblclick', () => {
     if (!zoom.isZoomed()) return;

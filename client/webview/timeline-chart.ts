@@ -2,7 +2,7 @@
  * The timeline of messages: a line per link or rank, a bar per message, with the critical path outlined. Painted on a canvas, because there can
  * be 100,000 bars.
  */
-import type { Timeline } from '../../runtime/api/look.ts';
+import type { Timeline } from '../../runtime/api/point-details.ts';
 import { formatQuantity } from '../../runtime/units/format.ts';
 import { element } from './element.ts';
 import { barAt, FOOT, LINE, paintTimeline, rowsBy, type TimelinePlot } from './paint-timeline.ts';

@@ -6,7 +6,7 @@
  *     const proofs: BackgroundCheck = function* ({ experiments }, catalog) {
  *       for (const { node, plan } of experiments) for (const pair of yield* pairsOf(plan, catalog)) yield task({
  *         key: contentKey('proof', pair),            // all data that the result depends on
- *         sentence: node,                            // the place for errors of plugins
+ *         operation: node,                           // the place for errors of plugins
  *         *work() {                                  // must not use the tree; `yield` about every millisecond
  *           for (const step of proofOf(pair, catalog)) yield;
  *           return defects;                          // plain data, which is cached
@@ -52,16 +52,16 @@ export interface BackgroundTask extends Work<unknown> {
 
 export type BackgroundCheck = (file: ElaboratedFile, catalog: Catalog) => Iterable<BackgroundTask | undefined>;
 
-/** Removes the type of the result between `work` and `issuesOf`. An error in `work` is reported at the sentence, or where the kind of a broken plugin is used. */
+/** Removes the type of the result between `work` and `issuesOf`. An error in `work` is reported at the operation, or where the kind of a broken plugin is used. */
 export function task<T>({
   key,
-  sentence,
+  operation,
   work,
   order,
   issuesOf,
 }: {
   readonly key: string;
-  readonly sentence: AstNode;
+  readonly operation: AstNode;
   work(): Steps<T>;
   readonly order?: Order;
   issuesOf(found: T): readonly BackgroundIssue[];
@@ -79,7 +79,7 @@ export function task<T>({
     issuesOf(found) {
       if (!(found instanceof Failure)) return issuesOf(found as T);
       const { error } = found;
-      return [error instanceof PluginFault ? brokenPlugin(error, sentence) : ownFault(error, sentence)];
+      return [error instanceof PluginFault ? brokenPlugin(error, operation) : ownFault(error, operation)];
     },
   };
 }
@@ -100,7 +100,7 @@ export function portable<Input, T>({
   ...rest
 }: {
   readonly key: string;
-  readonly sentence: AstNode;
+  readonly operation: AstNode;
   readonly work: PortableWork<Input, T>;
   readonly input: Input;
   readonly catalog: Catalog;
@@ -149,7 +149,7 @@ function* unlessBroken(
     const found = new Failure(error);
     yield task({
       key: `${error}`,
-      sentence: model.declarations[0] ?? model,
+      operation: model.declarations[0] ?? model,
       work: () => done(found),
       issuesOf: () => [],
     });

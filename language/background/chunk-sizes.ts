@@ -16,16 +16,16 @@ const LARGE = 2 ** 20;
 /** Reports one issue per experiment, for the pair with the smallest chunks. */
 export const checkChunkSizes: BackgroundCheck = function* ({ experiments }, catalog) {
   for (const { node, plan } of experiments) {
-    const sentence = node.statements.find(ast.isAllReduce);
+    const operation = node.statements.find(ast.isAllReduce);
     const pairs = (yield* pairsOf(plan, catalog)).filter(({ least }) => least < LARGE);
-    if (!sentence || pairs.length === 0) continue;
+    if (!operation || pairs.length === 0) continue;
     yield portable({
       key: contentKey('chunks', ...pairs.flatMap(({ topology, algorithm, least }) => [topology, algorithm, least])),
-      sentence,
+      operation,
       work: CHUNKS,
       input: pairs,
       catalog,
-      issuesOf: (worst) => (worst ? [issueOf(worst, sentence)] : []),
+      issuesOf: (worst) => (worst ? [issueOf(worst, operation)] : []),
     });
   }
 };
@@ -51,12 +51,12 @@ export const CHUNKS: PortableWork<readonly Pair[], Shortage | undefined> = {
   },
 };
 
-function issueOf({ pair: { topology, algorithm, least }, nChunks }: Shortage, sentence: ast.AllReduce): SpottedIssue {
+function issueOf({ pair: { topology, algorithm, least }, nChunks }: Shortage, operation: ast.AllReduce): SpottedIssue {
   const chunks = nChunks.toLocaleString('en');
   const whose = `\`${algorithm.label}\` on \`${topology.label}\``;
   const message = `${whose} cuts the message into ${chunks} chunks, found ${formatQuantity(least, 'B')}: less than a byte for each`;
   return {
     ...warning('size/less-than-chunks', message, `use at least ${formatQuantity(nChunks, 'B')}`),
-    spot: { node: sentence.size },
+    spot: { node: operation.size },
   };
 }

@@ -26,19 +26,21 @@ interface Together {
 
 export const checkFitOnGraph: BackgroundCheck = function* ({ experiments }, catalog) {
   for (const { node, plan } of experiments) {
-    const sentence = node.statements.find(ast.isTrain);
-    if (!sentence) continue;
+    const operation = node.statements.find(ast.isTrain);
+    if (!operation) continue;
     for (const { key, ...together } of yield* togetherIn(plan, catalog)) {
       yield portable({
         key,
-        sentence,
+        operation,
         work: FIT,
         input: together,
         catalog,
         issuesOf: (fault) => {
           if (!fault) return [];
           const among = `\`${together.optimizer.label}\` on \`${together.topology.label}\``;
-          return [{ ...simpleError(fault.code, fault.message, fault.hint), spot: { node: sentence.optimizer }, among }];
+          return [
+            { ...simpleError(fault.code, fault.message, fault.hint), spot: { node: operation.optimizer }, among },
+          ];
         },
       });
     }

@@ -26,19 +26,19 @@ const MOST_CELLS = 8_000_000;
 
 export const proveAlgorithms: BackgroundCheck = function* ({ experiments }, catalog) {
   for (const { node, plan } of experiments) {
-    const sentence = node.statements.find(ast.isAllReduce);
-    if (!sentence) continue;
+    const operation = node.statements.find(ast.isAllReduce);
+    if (!operation) continue;
     for (const pair of yield* pairsOf(plan, catalog)) {
       const { collective = 'allReduce' } = pair;
       // Without an all-reduce there is no schedule to prove.
       if (infoOf(collective).madeBy) continue;
       yield portable({
         key: contentKey('proof', keyOfPair(pair)),
-        sentence,
+        operation,
         work: PROOF,
         input: { ...pair, collective },
         catalog,
-        issuesOf: (found) => (found ? [issueOf(found, pair, sentence)] : []),
+        issuesOf: (found) => (found ? [issueOf(found, pair, operation)] : []),
       });
     }
   }
@@ -53,12 +53,12 @@ export const PROOF: PortableWork<Pair & { readonly collective: Collective }, Fin
 function issueOf(
   { code, message, hint, statement }: Finding,
   { topology, algorithm, groups }: Pair,
-  sentence: ast.AllReduce,
+  operation: ast.AllReduce,
 ): BackgroundIssue {
-  const model = wholeModel(sentence);
+  const model = wholeModel(operation);
   const spot = model && spotInBody(algorithm, statement, { model });
   const among = `\`${algorithm.label}\` on \`${topology.label}\`${groups ? ` ${describeGroups(groups)}` : ''}`;
-  return { ...simpleError(code, message, hint), spot: spot ?? { node: sentence.algorithm }, among };
+  return { ...simpleError(code, message, hint), spot: spot ?? { node: operation.algorithm }, among };
 }
 
 /** `undefined` if the pair is correct, too large, or refused for another reason. */

@@ -34,7 +34,7 @@ export const checkRunTime: BackgroundCheck = function* ({ experiments }, catalog
     const input = estimatedPart(plan);
     yield portable({
       key: `estimate ${keyOf(input)}`,
-      sentence: node,
+      operation: node,
       work: ESTIMATE,
       input,
       catalog,

@@ -20,7 +20,7 @@ function taskOf({ declaration, steps }: SlowCheck): BackgroundTask {
   let issues: readonly SpottedIssue[] = [];
   return task({
     key: `slow check ${nTasks++}`,
-    sentence: declaration,
+    operation: declaration,
     *work() {
       issues = yield* steps();
       return true;

@@ -3,7 +3,7 @@ import { AstUtils } from 'langium';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 import { baseUnitOf } from '../../runtime/units/dimension.ts';
 import * as ast from '../generated/ast.ts';
-import { type Expectation, expectationAt, isSentence } from '../semantics/expectation.ts';
+import { type Expectation, expectationAt, isOperation } from '../semantics/expectation.ts';
 import { referredName } from '../semantics/referred-name.ts';
 import { isCallee } from '../semantics/resolve.ts';
 import { insertAbove, insertLineAfter, type Marked, type QuickFix } from './code-actions-edits.ts';
@@ -19,12 +19,12 @@ export function declareName({ node, document, catalog }: Marked): QuickFix[] {
   const keyword = expected.type.is === 'kind' ? expected.type.category : 'let';
   const line = `${keyword} ${name} = ${value}`;
   const declared: QuickFix = { title: `Declare \`${line}\``, edits: insertAbove(topOf(declaration), line, document) };
-  const sentence = AstUtils.getContainerOfType(node, isSentence);
-  if (!sentence) return [declared];
+  const operation = AstUtils.getContainerOfType(node, isOperation);
+  if (!operation) return [declared];
   // Several figures always fit the place; several kinds may not.
   const values = keyword === 'let' ? [value, ...others].slice(0, 3) : [value];
   const axis = `vary ${name} = [${values.join(', ')}]`;
-  return [declared, { title: `Add \`${axis}\``, edits: insertLineAfter(sentence, axis, document) }];
+  return [declared, { title: `Add \`${axis}\``, edits: insertLineAfter(operation, axis, document) }];
 }
 
 /** The top-level declaration; a `let` of an experiment is a declaration inside of another. */

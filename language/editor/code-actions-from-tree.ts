@@ -9,7 +9,7 @@ import { MEASURE_KINDS, type MeasureKind } from '../../runtime/api/statement-kin
 import { SETTING_DIAGNOSTICS } from '../docs/diagnostics/settings.ts';
 import * as ast from '../generated/ast.ts';
 import { sourceText } from '../semantics/context.ts';
-import { descriptorOfCall, isSentence, paramOfArgument, type Sentence } from '../semantics/expectation.ts';
+import { descriptorOfCall, isOperation, type Operation, paramOfArgument } from '../semantics/expectation.ts';
 import { addArguments, removeArgument } from './code-actions-arguments.ts';
 import { declareName } from './code-actions-declare.ts';
 import {
@@ -114,24 +114,24 @@ function referencesTo(target: AstNode): Range[] {
   );
 }
 
-/** Replaces a list in the sentence by a name, and adds a `vary` line with the list. */
+/** Replaces a list in the operation by a name, and adds a `vary` line with the list. */
 function varyList({ node, range, document, catalog }: Marked): QuickFix[] {
   const list = AstUtils.getContainerOfType(node, ast.isList);
-  const sentence = list && isAt(list, range) && AstUtils.getContainerOfType(list, isSentence);
-  if (!list || !sentence) return [];
-  const name = axisName(list, sentence, catalog);
+  const operation = list && isAt(list, range) && AstUtils.getContainerOfType(list, isOperation);
+  if (!list || !operation) return [];
+  const name = axisName(list, operation, catalog);
   const taken = new Set(
-    sentence.$container.statements.filter(ast.isVary).flatMap(({ axes }) => axes.map((a) => a.name)),
+    operation.$container.statements.filter(ast.isVary).flatMap(({ axes }) => axes.map((a) => a.name)),
   );
   if (!name || taken.has(name)) return [];
   const line = `vary ${name} = ${sourceText(list)}`;
-  const edits = [...replaceNode(list, name), ...insertLineAfter(sentence, line, document)];
+  const edits = [...replaceNode(list, name), ...insertLineAfter(operation, line, document)];
   return [{ title: `Write \`${line}\``, edits }];
 }
 
-function axisName(list: ast.List, sentence: Sentence, catalog: Catalog): string | undefined {
+function axisName(list: ast.List, operation: Operation, catalog: Catalog): string | undefined {
   const { $container: parent, $containerProperty: property } = list;
-  if (parent === sentence) return USUAL_NAMES[property ?? ''];
+  if (parent === operation) return USUAL_NAMES[property ?? ''];
   const call = ast.isArgument(parent) && ast.isCall(parent.$container) ? parent.$container : undefined;
   const descriptor = call && descriptorOfCall(call, catalog);
   return descriptor && paramOfArgument(descriptor, call, parent as ast.Argument)?.name;

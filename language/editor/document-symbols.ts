@@ -1,5 +1,5 @@
 /**
- * The outline: declarations, and the sentence, axes, columns, charts and claims of experiments. It contains all nodes with a name that can
+ * The outline: declarations, and the operation, axes, columns, charts and claims of experiments. It contains all nodes with a name that can
  * be referred to, and the lines listed in `lineName`.
  */
 import { type AstNode, Cancellation, GrammarUtils, interruptAndCheck, type LangiumDocument } from 'langium';
@@ -7,7 +7,7 @@ import type { DocumentSymbolProvider } from 'langium/lsp';
 import { type DocumentSymbol, type DocumentSymbolParams, SymbolKind } from 'vscode-languageserver';
 import * as ast from '../generated/ast.ts';
 import { sourceText } from '../semantics/context.ts';
-import { isSentence } from '../semantics/expectation.ts';
+import { isOperation } from '../semantics/expectation.ts';
 import { childrenOf } from '../syntax/walk-tree.ts';
 
 export class SynclineDocumentSymbolProvider implements DocumentSymbolProvider {
@@ -59,14 +59,14 @@ function isDeclared(node: AstNode): node is AstNode & { readonly name: string } 
 }
 
 const lineName = (node: AstNode): string | undefined =>
-  isSentence(node) || ast.isChart(node) || ast.isExpect(node) ? sourceText(node) : undefined;
+  isOperation(node) || ast.isChart(node) || ast.isExpect(node) ? sourceText(node) : undefined;
 
 function symbolKindOf(node: AstNode): SymbolKind {
   if (ast.isKindDeclaration(node)) return SymbolKind.Struct;
   if (ast.isFnDeclaration(node)) return SymbolKind.Function;
   if (ast.isLetDeclaration(node)) return isColumn(node) ? SymbolKind.Field : SymbolKind.Constant;
   if (ast.isExperiment(node)) return SymbolKind.Event;
-  if (isSentence(node)) return SymbolKind.Method;
+  if (isOperation(node)) return SymbolKind.Method;
   if (ast.isExpect(node)) return SymbolKind.Boolean;
   if (ast.isChart(node)) return SymbolKind.Interface;
   return SymbolKind.Variable;
@@ -80,7 +80,7 @@ function detailOf(node: AstNode): string {
   }
   if (ast.isExperiment(node)) return node.title ?? 'experiment';
   if (ast.isAxis(node)) return node.$container.values ? `axis ${sourceText(node.$container.values)}` : 'axis';
-  if (isSentence(node)) return 'what runs';
+  if (isOperation(node)) return 'what runs';
   if (ast.isExpect(node)) return 'claim';
   if (ast.isChart(node)) return 'chart';
   // The source line of `node gpu[8]` or `lr: positive = 0.01` says enough.

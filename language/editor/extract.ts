@@ -10,7 +10,7 @@ import { DECLARATION_WORDS } from '../docs/keywords.ts';
 import * as ast from '../generated/ast.ts';
 import { canonicalText } from '../semantics/canonical-text.ts';
 import { sourceText } from '../semantics/context.ts';
-import { expectationAt, isSentence } from '../semantics/expectation.ts';
+import { expectationAt, isOperation } from '../semantics/expectation.ts';
 import { isCallee, resolveName } from '../semantics/resolve.ts';
 import { spanOf } from '../semantics/span.ts';
 import { insertAbove, insertLineAbove, type QuickFix, replaceNode } from './code-actions-edits.ts';
@@ -73,8 +73,8 @@ function targetOf(node: ast.Expression, catalog: Catalog): Target | undefined {
   if (reads.has('local')) return category ? undefined : localTarget(node, locals);
   if (reads.has('axis') || reads.has('result')) {
     const line = ancestors(node).find(({ $container }) => $container === declaration);
-    // Columns hold figures, and the sentence can only read axes.
-    const isTooEarly = reads.has('result') && line !== undefined && isSentence(line);
+    // Columns hold figures, and the operation can only read axes.
+    const isTooEarly = reads.has('result') && line !== undefined && isOperation(line);
     if (!line || category || isTooEarly || ast.isList(node)) return undefined;
     return { keyword: 'let', what: 'a column', user: line, place: 'experiment', stem: stemOf(node) };
   }
@@ -128,7 +128,7 @@ function readsOf(node: ast.Expression, catalog: Catalog): Reads {
   return { reads: new Set(reads), locals };
 }
 
-/** Named after the parameter or the part of the sentence that takes the value. */
+/** Named after the parameter or the part of the operation that takes the value. */
 function stemOf(node: ast.Expression, category = ''): string {
   const argument = ancestors(node).find((one) => ast.isArgument(one) || ast.isList(one));
   if (ast.isArgument(argument) && argument.name && argument.value === node) return argument.name;

@@ -1,4 +1,4 @@
-/** Usual names for extracted values, by the part of the sentence or the category. */
+/** Usual names for extracted values, by the part of the operation or the category. */
 export const USUAL_NAMES: Readonly<Record<string, string>> = {
   size: 'size',
   topology: 'net',

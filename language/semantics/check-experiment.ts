@@ -39,7 +39,7 @@ export function checkNames(experiment: ast.Experiment, context: Context): void {
   }
 }
 
-/** `choices` are those of searched axes, which may read others. An axis that the sentence does not read only repeats runs; usually its name is misspelt where it is used. */
+/** `choices` are those of searched axes, which may read others. An axis that the operation does not read only repeats runs; usually its name is misspelt where it is used. */
 export function checkAxesAreUsed(
   experiment: ast.Experiment,
   run: Experiment['run'],

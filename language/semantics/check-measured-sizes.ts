@@ -12,19 +12,19 @@ import { picksOf, type Varied, valueAt } from './picks.ts';
 const NEAR = 4;
 
 export function checkMeasuredSizes(
-  sentence: ast.AllReduce,
+  operation: ast.AllReduce,
   { size, topology }: AllReduce,
   varied: readonly Varied[],
   columns: readonly Column[],
   context: Context,
 ): void {
-  const topologyAt = kindAt({ node: sentence.topology, expr: topology }, columns, context);
+  const topologyAt = kindAt({ node: operation.topology, expr: topology }, columns, context);
   reportFindings(varied, context, picksOf(varied, namesRead([size, topology], columns)), (pick) => {
     const [bytes, network] = [valueAt(size, pick, columns), topologyAt(pick)];
     if (typeof bytes !== 'number' || !network || network.findings.some(isError)) return [];
     const measuredSizes = boundAs('topology', network)?.descriptor.shape(network.bound.values).measuredSizes;
     const finding = measuredSizes && farFrom(measuredSizes, bytes);
-    return finding ? [placed(finding, { node: sentence.size, expr: size }, pick, context)] : [];
+    return finding ? [placed(finding, { node: operation.size, expr: size }, pick, context)] : [];
   });
 }
 

@@ -1,12 +1,12 @@
 /**
- * Checks that the algorithm fits the network, for every pair of values that the sentence combines. Only closed-form shapes are used;
+ * Checks that the algorithm fits the network, for every pair of values that the operation combines. Only closed-form shapes are used;
  * nothing is built. Sizes and arguments that depend on an axis are checked here too.
  */
 import type { Collective } from '../../runtime/api/collective.ts';
 import type { Expr } from '../../runtime/api/expr.ts';
 import type { Finding } from '../../runtime/api/issue.ts';
 import type { AllReduce, Column, WorkloadStep } from '../../runtime/api/plan.ts';
-import { fitFindings, unfitImbalance } from '../../runtime/schedule/collective-refusal.ts';
+import { algorithmFindings, unfitImbalance } from '../../runtime/schedule/collective-refusal.ts';
 import type * as ast from '../generated/ast.ts';
 import { checkAmount } from './check-amount.ts';
 import { namesRead } from './check-experiment.ts';
@@ -14,7 +14,7 @@ import { checkMeasuredSizes } from './check-measured-sizes.ts';
 import { checkStep, createSentAt, type SentAt } from './check-step.ts';
 import { collectiveOf } from './collective-words.ts';
 import type { Context } from './context.ts';
-import { MESSAGE_SIZE, type Sentence } from './expectation.ts';
+import { MESSAGE_SIZE, type Operation } from './expectation.ts';
 import {
   boundAs,
   type CheckedKind,
@@ -30,32 +30,32 @@ import { type Pick, picksOf, type Varied, valueAt } from './picks.ts';
 import { settingIn } from './setting-in.ts';
 
 export function checkNetworks(
-  sentence: ast.AllReduce,
+  operation: ast.AllReduce,
   run: AllReduce | WorkloadStep,
   varied: readonly Varied[],
   columns: readonly Column[],
   context: Context,
 ): void {
-  const collective = collectiveOf(sentence);
+  const collective = collectiveOf(operation);
   const deciding = [run.topology, run.algorithm];
   let sentAt: SentAt = () => [{ collective }];
   if (run.sentence === 'allreduce') {
-    const size = { node: sentence.size, expr: run.size };
+    const size = { node: operation.size, expr: run.size };
     checkAmount(size, { what: 'the message size', param: MESSAGE_SIZE }, varied, columns, context);
-    checkImbalance(sentence, run, varied, columns, context);
-    checkMeasuredSizes(sentence, run, varied, columns, context);
+    checkImbalance(operation, run, varied, columns, context);
+    checkMeasuredSizes(operation, run, varied, columns, context);
   } else {
-    const overlap = settingIn(sentence.$container, 'overlap');
-    checkKind({ node: sentence.size, expr: run.workload }, varied, columns, context);
+    const overlap = settingIn(operation.$container, 'overlap');
+    checkKind({ node: operation.size, expr: run.workload }, varied, columns, context);
     if (overlap) checkKind({ node: overlap.value, expr: run.overlap }, varied, columns, context);
     sentAt = createSentAt(run, columns, context);
     deciding.push(run.workload, run.overlap);
-    checkStep(sentence, run, sentAt, varied, columns, context);
+    checkStep(operation, run, sentAt, varied, columns, context);
   }
-  checkEngine(sentence, run.engine, varied, columns, context);
+  checkEngine(operation, run.engine, varied, columns, context);
 
-  const topologyAt = kindAt({ node: sentence.topology, expr: run.topology }, columns, context);
-  const algorithmAt = kindAt({ node: sentence.algorithm, expr: run.algorithm }, columns, context);
+  const topologyAt = kindAt({ node: operation.topology, expr: run.topology }, columns, context);
+  const algorithmAt = kindAt({ node: operation.algorithm, expr: run.algorithm }, columns, context);
   reportFindings(
     varied,
     context,
@@ -70,13 +70,13 @@ export function checkNetworks(
 
 /** `fidelity packet(packetSize: size)` */
 export function checkEngine(
-  sentence: Sentence,
+  operation: Operation,
   engine: Expr | null,
   varied: readonly Varied[],
   columns: readonly Column[],
   context: Context,
 ): void {
-  const line = settingIn(sentence.$container, 'fidelity');
+  const line = settingIn(operation.$container, 'fidelity');
   if (line && engine) checkKind({ node: line.value, expr: engine }, varied, columns, context);
 }
 
@@ -127,7 +127,7 @@ function pairFindings(
   const isFixed = namesRead([topology.expr], []).size === 0;
   if (shape.nRanks === 1 && isFixed) wrong.push(placed(LONE_RANK, topology, pick, context));
   const found = sentAt(pick, shape.nRanks, schedule.descriptor).flatMap((sent) =>
-    fitFindings(sent, schedule.descriptor, schedule.values, shape),
+    algorithmFindings(sent, schedule.descriptor, schedule.values, shape),
   );
   return [
     ...wrong,

@@ -18,18 +18,18 @@ import { picksOf, type Varied } from './picks.ts';
 const LEFT_OUT: ReadonlySet<string> = new Set(['pretrain/division', 'pretrain/memory']);
 
 export function checkPretraining(
-  sentence: ast.Pretrain,
+  operation: ast.Pretrain,
   run: Pretrain,
   varied: readonly Varied[],
   columns: readonly Column[],
   context: Context,
 ): void {
-  checkEngine(sentence, run.engine, varied, columns, context);
-  if (run.tokens && sentence.tokens) {
-    checkAmount({ node: sentence.tokens, expr: run.tokens }, TOKEN_COUNT, varied, columns, context);
+  checkEngine(operation, run.engine, varied, columns, context);
+  if (run.tokens && operation.tokens) {
+    checkAmount({ node: operation.tokens, expr: run.tokens }, TOKEN_COUNT, varied, columns, context);
   }
-  checkParts(sentence, run, varied, columns, context);
-  const line = sentence.$container.statements.find(ast.isCalibrate);
+  checkParts(operation, run, varied, columns, context);
+  const line = operation.$container.statements.find(ast.isCalibrate);
   if (!line || !run.calibration) return;
   checkAmount({ node: line.time, expr: run.calibration.time }, STEP_TIME, varied, columns, context);
   checkParts(line, run.calibration, varied, columns, context);
@@ -37,16 +37,16 @@ export function checkPretraining(
 
 /** Whether model, division and network fit each other. */
 function checkParts(
-  sentence: ast.Pretrain | ast.Calibrate,
+  operation: ast.Pretrain | ast.Calibrate,
   run: Pick<Pretrain, 'workload' | 'division' | 'topology'>,
   varied: readonly Varied[],
   columns: readonly Column[],
   context: Context,
 ): void {
   const parts = {
-    workload: { node: sentence.workload, expr: run.workload },
-    division: { node: sentence.division, expr: run.division },
-    topology: { node: sentence.topology, expr: run.topology },
+    workload: { node: operation.workload, expr: run.workload },
+    division: { node: operation.division, expr: run.division },
+    topology: { node: operation.topology, expr: run.topology },
   };
   const [workloadAt, divisionAt, topologyAt] = Object.values(parts).map((part) => kindAt(part, columns, context));
   const names = namesRead([run.workload, run.division, run.topology], columns);
@@ -60,7 +60,7 @@ function checkParts(
     const division = boundAs('division', how);
     const topology = boundAs('topology', network);
     if (!workload || !division || !topology) return wrong;
-    const found = dividedStep({ workload, division, topology }, context.catalog, ast.isCalibrate(sentence));
+    const found = dividedStep({ workload, division, topology }, context.catalog, ast.isCalibrate(operation));
     const finding = 'finding' in found ? found.finding : found.warning;
     if (!finding || (isSearched && LEFT_OUT.has(finding.code))) return wrong;
     const part = parts['finding' in found ? found.part : 'division'];

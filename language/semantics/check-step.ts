@@ -31,14 +31,14 @@ export function createSentAt(
 }
 
 export function checkStep(
-  sentence: ast.AllReduce,
+  operation: ast.AllReduce,
   run: WorkloadStep,
   sentAt: SentAt,
   varied: readonly Varied[],
   columns: readonly Column[],
   context: Context,
 ): void {
-  const line = settingIn(sentence.$container, 'overlap');
+  const line = settingIn(operation.$container, 'overlap');
   const picks = picksOf(varied, namesRead([run.workload, run.overlap, run.topology], columns));
   reportFindings(
     varied,
@@ -53,7 +53,7 @@ export function checkStep(
         const unfit = groups && unfitGroups(groups, nRanks);
         if (unfit && line) return [placed(unfit, { node: line.value, expr: run.overlap }, pick, context)];
         const uneven = imbalance && unfitImbalance(imbalance, nRanks);
-        return uneven ? [placed(uneven, { node: sentence.size, expr: run.workload }, pick, context)] : [];
+        return uneven ? [placed(uneven, { node: operation.size, expr: run.workload }, pick, context)] : [];
       });
     },
     FEW_MODELS,

@@ -1,6 +1,6 @@
 /**
  * Checks that problem, optimizer, workers and network fit each other, and that settings are within known stability limits, for every set
- * of values that the sentence combines. Only facts that kinds declare are used; nothing is trained or built.
+ * of values that the operation combines. Only facts that kinds declare are used; nothing is trained or built.
  */
 import type { BoundKind, Catalog, Category, KindsByCategory } from '../../runtime/api/descriptor.ts';
 import type { Expr } from '../../runtime/api/expr.ts';
@@ -27,35 +27,35 @@ import {
 import { combinations, type Pick, picksOf, type Varied, valueAt } from './picks.ts';
 import { settingIn } from './setting-in.ts';
 
-/** The parts of the sentence that are kinds. */
+/** The parts of the operation that are kinds. */
 const PARTS = ['problem', 'optimizer', 'workers', 'topology', 'algorithm'] as const satisfies readonly Category[];
 
 type Part = (typeof PARTS)[number];
 
 export function checkTraining(
-  sentence: ast.Train,
+  operation: ast.Train,
   run: Train,
   varied: readonly Varied[],
   columns: readonly Column[],
   context: Context,
 ): void {
   const { stop } = run;
-  if (stop.form === 'steps' && sentence.count)
-    checkAmount({ node: sentence.count, expr: stop.count }, STEPS, varied, columns, context);
-  if (stop.form === 'until' && stop.within && sentence.limit)
-    checkAmount({ node: sentence.limit, expr: stop.within }, MOST_STEPS, varied, columns, context);
-  checkEngine(sentence, run.engine, varied, columns, context);
+  if (stop.form === 'steps' && operation.count)
+    checkAmount({ node: operation.count, expr: stop.count }, STEPS, varied, columns, context);
+  if (stop.form === 'until' && stop.within && operation.limit)
+    checkAmount({ node: operation.limit, expr: stop.within }, MOST_STEPS, varied, columns, context);
+  checkEngine(operation, run.engine, varied, columns, context);
   const named = PARTS.filter((part) => run[part] !== null);
   const names = namesRead(
     named.map((part) => run[part] as Expr),
     columns,
   );
   const kinds = named.map((part) => {
-    const [node, expr] = [sentence[part], run[part]];
+    const [node, expr] = [operation[part], run[part]];
     return [part, node && expr ? kindAt({ node, expr }, columns, context) : () => undefined] as const;
   });
-  const { statements } = sentence.$container;
-  checkOverlap(settingIn(sentence.$container, 'overlap'), run.overlap, varied, columns, context);
+  const { statements } = operation.$container;
+  checkOverlap(settingIn(operation.$container, 'overlap'), run.overlap, varied, columns, context);
   const keepsField = statements.some((line) => ast.isMeasure(line) && line.kind === 'field');
   const overlaps = run.overlap !== undefined;
   const hasManyProblems = combinations(varied, namesRead([run.problem], columns)) > FEW_MODELS;

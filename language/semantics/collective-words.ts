@@ -2,10 +2,10 @@
 import { COLLECTIVE_NAMES, type Collective, infoOf } from '../../runtime/api/collective.ts';
 import type * as ast from '../generated/ast.ts';
 
-export const wordOfSentence = ({ collective }: ast.AllReduce): string => collective ?? infoOf('allReduce').word;
+export const wordOfOperation = ({ collective }: ast.AllReduce): string => collective ?? infoOf('allReduce').word;
 
-export function collectiveOf(sentence: ast.AllReduce): Collective {
-  const word = wordOfSentence(sentence);
+export function collectiveOf(operation: ast.AllReduce): Collective {
+  const word = wordOfOperation(operation);
   return COLLECTIVE_NAMES.find((name) => infoOf(name).word === word) ?? 'allReduce';
 }
 

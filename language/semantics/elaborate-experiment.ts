@@ -1,4 +1,4 @@
-/** Checks an experiment and elaborates it into its plan: sentence, axes, columns, charts and claims. */
+/** Checks an experiment and elaborates it into its plan: operation, axes, columns, charts and claims. */
 import type { AllReduce, AxisGroup, Column, Experiment, Train, WorkloadStep } from '../../runtime/api/plan.ts';
 import type { Pretrain } from '../../runtime/api/pretraining.ts';
 import { rowsOf } from '../../runtime/expr/axis-values.ts';
@@ -12,7 +12,7 @@ import { checkOverlays } from './check-overlays.ts';
 import { checkPretraining } from './check-pretraining.ts';
 import { checkTrace } from './check-trace.ts';
 import { checkTraining } from './check-training.ts';
-import { wordOfSentence } from './collective-words.ts';
+import { wordOfOperation } from './collective-words.ts';
 import type { Context } from './context.ts';
 import { docOf } from './doc-comment.ts';
 import { elaborateAllReduce } from './elaborate-allreduce.ts';
@@ -27,7 +27,7 @@ import { inOrderOfUse } from './elaborate-search.ts';
 import { elaborateConstant, elaborateOptional, elaborateSetting } from './elaborate-setting.ts';
 import { elaborateTraining } from './elaborate-training.ts';
 import { elaborateVary } from './elaborate-vary.ts';
-import { isSentence, type Sentence } from './expectation.ts';
+import { isOperation, type Operation } from './expectation.ts';
 import { simpleError } from './issues.ts';
 import { metricsOf } from './metrics-of.ts';
 import { settingIn } from './setting-in.ts';
@@ -46,17 +46,17 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
   for (const group of groups.filter(isDefined)) rememberValues(group, context);
 
   const columns = statements.filter(ast.isLetDeclaration).map((column) => columnOf(column, results));
-  const sentence = lineThatRuns(node, context);
+  const operation = lineThatRuns(node, context);
   const engine = elaborateSetting('fidelity', node, context) ?? undefined;
   const overlap = elaborateSetting('overlap', node, context) ?? undefined;
   const optional = elaborateOptional(node, context);
   const run =
-    sentence &&
-    (ast.isTrain(sentence)
-      ? elaborateTraining(sentence, engine, settingIn(node, 'overlap') && overlap, optional, context)
-      : ast.isPretrain(sentence)
-        ? elaboratePretraining(sentence, engine, context)
-        : elaborateAllReduce(sentence, engine, overlap, optional, context));
+    operation &&
+    (ast.isTrain(operation)
+      ? elaborateTraining(operation, engine, settingIn(node, 'overlap') && overlap, optional, context)
+      : ast.isPretrain(operation)
+        ? elaboratePretraining(operation, engine, context)
+        : elaborateAllReduce(operation, engine, overlap, optional, context));
   const seed = elaborateConstant('seed', node, context);
   const repeat = elaborateConstant('repeat', node, context);
   const measured = elaborateMeasures(node, context);
@@ -75,11 +75,11 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
   checkRunCount(node, size, context);
   const lines = varied as { vary: ast.Vary; group: AxisGroup }[];
   checkOptional(node, run, lines, columns, context);
-  if (ast.isTrain(sentence)) {
-    checkTraining(sentence, run as Train, lines, columns, context);
+  if (ast.isTrain(operation)) {
+    checkTraining(operation, run as Train, lines, columns, context);
     if (measured?.trace) checkTrace(node, run as Train, measured.trace.every, lines, columns, context);
-  } else if (ast.isPretrain(sentence)) checkPretraining(sentence, run as Pretrain, lines, columns, context);
-  else checkNetworks(sentence, run as AllReduce | WorkloadStep, lines, columns, context);
+  } else if (ast.isPretrain(operation)) checkPretraining(operation, run as Pretrain, lines, columns, context);
+  else checkNetworks(operation, run as AllReduce | WorkloadStep, lines, columns, context);
   checkClaims(expected, lines, columns, context);
   checkOverlays(drawn, columns, context);
   if (!charts.every(isDefined) || !claims.every(isDefined)) return undefined;
@@ -130,15 +130,15 @@ function rememberValues(group: AxisGroup, context: Context): void {
   });
 }
 
-function lineThatRuns(experiment: ast.Experiment, context: Context): Sentence | undefined {
-  const found = experiment.statements.filter(isSentence);
+function lineThatRuns(experiment: ast.Experiment, context: Context): Operation | undefined {
+  const found = experiment.statements.filter(isOperation);
   if (found.length === 0) {
     const hint = 'such as `allreduce 64 MiB on pod using ring` or `train pca with slow for 1_000 steps`';
     const message = `\`${experiment.name}\` has nothing to run: expected an \`allreduce\` or \`train\` line`;
     context.report({ ...simpleError('experiment/empty', message, hint), spot: { node: experiment, property: 'name' } });
   }
   for (const extra of found.slice(1)) {
-    const word = ast.isAllReduce(extra) ? wordOfSentence(extra) : ast.isTrain(extra) ? 'train' : 'pretrain';
+    const word = ast.isAllReduce(extra) ? wordOfOperation(extra) : ast.isTrain(extra) ? 'train' : 'pretrain';
     const message = `an experiment has one \`allreduce\` or \`train\` line, found a second \`${word}\``;
     context.report({
       ...simpleError('experiment/second-sentence', message, 'vary what differs, or write a second experiment'),

@@ -18,7 +18,7 @@ import { MOST_NESTED, usedInOrder } from './deep-declarations.ts';
 import { definedByItself, openSince } from './defined-by-itself.ts';
 import { defaultKind, kindWithDefaults } from './elaborate-call.ts';
 import { elaborate, elaborateInPlace, literal } from './elaborate-expression.ts';
-import { axesOf, expectationAt, expectedOfAxis, isSentence } from './expectation.ts';
+import { axesOf, expectationAt, expectedOfAxis, isOperation } from './expectation.ts';
 import { orList, printValue, replaceBy, replaceSafelyBy, simpleError, unknownName } from './issues.ts';
 import { kindsCalled } from './kinds-called.ts';
 import { metricsAt, metricsOf } from './metrics-of.ts';
@@ -394,15 +394,15 @@ function unknown(node: ast.NameReference, context: Context): Elaborated {
   return BROKEN;
 }
 
-/** Adds to the hint that an unknown name in the sentence may be an axis whose `vary` line is missing. */
+/** Adds to the hint that an unknown name in the operation may be an axis whose `vary` line is missing. */
 function orVaried(
   node: ast.NameReference,
   candidates: readonly string[],
   hint: string | undefined,
 ): string | undefined {
   const name = referredName(node);
-  const isInSentence = AstUtils.getContainerOfType(node, isSentence) !== undefined;
-  if (!isInSentence || isTypoOf(name, nearest(name, candidates, 1)[0])) return hint;
+  const isInOperation = AstUtils.getContainerOfType(node, isOperation) !== undefined;
+  if (!isInOperation || isTypoOf(name, nearest(name, candidates, 1)[0])) return hint;
   const axis = `an axis is declared with \`vary ${name} = …\``;
   if (hint === undefined) return axis;
   return hint.endsWith('?') ? `${hint.slice(0, -1)}, or \`vary ${name} = …\`?` : `${axis}; ${hint}`;

@@ -95,7 +95,7 @@ function expectedIn(node: ast.Expression, catalog: Catalog, seen: Set<ast.Axis>)
   const inBody = expectedInBody(node, parent);
   if (inBody) return inBody;
   if (ast.isConditional(parent) && node !== parent.condition) return expectedIn(parent, catalog, seen);
-  if (ast.isAllReduce(parent)) return expectedInSentence(node, parent, catalog);
+  if (ast.isAllReduce(parent)) return expectedInOperation(node, parent, catalog);
   if (ast.isTrain(parent)) return expectedInTraining(node, parent);
   if (ast.isPretrain(parent)) return expectedInPretraining(node, parent);
   if (ast.isCalibrate(parent)) return node === parent.time ? STEP_TIME : expectedInPretraining(node, parent);
@@ -116,34 +116,39 @@ function expectedIn(node: ast.Expression, catalog: Catalog, seen: Set<ast.Axis>)
   return undefined;
 }
 
-function expectedInSentence(node: ast.Expression, sentence: ast.AllReduce, catalog: Catalog): Expectation | undefined {
-  if (node === sentence.size) return expectedSize(sentence, catalog);
-  if (node === sentence.topology) return { type: kindType('topology'), what: '`on`' };
-  if (node === sentence.algorithm) return { type: kindType('algorithm'), what: '`using`' };
+function expectedInOperation(
+  node: ast.Expression,
+  operation: ast.AllReduce,
+  catalog: Catalog,
+): Expectation | undefined {
+  if (node === operation.size) return expectedSize(operation, catalog);
+  if (node === operation.topology) return { type: kindType('topology'), what: '`on`' };
+  if (node === operation.algorithm) return { type: kindType('algorithm'), what: '`using`' };
   return undefined;
 }
 
-function expectedSize(sentence: ast.AllReduce, catalog: Catalog): Expectation {
-  if (sentence.collective) return WHAT_IS_REDUCED.buffer;
-  return WHAT_IS_REDUCED[reducesWorkload(sentence, catalog) ? 'workload' : 'size'];
+function expectedSize(operation: ast.AllReduce, catalog: Catalog): Expectation {
+  if (operation.collective) return WHAT_IS_REDUCED.buffer;
+  return WHAT_IS_REDUCED[reducesWorkload(operation, catalog) ? 'workload' : 'size'];
 }
 
-function expectedInTraining(node: ast.Expression, sentence: ast.Train): Expectation | undefined {
-  if (node === sentence.problem) return { type: kindType('problem'), what: '`train`' };
-  if (node === sentence.optimizer) return { type: kindType('optimizer'), what: '`with`' };
-  if (node === sentence.workers) return { type: kindType('workers'), what: '`across`' };
-  if (node === sentence.topology) return { type: kindType('topology'), what: '`on`' };
-  if (node === sentence.algorithm) return { type: kindType('algorithm'), what: '`using`' };
-  if (node === sentence.until) return { type: BOOLEAN, what: '`until`' };
-  return node === sentence.limit ? STEP_LIMIT : STEP_COUNT;
+function expectedInTraining(node: ast.Expression, operation: ast.Train): Expectation | undefined {
+  if (node === operation.problem) return { type: kindType('problem'), what: '`train`' };
+  if (node === operation.optimizer) return { type: kindType('optimizer'), what: '`with`' };
+  if (node === operation.workers) return { type: kindType('workers'), what: '`across`' };
+  if (node === operation.topology) return { type: kindType('topology'), what: '`on`' };
+  if (node === operation.algorithm) return { type: kindType('algorithm'), what: '`using`' };
+  if (node === operation.until) return { type: BOOLEAN, what: '`until`' };
+  return node === operation.limit ? STEP_LIMIT : STEP_COUNT;
 }
 
-function expectedInPretraining(node: ast.Expression, sentence: ast.Pretrain | ast.Calibrate): Expectation | undefined {
-  const word = ast.isPretrain(sentence) ? '`pretrain`' : '`calibrate`';
-  if (node === sentence.workload) return { type: kindType('workload'), what: word };
-  if (node === sentence.division) return { type: kindType('division'), what: '`with`' };
-  if (node === sentence.topology) return { type: kindType('topology'), what: '`on`' };
-  if (ast.isPretrain(sentence) && node === sentence.algorithm) return { type: kindType('algorithm'), what: '`using`' };
+function expectedInPretraining(node: ast.Expression, operation: ast.Pretrain | ast.Calibrate): Expectation | undefined {
+  const word = ast.isPretrain(operation) ? '`pretrain`' : '`calibrate`';
+  if (node === operation.workload) return { type: kindType('workload'), what: word };
+  if (node === operation.division) return { type: kindType('division'), what: '`with`' };
+  if (node === operation.topology) return { type: kindType('topology'), what: '`on`' };
+  if (ast.isPretrain(operation) && node === operation.algorithm)
+    return { type: kindType('algorithm'), what: '`using`' };
   return TOKEN_COUNT;
 }
 
@@ -272,10 +277,10 @@ export function expectedOfAxis(
 }
 
 /** A line that runs something. */
-export type Sentence = ast.AllReduce | ast.Train | ast.Pretrain;
+export type Operation = ast.AllReduce | ast.Train | ast.Pretrain;
 
 /** The line of an experiment that says what runs. */
-export function isSentence(statement: AstNode): statement is Sentence {
+export function isOperation(statement: AstNode): statement is Operation {
   return ast.isAllReduce(statement) || ast.isTrain(statement) || ast.isPretrain(statement);
 }
 
@@ -284,7 +289,7 @@ function isPartOfRun(statement: AstNode): boolean {
   // A searched choice such as `momentum(lr: rate)` becomes a part of the run.
   if (ast.isVary(statement)) return statement.searched;
   if (ast.isSetting(statement)) return !settingNamed(statement.word).constant;
-  return isSentence(statement) || ast.isCalibrate(statement);
+  return isOperation(statement) || ast.isCalibrate(statement);
 }
 
 export function findAxis(node: AstNode, name: string): ast.Axis | undefined {

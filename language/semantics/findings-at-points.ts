@@ -1,6 +1,6 @@
 /**
  * Reports findings that occur at some points of the grid, once per place: at the item of the `vary` line that causes them, otherwise at
- * the argument, otherwise at the part of the sentence. Used by the checks of networks and of training.
+ * the argument, otherwise at the part of the operation. Used by the checks of networks and of training.
  */
 import { type AstNode, AstUtils } from 'langium';
 import type {
@@ -36,7 +36,7 @@ const FEW_PICKS = 100;
 /** The same where a point needs the layers of a workload or of a neural network, which takes 1 ms. */
 export const FEW_MODELS = 10;
 
-/** A part of the sentence at one point of the grid. */
+/** A part of the operation at one point of the grid. */
 export interface Part {
   readonly node: ast.Expression;
   readonly expr: Expr;
@@ -124,7 +124,7 @@ export interface CheckedKind extends KindPart {
   readonly findings: readonly Placed[];
 }
 
-/** Checks a part of a sentence once for all points at which it is the same. `undefined` where its kind is not known. */
+/** Checks a part of an operation once for all points at which it is the same. `undefined` where its kind is not known. */
 export function kindAt(
   { node, expr }: Part,
   columns: readonly Column[],
@@ -196,7 +196,7 @@ function rangeFindings(descriptor: AnyDescriptor, at: KindPart, catalog: Catalog
   return ranges.length > 0 ? ranges : findingsOf(descriptor, values, catalog);
 }
 
-/** Places a finding at the item of the `vary` list that causes it, otherwise at the argument, otherwise at the part of the sentence. */
+/** Places a finding at the item of the `vary` list that causes it, otherwise at the argument, otherwise at the part of the operation. */
 export function placed(finding: Finding, { node: part, expr }: Part, pick: Pick, context: Context): Placed {
   const item = expr.op === 'name' ? pick.nodes[expr.name] : undefined;
   const axis = expr.op === 'name' && item ? expr.name : undefined;

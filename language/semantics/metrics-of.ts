@@ -1,5 +1,5 @@
 /**
- * The metrics of an experiment: those of an all-reduce, or of the problems and optimizers that its sentence can mean. Derived from the
+ * The metrics of an experiment: those of an all-reduce, or of the problems and optimizers that its operation can mean. Derived from the
  * syntax tree alone, because scoping and completion need them before elaboration.
  */
 import { type AstNode, AstUtils } from 'langium';
@@ -38,8 +38,8 @@ function measuredBy(experiment: ast.Experiment, catalog: Catalog): readonly Metr
   if (pretrain && !train) return pretrain.tokens ? [...PRETRAIN_METRICS, ...TOKEN_METRICS] : PRETRAIN_METRICS;
   if (!train) {
     const engines = kindsMeant(settingIn(experiment, 'fidelity')?.value, 'engine', catalog);
-    const sentence = experiment.statements.find(ast.isAllReduce);
-    const ofStep = sentence && reducesWorkload(sentence, catalog) ? STEP_METRICS : [];
+    const operation = experiment.statements.find(ast.isAllReduce);
+    const ofStep = operation && reducesWorkload(operation, catalog) ? STEP_METRICS : [];
     return unique([...ofStep, ...ALLREDUCE_METRICS, ...engines.flatMap(({ metrics = [] }) => metrics)]);
   }
   const problems = kindsMeant(train.problem, 'problem', catalog);
@@ -66,7 +66,7 @@ function namesIn({ statements }: ast.Experiment): readonly string[] {
   return [...axes, ...statements.filter(ast.isLetDeclaration)].map(({ name }) => name);
 }
 
-/** Whether a sentence reduces the gradients of a workload instead of one message. */
+/** Whether an operation reduces the gradients of a workload instead of one message. */
 export function reducesWorkload({ size, collective }: ast.AllReduce, catalog: Catalog): boolean {
   return !collective && kindsMeant(size, 'workload', catalog).length > 0;
 }

@@ -66,7 +66,7 @@ export function valueAt(expr: Expr, pick: Pick, columns: readonly Column[]): Val
   }
 }
 
-/** Computes once for all picks with the same values of these names, such as those that one part of a sentence reads. */
+/** Computes once for all picks with the same values of these names, such as those that one part of an operation reads. */
 export function oncePerValues<T>(names: ReadonlySet<string>, compute: (pick: Pick) => T): (pick: Pick) => T {
   const read = [...names];
   const known: Table<T> = { next: new Map() };

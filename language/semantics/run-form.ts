@@ -10,10 +10,10 @@ export function runFormOf(statements: readonly ast.Statement[], catalog: Catalog
   const training = statements.find(ast.isTrain);
   if (training) return training.algorithm ? 'trainingOnNetwork' : 'training';
   if (statements.some(ast.isPretrain)) return 'pretraining';
-  const sentence = statements.find(ast.isAllReduce);
-  if (!sentence) return 'nothing';
-  if (reducesWorkload(sentence, catalog)) return 'step';
-  return infoOf(collectiveOf(sentence)).madeBy === 'exchange' ? 'exchange' : 'message';
+  const operation = statements.find(ast.isAllReduce);
+  if (!operation) return 'nothing';
+  if (reducesWorkload(operation, catalog)) return 'step';
+  return infoOf(collectiveOf(operation)).madeBy === 'exchange' ? 'exchange' : 'message';
 }
 
 export const fitsRun = ({ runs }: Setting, form: RunForm): boolean => !runs || runs.includes(form);

@@ -8,7 +8,7 @@ import { code, orList, replaceBy, replaceSafelyBy, simpleError } from '../semant
 import { nearest } from '../semantics/nearest.ts';
 import { explainCharacter } from './explain-character.ts';
 import { DECLARATIONS, STATEMENTS } from './first-words.ts';
-import { changeInPlace, missingQuotes, missingType, orderOfTheSentence } from './incomplete-lines.ts';
+import { changeInPlace, missingQuotes, missingType, orderOfOperation } from './incomplete-lines.ts';
 import { misspeltUnitAt } from './misspelt-unit.ts';
 import {
   aliasWithParameters,
@@ -116,7 +116,7 @@ const HABITS: readonly Habit[] = [
   bodyWordInOtherWords,
   loopInBrackets,
   choiceAfterValue,
-  orderOfTheSentence,
+  orderOfOperation,
   rangeInWords,
   statementOutside,
   missingBrace,

@@ -30,7 +30,7 @@ const ORDERS: Readonly<Record<string, string>> = {
   Use: 'the line is `use kind(…) as name`',
 };
 
-export function orderOfTheSentence({ found, message, rule }: SyntaxSpot): SyntaxIssue | undefined {
+export function orderOfOperation({ found, message, rule }: SyntaxSpot): SyntaxIssue | undefined {
   if (!found || !/^expected `(on|using|with|steps|from|to|as)`/.test(message)) return undefined;
   const order = ORDERS[rule];
   return order === undefined ? undefined : simpleError('syntax', message, order);

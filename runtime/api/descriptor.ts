@@ -230,7 +230,7 @@ export interface Descriptor<P extends Params = Params> {
   readonly figuresSince?: string;
   /** Version in which this kind appeared; absent for those of 0.2.0. A plugin that has had a kind of this name before keeps it. */
   readonly since?: string;
-  /** Metrics that runs with this kind have in addition to those of their sentence. */
+  /** Metrics that runs with this kind have in addition to those of their operation. */
   readonly metrics?: readonly MetricInfo[];
   /** Checks across parameters. Types and ranges are checked before and need no code here. */
   check?(values: ValuesOf<P>): readonly Finding[];

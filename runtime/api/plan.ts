@@ -27,7 +27,7 @@ export interface Experiment {
   /** Runs per point, with the seeds `seed`, `seed + 1`, ... */
   readonly repeat: number;
   readonly run: AllReduce | WorkloadStep | Pretrain | Train;
-  /** Metrics that the sentence measures, in order. Expressions may read them. */
+  /** Metrics that the operation measures, in order. Expressions may read them. */
   readonly metrics: readonly { readonly name: string; readonly unit: string }[];
   /** `measure trace(every: k)`: each training run keeps its metrics at every k-th step. */
   readonly trace: { readonly every: number } | null;

@@ -30,7 +30,7 @@ export interface TrainedParts {
 }
 
 export interface FitFinding {
-  /** The part of the sentence that the finding refers to. */
+  /** The part of the operation that the finding refers to. */
   readonly part: 'problem' | 'optimizer' | 'workers';
   readonly finding: Finding;
 }

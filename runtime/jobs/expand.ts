@@ -24,7 +24,7 @@ export interface Expansion {
   readonly seed: number;
   readonly axes: readonly { readonly name: string; readonly unit: string }[];
   axesAt(index: number): Readonly<Record<string, AxisValue>>;
-  /** @throws EvaluationError if the sentence has no value at this point, for example after a division by zero. */
+  /** @throws EvaluationError if the operation has no value at this point, for example after a division by zero. */
   specAt(index: number, repeat: number): RunSpec;
 }
 

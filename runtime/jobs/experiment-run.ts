@@ -56,7 +56,7 @@ export function createExperimentRun(
       if (isRandom || last?.point !== point) last = { point, result: derive(runPoint(spec), axesAt(point)) };
       return { id: spec.id, result: last.result };
     } catch (error) {
-      // The sentence has no value at this point, so there is no content to hash.
+      // The operation has no value at this point, so there is no content to hash.
       return { id: '', result: failed(failureOf(error)) };
     }
   };

@@ -1,7 +1,7 @@
 /** Details of one point: the timeline of its messages, the trace of its training, or its messages as a file for another program. */
 import type { Catalog } from '../api/descriptor.ts';
-import type { PointLook, PointQuestion } from '../api/look.ts';
 import type { Experiment } from '../api/plan.ts';
+import type { PointDetails, PointQuestion } from '../api/point-details.ts';
 import type { RunSpec } from '../api/run.ts';
 import { groupAt } from '../expr/row-at.ts';
 import { createExpansion } from './expand.ts';
@@ -59,7 +59,7 @@ function triedAt({ search, ...experiment }: Experiment, axes: PointQuestion['axe
   return { ...experiment, axes: experiment.axes.map((group) => groupAt(group, known)) };
 }
 
-function drawn(catalog: Catalog, experiment: Experiment, spec: RunSpec): PointLook {
+function drawn(catalog: Catalog, experiment: Experiment, spec: RunSpec): PointDetails {
   if (spec.sentence === 'allreduce') return pointTimeline(catalog, spec);
   if (spec.sentence === 'train') {
     const units = new Map(experiment.metrics.map(({ name, unit }) => [name, unit]));

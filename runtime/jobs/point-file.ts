@@ -1,7 +1,7 @@
 /**
  * The messages of one point as a file for another program. Returned in pieces, because large files exceed the maximum length of a string.
  */
-import type { PointFileFormat } from '../api/look.ts';
+import type { PointFileFormat } from '../api/point-details.ts';
 import type { AllReduceSpec } from '../api/run.ts';
 import { writeMsccl } from '../kit/msccl/write-msccl.ts';
 import { writeMscclpp } from '../kit/msccl/write-mscclpp.ts';

@@ -1,7 +1,7 @@
 /** The timeline of an all-reduce in the analytic engine, with its critical path. */
 import type { Catalog } from '../api/descriptor.ts';
-import type { PointLook, Timeline } from '../api/look.ts';
 import type { Network } from '../api/network.ts';
+import type { PointDetails, Timeline } from '../api/point-details.ts';
 import type { AllReduceSpec } from '../api/run.ts';
 import { COPY, type WrittenSchedule } from '../api/schedule.ts';
 import { simulateWritten } from '../network/analytic.ts';
@@ -18,7 +18,7 @@ interface Hold {
   readonly end: number;
 }
 
-export function pointTimeline(catalog: Catalog, spec: AllReduceSpec): PointLook {
+export function pointTimeline(catalog: Catalog, spec: AllReduceSpec): PointDetails {
   const found = pointSchedule(catalog, spec);
   if (!found.ok) return { kind: 'problem', message: found.failure.message };
   const { title, network, schedule, size, startup } = found.value;

@@ -1,6 +1,6 @@
 /** What one point sends over each cable of its network, with the algorithm that it chose and the time of its engine. */
 import type { Catalog } from '../api/descriptor.ts';
-import type { PointTraffic } from '../api/look.ts';
+import type { PointTraffic } from '../api/point-details.ts';
 import type { AllReduceSpec } from '../api/run.ts';
 import { countTraffic } from '../schedule/cable-traffic.ts';
 import { cablesOf } from '../schedule/cables.ts';

@@ -3,7 +3,7 @@
  * beside them, with the critical path.
  */
 import type { Catalog } from '../api/descriptor.ts';
-import type { PointLook } from '../api/look.ts';
+import type { PointDetails } from '../api/point-details.ts';
 import type { PretrainSpec } from '../api/pretraining.ts';
 import type { TaskSpan } from '../kit/pretraining/run-pipeline.ts';
 import type { StepOfModel } from '../kit/pretraining/step-of-model.ts';
@@ -20,7 +20,7 @@ interface Bar extends Omit<TaskSpan, 'rank'> {
   readonly isCritical: boolean;
 }
 
-export function pretrainingTimeline(catalog: Catalog, spec: PretrainSpec, run: PointRunner): PointLook {
+export function pretrainingTimeline(catalog: Catalog, spec: PretrainSpec, run: PointRunner): PointDetails {
   const step = prepareStep(catalog, spec);
   if (!step.ok) return { kind: 'problem', message: step.failure.message };
   const simulated = simulateStep(catalog, spec, step.value, run, true);

@@ -1,5 +1,5 @@
 /** The trace of one training run: charts of its metrics against steps, and against seconds if the run has simulated time. */
-import type { PointLook, TrainingCharts } from '../api/look.ts';
+import type { PointDetails, TrainingCharts } from '../api/point-details.ts';
 import type { ChartModelAxis, SeriesChartModel } from '../api/report.ts';
 import type { TrainSpec } from '../api/run.ts';
 import type { PointRunner } from './run-point.ts';
@@ -20,7 +20,7 @@ const CLOCKS = [
 ];
 const MOST_CHARTS = 3;
 
-export function trainingCharts(run: PointRunner, spec: TrainSpec, units: ReadonlyMap<string, string>): PointLook {
+export function trainingCharts(run: PointRunner, spec: TrainSpec, units: ReadonlyMap<string, string>): PointDetails {
   const every = Math.max(1, Math.ceil(spec.stop.maxSteps / PLACES));
   const result = run({ ...spec, trace: spec.trace ?? { every: Math.min(every, 10_000) } });
   if (!result.ok) return { kind: 'problem', message: result.failure.message };

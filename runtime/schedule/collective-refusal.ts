@@ -42,7 +42,7 @@ export function unfitImbalance(imbalance: number, nRanks: number): Finding | und
  * Returns why an algorithm does not fit a network, or its advice if it fits. Uses only the shape of the network. For operations in groups, this is
  * the shape for one group.
  */
-export function fitFindings(
+export function algorithmFindings(
   { collective = 'allReduce', groups }: Pick<SentPart, 'collective' | 'groups'>,
   descriptor: AlgorithmDescriptor,
   values: AnyValues,

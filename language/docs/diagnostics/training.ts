@@ -24,7 +24,7 @@ export const TRAINING_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     severity: 'error',
     when: 'a gossip optimizer has no network or has an all-reduce, another optimizer has a network without an all-reduce, or values per edge do not match the edges of the network.',
     why: 'Exchanging iterates with neighbours and summing gradients over all ranks are different methods.',
-    fix: 'Add or remove the part of the sentence that the hint names.',
+    fix: 'Add or remove the part of the line that the hint names.',
   },
   {
     code: 'optimizer/aggregator',

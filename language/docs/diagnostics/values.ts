@@ -56,7 +56,7 @@ export const VALUE_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     severity: 'error',
     when: 'a value has the wrong type: a list instead of one value, a kind instead of a number, a text instead of a word.',
     why: 'Types are checked before any run starts.',
-    fix: 'Write a value of the expected type. For a list in the sentence, a quick fix makes a `vary` line.',
+    fix: 'Write a value of the expected type. For a list in the line that runs, a quick fix makes a `vary` line.',
   },
   {
     code: 'unit/mismatch',

@@ -12,7 +12,7 @@ import { createBlockingCalls } from './blocking-calls.ts';
 import type { BridgeData, Budgets, FromBridge, Reply, ToBridge } from './bridge.ts';
 import { startThread } from './plugin-paths.ts';
 import { type Call, type KindData, packed } from './protocol.ts';
-import { scheduleOf, type WrittenSchedule } from './transit-schedule.ts';
+import { scheduleOf, type TransitSchedule } from './transit-schedule.ts';
 
 export interface PluginHostOptions {
   /** Files of the bridge and of the plugin processes: beside the bundle, or the sources under tsx. */
@@ -88,7 +88,7 @@ export function createPluginHost(options: PluginHostOptions): PluginHost {
       }
       const value = reply.op === 'result' ? reply.value : undefined;
       const isSchedule = kind.category === 'algorithm' && fn === 'build';
-      const answer = isSchedule ? scheduleOf(value as WrittenSchedule) : value;
+      const answer = isSchedule ? scheduleOf(value as TransitSchedule) : value;
       if (known.size >= KEPT_ANSWERS) known.clear();
       known.set(key, answer);
       return answer;

@@ -11,7 +11,7 @@ import { builtinCatalog } from '../../plugins/catalog.ts';
 import { createPluginLoader } from './load-plugin.ts';
 import { pluginPaths } from './plugin-paths.ts';
 import { type Call, dataOfKind, type FindKind, type FromProcess, type ToProcess, unpacked } from './protocol.ts';
-import { writtenSchedule } from './transit-schedule.ts';
+import { transitSchedule } from './transit-schedule.ts';
 
 /** Maximum size in bytes of all descriptors of a plugin, and of one answer. */
 const LONGEST_DESCRIPTION = 2_000_000;
@@ -46,7 +46,7 @@ async function called({ category, kind, fn, args }: Call): Promise<unknown> {
   const descriptor = await find(category, kind);
   const given = (await unpacked(args, find)) as unknown[];
   const value = run(descriptor, fn, given);
-  const sent = category === 'algorithm' && fn === 'build' ? writtenSchedule(value as Schedule) : value;
+  const sent = category === 'algorithm' && fn === 'build' ? transitSchedule(value as Schedule) : value;
   const size = sizeOf(sent, 'what it gave back');
   if (size > LONGEST_ANSWER) throw new PluginFault(`expected an answer of at most 8 MB, found ${megabytes(size)}`);
   return sent;

@@ -6,13 +6,13 @@ import { countTransfers, writeOut } from '../../schedule/write-out.ts';
 /** Maximum number of transfers for checks while the user types. Larger schedules are checked in a run. */
 const MOST_TRANSFERS = 100_000;
 
-export interface WrittenSchedule {
+export interface TransitSchedule {
   readonly schedule: Omit<Schedule, 'emit'>;
   readonly transfers: Transfers;
 }
 
 /** @throws PluginFault if the schedule is too large. */
-export function writtenSchedule(schedule: Schedule): WrittenSchedule {
+export function transitSchedule(schedule: Schedule): TransitSchedule {
   const n = countTransfers(schedule);
   if (n > MOST_TRANSFERS)
     throw new PluginFault(`a schedule of ${n} transfers is too large to be looked at before a run`);
@@ -21,7 +21,7 @@ export function writtenSchedule(schedule: Schedule): WrittenSchedule {
   return { schedule: frame, transfers: writeOut(schedule) };
 }
 
-export function scheduleOf({ schedule, transfers }: WrittenSchedule): Schedule {
+export function scheduleOf({ schedule, transfers }: TransitSchedule): Schedule {
   const { nTransfers, step, src, dst, chunk, count, op, path } = transfers;
   const start = new Int32Array(schedule.nSteps + 1);
   for (let t = 0; t < nTransfers; t++) start[step[t] + 1]++;

@@ -6,7 +6,7 @@ import Papa from 'papaparse';
 import { FileError } from './file-error.ts';
 import { fromText } from './formula-text.ts';
 import { plainBlanks } from './plain-blanks.ts';
-import { figureIn, isMissing } from './table-numbers.ts';
+import { isMissing, numberCellIn } from './table-numbers.ts';
 import { tableUnit } from './table-units.ts';
 
 export interface TableLayout {
@@ -52,7 +52,7 @@ export function layoutOf(text: string): TableLayout {
   return {
     ...best,
     rows: rows.filter((row) => row.line > best.line && !isAgain(row)),
-    above: rows.filter(({ line, cells }) => line < best.line && cells.filter(figureIn).length > 1),
+    above: rows.filter(({ line, cells }) => line < best.line && cells.filter(numberCellIn).length > 1),
   };
 }
 
@@ -64,7 +64,7 @@ function namedRows(rows: readonly TableRow[], delimiter: string): readonly Table
   const [head, ...others] = rows;
   if ((delimiter !== ' ' && delimiter !== '\t') || !head || /[,;]/.test(head.cells.join(''))) return rows;
   const areNamed = others.length > 0 && others.every(({ cells }) => cells.length === head.cells.length + 1);
-  return areNamed && !head.cells.some(figureIn) ? [{ ...head, cells: ['', ...head.cells] }, ...others] : rows;
+  return areNamed && !head.cells.some(numberCellIn) ? [{ ...head, cells: ['', ...head.cells] }, ...others] : rows;
 }
 
 const OTHERS = [
@@ -80,7 +80,7 @@ function noTable(text: string): FileError {
   const hint = 'such as `size,time`';
   const longer = longerThanHead(rows);
   if (longer) return longer;
-  if (rows.length < 2 || rows[0].cells.some(figureIn)) {
+  if (rows.length < 2 || rows[0].cells.some(numberCellIn)) {
     const message = 'expected a head line with the names of the columns and a line per point';
     return new FileError(rows[0]?.line ?? 1, message, hint);
   }
@@ -89,7 +89,7 @@ function noTable(text: string): FileError {
 
 /** Detects numbers that contain commas although commas separate the columns. */
 function longerThanHead([head, first]: readonly TableRow[]): FileError | undefined {
-  const isLonger = first && first.cells.length > head.cells.length && first.cells.some(figureIn);
+  const isLonger = first && first.cells.length > head.cells.length && first.cells.some(numberCellIn);
   return isLonger ? uneven(first, head.cells.length, ',') : undefined;
 }
 
@@ -149,7 +149,7 @@ interface Head {
 
 /** Selects the row of words with the most numbers below it as the header; the first one if files with equal headers were joined. */
 function headIn(rows: readonly TableRow[], comments: readonly TableRow[]): Head | undefined {
-  const figures = rows.map(({ cells }) => cells.filter((cell) => figureIn(cell)).length);
+  const figures = rows.map(({ cells }) => cells.filter((cell) => numberCellIn(cell)).length);
   const start = figures.findIndex((n) => n > 0);
   if (start < 0) return undefined;
   const below = (index: number): number => {

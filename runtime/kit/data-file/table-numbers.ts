@@ -7,7 +7,7 @@ import { unitsMeant } from './table-units.ts';
 export type DecimalMark = '.' | ',';
 
 /** A cell that may be a number: its digits with separators, and the unit after them. */
-export interface Figure {
+export interface NumberCell {
   readonly digits: string;
   readonly unit: string;
 }
@@ -25,7 +25,7 @@ const MISSING = /^(?:|[-–—]+|n\/?a|nan|null|none|nil|\?|\.)$/i;
 export const isMissing = (cell: string): boolean => MISSING.test(cell);
 
 /** `undefined` for words, and for numbers with an unknown unit. */
-export function figureIn(cell: string): Figure | undefined {
+export function numberCellIn(cell: string): NumberCell | undefined {
   if (PLAIN.test(cell)) return { digits: cell, unit: '' };
   if (cell.length > LONGEST || !/\p{Nd}/u.test(cell)) return undefined;
   const found = FIGURE.exec(plain(cell));

@@ -4,11 +4,11 @@
  */
 import { FileError } from './file-error.ts';
 import { lengthOf, type TableLayout, type TableRow, uneven } from './table-layout.ts';
-import { type Figure, figureIn, isMissing } from './table-numbers.ts';
+import { isMissing, type NumberCell, numberCellIn } from './table-numbers.ts';
 
 /** A row with its cells parsed as numbers. */
 export interface PointRow extends TableRow {
-  readonly figures: readonly (Figure | undefined)[];
+  readonly figures: readonly (NumberCell | undefined)[];
 }
 
 export interface Points {
@@ -29,7 +29,7 @@ const NO_RESULT = /^(?:[-+]?inf(?:inity)?|#[\w/]+[!?]?|#+)$/i;
  * @throws FileError
  */
 export function pointsIn(layout: TableLayout, notes: string[]): Points {
-  const all = layout.rows.map((row): PointRow => ({ ...row, figures: row.cells.map(figureIn) }));
+  const all = layout.rows.map((row): PointRow => ({ ...row, figures: row.cells.map(numberCellIn) }));
   const rows = all.filter((row) => isWhole(row, layout, notes));
   const isNumeric = layout.head.map((_, column) => holdsNumbers(rows, column));
   return { rows: rows.filter((row) => isPoint(row, isNumeric, layout, notes)), isNumeric };

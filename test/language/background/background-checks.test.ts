@@ -21,7 +21,7 @@ function editor(idle: Idle, log: string[] = []) {
     experiments.map(({ node, plan }) =>
       task({
         key: contentKey('odd', plan.run),
-        sentence: node,
+        operation: node,
         *work() {
           const size = plan.run.sentence === 'allreduce' && plan.run.size.op === 'literal' ? plan.run.size.value : 0;
           for (let i = 0; i < 10; i++) yield;

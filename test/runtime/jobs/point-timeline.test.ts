@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { createAnalyzer } from '../../../language/analyze.ts';
-import type { Timeline } from '../../../runtime/api/look.ts';
+import type { Timeline } from '../../../runtime/api/point-details.ts';
 import type { AllReduceSpec, StepSpec, TrainSpec } from '../../../runtime/api/run.ts';
 import { createExpansion } from '../../../runtime/jobs/expand.ts';
 import { pointTimeline } from '../../../runtime/jobs/point-timeline.ts';
@@ -18,9 +18,9 @@ async function specOf(sentence: string) {
 }
 
 async function timelineOf(sentence: string): Promise<Timeline> {
-  const look = pointTimeline(builtinCatalog, (await specOf(sentence)) as AllReduceSpec);
-  assert.ok(look.kind === 'timeline', JSON.stringify(look));
-  return look;
+  const details = pointTimeline(builtinCatalog, (await specOf(sentence)) as AllReduceSpec);
+  assert.ok(details.kind === 'timeline', JSON.stringify(details));
+  return details;
 }
 
 describe('timeline of a point', () => {
@@ -75,10 +75,10 @@ describe('timeline of a step', () => {
       'allreduce resnet50() on ring(8, bandwidth: 1 GB/s, latency: 1 us) using ring\n  overlap layer',
     )) as StepSpec;
     const run = createPointRunner(builtinCatalog);
-    const look = stepTimeline(builtinCatalog, spec, run);
+    const details = stepTimeline(builtinCatalog, spec, run);
     const result = run(spec);
-    assert.ok(look.kind === 'timeline' && result.ok, JSON.stringify([look, result]).slice(0, 300));
-    const { bars, time, critical } = look;
+    assert.ok(details.kind === 'timeline' && result.ok, JSON.stringify([details, result]).slice(0, 300));
+    const { bars, time, critical } = details;
     assert.ok(Math.abs(time / result.metrics.stepTime! - 1) < 1e-12);
     const messages = bars.line.flatMap((line, bar) => (line === 1 ? [bar] : []));
     assert.equal(messages.length, result.metrics.allReduces);
@@ -100,10 +100,10 @@ describe('timeline of a step that sends more than gradients', () => {
     ] as const) {
       const spec = (await specOf(text)) as StepSpec;
       const run = createPointRunner(builtinCatalog);
-      const [look, result] = [stepTimeline(builtinCatalog, spec, run), run(spec)];
-      assert.ok(look.kind === 'timeline' && result.ok, JSON.stringify([look, result]).slice(0, 300));
-      assert.ok(Math.abs(look.time / result.metrics.stepTime! - 1) < 1e-12);
-      const names = look.bars.name ?? [];
+      const [details, result] = [stepTimeline(builtinCatalog, spec, run), run(spec)];
+      assert.ok(details.kind === 'timeline' && result.ok, JSON.stringify([details, result]).slice(0, 300));
+      assert.ok(Math.abs(details.time / result.metrics.stepTime! - 1) < 1e-12);
+      const names = details.bars.name ?? [];
       for (const part of [...parts, /^forward of/, /^backward of/, /^update$/])
         assert.ok(
           names.some((name) => part.test(name)),
@@ -116,9 +116,9 @@ describe('timeline of a step that sends more than gradients', () => {
 describe('course of a point', () => {
   it('has the metrics that change, over steps', async () => {
     const spec = (await specOf('train quadratic(4, 1) with sgd(lr: 0.1) for 50 steps')) as TrainSpec;
-    const look = trainingCharts(createPointRunner(builtinCatalog), spec, new Map());
-    assert.ok(look.kind === 'training');
-    const [loss] = look.charts;
+    const details = trainingCharts(createPointRunner(builtinCatalog), spec, new Map());
+    assert.ok(details.kind === 'training');
+    const [loss] = details.charts;
     assert.equal(loss.title, 'loss over steps');
     assert.equal(loss.series[0].points.length, 51);
     assert.ok(loss.series[0].points[50].y < loss.series[0].points[0].y);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { createAnalyzer } from '../../../language/analyze.ts';
-import type { PointTraffic } from '../../../runtime/api/look.ts';
+import type { PointTraffic } from '../../../runtime/api/point-details.ts';
 import { pointAnswer } from '../../../runtime/jobs/point-answer.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 

@@ -1,6 +1,6 @@
 /** The timeline of a training step: its bars and its critical path explain the time of the step. */
 import assert from 'node:assert/strict';
-import type { Timeline } from '../../../runtime/api/look.ts';
+import type { Timeline } from '../../../runtime/api/point-details.ts';
 import type { PretrainSpec } from '../../../runtime/api/pretraining.ts';
 import { createExpansion } from '../../../runtime/jobs/expand.ts';
 import { pretrainingTimeline } from '../../../runtime/jobs/pretraining-timeline.ts';
@@ -13,9 +13,9 @@ async function timelineOf(how: string, nodes = 2): Promise<Timeline & { readonly
   const spec = createExpansion(await anyExperimentOf(`experiment e {\n  ${line}\n}`)).specAt(0, 0) as PretrainSpec;
   const run = createPointRunner(builtinCatalog);
   const found = run(spec);
-  const look = pretrainingTimeline(builtinCatalog, spec, run);
-  assert.ok(found.ok && look.kind === 'timeline', JSON.stringify(look));
-  return { ...look, stepTime: found.metrics.stepTime as number };
+  const details = pretrainingTimeline(builtinCatalog, spec, run);
+  assert.ok(found.ok && details.kind === 'timeline', JSON.stringify(details));
+  return { ...details, stepTime: found.metrics.stepTime as number };
 }
 
 describe('timeline of a training step', () => {

@@ -1,6 +1,6 @@
 /** Splits the lines of a log into the cells of a table. Columns are separated by a mark or by blanks; then their places decide. */
 import Papa from 'papaparse';
-import { figureIn } from '../table-numbers.ts';
+import { numberCellIn } from '../table-numbers.ts';
 import { type Column, columnOf, isHead, isKnownWord } from './log-columns.ts';
 
 export interface Cell {
@@ -44,7 +44,7 @@ export function headIn(line: string): Head | undefined {
   ];
   const heads = readings
     .map(({ delimiter, cells }): Head => ({ delimiter, cells, columns: cells.map(({ text }) => columnOf(text)) }))
-    .filter(({ columns, cells }) => isHead(columns) && !cells.some(({ text }) => figureIn(text)));
+    .filter(({ columns, cells }) => isHead(columns) && !cells.some(({ text }) => numberCellIn(text)));
   const nRoles = ({ columns }: Head): number => new Set(columns.flatMap(({ role }) => role ?? [])).size;
   return heads.reduce<Head | undefined>((best, one) => (best && nRoles(best) >= nRoles(one) ? best : one), undefined);
 }

@@ -2,7 +2,7 @@
  * Reads every table of measured collectives that has a size, a time or a bandwidth, and perhaps a number of ranks, by the names and units in
  * its head. Lines of other programs around it are passed over, and those above it may name the collective and the ranks.
  */
-import { figureIn } from '../table-numbers.ts';
+import { numberCellIn } from '../table-numbers.ts';
 import { SUMMARY } from '../table-points.ts';
 import { contradictsRanks } from './identify.ts';
 import type { Column, Role } from './log-columns.ts';
@@ -110,7 +110,7 @@ function completed(head: Head, cells: readonly Cell[]): Head | undefined {
 
 function isRow(cells: readonly Cell[], columns: readonly Column[]): boolean {
   const has = (...roles: readonly Role[]): boolean =>
-    columns.some(({ role }, i) => role !== undefined && roles.includes(role) && figureIn(cells[i]?.text ?? ''));
+    columns.some(({ role }, i) => role !== undefined && roles.includes(role) && numberCellIn(cells[i]?.text ?? ''));
   const size = columns.findIndex(({ role }) => role === 'size');
   if (SUMMARY.test(cells.find(({ text }) => text !== '')?.text ?? '')) return false;
   // Benchmarks of MPI also time messages without content.

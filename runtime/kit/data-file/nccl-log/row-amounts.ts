@@ -3,7 +3,7 @@ import { BANDWIDTH, BYTES, type Dimension, sameDimension, TIME } from '../../../
 import { findUnit } from '../../../units/unit-table.ts';
 import { decimalMarks } from '../decimal-marks.ts';
 import { FileError } from '../file-error.ts';
-import { figureIn, numberIn } from '../table-numbers.ts';
+import { numberCellIn, numberIn } from '../table-numbers.ts';
 import { inBaseUnits, unitsMeant } from '../table-units.ts';
 import type { Column, Role } from './log-columns.ts';
 import type { Rounded, Row } from './table.ts';
@@ -114,12 +114,12 @@ const scaled = ({ value, error }: Rounded, factor: number, base: number): Rounde
 
 /** Reads the numbers of each column. Other cells tell whether a comma is a decimal mark; programs that align columns print points. */
 function readersOf(raw: readonly RawRow[], nColumns: number, delimiter = ',') {
-  const rows = raw.map((row) => ({ ...row, figures: row.cells.map(figureIn) }));
+  const rows = raw.map((row) => ({ ...row, figures: row.cells.map(numberCellIn) }));
   const isNumeric = Array.from({ length: nColumns }, (_, i) => rows.some(({ figures }) => figures[i]));
   return decimalMarks({ rows, isNumeric }, delimiter).map(
     (mark) =>
       (cell: string, unit: string | undefined): Amount => {
-        const figure = figureIn(cell);
+        const figure = numberCellIn(cell);
         const value = figure ? (numberIn(figure.digits, mark) ?? Number.NaN) : Number.NaN;
         const [digits = '', exponent = '0'] = figure?.digits.toLowerCase().split('e') ?? [];
         const error = 0.5 * 10 ** (Number(exponent) - (digits.split(mark)[1]?.length ?? 0));

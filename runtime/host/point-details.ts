@@ -4,15 +4,15 @@
  */
 import { once } from 'node:events';
 import * as v from 'valibot';
-import { POINT_FILE_FORMATS, type PointQuestion } from '../api/look.ts';
+import { POINT_FILE_FORMATS, type PointQuestion } from '../api/point-details.ts';
 import { pointAnswer } from '../jobs/point-answer.ts';
 import { builtinCatalog } from '../plugins/catalog.ts';
 import { answerStream } from './answer-stream.ts';
 import { loadKinds } from './plugins/load-kinds.ts';
 import { readRunRequest } from './run-request.ts';
 
-const lookSchema: v.GenericSchema<unknown, { look: PointQuestion }> = v.object({
-  look: v.object({
+const questionSchema: v.GenericSchema<unknown, { question: PointQuestion }> = v.object({
+  question: v.object({
     axes: v.record(v.string(), v.nullable(v.union([v.number(), v.string(), v.boolean()]))),
     file: v.exactOptional(v.picklist(POINT_FILE_FORMATS)),
     wantsTraffic: v.exactOptional(v.boolean()),
@@ -26,9 +26,9 @@ const answers = answerStream();
 
 async function main(text: string): Promise<void> {
   const { experiment, plugins } = readRunRequest(text);
-  const { look } = v.parse(lookSchema, JSON.parse(text));
+  const { question } = v.parse(questionSchema, JSON.parse(text));
   const catalog = plugins.length > 0 ? (await loadKinds(plugins, UNWATCHED)).catalog : builtinCatalog;
-  for (const piece of pointAnswer(experiment, look, catalog)) {
+  for (const piece of pointAnswer(experiment, question, catalog)) {
     if (!answers.write(piece)) await once(answers, 'drain');
   }
 }

@@ -3,7 +3,7 @@ import type { PointKinds, Traffic, TrafficRun } from './network-picture.ts';
 import type { SeriesChartModel } from './report.ts';
 import type { AxisValue } from './run.ts';
 
-export type PointLook = Timeline | TrainingCharts | { readonly kind: 'problem'; readonly message: string };
+export type PointDetails = Timeline | TrainingCharts | { readonly kind: 'problem'; readonly message: string };
 
 /** Which message used which link at what time. All lists of `bars` have the same length. The bars of a line are sorted by time. */
 export interface Timeline {
