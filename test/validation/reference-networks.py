@@ -3,8 +3,8 @@
 Writes their losses to test/fixtures/training/reference-networks.csv, with which networks.test.ts compares Syncline. From the root of the
 repository:
 
-    micromamba create -y -p /tmp/reference -c conda-forge pytorch-cpu numpy
-    /tmp/reference/bin/python test/validation/reference-networks.py
+    micromamba create -y -p ./out/reference -c conda-forge pytorch-cpu numpy
+    ./out/reference/bin/python test/validation/reference-networks.py
 """
 
 import csv

@@ -3,8 +3,8 @@
 Writes their losses to test/fixtures/reference-optimizers.csv, with which optimizers.ts compares Syncline. From the root of the
 repository:
 
-    micromamba create -y -p /tmp/reference -c conda-forge "pytorch=*=cpu*" optax jax transformers
-    /tmp/reference/bin/python test/validation/reference-optimizers.py
+    micromamba create -y -p ./out/reference -c conda-forge "pytorch=*=cpu*" optax jax transformers
+    ./out/reference/bin/python test/validation/reference-optimizers.py
 """
 
 import csv

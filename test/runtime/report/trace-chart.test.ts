@@ -6,7 +6,7 @@ import { createReport } from '../../../runtime/report/create-report.ts';
 import { binary, fold, literal, name, numbersAxis, trained } from '../jobs/sample-experiment.ts';
 import { figure, type Given, sampleChart } from './sample-charts.ts';
 
-const optimizerRun = (y: Expr, given: Given = {}): Chart =>
+const overSteps = (y: Expr, given: Given = {}): Chart =>
   sampleChart('line', 'Course', { x: figure(name('step'), 'step'), y: figure(y, 'loss'), ...given });
 /** Two learning rates, two seeds, every fifth step. */
 const subjectOf = (chart: Chart, parts: Partial<Experiment> = {}): Experiment =>
@@ -48,7 +48,7 @@ const WHOLE = recordsOf([
 
 describe('charts over the steps of a run', () => {
   it('have a line per point, with the mean of the runs at each step', () => {
-    assert.deepEqual(linesOf(subjectOf(optimizerRun(name('loss'))), WHOLE), [
+    assert.deepEqual(linesOf(subjectOf(overSteps(name('loss'))), WHOLE), [
       [
         'lr = 0.1',
         [
@@ -76,7 +76,7 @@ describe('charts over the steps of a run', () => {
       return { ...record, metrics, trace: { ...record.trace!, values: { ...record.trace!.values, flowTime } } };
     });
     const over = (given: Given, parts: Partial<Experiment> = {}) =>
-      linesOf(subjectOf(optimizerRun(name('loss'), given), parts), records);
+      linesOf(subjectOf(overSteps(name('loss'), given), parts), records);
     const x = figure(name('flowTime'), 'flowTime');
     assert.deepEqual(over({ x })[0], [
       'lr = 0.1',
@@ -98,7 +98,7 @@ describe('charts over the steps of a run', () => {
   });
 
   it('have the series as names of their lines', () => {
-    const lines = linesOf(subjectOf(optimizerRun(name('loss'), { series: 'lr' })), WHOLE);
+    const lines = linesOf(subjectOf(overSteps(name('loss'), { series: 'lr' })), WHOLE);
     assert.deepEqual(
       lines.map(([line]) => line),
       ['lr = 0.1', 'lr = 0.2'],
@@ -107,7 +107,7 @@ describe('charts over the steps of a run', () => {
 
   it('evaluate expressions of metrics, steps, functions over repeats and columns at each step', () => {
     const heights = (y: Expr, columns: Experiment['columns'] = []) =>
-      linesOf(subjectOf(optimizerRun(y), { columns }), WHOLE)[0][1];
+      linesOf(subjectOf(overSteps(y), { columns }), WHOLE)[0][1];
     assert.deepEqual(heights(binary(name('loss'), '*', literal(2))), [
       [0, 14],
       [5, 6],
@@ -138,7 +138,7 @@ describe('charts over the steps of a run', () => {
       [1, null, 3],
       [1, 2, 3],
     ]);
-    assert.deepEqual(linesOf(subjectOf(optimizerRun(name('loss'))), records), [
+    assert.deepEqual(linesOf(subjectOf(overSteps(name('loss'))), records), [
       [
         'lr = 0.1',
         [
@@ -158,7 +158,7 @@ describe('charts over the steps of a run', () => {
 
   it('show the seeds that have finished, and no line for a point with a failed run', () => {
     const records = recordsOf([[8, 4], undefined, [1, 1], 'lost']);
-    assert.deepEqual(linesOf(subjectOf(optimizerRun(name('loss'))), records), [
+    assert.deepEqual(linesOf(subjectOf(overSteps(name('loss'))), records), [
       [
         'lr = 0.1',
         [
@@ -171,7 +171,7 @@ describe('charts over the steps of a run', () => {
   });
 
   it('omit values that a logarithmic scale cannot show', () => {
-    assert.deepEqual(linesOf(subjectOf(optimizerRun(name('loss'), { xScale: 'log' })), WHOLE)[1][1], [
+    assert.deepEqual(linesOf(subjectOf(overSteps(name('loss'), { xScale: 'log' })), WHOLE)[1][1], [
       [5, 1],
       [10, 1],
     ]);
@@ -179,7 +179,7 @@ describe('charts over the steps of a run', () => {
 
   it('are ordinary charts if `step` is an axis', () => {
     const axes = [numbersAxis('step', [0.1, 0.2])];
-    const byAxis = linesOf(subjectOf(optimizerRun(name('loss')), { axes }), WHOLE);
+    const byAxis = linesOf(subjectOf(overSteps(name('loss')), { axes }), WHOLE);
     assert.deepEqual(byAxis, [
       [
         'loss',

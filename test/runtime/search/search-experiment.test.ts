@@ -51,11 +51,11 @@ describe('a search', () => {
       report.searches?.map(({ at }) => at),
       [{ size: 1024 }, { size: 64 * 2 ** 20 }],
     );
-    const [own, optimizerRun] = report.charts;
-    assert.ok(own.kind === 'line' && optimizerRun.kind === 'line');
+    const [own, progressChart] = report.charts;
+    assert.ok(own.kind === 'line' && progressChart.kind === 'line');
     assert.equal(own.series.length, 1);
     assert.equal(own.series[0].points.length, 2);
-    assert.equal(optimizerRun.series.length, 2);
+    assert.equal(progressChart.series.length, 2);
     assert.equal(report.expectations[0].passed, true);
   });
 
