@@ -192,6 +192,12 @@ describe('columns', () => {
 });
 
 describe('formatting of a part', () => {
+  it('formats the last hundred lines of a long paragraph after Enter', async () => {
+    const lines = (from: number, to: number, gap: string) =>
+      Array.from({ length: to - from }, (_, i) => `let c${from + i}${gap}=${gap}1\n`).join('');
+    assert.equal(await typed(`${lines(100, 500, '')}|`), lines(100, 400, '') + lines(400, 500, ' '));
+  });
+
   it('changes only the lines of the range', async () => {
     const text = 'let  a=1\nlet  b=2\nlet  c=3\n';
     const document = await documentOf(text);
