@@ -19,6 +19,7 @@ import { searchInThread } from '../operations/search/search-in-thread.ts';
 import { builtinCatalog } from '../plugins/catalog.ts';
 import { onStepProgress } from '../training/loop/step-progress.ts';
 import type { RunRequest } from './run-request.ts';
+import { sha256 } from './sha256.ts';
 import { type RunCalls, RunCrash, type RunEnd, type Runner } from './start-run.ts';
 import type { OpenStore } from './store/open-store.ts';
 import { createPointStore, type NewEntry } from './store/point-store.ts';
@@ -101,7 +102,7 @@ export function runHereIfShort(runner: Runner, { placementOf, clock, openStore }
     };
     const stored = createPointStore(store.ofRun, miss, '', store.keep);
     try {
-      const records = runExperiment(experiment, builtinCatalog, { seed, runPoint: stored.runPoint });
+      const records = runExperiment(experiment, builtinCatalog, { seed, runPoint: stored.runPoint, sha256 });
       const header = headerOf(records);
       if (!header) return undefined;
       let lines = encodeRecord(header);

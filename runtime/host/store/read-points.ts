@@ -1,9 +1,8 @@
 /** Finds finished points in the store. A family is read on the first request for one of its points. */
-import { closeSync, futimesSync, openSync, readFileSync } from 'node:fs';
+import { closeSync, futimesSync, openSync, readFileSync, readSync } from 'node:fs';
 import path from 'node:path';
 import { decodeEntry, type EntryPlace, keyOf, placesIn } from './entry.ts';
 import { namesIn } from './files.ts';
-import { createReadAhead } from './read-ahead.ts';
 
 export interface StoredPoints {
   /** `undefined` if there is no entry, or if it is damaged. */
@@ -14,16 +13,16 @@ export interface StoredPoints {
   close(): void;
 }
 
-/** `folder` is that for the current version of the program. */
+/** `folder` holds the points of the current version of the program. */
 export function readPoints(folder: string): StoredPoints {
   const families = new Map<string, ReadonlyMap<string, EntryPlace>>();
-  const files = new Map<number, ReturnType<typeof createReadAhead>>();
+  const files = new Set<number>();
   const used = new Set<number>();
 
   const read = (family: string): ReadonlyMap<string, EntryPlace> => {
     const found = new Map<string, EntryPlace>();
     for (const file of openAll(path.join(folder, family))) {
-      files.set(file, createReadAhead(file));
+      files.add(file);
       for (const place of placesIn(readFileSync(file), file)) {
         const before = found.get(place.key);
         if (!before || before.edition <= place.edition) found.set(place.key, place);
@@ -55,13 +54,14 @@ export function readPoints(folder: string): StoredPoints {
       const place = findEntry(family, id);
       if (!place) return undefined;
       const { file, from, to } = place;
-      const entry = files.get(file)?.(from, to);
-      if (!entry || entry.length < to - from) return undefined;
+      // No read-ahead: points are stored in the order in which they finish, which is not the order of the sweep.
+      const entry = Buffer.allocUnsafe(to - from);
+      if (readSync(file, entry, 0, entry.length, from) < entry.length) return undefined;
       use(file);
       return decodeEntry(entry);
     },
     close() {
-      for (const file of files.keys()) closeSync(file);
+      for (const file of files) closeSync(file);
       files.clear();
       families.clear();
     },
