@@ -68,7 +68,7 @@ const startOf = (contents) => ({
   stdin: { contents, resolveDir: '.' },
   external: [`./${ENGINE}`],
 });
-const compiled = (file, use, when = "'exit'") =>
+const compiled = (file, use, when) =>
   `require('./runtime/host/load-compiled.ts').loadCompiled(require('node:path').join(__dirname, '${file}'), ${use}, ${when})`;
 /** Whose compiled code a process loads, and when it writes that. The others use that of the runner, which ends by itself. */
 const KEPT = {
@@ -131,6 +131,7 @@ const SETTINGS_OF_COMMANDS = `const { setFlagsFromString } = require('node:v8');
 require('./runtime/host/load-compiled.ts');
 process.stdout;
 process.stderr;
+performance.now();
 setFlagsFromString('--no-parallel-scavenge');
 setFlagsFromString('--semi-space-growth-factor=1');
 setFlagsFromString('--no-incremental-marking');
@@ -209,7 +210,7 @@ module.exports = { LanguageClient, TransportKind };`,
   },
   cli: {
     ...startOf(`${SETTINGS_OF_COMMANDS}
-${compiled(LIBRARY, 'process.argv[2]')}.commandLine(__dirname);`),
+${compiled(LIBRARY, 'process.argv[2]', "'extend'")}.commandLine(__dirname);`),
     outfile: 'dist/cli.cjs',
     banner: COMMAND,
   },

@@ -18,6 +18,12 @@ const SHORT = '$e';
 /** Marks the use of an import. */
 const USE = /\blate\$(\d+)/g;
 const KIND = 'late-kind';
+/** Collects the functions of evaluated modules for `runtime/host/load-compiled.ts`, which names the same symbol. */
+const LOADED_SOURCE = `const evaluated = globalThis[Symbol.for('syncline.evaluated')];
+export function loaded(load, exports) {
+  evaluated?.push(load);
+  return () => exports;
+}`;
 /** Modules that export some names of a package, so that esbuild removes the others. */
 const PART = 'late-part';
 /** Imported at the start: every process that parses needs them, and esbuild adds code to each module that is loaded later. */
@@ -38,7 +44,7 @@ export const lateModules = {
       path,
       namespace: path.split(':')[0],
     }));
-    build.onLoad({ filter: /./, namespace: KIND }, () => ({ contents: KIND_SOURCE }));
+    build.onLoad({ filter: /./, namespace: KIND }, () => ({ contents: `${KIND_SOURCE}\n${LOADED_SOURCE}` }));
     build.onLoad({ filter: /./, namespace: PART }, ({ path }) => {
       const [, names, from] = path.split(':');
       return { contents: `export { ${names} } from '${from}';`, resolveDir: '.' };
@@ -94,14 +100,13 @@ async function asFunction(file) {
   for (const [name, kind] of Object.entries(kinds.get(file) ?? {}))
     head.push(`export const kind$${name} = late$('${kind.category}', '${kind.name}', () => load$().${name}${SHORT});`);
   // `load` is replaced last, so that a module whose evaluation a time limit has interrupted is evaluated again.
-  return `import { lateKind as late$ } from '${KIND}';
+  return `import { lateKind as late$, loaded as loaded$ } from '${KIND}';
 ${head.join('\n')}
 export { load$ as load };
 var load$ = function () {
 ${[...uses.keys()].map((use) => `var ${use};`).join(' ')}
 ${code.replace(USE, (use) => uses.get(use))}
-load$ = () => exports$;
-return exports$;
+return (load$ = loaded$(load$, exports$))();
 };`;
 }
 

@@ -17,6 +17,11 @@ const CHANGES = [
     filter: /langium[\\/]lib[\\/]parser[\\/](?:parser-builder-base|token-builder)\.js$/,
     pairs: [['getAllReachableRules(grammar, false)', 'new Set(grammar.rules)']],
   },
+  // Langium walks each rule and those that it calls to find whether it yields text. Ours declare that with `returns`.
+  {
+    filter: /langium[\\/]lib[\\/]utils[\\/]grammar-utils\.js$/,
+    pairs: [['return isDataTypeRuleInternal(rule, new Set());', 'return rule.dataType !== undefined;']],
+  },
 ];
 
 /** For esbuild. */

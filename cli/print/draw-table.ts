@@ -64,7 +64,7 @@ function drawLines(
 }
 
 /** Most texts are plain, and need no search for wide characters. */
-const widthOfText = (text: string): number => (/^[ -~]*$/.test(text) ? text.length : stringWidth(text));
+const widthOfText = (text: string): number => (/^[ -~µ±×–]*$/.test(text) ? text.length : stringWidth(text));
 
 /** Width of the longest text of a column, in characters of the terminal. */
 export function widthOf({ head, cells }: DrawnColumn): number {

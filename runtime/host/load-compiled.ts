@@ -28,17 +28,26 @@ const FOLDER_VARIABLE = 'SYNCLINE_CODE_CACHE';
 
 /** Written by the build at the end of a bundle, followed by 40 hexadecimal digits. */
 export const CONTENT_MARK = '\n// content ';
-const LENGTH = CONTENT_MARK.length + 40;
-/** Bytes before the compiled code. The engine copies code that does not start at a multiple of eight. */
-const HEAD = 8 * Math.ceil(LENGTH / 8);
+export const MARK_LENGTH = CONTENT_MARK.length + 40;
+/**
+ * Bytes before the compiled code: the mark, then a hash table with a 1 for each module that the code covers. The engine
+ * copies code that does not start at a multiple of eight.
+ */
+const HEAD = 8_192;
+/** The global list to which a bundle adds the function of each module that it evaluates (`scripts/late-modules.mjs`). */
+const EVALUATED = Symbol.for('syncline.evaluated');
+/** With this many modules that the stored code lacks, it is written again, for example after the first training run. */
+const FEWEST_NEW_MODULES = 16;
 
 /**
- * When a process writes its compiled code, if there is none. `exit` includes all functions that it used. `load` is for
- * processes that are ended from outside: it includes what they call at once. `started` is for those that run for hours,
- * after which the engine has discarded the code of their start: it includes their first requests. `never` is for
- * processes and threads that read what another has written.
+ * When a process writes its compiled code.
+ * - `exit`: if there is none, with all functions that it used.
+ * - `extend`: the same, and again if it used modules that the stored code lacks. Needs `--no-flush-bytecode`.
+ * - `load`: for processes that are ended from outside, with what they call at once.
+ * - `started`: after the first requests, for processes that run so long that V8 discards the code of their start.
+ * - `never`: for processes and threads that read what another has written.
  */
-export type WhenKept = 'exit' | 'load' | 'started' | 'never';
+export type WhenKept = 'exit' | 'extend' | 'load' | 'started' | 'never';
 
 /** ms from the start to the writing, for `started`. The language server collects garbage a second later. */
 const STARTED = 4_000;
@@ -59,24 +68,40 @@ export function loadCompiled(file: string, use = '', when: WhenKept = 'exit'): u
   const kept = path.join(folder, name);
   const memory = createMemory(Math.max(sizeOf(file) + AROUND.join('').length, sizeOf(kept)));
   const source = readWrapped(file, memory);
-  const mark = source.slice(-AROUND[1].length - LENGTH, -AROUND[1].length);
+  const mark = source.slice(-AROUND[1].length - MARK_LENGTH, -AROUND[1].length);
   if (!mark.startsWith(CONTENT_MARK)) return createRequire(file)(file);
 
-  const cachedData = readKept(kept, mark, memory);
-  const script = new Script(source, { filename: file, cachedData });
-  const isMissing = !cachedData || script.cachedDataRejected;
-  if (isMissing && when === 'exit') {
+  const stored = readKept(kept, mark, memory);
+  const script = new Script(source, { filename: file, cachedData: stored?.subarray(HEAD) });
+  const isMissing = !stored || script.cachedDataRejected;
+  const head = Buffer.alloc(HEAD);
+  if (isMissing) head.write(mark, 'latin1');
+  else stored.copy(head);
+  if (when === 'extend' || (when === 'exit' && isMissing)) {
+    const evaluated: object[] = [];
+    Object.assign(globalThis, { [EVALUATED]: evaluated });
     process.once('exit', (code) => {
-      if (code === 0) keep(kept, mark, script);
+      if (code === 0 && (addModules(head, evaluated) >= FEWEST_NEW_MODULES || isMissing)) keep(kept, head, script);
     });
   }
   const module = new Module(file);
   module.filename = file;
   script.runInThisContext()(module.exports, createRequire(file), module, file, path.dirname(file));
   // The caller has not run the entry of its process yet.
-  if (isMissing && when === 'load') setImmediate(keep, kept, mark, script);
-  if (isMissing && when === 'started') setTimeout(keep, STARTED, kept, mark, script).unref();
+  if (isMissing && when === 'load') setImmediate(keep, kept, head, script);
+  if (isMissing && when === 'started') setTimeout(keep, STARTED, kept, head, script).unref();
   return module.exports;
+}
+
+/** Returns how many modules were new. The hash of a module is the length of its source; a collision only hides one. */
+function addModules(head: Buffer, modules: readonly object[]): number {
+  let nNew = 0;
+  for (const module of modules) {
+    const slot = MARK_LENGTH + (String(module).length % (HEAD - MARK_LENGTH));
+    if (head[slot] === 0) nNew++;
+    head[slot] = 1;
+  }
+  return nNew;
 }
 
 /** FNV-1a, because loading `node:crypto` takes milliseconds. */
@@ -152,18 +177,18 @@ function compiledFolder(): string | undefined {
 function readKept(file: string, mark: string, memory: Memory): Buffer | undefined {
   try {
     const kept = readInto(file, memory);
-    return kept.toString('latin1', 0, LENGTH) === mark ? kept.subarray(HEAD) : undefined;
+    return kept.length > HEAD && kept.toString('latin1', 0, MARK_LENGTH) === mark ? kept : undefined;
   } catch {
     return undefined;
   }
 }
 
 /** Other processes may read at the same time, so the file is replaced as a whole. */
-function keep(file: string, mark: string, script: Script): void {
+function keep(file: string, head: Buffer, script: Script): void {
   const written = `${file}.${process.pid}`;
   try {
     mkdirSync(path.dirname(file), { recursive: true });
-    writeFileSync(written, Buffer.concat([Buffer.from(mark.padEnd(HEAD), 'latin1'), script.createCachedData()]));
+    writeFileSync(written, Buffer.concat([head, script.createCachedData()]));
     renameSync(written, file);
     removeOld(file);
   } catch {

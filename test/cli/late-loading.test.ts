@@ -103,6 +103,11 @@ describe('a bundle that evaluates modules at their first use', () => {
     );
   });
 
+  it('has the same data type rules, because each declares its type', () => {
+    for (const rule of SynclineGrammar().rules.filter(GrammarAST.isParserRule))
+      assert.equal(rule.dataType !== undefined, GrammarUtils.isDataTypeRule(rule), rule.name);
+  });
+
   it('has the same table of characters in the lexer', async () => {
     interface Lexer {
       analyzeTokenTypes(types: readonly unknown[], options: object): unknown;

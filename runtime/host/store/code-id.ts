@@ -3,7 +3,8 @@
  * points are only reused with the same hash.
  */
 import { createHash } from 'node:crypto';
-import { readFileSync, statSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
+import { CONTENT_MARK, MARK_LENGTH } from '../load-compiled.ts';
 
 /** Version of the format of stored entries. */
 const FORMAT = 2;
@@ -20,5 +21,22 @@ export function codeId(): string | undefined {
 /** `file` is the bundle that a process will run. */
 export function idOfCode(file: string): string {
   const engine = [FORMAT, process.versions.v8, process.arch].join(' ');
-  return createHash('sha256').update(engine).update(readFileSync(file)).digest('hex').slice(0, 16);
+  return createHash('sha256')
+    .update(engine)
+    .update(markOf(file) ?? readFileSync(file))
+    .digest('hex')
+    .slice(0, 16);
+}
+
+/** The last line of a bundle, which contains the hash of its content and so saves hashing megabytes at each start. */
+function markOf(file: string): string | undefined {
+  const opened = openSync(file, 'r');
+  try {
+    const end = Buffer.alloc(MARK_LENGTH);
+    readSync(opened, end, 0, MARK_LENGTH, Math.max(0, fstatSync(opened).size - MARK_LENGTH));
+    const line = end.toString('latin1');
+    return line.startsWith(CONTENT_MARK) ? line : undefined;
+  } finally {
+    closeSync(opened);
+  }
 }

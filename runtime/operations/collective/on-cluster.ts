@@ -1,10 +1,11 @@
-/** Runs a collective on a cluster of equal nodes by the short way of its algorithm, without a network. */
+/** Runs a collective on a cluster of equal nodes by the fast path of its algorithm, without a network. */
 
 import type { Cluster, ClusterRun, ReducedRun } from '../../api/cluster.ts';
 import type { Catalog } from '../../api/descriptor.ts';
 import { checkSize } from '../../api/limits.ts';
 import type { NetworkShape } from '../../api/network.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
+import { descriptorIn } from '../../bodies/kind-of-value.ts';
 import { algorithmFindings, unfitImbalance } from '../../collectives/schedule/collective-refusal.ts';
 import { unfitGroups } from '../../collectives/schedule/in-groups.ts';
 import { type ShortWay, shortWayOf } from '../../collectives/schedule/short-way.ts';
@@ -16,7 +17,7 @@ const ESTIMATE =
   'times on this cluster are estimated from identical nodes and rails; individual messages are not simulated';
 
 export interface RunOnCluster extends ClusterRun {
-  /** That of one group of ranks. */
+  /** The cluster of one group of ranks. */
   readonly cluster: Cluster;
   /** Of the whole network. */
   readonly shape: NetworkShape;
@@ -30,6 +31,7 @@ type Request = Pick<
 
 /** `undefined` if the messages are to be simulated, which also reports what is wrong with the request. */
 export function runOnCluster(catalog: Catalog, given: Request): RunOnCluster | undefined {
+  if (!descriptorIn('topology', given.topology, catalog)?.cluster) return undefined;
   const request = withoutDoubleCosts(catalog, given);
   const { size, collective = 'allReduce', imbalance = 1, groups } = request;
   const algorithm = prepareKind(catalog, 'algorithm', request.algorithm);
@@ -39,7 +41,6 @@ export function runOnCluster(catalog: Catalog, given: Request): RunOnCluster | u
   const topology = prepareKind(catalog, 'topology', request.topology);
   const engine = prepareKind(catalog, 'engine', request.engine);
   if (!topology.ok || !engine.ok || engine.value.descriptor.hasLibraryCosts) return undefined;
-  if (!topology.value.descriptor.cluster) return undefined;
   const shape = topology.value.descriptor.shape(topology.value.values);
   const isUnfit = checkSize(shape) ?? (groups && unfitGroups(groups, shape.nRanks));
   if (isUnfit || firstError(algorithmFindings(request, descriptor, values, shape))) return undefined;

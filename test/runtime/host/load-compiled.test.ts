@@ -56,6 +56,24 @@ describe('a bundle with a cache of compiled code', () => {
     assert(long > 0.95 * short, `${long} B after collections, ${short} B without`);
   });
 
+  itLong('adds the code of another kind of experiment once, and keeps the code of the first', function () {
+    // A bundle with source maps evaluates all modules at its start.
+    if (readFileSync(bundle('library.cjs')).includes('sourceMappingURL=library.cjs.map')) this.skip();
+    const [file, code] = [path.join(folder, 'two.syncline'), path.join(folder, 'code')];
+    writeFileSync(
+      file,
+      `experiment sum { allreduce 1 MiB on ring(4, bandwidth: 1 GB/s) using ring }
+      experiment fit { train quadratic with sgd(lr: 0.1) for 2 steps }`,
+    );
+    const [first, both, again] = ['sum', 'fit', 'sum'].map((name) => {
+      const env = { ...process.env, SYNCLINE_CODE_CACHE: code };
+      assert.equal(spawnSync(process.execPath, [bundle('cli.cjs'), 'run', file, name], { env }).status, 0);
+      return readFileSync(path.join(code, readdirSync(code)[0]));
+    });
+    assert(both.length > first.length, `${both.length} B after ${first.length} B`);
+    assert(again.equals(both));
+  });
+
   it('has a file for each installation, and removes very old ones', () => {
     const other = path.join(folder, 'other');
     for (const name of ['runner', 'engine', 'worker', 'pool-worker'])
