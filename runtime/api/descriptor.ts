@@ -415,6 +415,8 @@ export interface AlgorithmDescriptor<P extends Params = Params> extends Descript
    * can build quickly.
    */
   keepsLinksApart?(shape: NetworkShape): boolean;
+  /** For algorithms that search: whether the schedule has a `symmetry` on such a network. Only used to estimate run times. */
+  isSymmetricOn?(shape: NetworkShape): boolean;
   /**
    * For schedules that depend on the message size: the parameters for a message of `size` bytes. `values` are the
    * arguments in the file. The network may be one that `requires` rejects. `collective` is absent for an all-reduce.

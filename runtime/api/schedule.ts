@@ -42,6 +42,11 @@ export interface Symmetry {
    */
   readonly parts: readonly ChunkOrder[];
   /**
+   * For schedules with `paths`: declares that the path of every transfer is the link from its source to its destination,
+   * and that `emitAtZero` omits it. Without this, such schedules are proved and simulated for all ranks.
+   */
+  readonly hasDirectPaths?: true;
+  /**
    * Writes at least the transfers of `step` that leave or reach rank 0, one of each per orbit, in the order of the
    * orbits.
    */

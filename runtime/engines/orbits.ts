@@ -10,6 +10,7 @@
 import type { Network } from '../api/network.ts';
 import { COPY, REDUCE, type Schedule, type Symmetry, type Transfers, type WrittenSchedule } from '../api/schedule.ts';
 import { dependencies } from '../collectives/schedule/dependencies.ts';
+import { followsRoutes } from '../collectives/schedule/follows-routes.ts';
 import { lockstepWaits } from '../collectives/schedule/lockstep-waits.ts';
 import { TooLargeError } from '../collectives/schedule/size-limit.ts';
 import { isTranslationInvariant } from '../networks/build/translation-invariant.ts';
@@ -29,8 +30,8 @@ const MOST_HOPS = 2 ** 25;
 /** Returns `undefined` if the schedule declares no symmetry, or if the network does not have it. */
 export function reduceToOneRank(network: Network, schedule: Schedule): ReducedProblem | undefined {
   const { symmetry, nRanks } = schedule;
-  if (!symmetry || symmetry.ranks || schedule.paths || network.shape.spread || nRanks < 2) return undefined;
-  if (!isTranslationInvariant(network, symmetry.dims)) return undefined;
+  if (!symmetry || symmetry.ranks || network.shape.spread || nRanks < 2) return undefined;
+  if (!isTranslationInvariant(network, symmetry.dims) || !followsRoutes(schedule, network)) return undefined;
   const { outStart, outLinks, from } = network;
   const degree = outStart[1];
   const orbits = orbitsOfRanks(schedule, symmetry);

@@ -1,5 +1,5 @@
 /**
- * Schedules with 8 to 34 million transfers that no symmetry reduces, checked and run once each:
+ * Schedules with 8 to 34 million transfers, checked and run once each:
  * `node --import tsx test/bench/large-schedules.ts [PART OF A NAME]`. Exits with 1 if a goal is missed.
  */
 import { onThisMachine } from './reference.ts';

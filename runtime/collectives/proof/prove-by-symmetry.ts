@@ -11,6 +11,7 @@
  */
 import type { Network } from '../../api/network.ts';
 import type { Schedule } from '../../api/schedule.ts';
+import { followsRoutes } from '../schedule/follows-routes.ts';
 import { createChunkTranslation } from '../schedule/translated-chunk.ts';
 import { createBoxes } from './boxes.ts';
 import { type OrbitMove, orbitMoves } from './orbit-moves.ts';
@@ -25,7 +26,7 @@ const MOVES_PER_SLICE = 5_000;
 /** Returns `true` only for a correct all-reduce that fits the network, and `false` if rank 0 alone does not prove this. */
 export function* provedBySymmetry(schedule: Schedule, network?: Network): Generator<void, boolean, void> {
   const { nChunks, nSteps, symmetry } = schedule;
-  if (!symmetry || !hasSymmetry(schedule, network)) return false;
+  if (!symmetry || !hasSymmetry(schedule, network) || !followsRoutes(schedule, network)) return false;
   const chunkAt = createChunkTranslation(symmetry);
   const state = createState(symmetry.dims, nChunks);
   const trees = createTreeState(schedule.nRanks, nChunks);
@@ -49,11 +50,8 @@ export function* provedBySymmetry(schedule: Schedule, network?: Network): Genera
   return (areBoxes && state.isComplete()) || (areTrees && trees.isComplete());
 }
 
-function hasSymmetry(
-  { nRanks, nChunks, nSteps, nSwitches = 0, paths, symmetry }: Schedule,
-  network?: Network,
-): boolean {
-  if (!symmetry || paths || nSwitches > 0 || !(nChunks <= MOST_MOVES) || !Number.isInteger(nSteps)) return false;
+function hasSymmetry({ nRanks, nChunks, nSteps, nSwitches = 0, symmetry }: Schedule, network?: Network): boolean {
+  if (!symmetry || nSwitches > 0 || !(nChunks <= MOST_MOVES) || !Number.isInteger(nSteps)) return false;
   const { dims, parts, ranks } = symmetry;
   if (dims.reduce((a, b) => a * b, 1) !== nRanks || parts.length * nRanks !== nChunks) return false;
   if (ranks && !isOrderOf(nRanks, ranks)) return false;

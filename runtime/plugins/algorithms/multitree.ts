@@ -3,12 +3,13 @@
 import type { Finding } from '../../api/issue.ts';
 import type { Network, NetworkShape } from '../../api/network.ts';
 import type { Schedule } from '../../api/schedule.ts';
-import { cacheRecent } from '../../base/index.ts';
-import { type Trees, treeSchedule } from '../../collectives/index.ts';
+import { cacheRecent, runToEnd } from '../../base/index.ts';
+import { treeSchedule } from '../../collectives/index.ts';
 import { defineOrderingAlgorithm } from '../../networks/index.ts';
-import { type GrowOptions, growTrees, treesInSlices } from './multitree/grow-trees.ts';
+import { type GrowOptions, treesInSlices } from './multitree/grow-trees.ts';
+import { translatedTrees } from './multitree/translated-trees.ts';
 
-/** The trees have n (n - 1) edges with two messages each. A simulation with this number of ranks takes ten seconds and 550 MB. */
+/** The trees have n (n - 1) edges with two messages each. On a mesh of this size, a simulation takes about 20 s and 550 MB. */
 const MAX_TREES = 4096;
 
 /** In networks with switches, each edge also stores its path in both directions, about 40 bytes, and the search takes longer. */
@@ -119,23 +120,26 @@ algorithm trees {
   examples: ['multitree', 'multitree(rule: paper)'],
   searches: true,
   keepsLinksApart: ({ nSwitches }) => nSwitches <= 1,
+  isSymmetricOn: ({ grid, nSwitches }) =>
+    nSwitches === 0 && grid !== undefined && !grid.complete && (grid.wrap || grid.dims.every((side) => side <= 2)),
   requires: needsRoomForTrees,
-  build: cacheRecent((network, values: Values) => scheduleOf(network, growTrees(network, optionsOf(values)))),
-  buildInSlices: function* (network, values) {
-    return scheduleOf(network, yield* treesInSlices(network, optionsOf(values)));
-  },
+  build: cacheRecent((network, values: Values) => runToEnd(buildInSlices(network, values))),
+  buildInSlices,
 });
 
 interface Values {
   readonly rule: 'untilStuck' | 'paper';
 }
 
-const optionsOf = ({ rule }: Values): GrowOptions => ({ rule, sortRoots: rule === 'paper' });
-
-const scheduleOf = (network: Network, trees: Trees): Schedule => ({
-  ...treeSchedule(network, trees),
-  isContentionFree: true,
-});
+function* buildInSlices(network: Network, { rule }: Values): Generator<void, Schedule, void> {
+  const options: GrowOptions = { rule, sortRoots: rule === 'paper' };
+  const symmetric = translatedTrees(network, options);
+  return {
+    ...treeSchedule(network, symmetric ?? (yield* treesInSlices(network, options))),
+    ...(symmetric && { symmetry: symmetric.symmetry }),
+    isContentionFree: true,
+  };
+}
 
 function needsRoomForTrees({ nRanks, nSwitches }: NetworkShape): readonly Finding[] {
   const [most, where] = nSwitches > 0 ? [MAX_SWITCHED, ' and switches'] : [MAX_TREES, ''];

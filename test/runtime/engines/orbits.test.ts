@@ -69,6 +69,7 @@ describe('a schedule that looks the same from every rank', () => {
       'direct',
       'hierarchical',
       'multipath',
+      'multitree',
       'ring',
     ]);
     assert.ok(CASES.length >= 40);
