@@ -3,6 +3,7 @@
  * those of `runtime/base/expr`. Types must have been checked.
  */
 
+import type { BodyStatement } from '../api/body.ts';
 import type { AnyDescriptor, BoundKind, BoundValue } from '../api/descriptor.ts';
 import type { BinaryOperator, Expr, KindExpr, Value } from '../api/expr.ts';
 import { arithmetic, callFunction, EvaluationError } from '../base/expr/evaluate.ts';
@@ -22,7 +23,12 @@ export interface BodyRuntime {
   kindOf(kind: KindExpr): AnyDescriptor;
   /** For topologies and algorithms under the debugger. */
   readonly statementWatcher?: StatementWatcher | undefined;
+  /** A fast path for the loop over `name` with this body, if the category has one. */
+  readonly compileBlocks?: (name: string, body: readonly BodyStatement[]) => RunBlocks | undefined;
 }
+
+/** Runs the first iterations of a loop over a range, and returns their number. */
+export type RunBlocks = (frame: Frame, start: number, step: number, length: number) => number;
 
 /**
  * Slots of variables. Names within a body are unique, so one table is sufficient. Functions of the file have their own.

@@ -40,7 +40,7 @@ export function compileStatements(
       case 'assign':
         return compileAssignment(statement, slots, runtime);
       case 'for':
-        return compileLoop(statement.bindings, inner(statement.body), slots, runtime);
+        return compileLoop(statement.bindings, inner(statement.body), slots, runtime, statement.body);
       case 'while': {
         const iterate = compileIteration(statement, slots, runtime, own);
         return (frame) => {
@@ -96,7 +96,7 @@ export function compileRounds(
     const list = compile(values, slots, runtime);
     const slot = slotOf(slots, name);
     const body = compileStatements(statement.body, slots, runtime, own);
-    const round = compileLoop(inner, body, slots, runtime);
+    const round = compileLoop(inner, body, slots, runtime, statement.body);
     return function* (frame) {
       interpreter.at = statement.at;
       runtime.statementWatcher?.reach(statement.at, frame);
@@ -161,16 +161,23 @@ function compileAssignment(
   };
 }
 
-/** Later bindings vary faster and may read earlier ones. */
-export function compileLoop(bindings: readonly BodyBinding[], body: Run, slots: Slots, runtime: BodyRuntime): Run {
+/** Later bindings vary faster and may read earlier ones. `statements` are the source of `body`. */
+export function compileLoop(
+  bindings: readonly BodyBinding[],
+  body: Run,
+  slots: Slots,
+  runtime: BodyRuntime,
+  statements: readonly BodyStatement[] = [],
+): Run {
   const { interpreter } = runtime;
   return bindings.reduceRight<Run>((run, { name, values }) => {
     if (values.op === 'span') {
       const bounds = compileBounds(values, slots, runtime);
       const slot = slotOf(slots, name);
+      const runBlocks = run === body ? runtime.compileBlocks?.(name, statements) : undefined;
       return (frame) => {
         const { start, step, length } = bounds(frame);
-        for (let i = 0; i < length; i++) {
+        for (let i = runBlocks?.(frame, start, step, length) ?? 0; i < length; i++) {
           spend(interpreter);
           frame[slot] = start + i * step;
           run(frame);

@@ -7,7 +7,7 @@ import { BodyError, type Frame, type Run } from './interpreter.ts';
 import type { TransferList } from './transfer-list.ts';
 
 /** A transfer takes five numbers of four bytes, so the limit is 640 MB. */
-const MOST_TRANSFERS = 32_000_000;
+export const MOST_TRANSFERS = 32_000_000;
 
 /** What the statements of an algorithm have set so far. */
 export interface AlgorithmState {

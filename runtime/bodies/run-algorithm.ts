@@ -7,6 +7,7 @@ import { runToEnd } from '../base/numbers/run-to-end.ts';
 import { type BodyRuntime, compileNumber, createSlots, slotOf } from './compile-expr.ts';
 import { compileRounds } from './compile-statements.ts';
 import { type AlgorithmState, compileTransfer } from './compile-transfer.ts';
+import { transferLoopCompiler } from './compile-transfer-loop.ts';
 import { BodyError, createInterpreter, type Frame, MOST_STATEMENTS, type Run, runAll } from './interpreter.ts';
 import { networkFunctions, networkNames } from './network-names.ts';
 import { TransferList } from './transfer-list.ts';
@@ -39,9 +40,11 @@ export function* runInSlices(
     return { step: written.nSteps, picture };
   };
   const watcher = watchStatements({ body, slots, given: Object.keys(given), functions, kindOf, progress });
-  const runtime: BodyRuntime = { interpreter, functions, kindOf, statementWatcher: watcher };
   const written = new TransferList();
   const state: AlgorithmState = { network, written, nChunks: 1, isInStep: false };
+  // The debugger can stop at every iteration.
+  const compileBlocks = watcher ? undefined : transferLoopCompiler(state, slots, interpreter);
+  const runtime: BodyRuntime = { interpreter, functions, kindOf, statementWatcher: watcher, compileBlocks };
   let isLockstep = false;
 
   const compileOwn = (statement: BodyStatement, inner: (body: readonly BodyStatement[]) => Run): Run => {
