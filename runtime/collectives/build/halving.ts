@@ -31,7 +31,7 @@ export function planHalving(nRanks: number, partnerOf: (rank: number, round: num
     const joined = smallest.slice();
     for (let rank = 0; rank < nRanks; rank++) {
       const other = smallest[partner[round * nRanks + rank]];
-      firstChunk[round * nRanks + rank] = smallest[rank] > other ? nRanks / 2 ** (round + 1) : 0;
+      firstChunk[round * nRanks + rank] = smallest[rank] > other ? nRanks >> (round + 1) : 0;
       joined[rank] = Math.min(smallest[rank], other);
     }
     smallest = joined;
@@ -53,7 +53,7 @@ export function emitHalvingStep(
 ): void {
   const reducing = step < nRounds;
   const round = reducing ? step : 2 * nRounds - 1 - step;
-  const size = nRanks / 2 ** (round + 1);
+  const size = nRanks >> (round + 1);
   const row = round * nRanks;
   for (let rank = 0; rank < nRanks; rank++) {
     const other = partner[row + rank];

@@ -6,7 +6,7 @@
 import type { Network } from '../../api/network.ts';
 import { COPY, type Paths, type Schedule } from '../../api/schedule.ts';
 import type { Router } from '../../networks/routing/routing.ts';
-import { type Batch, type BatchTaker, readSteps } from '../schedule/read-steps.ts';
+import { BATCH_CAPACITY, type Batch, type BatchTaker, readSteps } from '../schedule/read-steps.ts';
 import { type PathEnds, pathEnds } from './path-ends.ts';
 
 /**
@@ -110,10 +110,15 @@ class TreeBuilder implements BatchTaker {
   private readonly schedule: Schedule;
   private readonly ends: PathEnds | undefined;
   /**
-   * By `chunk * nRanks + rank`. Until the rank sends its partial sum: the list of those that it has received, newest first, linked through `next`.
+   * Per chunk and rank. Until the rank sends its partial sum: the list of those that it has received, newest first, linked through `next`.
    * Then `SENT`, and `SENT - 1 - t` when transfer t has brought the total.
    */
   private readonly cells: Int32Array<ArrayBuffer>;
+  /** The number of ranks, rounded up to whole tiles. */
+  private readonly width: number;
+  /** Per transfer of the batch: the cells of its source and its destination. */
+  private readonly from = new Int32Array(BATCH_CAPACITY);
+  private readonly to = new Int32Array(BATCH_CAPACITY);
   private way: Uint16Array | Int32Array;
   private readonly next: Int32Array;
   private readonly sibling: Int32Array;
@@ -130,7 +135,8 @@ class TreeBuilder implements BatchTaker {
     const nTransfers = 2 * (nRanks - 1) * nChunks;
     this.schedule = schedule;
     this.ends = ends;
-    this.cells = new Int32Array(nRanks * nChunks);
+    this.width = (nRanks + 15) & ~15;
+    this.cells = new Int32Array(this.width * ((nChunks + 15) & ~15));
     this.way = ends && ends.first.length <= 2 ** 16 ? new Uint16Array(nTransfers) : new Int32Array(nTransfers);
     this.next = new Int32Array(nTransfers);
     this.sibling = new Int32Array(nTransfers);
@@ -143,17 +149,11 @@ class TreeBuilder implements BatchTaker {
   take(batch: Batch): void {
     this.isTree &&= this.isPlain(batch);
     if (!this.isTree) return;
-    this.prefetch(batch);
-    const { length, op, chunk, src, dst, path } = batch;
-    const { nRanks } = this.schedule;
-    for (let i = 0; i < length && this.isTree; i++) {
-      const t = this.n++;
-      const from = chunk[i] * nRanks + src[i];
-      const to = chunk[i] * nRanks + dst[i];
-      this.isTree = op[i] === COPY ? this.copy(t, chunk[i], from, to) : this.reduce(t, chunk[i], from, to);
-      if (path[i] < 0 && this.way.BYTES_PER_ELEMENT === 2) this.way = new Int32Array(this.way);
-      this.way[t] = path[i] < 0 ? ~((src[i] << RANK_BITS) | dst[i]) : path[i];
-    }
+    this.locate(batch);
+    this.prefetch(batch.length);
+    this.storeWays(batch);
+    this.isTree = this.link(batch);
+    this.n += batch.length;
   }
 
   finish(): ChunkTrees | undefined {
@@ -178,13 +178,42 @@ class TreeBuilder implements BatchTaker {
     return true;
   }
 
+  /**
+   * Cells are stored in tiles of 16 chunks by 16 ranks. Consecutive transfers mostly have nearby chunks and ranks; with one row per chunk, each of
+   * them would miss the TLB.
+   */
+  private locate({ length, chunk, src, dst }: Batch): void {
+    const { from, to, width } = this;
+    for (let i = 0; i < length; i++) {
+      const first = (chunk[i] & ~15) * width + ((chunk[i] & 15) << 4);
+      from[i] = first + ((src[i] & ~15) << 4) + (src[i] & 15);
+      to[i] = first + ((dst[i] & ~15) << 4) + (dst[i] & 15);
+    }
+  }
+
   /** Most cells are not in the processor's cache. In a loop without branches, it loads many of them at once. */
-  private prefetch({ length, chunk, src, dst }: Batch): void {
-    const { cells } = this;
-    const { nRanks } = this.schedule;
+  private prefetch(length: number): void {
+    const { cells, from, to } = this;
     let bits = 0;
-    for (let i = 0; i < length; i++) bits |= cells[chunk[i] * nRanks + src[i]] | cells[chunk[i] * nRanks + dst[i]];
+    for (let i = 0; i < length; i++) bits |= cells[from[i]] | cells[to[i]];
     this.prefetched = bits & 1;
+  }
+
+  private storeWays({ length, src, dst, path }: Batch): void {
+    if (this.way instanceof Uint16Array && path.subarray(0, length).includes(-1)) this.way = new Int32Array(this.way);
+    const { way, n } = this;
+    for (let i = 0; i < length; i++) way[n + i] = path[i] < 0 ? ~((src[i] << RANK_BITS) | dst[i]) : path[i];
+  }
+
+  /** Adds the transfers to their trees. Returns `false` if one does not fit. */
+  private link({ length, op, chunk }: Batch): boolean {
+    const { from, to, n } = this;
+    for (let i = 0; i < length; i++) {
+      const t = n + i;
+      const fits = op[i] === COPY ? this.copy(t, chunk[i], from[i], to[i]) : this.reduce(t, chunk[i], from[i], to[i]);
+      if (!fits) return false;
+    }
+    return true;
   }
 
   private reduce(t: number, chunk: number, from: number, to: number): boolean {

@@ -5,7 +5,7 @@
 import { COPY, REDUCE, type Schedule, type TransferSink } from '../../api/schedule.ts';
 
 /** Transfers in a batch. A batch ends within a step only if the step has more than half as many. */
-const CAPACITY = 2048;
+export const BATCH_CAPACITY = 2048;
 
 /** For samples of classes that need a schedule. */
 export const NO_STEPS: Schedule = { nRanks: 1, nChunks: 1, nSteps: 0, stepsPerPhase: 0, emit: () => {} };
@@ -15,14 +15,14 @@ export class Batch {
   length = 0;
   /** Whether all numbers were integers of 32 bits. Others are truncated. */
   isExact = true;
-  readonly step = new Int32Array(CAPACITY);
-  readonly src = new Int32Array(CAPACITY);
-  readonly dst = new Int32Array(CAPACITY);
-  readonly chunk = new Int32Array(CAPACITY);
-  readonly count = new Int32Array(CAPACITY);
-  readonly op = new Uint8Array(CAPACITY);
-  readonly path = new Int32Array(CAPACITY);
-  readonly after = new Int32Array(CAPACITY);
+  readonly step = new Int32Array(BATCH_CAPACITY);
+  readonly src = new Int32Array(BATCH_CAPACITY);
+  readonly dst = new Int32Array(BATCH_CAPACITY);
+  readonly chunk = new Int32Array(BATCH_CAPACITY);
+  readonly count = new Int32Array(BATCH_CAPACITY);
+  readonly op = new Uint8Array(BATCH_CAPACITY);
+  readonly path = new Int32Array(BATCH_CAPACITY);
+  readonly after = new Int32Array(BATCH_CAPACITY);
 }
 
 export interface BatchTaker {
@@ -64,7 +64,7 @@ function createReader(): ReadSteps {
     after[i] = wait;
     const hasEnds = (first | 0) === first && (from | 0) === from && (to | 0) === to;
     if (!(hasEnds && (n | 0) === n && (via | 0) === via && (wait | 0) === wait)) batch.isExact = false;
-    if (batch.length === CAPACITY) pass();
+    if (batch.length === BATCH_CAPACITY) pass();
   };
   // Algorithms may call them without `out`.
   const out: TransferSink = { reduce: add.bind(undefined, REDUCE), copy: add.bind(undefined, COPY) };
@@ -72,7 +72,7 @@ function createReader(): ReadSteps {
   return (schedule, first, end, given) => {
     taker = given;
     for (now = first; now < end; now++) {
-      if (2 * batch.length >= CAPACITY) pass();
+      if (2 * batch.length >= BATCH_CAPACITY) pass();
       schedule.emit(now, out);
     }
     pass();

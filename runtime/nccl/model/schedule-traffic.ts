@@ -1,7 +1,15 @@
 /** What a schedule sends on any network, message by message: the load of each link, and the longest chain of latencies. */
 import type { Network } from '../../api/network.ts';
 import type { Schedule, TransferSink } from '../../api/schedule.ts';
-import { type ChunkTrees, knownTrees, linksOfWay, TO_ROOT, TO_SUM } from '../../collectives/proof/chunk-trees.ts';
+import { runToEnd } from '../../base/numbers/run-to-end.ts';
+import {
+  type ChunkTrees,
+  knownTrees,
+  linksOfWay,
+  TO_ROOT,
+  TO_SUM,
+  treesOfLarge,
+} from '../../collectives/proof/chunk-trees.ts';
 import { steadySuccessors } from '../../collectives/proof/steady-chains.ts';
 import { checkScheduleSize, TooLargeError } from '../../collectives/schedule/size-limit.ts';
 import { createRouter } from '../../networks/routing/routing.ts';
@@ -27,9 +35,11 @@ export function scheduleTraffic(network: Network, schedule: Schedule): ScheduleT
   const before = known.get(schedule);
   if (before?.network === network) return before.traffic;
   // Trees have passed the limit with their proof.
-  const trees = knownTrees(schedule, network);
-  const tooLarge = !trees && checkScheduleSize(schedule, "when every message has NCCL's overheads", 1);
+  const proved = knownTrees(schedule, network);
+  const tooLarge = !proved && checkScheduleSize(schedule, "when every message has NCCL's overheads", 1);
   if (tooLarge) throw new TooLargeError(tooLarge.message);
+  // A proof by symmetry builds no trees.
+  const trees = proved ?? (schedule.symmetry && runToEnd(treesOfLarge(schedule, network)));
   const visitStep = createStepVisitor(network, schedule);
   const repeatsStep = trees?.nTransfers === schedule.nSteps * schedule.nChunks && steadySuccessors(trees) !== undefined;
   const chains = new Map<string, number>();
@@ -131,6 +141,11 @@ const CACHE_BITS = 16;
 function longestChainOfTrees(network: Network, trees: ChunkTrees, latencies: Latencies): number {
   const { nTransfers, nChunks, way, next, sibling, fromRoot, times: ready } = trees;
   const [latencyOf, route] = [createLatencyOf(network, latencies), createRouter(network)];
+  const successors = steadySuccessors(trees);
+  if (successors) {
+    const ofSlots = Float64Array.from(successors, (_, slot) => latencyOf(linksOfWay(trees, way[slot], route)));
+    return longestSteadyChain(successors, ofSlots, nTransfers / nChunks);
+  }
   const [nAwaited, rootTime] = [trees.nIntoRoot.slice(), new Float64Array(nChunks)];
   // -1 is the way from rank 0 to itself, which no transfer has.
   const [cachedWay, cached] = [new Int32Array(2 ** CACHE_BITS).fill(-1), new Float64Array(2 ** CACHE_BITS)];
@@ -159,6 +174,16 @@ function longestChainOfTrees(network: Network, trees: ChunkTrees, latencies: Lat
     for (; entry > 0; entry = sibling[entry - 1]) ready[entry - 1] = time;
   }
   return longest;
+}
+
+/** If every round repeats the first one, only the times of one round are stored. `latency` is in s, per slot. */
+function longestSteadyChain(successors: Int32Array, latency: Float64Array, nRounds: number): number {
+  let [ready, next] = [new Float64Array(latency.length), new Float64Array(latency.length)];
+  for (let round = 0; round < nRounds; round++) {
+    for (let slot = 0; slot < latency.length; slot++) next[successors[slot]] = ready[slot] + latency[slot];
+    [ready, next] = [next, ready];
+  }
+  return ready.reduce((a, b) => Math.max(a, b), 0);
 }
 
 /** s of a message without size on these links: the latency of the library, or of the cables if that is larger. */

@@ -82,24 +82,28 @@ function hasChoice({ outStart, outLinks, to }: Network, pairs: Iterable<Pair>): 
   const nVertices = outStart.length - 1;
   const seen = new Set<number>();
   const [hops, nPaths] = [new Int32Array(nVertices).fill(-1), new Float64Array(nVertices)];
+  const queue = new Int32Array(nVertices);
   let nVisits = 0;
   for (const { src, dst } of pairs) {
     if (seen.size === seen.add(src * nVertices + dst).size) continue;
-    const queue = [src];
-    [hops[src], nPaths[src]] = [0, 1];
-    for (const vertex of queue) {
-      if (hops[vertex] === hops[dst]) break;
+    let nQueued = 1;
+    queue[0] = src;
+    hops[src] = 0;
+    nPaths[src] = 1;
+    for (let i = 0; i < nQueued && hops[queue[i]] !== hops[dst]; i++) {
+      const vertex = queue[i];
       for (let k = outStart[vertex]; k < outStart[vertex + 1]; k++, nVisits++) {
         const next = to[outLinks[k]];
         if (hops[next] < 0) {
-          [hops[next], nPaths[next]] = [hops[vertex] + 1, 0];
-          queue.push(next);
+          hops[next] = hops[vertex] + 1;
+          nPaths[next] = 0;
+          queue[nQueued++] = next;
         }
         if (hops[next] === hops[vertex] + 1) nPaths[next] += nPaths[vertex];
       }
     }
     if (nPaths[dst] > 1 || nVisits > MOST_VISITS) return true;
-    for (const vertex of queue) hops[vertex] = -1;
+    for (let i = 0; i < nQueued; i++) hops[queue[i]] = -1;
   }
   return false;
 }

@@ -76,7 +76,7 @@ function foldedHalvingDoubling(nRanks: number): Schedule {
   const folding = foldOnto(nRanks);
   const { nCore, nRounds, nFolded, rankOf } = folding;
   const folds = nFolded > 0 ? 1 : 0;
-  const halving = planHalving(nCore, (core, round) => core ^ (2 ** round));
+  const halving = planHalving(nCore, (core, round) => core ^ (1 << round));
   const stepsPerPhase = folds + nRounds;
   return {
     nRanks,

@@ -74,9 +74,7 @@ the same within 0.11 % (8 and 64 ranks, 1 MiB to 1 GiB). On k x k grids with eve
     const lone = ringOrder(network, order);
     const circles = Array.from({ length: channels }, (_, nth): Ring => {
       const findRank = ringOfChannel(network.shape, lone, nth, channels);
-      // Every step asks for every rank twice.
-      const known: number[] = [];
-      const rankAt = channels === 1 ? lone : (place: number) => (known[place] ??= findRank(place));
+      const rankAt = channels === 1 ? lone : tabulated(findRank, nRanks);
       return { length: nRanks, rankAt, firstChunk: nth * nRanks, chunksPerPiece: 1, firstPiece: 0 };
     });
     const nSteps = ringSteps(nRanks);
@@ -98,3 +96,13 @@ the same within 0.11 % (8 and 64 ranks, 1 MiB to 1 GiB). On k x k grids with eve
     };
   },
 });
+
+/** Every step needs every rank. The table is filled at first use, because size checks build huge schedules without reading them. */
+function tabulated(rankAt: Ring['rankAt'], nRanks: number): Ring['rankAt'] {
+  let ranks: Int32Array | undefined;
+  const fill = () => new Int32Array(nRanks).map((_, place) => rankAt(place));
+  return (place) => {
+    ranks ??= fill();
+    return ranks[place];
+  };
+}
