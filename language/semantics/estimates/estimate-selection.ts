@@ -28,5 +28,7 @@ export function selectionSeconds({ nRanks, nSwitches, grid }: NetworkShape): {
   // In a hypercube, more candidates come close to the bounds.
   const isTorus = grid?.wrap && grid.dims.some((side) => side > 2);
   const { built, run } = nSwitches > 1 ? PER_RANK.switched : isTorus ? PER_RANK.torus : PER_RANK.direct;
-  return { built: built * Math.min(nRanks, MOST_RANKS_BUILT), run: run * nRanks };
+  // Unless bounds exclude them, smaller networks try more candidates, so their time only falls with the square root of the ranks.
+  const effective = isTorus ? nRanks : Math.max(nRanks, Math.sqrt(nRanks * MOST_RANKS_BUILT));
+  return { built: built * Math.min(effective, MOST_RANKS_BUILT), run: run * effective };
 }

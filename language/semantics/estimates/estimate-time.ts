@@ -54,6 +54,10 @@ const MANY = 1_000_000;
 /** Estimated transfers up to which the schedule is not built to count them. */
 const FEW = 5_000;
 const PER_TRANSFER_BUILT = 1e-6;
+/** For schedules that are searched and proved for one rank, and translated to the others. */
+const PER_TRANSFER_TRANSLATED = 2e-8;
+/** With a `routes` line, every message is listed and simulated, also in symmetric schedules. */
+const PER_TRANSFER_ROUTED = 1.2e-6;
 const PER_RANK = 5e-5;
 const PER_MESSAGE_OF_PART = 2e-6;
 /** For the figures of the network of a training, and the times of its messages: measured 1 to 3 ms. */
@@ -73,7 +77,7 @@ type Sized = Pick<Experiment, 'axes' | 'columns' | 'run'> & Partial<Pick<Experim
 export type Estimated = Sized & Pick<Experiment, 'repeat' | 'search'>;
 type TrafficOf = typeof sampledTraffic;
 /** The network, algorithm and engine that simulate the messages of a run. */
-type Route = Pick<WorkloadStep, 'topology' | 'algorithm' | 'engine'>;
+type Route = Pick<WorkloadStep, 'topology' | 'algorithm' | 'engine' | 'routes'>;
 
 /** s on one core; `undefined` if unknown. `onFault` receives faults of plugins. */
 export function estimateSeconds(
@@ -228,7 +232,9 @@ function builtSchedule(route: Route, size: number, scope: Scope, catalog: Catalo
   const key = JSON.stringify([evaluate(route.topology, scope), evaluate(route.algorithm, scope)]);
   const algorithm = validKindAt('algorithm', route.algorithm, scope, catalog)?.descriptor;
   if (shape && triesAll(algorithm)) return { key, seconds: selectionSeconds(shape).built, isLong: true };
-  const seconds = (nTransfers > MANY ? PER_TRANSFER_OF_MANY : PER_TRANSFER_BUILT) * nTransfers;
+  const isSymmetric = assumedTraffic(route.topology, route.algorithm, scope, catalog)?.isSymmetric;
+  const ofAllRanks = nTransfers > MANY ? PER_TRANSFER_OF_MANY : PER_TRANSFER_BUILT;
+  const seconds = (isSymmetric ? PER_TRANSFER_TRANSLATED : ofAllRanks) * nTransfers;
   return { key, seconds, isLong: algorithm?.searches === true };
 }
 
@@ -295,7 +301,8 @@ function secondsToSend(
     const bytes = (2 * (nTogether - 1) * size) / nOfGroup;
     const events = eventsOf(route.engine, bytes, { nRanks, nTransfers, contention: sampled }, scope, catalog);
     const whole = tried * nTransfers;
-    return Math.max(ofSelection, (whole > MANY && events === 1 ? PER_TRANSFER_OF_MANY : PER_TRANSFER) * whole * events);
+    const seconds = (whole > MANY && events === 1 ? PER_TRANSFER_OF_MANY : PER_TRANSFER) * whole * events;
+    return Math.max(ofSelection, seconds, route.routes ? PER_TRANSFER_ROUTED * nTransfers : 0);
   };
 }
 

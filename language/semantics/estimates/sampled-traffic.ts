@@ -81,6 +81,12 @@ function assumedOrSampler(
   const { nRanks, nLinks } = shape;
   const hasBody = (evaluate(algorithm, scope) as KindValue).body !== undefined;
   const isLarge = nRanks > (hasBody ? MOST_RANKS_OF_BODY : MOST_RANKS) || nLinks > MOST_LINKS;
+  // A topology that wraps another one, for example to slow down a link, keeps its shape but not its symmetry.
+  const isWrapper = Object.values(on.values).some(
+    (value) => (value as Partial<BoundKind>)?.descriptor?.category === 'topology',
+  );
+  if (!isWrapper && used.descriptor.isSymmetricOn?.(shape))
+    return { ...withoutSchedule(used.descriptor, shape), isSymmetric: true };
   if (used.descriptor.searches || isLarge) return withoutSchedule(used.descriptor, shape);
   return () => {
     try {

@@ -201,7 +201,15 @@ experiment e {
   it('of `best`: by the ranks, and its candidates are built once for all sizes', async () => {
     const run = 'allreduce size on torus(8, 8, bandwidth: 1 GB/s) using best\nvary size = [1 KiB, 1 MiB, 1 GiB]';
     close(await secondsOf(run), 64 * 3e-3 + 3 * (3e-4 + 64 * 1.5e-3));
-    close(await secondsOf('allreduce 1 MiB on hypercube(5, bandwidth: 1 GB/s) using best'), 3e-4 + 32 * (6e-3 + 3e-3));
+    close(await secondsOf('allreduce 1 MiB on hypercube(5, bandwidth: 1 GB/s) using best'), 3e-4 + 64 * (6e-3 + 3e-3));
+  });
+
+  it('of a symmetric schedule: short, unless a slow link or a `routes` line breaks the symmetry', async () => {
+    const torus = 'torus(9, 9, bandwidth: 1 GB/s)';
+    const on = (topology: string, more = '') => secondsOf(`allreduce 1 MiB on ${topology} using multitree\n${more}`);
+    const [symmetric, slow] = [await on(torus), await on(`weakLink(${torus}, from: 0, to: 1, speed: 0.5)`)];
+    assert.ok(10 * symmetric! < slow!);
+    assert.ok(slow! < (await on(torus, 'routes ecmp'))!);
   });
 
   it('of a network: its weights count even for the smallest batch', async () => {
