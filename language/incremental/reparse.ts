@@ -5,9 +5,11 @@
  * The result equals that of a full parse, because no token crosses the border of a block and the parser starts each
  * declaration in the same state, unless an earlier one has an error. Therefore the parsed part starts after a block
  * without error and ends with a block without error; blocks with errors and their neighbours are always parsed again.
- * If this is most of the text, or a comment is not closed, the whole file is parsed.
+ * A valid edit between the braces of a declaration cannot affect its neighbours, so its block is parsed alone.
+ * If most of the text has changed, or a comment is not closed, the whole file is parsed.
  */
 import { type AstNode, type CompositeCstNode, type CstNode, type ParseResult, RootCstNodeImpl } from 'langium';
+import { leavesOf } from '../syntax/walk-tree.ts';
 import { type Block, blockAt, blocksOf, rememberBlocks } from './blocks.ts';
 import { type Shift, shiftErrors, shiftNodes } from './shift.ts';
 import { countLines, editBetween } from './text-edit.ts';
@@ -26,12 +28,23 @@ export function reparse(
 ): ParseResult | undefined {
   const root = before.value.$cstNode?.root;
   const blocks = blocksOf(before);
-  if (!root || blocks.length < 4 || text.length < SHORT || isOpen(before)) return undefined;
+  if (!root || blocks.length < 2 || text.length < SHORT || isOpen(before)) return undefined;
   const edit = editBetween(root.fullText, text);
   const delta = text.length - root.fullText.length;
+  if (edit.oldTo + delta - edit.from > text.length / 2) return undefined;
   const dirty = dirtyBlocks(before, blocks, root.fullText.length);
 
-  let first = Math.max(0, blockAt(blocks, edit.from) - 1);
+  const edited = blockAt(blocks, edit.from);
+  if (!dirty.has(edited) && isBetweenBraces(blocks[edited], edit.from, edit.oldTo)) {
+    const [start, oldEnd = root.fullText.length] = extent(blocks, edited);
+    const slice = text.slice(start, oldEnd + delta);
+    if (hasOpenComment(slice)) return undefined;
+    const part = parse(slice);
+    if (isClosedBlock(part))
+      return splice(before, text, { first: edited, last: edited, part, start, oldEnd, delta, dirty });
+  }
+
+  let first = Math.max(0, edited - 1);
   while (first > 0 && dirty.has(first)) first--;
   let last = blockAt(blocks, edit.oldTo);
   for (let more = 1; ; more *= 4) {
@@ -40,11 +53,25 @@ export function reparse(
     const start = blocks[first].start;
     const oldEnd = last === blocks.length - 1 ? root.fullText.length : blocks[last + 1].start;
     const slice = text.slice(start, oldEnd + delta);
-    if (slice.length > text.length / 2 || hasOpenComment(slice)) return undefined;
+    if (hasOpenComment(slice)) return undefined;
     const part = parse(slice);
     if (last < blocks.length - 1 && !endsWhole(part, slice, blocks[last].start + delta - start)) continue;
     return splice(before, text, { first, last, part, start, oldEnd, delta, dirty });
   }
+}
+
+function isBetweenBraces({ pieces }: Block, from: number, to: number): boolean {
+  const node = pieces[0]?.$cstNode;
+  if (pieces.length !== 1 || !node?.text.endsWith('}')) return false;
+  const opening = leavesOf(node).find(({ text }) => text === '{');
+  return opening !== undefined && opening.end <= from && to < node.end;
+}
+
+/** Whether the text is one block without errors that ends with a brace, so that no later text can continue it. */
+function isClosedBlock(part: ParseResult): boolean {
+  if (part.parserErrors.length + part.lexerErrors.length > 0) return false;
+  const blocks = blocksOf(part);
+  return blocks.length === 1 && blocks[0].pieces.at(-1)?.$cstNode?.text.endsWith('}') === true;
 }
 
 /** Texts with an unclosed comment; partial results never have one. */

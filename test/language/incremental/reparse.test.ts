@@ -3,6 +3,7 @@ import { EmptyFileSystem, type ParseResult } from 'langium';
 import { piecesOf } from '../../../language/incremental/blocks.ts';
 import { reparse } from '../../../language/incremental/reparse.ts';
 import { createSynclineServices } from '../../../language/module.ts';
+import { leavesOf } from '../../../language/syntax/walk-tree.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 
 const { LangiumParser } = createSynclineServices(EmptyFileSystem, builtinCatalog).syncline.parser;
@@ -38,6 +39,43 @@ describe('the part of a file that is parsed again', () => {
       now.flatMap((piece, i) => (piece === pieces[i] ? [] : [i])),
       [50],
     );
+  });
+
+  it('is one declaration after a valid edit between its braces, also if it is most of the file', () => {
+    const text = `let a = 1\noptimizer long {\n${TEXT}}\nlet b = 2\n`;
+    const before = LangiumParser.parse(text);
+    const pieces = piecesOf(before.value);
+    const { result, read } = change(before, text.replace('50 * 1', '500 * 1'));
+    assert.deepEqual(
+      read.map((slice) => /let [ab] /.test(slice)),
+      [false],
+    );
+    assert.deepEqual(result && piecesOf(result.value).map((piece, i) => piece === pieces[i]), [true, false, true]);
+  });
+
+  it('gives the tokens and errors of a full parse after any edit between braces', () => {
+    const text = `// ${'-'.repeat(2_000)}\nlet a = 1\noptimizer o {\n  x = 5 }\ncompressor c = topK(1%)\nlet b = 2 /* b */\n`;
+    const outline = (parsed: ParseResult) => [
+      namesOf(parsed),
+      leavesOf(parsed.value.$cstNode?.root).map(({ text, range }) => [text, range]),
+      parsed.parserErrors.map(({ token }) => token.startOffset),
+    ];
+    for (const typed of [
+      '6\n\n',
+      '',
+      '(',
+      '5 }',
+      '5 //',
+      '5 /*',
+      '"',
+      '5 } let d = //',
+      '5 } let d = 1 //',
+      '5 }\noptimizer p {',
+    ]) {
+      const edited = text.replace('5', typed);
+      const { result } = change(LangiumParser.parse(text), edited);
+      if (result) assert.deepEqual(outline(result), outline(LangiumParser.parse(edited)), typed);
+    }
   });
 
   it('includes a comment with the declaration below it', () => {
