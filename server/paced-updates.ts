@@ -95,7 +95,7 @@ export class PacedUpdateHandler extends DefaultDocumentUpdateHandler {
 
   /**
    * For a changed data file, rebuilds the documents that name it. Of several events of a file, only the last one counts: one that was changed and
-   * deleted would otherwise be built again.
+   * deleted would otherwise be built again. Listeners get the events of all files.
    */
   override didChangeWatchedFiles(params: DidChangeWatchedFilesParams): void {
     const events = [...new Map(params.changes.map((event) => [event.uri, event])).values()];
@@ -108,11 +108,11 @@ export class PacedUpdateHandler extends DefaultDocumentUpdateHandler {
     const appeared = events.filter((event) => !isOurs(event) && event.type === FileChangeType.Created);
     const affected = [...naming, ...this.awaiting(appeared.map(({ uri }) => `${URI.parse(uri)}/`))];
     if (affected.length > 0) this.fireDocumentUpdate(affected, []);
-    // No document names the modules that a PyTorch model imports, so its listener gets all Python files.
-    const ofPython = events.filter(({ uri }) => uri.endsWith('.py'));
-    if (ofPython.length > 0) this.onWatchedFilesChangeEmitter.fire({ changes: ofPython });
-    const changes = events.filter(isOurs);
-    if (changes.length > 0) super.didChangeWatchedFiles({ changes });
+    this.onWatchedFilesChangeEmitter.fire({ changes: events });
+    const ours = events.filter(isOurs);
+    const urisOf = (areDeleted: boolean): URI[] =>
+      ours.filter(({ type }) => (type === FileChangeType.Deleted) === areDeleted).map(({ uri }) => URI.parse(uri));
+    if (ours.length > 0) this.fireDocumentUpdate(urisOf(false), urisOf(true));
   }
 
   /** Documents with a missing import in one of these folders. A folder that is moved into the workspace has no events for its files. */
