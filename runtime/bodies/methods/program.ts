@@ -84,8 +84,15 @@ export function blocksOf(instruction: Instruction): readonly Block[] {
 }
 
 /** In the order of the text, with those inside of others. */
-export const allIn = (block: Block): Block =>
-  block.flatMap((instruction) => [instruction, ...blocksOf(instruction).flatMap(allIn)]);
+export function allIn(block: Block): Block {
+  const all: Instruction[] = [];
+  const add = (instruction: Instruction): void => {
+    all.push(instruction);
+    for (const inner of blocksOf(instruction)) inner.forEach(add);
+  };
+  block.forEach(add);
+  return all;
+}
 
 export const callsIn = (block: Block): readonly InstructionOf<'call'>[] =>
   allIn(block).filter((instruction) => instruction.do === 'call');

@@ -5,8 +5,16 @@ import type { Instruction, Program, Variable } from './program.ts';
 
 type Variables = Program['variables'];
 
-export const variablesIn = (expr: Expr, variables: Variables): readonly Variable[] =>
-  [...namesIn(expr)].flatMap((name) => variables.get(name) ?? []);
+const known = new WeakMap<Variables, Map<Expr, readonly Variable[]>>();
+
+/** Cached, because every analysis of a program needs them, some in each of many passes. */
+export function variablesIn(expr: Expr, variables: Variables): readonly Variable[] {
+  const cached = known.get(variables)?.get(expr);
+  if (cached) return cached;
+  const found = [...namesIn(expr)].flatMap((name) => variables.get(name) ?? []);
+  known.set(variables, (known.get(variables) ?? new Map()).set(expr, found));
+  return found;
+}
 
 export function readBy(instruction: Instruction, variables: Variables): readonly Variable[] {
   const inside = (expr: Expr): readonly Variable[] => variablesIn(expr, variables);

@@ -19,7 +19,11 @@ export function bodiesIn(part: object): ReadonlyMap<Body, string> {
     seen.add(value);
     const { kind, body } = value as Partial<KindExpr>;
     if (typeof kind === 'string' && body) bodies.set(body, kind);
-    for (const inner of Object.values(value)) visit(inner);
+    for (const inner of Object.values(value)) {
+      if (typeof kind !== 'string' || !body || inner !== body) visit(inner);
+      // A body outlives the plans that use it, so its result is usually cached.
+      else for (const [used, name] of bodiesIn(body)) bodies.set(used, name);
+    }
   };
   visit(part);
   found.set(part, bodies);

@@ -49,7 +49,7 @@ export function costsOfCalls(
   const model = { dimension: usage.problem?.dimension ?? 2, layers: layersOf(usage.problem ?? { dimension: 2 }) };
   let step = 0;
   const onCall = (call: Call, args: readonly unknown[], isCertain: boolean): void => {
-    if (!calls.includes(call)) return;
+    if (!call.word.sends && !call.word.computes) return;
     const one = seen.get(call) ?? { steps: [], count: 0, bytes: 0, isGathered: false, isCertain, args };
     seen.set(call, one);
     if (one.steps.at(-1) !== step) one.steps.push(step);

@@ -9,7 +9,7 @@ import type { Layer } from '../../../api/problem.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { type Compiled, compile, createSlots, slotOf } from '../../compile-expr.ts';
 import { BodyError, createInterpreter, type Frame, spend } from '../../interpreter.ts';
-import type { Block, Instruction, InstructionOf, Program, Variable } from '../program.ts';
+import { allIn, type Block, type Instruction, type InstructionOf, type Program, type Variable } from '../program.ts';
 import { variablesIn } from '../reads.ts';
 import { shapeOfLayer } from '../run/compile-each.ts';
 import { isMultiple } from '../run/compile-set.ts';
@@ -45,7 +45,7 @@ export function createDryRun(setting: DrySetting, most = 200_000): DryRun {
   const slots = createSlots();
   const interpreter = createInterpreter(most);
   const slot = ({ name }: Variable): number => slotOf(slots, name);
-  let frame: Frame = [];
+  const frame: Frame = [];
   let part: Part = { index: 0, rows: dimension, columns: 1 };
   const compiled = new Map<Expr, { readonly reads: readonly Variable[]; compute?: Compiled }>();
   /** The states of each layer. */
@@ -88,14 +88,15 @@ export function createDryRun(setting: DrySetting, most = 200_000): DryRun {
     };
   }
 
-  /** Runs both ways, and keeps what they agree on. */
-  function either(first: () => void, second: () => void): void {
-    const before = [...frame];
+  /** Runs both ways of a condition or loop, and keeps what they agree on. */
+  function either(branch: Instruction, first: () => void, second: () => void): void {
+    const written = [...new Set(allIn([branch]).flatMap(variablesSetBy).map(slot))];
+    const before = written.map((i) => frame[i]);
     first();
-    const other = frame;
-    frame = before;
+    const other = written.map((i) => frame[i]);
+    for (const [k, i] of written.entries()) frame[i] = before[k];
     second();
-    for (let i = 0; i < Math.max(frame.length, other.length); i++) frame[i] = agreed(frame[i], other[i]);
+    for (const [k, i] of written.entries()) frame[i] = agreed(frame[i], other[k]);
   }
 
   function runEach(each: InstructionOf<'each'>, isCertain: boolean): void {
@@ -127,6 +128,7 @@ export function createDryRun(setting: DrySetting, most = 200_000): DryRun {
       if (holds !== undefined) run(holds ? one.whenTrue : one.whenFalse, isCertain);
       else {
         either(
+          one,
           () => run(one.whenTrue, false),
           () => run(one.whenFalse, false),
         );
@@ -140,6 +142,7 @@ export function createDryRun(setting: DrySetting, most = 200_000): DryRun {
       if (list) for (const item of list) pass(item);
       else {
         either(
+          one,
           () => pass(undefined),
           () => {},
         );
@@ -182,6 +185,9 @@ export function createDryRun(setting: DrySetting, most = 200_000): DryRun {
     input: (name) => frame[slot(inputs.get(name) as Variable)],
   };
 }
+
+const variablesSetBy = (one: Instruction): readonly Variable[] =>
+  one.do === 'once' ? [one.target, one.begun] : 'target' in one ? [one.target] : [];
 
 /** Under an unknown condition, the other branch still needs the old list. */
 function withItem(list: unknown[], item: unknown, isCertain: boolean): unknown[] {

@@ -6,6 +6,7 @@
 import type { Expr } from '../../../api/expr.ts';
 import type { Layer } from '../../../api/problem.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
+import { groupBy } from '../../../base/group-by.ts';
 import { type Compiled, compile, compileBounds, createSlots, slotOf } from '../../compile-expr.ts';
 import { BodyError, createInterpreter, type Frame } from '../../interpreter.ts';
 import {
@@ -92,6 +93,8 @@ export function walkAverageStep(walk: Walk): void {
     constantOf: (expr) => (isSampled(expr) ? undefined : constantOf(expr)),
     spreadOfName: (name) => spreads.get(name),
   };
+  const changesOf = groupBy(allIn(program.instructions).filter(isChange), ({ target }) => target);
+  const topLevel = new Set(program.instructions);
   let exactPasses = 1;
 
   function entryOf(expr: Expr) {
@@ -259,16 +262,10 @@ export function walkAverageStep(walk: Walk): void {
 
   function walkOnce({ target, body }: InstructionOf<'once'>, where: Visit): void {
     run(body, { ...where, times: where.times / nSteps });
-    const [first, changes] = [get(target), allIn(program.instructions).filter((one) => isChangeOf(target, one))];
+    const [first, changes] = [get(target), changesOf.get(target) ?? []];
     forget(changes);
     const [change] = changes;
-    if (
-      typeof first !== 'number' ||
-      changes.length > 1 ||
-      change?.do !== 'set' ||
-      !program.instructions.includes(change)
-    )
-      return;
+    if (typeof first !== 'number' || changes.length > 1 || change?.do !== 'set' || !topLevel.has(change)) return;
     const next = (value: number): number => {
       write(target, value);
       return Number(constantOf(change.value));
@@ -337,8 +334,8 @@ function partsOf({ part: kind, body }: InstructionOf<'each'>, layers: readonly L
   return [...groups.values()];
 }
 
-const isChangeOf = (state: Variable, one: Instruction): boolean =>
-  (one.do === 'setItem' || (one.do === 'set' && !one.declares)) && one.target === state;
+const isChange = (one: Instruction): one is InstructionOf<'set' | 'setItem'> =>
+  one.do === 'setItem' || (one.do === 'set' && !one.declares);
 
 const isListExtent = (value: unknown): value is Extent & { readonly length: number } =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && 'length' in value;

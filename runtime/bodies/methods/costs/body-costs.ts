@@ -1,6 +1,7 @@
 /** The work and the memory of a body, counted from an average step, and the limits that it exceeds. */
 import type { Finding } from '../../../api/issue.ts';
 import type { Layer, ProblemFacts } from '../../../api/problem.ts';
+import { groupBy } from '../../../base/group-by.ts';
 import { layersOf } from '../../../training/methods/gradient-method.ts';
 import type { CheckedBody } from '../checks/check-body.ts';
 import { isOfMeetings } from '../lower-body.ts';
@@ -61,6 +62,7 @@ export function costsOfBody({ body, program, own }: CheckedBody, setting: CostSe
   const isProblem = body.category === 'problem';
   const nAtOnce = isOfMeetings(program.instructions) ? 2 : nRunning;
   const pairs = own && findPairValues(program);
+  const pairUses = groupBy([...(pairs?.needed.values() ?? [])].flat(), (one): Instruction => one);
   const limits = createLimits(body);
   let [time, nGradients, memory] = [0, 0, 0];
   /** For each variable or call, its vectors and bytes. It has separate ones for each length, or for each layer. */
@@ -78,8 +80,7 @@ export function costsOfBody({ body, program, own }: CheckedBody, setting: CostSe
   }
 
   /** How often a pair value is computed: once for each instruction that needs it. */
-  const usesOf = (one: Writing): number =>
-    pairs?.deferred.has(one) ? [...pairs.needed.values()].filter((all) => all.some((it) => it === one)).length : 1;
+  const usesOf = (one: Writing): number => pairUses.get(one)?.length ?? 1;
 
   function storeResult(one: Writing, result: unknown, where: Visit): void {
     const { target, at } = one;
