@@ -112,14 +112,13 @@ export function portable<Input, T>({
   readonly catalog: Catalog;
   issuesOf(found: T): readonly BackgroundIssue[];
 }): BackgroundTask {
-  // Only this thread has the contents of large files.
-  const order = referencesIn(input).length === 0 ? { name, input } : undefined;
-  return task({ ...rest, order, work: () => run(input, catalog) });
+  return task({ ...rest, order: { name, input }, work: () => run(input, catalog) });
 }
 
 /** Lets another thread do the work, if it can. */
 function* delegated({ order, work }: BackgroundTask, catalog: Catalog, delegate: Delegate | undefined): Steps<unknown> {
-  const ordered = order && delegate?.(order, catalog);
+  // Only this thread has the contents of large files.
+  const ordered = order && delegate && referencesIn(order.input).length === 0 && delegate(order, catalog);
   if (!ordered) return yield* work();
   let answer: { readonly found: unknown } | undefined;
   let failure: Failure | undefined;

@@ -12,7 +12,7 @@ import { fitFindings, ONE_WAY_CODE, type TrainedParts } from '../../runtime/trai
 import { graphOf } from '../../runtime/training/methods/gossip/graph-of.ts';
 import * as ast from '../generated/ast.ts';
 import { simpleError, warning } from '../semantics/issues.ts';
-import { keyOf } from '../semantics/values/key-of.ts';
+import { contentOf } from '../semantics/values/content-cache.ts';
 import { validKind } from '../semantics/values/valid-kind.ts';
 import { atPoints, type Listing, oncePerExperiment } from './at-points.ts';
 import { type BackgroundCheck, portable } from './background-checks.ts';
@@ -82,10 +82,17 @@ const togetherIn = oncePerExperiment(function* (experiment): Listing<Together & 
   for (const parts of all) {
     yield;
     // With an all-reduce, only a body can also use the edges of the network.
-    if (!parts.reduces || parts.optimizer.body) found.set(`fit ${keyOf(parts)}`, parts);
+    if (!parts.reduces || parts.optimizer.body)
+      found.set(`fit ${Object.values(parts).map(keyOfPart).join('\n')}`, parts);
   }
   return [...found].map(([key, parts]) => ({ ...parts, key }));
 });
+
+/** Uses the content of a body instead of its identity, so that the result survives an edit of a comment. */
+const keyOfPart = (part: Together[keyof Together]): string =>
+  typeof part === 'object' && part?.body
+    ? `${part.label} ${contentOf(part.args)} ${contentOf(part.body)}`
+    : contentOf(part);
 
 /** Errors of the values of a kind or of a network are reported by other checks. */
 function faultOf({ workers, reduces, ...together }: Together, catalog: Catalog): Finding | undefined {

@@ -10,6 +10,7 @@ import { LINK_KIND, MEASURE_KINDS, type StatementKind } from '../../runtime/api/
 import { FOLDS } from '../../runtime/base/expr/folds.ts';
 import { parseQuantity } from '../../runtime/base/units/quantity.ts';
 import * as ast from '../generated/ast.ts';
+import { nodesIn } from '../syntax/walk-tree.ts';
 import { kindNamed } from './bodies/declared-kinds.ts';
 import { expectedInBody, expectedOfParameter } from './bodies/expected-in-body.ts';
 import { givenFunctionAt } from './bodies/given-names.ts';
@@ -92,25 +93,35 @@ interface Asked {
 }
 
 /** Cache of expectations, since linking, checks and the editor need each several times. */
-const asked = new WeakMap<ast.Expression, Asked>();
+const asked = new WeakMap<AstNode, Asked>();
 
-export function expectationAt(node: ast.Expression, catalog: Catalog): Expectation | undefined {
-  const known = asked.get(node);
-  if (known && known.catalog === catalog) return known.answer;
-  const answer = expectedIn(node, catalog, new Set());
+/** The axes whose type is being derived, which stops cycles. */
+type Seen = ReadonlySet<ast.Axis>;
+
+const NO_AXES: Seen = new Set();
+
+export const expectationAt = (node: ast.Expression, catalog: Catalog): Expectation | undefined =>
+  expectedIn(node, catalog, NO_AXES);
+
+function expectedIn(node: ast.Expression | ast.Axis, catalog: Catalog, seen: Seen): Expectation | undefined {
+  const known = seen.size === 0 ? asked.get(node) : undefined;
+  if (known?.catalog === catalog) return known.answer;
+  const answer = ast.isAxis(node) ? expectedByUses(node, catalog, seen) : expectedByParent(node, catalog, seen);
+  const root = AstUtils.findRootNode(node);
   // Not cached in files with imports: imported declarations can change while this tree stays.
-  if (AstUtils.getContainerOfType(node, ast.isModel)?.imports.length === 0) asked.set(node, { catalog, answer });
+  if (seen.size === 0 && ast.isModel(root) && root.imports.length === 0) asked.set(node, { catalog, answer });
   return answer;
 }
 
 /** Drops the cached expectation of a node whose surroundings have changed. */
 export function forgetExpectation(node: AstNode): void {
-  asked.delete(node as ast.Expression);
+  asked.delete(node);
 }
 
-function expectedIn(node: ast.Expression, catalog: Catalog, seen: Set<ast.Axis>): Expectation | undefined {
+function expectedByParent(node: ast.Expression, catalog: Catalog, seen: Seen): Expectation | undefined {
   const parent = node.$container as AstNode | undefined;
-  if (!parent) return undefined;
+  if (!parent || ast.isArithmetic(parent)) return undefined;
+  if (ast.isArgument(parent)) return expectedInArgument(parent, catalog, seen);
   if (ast.isKindDeclaration(parent)) {
     return { type: kindType(parent.category), what: `\`${parent.category} ${parent.name}\`` };
   }
@@ -132,7 +143,6 @@ function expectedIn(node: ast.Expression, catalog: Catalog, seen: Set<ast.Axis>)
     return parent.operator === 'not' ? { type: BOOLEAN, what: '`not`' } : expectedIn(parent, catalog, seen);
   if (ast.isLogical(parent)) return { type: BOOLEAN, what: `\`${parent.operator}\`` };
   if (ast.isComparison(parent)) return expectedInComparison(node, parent, catalog, seen);
-  if (ast.isArgument(parent)) return expectedInArgument(parent, catalog, seen);
   if (ast.isAxisArgument(parent)) {
     const axis = findAxis(parent, referredName(parent));
     return axis && expectedOfAxis(axis, catalog, seen);
@@ -190,7 +200,7 @@ function expectedInComparison(
   node: ast.Expression,
   comparison: ast.Comparison,
   catalog: Catalog,
-  seen: Set<ast.Axis>,
+  seen: Seen,
 ): Expectation | undefined {
   const other = (node === comparison.left ? comparison.right : comparison.left) as ast.Expression | undefined;
   const target = other && ast.isIndex(other) ? other.target : other;
@@ -210,7 +220,7 @@ function metricType(node: AstNode, name: string, catalog: Catalog): Type | undef
   return metric && numberOf(dimensionOfUnit(metric.unit));
 }
 
-function expectedInArgument(argument: ast.Argument, catalog: Catalog, seen: Set<ast.Axis>): Expectation | undefined {
+function expectedInArgument(argument: ast.Argument, catalog: Catalog, seen: Seen): Expectation | undefined {
   const owner = argument.$container;
   if (!ast.isCall(owner)) {
     const match = paramAt(argument, catalog);
@@ -243,7 +253,7 @@ function expectedInRange(
   node: ast.Expression,
   range: ast.Range,
   catalog: Catalog,
-  seen: Set<ast.Axis>,
+  seen: Seen,
 ): Expectation | undefined {
   if (node === range.count) return { type: PURE_NUMBER, what: 'the number of values' };
   if (node === range.by && range.factor) return { type: PURE_NUMBER, what: 'the factor' };
@@ -265,7 +275,7 @@ function expectedInItems(
   node: ast.Expression,
   parent: ast.List | ast.Group,
   catalog: Catalog,
-  seen: Set<ast.Axis>,
+  seen: Seen,
 ): Expectation | undefined {
   const holder = parent.$container;
   if (ast.isGroup(parent) && parent.items.length === 1) return expectedIn(parent, catalog, seen);
@@ -286,16 +296,15 @@ function expectedInItems(
 }
 
 /** The type of an axis, from the places where the lines that define the run use its name. */
-export function expectedOfAxis(
-  axis: ast.Axis,
-  catalog: Catalog,
-  seen: Set<ast.Axis> = new Set(),
-): Expectation | undefined {
-  if (seen.has(axis)) return undefined;
+export function expectedOfAxis(axis: ast.Axis, catalog: Catalog, seen: Seen = NO_AXES): Expectation | undefined {
+  return seen.has(axis) ? undefined : expectedIn(axis, catalog, seen);
+}
+
+function expectedByUses(axis: ast.Axis, catalog: Catalog, seen: Seen): Expectation | undefined {
   const within = new Set(seen).add(axis);
   const experiment = AstUtils.getContainerOfType(axis, ast.isExperiment);
   for (const line of experiment?.statements.filter(isPartOfRun) ?? []) {
-    for (const node of AstUtils.streamAst(line)) {
+    for (const node of nodesIn(line)) {
       if (!ast.isNameReference(node) || referredName(node) !== axis.name) continue;
       const expected = expectedIn(node, catalog, within);
       if (expected) return expected;
@@ -340,11 +349,7 @@ function isFirstStep(call: ast.Call): boolean {
 }
 
 /** The kind that a call creates: of the category that its place expects, otherwise the first with that name. */
-export function descriptorOfCall(
-  call: ast.Call,
-  catalog: Catalog,
-  seen: Set<ast.Axis> = new Set(),
-): AnyDescriptor | undefined {
+export function descriptorOfCall(call: ast.Call, catalog: Catalog, seen: Seen = NO_AXES): AnyDescriptor | undefined {
   const name = calleeName(call);
   if (!name || calledValue(call)) return undefined;
   const expected = expectedIn(call, catalog, seen);

@@ -16,6 +16,17 @@ export function childrenOf(node: AstNode): AstNode[] {
   return children;
 }
 
+/** A node and all nodes inside of it, each before its children. */
+export function nodesIn(root: AstNode): AstNode[] {
+  const nodes: AstNode[] = [];
+  const pending = [root];
+  for (let node = pending.pop(); node; node = pending.pop()) {
+    nodes.push(node);
+    for (const child of childrenOf(node).reverse()) pending.push(child);
+  }
+  return nodes;
+}
+
 /** Tokens and comments in the order of the text, without tokens that the parser has inserted. */
 export function leavesOf(tree: CstNode | undefined): LeafCstNode[] {
   const leaves: LeafCstNode[] = [];

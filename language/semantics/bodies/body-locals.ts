@@ -4,18 +4,19 @@
  */
 
 import type { AstNode } from 'langium';
+import { groupBy } from '../../../runtime/base/group-by.ts';
 import * as ast from '../../generated/ast.ts';
 import { declarationsNamed } from '../names/declaration-index.ts';
 
 /** A declaration inside a body, a function or a list. */
 export type Local = ast.Parameter | ast.Binding | ast.LetDeclaration | ast.NodeDeclaration | ast.Use | ast.State;
 
-/** Nearest first; empty outside of bodies, functions and comprehensions. */
-export function localsAround(node: AstNode): Local[] {
+/** Nearest first; empty outside of bodies, functions and comprehensions. With `name`, only those of this name. */
+export function localsAround(node: AstNode, name?: string): Local[] {
   const found: Local[] = [];
   let inner: AstNode = node;
   for (let at: AstNode | undefined = node.$container; at; inner = at, at = at.$container) {
-    if (ast.isBlock(at)) found.push(...declaredBefore(at.statements, inner));
+    if (ast.isBlock(at)) found.push(...declaredBefore(at, inner, name));
     else if (ast.isIteration(at) && ast.isBinding(inner)) found.push(...before(at.names, inner));
     else if (ast.isFor(at) || ast.isList(at)) {
       const seen = ast.isIteration(inner) ? before(at.iterations, inner) : at.iterations;
@@ -24,11 +25,11 @@ export function localsAround(node: AstNode): Local[] {
     else if (ast.isKindDeclaration(at) && inner === at.body) found.push(...at.parameters);
     else if (ast.isKindDeclaration(at) && ast.isParameter(inner) && inner !== node) {
       // A default reads earlier parameters, unless the file declares the same name.
-      found.push(...before(at.parameters, inner).filter(({ name }) => declarationsNamed(node, name).length === 0));
+      found.push(...before(at.parameters, inner).filter((one) => declarationsNamed(node, one.name).length === 0));
     }
   }
   // An unfinished line has no name.
-  return found.filter(({ name }) => name !== undefined);
+  return found.filter((one) => one.name !== undefined && (name === undefined || one.name === name));
 }
 
 /** The declaration whose body contains the node. */
@@ -47,18 +48,38 @@ export const isLocal = (node: AstNode | undefined): node is Local =>
   ast.isState(node) ||
   (ast.isLetDeclaration(node) && ast.isBlock(node.$container));
 
-function declaredBefore(statements: readonly ast.BodyStatement[], inner: AstNode): Local[] {
-  const found: Local[] = [];
-  for (const statement of statements) {
-    if (statement === inner) break;
-    if (isLocal(statement)) found.unshift(statement);
-  }
+/** A local with the index of the statement that declares or contains it. */
+interface Declared {
+  readonly local: Local;
+  readonly index: number;
+}
+
+/** The locals of a block, nearest first. */
+interface SymbolTable {
+  readonly all: readonly Declared[];
+  readonly byName: ReadonlyMap<string, readonly Declared[]>;
+}
+
+const tables = new WeakMap<ast.Block, SymbolTable>();
+
+function symbolTableOf(block: ast.Block): SymbolTable {
+  const known = tables.get(block);
+  if (known) return known;
+  const own = block.statements.flatMap((local, index) => (isLocal(local) ? [{ local, index }] : []));
   // Nodes and parts declared in a loop or condition stay visible after it; names of the block itself come first.
-  for (const statement of statements) {
-    if (statement === inner) break;
-    found.push(...partsWithin(statement));
-  }
-  return found;
+  const nested = block.statements.flatMap((one, index) => partsWithin(one).map((local) => ({ local, index })));
+  const all = [...own.reverse(), ...nested];
+  const table = { all, byName: groupBy(all, ({ local }) => local.name) };
+  tables.set(block, table);
+  return table;
+}
+
+function declaredBefore(block: ast.Block, inner: AstNode, name: string | undefined): Local[] {
+  const { all, byName } = symbolTableOf(block);
+  const candidates = name === undefined ? all : (byName.get(name) ?? []);
+  // An expression of the debugger is not among the statements, and sees all of them.
+  const end = inner.$containerIndex ?? block.statements.length;
+  return candidates.filter(({ index }) => index < end).map(({ local }) => local);
 }
 
 /** Nodes and parts that are declared in the blocks of a statement, at any depth. */

@@ -12,9 +12,7 @@ export function declareLocal(node: Local, type: Type, context: Context): void {
   const { name } = node;
   if (name === undefined) return;
   const spot = { node: node as AstNode, property: 'name' };
-  const before = localsAround(node).find(
-    (local) => local !== node && local.name === name && isDeclaredAround(local, node),
-  );
+  const before = localsAround(node, name).find((local) => local !== node && isDeclaredAround(local, node));
   if (before) {
     const message = `\`${name}\` is already declared on line ${lineOf(before)}`;
     const hint = 'to change a variable, omit `let`; otherwise rename one of them';

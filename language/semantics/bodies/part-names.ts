@@ -33,7 +33,7 @@ function holderOf(target: ast.Expression | undefined): Local | undefined {
   if (ast.isIndex(target)) return holderOf(target.target);
   if (ast.isMember(target)) return partAt(target);
   if (!ast.isNameReference(target)) return undefined;
-  return localsAround(target).find((one) => one.name === referredName(target));
+  return localsAround(target, referredName(target)).at(0);
 }
 
 function namesOfBlock({ statements }: ast.Block): PartNames {

@@ -1,10 +1,11 @@
 /** Finds the unit in which a `vary` or `search` line writes the values of an axis, so that results show them in it. */
-import { type AstNode, AstUtils } from 'langium';
+import type { AstNode } from 'langium';
 import type { ShownUnit } from '../../../runtime/api/report.ts';
 import { baseUnitOf } from '../../../runtime/base/units/dimension.ts';
 import { shownLike } from '../../../runtime/base/units/format.ts';
 import { parseQuantity } from '../../../runtime/base/units/quantity.ts';
 import * as ast from '../../generated/ast.ts';
+import { nodesIn } from '../../syntax/walk-tree.ts';
 
 /** `unit` is the base unit of the axis. `undefined` if the line mixes units, or uses those that results have anyway. */
 export function writtenUnit({ values, axes }: ast.Vary, index: number, unit: string): ShownUnit | undefined {
@@ -28,11 +29,9 @@ const cellAt =
 function quantitiesIn(node: AstNode, seen: Set<AstNode>): readonly ast.Quantity[] {
   if (seen.has(node)) return [];
   seen.add(node);
-  return AstUtils.streamAst(node)
-    .toArray()
-    .flatMap((inner) => {
-      if (ast.isQuantity(inner)) return [inner];
-      const named = ast.isNameReference(inner) ? inner.target?.ref : undefined;
-      return ast.isLetDeclaration(named) ? quantitiesIn(named, seen) : [];
-    });
+  return nodesIn(node).flatMap((inner) => {
+    if (ast.isQuantity(inner)) return [inner];
+    const named = ast.isNameReference(inner) ? inner.target?.ref : undefined;
+    return ast.isLetDeclaration(named) ? quantitiesIn(named, seen) : [];
+  });
 }

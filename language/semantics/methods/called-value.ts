@@ -15,7 +15,7 @@ export const isCallable = (category: string | undefined): boolean => wordNamed(c
 export function calledValue({ callee }: ast.Call): Local | ast.KindDeclaration | undefined {
   if (!ast.isNameReference(callee) || !methodAround(callee)) return undefined;
   const name = referredName(callee);
-  const local = localsAround(callee).find((one) => one.name === name);
+  const local = localsAround(callee, name).at(0);
   if (ast.isParameter(local)) return isCallable(local.type?.name) ? local : undefined;
   if (isOlderFunction(name)) return undefined;
   const declared = declarationsNamed(callee, name);

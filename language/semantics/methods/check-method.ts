@@ -5,6 +5,7 @@ import { checkedBody } from '../../../runtime/bodies/methods/checks/check-body.t
 import { GIVEN_NAMES } from '../../../runtime/bodies/methods/given-names.ts';
 import { measureFindings } from '../../../runtime/bodies/watch/measure-findings.ts';
 import * as ast from '../../generated/ast.ts';
+import { nodesIn } from '../../syntax/walk-tree.ts';
 import type { BodySource } from '../bodies/elaborate-body.ts';
 import type { Context, Spot } from '../context.ts';
 import { simpleError, warning } from '../issues.ts';
@@ -12,7 +13,7 @@ import { referredName } from '../names/referred-name.ts';
 import { nodeOfCall } from './elaborate-word.ts';
 
 export function checkEffect(declaration: ast.KindDeclaration, category: Body['category'], context: Context): void {
-  const nodes = AstUtils.streamAllContents(declaration).toArray();
+  const nodes = nodesIn(declaration);
   const targets = nodes.filter(ast.isAssignment).map(({ target }) => target);
   const set = new Set(targets.filter(ast.isNameReference).map(referredName));
   const spot = { node: declaration, property: 'name' };

@@ -1,12 +1,14 @@
 /** Warns of values in a method that have no effect, and of a `let` that is written like a `state`. */
 import { type AstNode, AstUtils } from 'langium';
-import { type Body, statementsIn } from '../../../runtime/api/body.ts';
+import { type Body, type BodyStatement, statementsIn } from '../../../runtime/api/body.ts';
+import { groupBy } from '../../../runtime/base/group-by.ts';
 import { checkedBody } from '../../../runtime/bodies/methods/checks/check-body.ts';
 import { unusedStatements } from '../../../runtime/bodies/methods/checks/unused-values.ts';
 import { GIVEN_NAMES } from '../../../runtime/bodies/methods/given-names.ts';
 import { callsIn } from '../../../runtime/bodies/methods/program.ts';
 import { writtenBy } from '../../../runtime/bodies/watch/monitor.ts';
 import * as ast from '../../generated/ast.ts';
+import { nodesIn } from '../../syntax/walk-tree.ts';
 import { bodyAround } from '../bodies/body-locals.ts';
 import type { BodySource } from '../bodies/elaborate-body.ts';
 import { type Context, sourceText } from '../context.ts';
@@ -37,14 +39,20 @@ function couldBeState(local: AstNode | undefined, mayBeIterate: boolean): local 
   return ast.isNumberLiteral(value) || (ast.isCall(value) && calleeName(value) === 'zeros');
 }
 
+const assignments = new WeakMap<AstNode, ReadonlyMap<AstNode | undefined, readonly ast.Assignment[]>>();
+
+/** By the local that they set, which no edit outside of the body can change. */
+function assignmentsIn(block: AstNode) {
+  const found = assignments.get(block) ?? groupBy(nodesIn(block).filter(ast.isAssignment), declarationOf);
+  assignments.set(block, found);
+  return found;
+}
+
 /** Whether the assignment is the only one of its `let` and reads it, as in `m = 0.9 * m + g`. */
 export function updatesLet(node: ast.Assignment): boolean {
   const local = declarationOf(node);
   if (!couldBeState(local, false)) return false;
   const [reads, block] = [readsOf(node.value, local), local.$container];
-  const others = AstUtils.streamAllContents(block).filter(
-    (one) => one !== node && ast.isAssignment(one) && declarationOf(one) === local,
-  );
   // A sum in a loop, or a term that is added under a condition, is meant.
   const isScaled = reads.some(({ $container: parent }) => ast.isArithmetic(parent) && parent.operator === '*');
   const loop = AstUtils.getContainerOfType(
@@ -52,7 +60,12 @@ export function updatesLet(node: ast.Assignment): boolean {
     (one): one is ast.For | ast.ForEach => ast.isFor(one) || ast.isForEach(one),
   );
   const isRepeated = loop !== undefined && loop !== block.$container && !(ast.isForEach(loop) && isScaled);
-  return reads.length > 0 && others.isEmpty() && !isRepeated && (node.$container === block || isScaled);
+  return (
+    reads.length > 0 &&
+    assignmentsIn(block).get(local)?.length === 1 &&
+    !isRepeated &&
+    (node.$container === block || isScaled)
+  );
 }
 
 function reportLet(local: ast.LetDeclaration, isNumber: boolean, context: Context): void {
@@ -76,17 +89,16 @@ export function checkUnused(body: Body, { nodes }: BodySource, context: Context)
   const setting = statementsIn(body.statements).filter((one) => writtenBy(one) !== undefined);
   // Otherwise all of it is unused, which has its own warning.
   if (!setting.some((one) => results.includes(writtenBy(one) as string))) return;
-  const unused = unusedStatements(body);
-  const calls = callsIn(checkedBody(body).program.instructions);
+  const unused = new Set(unusedStatements(body));
+  const byName = groupBy(setting, writtenBy);
+  const calls = groupBy(callsIn(checkedBody(body).program.instructions), ({ at }) => at);
   const affects = `never affects \`${results[0]}\` or a \`measure\``;
   for (const statement of unused) {
     const [node, name] = [nodes[statement.at], writtenBy(statement)];
     const local = declarationOf(node);
-    const ofVariable = setting.filter(
-      (one) => writtenBy(one) === name && (!local || (declarationOf(nodes[one.at]) ?? local) === local),
-    );
-    const isUnused = local !== undefined && ofVariable.every((one) => unused.includes(one));
-    const words = calls.filter(({ at }) => at === statement.at).map(({ word }) => word);
+    const setsOther = ({ at }: BodyStatement): boolean => (declarationOf(nodes[at]) ?? local) !== local;
+    const isUnused = local !== undefined && byName.get(name)?.every((one) => unused.has(one) || setsOther(one));
+    const words = calls.get(statement.at)?.map(({ word }) => word) ?? [];
     const sends = words.find((word) => word.sends);
     // A variable is reported once, and a first value that is replaced is harmless.
     if (!sends && (isUnused ? node !== local : node === local && !words.some(({ computes }) => computes))) continue;

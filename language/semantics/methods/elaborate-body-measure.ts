@@ -4,6 +4,7 @@ import { isMethodCategory, type OptimizerStatement } from '../../../runtime/api/
 import type { MetricInfo } from '../../../runtime/api/run.ts';
 import { CLOCKS } from '../../../runtime/api/training.ts';
 import * as ast from '../../generated/ast.ts';
+import { nodesIn } from '../../syntax/walk-tree.ts';
 import { localsAround } from '../bodies/body-locals.ts';
 import { type Context, sourceText } from '../context.ts';
 import { replaceBy, simpleError } from '../issues.ts';
@@ -51,8 +52,8 @@ const known = new WeakMap<AstNode, Contents>();
 function contentsOf(node: AstNode): Contents {
   const cached = known.get(node);
   if (cached) return cached;
-  const all = AstUtils.streamAllContents(node).toArray();
-  const isOuter = (one: ast.NameReference) => !localsAround(one).some(({ name }) => name === referredName(one));
+  const all = nodesIn(node);
+  const isOuter = (one: ast.NameReference) => localsAround(one, referredName(one)).length === 0;
   const names = new Map(
     all
       .filter(ast.isNameReference)

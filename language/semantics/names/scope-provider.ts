@@ -51,7 +51,8 @@ export class SynclineScopeProvider extends DefaultScopeProvider {
   private nameScope(node: ast.NameReference): Scope {
     const catalog = this.catalogs(AstUtils.getDocument(node));
     const find = (name: string): AstNode | undefined =>
-      localsOf(node).find((local) => local.name === name) ??
+      localsAround(node, name).at(0) ??
+      axesAndColumnsAt(node).find((local) => local.name === name) ??
       declarationsNamed(node, name).find(declarationFilter(node, catalog));
     const describe = (found: AstNode | undefined, name: string) =>
       found && this.descriptions.createDescription(found, name);
@@ -96,11 +97,14 @@ export class SynclineScopeProvider extends DefaultScopeProvider {
 
 /** Names of bodies and lists, axes and columns; a column does not see itself. */
 export function localsOf(node: AstNode): ast.Named[] {
-  const locals = localsAround(node);
+  return [...localsAround(node), ...axesAndColumnsAt(node)];
+}
+
+function axesAndColumnsAt(node: AstNode): ast.Named[] {
   const experiment = experimentAround(node);
-  if (!experiment) return locals;
+  if (!experiment) return [];
   const columns = experiment.statements.filter(ast.isLetDeclaration).filter((column) => !isInside(node, column));
-  return [...locals, ...axesOf(experiment), ...columns];
+  return [...axesOf(experiment), ...columns];
 }
 
 export function reachableDeclarations(node: ast.NameReference, catalog: Catalog): ast.Importable[] {

@@ -2,6 +2,8 @@
  * Checks that `routes`, `beside`, lists of messages, placements and link faults can take effect in an experiment, at
  * every point. What an operation, an engine or a size cannot do is reported, never ignored.
  */
+
+import { isMethodCategory } from '../../../runtime/api/body.ts';
 import type { Collective, ListedMessage } from '../../../runtime/api/collective.ts';
 import type {
   AlgorithmDescriptor,
@@ -156,6 +158,8 @@ function hasLayeredKind(part: unknown, catalog: Catalog): boolean {
   const { op, category, kind = '', body } = part as Partial<KindExpr>;
   const descriptor = op === 'kind' && category === 'topology' && !body ? catalog.find(category, kind) : undefined;
   const isLayered = descriptor?.fabric || descriptor?.changes || (op === 'kind' && category === 'routing');
+  // The body of a method builds no network.
+  if (body && isMethodCategory(category)) return hasLayeredKind((part as KindExpr).args, catalog);
   return Boolean(isLayered) || Object.values(part).some((inner) => hasLayeredKind(inner, catalog));
 }
 

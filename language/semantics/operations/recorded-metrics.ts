@@ -3,7 +3,6 @@
  * so they are left out unless the experiment needs them. So are those of the hardware, which no run changes.
  */
 
-import { AstUtils } from 'langium';
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import { HARDWARE_METRICS } from '../../../runtime/api/metrics.ts';
 import { OWN_METRICS } from '../../../runtime/api/own-metrics.ts';
@@ -12,6 +11,7 @@ import type { MetricInfo } from '../../../runtime/api/run.ts';
 import { keepsOwnModels } from '../../../runtime/bodies/methods/checks/keeps-own-models.ts';
 import { bodiesIn } from '../../../runtime/bodies/watch/measures-in.ts';
 import * as ast from '../../generated/ast.ts';
+import { nodesIn } from '../../syntax/walk-tree.ts';
 import { referredName } from '../names/referred-name.ts';
 import { metricsAt, metricsOf } from './metrics-of.ts';
 
@@ -22,12 +22,9 @@ export function recordedMetrics(
   planned: Pick<Experiment, 'run' | 'axes'>,
   catalog: Catalog,
 ): { readonly metrics: readonly MetricInfo[]; readonly ownMetrics?: true } {
-  const isRead = (metrics: readonly MetricInfo[]): boolean => {
-    const visible = metricsAt(node, catalog).filter((metric) => metrics.includes(metric));
-    return AstUtils.streamAllContents(node).some(
-      (one) => ast.isNameReference(one) && visible.some(({ name }) => name === referredName(one)),
-    );
-  };
+  const names = new Set(nodesIn(node).filter(ast.isNameReference).map(referredName));
+  const read = metricsAt(node, catalog).filter(({ name }) => names.has(name));
+  const isRead = (metrics: readonly MetricInfo[]): boolean => read.some((metric) => metrics.includes(metric));
   const hardware: readonly MetricInfo[] = HARDWARE_METRICS;
   const all = metricsOf(node, catalog).filter((metric) => !hardware.includes(metric) || isRead([metric]));
   const [own, others] = [all.filter(isOwn), all.filter((metric) => !isOwn(metric))];

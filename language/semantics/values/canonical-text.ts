@@ -2,8 +2,9 @@
  * An expression in canonical spelling, independent of white space and line breaks. It is used for labels of kinds and
  * texts of claims, so that formatting a file does not rename its results.
  */
-import { type AstNode, CstUtils, GrammarAST } from 'langium';
+import { type AstNode, GrammarAST } from 'langium';
 import { spellQuantity } from '../../../runtime/base/units/quantity.ts';
+import { leavesOf } from '../../syntax/walk-tree.ts';
 import { spanOf } from '../span.ts';
 
 const TIGHT_BEFORE = new Set([',', ')', ']', ':']);
@@ -18,7 +19,7 @@ export function canonicalText(node: AstNode): string {
   let text = '';
   let previous = '';
   let isSign = false;
-  for (const leaf of CstUtils.flattenCst(root)) {
+  for (const leaf of leavesOf(root)) {
     if (leaf.hidden || leaf.offset < span.start || leaf.end > span.end) continue;
     const token = isQuantity(leaf.grammarSource) ? spellQuantity(leaf.text) : leaf.text;
     text += separator(previous, token, isSign) + token;

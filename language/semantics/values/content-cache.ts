@@ -30,7 +30,8 @@ export function createContentCache<T>(): ContentCache<T> {
 
 const contents = new WeakMap<object, string>();
 
-function contentOf(input: Input): string {
+/** The key of one input, computed once for each object. */
+export function contentOf(input: Input): string {
   if (typeof input !== 'object' || input === null) return String(input);
   const content = contents.get(input) ?? keyOf(input, withoutBodies);
   contents.set(input, content);
