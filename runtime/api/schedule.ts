@@ -34,7 +34,7 @@ export interface Symmetry {
   readonly dims: readonly number[];
   /**
    * The rank at each position of the torus, if the ranks are not in numerical order. `emitAtZero` then writes positions
-   * instead of ranks, and only the proof uses the symmetry, because the network does not have it.
+   * instead of ranks, and engines only use the symmetry if all messages go to neighbors over equal links.
    */
   readonly ranks?: readonly number[];
   /**

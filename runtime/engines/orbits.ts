@@ -12,12 +12,13 @@ import { COPY, REDUCE, type Schedule, type Symmetry, type Transfers, type Writte
 import { dependencies } from '../collectives/schedule/dependencies.ts';
 import { followsRoutes } from '../collectives/schedule/follows-routes.ts';
 import { lockstepWaits } from '../collectives/schedule/lockstep-waits.ts';
+import { neighborOrbits } from '../collectives/schedule/neighbor-orbits.ts';
 import { TooLargeError } from '../collectives/schedule/size-limit.ts';
 import { isTranslationInvariant } from '../networks/build/translation-invariant.ts';
 import { createHopCounter, createRouter } from '../networks/routing/routing.ts';
 
 export interface ReducedProblem {
-  /** A single rank whose links all lead back to itself. */
+  /** Has the links of the paths of `written`; their ends do not matter. */
   readonly network: Network;
   readonly written: WrittenSchedule;
   /** Converts values per link of the single rank to values per link of the complete network. */
@@ -67,6 +68,23 @@ export function reduceToOneRank(network: Network, schedule: Schedule): ReducedPr
       pathOf: (t) => pathTo(destination[t]),
     },
     perLink: (figures) => Float64Array.from(direction, (d) => figures[d]),
+  };
+}
+
+/** The same for a symmetry that only the links in use have. Position 0 runs on its own links of the whole network. */
+export function reduceToOnePosition(network: Network, schedule: Schedule): ReducedProblem | undefined {
+  const linksTo = neighborOrbits(network, schedule);
+  if (!linksTo) return undefined;
+  const { transfers, waits, destination } = orbitsOfRanks(schedule, schedule.symmetry!);
+  const pathOf = (t: number): Int32Array => linksTo.get(destination[t])!.subarray(0, 1);
+  return {
+    network,
+    written: { nChunks: schedule.nChunks, transfers, waits, pathOf },
+    perLink: (values) => {
+      const all = new Float64Array(values.length);
+      for (const links of linksTo.values()) for (const link of links) all[link] = values[links[0]];
+      return all;
+    },
   };
 }
 

@@ -12,7 +12,7 @@ import { MAX_CHUNK_MOVES, TooLargeError } from '../collectives/schedule/size-lim
 import { createHopCounter, createRouter } from '../networks/routing/routing.ts';
 import { type SendOrder, simulateWritten } from './analytic.ts';
 import { longestChain } from './longest-chain.ts';
-import { type ReducedProblem, reduceToOneRank } from './orbits.ts';
+import { type ReducedProblem, reduceToOnePosition, reduceToOneRank } from './orbits.ts';
 import { reduceToOneGroup } from './repeated-groups.ts';
 import { analyticTrace } from './run-trace.ts';
 import { MOST_IN_STEP, simulateByStep } from './simulate-by-step.ts';
@@ -50,7 +50,12 @@ export function runAnalytic(
       const time = longestChain(network, schedule, size);
       if (time > limit) return { time, linkBusy: new Float64Array(network.shape.nLinks) };
     }
-    reduced = reducedOnce(ofGroups, reduceToOneGroup, network, schedule);
+    reduced = reducedOnce(
+      ofGroups,
+      schedule.symmetry?.ranks ? reduceToOnePosition : reduceToOneGroup,
+      network,
+      schedule,
+    );
   }
   if (reduced) {
     const { time, linkBusy } = simulateWritten(reduced.network, reduced.written, size, { order, limit, onMeeting });

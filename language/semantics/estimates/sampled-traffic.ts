@@ -9,6 +9,7 @@ import type { NetworkShape } from '../../../runtime/api/network.ts';
 import type { Schedule } from '../../../runtime/api/schedule.ts';
 import { evaluate, type Scope } from '../../../runtime/base/expr/evaluate.ts';
 import { MOST_WRITTEN } from '../../../runtime/collectives/proof/chunk-trees.ts';
+import { neighborOrbits } from '../../../runtime/collectives/schedule/neighbor-orbits.ts';
 import { sampleContention } from '../../../runtime/collectives/schedule/sample-contention.ts';
 import { countTransfers } from '../../../runtime/collectives/schedule/write-out.ts';
 import { isTranslationInvariant } from '../../../runtime/networks/build/translation-invariant.ts';
@@ -111,8 +112,9 @@ function sample(
   // With switches, only the largest schedules are simulated for one group of ranks.
   const isSymmetric =
     symmetry !== undefined &&
-    !symmetry.ranks &&
-    (nTransfers > MOST_WRITTEN || isTranslationInvariant(network, symmetry.dims));
+    (symmetry.ranks
+      ? nTransfers > MOST_WRITTEN && neighborOrbits(network, schedule) !== undefined
+      : nTransfers > MOST_WRITTEN || isTranslationInvariant(network, symmetry.dims));
   const inStep = nTransfers / schedule.nSteps;
   const contention =
     inStep > MOST_IN_STEP ? withoutSchedule(descriptor, network.shape) : sampleContention(schedule, network, inStep);
