@@ -16,22 +16,29 @@ const MOST_MESSAGES = 2 ** 22;
 
 /** Returns `undefined` if the schedule or the network does not have this symmetry. */
 export function reduceToOneGroup(network: Network, schedule: Schedule): ReducedProblem | undefined {
-  const { symmetry, nRanks, nSwitches = 0, paths, lockstep } = schedule;
+  const { symmetry, nSwitches = 0, paths, lockstep } = schedule;
   if (!symmetry || symmetry.ranks || symmetry.dims.length !== 1 || paths || nSwitches > 0 || lockstep) return undefined;
   // Without latency, a message reaches its next link at the same time, and the order of messages would depend on their numbers.
   if (network.interfaces > 0 || network.latency.some((each) => each === 0)) return undefined;
   const orbits = singleChunkOrbits(schedule, symmetry);
   const repeated = orbits && repeatedLinks(network);
   if (!repeated || orbits.length * repeated.size > MOST_MESSAGES) return undefined;
-  const { size, classOf } = repeated;
+  const { classOf } = repeated;
+  // Sizes from `**` are stored as floating-point numbers, whose remainders are several times slower.
+  const [size, nRanks] = [repeated.size | 0, schedule.nRanks | 0];
 
   const route = createRouter(network);
   const ways: Int32Array[] = new Array(size * nRanks);
   const wayOf = (t: number): Int32Array => {
     const src = t % size;
-    const dst = (orbits[Math.floor(t / size)].dst + src) % nRanks;
-    const pair = src * nRanks + dst;
-    ways[pair] ??= route(src, dst).map((link) => classOf[link]);
+    const distance = orbits[(t / size) | 0].dst;
+    const pair = distance * size + src;
+    if (ways[pair]) return ways[pair];
+    // Routes to the same rank of different groups mostly have the same classes, and share one array.
+    const links = route(src, (src + distance) % nRanks);
+    const before = distance >= size ? ways[pair - size * size] : undefined;
+    const isSame = before?.length === links.length && before.every((each, hop) => each === classOf[links[hop]]);
+    ways[pair] = isSame ? before : links.map((link) => classOf[link]);
     return ways[pair];
   };
   const lastIn = new Int32Array(classOf.length).fill(-1);
@@ -42,7 +49,7 @@ export function reduceToOneGroup(network: Network, schedule: Schedule): ReducedP
       lastIn[link] = orbit;
     }
   }
-  const { transfers, cells } = messagesOfGroup(schedule, symmetry, orbits, size);
+  const { transfers, cells } = messagesOfGroup(nRanks, schedule.nChunks, symmetry, orbits, size);
   return {
     network: networkOfClasses(network, classOf),
     written: {
@@ -70,7 +77,7 @@ function singleChunkOrbits({ nSteps }: Schedule, { emitAtZero }: Symmetry): read
   let step = 0;
   const note = (op: number, chunk: number, src: number, dst: number, count: number): void => {
     isSingle &&= count === 1 && orbits.length < MOST_MESSAGES;
-    if (src === 0 && isSingle) orbits.push({ step, op, chunk, dst });
+    if (src === 0 && isSingle) orbits.push({ step, op, chunk: chunk | 0, dst: dst | 0 });
   };
   const out = {
     reduce: (chunk: number, src: number, dst: number, count = 1) => note(REDUCE, chunk, src, dst, count),
@@ -85,7 +92,8 @@ function singleChunkOrbits({ nSteps }: Schedule, { emitAtZero }: Symmetry): read
  * is the form that `dependencies` needs.
  */
 function messagesOfGroup(
-  { nChunks, nRanks }: Schedule,
+  nRanks: number,
+  nChunks: number,
   symmetry: Symmetry,
   orbits: readonly Orbit[],
   size: number,

@@ -87,6 +87,13 @@ function spreadWaysRepeat(network: Network, size: number, moved: Int32Array, nex
   const { outStart, outLinks } = network;
   const lengths = linkLengths(network);
   const hopsOf = distancesTo(network);
+  // If a translation keeps the order of all links of a vertex, it keeps the order of the alternatives for every destination.
+  const isReordered = new Uint8Array(moved.length);
+  outLinks.forEach((link, i) => {
+    const v = network.from[link];
+    const image = outLinks[outStart[moved[v]] + i - outStart[v]];
+    if (image !== next[link] || lengths?.[image] !== lengths?.[link]) isReordered[v] = 1;
+  });
   for (let place = 0; place < size; place++) {
     let hops = hopsOf(place);
     if (!digitsStay(network, hops, size)) return false;
@@ -94,6 +101,7 @@ function spreadWaysRepeat(network: Network, size: number, moved: Int32Array, nex
       const found = hopsOf(dst);
       for (let v = 0; v < hops.length; v++) {
         if (found[moved[v]] !== hops[v]) return false;
+        if (!isReordered[v]) continue;
         // The alternatives at the translated vertex must be the translated alternatives, in the same order.
         let k = outStart[moved[v]];
         const end = outStart[moved[v] + 1];

@@ -18,11 +18,11 @@ export function createChunkTranslation({ dims, parts }: Symmetry): (chunk: numbe
     const sign = parts[part].forward ? 1 : -1;
     let result = part * nRanks;
     for (let d = 0; d < dims.length; d++) {
-      const side = dims[d];
+      const side = dims[d] | 0;
       const stride = ownStrides[part][d];
       if (side === 1) continue;
       const moved = coordinate(place, stride, side) + sign * coordinate(by, strides[d], side);
-      result += ((moved + side) % side) * stride;
+      result += (((moved + side) | 0) % side) * stride;
     }
     return result;
   };

@@ -25,5 +25,5 @@ export function stridesOf(dims: readonly number[]): readonly number[] {
 
 /** The coordinate of a rank in one dimension. */
 export function coordinate(rank: number, stride: number, side: number): number {
-  return Math.floor(rank / stride) % side;
+  return (Math.floor(rank / stride) | 0) % (side | 0);
 }

@@ -9,7 +9,7 @@ import { gridHops, gridPath } from './grid-path.ts';
 import { createNearSearch } from './near-path.ts';
 import { routesOfParts } from './part-routes.ts';
 import { fastestPathTree, shortestPathTree, treePath } from './shortest-path.ts';
-import { hopsTo, type LinksInto, linksInto, spreadPath } from './spread-path.ts';
+import { hopsTo, type LinksInto, linkLengths, linksInto, spreadPath } from './spread-path.ts';
 import { createTurnSearch } from './turn-path.ts';
 
 /** Returns the links from `src` to `dst` in order; empty if they are equal. Returns the same array for the same ranks, so it must not be changed. */
@@ -117,10 +117,23 @@ const distances = new WeakMap<Int32Array, { readonly into: LinksInto; readonly h
 export function distancesTo(network: Network): (dst: number) => Int32Array {
   const { into, hops } = distances.get(network.to) ?? { into: linksInto(network), hops: [] };
   distances.set(network.to, { into, hops });
-  return (dst) => {
-    hops[dst] ??= hopsTo(network, into, dst);
+  const { nRanks } = network.shape;
+  const hopsOf = (dst: number): Int32Array => {
+    hops[dst] ??= find(dst);
     return hops[dst];
   };
+  const find = (dst: number): Int32Array => {
+    const link = into.links[into.start[dst]];
+    // The ranks of a switch share its search, if it is their only neighbor.
+    const isBehindSwitch = dst < nRanks && into.start[dst + 1] - into.start[dst] === 1 && network.from[link] >= nRanks;
+    if (!isBehindSwitch) return hopsTo(network, into, dst);
+    const found = hopsOf(network.from[link]).slice();
+    const length = linkLengths(network)?.[link] ?? 1;
+    for (let vertex = 0; vertex < found.length; vertex++) if (found[vertex] >= 0) found[vertex] += length;
+    found[dst] = 0;
+    return found;
+  };
+  return hopsOf;
 }
 
 function createSpreadSearch(network: Network, spread: Exclude<Spread, 'inTurn'>): Router {

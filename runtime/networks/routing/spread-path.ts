@@ -94,17 +94,21 @@ export function spreadPath(network: Network, hops: Int32Array, src: number, numb
   const { to, outStart, outLinks } = network;
   const lengths = linkLengths(network);
   const path: number[] = [];
+  const choices: number[] = [];
   let vertex = src;
   let rest = number;
   while (hops[vertex] > 0) {
-    const ways: number[] = [];
-    for (let k = outStart[vertex]; k < outStart[vertex + 1]; k++) {
-      if (leadsNearer(network, hops, lengths, outLinks[k])) ways.push(outLinks[k]);
+    const left = hops[vertex];
+    let nChoices = 0;
+    for (let k = outStart[vertex], end = outStart[vertex + 1]; k < end; k++) {
+      const link = outLinks[k];
+      const behind = hops[to[link]];
+      if (behind >= 0 && behind === left - (lengths ? lengths[link] : 1)) choices[nChoices++] = link;
     }
-    const link = ways[rest % ways.length];
+    const link = choices[rest % nChoices];
     path.push(link);
-    rest = Math.floor(rest / ways.length);
+    rest = Math.floor(rest / nChoices);
     vertex = to[link];
   }
-  return Int32Array.from(path);
+  return new Int32Array(path);
 }
