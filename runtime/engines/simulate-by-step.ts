@@ -8,6 +8,7 @@ import type { EngineRun } from '../api/engine.ts';
 import type { Network } from '../api/network.ts';
 import { COPY, type Schedule } from '../api/schedule.ts';
 import { enlarged } from '../base/numbers/enlarged.ts';
+import { cellOf, countCells } from '../collectives/schedule/cell-layout.ts';
 import { type BatchTaker, readSteps } from '../collectives/schedule/read-steps.ts';
 import { createRouter } from '../networks/routing/routing.ts';
 import { EventQueue } from './event-queue.ts';
@@ -33,8 +34,8 @@ export function simulateByStep(
   const nCells = nVertices * nChunks;
   if (network.interfaces > 0 || nCells > MOST_CELLS) return undefined;
   const route = createRouter(network);
-  /** Arrival time of each chunk at each rank. The ranks of a chunk are adjacent, because a chunk moves from rank to rank. */
-  const there = new Float64Array(nCells);
+  /** Arrival time of each chunk at each rank. */
+  const there = new Float64Array(countCells(nChunks, nVertices));
   /** The last path from each rank, because consecutive messages often have the same destination. */
   const lastWay = new Array<Int32Array>(nVertices);
   const lastTarget = new Int32Array(nVertices).fill(-1);
@@ -68,9 +69,11 @@ export function simulateByStep(
     step.paths[t] = path < 0 ? pathTo(src, dst) : paths!.links.subarray(paths!.start[path], paths!.start[path + 1]);
     let ready = lockstep ? latest() : 0;
     if (!lockstep) {
-      const end = (chunk + count) * nVertices + src;
-      for (let c = chunk * nVertices + src; c < end; c += nVertices) if (there[c] > ready) ready = there[c];
-      if (after >= 0) ready = Math.max(ready, there[after * nVertices + src]);
+      for (let c = chunk; c < chunk + count; c++) {
+        const at = there[cellOf(c, src, nVertices)];
+        if (at > ready) ready = at;
+      }
+      if (after >= 0) ready = Math.max(ready, there[cellOf(after, src, nVertices)]);
     }
     step.arrival[t] = ready;
   }
@@ -84,11 +87,12 @@ export function simulateByStep(
   }
 
   function write(): void {
-    for (let t = 0; t < step.n; t++) {
-      const first = step.chunk[t] * nVertices + step.dst[t];
-      const end = first + step.count[t] * nVertices;
-      const at = step.lastByte[t];
-      for (let c = first; c < end; c += nVertices) if (step.copies[t] || there[c] < at) there[c] = at;
+    const { n, chunk, count, dst, copies, lastByte } = step;
+    for (let t = 0; t < n; t++) {
+      for (let c = chunk[t]; c < chunk[t] + count[t]; c++) {
+        const cell = cellOf(c, dst[t], nVertices);
+        if (copies[t] || there[cell] < lastByte[t]) there[cell] = lastByte[t];
+      }
     }
   }
 }
@@ -128,7 +132,9 @@ function createStepRunner({ perChunk, latency }: ReturnType<typeof linkTimes>, s
   /** Whether no two transfers of the step share a link, so that their order does not matter. */
   function sharesNoLink(now: number): boolean {
     for (let t = 0; t < step.n; t++) {
-      for (const link of step.paths[t]) {
+      const path = step.paths[t];
+      for (let hop = 0; hop < path.length; hop++) {
+        const link = path[hop];
         if (usedIn[link] === now) return false;
         usedIn[link] = now;
       }

@@ -6,6 +6,7 @@
 import type { Network } from '../../api/network.ts';
 import { COPY, type Paths, type Schedule } from '../../api/schedule.ts';
 import type { Router } from '../../networks/routing/routing.ts';
+import { cellOf, countCells } from '../schedule/cell-layout.ts';
 import { BATCH_CAPACITY, type Batch, type BatchTaker, readSteps } from '../schedule/read-steps.ts';
 import { type PathEnds, pathEnds } from './path-ends.ts';
 
@@ -114,8 +115,6 @@ class TreeBuilder implements BatchTaker {
    * Then `SENT`, and `SENT - 1 - t` when transfer t has brought the total.
    */
   private readonly cells: Int32Array<ArrayBuffer>;
-  /** The number of ranks, rounded up to whole tiles. */
-  private readonly width: number;
   /** Per transfer of the batch: the cells of its source and its destination. */
   private readonly from = new Int32Array(BATCH_CAPACITY);
   private readonly to = new Int32Array(BATCH_CAPACITY);
@@ -135,8 +134,7 @@ class TreeBuilder implements BatchTaker {
     const nTransfers = 2 * (nRanks - 1) * nChunks;
     this.schedule = schedule;
     this.ends = ends;
-    this.width = (nRanks + 15) & ~15;
-    this.cells = new Int32Array(this.width * ((nChunks + 15) & ~15));
+    this.cells = new Int32Array(countCells(nChunks, nRanks));
     this.way = ends && ends.first.length <= 2 ** 16 ? new Uint16Array(nTransfers) : new Int32Array(nTransfers);
     this.next = new Int32Array(nTransfers);
     this.sibling = new Int32Array(nTransfers);
@@ -178,16 +176,12 @@ class TreeBuilder implements BatchTaker {
     return true;
   }
 
-  /**
-   * Cells are stored in tiles of 16 chunks by 16 ranks. Consecutive transfers mostly have nearby chunks and ranks; with one row per chunk, each of
-   * them would miss the TLB.
-   */
   private locate({ length, chunk, src, dst }: Batch): void {
-    const { from, to, width } = this;
+    const { from, to } = this;
+    const { nRanks } = this.schedule;
     for (let i = 0; i < length; i++) {
-      const first = (chunk[i] & ~15) * width + ((chunk[i] & 15) << 4);
-      from[i] = first + ((src[i] & ~15) << 4) + (src[i] & 15);
-      to[i] = first + ((dst[i] & ~15) << 4) + (dst[i] & 15);
+      from[i] = cellOf(chunk[i], src[i], nRanks);
+      to[i] = cellOf(chunk[i], dst[i], nRanks);
     }
   }
 

@@ -120,6 +120,8 @@ export function createRunBuffer(initial: Float64Array, nChunks: number): StepBuf
         else for (let run = firstRun; run < endRun; run++) held.values[run] = addInField(held.values[run], value);
         held.merge(firstRun, copies ? firstRun + 1 : endRun);
       }
+      // Only writes of the same step conflict, and fewer runs are faster to cut.
+      for (const { dst } of writes) lastWrite[dst].join(0, lastWrite[dst].nRuns, -1);
       writes = [];
       return conflict;
     },

@@ -64,8 +64,14 @@ export function jobOf(runnable: JobSchedule, placement: Placement, isRouted: boo
     if (found !== undefined) return found;
     const own = isOwn ? paths.links.slice(paths.start[path], paths.start[path + 1]) : undefined;
     known.set(key, connections.length);
-    const ends = { src: vertices?.[src] ?? src, dst: vertices?.[dst] ?? dst };
-    return connections.push({ ...ends, channel, chunks: 0, path: own?.map((link) => links?.[link] ?? link) }) - 1;
+    connections.push({
+      src: vertices?.[src] ?? src,
+      dst: vertices?.[dst] ?? dst,
+      channel,
+      chunks: 0,
+      path: own?.map((link) => links?.[link] ?? link),
+    });
+    return connections.length - 1;
   };
 
   const connectionOf = new Int32Array(nTransfers);

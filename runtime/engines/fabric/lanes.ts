@@ -26,10 +26,17 @@ export function lanesOf(
   connections: readonly Connection[],
   flows: readonly (readonly PackedFlow[])[],
 ): Lane[][] {
-  const endsOf = (end: 'src' | 'dst'): Int32Array =>
-    Int32Array.from(connections.flatMap((connection, c) => flows[c].map(() => connection[end])));
-  const paths = flows.flatMap((ofConnection) => ofConnection.map(({ links }) => links));
-  const { resourcesOf } = sharedResources(network, { src: endsOf('src'), dst: endsOf('dst') }, paths);
+  const paths: Int32Array[] = [];
+  const nFlows = flows.reduce((n, { length }) => n + length, 0);
+  const [src, dst] = [new Int32Array(nFlows), new Int32Array(nFlows)];
+  connections.forEach((connection, c) => {
+    for (const { links } of flows[c]) {
+      src[paths.length] = connection.src;
+      dst[paths.length] = connection.dst;
+      paths.push(links);
+    }
+  });
+  const { resourcesOf } = sharedResources(network, { src, dst }, paths);
   const arrival = new Float64Array(network.outStart.length - 1);
   let next = 0;
   return flows.map((ofConnection) => ofConnection.map((flow) => laneOf(network, flow, resourcesOf[next++], arrival)));

@@ -13,6 +13,8 @@ export function edgeColours(parents: readonly [Int32Array, Int32Array]): readonl
   const nRanks = parents[0].length;
   const colours: [Int8Array, Int8Array] = [new Int8Array(nRanks).fill(-1), new Int8Array(nRanks).fill(-1)];
   const siblingOf = siblings(parents);
+  /** Coloured edges whose neighbours have not been visited, as `tree * nRanks + rank`. */
+  const open: number[] = [];
   for (const tree of [0, 1] as const) {
     const root = parents[tree].indexOf(-1);
     const child = parents[tree].indexOf(root);
@@ -30,15 +32,22 @@ export function edgeColours(parents: readonly [Int32Array, Int32Array]): readonl
    * even length. Colours one of them in both directions, unless it is coloured already.
    */
   function colourFrom(tree: number, rank: number, first: number): void {
-    const open = [[tree, rank, first]];
+    paint(tree, rank, first);
     for (let edge = open.pop(); edge !== undefined; edge = open.pop()) {
-      const [t, r, colour] = edge;
-      if (colours[t][r] >= 0) continue;
-      colours[t][r] = colour;
-      if (parents[1 - t][r] >= 0) open.push([1 - t, r, 1 - colour]);
-      const sibling = siblingOf[t * nRanks + r];
-      if (sibling >= 0) open.push([Math.floor(sibling / nRanks), sibling % nRanks, 1 - colour]);
+      const t = edge < nRanks ? 0 : 1;
+      const r = edge - t * nRanks;
+      const other = 1 - colours[t][r];
+      if (parents[1 - t][r] >= 0) paint(1 - t, r, other);
+      const sibling = siblingOf[edge];
+      if (sibling >= nRanks) paint(1, sibling - nRanks, other);
+      else if (sibling >= 0) paint(0, sibling, other);
     }
+  }
+
+  function paint(tree: number, rank: number, colour: number): void {
+    if (colours[tree][rank] >= 0) return;
+    colours[tree][rank] = colour;
+    open.push(tree * nRanks + rank);
   }
 }
 

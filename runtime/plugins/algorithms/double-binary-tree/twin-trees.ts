@@ -21,7 +21,7 @@ export interface Tree {
  * sends at most one chunk and receives at most one, counted over both trees. The next chunk follows two steps later.
  */
 export function twinTrees(nRanks: number): readonly [Tree, Tree] {
-  const inOrder = Int32Array.from({ length: nRanks }, (_, rank) => parentOf(rank, nRanks));
+  const inOrder = new Int32Array(nRanks).map((_, rank) => parentOf(rank, nRanks));
   const renumber = (rank: number) => (nRanks % 2 === 0 ? nRanks - 1 - rank : (rank + 1) % nRanks);
   const second = new Int32Array(nRanks);
   for (let rank = 0; rank < nRanks; rank++) second[renumber(rank)] = inOrder[rank] < 0 ? -1 : renumber(inOrder[rank]);
