@@ -36,7 +36,9 @@ export {
 } from './methods/densities/density-of.ts';
 export { densityStart, START_PARAMS } from './methods/densities/density-start.ts';
 export { randomPlaces } from './methods/densities/random-places.ts';
+export { createAcceleratedGossip } from './methods/gossip/accelerated-gossip.ts';
 export { createEdgeClock, EVENTS_AHEAD } from './methods/gossip/edge-clock.ts';
+export { createMixer } from './methods/gossip/mixer.ts';
 export {
   effectiveResistances,
   laplacian,
@@ -54,7 +56,6 @@ export {
   mixingOn,
 } from './methods/gossip/mixing-params.ts';
 export { checkEdgeCount, checkPerEdge, type PerEdge, perEdgeParam } from './methods/gossip/per-edge.ts';
-export { createStepAndMix } from './methods/gossip/step-and-mix.ts';
 export { gradientMethod, layersOf, prefixState, startGradientMethod } from './methods/gradient-method.ts';
 export { countKept, topKIndices } from './methods/largest.ts';
 export { layerOf, layerSize, normOfLayer, trustRatio } from './methods/layer-norms.ts';

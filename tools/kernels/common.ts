@@ -2,6 +2,14 @@
 
 // @ts-nocheck: AssemblyScript has types and functions that TypeScript does not know.
 
+import { PANEL } from '../../runtime/base/vector/reserved';
+
+/** A constant for a loop. It passes through memory, because V8 would assemble a literal again in each pass, with three instructions. */
+@inline export function held(value: f64): v128 {
+  store<f64>(PANEL, value);
+  return v128.load64_splat(PANEL);
+}
+
 @inline export function splat<T>(p: usize): v128 {
   if (sizeof<T>() == 4) return v128.load32_splat(p);
   return v128.load64_splat(p);

@@ -3,7 +3,7 @@
 // @ts-nocheck: AssemblyScript has types and functions that TypeScript does not know.
 
 import { LISTS, PANEL } from '../../runtime/base/vector/reserved';
-import { madd, two } from './common';
+import { held, madd, two } from './common';
 import { narrow } from './products';
 
 /** The steps of `plainExponential`. */
@@ -28,13 +28,7 @@ export function exponentials32(values: usize, n: i32): void {
 /** Bytes of the numbers that pass through the loops of `decays` together. */
 const PART = 2048;
 /** What one loop of `decays` leaves for the next ones. */
-const CONSTANT = PANEL, COARSE = CONSTANT + 64, FINE = COARSE + PART, POWER = FINE + PART, SERIES = POWER + PART;
-
-/** A constant for a loop. It passes through memory, because V8 would assemble a literal again in each pass, with three instructions. */
-@inline function held(value: f64): v128 {
-  store<f64>(CONSTANT, value);
-  return v128.load64_splat(CONSTANT);
-}
+const COARSE = PANEL + 64, FINE = COARSE + PART, POWER = FINE + PART, SERIES = POWER + PART;
 
 /**
  * The steps of `plainDecay`, for pairs of numbers. One loop would be a chain of steps too long for the processor to overlap

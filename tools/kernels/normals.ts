@@ -49,3 +49,13 @@ export function fillNormals(state: usize, out: usize, i: i32, n: i32): i32 {
   leave(state, a, b, sum);
   return i < n ? i : -1;
 }
+
+/** `RandomWords.fill` for an even `n`. */
+export function fillWords(state: usize, out: usize, n: i32): void {
+  let a = rotl<u64>(load<u64>(state), 32), b = rotl<u64>(load<u64>(state, 8), 32);
+  for (const end = out + 4 * n; out < end; out += 8) {
+    store<u32>(out, <u32>(a + b)); a = nextOf(a, b);
+    store<u32>(out, <u32>(a + b), 4); b = nextOf(b, a);
+  }
+  leave(state, a, b, 0);
+}

@@ -6,12 +6,34 @@ import { madd } from './common';
 import { crossEntropyRows64 } from './exponentials';
 import { multiply64, turn64 } from './products';
 
-/** a[i] -= factor b[i]. After an odd number of them, one more is changed. */
-export function subtractScaled(a: usize, b: usize, factor: f64, n: i32): void {
-  const factors = f64x2.splat(factor);
-  for (let at: usize = 0; at < <usize>n << 3; at += 16) {
-    v128.store(a + at, f64x2.sub(v128.load(a + at), f64x2.mul(factors, v128.load(b + at))));
+/** g[i] = x[i] - rate g[i]. After an odd number of them, one more is changed. */
+export function descend(x: usize, g: usize, rate: f64, n: i32): void {
+  const rates = f64x2.splat(rate);
+  for (const end = g + (<usize>n << 3); g < end; g += 16, x += 16) v128.store(g, f64x2.sub(v128.load(x), f64x2.mul(rates, v128.load(g))));
+}
+
+/** out[i] = h[i] x[i] + factor out[i]. */
+export function addDiagonalProduct(h: usize, x: usize, factor: f64, out: usize, n: i32): void {
+  const factors = f64x2.splat(factor), end = out + (<usize>n << 3);
+  for (const last = end - 32; out <= last; h += 32, x += 32, out += 32) {
+    v128.store(out, madd<f64>(f64x2.mul(v128.load(h), v128.load(x)), factors, v128.load(out)));
+    v128.store(out, madd<f64>(f64x2.mul(v128.load(h, 16), v128.load(x, 16)), factors, v128.load(out, 16)), 16);
   }
+  for (; out < end; h += 8, x += 8, out += 8) store<f64>(out, load<f64>(h) * load<f64>(x) + factor * load<f64>(out));
+}
+
+/** The sum of the absolute values in no particular order, for checks of bounds. */
+export function sumOfMagnitudes(p: usize, n: i32): f64 {
+  const end = p + (<usize>n << 3);
+  let a = f64x2.splat(0), b = a;
+  for (const last = end - 64; p <= last; p += 64) {
+    a = f64x2.add(a, f64x2.add(f64x2.abs(v128.load(p)), f64x2.abs(v128.load(p, 16))));
+    b = f64x2.add(b, f64x2.add(f64x2.abs(v128.load(p, 32)), f64x2.abs(v128.load(p, 48))));
+  }
+  a = f64x2.add(a, b);
+  let sum = f64x2.extract_lane(a, 0) + f64x2.extract_lane(a, 1);
+  for (; p < end; p += 8) sum += abs(load<f64>(p));
+  return sum;
 }
 
 /** The steps of `mix` in runtime/training/methods/gossip/mixing.ts. After an odd `n`, one more number is written. */

@@ -5,6 +5,7 @@
  * S. Vigna, Further scramblings of Marsaglia's xorshift generators, Journal of Computational and Applied Mathematics
  * 315, 2017.
  */
+import { arenaOf } from '../vector/resident.ts';
 
 export class RandomWords {
   /** The older and the newer 64 bits, each with the high word first. */
@@ -34,6 +35,13 @@ export class RandomWords {
   /** Equals repeated calls of `next`, with the state in registers. */
   fill(out: Int32Array): void {
     const { state } = this;
+    const arena = out.length % 2 === 0 && arenaOf(out);
+    if (arena) {
+      arena.randomState.set(state);
+      arena.kernels.fillWords(arena.randomState.byteOffset, out.byteOffset, out.length);
+      state.set(arena.randomState);
+      return;
+    }
     let high0 = state[0];
     let low0 = state[1];
     let high1 = state[2];

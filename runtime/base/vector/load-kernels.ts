@@ -35,6 +35,7 @@ type Windows = (
 
 /** See tools/kernels for the arguments. */
 type OfLayer = (...given: readonly (number | boolean)[]) => void;
+type WithStatus = (...given: readonly number[]) => 0 | 1;
 
 export interface Kernels {
   readonly multiply64: Multiply;
@@ -68,7 +69,17 @@ export interface Kernels {
   readonly crossEntropyRows64: OfLayer;
   readonly crossEntropyRows32: OfLayer;
   readonly gatherRows: OfLayer;
-  readonly subtractScaled: OfLayer;
+  readonly descend: OfLayer;
+  readonly addDiagonalProduct: OfLayer;
+  readonly sumOfMagnitudes: (values: number, n: number) => number;
+  readonly listNonzero: (features: number, n: number, transposed: number, stride: number, to: number) => number;
+  readonly sparseLinearGradient: WithStatus;
+  readonly eventTimes: WithStatus;
+  readonly uniformEdges: WithStatus;
+  readonly edgeWorkers: OfLayer;
+  readonly decayFactors: WithStatus;
+  readonly averagePairs: OfLayer;
+  readonly fillWords: (state: number, out: number, n: number) => void;
   readonly mixRows: OfLayer;
   readonly linearGradient: OfLayer;
   readonly updateRowPair: OfLayer;
@@ -119,9 +130,7 @@ export function separateMemory(bytes: number): Memory | undefined {
   if (wasRefused) return undefined;
   try {
     const memory = new WebAssembly.Memory({ initial: Math.ceil(bytes / PAGE) });
-    compiled ??= new WebAssembly.Module(
-      Uint8Array.from(atob(MODULE.replaceAll('\n', '')), (letter) => letter.charCodeAt(0)),
-    );
+    compiled ??= new WebAssembly.Module(decodeModule());
     const { exports } = new WebAssembly.Instance(compiled, { env: { memory } });
     // A field, because each call of the getter leaves compiled code.
     const own = {
@@ -138,6 +147,13 @@ export function separateMemory(bytes: number): Memory | undefined {
     wasRefused = true;
     return undefined;
   }
+}
+
+function decodeModule(): Uint8Array {
+  const text = atob(MODULE.replaceAll('\n', ''));
+  const bytes = new Uint8Array(text.length);
+  for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i);
+  return bytes;
 }
 
 /** For plain loops. */

@@ -2,9 +2,14 @@
 import type { Graph } from '../../api/graph.ts';
 import type { Finding } from '../../api/issue.ts';
 import { defineOptimizer, type Surroundings } from '../../api/method.ts';
-import { createEdgeClock, EVENTS_AHEAD, MOST_NODES_DECOMPOSED, startRows, withLoop } from '../../training/index.ts';
+import {
+  createAcceleratedGossip,
+  createEdgeClock,
+  MOST_NODES_DECOMPOSED,
+  startRows,
+  withLoop,
+} from '../../training/index.ts';
 import { edgeGossipFacts } from './shared/edge-gossip-facts.ts';
-import { expNearZero } from './shared/exp-near-zero.ts';
 import {
   checkEdgeClock,
   checkEdgeClockOn,
@@ -101,77 +106,27 @@ optimizer acceleratedPairs(connectivity: positive, resistance: positive) {
       const { connectivity, resistance } = constantsOn(graph, values) ?? NOTHING_RINGS;
       const decay = -2 * Math.sqrt(connectivity / (2 * resistance));
       const gain = 1 / Math.sqrt(2 * connectivity * resistance);
-      // While a worker waits, the mean of its x and z is constant, and half their difference decays. Both are stored
-      // with the time `last` of their values.
-      const x = startRows(setting);
-      const middle = Float64Array.from(x);
-      const half = new Float64Array(x.length);
-      const last = new Float64Array(nWorkers);
-      const ofMiddle = (0.5 + gain) / 2;
-      const ofHalf = (0.5 - gain) / 2;
+      const gossip = createAcceleratedGossip(startRows(setting), dimension, { decay, gain });
       const { time, next, state } = createEdgeClock(sharesOn(graph, values), ends, stream('clock'));
-      /** Per event: the remaining fraction of the half difference, for both workers. */
-      const shares = new Float64Array(2 * EVENTS_AHEAD);
       function activateEdges(most: number): number {
-        const { times, edges, workers, from, to } = next(most);
-        if (nEdges === 0) return to - from;
-        clock?.meetAt(ends, edges, from, to);
-        fade(times, workers, from, to);
-        // Local variables are faster.
-        const [values, middles, halves, pairs, left, nPerRow] = [x, middle, half, workers, shares, dimension];
-        const [toMiddle, toHalf] = [ofMiddle, ofHalf];
-        for (let at = 2 * from; at < 2 * to; at += 2) {
-          const v = pairs[at] * nPerRow;
-          const w = pairs[at + 1] * nPerRow;
-          for (let i = 0; i < nPerRow; i++) {
-            const halfV = halves[v + i] * left[at];
-            const halfW = halves[w + i] * left[at + 1];
-            const difference = middles[v + i] + halfV - middles[w + i] - halfW;
-            const middleV = middles[v + i] - toMiddle * difference;
-            const middleW = middles[w + i] + toMiddle * difference;
-            const restV = halfV - toHalf * difference;
-            const restW = halfW + toHalf * difference;
-            middles[v + i] = middleV;
-            middles[w + i] = middleW;
-            halves[v + i] = restV;
-            halves[w + i] = restW;
-            values[v + i] = middleV + restV;
-            values[w + i] = middleW + restW;
-          }
+        const events = next(most);
+        if (nEdges > 0) {
+          clock?.meetAt(ends, events.edges, events.from, events.to);
+          gossip.average(events);
         }
-        return to - from;
-      }
-      /** The exponential has its own loop, because it would delay the search for the next workers. */
-      function fade(times: Float64Array, workers: Int32Array, from: number, to: number): void {
-        const [pairs, lasts, left, falls] = [workers, last, shares, decay];
-        for (let k = from; k < to; k++) {
-          const now = times[k];
-          const first = pairs[2 * k];
-          const second = pairs[2 * k + 1];
-          left[2 * k] = falls * (now - lasts[first]);
-          left[2 * k + 1] = falls * (now - lasts[second]);
-          lasts[first] = now;
-          lasts[second] = now;
-        }
-        for (let at = 2 * from; at < 2 * to; at++) left[at] = expNearZero(left[at]);
+        return events.to - events.from;
       }
       return {
-        x,
+        x: gossip.x,
         nRows: nWorkers,
-        state: { x, middle, half, last, ...state },
+        state: { ...gossip.state, ...state },
         touched: 2 * dimension,
         flowTime: () => time[0],
         step: withLoop(
           () => activateEdges(1),
           (_from, most) => activateEdges(most),
         ),
-        present() {
-          for (let worker = 0; worker < nWorkers; worker++) {
-            const share = Math.exp(decay * (time[0] - last[worker]));
-            const end = (worker + 1) * dimension;
-            for (let i = worker * dimension; i < end; i++) x[i] = middle[i] + half[i] * share;
-          }
-        },
+        present: () => gossip.present(time[0]),
       };
     },
   }),

@@ -5,13 +5,12 @@ import {
   checkMixingOn,
   checkRule,
   checkRuleOn,
-  createStepAndMix,
+  createMixer,
   factsOfRule,
   LOCAL_RULE_PARAM,
   localSteps,
   MIXING_METRICS,
   MIXING_PARAMS,
-  mix,
   mixingFigures,
   mixingOn,
   prefixState,
@@ -156,17 +155,16 @@ optimizer neighbourSteps(lr: positive) {
     start(setting) {
       const { problem, nWorkers, graph, clock } = setting;
       const n = problem.dimension;
-      const x = startRows(setting);
-      const before = new Float64Array(x.length);
+      const mixer = peers === 'all' ? createMixer(mixingOn(graph, values), n) : undefined;
+      const x = startRows(setting, mixer?.x);
+      const before = mixer?.input ?? new Float64Array(x.length);
       const [rows, earlier] = [rowViews(n)(x), rowViews(n)(before)];
       const steps = localSteps(lr, setting);
       const everyone = Int32Array.from(rows.keys());
       const stepsFirst = order === 'stepFirst';
-      const mixing = peers === 'all' ? mixingOn(graph, values) : undefined;
       const { messages } = setting.gradients;
-      const exchange = mixing && messages && exchangeIterates(messages, setting, values, x);
+      const exchange = mixer && messages && exchangeIterates(messages, setting, values, x);
       const sendersIn = peers === 'all' ? undefined : sendersOn(peers, setting);
-      const stepAndMix = stepsFirst && typeof lr === 'number' && mixing && !exchange && createStepAndMix(mixing, n);
       return {
         x,
         nRows: nWorkers,
@@ -175,10 +173,11 @@ optimizer neighbourSteps(lr: positive) {
           const take = (worker: number, from: readonly Float64Array[], to: readonly Float64Array[]): void =>
             steps.take(worker, rows[worker], from[worker], to[worker], step);
           if (stepsFirst) steps.expect?.(everyone, rows);
-          if (stepAndMix) {
+          if (stepsFirst && typeof lr === 'number' && mixer && !exchange) {
             const { gradients } = setting;
             for (let worker = 0; worker < nWorkers; worker++) gradients.own(worker, rows[worker], earlier[worker]);
-            stepAndMix(x, before, Number(lr));
+            mixer.descend(lr);
+            mixer.mix();
             return;
           }
           if (stepsFirst) for (let worker = 0; worker < nWorkers; worker++) take(worker, rows, earlier);
@@ -186,7 +185,7 @@ optimizer neighbourSteps(lr: positive) {
           const senders = sendersIn?.(step);
           if (exchange) exchange.average(before, x);
           else if (senders) averageWith(senders, before, x, n);
-          else if (mixing) mix(mixing, before, x, n);
+          else mixer?.mix();
           if (!stepsFirst) steps.expect?.(everyone, earlier);
           if (!stepsFirst) for (let worker = 0; worker < nWorkers; worker++) take(worker, earlier, rows);
           // After the gradients, also if messages are sent while they are computed.

@@ -1,6 +1,7 @@
 /** A quadratic function with noisy gradients, for which closed forms are known for all optimizers. */
 import type { Finding } from '../../api/issue.ts';
 import { defineProblem } from '../../api/problem.ts';
+import { addDiagonalProduct } from '../../base/index.ts';
 import { spreadCurvatures } from './quadratic/spread-curvatures.ts';
 
 export const quadratic = defineProblem({
@@ -110,7 +111,7 @@ with the factor \`max |1 - lr hi|\` per step.
             }
           : (x, out, random) => {
               random.fillNormal(out);
-              addSlopes(h, x, noise, out);
+              addDiagonalProduct(h, x, noise, out);
             },
       measure(x) {
         let loss = 0;
@@ -130,23 +131,6 @@ with the factor \`max |1 - lr hi|\` per step.
     };
   },
 });
-
-/** `out = h x + noise out`. Four coordinates per iteration take two thirds of the time, because V8 repeats its checks in each. */
-function addSlopes(h: Float64Array, x: Float64Array, noise: number, out: Float64Array): void {
-  const n = h.length;
-  let i = 0;
-  for (; i + 4 <= n; i += 4) {
-    const a = h[i] * x[i] + noise * out[i];
-    const b = h[i + 1] * x[i + 1] + noise * out[i + 1];
-    const c = h[i + 2] * x[i + 2] + noise * out[i + 2];
-    const d = h[i + 3] * x[i + 3] + noise * out[i + 3];
-    out[i] = a;
-    out[i + 1] = b;
-    out[i + 2] = c;
-    out[i + 3] = d;
-  }
-  for (; i < n; i++) out[i] = h[i] * x[i] + noise * out[i];
-}
 
 /** `dimension` and `condition` would be ignored without a message if curvatures are listed. */
 function checkShape(curvatures: readonly number[], dimension: number, condition: number): readonly Finding[] {

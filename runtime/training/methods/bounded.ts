@@ -1,4 +1,5 @@
 /** Detects diverged runs. */
+import { arenaOf } from '../../base/vector/resident.ts';
 
 /** A run has diverged if a component is larger than this, or not finite. */
 export const DIVERGENCE_BOUND = 1e8;
@@ -7,7 +8,7 @@ export const DIVERGENCE_BOUND = 1e8;
 const MANY = 64;
 
 export function staysBounded(x: Float64Array): boolean {
-  if (x.length >= MANY && sumOfSizes(x, 0, x.length) <= DIVERGENCE_BOUND) return true;
+  if (x.length >= MANY && sumOfMagnitudes(x, 0, x.length) <= DIVERGENCE_BOUND) return true;
   for (let i = 0; i < x.length; i++) {
     // Also false for NaN.
     if (!(Math.abs(x[i]) <= DIVERGENCE_BOUND)) return false;
@@ -19,7 +20,9 @@ export function staysBounded(x: Float64Array): boolean {
  * Sum of the absolute values from index `from` to `to - 1`: if it is within bounds, all of them are. Four sums at once, because each addition
  * waits for the one before.
  */
-export function sumOfSizes(values: Float64Array, from: number, to: number): number {
+export function sumOfMagnitudes(values: Float64Array, from: number, to: number): number {
+  const arena = arenaOf(values);
+  if (arena) return arena.kernels.sumOfMagnitudes(values.byteOffset + 8 * from, to - from);
   let a = 0;
   let b = 0;
   let c = 0;

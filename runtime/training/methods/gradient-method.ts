@@ -5,7 +5,7 @@
 import type { GradientSource, Method, OptimizerRun, Setting, State, Transform } from '../../api/method.ts';
 import type { Layer, ProblemFacts } from '../../api/problem.ts';
 import type { RandomStream } from '../../api/random.ts';
-import { DIVERGENCE_BOUND, staysBounded, sumOfSizes } from './bounded.ts';
+import { DIVERGENCE_BOUND, staysBounded, sumOfMagnitudes } from './bounded.ts';
 import { follow, type StepLoop, withLoop } from './step-loops.ts';
 import { blockOf } from './workers/gradient-blocks.ts';
 import { createHistory, type History } from './workers/history.ts';
@@ -128,7 +128,7 @@ function boundedRows(rows: Float64Array, first: number, count: number, x: Float6
   const n = x.length;
   const end = (first + count) * n;
   // If the sum is within the bounds, so is each element. The sum takes a third of the time.
-  if (sumOfSizes(rows, first * n, end) <= DIVERGENCE_BOUND) return count;
+  if (sumOfMagnitudes(rows, first * n, end) <= DIVERGENCE_BOUND) return count;
   for (let i = first * n; i < end; i++) {
     if (Math.abs(rows[i]) <= DIVERGENCE_BOUND) continue;
     const row = Math.floor(i / n);

@@ -4,11 +4,13 @@ import { temporaryStreamsOf } from './workers/temporary-streams.ts';
 
 /**
  * nWorkers x dimension. All workers start where a run with one worker starts. For consensus problems, each draws its initial value from its
- * own stream.
+ * own stream. `rows` must be all zeros.
  */
-export function startRows({ problem, facts, nWorkers, stream }: Setting): Float64Array {
+export function startRows(
+  { problem, facts, nWorkers, stream }: Setting,
+  rows: Float64Array = new Float64Array(nWorkers * problem.dimension),
+): Float64Array {
   const n = problem.dimension;
-  const rows = new Float64Array(nWorkers * n);
   const passing = temporaryStreamsOf(stream);
   for (let worker = 0; worker < nWorkers; worker++) {
     const row = rows.subarray(worker * n, (worker + 1) * n);

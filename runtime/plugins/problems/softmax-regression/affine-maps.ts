@@ -8,8 +8,10 @@ import {
   addProduct,
   createGatherRows,
   createLinearGradient,
+  createSparseLinearGradient,
   createWorkspace,
   crossEntropyRows,
+  type SparseLinearGradient,
   transpose,
 } from '../../../base/index.ts';
 import { crossEntropyDerivatives } from '../../../training/index.ts';
@@ -20,6 +22,11 @@ const BLOCK = 128;
 
 /** Number of weights below which copying them to the workspace takes longer than it saves. */
 const FEW = 200;
+
+/** With fewer samples, transposing the sparse gradient takes longer than skipping zeros saves. */
+const MIN_SPARSE_BATCH = 8;
+/** Listing the nonzero features takes as long as skipping the zeros saves in about this many epochs. */
+const DENSE_EPOCHS = 8;
 
 export interface AffineMaps {
   /** Writes the scores of `n` samples, sample after sample. */
@@ -76,6 +83,20 @@ function vectorMaps(nFeatures: number, nOutputs: number): AffineMaps {
 
   const ofOneBlock = createLinearGradient(width, nOutputs);
 
+  let sparse: { readonly samples: Samples; nDrawn: number; gradient?: SparseLinearGradient | null } | undefined;
+
+  /** Looks for zeros in the samples only after some epochs, so that short runs do not pay for it. */
+  function sparseGradientFor(samples: Samples, n: number): SparseLinearGradient | null | undefined {
+    if (sparse?.samples !== samples) sparse = { samples, nDrawn: 0 };
+    if (sparse.gradient === undefined) {
+      const { features, rows } = samples;
+      sparse.nDrawn += n;
+      if (sparse.nDrawn * nFeatures > DENSE_EPOCHS * features.length) {
+        sparse.gradient = createSparseLinearGradient(features, nFeatures, nOutputs, rows.length) ?? null;
+      }
+    }
+    return sparse.gradient;
+  }
   function copy(features: Float64Array, rows: Int32Array, from: number, count: number): void {
     if (known?.features !== features) known = { features, copy: createGatherRows(features, nFeatures) };
     known.copy(rows, from, count, { of: workspace().inputs, from: 1, row: width });
@@ -129,11 +150,14 @@ function vectorMaps(nFeatures: number, nOutputs: number): AffineMaps {
       }
       out.set(sums);
     },
-    writeCrossEntropy(weights, decay, { features, rows, labels }, n, out) {
-      const arrays = workspace();
-      const { sums, outputs, classes } = arrays;
+    writeCrossEntropy(weights, decay, samples, n, out) {
       const times = hasExactInverse(n) ? 1 / n : 1;
       const over = hasExactInverse(n) ? 1 : n;
+      if (n >= MIN_SPARSE_BATCH && sparseGradientFor(samples, n)?.(weights, samples, n, { decay, times, over }, out))
+        return;
+      const { features, rows, labels } = samples;
+      const arrays = workspace();
+      const { sums, outputs, classes } = arrays;
       if (ofOneBlock && n <= BLOCK) {
         sums.set(weights);
         copy(features, rows, 0, n);

@@ -7,6 +7,7 @@ import type { State } from '../../../api/method.ts';
 import type { RandomStream } from '../../../api/random.ts';
 import { exponentialOf } from '../../../base/random/random-exponential.ts';
 import { uniformOf } from '../../../base/random/random-uniform.ts';
+import { arenaOf, integersIn, residentArrays } from '../../../base/vector/resident.ts';
 
 export interface EdgeClock {
   /** The time of the last event, as a vector of one number. */
@@ -30,6 +31,8 @@ export interface Activations {
 
 /** Number of events that are drawn in advance, and the maximum that `next` returns. */
 export const EVENTS_AHEAD = 256;
+/** Up to this number of events, a plain loop is faster than a call of a kernel. */
+const FEW_EVENTS = 8;
 
 /**
  * `shares` has the relative frequency of each edge, `ends` its two workers. Events are drawn in blocks by a separate
@@ -40,13 +43,22 @@ export function createEdgeClock(shares: Float64Array, ends: Int32Array, random: 
   const time = new Float64Array(1);
   const isUniform = shares.every((share) => share === shares[0]);
   const table = isUniform ? undefined : aliasTable(shares);
-  const times = new Float64Array(EVENTS_AHEAD);
-  const edges = new Float64Array(EVENTS_AHEAD);
   /** Number of events of the block that were returned. */
   const nUsed = Float64Array.of(EVENTS_AHEAD);
   // Two words for the time of an event. One for its edge, or two if the alias table is used.
   const wordsPerEvent = n === 0 ? 2 : table ? 4 : 3;
-  const words = new Int32Array(EVENTS_AHEAD * wordsPerEvent);
+  const { times, edges, ...integers } = residentArrays({
+    times: EVENTS_AHEAD,
+    edges: EVENTS_AHEAD,
+    words: (EVENTS_AHEAD * wordsPerEvent) / 2,
+    workers: EVENTS_AHEAD,
+    ends: Math.ceil(ends.length / 2),
+  });
+  const kernels = arenaOf(times)?.kernels;
+  const words = integersIn(integers.words, EVENTS_AHEAD * wordsPerEvent);
+  const workers = integersIn(integers.workers, 2 * EVENTS_AHEAD);
+  const pairs = integersIn(integers.ends, ends.length);
+  pairs.set(ends);
   const lastWord = words.subarray(-1);
 
   function drawBlock(): void {
@@ -54,6 +66,7 @@ export function createEdgeClock(shares: Float64Array, ends: Int32Array, random: 
     if (n === 0) edges.fill(-1);
     else if (table) drawFrom(table);
     else drawAlike();
+    if (kernels?.eventTimes(words.byteOffset, wordsPerEvent, time[0], times.byteOffset, EVENTS_AHEAD)) return;
     // Local variables stay in registers.
     const [drawn, out, stride] = [words, times, wordsPerEvent];
     let now = time[0];
@@ -65,6 +78,7 @@ export function createEdgeClock(shares: Float64Array, ends: Int32Array, random: 
   /** For equal shares, with the same method as `RandomStream.integer`. */
   function drawAlike(): void {
     const share = Math.floor(2 ** 32 / n);
+    if (kernels?.uniformEdges(words.byteOffset, share, n, edges.byteOffset, EVENTS_AHEAD)) return;
     const limit = share * n;
     for (let at = 2; at < words.length; at += 3) {
       // Words that would favour some edges are skipped, and later ones move up.
@@ -83,10 +97,13 @@ export function createEdgeClock(shares: Float64Array, ends: Int32Array, random: 
       edges[k] = u - column < own[column] ? column : other[column];
     }
   }
-  const workers = new Int32Array(2 * EVENTS_AHEAD);
   /** Looked up once per event, because the table of a large network does not fit into the fastest cache. */
   function findWorkers(from: number, to: number): void {
-    const [found, drawn, pairs] = [workers, edges, ends];
+    if (kernels && to - from > FEW_EVENTS) {
+      kernels.edgeWorkers(edges.byteOffset + 8 * from, pairs.byteOffset, workers.byteOffset + 8 * from, to - from);
+      return;
+    }
+    const [found, drawn] = [workers, edges];
     for (let k = from; k < to; k++) {
       const edge = drawn[k] | 0;
       found[2 * k] = pairs[2 * edge];

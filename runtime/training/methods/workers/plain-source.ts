@@ -2,6 +2,7 @@
 import type { GradientSource } from '../../../api/method.ts';
 import type { Problem } from '../../../api/problem.ts';
 import type { RandomStream } from '../../../api/random.ts';
+import { viewOf } from '../../../base/vector/resident.ts';
 import { expectOf } from '../expected-gradients.ts';
 import { combinedOf } from './gradient-blocks.ts';
 
@@ -54,7 +55,7 @@ export function rowViews(dimension: number): (rows: Float64Array) => readonly Fl
     if (rows !== of) {
       of = rows;
       views = Array.from({ length: rows.length / dimension }, (_, i) =>
-        rows.subarray(i * dimension, (i + 1) * dimension),
+        viewOf(rows, i * dimension, (i + 1) * dimension),
       );
     }
     return views;

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert';
-import { expNearZero } from '../../../../../runtime/plugins/optimizers/shared/exp-near-zero.ts';
+import { expNearZero } from '../../../../../runtime/training/methods/gossip/exp-near-zero.ts';
 
 describe('the exponential near zero', () => {
   it('equals that of the engine, inside and outside of its range', () => {
