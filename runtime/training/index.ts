@@ -37,6 +37,7 @@ export {
 export { densityStart, START_PARAMS } from './methods/densities/density-start.ts';
 export { randomPlaces } from './methods/densities/random-places.ts';
 export { createAcceleratedGossip } from './methods/gossip/accelerated-gossip.ts';
+export { cacheByGraph } from './methods/gossip/cache-by-graph.ts';
 export { createEdgeClock, EVENTS_AHEAD } from './methods/gossip/edge-clock.ts';
 export { createMixer } from './methods/gossip/mixer.ts';
 export {

@@ -15,7 +15,7 @@ export interface Arena {
 }
 
 /** B. Consecutive short runs share an arena, because creating one takes longer than such a run. */
-const ARENA_SIZE = 4 * 2 ** 20;
+export const ARENA_SIZE = 4 * 2 ** 20;
 /** B. Larger requests get ordinary arrays, so that pointers fit into 31 bits. */
 const LARGEST = 2 ** 30;
 /** B */

@@ -102,12 +102,12 @@ optimizer acceleratedPairs(connectivity: positive, resistance: positive) {
       const { problem, nWorkers, graph, stream, clock } = setting;
       if (!graph) throw new Error('expected a network to gossip on, found none');
       const { dimension } = problem;
-      const { ends, nEdges } = graph;
+      const { nEdges } = graph;
       const { connectivity, resistance } = constantsOn(graph, values) ?? NOTHING_RINGS;
       const decay = -2 * Math.sqrt(connectivity / (2 * resistance));
       const gain = 1 / Math.sqrt(2 * connectivity * resistance);
       const gossip = createAcceleratedGossip(startRows(setting), dimension, { decay, gain });
-      const { time, next, state } = createEdgeClock(sharesOn(graph, values), ends, stream('clock'));
+      const { time, next, state, ends } = createEdgeClock(sharesOn(graph, values), graph.ends, stream('clock'));
       function activateEdges(most: number): number {
         const events = next(most);
         if (nEdges > 0) {

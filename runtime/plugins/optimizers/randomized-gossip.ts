@@ -52,9 +52,9 @@ bounds on ring, line and grid (fixed seeds).`,
       const { problem, nWorkers, graph, stream, clock } = setting;
       if (!graph) throw new Error('expected a network to gossip on, found none');
       const { dimension } = problem;
-      const { ends, nEdges } = graph;
+      const { nEdges } = graph;
       const x = startRows(setting);
-      const { time, next, state } = createEdgeClock(sharesOn(graph, values), ends, stream('clock'));
+      const { time, next, state, ends } = createEdgeClock(sharesOn(graph, values), graph.ends, stream('clock'));
       function activateEdges(most: number): number {
         const { edges, workers, from, to } = next(most);
         if (nEdges === 0) return to - from;

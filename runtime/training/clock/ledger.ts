@@ -2,6 +2,8 @@
 import type { Transfer } from '../../api/clock.ts';
 import type { State } from '../../api/method.ts';
 import type { Dependency } from '../../api/sending.ts';
+import { KEPT, LISTS } from '../../base/vector/reserved.ts';
+import { arenaOf, residentArrays } from '../../base/vector/resident.ts';
 import { secondsOf, ticksOf } from './ticks.ts';
 
 export type Activity = 'computing' | 'sending' | 'waiting';
@@ -65,6 +67,9 @@ export interface Ledger {
 
 const [COMPUTING, SENDING, EXPOSED, BYTES] = [0, 1, 2, 3];
 
+/** Runs with fewer workers do not load the kernels for their clock. */
+const MIN_RESIDENT = 128;
+
 /** Equals `Math.max(0, x)` without a branch, because it is unpredictable which of two workers waits. */
 const positive = (x: number): number => (x + Math.abs(x)) / 2;
 
@@ -76,9 +81,12 @@ function smaller(a: number, b: number): number {
 }
 
 export function createLedger(nWorkers: number, tracer?: Tracer): Ledger {
-  const now = new Float64Array(nWorkers);
-  /** Totals of all workers: ticks by use, and bytes. */
-  const totals = new Float64Array(4);
+  // `totals` is for all workers: ticks by use, and bytes.
+  const { now, totals } =
+    nWorkers >= MIN_RESIDENT
+      ? residentArrays({ now: nWorkers, totals: 4 })
+      : { now: new Float64Array(nWorkers), totals: new Float64Array(4) };
+  const arena = arenaOf(now);
   const [computing, abandoned] = [new Float64Array(nWorkers), new Float64Array(nWorkers)];
   let expected: readonly Dependency[] = [];
 
@@ -133,6 +141,11 @@ export function createLedger(nWorkers: number, tracer?: Tracer): Ledger {
       expected = values;
     },
     receiveBoth(ends, edges, from, to, { ticks, bytes }) {
+      if (arena && arenaOf(edges) === arena && arenaOf(ends) === arena && 8 * (to - from) <= KEPT - LISTS) {
+        arena.kernels.edgeWorkers(edges.byteOffset + 8 * from, ends.byteOffset, LISTS, to - from);
+        arena.kernels.receiveBoth(LISTS, to - from, now.byteOffset, totals.byteOffset + 8 * SENDING, ticks, bytes);
+        return;
+      }
       // Local variables stay in registers.
       const busy = now;
       let sending = totals[SENDING];

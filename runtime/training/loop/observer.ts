@@ -109,7 +109,7 @@ export function createObserver(training: Training, { ofProblem, ofMethod, ofOwn 
       fold();
     },
     foldPath(step, count) {
-      if (typeof flowTime === 'number') for (let k = 0; k < count; k++) flowTimes[k] = (step + 1 + k) * flowTime;
+      if (typeof flowTime === 'number') writeMultiples(flowTime, step + 1, count, flowTimes);
       else for (let k = 0; k < count; k++) flowTimes[k] = flowTime(step + 1 + k);
       path.count = count;
       fold();
@@ -130,6 +130,11 @@ export function createObserver(training: Training, { ofProblem, ofMethod, ofOwn 
 /** Renames a metric of the clock if the problem or the method has one with the same name. */
 function withFreeName(metric: ProblemMetric, taken: ReadonlySet<string>): ProblemMetric {
   return taken.has(metric.name) ? { ...metric, name: `clock.${metric.name}` } : metric;
+}
+
+/** A separate function, because V8 checks the variables of a closure again in every iteration. */
+function writeMultiples(unit: number, first: number, count: number, out: Float64Array): void {
+  for (let k = 0; k < count; k++) out[k] = (first + k) * unit;
 }
 
 function meanOfRows(rows: Float64Array, nRows: number, out: Float64Array): void {

@@ -8,6 +8,7 @@ import type { Graph } from '../../../api/graph.ts';
 import type { Finding } from '../../../api/issue.ts';
 import type { MetricInfo, Metrics } from '../../../api/run.ts';
 import {
+  cacheByGraph,
   checkEdgeCount,
   checkPerEdge,
   effectiveResistances,
@@ -84,7 +85,7 @@ export interface NetworkFigures {
 }
 
 /** `null` for networks that are too large for the decomposition, and for those without edges. */
-export function networkFigures(graph: Graph, values: EdgeClockValues): NetworkFigures | null {
+export const networkFigures = cacheByGraph((graph, values: EdgeClockValues): NetworkFigures | null => {
   if (graph.nNodes > MOST_NODES_DECOMPOSED || graph.nEdges === 0) return null;
   const shares = sharesOn(graph, values);
   const rate = (e: number) => shares[e];
@@ -94,7 +95,7 @@ export function networkFigures(graph: Graph, values: EdgeClockValues): NetworkFi
     largestResistance: resistances.reduce((a, b) => Math.max(a, b)),
     meanResistance: resistances.reduce((a, b) => a + b) / graph.nEdges,
   };
-}
+});
 
 /** Values of `EDGE_CLOCK_METRICS` except for the rate, which depends on the method. */
 export function edgeClockFigures(graph: Graph | null, values: EdgeClockValues): Metrics {

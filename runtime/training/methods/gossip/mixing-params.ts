@@ -4,6 +4,7 @@ import type { Graph } from '../../../api/graph.ts';
 import type { Finding } from '../../../api/issue.ts';
 import type { MetricInfo, Metrics } from '../../../api/run.ts';
 import { formatRounded } from '../../../base/text/format-rounded.ts';
+import { cacheByGraph } from './cache-by-graph.ts';
 import {
   givenMixing,
   type Mixing,
@@ -64,10 +65,12 @@ export function mixingOn(graph: Graph | null, { weights, edgeWeights, consensusS
   return consensusStep ? slowed(mixing, consensusStep) : mixing;
 }
 
+const rateOn = cacheByGraph((graph, values: MixingValues) => mixingRate(mixingOn(graph, values)));
+
 /** Values of `MIXING_METRICS`. */
-export function mixingFigures(graph: Graph | null, values: MixingValues): Metrics {
+export function mixingFigures(graph: Graph | null, { weights, edgeWeights, consensusStep }: MixingValues): Metrics {
   if (!graph || graph.nNodes > MOST_NODES_DECOMPOSED) return { mixingRate: null, spectralGap: null };
-  const rate = mixingRate(mixingOn(graph, values));
+  const rate = rateOn(graph, { weights, edgeWeights, consensusStep });
   return { mixingRate: rate, spectralGap: 1 - rate };
 }
 
