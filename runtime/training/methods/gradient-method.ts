@@ -5,6 +5,7 @@
 import type { GradientSource, Method, OptimizerRun, Setting, State, Transform } from '../../api/method.ts';
 import type { Layer, ProblemFacts } from '../../api/problem.ts';
 import type { RandomStream } from '../../api/random.ts';
+import { arenaOf, residentArrays, viewOf } from '../../base/vector/resident.ts';
 import { DIVERGENCE_BOUND, staysBounded, sumOfMagnitudes } from './bounded.ts';
 import { follow, type StepLoop, withLoop } from './step-loops.ts';
 import { blockOf } from './workers/gradient-blocks.ts';
@@ -16,6 +17,9 @@ export interface Lateness {
   /** Called once per step; absent if every delay is `bound`. */
   readonly draw?: (step: number) => number;
 }
+
+/** Numbers in a block of steps from which kernels draw its samples and check its bounds in place. */
+const MIN_RESIDENT = 64;
 
 type Late = (random: RandomStream) => Lateness;
 
@@ -65,7 +69,9 @@ export function startGradientMethod(
     return { x, nRows: 1, state: { x, ...own }, step: withLoop(step, loop) };
   }
   const { bound, draw } = lateness;
-  const history = createHistory(problem.dimension, bound);
+  const size = (bound + 1) * problem.dimension;
+  const isResident = size >= MIN_RESIDENT && !draw && transform.updateBlock && blockOf(gradients.combined);
+  const history = createHistory(problem.dimension, bound, isResident ? residentArrays({ past: size }).past : undefined);
   const state = { x, ...own, ...history.state };
   const step = (at: number): void => {
     history.push(x);
@@ -95,7 +101,11 @@ function lateLoop({ transform, own, x, gradients, history }: LateParts): StepLoo
   const views = history.rows;
   const block = transform.updateBlock && blockOf(gradients.combined);
   const most = Math.min(length, rowsAtHand(n));
-  const blockGradients = new Float64Array(block ? most * n : n);
+  const blockGradients = arenaOf(past)
+    ? residentArrays({ rows: most * n }).rows
+    : new Float64Array(block ? most * n : n);
+  /** The first rows of `blockGradients`, by their number. */
+  const firstRows: Float64Array[] = [];
   return (from, asked, trail) => {
     history.push(x);
     // The oldest row has the maximum delay, and the rows up to the end of the buffer follow it. The conversion keeps the index an integer.
@@ -103,7 +113,8 @@ function lateLoop({ transform, own, x, gradients, history }: LateParts): StepLoo
     const oldest = place === length - 1 ? 0 : place + 1;
     let count = Math.min(asked, most, length - oldest);
     if (block) {
-      block(past, oldest, count, blockGradients);
+      firstRows[count] ??= viewOf(blockGradients, 0, count * n);
+      block(past, oldest, count, firstRows[count]);
       transform.updateBlock?.(own, x, blockGradients, from, count, past, oldest * n);
       count = boundedRows(past, oldest, count, x);
     } else {

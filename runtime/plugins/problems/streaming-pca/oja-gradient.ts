@@ -88,16 +88,14 @@ function sampledGradient(
   const n = eigenvalues.length;
   const deviation = Float64Array.from(eigenvalues, Math.sqrt);
   const sample = new Float64Array(n);
-  /** Buffers by the number of samples. */
-  const samples: Float64Array[] = [];
   return withBlock(
     (v, out, random) => {
       draw(sample, random);
       alongSamples(1, sample, v, 0, deviation, out);
     },
     (xs, from, count, out, random) => {
-      samples[count] ??= new Float64Array(count * n);
-      const rows = samples[count];
+      // Each gradient replaces its sample.
+      const rows = out.length === count * n ? out : out.subarray(0, count * n);
       draw(rows, random);
       alongSamples(count, rows, xs, from * n, deviation, out);
     },

@@ -16,9 +16,12 @@ export interface History {
   at(delay: number): Float64Array;
 }
 
-/** `depth` is an integer from 0. */
-export function createHistory(dimension: number, depth: number): History {
-  const past = new Float64Array((depth + 1) * dimension);
+/** `depth` is an integer from 0. `past` is the storage for the buffer. */
+export function createHistory(
+  dimension: number,
+  depth: number,
+  past: Float64Array = new Float64Array((depth + 1) * dimension),
+): History {
   const rows = Array.from({ length: depth + 1 }, (_, i) => past.subarray(i * dimension, (i + 1) * dimension));
   const newest = Float64Array.of(-1);
   return {
