@@ -71,7 +71,6 @@ export function bestCandidate(space: Space, random: () => number, options: Candi
     for (let i = 0; i < place.length; i++) place[i] = random();
     return place;
   };
-  const bestFirst = (): Candidate[] => candidates.sort((a, b) => b.gain - a.gain);
 
   for (let k = 0; k < nCandidates && staysNear; k++) consider(changed(best, NEAR));
   if (left && !staysNear) {
@@ -83,18 +82,32 @@ export function bestCandidate(space: Space, random: () => number, options: Candi
     for (let k = 0; k < nCandidates; k++) consider(anywhere());
     for (let k = 0; k < nCandidates / 2; k++) consider(changed(best, 10 ** (-3 * random())));
   }
-  for (const start of bestFirst().slice(0, Math.round(effort * CLIMBS.count))) {
+  for (const start of bestOf(candidates, Math.round(effort * CLIMBS.count))) {
     for (let k = 0, size = 0.1, here = start; k < CLIMBS.nSteps; k++) {
       const next = consider(changed(here.place, size));
       if (next && next.gain > here.gain) here = next;
       else size *= 0.9;
     }
   }
-  return bestFirst().find(isNew)?.point;
+  return bestOf(candidates, 1, isNew)[0]?.point;
+}
+
+/** The `count` accepted candidates with the largest gains, best first; of equal candidates, the earlier one. */
+function bestOf(candidates: readonly Candidate[], count: number, accepts?: (one: Candidate) => boolean): Candidate[] {
+  const best: Candidate[] = [];
+  for (const candidate of candidates) {
+    let rank = best.length;
+    while (rank > 0 && candidate.gain > best[rank - 1].gain) rank--;
+    if (rank >= count || accepts?.(candidate) === false) continue;
+    best.splice(rank, 0, candidate);
+    if (best.length > count) best.pop();
+  }
+  return best;
 }
 
 function isTaken(place: Place, taken: readonly Place[], distance: number): boolean {
-  for (const other of taken) {
+  for (let k = 0; k < taken.length; k++) {
+    const other = taken[k];
     let i = 0;
     while (i < place.length && Math.abs(place[i] - other[i]) < distance) i++;
     if (i === place.length) return true;

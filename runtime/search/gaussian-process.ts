@@ -2,7 +2,10 @@
  * Predicts the score of a point from earlier ones, by a Gaussian process with a Matérn 5/2 kernel and a length per axis.
  * C. Rasmussen, C. Williams, Gaussian Processes for Machine Learning, 2006.
  */
-import { correlate, createKernel, type Kernel, setPlace, setShape } from './matern-kernel.ts';
+import { type Memory, memoryOfKernels } from '../base/vector/load-kernels.ts';
+import { createWorkspace } from '../base/vector/workspace.ts';
+import { createRowWriter, type Factor } from './cholesky-row.ts';
+import { createKernel, type Kernel, kernelLengths } from './matern-kernel.ts';
 import type { Place } from './space.ts';
 
 export interface Samples {
@@ -20,8 +23,9 @@ export interface Samples {
 }
 
 export interface Model {
-  /** Logarithms of the length of each axis and of the noise; for a sum also that of the odds of its share. */
+  /** Logarithms of the length of each axis and of the noise; for a sum also of the odds of its share. */
   readonly parameters: readonly number[];
+  /** Uses the thread's workspace, so it is only valid until the next fit or run. */
   readonly predict: (place: Place) => Prediction;
 }
 
@@ -49,6 +53,7 @@ export function fit(
   samples: Samples,
   random: () => number,
   { parameters, nSteps }: WarmStart = { nSteps: FIT_STEPS },
+  memory: Memory = memoryOfKernels(),
 ): Model {
   const axes = samples.choices.length;
   const typical = typicalOf(samples);
@@ -59,22 +64,22 @@ export function fit(
   // Nothing bounds the odds of the sum, and far from even ones, small steps would never find back.
   const start = usual.slice();
   for (let i = 0; parameters && i < parameters.length; i++) start[i] = parameters[i] * (i > axes ? ODDS_KEPT : 1);
-  let best = decompose(createDecomposition(samples), samples, start);
-  let spare = createDecomposition(samples);
+  const decomposition = createDecomposition(samples, memory);
+  let best = decompose(decomposition, samples, start);
   // With the new samples, the earlier noise may be too small for a decomposition.
-  if (parameters && best.likelihood === Number.NEGATIVE_INFINITY) decompose(best, samples, usual);
+  if (parameters && best.likelihood === Number.NEGATIVE_INFINITY) best = decompose(decomposition, samples, usual);
   for (let k = 0, size = 1; k < nSteps; k++) {
     const one = Math.floor(random() * start.length);
     const all = random() < 0.3;
     const moved = best.parameters.slice();
     for (let i = 0; i < moved.length; i++)
       if (all || i === one) moved[i] += size * (i < axes ? 2 : 4) * (random() - 0.5);
-    const next = decompose(spare, samples, moved);
+    const next = decompose(decomposition, samples, moved);
     const isBetter = next.likelihood > best.likelihood;
-    if (isBetter) [best, spare] = [next, best];
+    if (isBetter) best = next;
     size = isBetter ? Math.min(2, size * 1.5) : Math.max(0.05, size * 0.93);
   }
-  return modelOf(best, samples);
+  return modelOf(decomposition, samples, best.parameters);
 }
 
 const noiseOf = (parameters: readonly number[], { choices }: Samples): number =>
@@ -82,117 +87,75 @@ const noiseOf = (parameters: readonly number[], { choices }: Samples): number =>
 
 const typicalOf = ({ choices, typicalLength }: Samples): number => Math.log(typicalLength * Math.sqrt(choices.length));
 
-/** The correlations of the samples for some parameters. It has room for the pending places and for a predicted one. */
+/** The correlations of the samples. It has room for the pending places and for a predicted one. */
 interface Decomposition {
   readonly kernel: Kernel;
-  /**
-   * The lower triangle L with L L' = the matrix of correlations, row by row, with the inverses of its diagonal. Contains
-   * NaN if there is none.
-   */
-  readonly lower: Float64Array;
-  /** The solution of L x = scores. */
-  readonly solved: Float64Array;
-  parameters: readonly number[];
-  /** The squared length of `solved`. */
-  squares: number;
+  readonly factor: Factor;
+  readonly writeRow: (index: number) => void;
+}
+
+interface Evaluation {
+  readonly parameters: readonly number[];
+  /** The squared length of the factor's `solved`. */
+  readonly squares: number;
   /** Logarithm of the posterior density of the parameters, without its constant. */
-  likelihood: number;
+  readonly likelihood: number;
 }
 
-const startOfRow = (row: number): number => (row * (row + 1)) >> 1;
-
-function createDecomposition({ places, pending, choices }: Samples): Decomposition {
-  const nRows = places.length + (pending?.length ?? 0) + 1;
-  return {
-    kernel: createKernel(choices, nRows),
-    lower: new Float64Array(startOfRow(nRows)),
-    solved: new Float64Array(nRows),
-    parameters: [],
-    squares: Number.NaN,
-    likelihood: Number.NaN,
-  };
+function createDecomposition({ places, pending, choices }: Samples, memory: Memory): Decomposition {
+  const n = places.length + (pending?.length ?? 0) + 1;
+  const lengths = { ...kernelLengths(choices.length, n), lower: n * n, solved: n, sums: 2 };
+  const arrays = createWorkspace(lengths, Float64Array, () => memory)();
+  const { kernels } = memory;
+  return { kernel: createKernel(choices, arrays, kernels), factor: arrays, writeRow: createRowWriter(arrays, kernels) };
 }
 
-/** Overwrites `target`, and returns it. */
-function decompose(target: Decomposition, samples: Samples, parameters: readonly number[]): Decomposition {
-  const { kernel, lower, solved } = target;
+/** Overwrites `target`. The likelihood is minus infinity if the correlations have no Cholesky factor. */
+function decompose(target: Decomposition, samples: Samples, parameters: readonly number[]): Evaluation {
+  const { solved, sums } = target.factor;
   const { places, scores, choices, isSum } = samples;
   const n = places.length;
   const axes = choices.length;
   const noise = noiseOf(parameters, samples);
-  setShape(kernel, parameters, isSum ? 1 / (1 + Math.exp(-parameters[axes + 1])) : 0);
+  target.kernel.setShape(parameters, isSum ? 1 / (1 + Math.exp(-parameters[axes + 1])) : 0);
   let likelihood = -0.5 * ((parameters[axes] - USUAL_NOISE) / 3) ** 2;
   let squares = 0;
   for (let i = 0; i < n; i++) {
-    const inverse = 1 / Math.sqrt(writeRow(target, i, places[i]) + noise);
-    lower[startOfRow(i) + i] = inverse;
-    solved[i] = (scores[i] - meanOfRow(target, i)) * inverse;
+    const inverse = addSample(target, i, places[i], noise);
+    solved[i] = (scores[i] - sums[1]) * inverse;
     squares += solved[i] * solved[i];
     likelihood += Math.log(inverse);
   }
   likelihood -= 0.5 * n * Math.log((squares + 1) / (n + 1));
   const typical = typicalOf(samples);
   for (let i = 0; i < axes; i++) likelihood -= ((parameters[i] - typical) / 0.7) ** 2 / 2;
-  target.parameters = parameters;
-  target.squares = squares;
-  target.likelihood = Number.isNaN(likelihood) ? Number.NEGATIVE_INFINITY : likelihood;
-  return target;
+  return { parameters, squares, likelihood: Number.isNaN(likelihood) ? Number.NEGATIVE_INFINITY : likelihood };
 }
 
-function modelOf(decomposition: Decomposition, samples: Samples): Model {
+/** Writes the row of the factor for a place, and returns the inverse of its diagonal entry. */
+function addSample({ kernel, factor, writeRow }: Decomposition, index: number, place: Place, noise: number): number {
+  kernel.addPlace(index, place);
+  writeRow(index);
+  const inverse = 1 / Math.sqrt(factor.sums[0] + noise);
+  factor.lower[index * factor.row.length + index] = inverse;
+  return inverse;
+}
+
+function modelOf(decomposition: Decomposition, samples: Samples, parameters: readonly number[]): Model {
   const { places, pending = [] } = samples;
-  const { lower, parameters, squares } = decomposition;
+  const { solved, sums } = decomposition.factor;
+  const { squares } = decompose(decomposition, samples, parameters);
   const noise = noiseOf(parameters, samples);
   const n = places.length + pending.length;
   // A score that equals its prediction has a 0 in `solved`.
-  for (let i = places.length; i < n; i++) {
-    lower[startOfRow(i) + i] = 1 / Math.sqrt(writeRow(decomposition, i, pending[i - places.length]) + noise);
-  }
+  solved.fill(0, places.length);
+  for (let i = places.length; i < n; i++) addSample(decomposition, i, pending[i - places.length], noise);
   const variance = (squares + 1) / (n + 1);
   return {
     parameters,
     predict(place) {
-      const rest = writeRow(decomposition, n, place);
-      return { mean: meanOfRow(decomposition, n), deviation: Math.sqrt(variance * Math.max(rest, 1e-12)) };
+      addSample(decomposition, n, place, noise);
+      return { mean: sums[1], deviation: Math.sqrt(variance * Math.max(sums[0], 1e-12)) };
     },
   };
-}
-
-/**
- * Writes the row of L for a place, without its diagonal. Returns the share of its variance that the rows above leave
- * unexplained. Two of these rows are read at a time, which needs fewer loads.
- */
-function writeRow({ kernel, lower }: Decomposition, row: number, place: Place): number {
-  const own = startOfRow(row);
-  setPlace(kernel, row, place);
-  correlate(kernel, row, row, lower, own);
-  let rest = 1;
-  if (row % 2 === 1) {
-    lower[own] *= lower[0];
-    rest -= lower[own] * lower[own];
-  }
-  for (let i = row % 2; i < row; i += 2) {
-    const upper = startOfRow(i);
-    const below = upper + i + 1;
-    let first = lower[own + i];
-    let second = lower[own + i + 1];
-    for (let k = 0; k < i; k++) {
-      const known = lower[own + k];
-      first -= lower[upper + k] * known;
-      second -= lower[below + k] * known;
-    }
-    first *= lower[upper + i];
-    second = (second - lower[below + i] * first) * lower[below + i + 1];
-    lower[own + i] = first;
-    lower[own + i + 1] = second;
-    rest -= first * first + second * second;
-  }
-  return rest;
-}
-
-/** The score that the rows above predict for the place of a written row. */
-function meanOfRow({ lower, solved }: Decomposition, row: number): number {
-  let mean = 0;
-  for (let k = 0, at = startOfRow(row); k < row; k++) mean += lower[at + k] * solved[k];
-  return mean;
 }

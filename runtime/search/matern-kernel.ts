@@ -1,19 +1,26 @@
 /**
  * Correlations between places: a Matérn 5/2 kernel with a length per axis, and optionally a share that is a sum of such
- * kernels of single axes. A search spends most of its time here, so the loops allocate nothing and call no `Math.exp`.
+ * kernels of single axes. A search spends much of its time here, so the loops over pairs call no `Math.exp`.
  */
+import type { Kernels } from '../base/vector/load-kernels.ts';
 import type { Place } from './space.ts';
 
 export interface Kernel {
-  /** The indices of the axes; the first `nOrdered` have an order, and the items of the others are equal or not. */
-  readonly order: Int32Array;
-  readonly nOrdered: number;
-  /** In that order, the factors from shares of an axis to distances. */
-  readonly scales: Float64Array;
-  /** By place and axis: the scaled coordinate, its exponential, and the inverse of that. */
-  readonly table: Float64Array;
+  /** `logLengths` has one logarithm per axis. All places must be added again afterwards. */
+  setShape(logLengths: readonly number[], sumShare: number): void;
+  /** Stores the place `index`, and writes its correlations with the earlier places to `row`. */
+  addPlace(index: number, place: Place): void;
+}
+
+/** Axes whose items have an order come first. */
+export interface KernelArrays {
+  /** exp(-i / PER_UNIT) */
   readonly decays: Float64Array;
-  sumShare: number;
+  /** By axis, the factor from a share of the axis to a distance. */
+  readonly scales: Float64Array;
+  /** For each axis, three rows with an entry per place: the scaled coordinate x, exp(-x) and exp(x). */
+  readonly table: Float64Array;
+  readonly row: Float64Array;
 }
 
 /** Keeps the exponentials of scaled places finite; the prior excludes such short lengths anyway. */
@@ -24,77 +31,70 @@ const PER_UNIT = 128;
 const FARTHEST = 40;
 const THIRD = 1 / 3;
 
-/** exp(-i / PER_UNIT), computed at the first search. */
-let decays: Float64Array | undefined;
+/** Computed at the first search. */
+let knownDecays: Float64Array | undefined;
 
-/** `choices`: for each axis, whether its items have no order. */
-export function createKernel(choices: readonly boolean[], nPlaces: number): Kernel {
-  decays ??= new Float64Array(PER_UNIT * FARTHEST).map((_, i) => Math.exp(-i / PER_UNIT));
-  const axes = choices.map((_, i) => i);
-  const ordered = axes.filter((i) => !choices[i]);
+export const kernelLengths = (nAxes: number, nPlaces: number): Record<keyof KernelArrays, number> => ({
+  decays: PER_UNIT * FARTHEST,
+  scales: nAxes,
+  table: 3 * nAxes * nPlaces,
+  row: nPlaces,
+});
+
+/** `choices`: for each axis, whether its items have no order. `simd` must use the memory of `arrays`. */
+export function createKernel(choices: readonly boolean[], arrays: KernelArrays, simd: Kernels | undefined): Kernel {
+  const { decays, scales, table, row } = arrays;
+  knownDecays ??= decays.map((_, i) => Math.exp(-i / PER_UNIT));
+  decays.set(knownDecays);
+  const order = Int32Array.from(choices.keys()).sort((a, b) => +choices[a] - +choices[b]);
+  const [nAxes, nOrdered, n] = [choices.length, choices.filter((isChoice) => !isChoice).length, row.length];
+  const [decaysAt, scalesAt, tableAt, rowAt] = [decays, scales, table, row].map((array) => array.byteOffset);
+  const inSimd = simd?.maternCorrelations;
+  let sumShare = 0;
   return {
-    order: new Int32Array([...ordered, ...axes.filter((i) => choices[i])]),
-    nOrdered: ordered.length,
-    scales: new Float64Array(axes.length),
-    table: new Float64Array(3 * axes.length * nPlaces),
-    decays,
-    sumShare: Number.NaN,
+    setShape(logLengths, share) {
+      for (let i = 0; i < nAxes; i++) scales[i] = Math.min(MOST_SCALE, Math.sqrt(5) * Math.exp(-logLengths[order[i]]));
+      sumShare = share;
+    },
+    addPlace(index, place) {
+      for (let i = 0, at = index; i < nAxes; i++, at += 3 * n) {
+        const scaled = place[order[i]] * scales[i];
+        const up = Math.exp(scaled);
+        table[at] = scaled;
+        table[at + n] = 1 / up;
+        table[at + 2 * n] = up;
+      }
+      if (!inSimd) correlate(arrays, nOrdered, sumShare, index);
+      else inSimd(tableAt, 8 * n, scalesAt, nOrdered, nAxes, sumShare, decaysAt, PER_UNIT, FARTHEST, index, rowAt);
+    },
   };
 }
 
-/** `logLengths` has one logarithm per axis. All places must be set again afterwards. */
-export function setShape(kernel: Kernel, logLengths: readonly number[], sumShare: number): void {
-  const { order, scales } = kernel;
-  for (let i = 0; i < order.length; i++) {
-    scales[i] = Math.min(MOST_SCALE, Math.sqrt(5) * Math.exp(-logLengths[order[i]]));
-  }
-  kernel.sumShare = sumShare;
-}
-
-export function setPlace({ order, scales, table, sumShare }: Kernel, index: number, place: Place): void {
-  for (let i = 0, at = 3 * order.length * index; i < order.length; i++, at += 3) {
-    const scaled = place[order[i]] * scales[i];
-    const up = sumShare > 0 ? Math.exp(scaled) : 1;
-    table[at] = scaled;
-    table[at + 1] = 1 / up;
-    table[at + 2] = up;
-  }
-}
-
-/**
- * Writes the correlations of the place `index` with the first `count` places to `out`, from `start` on. The terms of
- * single axes need no exponential per pair: exp(-|a - b|) is exp(a) / exp(b) or its inverse.
- */
-export function correlate(kernel: Kernel, index: number, count: number, out: Float64Array, start: number): void {
-  const { nOrdered, scales, table, decays, sumShare } = kernel;
-  const nAxes = scales.length;
-  const first = 3 * nAxes * index;
-  const perAxis = sumShare / nAxes;
-  for (let j = 0, at = 0; j < count; j++) {
+/** The terms of single axes need no exponential per pair: exp(-|a - b|) is exp(a) / exp(b) or its inverse. */
+function correlate(arrays: KernelArrays, nOrdered: number, sumShare: number, index: number): void {
+  const { scales, table, decays, row } = arrays;
+  const n = row.length;
+  for (let j = 0; j < index; j++) {
     let squared = 0;
     let sum = 0;
-    let own = first;
-    for (let i = 0; i < nOrdered; i++, at += 3, own += 3) {
-      const difference = table[own] - table[at];
-      const square = difference * difference;
-      // A number instead of a branch, which the processor could not predict.
-      const side = +(difference < 0);
-      squared += square;
-      sum += (1 + Math.abs(difference) + square * THIRD) * table[own + 1 + side] * table[at + 2 - side];
-    }
-    for (let i = nOrdered; i < nAxes; i++, at += 3, own += 3) {
-      const distance = +(table[own] !== table[at]) * scales[i];
+    for (let i = 0, own = index, other = j; i < scales.length; i++, own += 3 * n, other += 3 * n) {
+      const difference = table[own] - table[other];
+      const distance = i < nOrdered ? Math.abs(difference) : +(difference !== 0) * scales[i];
+      const side = n * +(difference < 0);
       squared += distance * distance;
-      sum += matern(distance, decays);
+      if (i < nOrdered) sum += polynomial(distance) * table[own + n + side] * table[other + 2 * n - side];
+      else sum += matern(distance, decays);
     }
-    out[start + j] = perAxis * sum + (1 - sumShare) * matern(Math.sqrt(squared), decays);
+    row[j] = (sumShare / scales.length) * sum + (1 - sumShare) * matern(Math.sqrt(squared), decays);
   }
 }
+
+const polynomial = (distance: number): number => 1 + distance + distance * distance * THIRD;
 
 function matern(distance: number, decays: Float64Array): number {
   if (!(distance < FARTHEST)) return 0;
   const entry = (distance * PER_UNIT) | 0;
   const rest = entry / PER_UNIT - distance;
   const decay = decays[entry] * (1 + rest * (1 + rest * (1 / 2 + rest * (1 / 6 + rest * (1 / 24)))));
-  return (1 + distance + distance * distance * THIRD) * decay;
+  return polynomial(distance) * decay;
 }

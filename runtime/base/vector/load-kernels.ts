@@ -57,6 +57,8 @@ export interface Kernels {
   readonly mixColumns64: Columns;
   readonly mixColumns32: Columns;
   readonly exponentials32: (values: number, n: number) => void;
+  readonly maternCorrelations: OfLayer;
+  readonly choleskyRow: OfLayer;
   readonly adam: OfLayer;
   readonly poolLargest64: OfLayer;
   readonly poolLargest32: OfLayer;

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { inverse, Matrix } from 'ml-matrix';
+import { memoryOfKernels, plainMemory } from '../../../runtime/base/vector/load-kernels.ts';
+import { createWorkspace } from '../../../runtime/base/vector/workspace.ts';
 import { fit } from '../../../runtime/search/gaussian-process.ts';
 import { randomNumbers } from '../../../runtime/search/random-numbers.ts';
 import type { Place } from '../../../runtime/search/space.ts';
@@ -27,6 +29,25 @@ function predicted(places: readonly Place[], scores: readonly number[], paramete
 }
 
 describe('the model of a search', () => {
+  it('has the same digits with and without SIMD, whatever the workspace contained before', () => {
+    assert.ok(memoryOfKernels().kernels);
+    for (let n = 2; n <= 21; n++) {
+      const [inSimd, plain] = [memoryOfKernels(), plainMemory()].map((memory) => {
+        createWorkspace({ all: 7_000 }, Float64Array, () => memory)().all.fill(Number.NaN);
+        const random = randomNumbers(1, n);
+        const place = (): Place => [random(), Math.floor(3 * random()) / 3, random()];
+        const [places, pending] = [n, n % 3].map((length) => Array.from({ length }, place));
+        const scores = places.map(([a, b, c]) => Math.sin(4 * a) + b - c);
+        // The short length puts some places beyond the table of exponentials.
+        const shape = { typicalLength: n % 5 === 0 ? 0.02 : 0.5, isSum: n % 4 < 2 };
+        const model = fit({ places, scores, pending, choices: CHOICES, ...shape }, random, { nSteps: 10 }, memory);
+        return [model.parameters, [place(), place(), places[0]].map(model.predict).flatMap(Object.values)].flat();
+      });
+      assert.ok(inSimd.every(Number.isFinite));
+      assert.deepEqual(inSimd, plain);
+    }
+  });
+
   for (const [isSum, n] of [
     [false, 8],
     [true, 11],
