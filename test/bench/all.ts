@@ -1,9 +1,12 @@
 /**
- * Runs all benchmarks, or the named files: `npm run bench -- [NAME...]`, such as `npm run bench -- commands run`. Exits with 1 if any goal is
- * missed.
+ * Runs all benchmarks, or the named files: `npm run bench -- [NAME...]`, such as `npm run bench -- commands run`. Exits with 1 after an error or
+ * a regression, and with 2 if only the goals in `open-goals.ts` are missed.
  */
 import { spawnSync } from 'node:child_process';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { exitCodeOf, type JudgedRow, ONLY_OPEN, ROWS_VARIABLE } from './goals.ts';
 import { onThisMachine } from './reference.ts';
 
 const FILES = [
@@ -32,13 +35,27 @@ const named = process.argv.slice(2).map((name) => name.replace(/(\.ts)?$/, '.ts'
 const unknown = named.find((file) => !FILES.includes(file));
 if (unknown) throw new Error(`expected one of ${FILES.join(', ')}, found ${unknown}`);
 
-console.log(`This machine takes ${onThisMachine(1).toFixed(2)} times as long as that of docs/validation/speed.md.`);
-const missed: string[] = [];
+const ROWS = path.resolve('out/bench-rows.jsonl');
+mkdirSync(path.dirname(ROWS), { recursive: true });
+writeFileSync(ROWS, '');
+
+console.log(`The reference computation takes ${onThisMachine(1).toFixed(2)} times its nominal time.`);
+const failed: string[] = [];
 for (const file of named.length > 0 ? named : FILES) {
   const [script, start] = [fileURLToPath(new URL(file, import.meta.url)), performance.now()];
-  const { status } = spawnSync(process.execPath, [...process.execArgv, script], { stdio: 'inherit' });
+  const env = { ...process.env, [ROWS_VARIABLE]: ROWS };
+  const { status } = spawnSync(process.execPath, [...process.execArgv, script], { stdio: 'inherit', env });
   console.log(`(${file}: ${Math.round((performance.now() - start) / 1000)} s)\n`);
-  if (status !== 0) missed.push(file);
+  if (status !== 0 && status !== ONLY_OPEN) failed.push(file);
 }
-console.log(missed.length > 0 ? `Missed goals or errors in ${missed.join(', ')}.` : 'All goals are met.');
-if (missed.length > 0) process.exitCode = 1;
+
+const rows = readFileSync(ROWS, 'utf8')
+  .split('\n')
+  .filter(Boolean)
+  .map((line): JudgedRow => JSON.parse(line));
+const unmet = rows.filter(({ verdict }) => verdict !== 'met');
+console.log(`${rows.length - unmet.length} of ${rows.length} goals are met.`);
+for (const { name, ratio, verdict } of unmet)
+  console.log(`${verdict.padEnd(9)}${name}${ratio ? `: ${ratio.toFixed(2)} times its goal` : ''}`);
+if (failed.length > 0) console.log(`Regressions or errors in ${failed.join(', ')}.`);
+process.exitCode = failed.length > 0 ? 1 : exitCodeOf(rows.map(({ verdict }) => verdict));

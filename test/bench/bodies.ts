@@ -1,11 +1,12 @@
 /**
  * Methods that are written in the language: their estimated time against their CPU time, the memory for pairs of workers, and
- * eigenvectors against NumPy. `node --import tsx test/bench/bodies.ts`; exits with 1 if a goal is missed.
+ * eigenvectors against NumPy. `node --import tsx test/bench/bodies.ts`.
  */
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { buildSync } from 'esbuild';
 import { median } from 'simple-statistics';
+import { judge } from './goals.ts';
 import type { MeasuredBody } from './measure-bodies.ts';
 import { numpySeconds } from './numpy-seconds.ts';
 
@@ -25,11 +26,8 @@ const measure = (input: string): readonly MeasuredBody[] =>
   JSON.parse(execFileSync(process.execPath, [BUNDLE], { input, encoding: 'utf8' }));
 
 function report(name: string, ratio: number, most: number, details: string): void {
-  const isMet = ratio <= most;
-  if (!isMet) process.exitCode = 1;
-  console.log(
-    `${name.padEnd(52)}${ratio.toFixed(2).padStart(6)}  goal ${most.toFixed(1)}  ${isMet ? 'met   ' : 'MISSED'}  ${details}`,
-  );
+  const verdict = judge(name, ratio / most).padEnd(6);
+  console.log(`${name.padEnd(52)}${ratio.toFixed(2).padStart(6)}  goal ${most.toFixed(1)}  ${verdict}  ${details}`);
 }
 
 // The first run only compiles the interpreter.
@@ -65,4 +63,4 @@ const [{ measured }] = measure(`
 const [seconds, ofNumpy] = [measured / STEPS, numpySeconds('eigenvectors-numpy.py')];
 const name = '8 of 1,000 eigenvectors, relative to all with NumPy';
 if (ofNumpy) report(name, seconds / ofNumpy, 3, `${seconds.toFixed(2)} s, NumPy ${ofNumpy.toFixed(2)} s`);
-else console.log(`${name}: ${seconds.toFixed(2)} s; NumPy is not installed`);
+else console.log(`${name}: ${seconds.toFixed(2)} s; ${judge(name, undefined)}, because NumPy is not installed`);

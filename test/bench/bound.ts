@@ -1,11 +1,12 @@
 /**
  * How near `treePacking`, or `best` where switches reduce, comes to the lower bound for 1 GiB: `node --import tsx test/bench/bound.ts [NAMES]`. The processor time is that of the slowest collective, with the
- * search, the proof and the simulation. Exits with 1 if a goal is missed.
+ * search, the proof and the simulation.
  */
 import { createExperimentRun } from '../../runtime/operations/experiment-run.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { plainTopology, randomCabling } from '../conformance/random-networks.ts';
 import { anyExperimentOf } from '../language/experiment-of.ts';
+import { judge } from './goals.ts';
 import { onThisMachine } from './reference.ts';
 
 const LEAST_SHARE = 0.97;
@@ -101,9 +102,8 @@ const isAsked = (name: string): boolean => process.argv.length === 2 || process.
 console.log(row(['treePacking, 1 GiB', 'processor', 'all-gather', 'reduce-scatter', 'all-reduce', '']));
 for (const [name, topology, algorithm = 'treePacking'] of NETWORKS.filter(([name]) => isAsked(name))) {
   const { shares, seconds } = await measure(DECLARED, `1 GiB on ${topology} using ${algorithm}`);
-  const isMet = Math.min(...shares) >= LEAST_SHARE && seconds <= onThisMachine(MOST_SECONDS);
-  if (!isMet) process.exitCode = 1;
-  console.log(row([name, `${seconds.toFixed(2)} s`, ...shares.map(percent), isMet ? 'met' : 'MISSED']));
+  const ratio = Math.max(LEAST_SHARE / Math.min(...shares), seconds / onThisMachine(MOST_SECONDS));
+  console.log(row([name, `${seconds.toFixed(2)} s`, ...shares.map(percent), judge(`bound on ${name}`, ratio)]));
 }
 
 // No goal, and a minute.

@@ -1,7 +1,7 @@
 /**
  * Processor time of whole commands: `node --import tsx test/bench/commands.ts [PART OF A NAME]`. For comparison, it shows other programs for the same work:
  * measured now if installed, otherwise an earlier measurement together with the time of Syncline on that machine. Build first, as for a
- * package (`node scripts/build.mjs --minify`). Exits with 1 if a goal is missed. Needs Bash;
+ * package (`node scripts/build.mjs --minify`). Needs Bash;
  * `PYTHON` names a Python with NumPy and Optuna.
  */
 import { spawnSync } from 'node:child_process';
@@ -10,6 +10,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { median, sum } from 'simple-statistics';
+import { judge } from './goals.ts';
 import { onThisMachine } from './reference.ts';
 import { releasedBuild } from './released-build.ts';
 
@@ -181,11 +182,8 @@ try {
     const own = [process.execPath, 'dist/cli.cjs', ...(args ?? ['run', file])];
     const [seconds, ofPeer] = secondsInTurn(typeof peer === 'string' ? [own] : [own, peer.command], cache);
     const most = typeof goal === 'number' ? onThisMachine(goal) : ofPeer && ofPeer / goal.speedup;
-    // Without its peer, a row has no goal.
-    const isMet = seconds !== undefined && seconds <= (most ?? seconds);
-    if (!isMet) process.exitCode = 1;
     const others = typeof peer === 'string' ? peer : `${peer.label} ${spell(ofPeer)}`;
-    const verdict = isMet ? (most === undefined ? '' : 'met') : 'MISSED';
+    const verdict = judge(name, seconds === undefined ? Number.NaN : most && seconds / most);
     row([name, spell(seconds), most === undefined ? '' : spell(most), verdict, others]);
   }
 } finally {

@@ -1,5 +1,5 @@
 /**
- * Large data files in a check and at a key: `node --import tsx test/bench/data-files.ts`. Build first. Exits with 1 if a goal is missed. Needs a
+ * Large data files in a check and at a key: `node --import tsx test/bench/data-files.ts`. Build first. Needs a
  * POSIX shell.
  */
 import { spawnSync } from 'node:child_process';
@@ -7,6 +7,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { startEditor } from './editor-client.ts';
+import { judge } from './goals.ts';
 import { onThisMachine } from './reference.ts';
 
 /** s of processor time for `check`. */
@@ -86,10 +87,9 @@ try {
     const [check, key] = [median(Array.from({ length: CHECKS }, () => checkSeconds(problem))), await keyTime(problem)];
     const plainKey = await keyTime(small);
     const [checkGoal, keyGoal] = [onThisMachine(CHECK_GOAL), plainKey + onThisMachine(KEY_GOAL)];
-    const isMet = check <= checkGoal && key <= keyGoal;
-    if (!isMet) process.exitCode = 1;
+    const verdict = judge(name, Math.max(check / checkGoal, key / keyGoal));
     const keys = [key, keyGoal].map((ms) => `${ms.toFixed(0)} ms`);
-    row([name, `${check.toFixed(2)} s`, `${checkGoal.toFixed(2)} s`, ...keys, isMet ? 'met' : 'MISSED']);
+    row([name, `${check.toFixed(2)} s`, `${checkGoal.toFixed(2)} s`, ...keys, verdict]);
   }
 } finally {
   rmSync(folder, { recursive: true, force: true });

@@ -1,12 +1,12 @@
 /**
  * Exported Adam and DiLoCo against `torch.optim` at 11 million weights, in processor time on one thread:
- * `node --import tsx test/bench/exported-steps.ts`, after a build. `SYNCLINE_PYTHON` names a Python with PyTorch. Exits
- * with 1 if a goal is missed.
+ * `node --import tsx test/bench/exported-steps.ts`, after a build. `SYNCLINE_PYTHON` names a Python with PyTorch.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { judge } from './goals.ts';
 
 const GOAL = 1.5;
 const PYTHON = process.env.SYNCLINE_PYTHON ?? 'python3';
@@ -38,10 +38,9 @@ function measure(folder: string): void {
         ...seconds[name].map((time) => (1000 * time).toFixed(0)),
         ratio.toFixed(2),
         `${GOAL}`,
-        ratio <= GOAL ? 'met' : 'MISSED',
+        judge(`exported ${label}`, ratio / GOAL),
       ]),
     );
-    if (ratio > GOAL) process.exitCode = 1;
   }
 }
 
@@ -52,4 +51,7 @@ if (spawnSync(PYTHON, ['-c', 'import importlib.util as u, sys; sys.exit(not u.fi
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
-} else console.log('exported optimizers are skipped, because PyTorch was not found; set SYNCLINE_PYTHON');
+} else {
+  judge('exported optimizers', undefined);
+  console.log('exported optimizers are skipped, because PyTorch was not found; set SYNCLINE_PYTHON');
+}

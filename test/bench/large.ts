@@ -1,10 +1,11 @@
 /**
  * Runs every algorithm of the catalog on three networks with 4,096 ranks and 64 MiB: `node --import tsx test/bench/large.ts
- * [ALGORITHM...]`. A run must take at most ten seconds of processor time and 1 GB, or be refused within a second; otherwise, the exit code
- * is 1. Each run has a separate process, as in `run.ts`.
+ * [ALGORITHM...]`. A run must take at most ten seconds of processor time and 1 GB, or be refused within a second.
+ * Each run has a separate process, as in `run.ts`.
  */
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { hasDefaults } from '../../runtime/sdk/testing/with-defaults.ts';
+import { judge } from './goals.ts';
 import { onThisMachine } from './reference.ts';
 import { measured } from './run-large.ts';
 
@@ -23,11 +24,11 @@ for (const algorithm of algorithms) {
   for (const [label, network] of Object.entries(NETWORKS)) {
     if (algorithm === 'multitree' && label === 'torus') continue; // In `large-schedules.ts`.
     const { seconds, megabytes, time, refusal } = measured(`allreduce 64 MiB on ${network} using ${algorithm}`);
-    const isMet = seconds <= onThisMachine(refusal ? MOST.refusal : MOST.run) && megabytes <= MOST.memory;
-    if (!isMet) process.exitCode = 1;
+    const most = onThisMachine(refusal ? MOST.refusal : MOST.run);
+    const verdict = judge(`${algorithm} on 4,096 ranks, ${label}`, Math.max(seconds / most, megabytes / MOST.memory));
     const found = refusal ? `refused: ${refusal}` : `${(1000 * time!).toPrecision(4)} ms`;
     const cost = `${seconds.toFixed(2).padStart(8)} s${megabytes.toFixed(0).padStart(6)} MB`;
-    console.log(`${algorithm.padEnd(20)}${label.padEnd(10)}${cost}  ${isMet ? 'met   ' : 'MISSED'}  ${found}`);
+    console.log(`${algorithm.padEnd(20)}${label.padEnd(10)}${cost}  ${verdict.padEnd(6)}  ${found}`);
   }
 }
 

@@ -1,9 +1,10 @@
 /**
  * Whole training steps of dense, convolutional and transformer networks with Adam, in single precision on one core, beside PyTorch:
- * `node --import tsx test/bench/network-steps.ts`. `PYTHON` names a Python that has it. Exits with 1 if a goal is missed.
+ * `node --import tsx test/bench/network-steps.ts`. `PYTHON` names a Python that has it.
  */
 import { spawnSync } from 'node:child_process';
 import { buildSync } from 'esbuild';
+import { judge } from './goals.ts';
 import networks from './step-networks.json' with { type: 'json' };
 
 const BUNDLE = 'out/step-speed.cjs';
@@ -38,9 +39,8 @@ console.log(row(['a step with Adam, ms of processor time', 'Syncline', 'PyTorch'
 for (const [i, { name, batch, isSmall }] of networks.entries()) {
   const goal = isSmall ? SMALL_GOAL : GOAL;
   const speed = torch && torch[i] / ours[i];
-  if (speed !== undefined && speed < goal) process.exitCode = 1;
   const times = [ours, torch].map((seconds) => (seconds ? (1000 * seconds[i]).toPrecision(3) : 'skipped'));
-  const verdict = speed === undefined ? [] : [speed.toFixed(2), `${goal}`, speed < goal ? 'MISSED' : 'met'];
+  const verdict = [speed?.toFixed(2) ?? '', `${goal}`, judge(`step of ${name}, batch ${batch}`, speed && goal / speed)];
   console.log(row([`${name}, batch ${batch}`, ...times, ...verdict]));
 }
 if (!torch) console.log(`PyTorch is skipped, because ${python} cannot run it; set PYTHON to a Python that can`);

@@ -1,9 +1,10 @@
 /**
  * Speed of the gradients of networks on one core, beside NumPy and PyTorch: `node --import tsx test/bench/networks.ts`. `PYTHON` names
- * a Python that has these libraries. Exits with 1 if a goal is missed. The measurement is bundled, for the reason that `run.ts` gives.
+ * a Python that has these libraries. The measurement is bundled, for the reason that `run.ts` gives.
  */
 import { spawnSync } from 'node:child_process';
 import { buildSync } from 'esbuild';
+import { judge } from './goals.ts';
 
 const BUNDLE = 'out/network-speed.cjs';
 
@@ -50,24 +51,15 @@ console.log(row(['gradients, Gflop/s of processor time', 'Syncline', 'goal', '',
 for (const [i, { widths, batch, precision, isSmall, hasConvolutions }] of settings.entries()) {
   const weights = widths.slice(1).map((width, layer) => widths[layer] * width);
   if (hasConvolutions) weights.unshift(12 * 12 * 25 * 8, 5 * 5 * 72 * 16);
-  // Three products per layer, except that the first propagates nothing back.
+  // Three matmuls per layer, except that the first propagates nothing back.
   const work = (2 * batch * (3 * weights.reduce((sum, n) => sum + n) - weights[0])) / 1e9;
   const goal = torch && ((isSmall ? SMALL_GOAL : GOAL) * work) / torch[i];
-  const isMet = work / ours[i] >= (goal ?? 0);
-  const verdict = !torch ? '' : isMet ? 'met' : 'MISSED';
-  if (!isMet) process.exitCode = 1;
+  const name = `${hasConvolutions ? 'conv-conv-' : ''}${widths.join('-')}, batch ${batch}, ${precision}`;
+  const verdict = judge(`gradients of ${name}`, goal && (goal * ours[i]) / work);
   const [own, ...beside] = [ours, ...others].map((seconds) =>
     seconds?.[i] ? (work / seconds[i]).toFixed(1) : 'skipped',
   );
-  console.log(
-    row([
-      `${hasConvolutions ? 'conv-conv-' : ''}${widths.join('-')}, batch ${batch}, ${precision}`,
-      own,
-      goal?.toFixed(1) ?? '',
-      verdict,
-      ...beside,
-    ]),
-  );
+  console.log(row([name, own, goal?.toFixed(1) ?? '', verdict, ...beside]));
 }
 for (const [i, name] of Object.values(LIBRARIES).entries()) {
   if (!others[i]) console.log(`${name} is skipped, because ${python} cannot run it; set PYTHON to a Python that can`);

@@ -1,6 +1,6 @@
 /**
  * Time of `syncline test FILE --quick` for every example, compared with the planned time: `node --import tsx test/bench/quick-runs.ts
- * [FILES]`. Build first (`npm run build`). Exits with 1 if an example fails or takes longer than the goal. Other load on the machine
+ * [FILES]`. Build first (`npm run build`). An example that fails misses its goal. Other load on the machine
  * changes the results.
  */
 import { spawnSync } from 'node:child_process';
@@ -10,6 +10,7 @@ import { thinExperiments } from '../../driver/quick/thin-experiments.ts';
 import { readImported, readImportedBytes, readImportedFolder } from '../../driver/read-imported.ts';
 import { createAnalyzer } from '../../language/analyze.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
+import { judge } from './goals.ts';
 import { onThisMachine } from './reference.ts';
 
 /** s on the machine of the docs. */
@@ -48,8 +49,6 @@ for (const file of files) {
     encoding: 'utf8',
   });
   const wall = (performance.now() - start) / 1000;
-  const isMet = wall <= goal && status === 0;
-  if (!isMet) process.exitCode = 1;
   const claims = stdout.trimEnd().split('\n').at(-1) ?? '';
   console.log(
     row([
@@ -57,7 +56,7 @@ for (const file of files) {
       `${wall.toFixed(2)} s`,
       `${planned.toFixed(2)} s`,
       `${goal.toFixed(1)} s`,
-      isMet ? 'met' : 'MISSED',
+      judge(`quick run of ${file}`, status === 0 ? wall / goal : Number.NaN),
       claims,
     ]),
   );

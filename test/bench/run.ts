@@ -1,6 +1,6 @@
 /**
  * Runs the benchmarks and prints a table: `node --import tsx test/bench/run.ts [PART OF A NAME]`. Every case has a
- * separate process with several runs, so that its peak memory is separate; it includes Node. Exits with 1 if a goal is missed.
+ * separate process with several runs, so that its peak memory is separate; it includes Node.
  *
  * The benchmarks are bundled, like the product. A TypeScript loader transfers buffers between threads, and after the first transfer, V8
  * checks at every access to a typed array whether its buffer was transferred. This makes loops up to twice as slow.
@@ -8,6 +8,7 @@
 import { spawnSync } from 'node:child_process';
 import { buildSync } from 'esbuild';
 import { CASES, type Case } from './cases.ts';
+import { judge } from './goals.ts';
 import type { Measured } from './measure.ts';
 import { onThisMachine } from './reference.ts';
 
@@ -39,13 +40,12 @@ function main(): void {
     const time = timesPrevious ? timesPrevious * previous : (peerSeconds?.() ?? (stated && onThisMachine(stated.time)));
     const goal: Case['goal'] = time === undefined ? undefined : { ...stated, time };
     previous = median;
-    const tooLittle = figure < (goal?.efficiency ?? 0);
-    const missed = goal !== undefined && (median > goal.time || peak > (goal.memory ?? Infinity) || tooLittle);
-    if (missed) process.exitCode = 1;
+    const ratio =
+      goal && Math.max(median / goal.time, peak / (goal.memory ?? Infinity), (goal.efficiency ?? 0) / figure);
     const limits = goal && [seconds(goal.time), ...(goal.memory ? [megabytes(goal.memory)] : [])].join(', ');
     const reached =
       goal?.efficiency === undefined ? undefined : `${percent(figure)} of the bound, goal ${percent(goal.efficiency)}`;
-    const verdict = goal === undefined ? '' : missed ? 'MISSED' : 'met';
+    const verdict = goal || peerSeconds ? judge(name, ratio) : '';
     const rate = work ? `${(work.count / median / 1e6).toFixed(2)} M ${work.unit}/s` : '';
     const beside = [reached ?? rate, others].filter(Boolean).join('; ');
     console.log(row([name, seconds(first), seconds(median), megabytes(peak), limits ?? '', verdict, beside]));

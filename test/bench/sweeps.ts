@@ -1,6 +1,6 @@
 /**
  * Large sweeps with the command line: the overhead per point, the time of a second run, and the speedup with two workers. Needs a machine
- * with two idle cores. Exits with 1 if a goal is missed.
+ * with two idle cores.
  *
  * Two cores of a virtual machine can share one core of the host, so that even independent processes are not twice as fast. The speedup of
  * two workers is therefore compared with that of two separate processes.
@@ -10,6 +10,7 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { judge } from './goals.ts';
 import { onThisMachine } from './reference.ts';
 
 const N_POINTS = 10_000;
@@ -20,10 +21,13 @@ const CHEAP = `experiment cheap "Ten thousand points" {
   vary size = 1 KiB .. ${N_POINTS} KiB by 1 KiB
 }
 `;
-/** Long enough that the start, which is not parallel, does not matter. */
+/**
+ * Long enough that the start, which is not parallel, does not matter. With larger learning rates the weights become
+ * subnormal, which Intel CPUs compute many times more slowly.
+ */
 const LONG = `experiment long "Forty trainings" {
   train quadratic(dimension: 100) with sgd(lr: lr) for 1_000_000 steps
-  vary lr = 0.001 .. 0.1 in 40
+  vary lr = 1e-6 .. 1e-4 in 40
 }
 `;
 
@@ -62,9 +66,8 @@ async function secondsOfPair(name: string, text: string): Promise<number> {
 
 const best = (run: () => number): number => Math.min(run(), run());
 
-function print(what: string, value: string, goal: string, isMet: boolean): void {
-  if (!isMet) process.exitCode = 1;
-  console.log(`${what.padEnd(52)}${value.padStart(10)}  goal ${goal.padEnd(10)}${isMet ? 'met' : 'MISSED'}`);
+function print(what: string, value: string, goal: string, ratio: number): void {
+  console.log(`${what.padEnd(52)}${value.padStart(10)}  goal ${goal.padEnd(10)}${judge(what, ratio)}`);
 }
 
 try {
@@ -76,11 +79,11 @@ try {
     'overhead per point, of 10,000',
     `${perPoint.toFixed(3)} ms`,
     `${mostPerPoint.toFixed(3)} ms`,
-    perPoint < mostPerPoint,
+    perPoint / mostPerPoint,
   );
   secondsOf('cheap.syncline', CHEAP, kept, '--jobs', '1');
   const second = best(() => secondsOf('cheap.syncline', CHEAP, kept, '--jobs', '1'));
-  print('10,000 points, second run', `${second.toFixed(2)} s`, `${mostAgain.toFixed(2)} s`, second < mostAgain);
+  print('10,000 points, second run', `${second.toFixed(2)} s`, `${mostAgain.toFixed(2)} s`, second / mostAgain);
   // Alternates both, because the speed of a shared machine changes over time.
   let [one, two, pair] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY];
   for (let turn = 0; turn < 2; turn++) {
@@ -90,12 +93,7 @@ try {
   }
   const [gain, most] = [one / two, (2 * one) / pair];
   const goal = 0.9 * most;
-  print(
-    `two workers beside one, ${most.toFixed(2)} x for two processes`,
-    `${gain.toFixed(2)} x`,
-    `${goal.toFixed(2)} x`,
-    gain >= goal,
-  );
+  print('speedup of two workers, against two processes', `${gain.toFixed(2)} x`, `${goal.toFixed(2)} x`, goal / gain);
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }

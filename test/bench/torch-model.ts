@@ -1,7 +1,6 @@
 /**
  * What Syncline adds to the gradients of ResNet-18 in PyTorch, in processor time on one thread:
- * `node --import tsx test/bench/torch-model.ts`, after a build. `SYNCLINE_PYTHON` names a Python with PyTorch. Exits with
- * 1 if the goal is missed.
+ * `node --import tsx test/bench/torch-model.ts`, after a build. `SYNCLINE_PYTHON` names a Python with PyTorch.
  */
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
@@ -16,6 +15,7 @@ import { fromTorch } from '../../runtime/plugins/problems/from-torch.ts';
 import { workers } from '../../runtime/plugins/workers/workers.ts';
 import { bound } from '../../runtime/sdk/testing/with-defaults.ts';
 import { startTraining } from '../../runtime/training/loop/start-training.ts';
+import { judge } from './goals.ts';
 
 const GOAL = 0.2;
 /** Steps of the warm-up, and then of the measurement: one round of DiLoCo each. */
@@ -33,6 +33,7 @@ async function serve(): Promise<void> {
     [process.exitCode] = await once(child, 'exit');
   } catch (error) {
     if ((error as { code?: string }).code !== 'python/unavailable') throw error;
+    judge('fromTorch', undefined);
     console.log(`fromTorch is skipped, because ${(error as Error).message}; set SYNCLINE_PYTHON`);
   } finally {
     host.close();
@@ -63,10 +64,9 @@ function measure([file, link]: [string, TorchLink]): void {
     });
     const gradients = (after.gradients - before.gradients) / STEPS;
     const added = (after.all - before.all) / STEPS - gradients;
-    const isMet = added <= GOAL * gradients;
-    if (!isMet) process.exitCode = 1;
+    const verdict = judge(`fromTorch with ${name}`, added / (GOAL * gradients));
     const shares = [added / gradients, GOAL].map((share) => `${Math.round(100 * share)} %`);
-    console.log(row([name, gradients.toFixed(2), added.toFixed(2), ...shares, isMet ? 'met' : 'MISSED']));
+    console.log(row([name, gradients.toFixed(2), added.toFixed(2), ...shares, verdict]));
   }
   process.exit();
 }
