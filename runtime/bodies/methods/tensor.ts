@@ -19,8 +19,11 @@ export interface Tensor extends Shape {
   readonly isFixed: boolean;
   /** The compressor that gave this value, which is then sent with its compressed size. */
   sentAs: BoundKind<CompressorDescriptor> | undefined;
-  /** Arrays of earlier shapes by length, so that a variable in a loop over layers allocates each only once. */
-  spare: Map<number, Float64Array> | undefined;
+  /**
+   * Earlier lengths. Those that came back keep their arrays, so that a variable in a loop over layers stops allocating,
+   * while a matrix that grows holds no old copies.
+   */
+  spare: Map<number, Float64Array | undefined> | undefined;
 }
 
 /** Components of one value: 2 GB. */
@@ -65,10 +68,12 @@ export function reshape(tensor: Tensor, rows: number, columns: number): Float64A
   if (size > MOST_COMPONENTS) {
     throw new EvaluationError(`expected at most ${MOST_COMPONENTS} components, found ${rows} x ${columns}`);
   }
-  if (size !== tensor.data.length) {
+  const { length } = tensor.data;
+  if (length === 0) tensor.data = new Float64Array(size);
+  else if (size !== length) {
     tensor.spare ??= new Map();
     if (tensor.spare.size >= MOST_SPARE) tensor.spare.clear();
-    tensor.spare.set(tensor.data.length, tensor.data);
+    tensor.spare.set(length, tensor.spare.has(length) ? tensor.data : undefined);
     tensor.data = tensor.spare.get(size) ?? new Float64Array(size);
   }
   tensor.rows = rows;

@@ -4,9 +4,10 @@ import type { Layer, ProblemFacts } from '../../../api/problem.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { layersOf } from '../../../training/methods/gradient-method.ts';
 import type { CheckedBody } from '../checks/check-body.ts';
+import { elementWritesIn } from '../element-writes.ts';
 import { isOfMeetings } from '../lower-body.ts';
 import { findPairValues } from '../pair-values.ts';
-import type { Instruction, InstructionOf, Variable } from '../program.ts';
+import { allIn, type Instruction, type InstructionOf, type Variable } from '../program.ts';
 import { LONGEST_PACKED } from '../run/compile-packed.ts';
 import type { KindOf, Values } from '../run/machine.ts';
 import { type CallSize, NANOSECONDS_PER_WORK } from '../words/word.ts';
@@ -63,6 +64,7 @@ export function costsOfBody({ body, program, own }: CheckedBody, setting: CostSe
   const nAtOnce = isOfMeetings(program.instructions) ? 2 : nRunning;
   const pairs = own && findPairValues(program);
   const pairUses = groupBy([...(pairs?.needed.values() ?? [])].flat(), (one): Instruction => one);
+  const elementWrites = elementWritesIn(isProblem ? [] : allIn(program.instructions));
   const limits = createLimits(body);
   let [time, nGradients, memory] = [0, 0, 0];
   /** For each variable or call, its vectors and bytes. It has separate ones for each length, or for each layer. */
@@ -138,6 +140,8 @@ export function costsOfBody({ body, program, own }: CheckedBody, setting: CostSe
       time += where.times * Number(result) * PER_NUMBER * (isApart ? nAtOnce : 1);
     } else if (one.do === 'each') {
       time += where.times * (own ? nAtOnce : 1) * (one.outer.length + 1) * 3 * PER_VECTOR;
+    } else if (elementWrites.has(one)) {
+      time += where.times * PER_NUMBER * (elementWrites.get(one)?.target.isOwn ? nAtOnce : 1);
     } else if (one.do === 'set' || one.do === 'setItem' || one.do === 'append' || one.do === 'call') {
       storeResult(one, result, where);
       const isCall = one.do === 'call';

@@ -2,7 +2,7 @@
 import type { Expr } from '../../../api/expr.ts';
 import { byComponent } from '../loops/by-component.ts';
 import { applied, type Split, splitFormula } from '../loops/formula.ts';
-import { createTensor, stridesOf, type Tensor } from '../tensor.ts';
+import { createTensor, stridesOf, type Tensor, tensorOn } from '../tensor.ts';
 import { CONSTANTS, derivativeOf } from './derivatives.ts';
 
 export interface Tape {
@@ -48,18 +48,23 @@ export function differentiable(expr: Expr, isVector: (name: string) => boolean):
     return derivative && byComponent(applied('if', by, applied('*', by, derivative), by));
   });
   const term = createTensor();
+  const all = Float64Array.of(...numbers.map(() => 0), ...CONSTANTS);
+  const withConstants = (given: readonly number[]): Float64Array => {
+    for (let k = 0; k < given.length; k++) all[k] = given[k];
+    return all;
+  };
   return {
     vectors,
     numbers,
     apply(operands, given, tape) {
-      const [out, all] = [createTensor(), Float64Array.from([...given, ...CONSTANTS])];
-      forward(out, operands, all);
+      const out = createTensor();
+      forward(out, operands, withConstants(given));
       if (!operands.some(tape.has)) return out;
       tape.record(out, (gradient) => {
         for (const [k, operand] of operands.entries()) {
           const into = tape.gradientOf(operand);
           if (!into || !backward[k]) continue;
-          backward[k](term, [...operands, { ...out, data: gradient }], all);
+          backward[k](term, [...operands, tensorOn(gradient, out.rows, out.columns)], withConstants(given));
           addRepeated(into, operand, term);
         }
       });

@@ -5,12 +5,13 @@
 import type { Expr } from '../../../api/expr.ts';
 import { compileBounds } from '../../compile-expr.ts';
 import { BodyError, type Frame, spend } from '../../interpreter.ts';
+import { elementWritesIn } from '../element-writes.ts';
 import type { Block, Instruction, InstructionOf } from '../program.ts';
 import { copyInto, type Tensor } from '../tensor.ts';
 import { compileCall, compileMessage } from './compile-call.ts';
 import { compileEach } from './compile-each.ts';
 import { compileGatheredCall, forEachMember } from './compile-gathered.ts';
-import { compileAppend, compileSet, compileSetItem } from './compile-set.ts';
+import { compileAppend, compileSet, compileSetElement, compileSetItem } from './compile-set.ts';
 import { type Execute, type Machine, noMembers, passIn } from './machine.ts';
 
 type Write = (frame: Frame, worker: number) => void;
@@ -18,8 +19,14 @@ type Write = (frame: Frame, worker: number) => void;
 /** `own`: the instructions that differ between workers. */
 export function compileBlock(block: Block, machine: Machine, own: ReadonlySet<Instruction>): Execute {
   const { interpreter } = machine;
+  const elementWrites = elementWritesIn(block);
+  const compile = (instruction: Instruction): Execute => {
+    const call = elementWrites.get(instruction);
+    if (!call) return compileInstruction(instruction, machine, own);
+    return instruction.do === 'set' ? writing(instruction, machine, compileSetElement(call, machine)) : () => {};
+  };
   const runs = block.map((instruction) => {
-    const run = compileInstruction(instruction, machine, own);
+    const run = compile(instruction);
     return machine.tracker?.instruction(instruction, run) ?? run;
   });
   const places = block.map(({ at }) => at);
@@ -121,12 +128,12 @@ function withPairValues(instruction: Writing, write: Write, machine: Machine): W
 }
 
 /** Runs the instruction for each worker if they differ in its target, and otherwise once for all. */
-function writing(instruction: Writing, machine: Machine): Execute {
+function writing(instruction: Writing, machine: Machine, write?: Write): Execute {
   if (machine.pairs?.deferred.has(instruction)) return () => {};
   const { frames } = machine;
   const { target } = instruction;
   const slot = machine.slot(target);
-  const run = withPairValues(instruction, compileWrite(instruction, machine), machine);
+  const run = withPairValues(instruction, write ?? compileWrite(instruction, machine), machine);
   if (target.isOwn) {
     return (workers) => {
       for (const worker of workers) {

@@ -9,6 +9,7 @@ import type { InstructionOf } from '../program.ts';
 import { variablesIn } from '../reads.ts';
 import { copyInto, createTensor, MOST_LISTED_NUMBERS, MOST_VECTORS, reshape, type Tensor } from '../tensor.ts';
 import { itemOf } from '../words/folds.ts';
+import { setElement } from '../words/vectors.ts';
 import type { Machine } from './machine.ts';
 
 /** Changes the target in the frame of one worker. */
@@ -86,6 +87,15 @@ export function compileSetItem({ target, indices, value }: InstructionOf<'setIte
       else if (target.form === 'vectors') copyInto(item as Tensor, frame[from] as Tensor);
       else list[index] = copied(frame[from]);
     }
+  };
+}
+
+/** For an assignment that `elementWritesIn` has found. */
+export function compileSetElement({ args }: InstructionOf<'call'>, machine: Machine): Write {
+  const [vector, value, i, j] = args.map(machine.slot);
+  return (frame) => {
+    const column = j === undefined ? undefined : (frame[j] as number);
+    setElement(frame[vector] as Tensor, frame[value] as number, frame[i] as number, column);
   };
 }
 

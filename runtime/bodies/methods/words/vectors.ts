@@ -63,6 +63,11 @@ export const COMPONENT: Word = {
   },
 };
 
+export function setElement(v: Tensor, value: number, i: number, j?: number): void {
+  v.data[placeOf(v, i, j)] = value;
+  v.sentAs = undefined;
+}
+
 /** The vector after `v[i] = value` or `m[i, j] = value`. */
 export const WITH_COMPONENT: Word = {
   name: 'with component',
@@ -71,8 +76,7 @@ export const WITH_COMPONENT: Word = {
   params: [VECTOR_PARAM],
   gives: 'vector',
   start: writing((out, _host, v: Tensor, value: number, i: number, j?: number) => {
-    copyInto(out, v).data[placeOf(v, i, j)] = value;
-    out.sentAs = undefined;
+    setElement(copyInto(out, v), value, i, j);
   }),
   back(by, [v, _value, i, j]: [Tensor, number, number, number?], [into, intoValue]) {
     const place = placeOf(v, i, j);

@@ -26,7 +26,7 @@ const ofBody = (statements: string, rest = 'with mine'): Promise<number> =>
   secondsOf(`optimizer mine {\nx = x - 0.1 * gradient\n${statements}\n}`, `quadratic ${rest} for 1000 steps`);
 
 describe('the estimated time of a body', () => {
-  it('is near the measured time, and that of the built-in version', async () => {
+  it('is near the measured time, and the estimate of the built-in version', async () => {
     const [written, builtIn] = ['orthogonalSteps', 'muon'].map((name) =>
       secondsOf(WRITTEN_KINDS, `${network(1000)} with ${name}(lr: 0.01) for 1000 steps`),
     );
@@ -38,6 +38,11 @@ describe('the estimated time of a body', () => {
     const on = (n: number) =>
       secondsOf(WRITTEN_KINDS, `gaussianMixture with steinParticles(0.1, 0.5) across workers(${n}) for 5000 steps`);
     assertWithin((await on(2048)) / (await on(512)), 16, 1.1);
+  });
+
+  it('counts no copy for the assignment of an element', async () => {
+    const on = (n: number) => ofBody(`let v = zeros(${n})\nfor i in 0 ..< ${n} { v[i] = i }\nx = x + v[1]`);
+    assertWithin((await on(100_000)) / (await on(10_000)), 10, 1.1);
   });
 
   for (const [around, times] of [

@@ -84,6 +84,9 @@ describe('words of methods', () => {
     ['x = diagonal(reshape([k for k in 1 .. 9], 3, 3))', [1, 5, 9]],
     ['x = reshape(eigenvalues(reshape([2, 1, 1, 2], 2, 2)), 3)', [3, 1, 0]],
     ['let v = vector([3, 0, 4])  x = abs(eigenvectors(v @ transpose(v), 1))', [0.6, 0, 0.8]],
+    ['let a = zeros(3)  let b = a  a[0] = 1  b[1] = a[0] + 1  let c = a  a[2] = 5  x = b + c', [1, 2, 0]],
+    ['let l = [zeros(3), zeros(3)]  let a = l[0]  a[1] = 4  x = a + l[0]', [0, 4, 0]],
+    ['x = 0  for k in 0 .. 2 { let a = zeros(3)  a[k] = k + 1  x = x + a }', [1, 2, 3]],
     ['let m = zeros(2, 2)  m[1, 0] = 7  x = reshape(m, 3)  x[0] = x[2] + 1', [8, 0, 7]],
     ['x = sort(permutation(3))', [0, 1, 2]],
   ] as const) {
