@@ -25,6 +25,7 @@ import { commonShape, haveSameShape, type Shape, shapeText } from '../tensor.ts'
 import { COMPONENT, ITEM } from '../words/vectors.ts';
 import { type Around, outlineOfCall, type Part } from '../words/word.ts';
 import { chanceOf, type Knowledge, type Spread, spreadOf } from './chances.ts';
+import { growingCallsIn } from './growing-states.ts';
 import { type OverSteps, sampledSteps, stateOverSteps } from './over-steps.ts';
 
 /** A vector, or a list without its items. A list of vectors has the shape of its last item. */
@@ -95,6 +96,7 @@ export function walkAverageStep(walk: Walk): void {
   };
   const changesOf = groupBy(allIn(program.instructions).filter(isChange), ({ target }) => target);
   const topLevel = new Set(program.instructions);
+  const growing = growingCallsIn(walk.guessesSteps ? [] : program.instructions, changesOf);
   let exactPasses = 1;
 
   function entryOf(expr: Expr) {
@@ -162,6 +164,15 @@ export function walkAverageStep(walk: Walk): void {
     if (vectors.length === 0) return declares ? shapeIn(part) : get(target);
     const shapes = vectors.flatMap((one) => shapeIn(get(one)) ?? []);
     return shapes.length > 0 ? unlessInvalid(() => commonShape(shapes)) : undefined;
+  }
+
+  /** A growing state has its size in the middle of the run. */
+  function argumentsOf(call: InstructionOf<'call'>): readonly unknown[] {
+    const [args, at] = [call.args.map(get), growing.get(call)];
+    if (at === undefined) return args;
+    const [state, added] = [shapeIn(args[at]), shapeIn(args[1 - at])];
+    if (!state || !added) return args;
+    return args.with(at, { ...state, columns: state.columns + added.columns * Math.floor(nSteps / 2) });
   }
 
   function resultOf({ word, args, target }: InstructionOf<'call'>, given: readonly unknown[], part: Part): unknown {
@@ -285,7 +296,7 @@ export function walkAverageStep(walk: Walk): void {
         forget([one]);
         walk.visit(one, [], get(one.value), where);
       } else if ('target' in one) {
-        const args = one.do === 'call' ? one.args.map(get) : [];
+        const args = one.do === 'call' ? argumentsOf(one) : [];
         if (one.do === 'set' && one.target.form === 'plain') {
           spreads.set(one.target.name, spreadOf(one.value, known));
           if (isSampled(one.value)) sampled.add(one.target);
@@ -313,7 +324,8 @@ export function walkAverageStep(walk: Walk): void {
     spreads.set(variable.name, { range: nSteps });
     if (get(variable) === undefined) overSteps.set(variable, sampledSteps(nSteps));
   }
-  run(program.instructions, { times: 1, passes: 1, loops: [], isCertain: true, part, nParts: 1 });
+  // A run with `until` may end before its states are large.
+  run(program.instructions, { times: 1, passes: 1, loops: [], isCertain: growing.size === 0, part, nParts: 1 });
 }
 
 /** Parts of one shape take the same work, unless the body asks for their number. */

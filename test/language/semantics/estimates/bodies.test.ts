@@ -45,6 +45,17 @@ describe('the estimated time of a body', () => {
     assertWithin((await on(100_000)) / (await on(10_000)), 10, 1.1);
   });
 
+  it('counts a state that grows in every step, unless it is cut again', async () => {
+    const ratioOf = async (cut: string): Promise<number> => {
+      const body = `optimizer mine { state h = x\nh = hstack(h, gradient)\nx = x - mean(h, over: columns)\n${cut} }`;
+      const on = (n: number) => secondsOf(body, `quadratic(dimension: 10_000) with mine for ${n} steps`);
+      // The longer run would exceed the size of a matrix, which is only a warning.
+      return (await on(100_000)) / (await on(10_000));
+    };
+    assertWithin(await ratioOf(''), 100, 1.1);
+    assertWithin(await ratioOf('if step mod 4 == 0 { h = x }'), 10, 1.1);
+  });
+
   for (const [around, times] of [
     ['for k in 1 .. 1000 { … }', 1000],
     ['for i in 1 .. 100 { for j in 1 .. i { … } }', 5050],
