@@ -17,7 +17,8 @@ const PAUSE = 1_000;
 
 export interface Memory {
   heapBytes(): number;
-  collect(): void;
+  /** `compacts`: also moves live objects together, which takes longer but frees partly used pages. */
+  collect(compacts: boolean): void;
   /** Calls back after `wait` ms, unless the returned function is called before. */
   later(work: () => void, wait: number): () => void;
 }
@@ -28,7 +29,7 @@ export function createIdleCollector(memory: Memory = processMemory()): () => voi
   let kept = 0;
   // With pauses, so that a key waits for one collection at most, and cancels the others.
   const collect = (nLeft: number): void => {
-    memory.collect();
+    memory.collect(nLeft === ROUNDS);
     if (nLeft > 1) forget = memory.later(() => collect(nLeft - 1), PAUSE);
     else kept = memory.heapBytes();
   };
@@ -48,7 +49,11 @@ function processMemory(): Memory {
   v8.setFlagsFromString('--no-expose-gc');
   return {
     heapBytes: () => process.memoryUsage().heapUsed,
-    collect,
+    collect(compacts) {
+      if (compacts) v8.setFlagsFromString('--compact-on-every-full-gc');
+      collect();
+      if (compacts) v8.setFlagsFromString('--no-compact-on-every-full-gc');
+    },
     later: (work, wait) => {
       const timer = setTimeout(work, wait).unref();
       return () => clearTimeout(timer);
