@@ -2,6 +2,7 @@
  * Infers for each instruction whether its value is a worker's own or common to all. A common value is computed and
  * stored once, and a message under a condition that differs between workers is an error.
  */
+import { createDataFlow, type FlowNode, flowNode, reachableFrom } from './data-flow.ts';
 import { isOfMeetings, MEAN_GRADIENT } from './lower-body.ts';
 import {
   allIn,
@@ -21,8 +22,15 @@ export interface Places {
   readonly findings: readonly BodyFinding[];
 }
 
-/** The variables that differ between workers at a point of the program. */
-type Differing = Set<Variable>;
+/** An instruction in the first step, or in all later ones. */
+interface Occurrence {
+  readonly instruction: Instruction;
+  /** Its value or its condition. */
+  readonly result: FlowNode;
+  readonly operands: readonly (FlowNode | undefined)[];
+  /** The conditions and loops around it. */
+  readonly guard: FlowNode | undefined;
+}
 
 /** Also sets `isOwn` of the variables. `startsApart`: whether each worker has its own first iterate. `apart`: other variables that differ from the start. */
 export function inferPlaces(
@@ -30,85 +38,76 @@ export function inferPlaces(
   startsApart: boolean,
   apart: readonly Variable[] = [],
 ): Places {
-  const own = new Set<Instruction>();
-  const findings = new Map<Instruction, BodyFinding>();
-  /** Messages that have sent a value that differs between workers. */
-  const useful = new Set<Instruction>();
-  const messages = new Set<InstructionOf<'call'>>();
-  let isFirstStep = true;
+  const { current, merge, loop, branch } = createDataFlow<Variable>();
+  /** All values that depend on this node differ between workers. */
+  const worker = flowNode([]);
+  const occurrences: Occurrence[] = [];
   const alwaysOwn = new Set(ownVariables(instructions, inputs));
+  let isFirstStep = true;
 
-  function write(instruction: Instruction, target: Variable, isOwn: boolean, differing: Differing): void {
-    if (!isOwn && !alwaysOwn.has(target)) {
-      differing.delete(target);
-      return;
-    }
-    differing.add(target);
-    own.add(instruction);
-    target.isOwn = true;
+  function addResult(one: Instruction, guard: FlowNode | undefined): FlowNode {
+    const operands = readBy(one, variables).map((variable) => current.get(variable));
+    const place = one.do === 'call' ? one.word.place?.(constantsOf(one.word, one.source)) : undefined;
+    const isOwn = place === 'own' || ('target' in one && alwaysOwn.has(one.target));
+    const result = isOwn ? worker : flowNode(place ? [guard] : [guard, ...operands]);
+    occurrences.push({ instruction: one, result, operands, guard });
+    if ('target' in one) current.set(one.target, result);
+    return result;
   }
 
-  /** Repeats a block until no further variable differs after it. */
-  function repeat(differing: Differing, round: (inside: Differing) => void): void {
-    for (let before = -1; differing.size > before; ) {
-      before = differing.size;
-      const inside = new Set(differing);
-      round(inside);
-      for (const variable of inside) differing.add(variable);
-    }
-  }
-
-  /** `isApart`: whether only some of the workers may run the block. */
-  function visit(block: Block, differing: Differing, isApart: boolean): void {
+  function visit(block: Block, guard?: FlowNode): void {
     for (const one of block) {
-      const readsOwn = readBy(one, variables).some((variable) => differing.has(variable));
-      const isOwn = isApart || readsOwn;
       if (one.do === 'if') {
-        if (isOwn) own.add(one);
-        const other = new Set(differing);
-        visit(one.whenTrue, differing, isOwn);
-        visit(one.whenFalse, other, isOwn);
-        for (const variable of other) differing.add(variable);
-      } else if (one.do === 'for') {
-        repeat(differing, (inside) => {
-          write(one, one.target, isOwn, inside);
-          visit(one.body, inside, isOwn);
-        });
-      } else if (one.do === 'each') {
-        repeat(differing, (inside) => visit(one.body, inside, isApart));
+        const condition = addResult(one, guard);
+        branch(
+          targetsIn([one]),
+          () => visit(one.whenTrue, condition),
+          () => visit(one.whenFalse, condition),
+        );
+      } else if (one.do === 'for' || one.do === 'each') {
+        const inside = one.do === 'for' ? addResult(one, guard) : guard;
+        loop(targetsIn(one.body), () => visit(one.body, inside));
       } else if (one.do === 'once') {
         if (!isFirstStep) continue;
-        const wasOwn = differing.has(one.target);
-        visit(one.body, differing, isApart);
-        if (wasOwn) differing.add(one.target);
-      } else if (one.do === 'call') {
-        const { word } = one;
-        if (word.sends) messages.add(one);
-        if (word.sends && readsOwn) useful.add(one);
-        if (word.sends && isApart) findings.set(one, waitsForever(one));
-        if (one.source === MEAN_GRADIENT && word.computes && readsOwn) findings.set(one, noCommonIterate(one));
-        const unshared = one.args.findIndex((arg, i) => word.params[i]?.isCommon && differing.has(arg));
-        if (unshared >= 0 && !isApart) findings.set(one, differsBetweenWorkers(one, word.params[unshared].name));
-        const place = word.place?.(constantsOf(word, one.source));
-        write(one, one.target, isApart || (place ? place === 'own' : readsOwn), differing);
-      } else if (one.do === 'require') {
-        if (isOwn) own.add(one);
-      } else if (one.do !== 'mark') write(one, one.target, isOwn, differing);
+        const before = current.get(one.target);
+        visit(one.body, guard);
+        merge(one.target, before);
+      } else if (one.do !== 'mark') addResult(one, guard);
     }
   }
 
   const x = inputs.get('x');
-  const differing: Differing = new Set(startsApart && x ? [x] : apart);
-  if (x) x.isOwn = startsApart;
-  for (const variable of alwaysOwn) {
-    variable.isOwn = true;
-    differing.add(variable);
-  }
-  visit(instructions, differing, false);
+  for (const variable of [...(startsApart && x ? [x] : apart), ...alwaysOwn]) current.set(variable, worker);
+  visit(instructions);
   isFirstStep = false;
-  repeat(differing, (inside) => visit(instructions, inside, false));
-  const idle = [...messages].filter((one) => !useful.has(one) && one.word.sends === 'average').map(sendsCommon);
-  return { own, findings: [...findings.values(), ...idle] };
+  loop(targetsIn(instructions), () => visit(instructions));
+
+  const differing = reachableFrom(worker, 'users');
+  const own = new Set(occurrences.filter(({ result }) => differing.has(result)).map(({ instruction }) => instruction));
+  if (x) x.isOwn = startsApart;
+  for (const variable of alwaysOwn) variable.isOwn = true;
+  for (const one of own) if ('target' in one) one.target.isOwn = true;
+  return { own, findings: checkCalls(occurrences, differing) };
+}
+
+const targetsIn = (block: Block): readonly Variable[] =>
+  allIn(block).flatMap((one) => ('target' in one ? one.target : []));
+
+function checkCalls(occurrences: readonly Occurrence[], differing: ReadonlySet<FlowNode | undefined>): BodyFinding[] {
+  const findings = new Map<Call, BodyFinding>();
+  /** For each average: whether it ever sends a value that differs between workers. */
+  const averages = new Map<Call, boolean>();
+  for (const { instruction: one, operands, guard } of occurrences) {
+    if (one.do !== 'call') continue;
+    const { word } = one;
+    const [isApart, readsOwn] = [differing.has(guard), operands.some((operand) => differing.has(operand))];
+    if (word.sends === 'average') averages.set(one, averages.get(one) || readsOwn);
+    if (word.sends && isApart) findings.set(one, waitsForever(one));
+    if (one.source === MEAN_GRADIENT && word.computes && readsOwn) findings.set(one, noCommonIterate(one));
+    const unshared = operands.findIndex((operand, i) => word.params[i]?.isCommon && differing.has(operand));
+    if (unshared >= 0 && !isApart) findings.set(one, differsBetweenWorkers(one, word.params[unshared].name));
+  }
+  return [...findings.values(), ...[...averages].flatMap(([one, isUseful]) => (isUseful ? [] : sendsCommon(one)))];
 }
 
 /**

@@ -7,7 +7,7 @@ type Variables = Program['variables'];
 
 const known = new WeakMap<Variables, Map<Expr, readonly Variable[]>>();
 
-/** Cached, because every analysis of a program needs them, some in each of many passes. */
+/** Cached, because every analysis of a program needs them. */
 export function variablesIn(expr: Expr, variables: Variables): readonly Variable[] {
   const cached = known.get(variables)?.get(expr);
   if (cached) return cached;

@@ -1,5 +1,6 @@
 /** Finds personalized methods, in which the mean of the workers' models is not a model of anyone. */
 import type { Body } from '../../../api/body.ts';
+import { groupBy } from '../../../base/group-by.ts';
 import { allIn, blocksOf, type Variable } from '../program.ts';
 import { readBy } from '../reads.ts';
 import { checkedBody } from './check-body.ts';
@@ -14,9 +15,11 @@ export function keepsOwnModels(body: Body): boolean {
   const initial = new Set(all.flatMap((one) => (one.do === 'once' ? blocksOf(one).flatMap(allIn) : [])));
   const repeated = all.filter((one) => !initial.has(one));
   const fromX = new Set<Variable>([x]);
-  for (let before = 0; fromX.size > before; ) {
-    before = fromX.size;
-    for (const one of repeated.filter((each) => readBy(each, variables).some((read) => fromX.has(read)))) {
+  const reads = repeated.flatMap((one) => readBy(one, variables).map((variable) => ({ one, variable })));
+  const readsByVariable = groupBy(reads, ({ variable }) => variable);
+  // The set grows while it is read.
+  for (const variable of fromX) {
+    for (const { one } of readsByVariable.get(variable) ?? []) {
       if (one.do === 'call' && one.word.sends) return false;
       if ('target' in one) fromX.add(one.target);
     }
