@@ -9,7 +9,7 @@ import { defineOrderingAlgorithm } from '../../networks/index.ts';
 import { type GrowOptions, treesInSlices } from './multitree/grow-trees.ts';
 import { translatedTrees } from './multitree/translated-trees.ts';
 
-/** The trees have n (n - 1) edges with two messages each. On a mesh of this size, a simulation takes about 20 s and 550 MB. */
+/** The trees have n (n - 1) edges with two messages each. On a mesh of this size, a simulation takes up to a minute and 550 MB. */
 const MAX_TREES = 4096;
 
 /** In networks with switches, each edge also stores its path in both directions, about 40 bytes, and the search takes longer. */
