@@ -2,10 +2,14 @@
 import { infoOf } from '../../runtime/api/collective.ts';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 import type { Finding } from '../../runtime/api/issue.ts';
+import { checkChunkCount } from '../../runtime/bodies/check-chunk-count.ts';
+import { MOST_TRANSFERS } from '../../runtime/bodies/compile-transfer.ts';
+import { sampleAlgorithm } from '../../runtime/bodies/sample-algorithm.ts';
 import { halvesOf } from '../../runtime/collectives/schedule/collective-refusal.ts';
 import { unfitGroups } from '../../runtime/collectives/schedule/in-groups.ts';
 import { checkLeastMoves } from '../../runtime/collectives/schedule/size-limit.ts';
 import { shortWayOfLine } from '../semantics/estimates/short-way-of.ts';
+import { writtenAlgorithm } from '../semantics/estimates/written-algorithm.ts';
 import { validKind } from '../semantics/values/valid-kind.ts';
 import type { Pair } from './pairs.ts';
 
@@ -13,6 +17,8 @@ import type { Pair } from './pairs.ts';
 const LEAST_RANKS = 1024;
 /** A network of so many links is built in some tenths of a second. */
 const MOST_LINKS = 600_000;
+
+const BEYOND_LIMIT = { code: 'algorithm/beyond-limit', severity: 'warning' } as const;
 
 /** Whether the run needs no schedule of all messages, even if the line names an engine that simulates them. */
 export function takesShortWay(pair: Pair, catalog: Catalog): boolean {
@@ -27,15 +33,38 @@ export function takesShortWay(pair: Pair, catalog: Catalog): boolean {
   return shortWayOfLine(topology, algorithm, engine, message, catalog) !== undefined;
 }
 
-/** A warning, because the other points of a sweep can run. */
+/** A warning, because the other points of a sweep can run. Only an endless loop is an error. */
 export function tooLargeSchedule(pair: Pair, catalog: Catalog): Finding | undefined {
+  if (pair.algorithm.body) return tooLargeBody(pair, catalog);
   const found = refusalOf(pair, catalog);
   if (!found) return undefined;
   const others = pair.paysLibrary
     ? 'ideal times, or `nccl`'
     : 'an algorithm with a fast path, such as `nccl` or `best`';
   const hint = `use fewer ranks, or ${others} on a predefined machine`;
-  return { code: 'algorithm/beyond-limit', severity: 'warning', message: `this run will fail: ${found.message}`, hint };
+  return { ...BEYOND_LIMIT, message: `this run will fail: ${found.message}`, hint };
+}
+
+/** For an algorithm that is written in the language, from a sample of its loops. */
+function tooLargeBody(pair: Pair, catalog: Catalog): Finding | undefined {
+  const { collective = 'allReduce', groups } = pair;
+  const { body } = pair.algorithm;
+  const topology = validKind('topology', pair.topology, catalog);
+  const algorithm = validKind('algorithm', pair.algorithm, catalog);
+  if (!body || !topology || !algorithm || groups || infoOf(collective).madeBy) return undefined;
+  const written = writtenAlgorithm(body, algorithm.values, topology);
+  const { endless, transfers } = sampleAlgorithm(written);
+  if (endless) return endless;
+  const certain = collective === 'allReduce' && written.shape.nRanks > LEAST_RANKS && checkChunkCount(written);
+  if (certain) return { ...certain, ...BEYOND_LIMIT, message: `this run will fail: ${certain.message}` };
+  if (!transfers || transfers.count <= MOST_TRANSFERS) return undefined;
+  const [most, found] = [MOST_TRANSFERS, Number(transfers.count.toPrecision(3))].map((n) => n.toLocaleString('en'));
+  return {
+    ...BEYOND_LIMIT,
+    message: `this run will probably fail: expected at most ${most} transfers, found about ${found}`,
+    hint: 'check the ranges of the loops around this statement, or use fewer ranks or chunks',
+    statement: transfers.statement,
+  };
 }
 
 /** From the ranks and chunks alone, without a look at the messages. */
@@ -43,7 +72,7 @@ function refusalOf(pair: Pair, catalog: Catalog): Finding | undefined {
   const { collective = 'allReduce', groups, paysLibrary } = pair;
   const topology = validKind('topology', pair.topology, catalog);
   const algorithm = validKind('algorithm', pair.algorithm, catalog);
-  if (!topology || !algorithm || groups || pair.algorithm.body) return undefined;
+  if (!topology || !algorithm || groups) return undefined;
   const shape = topology.descriptor.shape(topology.values);
   const { descriptor, values } = algorithm;
   const { nRanks } = shape;

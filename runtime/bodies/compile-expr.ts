@@ -10,7 +10,7 @@ import { arithmetic, callFunction, EvaluationError } from '../base/expr/evaluate
 import { FUNCTIONS } from '../base/expr/functions.ts';
 import { itemAt, spanLength } from '../base/expr/lists.ts';
 import { sameValue } from '../base/expr/same-value.ts';
-import { type Frame, type Interpreter, spend } from './interpreter.ts';
+import { type Frame, type Interpreter, type Run, spend } from './interpreter.ts';
 import type { StatementWatcher } from './watch/watch-statements.ts';
 
 export type Compiled = (frame: Frame) => unknown;
@@ -25,6 +25,8 @@ export interface BodyRuntime {
   readonly statementWatcher?: StatementWatcher | undefined;
   /** A fast path for the loop over `name` with this body, if the category has one. */
   readonly compileBlocks?: (name: string, body: readonly BodyStatement[]) => RunBlocks | undefined;
+  /** Replaces `for` loops in a run that samples their iterations. */
+  readonly compileFor?: (loop: Extract<BodyStatement, { do: 'for' }>, iteration: Run) => Run;
 }
 
 /** Runs the first iterations of a loop over a range, and returns their number. */

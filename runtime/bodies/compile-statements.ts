@@ -2,6 +2,8 @@
  * Compiles the statements that all categories share to closures. Statements of a single category are passed to `own`.
  */
 import type { BodyBinding, BodyStatement } from '../api/body.ts';
+import { namesIn } from '../base/expr/walk.ts';
+import { assignedNames } from './assigned-names.ts';
 import { type BodyRuntime, compile, compileBounds, type Slots, slotOf } from './compile-expr.ts';
 import { BodyError, type Frame, type Run, spend } from './interpreter.ts';
 
@@ -40,6 +42,7 @@ export function compileStatements(
       case 'assign':
         return compileAssignment(statement, slots, runtime);
       case 'for':
+        if (runtime.compileFor) return runtime.compileFor(statement, inner(statement.body));
         return compileLoop(statement.bindings, inner(statement.body), slots, runtime, statement.body);
       case 'while': {
         const iterate = compileIteration(statement, slots, runtime, own);
@@ -123,10 +126,16 @@ function compileIteration(
   const { interpreter } = runtime;
   const holds = compile(condition, slots, runtime);
   const run = compileStatements(body, slots, runtime, own);
+  const assigned = assignedNames(body);
+  const isConstant = ![...namesIn(condition)].some((name) => assigned.has(name));
   return (frame) => {
     interpreter.at = at;
     spend(interpreter, STATEMENTS_PER_ITERATION);
     if (!holds(frame)) return false;
+    if (isConstant) {
+      const message = 'this `while` never ends, because its body assigns no variable that its condition reads';
+      throw new BodyError('body/endless', at, message, 'update a variable of the condition inside the loop');
+    }
     run(frame);
     return true;
   };

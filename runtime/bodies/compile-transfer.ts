@@ -81,7 +81,7 @@ function createRankCheck(network: Network): (rank: number, word: string, at: num
 type Send = (first: number, count: number, src: number, dst: number) => void;
 
 /** A range of chunks is one message. In a list, consecutive chunks are one message. */
-function compileChunks(expr: Expr, slots: Slots, runtime: BodyRuntime, send: Send) {
+export function compileChunks(expr: Expr, slots: Slots, runtime: BodyRuntime, send: Send) {
   if (expr.op === 'span' && expr.by === null) {
     const bounds = compileBounds(expr, slots, runtime);
     return (frame: Frame, src: number, dst: number): void => {

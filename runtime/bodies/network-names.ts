@@ -10,7 +10,7 @@ export interface NetworkName {
   readonly name: string;
   readonly doc: string;
   readonly type: 'number' | 'numbers' | 'boolean';
-  of(network: Network): unknown;
+  of(network: Pick<Network, 'shape'>): unknown;
 }
 
 export const NETWORK_NAMES: readonly NetworkName[] = [
@@ -147,7 +147,7 @@ function placesOf(network: Network) {
   };
 }
 
-export const networkNames = (network: Network): Readonly<Record<string, unknown>> =>
+export const networkNames = (network: Pick<Network, 'shape'>): Readonly<Record<string, unknown>> =>
   Object.fromEntries(NETWORK_NAMES.map(({ name, of }) => [name, of(network)]));
 
 export const networkFunctions = (network: Network): Readonly<Record<string, (...args: never[]) => unknown>> =>

@@ -14,7 +14,9 @@ import { checkParamValue } from '../base/expr/check-param.ts';
 import { isKindValue } from '../base/expr/evaluate.ts';
 import { runToEnd } from '../base/numbers/run-to-end.ts';
 import { boundValues } from '../bodies/bind-kinds.ts';
+import { checkChunkCount } from '../bodies/check-chunk-count.ts';
 import { completeKind } from '../bodies/complete-kind.ts';
+import { asFinding } from '../bodies/finding.ts';
 import { descriptorIn, descriptorOf, valuesOf } from '../bodies/kind-of-value.ts';
 import { loadsOf } from '../collectives/build/loads.ts';
 import {
@@ -76,8 +78,28 @@ export function buildSchedule(
   const unfit = firstError(descriptor.requires(network.shape, values));
   if (unfit) return failed(unfit);
   const loads = loadsOf(network.shape.nRanks, imbalance);
-  const found = scheduleOfCollective(descriptor, values, network, collective, loads);
-  return 'code' in found ? failed(found) : { ok: true, value: found };
+  const { body } = algorithm;
+  if (body && collective === 'allReduce') {
+    const { shape } = network;
+    const tooLarge = checkChunkCount({ statements: body.statements, values, shape, network: () => network });
+    if (tooLarge) return failedInBody(algorithm, tooLarge);
+  }
+  try {
+    const found = scheduleOfCollective(descriptor, values, network, collective, loads);
+    return 'code' in found ? failed(found) : { ok: true, value: found };
+  } catch (error) {
+    if (!body) throw error;
+    return failedInBody(algorithm, asFinding(error));
+  }
+}
+
+/** Keeps the statement, so that the report can show its line. */
+function failedInBody({ kind }: KindValue, { code, message, statement }: Finding): Prepared<never> {
+  if (statement === undefined) return failed({ code, message });
+  return {
+    ok: false,
+    failure: { code, message, kept: { fault: { category: 'algorithm', kind, statement, message } } },
+  };
 }
 
 /**

@@ -25,9 +25,9 @@ export const BODY_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'body/endless',
     severity: 'error',
-    when: 'a body runs more statements than the limit.',
+    when: 'a body runs more statements than the limit, or enters a `while` loop that assigns no variable of its condition.',
     why: 'A loop over too many values would block the editor.',
-    fix: 'Loop over fewer values.',
+    fix: 'Loop over fewer values, or update a variable of the condition inside the loop.',
   },
   {
     code: 'body/index',

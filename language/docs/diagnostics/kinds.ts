@@ -161,8 +161,8 @@ export const KIND_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'algorithm/beyond-limit',
     severity: 'warning',
-    when: 'a schedule on a large network has more ranks and chunks than the simulator accepts.',
-    why: 'These points will fail with `algorithm/too-large`. The other points of the experiment still run.',
+    when: 'a schedule on a large network has more ranks and chunks than the simulator accepts, or an algorithm written in Syncline has too many transfers.',
+    why: 'These points will fail with `algorithm/too-large`. The other points of the experiment still run. The transfers of a written algorithm are estimated from a sample of its loop iterations, so a run near the limit may still succeed.',
     fix: 'Use fewer ranks, or an algorithm with a closed form, such as `nccl` or `hierarchical` on a predefined machine.',
   },
   {

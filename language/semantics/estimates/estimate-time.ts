@@ -6,6 +6,7 @@
  *   doubling need far fewer. A transfer takes 0.2 to 8 µs, estimated as 1 µs, times the events that the engine needs
  *   for it. With more than a million transfers it takes 0.1 to 0.4 µs, estimated as 0.3 µs. Schedules that are too
  *   large to be simulated completely are refused, or simulated with one rank: 20 to 80 µs per rank, estimated as 50 µs.
+ * - The transfers of an algorithm that is written in the language are counted from a sample of its loops, if possible.
  * - A short way on a cluster takes no time in closed form, and 2 µs for each message of a part that stands for all.
  * - The time also depends on the transfers that wait for others, and on whether one rank represents all; see
  *   `sampled-traffic.ts`.
@@ -38,10 +39,11 @@ import { MAX_CHUNK_MOVES } from '../../../runtime/collectives/schedule/size-limi
 import { PluginFault } from '../../../runtime/sdk/validation/plugin-fault.ts';
 import { validKind, validKindAt } from '../values/valid-kind.ts';
 import { choosingSeconds } from './choosing-seconds.ts';
+import { countedTraffic, hasBody } from './counted-traffic.ts';
 import { pretrainingSeconds, siteSeconds } from './estimate-pretraining.ts';
 import { selectionSeconds, triesAll } from './estimate-selection.ts';
 import { type KnownFacts, reducedBytes, startOf, trainingSeconds } from './estimate-training.ts';
-import { assumedTraffic, type SampledTraffic, sampledTraffic, UNCONTENDED } from './sampled-traffic.ts';
+import { assumedTraffic, type SampledTraffic, UNCONTENDED } from './sampled-traffic.ts';
 import { messagesOfStep } from './sent-in-step.ts';
 import { shortWayOfLine } from './short-way-of.ts';
 
@@ -75,7 +77,7 @@ const MOST_POINTS = 8;
 
 type Sized = Pick<Experiment, 'axes' | 'columns' | 'run'> & Partial<Pick<Experiment, 'trace'>>;
 export type Estimated = Sized & Pick<Experiment, 'repeat' | 'search'>;
-type TrafficOf = typeof sampledTraffic;
+type TrafficOf = typeof countedTraffic;
 /** The network, algorithm and engine that simulate the messages of a run. */
 type Route = Pick<WorkloadStep, 'topology' | 'algorithm' | 'engine' | 'routes'>;
 
@@ -124,8 +126,8 @@ const quickEstimates = new WeakMap<Experiment['run'], QuickEstimate>();
 export function quickEstimate(experiment: Estimated, catalog: Catalog, onFault?: OnFault): QuickEstimate {
   if (quickEstimates.has(experiment.run)) return quickEstimates.get(experiment.run);
   let needsSchedule = false;
-  const seconds = estimateSeconds(experiment, catalog, onFault, (...pair) => {
-    const assumed = assumedTraffic(...pair);
+  const seconds = estimateSeconds(experiment, catalog, onFault, (topology, algorithm, scope) => {
+    const assumed = hasBody(algorithm, scope) ? undefined : assumedTraffic(topology, algorithm, scope, catalog);
     needsSchedule ||= !assumed;
     return assumed ?? UNCONTENDED;
   });
@@ -150,7 +152,7 @@ export function createTimes(
   { run, ...experiment }: Sized,
   catalog: Catalog,
   onFault: OnFault = () => {},
-  trafficOf: TrafficOf = sampledTraffic,
+  trafficOf: TrafficOf = countedTraffic,
 ): Times {
   const { scopeAt } = beforeRun(experiment);
   const known: KnownFacts = new Map();
@@ -200,11 +202,11 @@ type Shared = ReturnType<Times['builtAt']>;
 
 /** The work that several points share. */
 const SHARED: ByOperation<Experiment['run'], Shared, [Scope, Estimating]> = {
-  allreduce: (run, scope, { catalog }) =>
+  allreduce: (run, scope, { catalog, trafficOf }) =>
     secondsOfShortWay(run, scope, catalog) === undefined
-      ? builtSchedule(run, Number(evaluate(run.size, scope)), scope, catalog)
+      ? builtSchedule(run, Number(evaluate(run.size, scope)), scope, catalog, trafficOf)
       : undefined,
-  step: (run, scope, { catalog }) => builtSchedule(run, 0, scope, catalog),
+  step: (run, scope, { catalog, trafficOf }) => builtSchedule(run, 0, scope, catalog, trafficOf),
   pretrain: () => undefined,
   train: (run, scope, { catalog, known }) => {
     const start = startOf(run, scope, catalog, known);
@@ -225,9 +227,11 @@ function secondsOfShortWay(run: AllReduce, scope: Scope, catalog: Catalog): numb
   );
 }
 
-function builtSchedule(route: Route, size: number, scope: Scope, catalog: Catalog): Shared {
+function builtSchedule(route: Route, size: number, scope: Scope, catalog: Catalog, trafficOf: TrafficOf): Shared {
   const shape = shapeOf(route.topology, scope, catalog);
-  const nTransfers = countTransfers(route, shape?.nRanks ?? 0, size, scope, catalog);
+  const nTransfers =
+    transfersOfBody(route, scope, catalog, trafficOf) ??
+    countTransfers(route, shape?.nRanks ?? 0, size, scope, catalog);
   if (nTransfers > MAX_CHUNK_MOVES) return undefined;
   const key = JSON.stringify([evaluate(route.topology, scope), evaluate(route.algorithm, scope)]);
   const algorithm = validKindAt('algorithm', route.algorithm, scope, catalog)?.descriptor;
@@ -252,6 +256,17 @@ function countTransfers({ algorithm }: Route, nRanks: number, size: number, scop
   const needed = chunks === 0 ? Math.min(size / NEEDED_CHUNK, MOST_NEEDED_CHUNKS) : Number(chunks ?? nRanks);
   const nChunks = needed * Math.max(1, Number(channels));
   return 2 * Math.max(0, nRanks - 1) * Math.max(nRanks, Number.isFinite(nChunks) ? nChunks : 0);
+}
+
+/** `undefined` for a built-in algorithm, and for a body that cannot be counted. */
+function transfersOfBody(
+  { topology, algorithm }: Route,
+  scope: Scope,
+  catalog: Catalog,
+  trafficOf: TrafficOf,
+): number | undefined {
+  if (!hasBody(algorithm, scope)) return undefined;
+  return trafficOf(topology, algorithm, scope, catalog).nTransfers || undefined;
 }
 
 function shapeOf(topology: Expr, scope: Scope, catalog: Catalog): NetworkShape | undefined {
@@ -287,14 +302,17 @@ function secondsToSend(
   const ofSelection = triesAll(algorithm) ? selectionSeconds(shape).run : 0;
   const hasEngine = !validKindAt('engine', route.engine, scope, catalog)?.descriptor.isDefault;
   const sampled = (): SampledTraffic => trafficOf(route.topology, route.algorithm, scope, catalog);
+  const nOfBody = transfersOfBody(route, scope, catalog, trafficOf);
   /** Some algorithms need far fewer transfers than estimated, which only matters in long runs. */
   const correction = (size: number): number => {
     const nEstimated = countTransfers(route, nRanks, size, scope, catalog);
+    if (nOfBody) return nOfBody / nEstimated;
     return nEstimated < FEW ? 1 : (sampled().nTransfers ?? nEstimated) / nEstimated;
   };
   return (size, nTogether = nRanks) => {
     if (nTogether < 2) return 0;
-    if (2 * nRanks * (nTogether - 1) > MAX_CHUNK_MOVES) return tried * PER_RANK * nRanks;
+    const nExpected = nOfBody && nTogether === nRanks ? nOfBody : 2 * nRanks * (nTogether - 1);
+    if (nExpected > MAX_CHUNK_MOVES) return tried * PER_RANK * nRanks;
     if (ofSelection > 0 && !hasEngine) return ofSelection;
     const nOfGroup = correction(size) * countTransfers(route, nTogether, size, scope, catalog);
     const nTransfers = (nRanks / nTogether) * nOfGroup;

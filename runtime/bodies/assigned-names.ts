@@ -1,0 +1,10 @@
+/** Finds the variables through which a block affects the statements after it, or its own next iteration. */
+import { type BodyStatement, statementsIn } from '../api/body.ts';
+
+/** The variables that a block assigns but does not declare. Bodies cannot shadow names. */
+export function assignedNames(block: readonly BodyStatement[]): ReadonlySet<string> {
+  const statements = statementsIn(block);
+  const names = new Set(statements.flatMap((one) => (one.do === 'assign' ? [one.name] : [])));
+  for (const one of statements) if (one.do === 'let') names.delete(one.name);
+  return names;
+}
