@@ -37,7 +37,7 @@ export interface AlgorithmSample {
   /** Exact. */
   readonly nChunks?: number;
   /** Approximate. `statement` is the `reduce` or `copy` with the most transfers. */
-  readonly transfers?: { readonly count: number; readonly statement: number };
+  readonly transfers?: { readonly count: number; readonly nSteps: number; readonly statement: number };
   /** The error at a `while` that certainly does not end. */
   readonly endless?: Finding;
 }
@@ -76,6 +76,7 @@ function sampleOnce(
   let weight = 1;
   let maxWeight = 1;
   let nChunks = 1;
+  let nSteps = 0;
   // The generator of Park and Miller (1988). Even spacing would miss conditions such as `r mod 2 == 1`.
   let seed = 123_456_789;
   const random = (): number => {
@@ -112,8 +113,13 @@ function sampleOnce(
   const compileOwn: CompileOwn = (statement, inner) => {
     const { at } = statement;
     switch (statement.do) {
-      case 'step':
-        return inner(statement.body);
+      case 'step': {
+        const run = inner(statement.body);
+        return (frame) => {
+          nSteps += weight;
+          run(frame);
+        };
+      }
       case 'chunks': {
         const count = compileNumber(statement.count, slots, runtime);
         return (frame) => {
@@ -138,7 +144,7 @@ function sampleOnce(
   const count = [...counts.values()].reduce((a, b) => a + b, 0);
   if (maxWeight > 1 && count < FEWEST_HITS * maxWeight) return undefined;
   const [largest] = [...counts].sort((a, b) => b[1] - a[1]);
-  return { nChunks, ...(largest && { transfers: { count, statement: largest[0] } }) };
+  return { nChunks, ...(largest && { transfers: { count, nSteps, statement: largest[0] } }) };
 }
 
 type Items = Pick<readonly unknown[], 'length' | 'at'>;

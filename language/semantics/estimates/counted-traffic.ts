@@ -3,40 +3,42 @@ import type { Body } from '../../../runtime/api/body.ts';
 import type { Expr, KindValue } from '../../../runtime/api/expr.ts';
 import type { Scope } from '../../../runtime/base/expr/evaluate.ts';
 import { createLruCache, type LruCache } from '../../../runtime/base/numbers/lru-cache.ts';
-import { sampleAlgorithm } from '../../../runtime/bodies/sample-algorithm.ts';
+import { type AlgorithmSample, sampleAlgorithm } from '../../../runtime/bodies/sample-algorithm.ts';
 import { keyOf } from '../values/key-of.ts';
 import { evaluateShared } from '../values/shared-kinds.ts';
 import { validKind } from '../values/valid-kind.ts';
-import { assumedTraffic, sampledTraffic, UNCONTENDED } from './sampled-traffic.ts';
+import { assumedTraffic, type SampledTraffic, sampledTraffic, UNCONTENDED } from './sampled-traffic.ts';
 import { writtenAlgorithm } from './written-algorithm.ts';
+
+type Pair = Parameters<typeof sampledTraffic>;
+type Counted = AlgorithmSample['transfers'];
 
 /** Schedules with more transfers are not built to sample their contention. */
 const MOST_BUILT = 400_000;
 const MOST_CACHED = 200;
-const counts = new WeakMap<Body, LruCache<number | undefined>>();
+const counts = new WeakMap<Body, LruCache<Counted>>();
 
 export const hasBody = (algorithm: Expr, scope: Scope): boolean =>
   (evaluateShared(algorithm, scope) as KindValue).body !== undefined;
 
-export const countedTraffic: typeof sampledTraffic = (...pair) => {
-  const nTransfers = countFromBody(...pair);
-  if (nTransfers === undefined) return sampledTraffic(...pair);
+export function countedTraffic(...pair: Pair): SampledTraffic & { readonly nSteps?: number } {
+  const counted = countFromBody(...pair);
+  if (!counted) return sampledTraffic(...pair);
+  const { count: nTransfers, nSteps } = counted;
   const traffic = nTransfers > MOST_BUILT ? (assumedTraffic(...pair) ?? UNCONTENDED) : sampledTraffic(...pair);
-  return { nTransfers, ...traffic };
-};
+  return { nTransfers, nSteps, ...traffic };
+}
 
-function countFromBody(
-  ...[topology, algorithm, scope, catalog]: Parameters<typeof sampledTraffic>
-): number | undefined {
+function countFromBody(...[topology, algorithm, scope, catalog]: Pair): Counted {
   const kind = evaluateShared(algorithm, scope) as KindValue;
   const { body, args } = kind;
   if (!body) return undefined;
   const network = evaluateShared(topology, scope) as KindValue;
-  const cache = counts.get(body) ?? createLruCache<number | undefined>(MOST_CACHED, () => 1);
+  const cache = counts.get(body) ?? createLruCache<Counted>(MOST_CACHED, () => 1);
   counts.set(body, cache);
   return cache.get(keyOf([network, args]), () => {
     const on = validKind('topology', network, catalog);
     const used = validKind('algorithm', kind, catalog);
-    return on && used && sampleAlgorithm(writtenAlgorithm(body, used.values, on)).transfers?.count;
+    return on && used && sampleAlgorithm(writtenAlgorithm(body, used.values, on)).transfers;
   });
 }

@@ -7,6 +7,7 @@
  *   for it. With more than a million transfers it takes 0.1 to 0.4 µs, estimated as 0.3 µs. Schedules that are too
  *   large to be simulated completely are refused, or simulated with one rank: 20 to 80 µs per rank, estimated as 50 µs.
  * - The transfers of an algorithm that is written in the language are counted from a sample of its loops, if possible.
+ *   With O(log n) steps, as in recursive doubling or a direct exchange, a transfer takes 0.5 to 2 µs, estimated as 1 µs.
  * - A short way on a cluster takes no time in closed form, and 2 µs for each message of a part that stands for all.
  * - The time also depends on the transfers that wait for others, and on whether one rank represents all; see
  *   `sampled-traffic.ts`.
@@ -43,7 +44,7 @@ import { countedTraffic, hasBody } from './counted-traffic.ts';
 import { pretrainingSeconds, siteSeconds } from './estimate-pretraining.ts';
 import { selectionSeconds, triesAll } from './estimate-selection.ts';
 import { type KnownFacts, reducedBytes, startOf, trainingSeconds } from './estimate-training.ts';
-import { assumedTraffic, type SampledTraffic, UNCONTENDED } from './sampled-traffic.ts';
+import { assumedTraffic, UNCONTENDED } from './sampled-traffic.ts';
 import { messagesOfStep } from './sent-in-step.ts';
 import { shortWayOfLine } from './short-way-of.ts';
 
@@ -301,8 +302,9 @@ function secondsToSend(
   const tried = algorithm?.candidates && !hasChannels ? TRIED : 1;
   const ofSelection = triesAll(algorithm) ? selectionSeconds(shape).run : 0;
   const hasEngine = !validKindAt('engine', route.engine, scope, catalog)?.descriptor.isDefault;
-  const sampled = (): SampledTraffic => trafficOf(route.topology, route.algorithm, scope, catalog);
+  const sampled = () => trafficOf(route.topology, route.algorithm, scope, catalog);
   const nOfBody = transfersOfBody(route, scope, catalog, trafficOf);
+  const hasFewSteps = nOfBody !== undefined && (sampled().nSteps ?? Infinity) <= 4 * Math.log2(nRanks);
   /** Some algorithms need far fewer transfers than estimated, which only matters in long runs. */
   const correction = (size: number): number => {
     const nEstimated = countTransfers(route, nRanks, size, scope, catalog);
@@ -320,7 +322,8 @@ function secondsToSend(
     const events = eventsOf(route.engine, bytes, { nRanks, nTransfers, contention: sampled }, scope, catalog);
     const whole = tried * nTransfers;
     const seconds = (whole > MANY && events === 1 ? PER_TRANSFER_OF_MANY : PER_TRANSFER) * whole * events;
-    return Math.max(ofSelection, seconds, route.routes ? PER_TRANSFER_ROUTED * nTransfers : 0);
+    const ofBody = hasFewSteps ? PER_TRANSFER * nTransfers : 0;
+    return Math.max(ofSelection, seconds, ofBody, route.routes ? PER_TRANSFER_ROUTED * nTransfers : 0);
   };
 }
 

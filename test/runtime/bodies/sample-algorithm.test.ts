@@ -57,7 +57,7 @@ describe('the sampled transfer count of an algorithm', () => {
     for (const nRanks of [4096, 8192]) {
       const { planned } = await analyze(file(DOUBLING, nRanks));
       const seconds = estimateSeconds(planned!.plan.experiments[0], builtinCatalog)!;
-      assert.ok(seconds > 0.005 && seconds < 0.2, `found ${seconds} s`);
+      assert.ok(seconds > 0.02 && seconds < 0.2, `found ${seconds} s`);
     }
   });
 });
