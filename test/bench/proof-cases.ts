@@ -44,7 +44,8 @@ function proof(algorithm: string, side: number, whole: boolean): Case['prepare']
     const network = buildTopology('torus', { dims: [side, side], bandwidth: 16e9, latency: 150e-9 });
     const schedule = buildAlgorithm(algorithm, network);
     return () => {
-      const fault = whole ? proveAllReduce(schedule, network) : runToEnd(scheduleRefusal(schedule, network));
+      // A copy, because the verdict on a schedule is cached.
+      const fault = whole ? proveAllReduce(schedule, network) : runToEnd(scheduleRefusal({ ...schedule }, network));
       if (fault) throw new Error(fault.message);
       return schedule.nSteps;
     };

@@ -49,7 +49,6 @@ describe('the estimated time of a body', () => {
     const ratioOf = async (cut: string): Promise<number> => {
       const body = `optimizer mine { state h = x\nh = hstack(h, gradient)\nx = x - mean(h, over: columns)\n${cut} }`;
       const on = (n: number) => secondsOf(body, `quadratic(dimension: 10_000) with mine for ${n} steps`);
-      // The longer run would exceed the size of a matrix, which is only a warning.
       return (await on(100_000)) / (await on(10_000));
     };
     assertWithin(await ratioOf(''), 100, 1.1);
