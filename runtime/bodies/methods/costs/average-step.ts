@@ -324,7 +324,8 @@ export function walkAverageStep(walk: Walk): void {
     spreads.set(variable.name, { range: nSteps });
     if (get(variable) === undefined) overSteps.set(variable, sampledSteps(nSteps));
   }
-  run(program.instructions, { times: 1, passes: 1, loops: [], isCertain: true, part, nParts: 1 });
+  // A run with `until` may end before its growing states exceed a limit.
+  run(program.instructions, { times: 1, passes: 1, loops: [], isCertain: growing.size === 0, part, nParts: 1 });
 }
 
 /** Parts of one shape take the same work, unless the body asks for their number. */
