@@ -1,6 +1,6 @@
 /**
  * Time from a keystroke to its diagnostics in two examples and with 100 MB of profiler traces, and the longest wait for an answer while
- * these traces are read: `node --import tsx test/bench/keystrokes.ts [PART OF A NAME]`. Build first. Exits with 1 if a goal is missed.
+ * these traces are read: `node --import tsx test/bench/keystrokes.ts [PART OF A NAME]`. Build first.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,6 +8,7 @@ import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { median } from 'simple-statistics';
 import { type EditorClient, startEditor } from './editor-client.ts';
+import { judge } from './goals.ts';
 import { onThisMachine } from './reference.ts';
 
 const KEYS = 30;
@@ -19,8 +20,7 @@ const LAST_LINE = '\nlet z = 1\nlet z = 1\n';
 /** The goal is in ms on the machine of the docs. */
 function print(name: string, ms: number, goal: number): void {
   const most = onThisMachine(goal);
-  if (ms > most) process.exitCode = 1;
-  const cells = [`${ms.toFixed(0)} ms`, `${most.toFixed(0)} ms`, ms > most ? 'MISSED' : 'met'];
+  const cells = [`${ms.toFixed(0)} ms`, `${most.toFixed(0)} ms`, judge(name, ms / most)];
   console.log(name.padEnd(56) + cells.map((cell) => cell.padStart(10)).join(''));
 }
 

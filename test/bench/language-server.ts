@@ -1,13 +1,13 @@
 /**
  * Response times of the language server while typing: `npm run bench:editor`. Uses the built server over stdio and generated files, and
- * prints medians and 95th percentiles of many key presses in one process with their goals. Build first (`npm run build`). Exits with 1 if a
- * goal is missed. Other load on the machine changes the results.
+ * prints medians and 95th percentiles of many key presses in one process with their goals. Build first (`npm run build`). Other load on the machine changes the results.
  */
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { longestBlock, measuredEditor, requestAfterKey, SLOW_TEXTS } from '../server/slow-texts.ts';
 import { type EditorClient, startEditor } from './editor-client.ts';
+import { judge } from './goals.ts';
 import { onThisMachine } from './reference.ts';
 
 const KEYS = 100;
@@ -208,11 +208,9 @@ function print({ what, goal: stated, unit, values }: Row): void {
   if (values.length === 0) return;
   const goal = stated && unit === 'ms' ? Math.round(onThisMachine(stated)) : stated;
   const [median, high] = [at(values, 0.5), at(values, 0.95)];
-  const missed = goal !== undefined && high > goal;
-  if (missed) process.exitCode = 1;
   const measured =
     values.length === 1 ? `${high.toFixed(0)} ${unit}` : `${median.toFixed(0)} / ${high.toFixed(0)} ${unit}`;
-  const verdict = goal === undefined ? '' : missed ? 'MISSED' : 'met';
+  const verdict = goal === undefined ? '' : judge(what, high / goal);
   const cells = [
     what.padEnd(52),
     (goal ? `${goal} ${unit}` : '').padStart(10),

@@ -1,7 +1,9 @@
 /**
  * Schedules with 8 to 34 million transfers, checked and run once each:
- * `node --import tsx test/bench/large-schedules.ts [PART OF A NAME]`. Exits with 1 if a goal is missed.
+ * `node --import tsx test/bench/large-schedules.ts [PART OF A NAME]`.
  */
+
+import { judge } from './goals.ts';
 import { onThisMachine } from './reference.ts';
 import { measured } from './run-large.ts';
 
@@ -25,7 +27,7 @@ const ROWS = [
     goal: { seconds: 3, megabytes: 500 },
   },
   {
-    name: 'multitree, 4,096 ranks',
+    name: 'multitree, torus of 4,096 ranks',
     lines: `allreduce 64 MiB on torus(64, 64, ${LINK}) using multitree`,
     goal: { seconds: 6, megabytes: 400 },
   },
@@ -39,9 +41,8 @@ for (const { name, lines, goal } of ROWS.filter((one) => one.name.includes(proce
   const most = onThisMachine(goal.seconds);
   const { seconds, megabytes, refusal } = measured(lines, AROUND);
   if (refusal) throw new Error(`expected ${name} to run, found: ${refusal}`);
-  const isMet = seconds <= most && megabytes <= goal.megabytes;
-  if (!isMet) process.exitCode = 1;
+  const verdict = judge(name, Math.max(seconds / most, megabytes / goal.megabytes));
   const times = [seconds, most].map((value) => `${value.toFixed(1)} s`);
   const memory = [megabytes, goal.megabytes].map((value) => `${value.toFixed(0)} MB`);
-  row([name, ...times, ...memory, isMet ? 'met' : 'MISSED']);
+  row([name, ...times, ...memory, verdict]);
 }

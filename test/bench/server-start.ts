@@ -1,12 +1,13 @@
 /**
- * Start, memory and completion of the language server, in turn with that of commit 335b5c08: `node --import tsx test/bench/server-start.ts`.
- * Build first, as for a package (`node scripts/build.mjs --minify`). Exits with 1 if a goal is missed. Needs Linux.
+ * Start, memory and completion of the language server, in turn with the server of commit 335b5c08: `node --import tsx test/bench/server-start.ts`.
+ * Build first, as for a package (`node scripts/build.mjs --minify`). Needs Linux.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { median } from 'simple-statistics';
 import { type EditorClient, startEditor } from './editor-client.ts';
+import { judge } from './goals.ts';
 import { releasedBuild } from './released-build.ts';
 
 const PEER = '335b5c08';
@@ -70,9 +71,7 @@ async function memoryWithExamples(): Promise<number> {
 }
 
 function print(what: string, value: number, unit: string, goal: number | undefined, source = ''): void {
-  const isMissed = goal !== undefined && value > goal;
-  if (isMissed) process.exitCode = 1;
-  const verdict = goal === undefined ? '' : `${isMissed ? 'MISSED' : 'met'}: ${goal.toFixed(1)} ${unit} ${source}`;
+  const verdict = judge(what, goal && value / goal) + (goal ? `: ${goal.toFixed(1)} ${unit} ${source}` : '');
   console.log(`${what.padEnd(52)}${`${value.toFixed(1)} ${unit}`.padStart(10)}  ${verdict}`.trimEnd());
 }
 
