@@ -148,7 +148,7 @@ function headerOf(records: Iterator<RunRecord, void>): RunRecord | undefined {
   }
 }
 
-/** Passes records on as text, so that they equal those of another process. */
+/** Passes records on as text, so that they equal the records of another process. */
 function pass(lines: string, onRecord: RunCalls['onRecord']): void {
   for (const record of decodeRecords(lines)) onRecord(record);
 }

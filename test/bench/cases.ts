@@ -50,7 +50,7 @@ import { TRAINING_CASES } from './training-cases.ts';
 export interface Case {
   readonly name: string;
   readonly goal?: {
-    /** For the median of the runs, in seconds on the machine of the docs; `reference.ts` makes it a ratio. */
+    /** For the median of the runs, in seconds on the nominal machine; `reference.ts` makes it a ratio. */
     readonly time: number;
     /** Peak resident set in MB, in a separate process. */
     readonly memory?: number;

@@ -24,7 +24,7 @@ interface Row {
   readonly lines: string;
   /** Another command than `run` of these lines. */
   readonly args?: readonly string[];
-  /** s on the machine of the docs, or how many times as fast as the peer. */
+  /** s on the nominal machine, or how many times as fast as the peer. */
   readonly goal: number | { readonly speedup: number };
   /** A command for the same work, or an earlier measurement if it cannot be installed here. */
   readonly peer: { readonly label: string; readonly command: readonly string[] } | string;

@@ -17,7 +17,7 @@ const PAUSE = 50;
 /** A cheap error, so that all diagnostics can be recognized. */
 const LAST_LINE = '\nlet z = 1\nlet z = 1\n';
 
-/** The goal is in ms on the machine of the docs. */
+/** The goal is in ms on the nominal machine. */
 function print(name: string, ms: number, goal: number): void {
   const most = onThisMachine(goal);
   const cells = [`${ms.toFixed(0)} ms`, `${most.toFixed(0)} ms`, judge(name, ms / most)];

@@ -14,7 +14,7 @@ const AROUND = `algorithm around {
   for s in 0 ..< n - 1 { step { for r in 0 ..< n { copy (r + 1 - s + n) mod n from r to (r + 1) mod n } } }
 }`;
 
-/** Goals are in seconds of processor time on the machine of the docs, and in MB. */
+/** Goals are in seconds of processor time on the nominal machine, and in MB. */
 const ROWS = [
   {
     name: 'ring(channels: 8) with ncclCosts, 128 nodes',

@@ -15,7 +15,7 @@ const NETWORKS = {
   superpod: 'superpod(512, bandwidth: 450 GB/s, latency: 150 ns, networkBandwidth: 400 Gbps, networkLatency: 1 us)',
   'fat-tree': `fatTree(16, levels: 3, ${LINK})`,
 };
-/** Seconds of processor time on the machine of the docs, and MB. */
+/** Seconds of processor time on the nominal machine, and MB. */
 const MOST = { run: 10, refusal: 1, memory: 1000 };
 
 const algorithms = process.argv.length > 2 ? process.argv.slice(2) : namesOfAll();

@@ -13,7 +13,7 @@ import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { judge } from './goals.ts';
 import { onThisMachine } from './reference.ts';
 
-/** s on the machine of the docs. */
+/** s on the nominal machine. */
 const GOAL = 5;
 
 const analyze = createAnalyzer(builtinCatalog, readImported, readImportedBytes, readImportedFolder);

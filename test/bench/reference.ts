@@ -1,6 +1,6 @@
 /**
- * Turns time goals into ratios within one run. A row without a peer states its goal in seconds on the machine of
- * `docs/validation/speed.md`, and is compared with a fixed computation that runs on the present machine just before.
+ * Turns time goals into ratios within one run. A row without a peer states its goal in seconds on a nominal machine, and
+ * is compared with a fixed computation that runs on the present machine just before.
  */
 import { execFileSync } from 'node:child_process';
 
@@ -20,14 +20,14 @@ for (let round = 0; round < 4; round++) {
 }
 console.log(Math.min(...times));`;
 
-/** s that the computation takes on the machine of the docs. */
+/** s that the computation takes on the nominal machine. */
 const NOMINAL = 0.22;
 /** ms after which it is measured again, because the speed of a shared machine drifts. */
 const VALID = 60_000;
 
 let last: { readonly at: number; readonly seconds: number } | undefined;
 
-/** The goal on this machine, for a goal in any unit of time on the machine of the docs. Blocks for a second, so call it between measurements. */
+/** The goal on this machine, for a goal in any unit of time on the nominal machine. Blocks for a second, so call it between measurements. */
 export function onThisMachine(goal: number): number {
   if (!last || performance.now() - last.at > VALID) {
     const seconds = Number(execFileSync(process.execPath, ['-e', COMPUTATION], { encoding: 'utf8' }));
