@@ -11,7 +11,7 @@ import { declarationsNamed } from '../names/declaration-index.ts';
 /** A declaration inside a body, a function or a list. */
 export type Local = ast.Parameter | ast.Binding | ast.LetDeclaration | ast.NodeDeclaration | ast.Use | ast.State;
 
-/** Nearest first; empty outside of bodies, functions and comprehensions. With `name`, only those of this name. */
+/** Nearest first; empty outside of bodies, functions and comprehensions. With `name`, only the locals with this name. */
 export function localsAround(node: AstNode, name?: string): Local[] {
   const found: Local[] = [];
   let inner: AstNode = node;
