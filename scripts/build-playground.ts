@@ -49,7 +49,7 @@ cpSync('playground/lessons', path.join(TARGET, 'lessons'), { recursive: true });
 const lessons = aboutAll(textsIn('playground/lessons'));
 writeFileSync(path.join(TARGET, 'examples.json'), JSON.stringify({ list: aboutAll(sources), lessons, files }));
 // Language models look for this file, as it is the custom of https://llmstxt.org.
-cpSync('docs/guide-for-models.md', path.join(TARGET, 'llms.txt'));
+cpSync('docs/reference/guide-for-models.md', path.join(TARGET, 'llms.txt'));
 
 const bytes = readdirSync(TARGET, { recursive: true, encoding: 'utf8' })
   .map((file) => statSync(path.join(TARGET, file)))

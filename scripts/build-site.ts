@@ -14,7 +14,7 @@ import { installFolder } from './install-folder.mjs';
 import { withoutAnswer } from './readme-answer.ts';
 import { homeOf } from './readme-of-page.mjs';
 import { allRows, FOLDER_OF_ROWS } from './site/all-rows.ts';
-import { CONTENTS, NOT_ON_SITE, pagesOfSection } from './site/contents.ts';
+import { NOT_ON_SITE, readContents, START_PAGE } from './site/contents.ts';
 import { examplesOf } from './site/examples-of-page.ts';
 import { withFormulas } from './site/formulas.ts';
 import { withGallery } from './site/gallery.ts';
@@ -30,9 +30,9 @@ const FRONT_MATTER: Readonly<Record<string, string>> = {
   // Wide and compact, so that the installation is on the first two screens.
   'README.md': 'aside: false\npageClass: start',
   // Its table needs the whole width, and its pictures link to the sections.
-  'docs/gallery.md': 'aside: false',
+  'docs/evidence/gallery.md': 'aside: false',
   // This page repeats the others in short, so the search leaves it out.
-  'docs/guide-for-models.md': 'search: false',
+  'docs/reference/guide-for-models.md': 'search: false',
 };
 
 const base =
@@ -40,7 +40,8 @@ const base =
 const repository: string = homeOf(manifest);
 const inDocs = pagesIn('docs').map((page) => page.slice('docs/'.length));
 const pages = ['README.md', ...inDocs.filter((page) => !NOT_ON_SITE.includes(page)).map((page) => `docs/${page}`)];
-const placeOf = (file: string): string => file.replace(/^docs\//, '').replace(/README\.md$/, 'index.md');
+const placeOf = (file: string): string =>
+  file === `docs/${START_PAGE}` ? 'manual.md' : file.replace(/^docs\//, '').replace(/README\.md$/, 'index.md');
 const read = (file: string): string => readFileSync(file, 'utf8');
 const show = (example: Shown): Promise<Result> => resultOf(example, ASSETS, base);
 const node = (...args: string[]): unknown => execFileSync(process.execPath, args, { stdio: 'inherit' });
@@ -59,9 +60,9 @@ for (const page of pages) {
   mkdirSync(path.dirname(`${PAGES}/${placeOf(page)}`), { recursive: true });
   writeFileSync(`${PAGES}/${placeOf(page)}`, markdown);
 }
-const sidebar = Object.entries(CONTENTS).map(([text, entries]) => ({
+const sidebar = Object.entries(readContents()).map(([text, entries]) => ({
   text,
-  items: pagesOfSection(entries, inDocs).map((page) => ({
+  items: entries.map((page) => ({
     text: titleOf(read(`docs/${page}`)),
     link: `/${placeOf(page)}`,
   })),
@@ -85,8 +86,8 @@ async function prepared(page: string): Promise<string> {
   const pieces = piecesOf(source);
   for (const { piece, text } of examplesOf(source))
     pieces[piece] += (await show({ text, withOneChart: isStart, hash: await hashOfText(text) })).block;
-  const whole = page === 'docs/gallery.md' ? await withGallery(pieces.join(''), show) : pieces.join('');
-  const hasFormulas = /^docs\/(reference\/|validation\/|gallery)/.test(page);
+  const whole = page === 'docs/evidence/gallery.md' ? await withGallery(pieces.join(''), show) : pieces.join('');
+  const hasFormulas = /^docs\/(reference\/(\w+\/|metrics|functions|statements)|evidence\/)/.test(page);
   const cleaned = mapProse(whole, (prose) =>
     (hasFormulas ? withFormulas(prose) : prose).replace(/<!--.*?-->/g, '').replace(/(?<=\d) %/g, '\u00a0%'),
   );

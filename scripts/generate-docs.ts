@@ -1,8 +1,8 @@
-// Writes docs/reference/, docs/diagnostics.md, docs/guide-for-models.md and the derived tables of other pages from the
+// Writes the generated pages of docs/reference/ and the derived tables of other pages from the
 // catalog and the texts of the language, and removes pages of removed kinds. Run by `npm run docs`.
 // `test/cli/reference-pages.test.ts` fails if the committed pages differ.
 
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { diagnosticsPage } from '../cli/reference/diagnostics-page.ts';
 import { withExports } from '../cli/reference/exports-page.ts';
@@ -16,7 +16,9 @@ import { answeredReadme, README_CHART } from './readme-answer.ts';
 
 const FOLDER = 'docs/reference';
 
-rmSync(FOLDER, { recursive: true, force: true });
+// The subfolders contain only generated pages; handwritten pages stand beside them.
+for (const entry of readdirSync(FOLDER, { withFileTypes: true }))
+  if (entry.isDirectory()) rmSync(path.join(FOLDER, entry.name), { recursive: true });
 const pages = referencePages(builtinCatalog);
 for (const [name, text] of pages) {
   const file = path.join(FOLDER, name);
@@ -24,12 +26,12 @@ for (const [name, text] of pages) {
   writeFileSync(file, text);
 }
 console.log(`${FOLDER}: ${pages.size} pages`);
-writeFileSync('docs/diagnostics.md', diagnosticsPage());
-writeFileSync('docs/guide-for-models.md', guidePage(builtinCatalog));
-writeFileSync('docs/formats.md', withFormats(readFileSync('docs/formats.md', 'utf8')));
-writeFileSync('docs/write-a-method.md', withWords(readFileSync('docs/write-a-method.md', 'utf8')));
-writeFileSync('docs/language.md', withLines(readFileSync('docs/language.md', 'utf8')));
-writeFileSync('docs/plugins.md', withExports(readFileSync('docs/plugins.md', 'utf8')));
+writeFileSync('docs/reference/diagnostics.md', diagnosticsPage());
+writeFileSync('docs/reference/guide-for-models.md', guidePage(builtinCatalog));
+writeFileSync('docs/reference/formats.md', withFormats(readFileSync('docs/reference/formats.md', 'utf8')));
+writeFileSync('docs/reference/methods.md', withWords(readFileSync('docs/reference/methods.md', 'utf8')));
+writeFileSync('docs/reference/language.md', withLines(readFileSync('docs/reference/language.md', 'utf8')));
+writeFileSync('docs/reference/plugin-api.md', withExports(readFileSync('docs/reference/plugin-api.md', 'utf8')));
 answeredReadme(readFileSync('README.md', 'utf8')).then(({ page, chart }) => {
   writeFileSync('README.md', page);
   writeFileSync(README_CHART, chart);

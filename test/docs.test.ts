@@ -12,7 +12,7 @@ import manifest from '../package.json' with { type: 'json' };
 import { builtinCatalog } from '../runtime/plugins/catalog.ts';
 import { answeredReadme } from '../scripts/readme-answer.ts';
 import { allRows, FOLDER_OF_ROWS } from '../scripts/site/all-rows.ts';
-import { CONTENTS, NOT_ON_SITE, pagesOfSection } from '../scripts/site/contents.ts';
+import { NOT_ON_SITE, readContents, START_PAGE } from '../scripts/site/contents.ts';
 import { examplesOf, FOLDER_OF_EXAMPLES } from '../scripts/site/examples-of-page.ts';
 import { texOf, withFormulas } from '../scripts/site/formulas.ts';
 import { deadLinksOf, pagesIn } from '../scripts/site/markdown.ts';
@@ -61,11 +61,11 @@ describe('documentation', () => {
 });
 
 describe('the site', () => {
-  it('lists every page in scripts/site/contents.ts', () => {
+  it('lists every page in its part of docs/README.md', () => {
     const all = pagesIn('docs').map((page) => page.slice('docs/'.length));
-    const listed = [...NOT_ON_SITE, ...pagesOfSection(Object.values(CONTENTS).flat(), all)];
+    const listed = [...NOT_ON_SITE, START_PAGE, ...Object.values(readContents()).flat()];
     assert.deepEqual(
-      all.filter((page) => !listed.includes(page) && !page.startsWith('reference/')),
+      all.filter((page) => !listed.includes(page) && !/^reference\/\w+\//.test(page)),
       [],
     );
   });

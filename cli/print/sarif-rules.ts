@@ -1,5 +1,5 @@
 /**
- * SARIF rules for the codes of issues, with the descriptions of `docs/diagnostics.md`. GitHub shows them with each
+ * SARIF rules for the codes of issues, with the descriptions of `docs/reference/diagnostics.md`. GitHub shows them with each
  * alert and sorts by `precision` and `problem.severity`.
  */
 import { describeDiagnostic } from '../../language/docs/diagnostics/describe-diagnostic.ts';

@@ -1,4 +1,4 @@
-/** Creates `docs/diagnostics.md`. `npm run docs` writes it; a test compares. */
+/** Creates `docs/reference/diagnostics.md`. `npm run docs` writes it; a test compares. */
 
 import { describeDiagnostic } from '../../language/docs/diagnostics/describe-diagnostic.ts';
 import type { DiagnosticDoc } from '../../language/docs/diagnostics/diagnostic-doc.ts';

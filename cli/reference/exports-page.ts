@@ -1,4 +1,4 @@
-/** The tables of `docs/plugins.md` that list what plugins can import. `npm run docs` writes them. */
+/** The tables of `docs/reference/plugin-api.md` that list what plugins can import. `npm run docs` writes them. */
 import { CATEGORY_NAMES } from '../../runtime/api/categories.ts';
 import { markdownTable } from '../../runtime/base/text/markdown-text.ts';
 import { ENTRIES } from '../../runtime/sdk/entries.ts';
@@ -12,7 +12,7 @@ const isDefinition = (name: string): boolean => name.startsWith('define');
 const GROUPS: readonly (readonly [purpose: string, takes: (name: string) => boolean])[] = [
   ['the default export, and the version of this interface', (name) => /plugin/i.test(name)],
   [
-    'define a kind in each category of the [reference](reference/README.md), with typed arguments',
+    'define a kind in each category of the [reference](README.md), with typed arguments',
     (name) => isDefinition(name) && CATEGORY_NAMES.some((category) => name.toLowerCase() === `define${category}`),
   ],
   ["declare parameters by type; `quantity` converts `'16 GB/s'` to base units, for defaults", (name) => name in params],

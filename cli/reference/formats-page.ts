@@ -1,5 +1,5 @@
 /**
- * The tables of `docs/formats.md` that list formats. `npm run docs` writes them; a test fails if the committed ones
+ * The tables of `docs/reference/formats.md` that list formats. `npm run docs` writes them; a test fails if the committed ones
  * differ.
  */
 import { markdownTable } from '../../runtime/base/text/markdown-text.ts';
@@ -15,7 +15,7 @@ const TABLES = {
   results: markdownTable(
     ['format', 'content', 'example'],
     EXPORTERS.map(({ name, summary, extension }) => [
-      `[\`${name}\`](reference/exporter/${name}.md)`,
+      `[\`${name}\`](exporter/${name}.md)`,
       summary,
       `\`syncline run sweep.syncline --format ${name} > sweep.${extension}\``,
     ]),

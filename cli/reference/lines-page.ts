@@ -1,5 +1,5 @@
 /**
- * The table of all lines of an experiment in `docs/language.md`. A word that has no forms here is listed with its
+ * The table of all lines of an experiment in `docs/reference/language.md`. A word that has no forms here is listed with its
  * summary.
  */
 
@@ -31,7 +31,7 @@ const FORMS: Readonly<Record<string, readonly Row[]>> = {
     ],
     [
       '`... on TOPOLOGY using ALGORITHM ...`',
-      'every rank is a worker, and each step includes an all-reduce: [time to loss](time-to-loss.md)',
+      'every rank is a worker, and each step includes an all-reduce: [time to loss](../guides/time-to-loss.md)',
     ],
     ['`... on TOPOLOGY ...`', 'a gossip optimizer such as `gossipSgd`: ranks exchange values with their neighbours'],
   ],
@@ -39,7 +39,7 @@ const FORMS: Readonly<Record<string, readonly Row[]>> = {
   search: [
     [
       '`search x = ...`, `minimize COLUMN within n runs`',
-      'searches for the [best value](search.md) instead of running every point; you can also use `maximize`, a time budget, and `with halving`',
+      'searches for the [best value](../guides/search.md) instead of running every point; you can also use `maximize`, a time budget, and `with halving`',
     ],
   ],
   let: [
@@ -103,12 +103,12 @@ const FORMS: Readonly<Record<string, readonly Row[]>> = {
   pretrain: [
     [
       '`pretrain MODEL with LAYOUT on TOPOLOGY`',
-      'one training step of a language model with a parallel layout: see [plan a training](plan-a-training.md)',
+      'one training step of a language model with a parallel layout: see [plan a training](../guides/plan-a-training.md)',
     ],
     ['`... for N tokens`', 'also gives the time and cost of training on N tokens'],
     [
       '`... for N tokens at batch B`, `... until loss <= L`',
-      'gives the time and cost of reaching [the same loss](same-loss.md)',
+      'gives the time and cost of reaching [the same loss](../guides/same-loss.md)',
     ],
   ],
   calibrate: [
@@ -118,7 +118,7 @@ const FORMS: Readonly<Record<string, readonly Row[]>> = {
     ],
     [
       '`calibrate loss to fromCsv(...)`',
-      'fits a [scaling law for the loss](same-loss.md#the-loss-itself) to your finished runs',
+      'fits a [scaling law for the loss](../guides/same-loss.md#the-loss-itself) to your finished runs',
     ],
   ],
 };

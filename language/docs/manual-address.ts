@@ -35,7 +35,7 @@ export function referencePathOf(entry: Named): string {
 export const manualPageOf = (entry: Named): string =>
   `${MANUAL}reference/${referencePathOf(entry).replace('.md', '.html')}`;
 
-/** The anchor of a code in docs/diagnostics.md, by the rule of GitHub. */
+/** The anchor of a code in docs/reference/diagnostics.md, by the rule of GitHub. */
 export const anchorOfCode = (code: string): string => code.replaceAll('/', '');
 
-export const manualPageOfCode = (code: string): string => `${MANUAL}diagnostics.html#${anchorOfCode(code)}`;
+export const manualPageOfCode = (code: string): string => `${MANUAL}reference/diagnostics.html#${anchorOfCode(code)}`;

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 
 /** A CSV file per comparison, all with the same head. */
-export const FOLDER_OF_ROWS = 'docs/validation/rows';
+export const FOLDER_OF_ROWS = 'docs/evidence/rows';
 
 /** The first column names the comparison. */
 export function allRows(): string {

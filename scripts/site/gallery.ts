@@ -10,7 +10,7 @@ import { anchorOf } from './markdown.ts';
 import { htmlBlock, type Result, type Shown } from './run-example.ts';
 
 /** The link with which a row begins: a method and its example. */
-const ROW = /^\| \[([^\]]+)\]\(\.\.\/examples\/([\w-]+)\.syncline\)/gm;
+const ROW = /^\| \[([^\]]+)\]\(\.\.\/\.\.\/examples\/([\w-]+)\.syncline\)/gm;
 
 /** An experiment of one step only evaluates a formula. */
 const isWorthShowing = (part: string): boolean =>

@@ -1,7 +1,7 @@
 /**
  * Prints the reference values and the results of Syncline: `npm run validate`. Words after `--` choose sections by their ids, or else rows by
  * a pattern for their titles. Exits with 1 if a figure is further from its reference than its stored row, or than its limit. With `--write`,
- * it stores the rows and updates the tables of `docs/validation/`. All sections take minutes; the tests only run the fast rows.
+ * it stores the rows and updates the tables of `docs/evidence/`. All sections take minutes; the tests only run the fast rows.
  */
 import { headlineBlock, overviewBlock } from '../validation/overview.ts';
 import { readRows, writeBlock, writeRows } from '../validation/page.ts';

@@ -6,7 +6,7 @@ import { HELP } from '../../cli/help-texts.ts';
 import { itLong, sample } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
-const page = readFileSync('docs/command-line.md', 'utf8');
+const page = readFileSync('docs/reference/command-line.md', 'utf8');
 const commands = [...page.matchAll(/^\| `syncline ([\w-]+)/gm)].map(([, command]) => command);
 
 /** The commands run the same examples, and read the points that others have finished, as real commands do. */
@@ -18,7 +18,7 @@ const asCommand = { cwd: process.cwd(), store, runsHere: true };
 const wordsOf = (line: string): string[] =>
   [...line.matchAll(/'([^']*)'|([^\s']+)/g)].map(([, quoted, plain]) => quoted ?? plain);
 
-describe('docs/command-line.md', () => {
+describe('docs/reference/command-line.md', () => {
   it('names every command, option and choice', () =>
     inFolder({}, async ({ call }) => {
       const help = (await call(['--help'])).stdout;

@@ -26,7 +26,7 @@ const HUNG = fixture('pairs/node1-node2.txt');
 describe('how sure diagnose is', () => {
   it('gives the rate of the manual for a hang and for an error, in every format', async () => {
     const [, nReports, nRight] = /\| (\d+) runs that failed.* first two suggestions for (\d+)/
-      .exec(readFileSync('docs/diagnose.md', 'utf8'))!
+      .exec(readFileSync('docs/evidence/diagnosis.md', 'utf8'))!
       .map(Number);
     const caveat = new RegExp(`usual causes, not findings.* about ${Math.round((10 * nRight) / nReports)} of 10`);
     for (const log of [HUNG, fixture('failed-run.txt')])

@@ -4,11 +4,11 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { inFolder } from './call-cli.ts';
 
-const page = readFileSync('docs/getting-started.md', 'utf8');
+const page = readFileSync('docs/tutorial/first-experiment.md', 'utf8');
 const programs = [...page.matchAll(/```syncline\n(.*?)```/gs)].map(([, program]) => program);
 const commands = [...page.matchAll(/^syncline (.*)$/gm)].map(([, line]) => line);
 
-describe('docs/getting-started.md', () => {
+describe('docs/tutorial/first-experiment.md', () => {
   it('contains steps that work as written, with claims that hold', () =>
     inFolder({}, async ({ path: folder, call }) => {
       assert.equal(programs.length, 5);

@@ -8,7 +8,7 @@ import { createReport } from '../../runtime/report/create-report.ts';
 
 const analyze = createAnalyzer(builtinCatalog);
 
-for (const file of ['docs/language.md', 'docs/guide-for-models.md']) {
+for (const file of ['docs/reference/language.md', 'docs/reference/guide-for-models.md']) {
   const page = readFileSync(file, 'utf8');
   const blocks = [...page.matchAll(/^```syncline\n([\s\S]*?)^```/gm)].map(([, text], k) => ({
     text,
@@ -35,6 +35,6 @@ for (const file of ['docs/language.md', 'docs/guide-for-models.md']) {
 }
 
 it('the guide for language models has about two thousand words', () => {
-  const nWords = readFileSync('docs/guide-for-models.md', 'utf8').split(/\s+/).length;
+  const nWords = readFileSync('docs/reference/guide-for-models.md', 'utf8').split(/\s+/).length;
   assert.ok(nWords > 1_200 && nWords < 2_400, `${nWords} words`);
 });

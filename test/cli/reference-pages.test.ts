@@ -24,23 +24,28 @@ describe('docs/reference', () => {
   for (const [name, updated] of [
     ['formats', withFormats],
     ['language', withLines],
-    ['plugins', withExports],
-    ['write-a-method', withWords],
+    ['plugin-api', withExports],
+    ['methods', withWords],
   ] as const) {
-    it(`is followed by the tables of docs/${name}.md`, () => {
-      const page = readFileSync(`docs/${name}.md`, 'utf8');
+    it(`is followed by the tables of ${FOLDER}/${name}.md`, () => {
+      const page = readFileSync(`${FOLDER}/${name}.md`, 'utf8');
       assert.equal(page, updated(page), 'run `npm run docs`');
     });
   }
 
   it('has a page about the whole language for language models', () =>
-    assert.equal(readFileSync('docs/guide-for-models.md', 'utf8'), guidePage(builtinCatalog), 'run `npm run docs`'));
+    assert.equal(
+      readFileSync('docs/reference/guide-for-models.md', 'utf8'),
+      guidePage(builtinCatalog),
+      'run `npm run docs`',
+    ));
 
   it('has no page of a removed kind', () => {
     const files = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' })
       .filter((file) => statSync(path.join(FOLDER, file)).isFile())
       .map((file) => file.split(path.sep).join('/'));
-    assert.deepEqual(files.sort(), [...pages.keys()].sort());
+    const isOfKind = (file: string): boolean => file.includes('/');
+    assert.deepEqual(files.filter(isOfKind).sort(), [...pages.keys()].filter(isOfKind).sort());
   });
 
   it('has a page per kind', () => {

@@ -40,7 +40,7 @@ const points = (values: readonly number[]): string =>
 const percent = (values: readonly number[]): string => `${points(values)} %`;
 const logOf = (values: readonly number[]): readonly number[] => values.map(Math.log10);
 const countOf = (flags: readonly number[]): string => `${flags.filter(Boolean).length} of ${flags.length}`;
-const link = (text: string, file: string): string => `[${text}](../examples/${file}.syncline)`;
+const link = (text: string, file: string): string => `[${text}](../../examples/${file}.syncline)`;
 
 export const PAPERS: readonly Paper[] = [
   {
@@ -53,7 +53,7 @@ export const PAPERS: readonly Paper[] = [
     size: `${link('As in the paper', 'multitree-paper')}: 64 ranks on a torus, the gradients of seven models.`,
     verdict: 'Not reproduced',
     reason:
-      "MultiTree is the fastest, but by larger factors. The authors' simulator [does not give the published factors either](validation/multitree.md).",
+      "MultiTree is the fastest, but by larger factors. The authors' simulator [does not give the published factors either](multitree.md).",
   },
   {
     method: 'Asynchronous momentum SGD',

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import type { Cell, ExperimentReport } from '../../runtime/api/report.ts';
 import { isLong, QUOTED, type Quoted, type QuotedName } from './quoted.ts';
 
-const FILE = 'docs/gallery-runs.json';
+const FILE = 'docs/evidence/gallery-runs.json';
 const DIGITS = 6;
 
 export interface StoredRuns {

@@ -3,7 +3,7 @@ import { withTables } from '../../cli/reference/formats-page.ts';
 import { PAPERS, type Paper, type ValuesAt } from './papers.ts';
 import { readRuns } from './stored-runs.ts';
 
-export const GALLERY = 'docs/gallery.md';
+export const GALLERY = 'docs/evidence/gallery.md';
 
 export function withPapers(page: string, runs = readRuns()): string {
   const valuesAt: ValuesAt = (name, metric, point = {}) => {
@@ -15,7 +15,7 @@ export function withPapers(page: string, runs = readRuns()): string {
     throw new Error(`expected values of \`${metric}\` at ${JSON.stringify(point)} in the stored runs of \`${name}\``);
   };
   const rowOf = ({ method, example, venue, claim, result, size, verdict, reason }: Paper): readonly string[] => [
-    `[${method}](../examples/${example}.syncline), ${venue}`,
+    `[${method}](../../examples/${example}.syncline), ${venue}`,
     claim,
     result(valuesAt),
     size,

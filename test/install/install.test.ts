@@ -122,15 +122,15 @@ describe('the package', function () {
     testsPluginInJavaScript(fromFile);
   });
 
-  /** A block of docs/plugins.md that begins with `start`. */
+  /** A block of docs/guides/plugins.md that begins with `start`. */
   function blockOfPage(start: string): string {
-    const blocks = readFileSync('docs/plugins.md', 'utf8').matchAll(/(?<=```\w+\n)[\s\S]*?(?=```)/g);
+    const blocks = readFileSync('docs/guides/plugins.md', 'utf8').matchAll(/(?<=```\w+\n)[\s\S]*?(?=```)/g);
     const [block] = [...blocks].flat().filter((text) => text.startsWith(start));
     assert.ok(block, start);
     return block;
   }
 
-  /** The steps of docs/plugins.md, with its topology. */
+  /** The steps of docs/guides/plugins.md, with its topology. */
   function beginsPlugin(project: string): void {
     execute(commandOf(project, 'syncline'), ['new', 'plugin', 'topology', 'moebius'], { cwd: project });
     const cwd = path.join(project, 'syncline-plugin-moebius');

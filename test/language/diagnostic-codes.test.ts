@@ -1,4 +1,4 @@
-/** Every diagnostic code occurs in a marked test of this folder, and in the list for `docs/diagnostics.md`. */
+/** Every diagnostic code occurs in a marked test of this folder, and in the list for `docs/reference/diagnostics.md`. */
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -65,7 +65,7 @@ describe('diagnostic codes', () => {
   });
 
   it('have the page that `npm run docs` writes', () => {
-    assert.equal(readFileSync('docs/diagnostics.md', 'utf8'), diagnosticsPage(), 'run `npm run docs`');
+    assert.equal(readFileSync('docs/reference/diagnostics.md', 'utf8'), diagnosticsPage(), 'run `npm run docs`');
   });
 
   for (const code of [...codes].sort()) {

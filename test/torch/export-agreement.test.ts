@@ -60,7 +60,16 @@ const titleOf = ({ method, workers, topology }: Case): string => [method, worker
 
 /** The guide's and the examples' declarations. One optimizer there hides the compressor `signs`. */
 function declarations(): string {
-  const texts = [...SOURCES, 'docs/write-a-method.md'].map((file) => readFileSync(file, 'utf8')).join('\n');
+  const texts = [
+    ...SOURCES,
+    'docs/tutorial/first-method.md',
+    'docs/guides/method-recipes.md',
+    'docs/guides/write-components.md',
+    'docs/guides/debug.md',
+    'docs/reference/methods.md',
+  ]
+    .map((file) => readFileSync(file, 'utf8'))
+    .join('\n');
   const bodies = texts.match(/^(?:optimizer|compressor|aggregator|schedule) [^\n]*\{\n.*?^\}\n/gms) ?? [];
   return [...bodies, readFileSync('test/torch/export/more-bodies.syncline', 'utf8')]
     .join('\n')

@@ -9,7 +9,7 @@ import { until } from '../vscode/harness/until.ts';
 import { trustedFolder } from './run-model.ts';
 
 const [guideModel, guideFile] = ['python', 'syncline'].map(
-  (language) => readFileSync('docs/pytorch.md', 'utf8').split(`\`\`\`${language}\n`)[1].split('```')[0],
+  (language) => readFileSync('docs/tutorial/pytorch.md', 'utf8').split(`\`\`\`${language}\n`)[1].split('```')[0],
 );
 
 const NET = `from torch import nn

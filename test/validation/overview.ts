@@ -1,4 +1,4 @@
-/** The errors on held-out rows, by question: the first table of `docs/validation.md`, and its summary in the README. */
+/** The errors on held-out rows, by question: the first table of `docs/evidence/accuracy.md`, and its summary in the README. */
 import { readFileSync } from 'node:fs';
 import { markdownTable } from '../../runtime/base/text/markdown-text.ts';
 import { readRows } from './page.ts';
@@ -32,7 +32,7 @@ export const overviewBlock = (): string =>
   markdownTable(
     ['question', ...HEAD],
     QUESTIONS.map(([question, page, id, groups = /./]) => [
-      `[${question}](validation/${page}.md)`,
+      `[${question}](${page}.md)`,
       ...cellsOf(rowsIn(id, groups)),
     ]),
   );
@@ -41,8 +41,8 @@ const meanError = (id: string, groups: RegExp): string => `${errorsOf(rowsIn(id,
 
 /** The accuracy of `diagnose` has no rows, because it was judged on public reports. Its page is the source. */
 function diagnosisScore(): string {
-  const found = /^\| (\d+) runs that failed.* for (\d+) \|$/m.exec(readFileSync('docs/diagnose.md', 'utf8'));
-  if (!found) throw new Error('expected the accuracy table in docs/diagnose.md, found none');
+  const found = /^\| (\d+) runs that failed.* for (\d+) \|$/m.exec(readFileSync('docs/evidence/diagnosis.md', 'utf8'));
+  if (!found) throw new Error('expected the accuracy table in docs/evidence/diagnosis.md, found none');
   return `${found[2]} of ${found[1]}`;
 }
 
@@ -51,19 +51,19 @@ export const headlineBlock = (): string =>
     ['question', 'mean error on held-out measurements'],
     [
       [
-        '[Which parallel layout is fastest, does it fit, and what does it cost?](docs/plan-a-training.md)',
+        '[Which parallel layout is fastest, does it fit, and what does it cost?](docs/guides/plan-a-training.md)',
         `step time with Megatron-LM: ${meanError('training-steps', DENSE)} for dense models, ${meanError('training-steps', EXPERTS)} for mixtures of experts`,
       ],
       [
-        '[How long does an all-reduce or another collective take?](docs/getting-started.md)',
+        '[How long does an all-reduce or another collective take?](docs/tutorial/first-experiment.md)',
         `NCCL time: ${meanError('nccl-left-out', /^from/)} for 64 MiB and above, ${meanError('nccl-left-out', /^below/)} for smaller messages`,
       ],
       [
-        '[Which optimizer reaches a target loss first on my network?](docs/time-to-loss.md)',
+        '[Which optimizer reaches a target loss first on my network?](docs/guides/time-to-loss.md)',
         `BERT-Large step time over Ethernet: ${meanError('training', /Ethernet/)}; the loss comes from a real, small training run`,
       ],
       [
-        '[Is my cluster as fast as it should be, and if not, why?](docs/diagnose.md)',
+        '[Is my cluster as fast as it should be, and if not, why?](docs/guides/diagnose.md)',
         `the true cause is among the first two suggestions in ${diagnosisScore()} public reports (model-labelled)`,
       ],
     ],

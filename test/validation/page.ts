@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import Papa from 'papaparse';
 import type { Line } from './section.ts';
 
-const FOLDER = 'docs/validation';
+const FOLDER = 'docs/evidence';
 
 const fileOfRows = (id: string): string => `${FOLDER}/rows/${id}.csv`;
 
@@ -30,7 +30,7 @@ function placeOf(id: string): { file: string; text: string; from: number; to: nu
   const begin = `<!-- ${id}: from \`npm run validate -- --write\` -->`;
   const end = `<!-- end of ${id} -->`;
   const pages = readdirSync(FOLDER).filter((name) => name.endsWith('.md'));
-  for (const file of ['README.md', `${FOLDER}.md`, ...pages.map((name) => `${FOLDER}/${name}`)]) {
+  for (const file of ['README.md', ...pages.map((name) => `${FOLDER}/${name}`)]) {
     const text = readFileSync(file, 'utf8');
     const [from, to] = [text.indexOf(begin), text.indexOf(end)];
     if (from >= 0 && to > from) return { file, text, from: from + begin.length, to };

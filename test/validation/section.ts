@@ -1,6 +1,6 @@
 /**
  * A section compares Syncline with one source of reference values, row by row. Tests run the fast rows, `npm run validate` runs all of
- * them, and both fill the tables of `docs/validation/`.
+ * them, and both fill the tables of `docs/evidence/`.
  */
 export interface Section<Result = readonly Figure[]> {
   /** The name of its block on a page, and of the file with its rows. */

@@ -1,4 +1,4 @@
-/** All sections of the validation. A new one needs a file in this folder, a line here, and a place on a page of `docs/validation/`. */
+/** All sections of the validation. A new one needs a file in this folder, a line here, and a place on a page of `docs/evidence/`. */
 
 import { astraSim } from './astra-sim.ts';
 import { collectives } from './collectives.ts';

@@ -1,4 +1,4 @@
-/** Takes the pictures of docs/fabrics.md in the packaged extension, as a part of `npm run pictures`. */
+/** Takes the pictures of docs/guides/fabrics.md in the packaged extension, as a part of `npm run pictures`. */
 import * as path from 'node:path';
 import { startCodeServer } from './harness/code-server.ts';
 import { createWorkbench } from './harness/drive-workbench.ts';

@@ -1,4 +1,4 @@
-/** Documentation of a diagnostic code, for `docs/diagnostics.md` and the page that the editor opens for the code. */
+/** Documentation of a diagnostic code, for `docs/reference/diagnostics.md` and the page that the editor opens for the code. */
 export interface DiagnosticDoc {
   /** Words with a slash, e.g. `unit/mismatch`. */
   readonly code: string;

@@ -69,7 +69,7 @@ export interface Diagnosis {
 /** What follows from the times alone. */
 export type Findings = Omit<Diagnosis, 'read' | 'assumed' | 'warnings'>;
 
-/** The rate is the one under Accuracy in `docs/diagnose.md`. */
+/** The rate is the one under Accuracy in `docs/evidence/diagnosis.md`. */
 const CAVEAT =
   'These are usual causes, not findings: the true cause was among the first two in about 6 of 10 public reports.';
 

@@ -16,7 +16,7 @@ import { formatValue, readQuantity } from './read-quantity.ts';
 
 export const JSON_GRAPH: GraphFormat = {
   name: 'JSON with `ranks` and `links`',
-  source: 'written by hand: [dgx1.json](../examples/networks/dgx1.json)',
+  source: 'written by hand: [dgx1.json](../../examples/networks/dgx1.json)',
   becomes: 'see below',
   example: 'fromFile("./dgx1.json")',
   sample: '{ "ranks": 1, "links": [] }',

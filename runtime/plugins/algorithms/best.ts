@@ -49,7 +49,7 @@ sends millions of messages at once.
 **Large clusters** On more than 2,048 GPUs of a predefined machine or \`superpod\`, only algorithms with a fast path are tried, also with a channel for each GPU,
 and the result names them. Broadcast and reduce have no fast path, so all schedules that are not too large are simulated.
 
-**Validated**: no built-in algorithm is faster with its defaults on any small network. \`docs/validation/collectives.md\` compares it with other numbers of chunks.`,
+**Validated**: no built-in algorithm is faster with its defaults on any small network. \`docs/evidence/collectives.md\` compares it with other numbers of chunks.`,
   cites: [
     {
       authors: 'R. Thakur, R. Rabenseifner, W. Gropp',

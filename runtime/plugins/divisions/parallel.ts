@@ -98,12 +98,12 @@ model. With \`shard: 8\`, each group of eight such ranks shards one replica, and
 of three. Each adapted matrix gets \`lora (inputs + outputs)\` trainable parameters of 16 B each. With \`offload\`, gradients and weights are
 copied to the host and back, and the host runs Adam at 15 GB/s per GPU.
 
-**Optimizer, sites and failures** are described in \`docs/same-loss.md\`.
+**Optimizer, sites and failures** are described in \`docs/guides/same-loss.md\`.
 
 **Not modelled**: data loading and evaluation.
 
 **Validated** against measured step times of models with 1 to 1,000 billion parameters on 8 to 16,384 GPUs, and against closed forms for
-the pipeline; see \`docs/validation/plans.md\`.`,
+the pipeline; see \`docs/evidence/plans.md\`.`,
   cites: [
     {
       authors: 'D. Narayanan, M. Shoeybi, J. Casper, P. LeGresley, M. Patwary, V. Korthikanti, D. Vainbrand, et al.',

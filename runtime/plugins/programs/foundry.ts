@@ -12,7 +12,7 @@ export const foundry = defineProgram({
   doc: `Kernels are not fused, except for attention and the loss. Its published runs use \`zero: 3\` or \`zero: 2\`, and \`gradients: bf16\`.
 Sharded weights are all-gathered from their fp32 copy.
 
-**Validated** against its published throughputs of models with 1 to 70 billion parameters on A100 and H100; see \`docs/validation/plans.md\`.`,
+**Validated** against its published throughputs of models with 1 to 70 billion parameters on A100 and H100; see \`docs/evidence/plans.md\`.`,
   cites: [],
   params: {},
   examples: ['foundry'],

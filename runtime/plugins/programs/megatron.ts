@@ -21,7 +21,7 @@ the speed of one parallel layout has changed by more than 50 % between two relea
 **Flags** \`syncline plan-training --format megatron\` writes the arguments of \`pretrain_gpt.py\`. \`syncline import\` reads Megatron-LM command
 lines, scripts and logs.
 
-**Validated** against measured step times that were not used for fitting; see \`docs/validation/plans.md\`.`,
+**Validated** against measured step times that were not used for fitting; see \`docs/evidence/plans.md\`.`,
   cites: [],
   params: {
     ...LOSS_PARAM,

@@ -13,7 +13,7 @@ export const nanotron = defineProgram({
 Gradients are stored in both bf16 and fp32, and the all-gathered inputs of tensor-parallel matrix multiplications are kept in memory.
 
 **Validated** against the Playbook's step times, memory use and crashes on one node, and against its fastest parallel layout on up to 256
-GPUs; see \`docs/validation/plans.md\`. The Playbook's other multi-node runs are often several times slower, for no stated reason.`,
+GPUs; see \`docs/evidence/plans.md\`. The Playbook's other multi-node runs are often several times slower, for no stated reason.`,
   cites: [],
   params: {},
   examples: ['nanotron'],

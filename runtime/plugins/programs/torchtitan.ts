@@ -18,7 +18,7 @@ longer.
 **Flags** \`syncline plan-training --format torchtitan\` writes the flags of torchtitan 0.2.2. \`syncline import\` reads its TOML files, flags and logs.
 
 **Validated** against its published step times and reserved memory on H100 and H200, and against other programs that use PyTorch FSDP
-(fms-fsdp, torchtune) on A100, H100 and RTX 4090; see \`docs/validation/plans.md\`.`,
+(fms-fsdp, torchtune) on A100, H100 and RTX 4090; see \`docs/evidence/plans.md\`.`,
   cites: [],
   params: LOSS_PARAM,
   examples: ['torchtitan', 'torchtitan(loss: chunked)'],

@@ -16,7 +16,7 @@ spread the load more evenly. The hash ignores bandwidths, so a slow link gets as
 
 **Not modeled**: congestion control, buffers, retransmissions and PFC. Real fabrics are therefore nearly always somewhat slower.
 
-**Validated** against the packet simulator htsim on leaf-spine networks; \`docs/validation/fabrics.md\` has the errors.`,
+**Validated** against the packet simulator htsim on leaf-spine networks; \`docs/evidence/fabrics.md\` has the errors.`,
   cites: [
     { authors: 'C. Hopps', title: 'Analysis of an Equal-Cost Multi-Path Algorithm', venue: 'RFC 2992', year: 2000 },
   ],

@@ -15,7 +15,7 @@ limits it on all paths. Its latency is the latency of the longest path. This als
 **Not modeled**: reordering, congestion control, buffers, and senders that learn to avoid congested paths. Over slow spines, senders that spray
 blindly take up to 2.4 times as long.
 
-**Validated** against the packet simulator htsim, and against the gains of twisted tori on TPU v4; \`docs/validation/fabrics.md\` has the errors.`,
+**Validated** against the packet simulator htsim, and against the gains of twisted tori on TPU v4; \`docs/evidence/fabrics.md\` has the errors.`,
   cites: [],
   params: {},
   examples: ['spray'],

@@ -10,7 +10,7 @@ export const adamwScaling = defineScaling({
   doc: `AdamW is the baseline: its token factor (the tokens needed for a given loss, relative to AdamW) is 1. It stores two moments per parameter, and its update has no matrix multiplications. With \`sites\`, gradients are all-reduced
 between sites after every step, and the token factor stays 1. The arguments \`adam\` and \`masterWeights\` of \`parallel\` set the data types of its state.
 
-**Validated** by measured step times of language models, which all use it; see \`docs/validation/plans.md\`.`,
+**Validated** by measured step times of language models, which all use it; see \`docs/evidence/plans.md\`.`,
   calledElsewhere: ['adam'],
   cites: [],
   params: {},

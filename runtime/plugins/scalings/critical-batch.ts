@@ -28,7 +28,7 @@ optimal size, \`62.7 D^0.383\` tokens, bring no further gain. The learning rate 
 uncertainty range corresponds to a critical batch size 1.6 times larger or smaller, plus 5 %. Beyond them it corresponds to 2.5 times,
 which is a guess.
 
-**Validated** against two studies that were not used to derive this scaling law; see \`docs/validation/tokens.md\`.`,
+**Validated** against two studies that were not used to derive this scaling law; see \`docs/evidence/tokens.md\`.`,
   cites: [
     {
       authors: 'S. Bergsma, N. Dey, G. Gosal, G. Gray, D. Soboleva, J. Hestness',

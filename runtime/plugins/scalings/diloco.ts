@@ -30,7 +30,7 @@ momentum, 8 B per parameter.
 of ten in size beyond that, and for mixture-of-experts models, the range widens by 10 % at both ends, which is a guess. No scaling law covers other
 periods, more sites, \`delay\`, or fewer than 16 \`bits\`.
 
-**Validated** against the final losses of the study to which it was fitted, and of a second study; see \`docs/validation/tokens.md\`.`,
+**Validated** against the final losses of the study to which it was fitted, and of a second study; see \`docs/evidence/tokens.md\`.`,
   cites: [
     {
       authors: 'Z. Charles, G. Teston, L. Dery, K. Rush, N. Fallen, Z. Garrett, A. Szlam, A. Douillard',

@@ -24,7 +24,7 @@ multiplications. The embedding and the output layer use AdamW.
 **Checked** on dense models of 0.13 to 1.8 billion parameters. The studies disagree on whether the gain shrinks with size, so the token factor (tokens needed relative to AdamW) does not
 depend on it. For each factor of ten in size beyond that, and for mixture-of-experts models, the range widens by 3 % at both ends, which is a guess.
 
-**Validated** against the final losses of two studies, which were also used to choose the factor; see \`docs/validation/tokens.md\`.`,
+**Validated** against the final losses of two studies, which were also used to choose the factor; see \`docs/evidence/tokens.md\`.`,
   cites: [
     WEN,
     {

@@ -19,7 +19,7 @@ tokens per parameter differ by a factor of 4. The result is the loss at the end 
 range does not depend on the quality of the fit: series that fit within 0.5 % have missed a run at r = 21 by a factor of six in tokens. Beyond r = 10,
 the scaling law predicts a loss, but not the tokens needed for a target loss.
 
-**Validated** against the larger runs of two studies, predicted from their smaller ones; see \`docs/validation/tokens.md\`.`,
+**Validated** against the larger runs of two studies, predicted from their smaller ones; see \`docs/evidence/tokens.md\`.`,
   cites: [],
   params: {},
   examples: ['powerLaw'],

@@ -23,7 +23,7 @@ rotates them; the eigenbases are recomputed every \`every\` steps. The embedding
 **Checked** on dense models of 0.13 to 0.54 billion parameters, with tuned hyperparameters; the token factor (tokens needed relative to AdamW) does not depend on \`block\` and \`every\`. For
 each factor of ten in size beyond that, and for mixture-of-experts models, the range widens by 3 % at both ends, which is a guess.
 
-**Validated** against the final losses of one study, which was also used to choose the factor; see \`docs/validation/tokens.md\`.`,
+**Validated** against the final losses of one study, which was also used to choose the factor; see \`docs/evidence/tokens.md\`.`,
   cites: [WEN],
   params: {
     block: {

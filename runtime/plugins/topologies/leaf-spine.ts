@@ -20,7 +20,7 @@ there are p such networks without cables between them, and every rank has one po
 **Routes** are \`inTurn\` unless the experiment has a \`routes\` line: each rank of a leaf has its own spine, and each message uses one plane.
 \`routes ecmp\` hashes, and \`routes spray\` uses all spines and planes at once.
 
-**Validated** with these routings against the packet simulator htsim; \`docs/validation/fabrics.md\` has the errors.`,
+**Validated** with these routings against the packet simulator htsim; \`docs/evidence/fabrics.md\` has the errors.`,
   cites: [
     {
       authors: 'C. Clos',

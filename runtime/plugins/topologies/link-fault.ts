@@ -22,7 +22,7 @@ one, the run fails. No data is lost or sent twice.
 **In a training run**, the times count from its start, and a collective sees the faults that have begun when it starts. With \`nccl\`, they count from
 the first byte, without the latencies of the library.
 
-**Validated** against closed forms for a ring that slows down, a flow that stalls, and spraying without one spine; see \`docs/validation/fabrics.md\`.`,
+**Validated** against closed forms for a ring that slows down, a flow that stalls, and spraying without one spine; see \`docs/evidence/fabrics.md\`.`,
   cites: [],
   params: {
     ...CABLE_PARAMS,

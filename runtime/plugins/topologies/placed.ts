@@ -19,7 +19,7 @@ of the whole network.
   these as nodes. Otherwise each rank counts as a node.
 
 **Validated**: with all ranks in their order, the times are the same as on the whole network. Two rings on one fabric are compared with the packet simulator
-htsim in \`docs/validation/fabrics.md\`.`,
+htsim in \`docs/evidence/fabrics.md\`.`,
   cites: [],
   params: {
     network: {

@@ -8,7 +8,7 @@ import type { DividedStep } from './divided-step.ts';
 
 /**
  * The range for cases without such sources: four in five published steps of such cases were within these factors. The
- * one for mixtures of experts is estimated from mean errors; see `docs/validation/plans.md`.
+ * one for mixtures of experts is estimated from mean errors; see `docs/evidence/plans.md`.
  */
 export const UNMEASURED = { dense: 0.45, experts: 0.7 } as const;
 /** One source says nothing about how much sources differ. */

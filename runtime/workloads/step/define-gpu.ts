@@ -68,7 +68,7 @@ a \`calibrate\` line.
 
 **Price and power** are rounded: hourly cloud prices of 2025, and the maximum power of a node divided by its number of GPUs.
 
-**Validated** by measured step times of language models; see \`docs/validation/plans.md\`.`,
+**Validated** by measured step times of language models; see \`docs/evidence/plans.md\`.`,
     cites,
     params: {
       peak: {

@@ -182,7 +182,7 @@ describe('formatting', () => {
   });
 
   it('does not change the programs of the documentation', async () => {
-    const blocks = ['README.md', 'docs/language.md', 'docs/getting-started.md'].flatMap((page) =>
+    const blocks = ['README.md', 'docs/reference/language.md', 'docs/tutorial/first-experiment.md'].flatMap((page) =>
       [...readFileSync(page, 'utf8').matchAll(/```syncline\n([\s\S]*?)```/g)].map(([, text]) => text),
     );
     assert.ok(blocks.length > 3);

@@ -69,7 +69,9 @@ describe('quick fixes for random mistakes in examples', () => {
   const blocksOf = (page: string): string[] =>
     [...readFileSync(page, 'utf8').matchAll(/^```syncline\n([\s\S]*?)^```/gm)].map(([, text]) => text);
   const texts = [
-    ...['language', 'guide-for-models', 'search', 'plan-a-training'].flatMap((page) => blocksOf(`docs/${page}.md`)),
+    ...['reference/language', 'reference/guide-for-models', 'guides/search', 'guides/plan-a-training'].flatMap((page) =>
+      blocksOf(`docs/${page}.md`),
+    ),
     ...['getting-started', 'byzantine', 'search'].map((name) => readFileSync(`examples/${name}.syncline`, 'utf8')),
   ].filter((text) => !text.includes('"./'));
 

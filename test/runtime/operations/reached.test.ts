@@ -111,7 +111,7 @@ describe('time to a condition', () => {
 
   it('is there in the examples of the documentation, whose claims hold', async () => {
     const analyze = createAnalyzer(builtinCatalog);
-    for (const page of ['README.md', 'docs/time-to-loss.md']) {
+    for (const page of ['README.md', 'docs/guides/time-to-loss.md']) {
       const blocks = [...readFileSync(page, 'utf8').matchAll(/```syncline\n([\s\S]*?)```/g)].map(([, code]) => code);
       const { planned } = await analyze(
         blocks.filter((code) => code.includes('train ')).join('\n'),

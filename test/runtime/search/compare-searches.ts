@@ -1,6 +1,6 @@
 /**
  * Measures searches: the distance to the minimum of test functions, and the runs that a tuning problem needs. `npx tsx
- * test/runtime/search/compare-searches.ts` prints the tables of `docs/validation/search.md`.
+ * test/runtime/search/compare-searches.ts` prints the tables of `docs/evidence/search.md`.
  */
 import { readFileSync } from 'node:fs';
 import { medianSorted } from 'simple-statistics';

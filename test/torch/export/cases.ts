@@ -11,7 +11,7 @@ const of = (...methods: string[]): Case[] => methods.map((method) => ({ method }
 const across = (method: string, ...settings: string[]): Case[] => settings.map((workers) => ({ method, workers }));
 const withFeedback = (compressor: string): string => `compressor: ${compressor}, errorFeedback: true`;
 
-/** Each of them is a body of `examples/`, or of docs/write-a-method.md. */
+/** Each of them is a body of `examples/`, or of the manual. */
 export const EXAMPLES: readonly Case[] = [
   ...of(
     'delayedMomentum(lr: 0.05, delay: 3)',

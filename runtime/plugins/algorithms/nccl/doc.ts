@@ -66,4 +66,4 @@ all-to-all, and limits of the sockets and PCIe of a node.
 **Other libraries** Gaudi's HCCL exchanges all parts at once: use \`direct\`. RCCL is like NCCL.
 
 **Validated** against published results of nccl-tests, both with published speeds only and with a calibration on two sizes: see
-\`docs/validation/nccl.md\`. \`syncline diagnose LOG\` compares your own log with the times of a healthy machine.`;
+\`docs/evidence/nccl.md\`. \`syncline diagnose LOG\` compares your own log with the times of a healthy machine.`;

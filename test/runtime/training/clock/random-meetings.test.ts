@@ -1,4 +1,4 @@
-/** The clock of bodies that call `partner` against a plain replay of "Gossip between pairs" in docs/write-a-method.md. */
+/** The clock of bodies that call `partner` against a plain replay of "Gossip between pairs" in docs/reference/timing.md. */
 import fc from 'fast-check';
 import { assertNear, trainEach } from '../../bodies/methods/run-file.ts';
 

@@ -1,5 +1,5 @@
 /**
- * A second implementation of "How calls are timed" in docs/write-a-method.md, for one switch or a ring without latency.
+ * A second implementation of "How calls are timed" in docs/reference/timing.md, for one switch or a ring without latency.
  * It shares no code with the clock, and is written to be checked by eye: every message is routed over named links, every
  * value is the set of all events that it depends on, and nothing is merged or cached. Times are in ms and sizes in MB;
  * links carry 1 MB per ms.
