@@ -15,7 +15,7 @@ import type { GradientOrigin, Layer, Measure, Problem, ProblemFacts, ProblemMetr
 import type { RandomStream } from './random.ts';
 import type { MetricInfo, Metrics } from './run.ts';
 import type { SendingAccess } from './sending.ts';
-import type { Aggregation, Aggregator, Alteration, Compression } from './team.ts';
+import type { Aggregation, Aggregator, Alteration, Compression, TeamFacts } from './team.ts';
 import type { Product } from './workload.ts';
 
 /** Named vectors only, so that a run can be stored and resumed. */
@@ -90,6 +90,8 @@ export interface Setting {
   readonly problem: Problem;
   readonly facts: ProblemFacts;
   readonly nWorkers: number;
+  /** For an optimizer that another method calls, whose `nWorkers` is 1: the number of workers of the run. */
+  readonly teamSize?: number;
   /** For an inner optimizer: the worker that owns it, for the debugger and for messages. */
   readonly worker?: number;
   readonly gradients: GradientSource;
@@ -108,8 +110,11 @@ export interface Setting {
   readonly clock?: Clock;
   /** For methods that are written in the language, whose calls each send a message with its own size. */
   readonly sending?: SendingAccess;
-  /** Random stream for a purpose such as `clock`. The same purpose and worker always get the same stream. */
-  stream(purpose: string, worker?: number): RandomStream;
+  /**
+   * Random stream for a purpose such as `clock`. The same purpose and worker always get the same stream. With
+   * `isShared`, the streams of all workers give the same numbers.
+   */
+  stream(purpose: string, worker?: number, isShared?: boolean): RandomStream;
 }
 
 /**
@@ -171,6 +176,8 @@ export interface Messages {
    * mean.
    */
   readonly aggregatorOf?: (nVectors: number) => Aggregator;
+  /** Why the aggregator cannot combine this number of vectors. */
+  readonly checkAggregator?: (nVectors: number) => readonly Finding[];
   /**
    * The same for vectors of a fragment of the model, with their own state, for methods that send fragments in turn.
    */
@@ -246,6 +253,8 @@ export interface OptimizerFacts {
   readonly reducesToo?: boolean;
   /** Whether it reports each message to the clock through `Setting.sending`. */
   readonly sendsItself?: boolean;
+  /** With `sendsItself`: what its calls ask of the workers' aggregator in vain, such as weights. */
+  readonly checkSenders?: (problem: ProblemFacts, team: TeamFacts) => readonly Finding[];
   /** With `sendsItself`: whether it exchanges values with neighbours in both directions; `false` if absent. */
   readonly mixes?: boolean;
   /** Whether it reads the loss, through `Problem.batchLoss` or `Problem.recentLoss`. */

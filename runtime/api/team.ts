@@ -21,6 +21,8 @@ export interface TeamSetting {
   readonly dimension: number;
   readonly layers: readonly Layer[];
   readonly random: RandomStream;
+  /** For compressors: a stream that gives the same numbers on every worker. `random` is that stream if absent. */
+  readonly sharedRandom?: () => RandomStream;
   /** Number of the current step, counted from 0, for kinds that change during the run. Always 0 if absent. */
   readonly stepNow?: () => number;
   /** The worker that owns this compressor, for the debugger and for messages. */
@@ -35,6 +37,8 @@ export interface Aggregator {
   readonly state: State;
   /** `rows` (nWorkers x dimension) may be overwritten. */
   combine(rows: Float64Array, out: Float64Array): void;
+  /** Present if the descriptor has `takesWeights`. Each row has a positive weight; the mean of the weights is 1. */
+  combineWeighted?(rows: Float64Array, weights: Float64Array, out: Float64Array): void;
   /** For iterative rules: number of results so far that did not reach the requested accuracy. */
   unfinished?(): number;
 }
@@ -51,6 +55,8 @@ export interface AggregatorDescriptor<P extends Params = Params> extends Descrip
    * gradient is needed.
    */
   readonly addsUp?: boolean;
+  /** `true` if the rule has a weighted form, `combineWeighted`. Otherwise all senders count equally. */
+  readonly takesWeights?: boolean;
   /** Bits per coordinate of the result, which a parameter server sends back; 32 if absent. */
   readonly replyBits?: number;
   /** `true` if coordinates that are 0 for all workers stay 0 and change no others, so that they can be skipped. */
@@ -125,9 +131,10 @@ export interface CompressorDescriptor<P extends Params = Params> extends Descrip
   readonly worksWithoutFeedback?: boolean;
   /**
    * Size in bits of a compressed gradient of `dimension` 32-bit numbers. `layers` are its blocks; empty if the problem
-   * defines none.
+   * defines none. `trained` is the length of the vector that is really compressed, which differs from `dimension` if
+   * the workers state the size of a larger model.
    */
-  bits(values: ValuesOf<P>, dimension: number, layers: readonly Layer[]): number;
+  bits(values: ValuesOf<P>, dimension: number, layers: readonly Layer[], trained?: number): number;
   /**
    * `false` if the sum of several messages is larger than one message, so that every worker must receive all of them;
    * `true` if absent.
@@ -196,10 +203,12 @@ export interface TeamFacts {
    */
   readonly checkAggregation?: (optimizer: string, own: Aggregation | undefined) => readonly Finding[];
   /**
-   * Why the aggregator cannot combine this number of vectors, for methods in which each worker combines the vectors of
-   * its neighbours.
+   * Why the aggregator cannot combine this number of vectors, for methods that combine only some workers: a round, a
+   * group or a neighborhood.
    */
   readonly checkAggregator?: (nVectors: number) => readonly Finding[];
+  /** The label of the aggregator, if it has no weighted form. */
+  readonly unweightedAggregator?: string;
   /**
    * `true` if gradients reach the optimizer unchanged. Otherwise the workers cannot be used with optimizers that do not
    * collect gradients, which would ignore attacks, compression, delays and aggregation.
@@ -233,6 +242,8 @@ export interface TeamFacts {
 export interface Sending {
   /** B */
   readonly size: number;
+  /** Whether `size` is a setting for the whole model, and not computed by the compressor. */
+  readonly isSizeStated?: boolean;
   /** Size in B of the uncompressed model, which asynchronous workers receive from their server; `size` if absent. */
   readonly model?: number;
   /** Size of the result that a parameter server sends back, as a share of `model`, if it is compressed. */
@@ -307,7 +318,7 @@ export interface WorkersDescriptor<P extends Params = Params> extends Descriptor
     values: ValuesOf<P>,
     problem: Problem,
     layers: readonly Layer[],
-    stream: (purpose: string, worker?: number) => RandomStream,
+    stream: (purpose: string, worker?: number, isShared?: boolean) => RandomStream,
     clock?: Clock,
   ): GradientSource;
 }

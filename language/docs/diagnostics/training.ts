@@ -123,9 +123,16 @@ export const TRAINING_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     fix: 'Choose an attack on gradients, or a problem with labelled samples.',
   },
   {
+    code: 'robust/weights',
+    severity: 'warning',
+    when: 'an `average` has unequal weights, but the aggregator of the workers has no weighted form.',
+    why: 'All senders count equally. A weight of 0 still excludes a worker.',
+    fix: 'Use `median`, `geometricMedian`, `centeredClipping` or `majority`, or remove the weights.',
+  },
+  {
     code: 'workers/too-few',
     severity: 'error',
-    when: 'a robust aggregator is asked to tolerate, remove or select more workers than is possible with this number of workers.',
+    when: 'a robust aggregator is asked to tolerate, remove or select more workers than send in a step, round, group or neighborhood.',
     why: 'Its guarantee does not hold beyond the limit.',
     fix: 'Use the largest value that the hint names, or more workers.',
   },

@@ -209,6 +209,13 @@ export const VALUE_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     fix: 'Remove one of them; a quick fix removes the second.',
   },
   {
+    code: 'value/share-of-one',
+    severity: 'warning',
+    when: 'a sparsifier gets the share 1, as in `topK(1)`.',
+    why: 'Its first parameter is a fraction, so it keeps every coordinate.',
+    fix: 'Write `topK(count: 1)` for one coordinate, or `topK(100%)` for all.',
+  },
+  {
     code: 'argument/missing',
     severity: 'error',
     when: 'a parameter without a default has no value.',

@@ -49,6 +49,7 @@ import { kindsCalled } from './kinds-called.ts';
 import { unknownParameter } from './other-parameters.ts';
 import { explainFlags } from './program-flags.ts';
 import { ranksForNodes } from './ranks-for-nodes.ts';
+import { checkCountAsShare } from './share-or-count.ts';
 import { withWholeNumbers } from './split-number.ts';
 import { withArguments } from './with-argument.ts';
 
@@ -172,7 +173,10 @@ function elaborateKind(node: ast.Call, descriptor: AnyDescriptor, context: Conte
       return undefined;
     }
     const single = isItem ? { ...param, list: false } : param;
-    const good = value.expr && checkRange(what, single, value.expr, { node: argument.value }, context);
+    const good =
+      value.expr &&
+      !checkCountAsShare(descriptor, param, argument, context) &&
+      checkRange(what, single, value.expr, { node: argument.value }, context);
     if (!value.expr || !good || before === 'broken') given.set(name, 'broken');
     else given.set(name, isItem ? appended(before, value.expr) : value.expr);
   }

@@ -9,6 +9,7 @@ import type { TrainSpec } from '../../api/run.ts';
 import type { TrainingParts } from '../../training/loop/start-training.ts';
 import { fitFindings, ONE_WAY_CODE, workersOf } from '../../training/methods/check-fit.ts';
 import { MEMORY_CODE } from '../../training/methods/check-memory.ts';
+import { IGNORED_WEIGHTS_CODE } from '../../training/methods/check-senders.ts';
 import { graphOf } from '../../training/methods/gossip/graph-of.ts';
 import { failed } from '../point-result.ts';
 import { firstError, type Prepared, prepareKind, prepareNetwork } from '../prepare.ts';
@@ -20,9 +21,11 @@ export interface PreparedTraining {
   readonly parts: TrainingParts;
   /** Present if the run names a network. */
   readonly network?: Network;
-  /** Warnings that need the links of the network, as sentences for the results. */
+  /** Warnings that change how the results must be read, as sentences. */
   readonly notes: readonly string[];
 }
+
+const NOTED_CODES: readonly string[] = [ONE_WAY_CODE, IGNORED_WEIGHTS_CODE];
 
 /** What the preparation reads of a run, as one value each. */
 const READ: readonly ((kinds: Kinds) => unknown)[] = [
@@ -73,7 +76,9 @@ export function prepareTraining(catalog: Catalog, kinds: Kinds): Prepared<Prepar
   const findings = fitFindings(asked).map(({ finding }) => finding);
   const fault = firstError(findings) ?? findings.find(({ code }) => code === MEMORY_CODE);
   if (fault) return failed(fault);
-  const notes = findings.filter(({ code }) => code === ONE_WAY_CODE).map(({ message, hint }) => `${message}; ${hint}`);
+  const notes = findings
+    .filter(({ code }) => NOTED_CODES.includes(code))
+    .map(({ message, hint }) => `${message}; ${hint}`);
   return {
     ok: true,
     value: { parts: { ...parts, workers: workersOf(parts), shape, graph }, network: network.value, notes },

@@ -1,6 +1,8 @@
 /** The mean of the gradients, each clipped to a radius around the previous result. */
+
 import { defineAggregator } from '../../api/team.ts';
 import { createColumnMedians } from '../../training/index.ts';
+import { weightedMedians } from './shared/weighted-medians.ts';
 
 export const centeredClipping = defineAggregator({
   name: 'centeredClipping',
@@ -14,6 +16,9 @@ without any clipping, it is the mean.
 
 **Memory** With \`center: previous\`, the rule stores its last result. Syncline rejects this with an optimizer such as \`bgmd\`, which aggregates different
 coordinates at every step.
+
+**Weights** of \`average(v, weight: w)\`: the weighted mean of the clipped differences.
+The breakdown point is then a fraction of the total weight.
 
 **Cost** 3 n d operations per iteration.
 
@@ -52,6 +57,7 @@ coordinates at every step.
     },
   },
   examples: ['centeredClipping(radius: 1)', 'centeredClipping(radius: 3, iterations: 3, center: median)'],
+  takesWeights: true,
   breakdown: () => 0.5,
   requires: () => [],
   remembers: ({ center }) => center === 'previous',
@@ -59,28 +65,35 @@ coordinates at every step.
     const previous = new Float64Array(center === 'previous' ? dimension : 0);
     const pull = new Float64Array(dimension);
     const medianOfColumns = createColumnMedians(nWorkers);
-    return {
-      state: { previous },
-      combine(rows, out) {
-        if (center === 'median') medianOfColumns(rows, out);
-        else if (center === 'previous') out.set(previous);
-        else out.fill(0);
-        for (let k = 0; k < iterations; k++) clipTowards(rows, nWorkers, radius, pull, out);
-        if (center === 'previous') previous.set(out);
-      },
-    };
+    const equal = new Float64Array(nWorkers).fill(1);
+    function combineWeighted(rows: Float64Array, weights: Float64Array, out: Float64Array): void {
+      if (center === 'previous') out.set(previous);
+      else if (center === 'zero') out.fill(0);
+      else if (weights === equal) medianOfColumns(rows, out);
+      else weightedMedians(rows, weights, out);
+      for (let k = 0; k < iterations; k++) clipTowards(rows, weights, radius, pull, out);
+      if (center === 'previous') previous.set(out);
+    }
+    return { state: { previous }, combine: (rows, out) => combineWeighted(rows, equal, out), combineWeighted };
   },
 });
 
 /** Moves `v` by the mean of the clipped differences between the rows and `v`. */
-function clipTowards(rows: Float64Array, nRows: number, radius: number, pull: Float64Array, v: Float64Array): void {
+function clipTowards(
+  rows: Float64Array,
+  weights: Float64Array,
+  radius: number,
+  pull: Float64Array,
+  v: Float64Array,
+): void {
   const n = v.length;
+  const nRows = weights.length;
   pull.fill(0);
   for (let row = 0; row < nRows; row++) {
     const at = row * n;
     let squared = 0;
     for (let i = 0; i < n; i++) squared += (rows[at + i] - v[i]) ** 2;
-    const factor = Math.min(1, radius / Math.sqrt(squared));
+    const factor = weights[row] * Math.min(1, radius / Math.sqrt(squared));
     for (let i = 0; i < n; i++) pull[i] += factor * (rows[at + i] - v[i]);
   }
   for (let i = 0; i < n; i++) v[i] += pull[i] / nRows;

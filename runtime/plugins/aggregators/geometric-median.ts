@@ -1,4 +1,3 @@
-/** The geometric median: the point with the smallest sum of distances to the gradients. */
 import { defineAggregator } from '../../api/team.ts';
 import { createWeiszfeld } from './geometric-median/weiszfeld.ts';
 
@@ -18,6 +17,9 @@ most \`1 + tolerance\` times the smallest one: \`2 max(0, r - eta) / n <= tolera
 
 **Limit** After \`maxIterations\`, the last iterate is used, and the metric \`unfinished\` counts it. Distant outliers need many iterations:
 with a corrupted share p, each iteration reduces the distance by about \`1 - p / (1 - p)\`. Convergence is also slow if the median is close to one of the gradients. A tolerance below 1e-12 is smaller than rounding errors.
+
+**Weights** of \`average(v, weight: w)\`: each distance is multiplied by its weight, as in RFA.
+The breakdown point is then a fraction of the total weight.
 
 **Cost** 4 n d operations per iteration, about ten iterations for similar gradients.
 
@@ -58,6 +60,7 @@ others; with 51, it does not.`,
   knownAs: ['RFA'],
   examples: ['geometricMedian', 'geometricMedian(tolerance: 1e-10)', 'geometricMedian(maxIterations: 3)'],
   ignoresZeros: true,
+  takesWeights: true,
   breakdown: () => 0.5,
   requires: () => [],
   build: ({ tolerance, maxIterations }, { nWorkers, dimension }) => {
@@ -67,6 +70,9 @@ others; with 51, it does not.`,
       state: { unfinished },
       combine(rows, out) {
         if (!solve(rows, out)) unfinished[0]++;
+      },
+      combineWeighted(rows, weights, out) {
+        if (!solve(rows, out, weights)) unfinished[0]++;
       },
       unfinished: () => unfinished[0],
     };

@@ -1,5 +1,7 @@
 /** Majority vote of the workers on the sign of each coordinate. */
+
 import { defineAggregator } from '../../api/team.ts';
+import { TIE_TOLERANCE } from './shared/weighted-medians.ts';
 
 export const majority = defineAggregator({
   name: 'majority',
@@ -8,6 +10,9 @@ export const majority = defineAggregator({
 effect.
 
 **Breakdown point** 1/2: if less than half of the workers are corrupted, the sign that all honest workers agree on is the result.
+
+**Weights** of \`average(v, weight: w)\`: each vote counts with its weight.
+The breakdown point is then a fraction of the total weight.
 
 **Cost** with \`compressor: signs\`, one bit per value and worker. A \`parameterServer\` sends one bit per value back; other algorithms
 have no separate reply.
@@ -25,17 +30,21 @@ have no separate reply.
   examples: ['majority'],
   addsUp: true,
   replyBits: 1,
+  takesWeights: true,
   breakdown: () => 0.5,
   requires: () => [],
-  build: (_values, { nWorkers, dimension }) => ({
-    state: {},
-    combine(rows, out) {
-      out.fill(0);
-      for (let worker = 0; worker < nWorkers; worker++) {
-        const at = worker * dimension;
-        for (let i = 0; i < dimension; i++) out[i] += Math.sign(rows[at + i]);
-      }
-      for (let i = 0; i < dimension; i++) out[i] = Math.sign(out[i]);
-    },
-  }),
+  build: (_values, { nWorkers }) => {
+    const equal = new Float64Array(nWorkers).fill(1);
+    return { state: {}, combine: (rows, out) => vote(rows, equal, out), combineWeighted: vote };
+  },
 });
+
+function vote(rows: Float64Array, weights: Float64Array, out: Float64Array): void {
+  out.fill(0);
+  for (let worker = 0; worker < weights.length; worker++) {
+    const at = worker * out.length;
+    for (let i = 0; i < out.length; i++) out[i] += weights[worker] * Math.sign(rows[at + i]);
+  }
+  const tie = TIE_TOLERANCE * weights.length;
+  for (let i = 0; i < out.length; i++) out[i] = Math.abs(out[i]) <= tie ? 0 : Math.sign(out[i]);
+}

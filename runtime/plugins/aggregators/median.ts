@@ -1,6 +1,8 @@
 /** The median of each coordinate. */
+
 import { defineAggregator } from '../../api/team.ts';
 import { createColumnMedians } from '../../training/index.ts';
+import { weightedMedians } from './shared/weighted-medians.ts';
 
 export const median = defineAggregator({
   name: 'median',
@@ -9,6 +11,9 @@ export const median = defineAggregator({
 result can be far from every single gradient. It is not the geometric median.
 
 **Breakdown point** 1/2: if less than half of the workers are corrupted, each coordinate is between honest ones.
+
+**Weights** of \`average(v, weight: w)\`: the value with at most half of the weight on either side.
+The breakdown point is then a fraction of the total weight.
 
 **Cost** d sorts of n numbers.
 
@@ -23,7 +28,12 @@ result can be far from every single gradient. It is not the geometric median.
   ],
   params: {},
   examples: ['median'],
+  takesWeights: true,
   breakdown: () => 0.5,
   requires: () => [],
-  build: (_values, { nWorkers }) => ({ state: {}, combine: createColumnMedians(nWorkers) }),
+  build: (_values, { nWorkers }) => ({
+    state: {},
+    combine: createColumnMedians(nWorkers),
+    combineWeighted: weightedMedians,
+  }),
 });

@@ -49,8 +49,10 @@ gradient is compressed before it is added to the momentum.
   examples: ['piecewise(at: [1000], values: [uncompressed, signs])'],
   check: ({ at, values }) => [...checkPieces(at, values), ...checkNesting(values as Compressors)],
   unbiased: ({ values }) => (values as Compressors).every(({ descriptor, values: own }) => descriptor.unbiased(own)),
-  bits: ({ values }, dimension, layers) =>
-    Math.max(...(values as Compressors).map(({ descriptor, values: own }) => descriptor.bits(own, dimension, layers))),
+  bits: ({ values }, dimension, layers, trained) =>
+    Math.max(
+      ...(values as Compressors).map(({ descriptor, values: own }) => descriptor.bits(own, dimension, layers, trained)),
+    ),
   stages: ({ at, values }) =>
     (values as Compressors).map((compressor, i) => ({ from: i === 0 ? 0 : at[i - 1], compressor })),
   build: ({ at, values }, setting) => {

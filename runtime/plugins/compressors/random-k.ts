@@ -1,13 +1,21 @@
 /** Sends random coordinates of a gradient; the others are zero. */
+
 import { defineCompressor } from '../../api/team.ts';
-import { countKept, randomPlaces, SHARE_PARAM } from '../../training/index.ts';
+import { randomPlaces } from '../../training/index.ts';
 import { ELEMENTWISE_SPEED } from './elementwise-speed.ts';
+import {
+  COUNT_PARAM,
+  checkSparsity,
+  keptCoordinates,
+  OPTIONAL_SHARE_PARAM,
+  scaledSparsity,
+} from './shared/sparsity.ts';
 
 export const randomK = defineCompressor({
   name: 'randomK',
   summary: 'Sends random coordinates, unchanged or scaled to be unbiased.',
   doc: `Of d coordinates \`k = max(1, share d)\`, rounded down, are sent. They are drawn again for every gradient and worker, with equal
-probabilities.
+probabilities. \`randomK(count: 1)\` gives k directly.
 
 **scale: none** sends them as they are, \`E |g - C(g)|^2 = (1 - k/d) |g|^2\`: biased, needs error feedback. A coordinate is then sent
 about every 1/q steps, q = k/d, with the sum of its gradients since then. With one worker, gradient descent is stable in the mean square
@@ -29,7 +37,7 @@ for \`lr < 2 q / ((2 - q) a)\`, where a is the largest curvature, instead of 2 /
     },
   ],
   params: {
-    share: SHARE_PARAM,
+    share: OPTIONAL_SHARE_PARAM,
     scale: {
       kind: 'choice',
       doc: 'Whether the sent coordinates are scaled to make the mean correct.',
@@ -39,14 +47,17 @@ for \`lr < 2 q / ((2 - q) a)\`, where a is the largest curvature, instead of 2 /
         unbiased: 'Multiplied by d/k, so that the mean is the gradient.',
       },
     },
+    count: COUNT_PARAM,
   },
-  examples: ['randomK(share: 0.1)', 'randomK(share: 0.25, scale: unbiased)'],
+  examples: ['randomK(share: 0.1)', 'randomK(share: 0.25, scale: unbiased)', 'randomK(count: 1)'],
+  check: (values) => checkSparsity('randomK', values),
   unbiased: ({ share, scale }) => scale === 'unbiased' || share === 1,
   addsUp: false,
   speed: () => ELEMENTWISE_SPEED,
-  bits: ({ share }, dimension) => 32 * countKept(share, dimension),
-  build: ({ share, scale }, { dimension, random }) => {
-    const places = new Int32Array(countKept(share, dimension));
+  bits: (values, dimension, _layers, trained) =>
+    32 * keptCoordinates(scaledSparsity(values, dimension, trained), dimension),
+  build: ({ share, count, scale }, { dimension, random }) => {
+    const places = new Int32Array(keptCoordinates({ share, count }, dimension));
     const factor = scale === 'unbiased' ? dimension / places.length : 1;
     return {
       state: {},

@@ -1,8 +1,16 @@
 /** Sends the largest coordinates of a gradient; the others are zero. */
+
 import type { Param } from '../../api/descriptor.ts';
 import type { Finding } from '../../api/issue.ts';
 import { defineCompressor } from '../../api/team.ts';
-import { countKept, SHARE_PARAM, topKIndices } from '../../training/index.ts';
+import { topKIndices } from '../../training/index.ts';
+import {
+  COUNT_PARAM,
+  checkSparsity,
+  keptCoordinates,
+  OPTIONAL_SHARE_PARAM,
+  scaledSparsity,
+} from './shared/sparsity.ts';
 import { type Chunks, chunksIn, sentOf } from './top-k/chunks.ts';
 import { roundToFewSizes } from './top-k/few-sizes.ts';
 import { createTransform } from './top-k/frequencies.ts';
@@ -20,6 +28,7 @@ export const topK = defineCompressor({
   name: 'topK',
   summary: 'Sends the coordinates with the largest absolute values. Biased, needs error feedback.',
   doc: `Of d coordinates the \`k = max(1, share d)\` largest in absolute value, rounded down, are sent; ties go to the lowest index.
+\`topK(count: 1)\` gives k directly, for the gradient or for each chunk.
 
 **In chunks** With \`chunk: 4096\`, the largest of each 4096 coordinates of a layer are sent, so that every layer is trained, and indices are
 short. \`bits: 2\` also rounds what is sent to a sign and one of two magnitudes per layer.
@@ -46,7 +55,7 @@ with \`share: 100%\` it changes nothing.`,
     },
   ],
   params: {
-    share: SHARE_PARAM,
+    share: OPTIONAL_SHARE_PARAM,
     chunk: {
       kind: 'count',
       doc: 'Number of coordinates per chunk of a layer; the largest values of each chunk are sent. 0 selects the largest of the whole gradient.',
@@ -64,16 +73,18 @@ with \`share: 100%\` it changes nothing.`,
           'The frequencies of each chunk, by a cosine transform, as in DeMo. An incomplete chunk at the end of a layer stays as it is.',
       },
     },
+    count: COUNT_PARAM,
   },
   examples: [
     'topK(share: 0.1)',
     'topK(share: 0.01)',
     'topK(share: 0.25, chunk: 4, bits: 2)',
     'topK(share: 0.25, chunk: 4, domain: frequencies)',
+    'topK(count: 1)',
   ],
-  check: ({ bits, chunk, domain }): readonly Finding[] => {
-    const ofBits = checkBits(bits);
-    if (ofBits.length > 0) return ofBits;
+  check: ({ share, count, bits, chunk, domain }): readonly Finding[] => {
+    const findings = [...checkSparsity('topK', { share, count }), ...checkBits(bits)];
+    if (findings.length > 0) return findings;
     if (domain === 'coordinates' || (chunk > 0 && chunk <= LONGEST_TRANSFORM)) return [];
     const message = `frequencies need chunks of at most ${LONGEST_TRANSFORM} coordinates, found ${chunk || 'none'}`;
     return [{ code: 'value/range', message, hint: 'add `chunk: 64`', param: 'domain' }];
@@ -81,19 +92,19 @@ with \`share: 100%\` it changes nothing.`,
   unbiased: ({ share, bits }) => share === 1 && bits === 32,
   addsUp: false,
   speed: () => 2.5e9,
-  bits: ({ share, chunk, bits }, dimension, layers) =>
+  bits: ({ share, count, chunk, bits }, dimension, layers, trained) =>
     chunksIn(chunk, dimension, layers).reduce((sum, part) => {
-      const nSent = sentOf(part, share);
+      const nSent = sentOf(part, chunk > 0 ? { share, count } : scaledSparsity({ share, count }, dimension, trained));
       const sizes = bits < 32 ? 32 * Math.min(nSent, 2 ** (bits - 1)) : 0;
       return sum + nSent * (bits + Math.ceil(Math.log2(Math.min(part.chunk, part.size)))) + sizes;
     }, 0),
-  build: ({ share, chunk, bits, domain }, { dimension, layers }) => {
+  build: ({ share, count, chunk, bits, domain }, { dimension, layers }) => {
     const numbers = new Float64Array(dimension);
     const sizes = new Float64Array(dimension);
     const scratch = new Float64Array(dimension);
     const parts = chunksIn(chunk, dimension, layers).map((part) => ({
       ...(domain === 'frequencies' && waves(part)),
-      places: new Int32Array(sentOf(part, share)),
+      places: new Int32Array(sentOf(part, { share, count })),
       chunks: Array.from({ length: Math.ceil(part.size / part.chunk) }, (_, i) => {
         const from = part.offset + i * part.chunk;
         const to = Math.min(from + part.chunk, part.offset + part.size);
@@ -101,7 +112,7 @@ with \`share: 100%\` it changes nothing.`,
           from,
           sizes: sizes.subarray(from, to),
           scratch: scratch.subarray(from, to),
-          nSent: countKept(share, to - from),
+          nSent: keptCoordinates({ share, count }, to - from),
         };
       }),
     }));

@@ -54,13 +54,15 @@ in PyTorch, which divides by \`|g| + 1e-6\`. Weight decay is added after clippin
       .map(({ addArgument: _, ...finding }) => ({ ...finding, param: 'rule' })),
   build: ({ rule, maxNorm }) => ({
     start(setting) {
-      const { problem, facts, nWorkers, graph, clock, stream } = setting;
+      const { problem, facts, nWorkers, teamSize, worker, graph, clock, stream } = setting;
       const limited = (source: GradientSource) => limitedSource(source, problem.dimension, maxNorm);
       let common: GradientSource | undefined;
       return rule.descriptor.build(rule.values).start({
         problem,
         facts,
         nWorkers,
+        teamSize,
+        worker,
         graph,
         ...(clock && { clock }),
         stream,

@@ -313,6 +313,7 @@ function outerRun(
     problem,
     facts,
     nWorkers: 1,
+    teamSize: setting.teamSize ?? setting.nWorkers,
     gradients: {
       state: {},
       combined: change,

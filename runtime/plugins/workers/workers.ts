@@ -343,6 +343,8 @@ without compression. The times of the slowest of n workers, of backup workers, o
         return isNamed ? [] : checkBreakdown(own ?? aggregationOf(aggregator, count), nCorrupted, count);
       },
       checkAggregator: (nVectors) => checkAggregator(aggregator, nVectors),
+      ...(alters.includes('aggregator') &&
+        !aggregator.descriptor.takesWeights && { unweightedAggregator: aggregator.label }),
       isPlain: alters.length === 0,
       alters,
       barrier: rule,
@@ -403,10 +405,15 @@ without compression. The times of the slowest of n workers, of backup workers, o
         nWorkers: count,
         nCorrupted,
         aggregator: aggregatorOf(rule.waitsFor === 'first' ? rule.count : count),
-        ...(!isMean && { aggregatorOf }),
+        ...(!isMean && { aggregatorOf, checkAggregator: (nVectors: number) => checkAggregator(aggregator, nVectors) }),
         attack: attack.descriptor.build(attack.values, { ...setting, random: stream('attack') }, problem),
         compressors: (isCompressed ? everyone : []).map((worker) =>
-          compressor.descriptor.build(compressor.values, { ...setting, worker, random: stream('compressor', worker) }),
+          compressor.descriptor.build(compressor.values, {
+            ...setting,
+            worker,
+            random: stream('compressor', worker),
+            sharedRandom: () => stream('shared compressor', worker, true),
+          }),
         ),
         errorFeedback: errorFeedback && isCompressed,
         feedbackDecay,

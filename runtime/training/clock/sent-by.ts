@@ -18,16 +18,18 @@ export function sentBy({
   const { aggregation, sentShare = 1, fragments } = optimizer.descriptor.facts(optimizer.values);
   // An optimizer that combines the gradients itself needs each of them.
   if (sentShare >= 1) return [aggregation ? gathered(whole) : whole];
-  const equalShare = inAllStages(whole, (one) => ({
-    ...one,
-    size: sentShare * one.size,
-    ...(one.model !== undefined && { model: sentShare * one.model }),
-  }));
-  if (!fragments) return [equalShare];
+  const equalShare = (sending: Sending): Sending =>
+    inAllStages(sending, (one) => ({
+      ...one,
+      size: sentShare * one.size,
+      ...(one.model !== undefined && { model: sentShare * one.model }),
+    }));
+  if (!fragments) return [equalShare(whole)];
   return fragments(facts).map(({ dimension, layers }) => {
     const own = sendingOf({ ...facts, dimension, layers });
     // A stated size does not follow the layers of the problem.
-    return own.model === undefined || (own.model < (whole.model ?? 0) && own.size !== whole.size) ? own : equalShare;
+    if (own.isSizeStated) return equalShare(whole);
+    return own.model === undefined || own.model < (whole.model ?? 0) ? own : equalShare(own);
   });
 }
 

@@ -35,7 +35,7 @@ function sizeOf(
   if (own.model === undefined || own.model !== whole.model) return own;
   // A part has the same share of a stated size as of the problem.
   const share = count / problem.dimension;
-  return inAllStages(whole, ({ workload: _, size, model = size, ...rest }) => ({
+  return inAllStages(own, ({ workload: _, size, model = size, ...rest }) => ({
     ...rest,
     size: share * size,
     model: share * model,

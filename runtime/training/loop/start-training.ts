@@ -96,8 +96,8 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
   };
   const passing = createTemporaryStreams(seed, repeat);
   const stream = withTemporaryStreams(
-    (purpose, worker = 0) => {
-      const isCopy = facts.drawsTogether && purpose === 'sample';
+    (purpose, worker = 0, isShared = false) => {
+      const isCopy = isShared || (facts.drawsTogether && purpose === 'sample');
       return named(workerPurpose(purpose, worker), workerPurpose(purpose, isCopy ? 0 : worker));
     },
     (purpose, worker = 0) => passing(workerPurpose(purpose, worker)),

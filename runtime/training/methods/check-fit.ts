@@ -12,6 +12,7 @@ import type { OracleName } from '../../api/oracles.ts';
 import type { ProblemDescriptor, ProblemFacts, Role } from '../../api/problem.ts';
 import type { Alteration, TeamFacts, WorkersDescriptor } from '../../api/team.ts';
 import { checkMemory } from './check-memory.ts';
+import { checkSenders } from './check-senders.ts';
 import { checkSplit } from './data/check-split.ts';
 
 export interface TrainedParts {
@@ -80,7 +81,7 @@ export function fitFindings(parts: TrainedParts): readonly FitFinding[] {
         ...(ofOptimizer.compression && workers === parts.workers ? [compressesTwice(name)] : []),
         ...checkTeam(name, team, facts, ofOptimizer, shape),
         ...checkBarrier(name, team, ofOptimizer, parts),
-        ...checkNeighbourhoods(team, ofOptimizer, graph),
+        ...checkSenders(team, ofOptimizer, facts, graph),
       ]
     : [];
   const hasError = [...common, ...ofTeam].some(({ severity = 'error' }) => severity === 'error');
@@ -300,21 +301,6 @@ function checkAlterations(
       ? 'a `barrier` only applies to `localSgd`, `diloco` and update rules that read `gradient` and `sender` instead of `gradientAt` and `worker`'
       : 'remove it, or choose another optimizer';
   return [{ code: 'workers/ignored', message, hint, param: ignored?.[0] }];
-}
-
-/** A worker that talks to its neighbours combines their messages with its own. Only known in a run, as the graph is. */
-function checkNeighbourhoods(
-  { checkAggregator }: TeamFacts,
-  { talks, applies = [] }: OptimizerFacts,
-  graph: Graph | undefined,
-): readonly Finding[] {
-  if (talks !== 'neighbours' || !applies.includes('aggregator') || !graph || !checkAggregator) return [];
-  const { start, nNodes } = graph;
-  const fewest = Array.from({ length: nNodes }, (_, v) => start[v + 1] - start[v]).reduce((a, b) => Math.min(a, b));
-  return checkAggregator(fewest + 1).map((finding) => ({
-    ...finding,
-    hint: `each worker combines its own iterate with its neighbours' iterates, and some workers have only ${fewest}`,
-  }));
 }
 
 /** Asynchronous workers send one gradient at a time and need a server. */

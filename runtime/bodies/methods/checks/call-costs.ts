@@ -5,14 +5,13 @@ import type { WorkersDescriptor } from '../../../api/team.ts';
 import { sentIn } from '../../../training/clock/sent-in-message.ts';
 import { layersOf } from '../../../training/methods/gradient-method.ts';
 import { overlapping, replyCompressor } from '../follow-values.ts';
-import { succeeds } from '../kinds/optimizer.ts';
 import { allIn, callsIn, type InstructionOf, unconditional } from '../program.ts';
 import type { KindOf, Values } from '../run/machine.ts';
 import { layersOfShape } from '../words/kind-calls.ts';
 import type { Outline } from '../words/word.ts';
 import { constantsOf } from '../words/word.ts';
 import type { CheckedBody } from './check-body.ts';
-import { createDryRun } from './dry-run.ts';
+import { createDryRun, succeeds } from './dry-run.ts';
 
 type Call = InstructionOf<'call'>;
 

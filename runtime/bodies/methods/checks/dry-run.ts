@@ -26,26 +26,31 @@ export interface DrySetting {
   readonly dimension: number;
   readonly layers: readonly Layer[];
   readonly nWorkers?: number;
+  readonly worker?: number;
   readonly problem?: Around['problem'];
   /** `isCertain` is false under a condition that is not known. Unknown arguments are `undefined`. */
   readonly onCall?: (call: InstructionOf<'call'>, args: readonly unknown[], isCertain: boolean) => void;
 }
 
 export interface DryRun {
-  /** @throws BodyError for what is certain to fail, or with the code `body/endless` if the budget is spent. */
-  step(step: number): void;
+  /**
+   * `undefined` stands for any step, in which the numbers in states are unknown too.
+   * @throws BodyError for what is certain to fail, or with the code `body/endless` if the budget is spent.
+   */
+  step(step: number | undefined): void;
   /** The number in a predefined variable, if it is known. */
   input(name: string): unknown;
 }
 
 /** `most`: instructions in all steps together. */
 export function createDryRun(setting: DrySetting, most = 200_000): DryRun {
-  const { program, kindOf, values, dimension, layers, nWorkers, problem, onCall } = setting;
+  const { program, kindOf, values, dimension, layers, nWorkers, worker, problem, onCall } = setting;
   const { variables, inputs } = program;
   const slots = createSlots();
   const interpreter = createInterpreter(most);
   const slot = ({ name }: Variable): number => slotOf(slots, name);
   const frame: Frame = [];
+  let isAnyStep = false;
   let part: Part = { index: 0, rows: dimension, columns: 1 };
   const compiled = new Map<Expr, { readonly reads: readonly Variable[]; compute?: Compiled }>();
   /** The states of each layer. */
@@ -121,7 +126,7 @@ export function createDryRun(setting: DrySetting, most = 200_000): DryRun {
       frame[slot(one.target)] = one.target.form === 'vector' ? outlineOf(one) : plainValue(one.value);
     } else if (one.do === 'call') {
       const args = one.args.map((arg) => frame[slot(arg)]);
-      frame[slot(one.target)] = outlineOfCall(one.word, args, { part, dimension, layers, nWorkers, problem });
+      frame[slot(one.target)] = outlineOfCall(one.word, args, { part, dimension, layers, nWorkers, worker, problem });
       onCall?.(one, args, isCertain);
     } else if (one.do === 'if') {
       const holds = plainValue(one.condition);
@@ -150,6 +155,7 @@ export function createDryRun(setting: DrySetting, most = 200_000): DryRun {
     } else if (one.do === 'once') {
       if (!frame[slot(one.begun)]) run(one.body, isCertain);
       frame[slot(one.begun)] = true;
+      if (isAnyStep && one.target.form === 'plain') frame[slot(one.target)] = undefined;
     } else if (one.do === 'each') {
       if (one.part === 'layer') runEach(one, isCertain);
     } else if (one.do === 'require') {
@@ -178,6 +184,7 @@ export function createDryRun(setting: DrySetting, most = 200_000): DryRun {
 
   return {
     step(step) {
+      isAnyStep = step === undefined;
       setInput('step', step);
       setInput('bits', 0);
       run(program.instructions, true);
@@ -200,4 +207,14 @@ function agreed(a: unknown, b: unknown): unknown {
   if (a === b) return a;
   const [left, right] = [a, b] as (Outline & Partial<BoundKind>)[];
   return left?.rows !== undefined && right && haveSameShape(left, right) ? { ...left, sentAs: undefined } : undefined;
+}
+
+export function succeeds(run: () => void): boolean {
+  try {
+    run();
+    return true;
+  } catch (error) {
+    if (error instanceof BodyError) return false;
+    throw error;
+  }
 }

@@ -10,10 +10,10 @@ import type { Product } from '../../../api/workload.ts';
 import { layersOf } from '../../../training/methods/gradient-method.ts';
 import { checkRule } from '../../../training/methods/workers/local-steps.ts';
 import { asFinding } from '../../finding.ts';
-import { BodyError } from '../../interpreter.ts';
 import { meetsAfterGradients } from '../checks/asynchrony.ts';
 import { type CheckedBody, checkedBody, checkedFor } from '../checks/check-body.ts';
-import { createDryRun } from '../checks/dry-run.ts';
+import { createDryRun, succeeds } from '../checks/dry-run.ts';
+import { checkAverages } from '../checks/senders.ts';
 import { checkLimits, costsOfBody } from '../costs/body-costs.ts';
 import { allIn, callsIn } from '../program.ts';
 import type { KindOf, Values } from '../run/machine.ts';
@@ -111,6 +111,12 @@ function factsOf(checked: CheckedBody, values: Values, kindOf: KindOf): Optimize
     talks: hasNeighbours ? 'neighbours' : 'everyone',
     reducesToo: hasNeighbours && (sends('average') || sends('gather')),
     sendsItself: true,
+    checkSenders: (problem, team) =>
+      checkAverages(
+        checked,
+        { program, kindOf, values, problem, dimension: problem.dimension, layers: layersOf(problem) },
+        team,
+      ),
     ...(words.some(({ name }) => name === 'mix') && { mixes: true }),
     reductions: 0,
     exchanges: 0,
@@ -156,16 +162,6 @@ function productsOf({ program }: CheckedBody, values: Values, kindOf: KindOf): U
     }
     return [...counts.values()].map(({ count = 1, ...product }) => ({ ...product, count: count / nSteps }));
   };
-}
-
-export function succeeds(run: () => void): boolean {
-  try {
-    run();
-    return true;
-  } catch (error) {
-    if (error instanceof BodyError) return false;
-    throw error;
-  }
 }
 
 /** A synchronous step has the mean gradient of all workers, so no single one is its sender. */

@@ -27,11 +27,11 @@ export function startOptimizer(checked: CheckedBody, values: Values, kindOf: Kin
 }
 
 function hostOf(training: Training): Host {
-  const { problem, facts, nWorkers, stream } = training.setting;
+  const { problem, facts, nWorkers, teamSize = nWorkers, stream } = training.setting;
   const { dimension } = problem;
   const part = { index: 0, rows: dimension, columns: 1 };
   const [layers, batch] = [layersOf({ ...facts, dimension }), createOptimizerBatches(stream)];
-  return { nWorkers, dimension, layers, stream, training, batch, step: 0, part };
+  return { nWorkers: teamSize, dimension, layers, stream, training, batch, step: 0, part };
 }
 
 function startRule(checked: CheckedBody, values: Values, kindOf: KindOf, setting: Setting): OptimizerRun {

@@ -21,10 +21,11 @@ import { startProgram } from '../run/start-program.ts';
 import { tensorOn } from '../tensor.ts';
 import type { Host } from '../words/word.ts';
 
-function hostOf({ nWorkers, dimension, layers, random }: TeamSetting): Host {
+function hostOf({ nWorkers, dimension, layers, random, sharedRandom }: TeamSetting): Host {
   const blocks = layersOf({ dimension, layers: layers.length > 0 ? layers : undefined });
   const part = { index: 0, rows: dimension, columns: 1 };
-  return { nWorkers, dimension, layers: blocks, stream: () => random, step: 0, part };
+  const stream: Host['stream'] = (_purpose, _worker, isShared) => (isShared && sharedRandom ? sharedRandom() : random);
+  return { nWorkers, dimension, layers: blocks, stream, step: 0, part };
 }
 
 /** Returns the function that runs the body with a vector as its `result`, which starts at 0. */

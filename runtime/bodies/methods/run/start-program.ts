@@ -1,4 +1,5 @@
 /** Compiles the program of a body for a run, and names the statement in its errors. */
+
 import type { Body } from '../../../api/body.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { BodyError, MOST_STATEMENTS } from '../../interpreter.ts';
@@ -7,6 +8,7 @@ import { programToRun, watchMethod } from '../../watch/watch-method.ts';
 import type { CheckedBody } from '../checks/check-body.ts';
 import { findPairValues } from '../pair-values.ts';
 import { statementText } from '../statement-text.ts';
+import { TooFewSendersError } from '../words/combine-senders.ts';
 import type { Host } from '../words/word.ts';
 import { compileBlock } from './compile-block.ts';
 import { createMachine, type KindOf, type Machine, type Values } from './machine.ts';
@@ -63,7 +65,8 @@ export function startProgram(checked: Compilable, values: Values, host: Host, wo
 export function inStatement(error: unknown, body: Body, at: number, step?: number): unknown {
   if (!(error instanceof EvaluationError)) return error;
   const when = step === undefined ? '' : `, in step ${step}`;
-  return new BodyError('body/value', at, `${error.message} (\`${statementText(body, at)}\`${when})`, undefined, {
+  const code = error instanceof TooFewSendersError ? error.code : 'body/value';
+  return new BodyError(code, at, `${error.message} (\`${statementText(body, at)}\`${when})`, undefined, {
     cause: error,
   });
 }

@@ -1,8 +1,7 @@
 /** The mean over workers as `average` computes it: in groups, weighted, of some components, in time, or some calls late. */
+
 import type { Participants } from '../../../api/sending.ts';
-import type { Aggregator } from '../../../api/team.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
-import { meanOfColumns } from '../../../training/methods/columns.ts';
 import {
   asTensor,
   copyInto,
@@ -13,6 +12,7 @@ import {
   type Tensor,
   tensorOn,
 } from '../tensor.ts';
+import { createCombiner } from './combine-senders.ts';
 import { type Outbox, sendingCall } from './outbox.ts';
 import type { CallOfAll, Site } from './word.ts';
 
@@ -177,41 +177,5 @@ function createAverage(outbox: Outbox): (argsOf: Args, places: Means['places']) 
     const participants = { senders: sendersNow(), groups };
     if (first[DELAY] === 0) channel?.reduce(participants);
     return { means: division.ofWorkers, places, wait: first[DELAY] === 0 ? undefined : channel?.send(participants) };
-  };
-}
-
-/** Writes the weighted mean of each group, or 0 if none of its members has a weight. */
-function createCombiner(outbox: Outbox) {
-  const { rows, views, messages, isCompressed } = outbox;
-  const n = views[0].length;
-  const aggregators = new Map<string, Aggregator | undefined>();
-  let weighted = new Float64Array(0);
-  return (groups: Groups, weights: readonly number[], means: readonly Tensor[]): void => {
-    if (groups.length === 1 && weights.every((weight) => weight === 1) && !(messages && isCompressed)) {
-      if (messages) messages.combine(rows, means[0].data);
-      else meanOfColumns(rows, views.length, means[0].data);
-      return;
-    }
-    outbox.alter([...views.keys()].filter((worker) => weights[worker] !== 0));
-    for (const [group, all] of groups.entries()) {
-      const members = all.filter((worker) => weights[worker] !== 0);
-      const mean = means[group].data;
-      if (members.length === 0) {
-        mean.fill(0);
-        continue;
-      }
-      const usual = members.reduce((sum, worker) => sum + weights[worker], 0) / members.length;
-      if (weighted.length < members.length * n) weighted = new Float64Array(members.length * n);
-      for (const [k, worker] of members.entries()) {
-        const [from, factor] = [views[worker], weights[worker] / usual];
-        for (let i = 0; i < n; i++) weighted[k * n + i] = factor * from[i];
-      }
-      const sent = weighted.subarray(0, members.length * n);
-      const key = `${group} ${members.length}`;
-      if (!aggregators.has(key)) aggregators.set(key, messages?.aggregatorOf?.(members.length));
-      const aggregator = aggregators.get(key);
-      if (aggregator) aggregator.combine(sent, mean);
-      else meanOfColumns(sent, members.length, mean);
-    }
   };
 }

@@ -51,12 +51,13 @@ const problemOf = (shape: Shape, call: CallSize): ProblemFacts => ({
   layers: layersOfShape(shape, call),
 });
 
-const teamSetting = ({ host, worker }: Site, shape: Shape, purpose: string): TeamSetting => ({
+const teamSetting = ({ host, worker, isOwn }: Site, shape: Shape, purpose: string): TeamSetting => ({
   nWorkers: host.nWorkers,
   nCorrupted: 0,
   dimension: shape.rows * shape.columns,
   layers: layersOfShape(shape, host),
   random: host.stream(purpose, worker),
+  sharedRandom: () => host.stream(`${isOwn ? 'shared' : 'common'} ${purpose}`, worker, true),
   stepNow: () => host.step,
 });
 
@@ -102,19 +103,22 @@ function innerRun({ host, worker, isOwn }: Site, kind: Optimizer, x: Tensor, gra
   // An optimizer that a rule calls sees the origin of the rule's gradient, unless it works on a part of the model.
   const gradientOrigin = () => {
     const origin = trainingOf(host).origin?.();
+    if (!origin && isOwn) return { sender: worker, staleness: 0, computedAt: run.x };
     return origin && (origin.computedAt.length === dimension ? origin : { ...origin, computedAt: x.data });
   };
   const problem = { ...setting.problem, dimension, start, recentLoss, gradientOrigin };
   const given = (_x: Float64Array, out: Float64Array): void => out.set(gradient().data);
-  return kind.descriptor.build(kind.values).start({
+  const run: OptimizerRun = kind.descriptor.build(kind.values).start({
     problem,
     facts: { ...setting.facts, dimension, layers: layersOfShape(x, host) },
     nWorkers: 1,
+    teamSize: setting.teamSize ?? setting.nWorkers,
     gradients: { state: {}, combined: given, each: given, own: (_, at, out) => given(at, out), seconds: () => null },
     collect: (own) => plainSource({ ...problem, gradient: own }, 1, setting.stream),
     graph: null,
-    stream: (purpose) => setting.stream(`${isOwn ? 'inner' : 'outer'} ${purpose}`, worker),
+    stream: (purpose, _worker, isShared) => setting.stream(`${isOwn ? 'inner' : 'outer'} ${purpose}`, worker, isShared),
   });
+  return run;
 }
 
 /** The components that are not 0 for all workers, if these are some, and at most half. */

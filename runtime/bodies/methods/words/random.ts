@@ -16,7 +16,9 @@ const SHARED =
 
 /** The shared stream is that of the random times of built-in methods, so that a body can have the same times. */
 const streamOf = ({ host, worker }: Site, isShared: boolean, isFixed: boolean): RandomStream =>
-  isShared ? host.stream(isFixed ? 'fixed for all' : 'clock') : host.stream(isFixed ? 'fixed' : 'noise', worker);
+  isShared
+    ? host.stream(isFixed ? 'fixed for all' : 'clock', 0, true)
+    : host.stream(isFixed ? 'fixed' : 'noise', worker);
 
 const COMMON: Pick<Word, 'place' | 'isRandom' | 'keepsState' | 'in'> = {
   place: ({ shared }) => (shared === true ? 'common' : 'own'),
@@ -91,7 +93,7 @@ export const RANDOM_WORDS: readonly Word[] = [
       return ({ data }: Tensor, count: number, isShared: boolean, isFixed: boolean) => {
         if (isFixed && out.rows > 0) return out;
         // The shared stream is that of built-in random features, so that a body can draw the same ones.
-        const random = isShared && !isFixed ? site.host.stream('features') : streamOf(site, isShared, isFixed);
+        const random = isShared && !isFixed ? site.host.stream('features', 0, true) : streamOf(site, isShared, isFixed);
         const [sums, drawn] = [cumulatedWeights(data), reshape(out, count, 1)];
         for (let i = 0; i < count; i++) drawn[i] = drawIndex(sums, random);
         return out;

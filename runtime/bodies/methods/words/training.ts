@@ -93,6 +93,7 @@ export const TRAINING_WORDS: readonly Word[] = [
     params: [],
     gives: 'number',
     isName: true,
+    shape: (_, { worker }) => worker,
     range: (_, nWorkers) => nWorkers,
     in: ['optimizer', 'attack', 'problem'],
     place: () => 'own',

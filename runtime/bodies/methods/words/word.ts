@@ -32,7 +32,7 @@ export interface Host {
   readonly nWorkers: number;
   readonly dimension: number;
   readonly layers: readonly Layer[];
-  readonly stream: (purpose: string, worker?: number) => RandomStream;
+  readonly stream: Setting['stream'];
   /** For optimizers. */
   readonly training?: Training;
   /** The samples of the current gradient of a problem, or of a step of an optimizer. The size 0 stands for all. */
@@ -95,6 +95,8 @@ export interface Outline extends Shape, Partial<Pick<Tensor, 'sentAs'>> {}
 /** What the checker knows of the surroundings of a body. */
 export interface Around extends Pick<Host, 'part' | 'dimension' | 'layers'> {
   readonly nWorkers: number | undefined;
+  /** Present if the check follows a single worker. */
+  readonly worker?: number;
   /** For problems: whether batches are whole data sets, as for the metrics. */
   readonly usesAllSamples?: boolean;
   /** For optimizers: the facts of the problem, if it is known. */

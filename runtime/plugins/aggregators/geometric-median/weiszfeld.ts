@@ -11,12 +11,15 @@
  *
  * Y. Vardi, C.-H. Zhang, The multivariate L1-median and associated data depth, PNAS 97(4), 2000.
  */
+
 import { createColumnMedians } from '../../../training/index.ts';
+import { weightedMedians } from '../shared/weighted-medians.ts';
 
 /**
  * Writes the median of `rows` (nRows x the length of `out`) to `out`. Returns whether the requested accuracy is proved.
+ * `weights` have the mean 1; a point then counts that many times.
  */
-export type GeometricMedian = (rows: Float64Array, out: Float64Array) => boolean;
+export type GeometricMedian = (rows: Float64Array, out: Float64Array, weights?: Float64Array) => boolean;
 
 /** `tolerance`: maximum relative excess over the smallest sum of distances. `maxIterations`: an integer from 1. */
 export function createWeiszfeld(
@@ -29,12 +32,13 @@ export function createWeiszfeld(
   const pull = new Float64Array(dimension);
   const trial = new Float64Array(dimension);
   const medianOfColumns = createColumnMedians(nRows);
+  const masses = new Float64Array(nRows);
   const wasAsked = new Uint8Array(nRows);
   const goal = (nRows * tolerance) / (2 * (1 + tolerance));
   const seen: View = { sum: 0, weight: 0, nUnder: 0, nearest: 0, nearestWeight: 0, slope: 0 };
 
   function isSolution(rows: Float64Array, at: Float64Array): boolean {
-    measurePull(rows, at, pull, seen);
+    measurePull(rows, masses, at, pull, seen);
     return Math.max(0, seen.slope - seen.nUnder) <= goal;
   }
   /** The step of Weiszfeld is pull / weight. Points at the iterate reduce it. */
@@ -51,22 +55,28 @@ export function createWeiszfeld(
     for (let i = 0; i < dimension; i++) trial[i] = rows[nearest * dimension + i];
     if (!isSolution(rows, trial)) {
       stepFrom(trial);
-      measurePull(rows, trial, pull, seen);
+      measurePull(rows, masses, trial, pull, seen);
       if (!(seen.sum < sum)) return false;
     }
     out.set(trial);
     return true;
   }
 
-  return (rows, out) => {
-    medianOfColumns(rows, out);
+  return (rows, out, weights) => {
+    if (weights) {
+      masses.set(weights);
+      weightedMedians(rows, weights, out);
+    } else {
+      masses.fill(1);
+      medianOfColumns(rows, out);
+    }
     wasAsked.fill(0);
     for (let k = 0; k < maxIterations; k++) {
       if (isSolution(rows, out)) return true;
       if (2 * seen.nearestWeight > seen.weight && wasAsked[seen.nearest] === 0) {
         wasAsked[seen.nearest] = 1;
         if (tryNearest(rows, out)) continue;
-        measurePull(rows, out, pull, seen);
+        measurePull(rows, masses, out, pull, seen);
       }
       stepFrom(out);
     }
@@ -88,7 +98,7 @@ interface View {
   slope: number;
 }
 
-function measurePull(rows: Float64Array, at: Float64Array, pull: Float64Array, seen: View): void {
+function measurePull(rows: Float64Array, masses: Float64Array, at: Float64Array, pull: Float64Array, seen: View): void {
   const n = at.length;
   let [sum, weight, nUnder, nearest, nearestWeight] = [0, 0, 0, 0, 0];
   pull.fill(0);
@@ -99,16 +109,16 @@ function measurePull(rows: Float64Array, at: Float64Array, pull: Float64Array, s
       squared += difference * difference;
     }
     if (squared === 0) {
-      nUnder++;
+      nUnder += masses[row];
       continue;
     }
     const distance = Math.sqrt(squared);
-    const w = 1 / distance;
+    const w = masses[row] / distance;
     if (w > nearestWeight) {
       nearest = row;
       nearestWeight = w;
     }
-    sum += distance;
+    sum += masses[row] * distance;
     weight += w;
     for (let i = 0; i < n; i++) pull[i] += w * (rows[start + i] - at[i]);
   }

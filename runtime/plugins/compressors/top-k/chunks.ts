@@ -1,6 +1,8 @@
 /** The parts of a gradient of which the largest coordinates are sent: the whole gradient, or chunks of its layers. */
+
 import type { Layer } from '../../../api/problem.ts';
-import { countKept, layerSize } from '../../../training/index.ts';
+import { layerSize } from '../../../training/index.ts';
+import { keptCoordinates, type Sparsity } from '../shared/sparsity.ts';
 
 export interface Chunks {
   /** Start of the first one in the gradient. */
@@ -17,7 +19,7 @@ export function chunksIn(chunk: number, dimension: number, layers: readonly Laye
 }
 
 /** Number of coordinates that are sent. */
-export function sentOf({ size, chunk }: Chunks, share: number): number {
+export function sentOf({ size, chunk }: Chunks, sparsity: Sparsity): number {
   const rest = size % chunk;
-  return Math.floor(size / chunk) * countKept(share, chunk) + (rest > 0 ? countKept(share, rest) : 0);
+  return Math.floor(size / chunk) * keptCoordinates(sparsity, chunk) + (rest > 0 ? keptCoordinates(sparsity, rest) : 0);
 }

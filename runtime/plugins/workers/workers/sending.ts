@@ -42,10 +42,11 @@ export function sendingOf(
   const numbers = stated === 0 ? dimension : Math.max(1, Math.round(stated / BYTES_PER_NUMBER));
   const ofModel = stated === 0 ? layers : layersOfTransformer(numbers);
   const { addsUp = true, messages = 1 } = compressor.descriptor;
-  const bits = compressor.descriptor.bits(compressor.values, numbers, ofModel);
+  const bits = compressor.descriptor.bits(compressor.values, numbers, ofModel, dimension);
   const { replyBits } = aggregator.descriptor;
   return {
     size: compressedSize || bits / 8,
+    ...(compressedSize > 0 && { isSizeStated: true }),
     model: stated || BYTES_PER_NUMBER * dimension,
     ...(replyBits !== undefined && { replyShare: replyBits / (8 * BYTES_PER_NUMBER) }),
     ...(messages > 1 && { messages }),

@@ -99,7 +99,7 @@ function stepsOf(rule: Optimizer, setting: Setting): LocalSteps {
 /** A run of a single worker with gradients of its own samples, at the iterate that `placeOf` returns. */
 function optimizerRunOf(
   { descriptor, values }: Optimizer,
-  { problem, facts, gradients, stream }: Setting,
+  { problem, facts, gradients, stream, nWorkers, teamSize = nWorkers }: Setting,
   worker: number,
   placeOf: (x: Float64Array) => Float64Array,
 ): OptimizerRun {
@@ -108,11 +108,12 @@ function optimizerRunOf(
     problem,
     facts,
     nWorkers: 1,
+    teamSize,
     worker,
     gradients: { state: {}, combined: own, each: own, own: (_worker, x, out) => own(x, out), seconds: () => null },
     collect: (gradient) => plainSource({ ...problem, gradient }, 1, stream),
     graph: null,
-    stream: (purpose) => stream(`inner ${purpose}`, worker),
+    stream: (purpose, _worker, isShared) => stream(`inner ${purpose}`, worker, isShared),
   });
 }
 

@@ -16,6 +16,7 @@ export interface MessageParts {
   readonly aggregator: Aggregator;
   /** Absent for the mean. */
   readonly aggregatorOf?: Messages['aggregatorOf'];
+  readonly checkAggregator?: Messages['checkAggregator'];
   readonly attack: Attack;
   /** One per worker; empty without compression. */
   readonly compressors: readonly Compressor[];
@@ -105,6 +106,7 @@ export function createMessages(parts: MessageParts, dimension: number): TeamMess
     nCorrupted,
     errorFeedback,
     aggregatorOf,
+    checkAggregator: parts.checkAggregator,
     corrupt,
     ...(compressors.length > 0 && {
       send,

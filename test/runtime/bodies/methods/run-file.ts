@@ -46,3 +46,9 @@ export function assertSameRun(found: Trained, expected: Trained, what = ''): voi
   for (const name of ['wallClock', 'bytesSent'])
     assertNear(found.metrics[name], expected.metrics[name], `${what} ${name}`);
 }
+
+/** The issues of a file with one experiment, each as its code, message and hint. */
+export async function issuesOfTraining(declarations: string, line: string): Promise<readonly string[]> {
+  const { issues } = await analyze(`${declarations}\nexperiment e {\n${line}\n}`);
+  return issues.filter(({ severity }) => severity !== 'info').map((issue) => `${issue.code}: ${fullText(issue)}`);
+}

@@ -1,0 +1,76 @@
+/** Combines the vectors of one call of `average`: in each group, by the weighted mean or the workers' aggregator. */
+import type { Messages } from '../../../api/method.ts';
+import type { Aggregator } from '../../../api/team.ts';
+import { EvaluationError } from '../../../base/expr/evaluate.ts';
+import { meanOfColumns } from '../../../training/methods/columns.ts';
+import type { Tensor } from '../tensor.ts';
+import type { Outbox } from './outbox.ts';
+
+type Groups = readonly (readonly number[])[];
+
+export class TooFewSendersError extends EvaluationError {
+  override readonly code = 'workers/too-few';
+}
+
+/** Returns the function that writes the result of each group, which is 0 if no member has a weight. */
+export function createCombiner(
+  outbox: Outbox,
+): (groups: Groups, weights: readonly number[], means: readonly Tensor[]) => void {
+  const { rows, views, messages, isCompressed } = outbox;
+  const n = views[0].length;
+  const aggregatorFor = messages?.aggregatorOf && createAggregators(messages);
+  let buffer = new Float64Array(0);
+  return (groups, weights, means) => {
+    const isUniform = groups.length === 1 && weights.every((weight) => weight === 1);
+    if (isUniform && !aggregatorFor && !(messages && isCompressed)) {
+      if (messages) messages.combine(rows, means[0].data);
+      else meanOfColumns(rows, views.length, means[0].data);
+      return;
+    }
+    outbox.alter([...views.keys()].filter((worker) => weights[worker] !== 0));
+    for (const [group, members] of groups.entries()) {
+      const senders = members.filter((worker) => weights[worker] !== 0);
+      const out = means[group].data;
+      const meanWeight = senders.reduce((sum, worker) => sum + weights[worker], 0) / senders.length;
+      if (!Number.isFinite(meanWeight)) {
+        out.fill(senders.length === 0 ? 0 : Number.NaN);
+        continue;
+      }
+      const factors = senders.map((worker) => weights[worker] / meanWeight);
+      const aggregator = aggregatorFor?.(group, senders.length);
+      if (buffer.length < senders.length * n) buffer = new Float64Array(senders.length * n);
+      const sent = buffer.subarray(0, senders.length * n);
+      for (const [k, worker] of senders.entries()) {
+        const vector = views[worker];
+        const factor = aggregator ? 1 : factors[k];
+        for (let i = 0; i < n; i++) sent[k * n + i] = factor * vector[i];
+      }
+      if (!aggregator) meanOfColumns(sent, senders.length, out);
+      else if (aggregator.combineWeighted && factors.some((factor) => factor !== factors[0])) {
+        aggregator.combineWeighted(sent, Float64Array.from(factors), out);
+      } else aggregator.combine(sent, out);
+    }
+  };
+}
+
+/** An aggregator is built for a number of senders. When that number changes, the group's state moves along. */
+function createAggregators({ aggregatorOf, checkAggregator }: Messages) {
+  const built = new Map<string, Aggregator | undefined>();
+  const latest: (Aggregator | undefined)[] = [];
+  return (group: number, nSenders: number): Aggregator | undefined => {
+    const key = `${group} ${nSenders}`;
+    if (!built.has(key)) {
+      const fault = checkAggregator?.(nSenders).find(({ severity = 'error' }) => severity === 'error');
+      if (fault) throw new TooFewSendersError(`too few workers send in this call: ${fault.message}`);
+      built.set(key, aggregatorOf?.(nSenders));
+    }
+    const aggregator = built.get(key);
+    if (aggregator !== latest[group]) {
+      for (const [name, vector] of Object.entries(latest[group]?.state ?? {})) {
+        if (aggregator?.state[name]?.length === vector.length) aggregator.state[name].set(vector);
+      }
+      latest[group] = aggregator;
+    }
+    return aggregator;
+  };
+}
