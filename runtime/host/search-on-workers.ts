@@ -2,15 +2,18 @@
  * Runs the search of an experiment on worker threads. Runs in progress do not depend on each other, so the records are
  * the same for any number of workers. After a crash, a run is repeated once, and then counts as failed.
  */
+
+import type { Catalog } from '../api/descriptor.ts';
+import { isOperation } from '../api/operations.ts';
 import type { Experiment } from '../api/plan.ts';
 import { encodeRecord } from '../base/records/encode.ts';
 import type { RunRecordOfPoint } from '../operations/experiment-run.ts';
 import type { RunFailure } from '../operations/point-result.ts';
 import { createExperimentSearch, type StartedRun } from '../operations/search/experiment-search.ts';
-import { builtinCatalog } from '../plugins/catalog.ts';
+import { builtinCatalog, createCatalog } from '../plugins/catalog.ts';
 import { outsideCharts } from '../report/outside-charts.ts';
 import type { NewEntry } from './store/point-store.ts';
-import type { AskedTrial, Drawing, FinishedRuns } from './worker.ts';
+import type { AskedReplaced, AskedTrial, Drawing, FinishedRuns } from './worker.ts';
 import { type PoolOptions, startPool } from './worker-pool.ts';
 
 export interface SearchOptions extends PoolOptions {
@@ -20,14 +23,32 @@ export interface SearchOptions extends PoolOptions {
   readonly keep?: (entry: NewEntry) => void;
 }
 
+/**
+ * The kinds with which parallel layouts are screened before their runs. Plugins are only loaded in workers, so if
+ * one replaces a built-in kind, such as a GPU, the catalog is empty and all layouts are run without screening.
+ */
+async function screeningCatalog(experiment: Experiment, options: SearchOptions): Promise<Catalog> {
+  if (!options.plugins || !isOperation('pretrain', experiment.run)) return builtinCatalog;
+  const pool = startPool(experiment, { ...options, jobs: 1 }, new Int32Array(new SharedArrayBuffer(4)));
+  try {
+    const asked: AskedReplaced = { replaced: true };
+    const isReplaced: boolean = await Promise.race([pool.threads.run(asked), pool.whenEmpty]);
+    return isReplaced ? createCatalog([]) : builtinCatalog;
+  } catch {
+    // The runs report why the plugins cannot be loaded.
+    return builtinCatalog;
+  } finally {
+    await pool.close();
+  }
+}
+
 /** Yields pieces of text with complete lines: the header, the records of the runs, charts of plugins, and the end. */
 export async function* searchOnWorkers(
   experiment: Experiment,
   options: SearchOptions,
 ): AsyncGenerator<string, void, undefined> {
   const { seed, jobs, asFinished = false, keep } = options;
-  // Plugins are only loaded in the workers.
-  const search = createExperimentSearch(experiment, builtinCatalog, { seed });
+  const search = createExperimentSearch(experiment, await screeningCatalog(experiment, options), { seed });
   const charts = outsideCharts(experiment);
   const pool = startPool(experiment, options, new Int32Array(new SharedArrayBuffer(4)));
   pool.threads.on('message', ({ entries }: FinishedRuns) => {

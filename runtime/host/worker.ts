@@ -52,6 +52,11 @@ export interface Asked {
   readonly cutOff?: Readonly<Record<string, string>>;
 }
 
+/** Asks whether the plugins replace a built-in kind. */
+export interface AskedReplaced extends Asked {
+  readonly replaced: true;
+}
+
 /** Request for one run of a search. */
 export interface AskedTrial extends Asked {
   readonly trial: AskedRun;
@@ -94,8 +99,8 @@ const hold = createSendDelay();
 
 /** The results of a batch are sent as messages; a drawing returns its line, and a run of a search its record. */
 export default async function work(
-  asked: Batch | Drawing | AskedTrial,
-): Promise<string | RunRecordOfPoint | undefined> {
+  asked: Batch | Drawing | AskedTrial | AskedReplaced,
+): Promise<string | boolean | RunRecordOfPoint | undefined> {
   cutOff = asked.cutOff ?? {};
   started ??= start(workerData as WorkerData);
   hold.begin();
@@ -103,6 +108,8 @@ export default async function work(
   const { experiment, taken, gradients } = workerData as WorkerData;
   if (gradients) Atomics.sub(gradients.cores, 0, 1);
   try {
+    if ('replaced' in asked)
+      return builtinCatalog.kinds.some(({ category, name }) => !catalog.isBuiltIn?.(category, name));
     if ('trial' in asked) {
       const record = recordOf(experiment, asked.trial, catalog, options);
       send();

@@ -294,7 +294,11 @@ export function createCatalog(kinds: readonly AnyDescriptor[]): Catalog {
   }
   const find = <C extends Category>(category: C, name: string) =>
     known.get(keyOf(category, name)) as KindsByCategory[C] | undefined;
-  return { kinds, find, usualPlace, isBuiltIn: (category, name) => builtinCatalog.find(category, name) !== undefined };
+  const isBuiltIn = (category: Category, name: string): boolean => {
+    const kind = find(category, name);
+    return kind !== undefined && kind === builtinCatalog.find(category, name);
+  };
+  return { kinds, find, usualPlace, isBuiltIn };
 }
 
 const keyOf = (category: Category, name: string) => `${category} ${name}`;

@@ -8,9 +8,13 @@ import { builtinCatalog } from '../../plugins/catalog.ts';
 
 /** `catalog` has the built-in kinds and those of the plugins. */
 export function usesPlugins({ experiments }: ExperimentPlan, catalog: Catalog): boolean {
-  const added = catalog.kinds.filter(({ category, name }) => builtinCatalog.find(category, name) === undefined);
+  // By identity, because a plugin can reuse the name of a newer built-in kind.
+  const added = catalog.kinds.filter((kind) => builtinCatalog.find(kind.category, kind.name) !== kind);
   // Some built-in kinds, such as `best`, try all algorithms of the catalog.
   if (added.some(({ category }) => category === 'algorithm')) return true;
+  // A machine names its GPU in its descriptor, so the plan does not show that it is used.
+  if (added.some(({ category, name }) => category === 'accelerator' && builtinCatalog.find(category, name)))
+    return true;
   const text = added.length > 0 ? JSON.stringify(experiments) : '';
   return added.some(({ name }) => text.includes(name));
 }

@@ -1,0 +1,88 @@
+/** A plugin may reuse the name of any kind that was added after plugin API 1, and then runs in its place. */
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import path from 'node:path';
+import type { AnyDescriptor } from '../../runtime/api/descriptor.ts';
+import type { ExperimentPlan } from '../../runtime/api/plan.ts';
+import { catalogWith } from '../../runtime/host/plugins/catalog-with.ts';
+import { usesPlugins } from '../../runtime/host/plugins/uses-plugins.ts';
+import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
+import { bundle } from '../bundles.ts';
+import { linesOf } from '../released/compare.ts';
+import { itLong } from '../size.ts';
+import { inFolder } from './call-cli.ts';
+
+const REUSABLE = builtinCatalog.kinds.filter(({ since }) => since !== undefined);
+const OPTIMIZERS = REUSABLE.filter(({ category }) => category === 'optimizer').map(({ name }) => name);
+
+const optimizers = (weight: number): string => `
+import { defineOptimizer, definePlugin, gradientMethod } from 'syncline/plugin';
+const define = (name) => defineOptimizer({
+  name, summary: 'Sets all weights.', doc: 'Sets all weights.', cites: [], params: {}, examples: [name], metrics: [],
+  check: () => [], facts: () => ({ effectiveStep: null }), bounds: () => ({}), requires: () => [],
+  build: () => gradientMethod({ init: () => ({}), update: (state, x) => void x.fill(${weight}) }),
+});
+export default definePlugin({ apiVersion: 1, kinds: ${JSON.stringify(OPTIMIZERS)}.map(define) });`;
+
+const LARGE_GPU = `
+import { definePlugin } from 'syncline/plugin';
+import { defineGpu } from 'syncline/plugin/workloads';
+const gpu = defineGpu({
+  name: 'h100', title: 'Large', peak: 500e12, memoryRate: 2e12, memory: 9e12, efficiency: 0.5, price: 2, power: 0.8, cites: [],
+});
+export default definePlugin({ apiVersion: 1, kinds: [gpu] });`;
+
+const RUN = ['run', 'a.syncline', '--plugin', './own.mjs', '--format', 'json', '--jobs', '1'];
+const rowsOf = (stdout: string) => (linesOf(stdout)[0] as { rows: Record<string, number>[] }).rows;
+
+describe('a plugin with the name of a built-in kind', () => {
+  it('is loaded for the run and counts as its input, for every reusable name', () => {
+    for (const kind of REUSABLE) {
+      const { category, name } = kind;
+      const own = { ...kind } as AnyDescriptor;
+      const { catalog } = catalogWith(builtinCatalog, [{ key: 0, kinds: [own] }]);
+      const plan = { experiments: [{ run: { op: 'kind', category, kind: name } }] } as unknown as ExperimentPlan;
+      assert.equal(catalog.find(category, name), own);
+      assert.equal(catalog.isBuiltIn?.(category, name), false, name);
+      assert.equal(usesPlugins(plan, catalog), true, name);
+      assert.equal(usesPlugins(plan, builtinCatalog), false, name);
+    }
+  });
+
+  itLong('runs its own code, and runs again after an edit', () => {
+    const text = `experiment e { train quadratic([2]) with rule for 2 steps vary rule = [${OPTIMIZERS}] }`;
+    return inFolder({ 'a.syncline': text }, async ({ call, path: folder }) => {
+      for (const weight of [3, 5]) {
+        writeFileSync(path.join(folder, 'own.mjs'), optimizers(weight));
+        const { code, stdout, stderr } = await call([...RUN, '--out', 'out'], {
+          runnerPath: bundle('runner.cjs'),
+          execArgv: [],
+        });
+        assert.equal(code, 0, stderr);
+        assert.deepEqual(
+          rowsOf(stdout).map(({ loss }) => loss),
+          OPTIMIZERS.map(() => weight ** 2),
+        );
+      }
+    });
+  });
+
+  itLong('decides which layouts of a search fit', () => {
+    const text = `experiment e {
+      pretrain llama3_70b with parallel(tensor: t, batch: 8) on h100(nodes: 1) for 1e9 tokens
+      search t = [2, 4, 8]
+      minimize days
+    }`;
+    return inFolder({ 'a.syncline': text, 'own.mjs': LARGE_GPU }, async ({ call }) => {
+      const { code, stdout, stderr } = await call(RUN, { runnerPath: bundle('runner.cjs'), execArgv: [] });
+      assert.equal(code, 0, stderr);
+      assert.deepEqual(
+        rowsOf(stdout)
+          .filter(({ days }) => days > 0)
+          .map(({ t }) => t)
+          .sort(),
+        [2, 4, 8],
+      );
+    });
+  });
+});
