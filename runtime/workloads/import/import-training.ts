@@ -191,7 +191,11 @@ function modelOf(
     return candidates.some((args) => sizesKey(model) === keyOf({ vocabulary: model.vocabulary, ...args }));
   });
   if (named) return described(named, context ? { context } : {});
-  let needed: Arguments = { vocabulary: USUAL_VOCABULARY[sizes.form === 'gpt' ? 'gpt' : 'llama'], ...sizes };
+  const coversAll = Number(window) >= Math.max(tokens, mostContext ?? Infinity);
+  let needed: Arguments = {
+    vocabulary: USUAL_VOCABULARY[sizes.form === 'gpt' ? 'gpt' : 'llama'],
+    ...(coversAll ? unwindowed : sizes),
+  };
   for (const name of Object.keys(needed).filter((one) => general.params[one]?.optional)) {
     const { [name]: _, ...without } = needed;
     if (keyOf(without) === keyOf(needed)) needed = without;

@@ -17,6 +17,8 @@ const NOT_MODELLED = [
   ...['tensor_parallel.autotp_size', 'sequence_parallel_size', 'compile.deepcompile'],
 ];
 
+const DTYPES = ['fp32', 'fp16', 'bf16', 'bfp16'];
+
 export function readDeepspeed(text: string): TrainingSettings | undefined {
   const fields = fieldsOfJson(text);
   const isOwn = (name: string): boolean =>
@@ -25,7 +27,7 @@ export function readDeepspeed(text: string): TrainingSettings | undefined {
   const given = [...fields]
     .filter(([, value]) => value !== 'auto')
     .map(([name, value]): [string, string] => [name, String(value)]);
-  const { number, text: textOf, isOn, notes } = createSettings(new Map(given));
+  const { number, text: textOf, choice, isOn, notes } = createSettings(new Map(given));
   const zero = number('zero_optimization.stage') ?? 0;
   if (fields.get('zero_optimization.stage') === 'auto')
     notes.push('The file leaves the ZeRO stage to the trainer: the plan assumes 0.');
@@ -34,7 +36,9 @@ export function readDeepspeed(text: string): TrainingSettings | undefined {
     notes.push(
       'The file disables half precision: matrix multiplications in fp32 are much slower than this plan assumes.',
     );
-  const devices = ['optimizer', 'param'].map((what) => textOf(`zero_optimization.offload_${what}.device`));
+  const devices = ['optimizer', 'param'].map((what) =>
+    choice(`zero_optimization.offload_${what}.device`, ['cpu', 'nvme']),
+  );
   const microBatch = number('train_micro_batch_size_per_gpu');
   const [batch, accumulation] = [number('train_batch_size'), number('gradient_accumulation_steps')];
   if (microBatch === undefined) notes.push('The file leaves the micro-batch size to the trainer: the plan assumes 1.');
@@ -57,8 +61,8 @@ export function readDeepspeed(text: string): TrainingSettings | undefined {
     shard: shard > 0 ? shard : undefined,
     optimizer: optimizerOf(textOf('optimizer.type'), notes),
     // The divided gradients of stage 3 become single precision for the update.
-    gradients: zero === 3 || textOf('data_types.grad_accum_dtype') === 'fp32' ? 'fp32' : 'bf16',
-    messages: textOf('communication_data_type') === 'fp32' ? 'fp32' : 'bf16',
+    gradients: zero === 3 || choice('data_types.grad_accum_dtype', DTYPES) === 'fp32' ? 'fp32' : 'bf16',
+    messages: choice('communication_data_type', DTYPES) === 'fp32' ? 'fp32' : 'bf16',
     overlap:
       textOf('zero_optimization.overlap_comm') === undefined ? zero === 3 : isOn('zero_optimization.overlap_comm'),
     offload:

@@ -79,9 +79,11 @@ function settingsOf(
   };
 }
 
-const recomputesExperts = ({ text, isOn }: Settings): boolean =>
+const GRANULARITIES = ['full', 'selective'];
+
+const recomputesExperts = ({ text, choice, isOn }: Settings): boolean =>
   isOn('moe_layer_recompute') ||
-  ((text('recompute_granularity') === 'selective' || isOn('recompute_activations')) &&
+  ((choice('recompute_granularity', GRANULARITIES) === 'selective' || isOn('recompute_activations')) &&
     /\bmoe\b/.test(text('recompute_modules') ?? ''));
 
 const STAGES: Readonly<Record<string, number>> = { no_shard: 0, optim: 1, optim_grads: 2, optim_grads_params: 3 };
@@ -95,16 +97,18 @@ const MEANS: Readonly<Record<string, string>> = {
 };
 
 function divisionOf(settings: Settings): Arguments {
-  const { number, text, isOn, notes } = settings;
+  const { number, text, choice, isOn, notes } = settings;
   const tensor = number('tensor_model_parallel_size') ?? 1;
   const pipeline = number('pipeline_model_parallel_size') ?? 1;
   const isFsdp = isOn('use_megatron_fsdp') || isOn('use_custom_fsdp');
-  const sharded = isFsdp ? STAGES[text('data_parallel_sharding_strategy') ?? 'no_shard'] : undefined;
+  const sharded = isFsdp
+    ? STAGES[choice('data_parallel_sharding_strategy', Object.keys(STAGES)) ?? 'no_shard']
+    : undefined;
   const granularity = isOn('recompute_activations')
     ? 'selective'
     : isOn('checkpoint_activations')
       ? 'full'
-      : text('recompute_granularity');
+      : choice('recompute_granularity', GRANULARITIES);
   const modules: readonly string[] =
     granularity === 'selective' ? (text('recompute_modules')?.match(/\w+/g) ?? ['core_attn']) : [];
   const modelled = recomputesExperts(settings) ? /^(core_attn|moe|moe_act|layernorm)$/ : /^core_attn$/;
@@ -125,7 +129,7 @@ function divisionOf(settings: Settings): Arguments {
       : 'fp32';
   const messages = isOn('use_megatron_fsdp') ? dtypeOf('megatron_fsdp_grad_comm_dtype') : undefined;
   const [first, second] = ['exp_avg_dtype', 'exp_avg_sq_dtype'].map(
-    (name) => MEANS[text(name)?.replace('torch.', '') ?? ''],
+    (name) => MEANS[text(name)?.toLowerCase().replace('torch.', '') ?? ''],
   );
   if (first !== second) notes.push("The plan stores both of Adam's moments in the data type of the first one.");
   return definedOf({
@@ -151,10 +155,12 @@ function divisionOf(settings: Settings): Arguments {
           : 0)),
     recompute: granularity === 'full' ? 'all' : modules.includes('core_attn') ? 'attention' : 'none',
     recomputeBlocks:
-      granularity === 'full' && text('recompute_method') === 'block' ? number('recompute_num_layers') : undefined,
+      granularity === 'full' && choice('recompute_method', ['uniform', 'block']) === 'block'
+        ? number('recompute_num_layers')
+        : undefined,
     sequence: tensor === 1 || isOn('sequence_parallel'),
     tensorOverlap: tensor > 1 && isOn('sequence_parallel') && !isOn('tp_comm_overlap') ? false : undefined,
-    fusedAttention: !/unfused|local/.test(text('attention_backend') ?? ''),
+    fusedAttention: !/unfused|local/i.test(text('attention_backend') ?? ''),
     overlap: isOn('overlap_grad_reduce') || isOn('use_torch_fsdp2'),
     placement: isOn('use_tp_pp_dp_mapping') ? 'tensorPipelineData' : undefined,
     gradients,

@@ -8,6 +8,8 @@ export interface Settings {
   text(name: string): string | undefined;
   /** `undefined` too if the value is no number, which a note then says. */
   number(name: string): number | undefined;
+  /** One of the lower-case `choices`, written in any case. `undefined` too for another value, which a note then says. */
+  choice<C extends string>(name: string, choices: readonly C[]): C | undefined;
   /** Whether it is there, and neither false nor zero. */
   isOn(name: string): boolean;
   /** Whether it is there, but a script does not determine its value. */
@@ -39,6 +41,12 @@ export function createSettings(values: ReadonlyMap<string, string>): Settings {
       if (value === undefined) return undefined;
       const number = Number(value.replace(/^\[(\d+)\]$/, '$1').replaceAll('_', ''));
       return Number.isFinite(number) ? number : ignore(name, 'is not a number');
+    },
+    choice: (name, choices) => {
+      const value = text(name);
+      // `text` treats `none` as absent, but it can be a choice.
+      const found = choices.find((one) => one === values.get(name)?.trim().toLowerCase());
+      return found ?? (value === undefined ? undefined : ignore(name, `is not one of ${listOf(choices)}`));
     },
     isOn: (name) => !/^(false|0|0\.0)$/i.test(text(name) ?? String(isOpen(name))),
     isOpen,

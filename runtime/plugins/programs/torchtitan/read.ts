@@ -29,6 +29,7 @@ const NOT_MODELLED = [
 /** The same for settings of which some values are modelled. */
 const MODELLED_VALUES: Readonly<Record<string, RegExp>> = {
   'parallelism.expert_parallel_comm_backend': /^standard$/,
+  'parallelism.pipeline_parallel_schedule': /1f1b|gpipe|loopedbfs|zerobubble|dualpipe/i,
   'optimizer.implementation': /^(fused|foreach)$/,
   'model.converters': /^((quantize\.linear\.)?(float8|mx)[, ]?)+$|^(true|false)$/i,
 };
@@ -39,6 +40,8 @@ const FORMER: Readonly<Record<string, string>> = {
   'float8.enable_float8_linear': 'model.converters',
   'float8.enable_fsdp_float8_all_gather': 'quantize.linear.float8.enable_fsdp_float8_all_gather',
 };
+
+const DTYPES = ['bfloat16', 'float32'];
 
 const OWN = /--(model\.flavor|(training|experimental|parallelism)\.[\w-]+|job\.config[-_]file)/;
 /** For the arguments of a layout, the settings that determine them. */
@@ -133,18 +136,19 @@ function settingsOf(
 }
 
 function divisionOf(settings: Settings, format: Format): Arguments {
-  const { number, text, isOn, notes } = settings;
+  const { number, text, choice, isOn, notes } = settings;
   const degree = (name: string): number => number(`parallelism.${name}_degree`) ?? 1;
   const [tensor, pipeline, context] = ['tensor_parallel', 'pipeline_parallel', 'context_parallel'].map(degree);
   const schedule = text('parallelism.pipeline_parallel_schedule') ?? '1F1B';
-  const mode = text('activation_checkpoint.mode') ?? (format === 'toml' ? 'selective' : 'none');
-  const chosen = text('activation_checkpoint.selective_ac_option');
+  const givenMode = choice('activation_checkpoint.mode', ['none', 'selective', 'full', 'memory_budget']);
+  const mode = givenMode ?? (format === 'toml' ? 'selective' : 'none');
+  const chosen = text('activation_checkpoint.selective_ac_option')?.toLowerCase();
   const option = chosen ?? (format === 'toml' ? '2' : 'op');
   if (mode === 'selective' && !chosen && format !== 'toml')
     notes.push('The kind of selective checkpointing is not known: the plan assumes `recompute: operators`.');
-  if (format === 'flags' && !text('activation_checkpoint.mode'))
+  if (format === 'flags' && !givenMode)
     notes.push('Unless a TOML file sets activation checkpointing, the plan assumes none.');
-  if (text('training.mixed_precision_param') === 'float32')
+  if (choice('training.mixed_precision_param', DTYPES) === 'float32')
     notes.push('Matrix multiplications in fp32 (`mixed_precision_param`) are much slower than this plan assumes.');
   const everyNth = mode === 'selective' && option !== 'op';
   if (everyNth && option !== '1')
@@ -160,9 +164,10 @@ function divisionOf(settings: Settings, format: Format): Arguments {
   const unknown = unmodelledOf(settings, NOT_MODELLED, MODELLED_VALUES);
   if (unknown.length > 0) notes.push(`These settings affect the result but are not modelled: ${listOf(unknown)}.`);
   const isFp8 = /float8|mx|true/i.test(text('model.converters') ?? '');
-  const isHalf = text('training.dtype') === 'bfloat16';
+  const isHalf = choice('training.dtype', DTYPES) === 'bfloat16';
   const batch = number('training.global_batch_size') ?? 0;
-  const keeps = pipeline === 1 && text('parallelism.fsdp_reshard_after_forward') === 'never';
+  const keeps =
+    pipeline === 1 && choice('parallelism.fsdp_reshard_after_forward', ['default', 'always', 'never']) === 'never';
   return definedOf({
     tensor,
     pipeline,
@@ -193,7 +198,7 @@ function divisionOf(settings: Settings, format: Format): Arguments {
     weights: isFp8 && isOn('quantize.linear.float8.enable_fsdp_float8_all_gather') ? 'fp8' : undefined,
     offload: isOn('training.enable_cpu_offload') ? (pipeline > 1 || keeps ? 'optimizer' : 'all') : undefined,
     ...(isHalf && { gradients: 'bf16', messages: 'fp32', adam: 'bf16', masterWeights: false }),
-    ...(text('training.mixed_precision_reduce') === 'bfloat16' && { messages: 'bf16' }),
+    ...(choice('training.mixed_precision_reduce', DTYPES) === 'bfloat16' && { messages: 'bf16' }),
     optimizer: optimizerOf(text('optimizer.name'), notes),
   });
 }

@@ -72,6 +72,12 @@ export function readModelConfig(text: string): TrainingSettings | undefined {
   const approximations =
     otherLayers.length > 0 ? [`layers of type ${quoted(otherLayers)} are treated as full attention`] : [];
   const isKnown = PLAIN.test(family) || GATED.test(family);
+  // Fields do not show everything: JetMoE has the fields of Mixtral, but also experts in its attention.
+  if (family === 'jetmoe') approximations.push('the mixture of attention experts is treated as ordinary attention');
+  else if (!isKnown && family)
+    notes.push(
+      `The model type \`${family}\` is not known: the plan assumes standard layers. Compare the parameter count with your model.`,
+    );
   const activation = String(fields.get('hidden_act') ?? fields.get('activation_function') ?? '');
   if (!isKnown && !/silu|swi/i.test(activation)) approximations.push('the MLP is assumed to be gated');
   const tied = fields.get('tie_word_embeddings') ?? all.get('tie_word_embeddings');
@@ -130,7 +136,7 @@ export function readModelConfig(text: string): TrainingSettings | undefined {
 function windowOf(fields: Fields, layers: number, layerTypes: readonly string[] | undefined) {
   const window = sizeIn(fields, 'window');
   const isUsed = fields.get('use_sliding_window');
-  if (!window || isUsed === false || window >= (sizeIn(fields, 'positions') ?? Infinity)) return undefined;
+  if (!window || isUsed === false) return undefined;
   const fullLayers = layerTypes
     ? layerTypes.slice(0, layers).filter((type) => type !== 'sliding_attention').length
     : isUsed

@@ -73,10 +73,34 @@ describe('import of model configurations', () => {
     'no vocabulary': [{ vocab_size: undefined }, 'The vocabulary size is not known'],
     'no hidden size': [{ hidden_size: undefined }, 'cannot import `file`: the file does not give `hidden_size`'],
     'an encoder': [{ is_encoder_decoder: true }, 'cannot import `file`: the model has an encoder and a decoder'],
+    'experts in the attention': [
+      { model_type: 'jetmoe', hidden_act: 'silu', tie_word_embeddings: true },
+      'attention experts',
+      ...APPROXIMATE,
+    ],
+    'an unknown family with known fields': [
+      { model_type: 'other', hidden_act: 'silu', tie_word_embeddings: true },
+      '`other` is not known',
+    ],
+    'a window that covers all positions': [{ sliding_window: 4096, max_position_embeddings: 4096 }, /window/],
     'a window that is not used': [{ sliding_window: 1024, use_sliding_window: false }, /window/],
   };
   for (const [name, [fields, ...expected]] of Object.entries(CASES))
     it(name, () => check(imported(JSON.stringify({ ...LLAMA, ...fields })), expected));
+
+  it('keeps such a window for a longer sequence', () => {
+    const model = JSON.stringify({ ...LLAMA, sliding_window: 4096, max_position_embeddings: 4096 });
+    check(imported(model, '[training]\nseq_len = 32768'), ['window: 4096']);
+  });
+});
+
+describe('import of choices', () => {
+  const withMode = (mode: string): string =>
+    imported(`[model]\nflavor = "8B"\n[activation_checkpoint]\nmode = "${mode}"\nselective_ac_option = "op"`);
+
+  it('ignores letter case', () => check(withMode('Full'), ['recompute: all', WARNS]));
+  it('reads `none` as a choice', () => check(withMode('none'), [/recompute: (all|operators)/, WARNS]));
+  it('names an unknown value', () => check(withMode('ful'), ['`ful`, which is not one of `none`, `selective`']));
 });
 
 describe('import of scripts', () => {
