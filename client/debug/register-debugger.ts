@@ -12,9 +12,8 @@ import type { Platform } from '../platform.ts';
 import { experimentAt } from '../runs/experiment-at.ts';
 import { isPlanned, planText } from '../runs/plan-text.ts';
 import { chooseExperiment, currentFile, uriArgument } from '../runs/run-target.ts';
+import { createEditNotice } from './edit-notice.ts';
 import { registerInlineValues } from './inline-values.ts';
-
-/** As in `contributes.debuggers`. */
 
 export function registerDebugger(
   language: SynclineLanguage,
@@ -116,6 +115,7 @@ export function registerDebugger(
     },
   };
 
+  const edits = createEditNotice(LANGUAGE, DEBUG_TYPE);
   void updateContext();
   return vscode.Disposable.from(
     vscode.commands.registerCommand('syncline.debugExperiment', debug),
@@ -129,6 +129,7 @@ export function registerDebugger(
         onWillReceiveMessage({ command, arguments: args }) {
           if (command === 'launch') args.text = documentAt(args.program)?.getText();
         },
+        onWillStartSession: edits.reset,
         onWillStopSession: () => network.showPicture(undefined),
       }),
     }),
@@ -137,7 +138,8 @@ export function registerDebugger(
     }),
     vscode.debug.onDidChangeBreakpoints(updateContext),
     vscode.window.onDidChangeActiveTextEditor(updateContext),
-    registerInlineValues(LANGUAGE, DEBUG_TYPE),
+    registerInlineValues(LANGUAGE, DEBUG_TYPE, edits),
+    edits,
   );
 }
 

@@ -81,7 +81,7 @@ export async function launch(
     source,
     own,
     (document) => {
-      built = { file: debuggedFile(document, environment.catalog), uri: String(document.uri) };
+      built = { file: debuggedFile(document, environment.catalog, name), uri: String(document.uri) };
     },
     modelsOf(environment),
   );

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { DebugSession, Event, OutputEvent } from '@vscode/debugadapter';
 import type { DebugProtocol as Protocol } from '@vscode/debugprotocol';
-import type { DebugFrame, DebugStop, Move } from '../../runtime/api/debug.ts';
+import { type DebugFrame, type DebugStop, HANDLE_PREFIX, type Move } from '../../runtime/api/debug.ts';
 import { formatQuantity } from '../../runtime/base/units/format.ts';
 import type { Environment } from '../environment.ts';
 import { type BoundBreakpoint, bindBreakpoint } from './breakpoints.ts';
@@ -15,6 +15,8 @@ const CAPABILITIES: Protocol.Capabilities = {
   supportsConfigurationDoneRequest: true,
   supportsConditionalBreakpoints: true,
   supportsLogPoints: true,
+  supportsCompletionsRequest: true,
+  supportsClipboardContext: true,
   supportsStepBack: true,
   supportsEvaluateForHovers: true,
   supportsExceptionInfoRequest: true,
@@ -37,7 +39,7 @@ export class SynclineDebugSession extends DebugSession {
   private debuggee: Debuggee | undefined;
   /** Present while the run is stopped. */
   private stopped: DebugStop | undefined;
-  private nWorkers = 0;
+  private threads: readonly string[] = ['run'];
   private stopsAtNaN = true;
   private nBreakpoints = 0;
   private readonly breakpoints = new Map<string, readonly BoundBreakpoint[]>();
@@ -80,8 +82,7 @@ export class SynclineDebugSession extends DebugSession {
   private async answer(command: string, args: Protocol.Request['arguments']): Promise<object | undefined> {
     if (command === 'launch') return this.launch(args);
     if (command === 'threads') {
-      const names = this.nWorkers > 0 ? Array.from({ length: this.nWorkers }, (_, k) => `worker ${k}`) : ['run'];
-      return { threads: names.map((name, k) => ({ id: k + 1, name })) };
+      return { threads: this.threads.map((name, k) => ({ id: k + 1, name })) };
     }
     const { launched, debuggee } = this;
     if (!launched || !debuggee) throw new Error(`expected \`launch\` before \`${command}\``);
@@ -183,9 +184,23 @@ export class SynclineDebugSession extends DebugSession {
         // A list has only items, which the client asks for by their indices.
         return { variables: args.filter === 'named' ? [] : variables };
       }
+      case 'completions': {
+        const typed =
+          args.text.split('\n')[args.line === undefined ? 0 : this.convertClientLineToDebugger(args.line)] ?? '';
+        const length = /\w*$/.exec(typed.slice(0, this.convertClientColumnToDebugger(args.column)))?.[0].length;
+        return { targets: file.completionsAt(await frame()).map((target) => ({ ...target, length })) };
+      }
       case 'evaluate': {
+        const inFull = args.context === 'clipboard';
+        if (inFull && args.expression.startsWith(HANDLE_PREFIX))
+          return { result: await debuggee.ask('copy', args.expression), variablesReference: 0 };
         const at = await frame();
-        const { name, value, ...others } = await debuggee.ask('evaluate', at.id, file.read(args.expression, at));
+        const { name, evaluateName, value, ...others } = await debuggee.ask(
+          'evaluate',
+          at.id,
+          file.read(args.expression, at),
+          inFull,
+        );
         return { result: value, ...others };
       }
       case 'exceptionInfo':
@@ -224,7 +239,9 @@ export class SynclineDebugSession extends DebugSession {
       this.move('continue', worker);
       return;
     }
-    [this.stopped, this.nWorkers] = [stop, nWorkers];
+    this.stopped = stop;
+    const workers = Array.from({ length: nWorkers }, (_, k) => `worker ${k}`);
+    if (nWorkers > 0) this.threads = stop.hasServer ? [...workers, 'server'] : workers;
     this.flush();
     if (picture) this.sendEvent(new Event('network', { picture }));
     const hit = breakpoint !== undefined && { hitBreakpointIds: [breakpoint] };

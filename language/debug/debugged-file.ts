@@ -2,12 +2,15 @@
 import { type AstNode, AstUtils, type LangiumDocument } from 'langium';
 import { AT_END, type CodePlace, type DebuggedPoint } from '../../runtime/api/debug.ts';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
+import { isOperation } from '../../runtime/api/operations.ts';
 import type { Experiment, Place } from '../../runtime/api/plan.ts';
+import { FUNCTIONS } from '../../runtime/base/expr/functions.ts';
 import { elaborated } from '../document-analysis.ts';
 import * as ast from '../generated/ast.ts';
 import { sourceOfBody } from '../semantics/bodies/elaborate-body.ts';
+import { givenAt } from '../semantics/bodies/given-names.ts';
 import { sourceRange } from '../semantics/elaborate-file.ts';
-import { createExpressionReader, type ReadExpression } from './read-expression.ts';
+import { createExpressionReader, type ReadExpression, variablesAt } from './read-expression.ts';
 
 export interface DebuggedFile {
   /** Also those with errors that the checker has found by running a body, such as an incorrect algorithm. */
@@ -18,6 +21,13 @@ export interface DebuggedFile {
   describe(place: CodePlace): { readonly name: string; readonly uri: string; readonly range: Place } | undefined;
   /** @throws ExpressionError */
   read(text: string, place: CodePlace, isCondition?: boolean): ReturnType<ReadExpression>;
+  completionsAt(place: CodePlace): readonly Completion[];
+}
+
+/** As in the Debug Adapter Protocol. */
+interface Completion {
+  readonly label: string;
+  readonly type: 'variable' | 'function' | 'value';
 }
 
 interface Source {
@@ -25,7 +35,8 @@ interface Source {
   readonly nodes: readonly AstNode[];
 }
 
-export function debuggedFile(document: LangiumDocument, catalog: Catalog): DebuggedFile {
+/** Expressions can read the training metrics of `experiment`, by default the first one. */
+export function debuggedFile(document: LangiumDocument, catalog: Catalog, experiment?: string): DebuggedFile {
   const file = elaborated(document, catalog);
   const sources = new Map<DebuggedPoint['sources'][number], Source>();
   for (const body of file.bodies.values()) {
@@ -38,7 +49,15 @@ export function debuggedFile(document: LangiumDocument, catalog: Catalog): Debug
   }
   const all = [...sources.values()];
   const uriOf = ({ declaration }: Source): string => String(AstUtils.getDocument(declaration).uri);
-  const read = createExpressionReader(document.parseResult.value as ast.Model, file, catalog);
+  const model = document.parseResult.value as ast.Model;
+  const read = createExpressionReader(model, file, catalog);
+  const debugged = file.experiments.find(({ plan }) => experiment === undefined || plan.name === experiment)?.plan;
+  const metrics = debugged && isOperation('train', debugged.run) ? debugged.metrics.map(({ name }) => name) : [];
+
+  function nodeAt({ source, at }: CodePlace): AstNode {
+    const { declaration, nodes } = all[source];
+    return ast.isFnDeclaration(declaration) ? declaration : (nodes[at] ?? declaration.body);
+  }
 
   function rangeOf({ declaration, nodes }: Source, at: number): Place {
     if (ast.isFnDeclaration(declaration)) return sourceRange(declaration.value);
@@ -63,9 +82,16 @@ export function debuggedFile(document: LangiumDocument, catalog: Catalog): Debug
     },
     describe: ({ source, at }) =>
       all[source] && { name: all[source].declaration.name, uri: uriOf(all[source]), range: rangeOf(all[source], at) },
-    read(text, { source, at }, isCondition = false) {
-      const { declaration, nodes } = all[source];
-      return read(text, ast.isFnDeclaration(declaration) ? declaration : (nodes[at] ?? declaration.body), isCondition);
+    read: (text, place, isCondition = false) => read(text, nodeAt(place), isCondition, metrics),
+    completionsAt(place) {
+      const node = nodeAt(place);
+      const functions = [...FUNCTIONS, ...givenAt(node).functions, ...model.declarations.filter(ast.isFnDeclaration)];
+      const constants = model.declarations.filter(ast.isLetDeclaration).map(({ name }) => name);
+      const types = new Map<string, Completion['type']>();
+      for (const { name } of functions) types.set(name, 'function');
+      for (const name of metrics) types.set(name, 'value');
+      for (const name of [...constants, ...variablesAt(node)]) types.set(name, 'variable');
+      return [...types].map(([label, type]) => ({ label, type }));
     },
   };
 }

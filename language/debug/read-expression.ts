@@ -11,6 +11,7 @@ import { localsAround } from '../semantics/bodies/body-locals.ts';
 import { givenAt } from '../semantics/bodies/given-names.ts';
 import type { Context } from '../semantics/context.ts';
 import type { ElaboratedFile } from '../semantics/elaborate-file.ts';
+import { declarationsNamed } from '../semantics/names/declaration-index.ts';
 import { BOOLEAN, PURE_NUMBER } from '../semantics/types.ts';
 import { elaborate, elaborateAs } from '../semantics/values/elaborate-expression.ts';
 
@@ -18,19 +19,26 @@ import { elaborate, elaborateAs } from '../semantics/values/elaborate-expression
 export class ExpressionError extends Error {}
 
 /** `place` is a statement, the block of a body for its end, or a function. */
-export type ReadExpression = (text: string, place: AstNode, isCondition: boolean) => Expr;
+export type ReadExpression = (text: string, place: AstNode, isCondition: boolean, metrics: readonly string[]) => Expr;
 
 /** Every expression of the debugger can read these, also in bodies that do not have them. */
 const EVERYWHERE = ['step', 'worker'];
 
+/** The parameters, locals and predefined names that are in scope. */
+export function variablesAt(place: AstNode): readonly string[] {
+  const declared = ast.isFnDeclaration(place) ? place.parameters : localsAround({ $type: 'Block', $container: place });
+  return [...declared, ...givenAt(place).names].map(({ name }) => name);
+}
+
 export function createExpressionReader(model: ast.Model, file: ElaboratedFile, catalog: Catalog): ReadExpression {
   const parser = createPlainServices(EmptyFileSystem, catalog).syncline.parser.LangiumParser;
-  return (text, place, isCondition) => {
-    const declared = ast.isFnDeclaration(place)
-      ? place.parameters
-      : localsAround({ $type: 'Block', $container: place });
-    const known = [...declared, ...givenAt(place).names].map(({ name }) => name);
-    const added = EVERYWHERE.filter((name) => !known.includes(name));
+  return (text, place, isCondition, metrics) => {
+    const words: readonly string[] = text.match(/\w+/g) ?? [];
+    const known = variablesAt(place);
+    const usedMetrics = metrics.filter(
+      (name) => words.includes(name) && declarationsNamed(place, name).every(ast.isExperiment),
+    );
+    const added = [...new Set([...EVERYWHERE, ...usedMetrics])].filter((name) => !known.includes(name));
     const lines = [...added.map((name) => `let ${name} = 0`), `let value = ${text}`];
     const { value, lexerErrors, parserErrors } = parser.parse<ast.Model>(`optimizer o {\n${lines.join('\n')}\n}`);
     const [declaration, ...others] = value.declarations;

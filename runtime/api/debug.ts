@@ -48,12 +48,18 @@ export interface DebugVariable {
   readonly indexedVariables?: number;
 }
 
+/** Starts an `evaluateName` that is not an expression, and is valid until the run continues. */
+export const HANDLE_PREFIX = '#';
+
 /** What can be asked while the run is stopped. */
 export interface DebugQueries {
   frames(worker: number): readonly DebugFrame[];
   scopes(frame: number): readonly DebugVariable[];
   variables(reference: number, start?: number, count?: number): readonly DebugVariable[];
-  evaluate(frame: number, expr: Expr): DebugVariable;
+  /** With `inFull`, the text has all components and digits. */
+  evaluate(frame: number, expr: Expr, inFull?: boolean): DebugVariable;
+  /** The full text of the variable whose `evaluateName` is this handle. */
+  copy(handle: string): string;
   /** The values to show after the statements of the frame's body. */
   inlineValues(frame: number): readonly { readonly at: number; readonly text: string }[];
 }
@@ -74,6 +80,8 @@ export interface DebugStop {
   readonly worker: number;
   /** 0 outside of training runs. */
   readonly nWorkers: number;
+  /** Whether an asynchronous server is a further thread, after the workers. */
+  readonly hasServer?: boolean;
   readonly breakpoint?: number;
   /** What has failed. */
   readonly text?: string;

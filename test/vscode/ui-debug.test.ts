@@ -115,7 +115,17 @@ describe('debugging in the user interface', () => {
     await workbench.shoot('debug-3-breakpoint');
     await page.locator('.debug-toolbar .codicon-debug-reverse-continue').click();
     await frame('step 0').waitFor();
+  });
+
+  it('an edit while stopped says that the old text is running, and offers a restart', async () => {
+    await workbench.putCursorBehind('1.02', { line: '1.02' });
+    await page.keyboard.type('5');
+    await inline(/running\sthe\sold\stext/);
+    await workbench.shoot('debug-3-edited');
+    await page.getByRole('button', { name: 'Restart with the New Text' }).click();
+    await inline(/gradientAt.*g:\snorm/);
     await stop();
+    await workbench.command('File: Save All Files');
   });
 
   it('a NaN is marked at its line, and the debugger of its row stops there', async () => {

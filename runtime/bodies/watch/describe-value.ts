@@ -1,6 +1,6 @@
 /** Values of running bodies as short texts and as statistics. */
 import type { BoundKind } from '../../api/descriptor.ts';
-import { isTensor, type Tensor } from '../methods/tensor.ts';
+import { isTensor, type Tensor, tensorOn } from '../methods/tensor.ts';
 
 /** Components and items that a text lists. */
 const MOST_LISTED = 4;
@@ -38,6 +38,16 @@ export function valueText(value: unknown, digits = 6): string {
   if (Array.isArray(value))
     return listText(value, (one) => (isTensor(one) ? normText(one, 3) : valueText(one, digits)));
   return typeof value === 'object' && value !== null ? (value as BoundKind).label : String(value);
+}
+
+/** All components with all digits, as nested lists that Python and JavaScript read. */
+export function fullText(value: unknown): string {
+  if (typeof value === 'number') return String(value);
+  if (Array.isArray(value)) return `[${value.map(fullText).join(', ')}]`;
+  if (!isTensor(value)) return valueText(value);
+  const { data, rows, columns } = value;
+  if (columns === 1) return `[${data.join(', ')}]`;
+  return fullText(Array.from({ length: rows }, (_, i) => tensorOn(data.subarray(i * columns, (i + 1) * columns))));
 }
 
 export const normText = ({ data }: Tensor, digits: number): string =>

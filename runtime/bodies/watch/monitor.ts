@@ -7,7 +7,7 @@
 import type { Body, BodyStatement } from '../../api/body.ts';
 import type { Expr } from '../../api/expr.ts';
 import type { NetworkPicture } from '../../api/network-picture.ts';
-import type { Layer } from '../../api/problem.ts';
+import type { GradientOrigin, Layer } from '../../api/problem.ts';
 import type { Host, Part } from '../methods/words/word.ts';
 
 /** A place in a body at which its variables can be read. */
@@ -46,6 +46,8 @@ export interface Snapshot {
   readonly size?: number;
   /** The layers of vectors that have the length of the model. */
   readonly layers?: readonly Layer[];
+  /** In an update rule or a meeting: where its gradient comes from. */
+  readonly origin?: GradientOrigin | undefined;
   /** Inside of `for each`. */
   readonly part?: Part | undefined;
   /** Has no effect on the run. @throws EvaluationError or BodyError */
@@ -64,6 +66,8 @@ export type TakeSnapshot = (earlier: Snapshot | undefined) => Snapshot;
 
 /** Is told of every mark. */
 export interface Follower {
+  /** Whether it calls `TrainingStep.metric`. */
+  readonly readsMetrics?: boolean;
   enter(running: RunningBody): void;
   /** `take` is only valid during this call. */
   reach(mark: Mark, take: TakeSnapshot, step: TrainingStep | undefined): void;
@@ -85,6 +89,10 @@ export interface ClockReading {
 export interface TrainingStep {
   readonly number: number;
   readonly nWorkers: number;
+  /** Whether an asynchronous parameter server runs the update rule. */
+  readonly hasServer?: boolean;
+  /** For the debugger: a metric or a `measure` line as it was before this step. */
+  metric?(name: string): number | undefined;
   /** The host for expressions that are evaluated beside the run. */
   sandbox(host: Host): Host;
   /** The iterate of each worker before the step. */

@@ -97,13 +97,16 @@ export function watchMethod({ body }: Pick<CheckedBody, 'body'>, machine: Machin
     const valuesOf = (name: string): ByWorker | undefined => {
       if (name === FIRST_ITERATE) return step.iterates().map((x) => tensorOn(x));
       if (values.has(name)) return values.get(name);
-      return name === 'step' ? [step.number] : name === 'worker' ? [...Array(step.nWorkers).keys()] : undefined;
+      if (name === 'worker') return [...Array(step.nWorkers).keys()];
+      const number = name === 'step' ? step.number : step.metric?.(name);
+      return number === undefined ? undefined : [number];
     };
     return {
       body,
       mark: instruction.mark,
       workers,
       values,
+      origin: arrival.origin?.(),
       size: nCopied,
       layers: host.layers,
       part: part === whole || body.category === 'problem' ? undefined : part,

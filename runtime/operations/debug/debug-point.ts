@@ -11,7 +11,7 @@ import { createTracer, type Fault, type Moment } from '../../bodies/watch/tracer
 import { specAt } from '../point-answer.ts';
 import { createPointRunner } from '../run-point.ts';
 import { createInspector } from './inspector.ts';
-import { endsStep, hitOf, placeOf, type Stop } from './stops.ts';
+import { endsStep, hitOf, isReachedBy, placeOf, type Stop, threadsAt } from './stops.ts';
 import { createTimeline, MOST_MOMENTS } from './timeline.ts';
 
 export interface DebugChannel {
@@ -64,7 +64,7 @@ export function debugPoint(point: DebuggedPoint, catalog: Catalog, channel: Debu
       if (move === 'continue' || move === 'reverseContinue' || hit?.worker === worker) stop ??= hit;
     }
     if (stop || !endsStep(move, cursor, worker, moment)) return stop;
-    return cursor ? { reason: 'step', worker } : { reason: 'entry', worker: moment.snapshot.workers?.[0] ?? 0 };
+    return cursor ? { reason: 'step', worker } : entryAt(moment);
   }
 
   function replay(next: Search): never {
@@ -93,7 +93,16 @@ export function debugPoint(point: DebuggedPoint, catalog: Catalog, channel: Debu
       [cursor, isPausing] = [moment, false];
       nWorkers = moment.step?.nWorkers ?? nWorkers;
       const picture = moment.snapshot.picture?.();
-      channel.send({ type: 'stopped', reason, worker: stopped, nWorkers, breakpoint, text, picture });
+      channel.send({
+        type: 'stopped',
+        reason,
+        worker: stopped,
+        nWorkers,
+        hasServer: moment.step?.hasServer,
+        breakpoint,
+        text,
+        picture,
+      });
       wait();
     }
   }
@@ -161,7 +170,7 @@ export function debugPoint(point: DebuggedPoint, catalog: Catalog, channel: Debu
     if (isReplaying || search || (isOfNumber && [...faults.values()].some((one) => one.place === place))) return;
     const stop = {
       reason: 'exception',
-      worker: fault.worker ?? worker,
+      worker: fault.worker ?? (isReachedBy(moment, worker) ? worker : entryAt(moment).worker),
       text: describeFault(fault),
       isOfNumber,
       place,
@@ -180,11 +189,12 @@ export function debugPoint(point: DebuggedPoint, catalog: Catalog, channel: Debu
     [timeline, isReplaying] = [createTimeline(), false];
     // Descriptors are kept by catalog, and those of bodies keep their last results.
     const run = createPointRunner(Object.create(catalog));
-    const result = withMonitor({ follower: createTracer({ wants, onMoment, onFault }) }, () => run(spec));
+    const follower = { ...createTracer({ wants, onMoment, onFault }), readsMetrics: true };
+    const result = withMonitor({ follower }, () => run(spec));
     if (isReplaying) continue;
     const end = result.ok ? { metrics: result.metrics, notes: result.notes } : { failure: result.failure.message };
     channel.send({ type: 'ended', ...end });
   } while (isReplaying);
 }
 
-const entryAt = ({ snapshot }: Moment): Stop => ({ reason: 'entry', worker: snapshot.workers?.[0] ?? 0 });
+const entryAt = (moment: Moment): Stop => ({ reason: 'entry', worker: threadsAt(moment)?.[0] ?? 0 });

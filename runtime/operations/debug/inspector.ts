@@ -4,12 +4,12 @@ import type { DebugQueries, DebugVariable, FromDebuggee, ToDebuggee } from '../.
 import { AT_END } from '../../api/debug.ts';
 import { formatQuantity } from '../../base/units/format.ts';
 import { asFinding } from '../../bodies/finding.ts';
-import { isTensor } from '../../bodies/methods/tensor.ts';
-import { normText, valueText } from '../../bodies/watch/describe-value.ts';
+import { isTensor, tensorOn } from '../../bodies/methods/tensor.ts';
+import { fullText, normText, valueText } from '../../bodies/watch/describe-value.ts';
 import { type ByWorker, type ClockReading, valueFor } from '../../bodies/watch/monitor.ts';
 import { operandsOf } from '../../bodies/watch/operands.ts';
 import type { Moment } from '../../bodies/watch/tracer.ts';
-import { frameOf, isReachedBy, placeOf } from './stops.ts';
+import { frameOf, isOnServer, isReachedBy, placeOf } from './stops.ts';
 import type { Timeline } from './timeline.ts';
 import { createVariables } from './variables.ts';
 
@@ -20,12 +20,15 @@ interface Frame {
 
 export function createInspector(cursor: Moment, timeline: Timeline, sources: ReadonlyMap<object, number>) {
   const frames: Frame[] = [];
-  const { group, ofWorkers, childrenOf } = createVariables();
+  const { copy, group, ofWorkers, childrenOf } = createVariables();
   const text = (name: string, value: string): DebugVariable => ({ name, value, variablesReference: 0 });
   const frameAt = (id: number): Frame => frames[id - 1];
 
-  function variablesOf({ moment: { snapshot }, worker }: Frame): readonly DebugVariable[] {
-    const named = [...snapshot.values].filter(([, values]) => valueFor(values, worker) !== undefined);
+  function variablesOf({ moment, worker }: Frame): readonly DebugVariable[] {
+    const { snapshot } = moment;
+    const named = [...snapshot.values, ...serverInputs(moment)].filter(
+      ([, values]) => valueFor(values, worker) !== undefined,
+    );
     const own = named.map(([name, values]) => ({ ...ofWorkers(name, values, worker, snapshot), evaluateName: name }));
     const { fn } = snapshot.mark;
     const result = fn && attempt(() => snapshot.evaluate(fn));
@@ -51,6 +54,8 @@ export function createInspector(cursor: Moment, timeline: Timeline, sources: Rea
 
   const queries: DebugQueries = {
     frames(worker) {
+      // Workers and an asynchronous server share no code.
+      if (cursor.step?.hasServer && !isReachedBy(frameOf(cursor, worker), worker)) return [];
       const found = [];
       for (let moment: Moment | undefined = frameOf(cursor, worker); moment; moment = moment.caller) {
         const details = [
@@ -65,19 +70,17 @@ export function createInspector(cursor: Moment, timeline: Timeline, sources: Rea
     scopes(id) {
       const frame = frameAt(id);
       const own = group('Variables', '', () => variablesOf(frame));
+      if (isOnServer(frame.moment)) return [own];
       return frame.moment.step ? [own, group('Worker', '', () => workerOf(frame))] : [own];
     },
     variables: childrenOf,
-    evaluate(id, expr) {
+    copy,
+    evaluate(id, expr, inFull) {
       const { moment, worker } = frameAt(id);
       const values = moment.snapshot.evaluate(expr);
       // A body that runs for one worker has values only for that one.
-      return ofWorkers(
-        '',
-        values,
-        isReachedBy(moment, worker) ? worker : (moment.snapshot.workers?.[0] ?? 0),
-        moment.snapshot,
-      );
+      const shown = isReachedBy(moment, worker) ? worker : (moment.snapshot.workers?.[0] ?? 0);
+      return inFull ? text('', fullText(valueFor(values, shown))) : ofWorkers('', values, shown, moment.snapshot);
     },
     inlineValues: (id) => inlineValues(frameAt(id), timeline),
   };
@@ -91,6 +94,14 @@ export function createInspector(cursor: Moment, timeline: Timeline, sources: Rea
       }
     },
   };
+}
+
+/** The origin of the gradient that has arrived at a server, unless the body uses these names itself. */
+function serverInputs(moment: Moment): readonly (readonly [string, ByWorker])[] {
+  const { origin, values, mark } = moment.snapshot;
+  if (!origin || mark.fn || !isOnServer(moment)) return [];
+  const inputs = { sender: [origin.sender], staleness: [origin.staleness], computedAt: [tensorOn(origin.computedAt)] };
+  return Object.entries(inputs).filter(([name]) => !values.has(name));
 }
 
 function bytesText({ bytes, collectiveBytes }: ClockReading, worker: number): string {

@@ -5,14 +5,22 @@ import { valueText } from '../../bodies/watch/describe-value.ts';
 import { valueFor } from '../../bodies/watch/monitor.ts';
 import type { Moment } from '../../bodies/watch/tracer.ts';
 
-export type Stop = Omit<DebugStop, 'nWorkers' | 'picture'>;
+export type Stop = Omit<DebugStop, 'nWorkers' | 'hasServer' | 'picture'>;
 
 export function placeOf({ snapshot: { body, mark } }: Moment, sources: ReadonlyMap<object, number>): CodePlace {
   return { source: sources.get(mark.fn ?? body) ?? -1, at: mark.is === 'statement' ? mark.at : AT_END };
 }
 
-export const isReachedBy = ({ snapshot }: Moment, worker: number): boolean =>
-  snapshot.workers?.includes(worker) ?? true;
+export const isOnServer = ({ step, snapshot, caller }: Moment): boolean =>
+  step?.hasServer === true &&
+  !snapshot.workers &&
+  (caller ? isOnServer(caller) : snapshot.body.category === 'optimizer');
+
+/** The threads that have reached a moment; all if absent. An asynchronous server has the number after the last worker. */
+export const threadsAt = (moment: Moment): readonly number[] | undefined =>
+  moment.step && isOnServer(moment) ? [moment.step.nWorkers] : moment.snapshot.workers;
+
+export const isReachedBy = (moment: Moment, worker: number): boolean => threadsAt(moment)?.includes(worker) ?? true;
 
 /** The innermost frame of a worker, while a body may be running for another one. */
 export const frameOf = (moment: Moment, worker: number): Moment =>
@@ -43,7 +51,7 @@ export function hitOf(
   try {
     const holds = condition ? snapshot.evaluate(condition) : [true];
     if (holds.length === 1 && !holds[0]) return undefined;
-    const reached = snapshot.workers ?? [...Array(step?.nWorkers ?? 1).keys()];
+    const reached = threadsAt(moment) ?? [...Array(step?.nWorkers ?? 1).keys()];
     const workers = reached.filter((worker) => valueFor(holds, worker));
     if (workers.length === 0) return undefined;
     if (!log)
@@ -52,7 +60,8 @@ export function hitOf(
       typeof piece === 'string' ? [piece] : snapshot.evaluate(piece).map((one) => valueText(one)),
     );
     const texts = workers.map((worker) => pieces.map((piece) => valueFor(piece, worker)).join(''));
-    const isCommon = workers.length === (step?.nWorkers ?? 1) && texts.every((text) => text === texts[0]);
+    const isCommon =
+      isOnServer(moment) || (workers.length === (step?.nWorkers ?? 1) && texts.every((text) => text === texts[0]));
     for (const [k, text] of (isCommon ? texts.slice(0, 1) : texts).entries()) {
       print?.(step ? `step ${step.number}${isCommon ? '' : `, worker ${workers[k]}`}: ${text}` : text);
     }
@@ -60,6 +69,6 @@ export function hitOf(
   } catch (error) {
     const text = `the ${log ? 'logpoint' : 'condition of the breakpoint'} has no value: ${asFinding(error).message}`;
     print?.(text);
-    return { reason: 'breakpoint', breakpoint: id, worker: snapshot.workers?.[0] ?? preferred, text };
+    return { reason: 'breakpoint', breakpoint: id, worker: threadsAt(moment)?.[0] ?? preferred, text };
   }
 }

@@ -1,10 +1,17 @@
 /** Values as trees for the debugger: a vector has its shape, statistics, layers and components below it. */
-import type { DebugQueries, DebugVariable } from '../../api/debug.ts';
+import { type DebugQueries, type DebugVariable, HANDLE_PREFIX } from '../../api/debug.ts';
 import type { BoundKind } from '../../api/descriptor.ts';
 import type { Layer } from '../../api/problem.ts';
 import { shapeOfLayer } from '../../bodies/methods/run/compile-each.ts';
 import { isTensor, type Tensor, tensorOn } from '../../bodies/methods/tensor.ts';
-import { dimensionsText, numberText, sizeOfValue, statisticsOf, valueText } from '../../bodies/watch/describe-value.ts';
+import {
+  dimensionsText,
+  fullText,
+  numberText,
+  sizeOfValue,
+  statisticsOf,
+  valueText,
+} from '../../bodies/watch/describe-value.ts';
 import { type ByWorker, type Snapshot, valueFor } from '../../bodies/watch/monitor.ts';
 
 type Children = (start: number, count: number | undefined) => readonly DebugVariable[];
@@ -14,6 +21,7 @@ const MOST_ITEMS = 10_000;
 
 export function createVariables() {
   const handles: Children[] = [];
+  const valuesByHandle = new Map<string, unknown>();
   const text = (name: string, value: string): DebugVariable => ({ name, value, variablesReference: 0 });
   const group = (name: string, value: string, children: Children): DebugVariable => ({
     name,
@@ -26,6 +34,13 @@ export function createVariables() {
     ),
     indexedVariables: length,
   });
+
+  /** Editors copy a value by evaluating its name. Parts such as a layer have no expression, so they get a handle. */
+  function copyable(variable: DebugVariable, value: unknown): DebugVariable {
+    const evaluateName = `${HANDLE_PREFIX}${variable.variablesReference}`;
+    valuesByHandle.set(evaluateName, value);
+    return { ...variable, evaluateName };
+  }
 
   function partsOf(tensor: Tensor, layers: readonly Layer[]): readonly DebugVariable[] {
     const { data, rows, columns } = tensor;
@@ -47,7 +62,7 @@ export function createVariables() {
             ),
           ]
         : []),
-      items(columns === 1 ? 'components' : 'rows', `${rows}`, rows, row),
+      copyable(items(columns === 1 ? 'components' : 'rows', `${rows}`, rows, row), tensor),
     ];
   }
 
@@ -57,10 +72,13 @@ export function createVariables() {
     const extra = (): readonly DebugVariable[] => (more ? [more()] : []);
     if (isTensor(value)) {
       const type = `${value.columns === 1 ? 'vector' : 'matrix'} ${dimensionsText(value)}`;
-      return { ...group(name, shown, () => [...partsOf(value, layers), ...extra()]), type };
+      return copyable({ ...group(name, shown, () => [...partsOf(value, layers), ...extra()]), type }, value);
     }
     if (Array.isArray(value))
-      return { ...items(name, shown, value.length, (i) => of(`[${i}]`, value[i], layers)), type: 'list' };
+      return copyable(
+        { ...items(name, shown, value.length, (i) => of(`[${i}]`, value[i], layers)), type: 'list' },
+        value,
+      );
     if (typeof value === 'object' && value !== null) {
       return group(name, shown, () => Object.entries((value as BoundKind).values).map(([key, one]) => of(key, one)));
     }
@@ -82,7 +100,8 @@ export function createVariables() {
 
   const childrenOf: DebugQueries['variables'] = (reference, start = 0, count) =>
     handles[reference - 1]?.(start, count || undefined) ?? [];
-  return { group, ofWorkers, childrenOf };
+  const copy: DebugQueries['copy'] = (handle) => fullText(valuesByHandle.get(handle));
+  return { copy, group, ofWorkers, childrenOf };
 }
 
 /** With a row for each output, as `for each layer` sees it. */

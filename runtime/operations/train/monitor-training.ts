@@ -20,7 +20,9 @@ import { type MeasureOptions, measureTraining } from '../../training/loop/measur
 import type { Training, TrainingParts } from '../../training/loop/start-training.ts';
 import type { Stop } from '../../training/loop/train.ts';
 import { withLosses } from '../../training/loop/with-losses.ts';
+import { isMeasured } from '../../training/methods/measured-figures.ts';
 import { rowViews } from '../../training/methods/workers/plain-source.ts';
+import { createStepMetrics } from './step-metrics.ts';
 
 export interface Observers {
   /** Of the `measure` lines in the bodies of the run. */
@@ -36,14 +38,14 @@ export function monitorTraining(
   { names, follower }: Observers,
 ): TrainingResult & { readonly notes?: readonly string[] } {
   if (names.length === 0 && !follower) return measureTraining(parts, stop, options);
-  const { measures, add, notes } = createMeasures(names);
+  const { measures, add, notes, capture } = createMeasures(names);
   const training: NonNullable<Monitor['training']> = {
     step: undefined,
     stack: [],
     measured: (name, value, snapshot) => add(name, training.step, { value, snapshot }),
   };
   const around = (run: Training): Training => {
-    const stepAt = createSteps(parts, run, options.seed);
+    const stepAt = createSteps(parts, run, options.seed, follower?.readsMetrics ? capture : undefined);
     return {
       ...run,
       begin(step) {
@@ -62,7 +64,13 @@ export function monitorTraining(
   return { ...result, notes: [...notes.values()] };
 }
 
-function createSteps({ problem: kind }: TrainingParts, run: Training, seed: number): (step: number) => TrainingStep {
+/** With `captureMeasures`, each step can also tell its metrics. */
+function createSteps(
+  { problem: kind, workers }: TrainingParts,
+  run: Training,
+  seed: number,
+  captureMeasures: (() => TrainingStep['metric']) | undefined,
+): (step: number) => TrainingStep {
   const { nWorkers, optimizerRun, clock } = run;
   const streams = Array.from({ length: nWorkers }, (_, worker) => run.stream('sample', worker));
   const readClock = clock.isRunning ? createClockReader(clock) : undefined;
@@ -72,11 +80,17 @@ function createSteps({ problem: kind }: TrainingParts, run: Training, seed: numb
     second ??= withLosses(kind.descriptor.build(kind.values, { nWorkers, random }), kind.descriptor, false);
     return second;
   };
+  const hasServer = workers?.descriptor.facts(workers.values).barrier?.waitsFor === 'nobody';
+  const metricsAt = captureMeasures && createStepMetrics(run, kind.descriptor.metrics.filter(isMeasured), problem);
   return (step) => {
     const [rows, samples] = [optimizerRun.x.slice(), streams.map((stream) => stream.save())];
     const iterates = () => rowViews(rows.length / optimizerRun.nRows)(rows);
+    const readMeasure = captureMeasures?.();
+    const readMetric = metricsAt?.(step, rows);
     return {
       number: step,
+      hasServer,
+      metric: (name) => readMeasure?.(name) ?? readMetric?.(name),
       nWorkers,
       iterates,
       sandbox: (host) => sandboxOf(host, { seed, step, samples, iterates, problem }),
@@ -149,5 +163,14 @@ function createMeasures(names: readonly string[]) {
     if (last && last.step === step) last.reached.push(reached);
     else latest.set(name, { step, reached: [reached] });
   };
-  return { measures, add, notes };
+  /** The values so far, which later steps do not change. A line that has not been reached gives NaN. */
+  const capture = (): TrainingStep['metric'] => {
+    const captured = new Map(latest);
+    return (name) => {
+      const last = captured.get(name);
+      if (last) return evaluate(name, last.reached)[0];
+      return names.includes(name) ? Number.NaN : undefined;
+    };
+  };
+  return { measures, add, notes, capture };
 }

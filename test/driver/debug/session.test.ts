@@ -67,6 +67,42 @@ describe('syncline dap', () => {
     assert.match(client.output(), /The run has ended: loss = /);
   });
 
+  itLong('shows an asynchronous server as a thread, and reads, completes and copies values', async () => {
+    const text = (steps: number): string => `optimizer damped {
+      let scale = 1 / (1 + staleness)
+      x = x - scale * gradient
+      measure damping = scale
+    }
+    experiment e {
+      train softmaxRegression(iris, batch: 4) with damped
+        across workers(4, computeTime: exponential(10 ms), barrier: asynchronous) for ${steps} steps
+    }`;
+    client = startAdapter(text(7));
+    await client.start([]);
+    const { metrics } = client.last('results');
+    await client.close();
+    client = startAdapter(text(20));
+    assert.match(await client.start([{ at: 'x = x', condition: 'step == 7 or step == 12' }]), /^breakpoint, worker 4,/);
+    assert.deepEqual((await client.request('threads')).threads[4], { id: 5, name: 'server' });
+    await client.move('continue');
+    await client.move('reverseContinue');
+    const copied = async (expression: string) =>
+      JSON.parse((await client.request('evaluate', { expression, context: 'clipboard' })).result);
+    for (const name of ['damping', 'accuracy', 'wallClock']) assert.equal(await copied(name), metrics[name], name);
+    const { sender, staleness } = await client.variables('Variables');
+    assert.equal(Number(sender), await copied('sender'));
+    assert.equal(1 / (1 + Number(staleness)), await copied('scale'));
+    const x = await copied('x');
+    assert.deepEqual([x.length, x[9]], [await copied('dimension'), await copied('x[9]')]);
+    const { variablesReference } = await client.request('evaluate', { expression: 'x' });
+    const { variables } = await client.request('variables', { variablesReference });
+    assert.deepEqual(await copied(variables.at(-1).evaluateName), x);
+    const { targets } = await client.request('completions', { text: '1 + da', column: 7 });
+    for (const label of ['damping', 'accuracy', 'scale', 'norm', 'sqrt'])
+      assert.equal(targets.find((one: { label: string }) => one.label === label)?.length, 2, label);
+    assert.match(await client.move('next'), /^step, worker 4, .*measure damping/);
+  });
+
   itLong('goes back beyond the moments that it has kept', async () => {
     client = startAdapter(SETUP + TRACKING + train('tracking(lr: 0.001)', 1000));
     await client.start([{ at: 'last = g', condition: 'step == 5 or step == 900' }]);
