@@ -22,6 +22,9 @@ const PATH_CHARACTERS: readonly string[] = ['"', '/'];
 /** The end of a line after which a space opens completion, because a name or value must follow. */
 const BEFORE_VALUE = /(?:[,=:]|\b(?:using|on|with|across|overlap|fidelity|chart|measure|vary|search|pretrain|train)) $/;
 
+/** The end of a line after which users type the name of an axis that they have not declared yet. */
+const BEFORE_AXIS = /\b(?:using|on|with|across|overlap|fidelity|routes|pretrain|train) +$/;
+
 export class SynclineCompletionProvider implements CompletionProvider {
   readonly completionOptions = { triggerCharacters: [':', '(', '[', ',', ' ', ...PATH_CHARACTERS] };
   private readonly shared: LangiumSharedServices;
@@ -55,13 +58,15 @@ export class SynclineCompletionProvider implements CompletionProvider {
     return this.offersAt(document, params);
   }
 
-  private offersAt(document: LangiumDocument, { position }: CompletionParams): CompletionList {
+  private offersAt(document: LangiumDocument, { position, context }: CompletionParams): CompletionList {
     const { textDocument } = document;
     const { place, start, end } = probe(this.parser(), document, textDocument.offsetAt(position));
     const range = { start: textDocument.positionAt(start), end: textDocument.positionAt(end) };
     const offers = offersAt(place, document.parseResult.value as ast.Model, this.catalogs(document));
+    // VS Code freezes a complete list from Ctrl+Space when nothing matches any more, and Enter then accepts its item.
+    const mayBeNewAxis = !context?.triggerCharacter && BEFORE_AXIS.test(lineBefore(textDocument.getText(), start));
     // After a digit, units are offered instead, so the editor must ask again.
-    const isIncomplete = offers.some(({ label }) => /^\d/.test(label));
+    const isIncomplete = mayBeNewAxis || offers.some(({ label }) => /^\d/.test(label));
     this.offered = new Map(withoutTwins(offers).map((offer) => [offer.label, offer]));
     const isLater = this.client().resolvesDocumentation;
     const items = [...this.offered.values()].map((offer) => ({

@@ -141,6 +141,7 @@ describe('completion', () => {
     };
     assert.equal(await isIncomplete('topology pod = ring(8, bandwidth: |)'), true);
     assert.equal(await isIncomplete('topology pod = |'), false);
+    assert.equal(await isIncomplete('experiment e { allreduce 1 MB on ring(4) using al| }'), true);
   });
 
   it('offers the statements of an experiment, but no second sentence', async () => {
