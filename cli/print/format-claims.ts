@@ -1,11 +1,13 @@
 /** Claims and failed points as text, printed below tables and by `syncline test`. */
+
 import pc from 'picocolors';
 import { count } from '../../driver/count.ts';
 import { plainText } from '../../driver/plain-text.ts';
 import type { SkippedClaim } from '../../driver/prepare-runs.ts';
 import type { ClaimResult, ExperimentReport, PointFailure } from '../../runtime/api/report.ts';
 import { printAxisValue } from '../../runtime/base/expr/axis-values.ts';
-import { formatQuantity, shownUnit } from '../../runtime/base/units/format.ts';
+import { shownUnit } from '../../runtime/base/units/format.ts';
+import { measuredText } from '../../runtime/base/units/measured-text.ts';
 
 /** Limit of failure reasons that are shown; the rest is counted. */
 const SHOWN_FAILURES = 5;
@@ -49,8 +51,9 @@ export function formatFailures({ failures, axes }: ExperimentReport, indent: str
 }
 
 /** `measured 2.034 at size = 16 MiB`, or the reason for a missing value. */
-export function figureOf({ measured, unit, shownAs, detail }: ClaimResult): string {
-  return measured === null ? detail : `measured ${formatQuantity(measured, shownAs ?? unit)} ${detail}`;
+export function figureOf(claim: ClaimResult): string {
+  const { measured, detail } = claim;
+  return measured === null ? detail : `measured ${measuredText(claim)} ${detail}`;
 }
 
 /** `size = 1 MiB and 3 other points failed` */

@@ -1,6 +1,8 @@
 /** The text after an `expect` line: `✓ 3.871`, with a hover. */
+
 import type { ClaimResult } from '../../runtime/api/report.ts';
-import { formatQuantity, shownUnit } from '../../runtime/base/units/format.ts';
+import { formatQuantity } from '../../runtime/base/units/format.ts';
+import { measuredText } from '../../runtime/base/units/measured-text.ts';
 
 export type Verdict = 'passed' | 'failed' | 'undecided';
 
@@ -17,8 +19,8 @@ const MARKS: Readonly<Record<Verdict, string>> = { passed: '✓', failed: '✗',
 export function claimLabel(claim: ClaimResult): ClaimLabel {
   const verdict = claim.passed === null ? 'undecided' : claim.passed ? 'passed' : 'failed';
   // With more digits than in the line, because a claim can fail by little.
-  const exact = claim.measured === null ? undefined : formatQuantity(claim.measured, shownUnit(claim), 8);
-  const figure = claim.measured === null ? verdict : `measured ${formatQuantity(claim.measured, shownUnit(claim))}`;
+  const exact = measuredText(claim, (value, unit) => formatQuantity(value, unit, 8));
+  const figure = claim.measured === null ? verdict : `measured ${measuredText(claim)}`;
   const sentences = [exact ? `measured \`${exact}\`` : '', claim.detail].filter((sentence) => sentence !== '');
   const noise = claim.nWithinNoise ? ', within the noise' : '';
   return { verdict, text: `${MARKS[verdict]} ${figure}${noise}`, hover: `**${verdict}**: ${sentences.join('; ')}` };

@@ -1,6 +1,7 @@
 /** The message of the Test Explorer for a failed claim: expected and measured value, and the worst point. */
+
 import type { ClaimResult } from '../../runtime/api/report.ts';
-import { formatQuantity } from '../../runtime/base/units/format.ts';
+import { measuredText } from '../../runtime/base/units/measured-text.ts';
 
 export interface ClaimMessage {
   /**
@@ -10,9 +11,9 @@ export interface ClaimMessage {
   readonly measured: string;
 }
 
-export function claimMessage({ text, measured, unit, shownAs, detail, failing }: ClaimResult): ClaimMessage {
-  const found =
-    measured === null ? `no value: ${detail}` : `${formatQuantity(measured, shownAs ?? unit)} ${detail}`.trim();
+export function claimMessage(claim: ClaimResult): ClaimMessage {
+  const { text, measured, detail, failing } = claim;
+  const found = measured === null ? `no value: ${detail}` : `${measuredText(claim)} ${detail}`.trim();
   const share = failing && failing.of > 1 ? ` It fails at ${failing.nPoints} of ${failing.of} points.` : '';
   const first = measured === null ? `No${found.slice(2)}` : `Measured ${found}`;
   return { text: `${first}; expected ${text}.${share}`, measured: found };

@@ -1,7 +1,7 @@
 /** The claims of an experiment with verdict and measured value. */
 
 import type { ClaimResult } from '../../runtime/api/report.ts';
-import { shownUnit } from '../../runtime/base/units/format.ts';
+import { measuredText } from '../../runtime/base/units/measured-text.ts';
 import { exactCell, readableCell } from '../../runtime/charts/drawing/format-cell.ts';
 import type { FromPanel } from '../messages.ts';
 import { element, prose } from './element.ts';
@@ -57,8 +57,8 @@ function verdictOf(claim: ClaimResult, final: boolean): keyof typeof VERDICTS {
 
 function measured(claim: ClaimResult): (Node | string)[] {
   if (claim.measured === null) return [];
-  const title = exactCell(claim.measured, claim.unit);
-  const figure = element('strong', { class: 'measured', title }, readableCell(claim.measured, shownUnit(claim)));
+  const title = measuredText({ ...claim, shownAs: undefined }, (value, unit) => exactCell(value, unit) ?? '');
+  const figure = element('strong', { class: 'measured', title }, measuredText(claim, readableCell));
   return ['measured ', figure, claim.detail === '' ? '' : ' · '];
 }
 

@@ -222,6 +222,8 @@ export interface Claim {
   readonly where: Expr | null;
   /** `significantly`: the claim fails where its verdict is within the noise of the seeds. */
   readonly isSignificant?: true;
+  /** For a claim with `within`: the equation, whose deviation `condition` bounds. */
+  readonly equation?: Expr;
 }
 
 /** Lines and characters count from 0, and the end is exclusive, as in the Language Server Protocol. */

@@ -176,6 +176,8 @@ export interface ClaimResult {
   readonly difference?: SeedDifference;
   /** Number of points at which other seeds could give the other verdict; absent if there are none. */
   readonly nWithinNoise?: number;
+  /** For a claim with `within`, whose `measured` is the deviation: both sides of its equation at the worst point. */
+  readonly sides?: { readonly left: number; readonly right: number; readonly unit: string };
 }
 
 /** The left side of a comparison minus its right side, over paired seeds. */

@@ -276,7 +276,13 @@ const experiment = v.object({
   columns: v.array(v.object({ name: text, unit: text, expr })),
   charts: v.array(chart),
   claims: v.array(
-    v.object({ text, condition: expr, where: v.nullable(expr), isSignificant: v.exactOptional(v.literal(true)) }),
+    v.object({
+      text,
+      condition: expr,
+      where: v.nullable(expr),
+      isSignificant: v.exactOptional(v.literal(true)),
+      equation: v.exactOptional(expr),
+    }),
   ),
 });
 

@@ -6,6 +6,8 @@
 import type { Claim, Column, Place } from '../api/plan.ts';
 import type { ClaimResult } from '../api/report.ts';
 import type { AxisValue } from '../api/run.ts';
+import { evaluate } from '../base/expr/evaluate.ts';
+import type { PointScope } from '../base/expr/point-scope.ts';
 import { formatQuantity } from '../base/units/format.ts';
 import { type Assessment, assess, type Known, worse } from './assess.ts';
 import { assessAtEnds, hasRanges } from './ends-of-ranges.ts';
@@ -54,7 +56,15 @@ export function judge(claim: Claim, results: Results, columns: readonly Column[]
     ...failing,
     ...(difference && difference.interval > 0 && { difference }),
     ...(nWithinNoise > 0 && { nWithinNoise }),
+    ...(measured !== null && sidesOf(claim, results.scopeAt(point))),
   };
+}
+
+function sidesOf({ equation }: Claim, scope: PointScope): Pick<ClaimResult, 'sides'> {
+  if (equation?.op !== 'binary') return {};
+  const left = Number(evaluate(equation.left, scope));
+  const right = Number(evaluate(equation.right, scope));
+  return Number.isFinite(left) && Number.isFinite(right) ? { sides: { left, right, unit: equation.unit ?? '' } } : {};
 }
 
 /** `difference 0.2 ± 0.3 over 10 seeds, within the noise`, and what the worst point does not show. */

@@ -25,7 +25,7 @@ export function shownColumn({ name, unit }: ReportColumn, experiment: Experiment
 
 /** Claims about the memory of a plan have its unit. */
 export function shownClaim(claim: ClaimResult, { run }: Experiment): ClaimResult {
-  const shownAs = claim.unit === 'B' && operationOf(run).bytesShownAs;
+  const shownAs = (claim.sides ?? claim).unit === 'B' && operationOf(run).bytesShownAs;
   return shownAs ? { ...claim, shownAs } : claim;
 }
 

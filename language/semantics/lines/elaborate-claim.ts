@@ -16,7 +16,13 @@ export function elaborateClaim(node: ast.Expect, context: Context): Claim | unde
   const claimed = tolerance ? bounded(node, condition.expr, tolerance, context) : condition.expr;
   if (!claimed) return undefined;
   const text = canonicalText(node).replace(/^expect /, '');
-  return { text, condition: claimed, where: where?.expr ?? null, ...(node.significant && { isSignificant: true }) };
+  return {
+    text,
+    condition: claimed,
+    where: where?.expr ?? null,
+    ...(node.significant && { isSignificant: true }),
+    ...(tolerance && { equation: condition.expr }),
+  };
 }
 
 type Equation = Extract<Expr, { op: 'binary' }>;

@@ -40,6 +40,7 @@ const claim = v.object({
   difference: v.exactOptional(
     v.object({ value: v.number(), interval: v.number(), nSeeds: count, isWithinNoise: v.boolean() }),
   ),
+  sides: v.exactOptional(v.object({ left: v.number(), right: v.number(), unit: v.string() })),
   nWithinNoise: v.exactOptional(count),
   shownAs: columnSchema.entries.shownAs,
 });

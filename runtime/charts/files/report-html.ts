@@ -2,11 +2,12 @@
  * Writes reports as one page with charts, claims, tables and the texts that were run. It needs no script and no other
  * file.
  */
+
 import type { ExportContext } from '../../api/exporter.ts';
 import type { ExperimentReport } from '../../api/report.ts';
 import type { RunInput } from '../../api/run-input.ts';
 import { escapeMarkup, tag } from '../../base/text/markup.ts';
-import { formatQuantity } from '../../base/units/format.ts';
+import { measuredText } from '../../base/units/measured-text.ts';
 import { answerBelow } from '../drawing/answer.ts';
 import { answersOfSearches } from '../drawing/search-answer.ts';
 import { cellText, seedMeans, seedsNote } from '../tables/seed-means.ts';
@@ -107,9 +108,10 @@ function searchesOf(report: ExperimentReport): string {
 
 function claimsOf({ expectations }: ExperimentReport): string {
   if (expectations.length === 0) return '';
-  const items = expectations.map(({ text, passed, measured, unit, shownAs, detail }) => {
+  const items = expectations.map((claim) => {
+    const { text, passed, measured, detail } = claim;
     const [mark, verdict] = passed === null ? ['–', 'undecided'] : passed ? ['✓', 'passed'] : ['✗', 'failed'];
-    const figure = measured === null ? '' : `measured ${formatQuantity(measured, shownAs ?? unit)} `;
+    const figure = measured === null ? '' : `measured ${measuredText(claim)} `;
     const said = `<span class="${verdict}">${mark} ${verdict}</span> <code>${escapeMarkup(text)}</code>`;
     return `<li>${said} <span class="faint">${escapeMarkup(figure + detail)}</span></li>`;
   });

@@ -5,6 +5,7 @@
 
 import type { Cell, ClaimResult, ExperimentReport } from '../../api/report.ts';
 import { formatQuantity } from '../../base/units/format.ts';
+import { measuredText } from '../../base/units/measured-text.ts';
 import { answerBelow } from '../../charts/drawing/answer.ts';
 import { answersOfSearches } from '../../charts/drawing/search-answer.ts';
 import { stacksInWords } from '../../charts/drawing/stacks-in-words.ts';
@@ -60,9 +61,10 @@ export function writeReport(report: ExperimentReport, { lets, notes }: ReportDet
 
 const columnsOf = ({ axes, metrics }: ExperimentReport): ExperimentReport['axes'] => [...axes, ...metrics];
 
-function claimLine({ passed, text, line, measured, unit, shownAs, detail }: ClaimResult): string {
+function claimLine(claim: ClaimResult): string {
+  const { passed, text, line, measured, detail } = claim;
   const verdict = passed === null ? 'undecided' : passed ? 'holds' : 'FAILS';
-  const figure = measured === null ? '' : `measured ${formatQuantity(measured, shownAs ?? unit)} `;
+  const figure = measured === null ? '' : `measured ${measuredText(claim)} `;
   return `claim ${verdict}, line ${line}: ${text} (${figure}${detail})`;
 }
 
