@@ -49,6 +49,13 @@ export interface SlowCheck {
  */
 export type Phase = 'constant' | 'run' | 'step' | 'result' | 'body';
 
+/** An item of an axis whose grid values are labels. `expr` is missing after an error, and if the axis is called. */
+export interface LabelledItem {
+  readonly label: string;
+  readonly node: ast.Expression;
+  readonly expr: Expr | undefined;
+}
+
 export interface Context {
   readonly catalog: Catalog;
   /** The file being checked; errors of imported files are reported there. */
@@ -73,6 +80,8 @@ export interface Context {
   readonly axisTypes: Map<ast.Axis, Type>;
   /** Values of the axes by name, where known. */
   readonly axisValues: Map<string, readonly Value[]>;
+  /** The items of the axes whose grid values are labels; absent outside of experiments. */
+  readonly labelledAxes?: Map<ast.Axis, readonly LabelledItem[]>;
   /** Conditions whose first step the experiment reads, by the name of that figure. */
   readonly watches: Map<string, Expr>;
 }

@@ -39,7 +39,7 @@ import { checkOptional } from './values/check-amount.ts';
 import { isDefined } from './values/elaborate-expression.ts';
 
 export function elaborateExperiment(node: ast.Experiment, file: Context): Experiment | undefined {
-  const tables = { axisTypes: new Map(), axisValues: new Map(), watches: new Map() };
+  const tables = { axisTypes: new Map(), axisValues: new Map(), labelledAxes: new Map(), watches: new Map() };
   const context: Context = { ...file, ...tables, phase: 'run' };
   const results: Context = { ...context, phase: 'result' };
   const statements = node.statements;
@@ -118,7 +118,7 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
   };
 }
 
-/** In the order of the file. A `search` line may read others, which are elaborated first. */
+/** In the order of the file. A line may read others, which are elaborated first. */
 function elaborateAxes(
   lines: readonly ast.Vary[],
   context: Context,

@@ -15,6 +15,7 @@ import { kindNamed } from './bodies/declared-kinds.ts';
 import { expectedInBody, expectedOfParameter } from './bodies/expected-in-body.ts';
 import { givenFunctionAt } from './bodies/given-names.ts';
 import { parameterOf } from './bodies/parameter-of.ts';
+import { calledAxis } from './lines/axis-items.ts';
 import { calledValue } from './methods/called-value.ts';
 import { declarationsNamed } from './names/declaration-index.ts';
 import { referredName } from './names/referred-name.ts';
@@ -122,6 +123,7 @@ function expectedByParent(node: ast.Expression, catalog: Catalog, seen: Seen): E
   const parent = node.$container as AstNode | undefined;
   if (!parent || ast.isArithmetic(parent)) return undefined;
   if (ast.isArgument(parent)) return expectedInArgument(parent, catalog, seen);
+  if (ast.isCall(parent) && calledAxis(parent, catalog)) return expectedIn(parent, catalog, seen);
   if (ast.isKindDeclaration(parent)) {
     return { type: kindType(parent.category), what: `\`${parent.category} ${parent.name}\`` };
   }
@@ -323,8 +325,8 @@ export function isOperation(statement: AstNode): statement is Operation {
 
 /** Whether a line defines the run, and may therefore read an axis. */
 function isPartOfRun(statement: AstNode): boolean {
-  // A searched choice such as `momentum(lr: rate)` becomes a part of the run.
-  if (ast.isVary(statement)) return statement.searched;
+  // An item such as `momentum(lr: rate)` becomes a part of the run.
+  if (ast.isVary(statement)) return true;
   if (ast.isSetting(statement)) return !settingNamed(statement.word).constant;
   return isOperation(statement) || ast.isCalibrate(statement) || ast.isCalibrateLoss(statement);
 }
@@ -355,7 +357,9 @@ export function descriptorOfCall(call: ast.Call, catalog: Catalog, seen: Seen = 
   const expected = expectedIn(call, catalog, seen);
   if (expected?.type.is !== 'kind' && givenFunctionAt(call, name)?.word) return undefined;
   const category = expected && categoryFor(expected);
-  return kindNamed(call, name, category, catalog);
+  // The first kind of a called axis stands for all in completion and hover.
+  const first = calledAxis(call, catalog)?.kinds[0];
+  return kindNamed(call, first ? referredName(first) : name, category, catalog);
 }
 
 export interface ParamMatch {

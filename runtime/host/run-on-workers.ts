@@ -7,6 +7,7 @@
 import type { Experiment } from '../api/plan.ts';
 import { encodeRecord } from '../base/records/encode.ts';
 import { coarseToFine } from '../operations/coarse-to-fine.ts';
+import { equalRuns } from '../operations/equal-runs.ts';
 import { createExperimentRun } from '../operations/experiment-run.ts';
 import { builtinCatalog } from '../plugins/catalog.ts';
 import { outsideCharts } from '../report/outside-charts.ts';
@@ -36,7 +37,7 @@ const FIRST_ALONE = 500;
 /** Successive runs share networks and schedules, which a worker then builds once. */
 const BATCHES_PER_WORKER = 16;
 const MOST_RUNS_PER_BATCH = 64;
-/** Used instead of the number of an attempt if the run belongs to another shard. */
+/** Used instead of the number of an attempt if the run belongs to another shard, or is a copy of another run. */
 const ELSEWHERE = -1;
 /** Unread characters above which no more batches are started. */
 const MOST_WAITING = 64_000_000;
@@ -65,11 +66,14 @@ export async function* runOnWorkers(
       lines.leaveOut(r);
     }
   }
+  const copiesOf = equalRuns(experiment, own);
+  for (const copy of [...copiesOf.values()].flat()) taken[copy] = ELSEWHERE;
   let nFailed = 0;
   const finish = (r: number, line: string, hasFailed: boolean): void => {
     if (lines.has(r)) return;
     if (hasFailed) nFailed++;
     lines.add(r, line);
+    for (const copy of copiesOf.get(r) ?? []) finish(copy, encodeRecord(run.copyAt(copy, JSON.parse(line))), hasFailed);
   };
   pool.threads.on('message', ({ runs, entries }: FinishedRuns) => {
     for (const entry of entries) keep?.(entry);

@@ -21,6 +21,8 @@ export interface ExperimentRun {
   /** Points times repeats. Run `r` is repeat `r mod nRepeats` of point `r div nRepeats`. */
   readonly nRuns: number;
   recordAt(run: number): RunRecordOfPoint;
+  /** The record of a run from that of an equal one: see `equalRuns`. */
+  copyAt(run: number, record: RunRecordOfPoint): RunRecordOfPoint;
   /** The failure record of a run whose worker has crashed. */
   lostAt(run: number, failure: RunFailure): FailureRecord;
   end(nFailed: number): EndRecord;
@@ -97,6 +99,10 @@ export function createExperimentRun(
         ...(collisions && { collisions }),
         ...kept,
       };
+    },
+    copyAt: (run, record) => {
+      const { point } = pointAndRepeat(run);
+      return { ...record, point, axes: axesAt(point) };
     },
     lostAt: (run, failure) => {
       const { point, repeat } = pointAndRepeat(run);

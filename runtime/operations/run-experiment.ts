@@ -5,7 +5,8 @@
 import type { Catalog } from '../api/descriptor.ts';
 import type { Experiment } from '../api/plan.ts';
 import type { RunRecord } from '../api/run.ts';
-import { createExperimentRun, type ExperimentRunOptions } from './experiment-run.ts';
+import { equalRuns } from './equal-runs.ts';
+import { createExperimentRun, type ExperimentRunOptions, type RunRecordOfPoint } from './experiment-run.ts';
 
 export interface RunExperimentOptions extends ExperimentRunOptions {
   /** The runs to execute, in this order; all if absent. */
@@ -23,10 +24,13 @@ export function* runExperiment(
 ): Generator<RunRecord, void, undefined> {
   const run = createExperimentRun(experiment, catalog, options);
   const runs = runsOf?.(run.nRuns) ?? Array.from({ length: run.nRuns }, (_, r) => r);
+  const copiesOf = equalRuns(experiment, runs);
+  const copied = new Map<number, RunRecordOfPoint>();
   let nFailed = 0;
   yield run.header;
   for (const r of runs) {
-    const record = run.recordAt(r);
+    const record = copied.get(r) ?? run.recordAt(r);
+    for (const copy of copiesOf.get(r) ?? []) copied.set(copy, run.copyAt(copy, record));
     if (record.type === 'failure') nFailed++;
     yield record;
   }

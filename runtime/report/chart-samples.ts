@@ -9,14 +9,15 @@ import type { Expr, Value } from '../api/expr.ts';
 import type { Experiment, Figure } from '../api/plan.ts';
 import type { Cell } from '../api/report.ts';
 import type { SummaryRecord } from '../api/run.ts';
-import { CLOCKS, rangeNames } from '../api/training.ts';
+import { CLOCKS, type Course, rangeNames } from '../api/training.ts';
 import { evaluate, type Scope } from '../base/expr/evaluate.ts';
 import { FOLDS } from '../base/expr/folds.ts';
 import { NoValue } from '../base/expr/point-scope.ts';
-import { namesIn } from '../base/expr/walk.ts';
+import { namesIn, partsOf } from '../base/expr/walk.ts';
+import { PROGRESS_METRICS } from '../charts/drawing/progress-metrics.ts';
 import { PLACE } from './chart-groups.ts';
 import { isRanged } from './ends-of-ranges.ts';
-import { axisValueAt, type FigureOf, type Results } from './results.ts';
+import { axisValueAt, type Results } from './results.ts';
 import { cellOf } from './rows.ts';
 
 /** Names that only charts have: the number of a step, and the coordinates of a particle. */
@@ -42,11 +43,12 @@ export type SampledOver = 'points' | 'steps' | 'particles';
 
 /**
  * Decides over what a chart samples. Axes and columns named `step` or `particle` take precedence; an x position on a
- * clock samples steps.
+ * clock samples steps. So does a line over bytes or epochs.
  */
 export function sampledOver(
   figures: Readonly<Record<string, Figure>>,
   { axes, columns, trace, particles }: Experiment,
+  kind: string,
 ): SampledOver {
   const taken = new Set([...axes.flatMap((group) => group.axes), ...columns].map(({ name }) => name));
   const namesOf = (some: readonly Figure[]) =>
@@ -54,7 +56,8 @@ export function sampledOver(
   const read = namesOf(Object.values(figures));
   if (particles && read.has(PARTICLE)) return 'particles';
   const placed = namesOf(Object.hasOwn(figures, PLACE) ? [figures[PLACE]] : []);
-  return trace && (read.has(STEP) || CLOCKS.some((name) => placed.has(name))) ? 'steps' : 'points';
+  const growing = kind === 'line' ? PROGRESS_METRICS : CLOCKS;
+  return trace && (read.has(STEP) || growing.some((name) => placed.has(name))) ? 'steps' : 'points';
 }
 
 /** The samples of one group, in order. */
@@ -63,15 +66,35 @@ export function samplesOf(
   asked: Asked,
   over: SampledOver,
   results: Results,
-  { trace }: Experiment,
+  { columns }: Experiment,
 ): Sample[] {
   // Checked first, because most points of a long run are unfinished.
   const finished = points.filter((point) => results.isComplete(point));
-  if (over === 'points') return finished.map((point) => sampleAt(point, asked, results, results.scopeAt));
+  if (over === 'points') {
+    const scopeAt = results.chartScopes();
+    return finished.map((point) => sampleAt(point, asked, results, scopeAt));
+  }
   // The points of a group differ only in axes that no figure reads, so one is enough.
   const [point] = points;
   if (finished[0] !== point) return [];
-  return over === 'steps' ? traceSamples(point, asked, results, trace?.every ?? 1) : particlesAt(point, asked, results);
+  if (over === 'particles') return particlesAt(point, asked, results);
+  // Some of them may have diverged early.
+  const curves = finished.map((one) => ({ point: one, steps: commonSteps(one, results) }));
+  const longest = curves.reduce((a, b) => (b.steps.length > a.steps.length ? b : a));
+  return traceSamples(longest.point, longest.steps, withSelectedX(asked, columns), results);
+}
+
+/** The curve of `loss[lr: tuned]` takes its times or bytes from the selected point too. */
+function withSelectedX(asked: Asked, columns: Experiment['columns']): Asked {
+  const { [PLACE]: x, y } = asked.figures;
+  if (!x || !y) return asked;
+  const selected = (height: Expr): Expr => {
+    if (height.op === 'at') return { ...height, target: selected(height.target) };
+    const column = height.op === 'name' && columns.find(({ name }) => name === height.name);
+    const parts = column ? [column.expr] : partsOf(height).filter((part) => namesIn(part).size > 0);
+    return parts.length === 1 ? selected(parts[0]) : x.expr;
+  };
+  return { ...asked, figures: { ...asked.figures, [PLACE]: { ...x, expr: selected(y.expr) } } };
 }
 
 function sampleAt(point: number, asked: Asked, results: Results, scopeAt: Results['scopeAt']): Sample {
@@ -145,21 +168,35 @@ function spreadOf(heights: readonly number[]): Spread {
   };
 }
 
-/** Samples over steps, up to the end of the shortest repeat; missing values are gaps. */
-function traceSamples(point: number, asked: Asked, results: Results, every: number): Sample[] {
-  const { nRepeats, finished } = results;
-  const runs = results.repeatsOf(point).map((repeat) => finished[point * nRepeats + repeat]);
-  const nSamples = Math.min(...runs.map((run) => (run?.type === 'summary' ? (run.trace?.steps.length ?? 0) : 0)));
-  let k = 0;
-  const figureOf: FigureOf = (record, metric) => (metric === STEP ? k * every : figureAt(record, metric, k));
-  const scopeAt = results.scopesWith(figureOf);
-  const samples: Sample[] = [];
-  for (; k < nSamples; k++) {
+const curveOf = (run: Results['finished'][number]): Course | undefined =>
+  run?.type === 'summary' ? (run.trace ?? run.course) : undefined;
+
+/** The index of a step in a curve, or -1. */
+function indexOfStep({ steps }: Course, step: number): number {
+  const evenlySpaced = Math.round(step / (steps[1] || 1));
+  if (steps[evenlySpaced] === step) return evenlySpaced;
+  return step > steps[steps.length - 1] ? -1 : steps.indexOf(step);
+}
+
+/** The steps that all repeats of a point have measured. */
+function commonSteps(point: number, { repeatsOf, finished, nRepeats }: Results): readonly number[] {
+  const [first, ...others] = repeatsOf(point).map((repeat) => curveOf(finished[point * nRepeats + repeat]));
+  return first?.steps.filter((step) => others.every((curve) => curve && indexOfStep(curve, step) >= 0)) ?? [];
+}
+
+/** Missing values are gaps. */
+function traceSamples(point: number, steps: readonly number[], asked: Asked, results: Results): Sample[] {
+  const first = results.finished[point * results.nRepeats + results.repeatsOf(point)[0]];
+  let current = 0;
+  const scopeAt = results.chartScopes((record, metric) =>
+    metric === STEP ? current : figureAt(record, metric, current),
+  );
+  return steps.map((step, k) => {
+    current = step;
     const sample = sampleAt(point, asked, results, scopeAt);
-    const spread = sample.spread ?? (runs[0]?.type === 'summary' ? rangesOfWorkers(runs[0], asked, k) : undefined);
-    samples.push(spread ? { ...sample, spread } : sample);
-  }
-  return samples;
+    const spread = sample.spread ?? (first?.type === 'summary' ? rangesOfWorkers(first, asked, k) : undefined);
+    return spread ? { ...sample, spread } : sample;
+  });
 }
 
 /** For figures that are metrics of bodies in which the workers differ. */
@@ -175,9 +212,10 @@ function rangesOfWorkers({ trace }: SummaryRecord, { figures, spread }: Asked, s
 }
 
 /** Metrics without a trace, such as closed-form bounds, are constant over the steps. */
-function figureAt({ trace, metrics }: SummaryRecord, metric: string, sample: number): number | null | undefined {
-  const values = trace && Object.hasOwn(trace.values, metric) ? trace.values[metric] : undefined;
-  return values ? values[sample] : metrics[metric];
+function figureAt(record: SummaryRecord, metric: string, step: number): number | null | undefined {
+  const curve = curveOf(record);
+  const isTraced = curve && Object.hasOwn(curve.values, metric);
+  return isTraced ? curve.values[metric][indexOfStep(curve, step)] : record.metrics[metric];
 }
 
 /** Particles of the first repeat only, since means over repeats would not be positions of particles. */

@@ -96,7 +96,7 @@ export function chartData(
     axes,
     Object.keys(figures).filter((param) => params[param]?.spread),
   );
-  const over = sampledOver(figures, experiment);
+  const over = sampledOver(figures, experiment, chart.kind);
   const context: Sampling = { chart, over, results, experiment };
   const unitOfAxis = (figure: Figure | undefined): string =>
     experiment.axes.flatMap(({ axes: both }) => both).find(({ name }) => name === figure?.label)?.unit ?? '';

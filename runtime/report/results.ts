@@ -17,6 +17,7 @@ import {
   type ScopeAt,
 } from '../base/expr/point-scope.ts';
 import { shownUnit } from '../base/units/format.ts';
+import { goalOf } from '../charts/drawing/answer.ts';
 import { notReached } from './not-reached.ts';
 
 /** Metrics that a run has only if it reaches the condition of `until`. */
@@ -41,13 +42,18 @@ export interface Results {
   scopesWithout(repeat: number): ScopeAt;
   /** Scopes with other metric values, such as those at one step. */
   scopesWith(metricOf: FigureOf): ScopeAt;
+  /**
+   * The same for charts, in which `loss[lr: tuned]` is one point at all steps and for all seeds: the final means select
+   * it.
+   */
+  chartScopes(metricOf?: FigureOf): ScopeAt;
   /** `size = 16 MiB, alg = multitree`; `axes` selects some. */
   describePoint(point: number, axes?: ReadonlySet<string>): string;
   /** Explains a missing value in a sentence that names the point. Returns the message of an error unchanged. */
   explain(missing: Missing | string): string;
 }
 
-type Why = Pick<Missing, 'message' | 'isUnreached'>;
+type Why = Pick<Missing, 'message' | 'isUnreached' | 'lost'>;
 
 /** A metric of a successful run; `null` or `undefined` if it has no value. */
 export type FigureOf = (record: SummaryRecord, metric: string) => number | null | undefined;
@@ -105,13 +111,15 @@ export function collectResults(experiment: Experiment, records: readonly RunReco
 
   const noValue = ({ metrics }: SummaryRecord, metric: string): Why => ({
     message: `\`${metric}\` has no value${metrics.diverged ? ', because the run diverged' : ''}`,
+    ...(metrics.diverged && { lost: { metric, best: bestFoldOf(metric) } }),
+    ...(experiment.watches.some(({ name }) => name === metric) && { lost: { metric } }),
   });
   /** Scopes for the condition of `until`, which has seen the time that had passed. */
   const scopeAtEnd = (): ScopeAt =>
     scopesWith(({ metrics }, metric) => metrics[metric === 'wallClock' ? 'elapsedTime' : metric], noValue);
   const explained = (record: SummaryRecord, metric: string): Why => {
     const message = OF_END.has(metric) && notReached(record, experiment, scopeAtEnd()(record.point, record.repeat));
-    return message ? { message, isUnreached: true } : noValue(record, metric);
+    return message ? { message, isUnreached: true, lost: { metric } } : noValue(record, metric);
   };
   const readerOf =
     (figureOf: FigureOf, whyNone = explained) =>
@@ -126,12 +134,13 @@ export function collectResults(experiment: Experiment, records: readonly RunReco
       return { reason: 'failed', point, message: record.message, repeat };
     };
   const isFinished = nFinished === finished.length;
-  const scopesWith = (figureOf: FigureOf, whyNone = explained): ScopeAt => {
+  const scopesWith = (figureOf: FigureOf, whyNone = explained, selectAt?: ScopeAt): ScopeAt => {
     const metricAt = createMean(readerOf(figureOf, whyNone), nRepeats, mayLackRepeats);
-    return createPointScopes(grid, columns, metricAt, repeatsOf, isFinished);
+    return createPointScopes(grid, columns, metricAt, repeatsOf, isFinished, selectAt);
   };
   const metricAt = createMean(readerOf(finalMetric), nRepeats, mayLackRepeats);
   const meanWithout = createMeanWithout(metricAt, nRepeats);
+  const scopeAt = scopesWith(finalMetric);
   const without: ScopeAt[] = [];
   const scopesWithout = (left: number): ScopeAt => {
     const others: RepeatsOf = (point) => repeatsOf(point).filter((repeat) => repeat !== left);
@@ -152,7 +161,8 @@ export function collectResults(experiment: Experiment, records: readonly RunReco
       for (let run = point * nRepeats; run < (point + 1) * nRepeats; run++) if (!finished[run]) return false;
       return true;
     },
-    scopeAt: scopesWith(finalMetric),
+    scopeAt,
+    chartScopes: (figureOf = finalMetric) => scopesWith(figureOf, explained, scopeAt),
     scopesWithout,
     scopesWith: (figureOf) => scopesWith(figureOf),
     describePoint,
@@ -183,6 +193,11 @@ function createMean(
     }
     return pending && !(mayLackRepeats && values.length > 0) ? pending : mean(values);
   };
+}
+
+function bestFoldOf(metric: string): 'min' | 'max' | undefined {
+  const goal = goalOf({ label: metric, unit: '' });
+  return goal && (goal === 'low' ? 'min' : 'max');
 }
 
 const finalMetric: FigureOf = ({ metrics }, metric) => metrics[metric];

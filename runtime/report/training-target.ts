@@ -3,11 +3,11 @@
 import type { Expr } from '../api/expr.ts';
 import { stopConditionOf } from '../api/operations.ts';
 import type { Experiment } from '../api/plan.ts';
-import { CLOCKS } from '../api/training.ts';
 import { namesIn } from '../base/expr/walk.ts';
 import { isGame } from '../bodies/methods/problems/players.ts';
 import { bodiesIn } from '../bodies/watch/measures-in.ts';
 import { goalOf } from '../charts/drawing/answer.ts';
+import { PROGRESS_METRICS } from '../charts/drawing/progress-metrics.ts';
 import type { FinishedPoint } from './finished-points.ts';
 import type { Results } from './results.ts';
 import { cellOf } from './rows.ts';
@@ -23,7 +23,7 @@ export interface Target {
 }
 
 /** Conditions on these set a budget, not a target. */
-const BUDGETS: readonly string[] = [...CLOCKS, 'steps', 'cost', 'bytesSent'];
+const BUDGETS: readonly string[] = [...PROGRESS_METRICS, 'steps', 'cost'];
 
 /** Without a comparison in `until`, it is the first metric of the problem, or the gradient norm of a written game. */
 export function targetOf(experiment: Experiment): Target {

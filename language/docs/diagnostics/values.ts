@@ -40,7 +40,7 @@ export const VALUE_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'name/not-constant',
     severity: 'error',
-    when: 'an axis or a column is used where only constants are allowed, such as in a `vary` line.',
+    when: 'an axis or a column is used where only constants are allowed, such as in the bounds of a range.',
     why: 'The value must be known before the grid of points is built.',
     fix: 'Use a constant, or vary both together: `vary (a, b) = [(1, 2), (3, 4)]`.',
   },

@@ -2,7 +2,7 @@
  * Elaborates `search` lines, whose values are chosen during the run: ranges without a step, and choices that read other
  * searched axes.
  */
-import { AstUtils } from 'langium';
+import { type AstNode, AstUtils } from 'langium';
 import type { Expr, Value } from '../../../runtime/api/expr.ts';
 import type { AxisGroup, Searched } from '../../../runtime/api/plan.ts';
 import { rowsOf } from '../../../runtime/base/expr/axis-values.ts';
@@ -11,9 +11,8 @@ import { exprOfValue } from '../../../runtime/base/expr/expr-of-value.ts';
 import { namesIn } from '../../../runtime/base/expr/walk.ts';
 import * as ast from '../../generated/ast.ts';
 import { type Context, constantOf, sourceText } from '../context.ts';
-import { expectedOfAxis, findAxis, STEP_COUNT, STEP_LIMIT } from '../expectation.ts';
+import { expectedOfAxis, STEP_COUNT, STEP_LIMIT } from '../expectation.ts';
 import { replaceBy, simpleError } from '../issues.ts';
-import { referredName } from '../names/referred-name.ts';
 import { literal } from '../values/elaborate-expression.ts';
 
 type Between = Extract<Searched, { form: 'between' }>;
@@ -86,13 +85,19 @@ export function inOrderOfUse(lines: readonly ast.Vary[]): readonly ast.Vary[] {
   return [...ordered];
 }
 
-function linesRead(line: ast.Vary): readonly ast.Vary[] {
-  if (!line.searched || !line.values) return [];
-  return AstUtils.streamAllContents(line.values)
-    .filter(ast.isNameReference)
-    .map((node) => findAxis(node, referredName(node))?.$container)
-    .filter((other): other is ast.Vary => other !== undefined && other !== line)
-    .toArray();
+/** The lines whose axes the values of a line read, directly or through columns. */
+export function linesRead(line: ast.Vary): readonly ast.Vary[] {
+  const lines = new Set<ast.Vary>();
+  // The loop also visits the columns that it adds.
+  const readers = new Set<AstNode>(line.values ? [line.values] : []);
+  for (const reader of readers) {
+    for (const { target } of AstUtils.streamAllContents(reader).filter(ast.isNameReference)) {
+      const read = target?.ref;
+      if (ast.isAxis(read)) lines.add(read.$container);
+      else if (ast.isLetDeclaration(read) && ast.isExperiment(read.$container)) readers.add(read);
+    }
+  }
+  return [...lines];
 }
 
 /** Replaces axes in choices by examples of their values, so that checks and estimates can read them. */

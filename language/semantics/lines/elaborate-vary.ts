@@ -16,7 +16,9 @@ import { describeType, fits, isNumber, kindType, PURE_NUMBER, type Type, UNKNOWN
 import { elaborate, elaborateAs, elaborateInPlace, isDefined, literal } from '../values/elaborate-expression.ts';
 import { mismatch } from '../values/mismatch.ts';
 import { warnOfSplitNumbers } from '../values/split-number.ts';
-import { elaborateBetween, examplesOf, withExamples } from './elaborate-search.ts';
+import { cellNode } from './axis-items.ts';
+import { elaborateBetween, examplesOf, linesRead, withExamples } from './elaborate-search.ts';
+import { gridValues, isCalledAxis } from './labelled-axis.ts';
 import { writtenUnit } from './written-unit.ts';
 
 /**
@@ -37,6 +39,7 @@ export function elaborateVary(
     const isOther = expected?.param?.or !== undefined && !isNumber(found);
     const type = isOther ? found : (expected?.type ?? found);
     context.axisTypes.set(axis, type);
+    if (context.labelledAxes?.has(axis)) return { name: axis.name, unit: '' };
     const unit = unitOfType(isOther && found.is === 'unknown' ? expected.type : type);
     const shownAs = writtenUnit(node, index, unit);
     return { name: axis.name, unit, ...(shownAs && { shownAs }) };
@@ -135,10 +138,15 @@ function itemsOf(expr: Expr, spot: Spot, context: Context): readonly Expr[] | un
 }
 
 function elaborateRows(node: ast.Vary, list: ast.List, constants: Context): Values {
-  const context: Context = node.searched ? { ...constants, phase: 'run' } : constants;
+  const context: Context = { ...constants, phase: 'run' };
+  if (reportsCycle(node, context)) return { values: undefined, types: [] };
   const width = node.axes.length;
   warnOfSplitNumbers(list, context);
-  const rows = list.items.map((item) => elaborateRow(item, width, context));
+  const cells = node.axes.map((axis) =>
+    // The items of a called axis are elaborated at the call, which has their arguments.
+    isCalledAxis(axis, context) ? () => BROKEN : (cell: ast.Expression) => elaborateInPlace(cell, context),
+  );
+  const rows = list.items.map((item) => elaborateRow(item, cells, context));
   if (list.items.length === 0) {
     context.report({
       ...simpleError('vary/empty', `\`${wordOf(node)}\` needs at least one value, found an empty list`),
@@ -161,9 +169,30 @@ function elaborateRows(node: ast.Vary, list: ast.List, constants: Context): Valu
       context.report({ ...issue, spot: { node: place } });
     });
   });
-  const exprs = rows.map((row) => row.map((cell) => cell.expr));
+  const columns = node.axes.map((axis, i) =>
+    gridValues(
+      axis,
+      types[i],
+      rows.map((row) => row[i]?.expr),
+      context,
+    ),
+  );
+  const exprs = rows.map((row, r) => row.map((_, i) => columns[i][r]));
   const whole = exprs.every((row) => row.length === width && row.every(isDefined));
   return { values: whole ? { form: 'list', rows: exprs as Expr[][] } : undefined, types };
+}
+
+/** The lines that a line reads are elaborated before it, unless they read it in turn. */
+function reportsCycle(node: ast.Vary, context: Context): boolean {
+  const open = linesRead(node).find(({ axes }) => !axes.every((axis) => context.axisTypes.has(axis)));
+  if (!open) return false;
+  const names = ({ axes }: ast.Vary): string => axes.map(({ name }) => `\`${name}\``).join(', ');
+  const message =
+    open === node
+      ? `the values of ${names(node)} cannot read an axis of their own line`
+      : `the values of ${names(node)} and ${names(open)} depend on each other`;
+  context.report({ ...simpleError('name/cycle', message), spot: { node: node.values } });
+  return true;
 }
 
 /** The type of the first cell, with which the others are compared; `UNKNOWN` for a valid mix of numbers and kinds. */
@@ -177,18 +206,19 @@ function typeOfCells(axis: ast.Axis, cells: readonly Type[], catalog: Catalog): 
   return isEither ? UNKNOWN : first;
 }
 
-function elaborateRow(item: ast.Expression, width: number, context: Context): Elaborated[] {
-  if (width === 1) return [elaborateInPlace(item, context)];
-  if (ast.isGroup(item) && item.items.length === width)
-    return item.items.map((cell) => elaborateInPlace(cell, context));
+/** `cells` has the function that elaborates the value of each axis. */
+function elaborateRow(
+  item: ast.Expression,
+  cells: readonly ((cell: ast.Expression) => Elaborated)[],
+  context: Context,
+): Elaborated[] {
+  const width = cells.length;
+  if (width === 1) return [cells[0](item)];
+  if (ast.isGroup(item) && item.items.length === width) return item.items.map((cell, i) => cells[i](cell));
   const found = ast.isGroup(item) ? item.items.length : 1;
   const message = `this line varies ${width} axes together: expected a tuple of ${width} values, found ${found}`;
   context.report({ ...simpleError('vary/form', message), spot: { node: item } });
   return [];
-}
-
-export function cellNode(item: ast.Expression, index: number): ast.Expression {
-  return ast.isGroup(item) && item.items.length > 1 ? (item.items[index] ?? item) : item;
 }
 
 function elaborateRange(node: ast.Vary, range: ast.Range, context: Context): Values {

@@ -15,6 +15,7 @@ import { valueOfLocal } from '../bodies/elaborate-lists.ts';
 import { BROKEN, type Context, constantOf, type Elaborated, type SpottedIssue, sourceText } from '../context.ts';
 import { axesOf, expectationAt, isOperation } from '../expectation.ts';
 import { orList, printValue, replaceBy, replaceSafelyBy, simpleError, unknownName } from '../issues.ts';
+import { axisAt, labelAt } from '../lines/labelled-axis.ts';
 import { hintToMeasure } from '../methods/elaborate-body-measure.ts';
 import { elaborateWordName } from '../methods/elaborate-word.ts';
 import { unknownWord } from '../methods/unknown-word.ts';
@@ -41,7 +42,7 @@ export function elaborateName(node: ast.NameReference, context: Context): Elabor
       return unknown(node, context);
     case 'axis': {
       if (context.phase === 'constant') return notConstant(node, 'an axis', context, instead(node));
-      return { type: context.axisTypes.get(meaning.axis) ?? UNKNOWN, expr: { op: 'name', name } };
+      return axisAt(node, meaning.axis, context);
     }
     case 'let':
       return elaborateLetUse(node, meaning.declaration, context);
@@ -261,7 +262,7 @@ export function elaborateIndex(node: ast.Index, context: Context): Elaborated {
       whole = false;
       continue;
     }
-    const value = elaborateInPlace(argument.value, context);
+    const value = labelAt(argument.value, context) ?? elaborateInPlace(argument.value, context);
     if (value.expr && isOnGrid(axis, value, argument, context)) axes.set(axis.name, value.expr);
     else whole = false;
   }

@@ -39,7 +39,7 @@ export function isCallee(node: ast.NameReference): boolean {
 /** Needs a linked document. */
 export function resolveName(node: ast.NameReference, catalog: Catalog): Resolution | undefined {
   const name = referredName(node);
-  if (isCallee(node)) {
+  if (isCallee(node) && !ast.isAxis(node.target?.ref)) {
     const value = calledValue(node.$container as ast.Call);
     if (ast.isKindDeclaration(value)) return { is: 'declaration', declaration: value };
     if (value) return { is: 'local', local: value };

@@ -22,6 +22,7 @@ import { localsAround } from '../bodies/body-locals.ts';
 import { isDeclared } from '../bodies/declared-kinds.ts';
 import { partsBefore } from '../bodies/part-names.ts';
 import { axesOf, categoryFor, descriptorOfCall, expectationAt } from '../expectation.ts';
+import { calledAxis } from '../lines/axis-items.ts';
 import { calledValue } from '../methods/called-value.ts';
 import { declarationsNamed } from './declaration-index.ts';
 import { importedUri } from './imported-uri.ts';
@@ -70,7 +71,8 @@ export class SynclineScopeProvider extends DefaultScopeProvider {
     const call = node.$container as ast.Call;
     const catalog = this.catalogs(AstUtils.getDocument(node));
     const find = (name: string): AstNode | undefined => {
-      const fn = calledValue(call) ?? declarationsNamed(node, name).find(ast.isFnDeclaration);
+      const fn =
+        calledValue(call) ?? calledAxis(call, catalog)?.axis ?? declarationsNamed(node, name).find(ast.isFnDeclaration);
       const kind = fn ? undefined : descriptorOfCall(call, catalog);
       return fn ?? (kind && isDeclared(kind) ? kind.declaration : undefined);
     };

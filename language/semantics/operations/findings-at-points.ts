@@ -28,6 +28,7 @@ import { type Context, constantOf, type Spot, type SpottedIssue } from '../conte
 import { finished } from '../estimates/run-steps.ts';
 import { descriptorOfCall, paramOfArgument } from '../expectation.ts';
 import { simpleError } from '../issues.ts';
+import { referredAxis } from '../lines/labelled-axis.ts';
 import { referredName } from '../names/referred-name.ts';
 import { findingsOf } from '../values/elaborate-call.ts';
 import { describePick, oncePerValues, type Pick, type Varied, valueAt } from '../values/picks.ts';
@@ -146,7 +147,9 @@ export function kindAt(
   return oncePerValues(namesRead([expr], columns), (pick) => {
     const value = valueAt(expr, pick, columns);
     if (!value || !isKindValue(value) || !descriptorOf(value, context.catalog)) return undefined;
-    const part = { node, expr, value };
+    const axis = referredAxis(node);
+    const item = axis && context.labelledAxes?.get(axis)?.find(({ label }) => label === pick.values[axis.name]);
+    const part = item?.expr ? { node: item.node, expr: item.expr, value } : { node, expr, value };
     return { ...part, bound: boundKind(value, context.catalog), findings: kindFindings(part, pick, context) };
   });
 }

@@ -10,6 +10,7 @@ import type { MetricInfo } from '../../../runtime/api/run.ts';
 import { TEAM_METRICS } from '../../../runtime/api/training.ts';
 import * as ast from '../../generated/ast.ts';
 import { declaredKind, kindNamed } from '../bodies/declared-kinds.ts';
+import { calledAxis } from '../lines/axis-items.ts';
 import { settingIn } from '../lines/setting-in.ts';
 import { measuresOf, metricOfMeasure } from '../methods/elaborate-body-measure.ts';
 import { declarationsByName, declarationsNamed } from '../names/declaration-index.ts';
@@ -173,6 +174,7 @@ function callsMeant(
   const within = new Set(seen).add(node);
   if (ast.isCall(node)) {
     if (!ast.isNameReference(node.callee)) return [];
+    if (calledAxis(node, catalog)) return callsMeant(node.callee, category, catalog, within);
     const called = referredName(node.callee);
     const fn = declarationsNamed(node, called).find(ast.isFnDeclaration);
     if (fn) return callsMeant(fn.value, category, catalog, within);

@@ -22,14 +22,16 @@ import { NUMBER, sameDimension } from '../../../runtime/base/units/dimension.ts'
 import { boundValues } from '../../../runtime/bodies/bind-kinds.ts';
 import { descriptorOf } from '../../../runtime/bodies/kind-of-value.ts';
 import * as ast from '../../generated/ast.ts';
-import { type DeclaredKind, declaredKind, isDeclared, isOfDeclared } from '../bodies/declared-kinds.ts';
+import { type DeclaredKind, declaredKind, isDeclared, isOfDeclared, kindNamed } from '../bodies/declared-kinds.ts';
 import { elaborateBody } from '../bodies/elaborate-body.ts';
 import { elaborateDefault } from '../bodies/elaborate-parameter.ts';
 import { spotInBody } from '../bodies/spot-in-body.ts';
 import { BROKEN, type Context, constantOf, type Elaborated, type Spot, sourceText } from '../context.ts';
 import { calleeName, categoryFor, descriptorOfCall, expectationAt, paramOfArgument } from '../expectation.ts';
 import { outOfRange, replaceBy, replaceSafelyBy, simpleError, unknownName } from '../issues.ts';
+import { type CalledAxis, calledAxis } from '../lines/axis-items.ts';
 import { figureAsFunction } from '../lines/figure-at-point.ts';
+import { selectedBy } from '../lines/labelled-axis.ts';
 import { hintToMeasure } from '../methods/elaborate-body-measure.ts';
 import { elaborateMethodCall } from '../methods/elaborate-word.ts';
 import { unknownWord } from '../methods/unknown-word.ts';
@@ -63,6 +65,8 @@ function elaborateAnyCall(node: ast.Call, context: Context): Elaborated {
   const own = ast.isNameReference(node.callee) ? resolveName(node.callee, context.catalog) : undefined;
   if (own?.is === 'ownFunction') return elaborateOwnFunction(node, own.declaration, context);
   if (own?.is === 'givenFunction') return elaborateGivenFunction(node, own.given, context);
+  const called = calledAxis(node, context.catalog);
+  if (called) return elaborateAxisCall(node, called, context);
   const descriptor = descriptorOfCall(node, context.catalog);
   if (descriptor) {
     return { type: kindType(descriptor.category), expr: elaborateKind(node, descriptor, context) };
@@ -104,6 +108,26 @@ function elaborateAnyCall(node: ast.Call, context: Context): Elaborated {
     context.report({ ...issue, message, spot: { node: node.callee } });
   }
   return BROKEN;
+}
+
+/** `method(lr: 0.1)`: the call of each kind on the axis with these arguments. Stops at the first kind with an error. */
+function elaborateAxisCall(node: ast.Call, { axis, kinds }: CalledAxis, context: Context): Elaborated {
+  if (context.phase === 'constant') return elaborate(node.callee, context);
+  const expected = expectationAt(node, context.catalog);
+  const category = expected && categoryFor(expected);
+  const calls: KindExpr[] = [];
+  for (const item of kinds) {
+    const name = sourceText(item);
+    const descriptor = kindNamed(item, name, category, context.catalog);
+    if (!descriptor) {
+      const what = category ? `${nounOf(category)} kind` : 'kind';
+      context.report({ ...unknownName(what, name, calleesFor(node, name, context)), spot: { node: item } });
+    }
+    const call = descriptor && elaborateKind(node, descriptor, context);
+    if (!call) return BROKEN;
+    calls.push({ ...call, label: name + call.label.slice(axis.name.length) });
+  }
+  return { type: kindType(calls[0].category), expr: selectedBy(axis, calls, context) };
 }
 
 /** A kind name without brackets is a call with all defaults; parameters without one are reported as missing. */

@@ -13,6 +13,7 @@ import { isItem } from '../bodies/items.ts';
 import { BROKEN, type Context, constantOf, type Elaborated, sourceText } from '../context.ts';
 import { type Expectation, expectationAt } from '../expectation.ts';
 import { replaceBy, simpleError, wrongType } from '../issues.ts';
+import { labelAt } from '../lines/labelled-axis.ts';
 import { asNumber } from '../methods/conversions.ts';
 import { called } from '../methods/elaborate-word.ts';
 import { methodAround } from '../methods/method-around.ts';
@@ -242,8 +243,8 @@ function elaborateBinary(node: Binary, context: Context): Elaborated {
     found.type.is === 'boolean' && ['+', '-', '*'].includes(node.operator) && methodAround(node)
       ? asNumber(found)
       : found;
-  const left = operand(elaborate(node.left, context));
-  const right = operand(rightSide(node.right, left.type, context));
+  const left = operand(labelAt(node.left, context) ?? elaborate(node.left, context));
+  const right = operand(labelAt(node.right, context) ?? rightSide(node.right, left.type, context));
   if (node.operator === '@') return elaborateProduct(node, left, right, context);
   const expr = join(node.operator, left, right);
   if (left.type.is === 'unknown' || right.type.is === 'unknown') {

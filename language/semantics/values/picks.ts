@@ -8,7 +8,7 @@ import { EvaluationError, evaluate, type Scope } from '../../../runtime/base/exp
 import { formatQuantity } from '../../../runtime/base/units/format.ts';
 import * as ast from '../../generated/ast.ts';
 import { printValue } from '../issues.ts';
-import { cellNode } from '../lines/elaborate-vary.ts';
+import { cellNode } from '../lines/axis-items.ts';
 import { evaluateShared } from './shared-kinds.ts';
 
 /** Combinations that are checked while typing; larger grids are checked completely by the run. */

@@ -15,6 +15,8 @@ export interface Scope {
   lookup(name: string): Value;
   /** The scope of another point of the grid. */
   at(axes: Readonly<Record<string, Value>>): Scope;
+  /** The scope for `tuned` in `loss[lr: tuned]`, if it is not this one. */
+  selecting?(): Scope;
   /** The values for a fold over an axis, or over the repeats (`null`). Never empty. Absent if there are no results. */
   members?(over: string | null): readonly FoldMember[];
   /** Number of list items that may still be created. Nested comprehensions share it. */
@@ -31,6 +33,11 @@ export interface FoldMember {
 export class EvaluationError extends Error {
   /** Code of the failure if the error ends a run. */
   readonly code: string = 'run/expression';
+
+  /** Whether a fold for the best value of `target` leaves out the point with this error. */
+  isSkippedBy(_fold: string, _target: Expr): boolean {
+    return false;
+  }
 }
 
 export const EMPTY_SCOPE: Scope = {
@@ -57,7 +64,7 @@ export function evaluate(expr: Expr, scope: Scope): Value {
         ...(expr.body && { body: expr.body }),
       };
     case 'at':
-      return evaluate(expr.target, scope.at(valuesOf(expr.axes, scope)));
+      return evaluate(expr.target, scope.at(valuesOf(expr.axes, scope.selecting?.() ?? scope)));
     case 'unary': {
       const value = evaluate(expr.value, scope);
       return expr.operator === '-' ? -asNumber(value, '-') : !asBoolean(value, 'not');
@@ -99,7 +106,6 @@ export function valuesOf(exprs: Readonly<Record<string, Expr>>, scope: Scope): R
 
 type FoldExpr = Extract<Expr, { op: 'fold' }>;
 
-/** If one member has no value, the fold has none: the mean over the successful runs would be a different metric. */
 function evaluateFold({ fn, target, over, args }: FoldExpr, scope: Scope): number {
   const fold = FOLDS.find(({ name }) => name === fn);
   if (!fold) throw new EvaluationError(`there is no aggregate function \`${fn}\``);
@@ -107,9 +113,10 @@ function evaluateFold({ fn, target, over, args }: FoldExpr, scope: Scope): numbe
     throw new EvaluationError(`\`${fn}\` needs an axis to aggregate over, found none`);
   const members = scope.members?.(over);
   if (!members) throw new EvaluationError(`\`${fn}\` aggregates results of the run, which are not available here`);
-  const values = members.map((member) => asNumber(evaluate(target, member.scope), fn));
+  const valued = valuesOfMembers(members, fn, target);
+  const values = valued.map(({ value }) => value);
   if (values.some(Number.isNaN)) throw new EvaluationError(`\`${fn}\` needs numbers, found one that is undefined`);
-  const places = fold.gives === 'axis' || fold.needsPlaces ? members.map(({ place }) => numericPlace(place, fn)) : [];
+  const places = fold.gives === 'axis' || fold.needsPlaces ? valued.map(({ place }) => numericPlace(place, fn)) : [];
   const extra = args.map((arg) => asNumber(evaluate(arg, scope), fn));
   try {
     return fold.apply(values, places, extra);
@@ -117,6 +124,25 @@ function evaluateFold({ fn, target, over, args }: FoldExpr, scope: Scope): numbe
     // The function has rejected an argument, such as a quantile of 150 %, or the values.
     throw new EvaluationError(`\`${fn}\` cannot be computed with ${(extra.length > 0 ? extra : values).join(' and ')}`);
   }
+}
+
+/**
+ * If one member has no value, the fold has none: the mean over the successful runs would be a different metric. The
+ * exception is a search for the best value, which a diverged run cannot have.
+ */
+function valuesOfMembers(members: readonly FoldMember[], fn: string, target: Expr): { value: number; place: Value }[] {
+  let skipped: EvaluationError | undefined;
+  const valued = members.flatMap(({ scope, place }) => {
+    try {
+      return [{ value: asNumber(evaluate(target, scope), fn), place }];
+    } catch (error) {
+      if (!(error instanceof EvaluationError && error.isSkippedBy(fn, target))) throw error;
+      skipped ??= error;
+      return [];
+    }
+  });
+  if (valued.length === 0) throw skipped;
+  return valued;
 }
 
 function numericPlace(place: Value, fn: string): number {

@@ -66,7 +66,7 @@ export const FOLDS: readonly FoldInfo[] = [
   },
   {
     name: 'min',
-    doc: 'The smallest value over an axis: `min(error, over: lr)`.',
+    doc: 'The smallest value over an axis: `min(error, over: lr)`. For a loss or an error, diverged points are left out.',
     over: 'axis',
     parameters: [],
     gives: 'same',
@@ -74,7 +74,7 @@ export const FOLDS: readonly FoldInfo[] = [
   },
   {
     name: 'max',
-    doc: 'The largest value over an axis: `max(time, over: size)`.',
+    doc: 'The largest value over an axis: `max(time, over: size)`. For an accuracy, diverged points are left out.',
     over: 'axis',
     parameters: [],
     gives: 'same',
@@ -82,7 +82,7 @@ export const FOLDS: readonly FoldInfo[] = [
   },
   {
     name: 'argmin',
-    doc: 'The value of the axis at which the metric is smallest: `argmin(error, over: momentum)`.',
+    doc: 'The value of the axis at which the metric is smallest: `argmin(error, over: momentum)`. Points without a value are left out if a run diverged or missed its target.',
     over: 'axis',
     parameters: [],
     gives: 'axis',
@@ -90,7 +90,7 @@ export const FOLDS: readonly FoldInfo[] = [
   },
   {
     name: 'argmax',
-    doc: 'The value of the axis at which the metric is largest.',
+    doc: 'The value of the axis at which the metric is largest. It leaves out the same points as `argmin`.',
     over: 'axis',
     parameters: [],
     gives: 'axis',

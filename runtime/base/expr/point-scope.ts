@@ -23,6 +23,8 @@ export interface Missing {
   readonly repeat?: number;
   /** `true` if the run has ended before it reached the condition of `until`. */
   readonly isUnreached?: true;
+  /** Present if the run has diverged or missed a condition: the metric, and the fold that gives its best value. */
+  readonly lost?: { readonly metric: string; readonly best?: 'min' | 'max' };
 }
 
 /** Of V8; other engines ignore it. */
@@ -38,6 +40,16 @@ export class NoValue extends EvaluationError {
     super(missing.message);
     errors.stackTraceLimit = limit;
     this.missing = missing;
+  }
+
+  /** `max(loss, over: lr)` keeps the error, so that a claim about the worst run cannot pass without a diverged one. */
+  override isSkippedBy(fold: string, target: Expr): boolean {
+    const { lost } = this.missing;
+    if (!lost) return false;
+    if (fold === 'argmin' || fold === 'argmax') return true;
+    let read = target;
+    while (read.op === 'at' || (read.op === 'fold' && ['mean', fold].includes(read.fn))) read = read.target;
+    return fold === lost.best && read.op === 'name' && read.name === lost.metric;
   }
 }
 
@@ -62,7 +74,7 @@ export type ScopeAt = (index: number, repeat?: number) => PointScope;
 
 /**
  * Columns are evaluated when they are read. If all runs have finished, missing values are rare and not searched in
- * advance.
+ * advance. `selectAt` evaluates the axis values in `metric[axis: value]`, if these scopes do not.
  */
 export function createPointScopes(
   grid: ExperimentGrid,
@@ -70,9 +82,10 @@ export function createPointScopes(
   metricAt: MetricAt,
   repeatsOf: RepeatsOf = () => [0],
   isFinished = false,
+  selectAt?: ScopeAt,
 ): ScopeAt {
   const columnOf = new Map(columns.map((column) => [column.name, column.expr]));
-  const experiment = { grid, columnOf, metricAt, repeatsOf, isFinished };
+  const experiment = { grid, columnOf, metricAt, repeatsOf, isFinished, selectAt };
   return (index, repeat) => new GridScope(experiment, index, repeat);
 }
 
@@ -85,6 +98,7 @@ interface ScopedExperiment {
   readonly metricAt: MetricAt;
   readonly repeatsOf: RepeatsOf;
   readonly isFinished: boolean;
+  readonly selectAt: ScopeAt | undefined;
 }
 
 /** A class, because a report creates one per point and metric, and closures would take longer than the evaluation. */
@@ -133,7 +147,7 @@ class GridScope implements PointScope {
         return typeof metric === 'object' ? metric : undefined;
       }
       case 'at':
-        return this.at(valuesOf(expr.axes, this)).#search(expr.target);
+        return this.at(valuesOf(expr.axes, this.selecting())).#search(expr.target);
       case 'unary':
         return this.#search(expr.value);
       case 'binary':
@@ -149,6 +163,10 @@ class GridScope implements PointScope {
     const other = this.#experiment.grid.replace(this.index, changes);
     if (other === undefined) throw offGrid(changes);
     return new GridScope(this.#experiment, other, this.#repeat);
+  }
+
+  selecting(): Scope {
+    return this.#experiment.selectAt?.(this.index) ?? this;
   }
 
   members(over: string | null): readonly FoldMember[] {

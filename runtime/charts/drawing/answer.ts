@@ -25,7 +25,7 @@ const STAYS = 0.1;
 /** Sentences with more ranges are hard to read. */
 const MOST_RANGES = 3;
 /** Metrics without a unit that have the same meaning in all problems. Times should be low, and bandwidths high. */
-const LOW = /^(test|own|worstOwn)?loss$|^error$|Error$|^distance$|^cost$|^regret$/i;
+const LOW = /^(test|own|worstOwn)?loss$|^error$|Error$|^distance$|^cost$|^regret$|^suboptimality$/i;
 const HIGH = /accuracy$|^efficiency$|^speedup$/i;
 
 type Goal = 'low' | 'high';

@@ -20,6 +20,7 @@ import {
   type SearchRun,
   searchOfPoints,
 } from '../../search/create-search.ts';
+import { allPoints } from '../../search/space.ts';
 import type { TrialLimit } from '../../search/stop-trials.ts';
 import type { RunRecordOfPoint } from '../experiment-run.ts';
 import { createFreshRuns, type FreshRun, type FreshRuns } from './fresh-runs.ts';
@@ -97,7 +98,8 @@ function createStates(
       search: points ? searchOfPoints(points) : createSearch(space, options),
       combination,
       varied: Object.fromEntries(grid.axes.map(({ name }) => [name, toAxisValue(variedValue(name) as AxisValue)])),
-      nRuns: points?.length ?? options.budget,
+      nRuns:
+        points?.length ?? Math.min(options.budget, (allPoints(space)?.length ?? options.budget) * options.nRepeats),
       screening,
       records: [],
       isChoosing: true,

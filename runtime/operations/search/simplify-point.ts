@@ -32,7 +32,7 @@ export function simplifier(
 }
 
 /** Only these leave out a part of an expression. */
-function hasCondition(part: unknown): boolean {
+export function hasCondition(part: unknown): boolean {
   if (typeof part !== 'object' || part === null) return false;
   const { op, operator } = part as { readonly op?: unknown; readonly operator?: unknown };
   return op === 'if' || operator === 'and' || operator === 'or' || Object.values(part).some(hasCondition);

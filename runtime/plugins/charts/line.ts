@@ -25,8 +25,8 @@ export const lineChart = defineChart({
   name: 'line',
   summary: 'One line per value of `series`, with a mark per point.',
   doc: `Each value of x has one point per line. If y depends on axes that are neither in x nor in \`series\`, each of their values has its own
-line. With \`measure trace\`, a line over \`step\`, \`flowTime\` or \`wallClock\` shows the runs of one point of the grid over time, at the mean
-of their times.
+line. With \`measure trace\`, a line over steps, epochs, time or bytes shows the runs of one point of the grid, at the mean
+of their x values. \`y: loss[lr: tuned]\` is the curve of one point, which the final values select.
 
 **Repeats** The line shows y for the means of the metrics. The band is around the mean of y, which differs if y is not linear in its
 metrics. If one of the runs failed or has no value, the point is omitted.
@@ -36,7 +36,7 @@ metrics. If one of the runs failed or has no value, the point is omitted.
   params: {
     x: {
       kind: 'figure',
-      doc: 'The horizontal quantity, usually an axis. With `measure trace`, the names `step`, `flowTime` and `wallClock` draw each run over time.',
+      doc: 'The horizontal quantity, usually an axis. With `measure trace`, the names `step`, `epochs`, `flowTime`, `wallClock`, `bytesSent`, `bytesUploaded` and `bytesDownloaded` draw a curve for each run.',
     },
     y: {
       kind: 'figure',

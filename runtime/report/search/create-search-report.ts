@@ -200,6 +200,7 @@ function searchResults(
           screening?.mattered ??
           (shares || [])
             .map((share, i) => ({ axes: searched.groups[i].axes.map(({ name }) => name), share }))
+            .filter(({ axes: [name] }) => trials.some(({ axes }) => Object.hasOwn(axes, name)))
             .toSorted((a, b) => b.share - a.share),
         ...(atEnds.length > 0 && { atEnds }),
       },

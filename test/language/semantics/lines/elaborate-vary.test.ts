@@ -200,10 +200,33 @@ ${line}
         vary n = [2, 4]
         vary m = 64 / n
                       ^ name/not-constant \`n\` is an axis of an experiment; only constants can be used here; write \`let m = 64 / n\`
-        vary size = [n * 1 MiB]
-                     ^ name/not-constant vary both together: \`vary (n, size) = [(…, …) for n in …]\`
+        vary size = n * 1 MiB .. 8 MiB by *2
+                    ^ name/not-constant vary both together: \`vary (n, size) = [(…, …) for n in …]\`
         vary alg = [quick]
                     ^^^^^ name/unknown known here: \`ring\`
+      }
+    `));
+
+  it('methods that read other axes', () =>
+    expectIssues(`
+      experiment range {
+        train quadratic([1]) with method for 5 steps
+        vary method = [sgd(lr), adam(lr)]
+        vary lr = [0.1, -1]
+                        ^^ value/range
+        expect loss[method: adamw] < 1
+                            ^^^^^ axis/not-on-grid its values are sgd, adam
+      }
+      experiment cycle {
+        train quadratic([1]) with sgd(a) for 5 steps
+        vary a = [b]
+        vary b = [a]
+                 ^^^ name/cycle depend on each other
+      }
+      experiment called {
+        train quadratic([1]) with method(0.1) for 5 steps
+        vary method = [sgd, adma]
+                            ^^^^ name/unknown \`adam\`
       }
     `));
 

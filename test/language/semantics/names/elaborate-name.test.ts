@@ -79,8 +79,8 @@ describe('names without a value at their position', () => {
       experiment e {
         allreduce size on ring(n, bandwidth: 1 GB/s) using ring
         vary n    = 2 .. 4
-        vary size = [n * 1 MiB]
-                     ^ name/not-constant \`n\` is an axis of an experiment
+        vary size = n * 1 MiB .. 8 MiB by *2
+                    ^ name/not-constant \`n\` is an axis of an experiment
         seed k
              ^ name/not-constant \`k\` is a column
         let k = n + 1

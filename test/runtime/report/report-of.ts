@@ -1,0 +1,22 @@
+/** Runs the lines of an experiment in this thread. */
+import assert from 'node:assert/strict';
+import type { ExperimentReport } from '../../../runtime/api/report.ts';
+import { readReport } from '../../../runtime/base/records/report-schema.ts';
+import { runExperiment } from '../../../runtime/operations/run-experiment.ts';
+import { searchInThread } from '../../../runtime/operations/search/search-in-thread.ts';
+import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
+import { createReport } from '../../../runtime/report/create-report.ts';
+import { anyExperimentOf } from '../../language/experiment-of.ts';
+
+export async function runOf(...lines: readonly string[]) {
+  const experiment = await anyExperimentOf(`experiment e {\n${lines.join('\n')}\n}`);
+  return { experiment, records: [...(experiment.search ? searchInThread : runExperiment)(experiment, builtinCatalog)] };
+}
+
+/** Also checks that stored charts are read back whole. */
+export async function reportOf(...lines: readonly string[]): Promise<ExperimentReport> {
+  const { experiment, records } = await runOf(...lines);
+  const report = createReport(experiment, records);
+  assert.equal(JSON.stringify(readReport(report)?.charts), JSON.stringify(report.charts));
+  return report;
+}
