@@ -1,5 +1,6 @@
 /** Evaluates arithmetic for a block of iterations of a loop at once, so that the interpreter's overhead is paid per block. */
-import type { BinaryOperator, Expr } from '../api/expr.ts';
+import type { Expr } from '../api/expr.ts';
+import { OPERATORS } from '../base/expr/operators.ts';
 import { type Slots, slotOf } from './compile-expr.ts';
 import type { Frame } from './interpreter.ts';
 
@@ -9,28 +10,7 @@ export const BLOCK = 256;
 /** The values of an expression for the first `n` values of the loop variable; NaN if it is not a number. Valid until the next call. */
 export type Column = (frame: Frame, variable: Float64Array, n: number) => Float64Array;
 
-type Kernel = (out: Float64Array, a: Float64Array, b: Float64Array, n: number) => void;
-
-/** The formulas of `arithmetic`, for operators that cannot throw. */
-const KERNELS: Partial<Record<BinaryOperator, Kernel>> = {
-  '+': (out, a, b, n) => {
-    for (let i = 0; i < n; i++) out[i] = a[i] + b[i];
-  },
-  '-': (out, a, b, n) => {
-    for (let i = 0; i < n; i++) out[i] = a[i] - b[i];
-  },
-  '*': (out, a, b, n) => {
-    for (let i = 0; i < n; i++) out[i] = a[i] * b[i];
-  },
-  div: (out, a, b, n) => {
-    for (let i = 0; i < n; i++) out[i] = Math.floor(a[i] / b[i]);
-  },
-  mod: (out, a, b, n) => {
-    for (let i = 0; i < n; i++) out[i] = a[i] - b[i] * Math.floor(a[i] / b[i]);
-  },
-};
-
-/** `name` is the loop variable. Returns `undefined` if the expression has other parts than names, literals and these operators. */
+/** `name` is the loop variable. Returns `undefined` if the expression has other parts than names, literals and operators with a kernel. */
 export function compileColumn(expr: Expr, name: string, slots: Slots): Column | undefined {
   if (expr.op === 'name' && expr.name === name) return (_, variable) => variable;
   const out = new Float64Array(BLOCK);
@@ -42,7 +22,7 @@ export function compileColumn(expr: Expr, name: string, slots: Slots): Column | 
     return (frame) => broadcast(frame[slot]);
   }
   if (expr.op !== 'binary') return undefined;
-  const kernel = KERNELS[expr.operator];
+  const kernel = OPERATORS[expr.operator]?.kernel;
   const [left, right] = [expr.left, expr.right].map((side) => compileColumn(side, name, slots));
   if (!kernel || !left || !right) return undefined;
   return (frame, variable, n) => {

@@ -9,6 +9,7 @@ import type { BinaryOperator, Expr, KindExpr, Value } from '../api/expr.ts';
 import { arithmetic, callFunction, EvaluationError } from '../base/expr/evaluate.ts';
 import { FUNCTIONS } from '../base/expr/functions.ts';
 import { itemAt, spanLength } from '../base/expr/lists.ts';
+import { modulo, OPERATORS, type Operator } from '../base/expr/operators.ts';
 import { sameValue } from '../base/expr/same-value.ts';
 import { type Frame, type Interpreter, type Run, spend } from './interpreter.ts';
 import type { StatementWatcher } from './watch/watch-statements.ts';
@@ -123,7 +124,10 @@ type NumberPair = (frame: Frame) => number;
 const operand = (frame: Frame, slot: number, value: NumberPair): number =>
   slot < 0 ? value(frame) : (frame[slot] as number);
 
-/** `i` and `j` are the slots of operands that are variables, otherwise -1. */
+/**
+ * `i` and `j` are the slots of operands that are variables, otherwise -1. The most frequent operators have their own
+ * closures, which the engine can inline.
+ */
 function compileBinary(operator: BinaryOperator, left: Compiled, right: Compiled, i: number, j: number): Compiled {
   const a = left as NumberPair;
   const b = right as NumberPair;
@@ -151,15 +155,13 @@ function compileBinary(operator: BinaryOperator, left: Compiled, right: Compiled
     case '>=':
       return (frame) => a(frame) >= b(frame);
     case 'mod':
-      return (frame) => {
-        const x = operand(frame, i, a);
-        const y = operand(frame, j, b);
-        return x - y * Math.floor(x / y);
-      };
+      return (frame) => modulo(operand(frame, i, a), operand(frame, j, b));
     case 'xor':
       return (frame) => exclusiveOr(left(frame), right(frame));
-    default:
-      return (frame) => arithmetic(operator, a(frame), b(frame));
+    default: {
+      const { apply } = OPERATORS[operator] as Operator;
+      return (frame) => apply(a(frame), b(frame));
+    }
   }
 }
 

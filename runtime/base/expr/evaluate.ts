@@ -7,6 +7,7 @@ import type { BinaryOperator, Expr, KindValue, Value } from '../../api/expr.ts';
 import { FOLDS } from './folds.ts';
 import { FUNCTIONS, type FunctionInfo } from './functions.ts';
 import { evaluateComprehension, evaluateSequence, itemAt, withNames } from './lists.ts';
+import { OPERATORS } from './operators.ts';
 import { sameValue } from './same-value.ts';
 
 /** Provides the values of names. */
@@ -171,35 +172,10 @@ function evaluateBinary(operator: BinaryOperator, leftExpr: Expr, rightExpr: Exp
 
 /** Operators on two numbers, for all evaluators. */
 export function arithmetic(operator: BinaryOperator, a: number, b: number): Value {
-  switch (operator) {
-    case '+':
-      return a + b;
-    case '-':
-      return a - b;
-    case '*':
-      return a * b;
-    case '/':
-      return a / b;
-    case '^':
-      return a ** b;
-    // The remainder has the sign of the divisor, so that (r - s) mod n is a rank.
-    case 'mod':
-      return a - b * Math.floor(a / b);
-    case 'div':
-      return Math.floor(a / b);
-    case 'xor':
-      return exclusiveOr(a, b);
-    case '<':
-      return a < b;
-    case '<=':
-      return a <= b;
-    case '>':
-      return a > b;
-    case '>=':
-      return a >= b;
-    default:
-      throw new EvaluationError(`\`${operator}\` is not arithmetic`);
-  }
+  if (operator === 'xor') return exclusiveOr(a, b);
+  const record = OPERATORS[operator];
+  if (!record) throw new EvaluationError(`\`${operator}\` is not arithmetic`);
+  return record.isComparison ? record.apply(a, b) === 1 : record.apply(a, b);
 }
 
 /** Bitwise, for non-negative integers up to 2^53. The `^` of JavaScript is limited to 32 bits. */

@@ -22,25 +22,29 @@ export interface FunctionInfo {
    * functions of lists, which formulas do not apply by component.
    */
   readonly derivative: 0 | ((k: number) => PartialDerivative);
+  /** Processor time per element in ns, if it is more than for an addition. */
+  readonly time?: number;
+  /** Whether one argument can limit another one that is infinite. */
+  readonly isUpperBounded?: true;
   /** Used instead of `apply` if the first argument is a list. */
   readonly ofList?: (list: readonly Value[], ...rest: Value[]) => Value;
 }
 
 export const FUNCTIONS: readonly FunctionInfo[] = [
-  extreme('min', 'The smallest of its arguments.', Math.min),
+  { ...extreme('min', 'The smallest of its arguments.', Math.min), isUpperBounded: true },
   extreme('max', 'The largest of its arguments.', Math.max),
   unary('abs', 'same', 'The absolute value of a quantity.', Math.abs, Math.sign),
   unary('floor', 'number', 'The largest integer that is at most x.', Math.floor, 0),
   unary('ceil', 'number', 'The smallest integer that is at least x.', Math.ceil, 0),
   unary('round', 'number', 'The nearest integer; halves are rounded up.', Math.round, 0),
-  unary('sqrt', 'root', 'The square root; the square root of B^2 is B.', Math.sqrt, (_, y) => 1 / (2 * y)),
-  unary('log2', 'number', 'The logarithm to base 2.', Math.log2, (x) => 1 / (Math.LN2 * x)),
-  unary('log', 'number', 'The natural logarithm.', Math.log, (x) => 1 / x),
-  unary('exp', 'number', 'The exponential function: e to the power of x.', Math.exp, (_, y) => y),
-  unary('sin', 'number', 'The sine of x, in radians.', Math.sin, Math.cos),
-  unary('cos', 'number', 'The cosine of x, in radians.', Math.cos, (x) => -Math.sin(x)),
-  unary('tanh', 'number', 'The hyperbolic tangent of x, between -1 and 1.', Math.tanh, (_, y) => 1 - y * y),
-  unary('sign', 'number', '-1, 0 or 1: the sign of x.', Math.sign, 0),
+  unary('sqrt', 'root', 'The square root; the square root of B^2 is B.', Math.sqrt, (_, y) => 1 / (2 * y), 3),
+  unary('log2', 'number', 'The logarithm to base 2.', Math.log2, (x) => 1 / (Math.LN2 * x), 20),
+  unary('log', 'number', 'The natural logarithm.', Math.log, (x) => 1 / x, 20),
+  unary('exp', 'number', 'The exponential function: e to the power of x.', Math.exp, (_, y) => y, 20),
+  unary('sin', 'number', 'The sine of x, in radians.', Math.sin, Math.cos, 15),
+  unary('cos', 'number', 'The cosine of x, in radians.', Math.cos, (x) => -Math.sin(x), 15),
+  unary('tanh', 'number', 'The hyperbolic tangent of x, between -1 and 1.', Math.tanh, (_, y) => 1 - y * y, 30),
+  unary('sign', 'number', '-1, 0 or 1: the sign of x.', Math.sign, 0, 5),
   {
     name: 'clip',
     parameters: ['x', 'low', 'high'],
@@ -50,6 +54,8 @@ export const FUNCTIONS: readonly FunctionInfo[] = [
     doc: 'x, clamped to the range from `low` to `high`.',
     apply: (x, low, high) => Math.min(Math.max(x, low), high),
     derivative: ofSelection,
+    time: 6,
+    isUpperBounded: true,
   },
   ofList('length', ['list'], 'count', 'The number of items of a list.', (list) => list.length),
   ofList('sum', ['list'], 'item', 'The sum of the items of a list; 0 for an empty list.', sumOf),
@@ -95,12 +101,22 @@ function unary(
   doc: string,
   apply: (x: number) => number,
   slope: 0 | ((x: number, result: number) => number),
+  time?: number,
 ): FunctionInfo {
   const derivative = slope && ((): PartialDerivative => (result, x) => slope(x, result));
-  return { name, parameters: ['x'], dimensions, doc, apply, derivative, minArgs: 1, maxArgs: 1 };
+  return { name, parameters: ['x'], dimensions, doc, apply, derivative, time, minArgs: 1, maxArgs: 1 };
 }
 
 function extreme(name: string, doc: string, apply: FunctionInfo['apply']): FunctionInfo {
   const counts = { minArgs: 2, maxArgs: Number.POSITIVE_INFINITY };
-  return { name, parameters: ['a', 'b', '...'], dimensions: 'same', doc, apply, derivative: ofSelection, ...counts };
+  return {
+    name,
+    parameters: ['a', 'b', '...'],
+    dimensions: 'same',
+    doc,
+    apply,
+    derivative: ofSelection,
+    time: 4,
+    ...counts,
+  };
 }

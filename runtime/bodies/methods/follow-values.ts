@@ -2,7 +2,6 @@
 import type { Expr } from '../../api/expr.ts';
 import { allIn, blocksOf, type Instruction, type InstructionOf, type Program, type Variable } from './program.ts';
 import { readBy, variablesIn } from './reads.ts';
-import { callOf } from './words/kind-calls.ts';
 
 type Call = InstructionOf<'call'>;
 
@@ -32,7 +31,7 @@ function* following(program: Program, origin: Call, nSteps: number, absorbs = (_
 const takesTime = (one: Instruction): one is Call =>
   one.do === 'call' && (one.word.computes === true || one.word.sends !== undefined);
 
-const isCompression = (one: Instruction): one is Call => one.do === 'call' && one.word.name === callOf('compressor');
+const isCompression = (one: Instruction): one is Call => one.do === 'call' && one.word.calls === 'compressor';
 
 /**
  * The compressor through which the result of an `average` reaches the workers, if it reaches them in no other way. What
@@ -63,7 +62,7 @@ function valueBefore(program: Program, call: Call, expr: Expr): Expr | undefined
 
 /** A call next to this message that could run at the same time, because neither needs the result of the other. */
 export function overlapping(program: Program, message: Call): Call | undefined {
-  if (message.word.name === 'partner') return undefined;
+  if (message.word.isPairwise) return undefined;
   const calls = allIn(program.instructions).filter(takesTime);
   const dependsOn = (origin: Call, call: Call): boolean =>
     [...following(program, origin, 1)].some(({ one, depends }) => one === call && depends);
@@ -71,8 +70,7 @@ export function overlapping(program: Program, message: Call): Call | undefined {
   const [before, after] = [calls[place - 1], calls[(place + 1) % calls.length]];
   // Collectives, and messages to all neighbours, use the same links as other messages.
   const canOverlap = (other: Call): boolean =>
-    other !== message &&
-    (other.word.computes === true || [message, other].every(({ word }) => word.name === 'receive'));
+    other !== message && (other.word.computes === true || [message, other].every(({ word }) => word.isPointToPoint));
   if (canOverlap(after) && !dependsOn(message, after)) return after;
   return before && canOverlap(before) && !dependsOn(before, message) ? before : undefined;
 }

@@ -10,7 +10,7 @@ import { lowerCall, lowerExpr, lowerLoops, readOnce, single } from './lower-expr
 import { allIn, type Block, callsIn, type Program, type Variable } from './program.ts';
 import { readBy } from './reads.ts';
 import { sharePasses } from './share-passes.ts';
-import { COMPUTED_AT, PARTNER } from './words/asynchrony.ts';
+import { COMPUTED_AT } from './words/asynchrony.ts';
 import { AVERAGE } from './words/messages.ts';
 import { GRADIENT_AT } from './words/training.ts';
 import { WITH_COMPONENT } from './words/vectors.ts';
@@ -51,8 +51,7 @@ export const isOfWorkers = (instructions: Block): boolean =>
   callsIn(instructions).some(({ word }) => word.sends || word.computes || word.needsWorkers);
 
 /** Whether the program runs on two neighbors at a time, when they meet. */
-export const isOfMeetings = (instructions: Block): boolean =>
-  callsIn(instructions).some(({ word }) => word === PARTNER);
+export const isOfMeetings = (instructions: Block): boolean => callsIn(instructions).some(({ word }) => word.isPairwise);
 
 /** The first instruction that reads a variable. */
 export const firstReader = (block: Block, variable: Variable, variables: Program['variables']) =>

@@ -1,6 +1,6 @@
 /** Finds the calls of `lossAt` that take no time, because a gradient at the same point and batch has the loss too. */
 import { allIn, type Block, type Instruction, type InstructionOf } from './program.ts';
-import { GRADIENT_AT, LOSS_AT, LOSS_OF_GRADIENT } from './words/training.ts';
+import { LOSS_OF_GRADIENT } from './words/training.ts';
 import { constantsOf } from './words/word.ts';
 
 const drawsAgain = ({ word, source }: InstructionOf<'call'>): boolean =>
@@ -10,14 +10,14 @@ export function sharePasses(block: Block): Block {
   return block.map((one, place): Instruction => {
     if (one.do === 'if') return { ...one, whenTrue: sharePasses(one.whenTrue), whenFalse: sharePasses(one.whenFalse) };
     if ('body' in one) return { ...one, body: sharePasses(one.body) };
-    if (one.do !== 'call' || one.word !== LOSS_AT) return one;
+    if (one.do !== 'call' || one.word.evaluates !== 'loss') return one;
     const [point] = one.args;
     const changes = (other: Instruction): boolean =>
       ('target' in other && other.target === point) || (other.do === 'call' && drawsAgain(other));
     const isShared = block.some(
       (other, k) =>
         other.do === 'call' &&
-        other.word === GRADIENT_AT &&
+        other.word.evaluates === 'gradient' &&
         other.args[0] === point &&
         !allIn(block.slice(Math.min(k, place) + 1, Math.max(k, place) + 1)).some(changes),
     );

@@ -1,3 +1,4 @@
+/** The geometric median: the point with the smallest sum of distances to the gradients. */
 import { defineAggregator } from '../../api/team.ts';
 import { createWeiszfeld } from './geometric-median/weiszfeld.ts';
 

@@ -1,8 +1,6 @@
 /** Finds words that do not fit the way in which an optimizer runs: as an update rule, on all workers, or in meetings. */
 import { firstReader, isOfMeetings, isOfWorkers } from '../lower-body.ts';
 import { type BodyFinding, callsIn, type Program } from '../program.ts';
-import { MEETING_WORDS, ORIGIN_WORDS, PARTNER } from '../words/asynchrony.ts';
-import { LOSS } from '../words/training.ts';
 import type { Word } from '../words/word.ts';
 
 /** Whether a worker starts a meeting whenever it has finished a gradient. Otherwise random links start them. */
@@ -27,7 +25,7 @@ type Explain = (word: Word) => { readonly message: string; readonly hint: string
 const inMeeting =
   (readsGradient: boolean): Explain =>
   (word) => {
-    if ((word.sends && word !== PARTNER) || word.name === LOSS.name) {
+    if ((word.sends && !word.isPairwise) || word.evaluates === 'meanLoss') {
       const message = `\`${word.name}\` needs all workers, but a body that calls \`partner\` runs on only two workers at a time`;
       return { message, hint: 'exchange values with `partner` only' };
     }
@@ -41,13 +39,13 @@ const inMeeting =
 const outsideOfMeeting =
   (runsOnWorkers: boolean): Explain =>
   (word) => {
-    if (MEETING_WORDS.includes(word)) {
+    if (word.describes === 'meeting') {
       return {
         message: `\`${word.name}\` needs a body that calls \`partner\``,
         hint: 'the number of the step is `step`',
       };
     }
-    if (!runsOnWorkers || !ORIGIN_WORDS.includes(word)) return undefined;
+    if (!runsOnWorkers || word.describes !== 'origin') return undefined;
     return {
       message: `\`${word.name}\` describes a gradient that arrives at a server, but this body runs on every worker`,
       hint: 'to run on the server, the body must read `gradient` and `sender`, and must not use `gradientAt`, `worker` or communication calls',

@@ -116,8 +116,7 @@ function whatText(call: Call, seen: Seen | undefined, hasProblem: boolean): stri
   const sent = isGiven(call, 'only', seen) ? `the masked part of ${size}` : size;
   return [
     count > 1 ? `${count} ${kind}s of ${sent} in all` : `${kind} of ${sent}`,
-    word.name === 'mix' && 'to each neighbour',
-    word.name === 'push' && 'along each link',
+    word.recipients,
     kind === 'all-gather' && 'per worker',
     among && `in groups of ${among}`,
     isGiven(call, 'group') && 'in each group',

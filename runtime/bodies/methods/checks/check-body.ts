@@ -80,16 +80,13 @@ function checkLoops(block: Block, isInLoop: boolean): readonly BodyFinding[] {
   return block.flatMap((one): readonly BodyFinding[] => {
     if (one.do !== 'call') return blocksOf(one).flatMap((inner) => checkLoops(inner, isInLoop || one.do === 'for'));
     // A plan has `fresh` only if the text has it.
-    const isUnstated = one.word.name === 'gradientAt' && one.source.op === 'call' && one.source.args.length < 2;
+    const isUnstated = one.word.evaluates === 'gradient' && one.source.op === 'call' && one.source.args.length < 2;
     if (!isInLoop || !isUnstated) return [];
     const message = 'every iteration of this loop uses the same batch';
     const hint = 'write `fresh: true` for new samples in each call, or `fresh: false` if this is meant';
     return [{ code: 'method/batch', severity: 'warning', message, hint, statement: one.at, source: one.source }];
   });
 }
-
-/** Words whose result is known before a run. */
-const OF_SHAPES = ['rows', 'columns', 'layer', 'layers', 'length', 'rowsOf', 'columnsOf'];
 
 /** The times of messages are simulated once, so that their size cannot depend on what they contain. */
 function checkBits({ instructions, inputs, variables }: Program): readonly BodyFinding[] {
@@ -98,7 +95,7 @@ function checkBits({ instructions, inputs, variables }: Program): readonly BodyF
   const visit = (block: Block, isUnknown: boolean): void => {
     for (const one of block) {
       const changes = isUnknown || readBy(one, variables).some((variable) => changing.has(variable));
-      const isKnown = one.do === 'call' ? OF_SHAPES.includes(one.word.name) : !changes && one.do !== 'once';
+      const isKnown = one.do === 'call' ? one.word.isStatic : !changes && one.do !== 'once';
       if ('target' in one && !isKnown) changing.add(one.target);
       if (one.do === 'set' && changes && one.target === inputs.get('bits')) found.add(one.at);
       for (const inner of blocksOf(one)) visit(inner, changes);

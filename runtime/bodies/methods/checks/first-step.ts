@@ -1,6 +1,8 @@
 /** Finds divisions by something that is 0 because `step` counts from 0, such as `1 - beta ^ step`. */
+
 import type { Expr } from '../../../api/expr.ts';
 import { EMPTY_SCOPE, EvaluationError, evaluate } from '../../../base/expr/evaluate.ts';
+import { FUNCTIONS } from '../../../base/expr/functions.ts';
 import { partsOf, withParts } from '../../../base/expr/walk.ts';
 import type { Block, BodyFinding, Program } from '../program.ts';
 
@@ -23,7 +25,7 @@ export function checkFirstStep({ instructions, inputs }: Program): readonly Body
       const { value, ofStep } = knownOf(expr.condition, at);
       return value === undefined ? { ofStep } : knownOf(value ? expr.whenTrue : expr.whenFalse, at);
     }
-    const isBounded = expr.op === 'call' && (expr.fn === 'min' || expr.fn === 'clip');
+    const isBounded = expr.op === 'call' && FUNCTIONS.find(({ name }) => name === expr.fn)?.isUpperBounded;
     const parts = partsOf(expr).map((part) => knownOf(part, isBounded ? undefined : at));
     const ofStep = parts.some((part) => part.ofStep);
     if (expr.op === 'binary') {

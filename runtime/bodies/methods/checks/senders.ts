@@ -2,9 +2,11 @@
  * Finds the calls of `average` that give the workers' aggregator too few vectors, or weights that it ignores. Senders
  * that depend on the step, on random numbers or on a deadline are counted during the run.
  */
+
 import type { Expr } from '../../../api/expr.ts';
 import type { Finding } from '../../../api/issue.ts';
 import type { TeamFacts } from '../../../api/team.ts';
+import { OPERATORS } from '../../../base/expr/operators.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { checkSenderCount, IGNORED_WEIGHTS_CODE } from '../../../training/methods/check-senders.ts';
 import { allIn, callsIn, type InstructionOf, type Program, type Variable } from '../program.ts';
@@ -88,8 +90,6 @@ function hasUnequalWeights(program: Program, call: Call, byWorker: readonly Argu
   return weight.isOwn && !isIndicator(program, weight);
 }
 
-const COMPARISONS: readonly string[] = ['<', '<=', '>', '>=', '==', '!='];
-
 /** Whether a variable can only be 0 or 1. */
 function isIndicator({ instructions, variables }: Program, start: Variable): boolean {
   const pending = new Set<Variable | undefined>([start]);
@@ -97,7 +97,7 @@ function isIndicator({ instructions, variables }: Program, start: Variable): boo
     if (expr.op === 'literal') return [0, 1].includes(Number(expr.value));
     if (expr.op === 'if') return holds(expr.whenTrue) && holds(expr.whenFalse);
     if (expr.op === 'unary') return expr.operator === 'not';
-    if (expr.op === 'binary') return COMPARISONS.includes(expr.operator);
+    if (expr.op === 'binary') return OPERATORS[expr.operator]?.isComparison === true;
     if (expr.op === 'name') pending.add(variables.get(expr.name));
     return expr.op === 'name';
   };

@@ -181,7 +181,7 @@ export function walkAverageStep(walk: Walk): void {
     spreads.set(target.name, { range });
     if (word === ITEM) return shapeIn(first);
     if (args[0]?.form === 'vectors') {
-      if (word.name === 'length') return (first as Extent | undefined)?.length;
+      if (word.isStatic) return (first as Extent | undefined)?.length;
       return target.form === 'vectors' ? first : shapeIn(first);
     }
     const outlines = given.map((arg, k) => (args[k].form === 'plain' ? arg : shapeIn(arg)));
@@ -335,7 +335,7 @@ function partsOf({ part: kind, body }: InstructionOf<'each'>, layers: readonly L
     const count = shapeOfLayer(layers[0], 0).rows;
     return [{ part: { index: 0, rows: whole.rows / count, columns: 1 }, count }];
   }
-  const readsIndex = callsIn(body).some(({ word }) => word.name === 'layer');
+  const readsIndex = callsIn(body).some(({ word }) => word.readsLayerIndex);
   const groups = new Map<string | number, { readonly part: Part; count: number }>();
   for (const part of layers.map(shapeOfLayer)) {
     const key = readsIndex ? part.index : shapeText(part);

@@ -11,7 +11,7 @@ export function growingCallsIn(
   const found = new Map<Instruction, number>();
   for (const [k, call] of always.entries()) {
     const set = always[k + 1];
-    if (call.do !== 'call' || call.word.name !== 'hstack' || set?.do !== 'set') continue;
+    if (call.do !== 'call' || !call.word.concatenates || set?.do !== 'set') continue;
     const isAssigned = set.value.op === 'name' && set.value.name === call.target.name;
     const isNeverCut = states.has(set.target) && changesOf.get(set.target)?.length === 1;
     if (isAssigned && isNeverCut && call.args.includes(set.target)) found.set(call, call.args.indexOf(set.target));

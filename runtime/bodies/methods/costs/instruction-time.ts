@@ -2,8 +2,10 @@
  * The processor time of one instruction for one worker, in ns. Measured on one core of an AMD EPYC;
  * `test/bench/bodies.ts` compares the resulting estimates with runs. Words state their own time.
  */
+
 import type { Expr } from '../../../api/expr.ts';
 import { partsOf } from '../../../base/expr/walk.ts';
+import { operationIn } from '../loops/formula.ts';
 import type { InstructionOf, Program } from '../program.ts';
 import { variablesIn } from '../reads.ts';
 import type { CallSize } from '../words/word.ts';
@@ -15,20 +17,13 @@ export const PER_COMPONENT = 2;
 /** To allocate a vector. */
 export const PER_ALLOCATION = 500;
 
-const OPERATIONS: Readonly<Record<string, number>> = {
-  ...{ '/': 2, sqrt: 3, mod: 3, div: 3, '^': 60, if: 3, sign: 5, min: 4, max: 4, clip: 6 },
-  ...{ exp: 20, log: 20, log2: 20, sin: 15, cos: 15, tanh: 30 },
-};
 const OTHER_OPERATION = 0.5;
 
 /** For each component of the result. Parts without vectors are computed once, before the loop. */
 export function formulaTime(expr: Expr, variables: Program['variables']): number {
   const varies = variablesIn(expr, variables).some(({ form, isGathered }) => form !== 'plain' || isGathered);
   if (!varies || expr.op === 'name') return 0;
-  const isSquare =
-    expr.op === 'binary' && expr.right.op === 'literal' && expr.right.value === 2 && expr.operator === '^';
-  const name = expr.op === 'binary' ? expr.operator : expr.op === 'call' ? expr.fn : expr.op;
-  const own = (isSquare ? undefined : OPERATIONS[name]) ?? OTHER_OPERATION;
+  const own = operationIn(expr)?.time ?? OTHER_OPERATION;
   return partsOf(expr).reduce((sum, part) => sum + formulaTime(part, variables), own);
 }
 

@@ -5,8 +5,6 @@
 import type { Setting } from '../../../api/method.ts';
 import { rowViews } from '../../../training/methods/workers/plain-source.ts';
 import { type Block, blocksOf, callsIn } from '../program.ts';
-import { callOf } from '../words/kind-calls.ts';
-import { GRADIENT_AT, LOSS } from '../words/training.ts';
 import type { Training } from '../words/word.ts';
 
 export interface Batches extends Training {
@@ -18,12 +16,14 @@ export interface Batches extends Training {
 const countGradients = (block: Block): number =>
   block.reduce((sum, one) => {
     const inside = blocksOf(one).reduce((all, inner) => all + countGradients(inner), 0);
-    return sum + Number(one.do === 'call' && one.word === GRADIENT_AT) + (one.do === 'if' ? inside : 2 * inside);
+    return (
+      sum + Number(one.do === 'call' && one.word.evaluates === 'gradient') + (one.do === 'if' ? inside : 2 * inside)
+    );
   }, 0);
 
 /** The loss before the step is read by its word, and by optimizers that the body calls. */
 export const mayReadLoss = (block: Block): boolean =>
-  callsIn(block).some(({ word }) => word.name === LOSS.name || word.name === callOf('optimizer'));
+  callsIn(block).some(({ word }) => word.evaluates === 'meanLoss' || word.calls === 'optimizer');
 
 /** `x` has a row for each worker, or one for all. */
 export function createBatches(setting: Setting, instructions: Block, x: Float64Array): Batches {

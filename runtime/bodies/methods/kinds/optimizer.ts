@@ -19,12 +19,8 @@ import { allIn, callsIn } from '../program.ts';
 import type { KindOf, Values } from '../run/machine.ts';
 import { statementText } from '../statement-text.ts';
 import { type Shape, shapeText } from '../tensor.ts';
-import { PARTNER, SENDER } from '../words/asynchrony.ts';
-import { checkAmong } from '../words/average.ts';
 import { callOf, layersOfShape } from '../words/kind-calls.ts';
 import { MatrixError, PRODUCT } from '../words/matrices.ts';
-import { AVERAGE } from '../words/messages.ts';
-import { LOSS, LOSS_AT } from '../words/training.ts';
 import { startOptimizer } from './start-optimizer.ts';
 
 type Functions = Pick<OptimizerDescriptor, 'metrics' | 'check' | 'facts' | 'bounds' | 'requires' | 'build'>;
@@ -51,7 +47,7 @@ export function optimizerFunctions(body: Body, kindOf: KindOf): Functions {
 
 /** The arguments of a category that the body calls, with the names of their parameters. */
 function calledWith({ program }: CheckedBody, values: Values, category: 'optimizer' | 'aggregator') {
-  const called = callsIn(program.instructions).filter(({ word }) => word.name === callOf(category));
+  const called = callsIn(program.instructions).filter(({ word }) => word.calls === category);
   const names = [...program.inputs].filter(([, variable]) => called.some(({ args }) => args[0] === variable));
   return names.map(([name]) => [name, values[name] as BoundKind] as const);
 }
@@ -75,11 +71,14 @@ function factsOf(checked: CheckedBody, values: Values, kindOf: KindOf): Optimize
     stepWork(problem, nWorkers, gradientWork, nSteps) {
       const { work, nGradients } = costsOn(problem, nWorkers, nSteps);
       if (!own) return work + nWorkers * (gradientWork + problem.dimension / 4);
-      return work + (nGradients + Number(words.includes(PARTNER) && meetsAfterGradients(program))) * gradientWork;
+      return (
+        work +
+        (nGradients + Number(words.some((word) => word.isPairwise) && meetsAfterGradients(program))) * gradientWork
+      );
     },
     memory: (problem, nWorkers) => costsOn(problem, nWorkers).memory,
     ...(needs.length > 0 && { needs }),
-    ...(words.some(({ name }) => name === LOSS.name || name === LOSS_AT.name) && { readsLoss: true }),
+    ...(words.some(({ evaluates }) => evaluates === 'loss' || evaluates === 'meanLoss') && { readsLoss: true }),
     // `measure` lines and the debugger can ask for it too.
     ...(!own && { readsOrigin: true }),
     ...(multiplies && { updateProducts: productsOf(checked, values, kindOf) }),
@@ -88,7 +87,7 @@ function factsOf(checked: CheckedBody, values: Values, kindOf: KindOf): Optimize
     return words.some(({ isRandom }) => isRandom)
       ? { ...always, accepts: ['minimum', 'eigenvector', 'density'] }
       : always;
-  if (words.includes(PARTNER)) {
+  if (words.some((word) => word.isPairwise)) {
     return {
       ...always,
       accepts: ROLES,
@@ -100,8 +99,8 @@ function factsOf(checked: CheckedBody, values: Values, kindOf: KindOf): Optimize
       applies: ['compressor'],
     };
   }
-  const hasNeighbours = sends('neighbours') || words.some(({ name }) => name === 'degree');
-  const aggregates = sends('average') || words.some(({ name }) => name === 'mix');
+  const hasNeighbours = sends('neighbours') || words.some((word) => word.readsGraph);
+  const aggregates = words.some((word) => word.aggregates);
   const [[, rule] = []] = calledWith(checked, values, 'aggregator');
   const breakdown = (n: number) =>
     (rule?.descriptor as AggregatorDescriptor | undefined)?.breakdown(rule?.values ?? {}, n);
@@ -117,7 +116,7 @@ function factsOf(checked: CheckedBody, values: Values, kindOf: KindOf): Optimize
         { program, kindOf, values, problem, dimension: problem.dimension, layers: layersOf(problem) },
         team,
       ),
-    ...(words.some(({ name }) => name === 'mix') && { mixes: true }),
+    ...(words.some((word) => word.isBidirectional) && { mixes: true }),
     reductions: 0,
     exchanges: 0,
     applies: words.some((word) => word.sends)
@@ -166,7 +165,7 @@ function productsOf({ program }: CheckedBody, values: Values, kindOf: KindOf): U
 
 /** A synchronous step has the mean gradient of all workers, so no single one is its sender. */
 function checkSender({ program, own }: CheckedBody, { nWorkers, barrier }: Surroundings): readonly Finding[] {
-  const readsSender = callsIn(program.instructions).some(({ word }) => word === SENDER);
+  const readsSender = callsIn(program.instructions).some(({ word }) => word.needsSingleSender);
   if (!readsSender || own || nWorkers === 1 || barrier?.waitsFor !== 'first') return [];
   const message = '`sender` is always 0, because each step has the mean gradient of several workers';
   return [
@@ -196,9 +195,7 @@ function checkOn(
 ): readonly Finding[] {
   const dry = createDryRun({
     ...{ program, kindOf, values, dimension: problem.dimension, layers: layersOf(problem), nWorkers, problem },
-    onCall({ word }, [, among]) {
-      if (word === AVERAGE && among !== undefined) checkAmong(among, nWorkers);
-    },
+    onCall: ({ word }, args) => word.check?.(args as never, nWorkers),
   });
   try {
     dry.step(0);

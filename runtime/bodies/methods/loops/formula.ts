@@ -2,9 +2,11 @@
  * Arithmetic by component, as a tree of operations from one table. It has no names or numbers of a file: operands are
  * numbered, so that a loop that is generated from it contains no text of a user.
  */
+
 import type { Expr } from '../../../api/expr.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { FUNCTIONS, type FunctionInfo } from '../../../base/expr/functions.ts';
+import { OPERATORS, type Operator } from '../../../base/expr/operators.ts';
 import { namesIn, partsOf } from '../../../base/expr/walk.ts';
 
 export type Formula =
@@ -12,51 +14,49 @@ export type Formula =
   | { readonly number: number }
   | { readonly operation: Operation; readonly args: readonly Formula[] };
 
-export interface Operation {
+export interface Operation extends Omit<Operator, 'apply'> {
   readonly name: string;
   readonly apply: (...args: number[]) => number;
-  /** The same in JavaScript. If absent, generated loops call `apply`. */
-  readonly text?: (...args: string[]) => string;
-  /** For functions. The rules for operators are in `problems/derivatives.ts`. */
+  /** Functions have this in place of `partials`. */
   readonly derivative?: FunctionInfo['derivative'];
 }
 
-const infix = (name: string, apply: Operation['apply']): Operation => ({
-  name,
-  apply,
-  text: (a, b) => `${a} ${name} ${b}`,
-});
-
-/** Conditions are 1 and 0. */
-const comparison = (name: string, sign: string, holds: (a: number, b: number) => boolean): Operation => ({
-  name,
-  apply: (a, b) => (holds(a, b) ? 1 : 0),
-  text: (a, b) => `${a} ${sign} ${b} ? 1 : 0`,
-});
-
 const OPERATIONS: readonly Operation[] = [
-  infix('+', (a, b) => a + b),
-  infix('-', (a, b) => a - b),
-  infix('*', (a, b) => a * b),
-  infix('/', (a, b) => a / b),
-  { name: '^', apply: (a, b) => a ** b, text: (a, b) => `${a} ** ${b}` },
-  { name: 'mod', apply: (a, b) => a - b * Math.floor(a / b) },
-  { name: 'div', apply: (a, b) => Math.floor(a / b) },
-  { name: 'square', apply: (a) => a * a, text: (a) => `${a} * ${a}` },
-  { name: 'negated', apply: (a) => -a, text: (a) => `-${a}` },
+  ...Object.entries(OPERATORS).map(([name, operator]) => ({ name, ...operator })),
+  {
+    name: 'square',
+    apply: (a) => a * a,
+    text: (a) => `${a} * ${a}`,
+    kernel(out, a, _b, n) {
+      for (let i = 0; i < n; i++) out[i] = a[i] * a[i];
+    },
+    partials: ({ a, two, op }) => [op('*', two, a)],
+  },
+  { name: 'negated', apply: (a) => -a, text: (a) => `-${a}`, partials: ({ one, op }) => [op('negated', one)] },
   { name: 'not', apply: (a) => (a === 0 ? 1 : 0), text: (a) => `${a} === 0 ? 1 : 0` },
-  { name: 'if', apply: (c, a, b) => (c !== 0 ? a : b), text: (c, a, b) => `${c} !== 0 ? ${a} : ${b}` },
-  comparison('<', '<', (a, b) => a < b),
-  comparison('<=', '<=', (a, b) => a <= b),
-  comparison('>', '>', (a, b) => a > b),
-  comparison('>=', '>=', (a, b) => a >= b),
-  comparison('==', '===', (a, b) => a === b),
-  comparison('!=', '!==', (a, b) => a !== b),
-  ...FUNCTIONS.filter(({ ofList }) => !ofList).map(({ name, apply, derivative }) => ({ name, apply, derivative })),
+  {
+    name: 'if',
+    apply: (c, a, b) => (c !== 0 ? a : b),
+    text: (c, a, b) => `${c} !== 0 ? ${a} : ${b}`,
+    partials: ({ a, zero, op }) => [zero, op('!=', a, zero), op('==', a, zero)],
+    time: 3,
+  },
+  // The product of the chain rule. A value without effect, such as a branch that is not taken, needs no derivative.
+  {
+    name: 'chain',
+    apply: (a, b) => (a === 0 || b === 0 ? 0 : a * b),
+    text: (a, b) => `${a} === 0 || ${b} === 0 ? 0 : ${a} * ${b}`,
+  },
+  ...FUNCTIONS.filter(({ ofList }) => !ofList),
 ];
 
+const operationNamed = (name: string): Operation | undefined => OPERATIONS.find((one) => one.name === name);
+
+/** The outermost operation of an expression, if it applies by element. */
+export const operationIn = (expr: Expr): Operation | undefined => operationNamed(operationOf(expr));
+
 export function applied(name: string, ...args: readonly Formula[]): Formula {
-  const operation = OPERATIONS.find((one) => one.name === name);
+  const operation = operationNamed(name);
   if (!operation) throw new EvaluationError(`\`${name}\` takes no vectors`);
   return { operation, args };
 }
@@ -74,21 +74,26 @@ export function splitFormula(whole: Expr, isVector: (name: string) => boolean): 
   const numbers: Expr[] = [];
   const formulaOf = (expr: Expr): Formula => {
     if (![...namesIn(expr)].some(isVector)) return { number: numbers.push(expr) - 1 };
-    if (expr.op === 'name' || expr.op === 'index' || (expr.op === 'call' && ['sum', 'length'].includes(expr.fn))) {
+    if (
+      expr.op === 'name' ||
+      expr.op === 'index' ||
+      (expr.op === 'call' && FUNCTIONS.some(({ name, ofList }) => ofList && name === expr.fn))
+    ) {
       const known = vectors.findIndex((one) => one.op === 'name' && expr.op === 'name' && one.name === expr.name);
       return { vector: known >= 0 ? known : vectors.push(expr) - 1 };
     }
-    if (expr.op === 'binary' && expr.operator === '^' && expr.right.op === 'literal' && expr.right.value === 2) {
-      return applied('square', formulaOf(expr.left));
-    }
-    return applied(operationOf(expr), ...partsOf(expr).map(formulaOf));
+    const operands = isSquare(expr) ? partsOf(expr).slice(0, 1) : partsOf(expr);
+    return applied(operationOf(expr), ...operands.map(formulaOf));
   };
   return { formula: formulaOf(whole), vectors, numbers };
 }
 
+const isSquare = (expr: Expr): boolean =>
+  expr.op === 'binary' && expr.operator === '^' && expr.right.op === 'literal' && expr.right.value === 2;
+
 function operationOf(expr: Expr): string {
   if (expr.op === 'unary') return expr.operator === '-' ? 'negated' : 'not';
-  if (expr.op === 'binary') return expr.operator;
+  if (expr.op === 'binary') return isSquare(expr) ? 'square' : expr.operator;
   return expr.op === 'call' ? expr.fn : expr.op;
 }
 

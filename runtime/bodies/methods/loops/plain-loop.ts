@@ -31,14 +31,9 @@ function partOf(formula: Formula): Part {
   };
 }
 
-function applyToBlock({ name, apply }: Operation, args: readonly Float64Array[], out: Float64Array, n: number): void {
+function applyToBlock({ kernel, apply }: Operation, args: readonly Float64Array[], out: Float64Array, n: number): void {
   const [a, b] = args;
-  if (name === '+') for (let i = 0; i < n; i++) out[i] = a[i] + b[i];
-  else if (name === '-') for (let i = 0; i < n; i++) out[i] = a[i] - b[i];
-  else if (name === '*') for (let i = 0; i < n; i++) out[i] = a[i] * b[i];
-  else if (name === '/') for (let i = 0; i < n; i++) out[i] = a[i] / b[i];
-  else if (name === 'square') for (let i = 0; i < n; i++) out[i] = a[i] * a[i];
-  else if (name === 'sqrt') for (let i = 0; i < n; i++) out[i] = Math.sqrt(a[i]);
+  if (kernel) kernel(out, a, b, n);
   else if (args.length === 1) for (let i = 0; i < n; i++) out[i] = apply(a[i]);
   else if (args.length === 2) for (let i = 0; i < n; i++) out[i] = apply(a[i], b[i]);
   else for (let i = 0; i < n; i++) out[i] = apply(...args.map((arg) => arg[i]));

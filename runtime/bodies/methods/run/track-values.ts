@@ -6,8 +6,6 @@ import type { Dependency } from '../../../api/sending.ts';
 import { AVAILABLE, joined } from '../../../training/clock/dataflow.ts';
 import { allIn, blocksOf, callsIn, type Instruction, type InstructionOf, type Variable } from '../program.ts';
 import { readBy, variablesIn } from '../reads.ts';
-import { callOf } from '../words/kind-calls.ts';
-import { LOSS_OF_GRADIENT } from '../words/training.ts';
 import { ITEM } from '../words/vectors.ts';
 import { constantsOf } from '../words/word.ts';
 import type { Execute, Machine, Tracker } from './machine.ts';
@@ -68,7 +66,7 @@ export function createTracker(machine: Machine): Tracker | undefined {
       return writing(target, run, (worker) => joined(itemOf(worker), read(worker)));
     }
     const read = reader(args);
-    const isOptimizer = word.name === callOf('optimizer');
+    const isOptimizer = word.calls === 'optimizer';
     /** By pass: the last results of an optimizer, on which its state depends. */
     const earlier = new Map<number, Mark[]>();
     const timed: Execute = (workers) => {
@@ -76,7 +74,7 @@ export function createTracker(machine: Machine): Tracker | undefined {
       for (const worker of workers) values[worker] = joined(read(worker), before?.[worker] ?? AVAILABLE);
       if (word.computes) dataflow?.use(workers);
       run(workers);
-      if (word.computes || word === LOSS_OF_GRADIENT) dataflow?.computed(workers);
+      if (word.computes || word.evaluates === 'loss') dataflow?.computed(workers);
       if (!before) return;
       for (const worker of workers) before[worker] = values[worker];
       earlier.set(machine.pass, before);

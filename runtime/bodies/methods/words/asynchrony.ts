@@ -35,6 +35,7 @@ function originOf(host: Host) {
 export const COMPUTED_AT: Word = {
   ...NAME,
   name: 'computedAt',
+  describes: 'origin',
   doc: 'The weights at which `gradient` was computed. They are `x` before the step, unless workers are asynchronous or delayed.',
   gives: 'vector',
   shape: (_, { dimension }) => ({ rows: dimension, columns: 1 }),
@@ -47,6 +48,8 @@ export const COMPUTED_AT: Word = {
 export const SENDER: Word = {
   ...NAME,
   name: 'sender',
+  describes: 'origin',
+  needsSingleSender: true,
   doc: 'The worker that computed `gradient`, or that started the meeting. It is 0 if `gradient` is the mean of several workers.',
   start:
     ({ host }) =>
@@ -59,6 +62,7 @@ export const ORIGIN_WORDS: readonly Word[] = [
   {
     ...NAME,
     name: 'staleness',
+    describes: 'origin',
     doc: 'The number of steps since the weights at which `gradient` was computed; 0 if all workers wait for each other.',
     start:
       ({ host }) =>
@@ -77,6 +81,7 @@ function meetingOf(host: Host): Meeting {
 
 export const PARTNER: Word = {
   name: 'partner',
+  isPairwise: true,
   doc: 'The value that the other worker has in a pairwise exchange (a meeting): one message each way, with the compressor of the workers. A body that calls it has no common steps; it runs on two neighbors whenever they meet.',
   params: [{ name: 'v', takes: 'value' }],
   gives: 'same',
@@ -125,6 +130,7 @@ export const MEETING_WORDS: readonly Word[] = [
   {
     ...NAME,
     name: 'meetingTime',
+    describes: 'meeting',
     doc: 'The time of this meeting. In a body that reads `gradient`, it is the simulated time in seconds; otherwise it is `flowTime`, which advances by 1 per meeting on average.',
     start: ({ host }) => {
       const meeting = meetingOf(host);
@@ -134,6 +140,7 @@ export const MEETING_WORDS: readonly Word[] = [
   {
     ...NAME,
     name: 'senderStep',
+    describes: 'meeting',
     doc: 'The number of meetings that `sender` has started before this one.',
     start: ({ host }) => {
       const meeting = meetingOf(host);

@@ -22,6 +22,9 @@ interface Fold {
   /** Completes `The ... of`. */
   readonly what: string;
   readonly of: (values: Float64Array) => number;
+  readonly sorts?: true;
+  /** For a multiple of the sum: what the sum of `count` values is divided by. */
+  readonly divisor?: (count: number) => number;
   /** The derivative by value i. */
   readonly derivative: (values: Float64Array, result: number) => (i: number) => number;
 }
@@ -32,9 +35,17 @@ const ofSelected: Fold['derivative'] = (values, result) => {
   return (i) => Number(values[i] === result) / count;
 };
 
+const SUM: Fold = { name: 'sum', what: 'sum', of: total, divisor: () => 1, derivative: () => () => 1 };
+
 const FOLDS: readonly Fold[] = [
-  { name: 'sum', what: 'sum', of: total, derivative: () => () => 1 },
-  { name: 'mean', what: 'mean', of: (a) => total(a) / a.length, derivative: (a) => () => 1 / a.length },
+  SUM,
+  {
+    name: 'mean',
+    what: 'mean',
+    of: (a) => total(a) / a.length,
+    divisor: (count) => count,
+    derivative: (a) => () => 1 / a.length,
+  },
   {
     name: 'norm',
     what: 'Euclidean norm',
@@ -48,6 +59,7 @@ const FOLDS: readonly Fold[] = [
   {
     name: 'median',
     what: 'median',
+    sorts: true,
     of: (a) => medianOf(a.toSorted()),
     derivative(a) {
       const sorted = a.toSorted();
@@ -63,12 +75,12 @@ export const FOLD_AXES = ['workers', 'rows', 'columns'] as const;
 /** The name of the word for `sum(v, over: workers)`. */
 export const foldOver = (name: string, axis: string): string => `${name} over ${axis}`;
 
-const ofComponents = ({ name, what, of, derivative }: Fold): Word => ({
+const ofComponents = ({ name, what, of, derivative, sorts }: Fold): Word => ({
   name,
   doc: `The ${what} of the components of a vector. With \`over: workers\`, \`rows\` or \`columns\`, only these are combined.`,
   params: [{ name: 'a', takes: 'vector' }],
   gives: 'number',
-  time: (_, call) => (name === 'median' ? sortingTime(call, call.size) : 2 * call.size),
+  time: (_, call) => (sorts ? sortingTime(call, call.size) : 2 * call.size),
   start: () => (v: Tensor) => of(v.data),
   back([by], [v]: [Tensor], [into], result) {
     const at = derivative(v.data, result.data[0]);
@@ -76,40 +88,42 @@ const ofComponents = ({ name, what, of, derivative }: Fold): Word => ({
   },
 });
 
-const overWorkers = ({ name, what, of }: Fold): Word => ({
+const overWorkers = ({ name, what, of, sorts, divisor }: Fold): Word => ({
   name: foldOver(name, 'workers'),
   shown: `${name}(…, over: workers)`,
   doc: `The ${what} of the gathered values of the workers, for each component.`,
   params: [{ name: 'all', takes: 'value', isGathered: true }],
   gives: 'same',
   time: (_, call) =>
-    name === 'median'
-      ? 200 * call.size + sortingTime(call, call.count)
-      : call.count * (10 + call.size * (isSum(name) ? 2 : 5)),
+    sorts ? 200 * call.size + sortingTime(call, call.count) : call.count * (10 + call.size * (divisor ? 2 : 5)),
   start() {
     const out = createTensor();
     return (values: readonly unknown[]) => {
-      if (typeof values[0] === 'object' || values.length === 0) return acrossTensors(values as Tensor[], out, name, of);
+      if (typeof values[0] === 'object' || values.length === 0)
+        return acrossTensors(values as Tensor[], out, { name, of, divisor });
       return of(new Float64Array(values as number[]));
     };
   },
 });
 
-const isSum = (name: string): boolean => name === 'sum' || name === 'mean';
-
 /** Sums go vector by vector, which is several times faster than component by component. */
-function acrossTensors(all: readonly Tensor[], out: Tensor, name: string, of: Fold['of']): Tensor {
+function acrossTensors(
+  all: readonly Tensor[],
+  out: Tensor,
+  { name, of, divisor }: Pick<Fold, 'name' | 'of' | 'divisor'>,
+): Tensor {
   if (all.length === 0) throw new EvaluationError(`\`${name}\` needs at least one vector, found an empty list`);
   const packed = packedOf(all);
   const { rows, columns } = packed ? all[0] : commonShape(all);
   const result = reshape(out, rows, columns);
   const other = !packed && all.find(({ data }) => data.length !== result.length);
   if (other) throw new EvaluationError(`expected equal shapes, found ${shapeText(out)} and ${shapeText(other)}`);
-  if (isSum(name)) {
+  if (divisor) {
     result.fill(0);
     if (packed) addRows(packed, result);
     else for (const { data } of all) addRows(data, result);
-    if (name === 'mean') for (let i = 0; i < result.length; i++) result[i] /= all.length;
+    const count = divisor(all.length);
+    if (count !== 1) for (let i = 0; i < result.length; i++) result[i] /= count;
     return out;
   }
   const column = new Float64Array(all.length);
@@ -139,14 +153,14 @@ function eachLine(
   }
 }
 
-const overAxis = ({ name, what, of, derivative }: Fold, axis: 'rows' | 'columns'): Word => ({
+const overAxis = ({ name, what, of, derivative, sorts }: Fold, axis: 'rows' | 'columns'): Word => ({
   name: foldOver(name, axis),
   shown: `${name}(…, over: ${axis})`,
   doc: `The ${what} of each ${axis === 'rows' ? 'column, as one row' : 'row, as one column'}.`,
   params: [VECTOR_PARAM],
   gives: 'vector',
   shape: ([v]: [Outline?]) => (axis === 'rows' ? sized(1, v?.columns) : sized(v?.rows, 1)),
-  time: ([v]: [Outline?], call) => 300 + (name === 'median' ? sortingTime(call, v?.[axis] ?? 1) : 5 * call.size),
+  time: ([v]: [Outline?], call) => 300 + (sorts ? sortingTime(call, v?.[axis] ?? 1) : 5 * call.size),
   start() {
     const out = createTensor();
     return (v: Tensor) => {
@@ -174,7 +188,7 @@ export const SUM_OF_LIST: Word = {
   start({ host }) {
     const out = createTensor();
     return (items: readonly Tensor[]) => {
-      if (items.length > 0) return acrossTensors(items, out, 'sum', total);
+      if (items.length > 0) return acrossTensors(items, out, SUM);
       reshape(out, host.part.rows, host.part.columns).fill(0);
       return out;
     };

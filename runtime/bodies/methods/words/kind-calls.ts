@@ -136,6 +136,7 @@ function fewUsed(all: readonly Tensor[]): readonly number[] | undefined {
 export const KIND_CALLS: readonly Word[] = [
   {
     name: callOf('optimizer'),
+    calls: 'optimizer',
     shown: 'an optimizer',
     doc: 'The point after one step of this optimizer from `point`, with this gradient. Its `step` counts the calls.',
     params: [KIND, { name: 'point', takes: 'vector' }, { name: 'gradient', takes: 'vector' }],
@@ -174,6 +175,7 @@ export const KIND_CALLS: readonly Word[] = [
   },
   {
     name: callOf('compressor'),
+    calls: 'compressor',
     shown: 'a compressor',
     doc: 'The vector as its receivers decode it. A message of this value has its compressed size.',
     params: [KIND, { name: 'v', takes: 'vector' }],
@@ -204,6 +206,7 @@ export const KIND_CALLS: readonly Word[] = [
   },
   {
     name: callOf('aggregator'),
+    calls: 'aggregator',
     shown: 'an aggregator',
     doc: 'The result of this aggregator for gathered vectors, or for a list of vectors.',
     params: [KIND, { name: 'all', takes: 'vector', isGathered: true }],
@@ -250,6 +253,7 @@ export const KIND_CALLS: readonly Word[] = [
   },
   {
     name: callOf('schedule'),
+    calls: 'schedule',
     shown: 'a schedule',
     doc: 'The factor of this schedule in a step.',
     params: [KIND, { name: 'step', takes: 'number' }],

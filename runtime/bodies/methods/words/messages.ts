@@ -3,7 +3,7 @@ import type { Graph } from '../../../api/graph.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { type Mixing, metropolisMixing, mix } from '../../../training/methods/gossip/mixing.ts';
 import { markPacked } from '../packed.ts';
-import { startAverage } from './average.ts';
+import { checkAmong, startAverage } from './average.ts';
 import { itemOf } from './folds.ts';
 import { type Outbox, sendingCall } from './outbox.ts';
 import { trainingOf } from './training.ts';
@@ -33,6 +33,8 @@ export const AVERAGE: Word = {
     { name: 'deadline', takes: 'time', default: 0 },
   ],
   sends: 'average',
+  aggregates: true,
+  check: ([, among]: unknown[], nWorkers) => checkAmong(among, nWorkers),
   place: ({ among, group, only }) => (among === 0 && group === 0 && only === 1 ? 'common' : 'own'),
   startAll: startAverage,
 };
@@ -98,6 +100,9 @@ export const MESSAGE_WORDS: readonly Word[] = [
   {
     ...SENDS,
     name: 'mix',
+    recipients: 'to each neighbour',
+    aggregates: true,
+    isBidirectional: true,
     doc: 'The weighted mean of this worker and its neighbours on the network, W v, with Metropolis weights. It sends a message over every link. On one-way links, use `push`.',
     params: [VALUE],
     sends: 'neighbours',
@@ -124,6 +129,7 @@ export const MESSAGE_WORDS: readonly Word[] = [
   {
     ...SENDS,
     name: 'push',
+    recipients: 'along each link',
     doc: 'Divides the value equally among this worker and the workers that its links lead to, and returns the sum of the shares that arrive: P v with a column-stochastic P, as in push-sum. It sends a message along every link.',
     params: [VALUE],
     sends: 'neighbours',
@@ -148,6 +154,7 @@ export const MESSAGE_WORDS: readonly Word[] = [
   },
   {
     name: 'degree',
+    readsGraph: true,
     doc: 'The number of neighbours of this worker on the network.',
     params: [],
     gives: 'number',
@@ -163,6 +170,7 @@ export const MESSAGE_WORDS: readonly Word[] = [
   {
     ...SENDS,
     name: 'receive',
+    isPointToPoint: true,
     doc: 'The value that the worker `from` has. Each worker gets one message, over the path between the two, or none from itself.',
     params: [VALUE, { name: 'from', takes: 'number' }],
     sends: 'neighbours',

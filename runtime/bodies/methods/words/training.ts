@@ -20,6 +20,7 @@ function wholeModel(name: string, at: Tensor, { dimension }: Host): Float64Array
 
 export const GRADIENT_AT: Word = {
   name: 'gradientAt',
+  evaluates: 'gradient',
   doc: "This worker's gradient at a point. It takes one `computeTime`. Calls in one step use the same batch, unless they have `fresh: true`.",
   params: [
     { name: 'point', takes: 'vector' },
@@ -46,6 +47,7 @@ export const GRADIENT_AT: Word = {
 
 export const LOSS: Word = {
   name: 'loss',
+  evaluates: 'meanLoss',
   doc: 'The loss that corresponds to `gradient`: the mean over the workers of the loss of their batches, before the step. It takes no time.',
   params: [],
   gives: 'number',
@@ -71,6 +73,7 @@ const startLoss =
 export const LOSS_AT: Word = {
   ...GRADIENT_AT,
   name: 'lossAt',
+  evaluates: 'loss',
   doc: "This worker's loss at a point, on the same batch as `gradientAt`. It takes one `computeTime`, or no time if `gradientAt` is called on the same variable.",
   gives: 'number',
   shape: ([at]: [Outline?], { dimension }) => {

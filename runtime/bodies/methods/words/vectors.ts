@@ -106,6 +106,7 @@ const ofPart = (name: string, doc: string, of: (part: Part) => number): Word => 
   params: [],
   gives: 'number',
   shape: (_, { part }) => of(part),
+  isStatic: true,
   isName: true,
   within: 'layer',
   start:
@@ -136,6 +137,7 @@ const ofShape = (name: string, doc: string, of: (v: Shape) => number): Word => (
   params: [VECTOR_PARAM],
   gives: 'number',
   shape: ([v]: [Outline?]) => v && of(v),
+  isStatic: true,
   start: () => of,
   isConstant: true,
 });
@@ -224,6 +226,7 @@ export const VECTOR_WORDS: readonly Word[] = [
   },
   {
     name: 'hstack',
+    concatenates: true,
     doc: 'The columns of `a`, followed by those of `b`. Both must have the same number of rows.',
     params: ['a', 'b'].map((name) => ({ name, takes: 'vector' })),
     gives: 'vector',
@@ -258,7 +261,10 @@ export const VECTOR_WORDS: readonly Word[] = [
   ofShape('columnsOf', 'The number of columns of a matrix; 1 for a vector.', ({ columns }) => columns),
   ofPart('rows', 'The number of rows of the layer: its outputs.', ({ rows }) => rows),
   ofPart('columns', 'The number of columns of the layer: its inputs, or 1 for biases.', ({ columns }) => columns),
-  ofPart('layer', 'The number of the layer, from 0. Biases are a layer of their own.', ({ index }) => index),
+  {
+    ...ofPart('layer', 'The number of the layer, from 0. Biases are a layer of their own.', ({ index }) => index),
+    readsLayerIndex: true,
+  },
   {
     ...ofPart('layers', 'The number of layers.', () => 0),
     shape: (_, { layers }) => layers.length,

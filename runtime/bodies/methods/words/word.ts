@@ -1,6 +1,7 @@
 /** The record of a predefined function of methods. Checker, editor, reference and runs all derive from it. */
 
 import type { Body } from '../../../api/body.ts';
+import type { Category } from '../../../api/descriptor.ts';
 import type { Expr } from '../../../api/expr.ts';
 import type { Setting } from '../../../api/method.ts';
 import type { OracleName } from '../../../api/oracles.ts';
@@ -149,6 +150,34 @@ export interface Word {
   readonly place?: (constants: Constants) => 'own' | 'common';
   /** The message that it stands for. */
   readonly sends?: 'average' | 'gather' | 'neighbours';
+  /** Who gets its messages, for inlay hints. */
+  readonly recipients?: string;
+  /** Whether the aggregator of the workers combines what arrives. */
+  readonly aggregates?: true;
+  /** Whether it sends in both directions of every link, also of one-way links. */
+  readonly isBidirectional?: true;
+  /** Whether each worker gets a single message, so that several such calls can be in flight at once. */
+  readonly isPointToPoint?: true;
+  /** Whether it makes the body run on two neighbors at a time. */
+  readonly isPairwise?: true;
+  /** Whether it reads the links of the network without sending. */
+  readonly readsGraph?: true;
+  /** What it evaluates of the problem: at a worker's point, or as the mean of all workers before the step. */
+  readonly evaluates?: 'gradient' | 'loss' | 'meanLoss';
+  /** What it describes, which only some bodies have: the origin of a single gradient, or a pairwise exchange. */
+  readonly describes?: 'origin' | 'meeting';
+  /** Whether it is always 0 if the gradient is the mean of several workers. */
+  readonly needsSingleSender?: true;
+  /** The category of the kind that it calls, which is its first argument. */
+  readonly calls?: Category;
+  /** Whether its result follows from shapes, and so is known before a run. */
+  readonly isStatic?: true;
+  /** Whether its result differs between layers of the same shape. */
+  readonly readsLayerIndex?: true;
+  /** Whether its result has the columns of all its arguments. */
+  readonly concatenates?: true;
+  /** For the checker: throws what a run would throw for these arguments, which are as for `shape`. */
+  readonly check?: (args: never, nWorkers: number) => void;
   /** Whether it takes the time of a gradient. */
   readonly computes?: true;
   readonly needsWorkers?: true;
