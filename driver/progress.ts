@@ -1,8 +1,9 @@
-/** Progress on standard error: a bar in a terminal, two lines in a log. */
+/** Progress on standard error: a bar in a terminal, a line now and then in a log. */
 import type { Writable } from 'node:stream';
 import yoctoSpinner from 'yocto-spinner';
 import type { Underway } from '../runtime/api/report.ts';
 import type { HeaderRecord, RunRecord } from '../runtime/api/run.ts';
+import type { UnfinishedRecord } from '../runtime/api/unfinished.ts';
 import { createTimeLeft } from '../runtime/base/units/time-left.ts';
 import { runsOf } from '../runtime/host/shards/division.ts';
 import { count } from './count.ts';
@@ -13,6 +14,12 @@ import { plainText } from './plain-text.ts';
 const BAR_LENGTH = 20;
 /** Least ms between two texts. */
 const INTERVAL = 100;
+
+/** ms between the lines of a log. The interval doubles from the first to the longest. */
+const FIRST_LOG_INTERVAL = 5000;
+const LONGEST_LOG_INTERVAL = 60_000;
+
+type DescribeRun = (run: UnfinishedRecord) => string;
 
 export interface Progress {
   record(record: RunRecord): void;
@@ -25,18 +32,31 @@ export function showProgress(
   experiment: string,
   stderr: Output,
   noteOf: (record: RunRecord) => string = () => '',
+  describe: DescribeRun = () => '',
 ): Progress {
   return stderr.isTTY && process.env.TERM !== 'dumb' && !('CI' in process.env)
-    ? barProgress(experiment, stderr, noteOf)
-    : plainProgress(experiment, stderr);
+    ? barProgress(experiment, stderr, noteOf, describe)
+    : plainProgress(experiment, stderr, describe);
 }
 
 /** The number of runs in this process. */
 const nRunsOf = ({ nPoints, nRepeats, nRuns, shard }: HeaderRecord): number =>
   nRuns ?? runsOf(nPoints * nRepeats, shard).length;
 
+/** Describes the first running training, so that the line does not jump between threads. */
+function describeFirst({ records = [] }: Underway, describe: DescribeRun): string {
+  const [first, ...others] = records.filter(({ state }) => state === 'running');
+  if (!first) return '';
+  return plainText(describe(first)) + (others.length > 0 ? ` (+${others.length} running)` : '');
+}
+
 /** The spinner keeps its line below what others write to the stream. */
-function barProgress(experiment: string, stream: Output, noteOf: (record: RunRecord) => string): Progress {
+function barProgress(
+  experiment: string,
+  stream: Output,
+  noteOf: (record: RunRecord) => string,
+  describe: DescribeRun,
+): Progress {
   const spinner = yoctoSpinner({ stream: stream as Writable, handleSignals: false });
   const timeLeft = createTimeLeft(performance.now());
   const runs = { done: 0, total: 0 };
@@ -44,6 +64,7 @@ function barProgress(experiment: string, stream: Output, noteOf: (record: RunRec
   let nFailed = 0;
   let begun = 0;
   let note = '';
+  let running = '';
   let shownAt = 0;
   let timer: ReturnType<typeof setInterval> | undefined;
 
@@ -55,6 +76,7 @@ function barProgress(experiment: string, stream: Output, noteOf: (record: RunRec
       .padEnd(BAR_LENGTH, '░');
     const parts = [
       `${runs.done}/${runs.total} ${noun}`,
+      running,
       timeLeft.words(shownAt),
       nFailed > 0 && `${nFailed} failed`,
       note,
@@ -79,6 +101,7 @@ function barProgress(experiment: string, stream: Output, noteOf: (record: RunRec
     },
     underway(underway) {
       begun = underway.runs;
+      running = describeFirst(underway, describe);
       timeLeft.note(performance.now(), { ...runs });
       timeLeft.noteUnderway(performance.now(), underway);
       show();
@@ -90,7 +113,10 @@ function barProgress(experiment: string, stream: Output, noteOf: (record: RunRec
   };
 }
 
-function plainProgress(experiment: string, stream: Output): Progress {
+function plainProgress(experiment: string, stream: Output, describe: DescribeRun): Progress {
+  let loggedAt = performance.now();
+  let interval = FIRST_LOG_INTERVAL;
+  const timeLeft = createTimeLeft(loggedAt);
   let noun = 'point';
   /** Known from the header, which a run that is stopped at once does not have. */
   let nRuns: number | undefined;
@@ -114,7 +140,17 @@ function plainProgress(experiment: string, stream: Output): Progress {
       else nDone++;
       if (record.type === 'failure') nFailed++;
     },
-    underway: () => {},
+    underway(underway) {
+      const now = performance.now();
+      timeLeft.note(now, { done: nDone, total: nRuns ?? 0 });
+      timeLeft.noteUnderway(now, underway);
+      const running = now - loggedAt >= interval && describeFirst(underway, describe);
+      if (!running) return;
+      loggedAt = now;
+      interval = Math.min(2 * interval, LONGEST_LOG_INTERVAL);
+      const parts = [`${nDone}/${count(nRuns ?? 0, noun)}`, running, timeLeft.words(now)];
+      stream.write(`${experiment}: ${parts.filter(Boolean).join(', ')}\n`);
+    },
     end() {
       if (nRuns === undefined) return;
       const failed = nFailed > 0 ? `, ${nFailed} failed` : '';

@@ -2,17 +2,22 @@
 import { availableParallelism } from 'node:os';
 import { operationOf } from '../runtime/api/operations.ts';
 import type { PlannedFile } from '../runtime/api/plan.ts';
-import type { ExperimentReport } from '../runtime/api/report.ts';
+import type { ExperimentReport, Underway } from '../runtime/api/report.ts';
 import type { Origin, RunRecord } from '../runtime/api/run.ts';
 import { usesTorch } from '../runtime/api/torch.ts';
+import { asCancelled } from '../runtime/api/unfinished.ts';
 import { inOrderOfRuns } from '../runtime/base/records/in-order.ts';
 import { usesPlugins } from '../runtime/host/plugins/uses-plugins.ts';
+import { createRunTracker } from '../runtime/host/run-tracker.ts';
 import type { Shard } from '../runtime/host/shards/division.ts';
 import { RunCrash, type Runner } from '../runtime/host/start-run.ts';
 import { withLineOfFault } from '../runtime/report/body-faults.ts';
 import { createReport } from '../runtime/report/create-report.ts';
 import { createBestSoFar } from '../runtime/report/search/best-so-far.ts';
+import { describeRunning } from '../runtime/report/unfinished/latest-values.ts';
+import { count } from './count.ts';
 import type { Environment } from './environment.ts';
+import { storedPlan } from './origin-of.ts';
 import type { PreparedRun, SkippedClaim } from './prepare-runs.ts';
 import { showProgress } from './progress.ts';
 import { judgeFewerSeeds } from './quick/fewer-seeds.ts';
@@ -59,18 +64,35 @@ export async function runOne(
   if (note) stderr.write(`${experiment.name}: ${note}\n`);
   const plan = { ...file, experiments: [experiment] };
   const records: RunRecord[] = [];
-  const progress = showProgress(experiment.name, stderr, createBestSoFar(experiment));
+  const progress = showProgress(experiment.name, stderr, createBestSoFar(experiment), (run) =>
+    describeRunning(run, experiment),
+  );
+  const tracker = createRunTracker(experiment);
   const { origin, shard } = options;
   const place = file.experiments.findIndex(({ name }) => name === experiment.name);
   const part = shard && { shard: { ...shard, place, skipped, ...(allSeeds !== undefined && { allSeeds }) } };
-  const onRecord = (found: RunRecord): void => {
+  const keep = (found: RunRecord): void => {
     const record =
       origin && found.type === 'header'
-        ? { ...found, origin, plan, claimPlaces, ...part }
+        ? { ...found, origin, plan: storedPlan(plan, origin, environment), claimPlaces, ...part }
         : withLineOfFault(found, places.bodies);
     records.push(record);
     progress.record(record);
     options.onRecord?.(record);
+  };
+  const onRecord = (record: RunRecord): void => tracker.accept(record).forEach(keep);
+  let nAnnounced: number | undefined;
+  const announceReuse = (): void => {
+    if (!environment.store?.resume?.isContinued || options.fresh || tracker.nReused() === nAnnounced) return;
+    nAnnounced = tracker.nReused();
+    const reused = `reused ${count(nAnnounced, 'finished run')} of the interrupted command; --fresh runs all again`;
+    const none = 'reused nothing: the interrupted command has finished no run with the same inputs';
+    stderr.write(`${experiment.name}: ${nAnnounced > 0 ? reused : none}\n`);
+  };
+  const onUnderway = (underway: Underway): void => {
+    if (tracker.nReused() > 0) announceReuse();
+    tracker.update(underway.records ?? []);
+    progress.underway(underway);
   };
   const refs = usesPlugins(plan, environment.catalog) ? environment.plugins.refs : [];
   const store = environment.store && { ...environment.store, ...(options.fresh && { fresh: true }) };
@@ -85,7 +107,7 @@ export async function runOne(
     ...(torch && { torch }),
   };
   const { end, crash } = await runner
-    .run(request, { signal: interrupt, onRecord, onUnderway: progress.underway })
+    .run(request, { signal: interrupt, onRecord, onUnderway })
     .then(
       (ended) => ({ end: ended, crash: undefined }),
       (error: unknown) => {
@@ -94,6 +116,8 @@ export async function runOne(
       },
     )
     .finally(progress.end);
+  announceReuse();
+  if (end !== 'finished') asCancelled(tracker.current()).forEach(keep);
   const sorted = inOrderOfRuns(records);
   if (crash) stderr.write(`error: ${experiment.name}: ${crash.message}\n`);
   const measured = environment.torch?.takeTimes();

@@ -13,10 +13,13 @@ import type { SweepOptions } from '../../driver/sweep-options.ts';
 import { withoutUnusableModels } from '../../driver/with-torch.ts';
 import type { RunRecord } from '../../runtime/api/run.ts';
 import { encodeRecord } from '../../runtime/base/records/encode.ts';
+import type { Runner } from '../../runtime/host/start-run.ts';
 import { exitCodeOf, worse } from '../exit-code-of.ts';
 import { formatCharts, formatReport } from '../print/format-report.ts';
 import { importEarlier, readEarlier } from '../results/import-earlier.ts';
+import { openJournal } from '../results/journal.ts';
 import { refuseOtherResults } from '../results/own-results.ts';
+import { withResume } from '../results/with-resume.ts';
 import { refuseUnwritable } from '../results/write-atomically.ts';
 import { writeExported, writeResults } from '../results/write-results.ts';
 import { withRunner } from '../with-runner.ts';
@@ -78,10 +81,12 @@ export async function run(
   const earlier = await readEarlier({ from, out, fresh: sweep.fresh }, environment);
   const isChanged = set.length > 0;
   const prepared = prepareRuns(planned, experiments, { ...sweep, isChanged, reducedAxes }, environment.catalog);
-  const onRecord = format === 'jsonl' ? (record: RunRecord) => stdout.write(encodeRecord(record)) : undefined;
   // Only runs in another process use the store of finished points.
   const ofRunner = earlier.length > 0 ? { ...environment, runsHere: false } : environment;
-  return withRunner(ofRunner, async (runner) => {
+  const command = { args: [origin, sweep.seed], experiments, out, fresh: sweep.fresh };
+  return withResume(command, environment, (resuming) => withRunner(ofRunner, (runner) => runAll(runner, resuming)));
+
+  async function runAll(runner: Runner, resuming: Environment): Promise<ExitCode> {
     let code: ExitCode = loaded.isPartial ? 1 : 0;
     // Exporters that combine all experiments in one text are called at the end.
     const waiting: RunOutcome[] = [];
@@ -97,13 +102,15 @@ export async function run(
         runner,
         environment,
       );
-      const outcome = await runOne(
-        planned,
-        each,
-        { ...sweep, origin, onRecord, inOrder: onRecord !== undefined },
-        runner,
-        environment,
-      );
+      const unfinished = `${each.experiment.name}.unfinished`;
+      const journal = out === undefined ? undefined : await openJournal(path.resolve(environment.cwd, out, unfinished));
+      const inOrder = format === 'jsonl';
+      const onRecord = (record: RunRecord): void => {
+        journal?.add(record);
+        if (inOrder) stdout.write(encodeRecord(record));
+      };
+      const outcome = await runOne(planned, each, { ...sweep, origin, onRecord, inOrder }, runner, resuming);
+      journal?.close();
       if (exporter?.writeAll) waiting.push(outcome);
       else if (exporter) print([outcome]);
       else if (format === 'charts') stdout.write(formatCharts(outcome, environment));
@@ -123,5 +130,5 @@ export async function run(
     }
     print(waiting);
     return code;
-  });
+  }
 }

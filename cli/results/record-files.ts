@@ -24,7 +24,12 @@ export function resultFilesAt(place: string, cwd: string): string[] {
   if (!statSync(path.resolve(cwd, place), { throwIfNoEntry: false })?.isDirectory()) return [place];
   const files = recordFilesAt(place, cwd);
   const whole = files.filter((name) => !/\.\d+-of-\d+\.jsonl$/.test(name));
-  if (whole.length > 0) return whole;
+  // A killed command has left only the points that it had finished.
+  const killed = readdirSync(path.resolve(cwd, place))
+    .filter((name) => name.endsWith('.unfinished'))
+    .map((name) => path.join(place, name))
+    .filter((name) => !whole.includes(name.replace(/unfinished$/, 'jsonl')));
+  if (whole.length + killed.length > 0) return [...whole, ...killed.sort()];
   if (files.length === 0) throw new UsageError(`there are no results in \`${place}\`: expected .jsonl files`);
   throw new UsageError(`\`${place}\` has only shards; merge them with \`syncline merge ${place}\``);
 }

@@ -9,6 +9,8 @@ export interface StoredRuns {
   /** Versions up to 0.2.0 left an empty file if a run was killed before its first record. */
   readonly isEmpty: boolean;
   readonly nRuns: number;
+  /** The ids of these runs. */
+  readonly ids: ReadonlySet<string>;
   /** Whether the run has reached its end, and no worker was killed. */
   readonly isWhole: boolean;
 }
@@ -20,6 +22,7 @@ const LOST = 'run/crashed';
 export async function storedRunsOf(file: string): Promise<StoredRuns | undefined> {
   let header: HeaderRecord | null | undefined;
   let nRuns = 0;
+  const ids = new Set<string>();
   let hasEnd = false;
   let hasLost = false;
   let isReadable = true;
@@ -27,7 +30,10 @@ export async function storedRunsOf(file: string): Promise<StoredRuns | undefined
     for await (const line of linesOf(file)) {
       if (header === undefined) header = headerOf(line);
       const isFailure = startsWith(line, '{"type":"failure"');
-      if (isFailure || startsWith(line, '{"type":"summary"')) nRuns++;
+      if (isFailure || startsWith(line, '{"type":"summary"')) {
+        nRuns++;
+        ids.add(/"id":"(\w*)"/.exec(line.toString('latin1', 0, 500))?.[1] ?? '');
+      }
       hasLost ||= isFailure && line.includes(`"code":"${LOST}"`);
       hasEnd ||= startsWith(line, '{"type":"end"');
     }
@@ -35,7 +41,13 @@ export async function storedRunsOf(file: string): Promise<StoredRuns | undefined
     if (['ENOENT', 'ENOTDIR'].includes((error as NodeJS.ErrnoException).code ?? '')) return undefined;
     isReadable = false;
   }
-  return { header: header ?? null, isEmpty: isReadable && header === undefined, nRuns, isWhole: hasEnd && !hasLost };
+  return {
+    header: header ?? null,
+    isEmpty: isReadable && header === undefined,
+    nRuns,
+    ids,
+    isWhole: hasEnd && !hasLost,
+  };
 }
 
 const startsWith = (line: Buffer, text: string): boolean => line.toString('latin1', 0, text.length) === text;

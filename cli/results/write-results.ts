@@ -26,8 +26,7 @@ export async function writeResults(
 ): Promise<boolean> {
   const { report, records, end } = outcome;
   const { cwd, stderr } = environment;
-  // Nothing was finished.
-  if (end !== 'finished' && nRunsIn(records) === 0) return false;
+  if (end !== 'finished' && nRunsIn(records) === 0 && !records.some(({ type }) => type === 'unfinished')) return false;
   const name = path.join(out, report.experiment);
   const place = path.resolve(cwd, name);
   for (let isWritten = false; !isWritten; ) {
@@ -40,7 +39,8 @@ export async function writeResults(
     isWritten = await writeAtomically(`${place}.jsonl`, textOf(records), { isNew: stored === undefined });
   }
   await writeAtomically(`${place}.json`, `${JSON.stringify(exportedReport(outcome), null, 2)}\n`);
-  if (end === 'finished') await rm(`${place}.unfinished`, { force: true });
+  if (end === 'finished' || mayReplace(outcome, await storedRunsOf(`${place}.unfinished`)))
+    await rm(`${place}.unfinished`, { force: true });
   stderr.write(`${report.experiment}: wrote ${name}.jsonl and ${name}.json\n`);
   return true;
 }

@@ -11,9 +11,11 @@ import type { SweepOptions } from '../../driver/sweep-options.ts';
 import type { RunRecord } from '../../runtime/api/run.ts';
 import { encodeRecord } from '../../runtime/base/records/encode.ts';
 import type { Shard } from '../../runtime/host/shards/division.ts';
+import type { Runner } from '../../runtime/host/start-run.ts';
 import { exitCodeOf, worse } from '../exit-code-of.ts';
 import { importEarlier, readEarlier } from '../results/import-earlier.ts';
 import { mayReplace, storedRunsOf } from '../results/stored-runs.ts';
+import { withResume } from '../results/with-resume.ts';
 import { refuseUnwritable, writeAtomically } from '../results/write-atomically.ts';
 import { textOf } from '../results/write-results.ts';
 import { withRunner } from '../with-runner.ts';
@@ -55,8 +57,7 @@ export async function runShard(
   const origin = originOf(file, { set, quick: sweep.quick }, environment);
   const onRecord = format === 'jsonl' ? (record: RunRecord) => stdout.write(encodeRecord(record)) : undefined;
   const options = { ...sweep, shard, origin, onRecord, inOrder: onRecord !== undefined };
-  // Runs in this process do not support shards.
-  return withRunner({ ...environment, runsHere: false }, async (runner) => {
+  const runAll = async (runner: Runner, resuming: Environment): Promise<ExitCode> => {
     let code: ExitCode = 0;
     for (const each of prepared) {
       await importEarlier(
@@ -66,7 +67,7 @@ export async function runShard(
         runner,
         environment,
       );
-      const outcome = await runOne(planned, each, options, runner, environment);
+      const outcome = await runOne(planned, each, options, runner, resuming);
       code = worse(code, exitCodeOf(outcome));
       if (outcome.end === 'cancelled') break;
       // An incomplete shard is not written. Its finished points are stored, so the next try continues.
@@ -78,5 +79,11 @@ export async function runShard(
       stderr.write(`${each.experiment.name}: wrote ${path.join(out, written)}\n`);
     }
     return code;
-  });
+  };
+  // Shards share their folder, so its files say nothing about this one.
+  const command = { args: [origin, sweep.seed, shard, out], experiments, out: undefined, fresh: sweep.fresh };
+  return withResume(command, environment, (resuming) =>
+    // Runs in this process do not support shards.
+    withRunner({ ...environment, runsHere: false }, (runner) => runAll(runner, resuming)),
+  );
 }

@@ -4,6 +4,7 @@
  */
 import type { Collective } from './collective.ts';
 import type { AxisValue, BodyFault, Origin, Screening } from './run.ts';
+import type { UnfinishedRecord, UnfinishedRun } from './unfinished.ts';
 
 export type Cell = AxisValue | null;
 
@@ -64,6 +65,8 @@ export interface ExperimentReport {
   /** For collectives: what the rows have run. */
   readonly algorithms?: ComparedAlgorithms;
   readonly progress: RunsDone;
+  /** Trainings that are running, or were stopped or cancelled. They have curves in the charts, but no rows. */
+  readonly unfinished?: readonly UnfinishedRun[];
   /** For printed and stored reports: the format, and what is needed to reproduce the results. */
   readonly origin?: Origin & { readonly format: 1; readonly seed: number };
 }
@@ -127,15 +130,17 @@ export interface FoundPoint {
   };
 }
 
-/** Number of finished and failed runs, and of all runs: points times seeds. */
-/** The progress of trainings that have begun and not ended. It is shown while they run, and never stored. */
+/** The progress of trainings that have begun and not ended. */
 export interface Underway {
   /** The sum of the finished fractions of their steps. */
   readonly runs: number;
   /** Whether a run may end before its last step. */
   readonly mayEndEarly: boolean;
+  /** The latest run of each thread. */
+  readonly records?: readonly UnfinishedRecord[];
 }
 
+/** Number of finished and failed runs, and of all runs: points times seeds. */
 export interface RunsDone {
   readonly done: number;
   readonly total: number;
@@ -232,6 +237,8 @@ export interface SeriesChartModel {
     /** A label after each row. */
     readonly remarks: readonly string[];
   };
+  /** Whether `some` or `all` of its curves are from unfinished runs. It then has no answer. */
+  readonly unfinished?: 'some' | 'all';
   /** `true` if no `chart` line has asked for it. */
   readonly isDefault?: true;
   /** Width of saved charts in cm. */

@@ -7,6 +7,7 @@ import type { PretrainSpec } from './pretraining.ts';
 import type { ChartModel } from './report.ts';
 import type { OptionalSettings } from './settings.ts';
 import type { Course, KeptOfRun, Trace } from './training.ts';
+import type { UnfinishedRecord } from './unfinished.ts';
 
 export type RunSpec = AllReduceSpec | StepSpec | PretrainSpec | TrainSpec;
 
@@ -112,7 +113,7 @@ export interface MetricInfo extends OtherNames, Aliased {
   readonly combine?: 'sum' | 'perTime' | 'first';
 }
 
-export type RunRecord = HeaderRecord | SummaryRecord | FailureRecord | ChartRecord | EndRecord;
+export type RunRecord = HeaderRecord | SummaryRecord | FailureRecord | UnfinishedRecord | ChartRecord | EndRecord;
 
 /** First record of an experiment. It has the units of all following numbers. */
 export interface HeaderRecord {
@@ -178,7 +179,7 @@ export interface ShardInfo {
 export interface Origin {
   /** Version of Syncline that computed the results. */
   readonly syncline: string;
-  /** File name as given on the command line. */
+  /** The path of the file from the working directory. */
   readonly file: string;
   /** Arguments of `--set`, such as `size=[1 MiB, 4 MiB]`. */
   readonly set?: readonly string[];
@@ -193,7 +194,7 @@ interface OfSearch {
 
 export interface SummaryRecord
   extends OfSearch,
-    Pick<KeptOfRun, 'batch' | 'pipeline' | 'isStopped' | 'atRungs' | 'fault'> {
+    Pick<KeptOfRun, 'batch' | 'pipeline' | 'isStopped' | 'atRungs' | 'fault' | 'isReused'> {
   readonly type: 'summary';
   readonly experiment: string;
   readonly point: number;

@@ -128,6 +128,10 @@ export interface KeptOfRun {
   readonly particles?: Particles;
   readonly field?: Field;
   readonly course?: Course;
+  /** The run is too long to repeat for a chart, so its record has the `course` even if no chart needs it. */
+  readonly isLong?: true;
+  /** An interrupted run has computed this result. Only sent between processes, and never stored. */
+  readonly isReused?: true;
   readonly pipeline?: PipelineCourse;
   /** Of a `pretrain` line: the global batch size, and the sequence length in tokens. */
   readonly batch?: { readonly sequences: number; readonly sequenceLength: number };

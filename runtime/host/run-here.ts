@@ -7,11 +7,13 @@
 
 import { Script } from 'node:vm';
 import type { Experiment } from '../api/plan.ts';
+import type { Underway } from '../api/report.ts';
 import type { RunRecord } from '../api/run.ts';
 import { countPoints } from '../base/expr/grid.ts';
 import { largeFileOf, referencesIn } from '../base/files/large-files.ts';
 import { decodeRecords } from '../base/records/decode.ts';
 import { encodeRecord } from '../base/records/encode.ts';
+import { createUnderwaySum } from '../base/units/underway-sum.ts';
 import { failed, type PointResult } from '../operations/point-result.ts';
 import { runExperiment } from '../operations/run-experiment.ts';
 import { createPointRunner, type PointRunner } from '../operations/run-point.ts';
@@ -22,7 +24,7 @@ import type { RunRequest } from './run-request.ts';
 import { sha256 } from './sha256.ts';
 import { type RunCalls, RunCrash, type RunEnd, type Runner } from './start-run.ts';
 import type { OpenStore } from './store/open-store.ts';
-import { createPointStore, type NewEntry } from './store/point-store.ts';
+import { createPointStore } from './store/point-store.ts';
 import type { StoreRequest } from './store/store-request.ts';
 
 /** Where an experiment runs. A `quick` one runs here without the cache, because running it again is faster than that. */
@@ -39,8 +41,8 @@ export interface HereOptions {
 
 /** Maximum number of points that are looked up here if all may be in the cache, which takes about a second. */
 const MOST_LOOKED_UP = 50_000;
-/** ms between two reports of the number of finished runs. */
-const INTERVAL = 400;
+/** ms for which the records of quick runs are collected before they are passed on. */
+const INTERVAL = 100;
 
 /** `runner` runs the other experiments. */
 export function runHereIfShort(runner: Runner, { placementOf, clock, openStore }: HereOptions): Runner {
@@ -53,37 +55,42 @@ export function runHereIfShort(runner: Runner, { placementOf, clock, openStore }
   ): RunEnd | undefined => {
     runPoint ??= createPointRunner(builtinCatalog);
     const store = kept && isCached ? openStore?.(kept) : undefined;
-    // Written after the run, so that an interruption does not leave an incomplete file.
-    const entries: NewEntry[] = [];
-    const stored = store && createPointStore(store.ofRun, runPoint, '', (entry) => entries.push(entry));
+    const stored = store && createPointStore(store.ofRun, runPoint, '', store.keep);
     const run = experiment.search ? searchInThread : runExperiment;
     const records = run(experiment, builtinCatalog, { seed, runPoint: stored?.runPoint ?? runPoint });
-    let lines = '';
+    const waiting: RunRecord[] = [];
+    let nPassed = 0;
+    const flush = (): void => {
+      while (nPassed < waiting.length) pass(encodeRecord(waiting[nPassed++]), onRecord);
+    };
     let end: RunEnd | undefined;
     try {
       const header = headerOf(records);
       if (!header) return undefined;
       pass(encodeRecord(header), onRecord);
-      let [nDone, reportedAt] = [0, clock.now()];
-      onStepProgress({ clock, report: (one) => onUnderway?.({ ...one, runs: nDone + one.runs }) });
+      let flushedAt = clock.now();
+      const sumWith = createUnderwaySum<0>();
+      const report = (underway: Underway): void => {
+        flush();
+        onUnderway?.(sumWith(0, underway));
+      };
+      onStepProgress({ clock, report });
       end = interruptible(() => {
         for (const record of records) {
-          lines += encodeRecord(record);
-          nDone++;
-          if (clock.now() - reportedAt < INTERVAL) continue;
-          reportedAt = clock.now();
-          onUnderway?.({ runs: nDone, mayEndEarly: false });
+          waiting.push(record);
+          if (clock.now() - flushedAt < INTERVAL) continue;
+          flushedAt = clock.now();
+          flush();
         }
       });
       return end;
     } finally {
       onStepProgress(undefined);
       stored?.close();
-      for (const entry of entries) store?.keep(entry);
       store?.close();
       // After an interruption, cached networks and schedules may be incomplete.
       if (end !== 'finished') runPoint = undefined;
-      pass(lines, onRecord);
+      flush();
     }
   };
   /** Stops at the first point that is not in the cache. */

@@ -4,6 +4,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { answersOf, FORKED } from './answer-stream.ts';
 import { errorLineOf } from './error-line.ts';
+import { PROGRESS_PIPE } from './progress-pipe.ts';
 import type { RunRequest } from './run-request.ts';
 
 /** The run ended without its last record. The message is for the user. */
@@ -28,8 +29,8 @@ export interface ProcessOptions {
 
 /** Starts the process of a run. Its records arrive in `answersOf(child)`. */
 export function startProcess({ runnerPath, execArgv, onOutput = () => {} }: ProcessOptions): ChildProcess {
-  const child = fork(runnerPath, FORKED.args, {
-    stdio: [...FORKED.stdio],
+  const child = fork(runnerPath, [...FORKED.args, String(PROGRESS_PIPE)], {
+    stdio: [...FORKED.stdio, 'pipe'],
     ...(execArgv && { execArgv: [...execArgv] }),
   });
   answersOf(child)?.setEncoding('utf8');

@@ -31,6 +31,8 @@ export interface RunRequest {
   readonly shard?: Shard;
   /** The records of all runs from merged shards, one per line. Only charts of plugins are built. */
   readonly finished?: string;
+  /** The file that lists the points which the user has stopped. */
+  readonly stopFile?: string;
 }
 
 /** The message is for the user. */
@@ -46,9 +48,17 @@ const requestSchema = v.object({
   callSeconds: v.optional(v.pipe(v.number(), v.gtValue(0))),
   asFinished: v.exactOptional(v.boolean()),
   torch: v.exactOptional(v.object({ address: v.string(), vector: v.string(), bridge: v.string() })),
-  store: v.exactOptional(v.object({ folder: v.string(), limit: v.number(), fresh: v.exactOptional(v.boolean()) })),
+  store: v.exactOptional(
+    v.object({
+      folder: v.string(),
+      limit: v.number(),
+      fresh: v.exactOptional(v.boolean()),
+      resume: v.exactOptional(v.object({ key: v.string(), isContinued: v.boolean() })),
+    }),
+  ),
   shard: v.exactOptional(v.object({ index: v.number(), count: v.number() })),
   finished: v.exactOptional(v.string()),
+  stopFile: v.exactOptional(v.string()),
 });
 
 export interface ReadRequest {
@@ -63,6 +73,7 @@ export interface ReadRequest {
   readonly store?: StoreRequest;
   readonly shard?: Shard;
   readonly finished?: string;
+  readonly stopFile?: string;
 }
 
 /** @throws RequestError for an invalid request, and for an experiment that is not in the plan. */

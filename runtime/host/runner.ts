@@ -16,11 +16,12 @@ import { answerStream } from './answer-stream.ts';
 import { endWithParent } from './end-with-parent.ts';
 import { createGradientThreads, type GradientThreadsOptions } from './gradients/gradient-threads.ts';
 import { DataFileError, loadLargeFiles } from './load-large-files.ts';
+import { writeProgress } from './progress-pipe.ts';
 import { runInThread } from './run-in-thread.ts';
 import { runOnWorkers } from './run-on-workers.ts';
 import { type ReadRequest, RequestError, readRunRequest } from './run-request.ts';
 import { searchOnWorkers } from './search-on-workers.ts';
-import { sendProgress } from './send-progress.ts';
+import { sendProgress, useStopFile } from './send-progress.ts';
 import { codeId } from './store/code-id.ts';
 import { type OpenStore, openStore } from './store/open-store.ts';
 import { tellMemory } from './tell-memory.ts';
@@ -33,14 +34,15 @@ const answers = answerStream();
 
 async function main(): Promise<number> {
   tellMemory();
-  sendProgress();
+  sendProgress(writeProgress);
   const cores = new Int32Array(new SharedArrayBuffer(4));
   const gradients = { threadPath: besideThisFile('gradient-thread'), cores };
   const runPoint = createPointRunner(builtinCatalog, createGradientThreads(gradients));
   const code = codeId();
   for await (const line of readLines(process.stdin)) {
     const request = readRunRequest(line);
-    await loadLargeFiles(request.experiment);
+    useStopFile(request.stopFile);
+    if (request.finished === undefined) await loadLargeFiles(request.experiment);
     const store = request.store && code !== undefined ? openStore(request.store, code) : undefined;
     const disconnect = connectTorch(request.torch);
     try {

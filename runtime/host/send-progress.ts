@@ -1,30 +1,27 @@
 /** Sends the progress of trainings from the threads of a run to the process that has started it, apart from the records. */
-import { BroadcastChannel, isMainThread, threadId } from 'node:worker_threads';
-import type { Underway } from '../api/report.ts';
-import { createUnderwaySum } from '../base/units/underway-sum.ts';
+import { getEnvironmentData, setEnvironmentData, threadId } from 'node:worker_threads';
 import { onStepProgress } from '../training/loop/step-progress.ts';
+import type { ThreadProgress } from './progress-pipe.ts';
+import { readStopFile } from './stop-file.ts';
 
-interface OfThread {
-  readonly thread: number;
-  readonly underway: Underway;
+const STOP_FILE = 'syncline.stopFile';
+
+const stopped = new Set<string>();
+
+/** To be called in the main thread before each experiment, and before its threads start. */
+export function useStopFile(file: string | undefined): void {
+  stopped.clear();
+  setEnvironmentData(STOP_FILE, file ?? '');
 }
 
-const listen = (send: (progress: OfThread) => void): void =>
-  onStepProgress({ clock: performance, report: (underway) => send({ thread: threadId, underway }) });
-
 /** To be called once in each thread that runs points. */
-export function sendProgress(): void {
-  const channel = new BroadcastChannel('syncline.progress');
-  channel.unref();
-  if (!isMainThread) {
-    listen((progress) => channel.postMessage(progress));
-    return;
-  }
-  const sumWith = createUnderwaySum<number>();
-  const send = ({ thread, underway }: OfThread): void => {
-    // If the parent has ended, this process ends too.
-    process.send?.(sumWith(thread, underway), undefined, undefined, () => {});
-  };
-  listen(send);
-  channel.onmessage = (message) => send((message as { readonly data: OfThread }).data);
+export function sendProgress(send: (progress: ThreadProgress) => void): void {
+  onStepProgress({
+    clock: performance,
+    stopped,
+    report(underway) {
+      send({ thread: threadId, underway });
+      for (const key of readStopFile(getEnvironmentData(STOP_FILE) as string | undefined)) stopped.add(key);
+    },
+  });
 }

@@ -8,6 +8,7 @@ import type { Underway } from '../api/report.ts';
 import type { RunRecord } from '../api/run.ts';
 import { createRecordReader, RecordError } from '../base/records/decode.ts';
 import { answersOf } from './answer-stream.ts';
+import { readProgress } from './progress-pipe.ts';
 import { crashOf, createStderrTail, type ProcessOptions, RunCrash, startProcess } from './run-process.ts';
 import type { RunRequest } from './run-request.ts';
 
@@ -87,22 +88,20 @@ function keepAlive(child: ChildProcess, isKept: boolean): void {
   for (const handle of handles) isKept ? handle?.ref() : handle?.unref();
 }
 
-function follow(
-  child: ChildProcess,
-  request: RunRequest,
-  { onRecord, onUnderway = () => {}, signal }: RunCalls,
-): Promise<RunEnd> {
+function follow(child: ChildProcess, request: RunRequest, { onRecord, onUnderway, signal }: RunCalls): Promise<RunEnd> {
   const reader = createRecordReader();
   let problem: string | undefined;
   const stderr = createStderrTail();
   const records = answersOf(child);
+  const endProgress = readProgress(child, onUnderway);
 
   return new Promise<RunEnd>((resolve, reject) => {
     const settle = (settled: () => void): void => {
       signal?.removeEventListener('abort', cancel);
       records?.off('data', read);
       child.stderr?.off('data', stderr.add);
-      child.off('message', onUnderway).off('error', fail).off('close', close);
+      endProgress();
+      child.off('error', fail).off('close', close);
       settled();
     };
     const cancel = (): void => {
@@ -134,7 +133,7 @@ function follow(
     signal?.addEventListener('abort', cancel, { once: true });
     records?.on('data', read);
     child.stderr?.on('data', stderr.add);
-    child.on('message', onUnderway).on('error', fail).on('close', close);
+    child.on('error', fail).on('close', close);
     child.stdin?.write(`${JSON.stringify(request)}\n`);
   });
 }

@@ -1,15 +1,19 @@
 /** Runs an experiment and passes its text on for an editor, which reads it in another thread (`run-reader.ts`). */
 import { constants, setPriority } from 'node:os';
 import type { Underway } from '../api/report.ts';
+import type { OnStop } from '../api/unfinished.ts';
 import { answersOf } from './answer-stream.ts';
+import { readProgress } from './progress-pipe.ts';
 import { crashOf, createStderrTail, type ProcessOptions, RunCrash, startProcess } from './run-process.ts';
 import type { RunRequest } from './run-request.ts';
+import { createStopFile } from './stop-file.ts';
 
 export interface StreamRunOptions extends ProcessOptions {
   /** Called for each piece of text, which may end anywhere. Not called after the signal. */
   readonly onText: (text: string) => void;
   /** Called a few times per second during long trainings. */
   readonly onUnderway?: (underway: Underway) => void;
+  readonly onStop?: OnStop;
   /** Ends the process at once. */
   readonly signal: AbortSignal;
 }
@@ -20,7 +24,7 @@ export interface StreamRunOptions extends ProcessOptions {
  */
 export function streamRun(
   request: RunRequest,
-  { onText, onUnderway, signal, ...options }: StreamRunOptions,
+  { onText, onUnderway, onStop, signal, ...options }: StreamRunOptions,
 ): Promise<void> {
   return new Promise((resolve, reject) => {
     if (signal.aborted) return reject(new RunCrash('the run was cancelled before it began'));
@@ -32,7 +36,9 @@ export function streamRun(
     answersOf(child)?.on('data', (text: string) => {
       if (!signal.aborted) onText(text);
     });
-    if (onUnderway) child.on('message', onUnderway);
+    readProgress(child, onUnderway);
+    const stops = createStopFile();
+    onStop?.(stops.add);
     child.stderr?.on('data', stderr.add);
     child.on('error', (error) => {
       problem ??= error.message;
@@ -40,10 +46,11 @@ export function streamRun(
       if (child.pid === undefined) reject(new RunCrash(`the run could not start: ${problem}`));
     });
     child.on('close', (code, killedBy) => {
+      stops.remove();
       if (code === 0) resolve();
       else reject(crashOf(code, killedBy, problem ?? stderr.lastLine(), request));
     });
-    child.stdin?.end(`${JSON.stringify(request)}\n`);
+    child.stdin?.end(`${JSON.stringify({ ...request, stopFile: stops.path })}\n`);
   });
 }
 

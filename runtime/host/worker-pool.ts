@@ -9,9 +9,10 @@ import { sharedFiles } from './load-large-files.ts';
 import { createCallTable } from './plugins/call-table.ts';
 import { startCallWatchdog } from './plugins/call-watchdog.ts';
 import { isDebugged } from './plugins/is-debugged.ts';
+import { writeProgress } from './progress-pipe.ts';
 import type { StoreOfRun } from './store/point-store.ts';
 import type { TorchLink } from './torch/torch-link.ts';
-import type { Asked, WorkerData } from './worker.ts';
+import type { Asked, FinishedRuns, WorkerData } from './worker.ts';
 
 export interface PoolOptions {
   /** Replaces the seed of the experiment. */
@@ -86,6 +87,7 @@ export function startPool(
   });
   // A worker that crashes between two batches loses nothing; without a listener the event would end the process.
   threads.on('error', () => {});
+  threads.on('message', ({ progress }: FinishedRuns) => progress && writeProgress(progress));
   const watchdog =
     plugins &&
     calls &&

@@ -24,6 +24,7 @@ import { drawOutside } from '../report/outside-charts.ts';
 import { createGradientThreads, type GradientThreadsOptions } from './gradients/gradient-threads.ts';
 import { type CallTable, takeSlot } from './plugins/call-table.ts';
 import { loadKinds } from './plugins/load-kinds.ts';
+import type { ThreadProgress } from './progress-pipe.ts';
 import { createSendDelay } from './send-delay.ts';
 import { sendProgress } from './send-progress.ts';
 import { sha256 } from './sha256.ts';
@@ -82,6 +83,7 @@ export interface FinishedRuns {
   readonly runs: readonly { readonly run: number; readonly line: string; readonly hasFailed: boolean }[];
   /** The results that the cache of points has to store. */
   readonly entries: readonly NewEntry[];
+  readonly progress?: ThreadProgress;
 }
 
 interface Started {
@@ -138,9 +140,9 @@ async function runBatch(
 }
 
 /** Finished results are sent together, before a point that may take long and after the last one. */
-function send(): void {
-  if (runs.length === 0 && entries.length === 0) return;
-  parentPort?.postMessage({ runs, entries } satisfies FinishedRuns);
+function send(progress?: ThreadProgress): void {
+  if (runs.length === 0 && entries.length === 0 && !progress) return;
+  parentPort?.postMessage({ runs, entries, progress } satisfies FinishedRuns);
   runs = [];
   entries = [];
   hold.begin();
@@ -156,7 +158,7 @@ async function start({
   files: data,
 }: WorkerData): Promise<Started> {
   tellMemory();
-  sendProgress();
+  sendProgress(send);
   connectTorch(torch);
   for (const file of data) keepLargeFile(file);
   const { catalog, files } = plugins

@@ -7,6 +7,7 @@ import type { Catalog } from '../api/descriptor.ts';
 import { operationOf } from '../api/operations.ts';
 import type { Experiment } from '../api/plan.ts';
 import type { EndRecord, FailureRecord, HeaderRecord, Metrics, RunSpec, SummaryRecord } from '../api/run.ts';
+import { announceRun } from '../training/loop/step-progress.ts';
 import { createDeriver } from './derive-metrics.ts';
 import { createExpansion, type ExpandOptions } from './expand.ts';
 import { withHardware } from './hardware-metrics.ts';
@@ -63,6 +64,7 @@ export function createExperimentRun(
   const resultAt = (point: number, repeat: number): { readonly id: string; readonly result: PointResult } => {
     try {
       const spec = specAt(point, repeat);
+      announceRun(() => ({ experiment: name, point, repeat, id: spec.id, axes: usedAxes(axesAt(point)) }));
       // All-reduces are deterministic: all repeats have the results of the first one.
       if (isRandom || last?.point !== point)
         last = { point, result: derive(withWantedCourse(resultOf(spec), spec), axesAt(point)) };
@@ -115,10 +117,15 @@ export function createExperimentRun(
 /** A stored result may have the course that another experiment asked for. Records must not depend on that. */
 function withWantedCourse(result: PointResult, spec: RunSpec): PointResult {
   if (!result.ok || !(result.kept?.course || result.kept?.pipeline)) return result;
-  const { course, pipeline, ...kept } = result.kept;
-  const wanted = 'course' in spec && (course?.steps.length ? { course } : pipeline?.rows.length && { pipeline });
+  const { course, pipeline, isLong, ...kept } = result.kept;
+  const wanted =
+    (isLong || 'course' in spec) && (course?.steps.length ? { course } : pipeline?.rows.length && { pipeline });
   return { ...result, kept: { ...kept, ...(wanted || {}) } };
 }
+
+/** A searched axis that has no effect in a trial is NaN there. */
+const usedAxes = (axes: SummaryRecord['axes']): SummaryRecord['axes'] =>
+  Object.fromEntries(Object.entries(axes).filter(([, value]) => !Number.isNaN(value)));
 
 /** Different kinds on an axis can have different metrics. A missing metric is `null`. */
 function inOrder(found: Metrics, metrics: Experiment['metrics']): Metrics {

@@ -2,8 +2,10 @@
 import type { Finding } from '../api/issue.ts';
 import type { Collisions, Metrics } from '../api/run.ts';
 import type { KeptOfRun } from '../api/training.ts';
+import { STOPPED_BY_USER } from '../api/unfinished.ts';
 import { EvaluationError } from '../base/expr/evaluate.ts';
 import { TooLargeError } from '../collectives/schedule/size-limit.ts';
+import { RunStopped } from '../training/loop/step-progress.ts';
 
 export type PointResult =
   | {
@@ -40,6 +42,7 @@ export function failed({ code, message }: RunFailure): { readonly ok: false; rea
  * have their own codes; any other exception is `run/failed`.
  */
 export function failureOf(error: unknown): RunFailure {
+  if (error instanceof RunStopped) return { code: STOPPED_BY_USER, message: error.message };
   if (error instanceof EvaluationError || error instanceof TooLargeError)
     return { code: error.code, message: error.message };
   if (error instanceof RangeError && NO_MEMORY.test(error.message)) {

@@ -53,6 +53,7 @@ const seriesChart = v.object({
   isStacked: v.exactOptional(v.literal(true)),
   timeline: v.exactOptional(v.object({ cuts: pairs, remarks: list(v.string()) })),
   isDefault: v.exactOptional(v.literal(true)),
+  unfinished: v.exactOptional(v.picklist(['some', 'all'])),
   width,
 });
 const heatmap = v.object({

@@ -6,6 +6,7 @@
 import * as v from 'valibot';
 import { COLLECTIVES, type Collective } from '../../api/collective.ts';
 import type { ExperimentReport } from '../../api/report.ts';
+import { UNFINISHED_STATES } from '../../api/unfinished.ts';
 import { chartSchema, columnSchema } from './chart-schema.ts';
 import { valuesByName } from './values-by-name.ts';
 
@@ -86,6 +87,14 @@ export const originSchema = v.object({
   quick: v.optional(v.literal(true)),
 });
 
+export const stepsDoneSchema = v.object({ state: v.picklist(UNFINISHED_STATES), step: count, maxSteps: count });
+
+const unfinished = v.object({
+  axes: axisValues,
+  ...stepsDoneSchema.entries,
+  latest: valuesByName(v.nullable(v.number())),
+});
+
 export const reportSchema = v.object({
   experiment: v.string(),
   title: v.string(),
@@ -104,6 +113,7 @@ export const reportSchema = v.object({
   algorithms: v.exactOptional(algorithms),
   progress: v.object({ done: count, total: count, seeds: v.optional(count) }),
   origin: v.optional(v.object({ format: v.literal(1), ...originSchema.entries, seed: v.number() })),
+  unfinished: v.exactOptional(list(unfinished)),
 }) satisfies v.GenericSchema<unknown, ExperimentReport>;
 
 /** `undefined` if the value is not a report. */

@@ -6,7 +6,7 @@ import * as v from 'valibot';
 import type { ExperimentPlan } from '../../api/plan.ts';
 import type { RunRecord } from '../../api/run.ts';
 import { chartSchema, columnSchema } from './chart-schema.ts';
-import { faultSchema, originSchema, screeningSchema } from './report-schema.ts';
+import { faultSchema, originSchema, screeningSchema, stepsDoneSchema } from './report-schema.ts';
 import { valuesByName } from './values-by-name.ts';
 
 const text = v.string();
@@ -77,6 +77,7 @@ export const recordSchema: v.GenericSchema<unknown, RunRecord> = v.variant('type
     atRungs: v.exactOptional(v.array(figure)),
     fault: v.optional(faultSchema),
     isFresh: flag,
+    isReused: flag,
   }),
   v.object({
     type: v.literal('failure'),
@@ -87,6 +88,13 @@ export const recordSchema: v.GenericSchema<unknown, RunRecord> = v.variant('type
     course: v.optional(course),
     fault: v.optional(faultSchema),
     isFresh: flag,
+  }),
+  v.object({
+    type: v.literal('unfinished'),
+    ...point,
+    ...stepsDoneSchema.entries,
+    trace: v.optional(trace),
+    course: v.optional(course),
   }),
   v.object({
     type: v.literal('chart'),

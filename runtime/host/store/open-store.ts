@@ -19,7 +19,7 @@ export interface OpenStore {
 const SHARE = 1 / 16;
 
 /** `code` identifies the program (`code-id.ts`). */
-export function openStore({ folder, limit, fresh = false }: StoreRequest, code: string): OpenStore {
+export function openStore({ folder, limit, fresh = false, resume }: StoreRequest, code: string): OpenStore {
   const ofCode = path.join(rootOf(folder), code);
   const writer = writePoints(ofCode);
   let tidied = 0;
@@ -28,7 +28,7 @@ export function openStore({ folder, limit, fresh = false }: StoreRequest, code: 
     evictOldest(folder, limit);
   };
   return {
-    ofRun: { folder: ofCode, fresh },
+    ofRun: { folder: ofCode, fresh, ...(resume && { resume }) },
     keep({ family, entry }) {
       writer.add(family, entry);
       if (writer.size - tidied > SHARE * limit) tidy();

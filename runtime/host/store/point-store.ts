@@ -13,6 +13,7 @@ import { goalOf } from '../../operations/train/create-pruner.ts';
 import { sha256 } from '../sha256.ts';
 import { encodeEntry } from './entry.ts';
 import { readPoints } from './read-points.ts';
+import type { Resume } from './store-request.ts';
 
 /** The part of the store that a run reads and writes. */
 export interface StoreOfRun {
@@ -20,6 +21,7 @@ export interface StoreOfRun {
   readonly folder: string;
   /** Ignores stored results and replaces them. */
   readonly fresh: boolean;
+  readonly resume?: Resume;
 }
 
 export interface NewEntry {
@@ -34,7 +36,7 @@ export interface PointStore {
 
 /** `plugins` is the hash of plugins whose kinds may be used; empty without any. `keep` receives entries to store. */
 export function createPointStore(
-  { folder, fresh }: StoreOfRun,
+  { folder, fresh, resume }: StoreOfRun,
   runPoint: PointRunner,
   plugins: string,
   keep: (entry: NewEntry) => void,
@@ -46,16 +48,20 @@ export function createPointStore(
     runPoint(spec) {
       const family = familyOf(spec);
       const id = plugins === '' ? spec.id : idWithLabels(spec);
+      const ofCommand = `${resume?.key}-${family}`;
       let isReplaced = fresh;
       const find = (key: string): PointResult | undefined => {
-        const found = fresh ? undefined : (stored.find(family, key) as PointResult | undefined);
-        if (!found || !lacksCourse(found, spec)) return found;
+        if (fresh) return undefined;
+        const entry = stored.find(family, key) ?? (resume?.isContinued ? stored.find(ofCommand, key) : undefined);
+        const found = entry as PointResult | undefined;
+        if (!found || !lacksCourse(found, spec)) return found && resume?.isContinued ? asReused(found) : found;
         isReplaced = true;
         return undefined;
       };
       const save = (key: string, result: PointResult): void => {
-        const entry = encodeEntry(key, result, isReplaced ? stored.editionOf(family, key) + 1 : 0);
-        if (entry) keep({ family, entry });
+        const own = result.ok && result.isVolatile ? ofCommand : family;
+        const entry = encodeEntry(key, result, isReplaced ? stored.editionOf(own, key) + 1 : 0);
+        if (entry) keep({ family: own, entry });
       };
       const limit = isOperation('train', spec) ? spec.limit : undefined;
       const whole = find(id);
@@ -64,7 +70,7 @@ export function createPointStore(
       const known = limited && find(limited);
       if (known) return known;
       const result = runPoint(spec);
-      if (!result.ok || result.isVolatile) return result;
+      if (!result.ok || (result.isVolatile && !resume)) return result;
       if (limited && !isWithin(limit, result)) save(limited, result);
       const { isStopped, atRungs, ...kept } = result.kept ?? {};
       if (!isStopped && !whole) save(id, atRungs ? { ...result, kept } : result);
@@ -72,6 +78,9 @@ export function createPointStore(
     },
   };
 }
+
+const asReused = (result: PointResult): PointResult =>
+  result.ok ? { ...result, kept: { ...result.kept, isReused: true } } : result;
 
 /** A run that was stored for an experiment with charts runs again for one without. */
 const lacksCourse = (known: PointResult, spec: RunSpec): boolean =>

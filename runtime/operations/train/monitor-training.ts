@@ -135,7 +135,7 @@ function createMeasures(names: readonly string[]) {
   const latest = new Map<string, { readonly step: unknown; readonly reached: Reached[]; values?: Values }>();
   const notes = new Map<string, string>();
 
-  function evaluate(name: string, reached: readonly Reached[]): Values {
+  function evaluate(name: string, reached: readonly Reached[], isPreview = false): Values {
     try {
       const numbers = reached.flatMap(({ value, snapshot }) => {
         const values = snapshot.evaluate(value);
@@ -146,14 +146,15 @@ function createMeasures(names: readonly string[]) {
       const [low, high] = [Math.min, Math.max].map((pick) => numbers.reduce((a, b) => pick(a, b)));
       return [low === high ? low : numbers.reduce((a, b) => a + b) / numbers.length, low, high];
     } catch (error) {
-      notes.set(name, `\`measure ${name}\` has no value: ${asFinding(error).message}`);
+      if (!isPreview) notes.set(name, `\`measure ${name}\` has no value: ${asFinding(error).message}`);
       return NO_VALUES;
     }
   }
   const measures: BodyMeasures = {
     names,
-    read(name) {
+    read(name, isPreview) {
       const last = latest.get(name);
+      if (last && isPreview) return last.values ?? evaluate(name, last.reached, true);
       if (last) last.values ??= evaluate(name, last.reached);
       return last?.values ?? NO_VALUES;
     },

@@ -6,7 +6,7 @@ import { finiteOrNull } from './folds.ts';
 export interface BodyMeasures {
   readonly names: readonly string[];
   /** Mean, lowest and highest value over the workers in the last step that has reached the line; NaN without one. */
-  read(name: string): readonly [number, number, number];
+  read(name: string, isPreview?: boolean): readonly [number, number, number];
 }
 
 /** In the order of `valuesWith`. */
@@ -14,7 +14,7 @@ export const columnsOf = ({ names }: BodyMeasures): readonly ProblemMetric[] =>
   names.flatMap((name) => [name, ...rangeNames(name)]).map((name) => ({ name, unit: '', doc: '', fold: 'last' }));
 
 export const valuesWith = (values: Float64Array, { names, read }: BodyMeasures): Float64Array =>
-  Float64Array.from([...values, ...names.flatMap(read)]);
+  Float64Array.from([...values, ...names.flatMap((name) => read(name))]);
 
 /** Adds the metrics as getters, so that a condition only evaluates those that it reads. They hide other metrics. */
 export function addGetters(record: Record<string, number | null>, { names, read }: BodyMeasures): void {

@@ -31,8 +31,8 @@ export interface Observer {
    * them, which `foldLargest` does faster.
    */
   readonly needs: 'asked' | 'all' | 'largest';
-  /** Measures the iterate after `step` steps. */
-  measure(step: number): void;
+  /** Measures the iterate after `step` steps. A preview does not count for the maxima. */
+  measure(step: number, isPreview?: boolean): void;
   /** Only updates the maxima of the metrics of the problem. */
   foldLargest(step: number): void;
   /** The same for the `count` iterates after step `step`, which are on `path`. */
@@ -90,7 +90,7 @@ export function createObserver(training: Training, { ofProblem, ofMethod, ofOwn 
     toTheEnd: clock.isRunning ? [WALL_CLOCK, withFreeName(COST, taken)].map(({ name }) => name) : [],
     needs,
     path,
-    measure(step) {
+    measure(step, isPreview) {
       stand(step);
       measureOwn?.(standing, valuesOfOwn);
       writeMeasured(problem.measure(mean, standing, valuesOfProblem), ofProblem, valuesOfProblem);
@@ -98,7 +98,7 @@ export function createObserver(training: Training, { ofProblem, ofMethod, ofOwn 
       values[spread] = nRows === 1 ? 0 : squaredSpread(rows, nRows, mean);
       values[flow] = standing.flowTime;
       clock.measure(values, wall);
-      folds.add();
+      if (!isPreview) folds.add();
     },
     foldLargest(step) {
       stand(step);

@@ -6,12 +6,13 @@
 import type { OwnMetric } from '../../api/own-metrics.ts';
 import type { ProblemMetric } from '../../api/problem.ts';
 import type { Metrics } from '../../api/run.ts';
-import type { KeptOfRun, TrainingResult } from '../../api/training.ts';
-import { historyStride } from '../methods/history-stride.ts';
+import type { Course, KeptOfRun, TrainingResult } from '../../api/training.ts';
 import { createArrival } from './arrival.ts';
 import { addGetters, type BodyMeasures, columnsOf, valuesWith, withoutEmptyRanges } from './body-measures.ts';
 import { createCourseRecorder } from './course-recorder.ts';
 import { particlesIn, sampleField } from './keep.ts';
+import type { CurveSource } from './live-curve.ts';
+import { firstStride, runLengthOf } from './long-run.ts';
 import { createObserver } from './observer.ts';
 import { createRecorder } from './recorder.ts';
 import type { Training } from './start-training.ts';
@@ -57,7 +58,7 @@ export interface TrainOptions {
   readonly watches?: readonly Watch[];
   /** Steps between recorded metrics; none are recorded if absent. */
   readonly trace?: { readonly every: number };
-  /** Whether the metrics of the problem are recorded at some dozen steps. A trace takes its place. */
+  /** Whether the metrics of the problem are recorded at some dozen steps, as in every long run without a trace. */
   readonly course?: boolean;
   /** Whether the final iterates are kept. */
   readonly particles?: boolean;
@@ -71,7 +72,8 @@ export interface TrainOptions {
 }
 
 export function train(training: Training, stop: Stop, options: TrainOptions): TrainingResult {
-  const progress = startStepProgress(stop.steps, stop.until !== undefined || stop.pruner !== undefined);
+  const mayEndEarly = stop.until !== undefined || stop.pruner !== undefined;
+  const progress = startStepProgress(stop.steps, mayEndEarly, runLengthOf(training).longFrom <= 1);
   try {
     return runSteps(training, stop, options, progress);
   } finally {
@@ -93,15 +95,15 @@ function runSteps(training: Training, stop: Stop, options: TrainOptions, progres
   const ofBodies = measures ? columnsOf(measures) : [];
   const columns = [...observer.metrics, ...ofBodies];
   const traced = trace && createRecorder(columns, trace.every);
+  const { longFrom, measureCost } = runLengthOf(training);
+  const keptFrom = options.course ? 0 : longFrom;
+  const ofCourse = [...options.ofProblem, ...(options.ofOwn ?? []), ...ofBodies];
   const course =
-    options.course && !traced
-      ? createCourseRecorder(
-          columns,
-          [...options.ofProblem, ...(options.ofOwn ?? []), ...ofBodies],
-          looksAlways ? 1 : historyStride(training.facts, training.nWorkers, stop.steps),
-        )
+    stop.steps >= keptFrom && !traced
+      ? createCourseRecorder(columns, ofCourse, firstStride(training, stop.steps, looksAlways, keptFrom))
       : undefined;
   const recorder = traced ?? course;
+  const source: CurveSource = { measureCost, recorded: () => ({ ...keptTrace(), ...keptCourse() }), preview };
   const reached = new Map<string, number>();
   const { pruner } = stop;
   let prunedAt = pruner?.after(0) ?? stop.steps;
@@ -130,18 +132,26 @@ function runSteps(training: Training, stop: Stop, options: TrainOptions, progres
     try {
       step = progress ? advanceReporting(progress, from, to) : stepper.advance(from, to);
     } catch (error) {
-      options.onFailure?.({ from, to, kept: { ...keptTrace(), ...keptCourse() } });
+      options.onFailure?.({ from, to, kept: source.recorded() });
       throw error;
     }
   }
 
   function advanceReporting(reporting: StepProgress, from: number, to: number): number {
     for (let step = from; ; ) {
-      reporting.note(step);
+      reporting.note(step, source);
       step = stepper.advance(step, Math.min(to, reporting.next));
       if (step === to || stepper.hasDiverged) return step;
       if (observer.needs === 'largest') observer.foldLargest(step);
     }
+  }
+
+  function preview(step: number): Course {
+    if (!looksAlways) observer.measure(step, true);
+    const single = createCourseRecorder(columns, ofCourse, 1);
+    const previewed = measures && { ...measures, read: (name: string) => measures.read(name, true) };
+    single.add(step, previewed ? valuesWith(observer.values, previewed) : observer.values);
+    return withoutEmptyRanges(single.course(), measures);
   }
 
   function keptTrace(): KeptOfRun | undefined {
@@ -177,7 +187,8 @@ function runSteps(training: Training, stop: Stop, options: TrainOptions, progres
       ...keptTrace(),
       ...(options.particles && !stepper.hasDiverged && { particles: particlesIn(optimizerRun.x, optimizerRun.nRows) }),
       ...(options.field && problem.field && { field: sampleField(problem.field, options.field.points) }),
-      ...keptCourse(),
+      ...(step >= keptFrom && keptCourse()),
+      ...(course && step >= longFrom && { isLong: true }),
       ...(pruner?.atRungs && { atRungs: pruner.atRungs }),
     };
   }

@@ -1,0 +1,54 @@
+/** Lets the same command continue after an interruption, also with results that the cache does not keep. */
+import { existsSync, rmSync } from 'node:fs';
+import path from 'node:path';
+import type { Environment, ExitCode } from '../../driver/environment.ts';
+import type { Experiment } from '../../runtime/api/plan.ts';
+import { usesTorch } from '../../runtime/api/torch.ts';
+import { sha256 } from '../../runtime/host/sha256.ts';
+import { DEFAULT_LIMIT } from '../../runtime/host/store/cache-folder.ts';
+import { resumable } from '../../runtime/host/store/resumable.ts';
+import { storedRunsOf } from './stored-runs.ts';
+
+export interface ResumedCommand {
+  /** JSON with the arguments that select its runs. */
+  readonly args: unknown;
+  readonly experiments: readonly Experiment[];
+  readonly out: string | undefined;
+  readonly fresh: boolean | undefined;
+}
+
+/** Exit codes after which the command is expected again. */
+const INTERRUPTED: readonly ExitCode[] = [75, 130];
+
+/** If the cache is off, finished points are kept in a hidden folder in `out` until the command ends. */
+export async function withResume(
+  { args, experiments, out, fresh }: ResumedCommand,
+  environment: Environment,
+  run: (environment: Environment) => Promise<ExitCode>,
+): Promise<ExitCode> {
+  const { cwd, store: cache } = environment;
+  const folder = out === undefined ? undefined : path.resolve(cwd, out);
+  const command = [args, experiments.map(({ name }) => name)];
+  const hidden = folder && !cache && path.join(folder, `.resume-${sha256(JSON.stringify(command)).slice(0, 8)}`);
+  const store = hidden ? { folder: hidden, limit: DEFAULT_LIMIT } : cache;
+  if (!store || (!folder && !usesTorch(experiments))) return run(environment);
+  const resumed = resumable(
+    store,
+    [cwd, folder, command],
+    folder !== undefined && (await isInterrupted(folder, experiments)),
+  );
+  const forget = (): void =>
+    hidden ? rmSync(hidden, { recursive: true, force: true, maxRetries: 3 }) : resumed.forget();
+  if (fresh) forget();
+  const code = await run({ ...environment, store: resumed.store });
+  if (!INTERRUPTED.includes(code)) forget();
+  return code;
+}
+
+async function isInterrupted(folder: string, experiments: readonly Experiment[]): Promise<boolean> {
+  for (const { name } of experiments) {
+    const place = path.join(folder, name);
+    if (existsSync(`${place}.unfinished`) || (await storedRunsOf(`${place}.jsonl`))?.isWhole === false) return true;
+  }
+  return false;
+}

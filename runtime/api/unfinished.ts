@@ -1,0 +1,44 @@
+/** Training runs that have started but not finished. They have curves, but no result. */
+import type { AxisValue, Metrics, SummaryRecord } from './run.ts';
+
+/** `stopped` by the user, `cancelled` with its experiment. An `ended` run is shown until the next one reports. */
+export const UNFINISHED_STATES = ['running', 'ended', 'stopped', 'cancelled'] as const;
+
+/** The code of the failure with which a runner ends a run that the user has stopped. */
+export const STOPPED_BY_USER = 'run/stopped';
+
+/** Identifies a run. A running trial of a search has no `point` number yet, and uses 0. */
+export type RunIdentity = Pick<SummaryRecord, 'experiment' | 'point' | 'repeat' | 'id' | 'axes'>;
+
+interface StepsDone {
+  readonly state: (typeof UNFINISHED_STATES)[number];
+  /** Number of finished steps. */
+  readonly step: number;
+  readonly maxSteps: number;
+  /** While it runs: `about 40 s left`. */
+  readonly left?: string;
+}
+
+/** Its curve has a bounded number of samples. Rows, claims, searches and the cache ignore these records. */
+export interface UnfinishedRecord extends RunIdentity, StepsDone, Pick<SummaryRecord, 'trace' | 'course'> {
+  readonly type: 'unfinished';
+}
+
+/** An unfinished run in a report. */
+export interface UnfinishedRun extends StepsDone {
+  /** With the seed. */
+  readonly axes: Readonly<Record<string, AxisValue>>;
+  /** The last measured values of the main metrics. */
+  readonly latest: Metrics;
+}
+
+/** The same for all seeds of a point. */
+export const pointKey = (axes: Readonly<Record<string, AxisValue | null>>): string =>
+  JSON.stringify(Object.entries(axes).filter(([name]) => name !== 'seed'));
+
+/** The records to store for the runs that were in progress when their experiment was interrupted. */
+export const asCancelled = (runs: readonly UnfinishedRecord[]): readonly UnfinishedRecord[] =>
+  runs.filter(({ state }) => state === 'running').map(({ left: _, ...run }) => ({ ...run, state: 'cancelled' }));
+
+/** Registers the function that stops the point with a `pointKey`. */
+export type OnStop = (stop: (key: string) => void) => void;

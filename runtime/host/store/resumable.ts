@@ -1,0 +1,30 @@
+/** Lets an interrupted command continue with results that the cache does not keep otherwise; see `Resume`. */
+import { rmSync } from 'node:fs';
+import path from 'node:path';
+import { sha256 } from '../sha256.ts';
+import { namesIn, rootOf } from './files.ts';
+import type { StoreRequest } from './store-request.ts';
+
+export interface Resumable {
+  readonly store: StoreRequest;
+  /** Deletes the results of the command. To be called when it has ended without an interruption. */
+  forget(): void;
+}
+
+/** `command` is JSON that is equal when the command is repeated. `wasInterrupted`: if that is known from elsewhere. */
+export function resumable(store: StoreRequest, command: unknown, wasInterrupted = false): Resumable {
+  const key = `resume-${sha256(JSON.stringify(command)).slice(0, 16)}`;
+  const root = rootOf(store.folder);
+  const families = (): string[] =>
+    namesIn(root).flatMap((code) =>
+      namesIn(path.join(root, code))
+        .filter((family) => family.startsWith(key))
+        .map((family) => path.join(root, code, family)),
+    );
+  return {
+    store: { ...store, resume: { key, isContinued: wasInterrupted || families().length > 0 } },
+    forget() {
+      for (const family of families()) rmSync(family, { recursive: true, force: true, maxRetries: 3 });
+    },
+  };
+}

@@ -1,0 +1,38 @@
+/** Decides which runs are too long to repeat for a chart. It counts work, so that records do not depend on the machine. */
+import { historyStride, MOST_SAMPLES } from '../methods/history-stride.ts';
+import type { Training } from './start-training.ts';
+
+/** Multiplications; about half a second. */
+const LONG_WORK = 1e9;
+/** The work of a worker's step besides its gradient, in multiplications. */
+const STEP_OVERHEAD = 2000;
+/** Work of the steps of a long run, relative to a measurement. The fewest samples of a curve then cost 4 %. */
+const WORK_PER_MEASUREMENT = 100;
+
+export interface RunLength {
+  /** A run is long from this number of steps on. */
+  readonly longFrom: number;
+  /** The work of a measurement, in steps. */
+  readonly measureCost: number;
+}
+
+export function runLengthOf({ facts, nWorkers }: Training): RunLength {
+  const { dimension, gradientWork = dimension, measureWork = gradientWork, sharedGradient, isExternal } = facts;
+  const stepWork = gradientWork * (sharedGradient ? 1 : nWorkers) + (STEP_OVERHEAD + dimension) * nWorkers;
+  const longWork = Math.max(LONG_WORK, WORK_PER_MEASUREMENT * measureWork);
+  return { longFrom: isExternal ? 0 : longWork / stepWork, measureCost: measureWork / stepWork };
+}
+
+/**
+ * The first stride of a course that is only kept from step `keptFrom` on. A run that is measured at every step doubles
+ * its stride as it goes, so its final samples are the same for any `keptFrom`.
+ */
+export function firstStride(
+  { facts, nWorkers }: Training,
+  nSteps: number,
+  isAlwaysMeasured: boolean,
+  keptFrom: number,
+): number {
+  if (!isAlwaysMeasured) return historyStride(facts, nWorkers, nSteps);
+  return 2 ** Math.max(0, Math.floor(Math.log2(keptFrom / MOST_SAMPLES)));
+}
