@@ -261,7 +261,10 @@ The Python file needs only PyTorch. It has a function for each body, the compres
 a class \`Optimizer\`. Differences from the simulation are listed in its docstring and on standard error. What cannot
 be exported, such as attacks and asynchronous barriers, is refused by name.
 
+With \`--format latex\`, name a body or an experiment to get algorithm boxes for the package algpseudocode.
+
 Examples:
+  $ syncline export mine.syncline myMethod --format latex > method.tex
   $ syncline export mine.syncline sites > method.py
   $ syncline export mine.syncline sites --set period=50 --write method.py --script train.py`;
 

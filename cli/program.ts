@@ -18,6 +18,7 @@ import { dap } from './commands/dap.ts';
 import { describe } from './commands/describe.ts';
 import { diagnose } from './commands/diagnose.ts';
 import { exportToPyTorch } from './commands/export.ts';
+import { exportToLatex } from './commands/export-latex.ts';
 import { importFiles } from './commands/import.ts';
 import { list } from './commands/list.ts';
 import { mcp } from './commands/mcp.ts';
@@ -228,16 +229,20 @@ function addQueryCommands(program: Command, host: CommandHost): void {
 
   program
     .command('export')
-    .description('write the method of an experiment as a PyTorch optimizer, for torchrun')
+    .description('write a method as a PyTorch optimizer for torchrun, or as an algorithm box in LaTeX')
     .addArgument(fileArgument())
     .argument('[EXPERIMENT]', 'experiment with a `train` line; not needed if the file has only one')
     .addOption(settingOption())
     .addOption(new Option('--point <N>', 'point of a sweep to export, numbered from 0').argParser(parseIndex))
-    .option('--write <FILE>', 'write a .py file instead of printing it')
+    .option('--write <FILE>', 'write a .py or .tex file instead of printing it')
     .option('--script <FILE>', 'also write a training script for torchrun')
     .option('--force', 'replace existing files')
+    .addOption(choices('--format <FORMAT>', 'what to write', ['pytorch', 'latex']).default('pytorch'))
     .addHelpText('after', HELP.export)
-    .action(async (file, name, options) => done(await exportToPyTorch(file, name, options, host.environment)));
+    .action(async (file, name, options) => {
+      const write = options.format === 'latex' ? exportToLatex : exportToPyTorch;
+      done(await write(file, name, options, host.environment));
+    });
 
   program
     .command('diagnose')

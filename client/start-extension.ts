@@ -11,6 +11,7 @@ import { registerDiagnoseLog } from './diagnose-log.ts';
 import { offerBestValues } from './edits/offer-best-values.ts';
 import { registerNumberSteps } from './edits/step-number.ts';
 import { writeChoice } from './edits/write-choice.ts';
+import { registerExportAlgorithmBox } from './export-algorithm-box.ts';
 import { registerExportMethod } from './export-method.ts';
 import { registerHistoryCommands } from './history/history-commands.ts';
 import { createHistoryView, type HistoryView } from './history/history-view.ts';
@@ -109,6 +110,7 @@ export function startExtension(context: vscode.ExtensionContext, platform: Platf
     offerBestValues(client, runs),
     registerDiagnoseLog(language),
     registerImportTraining(language),
+    registerExportAlgorithmBox(language),
     registerExportMethod(language, context.extensionUri),
     registerLogLens(),
     registerPlanTraining(language),

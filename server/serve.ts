@@ -12,10 +12,12 @@ import { PLAN_CHOICES_REQUEST, planChoices } from '../language/editor/plan-choic
 import { answerRequests } from '../language/editor/requests.ts';
 import { createSynclineServices, type SynclineServices } from '../language/module.ts';
 import { PLAN_REQUEST, planDocument } from '../language/plan-request.ts';
+import { ALGORITHM_BOX_REQUEST, type AlgorithmBoxQuestion } from '../runtime/api/algorithm-box-request.ts';
 import { EXPORT_REQUEST, type ExportAnswer, type ExportQuestion } from '../runtime/api/export-request.ts';
 import type { PluginRef } from '../runtime/api/plugin.ts';
 import type { RunInput } from '../runtime/api/run-input.ts';
 import { usesPlugins } from '../runtime/host/plugins/uses-plugins.ts';
+import { answerAlgorithmBoxes } from './answer-algorithm-boxes.ts';
 import { answerExport } from './answer-export.ts';
 import { answerHints } from './answer-hints.ts';
 import { answerImport, IMPORT_REQUEST, type ImportQuestion } from './answer-import.ts';
@@ -104,6 +106,10 @@ export function prepareServer(host: ServerHost): { readonly services: SynclineSe
   connection.onRequest<ExportAnswer, unknown>(EXPORT_REQUEST, (question: ExportQuestion) => {
     flush();
     return answerExport(question, services, catalogs);
+  });
+  connection.onRequest(ALGORITHM_BOX_REQUEST, (question: AlgorithmBoxQuestion) => {
+    flush();
+    return answerAlgorithmBoxes(question, services, catalogs);
   });
   connection.onRequest(PLAN_CHOICES_REQUEST, () => planChoices(catalogs({ uri: URI.parse('untitled:plan') })));
   answerRequests(connection, services, catalogs, flush);

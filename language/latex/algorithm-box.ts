@@ -1,0 +1,159 @@
+/** Typesets a body as the algorithm box of a paper, for the LaTeX packages algorithm, algpseudocode and amsmath. */
+import { type AstNode, AstUtils } from 'langium';
+import type { Catalog } from '../../runtime/api/descriptor.ts';
+import { latexText } from '../../runtime/base/text/latex-text.ts';
+import * as ast from '../generated/ast.ts';
+import type { ElaboratedFile } from '../semantics/elaborate-file.ts';
+import { docOf } from '../semantics/names/doc-comment.ts';
+import { referredName } from '../semantics/names/referred-name.ts';
+import { resolveName } from '../semantics/names/resolve.ts';
+import { formula, iterationFormula, spanFormula } from './formula.ts';
+import { type BodyNotation, createNotation } from './notation.ts';
+import { escapeName } from './symbols.ts';
+
+/** The methods and algorithms with a body that a file declares or uses. */
+export const printableBodies = (file: ElaboratedFile): readonly ast.KindDeclaration[] =>
+  [...file.bodies].flatMap(([one, body]) => (typeof body === 'object' && one.category !== 'topology' ? [one] : []));
+
+const indented = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
+
+export function algorithmBox(declaration: ast.KindDeclaration, file: ElaboratedFile, catalog: Catalog): string {
+  const definitions = definitionsUsedBy(declaration, catalog);
+  const notation = createNotation(declaration, [declaration, ...definitions], file, catalog);
+  const isOptimizer = declaration.category === 'optimizer';
+  const parameters = declaration.parameters.map(({ name, type }) =>
+    catalog.kinds.some(({ category }) => category === type.name)
+      ? `${type.name} $\\operatorname{${escapeName(name)}}$`
+      : `$${notation.symbol(name)}$`,
+  );
+  const inputs = isOptimizer ? ['initial weights $x$', ...parameters] : parameters;
+  const statements = declaration.body?.statements ?? [];
+  const lines = [
+    ...(inputs.length > 0 ? [`\\Require ${inputs.join(', ')}`] : []),
+    ...definitions.map((one) => `\\Statex \\textbf{define} $${definitionFormula(one, notation)}$`),
+    ...(isOptimizer ? trainingLoop(statements, notation) : statements.flatMap((one) => linesOf(one, notation))),
+  ];
+  const caption = docOf(declaration).split(/(?<!\bal)\.(?:\s+(?=[A-Z`])|$)|\n\n/)[0] || declaration.name;
+  return [
+    '% \\usepackage{algorithm, algpseudocode, amsmath}',
+    '\\begin{algorithm}',
+    `  \\caption{${latexText(caption.replaceAll('`', ''))}}`,
+    `  \\label{alg:${declaration.name}}`,
+    ...indented(['\\begin{algorithmic}[1]', ...indented(lines), '\\end{algorithmic}']),
+    '\\end{algorithm}\n',
+  ].join('\n');
+}
+
+type Definition = ast.FnDeclaration | ast.LetDeclaration;
+
+/** The names in a statement, without the `measure` lines, which are not a part of the method. */
+const referencesIn = (node: AstNode): readonly ast.NameReference[] =>
+  [...AstUtils.streamAst(node)]
+    .filter(ast.isNameReference)
+    .filter((one) => !AstUtils.getContainerOfType(one, ast.isBodyMeasure));
+
+/** The functions and constants of the file that a reader needs, also indirectly. */
+function definitionsUsedBy({ body }: ast.KindDeclaration, catalog: Catalog): readonly Definition[] {
+  const found = new Set<Definition>();
+  function visit(node: AstNode): void {
+    for (const reference of referencesIn(node)) {
+      const named = resolveName(reference, catalog);
+      if ((named?.is !== 'ownFunction' && named?.is !== 'let') || found.has(named.declaration)) continue;
+      found.add(named.declaration);
+      visit(named.declaration.value);
+    }
+  }
+  if (body) visit(body);
+  return [...found];
+}
+
+function definitionFormula(definition: Definition, notation: BodyNotation): string {
+  const head = ast.isFnDeclaration(definition)
+    ? `\\operatorname{${escapeName(definition.name)}}(${definition.parameters.map(({ name }) => notation.symbol(name)).join(', ')})`
+    : notation.symbol(definition.name);
+  return `${head} = ${formula(definition.value, notation)}`;
+}
+
+function trainingLoop(statements: readonly ast.BodyStatement[], notation: BodyNotation): string[] {
+  const { symbol, variable, worker, hasWorkers } = notation;
+  const reads = (node: AstNode, ...names: string[]): boolean =>
+    referencesIn(node).some((one) => names.includes(referredName(one)) && notation.isBuiltIn(one));
+  const printed = statements.filter((one) => linesOf(one, notation).length > 0);
+  // Later states can depend on values of the first step, so they stay in their place.
+  const firstOther = printed.findIndex((one) => !ast.isState(one) || reads(one, 'gradient', 'step', 'loss'));
+  const states = printed.slice(0, firstOther < 0 ? undefined : firstOther).filter(ast.isState);
+  const step = printed.slice(states.length).flatMap((one) => linesOf(one, notation));
+  const meets = printed.some((one) => reads(one, 'partner'));
+  if (printed.some((one) => reads(one, 'gradient'))) {
+    const other = symbol('other worker');
+    const local = `\\nabla ${symbol('objective function', other)}(${variable('x', other)}; ${symbol('random batch', other)})`;
+    const mean = `\\frac{1}{${symbol('workers')}} \\sum_{${other}} ${local}`;
+    const received = meets ? '\\text{its gradient on the sender, else } 0' : '\\text{the next stochastic gradient}';
+    step.unshift(`\\State $${variable('gradient')} \\gets ${hasWorkers && !meets ? mean : received}$`);
+  }
+  const where = meets
+    ? `, on both workers $${worker}$ of a pair`
+    : hasWorkers
+      ? `, on each worker $${worker} < ${symbol('workers')}$`
+      : '';
+  return [
+    ...(variable('x') === 'x' ? [] : [`\\State $${variable('x')} \\gets x$`]),
+    ...states.map((state) => `\\State ${assignment(state, notation)}${commentAfter(state)}`),
+    `\\For{$${symbol('step')} = 0, 1, \\dots$${where}}`,
+    ...indented(step),
+    '\\EndFor',
+  ];
+}
+
+function assignment(node: ast.State | ast.LetDeclaration | ast.Assignment, notation: BodyNotation): string {
+  const target = ast.isAssignment(node) ? formula(node.target, notation) : notation.variable(node);
+  return `$${target} \\gets ${formula(node.value, notation)}$`;
+}
+
+function commentAfter({ $cstNode: source }: AstNode): string {
+  const comment = source && /^[ \t]*\/\/(?! *syncline)(.+)/.exec(source.root.fullText.slice(source.end))?.[1].trim();
+  return comment ? ` \\Comment{${latexText(comment)}}` : '';
+}
+
+function linesOf(node: ast.BodyStatement, notation: BodyNotation): string[] {
+  const math = (part: ast.Expression): string => `$${formula(part, notation)}$`;
+  const block = ({ statements }: ast.Block): string[] => indented(statements.flatMap((one) => linesOf(one, notation)));
+  const state = (text: string): string[] => [`\\State ${text}${commentAfter(node)}`];
+  function branches({ condition, whenTrue, whenFalse, elseIf }: ast.If, command: string): string[] {
+    const others = elseIf ? branches(elseIf, 'ElsIf') : whenFalse ? ['\\Else', ...block(whenFalse)] : [];
+    return [`\\${command}{${math(condition)}}`, ...block(whenTrue), ...others];
+  }
+  switch (node.$type) {
+    case 'BodyMeasure':
+    case 'Require':
+    case 'ScheduleMode':
+      return [];
+    case 'State':
+      return state(`\\textbf{initially} ${assignment(node, notation)}${node.maximizes ? ' (maximizing player)' : ''}`);
+    case 'LetDeclaration':
+    case 'Assignment':
+      return state(assignment(node, notation));
+    case 'If':
+      return [...branches(node, 'If'), '\\EndIf'];
+    case 'For':
+      return [
+        `\\For{${node.iterations.map((one) => `$${iterationFormula(one, notation)}$`).join('; ')}}`,
+        ...block(node.body),
+        '\\EndFor',
+      ];
+    case 'ForEach':
+      return [`\\For{each ${latexText(node.part)}}`, ...block(node.body), '\\EndFor'];
+    case 'While':
+      return [`\\While{${math(node.condition)}}`, ...block(node.body), '\\EndWhile'];
+    case 'Step':
+      return ['\\For{one communication step}', ...block(node.body), '\\EndFor'];
+    case 'Chunks':
+      return state(`split the message into ${math(node.count)} chunks`);
+    case 'Transfer':
+      return state(
+        `\\textbf{${node.operation}} chunk $${spanFormula(node.chunks, notation)}$ from rank ${math(node.source)} to rank ${math(node.destination)}`,
+      );
+    default:
+      return state(`\\texttt{${latexText(node.$cstNode?.text ?? '')}}`);
+  }
+}

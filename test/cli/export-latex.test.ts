@@ -1,0 +1,66 @@
+import assert from 'node:assert/strict';
+import { inFolder } from './call-cli.ts';
+
+const tex = String.raw;
+
+async function boxOf(text: string, ...args: string[]): Promise<string[]> {
+  let lines: string[] = [];
+  await inFolder({ 'a.syncline': text }, async ({ call }) => {
+    const { stdout, stderr, code } = await call(['export', 'a.syncline', ...args, '--format', 'latex']);
+    lines = (code === 0 ? stdout : stderr).split('\n').map((line) => line.trim());
+  });
+  return lines;
+}
+
+const EF21 = tex`/** EF21 at 5% & \input{secret}. More text. */
+optimizer feedback(lr: positive, compress: compressor) {
+  state g = 0
+  state h = 0
+  let c = compress(gradientAt(x) - g) // costs $1
+  g = g + c
+  h = h + average(c)
+  x = x - lr * h
+  measure gap = norm(h)
+}
+experiment e { train quadratic([1, 2]) with feedback(0.1, topK(50%)) across workers(2) for 2 steps }`;
+
+describe('syncline export --format latex', () => {
+  it('prints a method with the index of the worker on local values, and keeps text as text', async () => {
+    const lines = await boxOf(EF21, 'feedback');
+    assert.equal(lines[2], tex`\caption{EF21 at 5\% \& \textbackslash{}input\{secret\}}`);
+    assert.deepEqual(lines.slice(5, -3), [
+      tex`\Require initial weights $x$, $\eta$, compressor $\operatorname{compress}$`,
+      tex`\State $g_{i} \gets 0$`,
+      tex`\State $h \gets 0$`,
+      tex`\For{$t = 0, 1, \dots$, on each worker $i < n$}`,
+      tex`\State $c_{i} \gets \operatorname{compress}(\nabla f_{i}(x; \xi_{i}) - g_{i})$ \Comment{costs \$1}`,
+      tex`\State $g_{i} \gets g_{i} + c_{i}$`,
+      tex`\State $h \gets h + \frac{1}{n} \sum_{j} c_{j}$`,
+      tex`\State $x \gets x - \eta \, h$`,
+      tex`\EndFor`,
+    ]);
+    assert.deepEqual(await boxOf(EF21, 'e'), lines);
+  });
+
+  it('keeps the meaning of formulas', async () => {
+    const formulas = {
+      'lr * eta * x': tex`\gamma \, \eta \, x`,
+      'x * -lr': tex`x \, (-\gamma)`,
+      '(x + 1) / (2 - lr) * x': tex`\frac{x + 1}{2 - \gamma} \odot x`,
+      'step mod 2 * x': tex`(t \bmod 2) \, x`,
+      'average(x + 1) ^ 2': tex`{\left(\frac{1}{n} \sum_{j} (x + 1)\right)}^{2}`,
+      '2e-3 ^ step * norm(x) * x': tex`{(2 \cdot 10^{-3})}^{t} \, \lVert x \rVert \, x`,
+    };
+    const body = Object.keys(formulas).map((one) => `x = ${one}`);
+    const lines = await boxOf(`optimizer o(lr: real, eta: real) { x = x - gradient\n${body.join('\n')} }`);
+    assert.deepEqual(
+      lines.flatMap((line) => /^\\State \$x \\gets (.*)\$$/.exec(line)?.[1] ?? []).slice(1),
+      Object.values(formulas),
+    );
+  });
+
+  it('names the bodies for an unknown name, and prints nothing for a file with errors', async () => {
+    assert.match((await boxOf(EF21, 'adam')).join(' '), /`adam` has no body; there are `feedback`/);
+    assert.match((await boxOf('optimizer o { x = x - }')).join(' '), /error/);
+  });
+});
