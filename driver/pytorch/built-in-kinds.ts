@@ -1,15 +1,19 @@
 /** Finds the text or the Python class that stands for a built-in kind with given arguments. */
+
 import type { Analyze } from '../../language/analyze.ts';
 import { elaborated } from '../../language/document-analysis.ts';
 import * as ast from '../../language/generated/ast.ts';
+import { withSourceOf } from '../../language/semantics/bodies/elaborate-body.ts';
 import { constantOf } from '../../language/semantics/context.ts';
 import { sourceRange } from '../../language/semantics/elaborate-file.ts';
 import { type Body, isMethodCategory } from '../../runtime/api/body.ts';
-import type { AnyDescriptor, Catalog, Param } from '../../runtime/api/descriptor.ts';
+import type { AnyDescriptor, Catalog, Param, WrittenDifference } from '../../runtime/api/descriptor.ts';
 import type { Expr, KindExpr } from '../../runtime/api/expr.ts';
 import { checkParamValue } from '../../runtime/base/expr/check-param.ts';
 import { NOT_GIVEN } from '../../runtime/base/expr/not-given.ts';
-import { argumentFor, EXPORTED_KINDS, type ExportedKind } from '../../runtime/plugins/exported-kinds.ts';
+import { specializeText } from '../../runtime/bodies/methods/specialize-text.ts';
+import { argumentFor, headsOf } from '../../runtime/bodies/written-heads.ts';
+import { EXPORTED_KINDS, type ExportedKind } from '../../runtime/plugins/exported-kinds.ts';
 
 /** The bodies of the texts of each built-in kind. */
 export type KindTexts = ReadonlyMap<AnyDescriptor, readonly Body[]>;
@@ -17,9 +21,12 @@ export type KindTexts = ReadonlyMap<AnyDescriptor, readonly Body[]>;
 export const exportedKind = (category: string, name: string): ExportedKind =>
   EXPORTED_KINDS[`${category} ${name}`] ?? {};
 
+/** One for each declaration. A call is exported through the first one that has parameters for its arguments. */
 export function exportedTexts({ category, name, written }: AnyDescriptor): readonly string[] {
   const { texts = [], refused } = exportedKind(category, name);
-  return written && !refused && isMethodCategory(category) ? [...texts, written] : texts;
+  return written && !refused && isMethodCategory(category)
+    ? headsOf(written).map(({ declaration }) => declaration)
+    : texts;
 }
 
 const known = new WeakMap<Catalog, KindTexts>();
@@ -71,6 +78,17 @@ export function argumentText(name: string, arg: Expr): string {
   return `\`${name}: ${value}\``;
 }
 
+/** The stated differences in the weights between a built-in kind and its text that can apply to this call. */
+export function weightDifferences(
+  { category, kind, args, body }: KindExpr,
+  catalog: Catalog,
+): readonly WrittenDifference[] {
+  const { params = {}, writtenDifferences = [] } = (!body && catalog.find(category, kind)) || {};
+  return writtenDifferences.filter(
+    (one) => one.in === 'weights' && (one.arguments ?? []).every((name) => !isDefault(args[name], params[name])),
+  );
+}
+
 export type BuiltIn =
   | { readonly body: Body }
   | { readonly python: NonNullable<ExportedKind['python']> }
@@ -89,6 +107,7 @@ export function builtIn({ category, kind, args }: KindExpr, catalog: Catalog, te
         found: { body },
         takes(name: string) {
           const [, param] = Object.entries(body.params).find(([own]) => argumentFor(own) === name) ?? [];
+          if (param && descriptor?.params[name].or === 'optimizer' && args[name].op === 'kind') return true;
           return name === countsWorkers || (param && fits(args[name], param));
         },
       }));
@@ -99,7 +118,11 @@ export function builtIn({ category, kind, args }: KindExpr, catalog: Catalog, te
     Object.keys(args).filter((name) => !(takes(name) ?? isDefault(args[name], descriptor.params[name]))),
   );
   const fewest = unfit.reduce((best, names) => (names.length < best.length ? names : best));
-  if (fewest.length === 0) return forms[unfit.indexOf(fewest)].found;
+  if (fewest.length === 0) {
+    const { found } = forms[unfit.indexOf(fewest)];
+    if (!('body' in found) || category !== 'optimizer') return found;
+    return { body: withSourceOf(found.body, specializeText(found.body, descriptor.params, args)) };
+  }
   const listed = fewest.map((name) => argumentText(name, args[name])).join(' and ');
   return {
     refused: `${listed} of \`${kind}\`: ${python ? 'it has no encoder' : 'the text of the method does not cover it'}; write it as a body`,

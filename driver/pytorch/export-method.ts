@@ -9,7 +9,7 @@ import { exprOfKind } from '../../runtime/base/expr/expr-of-value.ts';
 import { prepareKind, prepareNetwork } from '../../runtime/operations/prepare.ts';
 import { EXPORTED_SETTINGS, HARDWARE_SETTINGS } from '../../runtime/plugins/exported-kinds.ts';
 import { graphOf } from '../../runtime/training/methods/gossip/graph-of.ts';
-import { argumentText, exportedKind, isDefault, type KindTexts } from './built-in-kinds.ts';
+import { argumentText, exportedKind, isDefault, type KindTexts, weightDifferences } from './built-in-kinds.ts';
 import { createModule, type PythonModule } from './python-module.ts';
 import { bracketed, docstring, indented, literal, WIDTH } from './python-text.ts';
 import type { SupportCode } from './support-code.ts';
@@ -57,7 +57,7 @@ export function exportMethod(spec: TrainSpec, origin: string, sources: ExportSou
     ...[...stated].filter(([name]) => EXPORTED_SETTINGS.includes(name)),
   ].map(([name, value]) => `${name}=${valueText(value, WIDTH - 10 - name.length)}`);
   const uses = (word: string): boolean => [...module.bodies.values()].some(({ unit }) => unit.uses.has(word));
-  checkSettings(spec, stated, module, uses);
+  checkSettings(spec, stated, module, uses, catalog);
   const graph = ['mix', 'push', 'degree'].some(uses) ? graphOfRun(spec, catalog, module) : undefined;
   if (module.refusals.size > 0) return { refusals: [...module.refusals] };
 
@@ -115,9 +115,10 @@ function checkSettings(
   stated: ReadonlyMap<string, Expr>,
   module: PythonModule,
   uses: (word: string) => boolean,
+  catalog: Catalog,
 ): void {
   const { optimizer, algorithm, overlap } = spec;
-  const { differsWith = [] } = optimizer.body ? {} : exportedKind('optimizer', optimizer.kind);
+  const differsWith = weightDifferences(exprOfKind(optimizer), catalog).flatMap(({ settings = [] }) => settings);
   for (const [name, arg] of stated) {
     const what = `${argumentText(name, arg)} of the workers`;
     if (differsWith.includes(name)) {

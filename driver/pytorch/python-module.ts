@@ -1,12 +1,13 @@
 /** Collects the definitions of an exported file: a function for each body and `fn`, and the constants that they read. */
+
 import * as ast from '../../language/generated/ast.ts';
 import type { ElaboratedFile } from '../../language/semantics/elaborate-file.ts';
 import type { Body } from '../../runtime/api/body.ts';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 import type { Expr, KindExpr } from '../../runtime/api/expr.ts';
 import { partsOf } from '../../runtime/base/expr/walk.ts';
-import { argumentFor } from '../../runtime/plugins/exported-kinds.ts';
-import { type BuiltIn, builtIn, exportedKind, type KindTexts } from './built-in-kinds.ts';
+import { argumentFor } from '../../runtime/bodies/written-heads.ts';
+import { type BuiltIn, builtIn, exportedKind, type KindTexts, weightDifferences } from './built-in-kinds.ts';
 import { withComments } from './comments.ts';
 import { BUILTINS, bracketed, CALLED_BUILTINS, freeName } from './python-text.ts';
 import type { Module } from './scope.ts';
@@ -89,6 +90,9 @@ export function createModule({
     const found = resolved(kind);
     const { note } = kind.body ? { note: undefined } : exportedKind(kind.category, kind.kind);
     if (note) notes.add(note);
+    for (const { doc, arguments: names } of weightDifferences(kind, catalog)) {
+      if (names) notes.add(`\`${kind.kind}\` is exported through its text. ${doc}`);
+    }
     if ('refused' in found) {
       refusals.add(found.refused);
       return 'None';

@@ -11,6 +11,7 @@ import type { FunctionInfo } from '../../runtime/base/expr/functions.ts';
 import { baseUnitOf, nameOfDimension } from '../../runtime/base/units/dimension.ts';
 import { formatNumber, formatQuantity, otherSpellings } from '../../runtime/base/units/format.ts';
 import { parseQuantity } from '../../runtime/base/units/quantity.ts';
+import { argumentFor, headsOf } from '../../runtime/bodies/written-heads.ts';
 import type { KeywordDoc } from './keyword-doc.ts';
 import { exampleOf } from './keywords.ts';
 import { paramsBySubject } from './params-by-subject.ts';
@@ -36,13 +37,27 @@ export function describeKind(kind: AnyDescriptor): string {
     `**${kind.category}** — ${kind.summary}`,
     describeKnownNames(kind),
     kind.doc,
-    kind.written ? `**In the language**, with fewer parameters\n\n${fence(kind.written)}` : '',
+    ...describeText(kind),
     describeParams(kind),
     kind.examples.length > 0 ? `**Examples**\n\n${fence(examplesOf(kind).join('\n'))}` : '',
     ...kind.cites.map(describeCitation),
   ]
     .filter((part) => part !== '')
     .join('\n\n');
+}
+
+function describeText({ written, params, writtenDifferences = [] }: AnyDescriptor): readonly string[] {
+  if (!written) return [];
+  const covered = headsOf(written).flatMap((head) => head.params.map(({ name }) => argumentFor(name)));
+  const missing = Object.keys(params)
+    .filter((name) => !covered.includes(name))
+    .map((name) => `\`${name}\``);
+  return [
+    `**In the language**${missing.length > 0 ? `, without ${missing.join(', ')}` : ''}`,
+    fence(written),
+    writtenDifferences.length > 0 ? '**Differences between this text and the built-in version**' : '',
+    writtenDifferences.map(({ doc }) => `- ${doc}`).join('\n'),
+  ];
 }
 
 /** ``Also known as TP, `--tensor-model-parallel-size` (Megatron-LM).`` Empty without such names. */

@@ -291,10 +291,12 @@ export interface Descriptor<P extends Params = Params> extends OtherNames {
   /** Valid calls, as a user would write them. */
   readonly examples: readonly string[];
   /**
-   * The same method as declarations with a body, which its page shows and an action of the editor copies. The
-   * parameters of each are in one line. Parameters that have a name of `params` have the same meaning and default.
+   * The same method as declarations with a body, for its reference page, for copying and for the export. Parameters
+   * that have a name of `params` have the same meaning and default; `schedule` is called `lrSchedule`.
    */
   readonly written?: string;
+  /** Where `written` and this kind behave differently. The reference page and every copy state them. */
+  readonly writtenDifferences?: readonly WrittenDifference[];
   /**
    * Parameters of other software that are derived from other parameters here, in lower case and without underscores.
    */
@@ -491,4 +493,15 @@ export interface Catalog {
   isBuiltIn?(category: Category, name: string): boolean;
   /** The position of a kind among the most commonly used kinds of its category; `undefined` for any other kind. */
   usualPlace?(kind: { readonly category: Category; readonly name: string }): number | undefined;
+}
+
+export interface WrittenDifference {
+  /** `time`: only `wallClock` or `bytesSent` differ. `support`: the text refuses what the built-in kind runs. */
+  readonly in: 'weights' | 'time' | 'support';
+  /** The parameters of `workers` with which it appears, or `overlap`. */
+  readonly settings?: readonly string[];
+  /** It appears in every call that sets all of these parameters of the kind; the export then notes it. */
+  readonly arguments?: readonly string[];
+  /** Whole sentences, in Markdown. */
+  readonly doc: string;
 }

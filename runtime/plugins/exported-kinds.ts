@@ -1,57 +1,20 @@
 /**
- * What `syncline export` knows of built-in kinds, by category and name. A kind is exported through the first of its
- * `texts`, or else its `written` text, that has a parameter for each argument that differs from its default.
+ * What `syncline export` knows of built-in kinds, by category and name. An optimizer is exported through the `written`
+ * text of its descriptor.
  */
 
 export interface ExportedKind {
+  /** For a schedule or an aggregator. */
   readonly texts?: readonly string[];
   /** Why its `written` text cannot be exported. */
   readonly refused?: string;
   /** Instead of a text: the start of a call in `templates/pytorch/runtime.py`, and the arguments that it takes. */
   readonly python?: { readonly call: string; readonly params: readonly string[] };
-  /** Parameters of `workers` with which the text is another algorithm than the built-in kind. */
-  readonly differsWith?: readonly string[];
   /** The parameter that sets the number of processes, instead of `workers`. */
   readonly countsWorkers?: string;
   /** How the exported code differs from the simulation. */
   readonly note?: string;
 }
-
-/** The argument of a built-in kind for a parameter of its text, which cannot be named like the keyword `schedule`. */
-export const argumentFor = (param: string): string => (param === 'lrSchedule' ? 'schedule' : param);
-
-const ADAM_PARAMS = 'lr: positive, beta1: fraction, beta2: fraction, epsilon: positive';
-const ADAM_OPTIONS = 'weightDecay: real, lrSchedule: schedule, amsgrad: boolean, epsilonRoot: real, frozenFrom: count';
-
-const adamText = (doc: string, params: string, before: string, rate = 'lr'): string => `/** ${doc} */
-optimizer adam(${ADAM_PARAMS}${params}) {
-  state m = 0
-  state v = 0
-  let t = step + 1
-  ${before}
-  m = beta1 * m + (1 - beta1) * gradient
-  v = beta2 * v + (1 - beta2) * gradient ^ 2
-  x = x - ${rate} / (1 - beta1 ^ t) * m / (sqrt(v / (1 - beta2 ^ t)) + epsilon)
-}`;
-
-const adamWithOptions = (doc: string, params: string, decay: string): string => `/** ${doc} */
-optimizer adam(${ADAM_PARAMS}, ${ADAM_OPTIONS}${params}) {
-  state m   = 0
-  state v   = 0
-  state top = 0
-  let rate = lr * lrSchedule(step)
-  ${decay}
-  let isFrozen = frozenFrom > 0 and step >= frozenFrom
-  m = beta1 * m + (1 - beta1) * g
-  if not isFrozen { v = beta2 * v + (1 - beta2) * g ^ 2 }
-  if amsgrad { top = max(top, v) }
-  let second = (if amsgrad then top else v) / (1 - beta2 ^ (if isFrozen then frozenFrom else step + 1))
-  x = x - rate / (1 - beta1 ^ (step + 1)) * m / (sqrt(second + epsilonRoot) + epsilon)
-}`;
-
-const ADAM = 'Adam (Kingma and Ba, 2015).';
-const ADAMW = 'AdamW (Loshchilov and Hutter, 2019): Adam with decoupled weight decay.';
-const SCHEDULED = 'let rate = lr * lrSchedule(step)';
 
 const decayText = (doc: string, params: string, shape: string): string => `/** ${doc} */
 schedule decay(steps: count, end: fraction, warmup: count, firstStep: text${params}) {
@@ -70,113 +33,8 @@ aggregator krum(faulty: count${params}) {
   result = mean([vectors[k] for k in chosen])
 }`;
 
-const localText = (rule: string, params: string, step: string): string =>
-  `/** Local SGD, or FedAvg (McMahan and others, 2017). Workers send their weight changes, which can be compressed. */
-optimizer local(lr: ${rule}, period: count${params}) {
-  state common = x
-  ${step}
-  if (step + 1) mod period == 0 {
-    common = common - average(common - x)
-    x      = common
-  }
-}`;
-
-const PROXIMAL = 'gradientAt(x) + proximal * (x - common)';
-
-const PLAIN_SVGD = `/** SVGD (Liu and Wang, 2016) with a Gaussian kernel. Each worker is a particle. */
-optimizer steinParticles(lr: positive, bandwidth: positive) {
-  let apart = x - gather(x)
-  let score = -gather(gradientAt(x))
-  let k     = exp(-dot(apart, apart) / (2 * bandwidth ^ 2))
-  x = x + lr * mean(k * (score + apart / bandwidth ^ 2), over: workers)
-}`;
-
 export const EXPORTED_KINDS: Readonly<Record<string, ExportedKind>> = {
-  'optimizer sgd': {
-    texts: [
-      'optimizer sgd(lr: positive) { x = x - lr * gradient }',
-      'optimizer sgd(lr: positive, weightDecay: real, lrSchedule: schedule) { x = x - lr * lrSchedule(step) * (gradient + weightDecay * x) }',
-    ],
-  },
-  'optimizer signSgd': {
-    texts: ['optimizer signSgd(lr: positive, lrSchedule: schedule) { x = x - lr * lrSchedule(step) * sign(gradient) }'],
-  },
-  'optimizer momentum': {
-    texts: [
-      `/** SGD with momentum, as in PyTorch. */
-optimizer momentum(lr: positive, momentum: fraction, nesterov: boolean) {
-  state buffer = 0
-  buffer = momentum * buffer + gradient
-  x      = x - lr * (if nesterov then gradient + momentum * buffer else buffer)
-}`,
-      `/** SGD with momentum. */
-optimizer momentum(lr: positive, momentum: fraction, dampening: fraction, nesterov: boolean, weightDecay: real, lrPlace: text, lrSchedule: schedule) {
-  state buffer = 0
-  ${SCHEDULED}
-  let g = (if lrPlace == "inside" then rate else 1) * (gradient + weightDecay * x)
-  buffer = momentum * buffer + (if step == 0 then 1 else 1 - dampening) * g
-  x      = x - (if lrPlace == "inside" then 1 else rate) * (if nesterov then g + momentum * buffer else buffer)
-}`,
-    ],
-  },
-  'optimizer adam': {
-    texts: [
-      adamText(ADAM, '', ''),
-      adamText(ADAM, ', lrSchedule: schedule', SCHEDULED, 'rate'),
-      adamWithOptions(ADAM, '', 'let g = gradient + weightDecay * x'),
-    ],
-  },
-  'optimizer adamw': {
-    texts: [
-      adamText(ADAMW, ', weightDecay: real', 'x = (1 - lr * weightDecay) * x'),
-      adamText(
-        ADAMW,
-        ', weightDecay: real, lrSchedule: schedule',
-        `${SCHEDULED} x = (1 - rate * weightDecay) * x`,
-        'rate',
-      ),
-      adamWithOptions(
-        ADAMW,
-        ', decayScale: text',
-        'let g = gradient x = (1 - (if decayScale == "lr" then rate else lrSchedule(step)) * weightDecay) * x',
-      ),
-    ],
-  },
-  'optimizer lion': {
-    texts: [
-      `/** Lion (Chen and others, 2023). */
-optimizer lion(lr: positive, beta1: fraction, beta2: fraction, weightDecay: real, lrSchedule: schedule) {
-  state m = 0
-  ${SCHEDULED}
-  x = (1 - rate * weightDecay) * x - rate * sign(beta1 * m + (1 - beta1) * gradient)
-  m = beta2 * m + (1 - beta2) * gradient
-}`,
-    ],
-  },
-  'optimizer localSgd': {
-    texts: [
-      localText('positive', '', 'x = x - lr * gradientAt(x)'),
-      localText('positive', ', lrSchedule: schedule, proximal: real', `x = x - lr * lrSchedule(step) * (${PROXIMAL})`),
-      localText('optimizer', '', 'x = lr(x, gradientAt(x))'),
-      localText('optimizer', ', proximal: real', `x = lr(x, ${PROXIMAL})`),
-    ],
-  },
-  'optimizer gossipSgd': {
-    texts: [
-      `/** Decentralized training (Lian and others, 2017): a local step, and then the average with the neighbors. */
-optimizer gossip(lr: optimizer) { x = mix(lr(x, gradientAt(x))) }`,
-    ],
-    differsWith: ['errorFeedback'],
-  },
-  'optimizer dadam3': { differsWith: ['compressor', 'aggregator'] },
-  'optimizer scaffold': { differsWith: ['compressor', 'aggregator'] },
-  'optimizer ef21': { differsWith: ['compressor', 'aggregator'] },
-  'optimizer svgd': {
-    texts: [PLAIN_SVGD],
-    refused: 'symmetry groups are not exported',
-    differsWith: ['compressor', 'aggregator'],
-    countsWorkers: 'particles',
-  },
+  'optimizer svgd': { countsWorkers: 'particles' },
   'optimizer continuizedGossip': {
     refused: 'asynchronous meetings of pairs have no equivalent in `torch.distributed`',
   },

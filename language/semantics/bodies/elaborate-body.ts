@@ -27,6 +27,13 @@ const sources = new WeakMap<Body, BodySource>();
 /** `undefined` for a body that came in a plan. */
 export const sourceOfBody = (body: Body): BodySource | undefined => sources.get(body);
 
+/** Gives a body that was derived from `original`, with the same statement numbers, the same source. */
+export function withSourceOf(original: Body, derived: Body): Body {
+  const source = sources.get(original);
+  if (source) sources.set(derived, source);
+  return derived;
+}
+
 /** `undefined` after an error, which has been reported. */
 export function elaborateBody(
   declaration: ast.KindDeclaration & { readonly body: ast.Block },

@@ -41,6 +41,10 @@ neighbour does not wait. Without a compute time, the workers take turns.
   ],
   params: { lr: LOCAL_RULE_PARAM },
   examples: ['adPsgd(lr: 0.1)', 'adPsgd(lr: 0.05)', 'adPsgd(momentum(lr: 0.01, momentum: 0.9))'],
+  written: `/** AD-PSGD (Lian and others, 2018): after each gradient, a worker averages with one neighbor. */
+optimizer writtenAdPsgd(lr: positive) {
+  x = (x + partner(x)) / 2 - lr * gradient
+}`,
   metrics: [STEP_BOUND_METRIC],
   facts: ({ lr }) => ({
     ...factsOfRule(lr),

@@ -65,6 +65,30 @@ steps of the same size in each coordinate.`,
     schedule: SCHEDULE_PARAM,
   },
   examples: ['adafactor(lr: 0.1)', 'adafactor(lr: 0.1, schedule: cosine(steps: 1000))'],
+  written: `/** Adafactor (Shazeer and Stern, 2018), as in PyTorch. */
+optimizer writtenAdafactor(
+  lr: positive,
+  decay: positive = 0.8,
+  threshold: positive = 1,
+  smallest: positive = 0.001,
+  weightDecay: real = 0,
+  lrSchedule: schedule = constantRate
+) {
+  let rate    = lr * lrSchedule(step)
+  let added   = 1 / (step + 1) ^ decay
+  let epsilon = 1 / 2 ^ 23
+  for each layer {
+    state rowMeans    = zeros(rows)
+    state columnMeans = zeros(1, columns)
+    rowMeans    = rowMeans + added * (mean(gradient ^ 2, over: columns) - rowMeans)
+    columnMeans = columnMeans + added * (mean(gradient ^ 2, over: rows) - columnMeans)
+    let v = rowMeans
+    if rows == 1 { v = columnMeans } else if columns > 1 { v = rowMeans * columnMeans / max(mean(rowMeans), epsilon) }
+    let u    = gradient / sqrt(max(v, epsilon ^ 2))
+    let size = max(smallest, sqrt(mean(x ^ 2))) * min(rate, 1 / sqrt(step + 1))
+    x = (1 - rate * weightDecay) * x - size / max(1, sqrt(mean(u ^ 2)) / threshold) * u
+  }
+}`,
   metrics: [],
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),
   bounds: () => ({}),

@@ -42,6 +42,19 @@ long runs, steps become too short; \`rmsProp\` and \`adam\` forget old gradients
     schedule: SCHEDULE_PARAM,
   },
   examples: ['adagrad(lr: 0.1)', 'adagrad(lr: 0.5, start: 0.1)'],
+  written: `/** Adagrad (Duchi and others, 2011). */
+optimizer writtenAdagrad(
+  lr: positive,
+  weightDecay: real = 0,
+  start: real = 0,
+  epsilon: positive = 1e-10,
+  lrSchedule: schedule = constantRate
+) {
+  state squares = start
+  let g = gradient + weightDecay * x
+  squares = squares + g ^ 2
+  x       = x - lr * lrSchedule(step) * g / (sqrt(squares) + epsilon)
+}`,
   metrics: [],
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),
   bounds: () => ({}),

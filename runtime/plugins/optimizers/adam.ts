@@ -58,6 +58,31 @@ and with a fixed step size, the iterates oscillate around the optimum at a dista
     'adam(lr: 0.01, amsgrad: true)',
   ],
   calledElsewhere: ['amsgrad'],
+  written: `/** Adam (Kingma and Ba, 2015). */
+optimizer writtenAdam(
+  lr: positive,
+  beta1: fraction = 0.9,
+  beta2: fraction = 0.999,
+  epsilon: positive = 1e-8,
+  weightDecay: real = 0,
+  lrSchedule: schedule = constantRate,
+  amsgrad: boolean = false,
+  epsilonRoot: real = 0,
+  frozenFrom: count = 0
+) {
+  state m   = 0
+  state v   = 0
+  state top = 0
+  let rate     = lr * lrSchedule(step)
+  let isFrozen = frozenFrom > 0 and step >= frozenFrom
+  let bias1    = 1 - beta1 ^ (step + 1)
+  let bias2    = 1 - beta2 ^ (if isFrozen then frozenFrom else step + 1)
+  let g        = gradient + weightDecay * x
+  m = beta1 * m + (1 - beta1) * g
+  if not isFrozen { v = beta2 * v + (1 - beta2) * g ^ 2 }
+  if amsgrad { top = max(top, v) }
+  x = x - rate / bias1 * m / (sqrt((if amsgrad then top else v) / bias2 + epsilonRoot) + epsilon)
+}`,
   metrics: [],
   check: checkMoments,
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),

@@ -53,6 +53,32 @@ schedule\` it is only multiplied by the factor of the schedule, as in the paper:
     ...SECOND_MOMENT_PARAMS,
   },
   examples: ['adamw(lr: 0.01)', 'adamw(lr: 0.1, weightDecay: 0.1)'],
+  written: `/** AdamW (Loshchilov and Hutter, 2019): Adam with decoupled weight decay. */
+optimizer writtenAdamw(
+  lr: positive,
+  beta1: fraction = 0.9,
+  beta2: fraction = 0.999,
+  epsilon: positive = 1e-8,
+  weightDecay: real = 0.01,
+  decayScale: text = "lr",
+  lrSchedule: schedule = constantRate,
+  amsgrad: boolean = false,
+  epsilonRoot: real = 0,
+  frozenFrom: count = 0
+) {
+  state m   = 0
+  state v   = 0
+  state top = 0
+  let rate     = lr * lrSchedule(step)
+  let isFrozen = frozenFrom > 0 and step >= frozenFrom
+  let bias1    = 1 - beta1 ^ (step + 1)
+  let bias2    = 1 - beta2 ^ (if isFrozen then frozenFrom else step + 1)
+  x = (1 - (if decayScale == "lr" then rate else lrSchedule(step)) * weightDecay) * x
+  m = beta1 * m + (1 - beta1) * gradient
+  if not isFrozen { v = beta2 * v + (1 - beta2) * gradient ^ 2 }
+  if amsgrad { top = max(top, v) }
+  x = x - rate / bias1 * m / (sqrt((if amsgrad then top else v) / bias2 + epsilonRoot) + epsilon)
+}`,
   metrics: [],
   check: checkMoments,
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),

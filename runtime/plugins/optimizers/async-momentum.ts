@@ -1,4 +1,5 @@
 /** Momentum SGD with delayed gradients, as from asynchronous workers. */
+
 import type { Finding } from '../../api/issue.ts';
 import { defineOptimizer } from '../../api/method.ts';
 import type { ProblemFacts } from '../../api/problem.ts';
@@ -13,6 +14,7 @@ import {
   STEP_BOUND_METRIC,
 } from '../../training/index.ts';
 import { delayThreshold, gainThreshold, largestGain } from './async-momentum/delay-threshold.ts';
+import { NEEDS_SYNCHRONOUS_WORKERS } from './shared/written-differences.ts';
 
 export const asyncMomentum = defineOptimizer({
   name: 'asyncMomentum',
@@ -41,6 +43,7 @@ optimizer delayedMomentum(lr: positive, momentum: fraction = 0.9, delay: count) 
   before = x
   x      = next
 }`,
+  writtenDifferences: [NEEDS_SYNCHRONOUS_WORKERS],
   cites: [
     {
       authors: 'T. Liu, S. Li, J. Shi, E. Zhou, T. Zhao',

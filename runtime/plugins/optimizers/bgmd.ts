@@ -2,6 +2,7 @@
  * Block coordinate geometric median descent: robust aggregation of a few coordinates per step, with a memory for the
  * others.
  */
+
 import type { Finding } from '../../api/issue.ts';
 import { defineOptimizer } from '../../api/method.ts';
 import type { ProblemFacts } from '../../api/problem.ts';
@@ -20,6 +21,7 @@ import {
 import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
 import { createMemory, type MemoryKind } from './bgmd/memory.ts';
 import { createSelection, type Selection } from './bgmd/select-block.ts';
+import { NEEDS_SYNCHRONOUS_WORKERS } from './shared/written-differences.ts';
 
 /** Multiplications of the geometric median per number of its input, for all iterations together. */
 const ROUNDS = 15;
@@ -86,6 +88,7 @@ optimizer blockMedianOwn(lr: positive, share: fraction = 0.1, aggregator: aggreg
   x      = x - aggregator([block * row for row in rows])
   memory = [(1 - block) * row for row in rows]
 }`,
+  writtenDifferences: [NEEDS_SYNCHRONOUS_WORKERS],
   cites: [
     {
       authors: 'A. Acharya, A. Hashemi, P. Jain, S. Sanghavi, I. S. Dhillon, U. Topcu',

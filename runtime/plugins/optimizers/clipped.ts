@@ -1,8 +1,10 @@
 /** Limits the length of the gradients of any optimizer. */
+
 import type { BoundKind } from '../../api/descriptor.ts';
 import type { Finding } from '../../api/issue.ts';
 import { defineOptimizer, type GradientSource, type OptimizerDescriptor } from '../../api/method.ts';
 import { rowViews } from '../../training/index.ts';
+import { PASSES_ONE_GRADIENT } from './shared/written-differences.ts';
 
 export const clipped = defineOptimizer({
   name: 'clipped',
@@ -44,6 +46,19 @@ in PyTorch, which divides by \`|g| + 1e-6\`. Weight decay is added after clippin
   knownAs: ['gradient clipping', 'clip_grad_norm_ (PyTorch)'],
   examples: ['clipped(sgd(lr: 0.1), maxNorm: 1)', 'clipped(adamw(lr: 0.01), maxNorm: 0.5)'],
   calledElsewhere: ['clip', 'maxnorm', 'clipnorm', 'clip_by_global_norm', 'max_grad_norm', 'gradient_clip_val'],
+  written: `/** Gradient clipping by the global norm (Pascanu and others, 2013). */
+optimizer writtenClipped(rule: optimizer, maxNorm: positive) {
+  x = rule(x, maxNorm / max(norm(gradient), maxNorm) * gradient)
+}`,
+  writtenDifferences: [
+    PASSES_ONE_GRADIENT,
+    {
+      in: 'support',
+      doc:
+        '`rule` must be an update rule in the text. For a method with local steps, clip its inner optimizer: ' +
+        '`diloco(clipped(adam(0.01), 1), ...)`.',
+    },
+  ],
   metrics: [],
   check: ({ rule }) => checkRule(rule),
   facts: ({ rule }) => ({ ...factsOf(rule), effectiveStep: null }),

@@ -61,6 +61,15 @@ optimizer acceleratedPairs(connectivity: positive, resistance: positive) {
   z    = z - mixed - apart / sqrt(2 * connectivity * resistance)
   last = meetingTime
 }`,
+  writtenDifferences: [
+    {
+      in: 'weights',
+      settings: ['count'],
+      doc:
+        "The text reports each worker's value at its last meeting. The built-in version advances all values to " +
+        'the current time.',
+    },
+  ],
   cites: [
     {
       authors: 'M. Even, R. Berthier, F. Bach, N. Flammarion, P. Gaillard, H. Hendrikx, L. Massoulie, A. Taylor',

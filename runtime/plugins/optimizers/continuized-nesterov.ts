@@ -1,7 +1,9 @@
 /** Nesterov acceleration in continuous time: gradients at random times, and two variables that mix between them. */
+
 import { defineOptimizer } from '../../api/method.ts';
 import { convexShares, stronglyConvexShares } from './continuized-nesterov/mixing-between-jumps.ts';
 import { checkConstants, constantsOf, gainsOf } from './continuized-nesterov/regimes.ts';
+import { NEEDS_SYNCHRONOUS_WORKERS } from './shared/written-differences.ts';
 
 export const continuizedNesterov = defineOptimizer({
   name: 'continuizedNesterov',
@@ -40,6 +42,7 @@ optimizer randomTimes(smoothness: positive, strongConvexity: positive) {
   x = y - g / smoothness
   z = z + tanh(rate * gap) * (y - z) - g / sqrt(strongConvexity * smoothness)
 }`,
+  writtenDifferences: [NEEDS_SYNCHRONOUS_WORKERS],
   cites: [
     {
       authors: 'M. Even, R. Berthier, F. Bach, N. Flammarion, P. Gaillard, H. Hendrikx, L. Massoulie, A. Taylor',

@@ -5,6 +5,7 @@ import { DECOUPLED_DECAY_PARAM, gradientMethod, LR_PARAM, SHARE_PARAM, scheduled
 import { LONGEST_TRANSFORM, topK } from '../compressors/top-k.ts';
 import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
 import { meanOfSenders } from './de-mo/mean-of-senders.ts';
+import { NEEDS_SYNCHRONOUS_WORKERS } from './shared/written-differences.ts';
 
 export const deMo = defineOptimizer({
   name: 'deMo',
@@ -71,6 +72,23 @@ blocks of rows and columns together, and send 32 of 64 x 64 numbers (0.8 %); her
     'deMo(lr: 0.003, meanOver: senders)',
   ],
   calledElsewhere: ['demo', 'distro', 'decoupledmomentum'],
+  written: `/** DeMo (Peng and others, 2024): each worker sends the strongest frequencies of its own momentum. */
+optimizer writtenDeMo(
+  lr: positive,
+  share: fraction = 0.0625,
+  chunk: count = 64,
+  decay: fraction = 0.999,
+  weightDecay: real = 0,
+  lrSchedule: schedule = constantRate
+) {
+  state m = 0
+  m = decay * m + gradientAt(x)
+  let sent = topK(share, chunk: chunk, domain: frequencies)(m)
+  let rate = lr * lrSchedule(step)
+  m = m - sent
+  x = (1 - rate * weightDecay) * x - rate * sign(average(sent))
+}`,
+  writtenDifferences: [NEEDS_SYNCHRONOUS_WORKERS],
   metrics: [],
   facts: ({ share, chunk, decay, meanOver }) => ({
     ...(meanOver === 'senders' && { aggregation: () => ({ label: 'deMo', breakdown: 0 }) }),

@@ -33,6 +33,10 @@ diverge above.`,
   params: { lr: LR_PARAM, schedule: SCHEDULE_PARAM },
   knownAs: ['GDA'],
   examples: ['descentAscent(lr: 0.1)'],
+  written: `/** Gradient descent-ascent. \`gradient\` has the opposite sign for the weights of the maximizing player. */
+optimizer writtenDescentAscent(lr: positive, lrSchedule: schedule = constantRate) {
+  x = x - lr * lrSchedule(step) * gradient
+}`,
   metrics: [STEP_BOUND_METRIC, CONTRACTION_METRIC],
   facts: ({ lr }) => ({ effectiveStep: lr, accepts: ['saddle'] }),
   bounds: (problem, { lr }) => ({

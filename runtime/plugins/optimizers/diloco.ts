@@ -33,6 +33,7 @@ import {
   startServedRounds,
 } from '../../training/index.ts';
 import { fragmentsOf, mostWholeFragments } from './diloco/fragments.ts';
+import { NEEDS_SYNCHRONOUS_WORKERS, PASSES_ONE_GRADIENT } from './shared/written-differences.ts';
 
 export const diloco = defineOptimizer({
   name: 'diloco',
@@ -68,7 +69,67 @@ optimizer outerSteps(inner: optimizer, outer: optimizer, period: count = 100) {
     common = outer(common, average(common - x))
     x      = common
   }
+}
+
+/** Streaming DiLoCo (Douillard and others, 2025): fragments are sent in turn, and arrive \`delay\` steps later. */
+optimizer streamingSteps(
+  inner: optimizer,
+  outer: optimizer,
+  period: count = 100,
+  delay: count = 0,
+  keep: fraction = 0.5,
+  fragments: count = 1
+) {
+  state common     = x
+  state fragmentOf = [0 for l in 0 ..< layers]
+  if fragments > 1 and step == 0 {
+    let offsets  = [0 for l in 0 .. layers]
+    let isMatrix = [false for l in 0 ..< layers]
+    for each layer {
+      offsets[layer + 1] = offsets[layer] + rows * columns
+      isMatrix[layer]    = min(rows, columns) > 1
+    }
+    let starts = [l for l in 0 ..< layers if isMatrix[l]]
+    require length(starts) >= fragments "each fragment needs a weight matrix"
+    let cut = 0
+    for f in 1 ..< fragments {
+      let begin  = if f == 1 then 0 else offsets[starts[cut]]
+      let wanted = begin + (dimension - begin) / (fragments - f + 1)
+      cut = cut + 1 + argmin([abs(offsets[starts[k]] - wanted) for k in cut + 1 .. length(starts) - fragments + f])
+      for l in starts[cut] ..< layers { fragmentOf[l] = f }
+    }
+  }
+  x = inner(x, gradientAt(x))
+  for f in 0 ..< fragments {
+    let age     = step + 1 - ceil((f + 1) * period / fragments)
+    let isSent  = age mod period == 0
+    let arrives = age >= delay and age mod period == delay
+    if isSent or arrives {
+      let mask = zeros()
+      for each layer { if isSent and fragmentOf[layer] == f { mask = 1 } }
+      // With a delay, the call that sends nothing returns the mean of the call before it.
+      let change = average(common - x, only: mask, delay: min(delay, 1))
+      for each layer {
+        if arrives and fragmentOf[layer] == f {
+          common = outer(common, change)
+          x      = if delay > 0 then keep * x + (1 - keep) * common else common
+        }
+      }
+    }
+  }
 }`,
+  writtenDifferences: [
+    NEEDS_SYNCHRONOUS_WORKERS,
+    PASSES_ONE_GRADIENT,
+    {
+      in: 'weights',
+      arguments: ['fragments'],
+      doc:
+        'The text can begin a fragment at any weight matrix, and runs `outer` on each layer. The built-in version' +
+        ' keeps the matrices of a top-level module together if there are enough modules, and runs `outer` on each' +
+        ' fragment.',
+    },
+  ],
   cites: [
     {
       authors: 'A. Douillard, Q. Feng, A. A. Rusu, R. Chhaparia, Y. Donchev, A. Kuncoro, M. Ranzato, A. Szlam, J. Shen',

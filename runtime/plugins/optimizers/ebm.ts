@@ -46,6 +46,12 @@ optimizer steinContrast(rule: optimizer, lr: positive, bandwidth: positive, grou
   }
   x = rule(x, energyGradient(x, targetSamples(batch)) - energyGradient(x, p))
 }`,
+  writtenDifferences: [
+    {
+      in: 'weights',
+      doc: 'The text draws its resets from another random stream.',
+    },
+  ],
   cites: [
     {
       authors: 'T. Tieleman',

@@ -1,6 +1,8 @@
 /** EF21: workers send the compressed difference between their gradient and what the others know of it. */
+
 import { defineOptimizer } from '../../api/method.ts';
 import { checkRule, checkRuleOn, factsOfRule } from '../../training/index.ts';
+import { NEEDS_SYNCHRONOUS_WORKERS, PASSES_ONE_GRADIENT } from './shared/written-differences.ts';
 
 export const ef21 = defineOptimizer({
   name: 'ef21',
@@ -26,6 +28,17 @@ optimizer compressedChanges(rule: optimizer, compressor: compressor) {
   g     = g + average(change)
   x     = rule(x, g)
 }`,
+  writtenDifferences: [
+    NEEDS_SYNCHRONOUS_WORKERS,
+    PASSES_ONE_GRADIENT,
+    {
+      in: 'weights',
+      settings: ['aggregator', 'attack'],
+      doc:
+        'An `aggregator` or `attack` of the workers acts on the compressed changes in the text, and on each ' +
+        "worker's gradient estimate in the built-in version.",
+    },
+  ],
   cites: [
     {
       authors: 'P. Richtárik, I. Sokolov, I. Fatkhullin',

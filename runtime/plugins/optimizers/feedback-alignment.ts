@@ -53,6 +53,12 @@ optimizer outerDecay(lr: positive, decay: real = 0, decaySteps: count = 0) {
   let isDecaying = decaySteps == 0 or step < decaySteps
   for each layer { x = x - lr * (gradient + (isDecaying and layer == layers - 1) * decay * x) }
 }`,
+  writtenDifferences: [
+    {
+      in: 'weights',
+      doc: 'The text draws its feedback weights from another random stream.',
+    },
+  ],
   cites: [
     {
       authors: 'T. P. Lillicrap, D. Cownden, D. B. Tweed, C. J. Akerman',

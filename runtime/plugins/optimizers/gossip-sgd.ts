@@ -65,6 +65,22 @@ with medians, the iterates match independent implementations within 1e-13.`,
 optimizer neighbourSteps(lr: positive) {
   x = mix(x - lr * gradientAt(x))
 }`,
+  writtenDifferences: [
+    {
+      in: 'weights',
+      settings: ['attack'],
+      doc:
+        'An `attack` acts on the weights that the text sends, and on their change since the last exchange in the ' +
+        'built-in version.',
+    },
+    {
+      in: 'weights',
+      settings: ['errorFeedback'],
+      doc:
+        'With `errorFeedback`, the built-in version is CHOCO-SGD. The text applies the feedback to each message ' +
+        'of `mix`.',
+    },
+  ],
   cites: [
     {
       authors: 'X. Lian, C. Zhang, H. Zhang, C.-J. Hsieh, W. Zhang, J. Liu',

@@ -64,6 +64,12 @@ problem flippedLabels(data: dataset, hidden: count = 16, batch: count = 0, flip:
   let noisy  = sum(oneHot(given, classes) * losses) / length(y)
   loss = noisy + stopGradient(sum(oneHot(y, classes) * losses) / length(y) - noisy)
 }`,
+  writtenDifferences: [
+    {
+      in: 'weights',
+      doc: 'The text draws its noise from another random stream.',
+    },
+  ],
   cites: [
     {
       authors: 'A. Damian, T. Ma, J. D. Lee',

@@ -40,6 +40,26 @@ Steps are relative to the iterate, so the distance to an optimum at zero decreas
     schedule: SCHEDULE_PARAM,
   },
   examples: ['lamb(lr: 0.01)', 'lamb(lr: 0.02, weightDecay: 0)'],
+  written: `/** LAMB (You and others, 2020): Adam with a trust ratio for each layer. */
+optimizer writtenLamb(
+  lr: positive,
+  beta1: fraction = 0.9,
+  beta2: fraction = 0.999,
+  epsilon: positive = 1e-6,
+  weightDecay: real = 0.01,
+  lrSchedule: schedule = constantRate
+) {
+  state m = 0
+  state v = 0
+  m = beta1 * m + (1 - beta1) * gradient
+  v = beta2 * v + (1 - beta2) * gradient ^ 2
+  for each layer {
+    let u          = m / (1 - beta1 ^ (step + 1)) / (sqrt(v / (1 - beta2 ^ (step + 1))) + epsilon) + weightDecay * x
+    let weightNorm = norm(x)
+    let stepNorm   = norm(u)
+    x = x - lr * lrSchedule(step) * (if weightNorm > 0 and stepNorm > 0 then weightNorm / stepNorm else 1) * u
+  }
+}`,
   metrics: [],
   check: checkMoments,
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),

@@ -64,6 +64,25 @@ Steps are relative to the iterate, so the distance to an optimum at zero decreas
     schedule: SCHEDULE_PARAM,
   },
   examples: ['lars(lr: 1)', 'lars(lr: 0.1, trust: 0.02, lrPlace: inside)'],
+  written: `/** LARS (You and others, 2017): momentum with a trust ratio for each layer. */
+optimizer writtenLars(
+  lr: positive,
+  trust: positive = 0.001,
+  momentum: fraction = 0.9,
+  weightDecay: real = 0,
+  lrPlace: text = "outside",
+  lrSchedule: schedule = constantRate
+) {
+  state buffer = 0
+  let rate = lr * lrSchedule(step)
+  for each layer {
+    let weightNorm = norm(x)
+    let stepNorm   = norm(gradient) + weightDecay * weightNorm
+    let ratio      = if weightNorm > 0 and stepNorm > 0 then trust * weightNorm / stepNorm else 1
+    buffer = momentum * buffer + (if lrPlace == "inside" then rate else 1) * ratio * (gradient + weightDecay * x)
+  }
+  x = x - (if lrPlace == "inside" then 1 else rate) * buffer
+}`,
   metrics: [],
   check: ({ momentum }) => checkMomentum(momentum),
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),

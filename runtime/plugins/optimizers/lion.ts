@@ -39,6 +39,19 @@ larger by the same factor. With a fixed step size, the iterate oscillates around
     schedule: SCHEDULE_PARAM,
   },
   examples: ['lion(lr: 0.001)', 'lion(lr: 0.01, weightDecay: 0.01)'],
+  written: `/** Lion (Chen and others, 2023). */
+optimizer writtenLion(
+  lr: positive,
+  beta1: fraction = 0.9,
+  beta2: fraction = 0.99,
+  weightDecay: real = 0,
+  lrSchedule: schedule = constantRate
+) {
+  state m = 0
+  let rate = lr * lrSchedule(step)
+  x = (1 - rate * weightDecay) * x - rate * sign(beta1 * m + (1 - beta1) * gradient)
+  m = beta2 * m + (1 - beta2) * gradient
+}`,
   metrics: [],
   check: (values) => checkMoments({ ...values, epsilon: 0 }),
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),

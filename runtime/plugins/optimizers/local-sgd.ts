@@ -1,4 +1,5 @@
 /** Local SGD, or federated averaging: workers take separate steps and average their iterates periodically. */
+
 import type { BoundKind } from '../../api/descriptor.ts';
 import type { Finding } from '../../api/issue.ts';
 import { defineOptimizer } from '../../api/method.ts';
@@ -26,6 +27,7 @@ import {
 } from '../../training/index.ts';
 import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
 import { withCorrection } from './shared/corrected-gradients.ts';
+import { NEEDS_SYNCHRONOUS_WORKERS } from './shared/written-differences.ts';
 
 export const localSgd = defineOptimizer({
   name: 'localSgd',
@@ -60,14 +62,15 @@ of \`workers(...)\` apply to it; with error feedback, this is Qsparse-local-SGD.
 
 **Validated** with a period of 1 it equals minibatch SGD; the fixed point equals the formula.`,
   written: `/** Local SGD, or FedAvg (McMahan and others, 2017). Workers send their weight changes, which can be compressed. */
-optimizer localSteps(lr: positive, period: count = 8) {
+optimizer localSteps(lr: positive, period: count = 8, lrSchedule: schedule = constantRate, proximal: real = 0) {
   state common = x
-  x = x - lr * gradientAt(x)
+  x = x - lr * lrSchedule(step) * (gradientAt(x) + proximal * (x - common))
   if (step + 1) mod period == 0 {
     common = common - average(common - x)
     x      = common
   }
 }`,
+  writtenDifferences: [NEEDS_SYNCHRONOUS_WORKERS],
   cites: [
     {
       authors: 'H. B. McMahan, E. Moore, D. Ramage, S. Hampson, B. Aguera y Arcas',

@@ -70,6 +70,12 @@ optimizer solvedLayers(data: dataset, regularization: positive = 0.3, active: fr
   }
   for each layer { x = solved[layer] }
 }`,
+  writtenDifferences: [
+    {
+      in: 'weights',
+      doc: 'The weights only agree once the `rounds` of the last layer have converged.',
+    },
+  ],
   cites: [
     {
       authors: 'H. Zhang, J. Jiao, R. Zhang, X. Li',

@@ -88,6 +88,22 @@ converge below the limits and diverge above.`,
     'momentum(lr: 0.1, momentum: 0.9, dampening: 0.9)',
     'momentum(lr: 0.02, lrPlace: inside, schedule: stepDecay(every: 500, factor: 0.5))',
   ],
+  written: `/** SGD with momentum, as in PyTorch. */
+optimizer writtenMomentum(
+  lr: positive,
+  momentum: fraction = 0.9,
+  dampening: fraction = 0,
+  nesterov: boolean = false,
+  weightDecay: real = 0,
+  lrPlace: text = "outside",
+  lrSchedule: schedule = constantRate
+) {
+  state buffer = 0
+  let rate = lr * lrSchedule(step)
+  let g    = (if lrPlace == "inside" then rate else 1) * (gradient + weightDecay * x)
+  buffer = momentum * buffer + (1 - dampening * (step > 0)) * g
+  x      = x - (if lrPlace == "inside" then 1 else rate) * (if nesterov then g + momentum * buffer else buffer)
+}`,
   metrics: [STEP_BOUND_METRIC],
   check: (values) => [...checkMomentum(values.momentum), ...checkDampening(values)],
   facts: ({ lr, momentum, dampening }) => ({ effectiveStep: (lr * (1 - dampening)) / (1 - momentum) }),

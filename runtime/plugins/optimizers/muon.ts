@@ -49,21 +49,33 @@ steps are the same. If the workers set a \`gradient\` size, matrices make up the
 **Validated** equal to \`Muon\` of PyTorch within 1e-9, if PyTorch computes with 64 instead of 16 bits. Gathering adds 25 % to the bytes on a ring. On
 vectors, it is \`adam\`.`,
   written: `/** Muon (Jordan and others, 2024): momentum whose step is orthogonalized for each matrix, and Adam for vectors. */
-optimizer orthogonalSteps(lr: positive, momentum: fraction = 0.95) {
+optimizer orthogonalSteps(
+  lr: positive,
+  momentum: fraction = 0.95,
+  weightDecay: real = 0,
+  lrSchedule: schedule = constantRate,
+  nesterov: boolean = true,
+  scale: text = "shape",
+  vectorLr: real = 0,
+  iterations: count = 5
+) {
   state b = 0
-  let forVectors = adam(lr: lr, beta2: 0.95, epsilon: 1e-10)
+  let rate       = lr * lrSchedule(step)
+  let adamLr     = if vectorLr > 0 then vectorLr else lr
+  let forVectors = adamw(lr: adamLr, beta2: 0.95, epsilon: 1e-10, weightDecay: weightDecay, schedule: lrSchedule)
   for each layer {
     if rows == 1 or columns == 1 { x = forVectors(x, gradient) } else {
       b = momentum * b + (1 - momentum) * gradient
-      let u = (1 - momentum) * gradient + momentum * b
+      let u = if nesterov then (1 - momentum) * gradient + momentum * b else b
       if norm(u) > 0 { u = u / norm(u) }
       if rows > columns { u = transpose(u) }
-      for k in 1 .. 5 {
+      for k in 1 .. iterations {
         let a = u @ transpose(u)
         u = 3.4445 * u + (2.0315 * (a @ a) - 4.775 * a) @ u
       }
       if rows > columns { u = transpose(u) }
-      x = x - lr * sqrt(max(1, rows / columns)) * u
+      let factor = if scale == "shape" then sqrt(max(1, rows / columns)) else 0.2 * sqrt(max(rows, columns))
+      x = (1 - rate * weightDecay) * x - rate * factor * u
     }
   }
 }`,

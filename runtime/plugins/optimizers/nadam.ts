@@ -33,6 +33,28 @@ is \`u[k] = beta1 (1 - 0.96^(k momentumDecay) / 2)\`, and U[k] is the product of
     },
   },
   examples: ['nadam(lr: 0.01)', 'nadam(lr: 0.1, beta2: 0.99, schedule: cosine(steps: 2000))'],
+  written: `/** NAdam (Dozat, 2016), as in PyTorch. */
+optimizer writtenNadam(
+  lr: positive,
+  beta1: fraction = 0.9,
+  beta2: fraction = 0.999,
+  epsilon: positive = 1e-8,
+  weightDecay: real = 0,
+  lrSchedule: schedule = constantRate,
+  momentumDecay: real = 0.004
+) {
+  state m = 0
+  state v = 0
+  state product: real = 1
+  let g    = gradient + weightDecay * x
+  let now  = beta1 * (1 - 0.96 ^ ((step + 1) * momentumDecay) / 2)
+  let next = beta1 * (1 - 0.96 ^ ((step + 2) * momentumDecay) / 2)
+  product = product * now
+  m       = beta1 * m + (1 - beta1) * g
+  v       = beta2 * v + (1 - beta2) * g ^ 2
+  let u = (1 - now) / (1 - product) * g + next / (1 - product * next) * m
+  x = x - lr * lrSchedule(step) * u / (sqrt(v / (1 - beta2 ^ (step + 1))) + epsilon)
+}`,
   metrics: [],
   check: checkMoments,
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),

@@ -62,6 +62,18 @@ h changes by the factor 1 - lr h (3 - k) / 2 per step. Use larger batches or a f
   },
   knownAs: ['NAG'],
   examples: ['nesterov(lr: 0.05)', 'nesterov(lr: 0.05, momentumLaw: growing)', 'nesterov(lr: 0.001, momentum: 0.5)'],
+  written: `/** Nesterov's accelerated gradient (1983). */
+optimizer writtenNesterov(
+  lr: positive,
+  momentum: fraction = 0.9,
+  momentumLaw: text = "fixed",
+  lrSchedule: schedule = constantRate
+) {
+  state before = x
+  let y = x - lr * lrSchedule(step) * gradient
+  x      = y + (if momentumLaw == "growing" then step / (step + 3) else momentum) * (y - before)
+  before = y
+}`,
   metrics: [STEP_BOUND_METRIC],
   check: ({ momentum }) => checkMomentum(momentum),
   facts: ({ lr, momentum, momentumLaw }) => ({

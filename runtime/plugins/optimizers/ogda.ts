@@ -40,6 +40,12 @@ diverge above.`,
   ],
   params: { lr: LR_PARAM, schedule: SCHEDULE_PARAM },
   examples: ['ogda(lr: 0.1)', 'ogda(lr: 0.02, schedule: inverseTime(offset: 1000))'],
+  written: `/** Optimistic gradient descent-ascent (Popov, 1980). */
+optimizer writtenOgda(lr: positive, lrSchedule: schedule = constantRate) {
+  state last = 0
+  x    = x - lr * lrSchedule(step) * (2 * gradient - last)
+  last = gradient
+}`,
   metrics: [STEP_BOUND_METRIC, CONTRACTION_METRIC],
   facts: ({ lr }) => ({ effectiveStep: lr, accepts: ['saddle', 'minimum'] }),
   bounds: (problem, { lr }) => ({

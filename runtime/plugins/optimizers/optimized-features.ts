@@ -2,9 +2,11 @@
  * Random features that are drawn by their leverage, so that fewer are needed if the kernel rarely draws important
  * frequencies.
  */
+
 import { defineOptimizer } from '../../api/method.ts';
 import { FEATURE_METRICS, featureDescent } from './features/feature-descent.ts';
 import { checkEpsilon, checkFeatures } from './features/known-degrees.ts';
+import { NEEDS_SYNCHRONOUS_WORKERS } from './shared/written-differences.ts';
 
 export const optimizedFeatures = defineOptimizer({
   name: 'optimizedFeatures',
@@ -56,6 +58,14 @@ optimizer leverageFeatures(features: count, epsilon: positive = 0.001, regulariz
   w = w - 2 / (regularization * (offset + t)) * (g + regularization * w)
   x = x + 2 * (offset + t) / ((t + 1) * (2 * offset + t)) * (z @ w - x)
 }`,
+  writtenDifferences: [
+    NEEDS_SYNCHRONOUS_WORKERS,
+    {
+      in: 'time',
+      settings: ['accelerator', 'site'],
+      doc: 'On a known accelerator, only the text is charged for its matmuls.',
+    },
+  ],
   cites: [
     {
       authors: 'H. Yamasaki, S. Sonoda',

@@ -39,6 +39,10 @@ bounds on ring, line and grid (fixed seeds).`,
   ],
   params: EDGE_CLOCK_PARAMS,
   examples: ['randomizedGossip', 'randomizedGossip(rates: workers)'],
+  written: `/** Randomized gossip (Boyd and others, 2006): the two ends of a random link average their values. */
+optimizer writtenRandomizedGossip {
+  x = (x + partner(x)) / 2
+}`,
   metrics: EDGE_CLOCK_METRICS,
   check: checkEdgeClock,
   facts: () => edgeGossipFacts(false),

@@ -60,6 +60,26 @@ The first steps are longer by \`1 / sqrt(1 - decay)\`, because v starts at 0 and
     },
   },
   examples: ['rmsProp(lr: 0.001)', 'rmsProp(lr: 0.01, momentum: 0.9, centered: true)'],
+  written: `/** RMSProp (Tieleman and Hinton, 2012), as in PyTorch. */
+optimizer writtenRmsProp(
+  lr: positive,
+  decay: fraction = 0.99,
+  epsilon: positive = 1e-8,
+  weightDecay: real = 0,
+  momentum: fraction = 0,
+  lrSchedule: schedule = constantRate,
+  centered: boolean = false
+) {
+  state v      = 0
+  state m      = 0
+  state buffer = 0
+  let g = gradient + weightDecay * x
+  v = decay * v + (1 - decay) * g ^ 2
+  if centered { m = decay * m + (1 - decay) * g }
+  let u = g / (sqrt(if centered then max(v - m ^ 2, 0) else v) + epsilon)
+  if momentum > 0 { buffer = momentum * buffer + u }
+  x = x - lr * lrSchedule(step) * (if momentum > 0 then buffer else u)
+}`,
   metrics: [],
   check: ({ decay, momentum }) => [...checkDecay(decay), ...checkMomentum(momentum)],
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),

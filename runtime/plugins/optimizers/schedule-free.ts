@@ -1,8 +1,10 @@
 /** Schedule-free AdamW: an average of the iterates replaces the decay of the step size. */
+
 import { defineOptimizer } from '../../api/method.ts';
 import { LR_PARAM, scheduled } from '../../training/index.ts';
 import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
 import { biasOf, checkMoments, MOMENT_PARAMS } from './adam/moments.ts';
+import { NEEDS_SYNCHRONOUS_WORKERS } from './shared/written-differences.ts';
 
 export const scheduleFree = defineOptimizer({
   name: 'scheduleFree',
@@ -46,6 +48,29 @@ Metrics are evaluated at x.
   },
   examples: ['scheduleFree(lr: 0.01)', 'scheduleFree(lr: 0.1, weightDecay: 0.01, schedule: warmup(20))'],
   calledElsewhere: ['adamwschedulefree', 'schedule_free_adamw', 'schedulefreeadamw'],
+  written: `/** Schedule-free AdamW (Defazio and others, 2024): \`x\` is a weighted average of the iterates \`z\`. */
+optimizer writtenScheduleFree(
+  lr: positive,
+  beta1: fraction = 0.9,
+  beta2: fraction = 0.999,
+  epsilon: positive = 1e-8,
+  weightDecay: real = 0,
+  lrSchedule: schedule = constantRate
+) {
+  state z = x
+  state v = 0
+  state maxRate: real = 0
+  state total: real = 0
+  let rate = lr * lrSchedule(step)
+  let y    = (1 - beta1) * z + beta1 * x
+  let g    = average(gradientAt(y))
+  v       = beta2 * v + (1 - beta2) * g ^ 2
+  z       = z - rate * (g / (sqrt(v / (1 - beta2 ^ (step + 1))) + epsilon) + weightDecay * y)
+  maxRate = max(maxRate, rate)
+  total   = total + maxRate ^ 2
+  if total > 0 { x = x + maxRate ^ 2 / total * (z - x) }
+}`,
+  writtenDifferences: [NEEDS_SYNCHRONOUS_WORKERS],
   metrics: [],
   check: checkMoments,
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),

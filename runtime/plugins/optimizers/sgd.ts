@@ -33,6 +33,10 @@ a is twice the largest eigenvalue.
   ],
   params: { lr: LR_PARAM, weightDecay: WEIGHT_DECAY_PARAM, schedule: SCHEDULE_PARAM },
   examples: ['sgd(lr: 0.1)', 'sgd(lr: 0.001)', 'sgd(lr: 0.05, weightDecay: 0.01, schedule: inverseTime(offset: 1000))'],
+  written: `/** SGD with coupled weight decay. */
+optimizer writtenSgd(lr: positive, weightDecay: real = 0, lrSchedule: schedule = constantRate) {
+  x = x - lr * lrSchedule(step) * (gradient + weightDecay * x)
+}`,
   metrics: [STEP_BOUND_METRIC],
   facts: ({ lr }) => ({ effectiveStep: lr }),
   bounds: (problem, { weightDecay }) => ({ stepBound: stepBound(fastestMode(problem, weightDecay)) }),

@@ -1,4 +1,5 @@
 /** Shampoo: each side of a matrix of weights has its own preconditioner. */
+
 import { EigenvalueDecomposition, Matrix } from 'ml-matrix';
 import { defineOptimizer } from '../../api/method.ts';
 import { gradientMethod, LR_PARAM, layerSize, scheduled } from '../../training/index.ts';
@@ -13,6 +14,7 @@ import {
   withSides,
   workOnSides,
 } from './shampoo/sides.ts';
+import { TIMES_DECOMPOSITIONS } from './shared/written-differences.ts';
 
 export const shampoo = defineOptimizer({
   name: 'shampoo',
@@ -55,6 +57,43 @@ implementation follows the original paper.
     schedule: SCHEDULE_PARAM,
   },
   examples: ['shampoo(lr: 0.1)', 'shampoo(lr: 0.1, every: 1)'],
+  written: `/** Shampoo (Gupta and others, 2018), and Adagrad for layers without a preconditioned side. */
+optimizer writtenShampoo(
+  lr: positive,
+  epsilon: positive = 0.0001,
+  every: count = 10,
+  largest: count = 128,
+  lrSchedule: schedule = constantRate
+) {
+  for each layer {
+    let hasLeft  = min(rows, columns) > 1 and rows <= largest
+    let hasRight = min(rows, columns) > 1 and columns <= largest
+    state squares   = epsilon
+    state left      = epsilon * identity(if hasLeft then rows else 1)
+    state right     = epsilon * identity(if hasRight then columns else 1)
+    state leftRoot  = left
+    state rightRoot = right
+    let power = if hasLeft and hasRight then -0.25 else -0.5
+    let isDue = step < every or step mod every == 0
+    let u     = gradient
+    if hasLeft {
+      left = left + gradient @ transpose(gradient)
+      if isDue { leftRoot = matrixPower(left, power) }
+      u = leftRoot @ u
+    }
+    if hasRight {
+      right = right + transpose(gradient) @ gradient
+      if isDue { rightRoot = matrixPower(right, power) }
+      u = u @ rightRoot
+    }
+    if not (hasLeft or hasRight) {
+      squares = squares + gradient ^ 2
+      u       = gradient / sqrt(squares)
+    }
+    x = x - lr * lrSchedule(step) * u
+  }
+}`,
+  writtenDifferences: [TIMES_DECOMPOSITIONS],
   metrics: [],
   facts: (values) => ({
     effectiveStep: null,

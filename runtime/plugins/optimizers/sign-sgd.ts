@@ -26,6 +26,10 @@ feedback avoids this. With a fixed step size, the iterate oscillates around the 
     schedule: SCHEDULE_PARAM,
   },
   examples: ['signSgd(lr: 0.01)', 'signSgd(lr: 0.1, schedule: inverseTime(offset: 20))'],
+  written: `/** signSGD (Bernstein and others, 2018). */
+optimizer writtenSignSgd(lr: positive, lrSchedule: schedule = constantRate) {
+  x = x - lr * lrSchedule(step) * sign(gradient)
+}`,
   metrics: [],
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),
   bounds: () => ({}),

@@ -1,10 +1,12 @@
 /** SOAP: Adam in the coordinates in which the preconditioners of Shampoo are diagonal. */
+
 import { defineOptimizer } from '../../api/method.ts';
 import { DECOUPLED_DECAY_PARAM, gradientMethod, LR_PARAM, layerSize, scheduled } from '../../training/index.ts';
 import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
 import { biasOf, checkMoments, MOMENT_PARAMS } from './adam/moments.ts';
 import { createSideProducts } from './shampoo/side-products.ts';
 import { SIDE_PARAMS, type SidedLayer, soapProducts, stateOfSides, withSides, workOnSides } from './shampoo/sides.ts';
+import { TIMES_DECOMPOSITIONS } from './shared/written-differences.ts';
 import { improveBasis, reorder, writeEigenvectors } from './soap/bases.ts';
 
 export const soap = defineOptimizer({
@@ -44,6 +46,75 @@ If all dimensions exceed \`largest\`, it is \`adamw\`.`,
     schedule: SCHEDULE_PARAM,
   },
   examples: ['soap(lr: 0.01)', 'soap(lr: 0.01, every: 1)'],
+  written: `/** SOAP (Vyas and others, 2025): Adam in the eigenbases of Shampoo's preconditioners. */
+optimizer writtenSoap(
+  lr: positive,
+  beta1: fraction = 0.9,
+  beta2: fraction = 0.95,
+  epsilon: positive = 1e-8,
+  weightDecay: real = 0,
+  every: count = 10,
+  largest: count = 128,
+  lrSchedule: schedule = constantRate
+) {
+  let rate = lr * lrSchedule(step)
+  for each layer {
+    // Side 0 is the left one, and side 1 the right one. A side of size 1 is not rotated.
+    let sizes = [if min(rows, columns) > 1 and n <= largest then n else 1 for n in [rows, columns]]
+    let sides = [side for side in 0 .. 1 if sizes[side] > 1]
+    state m     = 0
+    state v     = 0
+    state grams = [zeros(n, n) for n in sizes]
+    state bases = [identity(n) for n in sizes]
+    // The first gradient of a matrix only initializes its bases.
+    let t = if length(sides) > 0 then step else step + 1
+    if t > 0 {
+      m = beta1 * m + (1 - beta1) * gradient
+      let g = gradient
+      let u = m
+      if sizes[0] > 1 {
+        g = transpose(bases[0]) @ g
+        u = transpose(bases[0]) @ u
+      }
+      if sizes[1] > 1 {
+        g = g @ bases[1]
+        u = u @ bases[1]
+      }
+      v = beta2 * v + (1 - beta2) * g ^ 2
+      u = u / (1 - beta1 ^ t) / (sqrt(v / (1 - beta2 ^ t)) + epsilon)
+      if sizes[0] > 1 { u = bases[0] @ u }
+      if sizes[1] > 1 { u = u @ transpose(bases[1]) }
+      x = (1 - rate * weightDecay) * x - rate * u
+    }
+    for side in sides {
+      let h = gradient
+      if side == 1 { h = transpose(h) }
+      grams[side] = beta2 * grams[side] + (1 - beta2) * (h @ transpose(h))
+      if step == 0 { bases[side] = eigenvectors(grams[side]) } else if step mod every == 0 {
+        // One step of power iteration, with the columns sorted by their estimated eigenvalues.
+        let image  = grams[side] @ bases[side]
+        let values = sum(bases[side] * image, over: rows)
+        let index  = vector([k for k in 0 ..< sizes[side]])
+        let ahead  = (values > transpose(values)) + (values == transpose(values)) * (transpose(index) < index)
+        let order  = oneHot(sum(ahead, over: columns), sizes[side])
+        let q      = orthonormal(image @ order)
+        // Columns that no gradient has reached yet come from the old basis.
+        bases[side] = orthonormal(q + (norm(q, over: rows) == 0) * (bases[side] @ order))
+        if side == 0 { v = transpose(order) @ v } else { v = v @ order }
+      }
+    }
+  }
+}`,
+  writtenDifferences: [
+    TIMES_DECOMPOSITIONS,
+    {
+      in: 'weights',
+      arguments: [],
+      doc:
+        'If the first gradient of a matrix has a low rank, its remaining eigenvectors are arbitrary, and the text' +
+        ' chooses other ones than the built-in version.',
+    },
+  ],
   metrics: [],
   check: checkMoments,
   facts: (values) => ({

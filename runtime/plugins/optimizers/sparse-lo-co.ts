@@ -1,4 +1,5 @@
 /** SparseLoCo: DiLoCo whose workers send a few percent of their changes, with two bits each. */
+
 import type { BoundKind } from '../../api/descriptor.ts';
 import { defineOptimizer, type OptimizerDescriptor } from '../../api/method.ts';
 import { checkRule, checkRuleOn, PERIOD_PARAM, type Period, SHARE_PARAM } from '../../training/index.ts';
@@ -6,6 +7,7 @@ import { BITS_PARAM, checkBits, topK } from '../compressors/top-k.ts';
 import { constantRate } from '../schedules/constant-rate.ts';
 import { diloco } from './diloco.ts';
 import { sgd } from './sgd.ts';
+import { NEEDS_SYNCHRONOUS_WORKERS, PASSES_ONE_GRADIENT } from './shared/written-differences.ts';
 
 export const sparseLoCo = defineOptimizer({
   name: 'sparseLoCo',
@@ -59,6 +61,28 @@ e_v + x - x_v\`. Of each \`chunk\` of \`e_v\` it sends the largest \`share\`, ro
   },
   examples: ['sparseLoCo(adamw(lr: 1e-3))', 'sparseLoCo(sgd(lr: 0.1), period: 5, share: 50%, bits: 32)'],
   calledElsewhere: ['sparseloco'],
+  written: `/** SparseLoCo (Sarfi and others, 2025): DiLoCo with top-k and error feedback instead of outer momentum. */
+optimizer writtenSparseLoCo(
+  inner: optimizer,
+  period: count = 30,
+  share: fraction = 0.03125,
+  outerLr: positive = 1,
+  decay: fraction = 0.95,
+  chunk: count = 4096,
+  bits: count = 2
+) {
+  state common = x
+  state error  = 0
+  x = inner(x, gradientAt(x))
+  if (step + 1) mod period == 0 {
+    error = decay * error + (common - x)
+    let sent = topK(share, chunk: chunk, bits: bits)(error)
+    error  = error - sent
+    common = common - outerLr * average(sent)
+    x      = common
+  }
+}`,
+  writtenDifferences: [NEEDS_SYNCHRONOUS_WORKERS, PASSES_ONE_GRADIENT],
   metrics: [],
   check: ({ inner, bits }) => [...checkRule('inner', inner), ...checkBits(bits)],
   facts: ({ share, chunk, bits, decay, ...values }) => ({

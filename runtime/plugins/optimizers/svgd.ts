@@ -56,6 +56,15 @@ optimizer steinImages(lr: positive, bandwidth: positive, group: group = trivial)
   let k     = exp(-sum(apart ^ 2, over: rows) / (2 * bandwidth ^ 2))
   x = x + lr * mean(mean(k * (score + apart / bandwidth ^ 2), over: columns), over: workers)
 }`,
+  writtenDifferences: [
+    {
+      in: 'weights',
+      settings: ['compressor', 'aggregator'],
+      doc:
+        'In the text, each particle is a worker, so the settings of `workers` apply to the messages between ' +
+        'particles.',
+    },
+  ],
   cites: [
     {
       authors: 'Q. Liu, D. Wang',

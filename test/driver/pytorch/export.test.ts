@@ -1,4 +1,5 @@
 /** The text of exported methods, and what is refused. `test/torch/export-*.test.ts` run the files with PyTorch. */
+
 import assert from 'node:assert/strict';
 import { exportedTexts, readKindTexts } from '../../../driver/pytorch/built-in-kinds.ts';
 import type { ExportedMethod, MethodExport } from '../../../driver/pytorch/export-method.ts';
@@ -8,13 +9,9 @@ import { createAnalyzer } from '../../../language/analyze.ts';
 import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
 import { SUM_OF_LIST } from '../../../runtime/bodies/methods/words/folds.ts';
 import { WORDS } from '../../../runtime/bodies/methods/words/words.ts';
+import { argumentFor } from '../../../runtime/bodies/written-heads.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
-import {
-  argumentFor,
-  EXPORTED_KINDS,
-  EXPORTED_SETTINGS,
-  HARDWARE_SETTINGS,
-} from '../../../runtime/plugins/exported-kinds.ts';
+import { EXPORTED_KINDS, EXPORTED_SETTINGS, HARDWARE_SETTINGS } from '../../../runtime/plugins/exported-kinds.ts';
 import { exportAll } from './export-all.ts';
 
 const names = (records: readonly { readonly name: string }[]): string[] => records.map(({ name }) => name).sort();
@@ -65,6 +62,12 @@ describe('the export to PyTorch', () => {
     for (const key of Object.keys(EXPORTED_KINDS)) assert.ok(known.includes(key), key);
     const { params = {} } = builtinCatalog.find('workers', 'workers') ?? {};
     for (const name of [...EXPORTED_SETTINGS, ...HARDWARE_SETTINGS]) assert.ok(name in params, name);
+  });
+
+  it('folds the options of a built-in optimizer that have their default', async () => {
+    const options = /top|isFrozen|lrSchedule|weightDecay|epsilonRoot/g;
+    assert.equal(translatedPart(await exported('adam(0.1)')).match(options), null);
+    assert.deepEqual([...new Set(translatedPart(await exported('adam(0.1, amsgrad: true)')).match(options))], ['top']);
   });
 
   it('reads like the body, with its names and comments', async () => {
@@ -152,10 +155,9 @@ def setup() -> Setup:
 
   const body = (statements: string): string => `optimizer mine { ${statements} }`;
   const REFUSED: readonly (readonly [line: string, declarations: string, ...refusals: RegExp[]])[] = [
-    ['shampoo(lr: 0.1)', '', /^the optimizer `shampoo`: it is built in and has no text/],
-    ['diloco(soap(lr: 0.1), sgd(1), fragments: 2) across workers(2)', '', /^`fragments: 2` of `diloco`/],
+    ['diloco(sgd(0.1), sgd(1), participation: 50%) across workers(2)', '', /^`participation: 0.5` of `diloco`/],
     ['bgmd(lr: 0.1, memory: own) across workers(2)', '', /^`memory: own` of `bgmd`/],
-    ['diloco(soap(lr: 0.1), sgd(1)) across workers(2)', '', /^the optimizer `soap`/],
+    ['diloco(scheduleFree(lr: 0.1), sgd(1)) across workers(2)', '', /^`scheduleFree` inside another optimizer/],
     [
       'localSgd(0.1, period: piecewise(at: [5], values: [1, 2])) across workers(2)',
       '',

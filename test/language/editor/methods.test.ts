@@ -83,9 +83,20 @@ describe('the editor in a method', () => {
   it('copies a built-in method, and calls the copy if it takes the arguments', async () => {
     const text = (args: string): string => `experiment e { train quadratic([1]) with localSgd(${args}) for 1 steps }`;
     const result = await copied(text('0.1, period: 4'), 'localSgd');
-    assert.match(result, /^\/\*\* Local SGD.*\noptimizer localSteps\(.*with localSteps\(0.1, period: 4\)/s);
+    assert.match(result, /\n\/\*\* Local SGD.*\noptimizer localSteps\(.*with localSteps\(0.1, period: 4\)/s);
     assert.deepEqual((await documentOf(result)).diagnostics, []);
-    assert.match(await copied(text('0.1, proximal: 1'), 'localSgd'), /optimizer localSteps\(.*with localSgd\(/s);
+    assert.match(await copied(text('0.1, participation: 1'), 'localSgd'), /optimizer localSteps\(.*with localSgd\(/s);
+  });
+
+  it('adapts choices and schedules to the copy, and states its differences', async () => {
+    const text = (call: string): string => `experiment e { train quadratic([1]) with ${call} for 1 steps }`;
+    const result = await copied(text('momentum(0.1, lrPlace: inside, schedule: inverseTime(3))'), 'momentum');
+    assert.ok(result.includes('with writtenMomentum(0.1, lrPlace: "inside", lrSchedule: inverseTime(3))'), result);
+    assert.deepEqual((await documentOf(result)).diagnostics, []);
+    assert.match(
+      await copied(text('diloco(sgd(0.1), sgd(1), delay: 1)'), 'diloco'),
+      /^\/\/ Differences from the built-in `diloco`:\n\/\/ - .*optimizer streamingSteps.*with streamingSteps\(/s,
+    );
   });
 
   it('copies all declarations of a method that is written as a problem, and leaves the call', async () => {

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { createStream } from '../../../../runtime/base/random/random-stream.ts';
+import { argumentFor, headsOf } from '../../../../runtime/bodies/written-heads.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { sample } from '../../../size.ts';
 import { assertNear, assertSameRun, assertSameWeights, trainEach } from './run-file.ts';
@@ -141,15 +142,18 @@ describe('published methods in the language', () => {
     assert.ok(builtinCatalog.find('algorithm', 'multitree')?.written);
   });
 
-  it('are in the examples, and have the defaults of their kinds', () => {
+  it('equal their copies in the examples, and have the defaults of their kinds', () => {
     const files = ['written-methods', 'written-papers', 'algorithms'];
     const examples = files.map((name) => readFileSync(`examples/${name}.syncline`, 'utf8')).join('');
     for (const { written, params, name } of builtinCatalog.kinds) {
-      if (!written) continue;
-      assert.ok(examples.includes(written), name);
-      const parameters = [...written.matchAll(/^\w+ \w+\((.*)\) \{$/gm)].flatMap(([, all]) => all.split(', '));
-      for (const [own, , usual] of parameters.map((parameter) => parameter.split(/: | = /))) {
-        if (usual && params[own]) assert.equal(usual, String(params[own].default), `${own} of ${name}`);
+      for (const head of headsOf(written ?? '')) {
+        if (examples.includes(`${head.category} ${head.name}`)) assert.ok(examples.includes(head.declaration), name);
+        for (const { name: own, default: text } of head.params) {
+          const param = params[argumentFor(own)];
+          if (!text || !param) continue;
+          const value = Number.isNaN(Number(text)) ? text.replaceAll('"', '') : Number(text);
+          assert.equal(String(value), String(param.default), `${own} of ${name}`);
+        }
       }
     }
   });

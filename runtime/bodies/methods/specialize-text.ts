@@ -1,0 +1,60 @@
+/** Turns the one text of a built-in optimizer into the body for a call with given arguments. */
+import type { Body } from '../../api/body.ts';
+import type { Params } from '../../api/descriptor.ts';
+import type { Expr } from '../../api/expr.ts';
+import { argumentFor } from '../written-heads.ts';
+import { foldConstants } from './fold-constants.ts';
+import { callOf } from './words/kind-calls.ts';
+
+const specialized = new WeakMap<Body, Map<string, Body>>();
+
+/**
+ * Options at their default are folded into the statements; hyperparameters such as `beta1` stay parameters. Calls with
+ * the same options get the same object. `params` and `args` belong to the built-in kind.
+ */
+export function specializeText(text: Body, params: Params, args: Readonly<Record<string, Expr>>): Body {
+  const known = new Map<string, Expr>();
+  let rule: string | undefined;
+  for (const own of Object.keys(text.params)) {
+    const name = argumentFor(own);
+    if (isUnusedOption(args[name], params[name].default)) known.set(own, args[name]);
+    if (params[name].or === 'optimizer' && args[name].op === 'kind') rule = own;
+  }
+  const key = `${[...known.keys()]} ${rule}`;
+  const variants = specialized.get(text) ?? new Map<string, Body>();
+  specialized.set(text, variants);
+  const body = variants.get(key) ?? specialize(text, known, rule);
+  variants.set(key, body);
+  return body;
+}
+
+function isUnusedOption(arg: Expr, usual: unknown): boolean {
+  if (arg.op === 'kind') return !arg.body && arg.kind === usual && ['schedule', 'group'].includes(arg.category);
+  return arg.op === 'literal' && arg.value === usual && (usual === 0 || typeof usual !== 'number');
+}
+
+/** `rule` is the learning rate for which the call passes an optimizer. */
+function specialize(text: Body, known: ReadonlyMap<string, Expr>, rule: string | undefined): Body {
+  const defaults = new Set(known.values());
+  const body = foldConstants(text, known, (expr) => withoutDefaultKind(expr, defaults) ?? asStepOf(rule, expr));
+  if (!rule) return body;
+  return { ...body, params: { ...body.params, [rule]: { kind: 'kind', of: 'optimizer', doc: '' } } };
+}
+
+/** The default schedule is constant, and the default group maps each point to itself. */
+function withoutDefaultKind(expr: Expr, defaults: ReadonlySet<Expr>): Expr | undefined {
+  if (expr.op !== 'call') return undefined;
+  const [kind, points] = expr.args;
+  if (kind?.op !== 'kind' || !defaults.has(kind)) return undefined;
+  return kind.category === 'schedule' ? { op: 'literal', value: 1 } : points;
+}
+
+/** `x - lr * g` becomes `lr(x, g)`. */
+function asStepOf(rule: string | undefined, expr: Expr): Expr | undefined {
+  if (expr.op !== 'binary' || expr.operator !== '-') return undefined;
+  const { left, right } = expr;
+  if (right.op !== 'binary' || right.operator !== '*' || right.left.op !== 'name' || right.left.name !== rule) {
+    return undefined;
+  }
+  return { op: 'call', fn: callOf('optimizer'), args: [right.left, left, right.right] };
+}

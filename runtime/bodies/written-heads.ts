@@ -1,0 +1,25 @@
+/** Reads the names and parameters of the declarations in a descriptor's `written` text, without the parser. */
+
+export interface WrittenHead {
+  readonly category: string;
+  readonly name: string;
+  readonly params: readonly { readonly name: string; readonly default?: string }[];
+  /** With its doc comment. */
+  readonly declaration: string;
+}
+
+const DECLARATION = /^(?:\/\*\*.*?\*\/\n)?(\w+) (\w+)(?:\(([^{]*)\))? \{$.*?^\}/gms;
+
+export const headsOf = (written: string): readonly WrittenHead[] =>
+  [...written.matchAll(DECLARATION)].map(([declaration, category, name, params = '']) => ({
+    category,
+    name,
+    declaration,
+    params: [...params.matchAll(/(\w+): [\w<>]+(?: = ([^,\n]+))?/g)].map((found) => ({
+      name: found[1],
+      default: found[2],
+    })),
+  }));
+
+/** The argument of a built-in kind for a parameter of its text, which cannot be named like the keyword `schedule`. */
+export const argumentFor = (param: string): string => (param === 'lrSchedule' ? 'schedule' : param);
