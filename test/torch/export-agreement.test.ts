@@ -58,7 +58,7 @@ const JOBS = [...Object.values(WEIGHTS).flat(), ...BYTES];
 
 const titleOf = ({ method, workers, topology }: Case): string => [method, workers, topology].filter(Boolean).join('; ');
 
-/** The guide's and the examples' declarations. One optimizer there hides the compressor `signs`. */
+/** The guide's and the examples' declarations. Two optimizers there hide built-in kinds. */
 function declarations(): string {
   const texts = [
     ...SOURCES,
@@ -73,7 +73,8 @@ function declarations(): string {
   const bodies = texts.match(/^(?:optimizer|compressor|aggregator|schedule) [^\n]*\{\n.*?^\}\n/gms) ?? [];
   return [...bodies, readFileSync('test/torch/export/more-bodies.syncline', 'utf8')]
     .join('\n')
-    .replace('optimizer signs', 'optimizer ownSigns');
+    .replace('optimizer signs', 'optimizer ownSigns')
+    .replace('optimizer clipped', 'optimizer ownClipped');
 }
 
 function experimentOf(job: Job): string {

@@ -6,6 +6,9 @@ import { argumentFor } from '../written-heads.ts';
 import { foldConstants } from './fold-constants.ts';
 import { callOf } from './words/kind-calls.ts';
 
+/** Parameter groups and schedulers of PyTorch change these while an exported method runs. */
+const ADJUSTABLE = ['weightDecay', 'momentum', 'beta1'];
+
 const specialized = new WeakMap<Body, Map<string, Body>>();
 
 /**
@@ -17,7 +20,7 @@ export function specializeText(text: Body, params: Params, args: Readonly<Record
   let rule: string | undefined;
   for (const own of Object.keys(text.params)) {
     const name = argumentFor(own);
-    if (isUnusedOption(args[name], params[name].default)) known.set(own, args[name]);
+    if (!ADJUSTABLE.includes(name) && isUnusedOption(args[name], params[name].default)) known.set(own, args[name]);
     if (params[name].or === 'optimizer' && args[name].op === 'kind') rule = own;
   }
   const key = `${[...known.keys()]} ${rule}`;
@@ -36,7 +39,11 @@ function isUnusedOption(arg: Expr, usual: unknown): boolean {
 /** `rule` is the learning rate for which the call passes an optimizer. */
 function specialize(text: Body, known: ReadonlyMap<string, Expr>, rule: string | undefined): Body {
   const defaults = new Set(known.values());
-  const body = foldConstants(text, known, (expr) => withoutDefaultKind(expr, defaults) ?? asStepOf(rule, expr));
+  const body = foldConstants(
+    text,
+    known,
+    (expr) => withoutDefaultKind(expr, defaults) ?? asStepOf(rule, expr) ?? guardDecay(expr),
+  );
   if (!rule) return body;
   return { ...body, params: { ...body.params, [rule]: { kind: 'kind', of: 'optimizer', doc: '' } } };
 }
@@ -47,6 +54,15 @@ function withoutDefaultKind(expr: Expr, defaults: ReadonlySet<Expr>): Expr | und
   const [kind, points] = expr.args;
   if (kind?.op !== 'kind' || !defaults.has(kind)) return undefined;
   return kind.category === 'schedule' ? { op: 'literal', value: 1 } : points;
+}
+
+/** `g + weightDecay * x` costs no pass over the weights while the decay is 0. */
+function guardDecay(expr: Expr): Expr | undefined {
+  if (expr.op !== 'binary' || expr.operator !== '+' || expr.left.op !== 'name') return undefined;
+  const factor = expr.right.op === 'binary' && expr.right.operator === '*' ? expr.right.left : undefined;
+  if (factor?.op !== 'name' || factor.name !== 'weightDecay') return undefined;
+  const condition: Expr = { op: 'binary', operator: '!=', left: factor, right: { op: 'literal', value: 0 } };
+  return { op: 'if', condition, whenTrue: expr, whenFalse: expr.left };
 }
 
 /** `x - lr * g` becomes `lr(x, g)`. */

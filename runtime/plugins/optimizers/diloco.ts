@@ -80,23 +80,23 @@ optimizer streamingSteps(
   keep: fraction = 0.5,
   fragments: count = 1
 ) {
-  state common     = x
-  state fragmentOf = [0 for l in 0 ..< layers]
+  state common = x
+  state fragmentOf: list<count> = [0 for i in 0 ..< layers]
   if fragments > 1 and step == 0 {
-    let offsets  = [0 for l in 0 .. layers]
-    let isMatrix = [false for l in 0 ..< layers]
+    let offsets  = [0 for i in 0 .. layers]
+    let isMatrix = [false for i in 0 ..< layers]
     for each layer {
       offsets[layer + 1] = offsets[layer] + rows * columns
       isMatrix[layer]    = min(rows, columns) > 1
     }
-    let starts = [l for l in 0 ..< layers if isMatrix[l]]
+    let starts = [i for i in 0 ..< layers if isMatrix[i]]
     require length(starts) >= fragments "each fragment needs a weight matrix"
     let cut = 0
     for f in 1 ..< fragments {
       let begin  = if f == 1 then 0 else offsets[starts[cut]]
       let wanted = begin + (dimension - begin) / (fragments - f + 1)
       cut = cut + 1 + argmin([abs(offsets[starts[k]] - wanted) for k in cut + 1 .. length(starts) - fragments + f])
-      for l in starts[cut] ..< layers { fragmentOf[l] = f }
+      for i in starts[cut] ..< layers { fragmentOf[i] = f }
     }
   }
   x = inner(x, gradientAt(x))
@@ -119,6 +119,12 @@ optimizer streamingSteps(
   }
 }`,
   writtenDifferences: [
+    {
+      in: 'time',
+      settings: ['overlap', 'jitter'],
+      arguments: ['fragments'],
+      doc: 'With `overlap` or unequal compute times, fragments take slightly different times in the text.',
+    },
     NEEDS_SYNCHRONOUS_WORKERS,
     PASSES_ONE_GRADIENT,
     {
@@ -126,7 +132,7 @@ optimizer streamingSteps(
       arguments: ['fragments'],
       doc:
         'The text can begin a fragment at any weight matrix, and runs `outer` on each layer. The built-in version' +
-        ' keeps the matrices of a top-level module together if there are enough modules, and runs `outer` on each' +
+        ' keeps the matrices of a module together if there are enough modules, and runs `outer` on each' +
         ' fragment.',
     },
   ],

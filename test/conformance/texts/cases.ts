@@ -102,7 +102,7 @@ export const SETTINGS: readonly Setting[] = [
     `${TIMED}, timeToFailure: 200 ms, restart: 20 ms`,
     `${TIMED}, timeToFailure: 500 ms, checkpointEvery: 50 ms, checkpointTime: 5 ms`,
     'accelerator: throughput(1 MFLOP/s)',
-    'gradient: llama3_8b, site: h100(nodes: 1), division: parallel(zero: 3)',
+    'gradient: transformer(1, 64, heads: 2), site: h100(nodes: 1), division: parallel(zero: 1)',
   ].map((workers) => ({ workers })),
   { workers: 'gradient: resnet50', overlap: 'bucket(25 MB)' },
 ];

@@ -65,7 +65,7 @@ describe('the export to PyTorch', () => {
   });
 
   it('folds the options of a built-in optimizer that have their default', async () => {
-    const options = /top|isFrozen|lrSchedule|weightDecay|epsilonRoot/g;
+    const options = /top|isFrozen|lrSchedule|epsilonRoot/g;
     assert.equal(translatedPart(await exported('adam(0.1)')).match(options), null);
     assert.deepEqual([...new Set(translatedPart(await exported('adam(0.1, amsgrad: true)')).match(options))], ['top']);
   });
