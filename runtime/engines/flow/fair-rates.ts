@@ -8,9 +8,13 @@
 import { enlarged } from '../../base/numbers/enlarged.ts';
 import { NumberList } from '../../base/numbers/number-list.ts';
 import { EventQueue } from '../event-queue.ts';
+import { FlowTable } from './flow-table.ts';
 
-/** The states of a flow. It is open while its rate increases in the filling. */
-const [ABSENT, FIXED, OPEN] = [0, 1, 2];
+/** The stamp of a flow that has been removed, which is above all others. */
+const ABSENT = 2 ** 31 - 1;
+
+/** Multiples of 2^-20, such as the weights of spraying over 8 paths, can be added in any order without rounding. */
+const isExact = (weight: number): boolean => weight > 0 && Number.isInteger(weight * 2 ** 20);
 
 /** Shares with a smaller relative difference are treated as equal, because sums in different order differ in their last digits. */
 const SAME_LEVEL = 1 + 1e-12;
@@ -25,7 +29,16 @@ export class FairRates {
   nSettled = 0;
   /** The flows whose rate the last `settle` has changed. */
   readonly changed = new NumberList();
-  private state: Uint8Array;
+  /** Per flow: `epoch` once the current `settle` has visited it, and `epoch + 1` once its rate is fixed. */
+  private stamp: Int32Array;
+  private epoch = 2;
+  private readonly table = new FlowTable();
+  /** Per resource: the number of its flows, and the sum of their exact weights. */
+  private readonly nFlows: Int32Array;
+  private readonly load: Float64Array;
+  /** The resources that have flows or had some at the last `settle`, and the weights that are not exact. */
+  private nUsed = 0;
+  private nInexact = 0;
   /** Per resource: its flows. Removed ones stay in the list until `settle`. */
   private readonly flowsOn: readonly NumberList[];
   /** Resources that are affected by a change. */
@@ -53,7 +66,9 @@ export class FairRates {
     this.capacity = capacity;
     this.resourcesOf = resourcesOf;
     this.rate = new Float64Array(resourcesOf.length);
-    this.state = new Uint8Array(resourcesOf.length);
+    this.stamp = new Int32Array(resourcesOf.length);
+    this.nFlows = new Int32Array(capacity.length);
+    this.load = new Float64Array(capacity.length);
     this.flowsOn = Array.from(capacity, () => new NumberList());
     this.isReached = new Uint8Array(capacity.length);
     this.left = new Float64Array(capacity.length);
@@ -62,20 +77,32 @@ export class FairRates {
 
   /** The flow must not have been active since the last `settle`. */
   add(flow: number): void {
-    while (flow >= this.rate.length) [this.rate, this.state] = [enlarged(this.rate), enlarged(this.state)];
+    while (flow >= this.rate.length) {
+      this.rate = enlarged(this.rate);
+      this.stamp = enlarged(this.stamp);
+    }
     const resources = this.resourcesOf[flow];
-    for (let i = 0; i < resources.length; i++) this.flowsOn[resources[i]].add(flow);
+    for (let i = 0; i < resources.length; i++) {
+      const flows = this.flowsOn[resources[i]];
+      if (flows.length === 0) this.nUsed++;
+      flows.add(flow);
+    }
+    this.table.add(flow, resources, flow < this.weightsOf.length ? this.weightsOf[flow] : undefined);
     this.rate[flow] = 0;
-    this.mark(flow, OPEN);
+    this.count(flow, 1);
+    this.visit(flow);
   }
 
   remove(flow: number): void {
-    this.mark(flow, ABSENT);
+    this.count(flow, -1);
+    this.stamp[flow] = ABSENT;
+    this.table.remove(flow);
   }
 
   /** The capacity of the resource has changed. */
   touch(resource: number): void {
-    if (this.isReached[resource] === 0) this.reached.add(resource);
+    if (this.isReached[resource] === 1 || this.flowsOn[resource].length === 0) return;
+    this.reached.add(resource);
     this.isReached[resource] = 1;
   }
 
@@ -85,11 +112,12 @@ export class FairRates {
     this.changed.length = 0;
     this.nSettled = 0;
     this.spread();
+    this.prepare();
     let level = 0;
     while (!byShare.isEmpty()) {
       const resource = byShare.pop();
-      if (nOpen[resource] === 0) continue;
-      const share = left[resource] / Math.max(weight[resource], Number.MIN_VALUE);
+      if (this.nInexact > 0 ? nOpen[resource] === 0 : weight[resource] === 0) continue;
+      const share = Math.max(0, left[resource]) / Math.max(weight[resource], Number.MIN_VALUE);
       if (share > byShare.now() * SAME_LEVEL) {
         byShare.push(share, resource);
         continue;
@@ -97,46 +125,62 @@ export class FairRates {
       if (share > level * SAME_LEVEL) level = share;
       this.fill(resource, level);
     }
+    this.epoch += 2;
   }
 
-  /** Sets the state of a flow, which reaches its resources. */
-  private mark(flow: number, state: number): void {
-    const { isReached } = this;
-    this.state[flow] = state;
-    if (state === OPEN && flow < this.weightsOf.length && this.weightsOf[flow]) this.split.add(flow);
-    const resources = this.resourcesOf[flow];
-    for (let i = 0; i < resources.length; i++) {
-      const resource = resources[i];
-      if (isReached[resource] === 0) this.reached.add(resource);
-      isReached[resource] = 1;
+  /** Adds a flow to the totals of its resources, or subtracts it. */
+  private count(flow: number, sign: 1 | -1): void {
+    const { spans, resources, weights } = this.table;
+    for (let i = spans[2 * flow]; i < spans[2 * flow + 1]; i++) {
+      this.nFlows[resources[i]] += sign;
+      if (isExact(weights[i])) this.load[resources[i]] += sign * weights[i];
+      else this.nInexact += sign;
+      this.touch(resources[i]);
     }
   }
 
-  /** Opens all flows that a change affects, and prepares their resources for the filling. */
+  private visit(flow: number): void {
+    const { spans, resources } = this.table;
+    this.stamp[flow] = this.epoch;
+    if (flow < this.weightsOf.length && this.weightsOf[flow]) this.split.add(flow);
+    for (let i = spans[2 * flow]; i < spans[2 * flow + 1]; i++) this.touch(resources[i]);
+  }
+
+  /** Finds the resources that a change affects. In dense traffic, a few flows already lead to all of them. */
   private spread(): void {
-    const { capacity, state, flowsOn, reached, isReached, left, nOpen, weight, byShare } = this;
+    const { stamp, epoch, flowsOn, reached } = this;
+    for (let i = 0; i < reached.length && (reached.length < this.nUsed || this.nInexact > 0); i++) {
+      const { items, length } = flowsOn[reached.items[i]];
+      for (let k = 0; k < length; k++) if (stamp[items[k]] < epoch) this.visit(items[k]);
+    }
+  }
+
+  /** Prepares the affected resources for the filling. */
+  private prepare(): void {
+    const { capacity, flowsOn, nFlows, reached, isReached, left, nOpen, weight, byShare } = this;
     for (let i = 0; i < reached.length; i++) {
       const resource = reached.items[i];
-      const flows = flowsOn[resource];
-      const { items, length } = flows;
-      let nKept = 0;
-      for (let k = 0; k < length; k++) {
-        const flow = items[k];
-        if (state[flow] === ABSENT) continue;
-        items[nKept++] = flow;
-        if (state[flow] === FIXED) this.mark(flow, OPEN);
-      }
-      flows.length = nKept;
-      nOpen[resource] = nKept;
+      if (flowsOn[resource].length > nFlows[resource]) this.dropAbsent(flowsOn[resource]);
+      nOpen[resource] = nFlows[resource];
       left[resource] = capacity[resource];
-      weight[resource] = nKept;
+      weight[resource] = this.nInexact > 0 ? nFlows[resource] : this.load[resource];
     }
-    this.weigh();
+    if (this.nInexact > 0) this.weigh();
+    this.split.length = 0;
     for (let i = 0; i < reached.length; i++) {
       const resource = reached.items[i];
       if (nOpen[resource] > 0) byShare.push(capacity[resource] / weight[resource], resource);
     }
     while (reached.length > 0) isReached[reached.items[--reached.length]] = 0;
+  }
+
+  private dropAbsent(flows: NumberList): void {
+    const { stamp } = this;
+    const { items, length } = flows;
+    let nKept = 0;
+    for (let k = 0; k < length; k++) if (stamp[items[k]] !== ABSENT) items[nKept++] = items[k];
+    flows.length = nKept;
+    if (nKept === 0) this.nUsed--;
   }
 
   /** Replaces the weight 1 of the open flows that are split. */
@@ -147,26 +191,24 @@ export class FairRates {
       const weights = weightsOf[split.items[k]]!;
       for (let i = 0; i < resources.length; i++) weight[resources[i]] += weights[i] - 1;
     }
-    split.length = 0;
   }
 
   /** Fixes the rates of the open flows of a full resource. */
   private fill(full: number, level: number): void {
-    const { resourcesOf, weightsOf, rate, changed, state, left, nOpen, weight } = this;
+    const { rate, changed, stamp, epoch, left, nOpen, weight, nInexact } = this;
+    const { spans, resources, weights } = this.table;
     const { items, length } = this.flowsOn[full];
     for (let k = 0; k < length; k++) {
       const flow = items[k];
-      if (state[flow] !== OPEN) continue;
-      state[flow] = FIXED;
+      if (stamp[flow] > epoch) continue;
+      stamp[flow] = epoch + 1;
       this.nSettled++;
-      const weights = flow < weightsOf.length ? weightsOf[flow] : undefined;
-      const resources = resourcesOf[flow];
-      for (let i = 0; i < resources.length; i++) {
+      for (let i = spans[2 * flow], end = spans[2 * flow + 1]; i < end; i++) {
         const resource = resources[i];
-        const part = weights ? weights[i] : 1;
-        left[resource] = Math.max(0, left[resource] - part * level);
+        const part = weights[i];
+        left[resource] -= part * level;
         weight[resource] -= part;
-        nOpen[resource]--;
+        if (nInexact > 0) nOpen[resource]--;
       }
       // A new flow on a broken link keeps the rate 0.
       if (rate[flow] !== level || level === 0) changed.add(flow);

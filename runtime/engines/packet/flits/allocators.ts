@@ -1,110 +1,130 @@
 /**
- * Allocation of the resources of routers in each cycle: first the channels of the next buffers, then the crossbar, both with iSLIP. Dally
- * and Towles, Principles and Practices of Interconnection Networks, chapter 19.
+ * Allocates the resources of routers in each cycle: first the channels of the next buffers, then the crossbar, both
+ * with iSLIP. Routers share no ports, so all are matched in one pass. Dally and Towles, Principles and Practices of
+ * Interconnection Networks, chapter 19.
  */
+import type { Channel } from './channels.ts';
 import { accept, createMatching, type Matching, request, take } from './islip.ts';
-import { grantChannel, passFlit, type Routers, wake } from './routers.ts';
+import type { Routers } from './routers.ts';
 
-export interface Allocators {
-  readonly channels: Matching;
-  readonly crossbar: Matching;
+/** Round robin has the same order for any modulus above the number of ports. */
+const MODULUS = 1 << 29;
+
+/** Whether round robin from `pointer` reaches `a` before `b`. */
+const comesFirst = (a: number, b: number, pointer: number): boolean => (a - pointer) >>> 0 < (b - pointer) >>> 0;
+
+export class Allocators {
+  declare private readonly routers: Routers;
+  declare private readonly matching: Matching;
   /** Per channel: its index among the input channels, and among the output channels, of a router. */
-  readonly channelPlaces: { readonly inputPlace: Int32Array; readonly outputPlace: Int32Array };
-  /** Per vertex, input and output: the channel that requests the output; -1 if there is none. */
-  readonly asking: Int32Array[];
-  readonly pairs: number[];
-}
+  declare private readonly places: { readonly inputPlace: Int32Array; readonly outputPlace: Int32Array };
+  /** The channels to which the outputs of the crossbars are granted in this cycle. */
+  declare private readonly grants: Channel[];
 
-export function createAllocators({ ports }: Routers): Allocators {
-  const { bufferOf, nChannels, inputPlace, outputPlace, nInputs, nOutputs, nBuffers } = ports;
-  const placeIn = (places: Int32Array): Int32Array =>
-    bufferOf.map((buffer, channel) => places[buffer] * nChannels + (channel - buffer * nChannels));
-  return {
-    channels: createMatching(bufferOf.length),
-    crossbar: createMatching(nBuffers),
-    channelPlaces: { inputPlace: placeIn(inputPlace), outputPlace: placeIn(outputPlace) },
-    asking: Array.from(nInputs, (n, v) => new Int32Array(n * nOutputs[v]).fill(-1)),
-    pairs: [],
-  };
-}
+  constructor(routers: Routers) {
+    const { channels, ports } = routers;
+    this.routers = routers;
+    this.matching = createMatching(channels.length);
+    this.places = {
+      inputPlace: Int32Array.from(channels, ({ buffer, index }) => buffer.inputPlace * ports.nChannels + index),
+      outputPlace: Int32Array.from(channels, ({ buffer, index }) => buffer.outputPlace * ports.nChannels + index),
+    };
+    this.grants = channels.slice(0, ports.nBuffers);
+  }
 
-/** Runs one cycle of the router at a vertex. */
-export function stepRouter(routers: Routers, allocators: Allocators, vertex: number, now: number): void {
-  const isActive = routers.active[vertex].length > 0;
-  if (routers.waiting[vertex].length > 0) allocateChannels(routers, allocators, vertex, now);
-  if (isActive) allocateCrossbar(routers, allocators, vertex, now);
-}
+  /** Runs one cycle of all routers. A packet that gets a channel requests the crossbar from the next cycle on. */
+  step(now: number): void {
+    const nGrants = this.grantOutputs(now);
+    if (this.routers.waiting.length > 0) this.allocateChannels(now);
+    if (nGrants === 0) return;
+    this.acceptGrants(nGrants);
+    this.passFlits(nGrants, now);
+    this.routers.wake(now + 1);
+  }
 
-function allocateChannels(routers: Routers, allocators: Allocators, vertex: number, now: number): void {
-  const { isTaken, room, readyAt, firstWanted, lastWanted, front, packets, ports } = routers;
-  const { channels: matching, channelPlaces } = allocators;
-  const { inputPlace, outputPlace } = channelPlaces;
-  const waiting = routers.waiting[vertex];
-  const nIn = ports.nInputs[vertex] * ports.nChannels;
-  const nOut = ports.nOutputs[vertex] * ports.nChannels;
-  for (let i = 0; i < waiting.length; i++) {
-    const channel = waiting[i];
-    if (readyAt[channel] > now) {
-      wake(routers, readyAt[channel]);
-      continue;
+  private allocateChannels(now: number): void {
+    const { routers, matching, places } = this;
+    const { waiting, channels } = routers;
+    for (let i = waiting.length - 1; i >= 0; i--) {
+      const channel = waiting[i];
+      channel.position = i;
+      if (channel.readyAt > now) routers.wake(channel.readyAt);
+      else if (!this.requestChannels(channel)) {
+        channels[channel.firstWanted].buffer.blocked.push(channel);
+        channel.removeFrom(waiting);
+      }
     }
-    const need = packets.need[front[channel]];
-    for (let next = firstWanted[channel]; next <= lastWanted[channel]; next++) {
-      if (isTaken[next] === 0 && room[next] >= need) request(matching, channel, next, inputPlace[channel], nIn);
+    if (matching.nOutputs === 0) return;
+    accept(matching, places.outputPlace, MODULUS);
+    for (let i = 0; i < matching.nInputs; i++) {
+      const channel = channels[matching.inputs[i]];
+      channel.removeFrom(waiting);
+      routers.activate(channel, channels[take(matching, channel.id, places, MODULUS, MODULUS)]);
+    }
+    routers.wake(now + 1);
+  }
+
+  /** Returns `false` if all channels that the packet may use are taken. */
+  private requestChannels({ id, firstWanted, lastWanted, need }: Channel): boolean {
+    const { channels } = this.routers;
+    let isAnyFree = false;
+    for (let next = firstWanted; next <= lastWanted; next++) {
+      const { isTaken, room } = channels[next];
+      if (isTaken === true) continue;
+      isAnyFree = true;
+      if (room >= need) request(this.matching, id, next, this.places.inputPlace[id], MODULUS);
+    }
+    return isAnyFree;
+  }
+
+  /** Each output grants one request. This runs for every flit, so the iSLIP state is in the buffers themselves. */
+  private grantOutputs(now: number): number {
+    const { routers, grants } = this;
+    const { active } = routers;
+    let nGrants = 0;
+    for (let i = 0; i < active.length; i++) {
+      const channel = active[i];
+      if (channel.nStored === 0 || channel.next.room === 0) continue;
+      const output = channel.next.buffer;
+      if (output.isPaced === true && output.freeAt > now) routers.wake(output.freeAt);
+      else if (output.grant < 0) {
+        output.grant = nGrants;
+        grants[nGrants++] = channel;
+      } else if (goesBefore(channel, grants[output.grant], output.grantFrom)) grants[output.grant] = channel;
+    }
+    return nGrants;
+  }
+
+  /** Each input accepts one grant. */
+  private acceptGrants(nGrants: number): void {
+    const { grants } = this;
+    for (let i = 0; i < nGrants; i++) {
+      const input = grants[i].buffer;
+      const output = grants[i].next.buffer;
+      output.grant = -1;
+      const { accepted, acceptFrom } = input;
+      if (accepted < 0 || comesFirst(output.outputPlace, grants[accepted].next.buffer.outputPlace, acceptFrom))
+        input.accepted = i;
     }
   }
-  accept(matching, outputPlace, nOut);
-  for (let i = 0; i < matching.nInputs; i++) {
-    const channel = matching.inputs[i];
-    const next = take(matching, channel, channelPlaces, nIn, nOut);
-    grantChannel(routers, vertex, channel, next, now);
+
+  private passFlits(nGrants: number, now: number): void {
+    const { routers, grants } = this;
+    for (let i = 0; i < nGrants; i++) {
+      const channel = grants[i];
+      const input = channel.buffer;
+      if (input.accepted !== i) continue;
+      const output = channel.next.buffer;
+      input.accepted = -1;
+      input.acceptFrom = output.outputPlace + 1;
+      output.grantFrom = input.inputPlace + 1;
+      routers.pass(channel, now);
+    }
   }
 }
 
-/** Requests each output for one channel per input, for the next cycle of the link. */
-function allocateCrossbar(routers: Routers, allocators: Allocators, vertex: number, now: number): void {
-  const { ports, next, room, readyAt, freeAt } = routers;
-  const { crossbar: matching, asking, pairs } = allocators;
-  const { bufferOf, inputPlace, outputPlace } = ports;
-  const active = routers.active[vertex];
-  const nIn = ports.nInputs[vertex];
-  const nOut = ports.nOutputs[vertex];
-  const askingHere = asking[vertex];
-  pairs.length = 0;
-  for (let i = 0; i < active.length; i++) {
-    const channel = active[i];
-    if (readyAt[channel] > now || room[next[channel]] === 0) continue;
-    const output = bufferOf[next[channel]];
-    if (freeAt[output] > now) {
-      wake(routers, freeAt[output]);
-      continue;
-    }
-    const pair = inputPlace[bufferOf[channel]] * nOut + outputPlace[output];
-    const other = askingHere[pair];
-    if (other < 0) pairs.push(pair);
-    else if (!goesBefore(routers, channel, other)) continue;
-    askingHere[pair] = channel;
-  }
-  for (let i = 0; i < pairs.length; i++) {
-    const channel = askingHere[pairs[i]];
-    const input = bufferOf[channel];
-    request(matching, input, bufferOf[next[channel]], inputPlace[input], nIn);
-  }
-  accept(matching, outputPlace, nOut);
-  for (let i = 0; i < matching.nInputs; i++) {
-    const input = matching.inputs[i];
-    const output = take(matching, input, ports, nIn, nOut);
-    passFlit(routers, vertex, askingHere[inputPlace[input] * nOut + outputPlace[output]], now);
-  }
-  for (let i = 0; i < pairs.length; i++) askingHere[pairs[i]] = -1;
-}
-
-/** Order of two channels of the same input that request the same output: by priority, otherwise in turn. */
-function goesBefore({ ports, packets, front, turn }: Routers, a: number, b: number): boolean {
-  const priority = packets.priority[front[a]] - packets.priority[front[b]];
-  if (priority !== 0) return priority < 0;
-  const { nChannels } = ports;
-  const buffer = ports.bufferOf[a];
-  const first = buffer * nChannels + turn[buffer];
-  return (a - first + nChannels) % nChannels < (b - first + nChannels) % nChannels;
+/** Orders two requests for an output: inputs in turn, and the channels of one input by priority, then in turn. */
+function goesBefore(a: Channel, b: Channel, pointer: number): boolean {
+  if (a.buffer !== b.buffer) return comesFirst(a.buffer.inputPlace, b.buffer.inputPlace, pointer);
+  return a.priority === b.priority ? comesFirst(a.index, b.index, a.buffer.turn) : a.priority < b.priority;
 }

@@ -12,12 +12,11 @@ import type { Interfaces } from '../interfaces.ts';
 import type { PacketOptions } from '../options.ts';
 import { ranksWithRouter } from '../packet-paths.ts';
 import { EVENT, type Traffic } from '../traffic.ts';
-import { createAllocators, stepRouter } from './allocators.ts';
-import { nextArrival, removeArrived } from './delay-lines.ts';
+import { Allocators } from './allocators.ts';
 import { numberPorts } from './ports.ts';
-import { createRouters, storeFlit } from './routers.ts';
+import { Routers } from './routers.ts';
 import { planRoutes } from './routes.ts';
-import { createFlitSenders, QUEUEING } from './senders.ts';
+import { FlitSender, QUEUEING, type SenderContext } from './senders.ts';
 import { planTiming } from './timing.ts';
 
 /** The path of a transfer, and the path of each of its packets. */
@@ -29,9 +28,9 @@ export interface FlitPaths {
 }
 
 /** Fits in 32 bits, and no simulation of single flits reaches this number. Long and fast links would have larger buffers. */
-const MOST_FLITS = 2 ** 30;
+const MOST_FLITS = 1 << 30;
 
-/** `inject` in ticks. `isPrompt` as in `SenderLinks`. `onFree` is called with each interface that can take its next transfer. */
+/** `inject` in ticks. `isPrompt` as in `SenderContext`. `onFree` is called with each interface that can take its next transfer. */
 export function createFlitCarrier(
   network: Network,
   interfaces: Interfaces,
@@ -53,8 +52,7 @@ export function createFlitCarrier(
   for (const links of paths.all) for (const link of links.subarray(0, -1)) hasRouter[network.to[link]] = 1;
   const ports = numberPorts(network, interfaces, nChannels, hasRouter);
   const timing = planTiming(network, ports, clock, options);
-  const { cycle, forth, back, period } = timing;
-  const linkFlits = new Float64Array(nLinks);
+  const { cycle, period } = timing;
   /** Number of packets that have not arrived yet. */
   const nLeft = Int32Array.from({ length: nTransfers }, (_, t) => (inMessages ? 1 : cutOf(t).nPackets));
 
@@ -71,45 +69,38 @@ export function createFlitCarrier(
   for (let link = 0; link < nLinks; link++)
     capacity[link] = Math.min(MOST_FLITS, Math.max(largestNeed, ofChannel[link]));
 
-  const routers = createRouters(ports, timing, capacity, {
-    onFlit: (buffer) => {
-      if (buffer < nLinks) linkFlits[buffer]++;
-    },
-    onTail: (p, buffer, at) => {
-      const t = routers.packets.transfer[p];
-      routers.packets.unused.push(p);
-      arrivals.noteCredit((at + forth[buffer] + back[buffer] - 1) * cycle);
-      if (--nLeft[t] === 0) arrivals.foresee(t, (at + forth[buffer]) * cycle);
+  const routers = new Routers(ports, timing, capacity, {
+    onTail: ({ transfer }, { forth, back }, at) => {
+      arrivals.noteCredit((at + forth + back - 1) * cycle);
+      if (--nLeft[transfer] === 0) arrivals.foresee(transfer, (at + forth) * cycle);
     },
     onLastCredit: (at) => arrivals.noteCredit((at - 1) * cycle),
   });
-  const allocators = createAllocators(routers);
+  const allocators = new Allocators(routers);
   let now = -1;
-  const senders = createFlitSenders(traffic, routers, options, {
+  const context: SenderContext = {
+    traffic,
+    routers,
+    options,
+    isUniform: period.every((cycles) => cycles === 1),
     routeOf: (t) => along(paths.nextPath(t)),
     periodOf: (t) => period[paths.pathOf(t)[0]],
     hasRouter: (ni) => hasRouter[interfaces.vertexOfSender[ni]] === 1,
     isPrompt,
     onHandedOver: (ni) => tell(now * cycle, EVENT.issued, ni),
-  });
+  };
+  const senders = Array.from({ length: ports.receivers - ports.senders }, (_, id) => new FlitSender(id, context));
 
-  const arrive = (buffer: number, item: number): void => {
-    const p = Math.floor(item / nChannels);
-    storeFlit(routers, buffer * nChannels + (item - p * nChannels), p, now);
-  };
-  const credit = (_buffer: number, channel: number): void => {
-    routers.room[channel]++;
-  };
   const step = (): void => {
     routers.wakeAt = Number.POSITIVE_INFINITY;
-    removeArrived(routers.flits, now, arrive);
-    removeArrived(routers.credits, now, credit);
-    senders.step(now);
-    for (let v = 0; v < ports.nVertices; v++) stepRouter(routers, allocators, v, now);
+    routers.receive(now);
+    stepSenders(senders, routers, now);
+    allocators.step(now);
+    routers.endCycle(now);
   };
   const nextCycle = (): number => {
     if (routers.wakeAt <= now + 1) return now + 1;
-    const next = Math.min(routers.wakeAt, nextArrival(routers.flits), nextArrival(routers.credits));
+    const next = Math.min(routers.wakeAt, routers.nextArrival());
     return Math.max(now + 1, Math.ceil(next));
   };
 
@@ -117,7 +108,7 @@ export function createFlitCarrier(
     ...arrivals,
     enqueue: (t, sender, at) => {
       traffic.sender[t] = sender;
-      senders.enqueue(t, sender, Math.ceil(Math.max(at, at + inject - QUEUEING * cycle) / cycle));
+      senders[sender].assign(t, Math.ceil(Math.max(at, at + inject - QUEUEING * cycle) / cycle));
     },
     onEvent: (_kind, subject) => onFree(subject),
     decide: () => {},
@@ -128,6 +119,10 @@ export function createFlitCarrier(
         step();
       }
     },
-    linkFlits: () => linkFlits,
+    linkFlits: () => Float64Array.from(routers.buffers.slice(0, nLinks), ({ nFlits }) => nFlits),
   };
+}
+
+function stepSenders(senders: readonly FlitSender[], routers: Routers, now: number): void {
+  for (let i = 0; i < senders.length; i++) senders[i].step(routers, now);
 }

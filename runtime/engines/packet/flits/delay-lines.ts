@@ -1,76 +1,82 @@
 /**
- * Delay lines: items that are put on a link leave it later, in the same order. Each line is a ring buffer that grows, with the times of its
- * items. Lines with items are listed, so that empty ones take no time.
- *
- * This is a record with functions instead of a closure, because the JavaScript engine then compiles the functions once for all runs.
+ * Delay lines: items leave a line in the order in which they entered. All links with the same delay share one line, and
+ * the items of one cycle form a batch with one arrival time.
  */
-export interface DelayLines {
-  readonly times: Float64Array[];
-  readonly items: Int32Array[];
-  readonly first: Int32Array;
-  readonly count: Int32Array;
-  /** Lines with items: `busy[0 .. nBusy-1]`, in the order in which they received the first one. */
-  readonly busy: Int32Array;
-  nBusy: number;
-}
+import { enlarged } from '../../../base/numbers/enlarged.ts';
 
-export function createDelayLines(nLines: number): DelayLines {
-  return {
-    times: Array.from({ length: nLines }, () => new Float64Array(4)),
-    items: Array.from({ length: nLines }, () => new Int32Array(4)),
-    first: new Int32Array(nLines),
-    count: new Int32Array(nLines),
-    busy: new Int32Array(nLines),
-    nBusy: 0,
-  };
-}
+export class DelayLine {
+  /** `items[first .. end-1]` are on the line. */
+  items = new Int32Array(16);
+  first = 0;
+  private end = 0;
+  /** The end of the last batch. */
+  private sealed = 0;
+  /** The arrival time and the size of each batch, from the index `batch` on. */
+  private readonly batches: number[] = [];
+  private batch = 0;
+  private readonly delays: readonly number[];
 
-/** `time` must not be earlier than that of the previous item on the line. */
-export function addItemTo(lines: DelayLines, line: number, time: number, item: number): void {
-  const n = lines.count[line];
-  if (n === lines.times[line].length) grow(lines, line);
-  const times = lines.times[line];
-  const place = (lines.first[line] + n) & (times.length - 1);
-  times[place] = time;
-  lines.items[line][place] = item;
-  lines.count[line] = n + 1;
-  if (n === 0) lines.busy[lines.nBusy++] = line;
-}
-
-/** Removes all items whose time is at most `now`, and passes them to `take` in the order of each line. */
-export function removeArrived(lines: DelayLines, now: number, take: (line: number, item: number) => void): void {
-  let nBusy = 0;
-  for (let i = 0; i < lines.nBusy; i++) {
-    const line = lines.busy[i];
-    const times = lines.times[line];
-    while (lines.count[line] > 0 && times[lines.first[line]] <= now) {
-      take(line, lines.items[line][lines.first[line]]);
-      lines.first[line] = (lines.first[line] + 1) & (times.length - 1);
-      lines.count[line]--;
-    }
-    if (lines.count[line] > 0) lines.busy[nBusy++] = line;
+  /** The delay is the sum of `delays`, in cycles. */
+  constructor(delays: readonly number[]) {
+    this.delays = delays;
   }
-  lines.nBusy = nBusy;
+
+  add(item: number): void {
+    if (this.end === this.items.length) this.makeRoom();
+    this.items[this.end++] = item;
+  }
+
+  /** Ends the batch of cycle `now`. */
+  seal(now: number): void {
+    if (this.end === this.sealed) return;
+    const arrival = this.delays.reduce((time, delay) => time + delay, now);
+    this.batches.push(arrival, this.end - this.sealed);
+    this.sealed = this.end;
+  }
+
+  /** `Infinity` if the line is empty. */
+  nextTime(): number {
+    return this.batch < this.batches.length ? this.batches[this.batch] : Number.POSITIVE_INFINITY;
+  }
+
+  /** Removes the items that have arrived by `now`, and returns their first index. They end at the new `first`. */
+  removeArrived(now: number): number {
+    const { first } = this;
+    for (; this.nextTime() <= now; this.batch += 2) this.first += this.batches[this.batch + 1] | 0;
+    return first;
+  }
+
+  private makeRoom(): void {
+    const { first } = this;
+    this.items.copyWithin(0, first);
+    this.first = 0;
+    this.end -= first;
+    this.sealed -= first;
+    this.batches.splice(0, this.batch);
+    this.batch = 0;
+    if (this.end > first) this.items = enlarged(this.items);
+  }
 }
 
-/** Time of the next item; `Infinity` if all lines are empty. */
-export function nextArrival({ busy, nBusy, times, first }: DelayLines): number {
-  let next = Number.POSITIVE_INFINITY;
-  for (let i = 0; i < nBusy; i++) next = Math.min(next, times[busy[i]][first[busy[i]]]);
-  return next;
-}
+/** One line for each distinct delay. */
+export class DelayLines {
+  readonly all: DelayLine[] = [];
+  private readonly byDelay = new Map<string, DelayLine>();
 
-function grow(lines: DelayLines, line: number): void {
-  const { times, items, first } = lines;
-  const size = times[line].length;
-  const order = Array.from({ length: size }, (_, i) => (first[line] + i) & (size - 1));
-  const largerTimes = new Float64Array(2 * size);
-  const largerItems = new Int32Array(2 * size);
-  order.forEach((place, i) => {
-    largerTimes[i] = times[line][place];
-    largerItems[i] = items[line][place];
-  });
-  times[line] = largerTimes;
-  items[line] = largerItems;
-  first[line] = 0;
+  withDelay(...delays: readonly number[]): DelayLine {
+    const known = this.byDelay.get(delays.join());
+    if (known) return known;
+    const line = new DelayLine(delays);
+    this.byDelay.set(delays.join(), line);
+    this.all.push(line);
+    return line;
+  }
+
+  seal(now: number): void {
+    for (const line of this.all) line.seal(now);
+  }
+
+  nextTime(): number {
+    return this.all.reduce((time, line) => Math.min(time, line.nextTime()), Number.POSITIVE_INFINITY);
+  }
 }

@@ -4,8 +4,7 @@
  * no request waits forever. N. McKeown, The iSLIP Scheduling Algorithm for Input-Queued Switches, IEEE/ACM Transactions on Networking 7(2),
  * 1999.
  *
- * The inputs and outputs of all routers have consecutive numbers in one record, and the routers are matched one after the other. Pointers
- * are indices within a router.
+ * The inputs and outputs of all routers have consecutive numbers in one record. Pointers are indices within a router.
  */
 export interface Matching {
   /** Pointers per output and per input: the index at which the search begins. */

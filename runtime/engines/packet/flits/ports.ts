@@ -12,7 +12,6 @@ export interface Ports {
   readonly senders: number;
   readonly receivers: number;
   readonly nBuffers: number;
-  readonly nVertices: number;
   /** Number of virtual channels per buffer. */
   readonly nChannels: number;
   /** Per buffer: the vertex whose router reads it; -1 for buffers of receiving interfaces. */
@@ -22,9 +21,6 @@ export interface Ports {
   /** Per buffer: its index among the inputs, and among the outputs, of a router; -1 if it is not one. */
   readonly inputPlace: Int32Array;
   readonly outputPlace: Int32Array;
-  /** Per vertex. */
-  readonly nInputs: Int32Array;
-  readonly nOutputs: Int32Array;
 }
 
 /**
@@ -73,13 +69,10 @@ export function numberPorts(
     senders,
     receivers,
     nBuffers,
-    nVertices,
     nChannels,
     inputOf,
     bufferOf: Int32Array.from({ length: nBuffers * nChannels }, (_, channel) => Math.floor(channel / nChannels)),
     inputPlace,
     outputPlace,
-    nInputs,
-    nOutputs,
   };
 }

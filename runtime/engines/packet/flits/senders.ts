@@ -1,215 +1,211 @@
 /**
- * Sending interfaces in the simulation of single flits. The payloads of a transfer enter a queue, one per flit time, are divided into flits
- * and sent. Each packet uses the next virtual channel of the buffer behind the interface that is free and has space.
+ * A sending interface in the simulation of single flits. The payloads of a transfer enter a queue, one per flit time,
+ * are divided into flits and sent. Each packet uses the next virtual channel that is free and has space.
  */
+import type { Cut } from '../cut.ts';
 import type { PacketOptions } from '../options.ts';
 import type { Traffic } from '../traffic.ts';
-import { addItemTo } from './delay-lines.ts';
-import { newPacket } from './packets.ts';
-import { putOnLink, type Routers, wake } from './routers.ts';
+import type { Channel, Packet } from './channels.ts';
+import type { Routers } from './routers.ts';
 import type { Route } from './routes.ts';
 
-export interface FlitSenders {
-  /** Assigns a transfer to an interface. Its first payload arrives in cycle `from`. */
-  readonly enqueue: (transfer: number, sender: number, from: number) => void;
-  /** Runs cycle `now` for all interfaces. */
-  readonly step: (now: number) => void;
-}
-
-/** Functions of other parts that the interfaces need. */
-export interface SenderLinks {
+/** What all interfaces share. */
+export interface SenderContext {
+  readonly traffic: Traffic;
+  readonly routers: Routers;
+  readonly options: PacketOptions;
+  /** Whether all links take one flit per cycle. */
+  readonly isUniform: boolean;
   /** The route of the next packet of a transfer. */
-  readonly routeOf: (transfer: number) => Route;
+  routeOf(transfer: number): Route;
   /** Cycles per flit of a transfer on its first link. */
-  readonly periodOf: (transfer: number) => number;
-  /** Whether flits are sent to the router of the rank; otherwise they are sent directly on the first link of their route. */
-  readonly hasRouter: (sender: number) => boolean;
+  periodOf(transfer: number): number;
+  /** Whether flits go to the router of the rank; otherwise they are sent directly on the first link of their route. */
+  hasRouter(sender: number): boolean;
   /** Whether space that becomes free in the queue in a cycle can be used in the same cycle. */
-  readonly isPrompt: (sender: number) => boolean;
-  /** Called when the last payload of the assigned transfer has entered the queue. */
-  readonly onHandedOver: (sender: number) => void;
+  isPrompt(sender: number): boolean;
+  /** The last payload of the assigned transfer has entered the queue. */
+  onHandedOver(sender: number): void;
 }
 
-/** A transfer at an interface: number of payloads that have entered the queue, and number of payloads that have been divided into flits. */
+/** A transfer at an interface. */
 interface Sending {
   readonly transfer: number;
-  readonly nPayloads: number;
+  readonly cut: Cut;
+  readonly period: number;
   readonly from: number;
+  /** Payloads that have entered the queue, payloads that have been divided into flits, and sent packets. */
   nQueued: number;
   nCut: number;
-  /** Number of sent packets. */
   nSent: number;
 }
 
 /** Cycles from the arrival of a payload until its first flit can be sent. */
 export const QUEUEING = 2;
 
-export function createFlitSenders(
-  traffic: Traffic,
-  routers: Routers,
-  { queue, injection, flit, flowControl }: PacketOptions,
-  links: SenderLinks,
-): FlitSenders {
-  const { cutOf, servers } = traffic;
-  const { periodOf, isPrompt, onHandedOver } = links;
-  const n = servers.total - servers.senders;
-  const nWireFlits = Math.floor(injection / flit);
-  const sendings: Sending[][] = Array.from({ length: n }, () => []);
-  const nQueued = new Int32Array(n);
-  /** Flits that are ready to be sent. */
-  const nFlits = new Int32Array(n);
-  /** Cycles in which the last payload arrived, and in which the last one was divided. */
-  const cameAt = new Float64Array(n).fill(Number.NEGATIVE_INFINITY);
-  const leftAt = new Float64Array(n).fill(Number.NEGATIVE_INFINITY);
-  const nextPayloadAt = new Float64Array(n);
-  const transmit = createTransmitter(traffic, routers, flowControl === 'message', links, sendings, nFlits);
+export class FlitSender {
+  /** Payloads before the queue and in it, and flits that are ready to be sent. */
+  private nPending = 0;
+  private nQueued = 0;
+  private nFlits = 0;
+  /** The next payload is known not to fit while more flits than this are ready. */
+  private cutThreshold = 0;
+  private readonly queueSize: number = 0;
+  private readonly hasRouter: boolean = false;
+  /** Whether only a lack of credits can delay a flit once its packet has a channel. */
+  private readonly isUnpaced: boolean = false;
+  /** The packet that is being sent, its remaining flits, its cycles per flit, and its channel once it has one. */
+  private packet: Packet | undefined;
+  private nLeft = 0;
+  private period = Number.NaN;
+  private channel: Channel | undefined;
+  private lastChannel = -1;
+  private wireFreeAt = Number.NaN;
+  /** The cycles in which the last payload entered the queue and left it, and in which the next one can enter. */
+  private cameAt = Number.NEGATIVE_INFINITY;
+  private leftAt = Number.NEGATIVE_INFINITY;
+  private nextPayloadAt = Number.NaN;
+  private readonly sendings: Sending[] = [];
+  declare private readonly id: number;
+  declare private readonly context: SenderContext;
+
+  constructor(id: number, context: SenderContext) {
+    this.id = id;
+    this.context = context;
+    this.queueSize = Math.max(1, context.options.queue);
+    this.hasRouter = context.hasRouter(id);
+    this.isUnpaced = this.hasRouter && context.isUniform;
+    this.wireFreeAt = 0;
+    this.nextPayloadAt = 0;
+  }
+
+  /** The first payload of the transfer arrives in cycle `from`. */
+  assign(transfer: number, from: number): void {
+    const { routers, traffic, periodOf } = this.context;
+    const cut = traffic.cutOf(transfer);
+    routers.wake(from);
+    this.nPending = cut.nPackets;
+    this.sendings.push({ transfer, cut, period: periodOf(transfer), from, nQueued: 0, nCut: 0, nSent: 0 });
+  }
+
+  step(routers: Routers, now: number): void {
+    if (this.nQueued > 0 && this.nFlits <= this.cutThreshold) this.cutPayload(routers, now);
+    if (this.nFlits > 0) {
+      const { channel } = this;
+      if (channel === undefined || this.isUnpaced === false) this.transmit(routers, now);
+      else if (channel.room > 0) this.sendFlit(routers, channel, now, now);
+    }
+    if (this.nPending > 0 && this.nQueued < this.queueSize) this.queuePayload(routers, now);
+  }
 
   /** Divides the first payload of the queue into flits, if there is space for them. */
-  const cut = (ni: number, now: number): void => {
-    const isLate = cameAt[ni] > now - QUEUEING;
-    if (isLate) wake(routers, cameAt[ni] + QUEUEING);
-    if (nQueued[ni] <= (isLate ? 1 : 0)) return;
-    let i = 0;
-    while (sendings[ni][i].nCut === sendings[ni][i].nQueued) i++;
-    const sending = sendings[ni][i];
-    const flits = cutOf(sending.transfer).flits(sending.nCut);
-    if (nFlits[ni] > 0 && nFlits[ni] + flits > nWireFlits) return;
+  private cutPayload(routers: Routers, now: number): void {
+    if (this.nQueued === 1 && this.cameAt > now - QUEUEING) {
+      routers.wake(this.cameAt + QUEUEING);
+      return;
+    }
+    const { injection, flit } = this.context.options;
+    const sending = this.sendings.find(({ nCut, nQueued }) => nCut < nQueued)!;
+    const flits = sending.cut.flits(sending.nCut) | 0;
+    this.cutThreshold = Math.min(this.nFlits, Math.max(0, injection / flit - flits)) | 0;
+    if (this.nFlits > this.cutThreshold) return;
     sending.nCut++;
-    nQueued[ni]--;
-    nFlits[ni] += flits;
-    leftAt[ni] = now;
-    wake(routers, now + 1);
-  };
-
-  /** Adds a payload to the queue, if there is space. */
-  const enqueue = (ni: number, now: number): void => {
-    const sending = sendings[ni].at(-1);
-    if (sending === undefined || sending.nQueued === sending.nPayloads) return;
-    const from = Math.max(sending.from, nextPayloadAt[ni]);
-    if (from > now) {
-      wake(routers, from);
-      return;
-    }
-    const nHeld = nQueued[ni] + (leftAt[ni] === now && !isPrompt(ni) ? 1 : 0);
-    if (nHeld >= Math.max(1, queue)) return;
-    sending.nQueued++;
-    nQueued[ni]++;
-    cameAt[ni] = now;
-    wake(routers, now + 1);
-    nextPayloadAt[ni] = (now - nextPayloadAt[ni] < 1 ? nextPayloadAt[ni] : now) + periodOf(sending.transfer);
-    if (sending.nQueued === sending.nPayloads) onHandedOver(ni);
-  };
-
-  return {
-    enqueue: (t, ni, from) => {
-      wake(routers, from);
-      const nPayloads = cutOf(t).nPackets;
-      sendings[ni].push({ transfer: t, nPayloads, from, nQueued: 0, nCut: 0, nSent: 0 });
-    },
-    step: (now) => {
-      for (let ni = 0; ni < n; ni++) {
-        if (sendings[ni].length === 0) continue;
-        cut(ni, now);
-        transmit(ni, now);
-        enqueue(ni, now);
-      }
-    },
-  };
-}
-
-/** Returns a function that sends the next flit of an interface, if it can. `nFlits`: those that are ready, per interface. */
-function createTransmitter(
-  { cutOf, receiver, priorityOf }: Traffic,
-  routers: Routers,
-  inMessages: boolean,
-  { routeOf, periodOf, hasRouter }: SenderLinks,
-  sendings: readonly Sending[][],
-  nFlits: Int32Array,
-): (sender: number, now: number) => void {
-  const { ports, packets, timing, isTaken, room } = routers;
-  const wireFreeAt = new Float64Array(nFlits.length);
-  /** The packet that is being sent, or -1; the number of its sent flits; its channel, or -1 before one is allocated. */
-  const packet = new Int32Array(nFlits.length).fill(-1);
-  const nGone = new Int32Array(nFlits.length);
-  const channel = new Int32Array(nFlits.length).fill(-1);
-  const lastChannel = new Int32Array(nFlits.length).fill(-1);
-
-  const beginPacket = (ni: number): void => {
-    const { transfer, nSent } = sendings[ni][0];
-    const p = newPacket(packets);
-    const { nFlits: ofAll, flits } = cutOf(transfer);
-    packet[ni] = p;
-    nGone[ni] = 0;
-    packets.transfer[p] = transfer;
-    packets.nFlits[p] = inMessages ? ofAll : flits(nSent);
-    packets.need[p] = inMessages ? flits(0) : packets.nFlits[p];
-    packets.route[p] = routeOf(transfer);
-    packets.hop[p] = hasRouter(ni) ? 0 : 1;
-    packets.receiver[p] = ports.receivers + receiver[transfer];
-    packets.priority[p] = priorityOf[transfer];
-  };
-
-  const transmit = (ni: number, now: number): void => {
-    if (nFlits[ni] === 0) return;
-    if (wireFreeAt[ni] > now) {
-      wake(routers, wireFreeAt[ni]);
-      return;
-    }
-    if (packet[ni] < 0) beginPacket(ni);
-    const p = packet[ni];
-    const { links, first, last } = packets.route[p];
-    const isWired = hasRouter(ni);
-    // A router puts a flit on the link one cycle after the crossbar has passed it.
-    const granted = now - 1;
-    if (!isWired && routers.freeAt[links[0]] > granted) {
-      wake(routers, routers.freeAt[links[0]] + 1);
-      return;
-    }
-    if (channel[ni] < 0) {
-      const base = (isWired ? ports.senders + ni : links[0]) * ports.nChannels;
-      const least = isWired ? 0 : first[0];
-      const nChannels = isWired ? ports.nChannels : last[0] - least + 1;
-      const found = freeChannel(routers, base + least, nChannels, lastChannel[ni], packets.need[p]);
-      if (found < 0) return;
-      channel[ni] = found;
-      lastChannel[ni] = found - base - least;
-      isTaken[found] = 1;
-    }
-    const into = channel[ni];
-    if (room[into] === 0) return;
-    const n = ++nGone[ni];
-    nFlits[ni]--;
-    wireFreeAt[ni] = (now - wireFreeAt[ni] < 1 ? wireFreeAt[ni] : now) + periodOf(packets.transfer[p]);
-    if (isWired) putOnWire(ni, into, n, now);
-    else putOnLink(routers, into, p, n, granted);
-    if (n === packets.nFlits[p]) endPacket(ni);
-    wake(routers, now + 1);
-  };
-
-  const putOnWire = (ni: number, into: number, n: number, now: number): void => {
-    const p = packet[ni];
-    const buffer = ports.senders + ni;
-    room[into]--;
-    if (n === packets.nFlits[p]) isTaken[into] = 0;
-    addItemTo(routers.flits, buffer, now + timing.inject, p * ports.nChannels + (into - buffer * ports.nChannels));
-  };
-
-  const endPacket = (ni: number): void => {
-    const sending = sendings[ni][0];
-    packet[ni] = -1;
-    channel[ni] = -1;
-    sending.nSent++;
-    if (inMessages || sending.nSent === sending.nPayloads) sendings[ni].shift();
-  };
-
-  return transmit;
-}
-
-/** Of the channels from `first` on, the next after the `last` used one that is free and has space for `need` flits; -1 if there is none. */
-function freeChannel({ isTaken, room }: Routers, first: number, nChannels: number, last: number, need: number): number {
-  for (let i = 1; i <= nChannels; i++) {
-    const found = first + ((last + i) % nChannels);
-    if (isTaken[found] === 0 && room[found] >= need) return found;
+    this.nQueued--;
+    this.nFlits += flits;
+    this.cutThreshold = this.nFlits;
+    this.leftAt = now;
+    routers.wake(now + 1);
   }
-  return -1;
+
+  private queuePayload(routers: Routers, now: number): void {
+    const { sendings, context, nextPayloadAt, id } = this;
+    const sending = sendings[sendings.length - 1];
+    const from = Math.max(sending.from, nextPayloadAt);
+    if (from > now) {
+      routers.wake(from);
+      return;
+    }
+    if (this.leftAt === now && this.nQueued + 1 >= this.queueSize && !context.isPrompt(id)) return;
+    sending.nQueued++;
+    this.nQueued++;
+    this.cameAt = now;
+    routers.wake(now + 1);
+    this.nextPayloadAt = (now - nextPayloadAt < 1 ? nextPayloadAt : now) + sending.period;
+    if (--this.nPending === 0) context.onHandedOver(id);
+  }
+
+  /** Sends the next flit, if it can. */
+  private transmit(routers: Routers, now: number): void {
+    const { wireFreeAt, hasRouter } = this;
+    if (wireFreeAt > now) {
+      routers.wake(wireFreeAt);
+      return;
+    }
+    const packet = this.packet ?? this.beginPacket(routers);
+    // A router puts a flit on the link one cycle after the crossbar has passed it.
+    const granted = hasRouter ? now : now - 1;
+    if (!hasRouter) {
+      const { freeAt } = routers.buffers[packet.route.links[0]];
+      if (freeAt > granted) {
+        routers.wake(freeAt + 1);
+        return;
+      }
+    }
+    const channel = this.channel ?? this.reserveChannel(routers, packet);
+    if (channel === undefined || channel.room === 0) return;
+    this.wireFreeAt = (now - wireFreeAt < 1 ? wireFreeAt : now) + this.period;
+    this.sendFlit(routers, channel, granted, now);
+  }
+
+  private sendFlit(routers: Routers, channel: Channel, granted: number, now: number): void {
+    this.nFlits--;
+    routers.send(channel, granted);
+    routers.wake(now + 1);
+    if (--this.nLeft > 0) return;
+    routers.release(channel, granted);
+    this.endPacket();
+  }
+
+  private beginPacket({ ports }: Routers): Packet {
+    const { traffic, options, routeOf } = this.context;
+    const { transfer, cut, nSent, period } = this.sendings[0];
+    const need = cut.flits(nSent) | 0;
+    this.nLeft = options.flowControl === 'message' ? cut.nFlits | 0 : need;
+    this.period = period;
+    this.packet = {
+      transfer,
+      nFlits: this.nLeft,
+      need,
+      route: routeOf(transfer),
+      hop: this.hasRouter ? 0 : 1,
+      receiver: ports.receivers + traffic.receiver[transfer],
+      priority: traffic.priorityOf[transfer],
+    };
+    return this.packet;
+  }
+
+  /** Takes the next channel after the last used one that is free and has space for the packet. */
+  private reserveChannel(routers: Routers, packet: Packet): Channel | undefined {
+    const { senders, nChannels } = routers.ports;
+    const { links, first, last } = packet.route;
+    const base = this.hasRouter ? (senders + this.id) * nChannels : links[0] * nChannels + first[0];
+    const count = this.hasRouter ? nChannels : last[0] - first[0] + 1;
+    for (let i = 1; i <= count; i++) {
+      const channel = routers.channels[base + ((this.lastChannel + i) % count)];
+      if (channel.isTaken || channel.room < packet.need) continue;
+      routers.reserve(channel, packet);
+      this.lastChannel = channel.id - base;
+      this.channel = channel;
+      return channel;
+    }
+    return undefined;
+  }
+
+  private endPacket(): void {
+    const sending = this.sendings[0];
+    this.packet = undefined;
+    this.channel = undefined;
+    sending.nSent++;
+    if (this.context.options.flowControl === 'message' || sending.nSent === sending.cut.nPackets) this.sendings.shift();
+  }
 }

@@ -10,7 +10,7 @@ import type { Ports } from './ports.ts';
 export interface Timing {
   /** Ticks. */
   readonly cycle: number;
-  /** Per buffer: cycles from the allocation of the crossbar until a flit is in this buffer, or at the rank where the link ends. */
+  /** Per buffer: cycles from the crossbar or the sending interface until a flit is in it, or at its rank. */
   readonly forth: Float64Array;
   /** Per buffer: cycles from the allocation of the crossbar for a stored flit until the previous router can reuse its space. */
   readonly back: Float64Array;
@@ -18,8 +18,6 @@ export interface Timing {
   readonly period: Float64Array;
   /** Cycles from the arrival of a head at the front of a channel until it requests the next channel. */
   readonly routing: number;
-  /** Cycles from the sending interface to the buffer behind it. */
-  readonly inject: number;
 }
 
 /** Cycles of the routers in the paper, without a stage for routing: link traversal, channel allocation, crossbar allocation. */
@@ -51,6 +49,7 @@ export function planTiming(
   }
   forth.fill(wire + 2, receivers);
   back.fill(wire + credit + 1, receivers);
+  forth.fill(Math.max(1, wire + router - 2), senders, receivers);
   back.fill(wire + 1, senders, receivers);
   return {
     cycle,
@@ -58,6 +57,5 @@ export function planTiming(
     back,
     period,
     routing: Math.max(0, cycles(routerDelay) - PIPELINE),
-    inject: Math.max(1, wire + router - 2),
   };
 }
