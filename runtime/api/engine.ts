@@ -134,6 +134,8 @@ export interface EngineRun {
    * as each metric says.
    */
   readonly metrics?: Readonly<Record<string, number | null>>;
+  /** Limits of the model that affect this result. */
+  readonly notes?: readonly string[];
   /** Only for `isTraced`. Without it, a timeline shows the messages of the analytic engine, scaled to `time`. */
   readonly trace?: RunTrace;
 }

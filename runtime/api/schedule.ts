@@ -84,6 +84,11 @@ export interface Schedule {
   readonly nSteps: number;
   /** Steps of one phase (reduce-scatter or all-gather, reduce or broadcast): nSteps / 2. */
   readonly stepsPerPhase: number;
+  /**
+   * The steps form this many rounds with the same traffic. The packet engine then simulates only the first round and
+   * multiplies its results, as some published simulators do.
+   */
+  readonly rounds?: number;
   /** Present if the schedule looks the same from every rank. */
   readonly symmetry?: Symmetry;
   /** Paths that transfers refer to, for algorithms that route messages themselves. */

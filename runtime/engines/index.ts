@@ -5,3 +5,4 @@ export { PACKET_PARAMS } from './packet/options.ts';
 export { simulatePacket } from './packet/simulate-packet.ts';
 export { runAnalytic } from './run-analytic.ts';
 export { traceIfAsked } from './run-trace.ts';
+export { writeSchedule } from './written-schedule.ts';

@@ -11,6 +11,7 @@ import { createAdders } from './adders.ts';
 import { planBuffers } from './buffer-plan.ts';
 import type { Carrier } from './carrier.ts';
 import { type Clock, createClock } from './clock.ts';
+import { hasContention } from './contention.ts';
 import { type Cut, cutTransfer } from './cut.ts';
 import { createEventCalendar, type EventCalendar } from './event-calendar.ts';
 import { createFlitCarrier, type FlitPaths } from './flits/carrier.ts';
@@ -32,6 +33,8 @@ export interface PacketRun extends SpannedRun, Pick<WrittenSchedule, 'pathOf'> {
   readonly aggregation: number;
   /** Flits per link. */
   readonly linkFlits: Float64Array;
+  /** Whether transfers competed for a link or an interface. */
+  readonly hasContention: () => boolean;
 }
 
 /**
@@ -134,6 +137,7 @@ export function simulatePacket(
     start,
     finish,
     pathOf: written.pathOf,
+    hasContention: () => hasContention(network, written, traffic, { start, finish }),
   };
 }
 

@@ -166,10 +166,11 @@ export function createCollectives(catalog: Catalog): Collectives {
         listed?.value.measure(timed, speedup) ??
         measureAllReduce(parts[0], schedule, size, timed, collective, imbalance, speedup);
       const ofDefault = fabric ? descriptor.choose?.({ nRanks: 1, nTransfers: () => 0 }) : ofFormulas;
+      const notes = [...(candidate.notes ?? []), ...(found.notes ?? [])];
       const ran = {
         engine: found.engine ?? (own && descriptor.isDefault ? ofDefault : descriptor.name),
         sent: (nChunksSent * most) / Math.max(1, schedule.nChunks),
-        ...(candidate.notes && { notes: candidate.notes }),
+        ...(notes.length > 0 && { notes }),
       };
       return { ok: true, metrics: { ...metrics, ...found.metrics }, ...ran };
     };

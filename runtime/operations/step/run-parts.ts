@@ -83,8 +83,10 @@ export function runParts(
     stepTime: end,
   };
   const each = sent.map((part) => runs.value.of(part).metrics);
+  const notes = [...new Set(sent.flatMap((part) => runs.value.of(part).notes ?? []))];
   return {
     ...like,
+    ...(notes.length > 0 && { notes }),
     ...(isOfAll && { chosen }),
     metrics: { ...combineMetrics(each, like.metrics, metricsWithEngine(on.engine, catalog)), ...figures },
   };

@@ -8,6 +8,7 @@ import type { NetworkShape } from '../../api/network.ts';
 import { leastCommonMultiple } from '../../base/index.ts';
 import { emitRingStep, type Ring, ringSteps } from '../../collectives/index.ts';
 import { defineOrderingAlgorithm } from '../../networks/index.ts';
+import { paperRings } from './ring2d/paper-rings.ts';
 
 export const ring2d = defineOrderingAlgorithm({
   name: 'ring2d',
@@ -38,11 +39,24 @@ authors, who simulate one dimension and double the result.`,
       year: 2021,
     },
   ],
-  params: {},
-  examples: ['ring2d', 'ring2d()'],
-  requires: needsPlane,
-  build: ({ shape }) => {
+  params: {
+    rule: {
+      kind: 'choice',
+      optional: true,
+      isAdded: true,
+      doc: 'The order of the transfers; `pipelined` if not given.',
+      choices: {
+        pipelined: 'Each ring keeps its direction, and a rank begins its second ring with the last piece of the first.',
+        paper:
+          'As in the simulator of the MultiTree authors, on a square grid: chunks are gathered against the direction of their reduction, and `packet` simulates one dimension and doubles the result.',
+      },
+    },
+  },
+  examples: ['ring2d', 'ring2d()', 'ring2d(rule: paper)'],
+  requires: (shape, { rule }) => needsPlane(shape, rule === 'paper'),
+  build: ({ shape }, { rule }) => {
     const [r, c] = shape.grid!.dims;
+    if (rule === 'paper') return paperRings(r);
     // r and c must both divide a part, because it is divided again for the second dimension.
     const chunksPerPart = leastCommonMultiple(r, c);
     const parts = [0, 1, 2, 3].map((part) => ({
@@ -93,14 +107,14 @@ function firstPieceOf(line: number, length: number, nLines: number, inFirst: boo
   return Math.floor(((inFirst ? line : line + 2) * length) / nLines) % length;
 }
 
-function needsPlane(shape: NetworkShape): readonly Finding[] {
+function needsPlane(shape: NetworkShape, isSquare: boolean): readonly Finding[] {
   const dims = shape.grid?.dims;
-  if (dims?.length === 2 && dims.every((side) => side >= 2)) return [];
+  if (dims?.length === 2 && dims.every((side) => side >= 2) && (!isSquare || dims[0] === dims[1])) return [];
   const found = dims ? `a grid of ${dims.join(' x ')}` : 'a network without a grid';
   return [
     {
       code: 'algorithm/requires',
-      message: `\`ring2d\` needs a grid of two dimensions with sides of at least 2, found ${found}`,
+      message: `\`ring2d\` needs a grid of two dimensions with ${isSquare ? 'equal ' : ''}sides of at least 2, found ${found}`,
       hint: 'use `torus(r, c, ...)` or `mesh(r, c, ...)`, or the algorithm `ring`, which needs no grid',
     },
   ];

@@ -1,6 +1,6 @@
 /** The packet engine: packets, buffers, credits, and the schedule tables of the MultiTree co-design. */
 import { defineEngine } from '../../api/engine.ts';
-import { flitHops, PACKET_PARAMS, simulatePacket, traceIfAsked } from '../../engines/index.ts';
+import { flitHops, PACKET_PARAMS, simulatePacket, traceIfAsked, writeSchedule } from '../../engines/index.ts';
 
 /** Events per packet and link where transfers meet, weighted by the time of events in other engines. */
 const EVENTS_PER_PACKET = 2;
@@ -9,8 +9,11 @@ const EVENTS_PER_FLIT = 1;
 /** Events per transfer that shares no link with others: all its packets are timed at once. */
 const EVENTS_APART = 10;
 
-/** Maximum number of flits times links for which single flits are simulated by default. About 700,000 take a second. */
+/** Maximum number of flits times links for which single flits are simulated by default. */
 const MOST_FLIT_HOPS = 500_000;
+
+const WHOLE_PACKETS =
+  'transfers contend for links or interfaces, and whole packets miss head-of-line blocking: times can be 40 % too low; `packet(sharing: flit)` simulates it';
 
 export const packet = defineEngine({
   name: 'packet',
@@ -29,7 +32,7 @@ the other engines.
 
 **The settings of the MultiTree authors** are \`buffer: 5088 B\` and \`aggregation: 128 GB/s\`; with switches, \`routerDelay: 4 ns\` and
 \`injection: 5088 B\`, with meshes, \`creditDelay: 2 ns\`. Their topologies have \`interfaces: 1\` or \`interfaces: 4\`, and they use \`rule:
-paper\` of \`multitree\`.
+paper\` of \`multitree\` and \`ring2d\`.
 
 **Whole packets or flits** With \`sharing: packet\`, a link sends each packet completely before the next one. With \`sharing: flit\`,
 packets interleave: the first packet of a virtual channel gets a channel of the next buffer, which must have space for the whole packet,
@@ -39,12 +42,13 @@ are rounded to cycles, and a router needs at least two. To avoid deadlocks, half
 the edge of the grid; other networks have as many classes of channels as necessary, with at least one channel per class on each link.
 
 The default \`auto\` simulates flits if a run then takes less than a second, about 500,000 flits times links, and packets otherwise; the
-results name the choice. Both agree without contention, and mostly differ by less than 5 % with it. A curve over message sizes can
+results name the choice. Both agree without contention. With it, whole packets can be 40 % faster than flits, as for large
+messages of MultiTree with four interfaces, and the result has a note. A curve over message sizes can
 therefore have a step where the choice changes; \`sharing: packet\` avoids this.
 
 **Speed** Packets without contention are computed together, with the same result, so an all-reduce without contention takes as long to
 simulate for 64 MiB as for 64 KiB. With contention, a million packets times hops take about a second. With \`sharing: flit\`, every flit
-is simulated, about 700,000 flits times hops per second, which is three times slower than packets with contention on every link.
+is simulated, about 2 million flits times hops per second.
 
 **Not modelled**: adaptive routing.
 
@@ -117,22 +121,26 @@ number of flits on links is equal in every run.`,
     return EVENTS_APART + meeting * EVENTS_PER_PACKET * nLinks * Math.ceil(bytes / payload);
   },
   simulate: (network, runnable, size, values) => {
-    const routed = runnable.written();
+    const { rounds = 1 } = runnable.schedule;
+    const nSteps = runnable.schedule.nSteps / rounds;
+    const schedule = rounds > 1 ? { ...runnable.schedule, nSteps, stepsPerPhase: nSteps / 2 } : runnable.schedule;
+    const routed = rounds > 1 ? writeSchedule(network, schedule) : runnable.written();
     const isChosen = values.sharing === 'auto';
     const chosen = isChosen && flitHops(routed, size, values) <= MOST_FLIT_HOPS ? 'flit' : 'packet';
     const sharing = values.sharing === 'auto' ? chosen : values.sharing;
-    const run = simulatePacket(network, runnable.schedule, routed, size, { ...values, sharing });
+    const run = simulatePacket(network, schedule, routed, size, { ...values, sharing });
     const { quiet, aggregation, linkFlits, time, linkBusy } = run;
     return {
-      time,
-      linkBusy,
-      ...traceIfAsked(network, runnable, run),
+      time: rounds * time,
+      linkBusy: linkBusy.map((busy) => rounds * busy),
+      ...(rounds === 1 && traceIfAsked(network, runnable, run)),
+      ...(sharing === 'packet' && run.hasContention() && { notes: [WHOLE_PACKETS] }),
       ...(isChosen && { engine: `packet(sharing: ${sharing})` }),
       metrics: {
-        totalTime: quiet,
-        aggregationTime: aggregation,
-        communicationTime: quiet - aggregation,
-        flits: linkFlits.reduce((a, b) => a + b, 0),
+        totalTime: rounds * quiet,
+        aggregationTime: rounds * aggregation,
+        communicationTime: rounds * (quiet - aggregation),
+        flits: rounds * linkFlits.reduce((a, b) => a + b, 0),
       },
     };
   },
