@@ -14,7 +14,7 @@ import type { OracleName } from './oracles.ts';
 import type { GradientOrigin, Layer, Measure, Problem, ProblemFacts, ProblemMetric, Role } from './problem.ts';
 import type { RandomStream } from './random.ts';
 import type { MetricInfo, Metrics } from './run.ts';
-import type { SendingAccess } from './sending.ts';
+import type { CompressorCall, SendingAccess } from './sending.ts';
 import type { Aggregation, Aggregator, Alteration, Compression, TeamFacts } from './team.ts';
 import type { Product } from './workload.ts';
 
@@ -224,6 +224,10 @@ export interface OptimizerFacts {
   readonly applies?: readonly Alteration[];
   /** For methods that include the compression of what their workers send. */
   readonly compression?: Compression;
+  /** The compressor through which alone the mean changes the weights, so that a server can send its output back. */
+  readonly reply?: (problem: ProblemFacts) => Compression['compressor'] | undefined;
+  /** For bodies: what becomes of the output of each compressor that they call. */
+  readonly compressorCalls?: (problem: ProblemFacts, nWorkers: number) => readonly CompressorCall[];
   /**
    * Number of all-reduces per step, each of which synchronizes all workers; 1 if absent. 1 / k means one after every
    * k-th step.
@@ -253,6 +257,8 @@ export interface OptimizerFacts {
   readonly reducesToo?: boolean;
   /** Whether it reports each message to the clock through `Setting.sending`. */
   readonly sendsItself?: boolean;
+  /** With `sendsItself`: whether an average may include only some of the workers. */
+  readonly hasSubgroups?: boolean;
   /** With `sendsItself`: what its calls ask of the workers' aggregator in vain, such as weights. */
   readonly checkSenders?: (problem: ProblemFacts, team: TeamFacts) => readonly Finding[];
   /** With `sendsItself`: whether it exchanges values with neighbours in both directions; `false` if absent. */

@@ -28,6 +28,19 @@ export interface SentMessage {
   readonly isInEveryStep?: boolean;
 }
 
+/** A call of a compressor in a body, for the check of whether it shortens any message. */
+export interface CompressorCall {
+  readonly statement: number;
+  /** The text of the statement. */
+  readonly text: string;
+  /** Whether its output is sent by the workers, sent back by a server, sent as part of a dense vector, or not sent. */
+  readonly use: 'message' | 'reply' | 'denseMessage' | 'unsent';
+  /** For `denseMessage`: how to send only the compressed part. */
+  readonly hint?: string;
+  /** Its outputs in one step, as far as their sizes are known. */
+  readonly messages: readonly SentMessage[];
+}
+
 /** Who takes part in a collective. */
 export interface Participants {
   /** In ascending order; all workers if absent. */

@@ -156,6 +156,13 @@ export const BODY_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     fix: 'Remove `average`, or apply it to a local value, as in `average(gradientAt(x))`.',
   },
   {
+    code: 'method/no-savings',
+    severity: 'warning',
+    when: 'a compressor does not make any message smaller.',
+    why: 'The sum of a compressed vector and a state is dense, only a parameter server can compress its reply, and indices add to the size of sparse messages.',
+    fix: 'Send the output of the compressor itself, and keep what the receivers know in a state: `total = total + average(change)`.',
+  },
+  {
     code: 'method/mask',
     severity: 'error',
     when: 'the mask `only` of an `average` differs between workers.',

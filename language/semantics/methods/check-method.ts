@@ -12,9 +12,13 @@ import { simpleError, warning } from '../issues.ts';
 import { referredName } from '../names/referred-name.ts';
 import { nodeOfCall } from './elaborate-word.ts';
 
+/** The `x` of `x[k]`. */
+const assignedVariable = (target: ast.Expression): ast.Expression =>
+  ast.isIndex(target) ? assignedVariable(target.target) : target;
+
 export function checkEffect(declaration: ast.KindDeclaration, category: Body['category'], context: Context): void {
   const nodes = nodesIn(declaration);
-  const targets = nodes.filter(ast.isAssignment).map(({ target }) => target);
+  const targets = nodes.filter(ast.isAssignment).map(({ target }) => assignedVariable(target));
   const set = new Set(targets.filter(ast.isNameReference).map(referredName));
   const spot = { node: declaration, property: 'name' };
   for (const { name, example } of GIVEN_NAMES[category] ?? []) {

@@ -8,6 +8,7 @@ import type { Expr } from '../../../runtime/api/expr.ts';
 import type { Column, Train } from '../../../runtime/api/plan.ts';
 import type { WorkersDescriptor } from '../../../runtime/api/team.ts';
 import { isKindValue } from '../../../runtime/base/expr/evaluate.ts';
+import { UNUSED_COMPRESSION_CODE } from '../../../runtime/training/methods/check-compression.ts';
 import { fitFindings, wholeStepOnly } from '../../../runtime/training/methods/check-fit.ts';
 import { stepOfSite } from '../../../runtime/workloads/pretraining/divided-step.ts';
 import type { AdvisedFinding } from '../../../runtime/workloads/pretraining/unfit-memory.ts';
@@ -127,7 +128,7 @@ function findingsTogether(parts: ReadonlyMap<Part, CheckedKind>, asked: Asked, c
   return [
     ...siteFindings(workers, catalog).map((finding) => ({ part: 'workers' as const, finding })),
     ...unfit.map((finding) => ({ part: 'algorithm' as const, finding })),
-    ...findings,
+    ...findings.filter(({ finding }) => finding.code !== UNUSED_COMPRESSION_CODE || finding.severity !== 'info'),
   ];
 }
 

@@ -20,6 +20,7 @@ import { isKindValue } from '../../../runtime/base/expr/evaluate.ts';
 import { boundKind } from '../../../runtime/bodies/bind-kinds.ts';
 import { descriptorOf } from '../../../runtime/bodies/kind-of-value.ts';
 import { LIMIT_CODES } from '../../../runtime/bodies/methods/costs/limits.ts';
+import { UNUSED_COMPRESSION_CODE } from '../../../runtime/training/methods/check-compression.ts';
 import type { AdvisedFinding } from '../../../runtime/workloads/pretraining/unfit-memory.ts';
 import * as ast from '../../generated/ast.ts';
 import { spotInBody } from '../bodies/spot-in-body.ts';
@@ -219,8 +220,9 @@ function rangeFindings(descriptor: AnyDescriptor, at: KindPart, catalog: Catalog
  */
 export function placed(finding: AdvisedFinding, at: Part | KindPart, pick: Pick, context: Context): Placed {
   const { node: part, expr } = at;
-  const exceedsLimit = 'value' in at && !finding.param && LIMIT_CODES.includes(finding.code);
-  const inBody = exceedsLimit && finding.statement !== undefined && spotInBody(at.value, finding.statement, context);
+  const isOfStatement =
+    'value' in at && !finding.param && [...LIMIT_CODES, UNUSED_COMPRESSION_CODE].includes(finding.code);
+  const inBody = isOfStatement && finding.statement !== undefined && spotInBody(at.value, finding.statement, context);
   if (inBody) return { finding, node: part, inBody };
   const item = expr.op === 'name' ? pick.nodes[expr.name] : undefined;
   const axis = expr.op === 'name' && item ? expr.name : undefined;

@@ -7,6 +7,7 @@ import type { Catalog } from '../../api/descriptor.ts';
 import type { Network } from '../../api/network.ts';
 import type { TrainSpec } from '../../api/run.ts';
 import type { TrainingParts } from '../../training/loop/start-training.ts';
+import { UNUSED_COMPRESSION_CODE } from '../../training/methods/check-compression.ts';
 import { fitFindings, ONE_WAY_CODE, workersOf } from '../../training/methods/check-fit.ts';
 import { MEMORY_CODE } from '../../training/methods/check-memory.ts';
 import { IGNORED_WEIGHTS_CODE } from '../../training/methods/check-senders.ts';
@@ -25,7 +26,7 @@ export interface PreparedTraining {
   readonly notes: readonly string[];
 }
 
-const NOTED_CODES: readonly string[] = [ONE_WAY_CODE, IGNORED_WEIGHTS_CODE];
+const NOTED_CODES: readonly string[] = [ONE_WAY_CODE, IGNORED_WEIGHTS_CODE, UNUSED_COMPRESSION_CODE];
 
 /** What the preparation reads of a run, as one value each. */
 const READ: readonly ((kinds: Kinds) => unknown)[] = [

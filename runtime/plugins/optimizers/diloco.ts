@@ -207,6 +207,8 @@ optimizer streamingSteps(
   facts: ({ inner, outer, period, delay, fragments, participation }) => {
     const { accepts = ['minimum'], ...ofInner } = factsOfRule(inner);
     const ofOuter = factsOfRule(outer);
+    // A worker that has skipped a round needs the whole model.
+    const reply = participation === 1 && outer.descriptor.facts(outer.values).reply;
     const stepWork: typeof ofOuter.stepWork = (problem, nWorkers, gradientWork, nSteps) =>
       (ofInner.stepWork?.(problem, nWorkers, gradientWork, nSteps) ??
         nWorkers * (gradientWork + problem.dimension / 2)) +
@@ -221,6 +223,7 @@ optimizer streamingSteps(
       sentShare: 1 / fragments,
       fragments: (problem) => fragmentsOf(problem, fragments),
       participation,
+      ...(reply && { reply }),
       outerProducts: ofOuter.updateProducts,
       ...(typeof period === 'number' && { roundLength: period }),
       applies: [...COMBINES, 'barrier'],

@@ -66,11 +66,12 @@ optimizer compressedChanges(rule: optimizer, compressor: compressor) {
   check: ({ rule }) => checkRule('rule', rule),
   facts: ({ rule, compressor }) => {
     // The rule runs once, on the server.
-    const { stepWork, memory } = rule.descriptor.facts(rule.values);
+    const { stepWork, memory, reply } = rule.descriptor.facts(rule.values);
     return {
       ...factsOfRule(rule),
       ...(stepWork && { stepWork }),
       ...(memory && { memory }),
+      ...(reply && { reply }),
       compression: { compressor, feedback: 'changes', feedbackDecay: 1 },
     };
   },

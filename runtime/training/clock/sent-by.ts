@@ -1,4 +1,6 @@
 /** What the workers of a run send in an all-reduce, from the facts of their kind, the problem and the optimizer. */
+import type { ProblemFacts } from '../../api/problem.ts';
+import type { SentMessage } from '../../api/sending.ts';
 import type { Sending } from '../../api/team.ts';
 import type { TrainedParts } from '../methods/check-fit.ts';
 
@@ -12,8 +14,12 @@ export function sentBy({
   workers,
 }: Pick<TrainedParts, 'problem' | 'optimizer' | 'workers'>): readonly Sending[] {
   const facts = problem.descriptor.facts(problem.values);
-  const sendingOf = (of: typeof facts): Sending =>
-    workers?.descriptor.sends?.(workers.values, of) ?? { size: BYTES_PER_NUMBER * of.dimension };
+  const reply = optimizer.descriptor.facts(optimizer.values).reply?.(facts);
+  const sendingOf = (of: typeof facts): Sending => {
+    const dense = BYTES_PER_NUMBER * of.dimension;
+    const sending = workers?.descriptor.sends?.(workers.values, of) ?? { size: dense };
+    return reply ? withReply(sending, sendingWith(reply, of, workers), dense) : sending;
+  };
   const whole = sendingOf(facts);
   const { aggregation, sentShare = 1, fragments } = optimizer.descriptor.facts(optimizer.values);
   // An optimizer that combines the gradients itself needs each of them.
@@ -31,6 +37,34 @@ export function sentBy({
     if (own.isSizeStated) return equalShare(whole);
     return own.model === undefined || own.model < (whole.model ?? 0) ? own : equalShare(own);
   });
+}
+
+/** What a worker sends for a vector of this size: with this compressor, or else with the one of the workers. */
+export function sendingWith(
+  compressor: SentMessage['compressor'],
+  facts: ProblemFacts,
+  workers: TrainedParts['workers'],
+): Sending {
+  const values = compressor ? workers?.descriptor.compressedBy?.(workers.values, compressor) : workers?.values;
+  const ofWorkers = values && workers?.descriptor.sends?.(values, facts);
+  if (ofWorkers || !compressor) return ofWorkers ?? { size: BYTES_PER_NUMBER * facts.dimension };
+  const { bits, addsUp = true, messages } = compressor.descriptor;
+  return { size: bits(compressor.values, facts.dimension, facts.layers ?? []) / 8, messages, isGathered: !addsUp };
+}
+
+/** `dense`: B of the uncompressed vector, unless `sending` states them. Either direction can have stages. */
+export function withReply(sending: Sending, reply: Sending, dense: number): Sending {
+  const { model = dense } = sending;
+  const stageAt = (step: number, { later, ...first }: Sending): Sending =>
+    later?.findLast(({ from }) => from <= step)?.sending ?? first;
+  const at = (step: number): Sending => ({
+    ...stageAt(step, sending),
+    model,
+    replyShare: stageAt(step, reply).size / model,
+  });
+  const steps = new Set([sending, reply].flatMap(({ later = [] }) => later.map(({ from }) => from)));
+  const later = [...steps].sort((a, b) => a - b).map((from) => ({ from, sending: at(from) }));
+  return { ...at(0), ...(later.length > 0 && { later }) };
 }
 
 export const inAllStages = ({ later, ...first }: Sending, change: (sending: Sending) => Sending): Sending => ({

@@ -3,7 +3,7 @@ import type { BoundKind } from '../../api/descriptor.ts';
 import type { ProblemFacts } from '../../api/problem.ts';
 import type { SentMessage } from '../../api/sending.ts';
 import type { Sending, WorkersDescriptor } from '../../api/team.ts';
-import { BYTES_PER_NUMBER, gathered, inAllStages } from './sent-by.ts';
+import { BYTES_PER_NUMBER, gathered, inAllStages, sendingWith, withReply } from './sent-by.ts';
 
 type Workers = BoundKind<WorkersDescriptor>;
 
@@ -12,8 +12,7 @@ export function sentIn(message: SentMessage, problem: ProblemFacts, workers: Wor
   if (message.form === 'gather') return gathered(sending);
   if (!message.reply) return sending;
   const reply = sizeOf({ ...message, compressor: message.reply }, problem, workers);
-  const model = sending.model ?? BYTES_PER_NUMBER * message.count;
-  return inAllStages(sending, (one) => ({ ...one, model, replyShare: reply.size / model }));
+  return withReply(sending, reply, BYTES_PER_NUMBER * message.count);
 }
 
 function sizeOf(
@@ -21,13 +20,7 @@ function sizeOf(
   problem: ProblemFacts,
   workers?: Workers,
 ): Sending {
-  const values = compressor ? workers?.descriptor.compressedBy?.(workers.values, compressor) : workers?.values;
-  const sendingOf = (facts: ProblemFacts): Sending => {
-    const ofWorkers = values && workers?.descriptor.sends?.(values, facts);
-    if (ofWorkers || !compressor) return ofWorkers ?? { size: BYTES_PER_NUMBER * facts.dimension };
-    const { bits, addsUp = true, messages } = compressor.descriptor;
-    return { size: bits(compressor.values, facts.dimension, facts.layers ?? []) / 8, messages, isGathered: !addsUp };
-  };
+  const sendingOf = (facts: ProblemFacts): Sending => sendingWith(compressor, facts, workers);
   const whole = sendingOf(problem);
   if (isNumber) return { size: BYTES_PER_NUMBER, reached: whole.reached };
   if (count === problem.dimension) return whole;

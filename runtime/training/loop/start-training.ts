@@ -186,7 +186,7 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
       clock.isRunning && nWorkers > 1 && optimizerRun.nRows === nWorkers
         ? exchangesOf(optimizerFacts, facts)
         : undefined,
-    ...((ofWorkers?.changes || optimizerFacts.sendsItself) && { begin: clock.begin }),
+    ...((ofWorkers?.changes || optimizerFacts.sendsItself || optimizerFacts.reply) && { begin: clock.begin }),
     keepTime: withStepEnd(keepsTime, clock),
     save: () => ({
       vectors: mapValues(state, (vector) => Array.from(vector)),

@@ -11,6 +11,7 @@ import type { NetworkShape } from '../../api/network.ts';
 import type { OracleName } from '../../api/oracles.ts';
 import type { ProblemDescriptor, ProblemFacts, Role } from '../../api/problem.ts';
 import type { Alteration, TeamFacts, WorkersDescriptor } from '../../api/team.ts';
+import { checkCompression } from './check-compression.ts';
 import { checkMemory } from './check-memory.ts';
 import { checkSenders } from './check-senders.ts';
 import { checkSplit } from './data/check-split.ts';
@@ -107,6 +108,9 @@ export function fitFindings(parts: TrainedParts): readonly FitFinding[] {
     ...(workers ? checkOverlap(parts, team) : []).map((finding) => ({ part: 'workers' as const, finding })),
     ...[...common, ...own].map((finding) => ({ part: 'optimizer' as const, finding })),
     ...ofTeam.map((finding) => ({ part: 'workers' as const, finding })),
+    ...(hasError || own.some(({ severity = 'error' }) => severity === 'error')
+      ? []
+      : checkCompression({ ...parts, workers })),
     ...(hasError
       ? []
       : checkMemory(parts, { problem: facts, optimizer: ofOptimizer, team, nWorkers: around.nWorkers })),

@@ -4,7 +4,8 @@ import type { ProblemFacts } from '../../../api/problem.ts';
 import type { WorkersDescriptor } from '../../../api/team.ts';
 import { sentIn } from '../../../training/clock/sent-in-message.ts';
 import { layersOf } from '../../../training/methods/gradient-method.ts';
-import { overlapping, replyCompressor } from '../follow-values.ts';
+import { replyOfAverage } from '../compressed-reply.ts';
+import { overlapping } from '../follow-values.ts';
 import { allIn, callsIn, type InstructionOf, unconditional } from '../program.ts';
 import type { KindOf, Values } from '../run/machine.ts';
 import { layersOfShape } from '../words/kind-calls.ts';
@@ -83,7 +84,7 @@ export function costsOfCalls(
     const one = seen.get(call);
     const when = always.has(call) ? 'every step' : one ? stepsText(one, step) : 'in some steps';
     const remarks = [
-      replyCompressor(program, call, own) && 'a server replies compressed',
+      replyOfAverage(program, call, own)?.call.word.calls === 'compressor' && 'a server replies compressed',
       call.word.sends && !program.overlaps && !isGiven(call, 'delay', one) && overlapText(overlapping(program, call)),
     ];
     return [

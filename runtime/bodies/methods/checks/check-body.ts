@@ -8,6 +8,7 @@ import { isOfMeetings, isOfWorkers, lowerBody } from '../lower-body.ts';
 import { allIn, type Block, type BodyFinding, blocksOf, callsIn, type Instruction, type Program } from '../program.ts';
 import { readBy } from '../reads.ts';
 import { checkAsynchrony } from './asynchrony.ts';
+import { checkDenseMessages } from './compressor-calls.ts';
 import { checkFirstStep } from './first-step.ts';
 
 export interface CheckedBody {
@@ -59,6 +60,7 @@ export function checkBody(body: Body, startsApart: boolean): CheckedBody {
     ...checkAsynchrony(program),
     ...checkFirstStep(program),
     ...checkLoops(instructions, false),
+    ...(places ? checkDenseMessages({ program, own: places.own }) : []),
     ...(body.category === 'compressor' ? checkBits(program) : []),
   ];
   return { body, program, own: places?.own, findings, marked };

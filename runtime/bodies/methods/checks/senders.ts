@@ -51,6 +51,12 @@ export function checkAverages(
 /** Single numbers are averaged without the aggregator. */
 const isAggregated = ({ word, args }: Call): boolean => word.sends === 'average' && args[0].form === 'vector';
 
+export const hasSubgroups = ({ instructions }: Program): boolean =>
+  callsIn(instructions)
+    .filter(isAggregated)
+    .map(({ word, source }) => constantsOf(word, source))
+    .some(({ among, group, weight, deadline }) => among !== 0 || group !== 0 || weight !== 1 || deadline !== 0);
+
 function argumentsOfAverages(setting: DrySetting, nWorkers: number): ReadonlyMap<Call, readonly Arguments[]> {
   const constants = callsIn(setting.program.instructions)
     .filter(isAggregated)

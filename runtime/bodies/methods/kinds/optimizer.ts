@@ -12,8 +12,10 @@ import { checkRule } from '../../../training/methods/workers/local-steps.ts';
 import { asFinding } from '../../finding.ts';
 import { meetsAfterGradients } from '../checks/asynchrony.ts';
 import { type CheckedBody, checkedBody, checkedFor } from '../checks/check-body.ts';
+import { compressorCallsOf, replyOfRule } from '../checks/compressor-calls.ts';
 import { createDryRun, succeeds } from '../checks/dry-run.ts';
-import { checkAverages } from '../checks/senders.ts';
+import { checkAverages, hasSubgroups } from '../checks/senders.ts';
+import { replyCallOfRule } from '../compressed-reply.ts';
 import { checkLimits, costsOfBody } from '../costs/body-costs.ts';
 import { allIn, callsIn } from '../program.ts';
 import type { KindOf, Values } from '../run/machine.ts';
@@ -81,6 +83,10 @@ function factsOf(checked: CheckedBody, values: Values, kindOf: KindOf): Optimize
     ...(words.some(({ evaluates }) => evaluates === 'loss' || evaluates === 'meanLoss') && { readsLoss: true }),
     // `measure` lines and the debugger can ask for it too.
     ...(!own && { readsOrigin: true }),
+    ...(!own && replyCallOfRule(program) && { reply: (problem) => replyOfRule(program, { values, kindOf, problem }) }),
+    ...(words.some((word) => word.calls === 'compressor') && {
+      compressorCalls: (problem, nWorkers) => compressorCallsOf(checked, { values, kindOf, problem, nWorkers }),
+    }),
     ...(multiplies && { updateProducts: productsOf(checked, values, kindOf) }),
   };
   if (!own)
@@ -110,6 +116,7 @@ function factsOf(checked: CheckedBody, values: Values, kindOf: KindOf): Optimize
     talks: hasNeighbours ? 'neighbours' : 'everyone',
     reducesToo: hasNeighbours && (sends('average') || sends('gather')),
     sendsItself: true,
+    hasSubgroups: hasSubgroups(program),
     checkSenders: (problem, team) =>
       checkAverages(
         checked,

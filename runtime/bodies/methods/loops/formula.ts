@@ -43,7 +43,7 @@ const OPERATIONS: readonly Operation[] = [
   },
   // The product of the chain rule. A value without effect, such as a branch that is not taken, needs no derivative.
   {
-    name: 'chain',
+    name: 'chainRule',
     apply: (a, b) => (a === 0 || b === 0 ? 0 : a * b),
     text: (a, b) => `${a} === 0 || ${b} === 0 ? 0 : ${a} * ${b}`,
   },

@@ -7,7 +7,7 @@ export const CONSTANTS = [0, 1, 2] as const;
 /** `nNumbers`: those of the formula. Returns `undefined` where the derivative is 0. */
 export function derivativeOf(whole: Formula, vector: number, nNumbers: number): Formula | undefined {
   const [zero, one, two] = CONSTANTS.map((_, k): Formula => ({ number: nNumbers + k }));
-  const chain = (a: Formula, b: Formula): Formula => (a === one ? b : b === one ? a : applied('chain', a, b));
+  const chain = (a: Formula, b: Formula): Formula => (a === one ? b : b === one ? a : applied('chainRule', a, b));
 
   /** The derivative of an operation by its argument k. */
   function partial(

@@ -1,9 +1,13 @@
 /** Compiles the call of a word: of one worker, or of all together if it sends. */
+
+import type { BoundKind } from '../../../api/descriptor.ts';
+import type { Expr } from '../../../api/expr.ts';
 import type { Frame } from '../../interpreter.ts';
-import { replyCompressor } from '../follow-values.ts';
+import { replyCompressor, replyOfAverage } from '../compressed-reply.ts';
 import { type Instruction, type InstructionOf, unconditional } from '../program.ts';
 import type { Tensor } from '../tensor.ts';
-import type { Call, CallOfAll } from '../words/word.ts';
+import { trainingOf } from '../words/training.ts';
+import type { Call, CallOfAll, Site } from '../words/word.ts';
 import type { Execute, Machine } from './machine.ts';
 
 /** Words give a tensor of one component for a number. */
@@ -41,9 +45,8 @@ export function compileMessage(
   const { target, word, args } = instruction;
   const { host, frames, program } = machine;
   const isInEveryStep = unconditional(program.instructions).has(instruction);
-  const compressor = replyCompressor(program, instruction, own);
-  const kindIn = compressor && machine.compile(compressor);
-  const reply = kindIn && (() => kindIn(frames[0]) as Tensor['sentAs']);
+  const replyKind = replyOfAverage(program, instruction, own)?.kind;
+  const reply = replyKind && compileReply(replyKind, machine);
   const site = { host, worker: 0, isOwn: target.isOwn, isInEveryStep, reply };
   const [slot, slots] = [machine.slot(target), args.map(machine.slot)];
   const argsOf = frames.map((): unknown[] => []);
@@ -60,5 +63,19 @@ export function compileMessage(
     for (const worker of workers) {
       frames[worker][slot] = target.isGathered ? results : results[target.isOwn ? worker : 0];
     }
+  };
+}
+
+function compileReply(expr: Expr, { compile, frames, host }: Machine): Site['reply'] {
+  const kindIn = compile(expr);
+  let compressor: Tensor['sentAs'];
+  let isSettled = false;
+  return () => {
+    const kind = isSettled ? undefined : (kindIn(frames[0]) as BoundKind | undefined);
+    if (!kind) return compressor;
+    // An optimizer has the same arguments in every call.
+    isSettled = kind.descriptor.category === 'optimizer';
+    compressor = replyCompressor(kind, trainingOf(host).setting.facts);
+    return compressor;
   };
 }

@@ -7,6 +7,7 @@ import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import type { InstructionOf } from '../program.ts';
 import { type Tensor, tensorOn } from '../tensor.ts';
 import type { Part } from '../words/word.ts';
+import { formOfPart, formOfWhole } from './layer-compression.ts';
 import { type Execute, emptyValues, type Machine, passIn } from './machine.ts';
 
 interface Piece extends Part {
@@ -49,6 +50,8 @@ export function compileEach({ part, outer, states }: InstructionOf<'each'>, body
   /** By piece, state and frame. */
   const kept = pieces.map(() => states.map((state) => [...emptyValues(state, machine)]));
   const views = pieces.map(() => new WeakMap<Float64Array, Tensor>());
+  /** For the vectors whose compression the loop has changed: the form of each part. */
+  const changedForms = new Map<Tensor, Tensor['sentAs'][]>();
 
   const hasParts = (value: unknown): boolean =>
     Array.isArray(value)
@@ -70,7 +73,7 @@ export function compileEach({ part, outer, states }: InstructionOf<'each'>, body
           columns,
         );
       views[index].set(data, view);
-      view.sentAs = (value as Tensor).sentAs;
+      view.sentAs = formOfPart((value as Tensor).sentAs, index);
       if (places) for (let k = 0; k < places.length; k++) view.data[k] = data[places[k]];
       copies.set(view, data);
       return view;
@@ -87,7 +90,12 @@ export function compileEach({ part, outer, states }: InstructionOf<'each'>, body
     for (const [worker, frame] of frames.entries()) {
       for (const [k, slot] of stateSlots.entries()) kept[index][k][worker] = frame[slot];
       for (const [k, slot] of outerSlots.entries()) {
-        if (!Array.isArray(frame[slot])) (wholes[worker][k] as Tensor).sentAs = (frame[slot] as Tensor).sentAs;
+        const whole = wholes[worker][k] as Tensor;
+        const { sentAs } = frame[slot] as Tensor;
+        if (sentAs === formOfPart(whole.sentAs, index) || whole === frame[slot]) continue;
+        const forms = changedForms.get(whole) ?? pieces.map((_, i) => formOfPart(whole.sentAs, i));
+        forms[index] = sentAs;
+        changedForms.set(whole, forms);
       }
     }
     if (!places) return;
@@ -102,6 +110,8 @@ export function compileEach({ part, outer, states }: InstructionOf<'each'>, body
       host.part = piece;
       runOn(piece, wholes, workers);
     }
+    for (const [vector, forms] of changedForms) vector.sentAs = formOfWhole(forms, pieces);
+    changedForms.clear();
     machine.pass = pass;
     host.part = whole;
     for (const [worker, frame] of frames.entries()) {

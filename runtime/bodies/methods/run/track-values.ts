@@ -6,7 +6,6 @@ import type { Dependency } from '../../../api/sending.ts';
 import { AVAILABLE, joined } from '../../../training/clock/dataflow.ts';
 import { allIn, blocksOf, callsIn, type Instruction, type InstructionOf, type Variable } from '../program.ts';
 import { readBy, variablesIn } from '../reads.ts';
-import { ITEM } from '../words/vectors.ts';
 import { constantsOf } from '../words/word.ts';
 import type { Execute, Machine, Tracker } from './machine.ts';
 
@@ -60,7 +59,7 @@ export function createTracker(machine: Machine): Tracker | undefined {
 
   function trackCall(call: InstructionOf<'call'>, run: Execute, values: Dependency[]): Execute {
     const { word, args, target } = call;
-    if (word === ITEM && args[0].form === 'vectors') {
+    if (word.selectsItem && args[0].form === 'vectors') {
       const [list, read, index] = [marksOf(args[0]), reader(args.slice(1)), machine.slot(args[1])];
       const itemOf = (worker: number) => list[worker].items?.[frames[worker][index] as number] ?? list[worker];
       return writing(target, run, (worker) => joined(itemOf(worker), read(worker)));

@@ -45,7 +45,7 @@ export const COMPUTED_AT: Word = {
       tensorOn(originOf(host).computedAt),
 };
 
-export const SENDER: Word = {
+const SENDER: Word = {
   ...NAME,
   name: 'sender',
   describes: 'origin',
@@ -79,7 +79,7 @@ function meetingOf(host: Host): Meeting {
   return meeting;
 }
 
-export const PARTNER: Word = {
+const PARTNER: Word = {
   name: 'partner',
   isPairwise: true,
   doc: 'The value that the other worker has in a pairwise exchange (a meeting): one message each way, with the compressor of the workers. A body that calls it has no common steps; it runs on two neighbors whenever they meet.',

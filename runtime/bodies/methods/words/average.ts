@@ -64,6 +64,7 @@ export function startAverage(site: Site): CallOfAll {
         return average(argsOf, places);
       };
     },
+    (args) => Number(args[WEIGHT]) !== 0,
   );
   return (argsOf) => {
     const first = argsOf[0];

@@ -32,6 +32,7 @@ export function sendingCall<Result>(
   { host, isInEveryStep, reply: replyOf }: Site,
   messageOf: (first: readonly unknown[]) => Pick<SentMessage, 'form' | 'among' | 'isMasked'>,
   prepare: (outbox: Outbox) => (argsOf: Args) => Result,
+  isSender: (args: readonly unknown[]) => boolean = () => true,
 ): (argsOf: Args) => Result {
   const routes = new Map<string, Route>();
   const known: {
@@ -44,8 +45,9 @@ export function sendingCall<Result>(
   return (argsOf: Args) => {
     const first = asTensor(argsOf[0][0]);
     const { form, among, isMasked } = messageOf(argsOf[0]);
-    const isCompressed = argsOf.every(([value]) => (value as Tensor).sentAs !== undefined);
-    const [compressor, reply] = [isCompressed ? first.sentAs : undefined, replyOf?.()];
+    const isCompressed = argsOf.every((args) => (args[0] as Tensor).sentAs !== undefined || !isSender(args));
+    const compressor = isCompressed ? ((argsOf.find(isSender) ?? argsOf[0])[0] as Tensor).sentAs : undefined;
+    const reply = replyOf?.();
     const label = compressor || reply ? `${labelOf(compressor)}, ${labelOf(reply)}` : '';
     let way = known.find((one) => haveSameShape(one.shape, first) && one.label === label && one.among === among);
     if (!way) {
@@ -72,7 +74,7 @@ export function sendingCall<Result>(
   };
 }
 
-const labelOf = (kind: Tensor['sentAs']): string => (kind ? `${kind.label} ${Object.values(kind.values)}` : '');
+export const labelOf = (kind: Tensor['sentAs']): string => (kind ? `${kind.label} ${Object.values(kind.values)}` : '');
 
 function createOutbox(host: Host, shape: Shape, message: SentMessage, route: Route): Outbox {
   const rows = new Float64Array(host.nWorkers * message.count);

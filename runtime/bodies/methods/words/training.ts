@@ -45,7 +45,7 @@ export const GRADIENT_AT: Word = {
   },
 };
 
-export const LOSS: Word = {
+const LOSS: Word = {
   name: 'loss',
   evaluates: 'meanLoss',
   doc: 'The loss that corresponds to `gradient`: the mean over the workers of the loss of their batches, before the step. It takes no time.',
@@ -70,7 +70,7 @@ const startLoss =
     };
   };
 
-export const LOSS_AT: Word = {
+const LOSS_AT: Word = {
   ...GRADIENT_AT,
   name: 'lossAt',
   evaluates: 'loss',

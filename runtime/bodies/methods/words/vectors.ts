@@ -88,6 +88,7 @@ export const WITH_COMPONENT: Word = {
 /** `list[i]` */
 export const ITEM: Word = {
   name: 'item',
+  selectsItem: true,
   shown: '[…]',
   doc: 'An item of a list of vectors.',
   params: [VECTOR_PARAM],

@@ -174,6 +174,8 @@ export interface Word {
   readonly isStatic?: true;
   /** Whether its result differs between layers of the same shape. */
   readonly readsLayerIndex?: true;
+  /** Whether its result is an item of a list of vectors. */
+  readonly selectsItem?: true;
   /** Whether its result has the columns of all its arguments. */
   readonly concatenates?: true;
   /** For the checker: throws what a run would throw for these arguments, which are as for `shape`. */
