@@ -18,6 +18,8 @@ export interface DatasetShape {
   readonly perClass?: readonly number[];
   /** Number of clients with training samples, if the data name the client of each sample. */
   readonly nClients?: number;
+  /** For sparse data: the mean number of stored features of a training sample. */
+  readonly nStored?: number;
 }
 
 export interface SplitDataset {

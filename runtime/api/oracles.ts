@@ -141,6 +141,19 @@ export interface Dataset {
   readonly labels: Float64Array;
   /** The client of each sample, numbered from 0; absent if the data do not say. */
   readonly clients?: Int32Array;
+  /**
+   * For sparse data, whose `features` are only built when they are read. It is not enumerable, so a copy with other
+   * features does not inherit it.
+   */
+  readonly sparse?: SparseRows;
+}
+
+/** A matrix in compressed sparse row (CSR) format: row i has the entries from `starts[i]` to `starts[i + 1]`. */
+export interface SparseRows {
+  readonly starts: Int32Array;
+  /** Ascending within each row. */
+  readonly columns: Int32Array;
+  readonly values: Float64Array;
 }
 
 /** Exact samples of a density, for comparisons and for learning. */

@@ -3,11 +3,13 @@
 export { meaningOf, USUAL_LABELS } from './files/arrays/array-names.ts';
 export { arraysOfFile } from './files/arrays/kept-arrays.ts';
 export { type NumberArray, numbersIn, sampleSize } from './files/arrays/number-array.ts';
+export { cacheByFile } from './files/cache-by-file.ts';
 export { csvText } from './files/csv-text.ts';
 export { FileError, findingOf } from './files/file-error.ts';
 export { sharedNumbers, textOfFile } from './files/large-files.ts';
+export { type LibsvmFile, readLibsvm } from './files/read-libsvm.ts';
 export { readTable, type Table, type TableColumn } from './files/read-table.ts';
-export { isMissing } from './files/table-numbers.ts';
+export { isErrorCell, isMissing } from './files/table-numbers.ts';
 export { inBaseUnits } from './files/table-units.ts';
 export { UnreadableFile } from './files/unreadable-file.ts';
 export { divisors } from './numbers/divisors.ts';

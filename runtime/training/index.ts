@@ -22,8 +22,10 @@ export {
 } from './methods/data/data-params.ts';
 export { describeSamples } from './methods/data/describe-samples.ts';
 export { cumulatedOf, drawIndex } from './methods/data/draw-index.ts';
+export { type FeatureMatrix, featureMatrix } from './methods/data/feature-matrix.ts';
 export { localData } from './methods/data/local-data.ts';
-export { splitSamples, testRows } from './methods/data/split-samples.ts';
+export { sparseDataset } from './methods/data/sparse-dataset.ts';
+export { splitSamples, subsetOf, testRows } from './methods/data/split-samples.ts';
 export {
   checkDensity,
   DENSITY_PARAM,

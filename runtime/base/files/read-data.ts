@@ -41,7 +41,7 @@ export const MOST_LARGE_CHARACTERS = 256 * 2 ** 20;
 
 const PARQUET = /\.(parquet|parq|pq)$/i;
 /** As pandas packs tables by the ending of their name. */
-const PACKED = /\.(gz|zst|zip)$/i;
+const PACKED = /\.(gz|bz2|zst|zip)$/i;
 
 export async function readSource(
   files: FileAccess,

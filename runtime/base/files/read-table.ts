@@ -4,7 +4,8 @@
  */
 import { decimalMarks } from './decimal-marks.ts';
 import { FileError } from './file-error.ts';
-import { layoutOf, type TableLayout } from './table-layout.ts';
+import { type RegularRows, type RowFormat, scanRegularRows } from './regular-rows.ts';
+import { FIRST_ROWS, layoutOf, normalizedLines, type TableLayout } from './table-layout.ts';
 import { type DecimalMark, isMissing, numberIn } from './table-numbers.ts';
 import { type PointRow, pointsIn } from './table-points.ts';
 import { type Heading, headingIn, inBaseUnits, tableUnit, unitsMeant } from './table-units.ts';
@@ -30,33 +31,124 @@ export interface TableColumn extends Heading {
   readonly numbers?: readonly (number | undefined)[];
 }
 
+/** Characters from which a table takes the fast path. */
+const LARGE_TABLE = 100_000;
+/** Lines from which the fast path first takes the format of the rows. */
+const SAMPLE_LINES = 40;
+
 /** @throws FileError */
 export function readTable(text: string): Table {
+  return (text.length >= LARGE_TABLE && readLargeTable(text)) || readAnyTable(text);
+}
+
+/** @throws FileError */
+export const readAnyTable = (text: string): Table => tableOf(parse(text));
+
+/** The same result as `readAnyTable`, or `undefined` if the first rows do not show the format. @throws FileError */
+export function readLargeTable(original: string): Table | undefined {
+  const text = normalizedLines(original.endsWith('\n') ? original : `${original}\n`);
+  for (const nLines of [SAMPLE_LINES, FIRST_ROWS]) {
+    const sample = tryToParse(text.split('\n', nLines).join('\n'));
+    const regular = sample && scanRegularRows(text, sample.format, nLines);
+    // Any of the first rows can turn out to be the header.
+    if (!sample || !regular || regular.firstIrregular <= FIRST_ROWS) continue;
+    const rest = parse(regular.rest);
+    if (rest.layout.line === sample.layout.line && JSON.stringify(rest.format) === JSON.stringify(sample.format))
+      return tableOf(rest, regular);
+  }
+  return undefined;
+}
+
+interface Parsed {
+  readonly layout: TableLayout;
+  readonly format: RowFormat;
+  readonly rows: readonly PointRow[];
+  readonly notes: string[];
+}
+
+function parse(text: string): Parsed {
   const layout = layoutOf(text);
-  const notes = layout.above.map(({ line }) => `line ${line} is above the header line and is ignored`);
+  const { delimiter, above, commented } = layout;
+  const notes = above.map(({ line }) => `line ${line} is above the header line and is ignored`);
+  if (commented.length > 0) {
+    const [{ line, cells }] = commented;
+    const subject =
+      commented.length > 1 ? `and ${commented.length - 1} more are ignored as comments` : 'is ignored as a comment';
+    notes.push(
+      `line ${line} ${subject}; if \`${cells[0]}\` is a value, put it in quotes, and otherwise add a blank after \`#\``,
+    );
+  }
   const points = pointsIn(layout, notes);
-  const { rows } = points;
-  const marks = decimalMarks(points, layout.delimiter);
-  const columns = points.isNumeric.flatMap((numeric, column): TableColumn[] => {
+  const format = { delimiter, isNumeric: points.isNumeric, marks: decimalMarks(points, delimiter) };
+  return { layout, format, rows: points.rows, notes };
+}
+
+function tryToParse(text: string): Parsed | undefined {
+  try {
+    return parse(text);
+  } catch (error) {
+    if (error instanceof FileError) return undefined;
+    throw error;
+  }
+}
+
+function tableOf({ layout, format, rows, notes }: Parsed, regular?: RegularRows): Table {
+  const lines = [...rows.map(({ line }) => line), ...(regular?.lines ?? [])];
+  /** For each row of the table: its index among the parsed rows, followed by the regular ones. */
+  const order = lines.map((_, index) => index).sort((a, b) => lines[a] - lines[b]);
+  function cellsOf(column: number): readonly string[] {
+    const cells = rows.map((row) => row.cells[column] ?? '').concat(regular?.cellsOf(column) ?? []);
+    return order.map((index) => cells[index]);
+  }
+  const columns = format.isNumeric.flatMap((numeric, column): TableColumn[] => {
     const header = layout.head[column];
-    const cells = rows.map((row) => row.cells[column] ?? '');
     if (header === '') {
-      if (!isRowNumbers(cells)) notes.push(`column ${column + 1} has no name and is ignored`);
+      if (!isRowNumbers(cellsOf(column))) notes.push(`column ${column + 1} has no name and is ignored`);
       return [];
     }
     const heading = headingOf(layout, column);
     if (!numeric) {
+      const cells = cellsOf(column);
       const alike = alikeWords(cells);
       if (alike) notes.push(`${alike} in the column \`${header}\` are treated as different values`);
       return [{ ...heading, header, cells }];
     }
     if (heading.unknownUnit !== undefined)
       throw unknownUnit(heading.unknownUnit, `the column \`${header}\``, layout.line);
-    return [{ ...heading, header, cells, numbers: numbersIn(rows, column, heading, marks[column], notes) }];
+    const parsed = numbersIn(rows, column, heading, format.marks[column], notes);
+    const numbers = regular ? mergeNumbers(order, parsed, regular.numbersOf(column), heading) : parsed;
+    let cells: readonly string[] | undefined;
+    return [
+      {
+        ...heading,
+        header,
+        numbers,
+        get cells() {
+          cells ??= cellsOf(column);
+          return cells;
+        },
+      },
+    ];
   });
   const twice = columns.find(({ name }, i) => columns.findIndex((one) => one.name === name) < i);
   if (twice) notes.push(`several columns are called \`${twice.name}\`; the last is used`);
-  return { columns, nRows: rows.length, lines: rows.map(({ line }) => line), notes };
+  return { columns, nRows: order.length, lines: order.map((index) => lines[index]), notes };
+}
+
+function mergeNumbers(
+  order: readonly number[],
+  parsed: readonly (number | undefined)[],
+  regular: Float64Array,
+  { unit, isPartOfName }: Heading,
+): (number | undefined)[] {
+  const numbers = new Array<number | undefined>(order.length);
+  for (let row = 0; row < order.length; row++) {
+    const index = order[row] - parsed.length;
+    if (index < 0) numbers[row] = parsed[order[row]];
+    else if (Number.isNaN(regular[index])) numbers[row] = undefined;
+    else numbers[row] = inBaseUnits(regular[index], isPartOfName ? undefined : unit);
+  }
+  return numbers;
 }
 
 /** With more different words, a column has no classes or series, but names or remarks. */

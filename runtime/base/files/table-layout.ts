@@ -6,7 +6,7 @@ import Papa from 'papaparse';
 import { FileError } from './file-error.ts';
 import { fromText } from './formula-text.ts';
 import { plainBlanks } from './plain-blanks.ts';
-import { isMissing, numberCellIn } from './table-numbers.ts';
+import { isErrorCell, isMissing, numberCellIn } from './table-numbers.ts';
 import { tableUnit } from './table-units.ts';
 
 export interface TableLayout {
@@ -20,6 +20,8 @@ export interface TableLayout {
   readonly rows: readonly TableRow[];
   /** Rows of numbers above the header. */
   readonly above: readonly TableRow[];
+  /** Rows that are taken as commented out, although their `#` could belong to the first cell. */
+  readonly commented: readonly TableRow[];
 }
 
 export interface TableRow {
@@ -31,16 +33,21 @@ export interface TableRow {
 /** In order of preference, for texts that match several. */
 const DELIMITERS = ['\t', ';', '|', ',', ' '];
 /** Number of rows that are used to detect the layout. */
-const FIRST_ROWS = 1000;
+export const FIRST_ROWS = 1000;
+
+/** Unifies line ends, and letters with accents, which can be one character or two. */
+export const normalizedLines = (text: string): string => text.normalize('NFC').replace(/\r\n?/g, '\n');
 
 /** @throws FileError if there is no table. */
 export function layoutOf(text: string): TableLayout {
-  // A letter with an accent can be one character or two.
-  const lines = text.normalize('NFC').replace(/\r\n?/g, '\n');
+  const lines = normalizedLines(text);
   // Excel can declare the separator in the first line.
   const said = /^sep=(.)\n/i.exec(lines)?.[1];
   const found = (said ? [said] : DELIMITERS).flatMap((delimiter) => {
-    const start = headIn(namedRows(rowsIn(lines, delimiter, FIRST_ROWS), delimiter), commentsIn(lines, delimiter));
+    const first = namedRows(rowsIn(lines, delimiter, FIRST_ROWS), delimiter);
+    const start =
+      headIn(first, commentsIn(lines, delimiter)) ??
+      headIn(inLineOrder([...first, ...hashRowsIn(lines, delimiter, FIRST_ROWS)]), []);
     return start ? [{ delimiter, ...start }] : [];
   });
   const best = found.reduce((a, b) => (b.nFigures > a.nFigures ? b : a), found[0]);
@@ -49,9 +56,15 @@ export function layoutOf(text: string): TableLayout {
   if (longer) throw longer;
   const rows = namedRows(rowsIn(lines, best.delimiter), best.delimiter);
   const isAgain = ({ cells }: TableRow) => best.head.every((name, i) => name === cells[i]);
+  const below = rows.filter((row) => row.line > best.line && !isAgain(row));
+  const hashed = hashRowsIn(lines, best.delimiter).filter(
+    ({ line, cells }) => line > best.line && cells.length >= lengthOf(best.head) && lengthOf(cells) <= best.head.length,
+  );
+  const isComment = createCommentTest(below);
   return {
     ...best,
-    rows: rows.filter((row) => row.line > best.line && !isAgain(row)),
+    rows: inLineOrder([...below, ...hashed.filter((row) => !isComment(row))]),
+    commented: hashed.filter(isComment),
     above: rows.filter(({ line, cells }) => line < best.line && cells.filter(numberCellIn).length > 1),
   };
 }
@@ -109,11 +122,36 @@ function rowsIn(text: string, delimiter: string, most = 0): TableRow[] {
   return data.flatMap((fields) => {
     const line = next;
     next += 1 + fields.reduce((sum, field) => sum + (field.includes('\n') ? field.split('\n').length - 1 : 0), 0);
-    const cells = fields.map((field) => fromText(plainBlanks(field).trim()));
+    const cells = fields.map(cellOf);
     const isRule = cells.every((cell) => /^(?:[-+=:|]*|```\w*)$/.test(cell));
     return isRule ? [] : [{ line, cells }];
   });
 }
+
+export const cellOf = (field: string): string => fromText(plainBlanks(field).trim());
+
+/** Lines that begin with `#` but look like data: no blank follows it, and they have a number or a spreadsheet error. */
+function hashRowsIn(text: string, delimiter: string, limit?: number): TableRow[] {
+  if (!text.includes('#')) return [];
+  return text.split('\n', limit).flatMap((content, index) => {
+    if (!/^[ \t]*#\S/.test(content)) return [];
+    const [fields] = delimiter === ' ' ? alignedRows(content, 1) : parsedRows(content, delimiter, 1);
+    const cells = fields.map(cellOf);
+    const isData = !/^#+\s/.test(cells[0]) && cells.some((cell) => isErrorCell(cell) || numberCellIn(cell));
+    return isData ? [{ line: index + 1, cells }] : [];
+  });
+}
+
+/** A row is commented out if its first cell fits the other rows better without the `#`. */
+function createCommentTest(others: readonly TableRow[]): (row: TableRow) => boolean {
+  const firstCells = others.map(({ cells }) => cells[0]);
+  const isNumeric = 2 * firstCells.filter(numberCellIn).length > firstCells.length;
+  const known = new Set(firstCells);
+  return ({ cells: [first] }) =>
+    !isErrorCell(first) && (isNumeric || (!/^#\d+$/.test(first) && known.has(first.slice(1))));
+}
+
+const inLineOrder = (rows: readonly TableRow[]): TableRow[] => rows.toSorted((a, b) => a.line - b.line);
 
 const parsedRows = (text: string, delimiter: string, most: number): string[][] =>
   Papa.parse<string[]>(text, { delimiter, newline: '\n', preview: most }).data;

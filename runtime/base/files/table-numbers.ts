@@ -24,6 +24,10 @@ const MISSING = /^(?:|[-–—]+|n\/?a|nan|null|none|nil|\?|\.)$/i;
 
 export const isMissing = (cell: string): boolean => MISSING.test(cell);
 
+/** What spreadsheets write for a failed formula, in any language, or for a narrow column: `#N/A`, `#WERT!`, `####`. */
+export const isErrorCell = (cell: string): boolean =>
+  /^#(?:#{2,}|\p{L}\/\p{L}|NV|NA|GETTING_DATA|[¡¿]?\p{Lu}[\p{Lu}\d/_.]+[!?])$/u.test(cell);
+
 /** `undefined` for words, and for numbers with an unknown unit. */
 export function numberCellIn(cell: string): NumberCell | undefined {
   if (PLAIN.test(cell)) return { digits: cell, unit: '' };

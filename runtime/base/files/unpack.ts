@@ -1,4 +1,4 @@
-/** Unpacks files in gzip and Zstandard, and the entries of ZIP archives such as those of NumPy. */
+/** Unpacks files in gzip, bzip2 and Zstandard, and the entries of ZIP archives such as those of NumPy. */
 import { incompleteFile } from './unreadable-file.ts';
 
 // Node and browsers have these.
@@ -43,12 +43,20 @@ const FORMATS: readonly {
     start: [0x28, 0xb5, 0x2f, 0xfd],
     entriesOf: async (bytes) => [{ name: '', bytes: (await import('hyparquet-compressors')).decompressZstd(bytes) }],
   },
+  { what: 'a file compressed with bzip2', start: [0x42, 0x5a, 0x68], entriesOf: entriesOfBzip2 },
   { what: 'a ZIP archive', start: [0x50, 0x4b], entriesOf: entriesOfArchive },
 ];
 
 async function inflate(bytes: Uint8Array, format: 'gzip' | 'deflate-raw'): Promise<Uint8Array> {
   const stream = new Response(bytes).body.pipeThrough(new DecompressionStream(format));
   return new Uint8Array(await new Response(stream).arrayBuffer());
+}
+
+async function entriesOfBzip2(bytes: Uint8Array): Promise<readonly Entry[]> {
+  // @ts-expect-error: the package has no type declarations.
+  const library: { default(stream: object): object } = await import('@openpgp/unbzip2-stream');
+  const stream = library.default(new Response(bytes).body);
+  return [{ name: '', bytes: new Uint8Array(await new Response(stream).arrayBuffer()) }];
 }
 
 /** B: the record at the end of an archive, and the longest comment after it. */

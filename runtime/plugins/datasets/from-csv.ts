@@ -1,10 +1,10 @@
 /** A data set from a CSV file. */
 
-import { defineDataset, type SplitDataset } from '../../api/dataset.ts';
+import { type DatasetShape, defineDataset, type SplitDataset } from '../../api/dataset.ts';
 import type { Finding } from '../../api/issue.ts';
 import type { Dataset } from '../../api/oracles.ts';
 import { findingOf } from '../../base/index.ts';
-import { describeSamples, splitSamples } from '../../training/index.ts';
+import { describeSamples, splitSamples, testRows } from '../../training/index.ts';
 import { type Choice, samplesIn } from './from-csv/samples.ts';
 
 export const fromCsv = defineDataset({
@@ -20,7 +20,7 @@ with up to 20 different values, are classes; other numbers are real labels.
 
 In each class, every \`judged\`-th row is a test sample. The table can come from a spreadsheet: commas, semicolons or tabs, decimal points
 or commas. A file whose name ends with \`.parquet\` is read as Parquet, with any compression that pandas writes. Tables may be compressed
-with gzip, Zstandard or ZIP, and may be up to 64 MiB. Hover and results say what was selected.
+with gzip, bzip2, Zstandard or ZIP, and may be up to 64 MiB. Hover and results say what was selected.
 
 **Validated** training on a table of the iris flowers equals training on \`iris\`.`,
   cites: [],
@@ -76,31 +76,49 @@ with gzip, Zstandard or ZIP, and may be up to 64 MiB. Hover and results say what
       return [findingOf(error, 'dataset/format')];
     }
   },
-  shape: (values) => {
-    const { nSamples, nFeatures, nClasses, clients } = splitOf(values).train;
-    return { nSamples, nFeatures, nClasses, ...(clients && { nClients: new Set(clients).size }) };
-  },
+  shape: (values) => splitOf(values).shape,
   describe(values) {
-    const { train, test } = splitOf(values);
-    const { label, nFilled, notes } = samplesIn(values);
+    const { shape } = splitOf(values);
+    const { all, label, nFilled, notes } = samplesIn(values);
     const filled = nFilled === 1 ? '1 missing number has' : `${nFilled.toLocaleString('en')} missing numbers have`;
     const remarks = [
       `the labels are the column \`${label}\``,
       ...(nFilled > 0 ? [`${filled} the mean`] : []),
       ...notes,
     ];
-    return describeSamples(train, test.nSamples, { remarks });
+    return describeSamples(shape, all.nSamples - shape.nSamples, { remarks });
   },
-  build: splitOf,
+  build: (values) => splitOf(values).build(),
 });
 
-/** By the samples and `judged`, because the editor asks after each key press. */
-const splits = new WeakMap<Dataset, Map<number, SplitDataset>>();
+/** The samples are only copied for a run. */
+interface Split {
+  readonly shape: DatasetShape;
+  build(): SplitDataset;
+}
 
-function splitOf(values: Choice & { readonly judged: number }): SplitDataset {
+function createSplit(all: Dataset, judged: number): Split {
+  const { nFeatures, nClasses, labels, clients } = all;
+  const isTest = testRows(labels, nClasses, judged);
+  const nSamples = isTest.filter((test) => !test).length;
+  const nClients = clients && new Set(clients.filter((_, row) => !isTest[row])).size;
+  let built: SplitDataset | undefined;
+  return {
+    shape: { nSamples, nFeatures, nClasses, ...(clients && { nClients }) },
+    build() {
+      built ??= splitSamples(all, judged);
+      return built;
+    },
+  };
+}
+
+/** By the samples and `judged`, because the editor asks after each key press. */
+const splits = new WeakMap<Dataset, Map<number, Split>>();
+
+function splitOf(values: Choice & { readonly judged: number }): Split {
   const { all } = samplesIn(values);
-  const known = splits.get(all) ?? new Map<number, SplitDataset>();
-  const split = known.get(values.judged) ?? splitSamples(all, values.judged);
+  const known = splits.get(all) ?? new Map<number, Split>();
+  const split = known.get(values.judged) ?? createSplit(all, values.judged);
   splits.set(all, known.set(values.judged, split));
   return split;
 }

@@ -4,7 +4,7 @@ import type { BoundKind } from '../../api/descriptor.ts';
 import type { Finding } from '../../api/issue.ts';
 import type { Dataset } from '../../api/oracles.ts';
 import { createStream } from '../../base/index.ts';
-import { datasetShape } from '../../training/index.ts';
+import { datasetShape, subsetOf } from '../../training/index.ts';
 
 export const prepared = defineDataset({
   name: 'prepared',
@@ -137,6 +137,7 @@ function prepare(from: Dataset, { classes, samples, shrink, scale }: Choice): Da
   const isChosen = (i: number): boolean => classes.length === 0 || classes.includes(from.labels[i * nLabels]);
   const chosen = Array.from({ length: from.nSamples }, (_, i) => i).filter(isChosen);
   const rows = samples === 0 ? chosen : chosen.slice(0, samples);
+  if (from.sparse && shrink === 1 && scale !== 'signed') return prepareSparse(subsetOf(from, rows), classes, scale);
   const nFeatures = from.nFeatures / shrink ** 2;
   const features = new Float64Array(rows.length * nFeatures);
   const labels = new Float64Array(rows.length * nLabels);
@@ -154,6 +155,17 @@ function prepare(from: Dataset, { classes, samples, shrink, scale }: Choice): Da
   const clients = all && { clients: Int32Array.from(rows, (row) => all[row]) };
   const nClasses = classes.length || from.nClasses;
   return { ...from, ...clients, nSamples: rows.length, nFeatures, nClasses, features, labels };
+}
+
+/** Changes `copy` in place, so that it stays sparse. */
+function prepareSparse(copy: Dataset, classes: Choice['classes'], scale: Choice['scale']): Dataset {
+  const { nSamples, nFeatures, labels, sparse } = copy;
+  for (let i = 0; sparse && i < nSamples; i++) {
+    if (scale === 'equalLength')
+      equalizeLength(sparse.values.subarray(sparse.starts[i], sparse.starts[i + 1]), nFeatures);
+    if (classes.length > 0) labels[i] = classes.indexOf(labels[i]);
+  }
+  return Object.assign(copy, { nClasses: classes.length || copy.nClasses });
 }
 
 function shuffle(labels: Float64Array): void {
@@ -177,8 +189,8 @@ function shrinkImage(image: Float64Array, block: number, out: Float64Array): voi
   }
 }
 
-function equalizeLength(sample: Float64Array): void {
+function equalizeLength(sample: Float64Array, nFeatures = sample.length): void {
   const squares = sample.reduce((sum, value) => sum + value * value, 0);
-  const factor = squares === 0 ? 1 : Math.sqrt(sample.length / squares);
+  const factor = squares === 0 ? 1 : Math.sqrt(nFeatures / squares);
   for (let i = 0; i < sample.length; i++) sample[i] *= factor;
 }

@@ -3,12 +3,13 @@
 import type { Finding } from '../../../api/issue.ts';
 import type { Dataset } from '../../../api/oracles.ts';
 import {
+  cacheByFile,
   FileError,
+  isErrorCell,
   isMissing,
   meaningOf,
   readTable,
   type TableColumn,
-  textOfFile,
   USUAL_LABELS,
 } from '../../../base/index.ts';
 
@@ -51,17 +52,20 @@ export function samplesIn({ file, label, standardized, client }: Choice): Sample
   if (known) return known.samples;
   const samples = read({ file, label, standardized, client });
   recent.unshift({ file, label, standardized, client, samples });
-  recent.length = Math.min(recent.length, 4);
+  recent.length = Math.min(recent.length, 8);
   return samples;
 }
 
-function read({ file, label, standardized, client }: Choice): Samples {
-  const text = textOfFile(file);
+const tableIn = cacheByFile((text) => {
   if (text.length > LARGEST) {
     const message = `expected a table of at most ${LARGEST / 2 ** 20} MiB, found ${Math.ceil(text.length / 2 ** 20)} MiB`;
     throw new FileError(1, message, '`fromArrays` reads larger NumPy files');
   }
-  const table = readTable(text);
+  return readTable(text);
+}, 2);
+
+function read({ file, label, standardized, client }: Choice): Samples {
+  const table = tableIn(file);
   const notes = [...table.notes];
   const missing = (name: string): FileError => {
     const names = table.columns.map((column) => `\`${column.name}\``).join(', ');
@@ -74,34 +78,29 @@ function read({ file, label, standardized, client }: Choice): Samples {
   const { target, doubt } =
     label === '' ? labelColumn(columns) : { target: columnNamed(columns, label), doubt: undefined };
   if (!target) throw missing(label);
-  const rows = Array.from({ length: table.nRows }, (_, row) => row).filter((row) => !isMissing(target.cells[row]));
+  const rows = Array.from({ length: table.nRows }, (_, row) => row).filter((row) => hasLabel(target, row));
   const nLost = table.nRows - rows.length;
   const lost = nLost === 1 ? '1 row has' : `${nLost} rows have`;
   if (nLost > 0) notes.push(`${lost} no \`${target.name}\` and cannot be used for training`);
   if (rows.length === 0) throw new FileError(1, `expected rows with a value of \`${target.name}\`, found none`);
-  const features = columns
-    .filter((column) => column !== target)
-    .flatMap((column) => featuresOf(column, rows, standardized, notes));
-  if (features.length === 0)
+  const inputs = columns.filter((column) => column !== target);
+  const writers = inputs.flatMap((column) => featuresOf(column, rows, standardized, notes));
+  if (writers.length === 0)
     throw new FileError(1, `expected a column other than \`${target.name}\`, found none to learn from`);
-  const { labels, nClasses } = labelsOf(target, rows);
-  const matrix = new Float64Array(rows.length * features.length);
-  for (const [j, feature] of features.entries()) {
-    for (let i = 0; i < rows.length; i++) matrix[i * features.length + j] = feature[i];
-  }
+  let matrix: Float64Array | undefined;
   const all = {
     nSamples: rows.length,
-    nFeatures: features.length,
-    nClasses,
-    features: matrix,
-    labels,
+    nFeatures: writers.length,
+    ...labelsOf(target, rows),
+    // Checks only need the shape.
+    get features() {
+      matrix ??= matrixOf(writers, rows.length);
+      return matrix;
+    },
     ...(ofClients && { clients: clientsOf(ofClients, rows) }),
   };
-  const nFilled = columns.reduce(
-    (sum, column) =>
-      column.numbers && column !== target
-        ? rows.reduce((n, row) => n + Number(column.numbers![row] === undefined), sum)
-        : sum,
+  const nFilled = inputs.reduce(
+    (sum, { numbers }) => (numbers?.includes(undefined) ? sum + countMissing(numbers, rows) : sum),
     0,
   );
   return { all, notes, label: target.header, nFilled, doubt };
@@ -132,13 +131,19 @@ function labelColumn(columns: readonly TableColumn[]): { readonly target?: Table
   return { target: last, doubt };
 }
 
+const isEmpty = (cell: string): boolean => isMissing(cell) || isErrorCell(cell);
+
+const hasLabel = (column: TableColumn, row: number): boolean =>
+  column.numbers?.[row] !== undefined || !isEmpty(column.cells[row]);
+
 const columnNamed = (columns: readonly TableColumn[], name: string): TableColumn | undefined =>
   columns.find((column) => column.name === name || column.header === name) ??
   columns.find((column) => column.name.toLowerCase() === name.toLowerCase());
 
 /** Classes are numbered in the order of their words or numbers. */
-function labelsOf({ cells, numbers }: TableColumn, rows: readonly number[]) {
-  const values = rows.map((row) => numbers?.[row] ?? cells[row]);
+function labelsOf(column: TableColumn, rows: readonly number[]) {
+  const { numbers } = column;
+  const values = rows.map((row) => numbers?.[row] ?? column.cells[row]);
   const different = [...new Set(values)].sort((a, b) =>
     typeof a === 'number' && typeof b === 'number' ? a - b : String(a) < String(b) ? -1 : 1,
   );
@@ -152,7 +157,7 @@ function labelsOf({ cells, numbers }: TableColumn, rows: readonly number[]) {
 
 /** Clients are numbered in the order in which they first appear. */
 function clientsOf({ name, cells, numbers }: TableColumn, rows: readonly number[]): Int32Array {
-  const nMissing = rows.filter((row) => isMissing(cells[row])).length;
+  const nMissing = rows.filter((row) => isEmpty(cells[row])).length;
   if (nMissing > 0) throw new FileError(1, `expected a client in every row, found ${nMissing} without a \`${name}\``);
   const places = new Map<string | number, number>();
   return Int32Array.from(rows, (row) => {
@@ -162,24 +167,48 @@ function clientsOf({ name, cells, numbers }: TableColumn, rows: readonly number[
   });
 }
 
+/** Writes one feature of all samples. */
+type FeatureWriter = (out: Float64Array) => void;
+type Numbers = NonNullable<TableColumn['numbers']>;
+
+function matrixOf(writers: readonly FeatureWriter[], nSamples: number): Float64Array {
+  const matrix = new Float64Array(nSamples * writers.length);
+  const feature = new Float64Array(nSamples);
+  for (const [j, write] of writers.entries()) {
+    write(feature);
+    for (let i = 0; i < nSamples; i++) matrix[i * writers.length + j] = feature[i];
+  }
+  return matrix;
+}
+
+const countMissing = (numbers: Numbers, rows: readonly number[]): number =>
+  rows.reduce((count, row) => (numbers[row] === undefined ? count + 1 : count), 0);
+
+function writeNumbers(numbers: Numbers, rows: readonly number[], standardized: boolean, out: Float64Array): void {
+  const nKnown = Math.max(1, rows.length - countMissing(numbers, rows));
+  let mean = 0;
+  for (const row of rows) mean += (numbers[row] ?? 0) / nKnown;
+  for (let i = 0; i < out.length; i++) out[i] = numbers[rows[i]] ?? mean;
+  if (!standardized) return;
+  let variance = 0;
+  for (let i = 0; i < out.length; i++) variance += (out[i] - mean) ** 2 / out.length;
+  const deviation = Math.sqrt(variance);
+  for (let i = 0; i < out.length; i++) out[i] = deviation > 0 ? (out[i] - mean) / deviation : 0;
+}
+
 function featuresOf(
-  { name, cells, numbers }: TableColumn,
+  column: TableColumn,
   rows: readonly number[],
   standardized: boolean,
   notes: string[],
-): Float64Array[] {
-  if (numbers) {
-    const known = rows.flatMap((row) => numbers[row] ?? []);
-    const mean = known.reduce((sum, value) => sum + value / known.length, 0);
-    const values = Float64Array.from(rows, (row) => numbers[row] ?? mean);
-    if (!standardized) return [values];
-    const deviation = Math.sqrt(values.reduce((sum, value) => sum + (value - mean) ** 2 / values.length, 0));
-    return [values.map((value) => (deviation > 0 ? (value - mean) / deviation : 0))];
-  }
+): FeatureWriter[] {
+  const { name, numbers } = column;
+  if (numbers) return [(out) => writeNumbers(numbers, rows, standardized, out)];
+  const { cells } = column;
   const words = [...new Set(rows.map((row) => cells[row]))].sort();
   if (words.length > MOST_CLASSES) {
     notes.push(`the column \`${name}\` has ${words.length} distinct text values and is ignored`);
     return [];
   }
-  return words.map((word) => Float64Array.from(rows, (row) => (cells[row] === word ? 1 : 0)));
+  return words.map((word) => (out) => out.set(rows.map((row) => (cells[row] === word ? 1 : 0))));
 }

@@ -7,6 +7,7 @@ import type { Dataset } from '../../../api/oracles.ts';
 import type { ProblemSetting } from '../../../api/problem.ts';
 import type { RandomStream } from '../../../api/random.ts';
 import { type Partition, partitionOf, SPLITS } from './partition.ts';
+import { subsetOf } from './split-samples.ts';
 
 export const DATA_PARAM = {
   kind: 'kind',
@@ -70,15 +71,10 @@ export function createSampler(
 
 /** A copy of the samples that a gradient of this worker draws from the stream. */
 export function drawBatch(data: Dataset, sampler: Sampler, random: RandomStream, worker: number): Dataset {
-  const { nFeatures } = data;
-  const nSamples = sampler.size(worker);
-  const [features, labels] = [new Float64Array(nSamples * nFeatures), new Float64Array(nSamples)];
-  for (let k = 0; k < nSamples; k++) {
-    const i = sampler.draw(worker, random, k);
-    features.set(data.features.subarray(i * nFeatures, (i + 1) * nFeatures), k * nFeatures);
-    labels[k] = data.labels[i];
-  }
-  return { ...data, nSamples, features, labels };
+  return subsetOf(
+    data,
+    Array.from({ length: sampler.size(worker) }, (_, k) => sampler.draw(worker, random, k)),
+  );
 }
 
 /** Whether every gradient of every worker uses all samples. */

@@ -17,6 +17,8 @@ export const SPLITS = {
     'The samples of each class are divided in random proportions, drawn from a Dirichlet distribution with `concentration` for each worker. Workers differ in both their classes and their numbers of samples.',
   byClient:
     'Each worker has the samples of one client, from the column that `client` of `fromCsv` names. With fewer workers than clients, the clients are assigned round-robin.',
+  blocks:
+    'Each worker has a block of consecutive samples, in the order of the data set. The blocks are equal, except that the last worker also gets the remainder.',
 } as const;
 
 export type Split = keyof typeof SPLITS;
@@ -48,6 +50,13 @@ export function partitionOf(
         count: (worker) => Math.floor((nSamples - 1 - worker) / nWorkers) + 1,
         at: (worker, k) => worker + k * nWorkers,
       };
+    case 'blocks': {
+      const size = Math.floor(nSamples / nWorkers);
+      return {
+        count: (worker) => (worker === nWorkers - 1 ? nSamples - worker * size : size),
+        at: (worker, k) => worker * size + k,
+      };
+    }
     case 'sorted':
       return inEqualParts(Int32Array.from(indices()).sort((a, b) => labels[a] - labels[b] || a - b));
     case 'dirichlet':

@@ -1,6 +1,8 @@
 /** Splits a data set: every k-th sample is used for testing, or every k-th sample of each class if there are classes. */
+
 import type { SplitDataset } from '../../../api/dataset.ts';
 import type { Dataset } from '../../../api/oracles.ts';
+import { selectRows, sparseDataset } from './sparse-dataset.ts';
 
 /** Whether each sample is a test sample: the samples k - 1, 2 k - 1, .. of each class or of all are. None is for a k below 2. */
 export function testRows(labels: Float64Array, nClasses: number | null, k: number): readonly boolean[] {
@@ -25,21 +27,24 @@ export function splitSamples(all: Dataset, k: number): SplitDataset {
 }
 
 /** A copy of the samples with these indices. */
-export function subsetOf(all: Dataset, rows: readonly number[]): Dataset {
-  const { nSamples, nFeatures, features, labels, clients } = all;
-  return {
-    ...all,
+export function subsetOf(all: Dataset, rows: ArrayLike<number>): Dataset {
+  const { nSamples, nFeatures, nClasses, labels, clients, sparse } = all;
+  const fields = {
     nSamples: rows.length,
-    features: rowsOf(features, nFeatures, rows),
+    nFeatures,
+    nClasses,
     labels: rowsOf(labels, nSamples === 0 ? 1 : labels.length / nSamples, rows),
     ...(clients && { clients: Int32Array.from(rows, (row) => clients[row]) }),
   };
+  if (sparse) return sparseDataset(fields, selectRows(sparse, rows));
+  return { ...all, ...fields, features: rowsOf(all.features, nFeatures, rows) };
 }
 
-function rowsOf(features: Float64Array, d: number, rows: readonly number[]): Float64Array {
-  const chosen = new Float64Array(rows.length * d);
-  rows.forEach((row, i) => {
-    chosen.set(features.subarray(row * d, (row + 1) * d), i * d);
-  });
+function rowsOf(matrix: Float64Array, width: number, rows: ArrayLike<number>): Float64Array {
+  const chosen = new Float64Array(rows.length * width);
+  for (let k = 0; k < rows.length; k++) {
+    if (width === 1) chosen[k] = matrix[rows[k]];
+    else chosen.set(matrix.subarray(rows[k] * width, (rows[k] + 1) * width), k * width);
+  }
   return chosen;
 }

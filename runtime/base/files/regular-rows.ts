@@ -1,0 +1,138 @@
+/**
+ * The fast path for large tables. A row is regular if it has the form of the first rows and cannot change how the table
+ * is understood. Such rows are parsed in one pass; all other lines are left to the general reader.
+ */
+import { DecimalScanner } from './decimal-scanner.ts';
+import { cellOf } from './table-layout.ts';
+import { type DecimalMark, isMissing, numberCellIn } from './table-numbers.ts';
+import { SUMMARY } from './table-points.ts';
+
+export interface RowFormat {
+  readonly delimiter: string;
+  readonly isNumeric: readonly boolean[];
+  readonly marks: readonly DecimalMark[];
+}
+
+export interface RegularRows {
+  /** The line of each row in the file, from 1. */
+  readonly lines: readonly number[];
+  /** The text with empty lines in place of these rows. */
+  readonly rest: string;
+  /** The first scanned line that is neither regular nor empty. */
+  readonly firstIrregular: number;
+  /** NaN for missing numbers. */
+  numbersOf(column: number): Float64Array;
+  cellsOf(column: number): readonly string[];
+}
+
+const NEWLINE = 10;
+const BLANK = 32;
+const QUOTE = 34;
+
+/** Numbers such as `1.024`, in which the mark could separate thousands. */
+const AMBIGUOUS = /^[-+]?[1-9]\d{0,2}[.,]\d{3}(?:[eE]|$)/;
+
+/**
+ * Scans the lines after the first `nSkipped`. `text` must end with a line break. Returns `undefined` if the meaning of a
+ * line depends on others, as for a cell of several lines.
+ */
+export function scanRegularRows(text: string, format: RowFormat, nSkipped: number): RegularRows | undefined {
+  const all = text.split('\n');
+  const width = format.isNumeric.length;
+  const capacity = Math.min(all.length, Math.ceil(text.length / width) + 1);
+  const numbers = new Float64Array(capacity * width);
+  const readRow = createRowReader(text, format, numbers, capacity);
+  const lines: number[] = [];
+  const starts: number[] = [];
+  let firstIrregular = Number.POSITIVE_INFINITY;
+  let next = 0;
+  for (const [index, content] of all.entries()) {
+    const start = next;
+    next += content.length + 1;
+    if (content === '') continue;
+    const found = index < nSkipped ? 'skipped' : readRow(start, lines.length);
+    if (found === 'regular') {
+      lines.push(index + 1);
+      starts.push(start);
+      all[index] = '';
+      continue;
+    }
+    if (content.split('"').length % 2 === 0) return undefined;
+    if (!format.isNumeric[0] && /^\s*#(?!\s|\d+\b)/.test(content)) return undefined;
+    if (found === 'irregular') firstIrregular = Math.min(firstIrregular, index + 1);
+  }
+  const delimiter = format.delimiter.charCodeAt(0);
+  return {
+    lines,
+    rest: all.join('\n').replace(/(?<!\n)\n+$/, '\n'),
+    firstIrregular,
+    numbersOf: (column) => numbers.subarray(column * capacity, column * capacity + lines.length),
+    cellsOf: (column) =>
+      starts.map((start) => {
+        let at = start;
+        for (let k = 0; k < column; k++) at = endOfField(text, at, delimiter) + 1;
+        return cellOf(unquoted(text.slice(at, endOfField(text, at, delimiter))));
+      }),
+  };
+}
+
+/** A `decisive` row is regular, but is the first to show the decimal mark of a column, which the general reader must see. */
+type RowKind = 'regular' | 'decisive' | 'irregular';
+
+/** The reader writes the numbers of a row to `numbers`, which has `capacity` places for each column. */
+function createRowReader(text: string, format: RowFormat, numbers: Float64Array, capacity: number) {
+  const { isNumeric } = format;
+  const width = isNumeric.length;
+  const delimiter = format.delimiter.charCodeAt(0);
+  const marks = Int32Array.from(format.marks, (mark) => (mark === format.delimiter ? -1 : mark.charCodeAt(0)));
+  const scanner = new DecimalScanner(text);
+  /** By column: 0 without a decimal mark so far, 1 after an ambiguous one, 2 after a certain one. */
+  const evidence = new Uint8Array(width);
+
+  function isRegularWord(field: string, column: number): boolean {
+    const cell = cellOf(unquoted(field));
+    if (cell.includes('"') || (delimiter === BLANK && !/^\S+$/.test(field))) return false;
+    if (isNumeric[column]) return isMissing(cell);
+    return !numberCellIn(cell) && !SUMMARY.test(cell) && (column > 0 || !/^#(?!\d+$)/.test(cell));
+  }
+
+  return (start: number, row: number): RowKind => {
+    let raised: [column: number, level: number][] | undefined;
+    let hasNumber = false;
+    for (let column = 0, at = start; column < width; column++) {
+      const expected = column === width - 1 ? NEWLINE : delimiter;
+      const first = text.charCodeAt(at);
+      const from = first === QUOTE || (first === BLANK && delimiter !== BLANK) ? at + 1 : at;
+      const value = isNumeric[column] ? scanner.read(from, marks[column]) : Number.NaN;
+      let { end } = scanner;
+      if (Number.isNaN(value)) {
+        end = endOfField(text, at, delimiter);
+        if (!isRegularWord(text.slice(at, end), column)) return 'irregular';
+      } else {
+        hasNumber = true;
+        if (scanner.hasMark && evidence[column] < 2) {
+          const level = AMBIGUOUS.test(text.slice(from, end)) ? 1 : 2;
+          if (level > evidence[column]) raised = [...(raised ?? []), [column, level]];
+        }
+        if (first === QUOTE && text.charCodeAt(end++) !== QUOTE) return 'irregular';
+      }
+      if (text.charCodeAt(end) !== expected) return 'irregular';
+      numbers[column * capacity + row] = value;
+      at = end + 1;
+    }
+    if (!raised) return hasNumber ? 'regular' : 'irregular';
+    for (const [column, level] of raised) evidence[column] = level;
+    return 'decisive';
+  };
+}
+
+function endOfField(text: string, from: number, delimiter: number): number {
+  let isQuoted = text.charCodeAt(from) === QUOTE;
+  for (let at = isQuoted ? from + 1 : from; ; at++) {
+    const code = text.charCodeAt(at);
+    if (code === NEWLINE || (code === delimiter && !isQuoted)) return at;
+    if (code === QUOTE) isQuoted = false;
+  }
+}
+
+const unquoted = (field: string): string => (/^".*"$/.test(field) ? field.slice(1, -1) : field);
