@@ -4,7 +4,7 @@
  */
 import type { Descriptor, Params, ValuesOf } from './descriptor.ts';
 import type { Symmetry } from './group.ts';
-import type { GridOracle, OracleName, Oracles, Relabel } from './oracles.ts';
+import type { Dataset, GridOracle, OracleName, Oracles, Relabel } from './oracles.ts';
 import type { RandomStream } from './random.ts';
 import type { MetricInfo, Metrics } from './run.ts';
 import type { LayerWork } from './workload.ts';
@@ -43,6 +43,8 @@ export interface ProblemFacts {
    * delayed gradients.
    */
   readonly stiffness?: number;
+  /** `true` if the loss is convex, so that `suboptimality` can rely on a numerical minimum. */
+  readonly isConvex?: boolean;
   /** Value of the loss at the optimum. */
   readonly optimum?: number;
   /** Blocks that some methods scale or compress separately; absent if the iterate is one vector. */
@@ -73,6 +75,8 @@ export interface ProblemFacts {
   readonly measureWork?: number;
   /** `true` if `measureWork` is needed once for each worker. */
   readonly measuresEachWorker?: boolean;
+  /** With more workers than this, each is measured with less work, so that the total hardly grows. */
+  readonly measuredWorkers?: number;
   /**
    * Replaces `gradientWork` and `measureWork` where a run chooses the steps of its history, so that better estimates do
    * not change its results.
@@ -205,6 +209,10 @@ export interface Problem extends Partial<Oracles> {
   recentLoss?(): number;
   /** For problems whose workers have different data. If absent, all workers have the metrics of `measure`. */
   readonly local?: LocalData;
+  /** If absent, a run that needs it builds the problem again with `batch: 0`. */
+  readonly fullBatch?: FullBatch;
+  /** The smoothness constant L of the loss on the samples of a worker, or on all samples. */
+  smoothness?(worker?: number): number;
   /**
    * Added by the run for methods that read it: where the latest gradient came from. `undefined` if it was computed at
    * the current iterate.
@@ -212,10 +220,28 @@ export interface Problem extends Partial<Oracles> {
   gradientOrigin?(): GradientOrigin | undefined;
 }
 
+/** The loss without sampling noise. */
+export interface FullBatch {
+  /** Returns the loss on all samples of a worker, or of all workers, and writes its gradient. */
+  evaluate(x: Float64Array, gradient: Float64Array, worker?: number): number;
+  /** `true` if the loss is a mean over some random draws, and not its expected value. */
+  readonly isEstimate?: boolean;
+}
+
+/** Some samples of a data set, by their indices. */
+export interface SelectedSamples {
+  readonly data: Dataset;
+  readonly rows: Int32Array;
+}
+
 /** The data of each worker. */
 export interface LocalData {
   /** Number of training samples of a worker; absent if the problem has no samples. */
   readonly count?: (worker: number) => number;
+  /** The training samples of a worker, or all of them. */
+  readonly samples?: (worker?: number) => SelectedSamples;
+  /** The fraction of all training samples that one gradient of a worker uses, for the metric `epochs`. */
+  readonly epochsPerGradient?: (worker: number) => number;
   /** The metrics of the weights `x` on the data of a worker. Must not draw from the streams of the run. */
   measure(x: Float64Array, worker: number): LocalMetrics;
 }

@@ -79,6 +79,7 @@ import { blobs } from './datasets/blobs.ts';
 import { digits } from './datasets/digits.ts';
 import { fromArrays } from './datasets/from-arrays.ts';
 import { fromCsv as datasetFromCsv } from './datasets/from-csv.ts';
+import { fromLibsvm } from './datasets/from-libsvm.ts';
 import { fromText } from './datasets/from-text.ts';
 import { gaussianRegression } from './datasets/gaussian-regression.ts';
 import { iris } from './datasets/iris.ts';
@@ -516,6 +517,7 @@ export const builtinCatalog: Catalog = createCatalog([
   gaussianRegression,
   fromText,
   fromArrays,
+  fromLibsvm,
   workers,
   mean,
   median,

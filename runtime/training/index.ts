@@ -15,6 +15,7 @@ export {
   drawBatch,
   isFullBatch,
   MIXTURE_PARAMS,
+  OBJECTIVE_PARAM,
   SAMPLING_PARAMS,
   type Sampler,
   samplesPerGradient,
@@ -23,6 +24,7 @@ export {
 export { describeSamples } from './methods/data/describe-samples.ts';
 export { cumulatedOf, drawIndex } from './methods/data/draw-index.ts';
 export { type FeatureMatrix, featureMatrix } from './methods/data/feature-matrix.ts';
+export { createLinearModel, type ScoredSamples } from './methods/data/linear-model.ts';
 export { localData } from './methods/data/local-data.ts';
 export { sparseDataset } from './methods/data/sparse-dataset.ts';
 export { splitSamples, subsetOf, testRows } from './methods/data/split-samples.ts';
@@ -118,3 +120,4 @@ export { trainedConvolution, trainedDense } from './neural/layers.ts';
 export { expectSize, ShapeError, sizeOfShape } from './neural/shape.ts';
 export { createSlicer } from './neural/slicer.ts';
 export { type Layers, layerWorks, productsOf } from './neural/works.ts';
+export { dataSmoothness } from './objective/smoothness.ts';

@@ -76,6 +76,10 @@ export interface Kernels {
   readonly sumOfMagnitudes: (values: number, n: number) => number;
   readonly listNonzero: (features: number, n: number, transposed: number, stride: number, to: number) => number;
   readonly sparseLinearGradient: WithStatus;
+  readonly multiplyDenseRows: OfLayer;
+  readonly addDenseRows: OfLayer;
+  readonly multiplySparseRows: OfLayer;
+  readonly addSparseRows: OfLayer;
   readonly eventTimes: WithStatus;
   readonly uniformEdges: WithStatus;
   readonly edgeWorkers: OfLayer;

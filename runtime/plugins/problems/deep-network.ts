@@ -14,6 +14,7 @@ import {
   drawBatch,
   localData,
   MIXTURE_PARAMS,
+  OBJECTIVE_PARAM,
   SAMPLING_PARAMS,
   workOnSamples,
 } from '../../training/index.ts';
@@ -66,6 +67,7 @@ variance 1 / inputs, biases 0. **Available to optimizers**: labels, the data, an
     },
     ...SAMPLING_PARAMS,
     ...MIXTURE_PARAMS,
+    objective: OBJECTIVE_PARAM,
   },
   examples: [
     'deepNetwork(6, 5, data: blobs(samples: 30, features: 4, classes: 3))',

@@ -2,13 +2,16 @@
 import { defineProblem } from '../../api/problem.ts';
 import {
   checkData,
+  createLinearModel,
   createSampler,
   DATA_PARAM,
+  dataSmoothness,
   datasetShape,
-  drawBatch,
   localData,
   MIXTURE_PARAMS,
+  OBJECTIVE_PARAM,
   SAMPLING_PARAMS,
+  type ScoredSamples,
   samplesPerGradient,
   workOnSamples,
 } from '../../training/index.ts';
@@ -41,7 +44,12 @@ and \`E A H^-1 A <= k H\`, where A is the mean of \`a a^T\` over a batch.
       year: 1995,
     },
   ],
-  params: { data: { ...DATA_PARAM, suggestions: ['gaussianRegression'] }, ...SAMPLING_PARAMS, ...MIXTURE_PARAMS },
+  params: {
+    data: { ...DATA_PARAM, suggestions: ['gaussianRegression'] },
+    ...SAMPLING_PARAMS,
+    ...MIXTURE_PARAMS,
+    objective: OBJECTIVE_PARAM,
+  },
   knownAs: ['linear regression'],
   examples: [
     'leastSquares(gaussianRegression)',
@@ -54,7 +62,7 @@ and \`E A H^-1 A <= k H\`, where A is the mean of \`a a^T\` over a batch.
       name: 'distance',
       unit: '',
       fold: 'last',
-      doc: 'Euclidean distance to the optimum. No value where it is not known.',
+      doc: 'Euclidean distance to the optimum of the mean over all samples. No value where it is not known.',
     },
     {
       name: 'testLoss',
@@ -65,12 +73,13 @@ and \`E A H^-1 A <= k H\`, where A is the mean of \`a a^T\` over a batch.
   ],
   check: ({ data }) => checkData('leastSquares', data, 'real labels'),
   facts: ({ data, batch, split }) => {
-    const { nSamples, nFeatures } = datasetShape(data);
+    const { nSamples, nFeatures, nStored = nFeatures } = datasetShape(data);
     const perGradient = samplesPerGradient({ batch, split }, nSamples);
     const known = nFeatures <= MOST_SOLVED ? normalEquations(data.descriptor.build(data.values).train) : undefined;
     return {
       dimension: nFeatures,
-      ...workOnSamples({ batch, split }, nSamples, nFeatures),
+      ...workOnSamples({ batch, split }, nSamples, nStored),
+      isConvex: true,
       role: 'minimum',
       nClasses: null,
       ...(perGradient && { samplesPerGradient: perGradient }),
@@ -90,40 +99,38 @@ and \`E A H^-1 A <= k H\`, where A is the mean of \`a a^T\` over a batch.
     const { nFeatures: d } = train;
     const optimum = d <= MOST_SOLVED ? normalEquations(train).optimum : undefined;
     const sampler = createSampler(train, { batch, split, concentration }, setting);
-    const score = (x: Float64Array, features: Float64Array, i: number): number => {
-      let s = 0;
-      for (let j = 0; j < d; j++) s += x[j] * features[i * d + j];
-      return s;
-    };
-    const lossOn = ({ nSamples, features, labels }: typeof train, x: Float64Array): number => {
-      let sum = 0;
-      for (let i = 0; i < nSamples; i++) sum += (score(x, features, i) - labels[i]) ** 2;
-      return sum / (2 * nSamples);
-    };
+    const model = createLinearModel(train, sampler);
+    const local = localData({ train, test, partition: sampler, split, setting }, (x, samples) => ({
+      loss: lossOf(model.scoreAll(samples, x)),
+    }));
     return {
       dimension: d,
       labels: { nClasses: null },
       data: train,
       start: (x) => x.fill(0),
       gradient(x, out, random, worker = 0, relabel) {
-        out.fill(0);
-        const n = sampler.size(worker);
-        for (let k = 0; k < n; k++) {
-          const i = sampler.draw(worker, random, k);
-          const label = relabel ? relabel(train.labels[i]) : train.labels[i];
-          const slope = (score(x, train.features, i) - label) / n;
-          for (let j = 0; j < d; j++) out[j] += slope * train.features[i * d + j];
-        }
+        const { count, scores, labels } = model.scoreBatch(x, random, worker, relabel);
+        for (let k = 0; k < count; k++) scores[k] = (scores[k] - labels[k]) / count;
+        model.addGradient(scores, out.fill(0));
       },
-      local: localData({ train, test, partition: sampler, split, setting }, (x, samples) => ({
-        loss: lossOn(samples, x),
-      })),
-      batchLoss: (x, random, worker) => lossOn(drawBatch(train, sampler, random, worker), x),
+      local,
+      smoothness: (worker) => dataSmoothness(local.samples(worker)),
+      batchLoss: (x, random, worker) => lossOf(model.scoreBatch(x, random, worker)),
       measure(x) {
         let squared = optimum ? 0 : Number.NaN;
         if (optimum) for (let j = 0; j < d; j++) squared += (x[j] - optimum[j]) ** 2;
-        return { loss: lossOn(train, x), distance: Math.sqrt(squared), testLoss: lossOn(test, x) };
+        return {
+          loss: lossOf(model.scoreAll(train, x)),
+          distance: Math.sqrt(squared),
+          testLoss: lossOf(model.scoreAll(test, x)),
+        };
       },
     };
   },
 });
+
+function lossOf({ count, scores, labels }: ScoredSamples): number {
+  let sum = 0;
+  for (let k = 0; k < count; k++) sum += (scores[k] - labels[k]) ** 2;
+  return sum / (2 * count);
+}

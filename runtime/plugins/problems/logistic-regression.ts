@@ -2,15 +2,18 @@
 import { defineProblem } from '../../api/problem.ts';
 import {
   checkData,
+  createLinearModel,
   createSampler,
   DATA_PARAM,
+  dataSmoothness,
   datasetShape,
-  drawBatch,
   localData,
   logisticDerivative,
   logisticLoss,
   MIXTURE_PARAMS,
+  OBJECTIVE_PARAM,
   SAMPLING_PARAMS,
+  type ScoredSamples,
   workOnSamples,
 } from '../../training/index.ts';
 
@@ -46,6 +49,7 @@ separated: the loss goes to zero as the weights grow.
       suggestions: ['0', '0.01'],
     },
     ...MIXTURE_PARAMS,
+    objective: OBJECTIVE_PARAM,
   },
   examples: ['logisticRegression(blobs)', 'logisticRegression(blobs(separation: 0.5), batch: 4, regularization: 0.1)'],
   metrics: [
@@ -69,66 +73,61 @@ separated: the loss goes to zero as the weights grow.
     },
   ],
   check: ({ data }) => checkData('logisticRegression', data, 'two classes'),
-  facts: ({ data, batch, split, regularization }) => ({
-    dimension: datasetShape(data).nFeatures + 1,
-    ...workOnSamples({ batch, split }, datasetShape(data).nSamples, datasetShape(data).nFeatures + 1),
-    role: 'minimum',
-    ...(regularization > 0 && { strongConvexity: regularization }),
-    nClasses: 2,
-    offers: ['labels', 'data'],
-  }),
+  facts: ({ data, batch, split, regularization }) => {
+    const { nSamples, nFeatures, nStored = nFeatures } = datasetShape(data);
+    return {
+      dimension: nFeatures + 1,
+      ...workOnSamples({ batch, split }, nSamples, nStored + 1),
+      role: 'minimum',
+      isConvex: true,
+      ...(regularization > 0 && { strongConvexity: regularization }),
+      nClasses: 2,
+      offers: ['labels', 'data'],
+    };
+  },
   build: ({ data, batch, split, concentration, regularization }, setting) => {
     const { train, test } = data.descriptor.build(data.values);
-    const { nFeatures: d } = train;
+    const dimension = train.nFeatures + 1;
     const sampler = createSampler(train, { batch, split, concentration }, setting);
-    const score = (x: Float64Array, features: Float64Array, i: number): number => {
-      let s = x[d];
-      for (let j = 0; j < d; j++) s += x[j] * features[i * d + j];
-      return s;
-    };
-    const lossOn = ({ nSamples, features, labels }: typeof train, x: Float64Array): number => {
+    const model = createLinearModel(train, sampler);
+    function lossOf({ count, scores, labels }: ScoredSamples, x: Float64Array): number {
       let loss = 0;
-      for (let i = 0; i < nSamples; i++) {
-        const sign = labels[i] === 1 ? 1 : -1;
-        loss += logisticLoss(sign * score(x, features, i)) / nSamples;
-      }
+      for (let k = 0; k < count; k++) loss += logisticLoss(signOf(labels[k]) * scores[k]) / count;
       let squared = 0;
-      for (let j = 0; j <= d; j++) squared += x[j] * x[j];
+      for (let j = 0; j < dimension; j++) squared += x[j] * x[j];
       return loss + (regularization * squared) / 2;
-    };
-    const accuracyOn = ({ nSamples, features, labels }: typeof train, x: Float64Array): number => {
-      let right = 0;
-      for (let i = 0; i < nSamples; i++) if (score(x, features, i) > 0 === (labels[i] === 1)) right++;
-      return right / nSamples;
-    };
+    }
+    function evaluate(x: Float64Array, samples: typeof train): { loss: number; accuracy: number } {
+      const scored = model.scoreAll(samples, x);
+      return { loss: lossOf(scored, x), accuracy: accuracyOf(scored) };
+    }
+    const local = localData({ train, test, partition: sampler, split, setting }, evaluate);
     return {
-      dimension: d + 1,
+      dimension,
       labels: { nClasses: 2 },
       data: train,
       start: (x) => x.fill(0),
       gradient(x, out, random, worker = 0, relabel) {
-        for (let j = 0; j <= d; j++) out[j] = regularization * x[j];
-        const n = sampler.size(worker);
-        for (let k = 0; k < n; k++) {
-          const i = sampler.draw(worker, random, k);
-          const sign = (relabel ? relabel(train.labels[i]) : train.labels[i]) === 1 ? 1 : -1;
-          const slope = (sign * logisticDerivative(sign * score(x, train.features, i))) / n;
-          for (let j = 0; j < d; j++) out[j] += slope * train.features[i * d + j];
-          out[d] += slope;
+        for (let j = 0; j < dimension; j++) out[j] = regularization * x[j];
+        const { count, scores, labels } = model.scoreBatch(x, random, worker, relabel);
+        for (let k = 0; k < count; k++) {
+          const sign = signOf(labels[k]);
+          scores[k] = (sign * logisticDerivative(sign * scores[k])) / count;
         }
+        model.addGradient(scores, out);
       },
-      local: localData({ train, test, partition: sampler, split, setting }, (x, samples) => ({
-        loss: lossOn(samples, x),
-        accuracy: accuracyOn(samples, x),
-      })),
-      batchLoss: (x, random, worker) => lossOn(drawBatch(train, sampler, random, worker), x),
-      measure(x) {
-        return {
-          loss: lossOn(train, x),
-          accuracy: accuracyOn(train, x),
-          testAccuracy: accuracyOn(test, x),
-        };
-      },
+      local,
+      smoothness: (worker) => dataSmoothness(local.samples(worker), { bias: true }) / 4 + regularization,
+      batchLoss: (x, random, worker) => lossOf(model.scoreBatch(x, random, worker), x),
+      measure: (x: Float64Array) => ({ ...evaluate(x, train), testAccuracy: accuracyOf(model.scoreAll(test, x)) }),
     };
   },
 });
+
+const signOf = (label: number): number => 2 * Number(label === 1) - 1;
+
+function accuracyOf({ count, scores, labels }: ScoredSamples): number {
+  let right = 0;
+  for (let k = 0; k < count; k++) if (scores[k] > 0 === (labels[k] === 1)) right++;
+  return right / count;
+}

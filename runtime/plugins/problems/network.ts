@@ -16,6 +16,7 @@ import {
   localData,
   MIXTURE_PARAMS,
   NETWORK_METRICS,
+  OBJECTIVE_PARAM,
   productsOf,
   SAMPLING_PARAMS,
   ShapeError,
@@ -101,6 +102,7 @@ rounding. Random layers such as \`dropout\` then make the same choices in all wo
         together: 'One batch is drawn for all workers, and each takes `batch` samples of it.',
       },
     },
+    objective: OBJECTIVE_PARAM,
   },
   knownAs: ['MLP', 'CNN', 'nn.Sequential (PyTorch)'],
   examples: [
@@ -192,7 +194,9 @@ rounding. Random layers such as \`dropout\` then make the same choices in all wo
       }),
       start: (x: Float64Array, random: RandomStream) => chain.start(x, random),
       gradient: (x, out, random, worker = 0, relabel) => passes.gradient(x, out, order(random, worker, relabel)),
-      local: localData({ train, test, partition: partition, split, setting }, (x, samples) => passes.judge(x, samples)),
+      local: localData({ train, test, partition: { ...partition, size: sampler.size }, split, setting }, (x, samples) =>
+        passes.judge(x, samples),
+      ),
       batchLoss: (x, random, worker) => passes.loss(x, order(random, worker)),
       measure(x) {
         const [onTrain, onTest] = [passes.judge(x, shown), passes.judge(x, test)];

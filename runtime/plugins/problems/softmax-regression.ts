@@ -7,16 +7,19 @@ import {
   checkData,
   createSampler,
   DATA_PARAM,
+  dataSmoothness,
   datasetShape,
   drawBatch,
   isFullBatch,
   localData,
   MIXTURE_PARAMS,
+  OBJECTIVE_PARAM,
   SAMPLING_PARAMS,
   workOnSamples,
 } from '../../training/index.ts';
-import { createAffineMaps, writeScaled } from './softmax-regression/affine-maps.ts';
+import { writeScaled } from './softmax-regression/affine-maps.ts';
 import { createJudge } from './softmax-regression/judge.ts';
+import { mapsFor } from './softmax-regression/sparse-maps.ts';
 
 export const softmaxRegression = defineProblem({
   name: 'softmaxRegression',
@@ -51,6 +54,7 @@ difference of the rows.`,
       suggestions: ['0', '0.01'],
     },
     ...MIXTURE_PARAMS,
+    objective: OBJECTIVE_PARAM,
   },
   knownAs: ['multinomial logistic regression'],
   examples: [
@@ -69,14 +73,19 @@ difference of the rows.`,
   ],
   check: ({ data }) => checkData('softmaxRegression', data, 'classes'),
   facts: ({ data, batch, split, regularization }) => {
-    const { nSamples, nFeatures, nClasses } = datasetShape(data);
+    const { nSamples, nFeatures, nClasses, nStored } = datasetShape(data);
     const [rows, columns] = [nClasses ?? 0, nFeatures + 1];
     return {
       dimension: rows * columns,
       memory: (batch || nSamples) * (12 + 8 * rows),
       // Blocks of samples take a tenth of the time, and the exponentials of a class as long as three multiplications.
-      ...workOnSamples({ batch, split }, nSamples, (rows * columns) / 10 + 3 * rows),
+      ...workOnSamples(
+        { batch, split },
+        nSamples,
+        (rows * (nStored === undefined ? columns : 4 * nStored)) / 10 + 3 * rows,
+      ),
       role: 'minimum',
+      isConvex: true,
       ...(regularization > 0 && { strongConvexity: regularization }),
       layers: [{ name: 'weights', offset: 0, rows, columns }],
       nClasses,
@@ -89,12 +98,12 @@ difference of the rows.`,
     const nClasses = train.nClasses ?? 0;
     const dimension = nClasses * (d + 1);
     const isWhole = isFullBatch({ batch, split });
-    const affine = createAffineMaps(d, nClasses);
+    const { affine, features } = mapsFor(train, nClasses);
     const sampler = createSampler(train, { batch, split, concentration }, setting);
     const [judgeTrain, judgeTest] = [createJudge(train, nClasses), createJudge(test, nClasses)];
     const most = batch || train.nSamples;
     const rows = Int32Array.from({ length: most }, (_, k) => k);
-    const drawn = { features: train.features, rows, labels: new Float64Array(most) };
+    const drawn = { features, rows, labels: new Float64Array(most) };
     const outputGradients = new Float64Array(isWhole ? most * nClasses : 0);
 
     function penaltyAt(x: Float64Array): number {
@@ -109,6 +118,10 @@ difference of the rows.`,
         drawn.labels[k] = relabel ? relabel(label) : label;
       }
     }
+    const local = localData({ train, test, partition: sampler, split, setting }, (x, samples) => {
+      const { loss, accuracy } = createJudge(samples, nClasses)(x);
+      return { loss: loss + penaltyAt(x), accuracy };
+    });
     return {
       dimension,
       labels: { nClasses },
@@ -119,16 +132,14 @@ difference of the rows.`,
         if (isWhole && !relabel) {
           writeScaled(x, regularization, out);
           outputGradients.set(judgeTrain(x).outputGradients);
-          affine.addMean(outputGradients, train.features, rows, n, out);
+          affine.addMean(outputGradients, features, rows, n, out);
         } else {
           draw(n, random, worker, relabel);
           affine.writeCrossEntropy(x, regularization, drawn, n, out);
         }
       },
-      local: localData({ train, test, partition: sampler, split, setting }, (x, samples) => {
-        const { loss, accuracy } = createJudge(samples, nClasses)(x);
-        return { loss: loss + penaltyAt(x), accuracy };
-      }),
+      local,
+      smoothness: (worker) => dataSmoothness(local.samples(worker), { bias: true }) / 2 + regularization,
       batchLoss: (x, random, worker) =>
         createJudge(drawBatch(train, sampler, random, worker), nClasses)(x).loss + penaltyAt(x),
       measure(x) {

@@ -4,6 +4,7 @@ import { defineProblem, type Problem } from '../../api/problem.ts';
 import {
   createSampler,
   MIXTURE_PARAMS,
+  OBJECTIVE_PARAM,
   SAMPLING_PARAMS,
   samplesPerGradient,
   workOnSamples,
@@ -104,6 +105,7 @@ four features.
     noise: { kind: 'real', min: 0, doc: 'Standard deviation of the noise in the labels of samples.', default: 0 },
     ...SAMPLING_PARAMS,
     ...MIXTURE_PARAMS,
+    objective: OBJECTIVE_PARAM,
   },
   examples: [
     'teacherStudent(students: 6, teachers: 2, features: 3)',

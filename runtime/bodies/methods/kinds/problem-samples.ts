@@ -1,10 +1,12 @@
 /** The samples of a problem with a body, divided among the workers by its `split`, and those that an optimizer reads. */
+
 import type { Params } from '../../../api/descriptor.ts';
 import type { Dataset } from '../../../api/oracles.ts';
 import type { RandomStream } from '../../../api/random.ts';
 import { createStream } from '../../../base/random/random-stream.ts';
-import { MIXTURE_PARAMS, SAMPLING_PARAMS } from '../../../training/methods/data/data-params.ts';
-import { type Partition, partitionOf, type Split } from '../../../training/methods/data/partition.ts';
+import { MIXTURE_PARAMS, OBJECTIVE_PARAM, SAMPLING_PARAMS } from '../../../training/methods/data/data-params.ts';
+import { featureMatrix } from '../../../training/methods/data/feature-matrix.ts';
+import { type Partition, partitionOf, rowsOfWorker, type Split } from '../../../training/methods/data/partition.ts';
 import type { Values } from '../run/machine.ts';
 import type { Batch, Data } from '../words/samples.ts';
 import type { Host } from '../words/word.ts';
@@ -17,7 +19,7 @@ const [{ default: USUAL_SPLIT, ...SPLIT }, { default: USUAL_CONCENTRATION, ...CO
 /** The parameters that a problem with samples has without declaring them. Its own parameters hide them. */
 export const splitParamsBeside = (declared: Params): Params =>
   Object.fromEntries(
-    Object.entries({ split: SPLIT, concentration: CONCENTRATION })
+    Object.entries({ split: SPLIT, concentration: CONCENTRATION, objective: OBJECTIVE_PARAM })
       .filter(([name]) => !Object.hasOwn(declared, name))
       .map(([name, param]) => [name, { ...param, optional: true, isAdded: true }]),
   );
@@ -38,8 +40,8 @@ export function splittingOf(declared: Params, values: Values): Splitting {
 export interface ProblemSamples {
   /** `size` samples of a worker. Without `stream` or for the size 0 all of its samples, and without `worker` those of all workers. */
   draw(data: Data, size: number, worker: number | undefined, stream: RandomStream | undefined): Batch;
-  /** Number of samples of a worker in the first data set that was used. */
-  count(worker: number): number;
+  /** All samples of a worker, or of all workers, in the first data set that was used. */
+  first(worker?: number): Batch | undefined;
 }
 
 /** `isCheck`: samples are zeros, so that no data set is built. */
@@ -49,26 +51,53 @@ export function createProblemSamples(
   seed: number,
   isCheck: boolean,
 ): ProblemSamples {
-  const known = new Map<string, { readonly data: Dataset; readonly partition: Partition }>();
-  function prepared(given: Data) {
+  const known = new Map<string, PartitionedData>();
+  function prepare(given: Data): PartitionedData {
     const data = isCheck ? emptyData(given) : given.descriptor.build(given.values).train;
     const random = createStream(seed, 0, 'split');
-    return { data, partition: partitionOf(data, split, concentration, { nWorkers, random }) };
+    const prepared = {
+      data,
+      partition: partitionOf(data, split, concentration, { nWorkers, random }),
+      full: new Map(),
+    };
+    known.set(given.label, prepared);
+    return prepared;
+  }
+  function fullBatch({ data, partition, full }: PartitionedData, worker: number | undefined): Batch {
+    const owner = split === 'shared' ? undefined : worker;
+    const batch = full.get(owner) ?? {
+      data,
+      rows: owner === undefined ? featureMatrix(data).allRows : rowsOfWorker(partition, owner),
+    };
+    full.set(owner, batch);
+    return batch;
   }
   return {
-    draw(given, size, worker, random) {
-      const stream = size > 0 ? random : undefined;
-      const { data, partition } = known.get(given.label) ?? prepared(given);
-      known.set(given.label, { data, partition });
-      const count = worker === undefined ? data.nSamples : partition.count(worker);
-      const drawn = (_: unknown, k: number): number => {
-        const place = stream ? stream.integer(count) : k;
-        return worker === undefined ? place : partition.at(worker, place);
-      };
-      return { data, samples: Array.from({ length: stream ? size : count }, drawn) };
+    draw(given, size, worker, stream) {
+      const prepared = known.get(given.label) ?? prepare(given);
+      if (size === 0 || !stream) return fullBatch(prepared, worker);
+      const { data, partition } = prepared;
+      const rows = new Int32Array(size);
+      for (let k = 0; k < size; k++) {
+        rows[k] =
+          worker === undefined
+            ? stream.integer(data.nSamples)
+            : partition.at(worker, stream.integer(partition.count(worker)));
+      }
+      return { data, rows };
     },
-    count: (worker) => [...known.values()][0]?.partition.count(worker) ?? 0,
+    first(worker) {
+      const [prepared] = known.values();
+      return prepared && fullBatch(prepared, worker);
+    },
   };
+}
+
+interface PartitionedData {
+  readonly data: Dataset;
+  readonly partition: Partition;
+  /** The full batch of each worker, and of all workers under `undefined`. */
+  readonly full: Map<number | undefined, Batch>;
 }
 
 /** The batches of an optimizer that reads data sets. They depend on the step alone, so reading them changes no run. */

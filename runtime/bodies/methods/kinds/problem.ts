@@ -4,33 +4,44 @@
  */
 
 import type { Body } from '../../../api/body.ts';
-import type { Layer, ProblemDescriptor, ProblemMetric } from '../../../api/problem.ts';
-import type { RandomStream } from '../../../api/random.ts';
-import { createStream, workerPurpose } from '../../../base/random/random-stream.ts';
+import type { Layer, LocalData, ProblemDescriptor, ProblemMetric } from '../../../api/problem.ts';
+import { EvaluationError } from '../../../base/expr/evaluate.ts';
+import { createLruCache } from '../../../base/numbers/lru-cache.ts';
+import { createStream } from '../../../base/random/random-stream.ts';
+import {
+  addScaled,
+  fingerprint,
+  meanOverWorkers,
+  norm,
+  type Objective,
+  scale,
+} from '../../../training/objective/objective.ts';
+import { lossSmoothness } from '../../../training/objective/smoothness.ts';
 import { asFinding } from '../../finding.ts';
-import { programToRun, watchMethod } from '../../watch/watch-method.ts';
 import { checkedBody } from '../checks/check-body.ts';
 import { checkLimits, costsOfBody } from '../costs/body-costs.ts';
-import { createEvaluator, type Evaluation } from '../problems/evaluate-loss.ts';
+import { createLoss, sizeOf } from '../problems/create-loss.ts';
 import { isGame, maximizingLayers } from '../problems/players.ts';
-import { createTape } from '../problems/tape.ts';
-import { type Block, callsIn, type Variable } from '../program.ts';
-import { createMachine, type KindOf, type Values } from '../run/machine.ts';
-import { inStatement } from '../run/start-program.ts';
-import { asTensor, type Tensor, tensorOn } from '../tensor.ts';
-import type { Batch, Data } from '../words/samples.ts';
-import { constantsOf, type Host } from '../words/word.ts';
-import { createProblemSamples, splitParamsBeside, splittingOf } from './problem-samples.ts';
+import { callsIn } from '../program.ts';
+import type { KindOf, Values } from '../run/machine.ts';
+import type { Batch } from '../words/samples.ts';
+import { constantsOf } from '../words/word.ts';
+import { splitParamsBeside } from './problem-samples.ts';
 
-/** Draws over which the metric `loss` is averaged, if the loss is random. */
+/** Draws of each worker over which the metric `loss` is averaged, if the loss is random. */
 const MEASURED_DRAWS = 32;
+/** With many workers, each gets fewer draws, so that the total stays below this. */
+const MAX_TOTAL_DRAWS = 1024;
+
+/** All runs of a thread share the smoothness constants. */
+const smoothnessCache = createLruCache<number | undefined>(10_000, () => 1);
 
 export const WRITTEN_PROBLEM_METRICS: readonly ProblemMetric[] = [
   {
     name: 'loss',
     unit: '',
     fold: 'last',
-    doc: `The loss of the body, as the mean over the workers: on all samples of a data set, and over the same ${MEASURED_DRAWS} draws of other random numbers.`,
+    doc: `The loss of the body, as the mean over the workers: on all samples of a data set, and over the same ${MEASURED_DRAWS} draws of other random numbers per worker (about ${MAX_TOTAL_DRAWS} in all with many workers).`,
   },
   {
     name: 'gradientNorm',
@@ -95,6 +106,7 @@ export function problemFunctions(body: Body, kindOf: KindOf): Functions {
         gradientWork,
         measureWork,
         measuresEachWorker: differs,
+        ...(isRandom && { measuredWorkers: MAX_TOTAL_DRAWS / MEASURED_DRAWS }),
         historyWork: 200 * instructions.length + 10 * dimension,
         memory,
         sharedGradient,
@@ -105,22 +117,69 @@ export function problemFunctions(body: Body, kindOf: KindOf): Functions {
       const loss = createLoss(body, values, kindOf, nWorkers, seed);
       const layers = layersOf(values);
       const ascending = layers.filter((_, k) => maximizes[k]);
-      const [one, sum] = [0, 1].map(() => new Float64Array(sizeOf(layers)));
-      const [nDraws, nDiffering] = [isRandom ? MEASURED_DRAWS : 1, differs ? nWorkers : 1];
-      function ownLoss(x: Float64Array, worker: number): number {
-        const draws = createStream(0, 0, 'measured loss');
+      const dimension = sizeOf(layers);
+      const one = new Float64Array(dimension);
+      const sum = new Float64Array(dimension);
+      const nDiffering = differs ? nWorkers : 1;
+      const ownDraws = isRandom ? MEASURED_DRAWS : 1;
+      const nDraws = Math.max(1, Math.min(ownDraws, Math.floor(MAX_TOTAL_DRAWS / nDiffering)));
+      const unused = createStream(0, 0, 'unused');
+      const drawsOf = (repeat: number) => (isRandom ? createStream(0, repeat, 'measured loss') : unused);
+
+      /** Sums the losses and gradients of `count` draws: on the samples of one worker, or of each worker on all samples. */
+      function sumDraws(
+        x: Float64Array,
+        gradient: Float64Array,
+        count: number,
+        worker?: number,
+        draws = drawsOf(0),
+      ): number {
         let total = 0;
-        for (let k = 0; k < nDraws; k++) total += loss.evaluate(layers, x, one, draws, worker, 'own');
-        return total / nDraws;
+        gradient.fill(0);
+        for (let k = 0; k < count; k++) {
+          total += loss.evaluate(layers, x, one, draws, worker ?? k % nDiffering, worker === undefined ? 'all' : 'own');
+          addScaled(gradient, 1, one);
+        }
+        return total;
       }
-      function count(worker: number): number {
-        // The data sets are known once the loss has used them.
-        if (loss.samples.count(worker) === 0) ownLoss(new Float64Array(one.length), worker);
-        return loss.samples.count(worker);
+      function evaluate(x: Float64Array, gradient: Float64Array, worker?: number): number {
+        const count = worker === undefined ? nDraws * nDiffering : nDraws;
+        const total = sumDraws(x, gradient, count, worker, drawsOf(worker ?? 0));
+        scale(gradient, 1 / count);
+        return total / count;
       }
+      const fullBatch = { evaluate, isEstimate: isRandom };
+      const isByWorker = values.objective === 'workers' && !Object.hasOwn(body.params, 'objective');
+      const ofWorkers = isByWorker ? meanOverWorkers(fullBatch, nWorkers, dimension) : undefined;
+
+      /** The data sets are only known once the loss has used them. */
+      function batchesOf(worker: number): readonly Batch[] {
+        loss.evaluate(layers, new Float64Array(dimension), one, unused, worker);
+        return loss.lastBatches();
+      }
+      function samples(worker?: number): Batch {
+        if (!loss.samples.first()) batchesOf(worker ?? 0);
+        const found = loss.samples.first(worker);
+        if (!found) throw new EvaluationError('the loss has used no data set');
+        return found;
+      }
+      const ofSamples: Omit<LocalData, 'measure'> = {
+        samples,
+        count: (worker) => samples(worker).rows.length,
+        epochsPerGradient(worker) {
+          const { data } = samples();
+          const used = batchesOf(worker).filter((batch) => batch.data === data);
+          return used.reduce((count, { rows }) => count + rows.length, 0) / data.nSamples;
+        },
+      };
       return {
-        dimension: one.length,
-        local: { measure: (x, worker) => ({ loss: ownLoss(x, worker) }), ...(hasSamples && { count }) },
+        dimension,
+        local: {
+          measure: (x, worker) => ({ loss: sumDraws(x, sum, ownDraws, worker) / ownDraws }),
+          ...(hasSamples && ofSamples),
+        },
+        fullBatch,
+        smoothness: (worker) => smoothnessOf((x, gradient) => evaluate(x, gradient, worker), dimension, values),
         start: (x, stream) => x.set(loss.start(stream).x),
         gradient(x, out, stream, worker = 0) {
           loss.evaluate(layers, x, out, stream, worker);
@@ -130,18 +189,9 @@ export function problemFunctions(body: Body, kindOf: KindOf): Functions {
         },
         batchLoss: (x, stream, worker) => loss.evaluate(layers, x, one, stream, worker),
         measure(x: Float64Array) {
-          const draws = createStream(0, 0, 'measured loss');
+          if (ofWorkers) return { loss: ofWorkers(x, sum), gradientNorm: norm(sum) };
           const count = nDraws * nDiffering;
-          let total = 0;
-          sum.fill(0);
-          for (let k = 0; k < count; k++) {
-            total += loss.evaluate(layers, x, one, draws, k % nDiffering, 'all');
-            for (let i = 0; i < sum.length; i++) sum[i] += one[i];
-          }
-          return {
-            loss: total / count,
-            gradientNorm: Math.sqrt(sum.reduce((all, value) => all + value * value, 0)) / count,
-          };
+          return { loss: sumDraws(x, sum, count) / count, gradientNorm: norm(sum) / count };
         },
       };
     },
@@ -153,104 +203,12 @@ const MOST_CHECKED = 20_000;
 /** The same for its work: about a second. */
 const MOST_CHECKED_WORK = 1e8;
 
-const sizeOf = (layers: readonly Layer[]): number => layers.reduce((sum, { rows, columns }) => sum + rows * columns, 0);
-
-/** The samples of data sets that a loss uses: a worker's random batch, all of its own, or those of all workers. */
-type UsedSamples = 'batch' | 'own' | 'all';
-
-/** `seed`: of the numbers that are drawn once. `isCheck`: samples are zeros, so that no data set is built. */
-function createLoss(body: Body, values: Values, kindOf: KindOf, nWorkers: number, seed: number, isCheck = false) {
-  const { program, isWatched } = programToRun(checkedBody(body));
-  const { instructions } = program;
-  const fixed = new Map<string, RandomStream>();
-  const samples = createProblemSamples(splittingOf(body.params, values), nWorkers, seed, isCheck);
-  let batches = new Map<string, Batch>();
-  let random: RandomStream | undefined;
-  let [current, uses]: [number, UsedSamples] = [0, 'batch'];
-  const host: Host = {
-    ...{ nWorkers, dimension: 0, layers: [], step: 0, part: { index: 0, rows: 1, columns: 1 } },
-    stream(purpose, worker = 0) {
-      if (!purpose.startsWith('fixed')) return random as RandomStream;
-      const name = workerPurpose(purpose, worker);
-      const stream = fixed.get(name) ?? createStream(seed, 0, name);
-      fixed.set(name, stream);
-      return stream;
-    },
-    batch: (given, size) =>
-      batchIn(batches, given, size, uses === 'all' ? undefined : current, uses === 'batch' ? random : undefined),
-    drawnBatches() {
-      const [drawn, worker] = [batches, current];
-      let own: typeof drawn | undefined;
-      return (given, size, stream) => {
-        own ??= new Map(drawn);
-        return batchIn(own, given, size, worker, stream);
-      };
-    },
-  };
-  function batchIn(known: Map<string, Batch>, data: Data, size: number, worker?: number, stream?: RandomStream): Batch {
-    const key = `${size} ${data.label}`;
-    const batch = known.get(key) ?? samples.draw(data, size, worker, stream);
-    known.set(key, batch);
-    return batch;
-  }
-  const machine = createMachine(program, values, host, kindOf);
-  const evaluator = createEvaluator(machine);
-  const watcher = isWatched ? watchMethod({ body }, machine) : undefined;
-  machine.watcher = watcher;
-
-  function run(block: Block, stream: RandomStream, evaluation: Evaluation): unknown {
-    random = stream;
-    if (batches.size > 0) batches = new Map();
-    try {
-      return watcher
-        ? watcher.run(() => evaluator(block, evaluation), evaluation.worker)
-        : evaluator(block, evaluation);
-    } catch (error) {
-      throw inStatement(error, body, machine.interpreter.at);
-    }
-  }
-
-  return {
-    samples,
-    /** The first values of the states, one after the other. */
-    start(stream: RandomStream): { readonly x: Float64Array; readonly layers: readonly Layer[] } {
-      const [layers, tensors]: [Layer[], Tensor[]] = [[], []];
-      const weights = ({ written }: Variable, initial: () => Tensor): Tensor => {
-        const tensor = initial();
-        layers.push({ name: written, offset: sizeOf(layers), rows: tensor.rows, columns: tensor.columns });
-        if (tensors.push(tensor) === 1) host.part = { index: 0, rows: tensor.rows, columns: tensor.columns };
-        return tensor;
-      };
-      [current, uses] = [0, 'batch'];
-      const untilLast = instructions.slice(0, instructions.findLastIndex((one) => one.do === 'once') + 1);
-      run(untilLast, stream, { worker: 0, tape: createTape(), weights });
-      const x = new Float64Array(sizeOf(layers));
-      for (const [k, { offset }] of layers.entries()) x.set(tensors[k].data, offset);
-      return { x, layers };
-    },
-    /** Returns the loss, and writes its gradient to `out`. */
-    evaluate(
-      layers: readonly Layer[],
-      x: Float64Array,
-      out: Float64Array,
-      stream: RandomStream,
-      worker: number,
-      used: UsedSamples = 'batch',
-    ) {
-      const tape = createTape();
-      let next = 0;
-      const weights = (): Tensor => {
-        const { offset, rows, columns } = layers[next++];
-        const tensor = tensorOn(x.subarray(offset, offset + rows * columns), rows, columns);
-        tape.record(tensor, undefined, out.subarray(offset, offset + rows * columns));
-        return tensor;
-      };
-      host.part = { index: 0, rows: layers[0].rows, columns: layers[0].columns };
-      [current, uses] = [worker, used];
-      out.fill(0);
-      const loss = run(instructions, stream, { worker, tape, weights });
-      tape.rewind(loss);
-      return asTensor(loss).data[0];
-    },
-  };
+function smoothnessOf(objective: Objective, dimension: number, values: Values): number {
+  const found = smoothnessCache.get(fingerprint(objective, dimension, values), () =>
+    lossSmoothness(objective, dimension),
+  );
+  if (found !== undefined) return found;
+  throw new EvaluationError(
+    'the smoothness of this loss is unknown, because it has a kink or its curvature is not largest at 0; derive it from `dataSmoothness`',
+  );
 }

@@ -2,17 +2,27 @@
  * Runs the program of a problem for one worker and one draw of samples. Values are never changed, so that the tape can
  * go back through them. A number that depends on the weights is a tensor with one component.
  */
+
 import type { Expr } from '../../../api/expr.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { BodyError, MOST_STATEMENTS, spend } from '../../interpreter.ts';
 import type { Block, Instruction, InstructionOf, Variable } from '../program.ts';
 import { variablesIn } from '../reads.ts';
 import { type Machine, passIn } from '../run/machine.ts';
-import { asTensor, copyInto, createTensor, isTensor, type Tensor, tensorOn } from '../tensor.ts';
+import { asTensor, copyInto, isTensor as isDenseTensor, type Tensor, tensorOn } from '../tensor.ts';
 import { itemOf } from '../words/folds.ts';
+import { PRODUCT } from '../words/matrices.ts';
 import { WITH_COMPONENT } from '../words/vectors.ts';
 import type { Call } from '../words/word.ts';
+import { SampleMatrix } from './sample-matrix.ts';
 import { type Differentiable, differentiable, type Tape } from './tape.ts';
+
+/** Does not read the components of a sample matrix, which would build them. */
+const isTensor = (value: unknown): value is Tensor => value instanceof SampleMatrix || isDenseTensor(value);
+
+const hasTensor = (value: unknown): boolean => isTensor(value) || (Array.isArray(value) && value.some(hasTensor));
+
+const SCALAR = { rows: 1, columns: 1 };
 
 export interface Evaluation {
   readonly worker: number;
@@ -31,7 +41,7 @@ export function createEvaluator(machine: Machine): (block: Block, evaluation: Ev
   };
   const compiled = new Map<Expr, { reads: readonly Variable[]; compute: (frame: unknown[]) => unknown }>();
   const formulas = new Map<Expr, Map<string, Differentiable>>();
-  const calls = new Map<Instruction, Map<string, Call>>();
+  const calls = new Map<Instruction, Map<string | number, Call>>();
 
   function entryOf(expr: Expr) {
     const entry = compiled.get(expr) ?? { reads: variablesIn(expr, program.variables), compute: machine.compile(expr) };
@@ -43,7 +53,7 @@ export function createEvaluator(machine: Machine): (block: Block, evaluation: Ev
   function plainValue(expr: Expr): unknown {
     const { reads, compute } = entryOf(expr);
     if (!reads.some((one) => one.form === 'plain' && isTensor(get(one)))) return compute(frame);
-    return compute(frame.map((value) => (isTensor(value) ? value.data[0] : value)));
+    return compute(frame.map((value) => (!(value instanceof SampleMatrix) && isTensor(value) ? value.data[0] : value)));
   }
 
   function evaluated(expr: Expr, tape: Tape): unknown {
@@ -54,7 +64,6 @@ export function createEvaluator(machine: Machine): (block: Block, evaluation: Ev
         evaluated(expr.target, tape),
       );
     const { reads, compute } = entryOf(expr);
-    const hasTensor = (value: unknown): boolean => isTensor(value) || (Array.isArray(value) && value.some(hasTensor));
     const operands = reads.filter((one) => hasTensor(get(one)));
     if (expr.op === 'name' || operands.length === 0) return compute(frame);
     if (expr.op === 'call' && expr.fn === 'length') return plainValue(expr);
@@ -76,15 +85,19 @@ export function createEvaluator(machine: Machine): (block: Block, evaluation: Ev
     if (word.name === 'sum of list') return sumOf(given[0] as unknown[], tape);
     if (word.name === 'item' && given.length === 2) return itemOf(given[0] as Tensor[], asTensor(given[1]).data[0]);
     if (word.name === 'vector') return vectorOf(given[0] as unknown[], tape);
+    const product = word === PRODUCT && given[0] instanceof SampleMatrix && given[0].times(given[1] as Tensor, tape);
+    if (product) return product;
     const args = given.map((arg, k) => (instruction.args[k].form === 'plain' && isTensor(arg) ? arg.data[0] : arg));
-    const key = `${worker} ${word.keepsState ? machine.pass : 0}`;
-    const known = calls.get(instruction) ?? new Map<string, Call>();
+    const key = word.keepsState ? `${worker} ${machine.pass}` : worker;
+    const known = calls.get(instruction) ?? new Map<string | number, Call>();
     const call = known.get(key) ?? (word.start?.({ host, worker, isOwn: true }) as Call);
     calls.set(instruction, known.set(key, call));
     const result = call(...(args as never[]));
     const depends = (word === WITH_COMPONENT ? given : args).some(tape.has) && !word.isConstant;
-    if (!depends && !isTensor(result)) return result;
-    const out = copyInto(createTensor(), asTensor(result));
+    if (result instanceof SampleMatrix || (!depends && !isTensor(result))) return result;
+    const out = tape.allocate(isTensor(result) ? result : SCALAR);
+    if (isTensor(result)) copyInto(out, result);
+    else out.data[0] = Number(result);
     if (!depends) return out;
     if (!word.back) throw new EvaluationError(`\`${word.shown ?? word.name}\` has no derivative`);
     tape.record(out, (by) => word.back?.(by, args as never, given.map(tape.gradientOf), out));

@@ -2,8 +2,11 @@
 import type { Expr } from '../../../api/expr.ts';
 import { byComponent } from '../loops/by-component.ts';
 import { applied, type Split, splitFormula } from '../loops/formula.ts';
-import { createTensor, stridesOf, type Tensor, tensorOn } from '../tensor.ts';
+import { commonShape, createTensor, reshape, type Shape, stridesOf, type Tensor, tensorOn } from '../tensor.ts';
 import { CONSTANTS, derivativeOf } from './derivatives.ts';
+
+/** Components of a tensor from the pool. Larger ones are checked against the limit of all tensors. */
+const MAX_POOLED = 2 ** 20;
 
 export interface Tape {
   /** Whether a value depends on the weights. */
@@ -12,19 +15,39 @@ export interface Tape {
   gradientOf(value: unknown): Float64Array | undefined;
   /** `back` adds the gradient by the value to those by its operands. Weights have none. */
   record(value: Tensor, back?: (by: Float64Array) => void, gradient?: Float64Array): void;
+  /** A tensor with arbitrary components. It is valid until another tape uses the same pool. */
+  allocate(shape: Shape): Tensor;
   /** Carries the gradient of `loss` back to the weights. */
   rewind(loss: unknown): void;
 }
 
-export function createTape(): Tape {
+/** Arrays in the order in which a tape has requested them. The next tape usually requests the same lengths. */
+export type ArrayPool = Float64Array[];
+
+export function createTape(pool: ArrayPool = []): Tape {
+  let nUsed = 0;
+  function take(length: number): Float64Array {
+    const index = nUsed++;
+    const old: Float64Array | undefined = pool[index];
+    if (old?.length === length) return old;
+    pool[index] =
+      old && old.buffer.byteLength >= 8 * length ? new Float64Array(old.buffer, 0, length) : new Float64Array(length);
+    return pool[index];
+  }
   const gradients = new Map<unknown, Float64Array>();
   const steps: (() => void)[] = [];
   return {
     has: (value) => gradients.has(value),
     gradientOf: (value) => gradients.get(value),
-    record(value, back, gradient = new Float64Array(value.data.length)) {
+    record(value, back, gradient = take(value.data.length).fill(0)) {
       gradients.set(value, gradient);
       if (back) steps.push(() => back(gradient));
+    },
+    allocate({ rows, columns }) {
+      if (rows * columns <= MAX_POOLED) return tensorOn(take(rows * columns), rows, columns);
+      const tensor = createTensor();
+      reshape(tensor, rows, columns);
+      return tensor;
     },
     rewind(loss) {
       gradients.get(loss)?.fill(1);
@@ -57,7 +80,7 @@ export function differentiable(expr: Expr, isVector: (name: string) => boolean):
     vectors,
     numbers,
     apply(operands, given, tape) {
-      const out = createTensor();
+      const out = tape.allocate(commonShape(operands));
       forward(out, operands, withConstants(given));
       if (!operands.some(tape.has)) return out;
       tape.record(out, (gradient) => {
@@ -75,6 +98,10 @@ export function differentiable(expr: Expr, isVector: (name: string) => boolean):
 
 /** An operand whose row or column was repeated gets the sum over the repetitions. */
 function addRepeated(into: Float64Array, operand: Tensor, { data, rows, columns }: Tensor): void {
+  if (into.length === data.length) {
+    for (let i = 0; i < into.length; i++) into[i] += data[i];
+    return;
+  }
   const [perRow, perColumn] = stridesOf(operand);
   for (let i = 0; i < rows; i++) {
     for (let j = 0; j < columns; j++) into[i * perRow + j * perColumn] += data[i * columns + j];

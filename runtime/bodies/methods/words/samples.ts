@@ -1,9 +1,10 @@
 /** Words for the samples of a data set, in the loss of a problem or in an optimizer. */
 import type { DatasetDescriptor } from '../../../api/dataset.ts';
 import type { BoundKind } from '../../../api/descriptor.ts';
-import type { Dataset } from '../../../api/oracles.ts';
+import type { SelectedSamples } from '../../../api/problem.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
-import { reshape, type Tensor } from '../tensor.ts';
+import { SampleMatrix } from '../problems/sample-matrix.ts';
+import { copyInto, createTensor, reshape, type Tensor } from '../tensor.ts';
 import { itemOf } from './folds.ts';
 import { writing } from './vectors.ts';
 import { type Around, type Host, type Outline, sized, type Word, type WordParam } from './word.ts';
@@ -11,10 +12,7 @@ import { type Around, type Host, type Outline, sized, type Word, type WordParam 
 export type Data = BoundKind<DatasetDescriptor>;
 
 /** The samples of the current gradient, or all of them for the metric. */
-export interface Batch {
-  readonly data: Dataset;
-  readonly samples: ArrayLike<number>;
-}
+export type Batch = SelectedSamples;
 
 const DATA: WordParam = { name: 'data', takes: 'dataset' };
 const BATCH: WordParam = { name: 'batch', takes: 'number', default: 1 };
@@ -52,14 +50,16 @@ export const SAMPLE_WORDS: readonly Word[] = [
     shape: ([data, size]: [Data?, number?], around) =>
       sized(sizeOfBatch(data, size, around), data?.descriptor.shape(data.values).nFeatures),
     in: READERS,
-    start: writing((out, host, given: Data, size: number) => {
-      const { data, samples } = batchOf(host, given, size);
-      const n = data.nFeatures;
-      const rows = reshape(out, samples.length, n);
-      for (let k = 0; k < samples.length; k++) {
-        rows.set(data.features.subarray(samples[k] * n, (samples[k] + 1) * n), k * n);
-      }
-    }),
+    start({ host }) {
+      const out = createTensor();
+      let last: SampleMatrix | undefined;
+      return (given: Data, size: number) => {
+        const batch = batchOf(host, given, size);
+        if (last?.batch !== batch) last = new SampleMatrix(batch);
+        // Optimizers may change or take over the arrays of results.
+        return host.training ? copyInto(out, last) : last;
+      };
+    },
   },
   {
     name: 'labels',
@@ -69,9 +69,12 @@ export const SAMPLE_WORDS: readonly Word[] = [
     shape: ([data, size]: [Data?, number?], around) => sized(sizeOfBatch(data, size, around), 1),
     in: READERS,
     start: writing((out, host, given: Data, size: number) => {
-      const { data, samples } = batchOf(host, given, size);
-      const labels = reshape(out, samples.length, 1);
-      for (let k = 0; k < samples.length; k++) labels[k] = data.labels[samples[k]];
+      const {
+        data: { labels: all },
+        rows,
+      } = batchOf(host, given, size);
+      const labels = reshape(out, rows.length, 1);
+      for (let k = 0; k < rows.length; k++) labels[k] = all[rows[k]];
     }),
   },
   {

@@ -1,4 +1,5 @@
 /** All words of methods, and the one that a call means. */
+
 import type { Form } from '../program.ts';
 import { MEETING_WORDS, ORIGIN_WORDS } from './asynchrony.ts';
 import { FOLD_WORDS, SUM_OF_LIST } from './folds.ts';
@@ -10,6 +11,7 @@ import { ENERGY_WORDS, GRID_WORDS } from './oracles.ts';
 import { RANDOM_WORDS } from './random.ts';
 import { SAMPLE_WORDS } from './samples.ts';
 import { SVD_WORDS } from './singular-values.ts';
+import { SMOOTHNESS_WORDS } from './smoothness.ts';
 import { TRAINING_WORDS } from './training.ts';
 import { VECTOR_WORDS } from './vectors.ts';
 import type { Word } from './word.ts';
@@ -26,6 +28,7 @@ export const WORDS: readonly Word[] = [
   ORBIT,
   ...RANDOM_WORDS,
   ...SAMPLE_WORDS,
+  ...SMOOTHNESS_WORDS,
   ...ENERGY_WORDS,
   ...GRID_WORDS,
   ...KIND_CALLS,

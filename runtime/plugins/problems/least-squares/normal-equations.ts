@@ -28,10 +28,17 @@ export interface NormalEquations {
   samplingOf(batch: number): SamplingFacts;
 }
 
-/**
- * Stores no data per sample, because there may be a million of them, and the editor calls this while the user types.
- */
+/** The editor asks after each key press. */
+const solutions = new WeakMap<Dataset, NormalEquations>();
+
 export function normalEquations(data: Dataset): NormalEquations {
+  const solution = solutions.get(data) ?? solve(data);
+  solutions.set(data, solution);
+  return solution;
+}
+
+/** Stores no data per sample, because there may be a million of them. */
+function solve(data: Dataset): NormalEquations {
   const { nSamples, nFeatures: d, features, labels } = data;
   const row = new Float64Array(d);
   const label = new Float64Array(1);
@@ -57,14 +64,18 @@ export function normalEquations(data: Dataset): NormalEquations {
     noise += residual * residual * squaredLength(row);
   }
   const curvatures = values.map((value, i) => (isZero[i] ? 0 : value));
+  let ofBatch: NormalEquations['samplingOf'] | undefined;
   return {
     largest,
     smallest: isZero.some(Boolean) ? 0 : Math.min(...values),
     optimum,
     loss: squaredResiduals / (2 * nSamples),
     residualNoise: noise / nSamples,
-    samplingOf: (batch) =>
-      batch === 0 ? { smoothness: largest, condition: 1 } : samplingOf(data, V, curvatures, batch),
+    samplingOf(batch) {
+      if (batch === 0) return { smoothness: largest, condition: 1 };
+      ofBatch ??= samplingOf(data, V, curvatures);
+      return ofBatch(batch);
+    },
   };
 }
 
@@ -101,8 +112,7 @@ function samplingOf(
   { nSamples, nFeatures: d, features }: Dataset,
   V: Matrix,
   curvatures: readonly number[],
-  batch: number,
-): SamplingFacts {
+): NormalEquations['samplingOf'] {
   const toWhite = V.to1DArray();
   const scales = curvatures.map((value) => (value === 0 ? 0 : 1 / Math.sqrt(value)));
   const row = new Float64Array(d);
@@ -121,13 +131,13 @@ function samplingOf(
     });
   const largestOf = (matrix: Matrix): number =>
     Math.max(...new EigenvalueDecomposition(matrix, { assumeSymmetric: true }).realEigenvalues);
-  const rest = 1 - 1 / batch;
-  return {
-    smoothness: largestOf(
-      meanWeightedBy(row)
-        .div(batch)
-        .add(Matrix.diag(curvatures.map((value) => rest * value))),
-    ),
-    condition: largestOf(meanWeightedBy(white)) / batch + rest,
+  const byLength = meanWeightedBy(row);
+  const ofOneSample = largestOf(meanWeightedBy(white));
+  return (batch) => {
+    const rest = 1 - 1 / batch;
+    return {
+      smoothness: largestOf(Matrix.div(byLength, batch).add(Matrix.diag(curvatures.map((value) => rest * value)))),
+      condition: ofOneSample / batch + rest,
+    };
   };
 }

@@ -4,7 +4,7 @@
  */
 import type { Dataset } from '../../../api/oracles.ts';
 import { crossEntropy, isSameVector } from '../../../training/index.ts';
-import { createAffineMaps } from './affine-maps.ts';
+import { mapsFor } from './sparse-maps.ts';
 
 export interface Judgement {
   /** Mean cross-entropy. */
@@ -15,9 +15,10 @@ export interface Judgement {
 }
 
 /** Returns the same object each time. */
-export function createJudge({ nSamples, nFeatures, features, labels }: Dataset, nClasses: number) {
+export function createJudge(data: Dataset, nClasses: number) {
+  const { nSamples, nFeatures, labels } = data;
   const everyone = Int32Array.from({ length: nSamples }, (_, i) => i);
-  const affine = createAffineMaps(nFeatures, nClasses);
+  const { affine, features } = mapsFor(data, nClasses);
   const outputGradients = new Float64Array(nSamples * nClasses);
   const at = new Float64Array(nClasses * (nFeatures + 1)).fill(Number.NaN);
   const judgement = { loss: 0, accuracy: 0, outputGradients };

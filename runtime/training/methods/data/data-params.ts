@@ -42,6 +42,18 @@ export const MIXTURE_PARAMS = {
   },
 } as const satisfies Params;
 
+/** For problems with `split` and `local` data. The run applies it to the metrics. */
+export const OBJECTIVE_PARAM = {
+  kind: 'choice',
+  optional: true,
+  isAdded: true,
+  doc: 'What `loss`, `accuracy`, `gradientNorm` and `suboptimality` average over; `samples` by default. It matters if workers have unequal numbers of samples, and does not change the training.',
+  choices: {
+    samples: 'Every sample has the same weight, as in `average(v, weight: localSamples)`.',
+    workers: 'Every worker has the same weight, as in a plain average of gradients.',
+  },
+} as const satisfies Params[string];
+
 export interface Sampling {
   readonly batch: number;
   readonly split: keyof typeof SAMPLING_PARAMS.split.choices;

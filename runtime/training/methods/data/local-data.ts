@@ -1,26 +1,26 @@
 /** The samples of each worker as a part of a problem, for `localSamples` and for metrics such as `ownLoss`. */
+
 import type { SplitDataset } from '../../../api/dataset.ts';
 import type { Dataset } from '../../../api/oracles.ts';
 import type { LocalData, LocalMetrics, ProblemSetting } from '../../../api/problem.ts';
+import type { Sampler } from './data-params.ts';
 import { groupsOf } from './deal-samples.ts';
-import { type Partition, type Split, samplesByClient } from './partition.ts';
+import { featureMatrix } from './feature-matrix.ts';
+import { type Partition, rowsOfWorker, type Split, samplesByClient } from './partition.ts';
 import { subsetOf } from './split-samples.ts';
 
 export interface SplitData extends SplitDataset {
-  readonly partition: Partition;
+  readonly partition: Partition & Partial<Pick<Sampler, 'size'>>;
   readonly split: Split;
   readonly setting: ProblemSetting;
 }
-
-/** The indices of all samples of a worker. */
-const samplesOf = ({ count, at }: Partition, worker: number): number[] =>
-  Array.from({ length: count(worker) }, (_, k) => at(worker, k));
 
 /** `evaluate` returns the loss and, for classes, the accuracy of the weights `x` on some samples. */
 export function localData(
   { train, test, partition, split, setting }: SplitData,
   evaluate: (x: Float64Array, samples: Dataset) => Omit<LocalMetrics, 'testAccuracy'>,
-): LocalData {
+): LocalData & Required<Pick<LocalData, 'samples'>> {
+  const { size } = partition;
   const ofWorkers: Dataset[] = [];
   let tests: readonly Dataset[] | undefined;
 
@@ -45,8 +45,13 @@ export function localData(
 
   return {
     count: partition.count,
+    samples: (worker) => ({
+      data: train,
+      rows: worker === undefined ? featureMatrix(train).allRows : rowsOfWorker(partition, worker),
+    }),
+    ...(size && { epochsPerGradient: (worker) => size(worker) / train.nSamples }),
     measure(x, worker) {
-      ofWorkers[worker] ??= split === 'shared' ? train : subsetOf(train, samplesOf(partition, worker));
+      ofWorkers[worker] ??= split === 'shared' ? train : subsetOf(train, rowsOfWorker(partition, worker));
       const { loss, accuracy } = evaluate(x, ofWorkers[worker]);
       return { loss, accuracy, testAccuracy: testAccuracy(x, worker) };
     },

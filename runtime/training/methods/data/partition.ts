@@ -75,6 +75,10 @@ export function partitionOf(
   }
 }
 
+/** The indices of all samples of a worker. */
+export const rowsOfWorker = ({ count, at }: Partition, worker: number): Int32Array =>
+  new Int32Array(count(worker)).map((_, k) => at(worker, k));
+
 const ofLists = (lists: readonly (readonly number[])[]): Partition => ({
   count: (worker) => lists[worker].length,
   at: (worker, k) => lists[worker][k],

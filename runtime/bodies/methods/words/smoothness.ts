@@ -1,0 +1,52 @@
+/** The smoothness constants of the problem, from which papers derive step sizes. They take no simulated time. */
+import type { Setting } from '../../../api/method.ts';
+import { EvaluationError } from '../../../base/expr/evaluate.ts';
+import { dataSmoothness } from '../../../training/objective/smoothness.ts';
+import { itemOf } from './folds.ts';
+import { trainingOf } from './training.ts';
+import type { Word } from './word.ts';
+
+/** A name for the constant of all samples, and a function for the constant of a worker. */
+function constantWords(
+  name: string,
+  doc: string,
+  needs: string,
+  compute: (setting: Setting, worker?: number) => number | undefined,
+): readonly Word[] {
+  const start: Word['start'] = ({ host }) => {
+    const known = new Map<number | undefined, number>();
+    return (worker?: number) => {
+      if (worker !== undefined) itemOf({ length: host.nWorkers }, worker, 'a worker');
+      const value = known.get(worker) ?? compute(trainingOf(host).setting, worker);
+      if (value === undefined) throw new EvaluationError(`\`${name}\` needs ${needs}`);
+      known.set(worker, value);
+      return value;
+    };
+  };
+  const common = { gives: 'number', in: ['optimizer'], time: () => 0, start } as const;
+  return [
+    { ...common, name, doc, params: [], isName: true },
+    {
+      ...common,
+      name: `${name}Of`,
+      doc: `The \`${name}\` on the samples of one worker. It sends nothing.`,
+      params: [{ name: 'worker', takes: 'number' }],
+    },
+  ];
+}
+
+export const SMOOTHNESS_WORDS: readonly Word[] = [
+  ...constantWords(
+    'smoothness',
+    'The smoothness constant L of the loss on all samples. For a written loss, it is the largest curvature where all weights are 0; the run fails if a numerical test finds a larger one elsewhere.',
+    'a linear model, a quadratic or a written loss',
+    ({ problem, facts }, worker) =>
+      problem.smoothness?.(worker) ?? (worker === undefined || !problem.local ? facts.smoothness : undefined),
+  ),
+  ...constantWords(
+    'dataSmoothness',
+    'The largest eigenvalue of `transpose(A) @ A / n`, where the rows of `A` are the n training samples of the problem.',
+    'a problem with a data set',
+    ({ problem: { local } }, worker) => local?.samples && dataSmoothness(local.samples(worker)),
+  ),
+];

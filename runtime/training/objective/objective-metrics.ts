@@ -1,0 +1,140 @@
+/** Adds `gradientNorm` and `suboptimality` to the metrics of a problem, and applies its argument `objective`. */
+
+import type { BoundKind } from '../../api/descriptor.ts';
+import { OPTIONAL_METRICS } from '../../api/optional-metrics.ts';
+import type {
+  LocalData,
+  Problem,
+  ProblemDescriptor,
+  ProblemFacts,
+  ProblemMetric,
+  Standing,
+} from '../../api/problem.ts';
+import type { RandomStream } from '../../api/random.ts';
+import type { Metrics } from '../../api/run.ts';
+import type { TrainingResult } from '../../api/training.ts';
+import { createLruCache } from '../../base/numbers/lru-cache.ts';
+import { writeMeasured } from '../methods/measured-figures.ts';
+import { findMinimum, type Minimum } from './find-minimum.ts';
+import { fullBatchOf, innermostProblem } from './full-batch.ts';
+import { fingerprint, meanOverWorkers, norm, type Objective } from './objective.ts';
+
+export interface MeasuredProblem {
+  readonly problem: Problem;
+  readonly metrics: readonly ProblemMetric[];
+  /** Why metrics have no value, or what they rely on. */
+  readonly notes: readonly string[];
+}
+
+const ASSUMES_CONVEXITY = '`suboptimality` assumes that the loss is convex, which was only tested numerically';
+
+interface Run {
+  readonly problem: Problem;
+  readonly facts: ProblemFacts;
+  readonly nWorkers: number;
+}
+
+/** Whether the metrics of a problem give each worker the same weight, instead of each sample. */
+export function weightsWorkersEqually(kind: BoundKind<ProblemDescriptor>): boolean {
+  const { descriptor, values } = innermostProblem(kind);
+  return descriptor.params.objective?.isAdded === true && values.objective === 'workers';
+}
+
+/** `requested` names optional metrics. `stream` returns a new copy of a random stream of the run. */
+export function withObjectiveMetrics(
+  kind: BoundKind<ProblemDescriptor>,
+  run: Run,
+  requested: readonly string[],
+  stream: (purpose: string) => RandomStream,
+): MeasuredProblem {
+  const { problem, facts, nWorkers } = run;
+  const own = [...kind.descriptor.metrics, ...(facts.metrics ?? [])];
+  const wantsNorm = requested.includes('gradientNorm');
+  const wantsGap = requested.includes('suboptimality');
+  const isByWorker = nWorkers > 1 && weightsWorkersEqually(kind);
+  // A problem that measures its gradient applies `objective` itself.
+  const local = isByWorker && !own.some(({ name }) => name === 'gradientNorm') ? problem.local : undefined;
+  if (!wantsNorm && !wantsGap && !local) return { problem, metrics: own, notes: [] };
+
+  function objectiveOf(needsLoss: boolean): Objective | undefined {
+    const fullBatch = problem.fullBatch ?? fullBatchOf(kind, nWorkers, stream, needsLoss);
+    return fullBatch && (isByWorker ? meanOverWorkers(fullBatch, nWorkers, problem.dimension) : fullBatch.evaluate);
+  }
+  const objective = wantsNorm ? objectiveOf(false) : undefined;
+  const minimum = wantsGap ? minimumOf(kind, run, objectiveOf(true), isByWorker) : undefined;
+  const notes: string[] = [];
+  if (wantsNorm && !objective) notes.push('`gradientNorm` has no value: the problem has only stochastic gradients');
+  if (minimum && 'reason' in minimum) notes.push(`\`suboptimality\` has no value: ${minimum.reason}`);
+  else if (minimum && !facts.isConvex && facts.optimum === undefined) notes.push(ASSUMES_CONVEXITY);
+
+  const values = new Float64Array(own.length);
+  const gradient = new Float64Array(objective ? problem.dimension : 0);
+  function measure(x: Float64Array, at: Standing): Metrics {
+    writeMeasured(problem.measure(x, at, values), own, values);
+    const measured = Object.fromEntries(own.map(({ name }, i) => [name, values[i]]));
+    if (local) Object.assign(measured, meanOfWorkers(local, nWorkers, x));
+    if (objective) {
+      objective(x, gradient);
+      measured.gradientNorm = norm(gradient);
+    }
+    if (minimum && 'value' in minimum) {
+      const gap = measured.loss - minimum.value;
+      measured.suboptimality = gap < -minimum.tolerance ? Number.NaN : Math.max(0, gap);
+    }
+    return measured;
+  }
+  const added = OPTIONAL_METRICS.filter(({ name }) => name !== 'epochs' && requested.includes(name));
+  const metrics = [...own, ...added.map((metric) => ({ ...metric, fold: 'last' as const }))];
+  return { problem: { ...problem, measure }, metrics, notes };
+}
+
+function meanOfWorkers(local: LocalData, nWorkers: number, x: Float64Array): Metrics {
+  let loss = 0;
+  let accuracy = 0;
+  for (let worker = 0; worker < nWorkers; worker++) {
+    const measured = local.measure(x, worker);
+    loss += measured.loss;
+    accuracy += measured.accuracy ?? Number.NaN;
+  }
+  return { loss: loss / nWorkers, accuracy: accuracy / nWorkers };
+}
+
+/** All runs of a thread share the minima. */
+const minima = createLruCache<Minimum>(1000, () => 1);
+
+function minimumOf(
+  kind: BoundKind<ProblemDescriptor>,
+  { problem, facts }: Run,
+  objective: Objective | undefined,
+  isByWorker: boolean,
+): Minimum {
+  if (facts.role !== 'minimum') return { reason: 'the problem does not minimize a loss' };
+  // Losses are not negative where a problem states the optimum 0. Other stated optima can ignore tiny curvatures.
+  const stated = facts.optimum === 0 || (!isByWorker && !(objective && facts.isConvex)) ? facts.optimum : undefined;
+  if (stated !== undefined) return { value: stated, tolerance: 1e-10 * Math.abs(stated) };
+  if (problem.fullBatch?.isEstimate) return { reason: 'the loss is random, so its expected value is only estimated' };
+  const isTestable = problem.fullBatch !== undefined && !facts.isExternal;
+  if (!objective || !(facts.isConvex || isTestable)) return { reason: 'the problem is not known to be convex' };
+  const key = `${kind.descriptor.name} ${fingerprint(objective, facts.dimension, kind.values)}`;
+  return minima.get(key, () => findMinimum(objective, facts));
+}
+
+/** A run that ends below the computed minimum disproves it. Its earlier values of `suboptimality` are then wrong too. */
+export function withoutDisprovedMinimum(result: TrainingResult): TrainingResult {
+  const { metrics, trace, course, notes = [] } = result;
+  const history = (trace ?? course)?.values;
+  const gaps = [...(history?.suboptimality ?? []), metrics.suboptimality];
+  const losses = [...(history?.loss ?? []), metrics.loss];
+  const isDisproved = notes.includes(ASSUMES_CONVEXITY) && gaps.some((gap, k) => gap === null && losses[k] !== null);
+  if (!isDisproved) return result;
+  const values = { ...history, suboptimality: gaps.slice(1).fill(null) };
+  return {
+    ...result,
+    metrics: { ...metrics, suboptimality: null },
+    ...(trace ? { trace: { ...trace, values } } : course && { course: { ...course, values } }),
+    notes: notes.with(
+      notes.indexOf(ASSUMES_CONVEXITY),
+      '`suboptimality` has no value: the run fell below a local minimum, so the loss is not convex',
+    ),
+  };
+}
