@@ -220,6 +220,10 @@ export const WORD_TRANSLATIONS: Readonly<Record<string, Translation>> = {
   oneHot: ({ args: [labels, classes] }) => vector(called('oneHot', [labels.text, asInt(classes)])),
   featureCount: OF_DATA,
   classCount: OF_DATA,
+  smoothness: OF_DATA,
+  smoothnessOf: OF_DATA,
+  dataSmoothness: OF_DATA,
+  dataSmoothnessOf: OF_DATA,
 
   targetSamples: OF_ENERGIES,
   initialSamples: OF_ENERGIES,

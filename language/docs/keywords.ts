@@ -217,7 +217,7 @@ export const INNER_WORDS: readonly KeywordDoc[] = [
     summary: 'The optimizer of the run, the parallel layout of a language model, or `halving` for a search.',
     example: 'train target with slow for 2_000 steps\npretrain llama3_8b with parallel(zero: 3) on h100(1)',
   },
-  { word: 'for', summary: 'The number of steps, or of tokens.', example: 'train target with slow for 2_000 steps' },
+  { word: 'for', summary: 'The number of steps, epochs or tokens.', example: 'train target with slow for 2_000 steps' },
   {
     word: 'tokens',
     summary: 'Follows the number of training tokens.',
@@ -237,6 +237,11 @@ export const INNER_WORDS: readonly KeywordDoc[] = [
     summary:
       'Successive halving: a search stops runs that are not in the best third after a ninth or a third of their steps.',
     example: 'minimize loss within 60 runs with halving',
+  },
+  {
+    word: 'epochs',
+    summary: 'Follows the number of passes over the training data, by all workers together.',
+    example: 'train target with slow for 5 epochs',
   },
   { word: 'steps', summary: 'Follows the number of steps.', example: 'train target with slow for 2_000 steps' },
   {

@@ -97,7 +97,7 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
   if (search) checkBudget(node, search, groups, repeat, context);
   const title = node.title ?? node.name;
   const watches = [...context.watches].map(([name, condition]) => ({ name, condition }));
-  const { metrics, ownMetrics } = recordedMetrics(node, { run, axes: groups }, context.catalog);
+  const { metrics, ...requested } = recordedMetrics(node, { run, axes: groups }, context.catalog);
   return {
     name: node.name,
     title,
@@ -107,7 +107,7 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
     run,
     metrics: [...metrics.map(({ name, unit }) => ({ name, unit })), ...watches.map(({ name }) => ({ name, unit: '' }))],
     ...(measures.length > 0 && { measures }),
-    ...(ownMetrics && { ownMetrics }),
+    ...requested,
     ...measured,
     watches,
     axes: groups,

@@ -45,6 +45,12 @@ export const MESSAGE_SIZE: Param = { kind: 'bytes', doc: '', min: 1, suggestions
 export const STEP_COUNT = { type: PURE_NUMBER, what: 'the number of steps' } as const satisfies Expectation;
 export const STEP_LIMIT = { type: PURE_NUMBER, what: 'the largest number of steps' } as const satisfies Expectation;
 
+export const EPOCH_COUNT = {
+  type: PURE_NUMBER,
+  what: 'the number of epochs',
+  param: { kind: 'positive', doc: '', suggestions: ['5'] },
+} as const satisfies Expectation;
+
 /** The number before `tokens`. */
 export const TOKEN_COUNT = {
   type: PURE_NUMBER,
@@ -178,6 +184,7 @@ function expectedInTraining(node: ast.Expression, operation: ast.Train): Expecta
   if (node === operation.topology) return { type: kindType('topology'), what: '`on`' };
   if (node === operation.algorithm) return { type: kindType('algorithm'), what: '`using`' };
   if (node === operation.until) return { type: BOOLEAN, what: '`until`' };
+  if (operation.inEpochs) return EPOCH_COUNT;
   return node === operation.limit ? STEP_LIMIT : STEP_COUNT;
 }
 

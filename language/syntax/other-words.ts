@@ -25,7 +25,15 @@ export function stepsInOtherWords({ found, previous, text }: SyntaxSpot): Syntax
   if (/^(iterations?|iters?|updates?)$/i.test(found.image))
     return simpleError('syntax', message, 'write `steps`', [replaceSafelyBy('steps')]);
   if (!/^epochs?$/i.test(found.image)) return undefined;
-  return simpleError('syntax', message, 'an epoch has one step per batch of the data');
+  if (/\bwithin\s+\S+\s+$/.test(lineBefore(text, found)))
+    return simpleError(
+      'syntax',
+      `\`within\` counts steps, found ${code(found.image)}`,
+      'add `or epochs >= 5` to the condition',
+    );
+  return simpleError('syntax', `expected \`epochs\`, found ${code(found.image)}`, 'write `epochs`', [
+    replaceSafelyBy('epochs'),
+  ]);
 }
 
 /** `across 8 workers` */

@@ -102,7 +102,7 @@ const OPERATIONS: { readonly [O in Operation]: OperationRecord<Extract<Planned, 
     mayUseSymmetry: false,
     parts: ({ problem, optimizer, workers, topology, algorithm, engine, overlap, stop }) => [
       ...[problem, optimizer, workers, topology, algorithm, engine, overlap],
-      ...(stop.form === 'steps' ? [stop.count] : [stop.condition, stop.within]),
+      ...(stop.form === 'until' ? [stop.condition, stop.within] : [stop.count]),
     ],
     until: ({ stop }) => (stop.form === 'until' ? stop.condition : undefined),
   },

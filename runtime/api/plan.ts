@@ -34,6 +34,8 @@ export interface Experiment {
   readonly measures?: readonly string[];
   /** Whether runs measure `OWN_METRICS`: if the experiment reads one, or if its workers keep their own models. */
   readonly ownMetrics?: true;
+  /** The names among `OPTIONAL_METRICS` that runs measure. */
+  readonly optionalMetrics?: readonly string[];
   /** `measure trace(every: k)`: each training run keeps its metrics at every k-th step. */
   readonly trace: { readonly every: number } | null;
   /** `measure particles`: each run keeps its final iterates. */
@@ -125,6 +127,8 @@ export interface Train extends OptionalSettings<Expr> {
 
 export type Stop =
   | { readonly form: 'steps'; readonly count: Expr }
+  /** Ends with the step that completes this many epochs. */
+  | { readonly form: 'epochs'; readonly count: Expr }
   /**
    * Ends at the first step whose metrics meet the condition, or after `within` steps. Without `within`, the limit is
    * `MOST_STEPS`.

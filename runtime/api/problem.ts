@@ -106,6 +106,8 @@ export interface ProblemFacts {
    * between workers.
    */
   readonly samplesPerGradient?: number;
+  /** Gradients in one epoch, for estimates. `workers`: each gradient uses all of its worker's part of the samples. */
+  readonly batchesPerEpoch?: number | 'workers';
   /**
    * Extreme eigenvalues of the tangent kernel of a network's output weights at the start, in the limit of infinite
    * width. This part of the dynamics of the errors is the same with random feedback weights.

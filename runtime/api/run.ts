@@ -64,11 +64,12 @@ export interface TrainSpec extends AnySpec {
    * The run ends when the condition `until` holds, or after `maxSteps`. Axis values are already inserted into the
    * condition.
    */
-  readonly stop: { readonly maxSteps: number; readonly until: Expr | null };
+  readonly stop: { readonly maxSteps: number; readonly until: Expr | null; readonly epochs?: number };
   readonly trace: { readonly every: number } | null;
   readonly particles: boolean;
   /** Whether the run measures the own model of each worker. */
   readonly ownMetrics?: true;
+  readonly optionalMetrics?: readonly string[];
   readonly field: { readonly points: number } | null;
   /** Axis values are already inserted into the conditions. */
   readonly watches: readonly { readonly name: string; readonly condition: Expr }[];

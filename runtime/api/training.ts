@@ -144,6 +144,8 @@ export interface KeptOfRun {
 export interface TrainingResult extends KeptOfRun {
   /** A sentence that says where the values of a diverged run first became infinite or NaN, if its method knows. */
   readonly divergence?: string;
+  /** Why metrics have no value, or what they rely on. */
+  readonly notes?: readonly string[];
   /** Whether the last iterate has NaN or an infinite number. */
   readonly isNotFinite?: true;
   readonly metrics: Readonly<Record<string, number | null>>;

@@ -152,6 +152,7 @@ const axisValues = v.variant('form', [
 
 const stop = v.variant('form', [
   v.object({ form: v.literal('steps'), count: expr }),
+  v.object({ form: v.literal('epochs'), count: expr }),
   v.object({ form: v.literal('until'), condition: expr, within: v.nullable(expr) }),
 ]);
 
@@ -264,6 +265,7 @@ const experiment = v.object({
   run,
   metrics: v.array(v.object({ name: text, unit: text })),
   measures: v.exactOptional(v.array(text)),
+  optionalMetrics: v.exactOptional(v.array(v.string())),
   ownMetrics: v.exactOptional(v.literal(true)),
   trace: v.nullable(v.object({ every: count })),
   particles: v.boolean(),

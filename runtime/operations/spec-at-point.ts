@@ -70,7 +70,7 @@ const SPECS: ByOperation<Experiment['run'], SpecContent, [AtPoint, Experiment, N
       }),
     };
   },
-  train: (run, { scope, seed, settings }, { trace, particles, field, watches, ownMetrics }, names) => {
+  train: (run, { scope, seed, settings }, { trace, particles, field, watches, ownMetrics, optionalMetrics }, names) => {
     const { sentence, problem, optimizer, workers, topology, algorithm, engine, overlap, stop } = run;
     return {
       seed,
@@ -87,6 +87,7 @@ const SPECS: ByOperation<Experiment['run'], SpecContent, [AtPoint, Experiment, N
       trace,
       particles,
       ...(ownMetrics && { ownMetrics }),
+      ...(optionalMetrics && { optionalMetrics }),
       field,
       watches: watches.map(({ name, condition }) => ({ name, condition: bindCondition(condition, scope, names) })),
     };
@@ -117,6 +118,11 @@ function jobAt({ collective, size, messages, topology, algorithm }: Job, scope: 
 
 function stopAt(stop: Stop, scope: PointScope, names: NamesOfPoint): TrainSpec['stop'] {
   if (stop.form === 'steps') return { maxSteps: asNumber(evaluate(stop.count, scope), 'for'), until: null };
+  if (stop.form === 'epochs') {
+    const epochs = asNumber(evaluate(stop.count, scope), 'for');
+    if (!(epochs > 0)) throw new EvaluationError(`expected a positive number of epochs, found ${epochs}`);
+    return { maxSteps: MOST_STEPS, until: null, epochs };
+  }
   const maxSteps = stop.within ? asNumber(evaluate(stop.within, scope), 'within') : MOST_STEPS;
   return { maxSteps, until: bindCondition(stop.condition, scope, names) };
 }

@@ -8,6 +8,7 @@ export {
   logisticLoss,
 } from './methods/data/cross-entropy.ts';
 export {
+  batchesPerEpoch,
   checkData,
   createSampler,
   DATA_PARAM,

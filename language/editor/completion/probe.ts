@@ -196,7 +196,8 @@ function wordsAfter({ statement, body, isInExperiment, hasSeeds }: LineBefore): 
 function wordsOfTraining(has: (word: string) => boolean): readonly string[] {
   if (!has('with')) return ['with'];
   const network = has('on') ? (has('using') ? [] : ['using']) : has('across') ? ['on'] : ['across', 'on'];
-  if (has('for') || has('within')) return has('steps') ? [] : ['steps'];
+  if (has('for')) return has('steps') || has('epochs') ? [] : ['steps', 'epochs'];
+  if (has('within')) return has('steps') ? [] : ['steps'];
   return has('until') ? ['within', 'and', 'or'] : [...network, 'for', 'until'];
 }
 

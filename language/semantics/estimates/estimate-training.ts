@@ -77,7 +77,7 @@ export function trainingSeconds(
   known: KnownFacts,
 ): number | undefined {
   const { stop } = run;
-  const limit = stop.form === 'steps' ? stop.count : stop.within;
+  const limit = stop.form === 'until' ? stop.within : stop.count;
   const facts = limit && problemAt(run, scope, catalog, known)?.facts;
   if (!limit || !facts) return undefined;
   const team = teamOf(run, scope, catalog);
@@ -85,7 +85,9 @@ export function trainingSeconds(
   const { nWorkers } = team;
   const optimizer = validKindAt('optimizer', run.optimizer, scope, catalog);
   const ofOptimizer = optimizer?.descriptor.facts(optimizer.values);
-  const most = Number(evaluate(limit, scope));
+  const stepsPerUnit = stop.form === 'epochs' ? stepsPerEpoch(facts, team) : 1;
+  if (stepsPerUnit === undefined) return undefined;
+  const most = Math.ceil(stepsPerUnit * Number(evaluate(limit, scope)));
   const expected = stop.form === 'until' ? expectedSteps(stop.condition, run, ofOptimizer, scope, catalog) : undefined;
   const nSteps = Math.min(most, expected ?? most);
   const parts = [run.problem, run.optimizer, run.workers, run.topology].map(
@@ -97,6 +99,12 @@ export function trainingSeconds(
   const nMeasured = 1 + (stop.form === 'until' ? nSteps : trace ? nSteps / trace.every : ofHistory);
   const once = (run.workers ? nWorkers * PER_WORKER : 0) + (ofOptimizer?.runWork?.(facts) ?? 0) * PER_MULTIPLICATION;
   return once + nSteps * perStep + nMeasured * measureSeconds(facts, ofOptimizer, nWorkers);
+}
+
+/** Assumes one gradient per worker and step, or one per step for asynchronous workers. */
+function stepsPerEpoch({ batchesPerEpoch }: ProblemFacts, { nWorkers, isAsynchronous }: Team): number | undefined {
+  if (batchesPerEpoch === undefined) return undefined;
+  return (batchesPerEpoch === 'workers' ? nWorkers : batchesPerEpoch) / (isAsynchronous ? 1 : nWorkers);
 }
 
 /** Steps until a condition such as `relativeError <= 1e-6` holds, if the optimizer can tell. */
@@ -127,7 +135,8 @@ function stepSeconds(facts: ProblemFacts, optimizer: OptimizerFacts | undefined,
   const nWorkers = team.isAsynchronous && talks === 'server' ? 1 : team.nWorkers;
   // Workers that average their values compute no gradients.
   const nGradients = role === 'consensus' ? 0 : facts.sharedGradient && talks === 'server' ? 1 : nWorkers;
-  const perWorker = (gradientWork * nGradients) / nWorkers;
+  const share = facts.batchesPerEpoch === 'workers' ? 1 / team.nWorkers : 1;
+  const perWorker = (share * gradientWork * nGradients) / nWorkers;
   const work = stepWork?.(facts, nWorkers, perWorker, nSteps) ?? nWorkers * (perWorker + dimension / 2);
   return PER_STEP + nGradients * PER_GRADIENT + (work + ofMessages * (reductions || 1)) * PER_MULTIPLICATION;
 }
@@ -138,7 +147,8 @@ function measureSeconds(facts: ProblemFacts, optimizer: OptimizerFacts | undefin
   const hasRows = optimizer?.talks === 'neighbours' || optimizer?.talks === 'everyone';
   return (
     PER_STEP +
-    (measureWork * (facts.measuresEachWorker ? nWorkers : 1) + (hasRows ? nWorkers * dimension : 0)) *
+    (measureWork * (facts.measuresEachWorker ? Math.min(nWorkers, facts.measuredWorkers ?? nWorkers) : 1) +
+      (hasRows ? nWorkers * dimension : 0)) *
       PER_MULTIPLICATION
   );
 }

@@ -3,6 +3,7 @@
  * limits, for every set of values that the operation combines. Only facts that kinds declare are used; nothing is
  * trained or built.
  */
+
 import type { BoundKind, Catalog, Category, KindsByCategory } from '../../../runtime/api/descriptor.ts';
 import type { Expr } from '../../../runtime/api/expr.ts';
 import type { Column, Train } from '../../../runtime/api/plan.ts';
@@ -15,6 +16,7 @@ import type { AdvisedFinding } from '../../../runtime/workloads/pretraining/unfi
 import * as ast from '../../generated/ast.ts';
 import { namesRead } from '../check-experiment.ts';
 import type { Context } from '../context.ts';
+import { EPOCH_COUNT } from '../expectation.ts';
 import { settingIn } from '../lines/setting-in.ts';
 import { checkAmount, MOST_STEPS, STEPS } from '../values/check-amount.ts';
 import { createContentCache } from '../values/content-cache.ts';
@@ -45,6 +47,8 @@ export function checkTraining(
   const { stop } = run;
   if (stop.form === 'steps' && operation.count)
     checkAmount({ node: operation.count, expr: stop.count }, STEPS, varied, columns, context);
+  if (stop.form === 'epochs' && operation.count)
+    checkAmount({ node: operation.count, expr: stop.count }, EPOCH_COUNT, varied, columns, context);
   if (stop.form === 'until' && stop.within && operation.limit)
     checkAmount({ node: operation.limit, expr: stop.within }, MOST_STEPS, varied, columns, context);
   checkEngine(operation, run.engine, varied, columns, context);

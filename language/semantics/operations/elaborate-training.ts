@@ -55,6 +55,10 @@ function elaboratePart(node: ast.Expression | undefined, context: Context): Expr
 }
 
 function elaborateStop(node: ast.Train, context: Context): Stop | undefined {
+  if (node.count && node.inEpochs) {
+    const count = elaborateInPlace(node.count, context).expr;
+    return count && { form: 'epochs', count };
+  }
   if (node.count) {
     const count = elaborateCount(node.count, context);
     return count && { form: 'steps', count };

@@ -1,5 +1,7 @@
 /** The metrics that belong to no kind of the catalog, by the lines that have them. Checker, reference and guide read this table. */
+
 import { ALLREDUCE_METRICS, HARDWARE_METRICS, SLOWDOWN_METRIC, STEP_METRICS } from '../../../runtime/api/metrics.ts';
+import { OPTIONAL_METRICS } from '../../../runtime/api/optional-metrics.ts';
 import { OWN_METRICS } from '../../../runtime/api/own-metrics.ts';
 import { LOSS_METRICS, PRETRAIN_METRICS, SAME_LOSS_METRICS, TOKEN_METRICS } from '../../../runtime/api/pretraining.ts';
 import type { MetricInfo } from '../../../runtime/api/run.ts';
@@ -25,6 +27,7 @@ export const METRIC_GROUPS = {
   calibratedLoss: { of: 'plan', where: '`pretrain` with `calibrate loss`', metrics: LOSS_METRICS },
   training: { of: 'training', where: '`train`', metrics: TRAINING_METRICS },
   timed: { of: 'training', where: '`train` with `across` or `on`', metrics: TIME_METRICS },
+  optional: { of: 'training', where: '`train`, if the experiment reads them', metrics: OPTIONAL_METRICS },
   ownModels: {
     of: 'training',
     where: '`train` with `across` or `on`, if the experiment reads them or the method is personalized',

@@ -68,10 +68,29 @@ function knownMetrics(experiment: ast.Experiment, catalog: Catalog): KnownMetric
 function findMetrics(experiment: ast.Experiment, catalog: Catalog): readonly MetricInfo[] {
   const train = experiment.statements.find(ast.isTrain);
   const ofBodies = train ? measuresOf(train).map(metricOfMeasure) : [];
-  return withFabricMetrics(
-    experiment,
-    unique([...measuredBy(experiment, catalog), ...derivedIn(experiment, catalog), ...ofBodies]),
+  const metrics = unique([...measuredBy(experiment, catalog), ...derivedIn(experiment, catalog), ...ofBodies]);
+  const optional = optionalMetricsOf(experiment, catalog).filter(
+    ({ name }) => !metrics.some((one) => one.name === name),
   );
+  return withFabricMetrics(experiment, [...metrics, ...optional]);
+}
+
+/** The metrics that runs can measure on request. Their names mean nothing else, and some problem lacks them. */
+export function optionalMetricsOf(experiment: ast.Experiment, catalog: Catalog): readonly MetricInfo[] {
+  const train = experiment.statements.find(ast.isTrain);
+  if (!train) return [];
+  const problems = kindsMeant(train.problem, 'problem', catalog);
+  const optimizers = kindsMeant(train.optimizer, 'optimizer', catalog);
+  const others = [
+    ...measuresOf(train),
+    ...derivedIn(experiment, catalog),
+    ...optimizers.flatMap(({ metrics = [] }) => metrics),
+  ];
+  return GROUPS.optional.metrics.filter(({ name }) => {
+    const isNamed = (metric: { readonly name: string }): boolean => metric.name === name;
+    const isFree = !others.some(isNamed) && declarationsNamed(experiment, name).length === 0;
+    return isFree && problems.some(({ metrics = [] }) => !metrics.some(isNamed));
+  });
 }
 
 /** Metrics from `measure` lines with a kind of the category `metric`. */

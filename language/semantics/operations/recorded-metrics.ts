@@ -5,6 +5,7 @@
 
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import { HARDWARE_METRICS } from '../../../runtime/api/metrics.ts';
+import { OPTIONAL_METRICS } from '../../../runtime/api/optional-metrics.ts';
 import { OWN_METRICS } from '../../../runtime/api/own-metrics.ts';
 import type { Experiment } from '../../../runtime/api/plan.ts';
 import type { MetricInfo } from '../../../runtime/api/run.ts';
@@ -13,7 +14,7 @@ import { bodiesIn } from '../../../runtime/bodies/watch/measures-in.ts';
 import * as ast from '../../generated/ast.ts';
 import { nodesIn } from '../../syntax/walk-tree.ts';
 import { referredName } from '../names/referred-name.ts';
-import { metricsAt, metricsOf } from './metrics-of.ts';
+import { metricsAt, metricsOf, optionalMetricsOf } from './metrics-of.ts';
 
 const isOwn = (metric: MetricInfo): boolean => OWN_METRICS.some((one) => one === metric);
 
@@ -21,15 +22,23 @@ export function recordedMetrics(
   node: ast.Experiment,
   planned: Pick<Experiment, 'run' | 'axes'>,
   catalog: Catalog,
-): { readonly metrics: readonly MetricInfo[]; readonly ownMetrics?: true } {
+): { readonly metrics: readonly MetricInfo[] } & Pick<Experiment, 'ownMetrics' | 'optionalMetrics'> {
   const names = new Set(nodesIn(node).filter(ast.isNameReference).map(referredName));
+  if (node.statements.find(ast.isTrain)?.inEpochs) names.add('epochs');
   const read = metricsAt(node, catalog).filter(({ name }) => names.has(name));
   const isRead = (metrics: readonly MetricInfo[]): boolean => read.some((metric) => metrics.includes(metric));
-  const hardware: readonly MetricInfo[] = HARDWARE_METRICS;
-  const all = metricsOf(node, catalog).filter((metric) => !hardware.includes(metric) || isRead([metric]));
+  const onRequest: readonly MetricInfo[] = [...HARDWARE_METRICS, ...OPTIONAL_METRICS];
+  const optionalMetrics = optionalMetricsOf(node, catalog)
+    .map(({ name }) => name)
+    .filter((name) => read.some((metric) => metric.name === name));
+  const optional = optionalMetrics.length > 0 && { optionalMetrics };
+  const all = metricsOf(node, catalog).filter((metric) => !onRequest.includes(metric) || isRead([metric]));
   const [own, others] = [all.filter(isOwn), all.filter((metric) => !isOwn(metric))];
-  if (own.length === 0) return { metrics: others };
+  if (own.length === 0) return { ...optional, metrics: others };
   // Result sentences and default charts report the first loss among the metrics.
-  if ([...bodiesIn(planned).keys()].some(keepsOwnModels)) return { metrics: [...own, ...others], ownMetrics: true };
-  return isRead(own) ? { metrics: [...others, ...own], ownMetrics: true } : { metrics: others };
+  if ([...bodiesIn(planned).keys()].some(keepsOwnModels))
+    return { ...optional, metrics: [...own, ...others], ownMetrics: true };
+  return isRead(own)
+    ? { ...optional, metrics: [...others, ...own], ownMetrics: true }
+    : { ...optional, metrics: others };
 }

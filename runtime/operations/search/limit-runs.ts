@@ -17,7 +17,7 @@ const GROWING = new Set(['wallClock', 'elapsedTime', 'cost', 'steps']);
 export function stoppingOf(experiment: Experiment): Stopping | undefined {
   const { run, search } = experiment;
   if (!isOperation('train', run) || search?.goals.length !== 1) return undefined;
-  if (run.stop.form === 'steps') return search.halving ? 'halving' : undefined;
+  if (run.stop.form !== 'until') return search.halving ? 'halving' : undefined;
   const [{ expr, direction }] = search.goals;
   const { isAxis, columnOf } = namesOf(experiment);
   const resolved = (part: Expr): Expr | undefined => (part.op === 'name' ? columnOf(part.name) : undefined);

@@ -36,7 +36,7 @@ export function monitorTraining(
   stop: Stop,
   options: MeasureOptions,
   { names, follower }: Observers,
-): TrainingResult & { readonly notes?: readonly string[] } {
+): TrainingResult {
   if (names.length === 0 && !follower) return measureTraining(parts, stop, options);
   const { measures, add, notes, capture } = createMeasures(names);
   const training: NonNullable<Monitor['training']> = {
@@ -61,7 +61,7 @@ export function monitorTraining(
   const result = withMonitor({ follower, training }, () =>
     measureTraining(parts, stop, { ...options, around, ...(names.length > 0 && { measures }) }),
   );
-  return { ...result, notes: [...notes.values()] };
+  return { ...result, notes: [...(result.notes ?? []), ...notes.values()] };
 }
 
 /** With `captureMeasures`, each step can also tell its metrics. */

@@ -57,6 +57,7 @@ export function runTraining(
     { ...parts, traffic: traffic.value, siteStep: site.value?.step, shares: threads?.(spec.problem), tracer },
     {
       steps: maxSteps,
+      epochs: stop.epochs,
       ...(until && { until: createCondition(until, 'until'), reads: namesIn(until) }),
       ...(spec.limit && { pruner: createPruner(spec.limit) }),
     },
@@ -66,6 +67,7 @@ export function runTraining(
       course: spec.course,
       particles,
       ownMetrics: spec.ownMetrics,
+      optionalMetrics: spec.optionalMetrics,
       field: field ?? undefined,
       watches: watches.map(({ name, condition }) => ({ name, condition: createCondition(condition, name) })),
     },

@@ -19,7 +19,7 @@ import { monitorTraining } from './monitor-training.ts';
 /** Steps before a divergence in which its cause is searched. A state can hold NaN for a round before it reaches `x`. */
 const SEARCHED_STEPS = 256;
 
-export type Trained = (TrainingResult & { readonly notes?: readonly string[] }) | { readonly failure: RunFailure };
+export type Trained = TrainingResult | { readonly failure: RunFailure };
 
 export function trainBodies(spec: TrainSpec, parts: TrainingParts, stop: Stop, options: MeasureOptions): Trained {
   const kinds = [spec.problem, spec.optimizer, spec.workers];

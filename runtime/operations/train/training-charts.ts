@@ -12,6 +12,7 @@ const PLACES = 600;
 /** Metrics of time and counts, which do not show progress and have no chart. */
 const CLOCKS = [
   'steps',
+  'epochs',
   'flowTime',
   'wallClock',
   'elapsedTime',
@@ -24,7 +25,10 @@ const CLOCKS = [
 const MOST_CHARTS = 3;
 
 export function trainingCharts(run: PointRunner, spec: TrainSpec, units: ReadonlyMap<string, string>): PointDetails {
-  const every = Math.max(1, Math.ceil(spec.stop.maxSteps / PLACES));
+  // Only a run tells how many steps its epochs take.
+  const counted = spec.stop.epochs && !spec.trace ? run(spec) : undefined;
+  const nSteps = (counted?.ok && counted.metrics.steps) || spec.stop.maxSteps;
+  const every = Math.max(1, Math.ceil(nSteps / PLACES));
   const result = run({ ...spec, trace: spec.trace ?? { every: Math.min(every, 10_000) } });
   if (!result.ok) return { kind: 'problem', message: result.failure.message };
   const trace = result.kept?.trace;

@@ -211,6 +211,7 @@ four features.
         sampler && {
           local: {
             count: sampler.count,
+            epochsPerGradient: (worker) => sampler.size(worker) / drawn.data.nSamples,
             measure(x, worker) {
               const all = { size: sampler.count, draw: (own: number, _: unknown, k: number) => sampler.at(own, k) };
               return { loss: drawn.batchError(x, all, random, worker) + lambda * variationAt(x) };

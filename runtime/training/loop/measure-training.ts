@@ -2,9 +2,12 @@
  * Runs one training and returns its metrics: those of problem and method, the closed formulas of the optimizer for this problem, and those
  * of every training run.
  */
+
 import { ownMetricsBeside } from '../../api/own-metrics.ts';
 import type { TrainingResult } from '../../api/training.ts';
+import { createStream } from '../../base/random/random-stream.ts';
 import { boundsOf, isMeasured } from '../methods/measured-figures.ts';
+import { withObjectiveMetrics, withoutDisprovedMinimum } from '../objective/objective-metrics.ts';
 import { finiteOrNull } from './folds.ts';
 import { startTraining, type Training, type TrainingParts } from './start-training.ts';
 import { type Stop, type TrainOptions, train } from './train.ts';
@@ -15,6 +18,8 @@ export interface MeasureOptions
   readonly around?: (training: Training) => Training;
   /** Whether the run measures `OWN_METRICS`. */
   readonly ownMetrics?: boolean;
+  /** The names among `OPTIONAL_METRICS` that the run measures, unless its problem or method has such a metric. */
+  readonly optionalMetrics?: readonly string[];
   readonly seed: number;
   /** Index of the repeat. Each has its own random streams. */
   readonly repeat?: number;
@@ -23,22 +28,33 @@ export interface MeasureOptions
 export function measureTraining(
   parts: TrainingParts,
   stop: Stop,
-  { seed, repeat = 0, around: observed, ownMetrics, ...options }: MeasureOptions,
+  { seed, repeat = 0, around: observed, ownMetrics, optionalMetrics = [], ...options }: MeasureOptions,
 ): TrainingResult {
   const { problem, optimizer, graph = null } = parts;
-  const training = startTraining(parts, seed, repeat);
-  const { facts, nWorkers } = training;
+  const countsEpochs = stop.epochs !== undefined || optionalMetrics.includes('epochs');
+  const started = startTraining({ ...parts, countsEpochs }, seed, repeat);
+  const { facts, nWorkers } = started;
+  const taken = [...problem.descriptor.metrics, ...(facts.metrics ?? []), ...optimizer.descriptor.metrics];
+  const requested = optionalMetrics.filter((name) => !taken.some((metric) => metric.name === name));
+  const measured = withObjectiveMetrics(problem, started, requested, (purpose) => createStream(seed, repeat, purpose));
+  const training = { ...started, problem: measured.problem };
+  const hasEpochs = requested.includes('epochs');
+  const notes = [...measured.notes, ...(hasEpochs && !started.epochs ? [NO_EPOCHS] : [])];
   const around = { nWorkers, shape: parts.shape ?? null, graph };
   const bounds = boundsOf(optimizer.descriptor, facts, optimizer.values, around);
   const ofOwn = ownMetricsBeside([...problem.descriptor.metrics, ...optimizer.descriptor.metrics]);
-  return train(observed?.(training) ?? training, stop, {
+  const result = train(observed?.(training) ?? training, stop, {
     ...options,
-    ofProblem: [...problem.descriptor.metrics, ...(facts.metrics ?? [])],
+    hasEpochs,
+    ofProblem: measured.metrics,
     ofMethod: optimizer.descriptor.metrics.filter(isMeasured),
     ...(ownMetrics && { ofOwn: ofOwn.map((metric) => ({ ...metric, fold: 'last' as const })) }),
     known: Object.fromEntries(Object.entries(bounds).map(([name, bound]) => [name, orNull(bound)])),
   });
+  return notes.length > 0 ? withoutDisprovedMinimum({ ...result, notes }) : result;
 }
+
+const NO_EPOCHS = '`epochs` has no value: the problem has no data set of known size';
 
 function orNull(bound: number | null): number | null {
   return bound === null ? null : finiteOrNull(bound);

@@ -13,6 +13,7 @@ export const MOST_SEEN = 256;
 /** A metric that the loop computes itself. Its description is in `TRAINING_METRICS`. */
 const CONSENSUS_ERROR: ProblemMetric = { name: 'consensusError', unit: '', doc: '', fold: 'last' };
 const FLOW_TIME: ProblemMetric = { name: 'flowTime', unit: '', doc: '', fold: 'last' };
+export const EPOCHS: ProblemMetric = { name: 'epochs', unit: '', doc: '', fold: 'last' };
 const WALL_CLOCK: ProblemMetric = { name: 'wallClock', unit: 's', doc: '', fold: 'last' };
 /** Metrics of runs with simulated time. */
 const OF_CLOCK = [...TIME_METRICS, ...TEAM_METRICS].map((metric) => ({ ...metric, fold: 'last' as const }));
@@ -42,7 +43,10 @@ export interface Observer {
   figures(step: number, hasDiverged: boolean): Record<string, number | null>;
 }
 
-export function createObserver(training: Training, { ofProblem, ofMethod, ofOwn = [], known }: TrainOptions): Observer {
+export function createObserver(
+  training: Training,
+  { ofProblem, ofMethod, ofOwn = [], known, hasEpochs }: TrainOptions,
+): Observer {
   const { problem, optimizerRun, gradients, clock } = training;
   const { x: rows, nRows } = optimizerRun;
   const ofIterates = [...ofProblem, ...ofMethod, ...ofOwn, CONSENSUS_ERROR];
@@ -50,7 +54,7 @@ export function createObserver(training: Training, { ofProblem, ofMethod, ofOwn 
   const ofClock = clock.isRunning
     ? [WALL_CLOCK, ...OF_CLOCK.map((metric) => withFreeName(metric, taken))]
     : [WALL_CLOCK];
-  const metrics = [...ofIterates, FLOW_TIME, ...ofClock];
+  const metrics = [...ofIterates, FLOW_TIME, ...ofClock, ...(hasEpochs ? [EPOCHS] : [])];
   const values = new Float64Array(metrics.length);
   const valuesOfProblem = values.subarray(0, ofProblem.length);
   const valuesOfMethod = values.subarray(ofProblem.length, ofProblem.length + ofMethod.length);
@@ -98,6 +102,7 @@ export function createObserver(training: Training, { ofProblem, ofMethod, ofOwn 
       values[spread] = nRows === 1 ? 0 : squaredSpread(rows, nRows, mean);
       values[flow] = standing.flowTime;
       clock.measure(values, wall);
+      if (hasEpochs) values[values.length - 1] = training.epochs?.read() ?? Number.NaN;
       if (!isPreview) folds.add();
     },
     foldLargest(step) {

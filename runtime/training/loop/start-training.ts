@@ -28,6 +28,7 @@ import { layersOf, prefixState } from '../methods/gradient-method.ts';
 import { plainSource } from '../methods/workers/plain-source.ts';
 import { rememberGradient } from '../methods/workers/remember-gradient.ts';
 import { withTemporaryStreams } from '../methods/workers/temporary-streams.ts';
+import { countEpochs, type EpochCounter } from './count-epochs.ts';
 import { type FlowTime, flowTimeOf } from './flow-time.ts';
 import { keepTime } from './keep-time.ts';
 import { createSendingAccess } from './sending-access.ts';
@@ -50,6 +51,7 @@ export interface TrainingParts {
   readonly shares?: SharesGradients;
   /** Is told what the workers do, for a timeline. */
   readonly tracer?: Tracer;
+  readonly countsEpochs?: boolean;
 }
 
 /** Multiplications per gradient below which passing it to another thread always takes longer. */
@@ -70,6 +72,8 @@ export interface Training {
   readonly flowTime: FlowTime;
   readonly nWorkers: number;
   readonly clock: RunClock;
+  /** Present if it was requested and the problem has a data set. */
+  readonly epochs?: EpochCounter;
   readonly stream: Setting['stream'];
   /**
    * How workers with iterates of their own exchange them: with `neighbours`, or by an average over `everyone`. Absent if they have one iterate
@@ -111,11 +115,13 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
   const isShared = nWorkers > 1 && facts.sharedGradient;
   const isWorthSharing = !facts.isExternal && (facts.gradientWork ?? facts.dimension) >= LEAST_SHARED;
   const shares = nWorkers > 1 && isWorthSharing ? parts.shares : undefined;
-  const plain = isShared
+  const uncounted = isShared
     ? { ...built, gradient: rememberGradient(built) }
     : shares
       ? { ...built, gradient: shares(built, { nWorkers, seed, repeat }) }
       : built;
+  const epochs = parts.countsEpochs ? countEpochs(uncounted, nWorkers) : undefined;
+  const plain = epochs?.problem ?? uncounted;
   const optimizerFacts = parts.optimizer.descriptor.facts(ofOptimizer);
   const withLoss = readsLoss(parts.optimizer)
     ? withLosses(plain, parts.problem.descriptor, !optimizerFacts.sendsItself)
@@ -164,6 +170,7 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
     ...optimizerRun.state,
     ...prefixState('workers', gradients.state),
     ...prefixState('clock', clock.state),
+    ...(epochs && { 'epochs.gradients': epochs.counts }),
   };
   const keepsTime = clock.isRunning
     ? keepTime(clock, {
@@ -181,6 +188,7 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
     flowTime: flowTimeOf(optimizerFacts, parts.optimizer.values),
     nWorkers,
     clock,
+    epochs,
     stream,
     exchanges:
       clock.isRunning && nWorkers > 1 && optimizerRun.nRows === nWorkers

@@ -43,7 +43,7 @@ export interface StepProgress {
 
 /** `undefined` if nobody listens. `hasSlowSteps` reports before the first step. @throws RunStopped */
 export function startStepProgress(
-  maxSteps: number,
+  maxStepsAt: (step: number) => number,
   mayEndEarly: boolean,
   hasSlowSteps: boolean,
 ): StepProgress | undefined {
@@ -64,6 +64,7 @@ export function startStepProgress(
   function send(step: number, now: number, source: CurveSource): void {
     curve ??= createLiveCurve(source, clock, started);
     timeLeft ??= createTimeLeft(started);
+    const maxSteps = maxStepsAt(step);
     const underway = { runs: step / maxSteps, mayEndEarly };
     timeLeft.note(now, { done: 0, total: 1 });
     timeLeft.noteUnderway(now, underway);

@@ -9,11 +9,12 @@ import type { Metrics } from '../../api/run.ts';
 import type { Course, KeptOfRun, TrainingResult } from '../../api/training.ts';
 import { createArrival } from './arrival.ts';
 import { addGetters, type BodyMeasures, columnsOf, valuesWith, withoutEmptyRanges } from './body-measures.ts';
+import { hasFinishedEpochs } from './count-epochs.ts';
 import { createCourseRecorder } from './course-recorder.ts';
 import { particlesIn, sampleField } from './keep.ts';
 import type { CurveSource } from './live-curve.ts';
 import { firstStride, runLengthOf } from './long-run.ts';
-import { createObserver } from './observer.ts';
+import { createObserver, EPOCHS } from './observer.ts';
 import { createRecorder } from './recorder.ts';
 import type { Training } from './start-training.ts';
 import { type StepProgress, startStepProgress } from './step-progress.ts';
@@ -25,6 +26,8 @@ import { createStepper } from './stepper.ts';
  */
 export interface Stop {
   readonly steps: number;
+  /** The run ends with the step that completes this many epochs. */
+  readonly epochs?: number;
   /** Receives the current metrics; those with the fold `max` have their maximum so far. The record is reused. */
   readonly until?: Condition;
   /** Names of the metrics that `until` reads; any if absent. */
@@ -55,6 +58,8 @@ export interface TrainOptions {
   readonly ofMethod: readonly ProblemMetric[];
   /** Metrics that are known before the run. Conditions can read them, and the result includes them. */
   readonly known?: Metrics;
+  /** Whether the run has the metric `epochs`. */
+  readonly hasEpochs?: boolean;
   readonly watches?: readonly Watch[];
   /** Steps between recorded metrics; none are recorded if absent. */
   readonly trace?: { readonly every: number };
@@ -73,12 +78,22 @@ export interface TrainOptions {
 
 export function train(training: Training, stop: Stop, options: TrainOptions): TrainingResult {
   const mayEndEarly = stop.until !== undefined || stop.pruner !== undefined;
-  const progress = startStepProgress(stop.steps, mayEndEarly, runLengthOf(training).longFrom <= 1);
+  const progress = startStepProgress(
+    (step) => expectedSteps(training, stop, step),
+    mayEndEarly,
+    runLengthOf(training).longFrom <= 1,
+  );
   try {
     return runSteps(training, stop, options, progress);
   } finally {
     progress?.end();
   }
+}
+
+/** For epochs, it extrapolates from the steps so far, or assumes one gradient per worker and step. */
+function expectedSteps({ epochs }: Training, stop: Stop, step = 0): number {
+  if (!stop.epochs || !epochs) return stop.steps;
+  return Math.ceil(stop.epochs / ((step > 0 && epochs.read() / step) || epochs.perRound));
 }
 
 function runSteps(training: Training, stop: Stop, options: TrainOptions, progress?: StepProgress): TrainingResult {
@@ -97,10 +112,14 @@ function runSteps(training: Training, stop: Stop, options: TrainOptions, progres
   const traced = trace && createRecorder(columns, trace.every);
   const { longFrom, measureCost } = runLengthOf(training);
   const keptFrom = options.course ? 0 : longFrom;
-  const ofCourse = [...options.ofProblem, ...(options.ofOwn ?? []), ...ofBodies];
+  const ofCourse = [...options.ofProblem, ...(options.ofOwn ?? []), ...ofBodies, EPOCHS];
   const course =
     stop.steps >= keptFrom && !traced
-      ? createCourseRecorder(columns, ofCourse, firstStride(training, stop.steps, looksAlways, keptFrom))
+      ? createCourseRecorder(
+          columns,
+          ofCourse,
+          firstStride(training, expectedSteps(training, stop), looksAlways, keptFrom),
+        )
       : undefined;
   const recorder = traced ?? course;
   const source: CurveSource = { measureCost, recorded: () => ({ ...keptTrace(), ...keptCourse() }), preview };
@@ -110,7 +129,9 @@ function runSteps(training: Training, stop: Stop, options: TrainOptions, progres
 
   for (let step = 0; ; ) {
     const { hasDiverged } = stepper;
-    const isLast = step === stop.steps || hasDiverged;
+    const isLast =
+      hasDiverged ||
+      (stop.epochs ? hasFinishedEpochs(training.epochs, stop.epochs, step, stop.steps) : step === stop.steps);
     arrival?.prepare(step, isLast && !hasDiverged);
     const isTraced = recorder?.wants(step) ?? false;
     const isWatched = reached.size < watches.length;
@@ -126,7 +147,7 @@ function runSteps(training: Training, stop: Stop, options: TrainOptions, progres
       if (pruner.stops(figures(step))) return { ...resultOf(step, false), isStopped: true };
       prunedAt = pruner.after(step);
     }
-    const looksNext = looksAlways || reached.size < watches.length;
+    const looksNext = looksAlways || stop.epochs !== undefined || reached.size < watches.length;
     const from = step;
     const to = looksNext ? step + 1 : Math.min(stop.steps, prunedAt, recorder?.after(step) ?? stop.steps);
     try {

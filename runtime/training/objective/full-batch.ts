@@ -1,17 +1,19 @@
 /** The loss and gradient of a problem without sampling noise, from a second instance that uses all samples. */
+
 import type { BoundKind, BoundValue } from '../../api/descriptor.ts';
 import type { FullBatch, Problem, ProblemDescriptor } from '../../api/problem.ts';
 import type { RandomStream } from '../../api/random.ts';
+import { meanOverWorkers } from './objective.ts';
 
 type Kind = BoundKind<ProblemDescriptor>;
 
 const isProblem = (value: BoundValue): value is Kind =>
   typeof value === 'object' && 'descriptor' in value && value.descriptor.category === 'problem';
 
-/** The problem that has the samples: the kind itself, or the first problem among its arguments. */
+/** The problem that has the samples: the kind itself, or the one that it wraps in its argument `problem`. */
 export function innermostProblem(kind: Kind): Kind {
-  const inner = Object.values(kind.values).find(isProblem);
-  return inner ? innermostProblem(inner) : kind;
+  const inner = kind.values.problem;
+  return isProblem(inner) ? innermostProblem(inner) : kind;
 }
 
 /**
@@ -25,13 +27,16 @@ export function fullBatchOf(
   needsLoss: boolean,
 ): FullBatch | undefined {
   const { descriptor, values } = innermostProblem(kind);
-  const hasSampling = descriptor.params.batch?.kind === 'count' && descriptor.params.split?.kind === 'choice';
+  const { batch, split, draws } = descriptor.params;
   // `draws` says how workers share a minibatch.
-  const draws = descriptor.params.draws?.default;
-  const ofWorkers = (hasSampling ? { ...values, batch: 0, ...(draws && { draws }) } : values) as Kind['values'];
-  const ofAll = hasSampling ? { ...ofWorkers, split: 'shared' } : values;
-  const facts = descriptor.facts(ofAll);
-  if (!facts.sharedGradient || facts.role !== kind.descriptor.facts(kind.values).role) return undefined;
+  const ofWorkers = {
+    ...values,
+    ...(batch?.kind === 'count' && !batch.min && { batch: 0 }),
+    ...(draws?.kind === 'choice' && { draws: draws.default }),
+  } as Kind['values'];
+  const ofAll = split?.choices?.shared ? { ...ofWorkers, split: 'shared' } : ofWorkers;
+  const { dimension, sharedGradient, role, isExternal } = descriptor.facts(ofAll);
+  if (isExternal || (role !== 'minimum' && role !== 'saddle')) return undefined;
   const instances = new Map<Kind['values'], Problem>();
   function create(chosen: Kind['values']): Problem {
     const problem = descriptor.build(chosen, { nWorkers, random: stream('data') });
@@ -40,12 +45,22 @@ export function fullBatchOf(
     return problem;
   }
   const unused = stream('sample');
-  return {
+  const fullBatch: FullBatch = {
     evaluate(x, gradient, worker) {
       const chosen = worker === undefined ? ofAll : ofWorkers;
       const problem = instances.get(chosen) ?? create(chosen);
       problem.gradient(x, gradient, unused, worker ?? 0);
       return (needsLoss ? problem.batchLoss?.(x, unused, worker ?? 0) : undefined) ?? Number.NaN;
     },
+  };
+  if (sharedGradient) return fullBatch;
+  const before = String(unused.save());
+  fullBatch.evaluate(new Float64Array(dimension).fill(1), new Float64Array(dimension));
+  if (String(unused.save()) !== before) return undefined;
+  if (ofAll !== ofWorkers) return fullBatch;
+  const mean = meanOverWorkers(fullBatch, nWorkers, dimension);
+  return {
+    evaluate: (x, gradient, worker) =>
+      worker === undefined ? mean(x, gradient) : fullBatch.evaluate(x, gradient, worker),
   };
 }

@@ -61,7 +61,9 @@ export function withObjectiveMetrics(
     return fullBatch && (isByWorker ? meanOverWorkers(fullBatch, nWorkers, problem.dimension) : fullBatch.evaluate);
   }
   const objective = wantsNorm ? objectiveOf(false) : undefined;
-  const minimum = wantsGap ? minimumOf(kind, run, objectiveOf(true), isByWorker) : undefined;
+  const minimum = wantsGap
+    ? minimumOf(kind, run, problem.fullBatch || facts.isConvex ? objectiveOf(true) : undefined, isByWorker)
+    : undefined;
   const notes: string[] = [];
   if (wantsNorm && !objective) notes.push('`gradientNorm` has no value: the problem has only stochastic gradients');
   if (minimum && 'reason' in minimum) notes.push(`\`suboptimality\` has no value: ${minimum.reason}`);

@@ -26,7 +26,7 @@ import { callsIn } from '../program.ts';
 import type { KindOf, Values } from '../run/machine.ts';
 import type { Batch } from '../words/samples.ts';
 import { constantsOf } from '../words/word.ts';
-import { splitParamsBeside } from './problem-samples.ts';
+import { splitParamsBeside, splittingOf } from './problem-samples.ts';
 
 /** Draws of each worker over which the metric `loss` is averaged, if the loss is random. */
 const MEASURED_DRAWS = 32;
@@ -98,6 +98,7 @@ export function problemFunctions(body: Body, kindOf: KindOf): Functions {
       const { work: gradientWork, memory } = costsOfBody(checked, setting);
       const ofDraw = hasSamples ? costsOfBody(checked, { ...setting, usesAllSamples: true }).work : gradientWork;
       const measureWork = (isRandom ? MEASURED_DRAWS : 1) * ofDraw;
+      const isFullBatch = hasSamples && ofDraw === gradientWork;
       const sharedGradient = !isRandom && !differs && !hasSamples;
       return {
         dimension,
@@ -106,6 +107,7 @@ export function problemFunctions(body: Body, kindOf: KindOf): Functions {
         gradientWork,
         measureWork,
         measuresEachWorker: differs,
+        ...(isFullBatch && { batchesPerEpoch: splittingOf(body.params, values).split === 'shared' ? 1 : 'workers' }),
         ...(isRandom && { measuredWorkers: MAX_TOTAL_DRAWS / MEASURED_DRAWS }),
         historyWork: 200 * instructions.length + 10 * dimension,
         memory,

@@ -100,8 +100,14 @@ export const workOnSamples = (sampling: Sampling, nSamples: number, perSample: n
   gradientWork: (sampling.batch || nSamples) * perSample,
   measureWork: nSamples * perSample,
   sharedGradient: isFullBatch(sampling),
+  batchesPerEpoch: batchesPerEpoch(sampling, nSamples),
   ...(sampling.split !== 'shared' && { mostWorkers: nSamples }),
 });
+
+export function batchesPerEpoch(sampling: Sampling, nSamples: number): number | 'workers' {
+  const size = samplesPerGradient(sampling, nSamples);
+  return size === undefined ? 'workers' : nSamples / size;
+}
 
 /** The fact `samplesPerGradient` of a problem that averages over the samples of a gradient. */
 export function samplesPerGradient({ batch, split }: Sampling, nSamples: number): number | undefined {

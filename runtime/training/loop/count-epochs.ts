@@ -1,0 +1,66 @@
+/** Counts the samples that the gradients of a run use, in passes over the training data. */
+
+import type { Problem } from '../../api/problem.ts';
+import { EvaluationError } from '../../base/expr/evaluate.ts';
+import { expectOf, withExpect } from '../methods/expected-gradients.ts';
+import { dot } from '../objective/objective.ts';
+
+export interface EpochCounter {
+  /** Counts its gradients. */
+  readonly problem: Problem;
+  /** The number of gradients of each worker. */
+  readonly counts: Float64Array;
+  /** The epochs of one gradient on every worker. */
+  readonly perRound: number;
+  read(): number;
+}
+
+/** Rounding to this many digits makes ten batches of a tenth exactly one epoch. */
+const DIGITS = 12;
+
+/** `undefined` if the problem has no data set. */
+export function countEpochs(problem: Problem, nWorkers: number): EpochCounter | undefined {
+  const { local, feedback } = problem;
+  const perGradient = local?.epochsPerGradient;
+  if (!perGradient) return undefined;
+  const counts = new Float64Array(nWorkers);
+  const shares = counts.map((_, worker) => perGradient(worker));
+  const gradient: Problem['gradient'] = (x, out, random, worker, relabel) => {
+    counts[worker ?? 0]++;
+    problem.gradient(x, out, random, worker, relabel);
+  };
+  const expect = expectOf(problem.gradient);
+  const countedFeedback: Problem['feedback'] = feedback && {
+    ...feedback,
+    gradient(x, weights, out, random, worker, relabel) {
+      counts[worker ?? 0]++;
+      feedback.gradient(x, weights, out, random, worker, relabel);
+    },
+  };
+  return {
+    problem: { ...problem, gradient: expect ? withExpect(gradient, expect) : gradient, feedback: countedFeedback },
+    counts,
+    perRound: shares.reduce((sum, share) => sum + share),
+    read: () => Number(dot(counts, shares).toPrecision(DIGITS)),
+  };
+}
+
+/** Steps after which a method that has computed no gradient is assumed never to compute one. */
+const MAX_IDLE_STEPS = 1000;
+
+/** Whether a run `for n epochs` is complete. @throws EvaluationError if it never will be. */
+export function hasFinishedEpochs(
+  counter: EpochCounter | undefined,
+  epochs: number,
+  step: number,
+  maxSteps: number,
+): boolean {
+  if (!counter)
+    throw new EvaluationError('`for ... epochs` needs a problem with a data set of known size; count `steps` instead');
+  const done = counter.read();
+  if (done >= epochs) return true;
+  if (step < (done === 0 ? MAX_IDLE_STEPS : maxSteps)) return false;
+  throw new EvaluationError(
+    `the gradients of ${step} steps have used ${done} of ${epochs} epochs; count \`steps\` instead`,
+  );
+}
