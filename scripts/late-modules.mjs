@@ -9,7 +9,6 @@
 import { transform } from 'esbuild';
 import { KIND_SOURCE, kindsOfFiles } from './late-kinds.mjs';
 import { isOwn, moduleParts, namesOf, originOf } from './module-parts.mjs';
-import { changePackages } from './package-changes.mjs';
 
 /** Ends the path of a module in the form of a function. Without it, a module is evaluated at once, as the entry of a bundle needs. */
 const LATE = '?late';
@@ -35,7 +34,6 @@ export const lateModules = {
     // A debugger needs source maps, which these changes of the code do not have.
     if (build.initialOptions.sourcemap) return;
     if (build.initialOptions.minify) build.initialOptions.mangleProps = /\$e$/;
-    changePackages(build);
     build.onLoad({ filter: /\.ts$/ }, async ({ path: file, suffix }) => {
       if (file.includes('node_modules')) return undefined;
       return { contents: await (suffix === LATE ? asFunction : evaluated)(file) };

@@ -6,13 +6,10 @@ import { createRequire } from 'node:module';
 import { inspect } from 'node:util';
 import { compileFunction } from 'node:vm';
 import * as esbuild from 'esbuild';
-import { GrammarAST, GrammarUtils } from 'langium';
 import type { createAnalyzer } from '../../language/analyze.ts';
-import { SynclineGrammar } from '../../language/generated/grammar.ts';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { lateModules } from '../../scripts/late-modules.mjs';
-import { changePackages } from '../../scripts/package-changes.mjs';
 import { itLong } from '../size.ts';
 
 async function bundled(contents: string, setup: (build: esbuild.PluginBuild) => void): Promise<string> {
@@ -89,38 +86,5 @@ describe('a bundle that evaluates modules at their first use', () => {
     assert.deepEqual(issues, []);
     const added = used().filter((kind) => !['engine', 'overlap'].includes(kind.category));
     assert.deepEqual(added.map(({ name }) => name).sort(), ['ring', 'ring', 'torus']);
-  });
-
-  it('has the same rules in the parser, because the grammar has no unused one', () => {
-    const grammar = SynclineGrammar();
-    const used = GrammarUtils.getAllReachableRules(grammar, false);
-    const unused = grammar.rules.filter(
-      (rule) => !used.has(rule) && !(GrammarAST.isTerminalRule(rule) && rule.fragment),
-    );
-    assert.deepEqual(
-      unused.map(({ name }) => name),
-      [],
-    );
-  });
-
-  it('has the same data type rules, because each declares its type', () => {
-    for (const rule of SynclineGrammar().rules.filter(GrammarAST.isParserRule))
-      assert.equal(rule.dataType !== undefined, GrammarUtils.isDataTypeRule(rule), rule.name);
-  });
-
-  it('has the same table of characters in the lexer', async () => {
-    interface Lexer {
-      analyzeTokenTypes(types: readonly unknown[], options: object): unknown;
-      charCodeToOptimizedIndex(code: number): number;
-    }
-    const source = `export * from './node_modules/chevrotain/lib/src/scan/lexer.js'`;
-    const [late, early] = [
-      evaluated<Lexer>(await bundled(source, changePackages)),
-      evaluated<Lexer>(await bundled(source, () => undefined)),
-    ];
-    // Fills the table.
-    early.analyzeTokenTypes([], { tracer: (_: string, run: () => void) => run(), lineTerminatorCharacters: ['\n'] });
-    for (let code = 0; code < 65_536; code++)
-      assert.equal(late.charCodeToOptimizedIndex(code), early.charCodeToOptimizedIndex(code));
   });
 });
