@@ -45,6 +45,12 @@ export function hasAll(then: Iterable<string>, now: Iterable<string>): void {
   );
 }
 
+const WORDING = ['description', 'markdownDescription', 'enumDescriptions', 'title'];
+
+/** A released manifest without its prose, which may be reworded. */
+export const withoutWording = (manifest: string): unknown =>
+  JSON.parse(manifest, (key, value) => (WORDING.includes(key) ? undefined : value));
+
 export const keepsFields = (then: unknown, now: unknown): void => hasAll(fieldsOf(then), fieldsOf(now));
 export const linesOf = (text: string): unknown[] =>
   text

@@ -13,7 +13,7 @@ import * as author from '../../runtime/sdk/plugin.ts';
 import * as testing from '../../runtime/sdk/testing/testing.ts';
 import { type Folder, inFolder } from '../cli/call-cli.ts';
 import { itLong } from '../size.ts';
-import { capabilities, contains, hasAll, keepsFields, linesOf, released } from './compare.ts';
+import { capabilities, contains, hasAll, keepsFields, linesOf, released, withoutWording } from './compare.ts';
 
 const { folder, before, printed } = released('335b5c08');
 const FILES = ['statements.syncline', ...readdirSync(`${folder}/kinds`).map((file) => `kinds/${file}`)];
@@ -177,7 +177,7 @@ describe('compatibility with version 0.2.0: the package', () => {
   });
 
   it('has every command, key, menu and setting, and the server every capability', async () => {
-    contains(JSON.parse(readFileSync('package.json', 'utf8')), JSON.parse(before('manifest.json')), 'manifest');
+    contains(JSON.parse(readFileSync('package.json', 'utf8')), withoutWording(before('manifest.json')), 'manifest');
     contains(await capabilities(), JSON.parse(before('capabilities.json')), 'capabilities');
   });
 });

@@ -7,7 +7,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { itLong } from '../size.ts';
-import { capabilities, contains, hasAll, keepsFields, linesOf, released } from './compare.ts';
+import { capabilities, contains, hasAll, keepsFields, linesOf, released, withoutWording } from './compare.ts';
 
 const { folder, before, printed } = released('f1900d1');
 const FILES = ['statements.syncline', ...readdirSync(`${folder}/kinds`).map((file) => `kinds/${file}`)];
@@ -90,5 +90,5 @@ describe('compatibility with version 0.1.0: the editor', () => {
     contains(await capabilities(), JSON.parse(before('capabilities.json')), 'capabilities'));
 
   it('the manifest has every command, key, menu, setting and export', () =>
-    contains(JSON.parse(readFileSync('package.json', 'utf8')), JSON.parse(before('manifest.json')), 'manifest'));
+    contains(JSON.parse(readFileSync('package.json', 'utf8')), withoutWording(before('manifest.json')), 'manifest'));
 });

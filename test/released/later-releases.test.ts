@@ -1,5 +1,5 @@
 /**
- * The same for what versions 0.3.0 (d8201ead) and 0.4.0 (bcaef89b) added: plans, searches, diagnoses, methods written in
+ * What 0.3.0 (d8201ead), 0.4.0 (bcaef89b) and e4844ecf added keeps working: plans, searches, diagnoses, methods written in
  * the language, and their stored results. Values of fitted models may be corrected; stored results keep theirs.
  */
 
@@ -22,6 +22,17 @@ function keepsOrder(parameters: Readonly<Record<string, readonly string[]>>): vo
     const now = Object.keys(builtinCatalog.find(category as Category, name)?.params ?? { missing: kind });
     assert.deepEqual(now.slice(0, names.length), names, kind);
   }
+}
+
+function keepsCommandsAndSettings(names: Readonly<Record<string, readonly string[]>>): void {
+  it('the extension has every command and setting', () => {
+    const { commands, configuration } = manifest.contributes;
+    hasAll(
+      names.commands,
+      commands.map(({ command }: { command: string }) => command),
+    );
+    hasAll(names.settings, Object.keys(configuration.properties));
+  });
 }
 
 function storedResults({ folder, before, printed }: Release): void {
@@ -77,14 +88,7 @@ describe('compatibility with version 0.4.0', () => {
   it('parameters keep their order', () => keepsOrder(offered.kinds));
   storedResults(release);
 
-  it('the extension has every command and setting', () => {
-    const { commands, configuration } = manifest.contributes;
-    hasAll(
-      offered.names.commands,
-      commands.map(({ command }: { command: string }) => command),
-    );
-    hasAll(offered.names.settings, Object.keys(configuration.properties));
-  });
+  keepsCommandsAndSettings(offered.names);
 
   it('a configuration of Hugging Face gives the flags of a plan', async () => {
     const plan = [
@@ -99,5 +103,21 @@ describe('compatibility with version 0.4.0', () => {
       'megatron',
     ];
     assert.match(await printed(0, 'plan-training', ...plan, '--format', 'flags'), /--global-batch-size 16/);
+  });
+});
+
+describe('compatibility with e4844ecf', () => {
+  const release = released('e4844ecf');
+  const { before, printed } = release;
+  const offered = JSON.parse(before('offered.json'));
+  for (const file of ['methods.syncline', 'fabrics.syncline'])
+    it(`${file}: its claims hold`, () => printed(0, 'test', file));
+  it('parameters keep their order', () => keepsOrder(offered.kinds));
+  keepsCommandsAndSettings(offered.names);
+  storedResults(release);
+
+  it('results of a PyTorch model open without Python', async () => {
+    const { rows } = JSON.parse(await printed(0, 'report', 'results/torch', '--format', 'json'));
+    contains(rows, JSON.parse(before('torch/trained.json')).rows, 'rows');
   });
 });
