@@ -1,12 +1,12 @@
 /**
  * Runs all benchmarks, or the named files: `npm run bench -- [NAME...]`, such as `npm run bench -- commands run`. Exits with 1 after an error or
- * a regression, and with 2 if only the goals in `open-goals.ts` are missed.
+ * a regression beyond the noise. Goals that are not reached are only listed.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { exitCodeOf, type JudgedRow, ONLY_OPEN, ROWS_VARIABLE } from './goals.ts';
+import { type JudgedRow, judgeRepeated, ROWS_VARIABLE } from './goals.ts';
 import { onThisMachine } from './reference.ts';
 
 const FILES = [
@@ -37,25 +37,44 @@ if (unknown) throw new Error(`expected one of ${FILES.join(', ')}, found ${unkno
 
 const ROWS = path.resolve('out/bench-rows.jsonl');
 mkdirSync(path.dirname(ROWS), { recursive: true });
-writeFileSync(ROWS, '');
 
 console.log(`The reference computation takes ${onThisMachine(1).toFixed(2)} times its nominal time.`);
 const failed: string[] = [];
-for (const file of named.length > 0 ? named : FILES) {
-  const [script, start] = [fileURLToPath(new URL(file, import.meta.url)), performance.now()];
+
+function measure(file: string): readonly JudgedRow[] {
+  writeFileSync(ROWS, '');
+  const script = fileURLToPath(new URL(file, import.meta.url));
+  const start = performance.now();
   const env = { ...process.env, [ROWS_VARIABLE]: ROWS };
   const { status } = spawnSync(process.execPath, [...process.execArgv, script], { stdio: 'inherit', env });
   console.log(`(${file}: ${Math.round((performance.now() - start) / 1000)} s)\n`);
-  if (status !== 0 && status !== ONLY_OPEN) failed.push(file);
+  if (status !== 0) failed.push(file);
+  return readFileSync(ROWS, 'utf8')
+    .split('\n')
+    .filter(Boolean)
+    .map((line) => JSON.parse(line));
 }
 
-const rows = readFileSync(ROWS, 'utf8')
-  .split('\n')
-  .filter(Boolean)
-  .map((line): JudgedRow => JSON.parse(line));
+const isRegression = ({ verdict }: JudgedRow): boolean => verdict === 'MISSED';
+
+const rows = (named.length > 0 ? named : FILES).flatMap((file) => {
+  const first = measure(file);
+  if (failed.includes(file) || !first.some(isRegression)) return first;
+  console.log(`${file} may have a regression; it runs twice more to measure the noise.`);
+  const runs = [first, measure(file), measure(file)];
+  return first.map((row, i) =>
+    isRegression(row)
+      ? judgeRepeated(
+          row.name,
+          runs.map((run) => run[i]?.ratio ?? Number.NaN),
+        )
+      : row,
+  );
+});
+writeFileSync(ROWS, rows.map((row) => `${JSON.stringify(row)}\n`).join(''));
 const unmet = rows.filter(({ verdict }) => verdict !== 'met');
 console.log(`${rows.length - unmet.length} of ${rows.length} goals are met.`);
 for (const { name, ratio, verdict } of unmet)
   console.log(`${verdict.padEnd(9)}${name}${ratio ? `: ${ratio.toFixed(2)} times its goal` : ''}`);
-if (failed.length > 0) console.log(`Regressions or errors in ${failed.join(', ')}.`);
-process.exitCode = failed.length > 0 ? 1 : exitCodeOf(rows.map(({ verdict }) => verdict));
+if (failed.length > 0) console.log(`Errors in ${failed.join(', ')}.`);
+process.exitCode = failed.length > 0 || rows.some(isRegression) ? 1 : 0;

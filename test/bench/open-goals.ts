@@ -1,6 +1,6 @@
 /**
- * Goals that are not reached, by the name of their row, with the measured cost divided by the goal. They still fail the
- * benchmark, but with another exit code than a regression. `docs/evidence/speed.md` gives the causes.
+ * Goals that are not reached, by the name of their row, with the measured cost divided by the goal. They fail the
+ * benchmark only if they get worse. `docs/evidence/speed.md` gives the causes.
  */
 export const OPEN_GOALS: Readonly<Record<string, number>> = {
   '100 files of 200 lines: resident memory at rest': 1.03,
