@@ -23,7 +23,7 @@ export function algorithmBox(declaration: ast.KindDeclaration, file: ElaboratedF
   const isOptimizer = declaration.category === 'optimizer';
   const parameters = declaration.parameters.map(({ name, type }) =>
     catalog.kinds.some(({ category }) => category === type.name)
-      ? `${type.name} $\\operatorname{${escapeName(name)}}$`
+      ? `${name === type.name ? '' : `${type.name} `}$\\operatorname{${escapeName(name)}}$`
       : `$${notation.symbol(name)}$`,
   );
   const inputs = isOptimizer ? ['initial weights $x$', ...parameters] : parameters;
@@ -39,7 +39,7 @@ export function algorithmBox(declaration: ast.KindDeclaration, file: ElaboratedF
     '\\begin{algorithm}',
     `  \\caption{${latexText(caption.replaceAll('`', ''))}}`,
     `  \\label{alg:${declaration.name}}`,
-    ...indented(['\\begin{algorithmic}[1]', ...indented(lines), '\\end{algorithmic}']),
+    ...indented(['\\begin{algorithmic}[1]\\raggedright', ...indented(lines), '\\end{algorithmic}']),
     '\\end{algorithm}\n',
   ].join('\n');
 }

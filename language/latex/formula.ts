@@ -37,6 +37,7 @@ export function formula(node: ast.Expression, notation: Notation): string {
   const of = (part: ast.Expression): string => formula(part, notation);
   if (ast.isNameReference(node)) {
     const name = referredName(node);
+    if (ast.isArgument(node.$container) && node.$container.name === 'over') return `\\mathrm{${escapeName(name)}}`;
     if (name === 'worker' && notation.isBuiltIn(node)) return notation.worker;
     return notation.symbol(name, notation.isLocal(node) ? notation.worker : undefined);
   }
