@@ -64,6 +64,8 @@ const isInFolder = ({ scheme }: vscode.Uri): boolean =>
   vscode.workspace.fs.isWritableFileSystem(scheme) === true ||
   vscode.workspace.workspaceFolders?.some(({ uri }) => uri.scheme === scheme) === true;
 
+const REFERENCE_COMMAND = 'syncline.openReference';
+
 export function startLanguage(
   platform: Pick<Platform, 'connect' | 'debugAdapter' | 'python'>,
   plugins: PluginSources,
@@ -76,9 +78,16 @@ export function startLanguage(
     platform.connect({
       documentSelector: [{ language: LANGUAGE }],
       initializationOptions: () => ({
-        commands: [RENAME_COMMAND, RUN_COMMAND, NETWORK_COMMAND, ...(platform.debugAdapter ? [DEBUG_COMMAND] : [])],
+        commands: [
+          RENAME_COMMAND,
+          RUN_COMMAND,
+          NETWORK_COMMAND,
+          REFERENCE_COMMAND,
+          ...(platform.debugAdapter ? [DEBUG_COMMAND] : []),
+        ],
         ...options(),
       }),
+      markdown: { isTrusted: { enabledCommands: [REFERENCE_COMMAND] } },
       middleware: {
         // The older side of a comparison is not in a folder, so that its imports would be errors.
         handleDiagnostics: (uri, diagnostics, next) => next(uri, isInFolder(uri) ? diagnostics : []),

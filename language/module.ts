@@ -112,7 +112,7 @@ function editorModule(
     },
     lsp: {
       CompletionProvider: (services) => new SynclineCompletionProvider(services, catalogs, client),
-      HoverProvider: () => new SynclineHoverProvider(catalogs),
+      HoverProvider: () => new SynclineHoverProvider(catalogs, client),
       SignatureHelp: (services) => new SynclineSignatureHelpProvider(() => services.parser.LangiumParser, catalogs),
       SemanticTokenProvider: (services) => new SynclineSemanticTokenProvider(services, catalogs),
       CodeActionProvider: ({ shared }) => {

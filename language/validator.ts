@@ -22,7 +22,6 @@ import { placeInMessage } from '../runtime/base/text/place-in-message.ts';
 import type { BackgroundChecks } from './background/background-checks.ts';
 import type { Catalogs } from './catalogs.ts';
 import { DIAGNOSTIC_CODES } from './docs/diagnostics/list.ts';
-import { manualPageOfCode } from './docs/manual-address.ts';
 import { elaboration } from './document-analysis.ts';
 import type { AskClient } from './editor/client-abilities.ts';
 import { pageUri } from './editor/reference-pages.ts';
@@ -163,9 +162,8 @@ export class SynclineDocumentValidator extends DefaultDocumentValidator {
       isComplete: () => this.background().knowsAll(document),
       diagnosticOf: (issue, start, end) => this.diagnosticOf(issue, rangeOfOffsets(document, start, end)),
     });
-    const { showsVirtualDocuments } = this.client();
-    const addressOf = (name: string): string =>
-      showsVirtualDocuments ? pageUri({ category: 'diagnostic', name }, document) : manualPageOfCode(name);
+    if (!this.client().showsVirtualDocuments) return [...said];
+    const addressOf = (name: string): string => pageUri({ category: 'diagnostic', name }, document);
     return said.map((diagnostic) => ({ ...diagnostic, ...explained(diagnostic, addressOf) }));
   }
 

@@ -1,10 +1,11 @@
-/** Builds the playground: one folder, `out/playground`, that any static host serves. */
+/** Builds the playground: one folder, `out/playground`, that any static host serves. `--serve` serves it. */
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import * as esbuild from 'esbuild';
 import { filesNamedIn, firstSentence, placeOfExample } from '../client/start/about-example.ts';
 import { panelPage } from './panel-page.ts';
+import { serveFolder } from './static-server.ts';
 
 const TARGET = 'out/playground';
 
@@ -54,7 +55,9 @@ cpSync('docs/reference/guide-for-models.md', path.join(TARGET, 'llms.txt'));
 const bytes = readdirSync(TARGET, { recursive: true, encoding: 'utf8' })
   .map((file) => statSync(path.join(TARGET, file)))
   .reduce((sum, found) => sum + (found.isFile() ? found.size : 0), 0);
-console.log(`${TARGET}: ${(bytes / 1e6).toFixed(1)} MB; try it with \`npx serve ${TARGET}\``);
+console.log(`${TARGET}: ${(bytes / 1e6).toFixed(1)} MB`);
+if (process.argv.includes('--serve'))
+  console.log(`Open ${(await serveFolder(TARGET)).url} in a browser. Ctrl-C stops the server.`);
 
 function textsIn(folder: string) {
   return readdirSync(folder)

@@ -5,14 +5,13 @@
  */
 
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { MANUAL } from '../language/docs/manual-address.ts';
 import manifest from '../package.json' with { type: 'json' };
 import { hashOfText } from '../playground/shared-text.ts';
+import { repositoryOf } from '../runtime/base/text/repository.mjs';
 import { installFolder } from './install-folder.mjs';
 import { withoutAnswer } from './readme-answer.ts';
-import { homeOf } from './readme-of-page.mjs';
 import { allRows, FOLDER_OF_ROWS } from './site/all-rows.ts';
 import { NOT_ON_SITE, readContents, START_PAGE } from './site/contents.ts';
 import { examplesOf } from './site/examples-of-page.ts';
@@ -35,9 +34,10 @@ const FRONT_MATTER: Readonly<Record<string, string>> = {
   'docs/reference/guide-for-models.md': 'search: false',
 };
 
-const base =
-  process.argv.find((word) => word.startsWith('--base='))?.slice('--base='.length) ?? new URL(MANUAL).pathname;
-const repository: string = homeOf(manifest);
+const repository = repositoryOf(manifest);
+/** GitHub Pages serves a site below the name of its repository. */
+const defaultBase = repository ? `/${path.posix.basename(repository)}/` : '/';
+const base = process.argv.find((word) => word.startsWith('--base='))?.slice('--base='.length) ?? defaultBase;
 const inDocs = pagesIn('docs').map((page) => page.slice('docs/'.length));
 const pages = ['README.md', ...inDocs.filter((page) => !NOT_ON_SITE.includes(page)).map((page) => `docs/${page}`)];
 const placeOf = (file: string): string =>
@@ -95,12 +95,20 @@ async function prepared(page: string): Promise<string> {
   return head + mapLinks(page, cleaned, (file, anchor) => addressOf(file) + anchor);
 }
 
+/** Without a repository to link to, the site has a copy of a source file, or the listing of a folder. */
+function copyAsText(file: string): string {
+  const address = `/source/${file.replace(/\/$/, '')}.txt`;
+  mkdirSync(path.dirname(ASSETS + address), { recursive: true });
+  writeFileSync(ASSETS + address, statSync(file).isFile() ? read(file) : readdirSync(file).join('\n'));
+  return address;
+}
+
 /** Pages and other files of docs/ are on the site, all else in the repository. */
 function addressOf(file: string): string {
   if (pages.includes(file)) return `/${placeOf(file)}`;
   if (file === FOLDER_OF_ROWS) return `/${ALL_ROWS}`;
   if (!file.startsWith('docs/') || file.endsWith('.md') || !statSync(file).isFile())
-    return `${repository}/blob/main/${file}`;
+    return repository ? `${repository}/blob/main/${file}` : copyAsText(file);
   cpSync(file, `${ASSETS}/${placeOf(file)}`);
   return `/${placeOf(file)}`;
 }

@@ -4,14 +4,15 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { repositoryOf } from '../runtime/base/text/repository.mjs';
 import { BUILT, buildForPackages } from './build-for-packages.mjs';
 import { installFolder } from './install-folder.mjs';
-import { homeOf, readmeOfPage } from './readme-of-page.mjs';
+import { readmeOfPage } from './readme-of-page.mjs';
 
 const folder = 'out/vsix';
 const target = 'dist/syncline.vsix';
 /** Maximum sizes in bytes. 1 MB of the package is the bundle for VS Code in a browser. */
-const limits = { [target]: 4_100_000, [`${BUILT}/webview.js`]: 400_000 };
+const limits = { [target]: 6_000_000, [`${BUILT}/webview.js`]: 400_000 };
 
 /** Pages of the repository that the stores show, and their names in the package. */
 const PAGES = { 'docs/extension-page.md': 'README.md', 'CHANGELOG.md': 'CHANGELOG.md' };
@@ -30,18 +31,26 @@ for (const [, file] of allowed)
 const manifest = JSON.parse(readFileSync('package.json', 'utf8'));
 // Without the scripts, because vsce would run them again.
 const { scripts: _, devDependencies: __, ...shipped } = manifest;
-const home = homeOf(manifest);
+const home = repositoryOf(manifest);
 const page = {
   galleryBanner: { color: '#1b2230', theme: 'dark' },
-  qna: `${home}/issues`,
-  badges: [{ url: `${home}/actions/workflows/test.yml/badge.svg`, href: `${home}/actions`, description: 'Tests' }],
+  ...(home && {
+    qna: `${home}/issues`,
+    badges: [{ url: `${home}/actions/workflows/test.yml/badge.svg`, href: `${home}/actions`, description: 'Tests' }],
+  }),
 };
 writeFileSync(path.join(folder, 'package.json'), `${JSON.stringify({ ...shipped, ...page }, null, 2)}\n`);
 for (const [page, name] of Object.entries(PAGES))
   writeFileSync(path.join(folder, name), readmeOfPage(readFileSync(page, 'utf8'), page, manifest));
 
 const vsce = path.resolve('tools/release/node_modules/@vscode/vsce/vsce');
-const options = ['--no-dependencies', '--no-rewrite-relative-links', '--out', path.resolve(target)];
+const options = [
+  '--no-dependencies',
+  '--allow-missing-repository',
+  '--no-rewrite-relative-links',
+  '--out',
+  path.resolve(target),
+];
 execFileSync(process.execPath, [vsce, 'package', ...options], { cwd: folder, stdio: 'inherit' });
 
 for (const [file, limit] of Object.entries(limits)) {

@@ -1,14 +1,13 @@
 // `npm run release:check`: finds what the Marketplace, Open VSX, npm and GitHub would refuse, with their own tools and
-// without a network, and puts the files of a release into out/release. The address of the repository stands in
-// `repository` of package.json; `-- --write` writes it wherever else it is needed.
+// without a network, and puts the files of a release into out/release.
 
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { parse } from 'yaml';
+import { repositoryOf } from '../runtime/base/text/repository.mjs';
 import { npmCommand } from './npm-command.mjs';
-import { homeOf } from './readme-of-page.mjs';
 
 const OUT = 'out/release';
 /** Bytes. GitHub refuses larger files. */
@@ -21,23 +20,18 @@ const git = (...args) => run('git', args, { stdio: ['ignore', 'pipe', 'ignore'] 
 
 const manifest = JSON.parse(read('package.json'));
 const { name, version, publisher } = manifest;
-const home = homeOf(manifest);
+const home = repositoryOf(manifest);
 const tracked = git('ls-files').trim().split('\n');
 
 /** Each returns problems as sentences. */
 const checks = {
-  'one address of the repository': () => {
-    const address = /https:\/\/github\.com\/[\w.-]+\/syncline(?=[/#"'\s).]|$)/g;
-    const texts = tracked.filter((file) => /\.(md|json|toml|cff|yml|html)$/.test(file) && !file.startsWith('test/'));
-    return texts.flatMap((file) => {
-      const text = read(file);
-      const changed = text.replace(address, home);
-      if (changed === text) return [];
-      if (process.argv.includes('--write')) writeFileSync(file, changed);
-      return process.argv.includes('--write')
-        ? []
-        : [`${file} names another one than package.json; add \`-- --write\``];
-    });
+  // A trial needs no address, but published packages link to their pages and pictures.
+  'the address of the repository': () => {
+    if (home?.startsWith('https://')) return [];
+    const problem = 'before you publish, run `npm pkg set repository=https://github.com/OWNER/NAME`';
+    if (home || process.env.GITHUB_REF_TYPE === 'tag') return [problem];
+    console.log(`note: ${problem}`);
+    return [];
   },
   'one version': () => {
     const tagged = process.env.GITHUB_REF_TYPE === 'tag' ? process.env.GITHUB_REF_NAME : `v${version}`;

@@ -6,9 +6,8 @@ import { pathToFileURL } from 'node:url';
 import Papa from 'papaparse';
 import { readImported, readImportedBytes, readImportedFolder } from '../driver/read-imported.ts';
 import { createAnalyzer } from '../language/analyze.ts';
-import { MANUAL, manualPageOf } from '../language/docs/manual-address.ts';
 import { entriesOf } from '../language/docs/reference-entries.ts';
-import manifest from '../package.json' with { type: 'json' };
+import { referencePathOf } from '../language/docs/reference-paths.ts';
 import { builtinCatalog } from '../runtime/plugins/catalog.ts';
 import { answeredReadme } from '../scripts/readme-answer.ts';
 import { allRows, FOLDER_OF_ROWS } from '../scripts/site/all-rows.ts';
@@ -77,15 +76,22 @@ describe('the site', () => {
       assert.equal(data.filter(({ comparison }) => comparison === id).length, readRows(id).length, id);
   });
 
-  it('is at the address of the repository on GitHub Pages', () => {
-    const [, owner, name] = /github\.com\/([^/]+)\/([^/]+)\.git$/.exec(manifest.repository.url) ?? [];
-    assert.equal(MANUAL, `https://${owner}.github.io/${name}/`);
+  it('sends nobody to an address or a package that the project does not own', () => {
+    const examples = readdirSync('examples').flatMap((name) =>
+      name.endsWith('.syncline') ? [`examples/${name}`] : [],
+    );
+    const foreign = /github\.com\/syncline\/|syncline\.github\.io|npx syncline/;
+    const files = [...pages, ...examples, 'SECURITY.md', 'CITATION.cff', 'python/README.md'];
+    assert.deepEqual(
+      files.filter((file) => foreign.test(readFileSync(file, 'utf8'))),
+      [],
+    );
   });
 
-  it('has the page that the editor links for each entry of the reference', () => {
+  it('has a page or a heading for each entry of the reference', () => {
     for (const entry of entriesOf(builtinCatalog)) {
-      const [, page, anchor] = /^(.*)\.html(?:#(.*))?$/.exec(manualPageOf(entry).slice(MANUAL.length)) ?? [];
-      const headings = readFileSync(`docs/${page}.md`, 'utf8').toLowerCase().replaceAll(' ', '-');
+      const [page, anchor] = referencePathOf(entry).split('#');
+      const headings = readFileSync(`docs/reference/${page}`, 'utf8').toLowerCase().replaceAll(' ', '-');
       assert.ok(anchor === undefined || headings.includes(`\n##-${anchor}\n`), entry.name);
     }
   });

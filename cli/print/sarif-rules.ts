@@ -4,9 +4,10 @@
  */
 import { describeDiagnostic } from '../../language/docs/diagnostics/describe-diagnostic.ts';
 import { DIAGNOSTICS } from '../../language/docs/diagnostics/list.ts';
-import { anchorOfCode } from '../../language/docs/manual-address.ts';
+import { anchorOfCode } from '../../language/docs/reference-paths.ts';
 import manifest from '../../package.json' with { type: 'json' };
 import type { Severity } from '../../runtime/api/issue.ts';
+import { repositoryOf } from '../../runtime/base/text/repository.mjs';
 
 export const LEVELS: Readonly<Record<Severity, 'error' | 'warning' | 'note'>> = {
   error: 'error',
@@ -16,8 +17,11 @@ export const LEVELS: Readonly<Record<Severity, 'error' | 'warning' | 'note'>> = 
 
 const PROBLEMS: Readonly<Record<Severity, string>> = { error: 'error', warning: 'warning', info: 'recommendation' };
 
-const PROJECT = manifest.homepage.replace(/#.*$/, '');
-const PAGE = `${PROJECT}/blob/main/docs/diagnostics.md`;
+const HOME = repositoryOf(manifest);
+
+/** Until a publisher sets the repository, this is the page that the language server provides. */
+const pageOf = (code: string): string =>
+  HOME ? `${HOME}/blob/main/docs/reference/diagnostics.md` : `syncline-reference:/diagnostic/${encodeURI(code)}.md`;
 
 /** `severity` is that of the first issue with the code. */
 export function ruleOf(id: string, severity: Severity) {
@@ -31,7 +35,7 @@ export function ruleOf(id: string, severity: Severity) {
       ...messageOf(plain(doc?.fix ?? 'The message says what was expected and what was found.')),
       ...(doc && { markdown: doubled(describeDiagnostic(doc)) }),
     },
-    helpUri: doc ? `${PAGE}#${anchorOfCode(id)}` : PAGE,
+    helpUri: doc ? `${pageOf(id)}#${anchorOfCode(id)}` : pageOf(id),
     defaultConfiguration: { level: LEVELS[severity] },
     properties: { tags: [id.split('/')[0]], precision: 'very-high', 'problem.severity': PROBLEMS[severity] },
   };

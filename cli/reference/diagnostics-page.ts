@@ -3,7 +3,7 @@
 import { describeDiagnostic } from '../../language/docs/diagnostics/describe-diagnostic.ts';
 import type { DiagnosticDoc } from '../../language/docs/diagnostics/diagnostic-doc.ts';
 import { DIAGNOSTICS } from '../../language/docs/diagnostics/list.ts';
-import { anchorOfCode } from '../../language/docs/manual-address.ts';
+import { anchorOfCode } from '../../language/docs/reference-paths.ts';
 
 const INTRO = `<!-- Written by \`npm run docs\`; the source texts are in language/docs/diagnostics. -->
 

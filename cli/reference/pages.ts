@@ -1,7 +1,7 @@
 /** Creates the pages of `docs/reference/`. `npm run docs` writes them; a test fails if the committed ones differ. */
 
-import { headingOf, referencePathOf, SHARED_PAGES, sharedPageOf } from '../../language/docs/manual-address.ts';
 import { type Entry, entriesOf } from '../../language/docs/reference-entries.ts';
+import { headingOf, referencePathOf, SHARED_PAGES, sharedPageOf } from '../../language/docs/reference-paths.ts';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 
 const NOTE = '<!-- Written by `npm run docs`; the source texts are in the descriptors and in language/docs. -->';

@@ -3,14 +3,13 @@
 import { type AstNode, AstUtils, type LangiumDocument } from 'langium';
 import type { HoverProvider } from 'langium/lsp';
 import type { Hover, HoverParams } from 'vscode-languageserver';
-import type { Catalog, Category } from '../../runtime/api/descriptor.ts';
+import type { Catalog } from '../../runtime/api/descriptor.ts';
 import type { Expr } from '../../runtime/api/expr.ts';
 import { rowsOf } from '../../runtime/base/expr/axis-values.ts';
 import { formatQuantity } from '../../runtime/base/units/format.ts';
 import type { Catalogs } from '../catalogs.ts';
 import * as docs from '../docs/describe.ts';
 import { keywordDoc } from '../docs/keywords.ts';
-import { manualPageOf, sharedPageOf } from '../docs/manual-address.ts';
 import { elaborated } from '../document-analysis.ts';
 import * as ast from '../generated/ast.ts';
 import { isLocal } from '../semantics/bodies/body-locals.ts';
@@ -22,6 +21,7 @@ import { docOf } from '../semantics/names/doc-comment.ts';
 import { resolveName } from '../semantics/names/resolve.ts';
 import { describeType, unitOfType } from '../semantics/types.ts';
 import { unaffectedPlanOf } from '../semantics/unaffected-experiments.ts';
+import type { AskClient } from './client-abilities.ts';
 import { pagePlaceOf } from './definition.ts';
 import { describeDataAt, describeDataIn } from './describe-data.ts';
 
@@ -32,8 +32,10 @@ import { type Spot, spotAt } from './node-at.ts';
 
 export class SynclineHoverProvider implements HoverProvider {
   private readonly catalogs: Catalogs;
+  private readonly client: AskClient;
 
-  constructor(catalogs: Catalogs) {
+  constructor(catalogs: Catalogs, client: AskClient) {
+    this.client = client;
     this.catalogs = catalogs;
   }
 
@@ -42,19 +44,20 @@ export class SynclineHoverProvider implements HoverProvider {
     const catalog = this.catalogs(document);
     const text = spot && hoverText(document, spot.node, spot.property, spot.leaf.text, catalog);
     if (!text || !spot) return undefined;
-    return { contents: { kind: 'markdown', value: text + linkToManual(spot, catalog) }, range: spot.leaf.range };
+    const link = this.client().commands?.includes(REFERENCE_COMMAND) ? linkToReference(spot, catalog) : '';
+    return { contents: { kind: 'markdown', value: text + link }, range: spot.leaf.range };
   }
 }
 
-/** Empty for what the manual does not have, such as the kinds of plugins. */
-function linkToManual(spot: Spot, catalog: Catalog): string {
+/** Opens a page of the bundled reference. VS Code removes links to virtual documents from hovers, but not commands. */
+const REFERENCE_COMMAND = 'syncline.openReference';
+
+/** Empty for what has no page, such as a declaration of the file. */
+function linkToReference(spot: Spot, catalog: Catalog): string {
   const place = pagePlaceOf(spot, catalog);
   if (!place || place.category === 'diagnostic') return '';
-  const entry = { category: place.category, name: place.name };
-  if (!sharedPageOf(entry) && !catalog.isBuiltIn?.(entry.category as Category, entry.name)) return '';
-  return `
-
-[Open in the manual](${manualPageOf(entry)})`;
+  const args = encodeURIComponent(JSON.stringify([`${place.category}/${place.name}`]));
+  return `\n\n[Open the reference](command:${REFERENCE_COMMAND}?${args})`;
 }
 
 function hoverText(

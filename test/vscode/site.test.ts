@@ -8,21 +8,27 @@ import { createRequire } from 'node:module';
 import type { AxeResults } from 'axe-core';
 import type { Browser, Page } from 'playwright-core';
 import './harness/fail-on-page-errors.ts';
+import { type StaticServer, serveFolder } from '../../scripts/static-server.ts';
 import { watchErrors } from './harness/page-errors.ts';
-import { type StaticServer, serveFolder } from './harness/static-server.ts';
 import { startBrowser } from './harness/workbench.ts';
 
-const PAGES = ['index', 'getting-started', 'reference/algorithm/ring', 'gallery', 'validation'];
+const PAGES = [
+  'index',
+  'tutorial/first-experiment',
+  'reference/algorithm/ring',
+  'evidence/gallery',
+  'evidence/accuracy',
+];
 
 /** Questions of new users, and the pages that answer them. */
 const QUESTIONS: readonly (readonly [string, RegExp])[] = [
-  ['how do I install it', /getting-started|index/],
+  ['how do I install it', /first-experiment|index/],
   ['does my model fit in GPU memory', /plan-a-training/],
-  ['why is my NCCL slow', /diagnose/],
-  ['write my own optimizer', /language|write-a-method|plugins/],
+  ['why is my NCCL slow', /diagnos(e|is)/],
+  ['write my own optimizer', /language|first-method|plugins/],
   ['run a sweep on Slurm', /scale/],
   ['results as a pandas data frame', /library/],
-  ['how accurate is the simulation', /validation|index/],
+  ['how accurate is the simulation', /accuracy|index/],
   ['tune the learning rate', /search/],
   ['import nvidia-smi topo', /formats|fromFile/],
   ['simulate stragglers', /time-to-loss|workers/],
@@ -30,12 +36,12 @@ const QUESTIONS: readonly (readonly [string, RegExp])[] = [
   ['what MFU will I get', /plan-a-training/],
   ['tensor parallel size', /plan-a-training/],
   ['activation checkpointing', /plan-a-training/],
-  ['NIC bandwidth', /diagnose/],
+  ['NIC bandwidth', /diagnos(e|is)/],
   ['1F1B pipeline schedule', /plan-a-training/],
   ['critical batch size', /same-loss/],
-  ['NCCL watchdog timeout', /diagnose/],
+  ['NCCL watchdog timeout', /diagnos(e|is)/],
   ['in-network reduction NVLS', /language\.html/],
-  ['gradient compression with error feedback', /write-a-method/],
+  ['gradient compression with error feedback', /method-recipes/],
   ['hyperparameter search with early stopping', /\/search\.html/],
 ];
 
@@ -112,7 +118,7 @@ describe('the site', () => {
   }
 
   it('leads from a picture of the gallery to its method, with a narrower chart on a phone', async () => {
-    const page = await open('gallery', 390);
+    const page = await open('evidence/gallery', 390);
     await page.locator('.gallery a', { hasText: 'Feedback alignment' }).click();
     await page.waitForFunction(
       "Math.abs(document.getElementById('feedback-alignment').getBoundingClientRect().top) < 200",

@@ -154,7 +154,7 @@ and in \`${CONFIG_NAME}\`:
 npm install
 npm test                                                     # the conformance rules of its category, and its own tests
 npm run check                                                # types, and the example
-npx syncline run --plugin ./src/${name}.ts examples/${name}.syncline
+npx --no -- syncline run --plugin ./src/${name}.ts examples/${name}.syncline
 npm publish                                                  # tests and builds first
 \`\`\`
 

@@ -14,7 +14,7 @@ const ready = shared.lsp.LanguageServer.initialize({
   processId: null,
   rootUri: null,
   capabilities: { workspace: { textDocumentContent: {} } },
-  initializationOptions: { commands: ['_syncline.renameAt', 'syncline.runExperiment'] },
+  initializationOptions: { commands: ['_syncline.renameAt', 'syncline.runExperiment', 'syncline.openReference'] },
 });
 
 export const services: LangiumServices = syncline;
@@ -65,7 +65,7 @@ export async function labels(marked: string): Promise<string[]> {
 
 /** Without the link to the manual. */
 export const hover = async (marked: string): Promise<string> =>
-  (await wholeHover(marked)).replace(/\n\n\[Open in the manual\]\(\S+\)$/, '');
+  (await wholeHover(marked)).replace(/\n\n\[Open the reference\]\(\S+\)$/, '');
 
 export async function wholeHover(marked: string): Promise<string> {
   const { document, position, uri } = await atCursor(marked);

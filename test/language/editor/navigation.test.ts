@@ -125,13 +125,13 @@ describe('go to definition of built-in names', () => {
     }
   });
 
-  it('is linked on the site by the hover of a kind, a parameter, a function and a word', async () => {
+  it('is linked by the hover of a kind, a parameter, a function and a word', async () => {
     const linked = async (text: string) =>
-      /\[Open in the manual\]\(.*\/reference\/(.*)\)$/.exec(await wholeHover(text))?.[1];
-    assert.equal(await linked('topology a = to|rus(4, 4, bandwidth: 1 GB/s)'), 'topology/torus.html');
-    assert.equal(await linked('topology a = torus(4, 4, band|width: 1 GB/s)'), 'topology/torus.html');
-    assert.equal(await linked('let a = sq|rt(2)'), 'functions.html#sqrt');
-    assert.equal(await linked('l|et a = 2'), 'statements.html#let');
+      /\(command:syncline\.openReference\?%5B%22(.*)%22%5D\)$/.exec(await wholeHover(text))?.[1].replace('%2F', '/');
+    assert.equal(await linked('topology a = to|rus(4, 4, bandwidth: 1 GB/s)'), 'topology/torus');
+    assert.equal(await linked('topology a = torus(4, 4, band|width: 1 GB/s)'), 'topology/torus');
+    assert.equal(await linked('let a = sq|rt(2)'), 'function/sqrt');
+    assert.equal(await linked('l|et a = 2'), 'keyword/let');
     assert.equal(await linked('topology a { node gpu[1] }\ntopology b = |a'), undefined);
   });
 

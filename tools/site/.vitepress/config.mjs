@@ -44,14 +44,14 @@ export default defineConfig({
   themeConfig: {
     logo: { src: '/icon.png', alt: '' },
     nav: [
-      { text: 'Start', link: '/getting-started' },
-      { text: 'Gallery', link: '/gallery' },
+      { text: 'Manual', link: '/manual' },
+      { text: 'Gallery', link: '/evidence/gallery' },
       { text: 'Reference', link: '/reference/' },
       { text: 'Playground', link: '/playground/', target: '_self' },
     ],
     sidebar,
     outline: [2, 3],
-    socialLinks: [{ icon: 'github', link: repository }],
+    socialLinks: repository ? [{ icon: 'github', link: repository }] : [],
     search: {
       provider: 'local',
       options: {

@@ -1,8 +1,9 @@
-/** Serves a folder like any static web host: files with their types, nothing else. */
+/** Serves a folder on loopback like any static web host: files with their types, nothing else. */
 import { createReadStream, existsSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import * as path from 'node:path';
+import { unescape as unescapeUrl } from 'node:querystring';
 
 const TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
@@ -21,8 +22,8 @@ export interface StaticServer {
 export async function serveFolder(folder: string): Promise<StaticServer> {
   const root = path.resolve(folder);
   const server = createServer(({ url = '/' }, reply) => {
-    const { pathname } = new URL(url, 'http://localhost');
-    const file = path.join(root, pathname.endsWith('/') ? `${pathname}index.html` : decodeURIComponent(pathname));
+    const pathname = unescapeUrl(url.split('?')[0]);
+    const file = path.join(root, pathname.endsWith('/') ? `${pathname}index.html` : pathname);
     if (!file.startsWith(root + path.sep) || !existsSync(file) || !statSync(file).isFile()) {
       reply.writeHead(404).end();
       return;

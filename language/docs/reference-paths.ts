@@ -1,7 +1,5 @@
-/** The pages of the reference: their files in docs/reference, and their addresses on the site. */
+/** The files and anchors of the generated pages in docs/reference. */
 import type { Entry, EntryCategory } from './reference-entries.ts';
-
-export const MANUAL = 'https://syncline.github.io/syncline/';
 
 /** `of` is missing if it is not known to which kind a metric belongs. */
 type Named = Pick<Entry, 'category' | 'name'> & { readonly of?: string };
@@ -32,10 +30,5 @@ export function referencePathOf(entry: Named): string {
   return `${shared.file}#${headingOf(entry).toLowerCase().replaceAll(' ', '-')}`;
 }
 
-export const manualPageOf = (entry: Named): string =>
-  `${MANUAL}reference/${referencePathOf(entry).replace('.md', '.html')}`;
-
 /** The anchor of a code in docs/reference/diagnostics.md, by the rule of GitHub. */
 export const anchorOfCode = (code: string): string => code.replaceAll('/', '');
-
-export const manualPageOfCode = (code: string): string => `${MANUAL}reference/diagnostics.html#${anchorOfCode(code)}`;
