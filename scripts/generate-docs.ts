@@ -12,7 +12,8 @@ import { referencePages } from '../cli/reference/pages.ts';
 import { withWords } from '../cli/reference/words-page.ts';
 import { guidePage } from '../language/docs/guide.ts';
 import { builtinCatalog } from '../runtime/plugins/catalog.ts';
-import { answeredReadme, README_CHART } from './readme-answer.ts';
+import { COMMANDS_PAGE, commandsPage } from './commands-page.ts';
+import { answeredReadme } from './readme-answer.ts';
 
 const FOLDER = 'docs/reference';
 
@@ -32,7 +33,5 @@ writeFileSync('docs/reference/formats.md', withFormats(readFileSync('docs/refere
 writeFileSync('docs/reference/methods.md', withWords(readFileSync('docs/reference/methods.md', 'utf8')));
 writeFileSync('docs/reference/language.md', withLines(readFileSync('docs/reference/language.md', 'utf8')));
 writeFileSync('docs/reference/plugin-api.md', withExports(readFileSync('docs/reference/plugin-api.md', 'utf8')));
-answeredReadme(readFileSync('README.md', 'utf8')).then(({ page, chart }) => {
-  writeFileSync('README.md', page);
-  writeFileSync(README_CHART, chart);
-});
+writeFileSync(COMMANDS_PAGE, commandsPage());
+writeFileSync('README.md', await answeredReadme(readFileSync('README.md', 'utf8')));

@@ -25,9 +25,9 @@ const pages = ['README.md', 'ARCHITECTURE.md', 'CONTRIBUTING.md', 'CHANGELOG.md'
 const analyze = createAnalyzer(builtinCatalog, readImported, readImportedBytes, readImportedFolder);
 
 describe('documentation', () => {
-  it('README.md quotes the answer that its first experiment gives', async () => {
+  it('README.md quotes the answer that its last experiment gives', async () => {
     const readme = readFileSync('README.md', 'utf8');
-    assert.equal(readme, (await answeredReadme(readme)).page, 'run `npm run docs`');
+    assert.equal(readme, await answeredReadme(readme), 'run `npm run docs`');
   });
 
   for (const page of pages.filter((page) => page !== 'CHANGELOG.md')) {

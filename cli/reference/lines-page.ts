@@ -57,7 +57,7 @@ const FORMS: Readonly<Record<string, readonly Row[]>> = {
     ],
     [
       '`expect a == b within 1%`',
-      'a claim with a tolerance, either relative to b or absolute, as in `time == 5 ms within 10 us`. Its measured value is the largest deviation',
+      'a claim with a tolerance, either relative to b or absolute, as in `time == 5 ms within 10 us`. The point with the largest deviation is reported',
     ],
   ],
   repeat: [

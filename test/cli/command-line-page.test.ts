@@ -3,11 +3,13 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { HELP } from '../../cli/help-texts.ts';
+import { COMMANDS_PAGE, commandsPage } from '../../scripts/commands-page.ts';
 import { itLong, sample } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const page = readFileSync('docs/reference/command-line.md', 'utf8');
-const commands = [...page.matchAll(/^\| `syncline ([\w-]+)/gm)].map(([, command]) => command);
+const generated = readFileSync(COMMANDS_PAGE, 'utf8');
+const commands = [...generated.matchAll(/^## ([\w-]+)/gm)].map(([, command]) => command);
 
 /** The commands run the same examples, and read the points that others have finished, as real commands do. */
 const store = { folder: mkdtempSync(path.join(tmpdir(), 'syncline-kept-')), limit: 1e9 };
@@ -23,15 +25,16 @@ describe('docs/reference/command-line.md', () => {
     inFolder({}, async ({ call }) => {
       const help = (await call(['--help'])).stdout;
       const listed = [...help.slice(help.indexOf('Commands:')).matchAll(/^ {2}([a-z-]+) /gm)].map(([, name]) => name);
-      assert.deepEqual(commands, listed);
+      assert.deepEqual([...commands, 'help'], listed);
+      assert.equal(generated, commandsPage(), 'run `npm run docs`');
       for (const command of listed) {
         const { stdout } = await call(['help', command]);
         for (const [, option] of stdout.matchAll(/^ {2}(?:-\w, )?(--[a-z]+)/gm)) {
-          if (option !== '--help') assert.ok(page.includes(option), `${command} ${option}`);
+          if (option !== '--help') assert.ok(generated.includes(option), `${command} ${option}`);
         }
         for (const [, choices] of stdout.matchAll(/\(choices: ([^)]*?)(?:,\s+default|\))/gs)) {
           for (const [, choice] of choices.matchAll(/"([^"]+)"/g))
-            assert.ok(page.includes(choice), `${command} ${choice}`);
+            assert.ok(generated.includes(choice), `${command} ${choice}`);
         }
       }
     }));
@@ -69,7 +72,7 @@ describe('help', () => {
   it('has exit codes and examples for every command', () =>
     inFolder({}, async ({ call }) => {
       assert.match((await call(['--help'])).stdout, /Exit codes:\n {2}0 +done\n {2}1 .*\n/);
-      for (const command of commands.filter((name) => name !== 'help')) {
+      for (const command of commands) {
         assert.match((await call([command, '--help'])).stdout, /\nExamples:\n {2}\$ /, command);
       }
     }));
