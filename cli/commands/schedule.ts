@@ -13,12 +13,15 @@ import type { PointFileFormat } from '../../runtime/api/point-details.ts';
 import type { AllReduceSpec } from '../../runtime/api/run.ts';
 import type { Schedule } from '../../runtime/api/schedule.ts';
 import { EXECUTION_RULES } from '../../runtime/collectives/schedule/execution-rules.ts';
+import { traceEvents } from '../../runtime/engines/chrome-trace.ts';
 import { withSlashes } from '../../runtime/host/with-slashes.ts';
+import { fabricOf, hasLayers } from '../../runtime/networks/routing/fabric-of.ts';
 import { byLinksOf, formsOf } from '../../runtime/operations/collective/network-forms.ts';
 import { pointFile } from '../../runtime/operations/collective/point-file.ts';
+import { pointMessages } from '../../runtime/operations/collective/point-messages.ts';
 import { pointSchedule } from '../../runtime/operations/collective/point-schedule.ts';
 import { createExpansion } from '../../runtime/operations/expand.ts';
-import { type Prepared, prepareNetwork, prepareSchedule } from '../../runtime/operations/prepare.ts';
+import { type Prepared, prepareKind, prepareNetwork, prepareSchedule } from '../../runtime/operations/prepare.ts';
 import { drawTrees } from '../print/draw-trees.ts';
 import { formatStep, stepsAsCsv, stepsAsJson } from '../print/format-steps.ts';
 import { stepsOf } from '../print/schedule-steps.ts';
@@ -58,6 +61,12 @@ export async function schedule(
     throw new UsageError('`--size` is for `--format trace` and `--format pytorch`');
   if (format !== 'text' && format !== 'json' && format !== 'csv') {
     if (chunk !== undefined) throw new UsageError(`\`--format ${format}\` writes all chunks; remove \`--chunk\``);
+    const topology = readyOf(prepareKind(environment.catalog, 'topology', spec.topology));
+    // Link faults, placements and routings only act in a run.
+    if (format === 'trace' && hasLayers(fabricOf(topology))) {
+      await writeAll(traceEvents(readyOf(pointMessages(environment.catalog, spec)), title), stdout);
+      return 0;
+    }
     const written = readyOf(
       pointFile(
         { title, algorithm: spec.algorithm.label, network, schedule: built, size: spec.size },
@@ -88,7 +97,9 @@ function shownOf(spec: AllReduceSpec, catalog: Catalog): { readonly network: Net
   // An algorithm that selects among others has no all-to-all and no sends of its own.
   if (collective && infoOf(collective).madeBy && catalog.find('algorithm', algorithm.kind)?.candidates)
     return readyOf(pointSchedule(catalog, spec));
-  const [network] = formsOf(readyOf(prepareNetwork(catalog, topology)), byLinksOf(catalog, algorithm, collective));
+  const whole = readyOf(prepareNetwork(catalog, topology));
+  if (whole.placement) return readyOf(pointSchedule(catalog, spec));
+  const [network] = formsOf(whole, byLinksOf(catalog, algorithm, collective));
   return { network, schedule: readyOf(prepareSchedule(catalog, algorithm, network, collective)) };
 }
 

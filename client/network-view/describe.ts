@@ -66,7 +66,9 @@ export function describeSharing(picture: NetworkPicture, side: number): string {
     return `${isFirstOfJob ? `${jobs[job].name}: ` : ''}${arrow(from, to)}`;
   });
   const more = n > flows.length ? ` and ${n - flows.length} more` : '';
-  return `${arrow(ends[side], ends[side ^ 1])} carries ${n} flow${n === 1 ? '' : 's'}${flows.length > 0 ? ` (${flows.join(', ')}${more})` : ''}.`;
+  const perStep = traffic?.flows?.perStep?.[side];
+  const when = n < 2 || perStep === undefined ? '' : `${perStep < n ? `, at most ${perStep}` : ''} in the same step`;
+  return `${arrow(ends[side], ends[side ^ 1])} carries ${n} flow${n === 1 ? '' : 's'}${when}${flows.length > 0 ? ` (${flows.join(', ')}${more})` : ''}.`;
 }
 
 /** With the number by which the file refers to it: those of switches follow those of ranks. */

@@ -4,6 +4,7 @@ import { formatNumber, formatQuantity } from '../../runtime/base/units/format.ts
 import { colourRamp } from '../../runtime/charts/drawing/colour-ramp.ts';
 import { element } from '../webview/element.ts';
 import { readTheme } from '../webview/theme.ts';
+import { collidingLoads } from './collisions.ts';
 import { speedShares } from './speed-shares.ts';
 
 /** More speeds are named by the slowest and the fastest. */
@@ -11,7 +12,7 @@ const MOST_SPEEDS = 6;
 
 export interface LoadKey {
   readonly element: HTMLElement;
-  show(picture: Pick<NetworkPicture, 'traffic' | 'speeds' | 'jobs'> | undefined): void;
+  show(picture: NetworkPicture | undefined): void;
   restyle(): void;
 }
 
@@ -50,6 +51,8 @@ export function createLoadKey(): LoadKey {
       bar.hidden = (picture?.jobs?.length ?? 0) > 1;
       const most = traffic?.load.reduce((a, b) => Math.max(a, b), 0) ?? 0;
       words.textContent = traffic ? describeLoad(traffic, most) : '';
+      if (picture && collidingLoads(picture))
+        words.append('. Cables between switches are highlighted by their load where flows share a step');
       restyle();
     },
   };

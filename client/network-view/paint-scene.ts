@@ -46,6 +46,7 @@ export function paintScene(
     context.lineWidth = width / k;
     context.stroke(path);
   }
+  paintBusiest(brush, scene);
   if (hit) {
     context.strokeStyle = theme.palette[1];
     context.lineWidth = 3 / k;
@@ -59,8 +60,51 @@ export function paintScene(
   paintVertices(brush, scene);
   if (frame) paintFinished(brush, scene, frame);
   if (k >= 26) paintNumbers(brush, scene);
+  else paintSwitchNames(brush, scene);
   paintFlowCounts(brush, scene);
   if (frame) paintChunks(brush, scene, frame);
+}
+
+/** Marks the cable that the text below the drawing names. */
+function paintBusiest({ context, theme, k }: Brush, { picture: { ends, traffic }, points, bends }: Scene): void {
+  if (!traffic?.flows) return;
+  const cable = traffic.flows.busiest >> 1;
+  const path = new Path2D();
+  addCable(path, points[ends[2 * cable]], points[ends[2 * cable + 1]], bends[cable]);
+  context.strokeStyle = theme.background;
+  context.lineWidth = 8 / k;
+  context.stroke(path);
+  context.strokeStyle = theme.foreground;
+  context.lineWidth = 4 / k;
+  context.stroke(path);
+}
+
+/** More names would not fit on the screen. */
+const MAX_SWITCH_NAMES = 200;
+
+/** Names the switches of a network that is too small for numbers. Names that would overlap are omitted. */
+function paintSwitchNames({ context, theme, k }: Brush, { picture, points, sides }: Scene): void {
+  const { names, nRanks, nSwitches, ends, traffic } = picture;
+  if (!names) return;
+  const ofBusiest = traffic?.flows ? [ends[traffic.flows.busiest], ends[traffic.flows.busiest ^ 1]] : [];
+  const switches = nSwitches > MAX_SWITCH_NAMES ? [] : Array.from({ length: nSwitches }, (_, i) => nRanks + i);
+  const height = 11 / k;
+  context.font = `${height}px ${theme.fontFamily}`;
+  context.textAlign = 'center';
+  context.textBaseline = 'middle';
+  context.fillStyle = theme.foreground;
+  context.strokeStyle = theme.background;
+  context.lineWidth = 4 / k;
+  const drawn: { x: number; y: number; width: number }[] = [];
+  for (const vertex of new Set([...ofBusiest, ...switches])) {
+    const x = points[vertex][0];
+    const y = points[vertex][1] + (sides[vertex][1] || 1) * (SWITCH_RADIUS + height);
+    const width = context.measureText(`${names[vertex]} `).width;
+    if (drawn.some((one) => Math.abs(one.x - x) < (one.width + width) / 2 && Math.abs(one.y - y) < height)) continue;
+    drawn.push({ x, y, width });
+    context.strokeText(names[vertex], x, y);
+    context.fillText(names[vertex], x, y);
+  }
 }
 
 /** Draws the cables in use, in one colour for reductions and another for copies. */
@@ -188,11 +232,11 @@ const ALONG = [0.7, 0.3, 0.58, 0.42, 0.8, 0.2];
 /** px: the side of the square that a number keeps free, roughly. */
 const APART = 22;
 
-/** Writes the number of flows on the busiest cables between switches, and on all shared ones when zoomed in. */
+/** Writes the number of flows per step on the busiest cables between switches; zoomed in, on all shared ones. */
 function paintFlowCounts({ context, theme, k }: Brush, { picture, points, bends }: Scene): void {
   const { ends, nRanks, traffic } = picture;
   if (!traffic?.flows) return;
-  const { counts, busiest } = traffic.flows;
+  const { busiest, perStep: counts = traffic.flows.counts } = traffic.flows;
   const countOf = (cable: number): number => Math.max(counts[2 * cable], counts[2 * cable + 1]);
   const trunks = [...bends.keys()].filter((cable) => ends[2 * cable] >= nRanks && countOf(cable) > 1);
   const fullest = trunks.filter((cable) => countOf(cable) >= counts[busiest]);

@@ -3,6 +3,7 @@
 import type { NetworkPicture } from '../../runtime/api/network-picture.ts';
 import { addCable, type Bend, bendsOf, distanceTo } from './cable-paths.ts';
 import type { ClosedNodes } from './closed-nodes.ts';
+import { collidingLoads } from './collisions.ts';
 import { SHARED } from './job-colours.ts';
 import type { Point } from './layout/points.ts';
 import { nameSides } from './name-sides.ts';
@@ -47,11 +48,12 @@ function linesOf(picture: NetworkPicture, points: readonly Point[]): Pick<Scene,
   const fastest = Math.max(...speeds.map(({ forward, back }) => Math.max(forward, back)));
   const widths = speeds.map(({ forward, back }) => 1 + Math.sqrt(Math.max(forward, back) / fastest || 0));
   const thinness = speedOf.length > 400 ? 0.6 : 1;
-  const most = traffic?.load.reduce((a, b) => Math.max(a, b), 0) ?? 0;
+  const colliding = collidingLoads(picture);
+  const most = (colliding ?? traffic?.load)?.reduce((a, b) => Math.max(a, b), 0) ?? 0;
   const { bandwidths, shares } = speedShares(speeds);
   const strokes = new Map<string, Scene['strokes'][number]>();
   for (let cable = 0; cable < speedOf.length; cable++) {
-    const load = traffic && Math.max(traffic.load[2 * cable], traffic.load[2 * cable + 1]);
+    const load = colliding?.[cable] ?? (traffic && Math.max(traffic.load[2 * cable], traffic.load[2 * cable + 1]));
     const shareOfLoad = load && most > 0 ? Math.ceil((load / most) * SHADES) / SHADES : undefined;
     const share = traffic || bandwidths.length < 2 ? shareOfLoad : shares[speedOf[cable]];
     const users = (picture.jobs?.length ?? 0) > 1 ? traffic?.flows?.jobsOn[cable] : undefined;

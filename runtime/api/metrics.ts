@@ -96,7 +96,7 @@ export const SLOWDOWN_METRIC = {
   doc: 'Time of the first job while the other jobs run, divided by its time alone with the same hashes and link faults.',
 } as const satisfies MetricInfo;
 
-/** Metrics of the network, from which a price follows. Results have them if the experiment reads them. */
+/** Metrics of the network itself. Results have them if the experiment reads them. */
 export const HARDWARE_METRICS = [
   {
     name: 'switches',
@@ -107,5 +107,10 @@ export const HARDWARE_METRICS = [
     name: 'cables',
     unit: '',
     doc: 'Number of cables in the whole network, including the cables to ranks. A cable is a link with its reverse link.',
+  },
+  {
+    name: 'diameter',
+    unit: '',
+    doc: 'Number of links on the shortest path between the two ranks of the whole network that are farthest apart.',
   },
 ] as const satisfies readonly MetricInfo[];

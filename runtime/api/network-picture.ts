@@ -59,6 +59,8 @@ export type FlowOnCable = readonly [source: number, destination: number, job: nu
 /** `counts` and `listed` have an entry for each cable forward and back. */
 export interface CableFlows {
   readonly counts: readonly number[];
+  /** Like `counts`: the largest number of flows in one step of the algorithm. */
+  readonly perStep?: readonly number[];
   /** The first flows, ordered by job. */
   readonly listed: readonly (readonly FlowOnCable[])[];
   /** The entry of the cable of the first job that needs longest for its data. */

@@ -120,6 +120,8 @@ export interface Network {
   readonly order?: 'regular' | 'arbitrary';
   /** `true` if switches or cables with equal paths were merged when its file was read. */
   readonly isMerged?: true;
+  /** Present if its ranks are some `ranks` of a larger network. The idle ranks are then its last switches. */
+  readonly placement?: { readonly whole: Network; readonly ranks: readonly number[] };
   /** Networks that were inserted into this one, in the order of their ranks. */
   readonly parts?: readonly NetworkPart[];
 }

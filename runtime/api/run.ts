@@ -256,6 +256,8 @@ export interface Collisions {
   readonly nFlows: number;
   readonly from: string;
   readonly to: string;
+  /** The largest number of these flows in one step of the algorithm; absent in older records. */
+  readonly nPerStep?: number;
 }
 
 /** A training run that fails in a body keeps its trace or history up to the failure. */

@@ -19,7 +19,7 @@ describe('fabrics in the user interface', () => {
       'repeat 6',
     ]);
     const answer = (await panel.getByText('Collisions cost a factor').textContent()) ?? '';
-    const [, seed, cable] = /at seed (\d+), \w+ flows share (.*?)\./.exec(answer) ?? [];
+    const [, seed, cable] = /at seed (\d+), \w+ flows share (\w+ \d+ → \w+ \d+)/.exec(answer) ?? [];
     assert.ok(cable, answer);
 
     await panel.locator('.figures .unfold input').check();

@@ -29,7 +29,7 @@ export function pictureOf(topology: KindValue, catalog: Catalog): Drawn {
   const picture = pictureOfNetwork(
     topology.label,
     network,
-    'layout' in cables.descriptor ? vertexNames(cables) : undefined,
+    cables.descriptor.vertexName ? vertexNames(cables) : undefined,
   );
   const jobs = vertices && [{ name: 'placed ranks', ranks: [...vertices.subarray(0, nRanks)] }];
   return { network, picture: { ...picture, ...(jobs && { jobs }) } };

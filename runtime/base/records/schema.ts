@@ -66,7 +66,9 @@ export const recordSchema: v.GenericSchema<unknown, RunRecord> = v.variant('type
     engine: v.optional(text),
     chosen: v.optional(text),
     notes: v.optional(v.array(text)),
-    collisions: v.optional(v.object({ cost: v.optional(v.number()), nFlows: index, from: text, to: text })),
+    collisions: v.optional(
+      v.object({ cost: v.optional(v.number()), nFlows: index, nPerStep: v.optional(index), from: text, to: text }),
+    ),
     trace: v.optional(trace),
     particles: v.optional(particles),
     field: v.optional(field),

@@ -155,7 +155,7 @@ function joinSwitches({ from, to, bandwidth }: Network, partOf: Int32Array, part
 }
 
 /** Assigns each switch to the half to which it has more bandwidth. The bound is valid for any assignment. */
-function cutAt({ shape, from, to, bandwidth }: Network, side: Uint8Array): readonly Cut[] {
+export function cutAt({ shape, from, to, bandwidth }: Network, side: Uint8Array): readonly Cut[] {
   const { nRanks, nSwitches } = shape;
   for (let pass = 0; pass < 4 && nSwitches > 0; pass++) {
     const pull = new Float64Array(nRanks + nSwitches);

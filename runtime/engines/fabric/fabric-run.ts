@@ -18,11 +18,14 @@ export interface Surroundings {
 export function fabricRun(job: RoutedJob, { cables, faults, neighbors }: Surroundings): FabricRun {
   const { links } = job.placement;
   const inJob = links && inverse(links);
-  const toJob = (values: Float64Array) => (links ? Float64Array.from(links, (link) => values[link]) : values);
-  const toFabric = (values: Float64Array) => (inJob ? Float64Array.from(inJob, (link) => values[link]) : values);
+  const ownLinks = links?.subarray(0, job.placement.network.from.length);
+  const toJob = (values: Float64Array) => (ownLinks ? Float64Array.from(ownLinks, (link) => values[link]) : values);
+  /** Links that the job does not have keep the values of the fabric. */
+  const toFabric = (network: Network, name: 'bandwidth' | 'latency'): Float64Array =>
+    inJob ? cables[name].map((value, link) => network[name][inJob[link]] ?? value) : network[name];
 
   const simulate = (own: RoutedJob, ...[network, size, options]: Parameters<FabricRun['simulate']>): EngineRun => {
-    const shared = { ...cables, bandwidth: toFabric(network.bandwidth), latency: toFabric(network.latency) };
+    const shared = { ...cables, bandwidth: toFabric(network, 'bandwidth'), latency: toFabric(network, 'latency') };
     const jobs = [{ job: own, size }, ...(neighbors ?? [])];
     const { time, linkBusy } = simulateFabric(shared, jobs, { ...options, faults });
     const replay = (report: OnHold): void => {

@@ -9,6 +9,7 @@ import { inverse } from '../../networks/arrange/arrange.ts';
 export interface Placement {
   readonly network: Network;
   readonly vertices?: Int32Array;
+  /** Ends with the links of the fabric that `network` does not have, which the job must not use. */
   readonly links?: Int32Array;
 }
 
@@ -21,6 +22,8 @@ export interface Connection {
   readonly path?: Int32Array;
   /** Chunks of all its transfers. */
   chunks: number;
+  /** The steps in which it sends, as pairs of a first step and the step after the last. */
+  readonly steps: number[];
 }
 
 /** The transfers of a job, with the vertices of its own network. */
@@ -69,6 +72,7 @@ export function jobOf(runnable: JobSchedule, placement: Placement, isRouted: boo
       dst: vertices?.[dst] ?? dst,
       channel,
       chunks: 0,
+      steps: [],
       path: own?.map((link) => links?.[link] ?? link),
     });
     return connections.length - 1;
@@ -76,12 +80,16 @@ export function jobOf(runnable: JobSchedule, placement: Placement, isRouted: boo
 
   const connectionOf = new Int32Array(nTransfers);
   let t = 0;
+  let step = 0;
   const add: TransferSink['copy'] = (chunk, src, dst, count = 1, path = -1) => {
     connectionOf[t] = connectionAt(chunk, src, dst, path);
     connections[connectionOf[t]].chunks += exactChunks?.[t] ?? count;
+    const { steps } = connections[connectionOf[t]];
+    if (steps.length > 0 && steps[steps.length - 1] >= step) steps[steps.length - 1] = step + 1;
+    else steps.push(step, step + 1);
     t++;
   };
-  for (let step = 0; step < nSteps; step++) schedule.emit(step, { reduce: add, copy: add });
+  for (; step < nSteps; step++) schedule.emit(step, { reduce: add, copy: add });
 
   let kept: Messages | undefined;
   const messages = (): Messages => {

@@ -1,11 +1,11 @@
 /** A job with the flows of its connections, and the load that they put on the links. */
 import type { Network } from '../../api/network.ts';
-import type { Flow } from '../../api/routing.ts';
+import type { Flow, FlowsOf } from '../../api/routing.ts';
 import type { Schedule, TransferSink } from '../../api/schedule.ts';
 import { checkFlowCount } from '../../collectives/schedule/fabric-limits.ts';
 import { TooLargeError } from '../../collectives/schedule/size-limit.ts';
 import { inverse } from '../../networks/arrange/arrange.ts';
-import { degradedRouter, fabricRouter, type Routing } from '../../networks/routing/fabric-router.ts';
+import { degradedRouter, fabricRouter, type Routing, speedsUnder } from '../../networks/routing/fabric-router.ts';
 import type { Job } from './job.ts';
 
 /** A flow in the arrays that the simulation reads. */
@@ -29,7 +29,20 @@ const PER_JOB = 2 ** 20;
 
 /** `nth` is the place of the job in its experiment. @throws TooLargeError */
 export function routeJob(job: Job, nth: number, network: Network, routing: Routing | undefined): RoutedJob {
-  const flowsOf = fabricRouter(network, routing);
+  const foreign = new Set(job.placement.links?.subarray(job.placement.network.from.length));
+  const routerAt = (speeds: Float64Array) =>
+    degradedRouter(
+      network,
+      routing,
+      speeds.map((speed, link) => (foreign.has(link) ? 0 : speed)),
+    );
+  const usual = fabricRouter(network, routing);
+  const onOwnLinks = foreign.size > 0 ? routerAt(speedsUnder(network, [])) : undefined;
+  const flowsOf: FlowsOf = (src, dst, connection) => {
+    const found = usual(src, dst, connection);
+    const leavesJob = onOwnLinks && found.some(({ links }) => Array.from(links).some((link) => foreign.has(link)));
+    return (leavesJob && onOwnLinks(src, dst, connection)) || found;
+  };
   const counted = { nFlows: 0, nLinks: 0 };
   const flows = job.connections.map(({ src, dst, channel, path }) => {
     const found = path ? [{ links: path }] : flowsOf(src, dst, nth * PER_JOB + channel);
@@ -40,7 +53,7 @@ export function routeJob(job: Job, nth: number, network: Network, routing: Routi
     return found.map(packed);
   });
   const flowsAt: RoutedJob['flowsAt'] = (speeds) => {
-    const around = degradedRouter(network, routing, speeds);
+    const around = routerAt(speeds);
     return job.connections.map(({ src, dst, channel, path }, c) => {
       // Fixed paths only change if they are broken.
       const least = routing && !path ? 1 : Number.MIN_VALUE;
@@ -58,7 +71,7 @@ const packed = ({ links, shares }: Flow): PackedFlow => ({
 
 /** Per link of the fabric: what it carries, as a fraction of all chunks of the job. */
 export function linkShares({ connections, flows, nChunks, placement }: RoutedJob): Float64Array {
-  const loads = new Float64Array(placement.network.from.length);
+  const loads = new Float64Array((placement.links ?? placement.network.from).length);
   connections.forEach(({ chunks }, c) => {
     const part = chunks / nChunks / flows[c].length;
     for (const { links, shares } of flows[c]) {

@@ -34,7 +34,7 @@ export interface PacketRun extends SpannedRun, Pick<WrittenSchedule, 'pathOf'> {
   /** Flits per link. */
   readonly linkFlits: Float64Array;
   /** Whether transfers competed for a link or an interface. */
-  readonly hasContention: () => boolean;
+  readonly hasContention: boolean;
 }
 
 /**
@@ -137,7 +137,7 @@ export function simulatePacket(
     start,
     finish,
     pathOf: written.pathOf,
-    hasContention: () => hasContention(network, written, traffic, { start, finish }),
+    hasContention: hasContention(network, written, traffic, { start, finish }),
   };
 }
 

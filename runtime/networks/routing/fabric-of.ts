@@ -28,7 +28,16 @@ export function fabricOf(topology: Topology): Fabric {
   // Any other wrapper may change the cables, so it becomes the network that jobs share.
   if (!layer) return { cables: topology, routing, faults: renumbered(faults, vertices && inverse(vertices)) };
   if ('fault' in layer) return { ...fabric, faults: [...faults, ...renumbered([layer.fault], vertices)] };
+  if (rankCount(topology) === rankCount(inner) && layer.vertices.every((vertex, i) => vertex === i)) return fabric;
   return { ...fabric, vertices: vertices ? layer.vertices.map((vertex) => vertices[vertex]) : layer.vertices };
+}
+
+const rankCount = ({ descriptor, values }: Topology): number => descriptor.shape(values).nRanks;
+
+/** The name of the accelerator of a machine, also inside wrappers such as a placement. */
+export function acceleratorOf(topology: Topology): string | undefined {
+  const inner = innerTopology(topology);
+  return topology.descriptor.accelerator ?? (inner && acceleratorOf(inner));
 }
 
 /** Whether messages take other ways or times than on the cables alone. */

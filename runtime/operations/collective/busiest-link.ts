@@ -13,6 +13,34 @@ export function flowsPerLink({ from }: Network, jobs: readonly SizedJob[]): Int3
   return counts;
 }
 
+/** Per link: the largest number of its flows that send in the same step. Steps of different jobs can always meet. */
+export function flowsPerStep({ from }: Network, jobs: readonly SizedJob[]): Int32Array {
+  const total = new Int32Array(from.length);
+  for (const { job } of jobs) {
+    const starting = Array.from({ length: job.nSteps + 1 }, (): number[] => []);
+    const ending = starting.map((): number[] => []);
+    job.connections.forEach(({ steps }, c) => {
+      for (const [i, step] of steps.entries()) (i % 2 === 0 ? starting : ending)[step].push(c);
+    });
+    const counts = new Int32Array(from.length);
+    const peaks = new Int32Array(from.length);
+    const count = (connection: number, change: number): void => {
+      for (const { links } of job.flows[connection]) {
+        for (const link of links) {
+          counts[link] += change;
+          peaks[link] = Math.max(peaks[link], counts[link]);
+        }
+      }
+    };
+    for (let step = 0; step < job.nSteps; step++) {
+      for (const connection of ending[step]) count(connection, -1);
+      for (const connection of starting[step]) count(connection, 1);
+    }
+    for (const [link, peak] of peaks.entries()) total[link] += peak;
+  }
+  return total;
+}
+
 /** s per link for the data of all jobs; 0 where the first job sends nothing. */
 export function linkTimes({ bandwidth }: Network, jobs: readonly SizedJob[]): Float64Array {
   const shares = jobs.map(({ job }) => linkShares(job));
@@ -44,5 +72,10 @@ export function busiestLink(
 ): Omit<Collisions, 'cost'> | undefined {
   const link = slowestLink(network, jobs);
   if (link < 0) return undefined;
-  return { nFlows: flowsPerLink(network, jobs)[link], from: nameOf(network.from[link]), to: nameOf(network.to[link]) };
+  return {
+    nFlows: flowsPerLink(network, jobs)[link],
+    nPerStep: flowsPerStep(network, jobs)[link],
+    from: nameOf(network.from[link]),
+    to: nameOf(network.to[link]),
+  };
 }

@@ -2,7 +2,7 @@
 import type { CableFlows, FlowOnCable, Traffic } from '../../api/network-picture.ts';
 import { linkShares } from '../../engines/fabric/routed-job.ts';
 import { cablesOf } from '../../networks/routing/cables.ts';
-import { flowsPerLink, slowestLink } from './busiest-link.ts';
+import { flowsPerLink, flowsPerStep, slowestLink } from './busiest-link.ts';
 import type { Winner } from './prepare-collective.ts';
 
 /** Flows that are listed for each direction of a cable, and for all cables together. */
@@ -20,6 +20,10 @@ export function fabricTraffic({ cables, jobs }: NonNullable<Winner['onFabric']>)
   flowsPerLink(cables, jobs).forEach((count, link) => {
     counts[sideOf[link]] += count;
   });
+  const perStep = new Array<number>(nSides).fill(0);
+  flowsPerStep(cables, jobs).forEach((count, link) => {
+    perStep[sideOf[link]] += count;
+  });
   jobs.forEach(({ job, size }, nth) => {
     linkShares(job).forEach((share, link) => {
       load[sideOf[link]] += (share * size) / jobs[0].size;
@@ -31,6 +35,6 @@ export function fabricTraffic({ cables, jobs }: NonNullable<Winner['onFabric']>)
       }
     });
   });
-  const flows: CableFlows = { counts: [...counts], listed, busiest, jobsOn: jobsOn.map((own) => [...own]) };
+  const flows: CableFlows = { counts: [...counts], perStep, listed, busiest, jobsOn: jobsOn.map((own) => [...own]) };
   return { load: Array.from(load, (share) => Number(share.toPrecision(5))), flows };
 }

@@ -4,6 +4,8 @@ import type { AlgorithmDescriptor, Catalog } from '../../api/descriptor.ts';
 import type { EngineRun } from '../../api/engine.ts';
 import type { AllReduceSpec, Metrics } from '../../api/run.ts';
 import { listedMessages } from '../../bodies/listed-messages.ts';
+import { messageCutBound } from '../../collectives/bounds/message-bound.ts';
+import { raisedTo } from '../../collectives/bounds/narrowest-cuts.ts';
 import { loadOfRanks, scheduleOfMessages, unfitForMessages } from '../../collectives/schedule/message-list.ts';
 import { busyTimes, metricsOfRun } from '../../engines/all-reduce.ts';
 import { type Arranged, inverse } from '../../networks/arrange/arrange.ts';
@@ -33,7 +35,8 @@ export function prepareMessages(
     : written;
   const { schedule, exactChunks, largest } = scheduleOfMessages(messages, nRanks);
   const runnable = { ...runnableOf(schedule, network), exactChunks };
-  const { most, bound } = loadOfRanks(network, messages);
+  const { most, bound: ofRanks } = loadOfRanks(network, messages);
+  const bound = raisedTo(ofRanks, messageCutBound(network, messages));
   const ofAllRuns = { nRanks, size: most, collective: 'sendReceive', imbalance: 1, stepsPerPhase: 1 } as const;
   return {
     ok: true,

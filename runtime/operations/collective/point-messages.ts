@@ -119,5 +119,5 @@ function transfersOfFile(transfers: Transfers, { vertices }: Arranged): Transfer
 function networkOfFile({ network }: RunTrace, { links }: Arranged, ofFile: Network, scale: number): Network {
   if (!links) return { ...network, latency: network.latency.map((latency) => scale * latency) };
   const simulated = inverse(links);
-  return { ...ofFile, latency: ofFile.latency.map((_, link) => scale * network.latency[simulated[link]]) };
+  return { ...ofFile, latency: ofFile.latency.map((own, link) => scale * (network.latency[simulated[link]] ?? own)) };
 }

@@ -6,11 +6,13 @@ import type { Catalog } from '../../api/descriptor.ts';
 import type { Network } from '../../api/network.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
 import type { Schedule } from '../../api/schedule.ts';
+import { descriptorIn } from '../../bodies/kind-of-value.ts';
 import { checkScheduleSize } from '../../collectives/schedule/size-limit.ts';
 import { arranged } from '../../networks/arrange/arrange.ts';
 import { inNumbersOfFile } from '../../networks/arrange/renumber-schedule.ts';
 import { failed } from '../point-result.ts';
 import { bytesOfChunks, type Prepared, prepareKind, prepareNetwork, prepareSchedule } from '../prepare.ts';
+import { jobNetwork } from './job-network.ts';
 import { byLinksOf, type CandidateInForm, formsOf } from './network-forms.ts';
 import { forMessage } from './prepare-collective.ts';
 import { createAllReduceRunner } from './run-all-reduce.ts';
@@ -30,7 +32,8 @@ export function pointSchedule(catalog: Catalog, spec: AllReduceSpec): Prepared<P
   if (spec.messages) return failed({ code: 'run/file', message: 'a list of messages can only be written as a trace' });
   const written = prepareNetwork(catalog, topology);
   if (!written.ok) return written;
-  const forms = formsOf(written.value, byLinksOf(catalog, spec.algorithm, collective));
+  const job = jobNetwork(written.value, descriptorIn('algorithm', spec.algorithm, catalog), spec);
+  const forms = formsOf(job.network, byLinksOf(catalog, spec.algorithm, collective));
   const found = candidateOf(catalog, spec);
   if (!found.ok) return found;
   const { label, protocol, form = 0, isChosen } = found.value;
@@ -48,8 +51,8 @@ export function pointSchedule(catalog: Catalog, spec: AllReduceSpec): Prepared<P
     value: {
       algorithm: name,
       title: `${name} on ${topology.label}`,
-      network: protocol ? protocol.on(network) : network,
-      schedule: inNumbersOfFile(schedule.value, order),
+      network: job.vertices ? written.value : (protocol?.on(network) ?? network),
+      schedule: inNumbersOfFile(inNumbersOfFile(schedule.value, order), job),
       size: bytesOfChunks(size, collective, imbalance, network),
     },
   };

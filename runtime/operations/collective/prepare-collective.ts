@@ -21,6 +21,7 @@ import { kindContent } from '../content-id.ts';
 import { failed, type PointResult } from '../point-result.ts';
 import { bytesOfChunks, firstError, type Prepared, prepareKind, prepareNetwork } from '../prepare.ts';
 import { type Fastest, fastestCandidate, type Trials } from './fastest-candidate.ts';
+import { inPlacedNumbers, jobNetwork } from './job-network.ts';
 import { type CountedSchedule, createKeptSchedules, type RequestedSchedule } from './kept-schedules.ts';
 import { engineOfFormulas, speedupOf, withoutDoubleCosts } from './library-costs.ts';
 import { prepareMessages } from './listed-traffic.ts';
@@ -105,11 +106,12 @@ export function createCollectives(catalog: Catalog): Collectives {
     if (unfitting) return failed(unfitting);
     // Groups and lists consist of ranks with given numbers.
     const byLinks = groups || spec.messages ? undefined : byLinksOf(catalog, algorithm, collective);
-    const forms = formsOf(network.value, byLinks);
+    const named = descriptorIn('algorithm', algorithm, catalog);
+    const job = jobNetwork(network.value, named, spec);
+    const forms = formsOf(job.network, byLinks);
     /** In each form, the part of the network that the ranks of one group use. */
     const parts = forms.map((form) => (groups ? networkOfGroup(form, groups) : arranged(form).network));
-    const named = descriptorIn('algorithm', algorithm, catalog);
-    const listed = spec.messages && prepareMessages(catalog, spec.messages, named, arranged(network.value));
+    const listed = spec.messages && prepareMessages(catalog, spec.messages, named, arranged(job.network));
     if (listed && !listed.ok) return listed;
     const { madeBy } = infoOf(collective ?? 'allReduce');
     const isChosen =
@@ -131,7 +133,7 @@ export function createCollectives(catalog: Catalog): Collectives {
       const kind = forMessage(candidate.algorithm, size, parts[form], catalog, collective);
       const found = request({
         written: forms[form],
-        networkKey: `${topologyKey} ${byLinks} ${form}`,
+        networkKey: `${topologyKey} ${job.key} ${byLinks} ${form}`,
         algorithm: kind,
         keepsNumbers: arranged(forms[form]).vertices !== undefined && (groups !== undefined || !ordersRanks(kind)),
         collective,
@@ -141,7 +143,7 @@ export function createCollectives(catalog: Catalog): Collectives {
       requested.set(candidate, found);
       return found;
     };
-    const orderOf: PreparedCollective['orderOf'] = ({ form = 0 }) => arranged(forms[form]);
+    const orderOf: PreparedCollective['orderOf'] = ({ form = 0 }) => inPlacedNumbers(arranged(forms[form]), job);
     const runnableOf = (candidate: CandidateInForm, instead?: CountedSchedule): Prepared<CountedSchedule> =>
       instead ? { ok: true, value: instead } : scheduleOf(candidate).runnable();
     const { descriptor, values } = ofEngine.value;
@@ -166,7 +168,7 @@ export function createCollectives(catalog: Catalog): Collectives {
         listed?.value.measure(timed, speedup) ??
         measureAllReduce(parts[0], schedule, size, timed, collective, imbalance, speedup);
       const ofDefault = fabric ? descriptor.choose?.({ nRanks: 1, nTransfers: () => 0 }) : ofFormulas;
-      const notes = [...(candidate.notes ?? []), ...(found.notes ?? [])];
+      const notes = [...job.notes, ...(candidate.notes ?? []), ...(found.notes ?? [])];
       const ran = {
         engine: found.engine ?? (own && descriptor.isDefault ? ofDefault : descriptor.name),
         sent: (nChunksSent * most) / Math.max(1, schedule.nChunks),

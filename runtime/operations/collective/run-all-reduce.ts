@@ -6,6 +6,7 @@ import { networkOfGroup } from '../../collectives/schedule/in-groups.ts';
 import { failed, type PointResult } from '../point-result.ts';
 import { prepareKind } from '../prepare.ts';
 import { MOST_RANKS_FOR_CUTS, resultOnCluster } from './cluster-metrics.ts';
+import { jobNetwork } from './job-network.ts';
 import { engineOfFormulas, speedupOf } from './library-costs.ts';
 import { runOnCluster } from './on-cluster.ts';
 import { createFabricRunner } from './on-fabric.ts';
@@ -26,7 +27,8 @@ export function createAllReduceRunner(catalog: Catalog): AllReduceRunner {
     const { topology, groups } = spec;
     const { nRanks, spread } = run.shape;
     const whole = nRanks <= MOST_RANKS_FOR_CUTS ? collectives.networkOf(topology) : undefined;
-    const part = whole?.ok ? (groups ? networkOfGroup(whole.value, groups) : whole.value) : undefined;
+    const own = whole?.ok ? jobNetwork(whole.value, undefined, spec).network : undefined;
+    const part = own && groups ? networkOfGroup(own, groups) : own;
     const nGroups = nRanks / (run.cluster.nodes * run.cluster.gpus);
     const result = resultOnCluster(run, spec, part, nGroups, speedupOf(catalog, spec));
     return { ...result, engine: ofFormulas, ...(spread && run.cluster.nodes > 1 && { routes: FIXED_ROUTES }) };

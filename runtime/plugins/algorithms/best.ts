@@ -130,7 +130,9 @@ function candidatesOf(
 ): readonly AlgorithmCandidate[] {
   if (kind.candidates) return [];
   const values = defaultsOf(kind.params);
-  const needsMore = Object.keys(kind.params).some((name) => !(name in values) || typeof values[name] === 'object');
+  const needsMore = Object.entries(kind.params).some(
+    ([name, { isAdded }]) => !(isAdded || name in values) || typeof values[name] === 'object',
+  );
   // Parameters that take another kind have no plain default, and required parameters would need a value.
   if (needsMore || catalog.find('algorithm', kind.name) !== kind) return [];
   const candidateOf = (given: Setting): AlgorithmCandidate | undefined => {

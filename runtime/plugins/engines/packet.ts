@@ -134,7 +134,7 @@ number of flits on links is equal in every run.`,
       time: rounds * time,
       linkBusy: linkBusy.map((busy) => rounds * busy),
       ...(rounds === 1 && traceIfAsked(network, runnable, run)),
-      ...(sharing === 'packet' && run.hasContention() && { notes: [WHOLE_PACKETS] }),
+      ...(sharing === 'packet' && run.hasContention && { notes: [WHOLE_PACKETS] }),
       ...(isChosen && { engine: `packet(sharing: ${sharing})` }),
       metrics: {
         totalTime: rounds * quiet,

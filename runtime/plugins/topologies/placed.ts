@@ -2,8 +2,8 @@
 import { type BoundKind, defineTopology, type TopologyDescriptor } from '../../api/descriptor.ts';
 import type { Finding } from '../../api/issue.ts';
 import { checkSize } from '../../api/limits.ts';
-import type { Groups, NetworkShape } from '../../api/network.ts';
-import { buildNetwork, withAllSwitches } from '../../networks/index.ts';
+import type { NetworkShape } from '../../api/network.ts';
+import { buildNetwork, placedStructure, withAllSwitches } from '../../networks/index.ts';
 
 export const placed = defineTopology({
   name: 'placed',
@@ -14,9 +14,12 @@ export const placed = defineTopology({
 of the whole network.
 
 - **Ranks** the ranks of the list, in its order, which rings follow.
-- **Switches** the switches of the network, and then its idle ranks, which only forward messages.
-- **Nodes** If the list takes the same number of ranks from each node or leaf that it touches, one after the other, hierarchical algorithms and \`nccl\` see
-  these as nodes. Otherwise each rank counts as a node.
+- **Switches** the switches of the network, and then its idle ranks.
+- **Idle ranks** forward no messages, because a library cannot use GPUs that its job does not own. The exceptions are the routers of a grid, and jobs
+  that have no other path; the result then has a note.
+- **Nodes** If the list takes the same number of ranks from each node or leaf that it touches, one after the other, hierarchical algorithms see these as
+  nodes. Otherwise each rank counts as a node. \`nccl\` and \`best\` first sort the ranks by host, as NCCL does.
+- **Grid and GPU** A box of a grid, listed in ascending order, is a grid. The GPU type stays the same.
 
 **Validated**: with all ranks in their order, the times are the same as on the whole network. Two rings on one fabric are compared with the packet simulator
 htsim in \`docs/evidence/fabrics.md\`.`,
@@ -40,15 +43,29 @@ htsim in \`docs/evidence/fabrics.md\`.`,
   check: ({ network, ranks }) => checkRanks(wholeShape(network).nRanks, ranks),
   fabric: ({ network, ranks }) => ({ vertices: placedVertices(wholeShape(network), ranks) }),
   shape: ({ network, ranks }) => shapeOf(wholeShape(network), ranks),
+  cluster: ({ network, ranks }) => {
+    const whole = network.descriptor.cluster?.(network.values);
+    if (!whole || isWhole(wholeShape(network), ranks)) return whole;
+    const { gpus, units } = whole;
+    const nodes = ranks.length / gpus;
+    const hasWholeNodes = ranks.every(
+      (rank, i) => rank % gpus === i % gpus && (i % gpus === 0 || rank === ranks[i - 1] + 1),
+    );
+    // With spines, it matters which nodes the job has.
+    return hasWholeNodes && Number.isInteger(nodes) && !units ? { ...whole, nodes } : undefined;
+  },
   build: ({ network, ranks }) => {
     const { descriptor, values } = withAllSwitches(network);
-    const { shape, from, to, bandwidth, latency, interfaces, reducers } = descriptor.build(values);
+    const whole = descriptor.build(values);
+    const { shape, from, to, bandwidth, latency, interfaces, reducers } = whole;
+    if (isWhole(shape, ranks)) return whole;
     const vertices = placedVertices(shape, ranks);
     const numberOf = new Int32Array(vertices.length);
     for (const [number, vertex] of vertices.entries()) numberOf[vertex] = number;
-    const built = buildNetwork(shapeOf(shape, ranks), interfaces, (link) => {
+    const links = buildNetwork(shapeOf(shape, ranks), interfaces, (link) => {
       for (let i = 0; i < from.length; i++) link(numberOf[from[i]], numberOf[to[i]], bandwidth[i], latency[i]);
     });
+    const built = { ...links, placement: { whole, ranks } };
     if (!shape.reduces) return built;
     const canReduce = (vertex: number) => (vertex < shape.nRanks ? 0 : (reducers?.[vertex - shape.nRanks] ?? 1));
     return { ...built, reducers: Uint8Array.from(vertices.subarray(ranks.length), canReduce) };
@@ -69,14 +86,13 @@ function placedVertices({ nRanks, nSwitches }: NetworkShape, ranks: readonly num
 }
 
 function shapeOf(whole: NetworkShape, ranks: readonly number[]): NetworkShape {
-  if (checkSize(whole)) return whole;
-  const { nRanks, nSwitches, nLinks, reduces, oneWay, uneven, spread, asWritten } = whole;
-  const groups = asWritten !== 'mixed' && whole.groups && nodesOf(whole.groups, ranks);
+  if (checkSize(whole) || isWhole(whole, ranks)) return whole;
+  const { nRanks, nSwitches, nLinks, reduces, oneWay, uneven, spread } = whole;
   return {
     nRanks: ranks.length,
     nSwitches: nSwitches + nRanks - ranks.length,
     nLinks,
-    ...(groups && { groups }),
+    ...placedStructure(whole, ranks),
     ...(reduces && { reduces: 'some' }),
     ...(oneWay && { oneWay }),
     ...(uneven && { uneven }),
@@ -84,15 +100,8 @@ function shapeOf(whole: NetworkShape, ranks: readonly number[]): NetworkShape {
   };
 }
 
-/** The runs of ranks in the same node, if they are equally long and no node has two. */
-function nodesOf(nodes: Groups, ranks: readonly number[]): Groups {
-  const nodeOf = ranks.map((rank) => Math.floor(rank / nodes.size));
-  const size = ranks.length / new Set(nodeOf).size;
-  if (!Number.isInteger(size) || nodeOf.some((node, i) => node !== nodeOf[i - (i % size)])) return { size: 1 };
-  const isAligned = ranks.every((rank, i) => rank % nodes.size === ranks[i % size] % nodes.size);
-  const hasRails = nodes.rails && isAligned && size < ranks.length;
-  return { size, ...(hasRails && { rails: true }), ...(hasRails && nodes.mesh && size > 2 && { mesh: true }) };
-}
+const isWhole = ({ nRanks }: NetworkShape, ranks: readonly number[]): boolean =>
+  ranks.length === nRanks && ranks.every((rank, i) => rank === i);
 
 function checkRanks(nRanks: number, ranks: readonly number[]): readonly Finding[] {
   const wrong = (message: string, hint?: string) => [{ code: 'value/range', message, hint, param: 'ranks' }];

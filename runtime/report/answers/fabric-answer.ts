@@ -41,7 +41,7 @@ function collisionsIn(results: Results, points: readonly FinishedPoint[]): strin
   if (!point) return undefined;
   const { collisions, repeat } = medianOf(point);
   if (!collisions) return undefined;
-  const { cost, nFlows, from, to } = collisions;
+  const { cost, nFlows, nPerStep, from, to } = collisions;
   const [at, nSeeds, worst] = [withPoint(point, results, points), point.runs.length, costOf(byCost(point).at(-1)!)];
   if (cost !== undefined && worst < NOTICEABLE) {
     return nSeeds > 1
@@ -51,10 +51,16 @@ function collisionsIn(results: Results, points: readonly FinishedPoint[]): strin
   if (cost !== undefined && cost < NOTICEABLE)
     return `Collisions cost nothing in most seeds, but up to a factor of ${factor(worst)}${at}.`;
   const seed = nSeeds > 1 ? `at seed ${results.seed + repeat}, ` : '';
-  const where = `${seed}${WORDS[nFlows - 2] ?? nFlows} flows share ${from} → ${to}`;
+  const where = `${seed}${WORDS[nFlows - 2] ?? nFlows} flows share ${from} → ${to}${whenShared(nFlows, nPerStep)}`;
   if (cost === undefined) return nFlows > 1 ? `On the busiest link${at}, ${where}.` : undefined;
   const tail = nSeeds > 1 ? ` (median of ${nSeeds} seeds, worst ${factor(worst)})` : ' (one seed)';
   return `Collisions cost a factor of ${factor(cost)}${at}${tail}${nFlows > 1 ? `; ${where}` : ''}.`;
+}
+
+function whenShared(nFlows: number, nPerStep: number | undefined): string {
+  if (nPerStep === undefined) return '';
+  if (nPerStep === nFlows) return ' in the same step';
+  return nPerStep === 1 ? ', each in another step' : `, at most ${WORDS[nPerStep - 2] ?? nPerStep} in the same step`;
 }
 
 function neighborsIn(results: Results, points: readonly FinishedPoint[]): string | undefined {

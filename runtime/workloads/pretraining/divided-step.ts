@@ -11,6 +11,7 @@ import type { Arguments, ProgramBehavior, ProgramDescriptor } from '../../api/pr
 import { ADAM_COSTS, type OptimizerCosts } from '../../api/scaling.ts';
 import type { WorkersDescriptor } from '../../api/team.ts';
 import type { AcceleratorDescriptor, WorkloadDescriptor } from '../../api/workload.ts';
+import { acceleratorOf } from '../../networks/routing/fabric-of.ts';
 import { type Law, lawIn } from '../tokens/token-factor.ts';
 import { type MemoryOfStep, memoryOfStep } from './memory-of-step.ts';
 import { fullDivision, gpuWith, type Setup } from './setup.ts';
@@ -200,7 +201,7 @@ function gpuOf(
   catalog: Catalog,
 ): Pick<DividedStep, 'gpu' | 'accelerator'> | UnfitStep {
   const given = how.descriptor.accelerator?.(how.values);
-  const name = topology.descriptor.accelerator;
+  const name = acceleratorOf(topology);
   const known = name === undefined ? undefined : catalog.find('accelerator', name);
   const used = given ?? (known && { descriptor: known, values: defaultsOf(known.params) });
   const gpu = used?.descriptor.gpu?.(used.values);

@@ -73,7 +73,7 @@ describe('routes', () => {
     assert(new Set(times.map(Math.round)).size > 1);
     assert.match(
       report.answer!.text,
-      /Collisions cost a factor of \d\.0 .* flows share (leaf|spine) \d → (leaf|spine) \d\./,
+      /Collisions cost a factor of \d\.0 .* flows share (leaf|spine) \d → (leaf|spine) \d in the same step\./,
     );
   });
 
