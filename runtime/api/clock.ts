@@ -5,7 +5,6 @@
 
 import type { Barrier } from './barrier.ts';
 import type { State } from './method.ts';
-import type { Sending } from './team.ts';
 
 export interface Clock {
   /** The time until which each worker is busy, and the totals so far. */
@@ -17,8 +16,13 @@ export interface Clock {
    * there are backup workers.
    */
   computeAll(): Int32Array;
-  /** An all-reduce over all workers, which synchronizes them. */
+  /** An all-reduce, which synchronizes all workers. */
   reduce(): void;
+  /**
+   * Names the workers that send in later all-reduces, in ascending order. By default all send; with `participation` in
+   * the facts of the optimizer, those that have computed since the last all-reduce.
+   */
+  select?(workers: ArrayLike<number>): void;
   /**
    * A non-blocking all-reduce. `send` starts it when the last worker arrives; `receive` waits for its end. Fragments
    * that are sent in turn can be in flight together, and are received in this order.
@@ -128,104 +132,4 @@ export interface Failures {
    * worker stops, for `restart`, and then continues.
    */
   readonly checkpoints?: { readonly every: number; readonly storing: number };
-}
-
-/** Sizes and times of the messages of a run on its network. */
-export interface Traffic {
-  /** The all-reduces of a step, one after the other; absent if the run names none. */
-  readonly reductions?: readonly Reduction[];
-  /** For fragments of the model that are sent in turn: the `reductions` of each. */
-  readonly turns?: readonly (readonly Reduction[])[];
-  /** Messages between neighbours; absent if the run names no network, or an all-reduce on it. */
-  readonly exchange?: NeighbourTraffic;
-  /** For a collective in groups of any workers: the `reductions` of each group, while all groups share the links. */
-  readonly ofGroups?: readonly (readonly Reduction[])[];
-  /** For a call of a body: messages between any two workers. */
-  readonly direct?: DirectTraffic;
-  /** For methods whose calls send messages of several sizes: the traffic of one of them. */
-  readonly ofMessage?: (message: TimedMessage) => Traffic;
-  /** Messages between asynchronous workers and their servers. */
-  readonly server?: ServerTraffic;
-  /** The reason why messages do not arrive; absent if they do. */
-  readonly broken?: string;
-  /** For a network that changes during the run: the time of the change in s, and the traffic from then on. */
-  readonly later?: { readonly at: number; readonly traffic: Traffic };
-  /** For workers that change what they send: the traffic from later steps on, in their order. */
-  readonly stages?: readonly { readonly from: number; readonly traffic: Traffic }[];
-}
-
-export interface TimedMessage {
-  readonly sending: Sending;
-  /** Whether it goes to neighbours instead of into a collective. */
-  readonly isExchange: boolean;
-  /** Number of workers that take part. */
-  readonly nSenders: number;
-  /** The size of groups of consecutive workers that each have their own collective; all workers if absent. */
-  readonly among?: number;
-  /** The senders of each group, if these are not all of `among` consecutive workers. */
-  readonly groups?: readonly (readonly number[])[];
-}
-
-export type Pair = readonly [from: number, to: number];
-
-export interface DirectTraffic {
-  /** B, of a message to a neighbour, or of the result of a collective. */
-  readonly size: number;
-  /** The ranks that each have a share of the result of a collective, if its algorithm has servers. */
-  readonly servers?: readonly number[];
-  /** Messages of `size` B that are sent at the same time. */
-  transfers(pairs: readonly Pair[], size: number): readonly Transfer[];
-}
-
-export interface Transfer {
-  readonly from: number;
-  readonly to: number;
-  /** s, including the latency of its path. */
-  readonly time: number;
-  readonly latency: number;
-  /** The links of its path, and the NICs at its ends if ranks have few of them. NICs are numbered after the links. */
-  readonly links: readonly number[];
-}
-
-export interface Reduction {
-  /** s */
-  readonly time: number;
-  /** Bytes sent by all ranks together. */
-  readonly bytes: number;
-  /**
-   * Fraction of the compute time of a gradient that remains when this all-reduce can begin; 0 if it begins after the
-   * computation.
-   */
-  readonly left: number;
-}
-
-export interface NeighbourTraffic {
-  /** Bytes per message. */
-  readonly size: number;
-  /**
-   * For each index of `Graph.neighbours`: the time in s of a message from that neighbour to the node while all workers
-   * send to all their neighbours.
-   */
-  readonly together: ArrayLike<number>;
-  /** The same for a message without other traffic. */
-  readonly alone: ArrayLike<number>;
-  /**
-   * Writes to `times` the seconds of the message to each worker, while every worker receives one from
-   * `senders[worker]`, or none if that is its own number. The two need not be neighbours.
-   */
-  readonly timeWith: (senders: Int32Array, times: Float64Array) => void;
-}
-
-export interface ServerTraffic {
-  /** Size in B of the message from a worker to one server. */
-  readonly size: number;
-  /**
-   * Size in B of the message from one server to a worker, which contains the server's shard of the model; `size` if
-   * absent.
-   */
-  readonly sizeBack?: number;
-  readonly links: readonly { readonly latency: number; readonly bandwidth: number }[];
-  /** By worker, then by server: indices of the links from the worker to the server, and back. */
-  readonly to: readonly (readonly (readonly number[])[])[];
-  readonly back: readonly (readonly (readonly number[])[])[];
 }

@@ -2,11 +2,11 @@
  * Messages of methods that are written in the language. Their sizes are known only when the body runs, so that each
  * call asks for its own route: what the workers do to its vectors, and its times on the network.
  */
-import type { DirectTraffic } from './clock.ts';
 import type { BoundKind } from './descriptor.ts';
 import type { Messages } from './method.ts';
 import type { Layer } from './problem.ts';
 import type { CompressorDescriptor } from './team.ts';
+import type { Transfers } from './traffic.ts';
 
 export interface SentMessage {
   readonly form: 'average' | 'gather' | 'neighbours';
@@ -88,7 +88,11 @@ export interface MissedMean {
   /** The end of its collective. */
   readonly at: number;
   readonly senders: readonly number[];
-  readonly traffic: DirectTraffic;
+  /** B */
+  readonly size: number;
+  /** The ranks that each have a share of it, if the algorithm has servers. */
+  readonly servers?: readonly number[];
+  readonly transfers: Transfers;
   readonly isDelayed: boolean;
 }
 
@@ -108,7 +112,7 @@ export interface Dataflow {
 export interface Route {
   /** Absent if the vectors arrive unchanged and are averaged. */
   readonly messages?: Messages;
-  /** Absent without simulated time. */
+  /** Absent if the run has neither workers nor a network. */
   readonly channel?: Channel;
 }
 

@@ -18,6 +18,8 @@ export type RunForm =
   /** A `pretrain` line. */
   | 'pretraining'
   | 'training'
+  /** A `train` line with `on`, but without `using`. */
+  | 'gossip'
   /** A `train` line with `using`. */
   | 'trainingOnNetwork';
 
@@ -121,14 +123,14 @@ export const SETTINGS = [
     snippet: 'routes $0',
     takes: { kind: 'kind', of: 'routing', doc: '' },
     optional: true,
-    runs: ['nothing', 'message', 'exchange', 'step', 'trainingOnNetwork'],
+    runs: ['nothing', 'message', 'exchange', 'step', 'gossip', 'trainingOnNetwork'],
     misplaced: {
       code: 'routes/no-collective',
       severity: 'error',
-      message: '`routes` needs a collective such as `allreduce`, or a `train` line with `using`',
+      message: '`routes` needs a collective such as `allreduce`, or a `train` line with `on`',
       hint: 'time the collectives in a separate experiment, or remove this line',
-      when: 'an experiment has a `routes` line and a `pretrain` line, or a `train` line without `using`.',
-      why: 'These compute their times from fixed routes.',
+      when: 'an experiment has a `routes` line and a `pretrain` line, or a `train` line without a network.',
+      why: '`pretrain` computes its times from fixed routes, and without a network there is nothing to route.',
       fix: 'Time the collectives in a separate experiment, or remove the line.',
     },
     onlyOne: 'All messages of a run take the same routing.',
@@ -141,7 +143,7 @@ export const SETTINGS = [
     snippet: 'repeat ${1:10}',
     takes: { kind: 'count', min: 1, default: 1, doc: '' },
     constant: true,
-    runs: ['training', 'trainingOnNetwork'],
+    runs: ['training', 'gossip', 'trainingOnNetwork'],
     misplaced: {
       code: 'repeat/not-random',
       severity: 'warning',

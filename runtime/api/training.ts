@@ -77,6 +77,22 @@ export const TIME_METRICS = [
   },
 ] as const satisfies readonly MetricInfo[];
 
+/** Communication as papers count it, for runs that name workers or a network. */
+export const PAYLOAD_METRICS = [
+  {
+    name: 'bytesUploaded',
+    knownAs: ['uplink', 'communicated bits'],
+    unit: 'B',
+    doc: 'Bytes that a worker has sent after compression, averaged over the workers. Unlike `bytesSent`, it counts each message once, whatever algorithm carries it, and needs no network.',
+  },
+  {
+    name: 'bytesDownloaded',
+    knownAs: ['downlink'],
+    unit: 'B',
+    doc: 'Bytes that a worker has received, averaged over the workers: the mean of each round in which it sends or computes, the models from its server, and the messages of other workers. It needs no network.',
+  },
+] as const satisfies readonly MetricInfo[];
+
 /** Metrics of runs that name workers: delays of gradients and cost. */
 export const TEAM_METRICS = [
   {

@@ -37,13 +37,23 @@ export function failed({ code, message }: RunFailure): { readonly ok: false; rea
   return { ok: false, failure: { code, message } };
 }
 
+/** A message of a training run cannot be sent. Ends the run with this failure. */
+export class TrafficError extends Error {
+  readonly code: string;
+
+  constructor({ code, message }: RunFailure) {
+    super(message);
+    this.code = code;
+  }
+}
+
 /**
  * Converts an exception. Expressions without a value, errors in plugins (`run/plugin`) and schedules that are too large
  * have their own codes; any other exception is `run/failed`.
  */
 export function failureOf(error: unknown): RunFailure {
   if (error instanceof RunStopped) return { code: STOPPED_BY_USER, message: error.message };
-  if (error instanceof EvaluationError || error instanceof TooLargeError)
+  if (error instanceof EvaluationError || error instanceof TooLargeError || error instanceof TrafficError)
     return { code: error.code, message: error.message };
   if (error instanceof RangeError && NO_MEMORY.test(error.message)) {
     return { code: 'run/memory', message: `the run needs more memory than is available (${error.message})` };

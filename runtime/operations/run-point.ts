@@ -13,10 +13,10 @@ import { createAllReduceRunner } from './collective/run-all-reduce.ts';
 import { failed, failureOf, type PointResult } from './point-result.ts';
 import { runPretraining } from './pretrain/run-pretraining.ts';
 import { runStep } from './step/run-step.ts';
-import { createMessageRunner } from './train/message-runner.ts';
 import { createTrainingPreparation } from './train/prepare-training.ts';
 import { type GradientThreads, runTraining } from './train/run-training.ts';
 import { createSiteSteps } from './train/site-step.ts';
+import { createMessageRunner } from './train/unlisted-kinds.ts';
 
 export type PointRunner = (spec: RunSpec) => PointResult;
 

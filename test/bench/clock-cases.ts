@@ -22,7 +22,7 @@ export const CLOCK_CASES: readonly Case[] = (
       problem: bound(builtinCatalog.find('problem', 'quadratic')!, { dimension: 10, curvatures: [1] }),
       optimizer: bound(builtinCatalog.find('optimizer', 'sgd')!, { lr: 0.0005 }),
       workers: bound(builtinCatalog.find('workers', 'workers')!, workers),
-      traffic: { reductions: [{ time: 0.001, bytes: 1000, left: 0 }] },
+      traffic: { collectives: () => ({ among: () => [{ time: 0.001, bytes: 1000, left: 0 }], inGroups: () => [] }) },
     };
     return () => {
       const { wallClock } = measureTraining(parts, { steps }, { seed: 1 }).metrics;

@@ -76,7 +76,6 @@ export function checkFabric(
   };
   const routesAt = partAt('routing', settingIn(experiment, 'routes')?.value, run.routes);
   const engineAt = partAt('engine', settingIn(experiment, 'fidelity')?.value, run.engine);
-  const hasCollectivesAt = ast.isTrain(operation) && isOperation('train', run) && collectivesOfTraining(operation, run);
   const lines: readonly (readonly [Operation, Run | Job])[] = [
     [operation, run],
     ...besideLines(experiment).flatMap((line, i) =>
@@ -94,18 +93,6 @@ export function checkFabric(
     ];
     return { list, collective, topologyAt, algorithmAt };
   });
-
-  function collectivesOfTraining(line: ast.Train, train: Extract<Run, { sentence: 'train' }>) {
-    const [optimizerAt, workersAt] = [
-      partAt('optimizer', line.optimizer, train.optimizer),
-      partAt('workers', line.workers, train.workers),
-    ];
-    return (pick: Pick): boolean => {
-      const [optimizer, workers] = [optimizerAt(pick)?.bound, workersAt(pick)?.bound];
-      const isGossip = optimizer?.descriptor.facts(optimizer.values).talks === 'neighbours';
-      return train.algorithm !== null && !isGossip && !workers?.descriptor.facts(workers.values).isAsynchronous;
-    };
-  }
 
   const findingsAt = (pick: Pick): readonly Placed[] => {
     const found: Placed[] = [...(routesAt(pick)?.part.findings ?? [])];
@@ -125,7 +112,7 @@ export function checkFabric(
       const { routing } = first;
       hasFaults ||= fabric.faults.length > 0;
       report(ignoredChange(topology, isOperation('train', run)), on.part);
-      report(unsupported(run, routing, fabric, !hasCollectivesAt || hasCollectivesAt(pick)), on.part);
+      report(unsupported(run, routing, fabric), on.part);
       if (jobs.length > 1) report(unfitNeighbor(first.fabric, fabric, nRanks, ranksInUse), on.part);
       const algorithm = using?.bound?.descriptor;
       if (list) {
@@ -135,6 +122,7 @@ export function checkFabric(
         report(algorithm && unfitForMessages(algorithm), using?.part);
         continue;
       }
+      if (!using && isOperation('train', run)) continue;
       const isIdle = routing && jobs.length === 1 && leavesNoChoice(topology, routing.descriptor);
       if (isIdle || !(routing || jobs.length > 1 || hasLayers(fabric))) continue;
       const [isExchange, isToNext] = [collective === 'allToAll', collective === 'sendReceive'];
@@ -163,21 +151,11 @@ function hasLayeredKind(part: unknown, catalog: Catalog): boolean {
   return Boolean(isLayered) || Object.values(part).some((inner) => hasLayeredKind(inner, catalog));
 }
 
-function unsupported(
-  run: Run,
-  routing: Routing | undefined,
-  { faults }: Fabric,
-  hasCollectives: boolean,
-): Finding | undefined {
+function unsupported(run: Run, routing: Routing | undefined, { faults }: Fabric): Finding | undefined {
   const what = faults.length > 0 ? 'link faults' : routing && `the routing \`${routing.label}\``;
   const refused = (message: string, hint: string): Finding => ({ code: 'fabric/unsupported', message, hint });
   if (what && isOperation('pretrain', run))
     return refused(`\`pretrain\` cannot simulate ${what}`, 'time its collectives in an `allreduce` or `alltoall` line');
-  if (what && !hasCollectives)
-    return refused(
-      `only the collectives of a training run can use ${what}, not gossip or asynchronous workers`,
-      'use synchronous workers with `using`, or `weakLink` for a slow cable',
-    );
   if (faults.length === 0 || !isOperation('step', run)) return undefined;
   const message =
     'a timed link fault is not supported with a workload, because its collectives are simulated one by one';

@@ -5,7 +5,7 @@ import { OPTIONAL_METRICS } from '../../../runtime/api/optional-metrics.ts';
 import { OWN_METRICS } from '../../../runtime/api/own-metrics.ts';
 import { LOSS_METRICS, PRETRAIN_METRICS, SAME_LOSS_METRICS, TOKEN_METRICS } from '../../../runtime/api/pretraining.ts';
 import type { MetricInfo } from '../../../runtime/api/run.ts';
-import { TIME_METRICS, TRAINING_METRICS } from '../../../runtime/api/training.ts';
+import { PAYLOAD_METRICS, TIME_METRICS, TRAINING_METRICS } from '../../../runtime/api/training.ts';
 import { WRITTEN_PROBLEM_METRICS } from '../../../runtime/bodies/methods/kinds/problem.ts';
 
 export interface MetricGroup {
@@ -28,6 +28,11 @@ export const METRIC_GROUPS = {
   training: { of: 'training', where: '`train`', metrics: TRAINING_METRICS },
   timed: { of: 'training', where: '`train` with `across` or `on`', metrics: TIME_METRICS },
   optional: { of: 'training', where: '`train`, if the experiment reads them', metrics: OPTIONAL_METRICS },
+  payload: {
+    of: 'training',
+    where: '`train` with `across` or `on`, if the experiment reads them',
+    metrics: PAYLOAD_METRICS,
+  },
   ownModels: {
     of: 'training',
     where: '`train` with `across` or `on`, if the experiment reads them or the method is personalized',

@@ -129,6 +129,9 @@ function measuredBy(experiment: ast.Experiment, catalog: Catalog): readonly Metr
     ...ofWorkers.filter(({ name }) => !REPLACEABLE.has(name) || !taken.has(name)),
     ...GROUPS.training.metrics,
     ...ofTime.filter(({ name }) => !taken.has(name)),
+    ...(train.workers || train.topology ? GROUPS.payload.metrics : []).filter(
+      ({ name }) => !taken.has(name) && !ofBodies.includes(name) && declarationsNamed(experiment, name).length === 0,
+    ),
   ]);
 }
 

@@ -9,6 +9,7 @@ import { OPTIONAL_METRICS } from '../../../runtime/api/optional-metrics.ts';
 import { OWN_METRICS } from '../../../runtime/api/own-metrics.ts';
 import type { Experiment } from '../../../runtime/api/plan.ts';
 import type { MetricInfo } from '../../../runtime/api/run.ts';
+import { PAYLOAD_METRICS } from '../../../runtime/api/training.ts';
 import { keepsOwnModels } from '../../../runtime/bodies/methods/checks/keeps-own-models.ts';
 import { bodiesIn } from '../../../runtime/bodies/watch/measures-in.ts';
 import * as ast from '../../generated/ast.ts';
@@ -27,7 +28,7 @@ export function recordedMetrics(
   if (node.statements.find(ast.isTrain)?.inEpochs) names.add('epochs');
   const read = metricsAt(node, catalog).filter(({ name }) => names.has(name));
   const isRead = (metrics: readonly MetricInfo[]): boolean => read.some((metric) => metrics.includes(metric));
-  const onRequest: readonly MetricInfo[] = [...HARDWARE_METRICS, ...OPTIONAL_METRICS];
+  const onRequest: readonly MetricInfo[] = [...HARDWARE_METRICS, ...OPTIONAL_METRICS, ...PAYLOAD_METRICS];
   const optionalMetrics = optionalMetricsOf(node, catalog)
     .map(({ name }) => name)
     .filter((name) => read.some((metric) => metric.name === name));

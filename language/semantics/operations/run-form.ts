@@ -8,7 +8,7 @@ import { reducesWorkload } from './metrics-of.ts';
 
 export function runFormOf(statements: readonly ast.Statement[], catalog: Catalog): RunForm {
   const training = statements.find(ast.isTrain);
-  if (training) return training.algorithm ? 'trainingOnNetwork' : 'training';
+  if (training) return training.algorithm ? 'trainingOnNetwork' : training.topology ? 'gossip' : 'training';
   if (statements.some(ast.isPretrain)) return 'pretraining';
   const operation = statements.find(isMeasuredCollective);
   if (!operation) return 'nothing';

@@ -2,18 +2,19 @@
  * Times of the all-reduces of a training step, or of the other collectives that combine gradients which cannot be
  * summed on the way.
  */
-import type { Reduction } from '../../api/clock.ts';
+
 import type { BoundKind, Catalog } from '../../api/descriptor.ts';
 import type { KindValue } from '../../api/expr.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
 import type { Sending } from '../../api/team.ts';
+import type { CollectiveMessage } from '../../api/traffic.ts';
 import type { Message, OverlapDescriptor } from '../../api/workload.ts';
 import { formatQuantity } from '../../base/units/format.ts';
 import { descriptorIn } from '../../bodies/kind-of-value.ts';
 import { backwardPass } from '../../workloads/step/backward-pass.ts';
 import type { PointResult } from '../point-result.ts';
 import type { Prepared } from '../prepare.ts';
-import { concatenating, type MessageRunner } from './message-runner.ts';
+import { concatenating, type MessageRunner } from './unlisted-kinds.ts';
 
 export interface ReductionParts {
   readonly nRanks: number;
@@ -22,20 +23,50 @@ export interface ReductionParts {
   readonly runAllReduce: MessageRunner;
 }
 
-export interface MeasuredReductions {
-  readonly reductions: readonly Reduction[];
-  /** The algorithms that ran, if the named one selects among several, or if another one ran in its place. */
-  readonly chosen: readonly string[];
-  /** Why another algorithm ran, in sentences for the results. */
-  readonly notes: readonly string[];
+/** One of the consecutive collectives that carry a message. */
+export interface Bucket {
+  readonly sending: Sending;
+  /** B per worker. */
+  readonly size: number;
+  /** See `Reduction.left`. */
+  readonly left: number;
 }
 
-export function reductionTimes(
+export interface MeasuredReduction {
+  /** s */
+  readonly time: number;
+  readonly bytes: number;
+  /** Whether it combines the upload of one simulation with the reply of another. */
+  readonly isComposite?: boolean;
+  /** The algorithm that ran, if the named one selects among several, or if another one ran in its place. */
+  readonly chosen?: string;
+  /** Why another algorithm ran, in sentences for the results. */
+  readonly notes?: readonly string[];
+}
+
+export function bucketsOf(
+  { sending, gatheredAfter = 0 }: CollectiveMessage,
+  nRanks: number,
+  overlap: ReductionParts['overlap'],
+): readonly Bucket[] {
+  const { size, messages: nParts = 1, reached } = sending;
+  const { gradients, end, computed } = gradientsOf(sending);
+  const messages = overlap ? overlap.descriptor.messages(gradients, overlap.values) : [{ size, ready: end }];
+  const buckets = messages.flatMap((message) => {
+    const left = computed > 0 ? (end - message.ready) / computed : 0;
+    return new Array<Bucket>(nParts).fill({ sending, size: message.size / nParts, left });
+  });
+  const shard = gatheredAfter / nRanks;
+  if (shard > 0) buckets.push({ sending: { size: shard, reached, isGathered: true }, size: shard, left: 0 });
+  return buckets;
+}
+
+export function timeBucket(
   catalog: Catalog,
-  sending: Sending,
-  { nRanks, spec, overlap, runAllReduce }: ReductionParts,
-): Prepared<MeasuredReductions> {
-  const { size, model = size, messages: nParts = 1, reached = 1, isGathered, replyShare } = sending;
+  bucket: Bucket,
+  { nRanks, spec, runAllReduce }: ReductionParts,
+): Prepared<MeasuredReduction> {
+  const { size, model = size, reached = 1, isGathered, replyShare } = bucket.sending;
   /** Messages that reach a part of the bandwidth take as long as larger ones at full speed. */
   const run = (bytes: number, collective?: 'allGather', algorithm = spec.algorithm): PointResult => {
     const found = runAllReduce({ ...spec, algorithm, sentence: 'allreduce', collective, size: bytes / reached });
@@ -44,10 +75,15 @@ export function reductionTimes(
   const nSenders = spec.groups?.size ?? nRanks;
   const notes = new Set<string>();
   const hasServers = descriptorIn('algorithm', spec.algorithm, catalog)?.servers !== undefined;
+  let isComposite = false;
+  const withReply = (bytes: number, reply: number): PointResult => {
+    isComposite = reply !== bytes;
+    return halves(run(bytes), run(reply));
+  };
   const gather = (bytes: number): PointResult => {
     const own = run(nSenders * bytes, 'allGather');
     if (!lacksAllGather(own)) return own;
-    if (hasServers) return halves(run(bytes), run(Math.min(nSenders * bytes, (bytes * model) / size)));
+    if (hasServers) return withReply(bytes, Math.min(nSenders * bytes, (bytes * model) / size));
     const growing = run(nSenders * bytes, 'allGather', concatenating(spec.algorithm));
     if (!lacksAllGather(growing)) return growing;
     const other = substituteAlgorithm(catalog);
@@ -58,7 +94,7 @@ export function reductionTimes(
     return found.ok ? { ...found, chosen: other.label } : found;
   };
   const collect = (bytes: number): PointResult => {
-    if (replyShare !== undefined && hasServers) return halves(run(bytes), run((bytes * model * replyShare) / size));
+    if (replyShare !== undefined && hasServers) return withReply(bytes, (bytes * model * replyShare) / size);
     return isGathered ? gather(bytes) : run(bytes);
   };
   if (replyShare !== undefined && !hasServers) {
@@ -67,23 +103,10 @@ export function reductionTimes(
       `${spec.algorithm.label} has no separate reply that a compressed result could shorten: ${charged} is charged`,
     );
   }
-  const { gradients, end, computed } = gradientsOf(sending);
-  const messages = overlap ? overlap.descriptor.messages(gradients, overlap.values) : [{ size, ready: end }];
-  const known = new Map<number, PointResult>();
-  const reductions: Reduction[] = [];
-  const chosen = new Set<string>();
-  for (const message of messages) {
-    const bytes = message.size / nParts;
-    const found = known.get(bytes) ?? collect(bytes);
-    if (!found.ok) return found;
-    known.set(bytes, found);
-    if (found.chosen) chosen.add(found.chosen);
-    const left = computed > 0 ? (end - message.ready) / computed : 0;
-    for (let part = 0; part < nParts; part++) {
-      reductions.push({ time: found.metrics.time ?? 0, bytes: found.sent ?? 0, left });
-    }
-  }
-  return { ok: true, value: { reductions, chosen: [...chosen], notes: [...notes] } };
+  const found = collect(bucket.size);
+  if (!found.ok) return found;
+  const { metrics, sent = 0, chosen } = found;
+  return { ok: true, value: { time: metrics.time ?? 0, bytes: sent, isComposite, chosen, notes: [...notes] } };
 }
 
 const lacksAllGather = (result: PointResult): boolean => !result.ok && result.failure.code === 'algorithm/collective';

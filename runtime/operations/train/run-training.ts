@@ -15,11 +15,11 @@ import { describeData } from '../../training/methods/data/describe-samples.ts';
 import type { SharesGradients } from '../../training/methods/expected-gradients.ts';
 import { failed, type PointResult } from '../point-result.ts';
 import { createPruner } from './create-pruner.ts';
-import type { MessageRunner } from './message-runner.ts';
 import type { createTrainingPreparation } from './prepare-training.ts';
 import type { SiteSteps } from './site-step.ts';
-import { measureTraffic } from './traffic.ts';
+import { createTraffic } from './traffic.ts';
 import { trainBodies } from './train-bodies.ts';
+import type { MessageRunner } from './unlisted-kinds.ts';
 
 /** Returns the function with which other threads help to compute the gradients of a problem. */
 export type GradientThreads = (problem: KindValue) => SharesGradients;
@@ -50,11 +50,10 @@ export function runTraining(
   const { parts, network } = prepared.value;
   const site = stepOfSite(spec, parts.workers);
   if (!site.ok) return site;
-  const traffic = measureTraffic(catalog, spec, parts, network, runAllReduce);
-  if (!traffic.ok) return traffic;
+  const traffic = createTraffic(catalog, spec, parts, network, runAllReduce);
   const trained = trainBodies(
     spec,
-    { ...parts, traffic: traffic.value, siteStep: site.value?.step, shares: threads?.(spec.problem), tracer },
+    { ...parts, traffic, notes: traffic.notes, siteStep: site.value?.step, shares: threads?.(spec.problem), tracer },
     {
       steps: maxSteps,
       epochs: stop.epochs,
@@ -74,7 +73,7 @@ export function runTraining(
   );
   if ('failure' in trained) return { ok: false, failure: trained.failure };
   const { metrics, divergence, isNotFinite, notes: ofMeasures = [], ...kept } = trained;
-  const { chosen = [], notes: ofAlgorithm = [] } = traffic.value;
+  const chosen = [...traffic.chosen];
   const ofData = describeData(parts.problem).map((taken) => `data: ${taken}`);
   const notes = [
     ...(divergence ? [divergence] : []),
@@ -85,7 +84,7 @@ export function runTraining(
     ...ofData,
     ...notesOnWorkers(parts, metrics),
     ...prepared.value.notes,
-    ...ofAlgorithm,
+    ...traffic.notes,
     ...(site.value ? [site.value.note] : []),
   ];
   return {

@@ -20,6 +20,8 @@ const CLOCKS = [
   'communicationTime',
   'exposedCommunication',
   'bytesSent',
+  'bytesUploaded',
+  'bytesDownloaded',
   'cost',
 ];
 const MOST_CHARTS = 3;

@@ -1,102 +1,106 @@
-/** The all-reduces of a training run on its clock: blocking or not, with what workers compute before and after each. */
-import type { Pace, Reduction } from '../../api/clock.ts';
+/** The all-reduces that methods report through `Clock`, on the same collectives as the calls of a body. */
+import type { Pace } from '../../api/clock.ts';
 import type { State } from '../../api/method.ts';
-import type { Ledger } from './ledger.ts';
+import type { Participants } from '../../api/sending.ts';
+import type { ChannelParts } from './channels.ts';
+import { createCollectives } from './collectives.ts';
+import type { DeclaredMessages } from './payload.ts';
 import { ticksOf } from './ticks.ts';
 
-export interface AllReduceParts {
-  readonly ledger: Ledger;
-  readonly pace: Pace;
-  /** Number of workers that take part in each. The others are idle. */
-  readonly nSenders: number;
-  /** Number of fragments of the model that are sent in turn. */
-  readonly nTurns: number;
-  /** The collectives for a fragment, on the network at the current time. */
-  reductionsOf(turn: number): readonly Reduction[];
-}
-
+/** See `Clock`. */
 export interface AllReduces {
   readonly state: State;
-  /** `last`: ticks, compute time of the last gradient of each worker. */
-  reduce(step: number, last: Float64Array): void;
-  send(step: number): void;
+  select(workers: ArrayLike<number>): void;
+  reduce(): void;
+  send(): void;
   receive(): void;
 }
 
-const [SENT, RECEIVED] = [0, 1];
+const SENT = 0;
+const RECEIVED = 1;
+const EVERYONE: Participants = {};
 
-export function createAllReduces({ ledger, pace, nSenders, nTurns, reductionsOf }: AllReduceParts): AllReduces {
+const UNKNOWN_SENDERS =
+  'the optimizer does not say which workers take part in a round, so the first ones are timed; it can call `clock.select`';
+
+export function createAllReduces(shared: ChannelParts, pace: Pace, declared: DeclaredMessages): AllReduces {
+  const { fragments, nSenders, isGather, gatheredAfter } = declared;
+  const { ledger, downtime, nGradients, everyone } = shared;
   const { now } = ledger;
-  const { beforeReduction, afterReduction = 0 } = pace;
-  /** Ticks, by fragment: end of the all-reduce that `send` has started. */
-  const sent = new Float64Array(nTurns);
+  const updateTicks = ticksOf(pace.afterReduction ?? 0);
+  // These all-reduces do not queue behind the calls of a body, and blocking ones not behind delayed ones.
+  const parts = { ...shared, deferred: undefined, busy: new Float64Array(1) };
+  const ofFragments = fragments.map((sending) =>
+    createCollectives(parts, { sending, isGather, gatheredAfter, compression: pace.beforeReduction }),
+  );
+  /** Ticks, by fragment: end and duration of the all-reduce that `send` has started. */
+  const sent = new Float64Array(fragments.length);
+  const durations = new Float64Array(fragments.length);
   /** The fragments that are sent and received next. */
   const turns = new Float64Array(2);
+  const isPartial = nSenders < now.length;
+  const countsBefore = new Float64Array(isPartial ? now.length : 0);
+  let selected: readonly number[] | undefined;
+  let computing: readonly number[] = [];
 
   function nextTurn(of: number): number {
     const turn = turns[of];
-    turns[of] = (turn + 1) % nTurns;
+    turns[of] = turn + 1 < fragments.length ? turn + 1 : 0;
     return turn;
   }
+
+  function inferSenders(): readonly number[] {
+    const found = everyone.filter((worker) => nGradients[worker] > countsBefore[worker]);
+    countsBefore.set(nGradients);
+    if (found.length > 0) computing = found;
+    if (computing.length === nSenders) return computing;
+    if (shared.traffic.collectives) shared.notes.add(UNKNOWN_SENDERS);
+    return everyone.slice(0, nSenders);
+  }
+
+  /** A backup worker that was too slow still takes part, because it needs the result. One that is down does not. */
+  function participants(): Participants {
+    const senders = selected ?? (isPartial ? inferSenders() : undefined);
+    if (!downtime) return senders ? { senders } : EVERYONE;
+    const start = ledger.latest();
+    const isUp = (worker: number): boolean => downtime.downUntil[worker] <= start;
+    return { senders: everyone.every(isUp) ? senders : (senders ?? everyone).filter(isUp) };
+  }
+
   /** Workers that do not take part wait meanwhile. */
-  function compute(seconds: number, name: string): void {
-    if (seconds === 0) return;
-    const ticks = ticksOf(seconds);
-    for (let worker = 0; worker < now.length; worker++) {
-      if (worker < nSenders) ledger.compute(worker, ticks, 0, name);
-      else ledger.compute(worker, 0, ticks, null);
+  function update(senders: readonly number[] | undefined): void {
+    if (updateTicks === 0) return;
+    const updating = senders && new Set(senders);
+    for (const worker of everyone) {
+      if (updating?.has(worker) ?? true) ledger.compute(worker, updateTicks, 0, 'update');
+      else ledger.compute(worker, 0, updateTicks, null);
     }
   }
-  /** The clock does not know which workers take part in a round, so the timeline shows the collective for all. */
-  function trace(end: number, ticks: number): void {
-    if (ledger.tracer)
-      for (const worker of now.keys()) ledger.tracer.add(worker, 'sending', end - ticks, end, 'all-reduce');
-  }
+
   return {
-    state: { sent, ...(nTurns > 1 && { turns }) },
-    reduce(step, last) {
-      compute(beforeReduction?.(step) ?? 0, 'compression');
-      let slowest = 0;
-      for (let worker = 1; worker < now.length; worker++) if (now[worker] > now[slowest]) slowest = worker;
-      const reductions = reductionsOf(nextTurn(SENT));
-      const { total, exposed } = reductionTicks(reductions, last[slowest]);
-      now.fill(now[slowest] + exposed);
-      trace(now[0], total);
-      ledger.communicate(nSenders * total, nSenders * exposed);
-      for (const { bytes } of reductions) ledger.send(bytes);
-      compute(afterReduction, 'update');
+    state: { sent, durations, turns },
+    select(workers) {
+      const isSame = selected?.length === workers.length && selected.every((worker, i) => worker === workers[i]);
+      if (!isSame) selected = Array.from(workers);
     },
-    send(step) {
-      compute(beforeReduction?.(step) ?? 0, 'compression');
+    reduce() {
+      const who = participants();
+      ofFragments[nextTurn(SENT)].reduce(who);
+      update(who.senders);
+    },
+    send() {
       const turn = nextTurn(SENT);
-      const reductions = reductionsOf(turn);
       // A fragment waits until the network has carried the one before it.
-      const free = nTurns > 1 ? sent[(turn + nTurns - 1) % nTurns] : 0;
-      const { total } = reductionTicks(reductions, 0);
-      sent[turn] = Math.max(ledger.latest(), free) + total;
-      trace(sent[turn], total);
-      for (const { bytes } of reductions) ledger.send(bytes);
+      parts.busy[0] = fragments.length > 1 ? (sent.at(turn - 1) as number) : 0;
+      const [collective] = ofFragments[turn].start(participants(), true);
+      parts.busy[0] = 0;
+      sent[turn] = collective?.end ?? 0;
+      durations[turn] = collective ? (collective.senders.length / now.length) * collective.total : 0;
     },
     receive() {
       const turn = nextTurn(RECEIVED);
-      const { total } = reductionTicks(reductionsOf(turn), 0);
-      const share = nSenders / now.length;
-      for (let worker = 0; worker < now.length; worker++) ledger.receive(worker, sent[turn], share * total, null);
-      compute(afterReduction, 'update');
+      for (const worker of everyone) ledger.receive(worker, sent[turn], durations[turn], null);
+      update(selected ?? (isPartial ? everyone.slice(0, nSenders) : undefined));
     },
   };
-}
-
-/**
- * Duration of consecutive all-reduces, each of which starts when its gradients are ready. `computed`: ticks, compute time of the gradient.
- */
-export function reductionTicks(reductions: readonly Reduction[], computed: number): { total: number; exposed: number } {
-  let total = 0;
-  let over = Number.NEGATIVE_INFINITY;
-  for (const { time, left } of reductions) {
-    const ticks = ticksOf(time);
-    total += ticks;
-    over = Math.max(over, -left * computed) + ticks;
-  }
-  return { total, exposed: Math.max(0, over) };
 }

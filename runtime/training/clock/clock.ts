@@ -3,18 +3,19 @@
  * for each other.
  */
 
-import type { Clock, Pace, Traffic } from '../../api/clock.ts';
+import type { Clock, Pace } from '../../api/clock.ts';
 import type { Graph } from '../../api/graph.ts';
 import type { Channel } from '../../api/sending.ts';
+import type { Traffic } from '../../api/traffic.ts';
 import { prefixState } from '../methods/gradient-method.ts';
 import { createAllReduces } from './all-reduces.ts';
-import { type Carried, type ChannelParts, createChannel } from './channels.ts';
+import { type Carried, type ChannelParts, createChannel, neighboursOf } from './channels.ts';
 import { createDataflow, type RunDataflow } from './dataflow.ts';
-import { createDowntime, createRecovery, deferDowntime } from './failures.ts';
+import { createDowntime, createRecovery, type Downtime, deferDowntime } from './failures.ts';
 import { createFreeRunning } from './free-running.ts';
+import { createJournal } from './journal.ts';
 import { createLedger, type Ledger, type Tracer } from './ledger.ts';
-import { createNeighbours } from './neighbours.ts';
-import { phaseAt, phasesOf } from './phases.ts';
+import { type DeclaredMessages, sendingAt } from './payload.ts';
 import { createRace } from './race.ts';
 import { createServer } from './server.ts';
 import { createStaleness } from './staleness.ts';
@@ -22,8 +23,7 @@ import { secondsOf, ticksOf } from './ticks.ts';
 
 export interface ClockParts {
   readonly nWorkers: number;
-  /** Number of workers that take part in an all-reduce; all if absent. */
-  readonly nSenders?: number;
+  readonly declared: DeclaredMessages;
   readonly pace?: Pace;
   readonly traffic?: Traffic;
   /** The graph for the exchanges of `traffic`. */
@@ -34,13 +34,15 @@ export interface ClockParts {
    */
   readonly defers?: boolean;
   readonly tracer?: Tracer;
+  /** Receives a sentence for each approximation that has affected the times. */
+  readonly notes?: Set<string>;
 }
 
 /** The clock with additional functions for the training loop. Methods and workers use `Clock`. */
 export interface RunClock extends Clock {
   /** Whether the run has simulated time. */
   readonly isRunning: boolean;
-  readonly ledger: Pick<Ledger, 'now' | 'sent' | 'onSent' | 'tracer'>;
+  readonly ledger: Pick<Ledger, 'now' | 'sent' | 'payload' | 'onSent' | 'tracer'>;
   /** Must be called before each step if the workers change what they send during the run. */
   begin(step: number): void;
   /** Whether no worker has computed since the last call. */
@@ -51,6 +53,10 @@ export interface RunClock extends Clock {
   computeFor(seconds: number): void;
   /** One worker, or each, compresses a vector for `seconds`. */
   spend(seconds: number, worker?: number): void;
+  /** A worker multiplies matrices for `seconds`. */
+  multiply(seconds: number, worker: number): void;
+  /** The update of the common model takes `seconds` longer. Must be called after the messages of a step. */
+  extendUpdate(seconds: number): void;
   /** Makes later channels follow what the values of a body wait for. */
   track(overlaps: boolean): RunDataflow;
   /** For messages with times of their own. */
@@ -67,68 +73,50 @@ export interface RunClock extends Clock {
 }
 
 export function createClock(parts: ClockParts): RunClock {
-  const { nWorkers, nSenders = nWorkers, pace = {}, traffic = {}, graph, defers, tracer } = parts;
+  const { nWorkers, declared, pace = {}, traffic = {}, graph, defers, tracer, notes = new Set() } = parts;
   tracer?.start(nWorkers);
   const { gradient, barrier, failures, price } = pace;
-  const { exchange } = traffic;
   const ledger = createLedger(nWorkers, tracer);
   const { now } = ledger;
-  const before = new Float64Array(exchange ? nWorkers : 0);
-  const stages = [{ from: 0, traffic }, ...(traffic.stages ?? [])].map(({ from, traffic: sent }) => ({
-    from,
-    traffic: sent,
-    phases: phasesOf(sent).map(
-      ({ at, traffic: { reductions = [], turns = [reductions], exchange: messages, broken } }) => ({
-        at,
-        broken,
-        turns,
-        neighbours: graph && messages && createNeighbours(ledger, graph, messages, before),
-      }),
-    ),
-  }));
-  let stage = stages[0];
-  let { phases } = stage;
-  let step = 0;
-  /** The network at the current time of the workers. */
-  const phase = () => (phases.length === 1 ? phases[0] : phaseAt(phases, ledger.latest() + (recovery?.delay() ?? 0))!);
-  const isAsynchronous = barrier?.waitsFor === 'nobody';
-  // The server of asynchronous workers has the iterate, so that a failure of one worker does not return the others to a checkpoint.
-  const goesBack = failures?.checkpoints !== undefined && !isAsynchronous;
-  const drawn = failures && !goesBack ? createDowntime(failures, nWorkers) : undefined;
-  const deferred = drawn && defers ? deferDowntime(drawn, ledger) : undefined;
-  const downtime = deferred ?? drawn;
-  const recovery = failures && goesBack ? createRecovery(failures, nWorkers) : undefined;
-  const paceNow = gradient ? { ...pace, gradient: (worker: number) => gradient(worker, step) } : pace;
-  const server = isAsynchronous
-    ? createServer({ nWorkers, pace: paceNow, ahead: barrier.ahead, traffic, downtime, tracer })
-    : undefined;
-  /** Ticks, compute time of the last gradient of each worker. */
-  const last = new Float64Array(nWorkers);
-  const allReduces = createAllReduces({
-    ledger,
-    pace,
-    nSenders,
-    nTurns: phases[0].turns.length,
-    reductionsOf: (turn) => phase().turns[turn],
-  });
   const everyone = Int32Array.from({ length: nWorkers }, (_, worker) => worker);
+  const isAsynchronous = barrier?.waitsFor === 'nobody';
   const nFirst = barrier?.waitsFor === 'first' ? barrier.count : nWorkers;
   const nDropped = nWorkers - nFirst;
-  const race = nDropped > 0 ? createRace(ledger, nDropped, draw, downtime) : undefined;
   const isRunning =
-    (gradient ?? pace.beforeReduction) !== undefined ||
-    phases[0].turns[0].length > 0 ||
-    exchange !== undefined ||
-    isAsynchronous;
-  const staleness = createStaleness(isRunning);
+    isAsynchronous ||
+    (gradient ?? pace.beforeReduction ?? traffic.collectives ?? traffic.neighbours ?? traffic.direct) !== undefined;
+  let step = 0;
   let rested = true;
   let reduced = false;
   let given = -1;
+  let served = 0;
+
+  // The server of asynchronous workers has the model, so the failure of a worker causes no rollback.
+  const rollsBack = failures?.checkpoints !== undefined && !isAsynchronous;
+  const mayInterrupt = (): boolean => nDropped > 0 || ofChannels.dataflow !== undefined;
+  const drawn = failures && !rollsBack ? createDowntime(failures, nWorkers, mayInterrupt) : undefined;
+  const deferred = drawn && defers ? deferDowntime(drawn, ledger) : undefined;
+  const downtime: Downtime | undefined = deferred ?? drawn;
+  const changes = traffic.changes?.map(ticksOf) ?? [];
+  const journal = rollsBack && changes.length > 0 ? createJournal(ledger, changes, notes) : undefined;
+  const recovery = failures && rollsBack ? createRecovery(failures, nWorkers, journal) : undefined;
+
+  const last = new Float64Array(nWorkers);
+  const compressed = new Float64Array(nWorkers);
+  const nGradients = new Float64Array(nWorkers);
   const ofChannels: ChannelParts = {
     ledger,
+    traffic,
     graph,
+    everyone: Array.from(everyone),
+    isRunning,
     last,
+    compressed,
+    nGradients,
+    downtime: nDropped > 0 ? downtime : undefined,
     deferred,
+    journal,
+    notes,
     busy: new Float64Array(1),
     step: () => step,
     delay: () => recovery?.delay() ?? 0,
@@ -136,11 +124,26 @@ export function createClock(parts: ClockParts): RunClock {
       reduced = true;
     },
   };
+  const allReduces = createAllReduces(ofChannels, pace, declared);
+  const before = new Float64Array(graph ? nWorkers : 0);
+  const neighbours = neighboursOf(ofChannels, declared.fragments[0], before);
+  const sending = () => sendingAt(declared.fragments[0], step);
+  const paceNow = gradient ? { ...pace, gradient: (worker: number) => gradient(worker, step) } : pace;
+  const server = isAsynchronous
+    ? createServer({ nWorkers, pace: paceNow, ahead: barrier.ahead, traffic, sending, downtime, tracer })
+    : undefined;
+  const race = nDropped > 0 ? createRace(ledger, nDropped, draw, downtime) : undefined;
+  const staleness = createStaleness(isRunning);
 
   function draw(worker: number): number {
     rested = false;
+    nGradients[worker]++;
+    compressed[worker] = 0;
     last[worker] = gradient ? ticksOf(gradient(worker, step)) : 0;
     return last[worker];
+  }
+  function work(worker: number, ticks: number, name?: string): void {
+    ledger.compute(worker, ticks, downtime?.during(worker, ticks, now[worker]) ?? 0, name);
   }
   function compute(worker: number): void {
     // The gradient of the worker that `next` returned is already included.
@@ -152,8 +155,7 @@ export function createClock(parts: ClockParts): RunClock {
       rested = false;
       return;
     }
-    const ticks = draw(worker);
-    ledger.compute(worker, ticks, downtime?.during(worker, ticks) ?? 0);
+    work(worker, draw(worker));
   }
   function computeAll(): Int32Array {
     if (nFirst === nWorkers) {
@@ -162,7 +164,7 @@ export function createClock(parts: ClockParts): RunClock {
     }
     const done = now.map((from, worker) => {
       const ticks = draw(worker);
-      return from + ticks + (downtime?.during(worker, ticks) ?? 0);
+      return from + ticks + (downtime?.during(worker, ticks, from) ?? 0);
     });
     const first = everyone
       .slice()
@@ -172,7 +174,11 @@ export function createClock(parts: ClockParts): RunClock {
     const end = first.reduce((most, worker) => Math.max(most, done[worker]), 0);
     // Workers that are not among the first stop when these have finished.
     for (let worker = 0; worker < nWorkers; worker++) {
-      ledger.compute(worker, Math.min(last[worker], Math.max(0, end - now[worker])), 0);
+      const available = Math.max(0, end - now[worker]);
+      const unfinished = downtime?.interrupt(worker, end) ?? 0;
+      const lost = done[worker] - (now[worker] + last[worker]);
+      const ticks = Math.min(lost > 0 ? last[worker] - unfinished : last[worker], available);
+      ledger.compute(worker, ticks, Math.min(lost, available - ticks));
     }
     now.fill(end);
     return first;
@@ -181,7 +187,7 @@ export function createClock(parts: ClockParts): RunClock {
   const free = createFreeRunning(ledger, (worker) => {
     // Without compute times, the workers take turns.
     const ticks = gradient ? draw(worker) : 1;
-    return { ticks, late: downtime?.during(worker, ticks) ?? 0 };
+    return { ticks, late: downtime?.during(worker, ticks, now[worker]) ?? 0 };
   });
 
   return {
@@ -201,18 +207,13 @@ export function createClock(parts: ClockParts): RunClock {
     ledger,
     isAsynchronous,
     nDropped,
-    race: (workers, nGradients) => race?.begin(workers, nGradients) ?? workers,
+    race: (workers, count) => race?.begin(workers, count) ?? workers,
     timeOf: (worker) => secondsOf(now[worker]),
     get step() {
       return step;
     },
     begin(at) {
       step = at;
-      const found = stages.findLast(({ from }) => from <= at)!;
-      if (found === stage) return;
-      stage = found;
-      phases = found.phases;
-      server?.resize(found.traffic);
     },
     compute,
     computeAll,
@@ -223,11 +224,23 @@ export function createClock(parts: ClockParts): RunClock {
     spend(seconds, worker) {
       const ticks = ticksOf(seconds);
       for (const one of worker === undefined ? everyone : [worker]) {
-        ledger.compute(one, ticks, downtime?.during(one, ticks) ?? 0, 'compression');
+        work(one, ticks, 'compression');
+        compressed[one] += ticks;
       }
     },
+    multiply(seconds, worker) {
+      if (server) server.extend(ticksOf(seconds), worker);
+      else work(worker, ticksOf(seconds), 'matrix multiplication');
+    },
+    extendUpdate(seconds) {
+      const ticks = ticksOf(seconds);
+      if (server) {
+        server.extend(ticks);
+        ledger.receive(served, now[served] + ticks, ticks, null);
+      } else for (const worker of everyone) ledger.compute(worker, ticks, 0, 'update');
+    },
     track(overlaps) {
-      ofChannels.dataflow = createDataflow(ledger, overlaps, deferred);
+      ofChannels.dataflow = createDataflow(ofChannels, overlaps);
       return ofChannels.dataflow;
     },
     channel: (carried) => createChannel(ofChannels, carried),
@@ -243,21 +256,19 @@ export function createClock(parts: ClockParts): RunClock {
     },
     reduce() {
       reduced = true;
-      if (!server) allReduces.reduce(step, last);
+      if (!server) allReduces.reduce();
     },
-    send: () => allReduces.send(step),
+    select: allReduces.select,
+    send: allReduces.send,
     receive() {
       reduced = true;
       allReduces.receive();
     },
-    exchange: (early = false) => phase().neighbours?.exchange(early),
-    exchangeWith: (senders, early = false) => phase().neighbours?.exchangeWith(senders, early),
-    meet: (a, b) => phase().neighbours?.meet(a, b),
-    meetAt(ends, edges, from, to) {
-      if (phases.length === 1) phases[0].neighbours?.meetAt(ends, edges, from, to);
-      else for (let k = from; k < to; k++) phase().neighbours?.meetAt(ends, edges, k, k + 1);
-    },
-    visit: (worker, neighbour) => phase().neighbours?.visit(worker, neighbour),
+    exchange: (early = false) => neighbours()?.exchange(early),
+    exchangeWith: (senders, early = false) => neighbours()?.exchangeWith(senders, early),
+    meet: (a, b) => neighbours()?.meet(a, b),
+    meetAt: (ends, edges, from, to) => neighbours()?.meetAt(ends, edges, from, to),
+    visit: (worker, neighbour) => neighbours()?.visit(worker, neighbour),
     next() {
       rested = false;
       given = free.next();
@@ -270,6 +281,9 @@ export function createClock(parts: ClockParts): RunClock {
       ledger.compute(one.worker, one.computed, 0, null);
       now[one.worker] = one.at;
       ledger.communicate(one.waited, one.waited);
+      const { size, model = size } = sending();
+      ledger.addPayload(size, model);
+      served = one.worker;
       ledger.send(one.sent);
       ledger.onSent?.(one.worker, one.sent);
       staleness.add(one.staleness);

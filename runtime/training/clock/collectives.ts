@@ -1,10 +1,13 @@
-/** The all-reduces and all-gathers of one call in a body: blocking, delayed or overlapped, in groups, with a deadline. */
-import type { Traffic } from '../../api/clock.ts';
+/** The all-reduces and all-gathers of one channel: blocking, delayed or overlapped, in groups, with a deadline. */
 import type { Channel, MissedMean, Participants } from '../../api/sending.ts';
-import { reductionTicks } from './all-reduces.ts';
-import type { Carried, ChannelParts, Senders } from './channels.ts';
+import type { Reduction } from '../../api/traffic.ts';
+import type { Carried, ChannelParts } from './channels.ts';
 import { AVAILABLE, joined } from './dataflow.ts';
+import { byStage, resultSize } from './payload.ts';
+import { ticksFrom } from './phases.ts';
 import { SLACK, ticksOf } from './ticks.ts';
+
+type Groups = readonly (readonly number[])[];
 
 /** The collective of one group. Times are in ticks. */
 interface Collective {
@@ -18,15 +21,26 @@ interface Collective {
   readonly missed: readonly MissedMean[];
 }
 
-export function createCollectives(
-  parts: ChannelParts,
-  { name, among, isMasked, compression, canFail }: Carried,
-  trafficNow: (senders?: Senders) => Traffic,
-): Pick<Channel, 'reduce' | 'send' | 'inTime'> {
-  const { ledger, last, busy, deferred, dataflow } = parts;
+export interface Collectives extends Pick<Channel, 'reduce' | 'send' | 'inTime'> {
+  /** Starts the collective of each group, for which nobody waits yet. */
+  start(participants: Participants, isDelayed: boolean): readonly Collective[];
+}
+
+export function createCollectives(parts: ChannelParts, carried: Carried): Collectives {
+  const { among, isMasked, isGather, gatheredAfter = 0, compression, isInEveryStep } = carried;
+  const { ledger, traffic, everyone, last, compressed, nGradients, busy, deferred, dataflow, journal, delay } = parts;
   const { now, computing, abandoned } = ledger;
   const overlaps = dataflow?.overlaps === true;
-  const everyone = [...now.keys()];
+  const name = carried.sending.isGathered ? 'all-gather' : 'all-reduce';
+  const stageNow = byStage(carried.sending, parts.step, (sending) => ({
+    sending,
+    times: traffic.collectives?.({ sending, gatheredAfter }),
+    transfers: dataflow && traffic.direct?.(sending),
+    /** The reductions if all workers send. */
+    usual: undefined as readonly (readonly Reduction[])[] | undefined,
+  }));
+  /** `nGradients` at the previous call. */
+  const countsBefore = new Float64Array(now.length);
   const size = among ?? now.length;
   const usual = Array.from({ length: now.length / size }, (_, k) => everyone.slice(k * size, (k + 1) * size));
   const readyAt = dataflow?.readyAt ?? ((worker: number) => now[worker]);
@@ -45,6 +59,7 @@ export function createCollectives(
   }
 
   const sendersOf = (groups: Participants['groups'] = usual, senders?: readonly number[]) => {
+    if (senders && groups.length === 1) return [senders];
     const sends = senders && new Set(senders);
     return sends ? groups.map((members) => members.filter((worker) => sends.has(worker))) : groups;
   };
@@ -55,43 +70,98 @@ export function createCollectives(
     dataflow?.wait(senders);
     for (const worker of senders) {
       ledger.compute(worker, ticks, 0, 'compression');
-      if (canFail) deferred?.during(worker, ticks);
+      compressed[worker] += ticks;
+      if (isInEveryStep) deferred?.during(worker, ticks);
     }
     dataflow?.computed(senders);
   }
 
-  /** Returns the traffic, whose bytes it has counted. */
-  function charge({ senders, groups }: Participants, sending: readonly (readonly number[])[]): Traffic {
-    const isIrregular = groups !== undefined || (among !== undefined && senders !== undefined);
-    const traffic = size === 1 ? {} : trafficNow(isIrregular ? sending : (senders?.length ?? now.length));
-    for (const { bytes } of traffic.ofGroups?.flat() ?? traffic.reductions ?? []) ledger.send(bytes);
-    return traffic;
+  /** Senders get the result, and so do the other members that have computed since the previous call. */
+  function countPayload(groups: Groups, sending: Groups): void {
+    const { sending: message } = stageNow();
+    for (let group = 0; group < groups.length; group++) {
+      const senders = sending[group];
+      if (senders.length === 0 || (groups[group].length === 1 && now.length > 1)) continue;
+      let nReceivers = senders.length;
+      if (carried.hasListeners && nReceivers < groups[group].length) {
+        for (const worker of senders) countsBefore[worker] = nGradients[worker];
+        for (const worker of groups[group]) if (nGradients[worker] > countsBefore[worker]) nReceivers++;
+      }
+      ledger.addPayload(
+        senders.length * message.size + gatheredAfter,
+        nReceivers * resultSize(message, senders.length, isGather) + (senders.length - 1) * gatheredAfter,
+      );
+    }
+    if (carried.hasListeners) countsBefore.set(nGradients);
+  }
+
+  /** By group; `undefined` without a network. */
+  function reductionsOf(sending: Groups, isGrouped: boolean): readonly (readonly Reduction[])[] | undefined {
+    const stage = stageNow();
+    if (!stage.times || size === 1) return undefined;
+    if (sending !== usual) return isGrouped ? stage.times.inGroups(sending, false) : [stage.times.among(sending[0])];
+    stage.usual ??= isGrouped ? stage.times.inGroups(usual, true) : [stage.times.among(everyone)];
+    return stage.usual;
+  }
+
+  /** Reserves the network and writes the journal. Returns the start of the collective. */
+  function schedule(
+    { senders, members }: Pick<Collective, 'senders' | 'members'>,
+    reductions: readonly Reduction[],
+    ready: number,
+    computed: number,
+    isDelayed: boolean,
+  ): number {
+    const durationFrom = (at: number): number => reductionTicks(reductions, computed, at).exposed;
+    const begin = dataflow?.reservations.collective(senders, ready, (at) => durationFrom(at + delay())) ?? ready;
+    const isExact = !isDelayed && !overlaps && begin === now[latestOf(now, senders)];
+    journal?.add([{ senders, receivers: members, duration: durationFrom(begin + delay()), durationFrom }], isExact);
+    return begin;
+  }
+
+  function missedBy(
+    senders: readonly number[],
+    at: number,
+    sending: Groups,
+    isDelayed: boolean,
+  ): readonly MissedMean[] {
+    const { sending: message, times, transfers } = stageNow();
+    if (!call || !times || !transfers) return AVAILABLE.missed;
+    const nSenders = sending.reduce((most, { length }) => Math.max(most, length), 0);
+    const servers = sending.length === 1 ? times.servers : undefined;
+    return [{ call, round, at, senders, size: resultSize(message, nSenders), servers, transfers, isDelayed }];
   }
 
   function start(participants: Participants, isDelayed: boolean): readonly Collective[] {
-    const { senders = everyone, groups = usual } = participants;
-    if (senders.length === 0) return [];
-    dataflow?.download(senders);
-    compress(senders);
-    deferred?.settle();
+    const { senders: all = everyone, groups = usual } = participants;
+    if (all.length === 0) return [];
     const sending = sendersOf(groups, participants.senders);
-    const { direct, ofGroups, reductions = [] } = charge(participants, sending);
+    countPayload(groups, sending);
+    if (!parts.isRunning) return [];
+    dataflow?.download(all);
+    if (compression) compress(all);
+    deferred?.settle();
+    const byGroup = reductionsOf(sending, groups.length > 1);
+    const readyTimes = dataflow ? everyone.map(readyAt) : now;
     round++;
     const collectives: Collective[] = [];
     for (let group = 0; group < groups.length; group++) {
-      const own = sending[group];
-      if (own.length === 0) continue;
-      let slowest = own[0];
-      for (const worker of own) if (readyAt(worker) > readyAt(slowest)) slowest = worker;
-      const followsGradient = !isDelayed && readyAt(slowest) === now[slowest];
-      const { total, exposed } = reductionTicks(ofGroups?.[group] ?? reductions, followsGradient ? last[slowest] : 0);
-      const duration = isDelayed ? total : exposed;
-      const ready = Math.max(readyAt(slowest), deadlines[slowest], busy[0]);
-      const end = (dataflow?.reservations.collective(own, ready, duration) ?? ready) + duration;
-      if (ledger.tracer) for (const worker of own) ledger.tracer.add(worker, 'sending', end - total, end, name);
-      const isMissed = call && direct && own.length < groups[group].length;
-      const missed = isMissed ? [{ call, round, at: end, senders: own, traffic: direct, isDelayed }] : AVAILABLE.missed;
-      collectives.push({ members: groups[group], senders: own, end, total, exposed, missed });
+      const members = groups[group];
+      const senders = sending[group];
+      if (senders.length === 0) continue;
+      const reductions = byGroup?.[group] ?? NO_REDUCTIONS;
+      for (let i = 0; i < reductions.length; i++) ledger.send(reductions[i].bytes);
+      const slowest = latestOf(readyTimes, senders);
+      const followsGradient = !isDelayed && readyTimes[slowest] === now[slowest];
+      const computed = followsGradient ? last[slowest] + (isInEveryStep ? compressed[slowest] : 0) : 0;
+      const ready = Math.max(readyTimes[slowest], deadlines[slowest], busy[0]);
+      const begin =
+        dataflow || journal ? schedule({ senders, members }, reductions, ready, computed, isDelayed) : ready;
+      const { total, exposed } = reductionTicks(reductions, computed, begin + delay());
+      const end = begin + exposed;
+      if (ledger.tracer) for (const worker of senders) ledger.tracer.add(worker, 'sending', end - total, end, name);
+      const missed = senders.length < members.length ? missedBy(senders, end, sending, isDelayed) : AVAILABLE.missed;
+      collectives.push({ members, senders, end, total, exposed, missed });
     }
     if (dataflow) deadlines.fill(0);
     return collectives;
@@ -113,6 +183,7 @@ export function createCollectives(
   }
 
   return {
+    start,
     inTime({ senders = everyone, groups }, seconds) {
       dataflow?.download(senders);
       deferred?.settle();
@@ -124,7 +195,8 @@ export function createCollectives(
           if (readyAt(worker) <= deadline + SLACK) deadlines[worker] = deadline;
           else if (readyAt(worker) === now[worker]) {
             const computed = computing[worker] - computedBefore[worker] - (abandoned[worker] - abandonedBefore[worker]);
-            ledger.abandon(worker, deadline, Math.max(0, computed));
+            const unfinished = deferred?.interrupt(worker, deadline) ?? computed;
+            ledger.abandon(worker, deadline, Math.max(0, Math.min(computed, unfinished)));
           }
         }
         return inTime;
@@ -133,7 +205,7 @@ export function createCollectives(
     reduce(participants = {}) {
       const collectives = start(participants, false);
       for (const { members, senders, end, total, exposed } of collectives) {
-        if (!overlaps) for (const worker of members) now[worker] = Math.max(now[worker], end);
+        if (!overlaps) waitUntil(now, members, end);
         ledger.communicate(senders.length * total, overlaps ? 0 : senders.length * exposed);
       }
       deliver(collectives);
@@ -151,7 +223,7 @@ export function createCollectives(
           if (overlaps) ledger.communicate(senders.length * total, 0);
           else {
             for (const worker of senders) ledger.receive(worker, end, total, null);
-            for (const worker of members) now[worker] = Math.max(now[worker], end);
+            waitUntil(now, members, end);
           }
         }
         deliver(collectives);
@@ -159,4 +231,33 @@ export function createCollectives(
       };
     },
   };
+}
+
+const NO_REDUCTIONS: readonly Reduction[] = [];
+
+/** The first of the workers with the latest time. */
+function latestOf(times: ArrayLike<number>, workers: readonly number[]): number {
+  let latest = workers[0];
+  for (let i = 1; i < workers.length; i++) if (times[workers[i]] > times[latest]) latest = workers[i];
+  return latest;
+}
+
+function waitUntil(now: Float64Array, workers: readonly number[], end: number): void {
+  for (let i = 0; i < workers.length; i++) if (now[workers[i]] < end) now[workers[i]] = end;
+}
+
+/**
+ * Duration of consecutive reductions, each of which starts when its gradients are ready. The gradient took `computed`
+ * and is complete at `ready`. All times are in ticks.
+ */
+function reductionTicks(reductions: readonly Reduction[], computed: number, ready: number) {
+  let total = 0;
+  let end = Number.NEGATIVE_INFINITY;
+  for (let i = 0; i < reductions.length; i++) {
+    const start = Math.max(end, -reductions[i].left * computed);
+    const ticks = ticksFrom(reductions[i], ready + start);
+    total += ticks;
+    end = start + ticks;
+  }
+  return { total, exposed: Math.max(0, end) };
 }

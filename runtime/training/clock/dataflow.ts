@@ -3,8 +3,7 @@
  * worker has not received because it did not send. A worker waits, or downloads, when it computes with such a value.
  */
 import type { Dataflow, Dependency, MissedMean } from '../../api/sending.ts';
-import type { DeferredDowntime } from './failures.ts';
-import type { Ledger } from './ledger.ts';
+import type { ChannelParts } from './channels.ts';
 import { createReservations, type Reservations } from './reservations.ts';
 
 export const AVAILABLE: Dependency = { at: 0, sending: 0, missed: [] };
@@ -41,10 +40,10 @@ export interface RunDataflow extends Dataflow {
   wait(workers: readonly number[]): void;
 }
 
-export function createDataflow(ledger: Ledger, overlaps: boolean, deferred?: DeferredDowntime): RunDataflow {
+export function createDataflow({ ledger, deferred, journal, delay }: ChannelParts, overlaps: boolean): RunDataflow {
   const { now } = ledger;
   const values = Array.from(now, () => AVAILABLE);
-  const reservations = createReservations();
+  const reservations = createReservations(delay);
   /** Ticks, when each worker began the step. No call of the step starts earlier. */
   const begun = new Float64Array(now.length);
   let nCalls = 0;
@@ -55,6 +54,8 @@ export function createDataflow(ledger: Ledger, overlaps: boolean, deferred?: Def
       for (const mean of values[worker].missed) {
         if (mean.call.downloaded[worker] >= mean.round) continue;
         mean.call.downloaded[worker] = mean.round;
+        // A restart includes loading the current model.
+        if (deferred && deferred.downUntil[worker] > now[worker]) continue;
         needs.set(mean.call, (needs.get(mean.call) ?? new Map()).set(worker, mean));
       }
     }
@@ -64,18 +65,19 @@ export function createDataflow(ledger: Ledger, overlaps: boolean, deferred?: Def
 
   /** The senders of a mean take turns in serving it. Each of several parameter servers has its share. */
   function downloadTogether(means: ReadonlyMap<number, MissedMean>): void {
-    const [{ traffic }] = means.values();
-    const { servers } = traffic;
+    const [first] = means.values();
+    const { servers } = first;
     const pairs = [...means].flatMap(([to, { senders }], k) =>
       (servers ?? [senders[k % senders.length]]).flatMap((from) => (from === to ? [] : [[from, to] as const])),
     );
-    const size = traffic.size / (servers?.length ?? 1);
-    const transfers = traffic.transfers(pairs, size);
-    const starts = reservations.transfers(transfers, ({ to }) => {
+    const size = first.size / (servers?.length ?? 1);
+    const transfers = first.transfers(pairs, size);
+    const flights = reservations.transfers(transfers, ({ to }) => {
       const { at, isDelayed } = means.get(to) as MissedMean;
       return Math.max(at, isDelayed ? 0 : overlaps ? begun[to] : now[to]);
     });
-    ledger.receiveLast(transfers, starts, 'download');
+    journal?.addFlights(flights, false);
+    ledger.receiveLast(flights, 'download');
     ledger.send(size * transfers.length);
     if (ledger.onSent) for (const { from } of transfers) ledger.onSent(from, size);
   }
@@ -94,7 +96,8 @@ export function createDataflow(ledger: Ledger, overlaps: boolean, deferred?: Def
     reservations,
     values,
     newCall: () => ({ order: nCalls++, downloaded: new Float64Array(now.length) }),
-    readyAt: (worker) => (overlaps ? Math.max(begun[worker], values[worker].at) : now[worker]),
+    readyAt: (worker) =>
+      Math.max(overlaps ? Math.max(begun[worker], values[worker].at) : now[worker], deferred?.downUntil[worker] ?? 0),
     download,
     wait,
     use(workers) {

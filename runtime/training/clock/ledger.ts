@@ -1,10 +1,11 @@
 /** Records until when each worker is busy, and how the time of all workers was spent. */
-import type { Transfer } from '../../api/clock.ts';
+
 import type { State } from '../../api/method.ts';
 import type { Dependency } from '../../api/sending.ts';
+import type { Transfer } from '../../api/traffic.ts';
 import { KEPT, LISTS } from '../../base/vector/reserved.ts';
 import { arenaOf, residentArrays } from '../../base/vector/resident.ts';
-import { secondsOf, ticksOf } from './ticks.ts';
+import { secondsOf } from './ticks.ts';
 
 export type Activity = 'computing' | 'sending' | 'waiting';
 
@@ -21,6 +22,13 @@ export interface Tracer {
   cut(worker: number, at: number): void;
 }
 
+/** A message that leaves at `start`. Times are in ticks. */
+export interface Flight {
+  readonly transfer: Transfer;
+  readonly start: number;
+  readonly duration: number;
+}
+
 export interface Ledger {
   readonly state: State;
   /** Ticks, by worker. */
@@ -35,8 +43,8 @@ export interface Ledger {
   abandon(worker: number, at: number, ticks: number): void;
   /** A worker waits for a message that arrives at `at` after a transfer of `duration`. Any longer wait counts as waiting for the sender. */
   receive(worker: number, at: number, duration: number, name?: string | null): void;
-  /** Each receiver waits for the last of its messages. `starts`: ticks, when they leave. */
-  receiveLast(transfers: readonly Transfer[], starts: readonly number[], name?: string): void;
+  /** Each receiver waits for the last of its messages. */
+  receiveLast(flights: readonly Flight[], name?: string): void;
   /** The run is not over before these values exist, one for each worker. Replaces those of the previous call. */
   expect(values: readonly Dependency[]): void;
   /**
@@ -52,7 +60,14 @@ export interface Ledger {
   ): void;
   /** Adds `ticks` of communication of one worker, of which it has waited for `exposed`. */
   communicate(ticks: number, exposed: number): void;
+  /** Counts bytes on the network. */
   send(bytes: number): void;
+  /** Counts what workers upload and download, whatever carries it. */
+  addPayload(uploaded: number, downloaded: number): void;
+  /** Does both, for messages between two workers. */
+  sendDirect(bytes: number): void;
+  /** B, uploaded and downloaded by all workers together. */
+  readonly payload: Float64Array;
   /** B, of all workers together. */
   sent(): number;
   /** Set by a debugger. Is told the sender of each message between two workers, in addition to `send`. */
@@ -88,11 +103,16 @@ export function createLedger(nWorkers: number, tracer?: Tracer): Ledger {
       : { now: new Float64Array(nWorkers), totals: new Float64Array(4) };
   const arena = arenaOf(now);
   const [computing, abandoned] = [new Float64Array(nWorkers), new Float64Array(nWorkers)];
+  const payload = new Float64Array(2);
   let expected: readonly Dependency[] = [];
 
   function communicate(ticks: number, exposed: number): void {
     totals[SENDING] += ticks;
     totals[EXPOSED] += exposed;
+  }
+  function addPayload(uploaded: number, downloaded: number): void {
+    payload[0] += uploaded;
+    payload[1] += downloaded;
   }
   function latest(): number {
     let most = 0;
@@ -107,7 +127,9 @@ export function createLedger(nWorkers: number, tracer?: Tracer): Ledger {
     now[worker] += waited;
   }
   return {
-    state: { now, totals },
+    state: { now, timeTotals: totals, payload },
+    payload,
+    addPayload,
     now,
     computing,
     abandoned,
@@ -129,11 +151,10 @@ export function createLedger(nWorkers: number, tracer?: Tracer): Ledger {
       tracer?.cut(worker, at);
     },
     receive,
-    receiveLast(transfers, starts, name) {
+    receiveLast(flights, name) {
       const last = new Map<number, readonly [at: number, duration: number]>();
-      for (const [k, { to, time }] of transfers.entries()) {
-        const at = starts[k] + ticksOf(time);
-        if (at >= (last.get(to)?.[0] ?? 0)) last.set(to, [at, ticksOf(time)]);
+      for (const { transfer, start, duration } of flights) {
+        if (start + duration >= (last.get(transfer.to)?.[0] ?? 0)) last.set(transfer.to, [start + duration, duration]);
       }
       for (const [worker, [at, duration]] of last) receive(worker, at, duration, name);
     },
@@ -141,6 +162,7 @@ export function createLedger(nWorkers: number, tracer?: Tracer): Ledger {
       expected = values;
     },
     receiveBoth(ends, edges, from, to, { ticks, bytes }) {
+      addPayload(2 * bytes * (to - from), 2 * bytes * (to - from));
       if (arena && arenaOf(edges) === arena && arenaOf(ends) === arena && 8 * (to - from) <= KEPT - LISTS) {
         arena.kernels.edgeWorkers(edges.byteOffset + 8 * from, ends.byteOffset, LISTS, to - from);
         arena.kernels.receiveBoth(LISTS, to - from, now.byteOffset, totals.byteOffset + 8 * SENDING, ticks, bytes);
@@ -172,6 +194,10 @@ export function createLedger(nWorkers: number, tracer?: Tracer): Ledger {
     communicate,
     send(bytes) {
       totals[BYTES] += bytes;
+    },
+    sendDirect(bytes) {
+      totals[BYTES] += bytes;
+      addPayload(bytes, bytes);
     },
     sent: () => totals[BYTES],
     computed: () => totals[COMPUTING] / nWorkers,

@@ -3,38 +3,36 @@
  * message at a time, and forwards it as soon as its first byte arrives. All links of a path are reserved when the message departs; later
  * messages use the time in which a link would wait for it.
  */
-import type { ServerTraffic } from '../../api/clock.ts';
+
 import type { State } from '../../api/method.ts';
+import type { Hop } from '../../api/traffic.ts';
+import { durationOver, latencyOf, phaseAt } from './phases.ts';
 import { ticksOf } from './ticks.ts';
 
 /** Limit for the remembered gaps of a link. Others are lost, as if the link was busy. */
 const MOST_GAPS = 8;
 
+/** A route for each phase of the network. */
+type Routes = readonly (readonly Hop[])[];
+
+/** Times are in ticks, and infinite for a message that never arrives. */
 export interface LinkQueues {
   readonly state: State;
-  /**
-   * Returns the time in ticks at which the last byte of a message arrives that leaves at `from`: one of `size`, or of `sizeBack` if it goes
-   * `back`. Must be called in the order of departures.
-   */
-  send(path: readonly number[], from: number, direction: 'to' | 'back'): number;
-  /** Ticks that such a message takes if it does not wait for others. */
-  alone(path: readonly number[], direction: 'to' | 'back'): number;
-  /** Later messages to the server have this size in B. */
-  resize(size: number): void;
+  /** Returns when the last byte of a message of `size` B arrives. Must be called in the order of departures. */
+  send(routes: Routes, from: number, size: number): number;
+  /** The duration of such a message if it does not wait for others. */
+  alone(routes: Routes, from: number, size: number): number;
 }
 
-export function createLinkQueues({
-  links,
-  size,
-  sizeBack = size,
-}: Pick<ServerTraffic, 'links' | 'size' | 'sizeBack'>): LinkQueues {
-  const latency = links.map((link) => ticksOf(link.latency));
-  const transfersOf = (bytes: number) => links.map((link) => ticksOf(bytes / link.bandwidth));
-  const transfers = { to: transfersOf(size), back: transfersOf(sizeBack) };
+const ticksOn = ({ share, bandwidth }: Hop, size: number): number => size && ticksOf((size * share) / bandwidth);
+const isDown = ({ bandwidth }: Hop): boolean => bandwidth === 0;
+
+/** `changes`: ticks, when the phases after the first begin. */
+export function createLinkQueues(nLinks: number, changes: readonly number[]): LinkQueues {
   /** Ticks, per link: the time at which it has transmitted all earlier messages. */
-  const free = new Float64Array(links.length);
+  const free = new Float64Array(nLinks);
   /** Ticks, per link: begin and end of times before `free` in which it transmits nothing. */
-  const gaps = new Float64Array(links.length * 2 * MOST_GAPS);
+  const gaps = new Float64Array(nLinks * 2 * MOST_GAPS);
 
   /** Replaces a gap that is over at `now`, or else the one that is over first. */
   function addGap(link: number, begin: number, end: number, now: number): void {
@@ -45,39 +43,62 @@ export function createLinkQueues({
     gaps[place + 1] = end;
   }
   /** The time at which a link begins to transmit a message that arrives at `head`. */
-  function transmit(link: number, head: number, ticks: number, now: number): number {
+  function transmit(link: number, head: number, ticksFrom: (begin: number) => number, now: number): number {
     for (let at = link * 2 * MOST_GAPS; at < (link + 1) * 2 * MOST_GAPS; at += 2) {
       const [from, to] = [gaps[at], gaps[at + 1]];
       const begin = Math.max(head, from);
-      if (begin + ticks > to || begin >= free[link]) continue;
-      gaps[at] = begin + ticks;
+      if (begin > to || begin >= free[link] || begin + ticksFrom(begin) > to) continue;
+      gaps[at] = begin + ticksFrom(begin);
       if (begin > from) addGap(link, from, begin, now);
       return begin;
     }
     const begin = Math.max(head, free[link]);
     if (begin > free[link]) addGap(link, free[link], begin, now);
-    free[link] = begin + ticks;
+    free[link] = begin + ticksFrom(begin);
     return begin;
+  }
+  /** A link that the route leaves in a later phase stands for the one that replaces it, at the same speed. */
+  function timerOf(hop: Hop, routes: Routes, size: number): (begin: number) => number {
+    const ticks = ticksOn(hop, size);
+    if (changes.length === 0) return () => ticks;
+    const ticksIn = (phase: number): number =>
+      ticksOn(routes[phase].find(({ link }) => link === hop.link) ?? hop, size);
+    return (begin) => durationOver(changes, begin, ticksIn);
+  }
+  function alone(routes: Routes, from: number, size: number): number {
+    const ticksIn = (phase: number): number => Math.max(0, ...routes[phase].map((hop) => ticksOn(hop, size)));
+    return ticksOf(latencyOf(routes[phaseAt(changes, from)])) + durationOver(changes, from, ticksIn);
   }
   return {
     state: { free, gaps },
-    send(path, from, direction) {
-      const transfer = transfers[direction];
+    send(routes, from, size) {
+      let phase = phaseAt(changes, from);
       let head = from;
-      let tail = from;
-      for (const link of path) {
-        const begin = transmit(link, head, transfer[link], from);
-        head = begin + latency[link];
-        // An earlier, slower link delays the last byte.
-        tail = Math.max(tail + latency[link], head + transfer[link]);
+      // It holds no link while it waits for a path.
+      while (routes[phase].some(isDown)) {
+        if (phase === changes.length) return Infinity;
+        head = changes[phase++];
       }
-      return tail;
+      let tail = head;
+      let nextHead = head;
+      let nextTail = head;
+      let depth = 0;
+      for (const hop of routes[phase]) {
+        if (hop.depth > depth) {
+          depth = hop.depth;
+          head = nextHead;
+          tail = nextTail;
+        }
+        const ticksFrom = timerOf(hop, routes, size);
+        const begin = transmit(hop.link, head, ticksFrom, from);
+        const latency = ticksOf(hop.latency);
+        nextHead = Math.max(nextHead, begin + latency);
+        // An earlier, slower link delays the last byte.
+        nextTail = Math.max(nextTail, tail + latency, begin + latency + ticksFrom(begin));
+      }
+      // A change can also hit a fast link while a slower one still holds the message up.
+      return nextTail > changes[phase] ? Math.max(nextTail, from + alone(routes, from, size)) : nextTail;
     },
-    alone: (path, direction) =>
-      path.reduce((sum, link) => sum + latency[link], 0) +
-      Math.max(0, ...path.map((link) => transfers[direction][link])),
-    resize(bytes) {
-      transfers.to = transfersOf(bytes);
-    },
+    alone,
   };
 }

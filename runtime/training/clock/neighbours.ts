@@ -1,6 +1,7 @@
-/** Times of messages along the edges of a graph, for workers that only wait for their neighbours. */
-import type { NeighbourTraffic } from '../../api/clock.ts';
+/** Blocking messages along the edges of a graph, from tables of their times on a network that never changes. */
+
 import type { Graph } from '../../api/graph.ts';
+import type { NeighbourTraffic } from '../../api/traffic.ts';
 import type { Ledger } from './ledger.ts';
 import { ticksOf } from './ticks.ts';
 
@@ -16,14 +17,17 @@ export interface Neighbours {
 export function createNeighbours(
   ledger: Ledger,
   graph: Graph,
-  { size, timeWith, ...times }: NeighbourTraffic,
+  size: number,
+  times: NeighbourTraffic,
   before: Float64Array,
 ): Neighbours {
   const { nNodes, start, neighbours } = graph;
-  const together = inTicks(times.together);
+  const { timeWith } = times;
+  /** Read at the first exchange. */
+  let together: Float64Array = new Float64Array(0);
   const alone = inTicks(times.alone);
   /** Time of a message while all workers send, if it is equal for all and every worker has a neighbour. */
-  const alike = together.every((ticks) => ticks === together[0]) && hasNeighbours(graph) ? together[0] : undefined;
+  let alike: number | undefined;
   /** Time of a message without other traffic, if it is equal for all edges and both directions. The edge then need not be searched. */
   const same = !graph.isOneWay && alone.every((ticks) => ticks === alone[0]) ? alone[0] : undefined;
   /** Times of messages against the direction of a link, by receiver and sender. They take a detour. */
@@ -51,7 +55,7 @@ export function createNeighbours(
     const toB = timeOf(b, a);
     ledger.receive(a, ofB + toA, toA);
     ledger.receive(b, ofA + toB, toB);
-    ledger.send(2 * size);
+    ledger.sendDirect(2 * size);
     ledger.onSent?.(a, size);
     ledger.onSent?.(b, size);
   }
@@ -70,6 +74,10 @@ export function createNeighbours(
   }
   return {
     exchange(early) {
+      if (together.length === 0) {
+        together = inTicks(times.together);
+        alike = together.every((ticks) => ticks === together[0]) && hasNeighbours(graph) ? together[0] : undefined;
+      }
       if (!early) before.set(now);
       // Messages that leave together and take equally long arrive together.
       if (alike !== undefined && areEqual(before)) {
@@ -77,7 +85,7 @@ export function createNeighbours(
         for (let worker = 0; worker < nNodes; worker++) ledger.receive(worker, arrival, alike);
       } else exchangeOneByOne();
       before.set(now);
-      ledger.send(size * neighbours.length);
+      ledger.sendDirect(size * neighbours.length);
       if (ledger.onSent) for (const sender of neighbours) ledger.onSent(sender, size);
     },
     exchangeWith(senders, early) {
@@ -88,7 +96,7 @@ export function createNeighbours(
         if (sender === worker) continue;
         const duration = ticksOf(durations[worker]);
         ledger.receive(worker, before[sender] + duration, duration);
-        ledger.send(size);
+        ledger.sendDirect(size);
         ledger.onSent?.(sender, size);
       }
       before.set(now);
@@ -102,7 +110,7 @@ export function createNeighbours(
     visit(worker, neighbour) {
       const duration = timeOf(worker, neighbour) + timeOf(neighbour, worker);
       ledger.receive(worker, now[worker] + duration, duration);
-      ledger.send(2 * size);
+      ledger.sendDirect(2 * size);
       ledger.onSent?.(worker, size);
       ledger.onSent?.(neighbour, size);
     },

@@ -1,22 +1,46 @@
-/** The phases of a network that changes during a run, each with its traffic times. */
-import type { Traffic } from '../../api/clock.ts';
-import { ticksOf } from './ticks.ts';
+/** Durations on a network that changes. Phase k + 1 begins at `changes[k]`. */
+import type { Duration, Hop } from '../../api/traffic.ts';
+import { secondsOf, ticksOf } from './ticks.ts';
 
-/** In order of time. `at` is in ticks. */
-export function phasesOf(traffic: Traffic = {}, at = 0): readonly { readonly at: number; readonly traffic: Traffic }[] {
-  const { later } = traffic;
-  return [{ at, traffic }, ...(later ? phasesOf(later.traffic, ticksOf(later.at)) : [])];
+export function phaseAt(changes: readonly number[], time: number): number {
+  let phase = 0;
+  while (phase < changes.length && changes[phase] <= time) phase++;
+  return phase;
 }
 
 /**
- * The phase at a time.
- * @throws an error with a message for the user if messages no longer arrive in that phase
+ * The duration of work that begins at `start`, and would take `timeIn(phase)` if that phase lasted forever. It is
+ * exactly the time of the first phase if no change affects it, and infinite if it never ends.
  */
-export function phaseAt<P extends { readonly at: number; readonly broken?: string }>(
-  phases: readonly P[],
-  ticks: number,
-): P | undefined {
-  const found = phases.findLast(({ at }) => at <= ticks);
-  if (found?.broken !== undefined) throw new Error(found.broken);
-  return found;
+export function durationOver(changes: readonly number[], start: number, timeIn: (phase: number) => number): number {
+  let phase = phaseAt(changes, start);
+  let time = timeIn(phase);
+  let since = start;
+  let remaining = 1;
+  for (; phase < changes.length && changes[phase] < (since + remaining * time) * (1 - ROUNDING); phase++) {
+    const next = timeIn(phase + 1);
+    if (next === time) continue;
+    remaining -= (changes[phase] - since) / time;
+    since = changes[phase];
+    time = next;
+  }
+  return since - start + remaining * time;
+}
+
+/** So that work which ends exactly when an outage begins is not held up by its last digit. */
+const ROUNDING = 1e-13;
+
+/** `start` and the result are in ticks. */
+export const ticksFrom = ({ time, timeFrom }: Duration, start: number): number =>
+  ticksOf(timeFrom ? timeFrom(secondsOf(Math.max(0, start))) : time);
+
+/** s. Of parallel hops, the slowest counts. */
+export function latencyOf(hops: readonly Hop[]): number {
+  let before = 0;
+  let total = 0;
+  for (let i = 0; i < hops.length; i++) {
+    if (i > 0 && hops[i].depth !== hops[i - 1].depth) before = total;
+    total = Math.max(total, before + hops[i].latency);
+  }
+  return total;
 }

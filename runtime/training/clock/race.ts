@@ -14,6 +14,14 @@ export interface Race {
   advance(worker: number): boolean;
 }
 
+/** More take seconds, even if the run ends long before its first round does. */
+const MAX_DRAWS = 1e8;
+
+const tooLong = (count: number): Error =>
+  new Error(
+    `with backup workers, the compute times of a whole round are drawn at its start: expected at most ${MAX_DRAWS.toLocaleString('en')} gradients in a round, found ${count.toLocaleString('en')}; use a shorter \`period\``,
+  );
+
 /** `draw` returns the ticks of the next gradient of a worker. */
 export function createRace(
   ledger: Ledger,
@@ -27,19 +35,22 @@ export function createRace(
   return {
     state: { gradients, ticks, lost },
     begin(workers, nGradients) {
+      if (workers.length * nGradients > MAX_DRAWS) throw tooLong(workers.length * nGradients);
       for (const worker of workers) {
         gradients[worker] = nGradients;
         ticks[worker] = 0;
         for (let k = 0; k < nGradients; k++) ticks[worker] += draw(worker);
-        lost[worker] = downtime?.during(worker, ticks[worker]) ?? 0;
+        lost[worker] = downtime?.during(worker, ticks[worker], now[worker]) ?? 0;
       }
       const doneAt = (worker: number): number => now[worker] + ticks[worker] + lost[worker];
       const order = workers.slice().sort((a, b) => doneAt(a) - doneAt(b) || a - b);
       const nFirst = workers.length - nDropped;
       const end = doneAt(order[nFirst - 1]);
       for (const worker of order.subarray(nFirst)) {
-        ticks[worker] = Math.min(ticks[worker], Math.max(0, end - now[worker]));
-        lost[worker] = 0;
+        const available = Math.max(0, end - now[worker]);
+        const done = ticks[worker] - (downtime?.interrupt(worker, end) ?? 0);
+        ticks[worker] = Math.min(lost[worker] > 0 ? done : ticks[worker], available);
+        lost[worker] = Math.min(lost[worker], available - ticks[worker]);
       }
       return order.subarray(0, nFirst).sort();
     },

@@ -2,7 +2,9 @@
  * When links and workers are occupied by messages that nobody blocks on. Calls reserve in the order of the text: a
  * message takes the first interval in which all that it needs is free, which can lie before those of earlier calls.
  */
-import type { Transfer } from '../../api/clock.ts';
+import type { Transfer } from '../../api/traffic.ts';
+import type { Flight } from './ledger.ts';
+import { ticksFrom } from './phases.ts';
 import { SLACK, ticksOf } from './ticks.ts';
 
 /** Intervals kept per resource. Older gaps count as occupied. */
@@ -11,26 +13,30 @@ const MOST_INTERVALS = 64;
 /** All times are in ticks. */
 export interface Reservations {
   /** Returns the start of a collective, which occupies all links of its members. */
-  collective(members: readonly number[], ready: number, duration: number): number;
-  /** Returns the starts of the messages of one call. Their times already include that they share links. */
-  transfers(transfers: readonly Transfer[], readyOf: (transfer: Transfer) => number): readonly number[];
+  collective(members: readonly number[], ready: number, durationFrom: (start: number) => number): number;
+  /** Schedules the messages of one call. Their times already include that they share links. */
+  transfers(transfers: readonly Transfer[], readyOf: (transfer: Transfer) => number): readonly Flight[];
 }
 
 /** Resources are links, from 0, and two for each worker: its collectives, and its point-to-point messages. */
 const collectivesOf = (worker: number): number => -1 - 2 * worker;
 const messagesOf = (worker: number): number => -2 - 2 * worker;
 
-export function createReservations(): Reservations {
+/** `delay`: see `ChannelParts`. */
+export function createReservations(delay: () => number): Reservations {
   /** Disjoint intervals in ascending order. */
   const occupied = new Map<number, readonly (readonly [number, number])[]>();
 
-  function firstFree(resources: readonly number[], ready: number, duration: number): number {
+  function firstFree(resources: readonly number[], ready: number, durationFrom: (start: number) => number): number {
     let start = ready;
-    for (let before = -1; duration > 0 && start > before; ) {
+    for (let before = -1; start > before; ) {
       before = start;
+      const duration = durationFrom(start);
+      if (duration <= 0) break;
       for (const resource of resources) {
-        for (const [from, to] of occupied.get(resource) ?? [])
-          if (from < start + duration - SLACK && to > start + SLACK) start = to;
+        for (const [from, to] of occupied.get(resource) ?? []) {
+          if (from < before + duration - SLACK && to > start + SLACK) start = to;
+        }
       }
     }
     return start;
@@ -47,24 +53,26 @@ export function createReservations(): Reservations {
     }
   }
 
-  /** A link is free again while the last byte is still on its way. */
-  const heldFor = ({ time, latency }: Transfer): number => ticksOf(time) - ticksOf(latency);
-
   return {
-    collective(members, ready, duration) {
+    collective(members, ready, durationFrom) {
       const own = members.map(collectivesOf);
-      const start = firstFree([...own, ...members.map(messagesOf)], ready, duration);
-      occupy(own, start, start + duration);
+      const start = firstFree([...own, ...members.map(messagesOf)], ready, durationFrom);
+      occupy(own, start, start + durationFrom(start));
       return start;
     },
+    // A link is free again while the last byte is still on its way.
     transfers(transfers, readyOf) {
-      const starts = transfers.map((one) =>
-        firstFree([...one.links, collectivesOf(one.from), collectivesOf(one.to)], readyOf(one), heldFor(one)),
-      );
-      for (const [k, one] of transfers.entries()) {
-        occupy([...one.links, messagesOf(one.from), messagesOf(one.to)], starts[k], starts[k] + heldFor(one));
+      const flights = transfers.map((transfer) => {
+        const { links, from, to, latency } = transfer;
+        const heldFrom = (at: number): number => ticksFrom(transfer, at + delay()) - ticksOf(latency);
+        const start = firstFree([...links, collectivesOf(from), collectivesOf(to)], readyOf(transfer), heldFrom);
+        return { transfer, start, duration: ticksFrom(transfer, start + delay()) };
+      });
+      for (const { transfer, start, duration } of flights) {
+        const { links, from, to, latency } = transfer;
+        occupy([...links, messagesOf(from), messagesOf(to)], start, start + (duration - ticksOf(latency)));
       }
-      return starts;
+      return flights;
     },
   };
 }

@@ -3,6 +3,7 @@ import type { ProblemFacts } from '../../api/problem.ts';
 import type { SentMessage } from '../../api/sending.ts';
 import type { Sending } from '../../api/team.ts';
 import type { TrainedParts } from '../methods/check-fit.ts';
+import type { DeclaredMessages } from './payload.ts';
 
 /** B, per number: single precision. */
 export const BYTES_PER_NUMBER = 4;
@@ -65,6 +66,19 @@ export function withReply(sending: Sending, reply: Sending, dense: number): Send
   const steps = new Set([sending, reply].flatMap(({ later = [] }) => later.map(({ from }) => from)));
   const later = [...steps].sort((a, b) => a - b).map((from) => ({ from, sending: at(from) }));
   return { ...at(0), ...(later.length > 0 && { later }) };
+}
+
+export function declaredMessages(parts: Parameters<typeof sentBy>[0], nWorkers: number): DeclaredMessages {
+  const { problem, optimizer } = parts;
+  const { participation, aggregation, gatheredShare } = optimizer.descriptor.facts(optimizer.values);
+  const fragments = sentBy(parts);
+  const [{ size, model = size }] = fragments;
+  return {
+    fragments,
+    nSenders: nTakingPart(nWorkers, participation),
+    isGather: aggregation !== undefined,
+    gatheredAfter: gatheredShare ? model * gatheredShare(problem.descriptor.facts(problem.values)) : 0,
+  };
 }
 
 export const inAllStages = ({ later, ...first }: Sending, change: (sending: Sending) => Sending): Sending => ({

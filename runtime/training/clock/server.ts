@@ -2,14 +2,15 @@
  * Asynchronous workers and their server. Each worker computes, sends its gradient, waits for the new iterate and computes again. The times
  * determine the order and the delays of the gradients. Each worker has exactly one pending event, so the event queue is an array of times.
  */
-import type { Pace, ServedRounds, ServerTraffic, Traffic } from '../../api/clock.ts';
+import type { Pace, ServedRounds } from '../../api/clock.ts';
 import type { State } from '../../api/method.ts';
+import type { Sending } from '../../api/team.ts';
+import type { Traffic } from '../../api/traffic.ts';
 import { prefixState } from '../methods/gradient-method.ts';
 import { createEarliest } from './earliest.ts';
 import type { Downtime } from './failures.ts';
 import type { Tracer } from './ledger.ts';
 import { createLinkQueues } from './link-queues.ts';
-import { phaseAt, phasesOf } from './phases.ts';
 import { ticksOf } from './ticks.ts';
 
 export interface ServerParts {
@@ -17,7 +18,9 @@ export interface ServerParts {
   readonly pace: Pace;
   /** A worker may begin a gradient if it is at most this many gradients ahead of the slowest worker. */
   readonly ahead: number;
-  readonly traffic?: Traffic;
+  readonly traffic: Traffic;
+  /** What workers send in the current step. */
+  readonly sending: () => Sending;
   readonly downtime?: Downtime;
   readonly tracer?: Tracer;
 }
@@ -41,8 +44,8 @@ export interface Server {
   readonly state: State;
   /** The next gradient that the server processes. Returns the same object each time. */
   serve(rounds?: ServedRounds): Served;
-  /** Workers send messages with the sizes of this traffic from now on. */
-  resize(traffic: Traffic): void;
+  /** The last update takes `ticks` longer. With `worker`, the next computation of that worker does instead. */
+  extend(ticks: number, worker?: number): void;
 }
 
 /**
@@ -51,17 +54,15 @@ export interface Server {
  */
 const [COMPUTES, SENDS, RECEIVES] = [0, 1, 2];
 
-const NO_WAYS: ServerTraffic = { size: 0, links: [], to: [], back: [] };
-
-export function createServer({ nWorkers, pace, ahead, traffic, downtime, tracer }: ServerParts): Server {
+export function createServer({ nWorkers, pace, ahead, traffic, sending, downtime, tracer }: ServerParts): Server {
   const { gradient, update, beforeReduction } = pace;
   const events = createEarliest(nWorkers);
-  const phases = phasesOf(traffic).flatMap(
-    ({ at, traffic: { broken, server: ways = broken ? NO_WAYS : undefined } }) =>
-      ways ? [{ at, broken, ways, size: ways.size, lines: createLinkQueues(ways) }] : [],
-  );
+  const routes = traffic.server?.(sending());
+  const queues = createLinkQueues(routes?.nLinks ?? 0, traffic.changes?.map(ticksOf) ?? []);
   const doing = new Float64Array(nWorkers).fill(RECEIVES);
   const computing = new Float64Array(nWorkers);
+  /** Ticks, by worker: see `extend`. */
+  const owed = new Float64Array(nWorkers);
   const doneAt = new Float64Array(nWorkers);
   /** The number of processed gradients of each worker, and the step of its iterate. */
   const taken = new Float64Array(nWorkers);
@@ -74,18 +75,18 @@ export function createServer({ nWorkers, pace, ahead, traffic, downtime, tracer 
 
   /** Sends a message from a worker to the servers, or `back`. Each of several servers has an equal share of the message. */
   function send(direction: 'to' | 'back', worker: number, from: number): number {
-    const phase = phaseAt(phases, from);
+    if (!routes) return from;
+    const toServers = routes[direction][worker];
+    const { size, model = size } = sending();
+    const share = (direction === 'to' ? size : model) / toServers.length;
     let last = from;
-    for (const way of phase?.ways[direction][worker] ?? []) {
-      last = Math.max(last, phase!.lines.send(way, from, direction));
-      const { size, sizeBack = size } = phase!.ways;
-      if (way.length > 0) served.sent += direction === 'to' ? phase!.size : sizeBack;
+    for (const route of toServers) {
+      last = Math.max(last, queues.send(route, from, share));
+      if (route[0].length > 0) served.sent += share;
     }
-    if (tracer && phase) {
-      const alone = Math.max(
-        0,
-        ...(phase.ways[direction][worker]?.map((way) => phase.lines.alone(way, direction)) ?? []),
-      );
+    if (!Number.isFinite(last)) throw routes.disconnected(worker);
+    if (tracer) {
+      const alone = Math.max(0, ...toServers.map((route) => queues.alone(route, from, share)));
       const what = direction === 'to' ? 'upload to the server' : 'download from the server';
       tracer.add(worker, 'waiting', from, last - alone, `queued behind other messages before the ${what}`);
       tracer.add(worker, 'sending', last - alone, last, what);
@@ -102,6 +103,8 @@ export function createServer({ nWorkers, pace, ahead, traffic, downtime, tracer 
   function computeTicks(worker: number, rounds: ServedRounds | undefined): number {
     let ticks = rounds && beforeReduction ? ticksOf(beforeReduction(server[STEPS])) : 0;
     for (let left = rounds?.lengthOf(worker) ?? 1; left > 0; left--) ticks += gradient ? ticksOf(gradient(worker)) : 1;
+    ticks += owed[worker];
+    owed[worker] = 0;
     return ticks;
   }
   /** Releases the workers that waited for the slowest one, after it has advanced. */
@@ -124,14 +127,16 @@ export function createServer({ nWorkers, pace, ahead, traffic, downtime, tracer 
       version,
       server,
       ...events.state,
-      ...Object.assign({}, ...phases.map(({ lines }, i) => prefixState(`lines${i}`, lines.state))),
+      owed,
+      ...prefixState('queues', queues.state),
     },
-    resize(to) {
-      for (const [i, { traffic: of }] of phasesOf(to).entries()) {
-        if (!of.server) continue;
-        phases[i].size = of.server.size;
-        phases[i].lines.resize(of.server.size);
+    extend(ticks, worker) {
+      if (worker !== undefined) {
+        owed[worker] += ticks;
+        return;
       }
+      server[FREE] += ticks;
+      for (const next of beginning) events.set(next, server[FREE]);
     },
     serve(rounds) {
       beginning = [];
@@ -149,7 +154,7 @@ export function createServer({ nWorkers, pace, ahead, traffic, downtime, tracer 
           computing[worker] = computeTicks(worker, rounds);
           doing[worker] = COMPUTES;
           const done = start + computing[worker];
-          events.set(worker, done + (downtime?.during(worker, computing[worker]) ?? 0));
+          events.set(worker, done + (downtime?.during(worker, computing[worker], start) ?? 0));
           tracer?.add(worker, 'computing', start, done);
           tracer?.add(worker, 'waiting', done, events.times[worker], 'restart after a failure');
         } else if (doing[worker] === COMPUTES) {

@@ -5,6 +5,7 @@
 import type { GradientSource, OptimizerFacts } from '../../api/method.ts';
 import type { ProblemFacts } from '../../api/problem.ts';
 import type { RunClock } from '../clock/clock.ts';
+import { type DeclaredMessages, declaredPayload } from '../clock/payload.ts';
 
 export interface Timed {
   readonly ofOptimizer: OptimizerFacts;
@@ -17,12 +18,32 @@ export interface Timed {
 /** For `reductions` such as 1 / 3, so that three of them make one. */
 const ROUNDING = 1e-9;
 
+/** Returns the function that gives the number of all-reduces before a step. */
+const reductionCounter =
+  ({ reductions = 1 }: OptimizerFacts) =>
+  (step: number): number =>
+    Math.floor(step * reductions + ROUNDING);
+
+/** Writes the `PAYLOAD_METRICS` after a number of steps to `out`, from index `at` on. */
+export type PayloadMeter = (nSteps: number, out: Float64Array, at: number) => void;
+
+/** A run without simulated time does not report its steps, so that it can use the fast loops of its method. */
+export function payloadMeter(clock: RunClock, facts: OptimizerFacts, declared: DeclaredMessages): PayloadMeter {
+  const { payload, now } = clock.ledger;
+  const reducedUntil = reductionCounter(facts);
+  return (nSteps, out, at) => {
+    const unreported = clock.isRunning ? undefined : declaredPayload(declared, reducedUntil, nSteps);
+    out[at] = (payload[0] + (unreported?.uploaded ?? 0)) / now.length;
+    out[at + 1] = (payload[1] + (unreported?.downloaded ?? 0)) / now.length;
+  };
+}
+
 export function keepTime(
   clock: RunClock,
   { ofOptimizer, ofProblem, gradients, isPaced }: Timed,
 ): ((step: number) => void) | undefined {
-  const { talks = 'server', reductions = 1, exchanges = 1, sendsEarly } = ofOptimizer;
-  const reducedUntil = (step: number): number => Math.floor(step * reductions + ROUNDING);
+  const { talks = 'server', exchanges = 1, sendsEarly } = ofOptimizer;
+  const reducedUntil = reductionCounter(ofOptimizer);
   // Consensus problems have no gradients, and a body takes only the time of those that it asks for.
   const computes = ofProblem.role !== 'consensus' && !ofOptimizer.sendsItself;
   // The method itself reports everything to the clock.

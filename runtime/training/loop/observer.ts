@@ -1,6 +1,6 @@
 /** The metrics of a training run: those of the problem, the method and the clock, and what the loop adds. */
 import type { Path, ProblemMetric, Standing } from '../../api/problem.ts';
-import { TEAM_METRICS, TIME_METRICS, UNFINISHED_METRIC } from '../../api/training.ts';
+import { PAYLOAD_METRICS, TEAM_METRICS, TIME_METRICS, UNFINISHED_METRIC } from '../../api/training.ts';
 import { writeMeasured } from '../methods/measured-figures.ts';
 import { createFolds } from './folds.ts';
 import { createOwnMeasure } from './measure-own.ts';
@@ -17,6 +17,7 @@ export const EPOCHS: ProblemMetric = { name: 'epochs', unit: '', doc: '', fold: 
 const WALL_CLOCK: ProblemMetric = { name: 'wallClock', unit: 's', doc: '', fold: 'last' };
 /** Metrics of runs with simulated time. */
 const OF_CLOCK = [...TIME_METRICS, ...TEAM_METRICS].map((metric) => ({ ...metric, fold: 'last' as const }));
+const OF_PAYLOAD = PAYLOAD_METRICS.map((metric) => ({ ...metric, fold: 'last' as const }));
 const COST = OF_CLOCK.find(({ name }) => name === 'cost')!;
 
 export interface Observer {
@@ -45,7 +46,7 @@ export interface Observer {
 
 export function createObserver(
   training: Training,
-  { ofProblem, ofMethod, ofOwn = [], known, hasEpochs }: TrainOptions,
+  { ofProblem, ofMethod, ofOwn = [], known, measures, hasEpochs }: TrainOptions,
 ): Observer {
   const { problem, optimizerRun, gradients, clock } = training;
   const { x: rows, nRows } = optimizerRun;
@@ -54,7 +55,9 @@ export function createObserver(
   const ofClock = clock.isRunning
     ? [WALL_CLOCK, ...OF_CLOCK.map((metric) => withFreeName(metric, taken))]
     : [WALL_CLOCK];
-  const metrics = [...ofIterates, FLOW_TIME, ...ofClock, ...(hasEpochs ? [EPOCHS] : [])];
+  for (const name of measures?.names ?? []) taken.add(name);
+  const ofPayload = training.measurePayload ? OF_PAYLOAD.map((metric) => withFreeName(metric, taken)) : [];
+  const metrics = [...ofIterates, FLOW_TIME, ...ofClock, ...ofPayload, ...(hasEpochs ? [EPOCHS] : [])];
   const values = new Float64Array(metrics.length);
   const valuesOfProblem = values.subarray(0, ofProblem.length);
   const valuesOfMethod = values.subarray(ofProblem.length, ofProblem.length + ofMethod.length);
@@ -103,6 +106,7 @@ export function createObserver(
       values[flow] = standing.flowTime;
       clock.measure(values, wall);
       if (hasEpochs) values[values.length - 1] = training.epochs?.read() ?? Number.NaN;
+      training.measurePayload?.(step, values, wall + ofClock.length);
       if (!isPreview) folds.add();
     },
     foldLargest(step) {

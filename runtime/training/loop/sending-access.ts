@@ -12,7 +12,7 @@ import type { RunDataflow } from '../clock/dataflow.ts';
 import { sentIn } from '../clock/sent-in-message.ts';
 import type { TrainingParts } from './start-training.ts';
 
-export interface SendingParts extends Pick<TrainingParts, 'workers' | 'traffic'> {
+export interface SendingParts extends Pick<TrainingParts, 'workers'> {
   readonly facts: ProblemFacts;
   readonly clock: RunClock;
   readonly pace?: Pace;
@@ -22,7 +22,7 @@ export interface SendingParts extends Pick<TrainingParts, 'workers' | 'traffic'>
 /** Such workers state the time of their compression apart from that of a gradient. */
 const AVERAGING: OptimizerFacts = { effectiveStep: null, talks: 'everyone' };
 
-export function createSendingAccess({ workers, traffic, facts, clock, pace, gradients }: SendingParts): SendingAccess {
+export function createSendingAccess({ workers, facts, clock, pace, gradients }: SendingParts): SendingAccess {
   let dataflow: RunDataflow | undefined;
   return {
     locate: (statementNow) => clock.ledger.tracer?.locate(statementNow),
@@ -34,21 +34,16 @@ export function createSendingAccess({ workers, traffic, facts, clock, pace, grad
       const { form, count, layers, isNumber, compressor, among } = message;
       const all = isNumber ? undefined : gradients().messages;
       const messages = all?.ofFragment?.({ offset: 0, dimension: count, layers }) ?? all;
-      if (!clock.isRunning) return { messages };
+      if (!clock.isRunning && !workers) return { messages };
       const sending = sentIn(message, facts, workers);
       const ofWhole = isNumber || compressor ? undefined : pace?.beforeReduction;
       const channel = clock.channel({
-        trafficOf(senders) {
-          const who =
-            typeof senders === 'number'
-              ? { among, nSenders: senders }
-              : { groups: senders, nSenders: senders.flat().length };
-          return traffic?.ofMessage?.({ sending, ...who, isExchange: form === 'neighbours' }) ?? {};
-        },
-        name: sending.isGathered ? 'all-gather' : 'all-reduce',
+        sending,
+        isGather: form === 'gather',
+        hasListeners: true,
         among,
         isMasked: message.isMasked,
-        canFail: message.isInEveryStep,
+        isInEveryStep: message.isInEveryStep,
         compression: ofWhole && ((step) => (ofWhole(step) * count) / facts.dimension),
       });
       return { messages, channel };

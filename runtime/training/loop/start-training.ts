@@ -3,7 +3,6 @@
  * and the states of the streams, so that it can be stored and resumed.
  */
 
-import type { Traffic } from '../../api/clock.ts';
 import type { BoundKind } from '../../api/descriptor.ts';
 import type { Graph } from '../../api/graph.ts';
 import type {
@@ -18,10 +17,11 @@ import type { NetworkShape } from '../../api/network.ts';
 import type { Problem, ProblemDescriptor, ProblemFacts } from '../../api/problem.ts';
 import type { RandomStream } from '../../api/random.ts';
 import type { SiteStep, WorkersDescriptor } from '../../api/team.ts';
+import type { Traffic } from '../../api/traffic.ts';
 import { createStream, createTemporaryStreams, workerPurpose } from '../../base/random/random-stream.ts';
 import { createClock, type RunClock } from '../clock/clock.ts';
 import type { Tracer } from '../clock/ledger.ts';
-import { nTakingPart } from '../clock/sent-by.ts';
+import { declaredMessages } from '../clock/sent-by.ts';
 import { readsLoss, readsOrigin } from '../methods/check-fit.ts';
 import type { SharesGradients } from '../methods/expected-gradients.ts';
 import { layersOf, prefixState } from '../methods/gradient-method.ts';
@@ -30,7 +30,7 @@ import { rememberGradient } from '../methods/workers/remember-gradient.ts';
 import { withTemporaryStreams } from '../methods/workers/temporary-streams.ts';
 import { countEpochs, type EpochCounter } from './count-epochs.ts';
 import { type FlowTime, flowTimeOf } from './flow-time.ts';
-import { keepTime } from './keep-time.ts';
+import { keepTime, type PayloadMeter, payloadMeter } from './keep-time.ts';
 import { createSendingAccess } from './sending-access.ts';
 import { withLosses } from './with-losses.ts';
 
@@ -52,6 +52,8 @@ export interface TrainingParts {
   /** Is told what the workers do, for a timeline. */
   readonly tracer?: Tracer;
   readonly countsEpochs?: boolean;
+  /** Receives a sentence for each approximation that has affected the times. */
+  readonly notes?: Set<string>;
 }
 
 /** Multiplications per gradient below which passing it to another thread always takes longer. */
@@ -84,6 +86,8 @@ export interface Training {
   readonly begin?: (step: number) => void;
   /** Called after each step to advance the clock. Absent if the run has no simulated time. */
   readonly keepTime?: (step: number) => void;
+  /** Present if the run has workers or a network. */
+  readonly measurePayload?: PayloadMeter;
   save(): Checkpoint;
   /** The run must have been started with the same parts and seed. */
   resume(checkpoint: Checkpoint): void;
@@ -130,10 +134,11 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
     ? { ...withLoss, gradientOrigin: () => source?.origin?.() }
     : withLoss;
   const pace = parts.workers?.descriptor.pace?.(parts.workers.values, stream, facts, parts.siteStep, optimizerFacts);
-  const nSenders = nTakingPart(nWorkers, optimizerFacts.participation);
+  const declared = declaredMessages(parts, nWorkers);
   const clock = createClock({
     nWorkers,
-    nSenders,
+    declared,
+    notes: parts.notes,
     pace,
     traffic: parts.traffic,
     tracer: parts.tracer,
@@ -149,7 +154,7 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
     return source;
   };
   const method = parts.optimizer.descriptor.build(ofOptimizer);
-  const { workers, traffic } = parts;
+  const { workers } = parts;
   const sourceNow = (): GradientSource => source ?? collect(problem.gradient);
   const optimizerRun = method.start({
     problem,
@@ -161,8 +166,8 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
     },
     collect,
     graph,
-    ...((clock.isRunning || clock.nDropped > 0) && { clock }),
-    sending: createSendingAccess({ workers, traffic, facts, clock, pace, gradients: sourceNow }),
+    ...((clock.isRunning || clock.nDropped > 0 || (workers && optimizerFacts.talks === 'everyone')) && { clock }),
+    sending: createSendingAccess({ workers, facts, clock, pace, gradients: sourceNow }),
     stream,
   });
   const gradients = sourceNow();
@@ -196,6 +201,7 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
         : undefined,
     ...((ofWorkers?.changes || optimizerFacts.sendsItself || optimizerFacts.reply) && { begin: clock.begin }),
     keepTime: withStepEnd(keepsTime, clock),
+    measurePayload: workers || clock.isRunning ? payloadMeter(clock, optimizerFacts, declared) : undefined,
     save: () => ({
       vectors: mapValues(state, (vector) => Array.from(vector)),
       streams: Object.fromEntries([...streams].map(([name, one]) => [name, one.save()])),

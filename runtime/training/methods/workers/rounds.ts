@@ -82,6 +82,7 @@ export function createRounds(
       return racing ? Int32Array.from(inTime) : selected();
     },
     begin(step) {
+      if (random) clock?.select?.(selected());
       if (!racing) return;
       if (isFixed ? step % period === 0 : step === begin[0]) inTime.set(racing.race(selected(), lengthAt(step)));
       // The work of late workers takes time, but its result is never needed.
@@ -89,6 +90,7 @@ export function createRounds(
       for (const worker of selected()) if (!used.has(worker)) racing.compute(worker);
     },
     ends(step) {
+      if (random) clock?.select?.(selected());
       if (isFixed) return (step + 1) % period === 0;
       if (step + 1 - begin[0] < lengthAt(begin[0])) return false;
       begin[0] = step + 1;

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Traffic } from '../../../../runtime/api/clock.ts';
+import type { Traffic } from '../../../../runtime/api/traffic.ts';
 import { TEAM_METRICS, TIME_METRICS } from '../../../../runtime/api/training.ts';
 import { type ClockParts, createClock, type RunClock } from '../../../../runtime/training/clock/clock.ts';
 import { createGraph } from '../../../../runtime/training/methods/gossip/graph-of.ts';
@@ -12,11 +12,16 @@ function figuresOf(clock: RunClock): Record<string, number> {
   return Object.fromEntries(NAMES.map((name, i) => [name, out[i]]));
 }
 
+const clockOf = (nWorkers: number, rest: Partial<ClockParts> = {}) =>
+  createClock({ nWorkers, declared: { fragments: [{ size: 8 }], nSenders: nWorkers }, ...rest });
+
 /** Workers with these compute times in seconds. */
 const takes = (seconds: readonly number[], rest: Partial<ClockParts> = {}) =>
-  createClock({ nWorkers: seconds.length, pace: { gradient: (worker) => seconds[worker] }, ...rest });
+  clockOf(seconds.length, { pace: { gradient: (worker) => seconds[worker] }, ...rest });
 
-const reducing = (time: number): Traffic => ({ reductions: [{ time, bytes: 100, left: 0 }] });
+const reducing = (time: number): Traffic => ({
+  collectives: () => ({ among: () => [{ time, bytes: 100, left: 0 }], inGroups: () => [] }),
+});
 
 describe('the clock of a run', () => {
   it('adds decimal times without rounding drift', () => {
@@ -62,7 +67,7 @@ describe('the clock of a run', () => {
     ]);
     const second = new Array(6).fill(1);
     const timeWith = (_senders: Int32Array, times: Float64Array) => void times.fill(1);
-    const traffic: Traffic = { exchange: { size: 8, together: second, alone: second, timeWith } };
+    const traffic: Traffic = { neighbours: () => ({ together: second, alone: second, timeWith }) };
 
     it('a slow worker first delays its neighbours, then in each step workers that are one link farther away', () => {
       const clock = takes([5, 1, 1, 1], { traffic, graph });
@@ -117,7 +122,7 @@ describe('the clock of a run', () => {
     });
 
     it('two workers that exchange wait only for each other', () => {
-      const clock = createClock({ nWorkers: 4, traffic, graph });
+      const clock = clockOf(4, { traffic, graph });
       clock.meet(0, 1);
       clock.meet(1, 2);
       clock.meet(3, 2);
@@ -128,12 +133,11 @@ describe('the clock of a run', () => {
     for (const unit of [1, 1e-12 / 3]) {
       it(`neighbours meet at the same times if edges are simulated one by one or together, in units of ${unit} s`, () => {
         const alike = {
-          exchange: {
-            size: 5,
+          neighbours: () => ({
             together: new Float64Array(6).fill(unit),
             alone: new Float64Array(6).fill(unit),
             timeWith,
-          },
+          }),
         };
         const [one, all] = [0, 1].map(() => takes([3 * unit, 0, 7 * unit, 0.1 * unit], { traffic: alike, graph }));
         const edges = Float64Array.from({ length: 60 }, (_, k) => (k * k + (k >> 2)) % 3);
@@ -154,7 +158,7 @@ describe('the clock of a run', () => {
   });
 
   it('is 0 if nothing takes time', () => {
-    const clock = createClock({ nWorkers: 2 });
+    const clock = clockOf(2);
     clock.computeAll();
     clock.reduce();
     assert(Number.isNaN(figuresOf(clock).wallClock));

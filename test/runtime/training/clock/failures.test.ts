@@ -22,8 +22,8 @@ describe('failures', () => {
   });
 
   it('without checkpoints delay the failed worker by the restart', () => {
-    const downtime = createDowntime({ until: () => 10, restart: 3 }, 2);
-    const late = Array.from({ length: 6 }, () => downtime.during(0, 4e12) / 1e12);
+    const downtime = createDowntime({ until: () => 10, restart: 3 }, 2, () => false);
+    const late = Array.from({ length: 6 }, () => downtime.during(0, 4e12, 0) / 1e12);
     assert.deepEqual(late, [0, 0, 3, 0, 0, 3]);
   });
 
@@ -67,7 +67,7 @@ describe('failures', () => {
     const until = () => -Math.log1p(-random.uniform()) * 60;
     const recovery = createRecovery({ until, restart: 1, checkpoints: { every: HOUR, storing: 1 } }, 8);
     assert.throws(() => recovery.until(HOUR * 1e12), /without reaching the next checkpoint/);
-    const downtime = createDowntime({ until: () => 0, restart: 1 }, 1);
-    assert.throws(() => downtime.during(0, 1), /worker 0 fails 100,000 times/);
+    const downtime = createDowntime({ until: () => 0, restart: 1 }, 1, () => false);
+    assert.throws(() => downtime.during(0, 1, 0), /worker 0 fails 100,000 times/);
   });
 });

@@ -1,14 +1,18 @@
 /**
- * Simulates the collectives of training runs. Beside the kinds of the catalog it knows two that no file can name: a
- * network of which only some ranks take part, and an algorithm whose messages are concatenated instead of added. Their
- * schedules are proved and cached like all others.
+ * Simulates the collectives of training runs. Beside the kinds of the catalog it knows some that no file can name: parts
+ * of a network, faults as a collective sees them, and an algorithm whose messages are concatenated instead of added.
+ * Their schedules are proved and cached like all others.
  */
+
 import { type AnyValues, type Catalog, defineAlgorithm, defineTopology } from '../../api/descriptor.ts';
 import type { KindValue } from '../../api/expr.ts';
+import type { NetworkShape } from '../../api/network.ts';
+import type { LinkFault } from '../../api/routing.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
 import { descriptorIn, valuesOf } from '../../bodies/kind-of-value.ts';
 import { concatenated, unfitConcatenation } from '../../collectives/schedule/concatenated.ts';
 import { networkOfRanks, shapeOfRanks, verticesOfRanks } from '../../collectives/schedule/participants.ts';
+import { buildNetwork } from '../../networks/build/network-builder.ts';
 import { fabricOf, hasLayers } from '../../networks/routing/fabric-of.ts';
 import { forMessage } from '../collective/prepare-collective.ts';
 import { createAllReduceRunner } from '../collective/run-all-reduce.ts';
@@ -17,7 +21,10 @@ import type { PointResult } from '../point-result.ts';
 export type MessageRunner = (spec: AllReduceSpec) => PointResult;
 
 /** With spaces, so that no other kind has these names. */
-const [SOME_RANKS, CONCATENATING] = ['some ranks', 'concatenating messages'];
+const SOME_RANKS = 'some ranks';
+const LISTED_LINKS = 'listed links';
+const TIMED_FAULT = 'timed fault';
+const CONCATENATING = 'concatenating messages';
 
 const UNLISTED = { summary: '', doc: '', cites: [], examples: [] };
 
@@ -31,6 +38,62 @@ export const withRanks = (
   kind: SOME_RANKS,
   label: network.label,
   args: { network, ranks, sharing },
+});
+
+/** A `Network` as JSON. */
+export interface ListedNetwork {
+  readonly shape: NetworkShape;
+  readonly interfaces: number;
+  readonly links: readonly (readonly [from: number, to: number, bandwidth: number, latency: number])[];
+  readonly rated?: readonly number[];
+  readonly reducers?: readonly number[];
+}
+
+/** A part of the network `whole`, with its routing if it `hasRouting`. */
+export const listedNetwork = (listed: ListedNetwork, whole: KindValue, hasRouting: boolean): KindValue => ({
+  category: 'topology',
+  kind: LISTED_LINKS,
+  label: whole.label,
+  args: { json: JSON.stringify(listed), ...(hasRouting && { whole }) },
+});
+
+export const withFaults = (healthy: KindValue, faults: readonly LinkFault[]): KindValue =>
+  faults.reduce(
+    (network, fault): KindValue => ({
+      category: 'topology',
+      kind: TIMED_FAULT,
+      label: network.label,
+      args: { network, json: JSON.stringify(fault) },
+    }),
+    healthy,
+  );
+
+const listedLinks = defineTopology({
+  ...UNLISTED,
+  name: LISTED_LINKS,
+  params: { json: { kind: 'text', doc: '' }, whole: { kind: 'kind', of: 'topology', optional: true, doc: '' } },
+  shape: ({ json }) => (JSON.parse(json) as ListedNetwork).shape,
+  build({ json }) {
+    const { shape, interfaces, links, rated, reducers } = JSON.parse(json) as ListedNetwork;
+    const network = buildNetwork(shape, interfaces, (add) => {
+      for (const link of links) add(...link);
+    });
+    return {
+      ...network,
+      ...(rated && { rated: Float64Array.from(rated) }),
+      ...(reducers && { reducers: Uint8Array.from(reducers) }),
+    };
+  },
+});
+
+const timedFault = defineTopology({
+  ...UNLISTED,
+  name: TIMED_FAULT,
+  params: { network: { kind: 'kind', of: 'topology', doc: '' }, json: { kind: 'text', doc: '' } },
+  // JSON has `null` for infinite times.
+  fabric: ({ json }) => ({ fault: JSON.parse(json, (_, value) => value ?? Infinity) as LinkFault }),
+  shape: ({ network }) => network.descriptor.shape(network.values),
+  build: ({ network }) => network.descriptor.build(network.values),
 });
 
 /** Its all-gather fails with `algorithm/collective` if the messages cannot be concatenated. */
@@ -53,15 +116,17 @@ export function withUnlistedKinds(catalog: Catalog): Catalog {
       ranks: { kind: 'count', list: true, doc: '' },
       sharing: { kind: 'count', list: true, doc: '' },
     },
-    fabric: ({ network, ranks }) =>
-      hasLayers(fabricOf(network))
+    // Placed ranks use the cables of the whole network, which have their full bandwidth.
+    fabric: ({ network, ranks, sharing }) =>
+      sharing.length === 0 && hasLayers(fabricOf(network))
         ? { vertices: verticesOfRanks(network.descriptor.shape(network.values), ranks) }
         : undefined,
     shape: ({ network, ranks }) => shapeOfRanks(network.descriptor.shape(network.values), ranks.length),
     build({ network, ranks, sharing }) {
       const whole = network.descriptor.build(network.values);
       const bandwidth = whole.bandwidth.map((speed, link) => speed / (sharing[link] ?? 1));
-      return networkOfRanks({ ...whole, bandwidth }, ranks);
+      const rated = whole.rated?.map((speed, link) => speed / (sharing[link] ?? 1));
+      return { ...networkOfRanks({ ...whole, bandwidth }, ranks), ...(rated && { rated }) };
     },
   });
   /** Two functions get the arguments as a plan has them, without descriptors. */
@@ -82,7 +147,8 @@ export function withUnlistedKinds(catalog: Catalog): Catalog {
     forMessage: (values, size, network) =>
       ({ algorithm: forMessage(inPlan(values), size, network, catalog) }) as unknown as typeof values,
   });
+  const unlisted = [someRanks, listedLinks, timedFault, gathering];
   const find = (category: Parameters<Catalog['find']>[0], name: string) =>
-    name === SOME_RANKS ? someRanks : name === CONCATENATING ? gathering : catalog.find(category, name);
+    unlisted.find((kind) => kind.name === name) ?? catalog.find(category, name);
   return Object.create(catalog, { find: { value: find } });
 }

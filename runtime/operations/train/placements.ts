@@ -1,0 +1,127 @@
+/** Places a collective on the ranks that take part: those of one round, or of groups that run at the same time. */
+import type { AlgorithmDescriptor, BoundKind, Catalog } from '../../api/descriptor.ts';
+import type { AllReduceSpec } from '../../api/run.ts';
+import { participantsOf, shapeOfRanks, verticesOfRanks } from '../../collectives/schedule/participants.ts';
+import { writeSchedule } from '../../engines/written-schedule.ts';
+import { inverse } from '../../networks/arrange/arrange.ts';
+import { hasLayers } from '../../networks/routing/fabric-of.ts';
+import { pointSchedule } from '../collective/point-schedule.ts';
+import { firstError } from '../prepare.ts';
+import type { Cabling } from './network-history.ts';
+import { substituteAlgorithm } from './reduction-times.ts';
+import { subnetworksOf } from './subnetwork.ts';
+import { countOf } from './transfer-times.ts';
+import { listedNetwork, withRanks, withUnlistedKinds } from './unlisted-kinds.ts';
+
+/** Everything that the time of a collective depends on, apart from its message and the link faults. */
+export interface Placement extends Pick<AllReduceSpec, 'topology' | 'algorithm' | 'groups'> {
+  readonly nRanks: number;
+  /** For link faults: the number in `topology` of each vertex of the whole network; the same if absent. */
+  readonly numberOf?: Int32Array;
+  /** Why `algorithm` runs instead of the named one. */
+  readonly substitution?: string;
+  /** Whether it shares links with other groups. */
+  readonly sharesLinks?: boolean;
+}
+
+export interface Placing {
+  readonly catalog: Catalog;
+  readonly spec: Pick<AllReduceSpec, 'id' | 'seed' | 'algorithm' | 'engine'>;
+  readonly algorithm: BoundKind<AlgorithmDescriptor>;
+  readonly hasFaults: boolean;
+}
+
+export const placeAll = ({ spec }: Placing, { topology, network }: Cabling): Placement => ({
+  topology,
+  algorithm: spec.algorithm,
+  nRanks: network.shape.nRanks,
+});
+
+/** Servers take part in every round. If the worker of a server's rank sends, it is a client beside the server. */
+export function placeRound(placing: Placing, cabling: Cabling, senders: readonly number[]): Placement {
+  const { catalog, spec, algorithm: bound, hasFaults } = placing;
+  const { topology, network, fabric } = cabling;
+  const { shape } = network;
+  if (senders.length === shape.nRanks) return placeAll(placing, cabling);
+  const { servers, nOthers, args, unfit, ranksWith } = participantsOf(bound, shape, senders.length);
+  const parts = subnetworksOf(network);
+  const isSymmetric = parts.isSymmetric && !hasFaults;
+  const clients = senders.filter((rank) => !servers.includes(rank));
+  if (servers.length + (isSymmetric ? nOthers : clients.length) === shape.nRanks) return placeAll(placing, cabling);
+
+  const named = spec.algorithm;
+  const algorithm = unfit ? substituteAlgorithm(catalog) : { ...named, args: { ...named.args, ...args } };
+  const substitution =
+    unfit && `${named.label} cannot run among the ${nOthers} workers of a round, so ${algorithm.label} is used instead`;
+  const anyRanks = ranksWith(Array(nOthers).keys());
+  const common = { algorithm, substitution, nRanks: anyRanks.length };
+  if (isSymmetric) return { ...common, topology: withRanks(topology, anyRanks) };
+
+  const besideServers = senders.filter((rank) => servers.includes(rank)).map((rank) => ~rank);
+  const queue = [...inOrder(bound, cabling, clients), ...besideServers].reverse();
+  const ranks = anyRanks.map((rank) => (servers.includes(rank) ? rank : (queue.pop() as number)));
+  if (hasLayers(fabric) && besideServers.length === 0) {
+    return { ...common, topology: withRanks(topology, ranks), numberOf: inverse(verticesOfRanks(shape, ranks)) };
+  }
+  const { listed, numberOf } = parts.of(ranks);
+  return { ...common, topology: listedNetwork(listed, topology, fabric.routing !== undefined), numberOf };
+}
+
+/** A link that k groups use gives each 1/k of its bandwidth. A group of fewer than two senders has no placement. */
+export function placeGroups(
+  { catalog, spec, algorithm: bound, hasFaults }: Placing,
+  cabling: Cabling,
+  groups: readonly (readonly number[])[],
+  size: number,
+): readonly (Placement | undefined)[] {
+  const { topology, network } = cabling;
+  const { descriptor, values } = bound;
+  const { isStar, isSymmetric } = subnetworksOf(network);
+  const place = (senders: readonly number[], sharing?: readonly number[]): Placement => {
+    const ranks = isSymmetric && !hasFaults ? [...senders.keys()] : inOrder(bound, cabling, senders);
+    const unfit = firstError(descriptor.requires(shapeOfRanks(network.shape, ranks.length), values));
+    const algorithm = unfit ? substituteAlgorithm(catalog) : spec.algorithm;
+    return {
+      topology: withRanks(topology, ranks, sharing),
+      algorithm,
+      nRanks: ranks.length,
+      numberOf: hasFaults ? inverse(verticesOfRanks(network.shape, ranks)) : undefined,
+      substitution:
+        unfit &&
+        `${spec.algorithm.label} cannot run in groups of some of these sizes, so ${algorithm.label} is used for them`,
+    };
+  };
+  const active = groups.filter(({ length }) => length > 1);
+  if (isStar || isSymmetric || active.length < 2) return groups.map((one) => (one.length > 1 ? place(one) : undefined));
+
+  const all = [...network.from.keys()];
+  const linksOfGroup = (senders: readonly number[]): readonly number[] => {
+    const { topology: own, algorithm } = place(senders);
+    return (
+      linksOf(withUnlistedKinds(catalog), { ...spec, topology: own, algorithm, sentence: 'allreduce', size }) ?? all
+    );
+  };
+  const users = countOf(active.flatMap(linksOfGroup));
+  const sharesLinks = [...users.values()].some((count) => count > 1);
+  // An algorithm that selects among others could move to the idle links, as could those of all other groups.
+  const ofIdle = descriptor.candidates ? active.length : 1;
+  const sharing = sharesLinks || ofIdle > 1 ? all.map((link) => users.get(link) ?? ofIdle) : [];
+  return groups.map((one) => (one.length > 1 ? { ...place(one, sharing), sharesLinks } : undefined));
+}
+
+/** On a star, an algorithm that chooses the order of its ranks does so by their links, not by their numbers. */
+function inOrder({ descriptor, values }: Placing['algorithm'], { network }: Cabling, ranks: readonly number[]) {
+  const { isStar, compareLinks } = subnetworksOf(network);
+  return isStar && descriptor.ordersRanks?.(values) ? ranks.toSorted(compareLinks) : ranks;
+}
+
+/** The links that an all-reduce uses on its own; `undefined` if its messages cannot be listed. */
+function linksOf(catalog: Catalog, spec: AllReduceSpec): readonly number[] | undefined {
+  const found = pointSchedule(catalog, spec);
+  if (!found.ok) return undefined;
+  const { transfers, pathOf } = writeSchedule(found.value.network, found.value.schedule);
+  const links = new Set<number>();
+  for (let transfer = 0; transfer < transfers.nTransfers; transfer++)
+    for (const link of pathOf(transfer)) links.add(link);
+  return [...links];
+}
