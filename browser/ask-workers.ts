@@ -8,7 +8,9 @@ import type { KeptAnswer, PointAnswer, PointQuestion, ReadAnswer, ReadText, Stor
 
 export interface WorkerReader {
   /** Call again only after the previous answer. */
-  read(text: string, wantsReport: boolean): Promise<ReadAnswer>;
+  read(text: string, wantsReport: boolean, running?: ReadText['running']): Promise<ReadAnswer>;
+  /** The records so far, if the options name a store. */
+  records(): string;
   close(): void;
 }
 
@@ -24,11 +26,12 @@ export function createWorkerReader(
   const { ask, close } = askWorker<ReadText, KeptAnswer>(startWorker, { task: 'report', options });
   let kept = '';
   return {
-    async read(text, wantsReport) {
-      const answer = await ask({ text, wantsReport });
+    async read(text, wantsReport, running) {
+      const answer = await ask({ text, wantsReport, running });
       if ('records' in answer) kept = answer.isWhole ? answer.records : kept + answer.records;
       return answer;
     },
+    records: () => kept,
     close() {
       close();
       keep(kept);

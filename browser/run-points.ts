@@ -5,8 +5,10 @@
  */
 import type { Experiment } from '../runtime/api/plan.ts';
 import type { Underway } from '../runtime/api/report.ts';
+import { type OnStop, pointKey } from '../runtime/api/unfinished.ts';
 import { encodeRecord } from '../runtime/base/records/encode.ts';
 import { createUnderwaySum } from '../runtime/base/units/underway-sum.ts';
+import type { PointResult } from '../runtime/operations/point-result.ts';
 import type { PointsAnswer, PointsQuestion, Task } from './tasks.ts';
 
 /** The part of `Worker` that is used; tests have their own implementation. */
@@ -23,6 +25,7 @@ export interface RunPointsOptions {
   readonly onText: (text: string) => void;
   /** Called a few times per second during long trainings. */
   readonly onUnderway?: (underway: Underway) => void;
+  readonly onStop?: OnStop;
   /** Terminates all workers. */
   readonly signal: AbortSignal;
 }
@@ -42,12 +45,14 @@ interface Running {
   readonly worker: TaskWorker;
   /** Runs of the current batch without a record; `undefined` if idle. */
   asked: Range | undefined;
+  /** The `pointKey` of the training that it has reported last, until that ends. */
+  point?: string | undefined;
 }
 
 /** Rejects with a sentence when there is nothing to run, or no worker can start. */
 export function runPointsInWorkers(
   experiment: Experiment,
-  { startWorker, jobs, onText, onUnderway, signal }: RunPointsOptions,
+  { startWorker, jobs, onText, onUnderway, onStop, signal }: RunPointsOptions,
 ): Promise<void> {
   return new Promise((resolve, reject) => {
     const workers = new Set<Running>();
@@ -55,6 +60,8 @@ export function runPointsInWorkers(
     const failed: { readonly run: number; readonly reason: string }[] = [];
     const remaining: Range[] = [];
     const sumWith = createUnderwaySum<Running>();
+    const stopped: string[] = [];
+    const trials: PointResult[] = [];
     let nRuns: number | undefined;
     let [nDone, nFailed] = [0, 0];
 
@@ -78,7 +85,9 @@ export function runPointsInWorkers(
     const sendNext = (running: Running): void => {
       const failure = failed.pop();
       running.asked = failure ? { from: failure.run, to: failure.run + 1 } : nextBatch();
-      const question = failure ? { lost: failure.run, message: failure.reason } : running.asked;
+      const question = failure
+        ? { lost: failure.run, message: failure.reason }
+        : running.asked && { ...running.asked, stopped };
       if (question) running.worker.postMessage(question satisfies PointsQuestion);
     };
     const receive = (running: Running, answer: PointsAnswer): void => {
@@ -88,6 +97,8 @@ export function runPointsInWorkers(
       }
       if ('underway' in answer) {
         onUnderway?.(sumWith(running, answer.underway));
+        running.point = answer.underway.records?.map(({ axes }) => pointKey(axes))[0];
+        replaceIfStopped(running);
         return;
       }
       if ('header' in answer) {
@@ -101,6 +112,7 @@ export function runPointsInWorkers(
         sendNext(running);
       } else {
         onText(answer.lines);
+        trials.push(...(answer.trials ?? []));
         const { from, to } = running.asked ?? { from: 0, to: 0 };
         running.asked = from + answer.nDone < to ? { from: from + answer.nDone, to } : undefined;
         nDone += answer.nDone;
@@ -112,6 +124,14 @@ export function runPointsInWorkers(
       // A search counts its runs itself.
       if (!experiment.search) onText(encodeRecord({ type: 'end', experiment: experiment.name, nSucceeded, nFailed }));
       close(resolve);
+    };
+    const replaceIfStopped = (running: Running): void => {
+      if (running.point === undefined || !stopped.includes(running.point)) return;
+      running.worker.terminate();
+      workers.delete(running);
+      if (running.asked) remaining.push(running.asked);
+      onUnderway?.(sumWith(running, { runs: 0, mayEndEarly: false }));
+      start();
     };
     const replaceDead = (running: Running, reason: string): void => {
       running.worker.terminate();
@@ -135,11 +155,15 @@ export function runPointsInWorkers(
         event.preventDefault();
         if (workers.has(running)) replaceDead(running, event.message || 'it ended without a message');
       };
-      running.worker.postMessage({ task: 'points', experiment } satisfies Task);
+      running.worker.postMessage({ task: 'points', experiment, trials } satisfies Task);
     };
 
     if (signal.aborted) return cancel();
     signal.addEventListener('abort', cancel);
+    onStop?.((key) => {
+      stopped.push(key);
+      [...workers].forEach(replaceIfStopped);
+    });
     start();
   });
 }

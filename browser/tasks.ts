@@ -8,6 +8,7 @@ import type { PointQuestion } from '../runtime/api/point-details.ts';
 import type { Underway } from '../runtime/api/report.ts';
 import type { ReadAnswer, ReadText, StoredAnswer } from '../runtime/host/report-answer.ts';
 import type { Judging, RunReaderOptions } from '../runtime/host/run-reader.ts';
+import type { PointResult } from '../runtime/operations/point-result.ts';
 
 /** The part of the worker scope that is used; tests have their own implementation. */
 export interface TaskPort {
@@ -15,11 +16,17 @@ export interface TaskPort {
   addEventListener(type: 'message', handle: (event: MessageEvent) => void): void;
 }
 
+/** A busy worker receives no messages. To stop a point, its worker is replaced by one that continues from here. */
+export interface Restart {
+  /** The results of the trials that a search has finished, in their order. */
+  readonly trials?: readonly PointResult[];
+}
+
 export type Task =
   /** The language server; further messages are LSP. */
   | { readonly task: 'language'; readonly nWorkers: number }
   /** Runs points of an experiment on request: `PointsQuestion` in, `PointsAnswer` out. */
-  | { readonly task: 'points'; readonly experiment: Experiment }
+  | ({ readonly task: 'points'; readonly experiment: Experiment } & Restart)
   /** Parses run output: `ReadText` in, `KeptAnswer` out. */
   | { readonly task: 'report'; readonly options: RunReaderOptions }
   /** Answers once with `StoredAnswer`. */
@@ -33,16 +40,16 @@ export type Task =
 export type PointAnswer = { readonly text: string } | { readonly problem: string };
 
 export type PointsQuestion =
-  /** Run `from` to `to - 1`, in the order from coarse to fine. */
-  | { readonly from: number; readonly to: number }
+  /** Run `from` to `to - 1`, in the order from coarse to fine. `stopped` has the keys of stopped points. */
+  | { readonly from: number; readonly to: number; readonly stopped?: readonly string[] }
   /** Create the failure record of a run during which a worker died. */
   | { readonly lost: number; readonly message: string };
 
 export type PointsAnswer =
   /** First answer: the number of runs, and the header of the records. */
   | { readonly nRuns: number; readonly header: string }
-  /** Whole lines of records. */
-  | { readonly lines: string; readonly nDone: number; readonly nFailed: number }
+  /** Whole lines of records; for a search, with the results of their trials. */
+  | { readonly lines: string; readonly nDone: number; readonly nFailed: number; readonly trials?: Restart['trials'] }
   /** During a long training. */
   | { readonly underway: Underway }
   /** The experiment cannot run; the reason as a sentence. */

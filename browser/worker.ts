@@ -11,7 +11,7 @@ self.addEventListener(
   'message',
   ({ data }: MessageEvent<Task>) => {
     if (data.task === 'language') serveInWorker(self, data.nWorkers);
-    else if (data.task === 'points') runPoints(self, data.experiment);
+    else if (data.task === 'points') runPoints(self, data.experiment, data.trials);
     else if (data.task === 'report') readRun(self, data.options);
     else if (data.task === 'stored') answerStored(self, data.text, data.name, data.judging);
     else if (data.task === 'redraw') redraw(self);

@@ -3,9 +3,10 @@
  * the validator; `read-panel-message.ts` validates messages of the panel.
  */
 import type { ChartChoice } from '../runtime/api/chart.ts';
-import type { PointDetails } from '../runtime/api/point-details.ts';
+import type { PointDetails, Replay } from '../runtime/api/point-details.ts';
 import type { ChartModel, ExperimentReport } from '../runtime/api/report.ts';
 import type { AxisValue } from '../runtime/api/run.ts';
+import type { Zoom } from '../runtime/charts/drawing/shown-chart.ts';
 import type { Difference } from '../runtime/report/difference.ts';
 
 /** `failed` means that the run itself died. Failed points are part of the report of a run that is `done`. */
@@ -57,6 +58,22 @@ export interface TableState {
   readonly showsAll?: boolean;
 }
 
+/** How the user views a chart. It outlives runs. */
+export interface ChartSettings {
+  /** The values of the lists of *Choose axes*. */
+  selected?: Readonly<Record<string, string>>;
+  /** With the axes to which it applies. */
+  zoom?: { readonly axes: string; readonly range: Zoom } | undefined;
+  /** The weight of a moving average, from 0 to below 1. */
+  smoothing?: number;
+}
+
+/** A chart of the run with which the panel compares. */
+export interface EarlierChart {
+  readonly run: string;
+  readonly model: ChartModel;
+}
+
 /** The state that VS Code keeps while the panel is hidden or the window reloads. */
 export interface PanelState {
   readonly version: 1;
@@ -66,6 +83,9 @@ export interface PanelState {
   /** Names of hidden series, per chart. */
   readonly hidden: readonly (readonly string[])[];
   readonly table?: TableState;
+  readonly charts?: readonly ChartSettings[];
+  /** Whether the switch *Live* is on. */
+  readonly isLive?: boolean;
 }
 
 /** Included in the HTML of a new page. */
@@ -107,6 +127,12 @@ export type FromPanel =
   | { readonly type: 'received' }
   | { readonly type: 'run' }
   | { readonly type: 'cancel' }
+  /** Stop the point with these axis values, and let the others continue. */
+  | { readonly type: 'stopPoint'; readonly axes: Readonly<Record<string, AxisValue | null>> }
+  /** Whether to run again after each edit that leaves the experiment valid. */
+  | { readonly type: 'setLive'; readonly isOn: boolean }
+  /** The answer to `details` is no longer needed. */
+  | { readonly type: 'closePoint' }
   /** Compare the file with the text of the run. */
   | { readonly type: 'compareFile' }
   /** Show a line of the source, counted from 1. */
@@ -119,10 +145,21 @@ export type FromPanel =
   | { readonly type: 'savePoint'; readonly axes: Readonly<Record<string, AxisValue | null>>; readonly format?: 'trace' }
   /** Debug the run with these axis values. */
   | { readonly type: 'debugPoint'; readonly axes: Readonly<Record<string, AxisValue | null>> }
-  /** Analyse the run with these axis values; the answer is `details`. */
-  | { readonly type: 'details'; readonly nth: number; readonly axes: Readonly<Record<string, AxisValue | null>> }
+  /** Analyse the run with these axis values; the answer is `details`. Without `replay`, stored curves are preferred. */
+  | {
+      readonly type: 'details';
+      readonly nth: number;
+      readonly axes: Readonly<Record<string, AxisValue | null>>;
+      readonly replay?: Replay;
+    }
   /** Draw a chart with other options; the answer is `chart`, with the same number. */
-  | { readonly type: 'drawChart'; readonly nth: number; readonly chart: number; readonly choice: ChartChoice }
+  | {
+      readonly type: 'drawChart';
+      readonly nth: number;
+      readonly chart: number;
+      readonly choice: ChartChoice;
+      readonly earlier?: EarlierChart;
+    }
   /** Write the chart options to the source. */
   | { readonly type: 'writeChart'; readonly chart: number; readonly choice: ChartChoice }
   /** Write the best values of the search with this index to the source. */

@@ -8,9 +8,12 @@ import * as vscode from 'vscode';
 import { torchFileIn, torchValueIn } from '../runtime/api/torch.ts';
 import type { RunRequest } from '../runtime/host/run-request.ts';
 import { storeOfSettings } from '../runtime/host/store/cache-folder.ts';
+import { resumable } from '../runtime/host/store/resumable.ts';
 import type { StoreRequest } from '../runtime/host/store/store-request.ts';
 import { streamRun } from '../runtime/host/stream-run.ts';
+import type { TorchHost } from '../runtime/host/torch/torch-host.ts';
 import execArgv from '../server/engine-flags.json' with { type: 'json' };
+import { baseName } from './base-name.ts';
 import { LANGUAGE } from './language-client.ts';
 import { askPointProcess } from './panel/point-process.ts';
 import type { PlannedRun, Platform } from './platform.ts';
@@ -40,11 +43,12 @@ export function createNodePlatform(context: vscode.ExtensionContext): Platform {
     use: (request: PlannedRun & Pick<RunRequest, 'torch'>) => Promise<T>,
     onNote?: (note: string) => void,
   ): Promise<T> {
-    const model = torchValueIn(request.plan.experiments.find(({ name }) => name === request.experiment));
+    const model = modelOf(request);
     if (model === undefined) return use(request);
     const interpreter = await python.interpreterOf(vscode.Uri.parse(torchFileIn(model).uri));
     const host = hostOfRun(context.asAbsolutePath('dist'), interpreter, onOutput);
     try {
+      if (request.isStored) await refuseChanged(model, host);
       return await use({ ...request, torch: await host.link() });
     } finally {
       const measured = host.takeTimes();
@@ -64,15 +68,19 @@ export function createNodePlatform(context: vscode.ExtensionContext): Platform {
         { ...options, outputChannel: log() },
       );
     },
-    run(planned, onText, signal, onUnderway, onNote) {
-      const store = keptPoints();
+    async run(planned, onText, signal, onUnderway, onStop, onNote) {
+      const cache = keptPoints();
+      const model = modelOf(planned);
+      const resumed = cache && model ? resumable(cache, [torchFileIn(model).uri, planned.experiment]) : undefined;
+      const store = resumed?.store ?? cache;
       const run = (request: PlannedRun): Promise<void> =>
         streamRun(
           { ...request, jobs: JOBS, asFinished: true, ...(store && { store }) },
           // Without the options of this process, because a debugger port can only be used once.
-          { runnerPath: bundle('runner'), onText, onUnderway, onOutput, signal, execArgv: [] },
+          { runnerPath: bundle('runner'), onText, onUnderway, onStop, onOutput, signal, execArgv: [] },
         );
-      return withPython(planned, run, onNote);
+      await withPython(planned, run, onNote);
+      resumed?.forget();
     },
     debugAdapter: () =>
       new vscode.DebugAdapterExecutable(process.execPath, [bundle('debug-adapter')], {
@@ -85,10 +93,20 @@ export function createNodePlatform(context: vscode.ExtensionContext): Platform {
     readStored: (...asked) => readStored(bundle('report-thread'), ...asked),
     startRedrawing: () => startRedrawing(bundle('report-thread')),
     askOfPoint: (planned, question, token) =>
-      withPython(planned, (request) =>
-        askPointProcess(bundle('point-details'), `${JSON.stringify({ ...request, question })}\n`, onOutput, token),
-      ),
+      withPython({ ...planned, isStored: true }, (request) =>
+        askPointProcess(bundle('point-details'), { ...request, question }, onOutput, token),
+      ).catch(({ message }: Error) => ({ problem: message })),
   };
+}
+
+const modelOf = ({ plan, experiment }: PlannedRun): string | undefined =>
+  torchValueIn(plan.experiments.find(({ name }) => name === experiment));
+
+/** Python imports the file as it is now, whatever the plan says. */
+async function refuseChanged(model: string, host: TorchHost): Promise<void> {
+  const { uri, hash } = torchFileIn(model);
+  if (torchFileIn((await host.describe(uri, uri)).value).hash === hash) return;
+  throw new Error(`${baseName(uri)} or one of its inputs has changed since the run. Run the experiment again.`);
 }
 
 /** The store of finished points, shared with the command line. */

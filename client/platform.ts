@@ -8,6 +8,7 @@ import type { BodyPlaces, ExperimentPlan } from '../runtime/api/plan.ts';
 import type { PluginRef } from '../runtime/api/plugin.ts';
 import type { PointQuestion } from '../runtime/api/point-details.ts';
 import type { ChartModel, Underway } from '../runtime/api/report.ts';
+import type { OnStop } from '../runtime/api/unfinished.ts';
 import type { StoredResult } from '../runtime/host/read-results.ts';
 import type { Redraw } from '../runtime/host/redraw.ts';
 import type { Asked } from '../runtime/host/report-answer.ts';
@@ -27,6 +28,7 @@ export interface Platform {
     onText: (text: string) => void,
     signal: AbortSignal,
     onUnderway: (underway: Underway) => void,
+    onStop: OnStop,
     onNote?: (note: string) => void,
   ): Promise<void>;
   /** Absent in browsers. */
@@ -61,6 +63,8 @@ export interface PlannedRun {
   readonly experiment: string;
   /** Plugins whose kinds the plan uses. */
   readonly plugins: readonly PluginRef[];
+  /** Whether the plan was stored, so that its PyTorch model may have changed since. */
+  readonly isStored?: boolean;
   /** Where the statements of its bodies are in the text that was run. */
   readonly bodies?: readonly BodyPlaces[];
 }

@@ -89,7 +89,7 @@ export function startExtension(context: vscode.ExtensionContext, platform: Platf
     traffic.choose(...point);
     values.choose(...point);
   };
-  context.subscriptions.push(traffic, values, registerPointDetails(ask, onOpenPoint));
+  context.subscriptions.push(traffic, values, registerPointDetails(runs, ask, onOpenPoint));
   const network = createNetworkView(context.extensionUri, language, traffic);
   const pagesOf = (uri: vscode.Uri | undefined) =>
     client.ask<readonly ReferencePage[]>('syncline/reference', { uri: uri && String(uri) });

@@ -48,6 +48,7 @@ const results = createResults({
   client,
   editor,
   onRunAgain: (name) => void runExperiment(name),
+  onRunLive: (name) => void runLive(name),
   onReveal(line) {
     showView('text');
     editor.reveal(line);
@@ -150,12 +151,20 @@ async function share(): Promise<void> {
   );
 }
 
+function planOfText(): Promise<PlanReply> {
+  client.sync();
+  return client.request<object, PlanReply>('syncline/plan', { uri: uriOf(editor.file()) });
+}
+
+async function runLive(name: string): Promise<void> {
+  const text = editor.text();
+  const { planned } = await planOfText();
+  if (planned && editor.text() === text) results.run(planned, name, true);
+}
+
 /** Runs the named experiment, otherwise the one at the cursor, otherwise the first. */
 async function runExperiment(name?: string): Promise<void> {
-  client.sync();
-  const { planned, nErrors, stopped } = await client.request<object, PlanReply>('syncline/plan', {
-    uri: uriOf(editor.file()),
-  });
+  const { planned, nErrors, stopped } = await planOfText();
   if (!planned)
     return showStatus(
       `${nErrors === 1 ? 'There is an error' : `There are ${nErrors} errors`} in the text: nothing was run.`,

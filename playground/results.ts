@@ -6,6 +6,7 @@ import { runPointsInWorkers } from '../browser/run-points.ts';
 import type { FromPanel, ResultsView, ToPanel } from '../client/messages.ts';
 import { createPageCharts } from '../client/panel/page-charts.ts';
 import { createChartRedrawer } from '../client/panel/redraw-charts.ts';
+import { storedPoint } from '../client/panel/stored-point.ts';
 import { createViewSender, type ViewSender } from '../client/panel/view-sender.ts';
 import { type RunSession, startRunSession } from '../client/runs/run-session.ts';
 import { throttle } from '../client/throttle.ts';
@@ -23,7 +24,7 @@ import { JOBS, startWorker } from './workers.ts';
 export interface Results {
   readonly element: HTMLElement;
   /** Runs an experiment of the current text; cancels the previous run. */
-  run(planned: PlannedFile, name: string): void;
+  run(planned: PlannedFile, name: string, isLive?: boolean): void;
   cancel(): void;
   /** To be called after changes of the text. */
   textChanged(): void;
@@ -34,6 +35,8 @@ export interface ResultsOptions {
   readonly editor: Editor;
   /** Called to run the experiment again with the current text. */
   onRunAgain(name: string): void;
+  /** The same after an edit: only if the experiment is valid, and without showing another view. */
+  onRunLive(name: string): void;
   onState(state: ResultsView['state']): void;
   /** Called after a run of the text that is shown. */
   onEnd(claims: readonly ClaimResult[]): void;
@@ -47,20 +50,40 @@ interface Current {
   readonly experiment: Experiment;
   readonly session: RunSession;
   readonly lines: PointQuestion['lines'];
-  /** The records of the run after its end. */
-  records: string | undefined;
+  readonly id: string;
+  /** Whether it follows an edit. */
+  readonly isLive: boolean;
+  /** The records so far. */
+  records(): string;
+  /** Whether it has finished soon enough to follow edits. */
+  isQuick: boolean;
 }
 
 /** Least ms between comparisons of the whole text with that of the run. */
 const COMPARE_INTERVAL = 300;
+/** ms of the longest run that follows edits. */
+const LONGEST_LIVE = 3000;
+/** Runs whose records are kept, for comparisons with other axes. */
+const KEPT_RUNS = 5;
 
-export function createResults({ client, editor, onRunAgain, onState, onEnd, onReveal }: ResultsOptions): Results {
+export function createResults({
+  client,
+  editor,
+  onRunAgain,
+  onRunLive,
+  onState,
+  onEnd,
+  onReveal,
+}: ResultsOptions): Results {
   const frame = createFrame<ToPanel, FromPanel>('results.html', 'Results');
   const shown = createPageCharts(frame.post);
   let current: Current | undefined;
   let views: ViewSender | undefined;
   let isLoaded = false;
   let nRuns = 0;
+  let pastRuns: readonly Current[] = [];
+  let followsEdits = false;
+  let replaying: AbortController | undefined;
   const charts = createChartRedrawer(() => askWorker(startWorker, { task: 'redraw' }));
 
   frame.onMessage((message) => {
@@ -70,27 +93,32 @@ export function createResults({ client, editor, onRunAgain, onState, onEnd, onRe
     } else if (message.type === 'drawn') views?.drawn();
     else if (message.type === 'received') views?.received();
     else if (message.type === 'image' || message.type === 'charts') shown.receive(message);
-    else if (current) answer(message, current);
+    else if (message.type === 'closePoint') replaying?.abort();
+    else if (message.type === 'setLive') {
+      followsEdits = message.isOn;
+      followText();
+    } else if (current) answer(message, current);
   });
 
-  function answer(message: FromPanel, { session, experiment, file, text, records, lines }: Current): void {
+  function answer(message: FromPanel, run: Current): void {
+    const { session, experiment, file, text, lines } = run;
     const { name } = experiment;
     if (message.type === 'cancel') session.cancel();
+    else if (message.type === 'stopPoint') session.stopPoint(message.axes);
     else if (message.type === 'run') onRunAgain(name);
     else if (message.type === 'reveal' && editor.file() === file) onReveal(message.line);
     else if (message.type === 'compareFile') {
       void import('./difference.ts').then(({ showDifference }) => showDifference(text, editor.text()));
     } else if (message.type === 'details') {
-      void askOfPoint(startWorker, experiment, { axes: message.axes, lines }).then((given) => {
-        const details: PointDetails =
-          'problem' in given ? { kind: 'problem', message: given.problem } : JSON.parse(given.text);
-        frame.post({ type: 'details', nth: message.nth, details });
-      });
+      void detailsOf(run, message).then((details) => frame.post({ type: 'details', nth: message.nth, details }));
     } else if (message.type === 'drawChart') {
-      const { nth, chart, choice } = message;
-      const { report } = session.view();
-      const drawing = report && charts.draw({ id: String(nRuns), report, records }, chart, choice);
-      void drawing?.then((model) => frame.post({ type: 'chart', nth, model }));
+      const { nth, chart, choice, earlier } = message;
+      const drawn = earlier ? pastRuns.find(({ id }) => id === earlier.run) : run;
+      const report = drawn?.session.view().report;
+      const results = drawn &&
+        report && { id: drawn.id, report, records: drawn.records(), running: drawn.session.running() };
+      const drawing = results ? charts.draw(results, chart, choice) : Promise.resolve(null);
+      void drawing.then((model) => frame.post({ type: 'chart', nth, model }));
     } else if (message.type === 'savePoint') {
       void import('./save.ts').then(({ askToSavePoint }) =>
         askToSavePoint(experiment, { axes: message.axes, file: message.format, lines }),
@@ -105,6 +133,23 @@ export function createResults({ client, editor, onRunAgain, onState, onEnd, onRe
       const chart = message.type === 'saveChart' ? message.chart : undefined;
       void save(chart);
     }
+  }
+
+  async function detailsOf(
+    { session, experiment, records, lines }: Current,
+    { axes, replay }: PointQuestion,
+  ): Promise<PointDetails> {
+    replaying?.abort();
+    replaying = new AbortController();
+    const stored = !replay && storedPoint(records(), experiment.name, axes, session.running());
+    if (stored) return stored;
+    const given = await askOfPoint(
+      startWorker,
+      experiment,
+      { axes, lines, replay: replay ?? 'ifQuick' },
+      replaying.signal,
+    );
+    return 'problem' in given ? { kind: 'problem', message: given.problem } : JSON.parse(given.text);
   }
 
   async function write(experiment: string, written: Written): Promise<void> {
@@ -124,17 +169,23 @@ export function createResults({ client, editor, onRunAgain, onState, onEnd, onRe
   }
 
   /** Marks the results as outdated if the text of their file has changed; changes of closed files are unknown. */
-  function withChange(view: ResultsView, file: string, text: string): ResultsView {
-    return editor.file() === file && editor.text() !== text ? { ...view, changed: true } : view;
+  function viewOf({ session, file, text, id, isLive }: Current): ResultsView {
+    const changed = editor.file() === file && editor.text() !== text;
+    return { ...session.view(), run: id, ...(isLive && { isLive }), ...(changed && { changed }) };
+  }
+
+  function followText(): void {
+    if (!current) return;
+    const view = viewOf(current);
+    views?.show(view);
+    if (view.changed && followsEdits && current.isQuick) onRunLive(view.experiment);
   }
 
   return {
     element: frame.element,
     cancel: () => current?.session.cancel(),
-    textChanged: throttle(() => {
-      if (current) views?.show(withChange(current.session.view(), current.file, current.text));
-    }, COMPARE_INTERVAL),
-    run({ plan, places }, name) {
+    textChanged: throttle(followText, COMPARE_INTERVAL),
+    run({ plan, places }, name, isLive = false) {
       const index = plan.experiments.findIndex((candidate) => candidate.name === name);
       const experiment = plan.experiments[index];
       if (!experiment) return;
@@ -143,35 +194,46 @@ export function createResults({ client, editor, onRunAgain, onState, onEnd, onRe
       const sender = createViewSender(file, frame.post);
       views = sender;
       if (isLoaded) sender.loaded();
+      const reader = createWorkerReader(startWorker, {
+        experiment,
+        claimPlaces: places.experiments[index].claims,
+        bodies: places.bodies,
+        origin: { syncline: VERSION, file },
+        store: 'page',
+      });
+      const started = performance.now();
       const session = startRunSession({
         experiment: name,
         file,
-        start: (onText, signal, onUnderway) =>
-          runPointsInWorkers(experiment, { startWorker, jobs: JOBS, onText, onUnderway, signal }),
-        reader: createWorkerReader(
-          startWorker,
-          {
-            experiment,
-            claimPlaces: places.experiments[index].claims,
-            bodies: places.bodies,
-            origin: { syncline: VERSION, file },
-            store: 'page',
-          },
-          (records) => {
-            if (current?.session === session) current.records = records;
-          },
-        ),
-        onChange: (view) => {
+        start: (onText, signal, onUnderway, onStop) =>
+          runPointsInWorkers(experiment, { startWorker, jobs: JOBS, onText, onUnderway, onStop, signal }),
+        reader,
+        onChange: ({ state }) => {
           if (views !== sender) return;
-          sender.show(withChange(view, file, text));
-          onState(view.state);
+          sender.show(viewOf(run));
+          onState(state);
         },
       });
-      nRuns++;
-      current = { file, text, experiment, session, records: undefined, lines: linesOfBodies(places.bodies) };
-      sender.show(session.view());
+      // Runs that follow edits are all compared with the run before the first of them.
+      if (current && !(current.isLive && isLive)) pastRuns = [current, ...pastRuns].slice(0, KEPT_RUNS);
+      const lines = linesOfBodies(places.bodies);
+      const run: Current = {
+        id: String(++nRuns),
+        file,
+        text,
+        experiment,
+        session,
+        records: reader.records,
+        lines,
+        isLive,
+        isQuick: false,
+      };
+      current = run;
+      sender.show(viewOf(run));
       onState('running');
-      void session.ended.then(({ report }) => {
+      void session.ended.then(({ state, report }) => {
+        run.isQuick = state === 'done' && performance.now() - started <= LONGEST_LIVE;
+        followText();
         const isShown = current?.session === session && editor.file() === file && editor.text() === text;
         if (!isShown) return;
         const claims = report?.expectations ?? [];

@@ -3,6 +3,8 @@ import type { Experiment } from '../../runtime/api/plan.ts';
 import { encodeRecord } from '../../runtime/base/records/encode.ts';
 import { coarseToFine } from '../../runtime/operations/coarse-to-fine.ts';
 import { createExperimentRun, type ExperimentRun } from '../../runtime/operations/experiment-run.ts';
+import type { PointResult } from '../../runtime/operations/point-result.ts';
+import { createPointRunner, type PointRunner } from '../../runtime/operations/run-point.ts';
 import { searchInThread } from '../../runtime/operations/search/search-in-thread.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { onStepProgress } from '../../runtime/training/loop/step-progress.ts';
@@ -12,21 +14,43 @@ import type { PointsAnswer, PointsQuestion, TaskPort } from '../tasks.ts';
 const SEND_INTERVAL = 30;
 
 /** All runs of a search are one request, because each depends on the earlier ones. */
-function runSearch(port: TaskPort, experiment: Experiment, answer: (message: PointsAnswer) => void): void {
-  const records = searchInThread(experiment, builtinCatalog);
+function runSearch(
+  port: TaskPort,
+  experiment: Experiment,
+  answer: (message: PointsAnswer) => void,
+  known: readonly PointResult[],
+): void {
+  const compute = createPointRunner(builtinCatalog);
+  const unsent: PointResult[] = [];
+  let nRuns = 0;
+  const runPoint: PointRunner = (spec) => {
+    if (nRuns++ < known.length) return known[nRuns - 1];
+    const result = compute(spec);
+    unsent.push(result);
+    return result;
+  };
+  const records = searchInThread(experiment, builtinCatalog, { runPoint });
   const header = records.next();
   port.addEventListener('message', ({ data }: MessageEvent<PointsQuestion>) => {
-    if ('from' in data) for (const record of records) answer({ lines: encodeRecord(record), nDone: 0, nFailed: 0 });
+    for (const record of 'from' in data ? records : []) {
+      // The worker before this one has sent the records of the known trials.
+      const isSent = known.length > 0 && nRuns <= known.length && record.type !== 'end';
+      if (!isSent) answer({ lines: encodeRecord(record), nDone: 0, nFailed: 0, trials: unsent.splice(0) });
+    }
     answer({ lines: '', nDone: 1, nFailed: 0 });
   });
   if (!header.done) answer({ nRuns: 1, header: encodeRecord(header.value) });
 }
 
-export function runPoints(port: TaskPort, experiment: Experiment): void {
+export function runPoints(port: TaskPort, experiment: Experiment, trials: readonly PointResult[] = []): void {
   const answer = (message: PointsAnswer): void => port.postMessage(message);
-  onStepProgress({ clock: performance, report: (underway) => answer({ underway }) });
+  const stopped = new Set<string>();
+  port.addEventListener('message', ({ data }: MessageEvent<PointsQuestion>) => {
+    if ('from' in data) for (const key of data.stopped ?? []) stopped.add(key);
+  });
+  onStepProgress({ clock: performance, stopped, report: (underway) => answer({ underway }) });
   if (experiment.search) {
-    runSearch(port, experiment, answer);
+    runSearch(port, experiment, answer, trials);
     return;
   }
   let started: ExperimentRun;

@@ -14,8 +14,8 @@ export function readRun(port: TaskPort, options: RunReaderOptions): void {
     isWhole ||= replaces;
   };
   const reader = createRunReader(options, options.store === undefined ? undefined : keep);
-  port.addEventListener('message', ({ data: { text, wantsReport } }: MessageEvent<ReadText>) => {
-    const answer = orProblem(() => reader.read(text, wantsReport));
+  port.addEventListener('message', ({ data: { text, wantsReport, running } }: MessageEvent<ReadText>) => {
+    const answer = orProblem(() => reader.read(text, wantsReport, running));
     port.postMessage({ ...answer, records, isWhole } satisfies KeptAnswer);
     records = '';
     isWhole = false;

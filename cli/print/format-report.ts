@@ -6,6 +6,7 @@ import { plainText } from '../../driver/plain-text.ts';
 import type { RunOutcome } from '../../driver/run-one.ts';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
 import { answersOfSearches } from '../../runtime/charts/drawing/search-answer.ts';
+import { cellText } from '../../runtime/charts/tables/seed-means.ts';
 import { mentionedColumns } from '../../runtime/charts/tables/table-columns.ts';
 import { drawCharts } from '../text-charts/draw-charts.ts';
 import { formatClaims, formatFailures } from './format-claims.ts';
@@ -37,7 +38,7 @@ export function formatReport(
   const rows = report.rows.length > 0 ? formatTable(shown.report, options) + shown.note : 'no point has results\n';
   const searches = formatSearches(report, options);
   const listed = searches === '' || all ? rows : '`--all` lists all runs\n';
-  return `${head}\n${searches}${charts && searches && '\n'}${charts}${listed}${formatEngines(report)}${notesOf(report)}${below}\n`;
+  return `${head}\n${searches}${charts && searches && '\n'}${charts}${listed}${formatEngines(report)}${notesOf(report)}${unfinishedOf(report)}${below}\n`;
 }
 
 /** `--format charts`: only charts and claims. */
@@ -85,3 +86,14 @@ function chartsOf(
 }
 
 const notesOf = ({ notes = [] }: ExperimentReport): string => notes.map((note) => `note: ${note}\n`).join('');
+
+/** `unfinished: lr = 0.1, seed = 1: cancelled at step 1200 of 30000, loss 0.31` */
+function unfinishedOf({ unfinished = [], axes, metrics }: ExperimentReport): string {
+  const lines = unfinished.map(({ axes: values, state, step, maxSteps, latest }) => {
+    const place = axes.filter(({ name }) => name in values).map((axis) => `${axis.name} = ${cellText(values, axis)}`);
+    const measured = metrics.filter(({ name }) => name in latest).map((one) => `${one.name} ${cellText(latest, one)}`);
+    const parts = [`${state} at step ${step} of ${maxSteps}`, ...measured];
+    return `unfinished: ${plainText(place.join(', '))}: ${parts.join(', ')}\n`;
+  });
+  return lines.join('');
+}

@@ -35,8 +35,8 @@ export function createBrowserPlatform(startWorker: () => Worker): Platform {
       answerFileRequests(client);
       return client;
     },
-    run: (request, onText, signal, onUnderway) =>
-      runPointsInWorkers(experimentOf(request), { startWorker, jobs: JOBS, onText, onUnderway, signal }),
+    run: (request, onText, signal, onUnderway, onStop) =>
+      runPointsInWorkers(experimentOf(request), { startWorker, jobs: JOBS, onText, onUnderway, onStop, signal }),
     read: (options) => createWorkerReader(startWorker, options, (text) => void keep(options.store, text)),
     keepsPoints: () => false,
     readStored: (...asked) => readStoredInWorker(startWorker, ...asked),

@@ -12,6 +12,9 @@ const COLUMNS = [0, 0.02, 0.1, 0.5, 1];
 
 export const labelOf = ({ name, isNorm }: ValueHistory): string => (isNorm ? `norm(${name})` : name);
 
+/** Bodies number their steps from 0, while all charts count finished steps. */
+const afterStep = (point: ChartPoint): ChartPoint => ({ ...point, x: Number(point.x) + 1 });
+
 const endsOf = (points: readonly ChartPoint[]): readonly number[] =>
   points.flatMap(({ y, low = y, high = y }) => [low, high]);
 
@@ -56,8 +59,8 @@ export function historyText(history: ValueHistory, where: string, link: string):
     );
   const table = [
     row(
-      'step',
-      shown.map(({ x }) => x),
+      'finished steps',
+      shown.map((point) => afterStep(point).x),
     ),
     `| :-- |${' --: |'.repeat(shown.length)}`,
     numbers(differs ? 'mean of workers' : 'value', ({ y }) => y),
@@ -79,6 +82,6 @@ export function historyChart(history: ValueHistory): SeriesChartModel {
     title: `${label} over steps`,
     x: { label: 'step', unit: '', scale: 'linear' },
     y: { label, unit: '', scale: isLog ? 'log' : 'linear' },
-    series: series.map(({ name, points }) => ({ name, points: drawable(points, isLog) })),
+    series: series.map(({ name, points }) => ({ name, points: drawable(points, isLog).map(afterStep) })),
   };
 }

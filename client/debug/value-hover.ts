@@ -1,11 +1,11 @@
 /**
  * After a run, hovering over a variable of a body shows it over the steps. Runs record nothing for this: the first hover
- * repeats one point, which is the one that was opened last.
+ * repeats one point, which is the one that was opened last. It asks first if that takes long.
  */
 import * as vscode from 'vscode';
 import { statementsIn } from '../../runtime/api/body.ts';
 import { isOperation } from '../../runtime/api/operations.ts';
-import type { BodyValues, ValueHistory } from '../../runtime/api/point-details.ts';
+import type { BodyValues, SlowReplay, ValueHistory } from '../../runtime/api/point-details.ts';
 import { bodiesIn } from '../../runtime/bodies/watch/measures-in.ts';
 import { writtenBy } from '../../runtime/bodies/watch/monitor.ts';
 import { LANGUAGE } from '../language-client.ts';
@@ -19,6 +19,9 @@ const CHART_COMMAND = '_syncline.showValues';
 /** ms, after which a hover says that the values are not ready. */
 const PATIENCE = 4000;
 
+/** A text says why there are none. */
+type Values = BodyValues | SlowReplay | string;
+
 export interface ValueHover extends vscode.Disposable {
   /** A row of the results was opened. */
   choose(uri: vscode.Uri, experiment: string, axes: PlaceOfPoint): void;
@@ -26,9 +29,9 @@ export interface ValueHover extends vscode.Disposable {
 
 export function createValueHover(runs: RunController, ask: AskOfPoint): ValueHover {
   const opened = new WeakMap<Results, PlaceOfPoint>();
-  const known = new WeakMap<Results, Map<string, Promise<BodyValues | string>>>();
-  /** What the link of the last hover opens. */
-  let openChart: (() => void) | undefined;
+  const known = new WeakMap<Results, Map<string, Promise<Values>>>();
+  /** What the link of the last hover does. */
+  let followLink: (() => void) | undefined;
 
   /** The latest results whose training sets this variable in this declaration of the file. */
   async function resultsWith(file: vscode.Uri, kind: string, name: string): Promise<Results | undefined> {
@@ -45,15 +48,19 @@ export function createValueHover(runs: RunController, ask: AskOfPoint): ValueHov
     return undefined;
   }
 
-  function valuesOf(results: Results, kind: string): Promise<BodyValues | string> {
+  /** With a `token`, the user has confirmed the replay. */
+  function valuesOf(results: Results, kind: string, token?: vscode.CancellationToken): Promise<Values> {
     const { axes: names = [], rows = [], failures = [] } = results.view().report ?? {};
     const row = rows[0] ?? failures[0]?.axes ?? {};
     const axes =
       opened.get(results) ?? Object.fromEntries(names.flatMap(({ name }) => (name in row ? [[name, row[name]]] : [])));
     const [key, all] = [JSON.stringify([kind, axes]), known.get(results) ?? new Map()];
-    const values: Promise<BodyValues | string> =
+    if (token) all.delete(key);
+    token?.onCancellationRequested(() => all.delete(key));
+    const replay = token ? 'always' : 'ifQuick';
+    const values: Promise<Values> =
       all.get(key) ??
-      ask({ uri: results.uri, experiment: results.experiment, axes, valuesOf: kind }).then((answer) =>
+      ask({ uri: results.uri, experiment: results.experiment, axes, valuesOf: kind, replay }, token).then((answer) =>
         'problem' in answer ? answer.problem : JSON.parse(new TextDecoder().decode(answer.bytes)),
       );
     known.set(results, all.set(key, values));
@@ -68,10 +75,20 @@ export function createValueHover(runs: RunController, ask: AskOfPoint): ValueHov
       title: `${labelOf(history)} in ${history.kind}`,
       charts: [historyChart(history)],
     } as const;
-    openChart = () => runs.showDetails(results, axes, details);
+    followLink = () => runs.showDetails(results, axes, details);
     const where = [results.experiment, place].filter(Boolean).join(', ');
     const note = changed ? '\n\nThe file has changed since that run.' : '';
     const text = new vscode.MarkdownString(historyText(history, where, `command:${CHART_COMMAND}`) + note);
+    text.isTrusted = { enabledCommands: [CHART_COMMAND] };
+    return text;
+  }
+
+  function offerReplay(results: Results, kind: string, { duration }: SlowReplay): vscode.MarkdownString {
+    const title = `Replaying ${results.experiment} for the values of ${kind}`;
+    const progress = { location: vscode.ProgressLocation.Notification, title, cancellable: true };
+    followLink = () => void vscode.window.withProgress(progress, (_, token) => valuesOf(results, kind, token));
+    const cost = `This trains one point again${duration ? `, which takes ${duration}` : ''}.`;
+    const text = new vscode.MarkdownString(`[Replay the run](command:${CHART_COMMAND}) to see this variable. ${cost}`);
     text.isTrusted = { enabledCommands: [CHART_COMMAND] };
     return text;
   }
@@ -97,13 +114,14 @@ export function createValueHover(runs: RunController, ask: AskOfPoint): ValueHov
     );
     const values = await Promise.race([valuesOf(results, kind), late]);
     if (typeof values === 'string') return new vscode.Hover(new vscode.MarkdownString().appendText(values), range);
+    if ('kind' in values) return new vscode.Hover(offerReplay(results, kind, values), range);
     const history = values.histories.find((one) => one.kind === kind && one.name === name && one.points.length > 0);
     return history && new vscode.Hover(textOf(results, history, values.axes), range);
   }
 
   const parts = vscode.Disposable.from(
     vscode.languages.registerHoverProvider(LANGUAGE, { provideHover }),
-    vscode.commands.registerCommand(CHART_COMMAND, () => openChart?.()),
+    vscode.commands.registerCommand(CHART_COMMAND, () => followLink?.()),
   );
   return {
     choose(uri, experiment, axes) {

@@ -104,7 +104,7 @@ export function registerHistoryCommands(
 
   /** Opens results that were computed by the command line or on another machine. */
   async function openResults(given: unknown): Promise<void> {
-    const filters = { Results: ['jsonl', 'json'] };
+    const filters = { Results: ['jsonl', 'json', 'unfinished'] };
     const file =
       given instanceof vscode.Uri
         ? given

@@ -1,8 +1,10 @@
 /** Requests an analysis of one point of a run. It uses the plan that was run, never the edited text. */
 import * as vscode from 'vscode';
 import { PLAN_VERSION } from '../../runtime/api/plan.ts';
-import { linesOfBodies, type PointQuestion } from '../../runtime/api/point-details.ts';
-import { planIn } from '../history/plan-in-records.ts';
+import { linesOfBodies, type PointQuestion, type SlowReplay } from '../../runtime/api/point-details.ts';
+import { usesTorch } from '../../runtime/api/torch.ts';
+import { withFileAddresses } from '../../runtime/base/files/file-addresses.ts';
+import { headerIn } from '../history/plan-in-records.ts';
 import type { SynclineLanguage } from '../language-client.ts';
 import type { PlannedRun, Platform, PointAnswer } from '../platform.ts';
 import type { Results } from '../runs/results.ts';
@@ -35,7 +37,10 @@ export function createAskOfPoint(
     const { run, file } = view();
     const past = run === undefined ? undefined : await runs.history.find(run);
     const records = await (past ? runs.history.readRecords(past.id) : currentText(uri));
-    const stored = planIn(records ?? '', experiment);
+    const { plan: written, origin } = headerIn(records ?? '', experiment) ?? {};
+    const ranFrom = past ? undefined : ((await findAbove(uri, origin?.file ?? '')) ?? uri);
+    const stored =
+      ranFrom && written ? withFileAddresses(written, (address) => new URL(address, String(ranFrom)).href) : written;
     // Early versions stored the text of a run, but no plan that this version reads.
     const plan =
       stored?.version === PLAN_VERSION ? stored : past && (await planOf(runTextUri(past.id, file))).planned?.plan;
@@ -51,9 +56,30 @@ export function createAskOfPoint(
     const ran = results && (results.planned ?? (await storedRun(results).catch(() => undefined)));
     if (!ran)
       return { problem: 'These results do not contain the experiment that was run. Run it again to open a point.' };
-    const plugin = runs.changedInputs(results).find(({ role }) => role === 'plugin');
-    if (plugin) return { problem: `The plugin ${plugin.path} has changed since the run. Run again to open a point.` };
+    const hasModel = usesTorch(ran.plan.experiments.find(({ name }) => name === experiment));
+    // The plan has the contents of other inputs, or their hash.
+    const code = runs
+      .changedInputs(results)
+      .find(({ role, path }) => role === 'plugin' || (hasModel && path.endsWith('.py')));
+    if (code) {
+      const what = code.role === 'plugin' ? 'plugin' : 'model';
+      return { problem: `The ${what} ${code.path} has changed since the run. Run again to replay a point.` };
+    }
+    // Python alone takes seconds to start.
+    if (hasModel && question.replay === 'ifQuick')
+      return { bytes: new TextEncoder().encode(JSON.stringify({ kind: 'slow' } satisfies SlowReplay)) };
     const { bodies, ...run } = ran;
     return platform.askOfPoint(run, { ...question, lines: linesOfBodies(bodies) }, token);
   };
+}
+
+/** Results name their file by its path from the working directory, which is usually a folder above them. */
+async function findAbove(results: vscode.Uri, file: string): Promise<vscode.Uri | undefined> {
+  const folder = vscode.Uri.joinPath(results, '..');
+  if (folder.path === results.path) return undefined;
+  const candidate = vscode.Uri.joinPath(folder, file);
+  return vscode.workspace.fs.stat(candidate).then(
+    () => candidate,
+    () => findAbove(folder, file),
+  );
 }

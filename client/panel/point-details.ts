@@ -1,20 +1,34 @@
-/** The command that analyses one point for the panel: the timeline of its messages, or the trace of its training. */
+/** The command that opens one point for the panel: from its stored curves, or by a replay. */
 import * as vscode from 'vscode';
-import type { PointDetails } from '../../runtime/api/point-details.ts';
+import type { PointDetails, Replay } from '../../runtime/api/point-details.ts';
+import type { RunController } from '../runs/run-controller.ts';
 import type { AskOfPoint, PlaceOfPoint } from './ask-of-point.ts';
+import { recordsOf } from './records-of.ts';
+import { storedPoint } from './stored-point.ts';
 
 export const DETAILS_COMMAND = '_syncline.lookAtPoint';
 
-/** Not in the command palette; the panel passes the axis values of a row. `onLook` is called with them first. */
+/** Not in the command palette; the panel passes the axis values of a row. `onOpenPoint` is called with them first. */
 export function registerPointDetails(
+  runs: Pick<RunController, 'find' | 'history'>,
   ask: AskOfPoint,
   onOpenPoint: (uri: vscode.Uri, experiment: string, axes: PlaceOfPoint) => void,
 ): vscode.Disposable {
   return vscode.commands.registerCommand(
     DETAILS_COMMAND,
-    async (uri: vscode.Uri, experiment: string, axes: PlaceOfPoint): Promise<PointDetails> => {
+    async (
+      uri: vscode.Uri,
+      experiment: string,
+      axes: PlaceOfPoint,
+      replay?: Replay,
+      token?: vscode.CancellationToken,
+    ): Promise<PointDetails> => {
       onOpenPoint(uri, experiment, axes);
-      const answer = await ask({ uri, experiment, axes });
+      const results = replay ? undefined : runs.find(uri, experiment);
+      const records = results && (await recordsOf(results, runs.history));
+      const stored = records && storedPoint(records, experiment, axes, results.running?.());
+      if (stored) return stored;
+      const answer = await ask({ uri, experiment, axes, replay: replay ?? 'ifQuick' }, token);
       if ('problem' in answer) return { kind: 'problem', message: answer.problem };
       return JSON.parse(new TextDecoder().decode(answer.bytes)) as PointDetails;
     },

@@ -1,10 +1,11 @@
 /** Analyses one point in a separate process, because simulating 100,000 messages would block the editor. */
 import { fork } from 'node:child_process';
 import type * as vscode from 'vscode';
+import type { PointQuestion } from '../../runtime/api/point-details.ts';
 import { answersOf, FORKED } from '../../runtime/host/answer-stream.ts';
-import type { PointAnswer } from '../platform.ts';
+import type { PlannedRun, PointAnswer } from '../platform.ts';
 
-/** Limit for plugins that do not return. */
+/** Limit for plugins that do not return. A replay that the user has confirmed has none. */
 const LONGEST_MINUTES = 5;
 
 /**
@@ -12,12 +13,14 @@ const LONGEST_MINUTES = 5;
  */
 export function askPointProcess(
   file: string,
-  request: string,
+  request: PlannedRun & { readonly question: PointQuestion },
   onOutput: (text: string) => void,
   token?: vscode.CancellationToken,
 ): Promise<PointAnswer> {
   return new Promise((resolve) => {
-    const child = fork(file, FORKED.args, { stdio: [...FORKED.stdio], timeout: LONGEST_MINUTES * 60_000 });
+    if (token?.isCancellationRequested) return resolve({ problem: 'It was cancelled.' });
+    const timeout = request.question.replay === 'always' ? undefined : LONGEST_MINUTES * 60_000;
+    const child = fork(file, FORKED.args, { stdio: [...FORKED.stdio], timeout });
     const pieces: Buffer[] = [];
     let complaint = '';
     child.stdout?.setEncoding('utf8').on('data', onOutput);
@@ -35,6 +38,6 @@ export function askPointProcess(
       else resolve({ problem: complaint.trim() || 'The process that computes the point has ended.' });
     });
     child.stdin?.on('error', () => {});
-    child.stdin?.end(request);
+    child.stdin?.end(`${JSON.stringify(request)}\n`);
   });
 }

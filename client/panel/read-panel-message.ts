@@ -1,6 +1,7 @@
 /** Validates messages of the results panel; invalid ones are ignored. */
 
 import * as v from 'valibot';
+import { REPLAYS } from '../../runtime/api/point-details.ts';
 import { SERIES_FORMS } from '../../runtime/api/report.ts';
 import { shownChartSchema } from '../../runtime/base/records/chart-schema.ts';
 import { valuesByName } from '../../runtime/base/records/values-by-name.ts';
@@ -31,6 +32,10 @@ const choice = v.strictObject({
   scale: v.optional(v.picklist(['linear', 'log'])),
 });
 
+const earlier = v.exactOptional(
+  v.strictObject({ run: v.pipe(v.string(), v.regex(/^[\w-]+$/)), model: shownChartSchema }),
+);
+
 const schema = v.variant('type', [
   v.strictObject({ type: v.literal('ready'), drawsFirst: v.optional(v.boolean()) }),
   v.strictObject({
@@ -42,6 +47,9 @@ const schema = v.variant('type', [
   v.strictObject({ type: v.literal('received') }),
   v.strictObject({ type: v.literal('run') }),
   v.strictObject({ type: v.literal('cancel') }),
+  v.strictObject({ type: v.literal('stopPoint'), axes }),
+  v.strictObject({ type: v.literal('setLive'), isOn: v.boolean() }),
+  v.strictObject({ type: v.literal('closePoint') }),
   v.strictObject({ type: v.literal('compareFile') }),
   v.strictObject({ type: v.literal('reveal'), line: v.pipe(v.number(), v.integer(), v.minValue(1)) }),
   v.strictObject({ type: v.literal('openPlugin'), path: v.string(), line: v.pipe(count, v.minValue(1)) }),
@@ -49,10 +57,10 @@ const schema = v.variant('type', [
   v.strictObject({ type: v.literal('writeBest'), search: count }),
   v.strictObject({ type: v.literal('saveData') }),
   v.strictObject({ type: v.literal('savePoint'), axes, format: v.exactOptional(v.literal('trace')) }),
-  v.strictObject({ type: v.literal('details'), nth: count, axes }),
+  v.strictObject({ type: v.literal('details'), nth: count, axes, replay: v.exactOptional(v.picklist(REPLAYS)) }),
   v.strictObject({ type: v.literal('debugPoint'), axes }),
   v.strictObject({ type: v.literal('charts'), models: v.array(shownChartSchema) }),
-  v.strictObject({ type: v.literal('drawChart'), nth: count, chart: count, choice }),
+  v.strictObject({ type: v.literal('drawChart'), nth: count, chart: count, choice, earlier }),
   v.strictObject({ type: v.literal('writeChart'), chart: count, choice }),
   v.strictObject({
     type: v.literal('image'),

@@ -16,6 +16,9 @@ export interface RedrawnRun {
   readonly records?: string | undefined;
   /** The experiment after an edit of its file, if it draws the results now. */
   readonly edited?: Experiment | undefined;
+  readonly running?: Redraw['running'];
+  /** The chart as it is written, if `report` is from a later run. */
+  readonly model?: ChartModel;
 }
 
 export interface ChartRedrawer {
@@ -51,14 +54,13 @@ export function createChartRedrawer(start: () => Asked<Redraw, ChartModel>): Cha
 
   return {
     async draw(run, place, choice) {
-      const { report, edited } = run;
-      const model = report.charts[place];
+      const { report, edited, running, model = report.charts[place] } = run;
       if (!model) return null;
       thread ??= start();
       clearTimeout(idle);
       idle = setTimeout(close, LONGEST_IDLE);
       const { experiment } = report;
-      const asked = { experiment, ...(edited && { edited }), chart: { place, model }, choice };
+      const asked = { experiment, ...(edited && { edited }), running, chart: { place, model }, choice };
       const answer = await thread.ask({ results: resultsOf(run), ...asked });
       if (!('problem' in answer)) return answer;
       console.error(`the chart is not drawn: ${answer.problem}`);

@@ -7,7 +7,7 @@ import * as vscode from 'vscode';
 import type { ChartChoice } from '../../runtime/api/chart.ts';
 import type { PointDetails } from '../../runtime/api/point-details.ts';
 import type { ChartModel } from '../../runtime/api/report.ts';
-import type { FirstView, FromPanel, ResultsView, ToPanel } from '../messages.ts';
+import type { EarlierChart, FirstView, FromPanel, ResultsView, ToPanel } from '../messages.ts';
 import type { PlaceOfPoint } from './ask-of-point.ts';
 import { createPageCharts, type ShownCharts } from './page-charts.ts';
 import { freshNonce, panelHtml } from './panel-html.ts';
@@ -29,7 +29,7 @@ export type Drawn = Extract<FromPanel, { type: 'drawn' }>;
 /** Actions of the user in the panel. */
 export type PanelRequest = Exclude<
   FromPanel,
-  { type: 'ready' | 'received' | 'drawn' | 'image' | 'charts' | 'drawChart' | 'details' }
+  { type: 'ready' | 'received' | 'drawn' | 'image' | 'charts' | 'drawChart' | 'details' | 'closePoint' }
 >;
 
 export interface ResultsPanelOptions {
@@ -41,7 +41,7 @@ export interface ResultsPanelOptions {
   readonly title: string;
   onRequest(request: PanelRequest): void;
   /** Draws a chart with other options; `null` if there is none. */
-  redraw(chart: number, choice: ChartChoice): Promise<ChartModel | null>;
+  redraw(chart: number, choice: ChartChoice, earlier?: EarlierChart): Promise<ChartModel | null>;
   /** The panel was shown or hidden. */
   onVisible(): void;
   onDispose(): void;
@@ -59,6 +59,8 @@ export interface ResultsPanel {
   dispose(): void;
   isActive(): boolean;
   isVisible(): boolean;
+  /** Whether its switch *Live* is on. */
+  isLive(): boolean;
   /** The last message about what the page has drawn. */
   drawn(): Drawn | undefined;
   /** Asking for them brings a hidden panel to the front. */
@@ -80,6 +82,8 @@ export function adoptResultsPanel(panel: vscode.WebviewPanel, options: ResultsPa
   let first: ResultsView | undefined;
   let drawn: Drawn | undefined;
   let isUp = false;
+  let isLive = false;
+  let replaying: vscode.CancellationTokenSource | undefined;
   let toOpen: ToPanel | undefined;
 
   const post = (message: ToPanel) => void panel.webview.postMessage(message);
@@ -101,28 +105,41 @@ export function adoptResultsPanel(panel: vscode.WebviewPanel, options: ResultsPa
       toOpen = undefined;
     } else if (message.type === 'image' || message.type === 'charts') {
       charts.receive(message);
+    } else if (message.type === 'closePoint') {
+      replaying?.cancel();
     } else if (message.type === 'details') {
+      replaying?.cancel();
+      replaying = new vscode.CancellationTokenSource();
       const asking = vscode.commands.executeCommand<PointDetails>(
         DETAILS_COMMAND,
         options.source,
         options.experiment,
         message.axes,
+        message.replay,
+        replaying.token,
       );
       void asking.then((details) => post({ type: 'details', nth: message.nth, details }));
     } else if (message.type === 'drawChart') {
-      const { nth, chart, choice } = message;
-      void options.redraw(chart, choice).then((model) => post({ type: 'chart', nth, model }));
-    } else options.onRequest(message);
+      const { nth, chart, choice, earlier } = message;
+      void options.redraw(chart, choice, earlier).then((model) => post({ type: 'chart', nth, model }));
+    } else {
+      if (message.type === 'setLive') isLive = message.isOn;
+      options.onRequest(message);
+    }
   });
   panel.onDidChangeViewState(() => {
     isUp &&= panel.visible;
     // VS Code destroys the page of a hidden panel; the next page reports when it is loaded.
-    if (!panel.visible) views.unloaded();
+    if (!panel.visible) {
+      views.unloaded();
+      replaying?.cancel();
+    }
     options.onVisible();
   });
   let isDisposed = false;
   panel.onDidDispose(() => {
     isDisposed = true;
+    replaying?.cancel();
     charts.close();
     options.onDispose();
   });
@@ -160,6 +177,7 @@ export function adoptResultsPanel(panel: vscode.WebviewPanel, options: ResultsPa
     dispose: () => panel.dispose(),
     isActive: () => panel.active,
     isVisible: () => panel.visible,
+    isLive: () => isLive,
     drawn: () => drawn,
     charts,
   };

@@ -1,12 +1,13 @@
 /** The open panels of results. A panel outlives the runs of its experiment, and shows the latest one. */
 
-import * as vscode from 'vscode';
+import type * as vscode from 'vscode';
 import { bodiesIn } from '../../runtime/bodies/watch/measures-in.ts';
 import type { RunStore } from '../history/run-store.ts';
 import type { Platform } from '../platform.ts';
 import { type Entry, keyOf, type Results } from '../runs/results.ts';
 import { withEarlier } from '../webview/earlier-run.ts';
 import { panelColumn } from './panel-column.ts';
+import { recordsOf } from './records-of.ts';
 import { createChartRedrawer } from './redraw-charts.ts';
 import {
   adoptResultsPanel,
@@ -41,6 +42,7 @@ export function createResultsPanels(options: ResultsPanelsOptions): ResultsPanel
   const { extensionUri, platform, history, entries } = options;
   const panels = new Map<string, ResultsPanel>();
   const charts = createChartRedrawer(platform.startRedrawing);
+  const earlierCharts = createChartRedrawer(platform.startRedrawing);
 
   /** Panel options refer to the key, because a new run replaces the entry. */
   function panelOptions(first: Entry): ResultsPanelOptions {
@@ -60,18 +62,27 @@ export function createResultsPanels(options: ResultsPanelsOptions): ResultsPanel
         const entry = entries.get(key());
         if (entry) options.onRequest(entry, request);
       },
-      async redraw(chart, choice) {
+      async redraw(chart, choice, other) {
         const entry = entries.get(key());
         const { run, report, before: then } = entry?.view() ?? {};
         if (!entry || !report) return null;
-        // Without a run, these are the results of a file.
-        const records = await (run === undefined ? readLines(entry.uri) : history.readRecords(run));
-        const now = { id: run ?? key(), report, records, edited: entry.judged?.experiment };
+        if (other) {
+          const records = await history.readRecords(other.run);
+          return records
+            ? earlierCharts.draw({ id: other.run, report, records, model: other.model }, chart, choice)
+            : null;
+        }
+        const records = await recordsOf(entry, history);
+        const now = { id: run ?? key(), report, records, edited: entry.judged?.experiment, running: entry.running?.() };
         const model = await charts.draw(now, chart, choice);
         if (!model || !then) return model;
         // The address of a comparison names the earlier run.
         const id = entry.uri.fragment;
-        const earlier = await charts.draw({ id, report: then, records: await history.readRecords(id) }, chart, choice);
+        const earlier = await earlierCharts.draw(
+          { id, report: then, records: await history.readRecords(id) },
+          chart,
+          choice,
+        );
         return withEarlier(model, earlier ?? undefined);
       },
       onVisible: reportProgress,
@@ -112,11 +123,9 @@ export function createResultsPanels(options: ResultsPanelsOptions): ResultsPanel
       panels.set(keyOf(entry), adoptResultsPanel(panel, panelOptions(entry)));
       update(entry);
     },
-    dispose: () => charts.close(),
+    dispose() {
+      charts.close();
+      earlierCharts.close();
+    },
   };
-}
-
-/** The records in a file of results; `undefined` for any other file. */
-async function readLines(uri: vscode.Uri): Promise<string | undefined> {
-  return uri.path.endsWith('.jsonl') ? new TextDecoder().decode(await vscode.workspace.fs.readFile(uri)) : undefined;
 }

@@ -26,7 +26,8 @@ export async function saveData(
   target?: vscode.Uri,
 ): Promise<vscode.Uri | undefined> {
   const { report } = results.view();
-  if (!report || report.rows.length === 0) return say(`${results.experiment} has no rows to save.`);
+  if (!report || (report.rows.length === 0 && !report.unfinished))
+    return say(`${results.experiment} has no rows to save.`);
   // If no format has the extension of the file, the table is written as comma-separated values.
   const exporter = target
     ? (EXPORTERS.find(({ extension }) => target.path.endsWith(`.${extension}`)) ?? EXPORTERS[0])

@@ -1,7 +1,7 @@
 /**
  * Draws and judges finished runs again while their file is edited: a changed `chart`, `expect` or `let` needs no run.
  * Results are out of date only if the experiment runs other points or other plugin code, wherever the change was made.
- * After a stepped number, the results of a quick experiment are replaced by a new run instead.
+ * After a stepped number, or any edit with the switch *Live*, a quick experiment runs again instead.
  */
 
 import type * as vscode from 'vscode';
@@ -77,12 +77,13 @@ export function createLiveResults(
     const index = planned.plan.experiments.findIndex(({ name }) => name === results.experiment);
     if (index < 0 && edited.nErrors > 0) return judgeBroken(results);
     // A plan has the names of kinds, but not their code.
-    if (runs.changedInputs(results).some(({ role }) => role === 'plugin')) return runs.judge(results, { isOld: true });
+    const hasOtherCode = runs.changedInputs(results).some(({ role }) => role === 'plugin');
     const experiment = planned.plan.experiments[index];
     const text = experiment && (await runs.history.readRecords(run));
     const ran = text === undefined ? undefined : planIn(text, results.experiment)?.experiments[0];
-    if (!ran || !text || !hasSamePoints(ran, experiment)) {
-      const isReplaced = ran && steps.isStepped(edited.uri) && (await runLive(runs, results, edited));
+    if (!ran || !text || hasOtherCode || !hasSamePoints(ran, experiment)) {
+      const followsEdit = steps.isStepped(edited.uri) || runs.isLive(results);
+      const isReplaced = ran && followsEdit && (await runLive(runs, results, edited));
       return isReplaced ? undefined : runs.judge(results, { isOld: true });
     }
     const claimPlaces = planned.places.experiments[index].claims;

@@ -11,7 +11,7 @@ import type { TextReader } from './run-session.ts';
 /** `threadPath` is the bundle of `report-thread.ts`. */
 export function createReportReader(threadPath: string, options: RunReaderOptions): TextReader {
   const { ask, close } = startThread<ReadText, RunNews>(threadPath, options);
-  return { read: (text, wantsReport) => ask({ text, wantsReport }), close };
+  return { read: (text, wantsReport, running) => ask({ text, wantsReport, running }), close };
 }
 
 /** A thread that draws charts with other options. */

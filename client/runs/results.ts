@@ -6,6 +6,7 @@ import { baseName } from '../base-name.ts';
 import type { ResultsView } from '../messages.ts';
 import type { PlannedRun } from '../platform.ts';
 import type { RunProgress } from './run-progress.ts';
+import type { RunSession } from './run-session.ts';
 import type { Changes, RunTexts } from './run-texts.ts';
 
 /** The latest run of an experiment, possibly from the previous session. */
@@ -17,6 +18,7 @@ export interface Results {
   /** What was run; absent for results that were loaded from the history or a file. */
   readonly planned?: PlannedRun;
   view(): ResultsView;
+  readonly running?: RunSession['running'];
 }
 
 /** Results from the history or a file; `uri` and experiment identify them. */
@@ -51,6 +53,7 @@ export interface Entry extends Results {
   judged?: Judged;
   /** No effect after the end of the run. */
   cancel(): void;
+  readonly stopPoint?: RunSession['stopPoint'];
   /** Only runs of this session have a progress. */
   readonly progress?: RunProgress | undefined;
   /** Whether the panel is to keep the results before these. */

@@ -38,6 +38,8 @@ export interface RunController extends vscode.Disposable {
   active(): Results | undefined;
   /** Whether the panel of the results can be seen. */
   isShown(results: Results): boolean;
+  /** Whether the switch *Live* of their panel is on. */
+  isLive(results: Results): boolean;
   drawn(results: Results): Drawn | undefined;
   /** The charts as their panel shows them; opens it if necessary. */
   charts(results: Results): ShownCharts | undefined;
@@ -63,7 +65,7 @@ export interface RunController extends vscode.Disposable {
 }
 
 /** Panel actions that the controller does not handle itself. */
-export type ResultsRequest = Exclude<PanelRequest, { type: 'cancel' | 'compareFile' }>;
+export type ResultsRequest = Exclude<PanelRequest, { type: 'cancel' | 'compareFile' | 'stopPoint' | 'setLive' }>;
 
 export interface RunControllerOptions {
   readonly context: vscode.ExtensionContext;
@@ -101,6 +103,8 @@ export function createRunController(options: RunControllerOptions): RunControlle
 
   function onRequest(entry: Entry, request: PanelRequest): void {
     if (request.type === 'cancel') entry.cancel();
+    else if (request.type === 'stopPoint') entry.stopPoint?.(request.axes);
+    else if (request.type === 'setLive') texts.touch(entry.uri);
     else if (request.type === 'compareFile') void (entry.run && texts.showDifference(entry.run));
     else options.onRequest(entry, request);
   }
@@ -142,6 +146,7 @@ export function createRunController(options: RunControllerOptions): RunControlle
     find: (uri, experiment) => entries.get(keyOf({ uri, experiment })),
     active: () => [...entries.values()].find((entry) => panels.of(entry)?.isActive()),
     isShown: (results) => panels.of(results)?.isVisible() === true,
+    isLive: (results) => panels.of(results)?.isLive() === true,
     drawn: (results) => panels.of(results)?.drawn(),
     charts(results) {
       if (!panels.of(results)) show(results);

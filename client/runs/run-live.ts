@@ -1,4 +1,4 @@
-/** Runs a quick experiment again after one of its numbers was stepped, so that its charts follow the number. */
+/** Runs a quick experiment again after an edit, so that its charts follow the text. */
 import * as vscode from 'vscode';
 import { type PlannedText, requestOf } from './plan-text.ts';
 import type { Results } from './results.ts';
@@ -17,7 +17,7 @@ export async function runLive(runs: RunController, results: Results, file: Plann
   const before = run === undefined ? undefined : await runs.history.find(run);
   if (!before || limit === 0 || state !== 'done' || !runs.isShown(results) || !vscode.workspace.isTrusted) return false;
   if (before.seconds > limit) {
-    const message = `${results.experiment} takes ${Math.round(before.seconds)} s: F5 runs it with the new number`;
+    const message = `${results.experiment} takes ${Math.round(before.seconds)} s: F5 runs it with your change`;
     vscode.window.setStatusBarMessage(message, MESSAGE_TIME);
     return false;
   }

@@ -3,6 +3,7 @@
  * the panel has the same and would be covered.
  */
 import * as vscode from 'vscode';
+import { percentDone } from '../../runtime/report/unfinished/percent-done.ts';
 import type { ResultsView } from '../messages.ts';
 import type { RunSession } from './run-session.ts';
 
@@ -49,7 +50,7 @@ function openNotification(experiment: string, session: Pick<RunSession, 'cancel'
       update = ({ report, left }) => {
         const { done, total, seeds = 1 } = report?.progress ?? { done: 0, total: 0 };
         if (total === 0) return;
-        const percent = (100 * done) / total;
+        const percent = percentDone(report);
         const message = `${done} of ${total} ${seeds > 1 ? 'runs' : 'points'}${left ? `, ${left}` : ''}`;
         progress.report({ message, increment: percent - shown });
         shown = percent;

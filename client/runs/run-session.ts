@@ -3,8 +3,10 @@
  * tests. Records are parsed by `reader` in another thread, so that cancelling takes effect at once.
  */
 import type { ExperimentReport, RunsDone, Underway } from '../../runtime/api/report.ts';
+import { type OnStop, pointKey, type UnfinishedRecord } from '../../runtime/api/unfinished.ts';
 import { createTimeLeft } from '../../runtime/base/units/time-left.ts';
 import type { ReadAnswer } from '../../runtime/host/report-answer.ts';
+import type { RunningNews } from '../../runtime/host/run-reader.ts';
 import { withDifference } from '../../runtime/report/difference.ts';
 import type { ResultsView, RunState } from '../messages.ts';
 
@@ -16,6 +18,7 @@ export interface RunSessionOptions {
     onText: (text: string) => void,
     signal: AbortSignal,
     onUnderway: (underway: Underway) => void,
+    onStop: OnStop,
   ): Promise<unknown>;
   readonly reader: TextReader;
   /** Called after changes, at most four times per second, and immediately when the run is cancelled. */
@@ -24,14 +27,18 @@ export interface RunSessionOptions {
 
 /** Call `read` again only after the previous answer. */
 export interface TextReader {
-  read(text: string, wantsReport: boolean): Promise<ReadAnswer>;
+  read(text: string, wantsReport: boolean, running?: RunningNews): Promise<ReadAnswer>;
   close(): void;
 }
 
 export interface RunSession {
   view(): ResultsView;
-  /** Stops the run and keeps finished points. No effect after the end. */
+  /** Stops the run and keeps finished points and the curves so far. No effect after the end. */
   cancel(): void;
+  /** Stops all seeds of a running point; the other points continue. */
+  stopPoint(axes: Parameters<typeof pointKey>[0]): void;
+  /** The runs in progress, with their curves. */
+  running(): readonly UnfinishedRecord[];
   /** The final view with all finished points; never rejects. */
   readonly ended: Promise<ResultsView>;
 }
@@ -56,7 +63,10 @@ export function startRunSession({ experiment, file, start, reader, onChange }: R
   let death: string | undefined;
   let wake = () => {};
   let wakesOnText = false;
-  let lastLeft: string | undefined;
+  let running: readonly UnfinishedRecord[] = [];
+  let hasProgress = false;
+  let stop: ((key: string) => void) | undefined;
+  let nReused: number | undefined;
 
   const view = (): ResultsView => {
     const left = state === 'running' ? timeLeft.words(performance.now()) : undefined;
@@ -64,6 +74,7 @@ export function startRunSession({ experiment, file, start, reader, onChange }: R
       ...{ experiment, file, state, problem, earlier: false },
       report: report && runs ? { ...report, progress: runs } : report,
       ...(left !== undefined && { left }),
+      ...(nReused !== undefined && { note: `reused ${nReused} from the interrupted run` }),
     };
   };
 
@@ -87,7 +98,7 @@ export function startRunSession({ experiment, file, start, reader, onChange }: R
     let isFirst = true;
     let isBehind = false;
     for (;;) {
-      if (waiting === '' && !isOver && !(isBehind && performance.now() >= nextReport)) {
+      if (waiting === '' && !hasProgress && !isOver && !(isBehind && performance.now() >= nextReport)) {
         await pauseUntilText(isBehind ? Math.max(1, nextReport - performance.now()) : undefined);
         continue;
       }
@@ -96,7 +107,8 @@ export function startRunSession({ experiment, file, start, reader, onChange }: R
       const wantsReport = isLast || before >= nextReport;
       const text = waiting;
       waiting = '';
-      let news = await reader.read(text, wantsReport);
+      hasProgress = false;
+      let news = await reader.read(text, wantsReport, { runs: running, isOver: isLast });
       let next: unknown = report;
       while (!('problem' in news)) {
         next = withDifference(next, news.difference);
@@ -110,9 +122,10 @@ export function startRunSession({ experiment, file, start, reader, onChange }: R
       isBehind = !wantsReport;
       if ('problem' in news) return fail(news.problem);
       report = next as ExperimentReport | null;
+      nReused = news.nReused;
       if (news.runs) {
         runs = news.runs;
-        timeLeft.note(now, runs);
+        timeLeft.note(now, withoutStopped(runs, report));
       }
       if (isLast) return;
       if (state === 'running') onChange(view());
@@ -138,14 +151,15 @@ export function startRunSession({ experiment, file, start, reader, onChange }: R
   };
   const onUnderway = (underway: Underway): void => {
     if (state !== 'running' || isOver) return;
-    const now = performance.now();
-    timeLeft.noteUnderway(now, underway);
-    // Each change draws the whole panel again.
-    const left = timeLeft.words(now);
-    if (left !== lastLeft) onChange(view());
-    lastLeft = left;
+    timeLeft.noteUnderway(performance.now(), underway);
+    running = underway.records ?? [];
+    hasProgress = true;
+    if (wakesOnText) wake();
   };
-  start(onText, abort.signal, onUnderway).then(finish, (error: unknown) => {
+  const onStop: OnStop = (given) => {
+    stop = given;
+  };
+  start(onText, abort.signal, onUnderway, onStop).then(finish, (error: unknown) => {
     death = messageOf(error);
     finish();
   });
@@ -164,6 +178,10 @@ export function startRunSession({ experiment, file, start, reader, onChange }: R
   return {
     view,
     ended,
+    running: () => (state === 'running' ? running : []),
+    stopPoint(axes) {
+      if (!isOver) stop?.(pointKey(axes));
+    },
     cancel() {
       if (state !== 'running') return;
       state = 'cancelled';
@@ -172,6 +190,13 @@ export function startRunSession({ experiment, file, start, reader, onChange }: R
       finish();
     },
   };
+}
+
+/** The steps of a stopped run count for the pace, but its other steps are no longer to do. */
+function withoutStopped({ done, total }: RunsDone, report: ExperimentReport | null): RunsDone {
+  const stopped = report?.searches ? [] : (report?.unfinished ?? []).filter(({ state }) => state === 'stopped');
+  const made = stopped.reduce((sum, { step, maxSteps }) => sum + step / maxSteps, 0);
+  return { done: done + made, total: total - stopped.length + made };
 }
 
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));

@@ -68,7 +68,7 @@ export function startRun(request: RunRequest, services: RunServices): StartedRun
   const began = new Date();
   const id = `${began.getTime().toString(36)}-${++nRuns}`;
   texts.keep(id, uri, request);
-  const ran = { plan: planned.plan, experiment: name, plugins };
+  const ran = { plan: planned.plan, experiment: name, plugins, isStored: continued !== undefined };
   const stored = history.begin(id, storedRequest(request)).catch(() => {});
   let note = [quick?.note, continued].filter(Boolean).join(', ');
   const addNote = (measured: string): void => {
@@ -78,7 +78,7 @@ export function startRun(request: RunRequest, services: RunServices): StartedRun
     ...view,
     file: baseName(entry.uri.path),
     run: id,
-    ...(note && { note }),
+    ...(note && { note: view.note ? `${note}, ${view.note}` : note }),
     ...(quick && { isQuick: true }),
     ...(isLive && { isLive }),
   });
@@ -109,6 +109,8 @@ export function startRun(request: RunRequest, services: RunServices): StartedRun
       return latest.state === 'running' ? withChanges(latest, changes) : asJudged(latest, entry.judged, changes);
     },
     cancel: session.cancel,
+    stopPoint: session.stopPoint,
+    running: session.running,
     progress: shows === 'nothing' ? undefined : showRunProgress(name, session, services.isPanelVisible),
     isHeldBack: () => isEarly && session.view().state === 'running',
   };

@@ -2,6 +2,8 @@
  * The text of the status bar for the runs of a file: `$(sync) bandwidth 42 %, about 40 s left` during a run, then
  * `$(pass) multitree.syncline: 7/7 claims hold in 3 experiments`.
  */
+
+import { percentDone } from '../../runtime/report/unfinished/percent-done.ts';
 import type { ResultsView } from '../messages.ts';
 
 export interface Status {
@@ -29,8 +31,7 @@ interface Outcome {
 export function outcomeOf(view: ResultsView): Outcome {
   const { state, report, left } = view;
   if (state === 'running') {
-    const { done, total } = report?.progress ?? { done: 0, total: 0 };
-    const percent = total > 0 ? Math.floor((100 * done) / total) : 0;
+    const percent = Math.floor(percentDone(report));
     // Without animation, which would repaint the window in every frame.
     return { icon: 'sync', words: ` ${percent} %${left ? `, ${left}` : ''}`, isError: false };
   }

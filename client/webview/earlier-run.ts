@@ -2,32 +2,43 @@
  * Shows the previous run in pale colours below the current one, to make the effect of a change of the file visible. The
  * previous report is kept while the page exists; charts are only compared if their axes are the same.
  */
-import type { ChartModel, ChartSeries, ExperimentReport, SeriesChartModel } from '../../runtime/api/report.ts';
-import type { ResultsView } from '../messages.ts';
+import type { ChartModel, ChartSeries, SeriesChartModel } from '../../runtime/api/report.ts';
+import type { EarlierChart, ResultsView } from '../messages.ts';
+import { isOtherRun } from './other-run.ts';
 
 const EARLIER = 'earlier run';
 
 export interface EarlierRun {
   /** The charts of a view, with changed series of the previous run. */
   beside(view: ResultsView): readonly ChartModel[];
+  /** The chart with this index in the previous run, to draw it with other options. */
+  chartAt(index: number): EarlierChart | undefined;
 }
 
 export function createEarlierRun(): EarlierRun {
-  let latest: ExperimentReport | undefined;
-  let before: ExperimentReport | undefined;
-  let wasLive = false;
+  let latest: ResultsView | undefined;
+  let before: ResultsView | undefined;
+  /** The run before `before`. The comparison with it stays if a rerun changes nothing. */
+  let older: ResultsView | undefined;
   return {
-    beside({ report, isLive = false }) {
-      // A new run has no report yet, or fewer finished runs than the previous one.
-      if (report && latest && report.experiment !== latest.experiment) latest = undefined;
-      const isNew = isLive ? !wasLive : !report || report.progress.done < (latest?.progress.done ?? 0);
-      if (latest && isNew) before = latest;
-      wasLive = isLive;
-      latest = report ?? undefined;
+    beside(view) {
+      const { report, state, experiment } = view;
+      if (latest?.experiment !== experiment) before = older = undefined;
+      else if (latest.report && isOtherRun(latest, view) && !(view.isLive && latest.isLive)) {
+        older = before;
+        before = latest;
+      }
+      latest = view;
       if (!report) return [];
-      return before?.experiment === report.experiment
-        ? report.charts.map((chart, i) => withEarlier(chart, before?.charts[i]))
-        : report.charts;
+      if (state === 'done' && older) {
+        if (JSON.stringify(report.charts) === JSON.stringify(before?.report?.charts)) before = older;
+        older = undefined;
+      }
+      return report.charts.map((chart, i) => withEarlier(chart, before?.report?.charts[i]));
+    },
+    chartAt(index) {
+      const model = before?.report?.charts[index];
+      return model && before?.run !== undefined ? { run: before.run, model } : undefined;
     },
   };
 }
@@ -57,6 +68,9 @@ export function withEarlier(chart: ChartModel, then: ChartModel | undefined): Ch
 
 function isComparable(chart: SeriesChartModel, then: SeriesChartModel): boolean {
   if (then.kind !== chart.kind || chart.contours || chart.isStacked || then.isStacked) return false;
-  const axesOf = ({ x, y }: SeriesChartModel) => JSON.stringify([x, y]);
+  // An automatic scale can differ between runs, but a logarithmic one cannot show every value.
+  const needsLinear = then.y.scale === 'linear' && then.series.some(({ points }) => points.some(({ y }) => y <= 0));
+  if (chart.unfinished === 'all' || (chart.y.scale === 'log' && needsLinear)) return false;
+  const axesOf = ({ x, y }: SeriesChartModel) => JSON.stringify([x, y.label, y.unit]);
   return axesOf(chart) === axesOf(then);
 }

@@ -1,5 +1,6 @@
 /** The header of the panel: title, answer, progress, outcome, and buttons to run, cancel and save. */
 import type { ExperimentReport } from '../../runtime/api/report.ts';
+import { percentDone } from '../../runtime/report/unfinished/percent-done.ts';
 import type { FromPanel, ResultsView } from '../messages.ts';
 import { element, withBoldNames } from './element.ts';
 import { statusSentence } from './status-sentence.ts';
@@ -9,7 +10,15 @@ export interface Header {
   show(view: ResultsView): void;
 }
 
-export function createHeader(post: (message: FromPanel) => void): Header {
+export function createHeader(
+  post: (message: FromPanel) => void,
+  isLive: boolean,
+  onLive: (isOn: boolean) => void,
+): Header {
+  const liveSwitch = element('input', { type: 'checkbox', role: 'switch', checked: isLive });
+  const live = element('label', { class: 'live' }, liveSwitch, 'Live');
+  live.title = 'Run again whenever an edit leaves the experiment valid, if it takes only a few seconds';
+  liveSwitch.addEventListener('change', () => onLive(liveSwitch.checked));
   const title = element('h1');
   const experiment = element('code');
   const file = element('span');
@@ -39,7 +48,7 @@ export function createHeader(post: (message: FromPanel) => void): Header {
       'header',
       {},
       element('div', { class: 'titles' }, title, element('p', { class: 'subtitle' }, experiment, ' in ', file)),
-      element('div', { class: 'actions' }, save, button),
+      element('div', { class: 'actions' }, live, save, button),
       answer,
       element('div', { class: 'status' }, badge, earlier, changed, failed, sentence),
       progress,
@@ -51,7 +60,7 @@ export function createHeader(post: (message: FromPanel) => void): Header {
       title.title = title.textContent;
       experiment.textContent = view.experiment;
       file.textContent = view.file;
-      button.textContent = view.state === 'running' ? 'Cancel' : 'Run again';
+      if (state !== view.state) button.textContent = view.state === 'running' ? 'Cancel' : 'Run again';
       badge.textContent = view.state;
       badge.dataset.state = view.state;
       const found = view.report?.answer;
@@ -66,12 +75,13 @@ export function createHeader(post: (message: FromPanel) => void): Header {
       const nFailed = view.report?.expectations.filter(({ passed }) => passed === false).length ?? 0;
       failed.hidden = nFailed === 0;
       failed.textContent = nFailed === 1 ? 'why did the claim fail?' : `why did ${nFailed} claims fail?`;
-      save.hidden = !view.report || view.report.rows.length === 0;
+      save.hidden = !view.report || (view.report.rows.length === 0 && !view.report.unfinished);
+      live.hidden = view.from !== undefined || view.before !== undefined;
       sentence.textContent = statusSentence(view);
       progress.setAttribute('aria-valuemax', String(total));
       progress.setAttribute('aria-valuenow', String(done));
       progress.dataset.state = view.state;
-      bar.style.transform = `scaleX(${total > 0 ? done / total : 0})`;
+      bar.style.transform = `scaleX(${percentDone(view.report) / 100})`;
       if (state !== view.state) announcement.textContent = `${view.state}: ${sentence.textContent}`;
       state = view.state;
     },

@@ -14,10 +14,13 @@ import { element } from './element.ts';
 import { createFailures } from './failures.ts';
 import { fitState } from './fit-state.ts';
 import { createHeader } from './header.ts';
+import { createScrollKeeper } from './keep-scroll.ts';
+import { isOtherRun } from './other-run.ts';
 import { createPointView } from './point-view.ts';
 import { createSearches } from './searches.ts';
 import { createResultsTable } from './table/results-table.ts';
 import { onThemeChange } from './theme.ts';
+import { createUnfinishedRuns } from './unfinished-runs.ts';
 import { markedRows, revealRows, withMark } from './worst-point.ts';
 
 declare function acquireVsCodeApi(): {
@@ -32,21 +35,30 @@ const restored = vscode.getState();
 const first = restored ? undefined : firstView();
 let current: FirstView | undefined = restored ? { source: restored.source, view: restored.view } : first;
 const hidden = (restored?.hidden ?? []).map((names) => new Set(names));
+const settings = [...(restored?.charts ?? [])];
+let isLive = restored?.isLive ?? false;
 
 /** Called with the answers to `drawChart`. */
-const redrawn: ((model: ChartModel | null) => void)[] = [];
+const redrawn = new Map<number, (model: ChartModel | null) => void>();
+let nRedrawn = 0;
 
-const header = createHeader(post);
+const header = createHeader(post, isLive, (isOn) => {
+  isLive = isOn;
+  post({ type: 'setLive', isOn });
+  save();
+});
 const point = createPointView(post);
 const charts = createCharts({
   hidden,
+  settings,
   onToggle: save,
   onSave: (chart) => post({ type: 'saveChart', chart }),
   onWrite: (chart, choice) => post({ type: 'writeChart', chart, choice }),
-  onRedraw: (chart, choice) =>
+  onRedraw: (chart, choice, earlier) =>
     new Promise((resolve) => {
-      const nth = redrawn.push(resolve) - 1;
-      post({ type: 'drawChart', nth, chart, choice });
+      const nth = nRedrawn++;
+      redrawn.set(nth, resolve);
+      post({ type: 'drawChart', nth, chart, choice, ...(earlier && { earlier }) });
     }),
   onOpenPoint: point.open,
 });
@@ -56,11 +68,13 @@ const debugOf = (axes: PointFailure['axes']) =>
 const failures = createFailures((place) => post({ type: 'openPlugin', ...place }), debugOf);
 const comparison = createComparison();
 const table = createResultsTable({ onOpenPoint: point.open, onChange: save, before: restored?.table });
+const unfinished = createUnfinishedRuns(post, point.open);
+const scroll = createScrollKeeper(table.element);
 const searches = createSearches(post);
 const parts = [comparison.element, searches.element, claims.element, failures.element];
 const findings = element('div', { class: 'findings' }, ...parts);
 const overview = element('div', { class: 'overview' }, charts.element, findings);
-document.body.append(header.element, element('main', {}, overview, point.element, table.element));
+document.body.append(header.element, element('main', {}, unfinished.element, overview, point.element, table.element));
 
 /** The view on the screen. Parts of the next view that are the same objects are not drawn again. */
 let drawn: ResultsView | undefined;
@@ -93,7 +107,8 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPanel>) => {
   } else if (data?.type === 'openPoint') {
     point.showDetails(data.axes, data.details);
   } else if (data?.type === 'chart') {
-    redrawn[data.nth]?.(data.model);
+    redrawn.get(data.nth)?.(data.model);
+    redrawn.delete(data.nth);
   } else if (data?.type === 'listCharts') {
     post({ type: 'charts', models: charts.shown() });
   } else if (data?.type === 'paint') {
@@ -105,6 +120,7 @@ onThemeChange(() => {
   point.restyle();
 });
 post({ type: 'ready', drawsFirst: first !== undefined });
+if (isLive) post({ type: 'setLive', isOn: true });
 // A restored panel shows its saved view until the extension has started and sends it again as an earlier session.
 if (current) show(current.view);
 
@@ -118,11 +134,21 @@ function show(view: ResultsView): void {
   const start = performance.now();
   const isFirst = drawn === undefined;
   const before = drawn?.report;
+  const isNewRun = drawn !== undefined && isOtherRun(drawn, view);
+  if (isNewRun && drawn?.experiment === view.experiment) scroll.hold();
   header.show(view);
+  unfinished.show(view);
   point.follow(view);
   // Without charts, a sentence about the state is in their place.
   const isMarked = view.mark !== drawn?.mark;
-  if (!before || before.charts !== view.report?.charts || nCharts === 0 || isMarked)
+  if (
+    !before ||
+    before.charts !== view.report?.charts ||
+    nCharts === 0 ||
+    isMarked ||
+    isNewRun ||
+    view.state !== drawn?.state
+  )
     nCharts = charts.show(marked(view));
   claims.show(view.report?.expectations ?? [], view.state !== 'running');
   comparison.show(view);
@@ -140,6 +166,7 @@ function show(view: ResultsView): void {
   clearTimeout(waitingTable);
   const finish = () => {
     showTable(view, isMarked);
+    if (view.state !== 'running') scroll.release();
     if (!isFirst) report(view, start);
   };
   if (isFirst) {
@@ -195,6 +222,6 @@ function save(): void {
   // During a run, the state is saved without the report, because closing the window ends the run.
   const { mark: _, before: __, edits: ___, ...kept } = current.view;
   const view = kept.state === 'running' ? { ...kept, report: null } : kept;
-  const shown = { hidden: hidden.map((names) => [...names]), table: table.state() };
+  const shown = { hidden: hidden.map((names) => [...names]), table: table.state(), charts: settings, isLive };
   vscode.setState(fitState({ version: 1, ...current, view, ...shown }));
 }

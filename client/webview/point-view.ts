@@ -1,8 +1,10 @@
-/** The analysis of one point below the charts: the timeline of its messages, or the trace of its training. */
-import type { PointDetails } from '../../runtime/api/point-details.ts';
+/** The analysis of one point below the charts: the timeline of its messages, or the curves of its training. */
+import type { PointDetails, Replay, TrainingCharts } from '../../runtime/api/point-details.ts';
 import type { FromPanel, ResultsView } from '../messages.ts';
-import { type ChartView, createChartView } from './charts/chart-view.ts';
 import { element } from './element.ts';
+import { isOtherRun } from './other-run.ts';
+import { createPointCurves } from './point-curves.ts';
+import { differenceOfReplay } from './replay-difference.ts';
 import { placeOfRow, type Row } from './table/row-of-point.ts';
 import { createTimelineChart, type TimelineChart } from './timeline/timeline-chart.ts';
 import { createTrainingTimeline } from './timeline/training-timeline.ts';
@@ -26,19 +28,25 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
   const save = element('button', { type: 'button', class: 'action', hidden: true }, 'Save');
   const debug = element('button', { type: 'button', class: 'action', hidden: true }, 'Debug');
   const closer = element('button', { type: 'button', class: 'action' }, 'Close');
+  const replay = element('button', { type: 'button', class: 'action', hidden: true });
+  const message = element('p', { class: 'point-message', role: 'status' });
   const content = element('div');
+  const curves = createPointCurves();
   const root = element(
     'section',
-    { class: 'card point', hidden: true, 'aria-live': 'polite' },
+    { class: 'card point', hidden: true },
     element(
       'div',
       { class: 'timeline-head' },
       element('div', { class: 'titles' }, heading, title),
+      replay,
       debug,
       save,
       closer,
     ),
+    message,
     content,
+    curves.element,
   );
   let view: ResultsView | undefined;
   /** The axis values of the open point. */
@@ -46,21 +54,35 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
   /** Whether another run has begun since the point was opened. */
   let isStale = false;
   let nAsked = 0;
-  let charts: readonly ChartView[] = [];
+  /** Whether the user has opened the point, and has not seen its details yet. */
+  let shouldReveal = false;
+  /** Whether the open run is in progress, so that its curves grow. */
+  let isGrowing = false;
+  let isWaiting = false;
+  let nextReplay: Replay = 'ifQuick';
   let timeline: TimelineChart | undefined;
   save.title = 'Save the messages as a trace for Perfetto or as XML for MSCCL';
   save.addEventListener('click', () => axes && post({ type: 'savePoint', axes }));
   debug.addEventListener('click', () => axes && post({ type: 'debugPoint', axes }));
   closer.addEventListener('click', close);
+  replay.title = 'Train this point again, for its timeline and further metrics';
+  replay.addEventListener('click', () => {
+    replay.hidden = true;
+    message.textContent = 'Replaying this point; Close cancels it.';
+    ask(nextReplay);
+  });
 
   /** Replaces the drawing by a sentence, and drops the answers that are under way. */
   function say(text: string): void {
     nAsked++;
-    for (const chart of charts) chart.dispose();
-    [charts, timeline] = [[], undefined];
+    if (isWaiting) post({ type: 'closePoint' });
+    isWaiting = isGrowing = false;
+    curves.show([]);
+    timeline = undefined;
     title.textContent = '';
-    save.hidden = true;
-    content.replaceChildren(element('p', { class: 'detail' }, text));
+    save.hidden = replay.hidden = true;
+    content.replaceChildren();
+    message.textContent = text;
   }
 
   function close(): void {
@@ -69,53 +91,89 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
     root.hidden = true;
   }
 
-  function begin(row: Row): Row {
+  function begin(row: Row): void {
     const columns = view?.report?.axes ?? [];
-    const wasHidden = root.hidden;
     axes = Object.fromEntries(columns.map(({ name }) => [name, row[name] ?? null]));
+    shouldReveal = true;
     isStale = false;
     root.hidden = false;
     heading.textContent = placeOfRow(row, columns) || 'The only point';
     debug.hidden = !view?.canDebug;
-    say('Computing this point ...');
-    if (wasHidden) root.scrollIntoView({ block: 'nearest' });
-    return axes;
+    say('Opening this point ...');
   }
 
-  function open(row: Row): void {
-    const asked = begin(row);
-    post({ type: 'details', nth: nAsked, axes: asked });
+  const isOpen = (row: Row): boolean =>
+    (view?.report?.axes ?? []).every(({ name }) => (row[name] ?? null) === axes?.[name]);
+
+  function ask(how?: Replay): void {
+    if (!axes) return;
+    isWaiting = true;
+    isGrowing =
+      !view?.report?.rows.some(isOpen) &&
+      view?.report?.unfinished?.some((run) => run.state === 'running' && isOpen(run.axes)) === true;
+    post({ type: 'details', nth: ++nAsked, axes, ...(how && { replay: how }) });
   }
 
-  const point: PointView = {
+  function offerReplay(label: string, how: Replay): void {
+    replay.hidden = false;
+    replay.textContent = label;
+    nextReplay = how;
+  }
+
+  function draw(details: PointDetails): void {
+    message.textContent = details.kind === 'problem' ? details.message : '';
+    if (details.kind === 'slow') {
+      const missing = curves.element.hidden ? 'These results have no curves of this point. ' : '';
+      const duration = details.duration ?? 'as long as its run';
+      message.textContent = `${missing}A replay trains the point again, which takes ${duration}.`;
+      offerReplay('Start the replay', 'always');
+    } else if (details.kind === 'timeline') {
+      title.textContent = details.title;
+      save.hidden = details.bars.name !== undefined;
+      timeline = createTimelineChart(details);
+      content.replaceChildren(timeline.element);
+    } else if (details.kind === 'training') drawTraining(details);
+  }
+
+  function drawTraining(details: TrainingCharts): void {
+    const { charts, timelines, canReplay } = details;
+    const difference = differenceOfReplay(details, view?.report?.rows.find(isOpen));
+    if (difference) {
+      message.textContent = difference;
+      return;
+    }
+    title.textContent = details.title;
+    curves.show(charts);
+    if (charts.length === 0 && !timelines) message.textContent = 'No metric of this run has changed from step to step.';
+    if (canReplay)
+      offerReplay(charts.some(({ x }) => x.label === 'wallClock') ? 'Timeline' : 'More metrics', 'ifQuick');
+    if (!timelines) return;
+    timeline = createTrainingTimeline(timelines, {
+      onReveal: (line) => post({ type: 'reveal', line }),
+      onSave: () => axes && post({ type: 'savePoint', axes, format: 'trace' }),
+    });
+    content.replaceChildren(timeline.element);
+  }
+
+  function answer(nth: number, details: PointDetails): void {
+    if (nth !== nAsked) return;
+    isWaiting = false;
+    draw(details);
+    if (shouldReveal) root.scrollIntoView({ block: 'start' });
+    shouldReveal = false;
+  }
+
+  return {
     element: root,
-    open,
+    answer,
+    open(row) {
+      begin(row);
+      root.scrollIntoView({ block: 'nearest' });
+      ask();
+    },
     showDetails(row, details) {
       begin(row);
-      point.answer(nAsked, details);
-      root.scrollIntoView({ block: 'nearest' });
-    },
-    answer(nth, details) {
-      if (nth !== nAsked) return;
-      if (details.kind === 'problem') return content.replaceChildren(element('p', {}, details.message));
-      title.textContent = details.title;
-      if (details.kind === 'timeline') {
-        save.hidden = details.bars.name !== undefined;
-        timeline = createTimelineChart(details);
-        return content.replaceChildren(timeline.element);
-      }
-      if (details.charts.length === 0 && !details.timelines)
-        return say('No metric of this run changes from step to step.');
-      charts = details.charts.map(() => createChartView());
-      content.replaceChildren(element('div', { class: 'training-charts' }, ...charts.map((chart) => chart.element)));
-      const report = { title: details.title, charts: details.charts, axes: [], metrics: [], rows: [] };
-      for (const [i, chart] of charts.entries()) chart.show(details.charts[i], report);
-      if (!details.timelines) return;
-      timeline = createTrainingTimeline(details.timelines, {
-        onReveal: (line) => post({ type: 'reveal', line }),
-        onSave: () => axes && post({ type: 'savePoint', axes, format: 'trace' }),
-      });
-      content.prepend(timeline.element);
+      answer(nAsked, details);
     },
     follow(next) {
       const before = view;
@@ -124,25 +182,23 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
       if (next.experiment !== before.experiment) return close();
       if (isOtherRun(before, next)) {
         isStale = true;
-        say('Waiting for the run to end ...');
+        say('Waiting for this point ...');
       }
-      if (!isStale || next.state === 'running') return;
-      const [wanted, columns] = [axes, next.report?.axes ?? []];
-      const isSame = (row: Row) => columns.every(({ name }) => (row[name] ?? null) === wanted[name]);
-      const row = next.report?.rows.find(isSame);
-      if (row) open(row);
+      if (isGrowing && (!isWaiting || next.state !== 'running')) ask();
+      if (!isStale) return;
+      const { rows = [], unfinished = [], failures = [], progress } = next.report ?? {};
+      const row = [...rows, ...unfinished.map((run) => run.axes)].find(isOpen);
+      if (row) {
+        begin(row);
+        shouldReveal = false;
+        ask();
+      }
       // The rows of a large sweep still arrive after its end.
-      else if (!next.report || next.report.rows.length + next.report.failures.length >= next.report.progress.done)
-        close();
+      else if (next.state !== 'running' && rows.length + failures.length >= (progress?.done ?? 0)) close();
     },
     restyle() {
-      for (const one of [...charts, timeline]) one?.restyle();
+      curves.restyle();
+      timeline?.restyle();
     },
   };
-  return point;
 }
-
-/** The playground has no ids of runs. */
-const isOtherRun = (before: ResultsView, next: ResultsView): boolean =>
-  next.run !== before.run ||
-  (next.state === 'running' && (before.state !== 'running' || (before.report !== null && !next.report)));

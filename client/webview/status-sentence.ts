@@ -9,6 +9,8 @@ export function statusSentence(view: ResultsView): string {
   const { progress, failures, expectations } = view.report;
   const parts = [progressOf(progress)];
   if (failures.length > 0) parts.push(`${failures.length} failed`);
+  const nStopped = view.report.unfinished?.filter(({ state }) => state === 'stopped').length ?? 0;
+  if (nStopped > 0) parts.push(`${nStopped} stopped`);
   if (expectations.length > 0 && view.state !== 'running') parts.push(verdictsOf(expectations, view.changed));
   const engines = view.report.engines.map(({ name }) => name);
   if (view.note) parts.push(view.note.replaceAll('`', ''));

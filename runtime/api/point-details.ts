@@ -5,9 +5,24 @@
 import type { NetworkPicture, PointKinds, Traffic, TrafficRun } from './network-picture.ts';
 import type { BodyPlaces } from './plan.ts';
 import type { ChartPoint, ChartSeries, SeriesChartModel } from './report.ts';
-import type { AxisValue } from './run.ts';
+import type { AxisValue, Metrics } from './run.ts';
 
-export type PointDetails = Timeline | TrainingCharts | { readonly kind: 'problem'; readonly message: string };
+export type PointDetails =
+  | Timeline
+  | TrainingCharts
+  | SlowReplay
+  | { readonly kind: 'problem'; readonly message: string };
+
+/** The answer to a question with `replay: 'ifQuick'` about a training that takes longer. */
+export interface SlowReplay {
+  readonly kind: 'slow';
+  /** `about 2 min`; absent if it is unknown. */
+  readonly duration?: string;
+}
+
+/** Whether a training may run again only if that takes a few seconds, or also after the user has confirmed it. */
+export const REPLAYS = ['ifQuick', 'always'] as const;
+export type Replay = (typeof REPLAYS)[number];
 
 /**
  * Which message used which link at what time. All lists of `bars` have the same length. The bars of a line are sorted
@@ -54,6 +69,10 @@ export interface TrainingCharts {
   readonly kind: 'training';
   readonly title: string;
   readonly charts: readonly SeriesChartModel[];
+  /** Whether the charts come from the records of a finished run. A replay adds timelines and metrics. */
+  readonly canReplay?: boolean;
+  /** The final metrics of a replay, to compare with the row. */
+  readonly replayed?: Metrics;
   /** The first steps and the slowest step; absent without simulated time. */
   readonly timelines?: readonly TrainingTimeline[];
 }
@@ -111,6 +130,7 @@ export interface PointQuestion {
   readonly axes: Readonly<Record<string, AxisValue | null>>;
   /** If present, the answer is a file in this format instead of data to draw. */
   readonly file?: PointFileFormat;
+  readonly replay?: Replay;
   /** If true, the answer is `PointTraffic`. */
   readonly wantsTraffic?: boolean;
   /** The name of a declaration with a body. The answer is `BodyValues`, of the first point that has it if this one does not. */

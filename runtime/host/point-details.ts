@@ -6,10 +6,10 @@
 
 import { once } from 'node:events';
 import * as v from 'valibot';
-import { POINT_FILE_FORMATS, type PointQuestion } from '../api/point-details.ts';
+import { POINT_FILE_FORMATS, type PointQuestion, REPLAYS } from '../api/point-details.ts';
 import { valuesByName } from '../base/records/values-by-name.ts';
-import { pointAnswer } from '../operations/point-answer.ts';
 import { builtinCatalog } from '../plugins/catalog.ts';
+import { answerInTime } from './answer-in-time.ts';
 import { answerStream } from './answer-stream.ts';
 import { loadLargeFiles } from './load-large-files.ts';
 import { loadKinds } from './plugins/load-kinds.ts';
@@ -21,6 +21,7 @@ const questionSchema: v.GenericSchema<unknown, { question: PointQuestion }> = v.
   question: v.object({
     axes: valuesByName(v.nullable(v.union([v.number(), v.string(), v.boolean()]))),
     file: v.exactOptional(v.picklist(POINT_FILE_FORMATS)),
+    replay: v.exactOptional(v.picklist(REPLAYS)),
     wantsTraffic: v.exactOptional(v.boolean()),
     valuesOf: v.exactOptional(v.string()),
     lines: v.exactOptional(valuesByName(v.array(v.number()))),
@@ -39,7 +40,7 @@ async function main(text: string): Promise<void> {
   connectTorch(torch);
   await loadLargeFiles(experiment);
   const catalog = plugins.length > 0 ? (await loadKinds(plugins, UNWATCHED)).catalog : builtinCatalog;
-  for (const piece of pointAnswer(experiment, question, catalog)) {
+  for (const piece of answerInTime(experiment, question, catalog, performance)) {
     if (!answers.write(piece)) await once(answers, 'drain');
   }
 }

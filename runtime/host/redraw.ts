@@ -6,9 +6,11 @@ import type { ChartChoice } from '../api/chart.ts';
 import type { Experiment } from '../api/plan.ts';
 import type { ChartModel, ExperimentReport } from '../api/report.ts';
 import type { RunRecord } from '../api/run.ts';
+import type { UnfinishedRecord } from '../api/unfinished.ts';
 import { createRecordReader } from '../base/records/decode.ts';
-import { drawChosen, type WrittenChart } from '../report/chosen-chart.ts';
+import type { WrittenChart } from '../report/chosen-chart.ts';
 import type { View } from '../report/search/views.ts';
+import { drawChosenWithUnfinished } from '../report/unfinished/chosen.ts';
 import { bareExperiment, runsOfReport } from './bare-experiment.ts';
 import { experimentOf } from './read-results.ts';
 
@@ -23,6 +25,7 @@ export interface Redraw {
   readonly experiment: string;
   /** The experiment after an edit of its file, if it draws the results now. */
   readonly edited?: Experiment;
+  readonly running?: readonly UnfinishedRecord[] | undefined;
   readonly chart: WrittenChart;
   readonly choice: ChartChoice;
 }
@@ -43,6 +46,8 @@ export function createRedrawer(): (asked: Redraw) => ChartModel {
     return experiment ? { experiment, records } : bareExperiment(header, records);
   }
 
-  return ({ results, experiment, edited, chart, choice }) =>
-    drawChosen(chart, choice, runsIn(results, experiment, edited));
+  return ({ results, experiment, edited, running = [], chart, choice }) => {
+    const view = runsIn(results, experiment, edited);
+    return drawChosenWithUnfinished(chart, choice, { ...view, records: [...view.records, ...running] });
+  };
 }

@@ -1,10 +1,11 @@
 /** Messages between the editor and the thread that reads the text of runs. */
 import type { StoredResult } from './read-results.ts';
-import type { RunNews } from './run-reader.ts';
+import type { RunNews, RunningNews } from './run-reader.ts';
 
 export interface ReadText {
   readonly text: string;
   readonly wantsReport: boolean;
+  readonly running?: RunningNews | undefined;
 }
 
 /** `problem`: the text is not that of a run. */

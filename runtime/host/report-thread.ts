@@ -27,7 +27,7 @@ else if ('stored' in given) {
   parentPort?.postMessage(orProblem((): StoredAnswer => ({ results: readAsJudged(text, name, judging) })));
 } else {
   const reader = createRunReader(given, given.store === undefined ? undefined : keepRecords(given.store));
-  answerEach(({ text, wantsReport }: ReadText) => reader.read(text, wantsReport));
+  answerEach(({ text, wantsReport, running }: ReadText) => reader.read(text, wantsReport, running));
 }
 
 function answerEach<Question>(answer: (question: Question) => unknown): void {

@@ -7,6 +7,7 @@ import { operationOf } from '../api/operations.ts';
 import { type BodyPlaces, type Experiment, type ExperimentPlan, PLAN_VERSION, type Place } from '../api/plan.ts';
 import type { ExperimentReport, RunsDone } from '../api/report.ts';
 import type { Origin, RunRecord } from '../api/run.ts';
+import { asCancelled, type UnfinishedRecord } from '../api/unfinished.ts';
 import { createRecordReader } from '../base/records/decode.ts';
 import { encodeRecord } from '../base/records/encode.ts';
 import { inOrderOfRuns } from '../base/records/in-order.ts';
@@ -14,6 +15,7 @@ import { withLineOfFault } from '../report/body-faults.ts';
 import { createReport } from '../report/create-report.ts';
 import { type Difference, differenceOf } from '../report/difference.ts';
 import { piecesOf } from '../report/pieces-of-difference.ts';
+import { createRunTracker } from './run-tracker.ts';
 
 /** How records are drawn and judged. */
 export interface Judging {
@@ -40,8 +42,17 @@ export interface RunNews {
   readonly difference?: Difference;
   /** Whether the next answer has another part of the difference; the report is incomplete until then. */
   readonly isPart?: true;
+  /** Number of results that were taken from an interrupted run; absent if there are none. */
+  readonly nReused?: number;
   /** The reason why records are not stored. */
   readonly notStored?: string;
+}
+
+export interface RunningNews {
+  /** The latest run of each thread. */
+  readonly runs: readonly UnfinishedRecord[];
+  /** Whether the runner has ended. Runs that it has not finished are then stored as cancelled. */
+  readonly isOver: boolean;
 }
 
 export interface RunReader {
@@ -50,7 +61,7 @@ export interface RunReader {
    * difference was returned in full.
    * @throws RecordError for invalid records.
    */
-  read(text: string, wantsReport: boolean): RunNews;
+  read(text: string, wantsReport: boolean, running?: RunningNews): RunNews;
 }
 
 /** Values in the difference of an answer. Between two answers, an editor handles other events. */
@@ -70,7 +81,8 @@ export function createRunReader(
   const reader = createRecordReader();
   const records: RunRecord[] = [];
   let report: ExperimentReport | null = null;
-  let nReported = 0;
+  const tracker = createRunTracker(experiment);
+  let isBehind = false;
   /** Parts of the difference that were not returned yet. */
   let parts: Difference[] = [];
   let nDone = 0;
@@ -89,12 +101,19 @@ export function createRunReader(
   };
 
   return {
-    read(text, wantsReport) {
+    read(text, wantsReport, running) {
+      if (running) tracker.update(running.runs);
       const found = reader
         .push(text)
+        .flatMap(tracker.accept)
         .map((record) =>
           record.type === 'header' ? { ...record, origin, plan, claimPlaces } : withLineOfFault(record, bodies),
         );
+      isBehind ||= found.length > 0 || (running?.runs.length ?? 0) > 0;
+      if (running?.isOver) {
+        if ((found.at(-1) ?? records.at(-1))?.type !== 'end') found.push(...asCancelled(tracker.current()));
+        tracker.update([]);
+      }
       for (const record of found) {
         records.push(record);
         if ((record.type === 'summary' || record.type === 'failure') && !record.isFresh) nDone++;
@@ -104,16 +123,17 @@ export function createRunReader(
         }
       }
       keep(found);
-      if (parts.length === 0 && wantsReport && records.length > nReported) {
-        const next = judge(records, { experiment, claimPlaces, allSeeds });
+      if (parts.length === 0 && wantsReport && isBehind) {
+        const next = judge([...records, ...tracker.current()], { experiment, claimPlaces, allSeeds });
         const difference = differenceOf(report, next);
         parts = difference ? [...piecesOf(difference, MOST_AT_ONCE)] : [];
         report = next;
-        nReported = records.length;
+        isBehind = false;
       }
       const difference = parts.shift();
       return {
         ...(runs && { runs: { done: nDone, ...runs } }),
+        ...(tracker.nReused() > 0 && { nReused: tracker.nReused() }),
         ...(difference && { difference }),
         ...(parts.length > 0 && { isPart: true }),
         ...(notStored !== undefined && { notStored }),

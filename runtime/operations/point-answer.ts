@@ -109,12 +109,12 @@ const DETAILS: ByOperation<RunSpec, PointDetails, [Catalog, Experiment, PointQue
 function trainingDetails(
   spec: TrainSpec,
   catalog: Catalog,
-  { metrics }: Experiment,
+  { metrics, measures }: Experiment,
   lines: PointQuestion['lines'],
 ): PointDetails {
   const recorder = createTimelineRecorder();
   const units = new Map(metrics.map(({ name, unit }) => [name, unit]));
-  const details = trainingCharts(createPointRunner(catalog, undefined, recorder), spec, units);
+  const details = trainingCharts(createPointRunner(catalog, undefined, recorder), spec, units, measures);
   const timelines = trainingTimelines(recorder, spec, lines);
   return details.kind === 'training' && timelines.length > 0 ? { ...details, timelines } : details;
 }

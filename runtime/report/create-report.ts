@@ -17,6 +17,7 @@ import { comparedAlgorithms } from './compared-algorithms.ts';
 import { collectResults, type Results, resultsSoFar } from './results.ts';
 import { chosenColumn, figuresOf, rowsOfResults, SEED, showsSeed } from './rows.ts';
 import { createSearchReport } from './search/create-search-report.ts';
+import { withUnfinished } from './unfinished/with-unfinished.ts';
 import { withAnswer, withSearchAnswer } from './with-answer.ts';
 
 /**
@@ -27,6 +28,15 @@ export function createReport(
   experiment: Experiment,
   records: readonly RunRecord[],
   claimPlaces: readonly Place[] = [],
+): ExperimentReport {
+  const report = finishedReport(experiment, records, claimPlaces);
+  return withUnfinished(report, experiment, records, (drawn, runs) => finishedReport(drawn, runs, []).charts);
+}
+
+function finishedReport(
+  experiment: Experiment,
+  records: readonly RunRecord[],
+  claimPlaces: readonly Place[],
 ): ExperimentReport {
   if (experiment.search) {
     const ofTrials = (all: Experiment, trials: readonly RunRecord[]) => plainReport(all, trials, []).report;

@@ -4,13 +4,9 @@
  * CSV of a chart equals its table.
  */
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import * as path from 'node:path';
-import type { Locator } from 'playwright-core';
 import { TAKES_SHOTS } from './harness/drive-workbench.ts';
 import { takePageErrors } from './harness/page-errors.ts';
-import { openPlayground, writeInPlayground } from './harness/playground.ts';
-import { beginScenario } from './harness/scenario.ts';
+import { inPlayground, inVsCode } from './harness/panel-hosts.ts';
 import { until } from './harness/until.ts';
 import {
   checkPoint,
@@ -184,6 +180,36 @@ for (const [where, start] of [
       });
     }
 
+    it('keeps all views equal during a run, and after it was cancelled', async () => {
+      const endless = (name: string, ...lines: string[]) => host.run(textOf({ ...SWEEP, name, lines }));
+      const training = 'train softmaxRegression(digits, batch: 16) with sgd(lr) across workers(2, computeTime: 20 ms)';
+      const cancel = async () => {
+        await host.panel.locator('header .action', { hasText: 'Cancel' }).click();
+        await host.panel.locator('.unfinished [data-state=cancelled]').waitFor();
+      };
+      // The middle of a sweep runs last. Its chart of final values is drawn again with every report, but stays equal.
+      await endless(
+        'during',
+        `${training} for (if lr == 0.02 then 100000000 else 20) steps`,
+        'vary lr = [0.01, 0.02, 0.05]',
+        'chart scatter(x: lr, y: loss)',
+      );
+      await host.panel.locator('.of-unfinished').waitFor();
+      await useTable(host, 'loss');
+      await useChart(host, charts().first(), 'loss');
+      await shoot('during');
+      await cancel();
+      await endless(
+        'after',
+        `${training} for (if lr == 0.02 then 100000000 else 9000) steps`,
+        'vary lr = [0.01, 0.02]',
+      );
+      await host.panel.locator('.unfinished [data-state=running]', { hasText: /0\.02.*left/ }).waitFor();
+      await cancel();
+      await useTable(host, 'loss');
+      await useChart(host, charts().first(), 'loss');
+    });
+
     it('notices an error in the page of the panel', async () => {
       await run(SWEEP);
       await host.panel.locator('main').evaluate((main) => {
@@ -219,88 +245,4 @@ for (const [where, start] of [
       await host.panel.locator('.point').waitFor({ state: 'hidden' });
     });
   });
-}
-
-async function inVsCode(): Promise<PanelHost> {
-  const { page, workbench, workspace } = await beginScenario({ width: 1400, height: 900 });
-  const rows = page.locator('.quick-input-widget:visible .monaco-list-row');
-  const box = page.locator('.quick-input-widget input.input');
-  const lines = page.locator('.editor-instance .view-line');
-  let [nRuns, file, shown] = [0, '', ''];
-  return {
-    page,
-    panel: page.frameLocator('iframe.webview.ready:visible').frameLocator('iframe#active-frame'),
-    lines,
-    problems: page.locator('.notification-toast:has(.codicon-warning, .codicon-error), .squiggly-error'),
-    async run(text) {
-      const [, name] = text.split(' ');
-      const isNew = name !== shown;
-      if (isNew && shown) {
-        await workbench.command('File: Save All');
-        await workbench.command('View: Close All Editors');
-      }
-      nRuns++;
-      if (isNew) [shown, file] = [name, `run${nRuns}.syncline`];
-      writeFileSync(path.join(workspace.folder, file), `${text}// run${nRuns}\n`);
-      if (isNew) await page.locator('.explorer-folders-view .monaco-list-row', { hasText: file }).dblclick();
-      await lines.filter({ hasText: `run${nRuns}` }).waitFor();
-      await page.locator('.codelens-decoration a', { hasText: /Run/ }).first().click();
-    },
-    async save(button, ...choices) {
-      await press(button);
-      for (const choice of choices) await press(rows.filter({ hasText: choice }).first());
-      const saved = await until('the dialog names the file', async () => {
-        const value = await box.inputValue();
-        return value.startsWith(workspace.folder) && path.extname(value) !== '' && value;
-      });
-      await box.press('Enter');
-      const text = await until(
-        'the file is written',
-        () => (existsSync(saved) && readFileSync(saved, 'utf8')) || false,
-      );
-      await box.waitFor({ state: 'hidden' });
-      rmSync(saved);
-      return text;
-    },
-    async listOf(button) {
-      await press(button);
-      await rows.first().waitFor();
-      const names = new Set<string>();
-      // Only the visible rows of the list exist.
-      for (const key of ['PageDown', 'PageDown', 'Escape']) {
-        for (const name of await rows.locator('.label-name').allTextContents()) names.add(name);
-        await box.press(key);
-      }
-      return [...names];
-    },
-  };
-}
-
-async function inPlayground(): Promise<PanelHost> {
-  const page = await openPlayground();
-  const entries = page.locator('dialog strong');
-  const choose = (text: string): Locator => entries.filter({ hasText: text }).first();
-  return {
-    page,
-    panel: page.frameLocator('iframe[title=Results]'),
-    lines: page.locator('.cm-line'),
-    problems: page.locator('.cm-lintRange-error'),
-    async run(text) {
-      await writeInPlayground(page, text);
-      await page.locator('#run').click();
-    },
-    async save(button, ...choices) {
-      const download = page.waitForEvent('download');
-      await press(button);
-      for (const choice of choices) await press(choose(choice));
-      return readFileSync(await (await download).path(), 'utf8');
-    },
-    async listOf(button) {
-      await press(button);
-      await entries.first().waitFor();
-      const names = await entries.allTextContents();
-      await page.keyboard.press('Escape');
-      return names;
-    },
-  };
 }

@@ -6,8 +6,9 @@ import { element, svgElement, withBoldNames } from '../element.ts';
 /** The parts of a report that a chart reads. */
 export type ChartContext = Pick<
   ExperimentReport,
-  'title' | 'answer' | 'charts' | 'axes' | 'metrics' | 'rows' | 'searches'
->;
+  'title' | 'answer' | 'charts' | 'axes' | 'metrics' | 'rows' | 'searches' | 'unfinished'
+> &
+  Partial<Pick<ExperimentReport, 'progress'>>;
 
 export interface ChartCard {
   readonly element: HTMLElement;

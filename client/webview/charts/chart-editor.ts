@@ -1,13 +1,14 @@
 /** The form that changes what a chart shows, with buttons that write the choice to the file or reset it. */
 import type { ChartChoice } from '../../../runtime/api/chart.ts';
 import type { ChartModel } from '../../../runtime/api/report.ts';
+import type { ChartSettings } from '../../messages.ts';
 import { element } from '../element.ts';
 import type { ChartContext } from './chart-card.ts';
 import { choiceOf, OPTION_LABELS, type OptionName, optionsOf, type Selected, STACKED } from './chart-options.ts';
 
 export interface ChartEditor {
   readonly element: HTMLElement;
-  /** `written` is the chart as specified in the file. Returns the selected options; none after a change of the file. */
+  /** `written` is the chart as specified in the file. Returns the selected options; none after a change of that chart. */
   show(written: ChartModel, report: ChartContext): ChartChoice;
 }
 
@@ -19,11 +20,13 @@ export interface ChoiceListener {
 
 /** Not for a chart of a plugin that is not drawn yet, nor for the parts of a single point, which has no axes. */
 export const hasChoices = (model: ChartModel, { axes }: ChartContext): boolean =>
-  model.y.label !== '' && (model.kind === 'heatmap' || !model.isStacked || axes.some(({ name }) => name !== 'seed'));
+  model.y.label !== '' &&
+  !(model.kind === 'line' && model.unfinished === 'all') &&
+  (model.kind === 'heatmap' || !model.isStacked || axes.some(({ name }) => name !== 'seed'));
 
-export function createChartEditor({ onChange, onWrite }: ChoiceListener): ChartEditor {
+export function createChartEditor(settings: ChartSettings, { onChange, onWrite }: ChoiceListener): ChartEditor {
   let latest: { readonly written: ChartModel; readonly report: ChartContext } | undefined;
-  let selected: Selected = {};
+  let selected: Selected = settings.selected ?? {};
   let choice: ChartChoice = {};
   let key = '';
   const fields = (Object.keys(OPTION_LABELS) as OptionName[]).map((name) => {
@@ -57,6 +60,7 @@ export function createChartEditor({ onChange, onWrite }: ChoiceListener): ChartE
   }
 
   function fill(): void {
+    settings.selected = selected;
     if (!latest) return;
     const options = optionsOf(latest.written, latest.report, selected);
     for (const field of fields) {
@@ -83,20 +87,29 @@ export function createChartEditor({ onChange, onWrite }: ChoiceListener): ChartE
     ),
     show(written, report) {
       latest = { written, report };
-      // Selected options stay while the run continues.
-      const next = JSON.stringify([keyOf(written), report.axes, report.metrics]);
-      if (next !== key) selected = {};
-      key = next;
+      // A default chart can have another form while points are missing.
+      if (report.progress?.done === report.progress?.total) {
+        const next = JSON.stringify(keyOf(written));
+        selected = key === '' || next === key ? stillChosen(selected, optionsOf(written, report, selected)) : {};
+        key = next;
+      }
       fill();
       return choice;
     },
   };
 }
 
-/** Changes if the chart in the file changes. */
+/** Without options that the results no longer offer, or that the file now has itself. */
+const stillChosen = (selected: Selected, options: ReturnType<typeof optionsOf>): Selected =>
+  Object.fromEntries(
+    Object.entries(selected).filter(([name, value]) => {
+      const option = options[name as OptionName];
+      return option?.written !== value && option?.offers.some(([offered]) => offered === value);
+    }),
+  );
+
+/** Changes if the chart in the file shows something else. Scales can follow the values, so they do not count. */
 function keyOf(model: ChartModel): unknown {
-  const { kind, x, y } = model;
-  if (model.kind === 'heatmap') return [x.label, y.label, model.value];
-  // The scales of a default chart follow its values.
-  return model.isDefault ? [kind, x.label, y.label, model.isStacked] : [kind, x, y, model.contours?.value];
+  const form = model.kind === 'heatmap' ? model.value.label : [model.isStacked, model.contours?.value.label];
+  return [model.kind, model.x.label, model.y.label, form];
 }

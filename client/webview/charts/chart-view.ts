@@ -8,8 +8,11 @@ import { axisTitle } from '../../../runtime/base/units/axis-format.ts';
 import { chartNote } from '../../../runtime/charts/drawing/chart-note.ts';
 import { colourScale } from '../../../runtime/charts/drawing/colour-scale.ts';
 import { drawnAxes } from '../../../runtime/charts/drawing/drawn-axes.ts';
+import { isCurveChart } from '../../../runtime/charts/drawing/is-curve.ts';
 import { withHidden, type Zoom, zoomed } from '../../../runtime/charts/drawing/shown-chart.ts';
+import { smoothed } from '../../../runtime/charts/drawing/smooth.ts';
 import { stacksOf } from '../../../runtime/charts/drawing/stacked-bars.ts';
+import type { ChartSettings } from '../../messages.ts';
 import { element } from '../element.ts';
 import { createPointsTable } from '../table/points-table.ts';
 import { type Mark, type Row, rowOfMark } from '../table/row-of-point.ts';
@@ -24,6 +27,7 @@ import { createLegend } from './legend.ts';
 import { createLevelKey } from './level-key.ts';
 import type { PlotListener, PlotView } from './plot-view.ts';
 import { createSeriesPlot } from './series-plot.ts';
+import { createSmoothingSlider } from './smoothing-slider.ts';
 import { createStackedPlot } from './stacked-plot.ts';
 
 export interface ChartView {
@@ -41,8 +45,9 @@ export interface ChartView {
 
 /** What a chart of the report can do. The charts of an opened point have none of it. */
 export interface ChartActions {
-  /** Names of hidden series; modified before `onToggle` is called. */
+  /** Names of hidden series. */
   readonly hidden: Set<string>;
+  /** Called after `hidden` or the settings have changed. */
   onToggle(): void;
   onSave(): void;
   /** Called to write the options to the file. */
@@ -57,7 +62,8 @@ export interface ChartActions {
 const DOUBLE_CLICK = 300;
 const NOT_DRAWN = 'The chart could not be drawn with these options.';
 
-export function createChartView(actions?: ChartActions): ChartView {
+/** The controls of the chart write to `settings`. */
+export function createChartView(actions?: ChartActions, settings: ChartSettings = {}): ChartView {
   const hidden = actions?.hidden ?? new Set<string>();
   /** The chart in the file, the one with the chosen options, and that one with zoom and hidden series. */
   let written: { readonly model: ChartModel; readonly report: ChartContext } | undefined;
@@ -78,9 +84,29 @@ export function createChartView(actions?: ChartActions): ChartView {
   const titles = createAxisTitles();
   const table = createPointsTable();
   const note = element('p', { class: 'chart-note', role: 'status', hidden: true });
-  const editor = createChartEditor({ onChange: choose, onWrite: (choice) => actions?.onWrite(choice) });
+  const editor = createChartEditor(settings, {
+    onChange(choice) {
+      actions?.onToggle();
+      void choose(choice);
+    },
+    onWrite: (choice) => actions?.onWrite(choice),
+  });
+  const smoothing = createSmoothingSlider(settings, () => {
+    actions?.onToggle();
+    draw();
+  });
   editor.element.hidden = true;
-  const body = element('div', {}, editor.element, note, titles.above, plot.element, titles.below, table.element);
+  const body = element(
+    'div',
+    {},
+    editor.element,
+    note,
+    titles.above,
+    plot.element,
+    titles.below,
+    smoothing,
+    table.element,
+  );
   const card = createChartCard(actions?.onSave, body, legend.element, levels.element);
   const edit = card.addTool('Choose axes, series and scales', slidersIcon(), () => {
     editor.element.hidden = !editor.element.hidden;
@@ -103,7 +129,8 @@ export function createChartView(actions?: ChartActions): ChartView {
   }
 
   function setZoom(next: Zoom | undefined): void {
-    zoom = next && { ...zoom, ...next };
+    settings.zoom = next && chosen && { axes: axesOf(chosen), range: { ...zoom, ...next } };
+    actions?.onToggle();
     draw();
   }
 
@@ -125,14 +152,15 @@ export function createChartView(actions?: ChartActions): ChartView {
     if (nth < nDrawn) return;
     nDrawn = nth;
     card.element.setAttribute('aria-busy', String(nth < nAsked));
-    if (model && chosen && axesOf(model) !== axesOf(chosen)) zoom = undefined;
     chosen = model ?? chosen;
     draw(model ? undefined : NOT_DRAWN);
   }
 
   function draw(problem?: string): void {
     if (!chosen || !written) return;
-    const part = zoomed(chosen, zoom);
+    zoom = settings.zoom?.axes === axesOf(chosen) ? settings.zoom.range : undefined;
+    smoothing.hidden = !actions || !isCurveChart(chosen);
+    const part = zoomed(smoothed(chosen, settings.smoothing ?? 0, hidden), zoom);
     shown = part.kind === 'heatmap' ? part : withHidden(part, hidden);
     const [series, theme] = [seriesIn(part), readTheme()];
     // The sentence is about the whole chart, so that the legend does not move under the pointer.
@@ -147,6 +175,7 @@ export function createChartView(actions?: ChartActions): ChartView {
     body.classList.toggle('is-empty', series?.note !== undefined);
     body.classList.toggle('is-plane', series?.isPlane === true);
     card.element.classList.toggle('is-brief', isBrief(chosen));
+    card.element.classList.toggle('of-unfinished', series?.unfinished === 'all');
     table.show(shown);
     plot.show(shown);
   }

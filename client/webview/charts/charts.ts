@@ -2,8 +2,8 @@
 
 import type { ChartChoice } from '../../../runtime/api/chart.ts';
 import type { ChartModel, ExperimentReport } from '../../../runtime/api/report.ts';
-import type { ResultsView } from '../../messages.ts';
-import { createEarlierRun } from '../earlier-run.ts';
+import type { ChartSettings, EarlierChart, ResultsView } from '../../messages.ts';
+import { createEarlierRun, withEarlier } from '../earlier-run.ts';
 import { element } from '../element.ts';
 import { type ChartView, createChartView } from './chart-view.ts';
 import { figureImage } from './figure-image.ts';
@@ -22,33 +22,60 @@ export interface Charts {
 export interface ChartsOptions {
   /** Names of hidden series, per chart. */
   readonly hidden: Set<string>[];
+  /** Per chart. */
+  readonly settings: ChartSettings[];
+  /** Called after `hidden` or `settings` have changed. */
   onToggle(): void;
   /** Called to save a chart as a file. */
   onSave(index: number): void;
   /** Called with the run of a mark that was clicked. */
   onOpenPoint(row: ExperimentReport['rows'][number]): void;
   /** Draws a chart with other options. */
-  onRedraw(index: number, choice: ChartChoice): Promise<ChartModel | null>;
+  onRedraw(index: number, choice: ChartChoice, earlier?: EarlierChart): Promise<ChartModel | null>;
   /** Called to write the options of a chart to the source. */
   onWrite(index: number, choice: ChartChoice): void;
 }
 
-export function createCharts({ hidden, onToggle, onSave, onWrite, onRedraw, onOpenPoint }: ChartsOptions): Charts {
+export function createCharts({
+  hidden,
+  settings,
+  onToggle,
+  onSave,
+  onWrite,
+  onRedraw,
+  onOpenPoint,
+}: ChartsOptions): Charts {
   const placeholder = element('p', { class: 'placeholder card' });
   const root = element('div', { class: 'charts' }, placeholder);
   const charts: ChartView[] = [];
   const earlier = createEarlierRun();
+  let experiment: string | undefined;
+  /** The last chart of the earlier run that was drawn with other options, per chart. */
+  const redrawn: { readonly key: string; readonly model: Promise<ChartModel | null> }[] = [];
+
+  async function redraw(index: number, choice: ChartChoice): Promise<ChartModel | null> {
+    const then = earlier.chartAt(index);
+    const key = JSON.stringify([then?.run, choice]);
+    if (redrawn[index]?.key !== key)
+      redrawn[index] = { key, model: then ? onRedraw(index, choice, then) : Promise.resolve(null) };
+    const [model, before] = await Promise.all([onRedraw(index, choice), redrawn[index].model]);
+    return model && withEarlier(model, before ?? undefined);
+  }
 
   function add(index: number): ChartView {
     hidden[index] ??= new Set();
-    const chart = createChartView({
-      hidden: hidden[index],
-      onToggle,
-      onOpenPoint,
-      onSave: () => onSave(index),
-      onWrite: (choice) => onWrite(index, choice),
-      onRedraw: (choice) => onRedraw(index, choice),
-    });
+    settings[index] ??= {};
+    const chart = createChartView(
+      {
+        hidden: hidden[index],
+        onToggle,
+        onOpenPoint,
+        onSave: () => onSave(index),
+        onWrite: (choice) => onWrite(index, choice),
+        onRedraw: (choice) => redraw(index, choice),
+      },
+      settings[index],
+    );
     root.append(chart.element);
     return chart;
   }
@@ -58,7 +85,15 @@ export function createCharts({ hidden, onToggle, onSave, onWrite, onRedraw, onOp
     show(view) {
       const { report } = view;
       const models = earlier.beside(view);
+      if (experiment !== undefined && experiment !== view.experiment) {
+        for (const chart of charts.splice(0)) chart.dispose();
+        settings.length = 0;
+      }
+      experiment = view.experiment;
       const isDrawable = models.some(hasValues);
+      // The charts of the last run stay, dimmed, until the next one has something to show.
+      root.inert = view.state === 'running' && !isDrawable && charts.length > 0;
+      if (root.inert) return 0;
       placeholder.hidden = isDrawable || (report !== null && models.length === 0 && report.rows.length > 0);
       placeholder.textContent = emptySentence(view);
       const wanted = isDrawable ? models : [];

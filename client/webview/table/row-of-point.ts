@@ -28,9 +28,10 @@ export function markOfPoint(model: SeriesChartModel, series: number, point: Draw
 
 /** Of the rows with the axis values of the mark, the one whose metrics are closest; `undefined` if there is none. */
 export function rowOfMark(
-  { axes, rows }: Pick<ExperimentReport, 'axes' | 'rows'>,
+  { axes, rows: finished, unfinished = [] }: Pick<ExperimentReport, 'axes' | 'rows' | 'unfinished'>,
   { label, at }: Mark,
 ): Row | undefined {
+  const rows: readonly Row[] = [...finished, ...unfinished.map((run) => run.axes)];
   const onAxes = axes.filter(({ name }) => Object.hasOwn(at, name));
   const placed = rows.filter((row) => onAxes.every(({ name }) => String(row[name]) === String(at[name])));
   const named = partsOf(label).reduce<readonly Row[]>((left, part) => rowsNamed(left, axes, part), placed);

@@ -32,6 +32,7 @@ type Goal = 'low' | 'high';
 
 /** Absent if there is nothing to compare, or if neither low nor high values are better. */
 export function answerOf(chart: ChartModel): string | undefined {
+  if (chart.kind !== 'heatmap' && chart.unfinished) return undefined;
   if (chart.kind === 'heatmap') return byLabels(chart) ?? bestCell(chart);
   const goal = chart.x.label === SEARCH_RUNS ? undefined : goalOf(chart.y);
   if (!goal || chart.contours || chart.isStacked || !hasPositions(chart.kind)) return undefined;

@@ -58,6 +58,11 @@ export async function useChart(host: PanelHost, chart: Locator, valueColumn: str
   await hideSeries(chart, check);
   await zoom(host, chart, check);
   await chooseAxes(chart, check);
+  const smoothing = chart.getByRole('slider', { name: 'Smoothing' });
+  if (!(await smoothing.isVisible())) return;
+  await smoothing.fill('0.8');
+  await check('smoothing');
+  await smoothing.fill('0');
 }
 
 type Check = (control: string) => Promise<void>;
@@ -152,18 +157,22 @@ async function chooseAxes(chart: Locator, check: Check): Promise<void> {
 export const otherEntry = (list: Locator): Promise<string | undefined> =>
   list.evaluate((node) => Array.from((node as HTMLSelectElement).options).find(({ selected }) => !selected)?.value);
 
-/** Checks that the open point has the value of its row in `column`, and returns its heading. */
+/** Checks that the open point has the value of its row in `column`, unless it is unfinished, and returns its heading. */
 export async function checkPoint(host: PanelHost, after: string, column: string): Promise<string> {
   const point = host.panel.locator('.point');
   await point.locator(PLOTS).first().waitFor();
   const place = (await point.locator('h2').first().textContent()) ?? '';
+  if (await point.getByText('Unfinished:').count()) {
+    await checkViews(host, after);
+    return place;
+  }
   const rows = await host.panel.locator('.figures table').evaluate(readRows);
   const parts = place === 'The only point' ? [] : place.split(/, (?=\w+ = )/).map((part) => part.split(' = '));
   const own = rows.filter((row) => parts.every(([name, value]) => row[name] === value));
   assert.equal(own.length, 1, `one row is ${place} after ${after}`);
   let value: string | undefined;
   // A training on a simulated clock has a timeline too, of only some of its steps.
-  if (!(await point.locator('.training-charts').count())) {
+  if (!(await point.locator('.training-charts .chart').count())) {
     [, value] = / in (\S+ \S+)\. /.exec((await point.locator('.timeline').getAttribute('aria-label')) ?? '') ?? [];
   } else {
     const trace = point.locator('.chart', { hasText: `${column} over steps` });
@@ -199,6 +208,13 @@ export async function useTable(host: PanelHost, valueColumn: string): Promise<vo
     await checkPoint(host, `a click on row ${index}`, valueColumn);
   }
   const point = host.panel.locator('.point');
+  const replay = point.getByRole('button', { name: 'Timeline', exact: true });
+  if (await replay.isVisible()) {
+    await replay.click();
+    const confirm = point.getByRole('button', { name: 'Start the replay' });
+    await point.locator('.timeline').or(confirm).waitFor();
+    await checkPoint(host, 'a replay', valueColumn);
+  }
   for (const list of await point.locator('.timeline-head select:visible').all()) {
     const other = await otherEntry(list);
     if (other === undefined) continue;

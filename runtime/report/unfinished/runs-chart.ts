@@ -1,0 +1,51 @@
+/** A chart of the unfinished runs, for experiments whose other charts do not show them all, such as searches. */
+import type { Experiment } from '../../api/plan.ts';
+import type { ChartPoint, ChartSeries, SeriesChartModel } from '../../api/report.ts';
+import type { RunRecord, SummaryRecord } from '../../api/run.ts';
+import type { UnfinishedRecord } from '../../api/unfinished.ts';
+import { scaleFor } from '../default-charts/over-axes.ts';
+import { type Target, targetOf } from '../training-target.ts';
+import { latestValues } from './latest-values.ts';
+
+/** The best finished run is drawn too, to show whether a run is hopeless. */
+export function runsChart(
+  experiment: Experiment,
+  records: readonly RunRecord[],
+  runs: readonly UnfinishedRecord[],
+  nameOf: (run: UnfinishedRecord) => string,
+): SeriesChartModel {
+  const target = targetOf(experiment);
+  const [metric = target.metric] = runs.flatMap((run) => Object.keys(latestValues(run, experiment)));
+  const best = bestRun(records, target);
+  const series: ChartSeries[] = runs.map((run) => ({ name: nameOf(run), points: pointsOf(run, metric) }));
+  if (best)
+    series.push({
+      name: `finished run with the best ${target.metric}`,
+      role: 'reference',
+      points: pointsOf(best, metric),
+    });
+  const unit = experiment.metrics.find(({ name }) => name === metric)?.unit ?? '';
+  return {
+    kind: 'line',
+    title: `${metric} of the unfinished runs`,
+    x: { label: 'step', unit: '', scale: 'linear' },
+    y: { label: metric, unit, scale: scaleFor(series.flatMap(({ points }) => points.map(({ y }) => y))) },
+    series,
+    isDefault: true,
+    unfinished: 'all',
+  };
+}
+
+function bestRun(records: readonly RunRecord[], { metric, best }: Target): SummaryRecord | undefined {
+  if (!best) return undefined;
+  const cost = ({ metrics }: SummaryRecord): number => (best === 'low' ? 1 : -1) * (metrics[metric] ?? Number.NaN);
+  return records
+    .filter((record) => record.type === 'summary')
+    .filter((run) => (run.trace ?? run.course) && !run.isStopped && !Number.isNaN(cost(run)))
+    .sort((a, b) => cost(a) - cost(b))[0];
+}
+
+function pointsOf({ trace, course }: SummaryRecord | UnfinishedRecord, metric: string): readonly ChartPoint[] {
+  const { steps = [], values = {} } = trace ?? course ?? {};
+  return Object.hasOwn(values, metric) ? values[metric].flatMap((y, i) => (y === null ? [] : { x: steps[i], y })) : [];
+}

@@ -1,0 +1,91 @@
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import * as path from 'node:path';
+import type { Locator } from 'playwright-core';
+import { openPlayground, writeInPlayground } from './playground.ts';
+import { beginScenario } from './scenario.ts';
+import { until } from './until.ts';
+import { type PanelHost, press } from './use-controls.ts';
+
+export async function inVsCode(): Promise<PanelHost> {
+  const { page, workbench, workspace } = await beginScenario({ width: 1400, height: 900 });
+  const rows = page.locator('.quick-input-widget:visible .monaco-list-row');
+  const box = page.locator('.quick-input-widget input.input');
+  const lines = page.locator('.editor-instance .view-line');
+  let [nRuns, file, shown] = [0, '', ''];
+  return {
+    page,
+    panel: page.frameLocator('iframe.webview.ready:visible').frameLocator('iframe#active-frame'),
+    lines,
+    problems: page.locator('.notification-toast:has(.codicon-warning, .codicon-error), .squiggly-error'),
+    async run(text) {
+      const [, name] = text.split(' ');
+      const isNew = name !== shown;
+      if (isNew && shown) {
+        await workbench.command('File: Save All');
+        await workbench.command('View: Close All Editors');
+      }
+      nRuns++;
+      if (isNew) [shown, file] = [name, `${name}${nRuns}.syncline`];
+      writeFileSync(path.join(workspace.folder, file), `${text}// run${nRuns}\n`);
+      if (isNew) await page.locator('.explorer-folders-view .monaco-list-row', { hasText: file }).dblclick();
+      await lines.filter({ hasText: `run${nRuns}` }).waitFor();
+      await page.locator('.codelens-decoration a', { hasText: /Run/ }).first().click();
+    },
+    async save(button, ...choices) {
+      await press(button);
+      for (const choice of choices) await press(rows.filter({ hasText: choice }).first());
+      const saved = await until('the dialog names the file', async () => {
+        const value = await box.inputValue();
+        return value.startsWith(workspace.folder) && path.extname(value) !== '' && value;
+      });
+      await box.press('Enter');
+      const text = await until(
+        'the file is written',
+        () => (existsSync(saved) && readFileSync(saved, 'utf8')) || false,
+      );
+      await box.waitFor({ state: 'hidden' });
+      rmSync(saved);
+      return text;
+    },
+    async listOf(button) {
+      await press(button);
+      await rows.first().waitFor();
+      const names = new Set<string>();
+      // Only the visible rows of the list exist.
+      for (const key of ['PageDown', 'PageDown', 'Escape']) {
+        for (const name of await rows.locator('.label-name').allTextContents()) names.add(name);
+        await box.press(key);
+      }
+      return [...names];
+    },
+  };
+}
+
+export async function inPlayground(): Promise<PanelHost> {
+  const page = await openPlayground();
+  const entries = page.locator('dialog strong');
+  const choose = (text: string): Locator => entries.filter({ hasText: text }).first();
+  return {
+    page,
+    panel: page.frameLocator('iframe[title=Results]'),
+    lines: page.locator('.cm-line'),
+    problems: page.locator('.cm-lintRange-error'),
+    async run(text) {
+      await writeInPlayground(page, text);
+      await page.locator('#run').click();
+    },
+    async save(button, ...choices) {
+      const download = page.waitForEvent('download');
+      await press(button);
+      for (const choice of choices) await press(choose(choice));
+      return readFileSync(await (await download).path(), 'utf8');
+    },
+    async listOf(button) {
+      await press(button);
+      await entries.first().waitFor();
+      const names = await entries.allTextContents();
+      await page.keyboard.press('Escape');
+      return names;
+    },
+  };
+}
