@@ -20,6 +20,7 @@ const FILES = [
   'large-schedules.ts',
   'quick-runs.ts',
   'run.ts',
+  'watching.ts',
   'bodies.ts',
   'networks.ts',
   'network-steps.ts',

@@ -190,7 +190,7 @@ for (const [where, start] of [
       // The middle of a sweep runs last. Its chart of final values is drawn again with every report, but stays equal.
       await endless(
         'during',
-        `${training} for (if lr == 0.02 then 100000000 else 20) steps`,
+        `${training} for (if lr == 0.02 then 10000000 else 20) steps`,
         'vary lr = [0.01, 0.02, 0.05]',
         'chart scatter(x: lr, y: loss)',
       );
@@ -199,11 +199,7 @@ for (const [where, start] of [
       await useChart(host, charts().first(), 'loss');
       await shoot('during');
       await cancel();
-      await endless(
-        'after',
-        `${training} for (if lr == 0.02 then 100000000 else 9000) steps`,
-        'vary lr = [0.01, 0.02]',
-      );
+      await endless('after', `${training} for (if lr == 0.02 then 10000000 else 9000) steps`, 'vary lr = [0.01, 0.02]');
       await host.panel.locator('.unfinished [data-state=running]', { hasText: /0\.02.*left/ }).waitFor();
       await cancel();
       await useTable(host, 'loss');

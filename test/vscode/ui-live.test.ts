@@ -20,7 +20,7 @@ optimizer heavy(lr: positive) {
 }
 `;
 const SEARCH = `experiment tuned {
-  train softmaxRegression(digits, batch: 16) with sgd(lr) for (if lr == 0.1 then 100000000 else 20) steps
+  train softmaxRegression(digits, batch: 16) with sgd(lr) for (if lr == 0.1 then 10000000 else 20) steps
   search lr = [0.01, 0.1, 0.03]
   minimize loss within 3 runs
 }

@@ -41,6 +41,7 @@ experiment overlapped {
     await own.locator('.lenses button', { hasText: /^Run( \(1 point\))?$/ }).click();
     const panel = own.frameLocator('iframe[title=Results]');
     await panel.locator('tbody tr').last().click();
+    await panel.getByRole('button', { name: 'Timeline' }).click();
     const timeline = panel.getByRole('application', { name: /First steps/ });
     await timeline.click({ position: { x: 180, y: 9 } });
     await own.locator('.cm-activeLine', { hasText: 'gradientAt' }).waitFor();

@@ -14,10 +14,13 @@ export function trainingCharts(
   measures?: readonly string[],
 ): PointDetails {
   const every = Math.max(1, Math.ceil(spec.stop.maxSteps / PLACES));
-  const result = run({ ...spec, trace: spec.trace ?? { every: Math.min(every, 10_000) } });
+  // The steps of a number of epochs are not known in advance; a course adapts to them.
+  const trace = spec.trace ?? (spec.stop.epochs ? null : { every: Math.min(every, 10_000) });
+  const result = run({ ...spec, trace, course: true });
   if (!result.ok) return { kind: 'problem', message: result.failure.message };
   const { metrics, kept } = result;
-  if (!kept?.trace) return { kind: 'problem', message: 'the run did not record a trace' };
-  const charts = pointCharts({ curve: kept.trace, metrics, units, measures });
+  const curve = kept?.trace ?? kept?.course;
+  if (!curve) return { kind: 'problem', message: 'the run did not record a trace' };
+  const charts = pointCharts({ curve, metrics, units, measures });
   return { kind: 'training', title: `${spec.problem.label} with ${spec.optimizer.label}`, charts, replayed: metrics };
 }

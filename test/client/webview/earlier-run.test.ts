@@ -44,6 +44,12 @@ describe('the previous run in a chart', () => {
     assert.deepEqual(rolesOf(run.beside(view('done', chart(5)))).at(-1), ['earlier', 4]);
   });
 
+  it('stays if a rerun changes nothing', () => {
+    const run = createEarlierRun();
+    for (const y of [2, 3]) for (const next of [view('done', chart(y)), view('running')]) run.beside(next);
+    assert.deepEqual(rolesOf(run.beside(view('done', chart(3)))).at(-1), ['earlier', 2]);
+  });
+
   it('has the colours of series with the same name, or with the same place if they were renamed', () => {
     const named = (names: readonly string[], y: number) => {
       const series = names.map((name, i) => ({ name, points: [{ x: 1, y: y + i }] }));

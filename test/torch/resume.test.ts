@@ -1,0 +1,71 @@
+/** A sweep of a model without `version` continues after it was killed. `SYNCLINE_KILLS=10` kills it more often. */
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import fc from 'fast-check';
+import { trustedFolder } from './run-model.ts';
+
+const N_KILLS = Number(process.env.SYNCLINE_KILLS ?? 1);
+const N_POINTS = 3 * N_KILLS + 1;
+const N_STEPS = 10;
+/** Each point has its own batch size, by which its gradients are counted. */
+const FIRST_BATCH = 11;
+const MODEL = `import time, torch
+def model(): return torch.nn.Linear(2, 1)
+def data(): return torch.linspace(0, 1, 400).reshape(200, 2), torch.ones(200, 1)
+def loss(model, batch):
+    if model.training:
+        print(f"gradient {len(batch[0])};", flush=True)
+        time.sleep(0.03)
+    return (model(batch[0]) - batch[1]).square().mean()
+`;
+const TEXT = `experiment sweep {
+  train fromTorch("./model.py", batch: size) with sgd(lr: 0.1) for ${N_STEPS} steps
+  vary size = ${FIRST_BATCH} .. ${FIRST_BATCH + N_POINTS - 1} by 1
+}`;
+
+describe('an interrupted sweep of a PyTorch model', () => {
+  const { folder, start, write } = trustedFolder({ 'model.py': MODEL, 'a.syncline': TEXT });
+  const read = (name: string): string =>
+    existsSync(path.join(folder, name)) ? readFileSync(path.join(folder, name), 'utf8') : '';
+  const finishedIn = (out: string): string[] =>
+    [...read(`${out}/sweep.unfinished`).matchAll(/^{"type":"summary".*?"size":(\d+)/gm)].map(([, size]) => size);
+
+  /** Returns standard error. The signal comes `delay` ms after one more point has reached `out`. */
+  async function run(out: string, signal?: NodeJS.Signals, delay = 0): Promise<string> {
+    const before = finishedIn(out);
+    const child = start('run', path.join(folder, 'a.syncline'), '--out', out);
+    const closed = once(child, 'close');
+    const pieces = child.stderr.toArray();
+    child.stdout.resume();
+    if (signal) {
+      while (finishedIn(out).length <= before.length && child.exitCode === null) await setTimeout(10);
+      await setTimeout(delay);
+      child.kill(signal);
+    }
+    await closed;
+    const stderr = (await pieces).join('');
+    for (const size of before) assert.ok(!stderr.includes(`gradient ${size};`), `the point ${size} ran twice`);
+    return stderr;
+  }
+
+  it('runs no finished point twice, and reuses nothing after the model has changed', async function () {
+    this.timeout(900_000);
+    for (const delay of fc.sample(fc.noBias(fc.nat(450)), { numRuns: N_KILLS, seed: 1 }))
+      await run('killed', 'SIGKILL', delay);
+    assert.match(await run('killed'), /sweep: reused \d+ finished runs? of the interrupted command/);
+    assert.deepEqual(readdirSync(path.join(folder, 'killed')).sort(), ['sweep.json', 'sweep.jsonl']);
+
+    write('model.py', MODEL.replace('.mean()', '.mean() + 5'));
+    await run('changed', 'SIGINT', 150);
+    assert.match(read('changed/sweep.jsonl'), /"type":"summary"/);
+    write('model.py', MODEL);
+    assert.match(await run('changed'), /sweep: reused nothing/);
+    for (const name of ['sweep.json', 'sweep.jsonl']) {
+      assert.equal(read(`killed/${name}`), read(`changed/${name}`));
+      assert.doesNotMatch(read(`killed/${name}`), /syncline-torch|file:/);
+    }
+  });
+});
