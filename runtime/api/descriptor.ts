@@ -298,6 +298,13 @@ export interface Descriptor<P extends Params = Params> extends OtherNames {
   /** Where `written` and this kind behave differently. The reference page and every copy state them. */
   readonly writtenDifferences?: readonly WrittenDifference[];
   /**
+   * For built-in kinds that can work on the vectors of a PyTorch device: through their own `build`, or as their
+   * `written` text. A run with any other optimizer, compressor, aggregator or attack keeps its vectors in Node.
+   */
+  readonly onDevice?: 'build' | 'text';
+  /** Names the argument or function that needs the vectors in Node in spite of `onDevice`. */
+  hostOnly?(values: ValuesOf<P>): string | undefined;
+  /**
    * Parameters of other software that are derived from other parameters here, in lower case and without underscores.
    */
   readonly implied?: readonly { readonly names: readonly string[]; readonly hint: string }[];

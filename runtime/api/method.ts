@@ -319,6 +319,8 @@ export interface OptimizerDescriptor<P extends Params = Params> extends Descript
   /** Requirements beyond the facts that are not met, and warnings for valid settings that are known to diverge. */
   requires(problem: ProblemFacts, values: ValuesOf<P>, around: Surroundings): readonly Finding[];
   build(values: ValuesOf<P>): Method;
+  /** The layers with which the text gives the results of this kind on a device, if not those of the problem. */
+  layersOfText?(values: ValuesOf<P>, layers: readonly Layer[]): readonly Layer[];
 }
 
 export function defineOptimizer<const P extends Params>(

@@ -65,6 +65,15 @@ export interface ProblemFacts {
   readonly memory?: number;
   /** `true` if another process computes the gradients, so that the model may be far larger than built-in ones. */
   readonly isExternal?: boolean;
+  /** For a PyTorch model, whose device can keep the vectors of a run. */
+  readonly device?: {
+    readonly name: string;
+    /** Whether the vectors stay there if the method allows it. */
+    readonly isWanted: boolean;
+    readonly bytesPerWeight: number;
+    /** B of the model with its gradients and activations. */
+    readonly modelBytes: number;
+  };
   /** `true` if the results depend on something that the arguments do not identify, so that they are never cached. */
   readonly isVolatile?: boolean;
   /** Metrics that depend on the arguments, in addition to the metrics of the descriptor. */
@@ -207,6 +216,8 @@ export interface Problem extends Partial<Oracles> {
    * `loss`.
    */
   batchLoss?(x: Float64Array, random: RandomStream, worker: number): number;
+  /** Writes the trained weights of the run with this name, and returns a note that says where. */
+  saveWeights?(x: Float64Array, name: string): string;
   /** Added by the run for methods that read it: the mean `batchLoss` of the gradients since the previous call. */
   recentLoss?(): number;
   /** For problems whose workers have different data. If absent, all workers have the metrics of `measure`. */

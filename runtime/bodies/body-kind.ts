@@ -1,10 +1,12 @@
 /** Creates the functions of a descriptor from a body: `build`, and the checks before it. */
+
 import type { Body } from '../api/body.ts';
 import type { AlgorithmDescriptor, AnyDescriptor, AnyValues, Catalog } from '../api/descriptor.ts';
 import type { KindExpr } from '../api/expr.ts';
 import { EvaluationError } from '../base/expr/evaluate.ts';
 import { sharedWithChecks } from '../base/numbers/recent-results.ts';
 import { descriptorOf } from './kind-of-value.ts';
+import { hostOnlyIn } from './methods/device/host-only.ts';
 import { optimizerFunctions } from './methods/kinds/optimizer.ts';
 import { problemFunctions } from './methods/kinds/problem.ts';
 import {
@@ -22,6 +24,7 @@ export function bodyFunctions(body: Body, catalog: Catalog): Partial<AnyDescript
     if (!descriptor) throw new EvaluationError(`expected a known ${kind.category}, found \`${kind.kind}\``);
     return descriptor;
   };
+  const placement = { onDevice: 'build', hostOnly: () => hostOnlyIn(body, descriptorOfKind) } as const;
   switch (body.category) {
     case 'topology':
       return topologyFunctions(body, descriptorOfKind);
@@ -37,13 +40,13 @@ export function bodyFunctions(body: Body, catalog: Catalog): Partial<AnyDescript
       return functions;
     }
     case 'optimizer':
-      return optimizerFunctions(body, descriptorOfKind);
+      return { ...optimizerFunctions(body, descriptorOfKind), ...placement };
     case 'compressor':
-      return compressorFunctions(body, descriptorOfKind);
+      return { ...compressorFunctions(body, descriptorOfKind), ...placement };
     case 'aggregator':
-      return aggregatorFunctions(body, descriptorOfKind);
+      return { ...aggregatorFunctions(body, descriptorOfKind), ...placement };
     case 'attack':
-      return attackFunctions(body, descriptorOfKind);
+      return { ...attackFunctions(body, descriptorOfKind), ...placement };
     case 'schedule':
       return scheduleFunctions(body, descriptorOfKind);
     case 'problem':

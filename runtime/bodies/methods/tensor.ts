@@ -1,7 +1,10 @@
 /**
  * The value of a vector in a running body: its components, and its shape as a matrix. A plain vector has one column.
  */
+
 import type { BoundKind } from '../../api/descriptor.ts';
+import { requireDevice } from '../../api/device/device.ts';
+import { isOnDevice, newVector, release } from '../../api/device/vectors.ts';
 import type { CompressorDescriptor } from '../../api/team.ts';
 import { EvaluationError } from '../../base/expr/evaluate.ts';
 
@@ -46,7 +49,7 @@ export const tensorOn = (data: Float64Array, rows = data.length, columns = 1, is
 export const createTensor = (): Tensor => tensorOn(new Float64Array(0), 0, 0, false);
 
 export const isTensor = (value: unknown): value is Tensor =>
-  (value as Tensor | undefined)?.data instanceof Float64Array;
+  (value as Tensor | undefined)?.data instanceof Float64Array || isOnDevice((value as Tensor | undefined)?.data);
 
 /** A number is a vector with one component. */
 export const asTensor = (value: unknown): Tensor =>
@@ -69,8 +72,10 @@ export function reshape(tensor: Tensor, rows: number, columns: number): Float64A
     throw new EvaluationError(`expected at most ${MOST_COMPONENTS} components, found ${rows} x ${columns}`);
   }
   const { length } = tensor.data;
-  if (length === 0) tensor.data = new Float64Array(size);
-  else if (size !== length) {
+  if (length === 0 || (size !== length && isOnDevice(tensor.data))) {
+    release(tensor.data);
+    tensor.data = newVector(size);
+  } else if (size !== length) {
     tensor.spare ??= new Map();
     if (tensor.spare.size >= MOST_SPARE) tensor.spare.clear();
     tensor.spare.set(length, tensor.spare.has(length) ? tensor.data : undefined);
@@ -104,6 +109,10 @@ export function commonShape(operands: readonly Shape[]): Shape {
 /** Writes `source` to `out` with its single row or column repeated. */
 export function repeatInto(out: Tensor, source: Tensor, { rows, columns }: Shape): Float64Array {
   const data = reshape(out, rows, columns);
+  if (isOnDevice(data)) {
+    requireDevice().enqueue('repeat', data, { matrix: [source.data, source.rows, source.columns] }, rows, columns);
+    return data;
+  }
   const [perRow, perColumn] = stridesOf(source);
   for (let i = 0; i < rows; i++) {
     for (let j = 0; j < columns; j++) data[i * columns + j] = source.data[i * perRow + j * perColumn];

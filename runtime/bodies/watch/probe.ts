@@ -2,11 +2,14 @@
  * Evaluates an expression on copied variables of a method, as a small program of its own. So its calls are not among
  * those from which the facts, messages and times of the method follow.
  */
+
+import { currentDevice } from '../../api/device/device.ts';
 import type { Expr } from '../../api/expr.ts';
 import { EvaluationError } from '../../base/expr/evaluate.ts';
 import { namesIn } from '../../base/expr/walk.ts';
 import { MOST_STATEMENTS } from '../interpreter.ts';
 import { createBuilder, type Names, read } from '../methods/builder.ts';
+import { downloaded } from '../methods/device/start-call.ts';
 import { inferPlaces } from '../methods/infer-places.ts';
 import { isOfWorkers, lowerMeanGradient } from '../methods/lower-body.ts';
 import { lowerExpr } from '../methods/lower-expr.ts';
@@ -77,7 +80,8 @@ export function createProbe({ program, inputs, result }: LoweredProbe, kindOf: K
   const calls = callsIn(instructions);
   const sends = calls.some(({ word }) => word.sends);
   const differs = apart.length > 0 || own.size > 0 || isOfWorkers(instructions);
-  const isKept = calls.every(isReusable);
+  // On a device, each evaluation frees its vectors.
+  const isKept = !currentDevice() && calls.every(isReusable);
   let kept: { readonly machine: Machine; readonly execute: Execute } | undefined;
 
   function evaluate({ valuesOf, workers, isAlone, nWorkers, part, host }: Probed): ByWorker {
@@ -101,5 +105,6 @@ export function createProbe({ program, inputs, result }: LoweredProbe, kindOf: K
     const slot = machine.slot(result);
     return result.isOwn ? frames.map((frame) => frame[slot]) : [frames[running[0]][slot]];
   }
-  return (probed) => withMonitor({}, () => evaluate(probed));
+  return (probed) =>
+    withMonitor({}, () => currentDevice()?.scoped(() => downloaded(evaluate(probed)) as ByWorker) ?? evaluate(probed));
 }

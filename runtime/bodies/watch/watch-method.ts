@@ -1,4 +1,5 @@
 /** Connects the running body of a method to the monitor of its run. */
+import { isOnDevice, toHost } from '../../api/device/vectors.ts';
 import type { Expr } from '../../api/expr.ts';
 import type { CheckedBody } from '../methods/checks/check-body.ts';
 import type { InstructionOf, Variable } from '../methods/program.ts';
@@ -31,6 +32,8 @@ let slab = new ArrayBuffer(0);
 let usedBytes = 0;
 
 function copyOfArray(data: Float64Array): Float64Array {
+  // Without a follower, a `measure` line on a device is evaluated at once, and needs no copies.
+  if (isOnDevice(data)) return currentMonitor().follower ? toHost(data) : data;
   if (data.length > LONGEST_IN_SLAB) return data.slice();
   if (usedBytes + data.byteLength > slab.byteLength) [slab, usedBytes] = [new ArrayBuffer(8 * SLAB_LENGTH), 0];
   const copy = new Float64Array(slab, usedBytes, data.length);

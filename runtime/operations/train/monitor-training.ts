@@ -1,4 +1,7 @@
 /** Runs a training whose bodies are observed: by their `measure` lines, or by a follower such as the debugger. */
+
+import { currentDevice } from '../../api/device/device.ts';
+import { hostCopy, isOnDevice, newVector } from '../../api/device/vectors.ts';
 import type { Expr } from '../../api/expr.ts';
 import type { Problem } from '../../api/problem.ts';
 import type { TrainingResult } from '../../api/training.ts';
@@ -6,6 +9,7 @@ import { createStream } from '../../base/random/random-stream.ts';
 import { asFinding } from '../../bodies/finding.ts';
 import {
   type ClockReading,
+  currentMonitor,
   type Follower,
   type Monitor,
   type Snapshot,
@@ -42,7 +46,11 @@ export function monitorTraining(
   const training: NonNullable<Monitor['training']> = {
     step: undefined,
     stack: [],
-    measured: (name, value, snapshot) => add(name, training.step, { value, snapshot }),
+    measured: (name, value, snapshot) =>
+      add(name, training.step, {
+        value,
+        snapshot: currentDevice() && !follower ? evaluatedNow(snapshot, value) : snapshot,
+      }),
   };
   const around = (run: Training): Training => {
     const stepAt = createSteps(parts, run, options.seed, follower?.readsMetrics ? capture : undefined);
@@ -74,6 +82,9 @@ function createSteps(
   const { nWorkers, optimizerRun, clock } = run;
   const streams = Array.from({ length: nWorkers }, (_, worker) => run.stream('sample', worker));
   const readClock = clock.isRunning ? createClockReader(clock) : undefined;
+  /** Only a follower reads the iterates of earlier steps. */
+  const onDevice =
+    isOnDevice(optimizerRun.x) && !currentMonitor().follower ? newVector(optimizerRun.x.length) : undefined;
   let second: Problem | undefined;
   const problem = (): Problem => {
     const random = createStream(seed, 0, 'data');
@@ -83,7 +94,9 @@ function createSteps(
   const hasServer = workers?.descriptor.facts(workers.values).barrier?.waitsFor === 'nobody';
   const metricsAt = captureMeasures && createStepMetrics(run, kind.descriptor.metrics.filter(isMeasured), problem);
   return (step) => {
-    const [rows, samples] = [optimizerRun.x.slice(), streams.map((stream) => stream.save())];
+    onDevice?.set(optimizerRun.x);
+    const rows = onDevice ?? hostCopy(optimizerRun.x);
+    const samples = streams.map((stream) => stream.save());
     const iterates = () => rowViews(rows.length / optimizerRun.nRows)(rows);
     const readMeasure = captureMeasures?.();
     const readMetric = metricsAt?.(step, rows);
@@ -119,6 +132,23 @@ function createClockReader({ ledger }: Training['clock']): () => ClockReading {
     last = { sent, reading: { seconds, bytes: same?.bytes ?? [...bytes], collectiveBytes } };
     return last.reading;
   };
+}
+
+/** The vectors of a device are too large to keep until the value is read. */
+function evaluatedNow(snapshot: Snapshot, value: Expr): Snapshot {
+  try {
+    const values = snapshot.evaluate(value);
+    return { ...snapshot, evaluate: () => values };
+  } catch (error) {
+    // Throws everything that is not a fault of the expression.
+    asFinding(error);
+    return {
+      ...snapshot,
+      evaluate() {
+        throw error;
+      },
+    };
+  }
 }
 
 interface Reached {

@@ -13,6 +13,7 @@ import type { Tracer } from '../../training/clock/ledger.ts';
 import type { TrainingParts } from '../../training/loop/start-training.ts';
 import { describeData } from '../../training/methods/data/describe-samples.ts';
 import type { SharesGradients } from '../../training/methods/expected-gradients.ts';
+import { describePlacement } from '../../training/methods/placement.ts';
 import { failed, type PointResult } from '../point-result.ts';
 import { createPruner } from './create-pruner.ts';
 import type { createTrainingPreparation } from './prepare-training.ts';
@@ -70,6 +71,7 @@ export function runTraining(
       field: field ?? undefined,
       watches: watches.map(({ name, condition }) => ({ name, condition: createCondition(condition, name) })),
     },
+    catalog,
   );
   if ('failure' in trained) return { ok: false, failure: trained.failure };
   const { metrics, divergence, isNotFinite, notes: ofMeasures = [], ...kept } = trained;
@@ -82,6 +84,7 @@ export function runTraining(
       ? [NO_MESSAGES]
       : []),
     ...ofData,
+    ...describePlacement(parts),
     ...notesOnWorkers(parts, metrics),
     ...prepared.value.notes,
     ...traffic.notes,

@@ -2,31 +2,59 @@
  * Runs a training that may have bodies. If one of them fails or gives NaN, the run is repeated up to there while its
  * last steps are followed. This gives the statement, worker and operands, and costs other runs nothing.
  */
+
 import type { Body } from '../../api/body.ts';
+import type { Catalog } from '../../api/descriptor.ts';
 import type { BodyFault, TrainSpec } from '../../api/run.ts';
 import type { KeptOfRun, TrainingResult } from '../../api/training.ts';
 import { BodyError } from '../../bodies/interpreter.ts';
 import { describeFault } from '../../bodies/watch/describe-fault.ts';
 import { bodiesIn, measureNames } from '../../bodies/watch/measures-in.ts';
-import { currentMonitor } from '../../bodies/watch/monitor.ts';
+import { currentMonitor, type Follower } from '../../bodies/watch/monitor.ts';
 import { createTracer } from '../../bodies/watch/tracer.ts';
 import type { MeasureOptions } from '../../training/loop/measure-training.ts';
 import type { TrainingParts } from '../../training/loop/start-training.ts';
 import type { Stop } from '../../training/loop/train.ts';
+import { placementOf } from '../../training/methods/placement.ts';
 import { failureOf, type RunFailure } from '../point-result.ts';
+import { runOnDevice } from './device/run-on-device.ts';
 import { monitorTraining } from './monitor-training.ts';
 
 /** Steps before a divergence in which its cause is searched. A state can hold NaN for a round before it reaches `x`. */
 const SEARCHED_STEPS = 256;
+/** Weights. The search copies every variable from the device after every statement. */
+const MAX_REPLAYED_ON_DEVICE = 100_000;
 
 export type Trained = TrainingResult | { readonly failure: RunFailure };
 
-export function trainBodies(spec: TrainSpec, parts: TrainingParts, stop: Stop, options: MeasureOptions): Trained {
+export function trainBodies(
+  spec: TrainSpec,
+  parts: TrainingParts,
+  stop: Stop,
+  options: MeasureOptions,
+  catalog: Catalog,
+): Trained {
   const kinds = [spec.problem, spec.optimizer, spec.workers];
   const bodies = new Map<Body, string>(kinds.flatMap((kind) => (kind ? [...bodiesIn(kind)] : [])));
   const names = [...new Set([...bodies.keys()].flatMap(measureNames))];
   const { follower } = currentMonitor();
-  if (bodies.size === 0 || follower) return monitorTraining(parts, stop, options, { names, follower });
+  const { isOnDevice } = placementOf(parts);
+  const canReplay =
+    !isOnDevice || parts.problem.descriptor.facts(parts.problem.values).dimension <= MAX_REPLAYED_ON_DEVICE;
+
+  /** Runs that repeat a point for the debugger, a timeline or a fault write neither checkpoints nor weights. */
+  function run(end: Stop, given: MeasureOptions, observer: Follower | undefined): ReturnType<typeof monitorTraining> {
+    const isRepeat = observer !== undefined || parts.tracer !== undefined;
+    let saved: string | undefined;
+    const onEnd: MeasureOptions['onEnd'] = (problem, x) => {
+      if (!isRepeat) saved = problem.saveWeights?.(x, spec.id);
+    };
+    const train = () => monitorTraining(parts, end, { ...given, onEnd }, { names, follower: observer });
+    const result = isOnDevice ? runOnDevice(catalog, isRepeat ? undefined : spec.id, train) : train();
+    return saved ? { ...result, notes: [...(result.notes ?? []), saved] } : result;
+  }
+
+  if (bodies.size === 0 || follower || !canReplay) return run(stop, options, follower);
 
   /** Follows the steps from `from`, and ends before step `to`. */
   function replay(from: number, to: number): { readonly fault?: BodyFault; readonly kept: KeptOfRun } {
@@ -36,7 +64,7 @@ export function trainBodies(spec: TrainSpec, parts: TrainingParts, stop: Stop, o
       kept = failed.kept;
     };
     try {
-      monitorTraining(parts, { steps: to }, { ...options, watches: [], onFailure }, { names, follower: tracer });
+      run({ steps: to }, { ...options, watches: [], onFailure }, tracer);
     } catch (error) {
       if (!(error instanceof BodyError)) throw error;
     }
@@ -52,7 +80,7 @@ export function trainBodies(spec: TrainSpec, parts: TrainingParts, stop: Stop, o
     failed = steps;
   };
   try {
-    const result = monitorTraining(parts, stop, { ...options, onFailure }, { names, follower });
+    const result = run(stop, { ...options, onFailure }, undefined);
     const steps = result.metrics.steps ?? 0;
     const fault = result.isNotFinite && replay(steps - SEARCHED_STEPS, steps).fault;
     return fault ? { ...result, divergence: fault.message, fault } : result;

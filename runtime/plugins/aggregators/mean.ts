@@ -28,6 +28,7 @@ export const mean = defineAggregator({
   addsUp: true,
   breakdown: () => 0,
   requires: () => [],
+  onDevice: 'build',
   build: (_values, { nWorkers }) => ({
     state: {},
     combine: (rows, out) => meanOfColumns(rows, nWorkers, out),

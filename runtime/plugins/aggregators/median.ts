@@ -1,5 +1,7 @@
 /** The median of each coordinate. */
 
+import { currentDevice } from '../../api/device/device.ts';
+import { writeTrimmedMean } from '../../api/device/formulas.ts';
 import { defineAggregator } from '../../api/team.ts';
 import { createColumnMedians } from '../../training/index.ts';
 import { weightedMedians } from './shared/weighted-medians.ts';
@@ -31,9 +33,12 @@ The breakdown point is then a fraction of the total weight.
   takesWeights: true,
   breakdown: () => 0.5,
   requires: () => [],
+  onDevice: 'build',
   build: (_values, { nWorkers }) => ({
     state: {},
-    combine: createColumnMedians(nWorkers),
+    combine: currentDevice()
+      ? (rows, out) => writeTrimmedMean(out, rows, (nWorkers - 1) >> 1)
+      : createColumnMedians(nWorkers),
     combineWeighted: weightedMedians,
   }),
 });

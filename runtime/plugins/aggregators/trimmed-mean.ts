@@ -1,4 +1,7 @@
 /** The mean of each coordinate without its largest and smallest values. */
+
+import { currentDevice } from '../../api/device/device.ts';
+import { writeTrimmedMean } from '../../api/device/formulas.ts';
 import { defineAggregator } from '../../api/team.ts';
 import { sortedColumn } from '../../training/index.ts';
 
@@ -46,7 +49,9 @@ them. With \`trim: 0\`, it is the mean; with the largest possible \`trim\`, the 
             param: 'trim',
           },
         ],
+  onDevice: 'build',
   build: ({ trim }, { nWorkers }) => {
+    if (currentDevice()) return { state: {}, combine: (rows, out) => writeTrimmedMean(out, rows, trim) };
     const column = new Float64Array(nWorkers);
     return {
       state: {},

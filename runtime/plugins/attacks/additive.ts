@@ -1,4 +1,6 @@
 /** Corrupted workers add noise to their gradients. */
+import { addScaled, fillRandom } from '../../api/device/formulas.ts';
+import { newVector } from '../../api/device/vectors.ts';
 import { defineAttack } from '../../api/team.ts';
 
 export const additive = defineAttack({
@@ -28,13 +30,14 @@ noise that a paper calls N(0, 100), use \`deviation: 10\`.
   examples: ['additive', 'additive(deviation: 1)'],
   calledElsewhere: ['gaussian', 'noise'],
   changes: 'gradients',
+  onDevice: 'build',
   build: ({ deviation }, { nCorrupted, dimension, random }) => {
-    const noise = new Float64Array(nCorrupted * dimension);
+    const noise = newVector(nCorrupted * dimension);
     return {
       state: {},
       corrupt(rows) {
-        random.fillNormal(noise);
-        for (let i = 0; i < noise.length; i++) rows[i] += deviation * noise[i];
+        const sent = rows.subarray(0, noise.length);
+        addScaled(sent, sent, deviation, fillRandom(noise, 'normal', random));
       },
     };
   },

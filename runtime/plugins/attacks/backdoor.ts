@@ -47,6 +47,7 @@ sends correct gradients for these wrong labels, with the same norm as honest gra
     const message = `the classes of this problem are 0 to ${nClasses - 1}, found ${wrong}`;
     return [{ code: 'workers/labels', message, hint: 'classes are counted from 0' }];
   },
+  onDevice: 'build',
   build: ({ target, from }) => ({
     state: {},
     relabel: from.length === 0 ? () => target : (y) => (from.includes(y) ? target : y),

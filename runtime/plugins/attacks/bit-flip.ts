@@ -1,4 +1,6 @@
 /** Corrupted workers send numbers with flipped bits, which changes their signs and magnitudes. */
+import { assign, fillRandom } from '../../api/device/formulas.ts';
+import { isOnDevice, withScratch } from '../../api/device/vectors.ts';
 import { defineAttack } from '../../api/team.ts';
 
 export const bitFlip = defineAttack({
@@ -39,9 +41,18 @@ factor; with \`factor: 1\`, it flips signs at random.
   },
   examples: ['bitFlip', 'bitFlip(factor: 1, probability: 0.5)'],
   changes: 'gradients',
+  onDevice: 'build',
   build: ({ factor, probability }, { nCorrupted, dimension, random }) => ({
     state: {},
     corrupt(rows) {
+      if (isOnDevice(rows)) {
+        const sent = rows.subarray(0, nCorrupted * dimension);
+        withScratch(sent.length, (drawn) => {
+          fillRandom(drawn, 'uniform', random);
+          assign(sent)`${sent} - ${1 + factor} * (${drawn} < ${probability}) * ${sent}`;
+        });
+        return;
+      }
       for (let i = 0; i < nCorrupted * dimension; i++) {
         if (probability === 1 || random.uniform() < probability) rows[i] *= -factor;
       }

@@ -1,4 +1,6 @@
 /** Corrupted workers send a short step uphill: a negative multiple of the honest mean. */
+import { assign } from '../../api/device/formulas.ts';
+import { isOnDevice } from '../../api/device/vectors.ts';
 import { defineAttack } from '../../api/team.ts';
 import { commonAttack } from './shared/common-attack.ts';
 
@@ -30,8 +32,10 @@ mean as aggregator, the loss increases if \`factor > (n - f) / f\`.
   examples: ['innerProduct', 'innerProduct(factor: 10)'],
   calledElsewhere: ['foe'],
   changes: 'gradients',
+  onDevice: 'build',
   build: ({ factor }, setting) =>
     commonAttack(setting, (mean) => {
-      for (let j = 0; j < mean.length; j++) mean[j] *= -factor;
+      if (isOnDevice(mean)) assign(mean)`${-factor} * ${mean}`;
+      else for (let j = 0; j < mean.length; j++) mean[j] *= -factor;
     }),
 });

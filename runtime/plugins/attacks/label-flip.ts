@@ -19,6 +19,7 @@ these wrong labels, which are hard to distinguish from honest ones.
   params: {},
   examples: ['labelFlip'],
   changes: 'labels',
+  onDevice: 'build',
   build: (_values, _setting, { labels }) => {
     const nClasses = labels?.nClasses ?? null;
     return { state: {}, relabel: nClasses === null ? (y) => -y : (y) => nClasses - 1 - y };

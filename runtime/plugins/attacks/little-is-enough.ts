@@ -1,4 +1,6 @@
 /** Corrupted workers send a gradient that is only slightly wrong, so that robust rules keep it. */
+import { assign, rowsOf } from '../../api/device/formulas.ts';
+import { isOnDevice, withScratch } from '../../api/device/vectors.ts';
 import { defineAttack } from '../../api/team.ts';
 import { commonAttack } from './shared/common-attack.ts';
 
@@ -32,9 +34,18 @@ honest gradients are equal, the attack does nothing.
   knownAs: ['ALIE'],
   examples: ['littleIsEnough', 'littleIsEnough(deviations: 1)'],
   changes: 'gradients',
+  onDevice: 'build',
   build: ({ deviations }, setting) =>
     commonAttack(setting, (mean, honest) => {
       const nHonest = honest.length / mean.length;
+      if (isOnDevice(mean)) {
+        withScratch(mean.length, (squares) => {
+          squares.fill(0);
+          for (const row of rowsOf(honest, mean.length)) assign(squares)`${squares} + square(${row} - ${mean})`;
+          assign(mean)`${mean} - ${deviations} * sqrt(${squares} / ${nHonest})`;
+        });
+        return;
+      }
       for (let j = 0; j < mean.length; j++) {
         let squares = 0;
         for (let at = j; at < honest.length; at += mean.length) squares += (honest[at] - mean[j]) ** 2;

@@ -12,5 +12,6 @@ without an attack.
   params: {},
   examples: ['noAttack'],
   changes: 'nothing',
+  onDevice: 'build',
   build: () => ({ state: {} }),
 });

@@ -1,4 +1,6 @@
 /** Corrupted workers send their gradient with the opposite sign, multiplied by a factor. */
+import { assign } from '../../api/device/formulas.ts';
+import { isOnDevice } from '../../api/device/vectors.ts';
 import { defineAttack } from '../../api/team.ts';
 
 export const signFlip = defineAttack({
@@ -27,10 +29,14 @@ increases if \`factor > (n - f) / f\`.
   },
   examples: ['signFlip', 'signFlip(factor: 10)'],
   changes: 'gradients',
+  onDevice: 'build',
   build: ({ factor }, { nCorrupted, dimension }) => ({
     state: {},
     corrupt(rows) {
-      for (let i = 0; i < nCorrupted * dimension; i++) rows[i] *= -factor;
+      if (isOnDevice(rows)) {
+        const sent = rows.subarray(0, nCorrupted * dimension);
+        assign(sent)`${-factor} * ${sent}`;
+      } else for (let i = 0; i < nCorrupted * dimension; i++) rows[i] *= -factor;
     },
   }),
 });

@@ -1,4 +1,7 @@
 /** Rounds every number to 16 bits. */
+
+import { requireDevice } from '../../api/device/device.ts';
+import { isOnDevice } from '../../api/device/vectors.ts';
 import { defineCompressor } from '../../api/team.ts';
 
 /** Bits behind the leading one, the smallest exponent of a normal number, and the largest exponent. */
@@ -34,10 +37,12 @@ numbers of 65,520 or more overflow to infinity, so the run diverges. The sum ove
   unbiased: () => false,
   worksWithoutFeedback: true,
   bits: (_values, dimension) => 16 * dimension,
+  onDevice: 'build',
   build: ({ format }) => ({
     state: {},
     compress(gradient, out) {
-      for (let i = 0; i < gradient.length; i++) out[i] = rounded(gradient[i], FORMATS[format]);
+      if (isOnDevice(out)) requireDevice().enqueue('half_precision', out, gradient, format);
+      else for (let i = 0; i < gradient.length; i++) out[i] = rounded(gradient[i], FORMATS[format]);
     },
   }),
 });

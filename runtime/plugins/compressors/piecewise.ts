@@ -55,6 +55,7 @@ gradient is compressed before it is added to the momentum.
     ),
   stages: ({ at, values }) =>
     (values as Compressors).map((compressor, i) => ({ from: i === 0 ? 0 : at[i - 1], compressor })),
+  onDevice: 'build',
   build: ({ at, values }, setting) => {
     const { stepNow = () => 0 } = setting;
     const parts = (values as Compressors).map(({ descriptor, values: own }) => descriptor.build(own, setting));

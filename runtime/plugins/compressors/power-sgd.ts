@@ -1,4 +1,5 @@
 /** Approximates the layers of a gradient by matrices of low rank. */
+import { newVector, release } from '../../api/device/vectors.ts';
 import type { Layer } from '../../api/problem.ts';
 import type { RandomStream } from '../../api/random.ts';
 import { defineCompressor } from '../../api/team.ts';
@@ -53,9 +54,10 @@ up to \`rank\`, to 1e-14; repeated compression of the same matrix converges to i
   speed: ({ rank }) => 34e9 / rank,
   bits: ({ rank }, dimension, layers) =>
     layers.length === 0 ? 32 * dimension : layers.reduce((sum, layer) => sum + 32 * numbersOf(layer, rank), 0),
+  onDevice: 'build',
   build: ({ rank }, { nWorkers, dimension, layers, random }) => {
     const low = layers.filter((layer) => isLow(layer, rank)).map((layer) => of(layer, rank, random));
-    const mean = new Float64Array(nWorkers > 1 ? dimension : 0);
+    const mean = newVector(nWorkers > 1 ? dimension : 0);
     const compress = (gradient: Float64Array, out: Float64Array): void => {
       out.set(gradient);
       for (const { approximate } of low) approximate(gradient, out);
@@ -68,6 +70,7 @@ up to \`rank\`, to 1e-14; repeated compression of the same matrix converges to i
       compressAll(rows, out) {
         meanOfColumns(rows, nWorkers, mean);
         compress(mean, out);
+        release(mean);
       },
     };
   },

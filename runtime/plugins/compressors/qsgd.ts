@@ -1,4 +1,6 @@
 /** Stochastic rounding to a few levels, relative to the length of the gradient. */
+import { assign, fillRandom, total } from '../../api/device/formulas.ts';
+import { isOnDevice } from '../../api/device/vectors.ts';
 import { defineCompressor } from '../../api/team.ts';
 import { ELEMENTWISE_SPEED } from './elementwise-speed.ts';
 
@@ -39,14 +41,22 @@ encodes zeros with fewer bits.
   addsUp: false,
   speed: () => ELEMENTWISE_SPEED,
   bits: ({ levels }, dimension) => 32 + dimension * Math.ceil(1 + Math.log2(levels + 1)),
+  onDevice: 'build',
   build: ({ levels }, { random }) => ({
     state: {},
     compress(gradient, out) {
       let squared = 0;
-      for (let i = 0; i < gradient.length; i++) squared += gradient[i] * gradient[i];
+      if (isOnDevice(out)) squared = total`square(${gradient})`;
+      else for (let i = 0; i < gradient.length; i++) squared += gradient[i] * gradient[i];
       const length = Math.sqrt(squared);
       if (length === 0) {
         out.fill(0);
+        return;
+      }
+      if (isOnDevice(out)) {
+        const noise = fillRandom(out, 'uniform', random);
+        assign(out)`floor(${levels} * abs(${gradient}) / ${length} + ${noise})`;
+        assign(out)`${length} * sign(${gradient}) * ${out} / ${levels}`;
         return;
       }
       for (let i = 0; i < gradient.length; i++) {

@@ -1,5 +1,8 @@
 /** Sends random coordinates of a gradient; the others are zero. */
 
+import { requireDevice } from '../../api/device/device.ts';
+import { drawSeed, MAX_DRAWN_ON_HOST } from '../../api/device/formulas.ts';
+import { isOnDevice } from '../../api/device/vectors.ts';
 import { defineCompressor } from '../../api/team.ts';
 import { randomPlaces } from '../../training/index.ts';
 import { ELEMENTWISE_SPEED } from './elementwise-speed.ts';
@@ -56,13 +59,22 @@ for \`lr < 2 q / ((2 - q) a)\`, where a is the largest curvature, instead of 2 /
   speed: () => ELEMENTWISE_SPEED,
   bits: (values, dimension, _layers, trained) =>
     32 * keptCoordinates(scaledSparsity(values, dimension, trained), dimension),
+  onDevice: 'build',
   build: ({ share, count, scale }, { dimension, random }) => {
     const places = new Int32Array(keptCoordinates({ share, count }, dimension));
     const factor = scale === 'unbiased' ? dimension / places.length : 1;
     return {
       state: {},
       compress(gradient, out) {
+        if (isOnDevice(out) && dimension > MAX_DRAWN_ON_HOST) {
+          requireDevice().enqueue('keep_random', out, gradient, factor, places.length, drawSeed(random));
+          return;
+        }
         randomPlaces(random, dimension, places);
+        if (isOnDevice(out)) {
+          requireDevice().enqueue('keep_places', out, gradient, factor, [...places]);
+          return;
+        }
         out.fill(0);
         for (const place of places) out[place] = factor * gradient[place];
       },

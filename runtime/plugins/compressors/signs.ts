@@ -1,4 +1,6 @@
 /** Sends the signs of a gradient, scaled by its mean absolute value. */
+import { assign, total } from '../../api/device/formulas.ts';
+import { isOnDevice } from '../../api/device/vectors.ts';
 import { defineCompressor } from '../../api/team.ts';
 import { ELEMENTWISE_SPEED } from './elementwise-speed.ts';
 
@@ -34,9 +36,15 @@ diverges.
   addsUp: false,
   speed: () => ELEMENTWISE_SPEED,
   bits: (_values, dimension) => dimension + 32,
+  onDevice: 'build',
   build: () => ({
     state: {},
     compress(gradient, out) {
+      if (isOnDevice(out)) {
+        const scale = total`abs(${gradient})` / gradient.length;
+        assign(out)`${scale} * sign(${gradient})`;
+        return;
+      }
       let sum = 0;
       for (let i = 0; i < gradient.length; i++) sum += Math.abs(gradient[i]);
       const size = sum / gradient.length;

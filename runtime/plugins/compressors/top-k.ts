@@ -1,6 +1,7 @@
 /** Sends the largest coordinates of a gradient; the others are zero. */
 
 import type { Param } from '../../api/descriptor.ts';
+import { currentDevice } from '../../api/device/device.ts';
 import type { Finding } from '../../api/issue.ts';
 import { defineCompressor } from '../../api/team.ts';
 import { topKIndices } from '../../training/index.ts';
@@ -98,7 +99,14 @@ with \`share: 100%\` it changes nothing.`,
       const sizes = bits < 32 ? 32 * Math.min(nSent, 2 ** (bits - 1)) : 0;
       return sum + nSent * (bits + Math.ceil(Math.log2(Math.min(part.chunk, part.size)))) + sizes;
     }, 0),
+  onDevice: 'build',
   build: ({ share, count, chunk, bits, domain }, { dimension, layers }) => {
+    const device = currentDevice();
+    if (device) {
+      const options = { share, count, chunk, bits, domain };
+      const ranges = chunksIn(chunk, dimension, layers).map(({ offset, size }) => [offset, size]);
+      return { state: {}, compress: (gradient, out) => device.enqueue('top_k', out, gradient, options, ranges) };
+    }
     const numbers = new Float64Array(dimension);
     const sizes = new Float64Array(dimension);
     const scratch = new Float64Array(dimension);

@@ -13,5 +13,6 @@ include a run without compression.
   examples: ['uncompressed'],
   unbiased: () => true,
   bits: (_values, dimension) => 32 * dimension,
+  onDevice: 'build',
   build: () => ({ state: {}, compress: (gradient, out) => out.set(gradient) }),
 });

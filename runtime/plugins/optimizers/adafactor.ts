@@ -93,6 +93,7 @@ optimizer writtenAdafactor(
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),
   bounds: () => ({}),
   requires: () => [],
+  onDevice: 'text',
   build: ({ lr, decay, threshold, smallest, weightDecay, schedule }) => {
     const rateAt = scheduled(lr, schedule);
     let layers: readonly Layer[] = [];

@@ -59,6 +59,7 @@ optimizer writtenAdagrad(
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),
   bounds: () => ({}),
   requires: () => [],
+  onDevice: 'text',
   build: ({ lr, weightDecay, start, epsilon, schedule }) => {
     const rateAt = scheduled(lr, schedule);
     return gradientMethod({

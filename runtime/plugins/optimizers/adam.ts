@@ -88,6 +88,7 @@ optimizer writtenAdam(
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),
   bounds: () => ({}),
   requires: () => [],
+  onDevice: 'text',
   build: (values) => {
     const { lr, weightDecay, schedule, amsgrad } = values;
     const rateAt = scheduled(lr, schedule);

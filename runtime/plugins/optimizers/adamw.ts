@@ -84,6 +84,7 @@ optimizer writtenAdamw(
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),
   bounds: () => ({}),
   requires: () => [],
+  onDevice: 'text',
   build: (values) => {
     const { lr, weightDecay, decayScale, schedule, amsgrad } = values;
     const rateAt = scheduled(lr, schedule);

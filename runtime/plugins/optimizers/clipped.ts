@@ -1,6 +1,9 @@
 /** Limits the length of the gradients of any optimizer. */
 
 import type { BoundKind } from '../../api/descriptor.ts';
+import { buildOptimizer } from '../../api/device/device.ts';
+import { assign, total } from '../../api/device/formulas.ts';
+import { isOnDevice } from '../../api/device/vectors.ts';
 import type { Finding } from '../../api/issue.ts';
 import { defineOptimizer, type GradientSource, type OptimizerDescriptor } from '../../api/method.ts';
 import { rowViews } from '../../training/index.ts';
@@ -67,12 +70,13 @@ optimizer writtenClipped(rule: optimizer, maxNorm: positive) {
     rule.descriptor
       .requires(facts, rule.values, around)
       .map(({ addArgument: _, ...finding }) => ({ ...finding, param: 'rule' })),
+  onDevice: 'build',
   build: ({ rule, maxNorm }) => ({
     start(setting) {
       const { problem, facts, nWorkers, teamSize, worker, graph, clock, stream } = setting;
       const limited = (source: GradientSource) => limitedSource(source, problem.dimension, maxNorm);
       let common: GradientSource | undefined;
-      return rule.descriptor.build(rule.values).start({
+      return buildOptimizer(rule).start({
         problem,
         facts,
         nWorkers,
@@ -120,11 +124,13 @@ function limitedSource(source: GradientSource, dimension: number, maxNorm: numbe
 
 function limit(gradient: Float64Array, maxNorm: number): void {
   let squared = 0;
-  for (let i = 0; i < gradient.length; i++) squared += gradient[i] * gradient[i];
+  if (isOnDevice(gradient)) squared = total`square(${gradient})`;
+  else for (let i = 0; i < gradient.length; i++) squared += gradient[i] * gradient[i];
   const norm = Math.sqrt(squared);
   if (!(norm > maxNorm)) return;
   const factor = maxNorm / norm;
-  for (let i = 0; i < gradient.length; i++) gradient[i] *= factor;
+  if (isOnDevice(gradient)) assign(gradient)`${factor} * ${gradient}`;
+  else for (let i = 0; i < gradient.length; i++) gradient[i] *= factor;
 }
 
 function checkRule(rule: Bound): readonly Finding[] {

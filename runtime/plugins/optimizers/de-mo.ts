@@ -1,5 +1,7 @@
 /** DeMo: each worker has its own momentum, and sends only its strongest frequencies. */
 
+import { assign } from '../../api/device/formulas.ts';
+import { isOnDevice } from '../../api/device/vectors.ts';
 import { defineOptimizer } from '../../api/method.ts';
 import { DECOUPLED_DECAY_PARAM, gradientMethod, LR_PARAM, SHARE_PARAM, scheduled } from '../../training/index.ts';
 import { LONGEST_TRANSFORM, topK } from '../compressors/top-k.ts';
@@ -102,6 +104,8 @@ optimizer writtenDeMo(
   }),
   bounds: () => ({}),
   requires: () => [],
+  onDevice: 'build',
+  hostOnly: ({ meanOver }) => (meanOver === 'senders' ? '`meanOver: senders`' : undefined),
   build: ({ lr, weightDecay, schedule, chunk, meanOver }) => {
     const rateAt = scheduled(lr, schedule);
     const method = gradientMethod({
@@ -109,7 +113,8 @@ optimizer writtenDeMo(
       update(_state, x, gradient, step) {
         const rate = rateAt(step);
         const kept = 1 - rate * weightDecay;
-        for (let i = 0; i < x.length; i++) x[i] = kept * x[i] - rate * Math.sign(gradient[i]);
+        if (isOnDevice(x)) assign(x)`${kept} * ${x} - ${rate} * sign(${gradient})`;
+        else for (let i = 0; i < x.length; i++) x[i] = kept * x[i] - rate * Math.sign(gradient[i]);
       },
     });
     if (meanOver !== 'senders') return method;

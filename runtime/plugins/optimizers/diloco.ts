@@ -4,6 +4,9 @@
  */
 
 import type { BoundKind } from '../../api/descriptor.ts';
+import { buildOptimizer } from '../../api/device/device.ts';
+import { addScaled, assign, writeMean } from '../../api/device/formulas.ts';
+import { isOnDevice, newVector } from '../../api/device/vectors.ts';
 import type { Finding } from '../../api/issue.ts';
 import {
   defineOptimizer,
@@ -238,24 +241,26 @@ optimizer streamingSteps(
     // The mean change is not a gradient of the problem, so warnings of `outer` do not apply.
     ...checkRuleOn('outer', outer, facts, around).filter(({ severity }) => severity !== 'warning'),
   ],
+  onDevice: 'build',
   build: ({ inner, outer, period, delay, keep, participation, fragments }) => ({
     start(setting) {
       const { problem, nWorkers, clock } = setting;
       const n = problem.dimension;
-      const sent = new Float64Array(n);
-      const common = new Float64Array(n);
+      const sent = newVector(n);
+      const common = newVector(n);
       problem.start(common, setting.stream('start'), 0);
       if (clock?.isAsynchronous) return startAsynchronous(setting, common, { inner, outer, period, participation });
       const { messages } = setting.gradients;
       const rounds = createRounds(period, participation, setting);
       const parts = fragmentsOf({ dimension: n, layers: setting.facts.layers }, fragments).map((fragment) => {
         const [from, to] = [fragment.offset, fragment.offset + fragment.dimension];
+        const mean = sent.subarray(from, to);
         return {
           from,
           to,
-          optimizerRun: outerRun(setting, outer, fragment, common.slice(from, to), (x, out) => {
-            for (let i = 0; i < x.length; i++) out[i] = x[i] - sent[from + i];
-          }),
+          optimizerRun: outerRun(setting, outer, fragment, common.subarray(from, to), (x, out) =>
+            addScaled(out, x, -1, mean),
+          ),
           changes:
             messages && to > from ? combineChanges(messages, setting, rounds.workers.length, fragment) : undefined,
         };
@@ -269,7 +274,7 @@ optimizer streamingSteps(
           : undefined;
       };
       const steps = localSteps(inner, setting);
-      const x = new Float64Array(nWorkers * n);
+      const x = newVector(nWorkers * n);
       const rows = rowViews(n)(x);
       /** Number of outer steps so far. */
       const outerSteps = new Float64Array(1);
@@ -282,6 +287,13 @@ optimizer streamingSteps(
           changes.combine(common, x, workers, sent);
           return;
         }
+        if (isOnDevice(sent)) {
+          writeMean(
+            sent.subarray(from, to),
+            Array.from(workers, (worker) => rows[worker].subarray(from, to)),
+          );
+          return;
+        }
         sent.fill(0, from, to);
         for (const worker of workers) for (let i = from; i < to; i++) sent[i] += rows[worker][i] / workers.length;
       }
@@ -289,7 +301,10 @@ optimizer streamingSteps(
         optimizerRun.step(Math.floor(outerSteps[0]++ / fragments));
         common.set(optimizerRun.x, from);
         for (const own of rows) {
-          for (let i = from; i < to; i++) own[i] = kept * own[i] + (1 - kept) * common[i];
+          if (isOnDevice(own)) {
+            const part = own.subarray(from, to);
+            assign(part)`${kept} * ${part} + ${1 - kept} * ${optimizerRun.x}`;
+          } else for (let i = from; i < to; i++) own[i] = kept * own[i] + (1 - kept) * common[i];
         }
       }
       return {
@@ -370,7 +385,7 @@ function startAsynchronous(
 /** A run of the outer optimizer that begins at `begin`, which can be a part of the model. `change` is its gradient. */
 function outerRun(
   setting: Setting,
-  { descriptor, values }: Bound,
+  outer: Bound,
   { dimension, layers }: Fragment,
   begin: Float64Array,
   change: (x: Float64Array, out: Float64Array) => void,
@@ -379,7 +394,7 @@ function outerRun(
   const problem = { ...setting.problem, dimension, gradientOrigin, start: (x: Float64Array) => x.set(begin) };
   const facts = { ...setting.facts, dimension, layers };
   const { stream } = setting;
-  return descriptor.build(values).start({
+  return buildOptimizer(outer).start({
     problem,
     facts,
     nWorkers: 1,

@@ -1,5 +1,6 @@
 /** EF21: workers send the compressed difference between their gradient and what the others know of it. */
 
+import { buildOptimizer } from '../../api/device/device.ts';
 import { defineOptimizer } from '../../api/method.ts';
 import { checkRule, checkRuleOn, factsOfRule } from '../../training/index.ts';
 import { NEEDS_SYNCHRONOUS_WORKERS, PASSES_ONE_GRADIENT } from './shared/written-differences.ts';
@@ -77,5 +78,6 @@ optimizer compressedChanges(rule: optimizer, compressor: compressor) {
   },
   bounds: () => ({}),
   requires: (facts, { rule }, around) => checkRuleOn('rule', rule, facts, around),
-  build: ({ rule }) => rule.descriptor.build(rule.values),
+  onDevice: 'build',
+  build: ({ rule }) => buildOptimizer(rule),
 });

@@ -1,4 +1,5 @@
 /** Decentralized SGD: every worker has its own iterate and averages it with its neighbours. */
+import { newVector } from '../../api/device/vectors.ts';
 import { defineOptimizer } from '../../api/method.ts';
 import {
   checkMixing,
@@ -167,13 +168,14 @@ optimizer neighbourSteps(lr: positive) {
     ...(typeof values.lr === 'object' ? checkRuleOn('lr', values.lr, problem, around) : []),
     ...checkMixingOn(around.graph, values),
   ],
+  onDevice: 'build',
   build: ({ lr, order, peers, ...values }) => ({
     start(setting) {
       const { problem, nWorkers, graph, clock } = setting;
       const n = problem.dimension;
       const mixer = peers === 'all' ? createMixer(mixingOn(graph, values), n) : undefined;
       const x = startRows(setting, mixer?.x);
-      const before = mixer?.input ?? new Float64Array(x.length);
+      const before = mixer?.input ?? newVector(x.length);
       const [rows, earlier] = [rowViews(n)(x), rowViews(n)(before)];
       const steps = localSteps(lr, setting);
       const everyone = Int32Array.from(rows.keys());

@@ -65,6 +65,7 @@ optimizer writtenLamb(
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),
   bounds: () => ({}),
   requires: () => [],
+  onDevice: 'text',
   build: (values) => {
     const { lr, beta1, beta2, weightDecay, schedule } = values;
     const rateAt = scheduled(lr, schedule);

@@ -88,6 +88,7 @@ optimizer writtenLars(
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),
   bounds: () => ({}),
   requires: () => [],
+  onDevice: 'text',
   build: ({ lr, trust, momentum, weightDecay, lrPlace, schedule }) => {
     const rateAt = scheduled(lr, schedule);
     let layers: Parameters<typeof layerSize>[0][] = [];

@@ -57,6 +57,7 @@ optimizer writtenLion(
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),
   bounds: () => ({}),
   requires: () => [],
+  onDevice: 'text',
   build: ({ lr, beta1, beta2, weightDecay, schedule }) => {
     const rateAt = scheduled(lr, schedule);
     return gradientMethod({

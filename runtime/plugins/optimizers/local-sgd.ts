@@ -1,6 +1,8 @@
 /** Local SGD, or federated averaging: workers take separate steps and average their iterates periodically. */
 
 import type { BoundKind } from '../../api/descriptor.ts';
+import { addScaled, assign, writeMean } from '../../api/device/formulas.ts';
+import { isOnDevice, newVector } from '../../api/device/vectors.ts';
 import type { Finding } from '../../api/issue.ts';
 import { defineOptimizer } from '../../api/method.ts';
 import type { ScheduleDescriptor } from '../../api/team.ts';
@@ -135,11 +137,13 @@ optimizer localSteps(lr: positive, period: count = 8, lrSchedule: schedule = con
     ...checkRuleOn('lr', lr, problem, around),
     ...checkRoundsUnder(participation, around),
   ],
+  onDevice: 'build',
   build: ({ lr, period, schedule, participation, proximal }) => ({
     start(given) {
-      const center = new Float64Array(proximal > 0 ? given.problem.dimension : 0);
+      const center = newVector(proximal > 0 ? given.problem.dimension : 0);
       const pull = (_worker: number, at: Float64Array, out: Float64Array): void => {
-        for (let i = 0; i < out.length; i++) out[i] += proximal * (at[i] - center[i]);
+        if (isOnDevice(out)) assign(out)`${out} + ${proximal} * (${at} - ${center})`;
+        else for (let i = 0; i < out.length; i++) out[i] += proximal * (at[i] - center[i]);
       };
       const setting = proximal > 0 ? withCorrection(given, pull) : given;
       const { problem, nWorkers } = setting;
@@ -153,9 +157,7 @@ optimizer localSteps(lr: positive, period: count = 8, lrSchedule: schedule = con
           period,
           participation,
           onRound: proximal > 0 ? (start) => center.set(start) : undefined,
-          apply(change) {
-            for (let i = 0; i < n; i++) model[i] -= change[i];
-          },
+          apply: (change) => addScaled(model, model, -1, change),
         });
       }
       const x = startRows(setting);
@@ -164,7 +166,7 @@ optimizer localSteps(lr: positive, period: count = 8, lrSchedule: schedule = con
       if (proximal > 0) center.set(rows[0]);
       const { messages } = setting.gradients;
       const changes = messages && combineChanges(messages, setting, rounds.workers.length);
-      const common = changes && Float64Array.from(rows[0]);
+      const common = changes && rows[0].slice();
       const steps = startSteps();
       return {
         x,
@@ -209,6 +211,12 @@ function checkSchedule(rule: LocalRule, { descriptor, label }: BoundKind<Schedul
 
 /** Replaces all rows by the mean of those of some workers. */
 function average(rows: readonly Float64Array[], workers: Int32Array): void {
+  if (isOnDevice(rows[0])) {
+    const senders = Array.from(workers, (worker) => rows[worker]);
+    writeMean(senders[0], senders);
+    for (const row of rows) row.set(senders[0]);
+    return;
+  }
   const n = rows[0].length;
   for (let i = 0; i < n; i++) {
     let sum = 0;

@@ -117,6 +117,7 @@ optimizer writtenMomentum(
       : '2 (1 + momentum) / (a (1 - dampening))';
     return checkStep(values.lr, stepBound(mode, values), formula, mode);
   },
+  onDevice: 'text',
   build: ({ lr, momentum, dampening, nesterov, weightDecay, lrPlace, schedule }) => {
     const rateAt = scheduled(lr, schedule);
     return gradientMethod({

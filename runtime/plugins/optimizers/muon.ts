@@ -176,6 +176,11 @@ optimizer orthogonalSteps(
   }),
   bounds: () => ({}),
   requires: () => [],
+  onDevice: 'text',
+  layersOfText({ matrices }, layers) {
+    const chosen = matricesOf(layers, matrices);
+    return layers.map((layer) => (chosen.includes(layer) ? layer : { ...layer, rows: layerSize(layer), columns: 1 }));
+  },
   build: ({ lr, momentum, weightDecay, schedule, nesterov, scale, vectorLr, iterations, matrices: which }) => {
     const rateAt = scheduled(lr, schedule);
     const vectorRateAt = scheduled(vectorLr || lr, schedule);

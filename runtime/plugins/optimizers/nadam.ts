@@ -60,6 +60,7 @@ optimizer writtenNadam(
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),
   bounds: () => ({}),
   requires: () => [],
+  onDevice: 'text',
   build: ({ lr, beta1, beta2, epsilon, weightDecay, schedule, momentumDecay }) => {
     const rateAt = scheduled(lr, schedule);
     const momentumAt = (k: number): number => beta1 * (1 - 0.5 * GROWTH ** (k * momentumDecay));

@@ -88,6 +88,7 @@ optimizer writtenNesterov(
       ...(values.momentumLaw === 'growing' ? checkSampling(problem) : []),
     ];
   },
+  onDevice: 'text',
   build: ({ lr, momentum, momentumLaw, schedule }) => {
     const rateAt = scheduled(lr, schedule);
     const isGrowing = momentumLaw === 'growing';

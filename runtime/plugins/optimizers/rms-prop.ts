@@ -85,6 +85,7 @@ optimizer writtenRmsProp(
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),
   bounds: () => ({}),
   requires: () => [],
+  onDevice: 'text',
   build: ({ lr, decay, epsilon, weightDecay, momentum, schedule, centered }) => {
     const rateAt = scheduled(lr, schedule);
     return gradientMethod({

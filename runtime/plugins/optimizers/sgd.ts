@@ -46,6 +46,7 @@ optimizer writtenSgd(lr: positive, weightDecay: real = 0, lrSchedule: schedule =
     const mode = fastestMode(problem, weightDecay);
     return checkStep(lr, stepBound(mode), '2 / a', mode);
   },
+  onDevice: 'text',
   build: ({ lr, weightDecay, schedule }) => {
     const rateAt = scheduled(lr, schedule);
     return gradientMethod({

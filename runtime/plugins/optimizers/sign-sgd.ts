@@ -34,6 +34,7 @@ optimizer writtenSignSgd(lr: positive, lrSchedule: schedule = constantRate) {
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),
   bounds: () => ({}),
   requires: () => [],
+  onDevice: 'text',
   build: ({ lr, schedule }) => {
     const rateAt = scheduled(lr, schedule);
     return gradientMethod({

@@ -103,6 +103,7 @@ optimizer writtenSparseLoCo(
   }),
   bounds: () => ({}),
   requires: (facts, { inner }, around) => checkRuleOn('inner', inner, facts, around),
+  onDevice: 'build',
   build: (values) => diloco.build(ofDiloco(values)),
 });
 

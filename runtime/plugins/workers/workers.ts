@@ -383,6 +383,7 @@ without compression. The times of the slowest of n workers, of backup workers, o
     );
   },
   sends: messagesOf,
+  onDevice: 'build',
   build: (values, problem, layers, stream, clock) => {
     const { count, aggregator, attack, barrier, compressor, delay, errorFeedback, feedbackDecay, feedback } = values;
     const rule = barrier.descriptor.rule(barrier.values, count);

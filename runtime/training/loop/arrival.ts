@@ -3,6 +3,8 @@
  * its own iterate, metrics are those of their mean, which no worker has before the next average. Neighbours never have it, so that there the
  * iterate of a worker has to meet the condition too, as after an average of a part of the model.
  */
+import { rowsOf, total } from '../../api/device/formulas.ts';
+import { isOnDevice, newVector } from '../../api/device/vectors.ts';
 import type { ProblemMetric } from '../../api/problem.ts';
 import type { Metrics } from '../../api/run.ts';
 import { meanOfColumns } from '../methods/columns.ts';
@@ -31,7 +33,7 @@ export function createArrival(
   /** Conditions such as `wallClock >= 1 h` need no model. */
   const isOfModel = !reads || ofProblem.some(({ name }) => reads.has(name));
   const values = new Float64Array(ofProblem.length);
-  const common = new Float64Array(exchanges === 'everyone' ? dimension : 0);
+  const common = newVector(exchanges === 'everyone' ? dimension : 0);
   let isShared = true;
 
   /** The metrics with those of the iterate that is closest to the mean. */
@@ -66,6 +68,10 @@ export function createArrival(
 
 /** Whether all workers have the mean, up to rounding. Not so after an average of a part of the model, or one that arrives late. */
 function areAlike(rows: Float64Array, mean: Float64Array): boolean {
+  if (isOnDevice(rows)) {
+    const [first, ...others] = rowsOf(rows, mean.length);
+    return others.every((row) => total`${ROUNDING} * abs(${first}) < abs(${row} - ${first})` === 0);
+  }
   for (let i = 0; i < rows.length; i++) {
     const common = mean[i % mean.length];
     if (Math.abs(rows[i] - common) > ROUNDING * Math.abs(common)) return false;
@@ -79,7 +85,8 @@ function nearestRow(rows: Float64Array, dimension: number, mean: Float64Array): 
   let [nearest, least] = [0, Number.POSITIVE_INFINITY];
   for (let at = 0; at < rows.length; at += dimension) {
     let distance = 0;
-    for (let i = 0; i < dimension; i++) distance += (rows[at + i] - mean[i]) ** 2;
+    if (isOnDevice(rows)) distance = total`square(${rows.subarray(at, at + dimension)} - ${mean})`;
+    else for (let i = 0; i < dimension; i++) distance += (rows[at + i] - mean[i]) ** 2;
     if (distance < least) [nearest, least] = [at, distance];
   }
   return rows.subarray(nearest, nearest + dimension);

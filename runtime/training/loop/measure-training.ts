@@ -13,7 +13,10 @@ import { startTraining, type Training, type TrainingParts } from './start-traini
 import { type Stop, type TrainOptions, train } from './train.ts';
 
 export interface MeasureOptions
-  extends Pick<TrainOptions, 'watches' | 'trace' | 'course' | 'particles' | 'field' | 'measures' | 'onFailure'> {
+  extends Pick<
+    TrainOptions,
+    'watches' | 'trace' | 'course' | 'particles' | 'field' | 'measures' | 'onFailure' | 'onEnd'
+  > {
   /** Changes the run before its first step, to observe it. */
   readonly around?: (training: Training) => Training;
   /** Whether the run measures `OWN_METRICS`. */

@@ -1,4 +1,6 @@
 /** The metrics of a training run: those of the problem, the method and the clock, and what the loop adds. */
+import { rowsOf, total, writeMean } from '../../api/device/formulas.ts';
+import { isOnDevice, vectorLike } from '../../api/device/vectors.ts';
 import type { Path, ProblemMetric, Standing } from '../../api/problem.ts';
 import { PAYLOAD_METRICS, TEAM_METRICS, TIME_METRICS, UNFINISHED_METRIC } from '../../api/training.ts';
 import { writeMeasured } from '../methods/measured-figures.ts';
@@ -64,7 +66,7 @@ export function createObserver(
   const valuesOfOwn = values.subarray(ofProblem.length + ofMethod.length);
   const measureOwn = ofOwn.length > 0 ? createOwnMeasure(training, ofProblem, ofOwn) : undefined;
   const [spread, flow, wall] = [ofIterates.length - 1, ofIterates.length, ofIterates.length + 1];
-  const mean = nRows === 1 ? rows : new Float64Array(problem.dimension);
+  const mean = nRows === 1 ? rows : vectorLike(rows, problem.dimension);
   const standing = { step: 0, flowTime: 0, rows, nRows } satisfies Standing;
   const folds = createFolds(metrics, values);
   const record: Record<string, number | null> = {};
@@ -148,6 +150,10 @@ function writeMultiples(unit: number, first: number, count: number, out: Float64
 
 function meanOfRows(rows: Float64Array, nRows: number, out: Float64Array): void {
   const n = out.length;
+  if (isOnDevice(out)) {
+    writeMean(out, rowsOf(rows, n));
+    return;
+  }
   out.fill(0);
   for (let r = 0; r < nRows; r++) for (let i = 0; i < n; i++) out[i] += rows[r * n + i];
   for (let i = 0; i < n; i++) out[i] /= nRows;
@@ -155,6 +161,7 @@ function meanOfRows(rows: Float64Array, nRows: number, out: Float64Array): void 
 
 function squaredSpread(rows: Float64Array, nRows: number, mean: Float64Array): number {
   const n = mean.length;
+  if (isOnDevice(rows)) return rowsOf(rows, n).reduce((all, row) => all + total`square(${row} - ${mean})`, 0);
   let sum = 0;
   for (let r = 0; r < nRows; r++) {
     for (let i = 0; i < n; i++) {

@@ -4,6 +4,7 @@
  */
 
 import type { BoundKind } from '../../api/descriptor.ts';
+import { buildOptimizer } from '../../api/device/device.ts';
 import type { Graph } from '../../api/graph.ts';
 import type {
   GradientSource,
@@ -153,7 +154,7 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
       : plainSource(seen, nWorkers, stream);
     return source;
   };
-  const method = parts.optimizer.descriptor.build(ofOptimizer);
+  const method = buildOptimizer(parts.optimizer);
   const { workers } = parts;
   const sourceNow = (): GradientSource => source ?? collect(problem.gradient);
   const optimizerRun = method.start({

@@ -3,6 +3,9 @@
  * define the steps, the number of iterates and the flow time.
  */
 
+import { currentDevice } from '../../api/device/device.ts';
+import { maxMagnitude } from '../../api/device/formulas.ts';
+import { isOnDevice, toHost } from '../../api/device/vectors.ts';
 import type { OwnMetric } from '../../api/own-metrics.ts';
 import type { ProblemMetric } from '../../api/problem.ts';
 import type { Metrics } from '../../api/run.ts';
@@ -72,6 +75,8 @@ export interface TrainOptions {
   /** Metrics of the workers' own models, if the experiment needs them. */
   readonly ofOwn?: readonly (OwnMetric & ProblemMetric)[];
   readonly measures?: BodyMeasures;
+  /** Called with the final mean iterate of a run that has not diverged. */
+  readonly onEnd?: (problem: Training['problem'], x: Float64Array) => void;
   /** Called if one of the steps from `from` to `to - 1` throws, with what was recorded before. */
   readonly onFailure?: (failed: { readonly from: number; readonly to: number; readonly kept: KeptOfRun }) => void;
 }
@@ -95,6 +100,9 @@ function expectedSteps({ epochs }: Training, stop: Stop, step = 0): number {
   if (!stop.epochs || !epochs) return stop.steps;
   return Math.ceil(stop.epochs / ((step > 0 && epochs.read() / step) || epochs.perRound));
 }
+
+const isAllFinite = (x: Float64Array): boolean =>
+  isOnDevice(x) ? Number.isFinite(maxMagnitude(x)) : x.every(Number.isFinite);
 
 function runSteps(training: Training, stop: Stop, options: TrainOptions, progress?: StepProgress): TrainingResult {
   const { watches = [], trace, measures } = options;
@@ -142,7 +150,10 @@ function runSteps(training: Training, stop: Stop, options: TrainOptions, progres
     } else if (observer.needs === 'largest') observer.foldLargest(step);
 
     const hasArrived = arrival ? arrival.isReached(step, figures(step), observer.mean) : isLast && !hasDiverged;
-    if (isLast || hasArrived) return resultOf(step, hasArrived);
+    if (isLast || hasArrived) {
+      if (!hasDiverged) options.onEnd?.(problem, observer.mean);
+      return resultOf(step, hasArrived);
+    }
     if (pruner && step === prunedAt) {
       if (pruner.stops(figures(step))) return { ...resultOf(step, false), isStopped: true };
       prunedAt = pruner.after(step);
@@ -168,6 +179,12 @@ function runSteps(training: Training, stop: Stop, options: TrainOptions, progres
   }
 
   function preview(step: number): Course {
+    const device = currentDevice();
+    if (!device) return measurePreview(step);
+    return device.unrecorded(() => measurePreview(step)) ?? { steps: [], values: {} };
+  }
+
+  function measurePreview(step: number): Course {
     if (!looksAlways) observer.measure(step, true);
     const single = createCourseRecorder(columns, ofCourse, 1);
     const previewed = measures && { ...measures, read: (name: string) => measures.read(name, true) };
@@ -204,9 +221,10 @@ function runSteps(training: Training, stop: Stop, options: TrainOptions, progres
     return {
       metrics,
       ...(divergence && { divergence }),
-      ...(stepper.hasDiverged && !optimizerRun.x.every(Number.isFinite) && { isNotFinite: true }),
+      ...(stepper.hasDiverged && !isAllFinite(optimizerRun.x) && { isNotFinite: true }),
       ...keptTrace(),
-      ...(options.particles && !stepper.hasDiverged && { particles: particlesIn(optimizerRun.x, optimizerRun.nRows) }),
+      ...(options.particles &&
+        !stepper.hasDiverged && { particles: particlesIn(toHost(optimizerRun.x), optimizerRun.nRows) }),
       ...(options.field && problem.field && { field: sampleField(problem.field, options.field.points) }),
       ...(step >= keptFrom && keptCourse()),
       ...(course && step >= longFrom && { isLong: true }),

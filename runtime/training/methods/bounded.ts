@@ -1,4 +1,6 @@
 /** Detects diverged runs. */
+import { maxMagnitude } from '../../api/device/formulas.ts';
+import { isOnDevice } from '../../api/device/vectors.ts';
 import { arenaOf } from '../../base/vector/resident.ts';
 
 /** A run has diverged if a component is larger than this, or not finite. */
@@ -8,6 +10,7 @@ export const DIVERGENCE_BOUND = 1e8;
 const MANY = 64;
 
 export function staysBounded(x: Float64Array): boolean {
+  if (isOnDevice(x)) return maxMagnitude(x) <= DIVERGENCE_BOUND;
   if (x.length >= MANY && sumOfMagnitudes(x, 0, x.length) <= DIVERGENCE_BOUND) return true;
   for (let i = 0; i < x.length; i++) {
     // Also false for NaN.

@@ -1,4 +1,6 @@
 /** Sorted columns of a matrix with one row per worker, for aggregation rules that treat each coordinate separately. */
+import { rowsOf, writeMean } from '../../api/device/formulas.ts';
+import { isOnDevice } from '../../api/device/vectors.ts';
 import { addNumbers } from '../../base/vector/add-numbers.ts';
 import { memoryOfKernels } from '../../base/vector/load-kernels.ts';
 import { createWorkspace } from '../../base/vector/workspace.ts';
@@ -38,6 +40,10 @@ const workspace = createWorkspace({ rows: MOST_FOR_KERNELS, sum: MOST_FOR_KERNEL
 /** The mean of each coordinate over `nRows` rows. */
 export function meanOfColumns(rows: Float64Array, nRows: number, out: Float64Array): void {
   const n = out.length;
+  if (isOnDevice(out)) {
+    writeMean(out, rowsOf(rows, n).slice(0, nRows));
+    return;
+  }
   if (nRows === 1) {
     // A sum starts at 0, so that it is never -0.
     for (let i = 0; i < n; i++) out[i] = 0 + rows[i];

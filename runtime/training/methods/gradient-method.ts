@@ -2,6 +2,7 @@
  * Converts a `Transform` to a method with one iterate and one gradient per step. Optimizers of this form only differ in their `Transform`,
  * and support workers, attacks, compression and delays.
  */
+import { isOnDevice, newVector, withScratch } from '../../api/device/vectors.ts';
 import type { GradientSource, Method, OptimizerRun, Setting, State, Transform } from '../../api/method.ts';
 import type { Layer, ProblemFacts } from '../../api/problem.ts';
 import type { RandomStream } from '../../api/random.ts';
@@ -34,10 +35,19 @@ export function startGradientMethod(
   { problem, facts, gradients, stream }: Pick<Setting, 'problem' | 'facts' | 'gradients' | 'stream'>,
   late?: Late,
 ): OptimizerRun {
-  const x = new Float64Array(problem.dimension);
-  const gradient = new Float64Array(problem.dimension);
+  const x = newVector(problem.dimension);
   problem.start(x, stream('start'), 0);
   const own = transform.init(problem.dimension, layersOf(facts));
+  if (isOnDevice(x) && !late) {
+    // The optimizers of all workers share the memory of their gradient.
+    const step = (at: number): void =>
+      withScratch(x.length, (scratch) => {
+        gradients.combined(x, scratch);
+        transform.update(own, x, scratch, at);
+      });
+    return { x, nRows: 1, state: { x, ...own }, step };
+  }
+  const gradient = new Float64Array(problem.dimension);
   const lateness = late?.(stream('delay'));
   if (!lateness || lateness.bound === 0) {
     const step = (at: number): void => {

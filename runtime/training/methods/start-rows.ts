@@ -1,4 +1,5 @@
 /** Initial iterates of methods with one iterate per worker. */
+import { newVector } from '../../api/device/vectors.ts';
 import type { Setting } from '../../api/method.ts';
 import { temporaryStreamsOf } from './workers/temporary-streams.ts';
 
@@ -8,7 +9,7 @@ import { temporaryStreamsOf } from './workers/temporary-streams.ts';
  */
 export function startRows(
   { problem, facts, nWorkers, stream }: Setting,
-  rows: Float64Array = new Float64Array(nWorkers * problem.dimension),
+  rows: Float64Array = newVector(nWorkers * problem.dimension),
 ): Float64Array {
   const n = problem.dimension;
   const passing = temporaryStreamsOf(stream);

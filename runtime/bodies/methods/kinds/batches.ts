@@ -2,6 +2,7 @@
  * The gradients and losses of workers that run a body. A batch is a place in the worker's stream of samples, which
  * goes back there to use it again.
  */
+import { newVector } from '../../../api/device/vectors.ts';
 import type { Setting } from '../../../api/method.ts';
 import { rowViews } from '../../../training/methods/workers/plain-source.ts';
 import { type Block, blocksOf, callsIn } from '../program.ts';
@@ -31,7 +32,7 @@ export function createBatches(setting: Setting, instructions: Block, x: Float64A
   const { batchLoss, dimension } = setting.problem;
   const repeats = batchLoss !== undefined || countGradients(instructions) > 1;
   const keepsStart = batchLoss !== undefined && mayReadLoss(instructions);
-  const before = new Float64Array(keepsStart ? x.length : 0);
+  const before = newVector(keepsStart ? x.length : 0);
   const starts = rowViews(dimension)(before);
   /** By worker: where its batch of this step begins, and the loss of `before`. */
   let begins: (readonly number[] | undefined)[] = [];

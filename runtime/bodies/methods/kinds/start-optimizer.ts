@@ -1,4 +1,5 @@
 /** Starts the run of an optimizer with a body: as a rule for the mean gradient, as the program of each worker, or in meetings. */
+import { newVector } from '../../../api/device/vectors.ts';
 import type { OptimizerRun, Setting, State, Transform } from '../../../api/method.ts';
 import type { GradientOrigin } from '../../../api/problem.ts';
 import { layersOf, startGradientMethod } from '../../../training/methods/gradient-method.ts';
@@ -56,7 +57,10 @@ function startRule(checked: CheckedBody, values: Values, kindOf: KindOf, setting
       x.data = at;
       gradient.data = given;
       if (recentLoss && readsLoss) loss = recentLoss();
-      if (started.machine.watcher) before = at.slice();
+      if (started.machine.watcher) {
+        before ??= newVector(dimension);
+        before.set(at);
+      }
       started.run(step);
     },
   };
@@ -98,7 +102,7 @@ function startMeetings(checked: CheckedBody, values: Values, kindOf: KindOf, set
   const { frames } = machine;
   const [iterate, gradient] = ['x', 'gradient'].map((name) => machine.slot(program.inputs.get(name) as Variable));
   for (const [worker, row] of rowViews(dimension)(x).entries()) frames[worker][iterate] = tensorOn(row);
-  const [finished, none] = [0, 1].map(() => tensorOn(new Float64Array(dimension)));
+  const [finished, none] = [0, 1].map(() => tensorOn(newVector(dimension)));
   return {
     x,
     nRows: nWorkers,

@@ -1,6 +1,7 @@
 /** The descriptors of compressors, aggregators, attacks and schedules with a body. */
 
 import type { Body } from '../../../api/body.ts';
+import { newVector } from '../../../api/device/vectors.ts';
 import type {
   AggregatorDescriptor,
   AttackDescriptor,
@@ -65,7 +66,7 @@ export function compressorFunctions(body: Body, kindOf: KindOf): OfCompressor {
     },
     build(values, setting) {
       const run = startVectors(body, values, kindOf, setting);
-      const v = tensorOn(new Float64Array(setting.dimension));
+      const v = tensorOn(newVector(setting.dimension));
       return {
         state: {},
         compress(gradient, out) {
@@ -132,7 +133,7 @@ export function attackFunctions(
       if (nCorrupted === 0) return { state: {} };
       const { machine, run } = startProgram({ ...checked, kindOf, nFrames: nCorrupted }, values, hostOf(setting));
       const [v, result] = ['v', 'result'].map((name) => machine.slot(checked.program.inputs.get(name) as Variable));
-      const results = new Float64Array(nCorrupted * dimension);
+      const results = newVector(nCorrupted * dimension);
       for (const [worker, row] of rowViews(dimension)(results).entries())
         machine.frames[worker][result] = tensorOn(row);
       setInput(machine, 'corrupted', nCorrupted);

@@ -1,4 +1,7 @@
 /** Computes a formula of vectors whose shapes are known only when it runs. */
+
+import { currentDevice } from '../../../api/device/device.ts';
+import { deviceLoop } from '../device/device-loop.ts';
 import { commonShape, createTensor, haveSameShape, repeatInto, reshape, type Tensor } from '../tensor.ts';
 import type { Formula } from './formula.ts';
 import { loopOf } from './generated-loop.ts';
@@ -7,7 +10,7 @@ import { loopOf } from './generated-loop.ts';
 export type ByComponent = (out: Tensor, operands: readonly Tensor[], numbers: Float64Array) => void;
 
 export function byComponent(formula: Formula): ByComponent {
-  const loop = loopOf(formula);
+  const loop = currentDevice() ? deviceLoop(formula) : loopOf(formula);
   const arrays: Float64Array[] = [];
   const repeated: Tensor[] = [];
   return (out, operands, numbers) => {

@@ -2,9 +2,12 @@
  * Compiles instructions to closures that run them for all workers in lockstep. A common variable is computed once, an
  * own one for each worker.
  */
+
+import { currentDevice } from '../../../api/device/device.ts';
 import type { Expr } from '../../../api/expr.ts';
 import { compileBounds } from '../../compile-expr.ts';
 import { BodyError, type Frame, spend } from '../../interpreter.ts';
+import { releasingTemporaries } from '../device/release-temporaries.ts';
 import { elementWritesIn } from '../element-writes.ts';
 import type { Block, Instruction, InstructionOf } from '../program.ts';
 import { copyInto, type Tensor } from '../tensor.ts';
@@ -25,10 +28,11 @@ export function compileBlock(block: Block, machine: Machine, own: ReadonlySet<In
     if (!call) return compileInstruction(instruction, machine, own);
     return instruction.do === 'set' ? writing(instruction, machine, compileSetElement(call, machine)) : () => {};
   };
-  const runs = block.map((instruction) => {
+  const compiled = block.map((instruction) => {
     const run = compile(instruction);
     return machine.tracker?.instruction(instruction, run) ?? run;
   });
+  const runs = currentDevice() ? releasingTemporaries(block, compiled, machine) : compiled;
   const places = block.map(({ at }) => at);
   return (workers) => {
     for (let k = 0; k < runs.length; k++) {

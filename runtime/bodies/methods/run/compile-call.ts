@@ -1,9 +1,11 @@
 /** Compiles the call of a word: of one worker, or of all together if it sends. */
 
 import type { BoundKind } from '../../../api/descriptor.ts';
+import { currentDevice, withDevice } from '../../../api/device/device.ts';
 import type { Expr } from '../../../api/expr.ts';
 import type { Frame } from '../../interpreter.ts';
 import { replyCompressor, replyOfAverage } from '../compressed-reply.ts';
+import { startCall } from '../device/start-call.ts';
 import { type Instruction, type InstructionOf, unconditional } from '../program.ts';
 import type { Tensor } from '../tensor.ts';
 import { trainingOf } from '../words/training.ts';
@@ -30,7 +32,7 @@ export function compileCall(
       calls = [];
       byPass.set(machine.pass, calls);
     }
-    calls[worker] ??= word.start?.({ host, worker, isOwn: target.isOwn }) as Call;
+    calls[worker] ??= startCall(word, { host, worker, isOwn: target.isOwn });
     for (let k = 0; k < slots.length; k++) given[k] = frame[slots[k]];
     const result = calls[worker](...(given as never[]));
     frame[slot] = isPlain ? asNumbers(result) : result;
@@ -51,7 +53,7 @@ export function compileMessage(
   const [slot, slots] = [machine.slot(target), args.map(machine.slot)];
   const argsOf = frames.map((): unknown[] => []);
   const byPass = new Map<number, CallOfAll>();
-  return (workers) => {
+  const send: Execute = (workers) => {
     const call = byPass.get(machine.pass) ?? (word.startAll?.(site) as CallOfAll);
     byPass.set(machine.pass, call);
     for (const worker of workers) {
@@ -64,6 +66,8 @@ export function compileMessage(
       frames[worker][slot] = target.isGathered ? results : results[target.isOwn ? worker : 0];
     }
   };
+  // Numbers stay in Node.
+  return target.form === 'plain' && currentDevice() ? (workers) => withDevice(undefined, () => send(workers)) : send;
 }
 
 function compileReply(expr: Expr, { compile, frames, host }: Machine): Site['reply'] {

@@ -2,7 +2,10 @@
  * Compiles an instruction whose target has a value for each worker: it runs once for each of these members. In a body
  * with pair values, these are the innermost loops.
  */
+
+import { currentDevice } from '../../../api/device/device.ts';
 import type { Frame } from '../../interpreter.ts';
+import { startCall } from '../device/start-call.ts';
 import { unmarkPacked } from '../packed.ts';
 import type { InstructionOf } from '../program.ts';
 import { readBy } from '../reads.ts';
@@ -21,7 +24,7 @@ export function forEachMember(
   const { target } = instruction;
   const operands = readBy(instruction, machine.program.variables).filter(({ isGathered }) => isGathered);
   const slots = [target, ...operands].map(machine.slot);
-  const tryPacked = instruction.do === 'set' ? compilePacked(instruction, machine) : undefined;
+  const tryPacked = instruction.do === 'set' && !currentDevice() ? compilePacked(instruction, machine) : undefined;
   return (frame) => {
     if (tryPacked?.(frame)) return;
     const wholes = slots.map((slot) => frame[slot] as unknown[]);
@@ -60,7 +63,7 @@ export function compileGatheredCall(
     const results = frame[slot] as unknown[];
     for (let member = 0; member < host.nWorkers; member++) {
       const index = isShared ? 0 : member;
-      calls[index] ??= word.start?.({ host, worker, isOwn: target.isOwn }) as Call;
+      calls[index] ??= startCall(word, { host, worker, isOwn: target.isOwn });
       for (let k = 0; k < varying.length; k++) given[varying[k]] = lists[k][member];
       const result = given.length === 2 ? calls[index](given[0], given[1]) : calls[index](...given);
       results[member] = isPlain && typeof result !== 'number' ? asNumbers(result) : result;

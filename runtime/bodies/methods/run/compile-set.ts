@@ -1,4 +1,5 @@
 /** Compiles assignments: of numbers, of vectors by component, and of lists. */
+import { release } from '../../../api/device/vectors.ts';
 import type { Expr } from '../../../api/expr.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { partsOf } from '../../../base/expr/walk.ts';
@@ -26,7 +27,7 @@ export function compileSet(instruction: InstructionOf<'set'>, machine: Machine):
     return (frame) => {
       const [list, items] = [frame[slot] as Tensor[], compute(frame) as readonly Tensor[]];
       for (const [i, item] of items.entries()) list[i] = copyInto(list[i] ?? createTensor(), item);
-      list.length = items.length;
+      for (const { data } of list.splice(items.length)) release(data);
     };
   }
   return (frame) => {
@@ -103,6 +104,7 @@ export function compileAppend({ target, value }: InstructionOf<'append'>, machin
   const slot = machine.slot(target);
   if (!value) {
     return (frame) => {
+      if (target.form === 'vectors') for (const { data } of frame[slot] as Tensor[]) release(data);
       frame[slot] = [];
     };
   }

@@ -1,5 +1,6 @@
 /** The mean over workers as `average` computes it: in groups, weighted, of some components, in time, or some calls late. */
 
+import { newVector, release } from '../../../api/device/vectors.ts';
 import type { Participants } from '../../../api/sending.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import {
@@ -42,6 +43,8 @@ export function startAverage(site: Site): CallOfAll {
   const { nWorkers } = site.host;
   const travelling: Means[] = [];
   const results = Array.from({ length: nWorkers }, createTensor);
+  /** The copies that the previous call has taken out of `travelling`. */
+  let delivered: readonly Means[] = [];
   let firstPlaces: string | undefined;
   let places: readonly number[] | undefined;
   const send = sendingCall(
@@ -78,6 +81,8 @@ export function startAverage(site: Site): CallOfAll {
       const due = travelling.splice(0, Math.max(0, travelling.length - Number(first[DELAY])));
       for (const one of due) one.wait?.();
       arrived = due.at(-1);
+      for (const { means } of delivered) for (const { data } of means) release(data);
+      delivered = due;
     }
     if (arrived && !arrived.places) return arrived.means;
     return results.map((result, worker) => {
@@ -152,7 +157,7 @@ function createAverage(outbox: Outbox): (argsOf: Args, places: Means['places']) 
   const sendersNow = () => (weights.includes(0) ? everyone.filter((worker) => weights[worker] !== 0) : undefined);
   /** The groups, and the mean of each worker. */
   function divided(groups: Groups) {
-    while (means.length < groups.length) means.push(tensorOn(new Float64Array(views[0].length), height, columns));
+    while (means.length < groups.length) means.push(tensorOn(newVector(views[0].length), height, columns));
     const ofWorkers = everyone.map(() => means[0]);
     for (const [k, members] of groups.entries()) for (const worker of members) ofWorkers[worker] = means[k];
     return { groups, ofWorkers };
@@ -175,6 +180,7 @@ function createAverage(outbox: Outbox): (argsOf: Args, places: Means['places']) 
     }
     const division = groups ? divided(groups) : consecutive;
     combine(division.groups, weights, means);
+    release(rows);
     const participants = { senders: sendersNow(), groups };
     if (first[DELAY] === 0) channel?.reduce(participants);
     return { means: division.ofWorkers, places, wait: first[DELAY] === 0 ? undefined : channel?.send(participants) };

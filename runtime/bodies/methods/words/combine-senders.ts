@@ -1,4 +1,6 @@
 /** Combines the vectors of one call of `average`: in each group, by the weighted mean or the workers' aggregator. */
+import { assign } from '../../../api/device/formulas.ts';
+import { isOnDevice, newVector, release } from '../../../api/device/vectors.ts';
 import type { Messages } from '../../../api/method.ts';
 import type { Aggregator } from '../../../api/team.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
@@ -19,7 +21,7 @@ export function createCombiner(
   const { rows, views, messages, isCompressed } = outbox;
   const n = views[0].length;
   const aggregatorFor = messages?.aggregatorOf && createAggregators(messages);
-  let buffer = new Float64Array(0);
+  let buffer: Float64Array = new Float64Array(0);
   return (groups, weights, means) => {
     const isUniform = groups.length === 1 && weights.every((weight) => weight === 1);
     if (isUniform && !aggregatorFor && !(messages && isCompressed)) {
@@ -38,17 +40,19 @@ export function createCombiner(
       }
       const factors = senders.map((worker) => weights[worker] / meanWeight);
       const aggregator = aggregatorFor?.(group, senders.length);
-      if (buffer.length < senders.length * n) buffer = new Float64Array(senders.length * n);
+      if (buffer.length < senders.length * n) buffer = newVector(senders.length * n);
       const sent = buffer.subarray(0, senders.length * n);
       for (const [k, worker] of senders.entries()) {
         const vector = views[worker];
         const factor = aggregator ? 1 : factors[k];
-        for (let i = 0; i < n; i++) sent[k * n + i] = factor * vector[i];
+        if (isOnDevice(sent)) assign(sent.subarray(k * n, (k + 1) * n))`${factor} * ${vector}`;
+        else for (let i = 0; i < n; i++) sent[k * n + i] = factor * vector[i];
       }
       if (!aggregator) meanOfColumns(sent, senders.length, out);
       else if (aggregator.combineWeighted && factors.some((factor) => factor !== factors[0])) {
         aggregator.combineWeighted(sent, Float64Array.from(factors), out);
       } else aggregator.combine(sent, out);
+      release(buffer);
     }
   };
 }

@@ -2,7 +2,10 @@
  * Calls of optimizers, compressors, aggregators and schedules. Each call in the text builds its own, with its own
  * state.
  */
+
 import type { BoundKind, Category } from '../../../api/descriptor.ts';
+import { buildOptimizer } from '../../../api/device/device.ts';
+import { isOnDevice } from '../../../api/device/vectors.ts';
 import type { OptimizerDescriptor, OptimizerRun } from '../../../api/method.ts';
 import type { Layer, ProblemFacts } from '../../../api/problem.ts';
 import type { AggregatorDescriptor, CompressorDescriptor, ScheduleDescriptor, TeamSetting } from '../../../api/team.ts';
@@ -108,7 +111,7 @@ function innerRun({ host, worker, isOwn }: Site, kind: Optimizer, x: Tensor, gra
   };
   const problem = { ...setting.problem, dimension, start, recentLoss, gradientOrigin };
   const given = (_x: Float64Array, out: Float64Array): void => out.set(gradient().data);
-  const run: OptimizerRun = kind.descriptor.build(kind.values).start({
+  const run: OptimizerRun = buildOptimizer(kind).start({
     problem,
     facts: { ...setting.facts, dimension, layers: layersOfShape(x, host) },
     nWorkers: 1,
@@ -234,7 +237,7 @@ export const KIND_CALLS: readonly Word[] = [
       return (kind: BoundKind<AggregatorDescriptor>, all: readonly Tensor[]) => {
         checkSameShapes(all, kind.label);
         const result = reshape(out, all[0].rows, all[0].columns);
-        const places = kind.descriptor.ignoresZeros ? fewUsed(all) : undefined;
+        const places = kind.descriptor.ignoresZeros && !isOnDevice(result) ? fewUsed(all) : undefined;
         const n = places?.length ?? result.length;
         const data = reshape(rows, all.length, n);
         if (!places) {

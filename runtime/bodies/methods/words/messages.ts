@@ -1,4 +1,6 @@
 /** Words that send. Each call is charged to the clock with the size of what it sends. */
+import { addScaled, assign } from '../../../api/device/formulas.ts';
+import { isOnDevice, newVector, release } from '../../../api/device/vectors.ts';
 import type { Graph } from '../../../api/graph.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { type Mixing, metropolisMixing, mix } from '../../../training/methods/gossip/mixing.ts';
@@ -54,7 +56,7 @@ function alteredMixing({ graph, weights }: Mixing, outbox: Outbox): (out: Float6
   const { rows, views, messages } = outbox;
   const n = views[0].length;
   const aggregators = views.map((_, worker) => messages?.aggregatorOf?.(start[worker + 1] - start[worker] + 1));
-  const pull = new Float64Array(n);
+  const pull = newVector(n);
   return (out) => {
     out.set(rows);
     outbox.alter();
@@ -62,15 +64,17 @@ function alteredMixing({ graph, weights }: Mixing, outbox: Outbox): (out: Float6
       const own = out.subarray(worker * n, (worker + 1) * n);
       const from = worker < (messages?.nCorrupted ?? 0) ? own : views[worker];
       const [first, count] = [start[worker], start[worker + 1] - start[worker]];
-      const differences = new Float64Array(aggregator ? (count + 1) * n : 0);
+      const differences = newVector(aggregator ? (count + 1) * n : 0);
       pull.fill(0);
       for (let k = 0; k < count; k++) {
         const other = views[neighbours[first + k]];
-        if (aggregator) for (let i = 0; i < n; i++) differences[(k + 1) * n + i] = other[i] - from[i];
+        if (aggregator) addScaled(differences.subarray((k + 1) * n, (k + 2) * n), other, -1, from);
+        else if (isOnDevice(pull)) assign(pull)`${pull} + ${weights[first + k]} * (${other} - ${from})`;
         else for (let i = 0; i < n; i++) pull[i] += weights[first + k] * (other[i] - from[i]);
       }
       aggregator?.combine(differences, pull);
-      for (let i = 0; i < n; i++) own[i] += pull[i];
+      release(differences);
+      addScaled(own, own, 1, pull);
     }
   };
 }
@@ -87,9 +91,11 @@ function pushing({ start, neighbours }: NonNullable<Graph['directed']>, outbox: 
     for (const [worker, shares] of nShares.entries()) {
       const own = out.subarray(worker * n, (worker + 1) * n);
       const sent = worker < (messages?.nCorrupted ?? 0) ? own : views[worker];
-      for (let i = 0; i < n; i++) own[i] = own[i] - sent[i] + sent[i] / shares;
+      if (isOnDevice(own)) assign(own)`${own} - ${sent} + ${sent} / ${shares}`;
+      else for (let i = 0; i < n; i++) own[i] = own[i] - sent[i] + sent[i] / shares;
       for (const from of neighbours.subarray(start[worker], start[worker + 1])) {
-        for (let i = 0; i < n; i++) own[i] += views[from][i] / nShares[from];
+        if (isOnDevice(own)) assign(own)`${own} + ${views[from]} / ${nShares[from]}`;
+        else for (let i = 0; i < n; i++) own[i] += views[from][i] / nShares[from];
       }
     }
   };
@@ -113,7 +119,7 @@ export const MESSAGE_WORDS: readonly Word[] = [
         site,
         () => ({ form: 'neighbours' }),
         (outbox) => {
-          const out = new Float64Array(outbox.rows.length);
+          const out = newVector(outbox.rows.length);
           const tensors = outbox.tensorsOn(out);
           const altered = outbox.messages && alteredMixing(mixing, outbox);
           return () => {
@@ -140,7 +146,7 @@ export const MESSAGE_WORDS: readonly Word[] = [
         site,
         () => ({ form: 'neighbours' }),
         (outbox) => {
-          const out = new Float64Array(outbox.rows.length);
+          const out = newVector(outbox.rows.length);
           const tensors = outbox.tensorsOn(out);
           const push = pushing(graph.directed ?? graph, outbox);
           return () => {
@@ -204,7 +210,7 @@ export const MESSAGE_WORDS: readonly Word[] = [
         () => ({ form: 'gather' }),
         (outbox) => {
           const tensors = outbox.tensorsOn(outbox.rows);
-          markPacked(tensors, outbox.rows);
+          if (!isOnDevice(outbox.rows)) markPacked(tensors, outbox.rows);
           return () => {
             outbox.alter();
             outbox.channel?.reduce();

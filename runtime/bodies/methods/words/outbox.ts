@@ -1,4 +1,5 @@
 /** The values that all workers hand to one call that sends, with the compression and attacks of the workers. */
+import { newVector } from '../../../api/device/vectors.ts';
 import type { Route, SentMessage } from '../../../api/sending.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { rowViews } from '../../../training/methods/workers/plain-source.ts';
@@ -77,7 +78,7 @@ export function sendingCall<Result>(
 export const labelOf = (kind: Tensor['sentAs']): string => (kind ? `${kind.label} ${Object.values(kind.values)}` : '');
 
 function createOutbox(host: Host, shape: Shape, message: SentMessage, route: Route): Outbox {
-  const rows = new Float64Array(host.nWorkers * message.count);
+  const rows = newVector(host.nWorkers * message.count);
   const views = rowViews(message.count)(rows);
   const isCompressed = message.compressor !== undefined;
   const { send, corrupt } = route.messages ?? {};

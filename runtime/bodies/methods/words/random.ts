@@ -1,4 +1,5 @@
 /** Words for random numbers. Each worker has its own stream, and all have one more in common. */
+import { fillRandom } from '../../../api/device/formulas.ts';
 import type { RandomStream } from '../../../api/random.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { cumulatedOf, drawIndex } from '../../../training/methods/data/draw-index.ts';
@@ -27,7 +28,7 @@ const COMMON: Pick<Word, 'place' | 'isRandom' | 'keepsState' | 'in'> = {
   in: ['optimizer', 'compressor', 'aggregator', 'attack', 'problem'],
 };
 
-const ofComponents = (name: string, what: string, fill: (random: RandomStream, out: Float64Array) => void): Word => ({
+const ofComponents = (name: 'normal' | 'uniform', what: string): Word => ({
   ...COMMON,
   name,
   doc: `A vector of ${what}: with the shape of \`x\`, or with the given rows and columns. ${SHARED}`,
@@ -38,7 +39,8 @@ const ofComponents = (name: string, what: string, fill: (random: RandomStream, o
   start(site) {
     const out = createTensor();
     return (rows: number, columns: number, isShared: boolean, isFixed: boolean) => {
-      if (!isFixed || out.rows === 0) fill(streamOf(site, isShared, isFixed), shaped(out, site.host, rows, columns));
+      if (!isFixed || out.rows === 0)
+        fillRandom(shaped(out, site.host, rows, columns), name, streamOf(site, isShared, isFixed));
       return out;
     };
   },
@@ -52,10 +54,8 @@ function cumulatedWeights(weights: Float64Array): Float64Array {
 }
 
 export const RANDOM_WORDS: readonly Word[] = [
-  ofComponents('normal', 'standard normal numbers', (random, out) => random.fillNormal(out)),
-  ofComponents('uniform', 'uniform numbers from 0 to 1', (random, out) => {
-    for (let i = 0; i < out.length; i++) out[i] = random.uniform();
-  }),
+  ofComponents('normal', 'standard normal numbers'),
+  ofComponents('uniform', 'uniform numbers from 0 to 1'),
   {
     ...COMMON,
     name: 'permutation',

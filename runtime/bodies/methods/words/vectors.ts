@@ -1,4 +1,5 @@
 /** Words that create vectors, read their components and shapes, and say at which part of the model a body is. */
+import { isOnDevice, toHost } from '../../../api/device/vectors.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { countKept, topKIndices } from '../../../training/methods/largest.ts';
 import { copyInto, createTensor, reshape, type Shape, shapeText, type Tensor } from '../tensor.ts';
@@ -41,12 +42,17 @@ export const writing =
   };
 
 function placeOf({ data, rows, columns }: Tensor, i: number, j?: number): number {
-  if (j === undefined) itemOf(data, i);
+  if (j === undefined) itemOf(isOnDevice(data) ? { length: data.length } : data, i);
   else {
     itemOf({ length: rows }, i, 'a row');
     itemOf({ length: columns }, j, 'a column');
   }
   return j === undefined ? i : i * columns + j;
+}
+
+function elementOf(v: Tensor, i: number, j?: number): number {
+  const place = placeOf(v, i, j);
+  return isOnDevice(v.data) ? toHost(v.data.subarray(place, place + 1))[0] : v.data[place];
 }
 
 /** `v[i]`, `m[i, j]` */
@@ -57,14 +63,16 @@ export const COMPONENT: Word = {
   params: [VECTOR_PARAM],
   gives: 'number',
   time: () => 0,
-  start: () => (v: Tensor, i: number, j?: number) => v.data[placeOf(v, i, j)],
+  start: () => (v: Tensor, i: number, j?: number) => elementOf(v, i, j),
   back([by], [v, i, j]: [Tensor, number, number?], [into]) {
     if (into) into[placeOf(v, i, j)] += by;
   },
 };
 
 export function setElement(v: Tensor, value: number, i: number, j?: number): void {
-  v.data[placeOf(v, i, j)] = value;
+  const place = placeOf(v, i, j);
+  if (isOnDevice(v.data)) v.data.fill(value, place, place + 1);
+  else v.data[place] = value;
   v.sentAs = undefined;
 }
 
@@ -97,7 +105,7 @@ export const ITEM: Word = {
   time: () => 0,
   start: () => (list: readonly Tensor[], i: number, j?: number) => {
     const item = itemOf(list, i);
-    return j === undefined ? item : itemOf(item.data, j);
+    return j === undefined ? item : elementOf(item, j);
   },
 };
 

@@ -1,4 +1,5 @@
 /** Attacks in which all corrupted workers know the honest gradients, and send the same one. */
+import { newVector } from '../../../api/device/vectors.ts';
 import type { Attack, TeamSetting } from '../../../api/team.ts';
 import { meanOfColumns } from '../../../training/index.ts';
 
@@ -11,7 +12,7 @@ export function commonAttack(
   change: (mean: Float64Array, honest: Float64Array) => void,
 ): Attack {
   const nHonest = nWorkers - nCorrupted;
-  const sent = new Float64Array(dimension);
+  const sent = newVector(dimension);
   return {
     state: {},
     corrupt(rows) {

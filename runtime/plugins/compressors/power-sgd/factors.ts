@@ -2,6 +2,10 @@
  * Approximates a layer by the product of two thin matrices, with one step of subspace iteration that starts at the
  * previous result.
  */
+
+import { currentDevice, requireDevice } from '../../../api/device/device.ts';
+import { fillRandom } from '../../../api/device/formulas.ts';
+import { newVector } from '../../../api/device/vectors.ts';
 import type { Layer } from '../../../api/problem.ts';
 import type { RandomStream } from '../../../api/random.ts';
 
@@ -15,7 +19,23 @@ export interface Factors {
   approximate(gradient: Float64Array, out: Float64Array): void;
 }
 
-export function createFactors({ offset, rows, columns }: Layer, rank: number, random: RandomStream): Factors {
+export const createFactors = (layer: Layer, rank: number, random: RandomStream): Factors =>
+  (currentDevice() ? deviceFactors : hostFactors)(layer, rank, random);
+
+function deviceFactors({ offset, rows, columns }: Layer, rank: number, random: RandomStream): Factors {
+  const q = fillRandom(newVector(columns * rank), 'normal', random);
+  const partOf = (vector: Float64Array): Float64Array => vector.subarray(offset, offset + rows * columns);
+  let nCalls = 0;
+  return {
+    q,
+    approximate(gradient, out) {
+      const matrices = [{ matrix: [partOf(gradient), rows, columns] }, { matrix: [q, columns, rank] }];
+      requireDevice().enqueue('power_iteration', partOf(out), ...matrices, offset + nCalls++);
+    },
+  };
+}
+
+function hostFactors({ offset, rows, columns }: Layer, rank: number, random: RandomStream): Factors {
   const p = new Float64Array(rows * rank);
   const q = new Float64Array(columns * rank);
   const drawn = new Float64Array(columns);

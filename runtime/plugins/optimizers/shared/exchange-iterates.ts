@@ -6,6 +6,8 @@
  * of an iterate and only receive its compressed changes. The rules for corrupted neighbours are those of BRIDGE (Fang,
  * Yang, Bajwa, IEEE TSIPN 2022).
  */
+import { addScaled, assign, fillRandom, total } from '../../../api/device/formulas.ts';
+import { isOnDevice, newVector, release } from '../../../api/device/vectors.ts';
 import type { Messages, Setting, State } from '../../../api/method.ts';
 import type { RandomStream } from '../../../api/random.ts';
 import { type MixingValues, mixingOn, prefixState, rowViews } from '../../../training/index.ts';
@@ -33,18 +35,20 @@ export function exchangeIterates(
   const { compress, corrupt, errorFeedback, aggregatorOf } = messages;
   const nLiars = corrupt ? messages.nCorrupted : 0;
   /** What each worker sends, and the iterates as its neighbours know them. */
-  const sent = new Float64Array(nWorkers * n);
-  const known = compress ? new Float64Array(nWorkers * n) : sent;
+  const sent = newVector(nWorkers * n);
+  const known = compress ? newVector(nWorkers * n) : sent;
   const copies = rowViews(n)(known);
   /** After the previous exchange. Corrupted workers send a wrong change since then. */
-  const earlier = Float64Array.from(corrupt ? begin : []);
-  const changes = new Float64Array(earlier.length);
-  const [difference, decoded] = [new Float64Array(n), new Float64Array(n)];
+  const earlier = corrupt ? begin.slice() : newVector(0);
+  const changes = newVector(earlier.length);
+  const difference = newVector(n);
+  const decoded = newVector(n);
+  const sentRows = rowViews(n)(sent);
   const [iteratesOf, resultsOf] = [rowViews(n), rowViews(n)];
   const aggregators = Array.from({ length: aggregatorOf ? nWorkers : 0 }, (_, worker) =>
     aggregatorOf!(start[worker + 1] - start[worker] + 1),
   );
-  const rows = aggregators.map((_, worker) => new Float64Array((start[worker + 1] - start[worker] + 1) * n));
+  const rows = aggregators.map((_, worker) => newVector((start[worker + 1] - start[worker] + 1) * n));
   const { stage } = messages;
   /** What compression keeps, and the stage of a changing compressor for which this was measured. */
   const [SCALE, SHARE, STAGE] = [0, 1, 2];
@@ -55,19 +59,20 @@ export function exchangeIterates(
   function send(x: Float64Array): void {
     sent.set(x);
     if (corrupt) {
-      for (let i = 0; i < changes.length; i++) changes[i] = earlier[i] - x[i];
+      addScaled(changes, earlier, -1, x);
       corrupt(changes);
-      for (let i = 0; i < nLiars * n; i++) sent[i] = earlier[i] - changes[i];
+      const end = nLiars * n;
+      addScaled(sent.subarray(0, end), earlier.subarray(0, end), -1, changes.subarray(0, end));
     }
     if (!compress) return;
     if (stage && random && kept[STAGE] !== stage()) kept.set([...keptBy(compress, n, random), stage()]);
     for (const [worker, copy] of copies.entries()) {
-      const at = worker * n;
-      for (let i = 0; i < n; i++) difference[i] = errorFeedback ? sent[at + i] - copy[i] : sent[at + i];
+      if (errorFeedback) addScaled(difference, sentRows[worker], -1, copy);
+      else difference.set(sentRows[worker]);
       if (!errorFeedback) compress(worker, difference, copy);
       else {
         compress(worker, difference, decoded);
-        for (let i = 0; i < n; i++) copy[i] += kept[SCALE] * decoded[i];
+        addScaled(copy, copy, kept[SCALE], decoded);
       }
     }
   }
@@ -77,7 +82,8 @@ export function exchangeIterates(
     difference.fill(0);
     for (let k = start[worker]; k < start[worker + 1]; k++) {
       const [weight, other] = [weights[k], copies[neighbours[k]]];
-      for (let i = 0; i < n; i++) difference[i] += weight * (other[i] - own[i]);
+      if (isOnDevice(own)) assign(difference)`${difference} + ${weight} * (${other} - ${own})`;
+      else for (let i = 0; i < n; i++) difference[i] += weight * (other[i] - own[i]);
     }
   }
   /** The same with an aggregator instead of a sum. The difference of the worker to itself is one of its vectors. */
@@ -86,7 +92,7 @@ export function exchangeIterates(
     all.fill(0, 0, n);
     for (let k = start[worker], at = n; k < start[worker + 1]; k++, at += n) {
       const other = copies[neighbours[k]];
-      for (let i = 0; i < n; i++) all[at + i] = other[i] - own[i];
+      addScaled(all.subarray(at, at + n), other, -1, own);
     }
     aggregators[worker].combine(all, difference);
   }
@@ -108,7 +114,7 @@ export function exchangeIterates(
         const from = compress && worker >= nLiars ? copies[worker] : own[worker];
         if (aggregatorOf) pullRobustly(worker, from);
         else pull(worker, from);
-        for (let i = 0; i < n; i++) next[worker][i] = own[worker][i] + share * difference[i];
+        addScaled(next[worker], own[worker], share, difference);
       }
       if (corrupt) earlier.set(out);
     },
@@ -128,16 +134,25 @@ function keptBy(
   dimension: number,
   random: RandomStream,
 ): readonly [scale: number, share: number] {
-  const [vector, decoded] = [new Float64Array(dimension), new Float64Array(dimension)];
+  const vector = newVector(dimension);
+  const decoded = newVector(dimension);
   let [length, product, lengthDecoded] = [0, 0, 0];
   for (let trial = 0; trial < TRIALS; trial++) {
-    random.fillNormal(vector);
+    fillRandom(vector, 'normal', random);
     compress(0, vector, decoded);
+    if (isOnDevice(vector)) {
+      length += total`square(${vector})`;
+      product += total`${vector} * ${decoded}`;
+      lengthDecoded += total`square(${decoded})`;
+      continue;
+    }
     for (let i = 0; i < dimension; i++) {
       length += vector[i] * vector[i];
       product += vector[i] * decoded[i];
       lengthDecoded += decoded[i] * decoded[i];
     }
   }
+  release(vector);
+  release(decoded);
   return [Math.min(1, product / lengthDecoded), Math.min(1, (product * product) / (length * lengthDecoded))];
 }

@@ -2,7 +2,10 @@
  * Averaging with one worker per step instead of all neighbours, so that the graph of communication changes from step to
  * step.
  */
+
 import type { Param } from '../../../api/descriptor.ts';
+import { rowsOf, writeMean } from '../../../api/device/formulas.ts';
+import { isOnDevice } from '../../../api/device/vectors.ts';
 import type { Graph } from '../../../api/graph.ts';
 import type { Finding } from '../../../api/issue.ts';
 import type { Setting } from '../../../api/method.ts';
@@ -84,6 +87,11 @@ export function sendersOn(peers: OnePeer, { graph, stream }: Pick<Setting, 'grap
 
 /** Writes the mean of each row of `x` and the row of its sender to `out`. */
 export function averageWith(senders: Int32Array, x: Float64Array, out: Float64Array, dimension: number): void {
+  if (isOnDevice(out)) {
+    const rows = rowsOf(x, dimension);
+    for (const [worker, row] of rowsOf(out, dimension).entries()) writeMean(row, [rows[worker], rows[senders[worker]]]);
+    return;
+  }
   for (let worker = 0; worker < senders.length; worker++) {
     const at = worker * dimension;
     const from = senders[worker] * dimension;

@@ -1,4 +1,8 @@
 /** The iterates of all workers and their average with the neighbours, with SIMD instructions where they pay off. */
+
+import { currentDevice } from '../../../api/device/device.ts';
+import { addScaled } from '../../../api/device/formulas.ts';
+import { newVector } from '../../../api/device/vectors.ts';
 import { arenaOf, integersIn, residentArrays } from '../../../base/vector/resident.ts';
 import { type Mixing, mix } from './mixing.ts';
 
@@ -18,7 +22,7 @@ export interface Mixer {
 export function createMixer(mixing: Mixing, dimension: number): Mixer {
   const { nNodes, start, neighbours } = mixing.graph;
   const n = nNodes * dimension;
-  if (dimension < MIN_DIMENSION) return plainMixer(mixing, dimension, new Float64Array(n), new Float64Array(n));
+  if (dimension < MIN_DIMENSION || currentDevice()) return plainMixer(mixing, dimension, newVector(n), newVector(n));
   const { x, input, own, weights, starts, senders } = residentArrays({
     x: n,
     input: n,
@@ -46,9 +50,7 @@ function plainMixer(mixing: Mixing, dimension: number, x: Float64Array, input: F
   return {
     x,
     input,
-    descend(rate) {
-      for (let i = 0; i < x.length; i++) input[i] = x[i] - rate * input[i];
-    },
+    descend: (rate) => addScaled(input, x, -rate, input),
     mix: () => mix(mixing, input, x, dimension),
   };
 }

@@ -4,7 +4,10 @@
  *
  * L. Xiao, S. Boyd, Fast linear iterations for distributed averaging, Systems & Control Letters 53, 2004 (Metropolis weights).
  */
+
 import { EigenvalueDecomposition, inverse, Matrix } from 'ml-matrix';
+import { addScaled, assign, rowsOf } from '../../../api/device/formulas.ts';
+import { isOnDevice } from '../../../api/device/vectors.ts';
 import type { Graph } from '../../../api/graph.ts';
 
 /** Maximum number of nodes for decompositions: 512^3 operations take about a second. */
@@ -68,6 +71,14 @@ export const slowed = ({ graph, own, weights }: Mixing, share: number): Mixing =
  */
 export function mix({ graph, own, weights }: Mixing, x: Float64Array, out: Float64Array, dimension: number): void {
   const { nNodes, start, neighbours } = graph;
+  if (isOnDevice(out)) {
+    const rows = rowsOf(x, dimension);
+    for (const [v, row] of rowsOf(out, dimension).entries()) {
+      assign(row)`${own[v]} * ${rows[v]}`;
+      for (let k = start[v]; k < start[v + 1]; k++) addScaled(row, row, weights[k], rows[neighbours[k]]);
+    }
+    return;
+  }
   for (let v = 0; v < nNodes; v++) {
     const at = v * dimension;
     const end = start[v + 1];

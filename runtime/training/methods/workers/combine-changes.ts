@@ -1,4 +1,6 @@
 /** The common iterate of workers that train separately, if their messages are compressed, some are corrupted, or an aggregator is named. */
+import { addScaled } from '../../../api/device/formulas.ts';
+import { newVector, release } from '../../../api/device/vectors.ts';
 import type { Fragment, Messages, Setting, State } from '../../../api/method.ts';
 import type { Alteration } from '../../../api/team.ts';
 import { meanOfColumns } from '../columns.ts';
@@ -26,8 +28,8 @@ export function combineChanges(
   const { offset, dimension: n } = fragment;
   const own = n < problem.dimension ? messagesOfFragment(ofModel, fragment) : undefined;
   const messages = own ?? ofModel;
-  const changes = new Float64Array(nWorkers * n);
-  const combined = new Float64Array(n);
+  const changes = newVector(nWorkers * n);
+  const combined = newVector(n);
   const views = rowViews(n)(changes);
   const isWhole = nParticipants === nWorkers;
   const aggregator = isWhole ? undefined : messages.aggregatorOf?.(nParticipants);
@@ -50,13 +52,16 @@ export function combineChanges(
   return {
     state: { ...own?.state, ...aggregator?.state },
     combine(common, x, workers, out) {
+      const start = common.subarray(offset, offset + n);
       for (let worker = 0; worker < nWorkers; worker++) {
-        const [at, from] = [worker * n, worker * problem.dimension + offset];
-        for (let i = 0; i < n; i++) changes[at + i] = common[offset + i] - x[from + i];
+        const from = worker * problem.dimension + offset;
+        addScaled(views[worker], start, -1, x.subarray(from, from + n));
       }
       if (isWhole) messages.combine(changes, combined);
       else combineSome(workers);
-      for (let i = 0; i < n; i++) out[offset + i] = common[offset + i] - combined[i];
+      addScaled(out.subarray(offset, offset + n), start, -1, combined);
+      release(changes);
+      release(combined);
     },
   };
 }

@@ -2,6 +2,7 @@
  * A ring buffer of the last `depth + 1` iterates, for delayed gradients. Before the start the history is constant, x[-i] = x[0], as delayed
  * methods assume.
  */
+import { isOnDevice, newVector } from '../../../api/device/vectors.ts';
 import type { State } from '../../../api/method.ts';
 
 export interface History {
@@ -20,7 +21,7 @@ export interface History {
 export function createHistory(
   dimension: number,
   depth: number,
-  past: Float64Array = new Float64Array((depth + 1) * dimension),
+  past: Float64Array = newVector((depth + 1) * dimension),
 ): History {
   const rows = Array.from({ length: depth + 1 }, (_, i) => past.subarray(i * dimension, (i + 1) * dimension));
   const newest = Float64Array.of(-1);
@@ -37,7 +38,8 @@ export function createHistory(
       newest[0] = place;
       const row = rows[place];
       // For short vectors a loop is much faster than a call of `set`.
-      for (let i = 0; i < dimension; i++) row[i] = x[i];
+      if (isOnDevice(row)) row.set(x);
+      else for (let i = 0; i < dimension; i++) row[i] = x[i];
     },
     at(delay) {
       const place = (newest[0] | 0) - delay;

@@ -2,7 +2,11 @@
  * The steps that workers with iterates of their own make between two exchanges: plain gradient steps, or those of any optimizer that uses
  * gradients. Each worker has its own optimizer with its own state, such as momentum.
  */
+
 import type { BoundKind, Params } from '../../../api/descriptor.ts';
+import { buildOptimizer, currentDevice } from '../../../api/device/device.ts';
+import { addScaled } from '../../../api/device/formulas.ts';
+import { newVector, shareMemory } from '../../../api/device/vectors.ts';
 import type { Finding } from '../../../api/issue.ts';
 import type {
   GradientSource,
@@ -51,14 +55,13 @@ export function localSteps(
 ): LocalSteps {
   if (typeof rule === 'object') return stepsOf(rule, setting);
   const { gradients, problem } = setting;
-  const gradient = new Float64Array(problem.dimension);
+  const gradient = newVector(problem.dimension);
   return {
     state: {},
     expect: gradients.expect,
     take(worker, x, begun, out, step) {
       gradients.own(worker, begun, gradient);
-      const rate = rateAt(step);
-      for (let i = 0; i < out.length; i++) out[i] = x[i] - rate * gradient[i];
+      addScaled(out, x, -rateAt(step), gradient);
     },
   };
 }
@@ -66,7 +69,7 @@ export function localSteps(
 function stepsOf(rule: Optimizer, setting: Setting): LocalSteps {
   const { nWorkers, problem } = setting;
   const n = problem.dimension;
-  const asked = new Float64Array(n);
+  const asked = newVector(n);
   /** Where the gradient of the current step was begun, if not at the iterate. */
   let old: Float64Array | undefined;
   let age = 0;
@@ -88,6 +91,7 @@ function stepsOf(rule: Optimizer, setting: Setting): LocalSteps {
     take(worker, x, begun, out, step, staleness = 0) {
       age = staleness;
       const optimizerRun = optimizerRuns[worker];
+      shareMemory(optimizerRun.x, out);
       optimizerRun.x.set(x);
       old = begun === x ? undefined : begun;
       optimizerRun.step(step);
@@ -98,14 +102,15 @@ function stepsOf(rule: Optimizer, setting: Setting): LocalSteps {
 
 /** A run of a single worker with gradients of its own samples, at the iterate that `placeOf` returns. */
 function optimizerRunOf(
-  { descriptor, values }: Optimizer,
+  rule: Optimizer,
   { problem, facts, gradients, stream, nWorkers, teamSize = nWorkers }: Setting,
   worker: number,
   placeOf: (x: Float64Array) => Float64Array,
 ): OptimizerRun {
   const own = (x: Float64Array, out: Float64Array): void => gradients.own(worker, placeOf(x), out);
-  return descriptor.build(values).start({
-    problem,
+  return buildOptimizer(rule).start({
+    // On a device, the run works on the worker's own vector, and needs no initial weights.
+    problem: currentDevice() ? { ...problem, start: () => {} } : problem,
     facts,
     nWorkers: 1,
     teamSize,

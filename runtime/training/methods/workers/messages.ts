@@ -5,6 +5,8 @@
  * Error feedback adds what compression omitted to the next vector (Stich, Cordonnier, Jaggi, NeurIPS 2018), or compresses the difference to what
  * the receivers know of a worker (EF21; Richtárik, Sokolov, Fatkhullin, NeurIPS 2021).
  */
+import { addScaled } from '../../../api/device/formulas.ts';
+import { newVector } from '../../../api/device/vectors.ts';
 import type { Messages, State } from '../../../api/method.ts';
 import type { Aggregator, Attack, Compressor } from '../../../api/team.ts';
 import { prefixState } from '../gradient-method.ts';
@@ -55,8 +57,9 @@ export function createMessages(parts: MessageParts, dimension: number): TeamMess
   /** Depends on the step if the compressor changes. */
   const compressesTogether = (): boolean =>
     parts.isAveraged && !sendsChanges && compressors[0]?.compressAll !== undefined && !corrupt;
-  const memory = new Float64Array(errorFeedback ? nWorkers * dimension : 0);
-  const sent = new Float64Array(compressors.length > 0 ? dimension : 0);
+  const memory = newVector(errorFeedback ? nWorkers * dimension : 0);
+  const sent = newVector(compressors.length > 0 ? dimension : 0);
+  const memories = rowViews(dimension)(memory);
   const viewsOf = rowViews(dimension);
   const compression: State = Object.assign(
     errorFeedback ? { memory } : {},
@@ -65,18 +68,17 @@ export function createMessages(parts: MessageParts, dimension: number): TeamMess
 
   function send(worker: number, vector: Float64Array): void {
     if (errorFeedback && sendsChanges) {
-      const known = memory.subarray(worker * dimension, (worker + 1) * dimension);
-      for (let i = 0; i < dimension; i++) vector[i] -= known[i];
+      const known = memories[worker];
+      addScaled(vector, vector, -1, known);
       compressors[worker].compress(vector, sent);
-      for (let i = 0; i < dimension; i++) known[i] += sent[i];
+      addScaled(known, known, 1, sent);
       vector.set(known);
       return;
     }
     if (errorFeedback) {
-      const at = worker * dimension;
-      for (let i = 0; i < dimension; i++) vector[i] += feedbackDecay * memory[at + i];
+      addScaled(vector, vector, feedbackDecay, memories[worker]);
       compressors[worker].compress(vector, sent);
-      for (let i = 0; i < dimension; i++) memory[at + i] = vector[i] - sent[i];
+      addScaled(memories[worker], vector, -1, sent);
     } else compressors[worker].compress(vector, sent);
     vector.set(sent);
   }
@@ -87,11 +89,9 @@ export function createMessages(parts: MessageParts, dimension: number): TeamMess
   }
   /** Each worker remembers the difference between its own vector and the common result. */
   function compressTogether(rows: Float64Array, out: Float64Array): void {
-    for (let i = 0; i < memory.length; i++) rows[i] += feedbackDecay * memory[i];
+    if (errorFeedback) addScaled(rows, rows, feedbackDecay, memory);
     compressors[0].compressAll?.(rows, out);
-    for (let at = 0; at < memory.length; at += dimension) {
-      for (let i = 0; i < dimension; i++) memory[at + i] = rows[at + i] - out[i];
-    }
+    for (const [worker, error] of memories.entries()) addScaled(error, viewsOf(rows)[worker], -1, out);
   }
   /** Moves the rows of these workers to the front, one after the other. */
   function firstOf(rows: Float64Array, workers: ArrayLike<number>): Float64Array {

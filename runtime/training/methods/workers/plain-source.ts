@@ -1,4 +1,6 @@
 /** Gradients of one worker, or the mean of several, without delays, compression or attacks. */
+import { addScaled, assign } from '../../../api/device/formulas.ts';
+import { isOnDevice, newVector, release } from '../../../api/device/vectors.ts';
 import type { GradientSource } from '../../../api/method.ts';
 import type { Problem } from '../../../api/problem.ts';
 import type { RandomStream } from '../../../api/random.ts';
@@ -13,7 +15,7 @@ export function plainSource(problem: Problem, nWorkers: number, stream: Streams)
   const { dimension } = problem;
   const first = stream('sample');
   const samples: RandomStream[] = [first];
-  const row = new Float64Array(dimension);
+  const row = newVector(dimension);
   const viewsOf = rowViews(dimension);
   const expect = expectOf(problem.gradient);
   const everyone = Int32Array.from({ length: expect ? nWorkers : 0 }, (_, worker) => worker);
@@ -25,6 +27,10 @@ export function plainSource(problem: Problem, nWorkers: number, stream: Streams)
   const own = (worker: number, x: Float64Array, out: Float64Array): void =>
     problem.gradient(x, out, streamOf(worker), worker);
   function mean(x: Float64Array, out: Float64Array): void {
+    if (isOnDevice(out)) {
+      averageOnDevice(own, nWorkers, x, out);
+      return;
+    }
     expect?.(everyone, () => x, streamOf);
     out.fill(0);
     for (let worker = 0; worker < nWorkers; worker++) {
@@ -45,6 +51,24 @@ export function plainSource(problem: Problem, nWorkers: number, stream: Streams)
     ...(expect && { expect: (workers, iterates) => expect(workers, (worker) => iterates[worker], streamOf) }),
     seconds: () => null,
   };
+}
+
+/** The mean gradient of the workers, which needs the memory of only one of their gradients. */
+export function averageOnDevice(
+  own: GradientSource['own'],
+  nWorkers: number,
+  x: Float64Array,
+  out: Float64Array,
+): void {
+  own(0, x, out);
+  if (nWorkers === 1) return;
+  for (let worker = 1; worker < nWorkers; worker++) {
+    const gradient = newVector(out.length);
+    own(worker, x, gradient);
+    addScaled(out, out, 1, gradient);
+    release(gradient);
+  }
+  assign(out)`${out} / ${nWorkers}`;
 }
 
 /** Returns the rows of a matrix as vectors. The views of the last matrix are cached. */

@@ -2,7 +2,10 @@
  * Local steps without a barrier. A worker receives the server's model, makes a round of local steps and sends the change.
  * A step of the run is the arrival of one change at the server; the clock determines whose it is.
  */
+
 import type { ServedRounds } from '../../../api/clock.ts';
+import { addScaled } from '../../../api/device/formulas.ts';
+import { newVector } from '../../../api/device/vectors.ts';
 import type { Finding } from '../../../api/issue.ts';
 import type { OptimizerRun, Setting, Surroundings } from '../../../api/method.ts';
 import type { GradientOrigin } from '../../../api/problem.ts';
@@ -31,10 +34,10 @@ export function startServedRounds(
   { x, steps, period, participation, onRound, apply }: ServedRoundParts,
 ): OptimizerRun {
   if (!clock) throw new Error('expected asynchronous workers');
-  const begun = new Float64Array(nWorkers * x.length);
+  const begun = newVector(nWorkers * x.length);
   const starts = rowViews(x.length)(begun);
   for (const start of starts) start.set(x);
-  const local = new Float64Array(x.length);
+  const local = newVector(x.length);
   /** Number of local steps of each worker so far. */
   const taken = new Float64Array(nWorkers);
   const lengthAt = roundLengths(period);
@@ -55,7 +58,7 @@ export function startServedRounds(
       local.set(start);
       for (let left = rounds.lengthOf(worker); left > 0; left--)
         steps.take(worker, local, local, local, taken[worker]++);
-      for (let i = 0; i < local.length; i++) local[i] = start[i] - local[i];
+      addScaled(local, start, -1, local);
       gradients.messages?.send?.(worker, local);
       apply(local, { sender: worker, staleness, computedAt: start }, step);
       for (const next of beginning) starts[next].set(x);

@@ -2,7 +2,9 @@
  * Gradients of asynchronous workers, one at a time. Each is computed at the iterate that the worker had when it began; the clock determines
  * the next one. The optimizer sees one gradient per step, as in a synchronous run.
  */
+
 import type { Clock } from '../../../api/clock.ts';
+import { newVector } from '../../../api/device/vectors.ts';
 import type { GradientSource, State } from '../../../api/method.ts';
 import type { Problem } from '../../../api/problem.ts';
 import type { RandomStream } from '../../../api/random.ts';
@@ -25,7 +27,7 @@ export function servedSource(
 ): GradientSource {
   const { dimension } = problem;
   /** The iterate that each worker uses. */
-  const begun = new Float64Array(nWorkers * dimension);
+  const begun = newVector(nWorkers * dimension);
   const rows = rowViews(dimension)(begun);
   const samples: RandomStream[] = [];
   /** The number of workers that begin at the current iterate, followed by their indices. Initially all. */

@@ -2,14 +2,17 @@
  * Gradients of several workers, with everything that happens to them. Each worker draws a sample and uses an iterate that may be delayed;
  * corrupted workers may use changed labels. `messages.ts` then compresses and combines the gradients.
  */
+
 import type { Clock } from '../../../api/clock.ts';
+import { writeMean } from '../../../api/device/formulas.ts';
+import { isOnDevice, newVector } from '../../../api/device/vectors.ts';
 import type { Fragment, GradientSource } from '../../../api/method.ts';
 import type { GradientOrigin, Problem } from '../../../api/problem.ts';
 import type { RandomStream } from '../../../api/random.ts';
 import { expectOf } from '../expected-gradients.ts';
 import { createHistory } from './history.ts';
 import { createMessages, type MessageParts } from './messages.ts';
-import { rowViews, type Streams } from './plain-source.ts';
+import { averageOnDevice, rowViews, type Streams } from './plain-source.ts';
 import { servedSource } from './served-source.ts';
 
 export interface TeamParts extends MessageParts {
@@ -73,9 +76,10 @@ export function teamSource(problem: Problem, parts: TeamParts, stream: Streams):
     inTime = clock?.computeAll();
   }
   function origin(): GradientOrigin {
-    meanIterate ??= new Float64Array(dimension);
+    meanIterate ??= newVector(dimension);
     meanIterate.fill(0);
-    for (const iterate of iterates) for (let i = 0; i < dimension; i++) meanIterate[i] += iterate[i] / nWorkers;
+    if (isOnDevice(meanIterate)) writeMean(meanIterate, iterates);
+    else for (const iterate of iterates) for (let i = 0; i < dimension; i++) meanIterate[i] += iterate[i] / nWorkers;
     return { sender: 0, staleness: totalDelay / nWorkers, computedAt: meanIterate };
   }
   if (clock?.isAsynchronous) {
@@ -85,7 +89,14 @@ export function teamSource(problem: Problem, parts: TeamParts, stream: Streams):
   return {
     state: { calls, ...history?.state, ...messages.state },
     combined(x, out) {
-      rows ??= new Float64Array(nWorkers * dimension);
+      if (parts.isPlain && isOnDevice(out)) {
+        for (let worker = 0; worker < nWorkers; worker++) clock?.late(0);
+        averageOnDevice(own, nWorkers, x, out);
+        calls[0]++;
+        clock?.computeAll();
+        return;
+      }
+      rows ??= newVector(nWorkers * dimension);
       compute(x, rows);
       messages.combine(rows, out, inTime);
     },

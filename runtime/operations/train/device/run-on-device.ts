@@ -1,0 +1,68 @@
+/** Runs a training whose vectors stay in PyTorch. */
+import type { Catalog } from '../../../api/descriptor.ts';
+import { type Device, type Storage, withDevice } from '../../../api/device/device.ts';
+import { buildText } from './build-text.ts';
+import { createOperationQueue, type OperationQueue, StaleCheckpoint } from './operation-queue.ts';
+
+/** `train` starts a run and completes it. It continues from the `checkpoint` of this name, unless that is stale. */
+export function runOnDevice<T>(catalog: Catalog, checkpoint: string | undefined, train: () => T): T {
+  try {
+    return attempt(catalog, checkpoint, train);
+  } catch (error) {
+    if (error instanceof StaleCheckpoint) return attempt(catalog, checkpoint, train);
+    throw error;
+  }
+}
+
+function attempt<T>(catalog: Catalog, checkpoint: string | undefined, train: () => T): T {
+  const queue = createOperationQueue(checkpoint);
+  const device: Device = { ...queue, ...createStorages(queue), buildText: (rule) => buildText(rule, catalog) };
+  try {
+    const result = withDevice(device, train);
+    queue.finish();
+    queue.close(false);
+    return result;
+  } catch (error) {
+    try {
+      queue.close(!(error instanceof StaleCheckpoint));
+    } catch {
+      // Python has ended, and `error` says why.
+    }
+    throw error;
+  }
+}
+
+function createStorages(queue: OperationQueue): Pick<Device, 'allocate' | 'borrow' | 'scoped'> {
+  /** Scratch storages that are not lent, by length. */
+  const idle = new Map<number, Storage[]>();
+  let scope: Storage[] | undefined;
+  let nextId = 0;
+  return {
+    allocate(length) {
+      const storage = { id: nextId++, length };
+      scope?.push(storage);
+      return storage;
+    },
+    borrow(length, use) {
+      const storages = idle.get(length) ?? [];
+      idle.set(length, storages);
+      const storage = storages.pop() ?? { id: nextId++, length };
+      try {
+        return use(storage);
+      } finally {
+        storages.push(storage);
+      }
+    },
+    scoped(work) {
+      const outer = scope;
+      const allocated: Storage[] = [];
+      scope = allocated;
+      try {
+        return work();
+      } finally {
+        scope = outer;
+        for (const { id } of allocated) queue.enqueue('free', id);
+      }
+    },
+  };
+}

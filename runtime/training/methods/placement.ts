@@ -1,0 +1,37 @@
+/** Decides whether the vectors of a run stay on the device of its PyTorch model, or are kept in Node. */
+import type { BoundKind, Category } from '../../api/descriptor.ts';
+import type { TrainedParts } from './check-fit.ts';
+
+type Parts = Pick<TrainedParts, 'problem' | 'optimizer' | 'workers'>;
+
+export interface Placement {
+  readonly isOnDevice: boolean;
+  /** The part of the method that keeps a run on the host although its problem asks for the device. */
+  readonly hostOnly?: string;
+}
+
+export const usesVectors = (category: Category): boolean =>
+  ['problem', 'optimizer', 'workers', 'compressor', 'aggregator', 'attack'].includes(category);
+
+export function placementOf({ problem, optimizer, workers }: Parts): Placement {
+  if (!problem.descriptor.facts(problem.values).device?.isWanted) return { isOnDevice: false };
+  const hostOnly = hostOnlyIn([problem, optimizer, workers]);
+  return { isOnDevice: hostOnly === undefined, hostOnly };
+}
+
+function hostOnlyIn(value: unknown): string | undefined {
+  if (Array.isArray(value)) return value.map(hostOnlyIn).find(Boolean);
+  const { descriptor, values = {} } = (value ?? {}) as Partial<BoundKind>;
+  if (!descriptor || !usesVectors(descriptor.category)) return undefined;
+  if (!descriptor.onDevice) return `\`${descriptor.name}\``;
+  return descriptor.hostOnly?.(values) ?? hostOnlyIn(Object.values(values));
+}
+
+/** For the notes of a result. The default path of a model on the CPU has none. */
+export function describePlacement(parts: Parts): readonly string[] {
+  const { device } = parts.problem.descriptor.facts(parts.problem.values);
+  if (!device || (!device.isWanted && device.name === 'cpu' && parts.problem.values.vectors !== 'host')) return [];
+  const { isOnDevice, hostOnly } = placementOf(parts);
+  if (isOnDevice) return [`vectors: on the device \`${device.name}\`, in float${8 * device.bytesPerWeight}`];
+  return [`vectors: on the host, in float64${hostOnly ? `, because of ${hostOnly}` : ''}`];
+}
