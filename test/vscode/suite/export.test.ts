@@ -5,7 +5,7 @@ import path from 'node:path';
 import * as vscode from 'vscode';
 import { activateExtension } from './editing.ts';
 
-describe('the command Export Method to PyTorch', () => {
+describe('the commands that export a method', () => {
   let folder: string;
   before(async () => {
     folder = mkdtempSync(path.join(tmpdir(), 'syncline-export-'));
@@ -25,5 +25,15 @@ describe('the command Export Method to PyTorch', () => {
     assert.equal(path.basename(written.fsPath), 'method_2.py');
     assert.match(readFileSync(written.fsPath, 'utf8'), /^def adam\([\s\S]*^class Optimizer\(/m);
     assert.equal(readFileSync(path.join(folder, 'method.py'), 'utf8'), 'mine');
+  });
+
+  it('opens the body at the cursor as an algorithm box', async () => {
+    const file = vscode.Uri.file(path.join(folder, 'boxes.syncline'));
+    writeFileSync(file.fsPath, 'optimizer a { x = x - gradient }\noptimizer b(lr: positive) { x = x - lr * gradient }');
+    await vscode.window.showTextDocument(file, { selection: new vscode.Range(1, 3, 1, 3) });
+    const opened = await vscode.commands.executeCommand<vscode.Uri>('syncline.exportAlgorithmBox');
+    const text = (await vscode.workspace.openTextDocument(opened)).getText();
+    await vscode.commands.executeCommand('workbench.action.revertAndCloseActiveEditor');
+    assert.ok(text.includes(String.raw`\State $x \gets x - \eta \, g$`), text);
   });
 });
