@@ -265,6 +265,8 @@ export interface OptimizerFacts {
   readonly mixes?: boolean;
   /** Whether it reads the loss, through `Problem.batchLoss` or `Problem.recentLoss`. */
   readonly readsLoss?: boolean;
+  /** Whether it can weight workers by their numbers of samples. Otherwise all workers count equally. */
+  readonly weightsSamples?: boolean;
   /** Whether it reads `Problem.gradientOrigin`. */
   readonly readsOrigin?: boolean;
   /** For `neighbours`: whether a step is a meeting of two neighbours instead of a step of all workers. */

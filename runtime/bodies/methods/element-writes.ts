@@ -3,13 +3,12 @@
  * assignment, as gradients of problems need; run that way, a loop over the elements would take quadratic time.
  */
 import type { Block, Instruction, InstructionOf } from './program.ts';
-import { WITH_COMPONENT } from './words/vectors.ts';
 
 /** Maps both instructions of each such assignment to the first, whose arguments are `v`, the value and the indices. */
 export function elementWritesIn(block: Block): ReadonlyMap<Instruction, InstructionOf<'call'>> {
   const found = new Map<Instruction, InstructionOf<'call'>>();
   for (const [k, call] of block.entries()) {
-    if (call.do !== 'call' || call.word !== WITH_COMPONENT || call.target.isGathered) continue;
+    if (call.do !== 'call' || !call.word.replacesElement || call.target.isGathered) continue;
     const set = block[k + 1];
     if (set?.do === 'set' && set.target === call.args[0]) found.set(call, call).set(set, call);
   }

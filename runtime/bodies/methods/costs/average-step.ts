@@ -22,7 +22,6 @@ import { variablesIn } from '../reads.ts';
 import { shapeOfLayer } from '../run/compile-each.ts';
 import type { KindOf, Values } from '../run/machine.ts';
 import { commonShape, haveSameShape, type Shape, shapeText } from '../tensor.ts';
-import { COMPONENT } from '../words/vectors.ts';
 import { type Around, outlineOfCall, type Part } from '../words/word.ts';
 import { chanceOf, type Knowledge, type Spread, spreadOf } from './chances.ts';
 import { growingCallsIn } from './growing-states.ts';
@@ -177,7 +176,7 @@ export function walkAverageStep(walk: Walk): void {
 
   function resultOf({ word, args, target }: InstructionOf<'call'>, given: readonly unknown[], part: Part): unknown {
     const [first] = given;
-    const range = word === COMPONENT ? spreads.get(args[0].name)?.range : word.range?.(given as never, nWorkers);
+    const range = word.selectsElement ? spreads.get(args[0].name)?.range : word.range?.(given as never, nWorkers);
     spreads.set(target.name, { range });
     if (word.selectsItem) return shapeIn(first);
     if (args[0]?.form === 'vectors') {

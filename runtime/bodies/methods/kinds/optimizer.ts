@@ -78,6 +78,7 @@ function factsOf(checked: CheckedBody, values: Values, kindOf: KindOf): Optimize
         (nGradients + Number(words.some((word) => word.isPairwise) && meetsAfterGradients(program))) * gradientWork
       );
     },
+    ...(words.some((word) => word.readsSampleCount) && { weightsSamples: true }),
     memory: (problem, nWorkers) => costsOn(problem, nWorkers).memory,
     ...(needs.length > 0 && { needs }),
     ...(words.some(({ evaluates }) => evaluates === 'loss' || evaluates === 'meanLoss') && { readsLoss: true }),

@@ -12,7 +12,6 @@ import { type Machine, passIn } from '../run/machine.ts';
 import { asTensor, copyInto, isTensor as isDenseTensor, type Tensor, tensorOn } from '../tensor.ts';
 import { itemOf } from '../words/folds.ts';
 import { PRODUCT } from '../words/matrices.ts';
-import { WITH_COMPONENT } from '../words/vectors.ts';
 import type { Call } from '../words/word.ts';
 import { SampleMatrix } from './sample-matrix.ts';
 import { type Differentiable, differentiable, type Tape } from './tape.ts';
@@ -82,9 +81,8 @@ export function createEvaluator(machine: Machine): (block: Block, evaluation: Ev
   function callValue(instruction: InstructionOf<'call'>, { worker, tape }: Evaluation): unknown {
     const { word } = instruction;
     const given = instruction.args.map(get);
-    if (word.name === 'sum of list') return sumOf(given[0] as unknown[], tape);
-    if (word.name === 'item' && given.length === 2) return itemOf(given[0] as Tensor[], asTensor(given[1]).data[0]);
-    if (word.name === 'vector') return vectorOf(given[0] as unknown[], tape);
+    if (word.joinsItems) return JOINS[word.joinsItems](given[0] as unknown[], tape);
+    if (word.selectsItem && given.length === 2) return itemOf(given[0] as Tensor[], asTensor(given[1]).data[0]);
     const product = word === PRODUCT && given[0] instanceof SampleMatrix && given[0].times(given[1] as Tensor, tape);
     if (product) return product;
     const args = given.map((arg, k) => (instruction.args[k].form === 'plain' && isTensor(arg) ? arg.data[0] : arg));
@@ -93,7 +91,7 @@ export function createEvaluator(machine: Machine): (block: Block, evaluation: Ev
     const call = known.get(key) ?? (word.start?.({ host, worker, isOwn: true }) as Call);
     calls.set(instruction, known.set(key, call));
     const result = call(...(args as never[]));
-    const depends = (word === WITH_COMPONENT ? given : args).some(tape.has) && !word.isConstant;
+    const depends = (word.replacesElement ? given : args).some(tape.has) && !word.isConstant;
     if (result instanceof SampleMatrix || (!depends && !isTensor(result))) return result;
     const out = tape.allocate(isTensor(result) ? result : SCALAR);
     if (isTensor(result)) copyInto(out, result);
@@ -186,3 +184,5 @@ function vectorOf(items: readonly unknown[], tape: Tape): Tensor {
   });
   return out;
 }
+
+const JOINS = { sum: sumOf, stack: vectorOf };

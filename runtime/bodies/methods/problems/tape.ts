@@ -67,8 +67,7 @@ export function differentiable(expr: Expr, isVector: (name: string) => boolean):
   const by = { vector: vectors.length };
   const backward = vectors.map((_, k) => {
     const derivative = derivativeOf(formula, k, numbers.length);
-    // Where the result has no effect on the loss, its derivative need not exist.
-    return derivative && byComponent(applied('if', by, applied('*', by, derivative), by));
+    return derivative && byComponent(applied('chainRule', by, derivative));
   });
   const term = createTensor();
   const all = Float64Array.of(...numbers.map(() => 0), ...CONSTANTS);

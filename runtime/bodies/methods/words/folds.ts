@@ -180,6 +180,7 @@ const overAxis = ({ name, what, of, derivative, sorts }: Fold, axis: 'rows' | 'c
 
 export const SUM_OF_LIST: Word = {
   name: 'sum of list',
+  joinsItems: 'sum',
   shown: 'sum',
   doc: 'The sum of a list of vectors.',
   params: [VECTOR_PARAM],

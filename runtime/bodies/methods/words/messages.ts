@@ -24,7 +24,7 @@ const SENDS: Pick<Word, 'gives' | 'in' | 'keepsState' | 'time' | 'memory'> = {
 export const AVERAGE: Word = {
   ...SENDS,
   name: 'average',
-  doc: "The mean over the workers, by an all-reduce, with their compressor, attack and aggregator. `among: 8` averages in groups of 8 consecutive workers, and `group: key` among the workers with the same key. `weight` is this worker's weight; with 0 it sends nothing, and downloads the mean if it later computes with it. With `delay: 1` no worker waits, and the call returns the mean of its previous call, or 0 at first. `only: mask` sends and averages the components at which a common mask is not 0, and leaves the others unchanged. `deadline: 2 s` excludes the workers that arrive more than 2 s after the first; 0 s waits for all.",
+  doc: "The mean over the workers, by an all-reduce, with their compressor, attack and aggregator. `among: 8` averages in groups of 8 consecutive workers, and `group: key` among the workers with the same key. `weight` is this worker's weight; with 0 it sends nothing, and downloads the mean if it later computes with it. An aggregator without a weighted form treats all senders equally. With `delay: 1` no worker waits, and the call returns the mean of its previous call, or 0 at first. `only: mask` sends and averages the components at which a common mask is not 0, and leaves the others unchanged. `deadline: 2 s` excludes the workers that arrive more than 2 s after the first; 0 s waits for all.",
   params: [
     VALUE,
     { name: 'among', takes: 'number', default: 0 },

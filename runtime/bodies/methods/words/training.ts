@@ -108,6 +108,7 @@ export const TRAINING_WORDS: readonly Word[] = [
   },
   {
     name: 'localSamples',
+    readsSampleCount: true,
     doc: 'The number of training samples of this worker, which depends on the `split` of the problem.',
     params: [],
     gives: 'number',
@@ -123,7 +124,7 @@ export const TRAINING_WORDS: readonly Word[] = [
   },
   {
     name: 'workers',
-    doc: 'The number of workers.',
+    doc: 'The number of workers, also in a rule that another method calls. In an aggregator, the number of vectors.',
     params: [],
     gives: 'number',
     shape: (_, { nWorkers }) => nWorkers,

@@ -58,6 +58,7 @@ function elementOf(v: Tensor, i: number, j?: number): number {
 /** `v[i]`, `m[i, j]` */
 export const COMPONENT: Word = {
   name: 'component',
+  selectsElement: true,
   shown: '[…]',
   doc: 'A component of a vector.',
   params: [VECTOR_PARAM],
@@ -79,6 +80,7 @@ export function setElement(v: Tensor, value: number, i: number, j?: number): voi
 /** The vector after `v[i] = value` or `m[i, j] = value`. */
 export const WITH_COMPONENT: Word = {
   name: 'with component',
+  replacesElement: true,
   shown: '[…] =',
   doc: 'A copy of a vector with one component replaced.',
   params: [VECTOR_PARAM],
@@ -178,6 +180,7 @@ export const VECTOR_WORDS: readonly Word[] = [
   },
   {
     name: 'vector',
+    joinsItems: 'stack',
     doc: 'The vector with the numbers of a list: `vector([1, 4])`.',
     params: [{ name: 'list', takes: 'numbers' }],
     gives: 'vector',

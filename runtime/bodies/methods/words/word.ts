@@ -176,6 +176,14 @@ export interface Word {
   readonly readsLayerIndex?: true;
   /** Whether its result is an item of a list of vectors. */
   readonly selectsItem?: true;
+  /** Whether its result is an element of a vector. */
+  readonly selectsElement?: true;
+  /** Whether its result is a vector with one element replaced by a scalar. */
+  readonly replacesElement?: true;
+  /** How it joins the items of a list, each of which has its own gradient. */
+  readonly joinsItems?: 'sum' | 'stack';
+  /** Whether it tells how many samples a worker has. */
+  readonly readsSampleCount?: true;
   /** Whether its result has the columns of all its arguments. */
   readonly concatenates?: true;
   /** For the checker: throws what a run would throw for these arguments, which are as for `shape`. */

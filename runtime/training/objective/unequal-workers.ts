@@ -1,0 +1,25 @@
+/** Notes that a method minimizes another objective than the metrics evaluate, because workers differ in size. */
+import type { Training, TrainingParts } from '../loop/start-training.ts';
+import { innermostProblem } from './full-batch.ts';
+
+const NOTE =
+  'the workers have unequal numbers of samples: the metrics weight all samples equally, but a plain average weights ' +
+  'all workers equally, so a converged run is not at their minimum; give the problem `objective: workers`, or write ' +
+  '`average(v, weight: localSamples)` (`objective: samples` hides this note)';
+
+/** `metrics`: those that the run measures. */
+export function notesOnUnequalWorkers(
+  { problem: kind, optimizer }: TrainingParts,
+  { problem, nWorkers }: Training,
+  metrics: readonly { readonly name: string }[],
+): readonly string[] {
+  const { descriptor, values } = innermostProblem(kind);
+  const count = problem.local?.count;
+  if (!count || !descriptor.params.objective?.isAdded || values.objective !== undefined) return [];
+  if (optimizer.descriptor.facts(optimizer.values).weightsSamples) return [];
+  const counts = Float64Array.from({ length: nWorkers }, (_, worker) => count(worker)).sort();
+  // The remainder of an even split only shows in metrics that converge to 0.
+  const isSensitive = metrics.some(({ name }) => name === 'gradientNorm' || name === 'suboptimality');
+  const tolerated = isSensitive || counts[0] < 5 ? 0 : 1;
+  return counts[nWorkers - 1] - counts[0] > tolerated ? [NOTE] : [];
+}
