@@ -131,7 +131,7 @@ describe('rules for the code', () => {
     for (const rule of ['inTurn', 'inOrder']) other.add(rule);
     for (const { name } of [...MEASURE_KINDS, ...FOLDS]) other.add(name);
     // The forms of charts, some of which are also names of kinds.
-    for (const form of [...SERIES_FORMS, 'heatmap']) other.add(form);
+    for (const form of [...SERIES_FORMS, 'heatmap', 'table']) other.add(form);
     // Names of formats, such as `csv`, occur in the code of many tools.
     const named = builtinCatalog.kinds.filter(({ category }) => category !== 'exporter').map(({ name }) => name);
     const names = new Set(named.filter((name) => !other.has(name)));

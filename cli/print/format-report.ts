@@ -7,6 +7,7 @@ import type { RunOutcome } from '../../driver/run-one.ts';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
 import { answersOfSearches } from '../../runtime/charts/drawing/search-answer.ts';
 import { cellText } from '../../runtime/charts/tables/seed-means.ts';
+import { isSummary } from '../../runtime/charts/tables/summary-table.ts';
 import { mentionedColumns } from '../../runtime/charts/tables/table-columns.ts';
 import { drawCharts } from '../text-charts/draw-charts.ts';
 import { formatClaims, formatFailures } from './format-claims.ts';
@@ -22,7 +23,7 @@ export interface ReportParts {
 }
 
 /**
- * Charts and the selection of columns are only for terminals; files and other programs get the same text everywhere.
+ * Plots and the selection of columns are only for terminals; files and other programs get the same text everywhere.
  */
 export function formatReport(
   { report, skipped }: Pick<RunOutcome, 'report' | 'skipped'>,
@@ -31,7 +32,10 @@ export function formatReport(
 ): string {
   const head = headOf(report) + answerLine(report, colors);
   const isTerminal = stdout.isTTY === true;
-  const charts = isTerminal ? chartsOf(report, { colors, stdout }) : '';
+  const charts = chartsOf(isTerminal ? report : { ...report, charts: report.charts.filter(isSummary) }, {
+    colors,
+    stdout,
+  });
   const shown = isTerminal && !all ? mentionedColumns(report, lets) : { report, note: '' };
   const below = formatFailures(report, '', colors) + formatClaims(report.expectations, skipped, '', colors);
   const options = { colors, width: stdout.columns };

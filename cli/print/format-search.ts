@@ -3,10 +3,16 @@
 import { plainText } from '../../driver/plain-text.ts';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
 import { answersOfSearches } from '../../runtime/charts/drawing/search-answer.ts';
+import { isSummary } from '../../runtime/charts/tables/summary-table.ts';
 import { formatTable, type TableOptions } from './format-table.ts';
 
 export function formatSearches(report: ExperimentReport, options: TableOptions): string {
-  return answersOfSearches(report)
+  const answers = answersOfSearches(report);
+  // A summary table compares the searches, so that one line for each is enough.
+  if (answers.length > 1 && report.charts.some(isSummary)) {
+    return answers.map(({ best, tried }) => `best: ${plainText(best.replaceAll('`', ''))}; ${tried}\n`).join('');
+  }
+  return answers
     .map(({ best, mattered, tried, columns, rows }) => {
       const table = rows.length > 1 ? formatTable({ ...report, axes: columns, metrics: [], rows }, options) : '';
       const shares = mattered === undefined ? '' : `importance of the settings: ${mattered}\n`;

@@ -6,13 +6,18 @@ import pc from 'picocolors';
 import { plainText } from '../../driver/plain-text.ts';
 import type { ChartModel } from '../../runtime/api/report.ts';
 import { answerBelow } from '../../runtime/charts/drawing/answer.ts';
+import { withinLimits } from '../../runtime/charts/drawing/axis-limits.ts';
 import { FORMS } from '../../runtime/charts/drawing/chart-forms.ts';
 import { chartNote } from '../../runtime/charts/drawing/chart-note.ts';
-import { labelledSeries } from '../../runtime/charts/drawing/series-looks.ts';
+import { facetsOf } from '../../runtime/charts/drawing/facets.ts';
+import { labelledSeries, withChosen } from '../../runtime/charts/drawing/series-looks.ts';
+import { unicodeText } from '../../runtime/charts/drawing/text-spans.ts';
+import { summaryTable } from '../../runtime/charts/tables/summary-table.ts';
 import { drawBars } from './draw-bars.ts';
 import { drawField, fieldOf } from './draw-field.ts';
 import { drawSeries } from './draw-series.ts';
 import { drawStacks } from './draw-stacks.ts';
+import { drawSummary } from './draw-summary.ts';
 import { drawTimeline } from './draw-timeline.ts';
 import { createPaint, type Paint } from './inks.ts';
 
@@ -32,7 +37,7 @@ export function drawCharts(charts: readonly ChartModel[], { colors, width, said 
     .map((chart) => {
       const answer = answerBelow(chart, said);
       return [
-        ...(chart.title ? [bold(plainText(chart.title))] : []),
+        ...(chart.title ? [bold(plainText(unicodeText(chart.title)))] : []),
         ...(answer ? [plainText(answer).replaceAll('`', '')] : []),
         ...linesOf(chart, width, paint),
         '',
@@ -47,19 +52,30 @@ export const drawChartAlone = (chart: ChartModel, { colors, width }: TextOptions
   linesOf(chart, width, createPaint(colors)).join('\n');
 
 function linesOf(chart: ChartModel, width: number, paint: Paint): readonly string[] {
-  if (chart.kind === 'heatmap') return drawField(named(chart), width);
+  if (chart.kind === 'heatmap')
+    return chart.summary ? drawSummary(summaryTable(chart, chart.summary)) : drawField(named(chart), width);
+  if (chart.facets) {
+    return facetsOf(chart).flatMap((plot) => [
+      '',
+      `  ${plainText(unicodeText(plot.title))}`,
+      ...linesOf(plot, width, paint),
+    ]);
+  }
   if (chart.note !== undefined) return [`  ${plainText(chart.note)}`];
   const field = fieldOf(chart);
   if (field && chart.series.length === 0) return drawField(named(field), width);
   if (chart.series.every(({ points }) => points.length === 0)) return ['  no point has a value'];
   if (chart.timeline) return drawTimeline(chart, width, paint);
   if (chart.isStacked) return drawStacks(chart, width, paint);
-  const series = labelledSeries(chart.series).map((one) => ({ ...one, name: plainText(one.name) }));
+  const series = labelledSeries(chart.series).map((one) => ({
+    ...one,
+    name: plainText(unicodeText(withChosen(one.name, one))),
+  }));
   const labelOf = (name: string): string => series[chart.series.findIndex((one) => one.name === name)]?.name ?? name;
   const late = chart.unreached?.map((one) => ({ ...one, series: labelOf(one.series) }));
   if (FORMS[chart.kind].isGrouped) return drawBars({ ...chart, series, unreached: late }, width, paint);
   const note = chartNote(chart);
-  return [...drawSeries({ ...chart, series }, width, paint), ...(note ? [`  ${plainText(note)}`] : [])];
+  return [...drawSeries(withinLimits({ ...chart, series }), width, paint), ...(note ? [`  ${plainText(note)}`] : [])];
 }
 
 const named = <F extends Parameters<typeof drawField>[0]>(field: F): F => ({

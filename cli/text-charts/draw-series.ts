@@ -3,7 +3,9 @@ import stringWidth from 'string-width';
 import type { ChartSeries, SeriesChartModel } from '../../runtime/api/report.ts';
 import { chartScale } from '../../runtime/base/units/chart-scale.ts';
 import { FORMS } from '../../runtime/charts/drawing/chart-forms.ts';
+import { clipped } from '../../runtime/charts/drawing/clip-shapes.ts';
 import { drawnAxes } from '../../runtime/charts/drawing/drawn-axes.ts';
+import { unicodeText } from '../../runtime/charts/drawing/text-spans.ts';
 import { createDots, type Dots } from './dots.ts';
 import { letterOf, type Paint, PLAIN } from './inks.ts';
 
@@ -20,12 +22,12 @@ export function drawSeries(model: SeriesChartModel, width: number, paint: Paint)
   const { groups: names, labelOf, heightOf, xs, titles } = drawnAxes(model);
   const { fromZero, isConnected } = FORMS[model.kind];
   const positionOf = (x: number | string) => names?.indexOf(x) ?? (x as number);
-  const y = chartScale(
-    model.y,
-    points.map((point) => heightOf(point.y)),
-    { fromZero },
-  );
-  const x = names ? chartScale({ ...model.x, unit: '', scale: 'linear' }, [...names.keys()]) : chartScale(model.x, xs);
+  const y = chartScale(model.y, model.y.range ?? points.map((point) => heightOf(point.y)), {
+    fromZero: fromZero && !model.y.range,
+  });
+  const x = names
+    ? chartScale({ ...model.x, unit: '', scale: 'linear' }, [...names.keys()])
+    : chartScale(model.x, model.x.range ?? xs);
   const yTicks = y.ticks(5);
   const margin = yTicks.reduce((most, { label }) => Math.max(most, stringWidth(label)), 0);
   const columns = Math.max(20, Math.min(WIDEST, width) - margin - 3);
@@ -35,6 +37,7 @@ export function drawSeries(model: SeriesChartModel, width: number, paint: Paint)
     (1 - y.share(heightOf(up))) * (dots.height - 1),
   ];
   for (const line of verticals) {
+    if (x.share(line.x) < 0 || x.share(line.x) > 1) continue;
     const right = x.share(line.x) * (dots.width - 1);
     dots.line([right, 0], [right, dots.height - 1], PLAIN, 3);
   }
@@ -49,13 +52,14 @@ export function drawSeries(model: SeriesChartModel, width: number, paint: Paint)
     const label = labelAt.get(r) ?? '';
     return `${' '.repeat(margin - stringWidth(label))}${label} ${label ? '┤' : '│'}${row}`.trimEnd();
   });
+  const along = unicodeText(titles.along);
   const blank = ' '.repeat(margin + 1);
   return [
-    `${blank}${y.title}`,
+    `${blank}${unicodeText(y.title)}`,
     ...rows,
     `${blank}└${'─'.repeat(columns)}`,
     `${blank} ${axisLabels(xTicks, columns)}`,
-    `${blank} ${titles.along.padStart(Math.ceil((columns + titles.along.length) / 2))}`,
+    `${blank} ${along.padStart(Math.ceil((columns + along.length) / 2))}`,
     ...legend(series, width, paint),
   ];
 }
@@ -69,10 +73,14 @@ function drawOne(
 ): void {
   const places = points.map((point) => at(point.x, point.y));
   if (role === 'reference' || (isLine && role === undefined)) {
-    for (let i = 1; i < places.length; i++) dots.line(places[i - 1], places[i], index, role ? 3 : 1);
+    const area = { x: -0.25, y: -0.25, width: dots.width - 0.5, height: dots.height - 0.5 };
+    for (const line of clipped([{ lines: [places] }], area).flatMap((shape) => ('lines' in shape ? shape.lines : []))) {
+      for (let i = 1; i < line.length; i++) dots.line(line[i - 1], line[i], index, role ? 3 : 1);
+    }
   }
   const stride = isLine ? Math.ceil(places.length / MOST_LETTERS) : 1;
   places.forEach(([x, y], i) => {
+    if (x < -0.5 || y < -0.5 || x > dots.width - 0.5 || y > dots.height - 0.5) return;
     // Letters of different traces are offset, so that they do not overlap.
     if ((i + index) % stride === 0) dots.letter(x, y, letterOf(index), index);
   });

@@ -47,9 +47,9 @@ export function withEarlier(chart: ChartModel, then: ChartModel | undefined): Ch
   if (chart.kind === 'heatmap' || !then || then.kind === 'heatmap' || !isComparable(chart, then)) return chart;
   // The view already contains a run that the user selected for comparison.
   if (chart.series.some(({ role }) => role === 'earlier')) return chart;
-  const same = new Map(chart.series.map(({ name, points }) => [name, JSON.stringify(points)]));
+  const same = new Map(chart.series.map(({ name, facet, points }) => [`${facet} ${name}`, JSON.stringify(points)]));
   const changed = then.series.filter(
-    ({ name, role, points }) => role === undefined && same.get(name) !== JSON.stringify(points),
+    ({ name, role, facet, points }) => role === undefined && same.get(`${facet} ${name}`) !== JSON.stringify(points),
   );
   if (changed.length === 0) return chart;
   const names = chart.series.map(({ name }) => name);
@@ -59,6 +59,7 @@ export function withEarlier(chart: ChartModel, then: ChartModel | undefined): Ch
       name: EARLIER,
       role: 'earlier',
       points: series.points,
+      ...(series.facet !== undefined && { facet: series.facet }),
       earlierName: series.name,
       like: like < 0 ? then.series.indexOf(series) : like,
     };
@@ -71,6 +72,7 @@ function isComparable(chart: SeriesChartModel, then: SeriesChartModel): boolean 
   // An automatic scale can differ between runs, but a logarithmic one cannot show every value.
   const needsLinear = then.y.scale === 'linear' && then.series.some(({ points }) => points.some(({ y }) => y <= 0));
   if (chart.unfinished === 'all' || (chart.y.scale === 'log' && needsLinear)) return false;
-  const axesOf = ({ x, y }: SeriesChartModel) => JSON.stringify([x, y.label, y.unit]);
+  const axesOf = ({ x, y, facets }: SeriesChartModel) =>
+    JSON.stringify([{ ...x, limits: undefined }, y.label, y.unit, facets?.plots.map(({ value }) => value)]);
   return axesOf(chart) === axesOf(then);
 }

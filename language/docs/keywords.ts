@@ -172,7 +172,7 @@ export const STATEMENT_WORDS: readonly KeywordDoc[] = [
     word: 'chart',
     summary: 'Draws the results.',
     example: 'chart line(x: size, y: busBandwidth, series: alg, xScale: log)',
-    snippet: 'chart line(x: ${1:size}, y: ${2:time})$0',
+    snippet: 'chart line(x: ${1:size}, y: ${2:time}, yScale: auto)$0',
   },
   {
     word: 'expect',

@@ -55,6 +55,8 @@ export interface SampleGroup {
   readonly name: string;
   /** In the order of the grid or of the steps. */
   readonly samples: readonly Sample[];
+  /** The settings that a search has chosen for the only point of the group, as text. */
+  readonly chosen?: Readonly<Record<string, string>>;
 }
 
 /**

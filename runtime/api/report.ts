@@ -239,10 +239,19 @@ export interface SeriesChartModel {
   };
   /** Whether `some` or `all` of its curves are from unfinished runs. It then has no answer. */
   readonly unfinished?: 'some' | 'all';
+  /** Present for a grid of plots, one per value of an axis. Each series names its plot. */
+  readonly facets?: { readonly axis: string; readonly plots: readonly Facet[] };
   /** `true` if no `chart` line has asked for it. */
   readonly isDefault?: true;
   /** Width of saved charts in cm. */
   readonly width?: number;
+}
+
+/** What differs between the plots of a grid, apart from their series. */
+export interface Facet
+  extends Pick<SeriesChartModel, 'title' | 'verticals' | 'contours' | 'places' | 'unreached' | 'note'> {
+  /** The value of the axis. */
+  readonly value: number | string;
 }
 
 /** Contour lines that are drawn below the points, lowest level first. */
@@ -268,8 +277,22 @@ export interface HeatmapModel {
   readonly value: ChartModelAxis;
   /** `cells[row][column]`: rows follow y; `null` if there is no value. */
   readonly cells: readonly (readonly (number | null)[])[];
+  /** Present if the cells are written as a summary table instead of coloured. */
+  readonly summary?: TableSummary;
+  /** `true` for a summary table that no `chart` line has asked for. */
+  readonly isDefault?: true;
   /** Width of saved charts in cm. */
   readonly width?: number;
+}
+
+export interface TableSummary {
+  /** The standard deviation over the seeds of each cell; `null` if the seeds do not differ. */
+  readonly deviations: HeatmapModel['cells'];
+  /** Which value of each column is bold. */
+  readonly best: 'lowest' | 'highest' | 'none';
+  /** Significant digits of the means. */
+  readonly digits: number;
+  readonly nSeeds?: number;
 }
 
 export interface ChartModelAxis {
@@ -279,6 +302,8 @@ export interface ChartModelAxis {
   readonly shownAs?: ShownUnit;
   /** The text at the axis, if it is not the label. */
   readonly title?: string;
+  /** Where the drawing ends, in base units. Points beyond it stay in tables and data files. */
+  readonly limits?: { readonly min?: number; readonly max?: number };
   /** In the panel only: the zoomed range, in base units. */
   readonly range?: readonly [from: number, to: number];
 }
@@ -292,6 +317,10 @@ export interface ChartSeries {
   readonly role?: 'reference' | 'measured' | 'earlier';
   /** Sorted by x if the points are connected by lines. */
   readonly points: readonly ChartPoint[];
+  /** The settings that tuning has chosen for this series, as text: `{ lr: '0.1' }`. */
+  readonly chosen?: Readonly<Record<string, string>>;
+  /** The index of its plot in `facets`. */
+  readonly facet?: number;
   /** In the panel only: hidden with the legend. It has no points, but keeps its index, which decides the colours. */
   readonly isHidden?: true;
   /** For the role `earlier`: the index of the current series whose colour it has, and its name in the earlier run. */

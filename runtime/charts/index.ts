@@ -1,6 +1,7 @@
 /** `syncline/plugin/charts`: series, axes and files of charts. */
 export {
   BAND_PARAM,
+  FACET_PARAM,
   FIGURE_PARAMS,
   OVERLAY_PARAM,
   REFERENCE_PARAM,
@@ -10,6 +11,9 @@ export {
   TITLE_PARAM,
   TRIALS_PARAM,
   VERTICAL_PARAM,
+  valueScaleParam,
+  X_LIMIT_PARAMS,
+  Y_LIMIT_PARAMS,
 } from './build/params.ts';
 export {
   besides,
@@ -22,10 +26,14 @@ export {
   pointsOf,
   type Scale,
   sweepScale,
+  valueScale,
   verticalsOf,
 } from './build/series.ts';
+export { summaryModel } from './build/summary.ts';
 export { answersOfSearches } from './drawing/search-answer.ts';
+export { valueHeadings } from './drawing/short-labels.ts';
 export { chartsPdf } from './files/chart-pdf.ts';
 export { chartSvg } from './files/chart-svg.ts';
 export { reportsHtml } from './files/report-html.ts';
+export { reportLatex } from './files/summary-latex.ts';
 export { vegaLiteReport } from './files/vega-lite.ts';

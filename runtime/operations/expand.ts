@@ -8,6 +8,7 @@ import type { AxisValue, Point, RunSpec } from '../api/run.ts';
 import { toAxisValue } from '../base/expr/axis-values.ts';
 import { beforeRun } from '../base/expr/before-run.ts';
 import { drawsCourses } from '../report/default-charts/draws-courses.ts';
+import { comparesCurves } from '../report/tuned/find-comparison.ts';
 import { contentId, type Sha256 } from './content-id.ts';
 import { createSpecAt } from './spec-at-point.ts';
 
@@ -45,7 +46,8 @@ export function createExpansion(experiment: Experiment, options: ExpandOptions =
   const { grid, scopeAt } = beforeRun(experiment);
   const seed = options.seed ?? experiment.seed;
   const contentAt = createSpecAt(experiment);
-  const course = drawsCourses(experiment, grid.nPoints) && !experiment.trace && { course: true as const };
+  const hasBands = comparesCurves(experiment);
+  const course = (hasBands || drawsCourses(experiment, grid.nPoints)) && !experiment.trace && { course: true as const };
   return {
     nPoints: grid.nPoints,
     nRepeats: experiment.repeat,
@@ -55,7 +57,7 @@ export function createExpansion(experiment: Experiment, options: ExpandOptions =
       Object.fromEntries(grid.axes.map(({ name }) => [name, toAxisValue(grid.valueAt(index, name) as AxisValue)])),
     specAt: (index, repeat) => {
       const content = contentAt(scopeAt(index), seed + repeat);
-      return { id: contentId(content, options.sha256), ...content, ...(repeat === 0 && course) };
+      return { id: contentId(content, options.sha256), ...content, ...((repeat === 0 || hasBands) && course) };
     },
   };
 }

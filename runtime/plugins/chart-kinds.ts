@@ -8,5 +8,6 @@ import { contour } from './charts/contour.ts';
 import { heatmap } from './charts/heatmap.ts';
 import { lineChart } from './charts/line.ts';
 import { scatter } from './charts/scatter.ts';
+import { table } from './charts/table.ts';
 
-export const CHART_KINDS: readonly ChartDescriptor[] = [lineChart, barChart, scatter, heatmap, contour];
+export const CHART_KINDS: readonly ChartDescriptor[] = [lineChart, barChart, scatter, heatmap, contour, table];

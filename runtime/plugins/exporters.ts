@@ -8,6 +8,7 @@ import type { ExperimentReport } from '../api/report.ts';
 import { csv } from './exporters/csv.ts';
 import { html } from './exporters/html.ts';
 import { json } from './exporters/json.ts';
+import { latex } from './exporters/latex.ts';
 import { markdown } from './exporters/markdown.ts';
 import { ncclTuner } from './exporters/nccl-tuner.ts';
 import { ncclVariables } from './exporters/nccl-variables.ts';
@@ -25,6 +26,7 @@ export const EXPORTERS: readonly ExporterDescriptor[] = [
   ncclTuner,
   ncclVariables,
   pdf,
+  latex,
 ];
 
 /** The formats that *Save* lists for a report. */

@@ -46,7 +46,7 @@ export function groupsOf(
   const { grid } = results;
   const { series, otherAxes } = distinguishingAxes(chart, figures, results, columns, moves);
   const place = chart.args[PLACE];
-  const groups = groupsBy(grid, series, otherAxes);
+  const groups = groupsBy(results, series, otherAxes);
   // A scatter plot can show several points at one position, and the values of an axis differ.
   if (!moves || chart.kind === 'scatter' || place?.is !== 'figure' || isAxis(place.figure, grid)) return groups;
   const more = new Set(otherAxes);
@@ -55,7 +55,7 @@ export function groupsOf(
     if (!hidden || more.has(hidden)) return split;
     more.add(hidden);
     split = groupsBy(
-      grid,
+      results,
       series,
       grid.axes.filter((axis) => more.has(axis)),
     );
@@ -92,10 +92,11 @@ function hiddenAxis(
   return undefined;
 }
 
-function groupsBy(grid: Results['grid'], series: readonly Axis[], otherAxes: readonly Axis[]): readonly Group[] {
+function groupsBy({ grid, facet }: Results, series: readonly Axis[], otherAxes: readonly Axis[]): readonly Group[] {
   const keyOf = grid.keyBy([...series, ...otherAxes].map(({ name }) => name));
   const groups = new Map<number, Group>();
   for (let point = 0; point < grid.nPoints; point++) {
+    if (facet && !facet.has(point)) continue;
     const key = keyOf(point);
     const group = groups.get(key);
     if (group) group.points.push(point);
@@ -107,7 +108,7 @@ function groupsBy(grid: Results['grid'], series: readonly Axis[], otherAxes: rea
 export function distinguishingAxes(
   chart: Chart,
   figures: readonly Figure[],
-  { grid }: Pick<Results, 'grid'>,
+  { grid, facet }: Pick<Results, 'grid' | 'facet'>,
   columns: readonly Column[],
   moves: boolean,
 ): TellingAxes {
@@ -115,6 +116,8 @@ export function distinguishingAxes(
   const read = new Set(figures.flatMap(free));
   const args = Object.entries(chart.args);
   const placed = args.flatMap(([param, arg]) => {
+    // A table has a row for each value of the other axes of a tuple.
+    if (arg.is === 'axis' && chart.kind === 'table') return [arg.name];
     if (arg.is === 'axis' && param !== SERIES) return [...grid.companions(arg.name)];
     return moves && arg.is === 'figure' && param === PLACE ? free(arg.figure) : [];
   });
@@ -122,7 +125,9 @@ export function distinguishingAxes(
   const along = (axis: string) => (grid.determinesRow(axis) ? grid.companions(axis) : []);
   const bySeries = args.flatMap(([param, arg]) => (arg.is === 'axis' && param === SERIES ? [arg.name] : []));
   const series = grid.axes.filter(({ name }) => bySeries.includes(name));
-  const told = new Set([...bySeries, ...placed].flatMap((axis) => [axis, ...along(axis)]));
+  const told = new Set(
+    [...bySeries, ...placed, ...(facet ? [facet.axis] : [])].flatMap((axis) => [axis, ...along(axis)]),
+  );
   return { series, otherAxes: grid.axes.filter(({ name }) => read.has(name) && !told.has(name)) };
 }
 

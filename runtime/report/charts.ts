@@ -1,10 +1,14 @@
 /** Builds charts as data: evaluates the figures of a chart and passes them to its kind, which arranges them. */
 
 import type { AxisInfo, ChartData, ChartDescriptor, ChartValue, ListedFigure, SampleGroup } from '../api/chart.ts';
+import type { MeasuredRow } from '../api/measurement.ts';
 import type { Chart, ChartArg, Experiment, Figure } from '../api/plan.ts';
-import type { ChartModel } from '../api/report.ts';
+import type { ChartModel, SeriesChartModel } from '../api/report.ts';
 import type { ChartRecord } from '../api/run.ts';
 import { toAxisValue } from '../base/expr/axis-values.ts';
+import { chartPlace } from '../charts/build/series.ts';
+import { joinFacets } from '../charts/drawing/facets.ts';
+import { valueHeadings } from '../charts/drawing/short-labels.ts';
 import { COLUMN_WIDTHS } from '../charts/files/figure-size.ts';
 import { CHART_KINDS } from '../plugins/chart-kinds.ts';
 import { distinguishingAxes, type Group, groupsOf, PLACE } from './chart-groups.ts';
@@ -12,28 +16,72 @@ import { type Asked, askedFor, type SampledOver, sampledOver, samplesOf } from '
 import { withNote } from './empty-note.ts';
 import { labelMixedPositions } from './label-mixed-positions.ts';
 import { measuredGroups } from './measured.ts';
-import type { Results } from './results.ts';
+import { axisValueAt, type Results } from './results.ts';
 import { withUnreached } from './unreached-marks.ts';
 
 /** `place` is the index of the chart in the experiment. */
 export function createChart(chart: Chart, place: number, results: Results, experiment: Experiment): ChartModel {
-  const kind = CHART_KINDS.find(({ name }) => name === chart.kind);
+  const kind = builtInKind(chart);
   if (!kind) return fromOutside(chart, results.charts.get(place));
-  const data = chartData(chart, kind, results, experiment);
+  const { facet, ...args } = chart.args;
   const values = chartValues(chart, results);
-  return asFigure(withNote(withUnreached(kind.build(values as never, data), data), data, results), values);
+  const dataOf = (own: Results): ChartData => chartData({ ...chart, args }, kind, own, experiment);
+  if (facet?.is !== 'axis') return asFigure(plotOf(kind, values, dataOf(results), results), values);
+  const facets = facetsOver(facet.name, results).map((one) => ({ ...one, data: dataOf(one.results) }));
+  // Automatic scales are the same in all plots.
+  const { x, y } = kind.build(values as never, {
+    ...facets[0].data,
+    groups: facets.flatMap(({ data }) => data.groups),
+  });
+  const scaled = { ...values, xScale: x.scale, yScale: y.scale };
+  const plots = facets.map(({ value, title, data }) => ({
+    value,
+    model: plotOf(kind, scaled, { ...data, title }, results) as SeriesChartModel,
+  }));
+  return asFigure(joinFacets(chart.title, facet.name, plots), values);
 }
 
-/** Applies the parameters of `FIGURE_PARAMS`. */
-function asFigure(model: ChartModel, values: Readonly<Record<string, unknown>>): ChartModel {
-  const { xTitle, yTitle, columns, centimeters } = values;
+/** The plots of a grid over an axis, each with the results that it shows. */
+export function facetsOver(axis: string, results: Results) {
+  const { grid } = results;
+  const values = grid.valuesOf(axis).map(toAxisValue);
+  const places = values.map((value) => chartPlace(value) ?? '');
+  const titles = valueHeadings({ unit: '', ...grid.axes.find(({ name }) => name === axis), label: axis }, places);
+  return values.map((value, i) => {
+    const has = (point: number): boolean => axisValueAt(grid, point, axis) === value;
+    return { value: places[i], title: titles[i], results: { ...results, facet: { axis, value, has } } };
+  });
+}
+
+type Values = Readonly<Record<string, unknown>>;
+
+function plotOf(kind: ChartDescriptor, values: Values, data: ChartData, results: Results): ChartModel {
+  const model = withNote(withUnreached(kind.build(values as never, data), data), data, results);
+  if (model.kind === 'heatmap') {
+    const hasAllSeeds = results.nFinished === results.finished.length;
+    return model.summary && hasAllSeeds ? { ...model, summary: { ...model.summary, nSeeds: results.nRepeats } } : model;
+  }
+  const series = model.series.map((one, i) => {
+    const chosen = one.role === undefined && data.groups[i]?.chosen;
+    return chosen ? { ...one, chosen } : one;
+  });
+  return { ...model, series };
+}
+
+/** Applies the limits of the axes and the parameters of `FIGURE_PARAMS`. */
+function asFigure(model: ChartModel, values: Values): ChartModel {
+  const { columns, centimeters } = values;
   const width = centimeters ?? (typeof columns === 'number' ? COLUMN_WIDTHS[columns - 1] : undefined);
-  return {
-    ...model,
-    ...(typeof xTitle === 'string' && { x: { ...model.x, title: xTitle } }),
-    ...(typeof yTitle === 'string' && { y: { ...model.y, title: yTitle } }),
-    ...(typeof width === 'number' && { width }),
-  } as ChartModel;
+  const axisOf = (name: 'x' | 'y') => {
+    const { [`${name}Title`]: title, [`${name}Min`]: min, [`${name}Max`]: max } = values;
+    const limits = { ...(typeof min === 'number' && { min }), ...(typeof max === 'number' && { max }) };
+    return {
+      ...model[name],
+      ...(Object.keys(limits).length > 0 && { limits }),
+      ...(typeof title === 'string' && { title }),
+    };
+  };
+  return { ...model, x: axisOf('x'), y: axisOf('y'), ...(typeof width === 'number' && { width }) } as ChartModel;
 }
 
 /** Charts of plugin kinds are built once, at the end of the run, and read from its records. */
@@ -45,7 +93,15 @@ function fromOutside(chart: Chart, record: ChartRecord | undefined): ChartModel 
 }
 
 /** Whether the chart kind comes from a plugin. */
-export const isFromOutside = ({ kind }: Chart): boolean => !CHART_KINDS.some(({ name }) => name === kind);
+export const isFromOutside = (chart: Chart): boolean => !builtInKind(chart);
+
+/** A plugin may use the name of a kind that was added later. Its charts have other arguments. */
+function builtInKind({ kind: name, args }: Chart): ChartDescriptor | undefined {
+  const kind = CHART_KINDS.find((one) => one.name === name);
+  const isReplaced =
+    kind?.since && Object.entries(kind.params).some(([param, { optional }]) => !optional && !args[param]);
+  return isReplaced ? undefined : kind;
+}
 
 /** The parameter values for the chart kind. */
 export function chartValues({ args }: Chart, results: Results): Readonly<Record<string, unknown>> {
@@ -101,7 +157,9 @@ export function chartData(
   const unitOfAxis = (figure: Figure | undefined): string =>
     experiment.axes.flatMap(({ axes: both }) => both).find(({ name }) => name === figure?.label)?.unit ?? '';
   const amounts = Object.entries(figures).flatMap(([param, figure]) => (param === PLACE ? [] : [figure]));
-  const rows = entries.flatMap(([, arg]) => (arg.is === 'measured' ? arg.rows : []));
+  const rows = entries
+    .flatMap(([, arg]) => (arg.is === 'measured' ? arg.rows : []))
+    .filter((row) => isInFacet(row, results));
   return {
     title: chart.title,
     groups: labelMixedPositions(sampled(groups(amounts, context), asked, context), PLACE, unitOfAxis(figures[PLACE])),
@@ -123,6 +181,10 @@ export function chartData(
   };
 }
 
+/** Measurements without a column for the axis of a grid appear in all of its plots. */
+const isInFacet = ({ values, words }: MeasuredRow, { facet }: Results): boolean =>
+  !facet || (values[facet.axis] ?? words?.[facet.axis] ?? facet.value) === facet.value;
+
 interface Sampling {
   readonly chart: Chart;
   readonly over: SampledOver;
@@ -135,7 +197,10 @@ function groups(figures: readonly Figure[], { chart, over, results, experiment }
 }
 
 function sampled(found: readonly Group[], asked: Asked, { over, results, experiment }: Sampling): SampleGroup[] {
-  return found.map(({ name, points }) => ({ name, samples: samplesOf(points, asked, over, results, experiment) }));
+  return found.map(({ name, points }) => {
+    const chosen = points.length === 1 && results.chosenAt?.(points[0]);
+    return { name, samples: samplesOf(points, asked, over, results, experiment), ...(chosen && { chosen }) };
+  });
 }
 
 /**
@@ -154,7 +219,8 @@ function listed(param: string, figure: Figure, { figures }: Asked, context: Samp
 }
 
 /** From the first run that has it; all runs of one problem have the same field. */
-function fieldIn({ finished }: Results): ChartData['field'] {
-  for (const record of finished) if (record?.type === 'summary' && record.field) return record.field;
+function fieldIn({ finished, facet }: Results): ChartData['field'] {
+  for (const record of finished)
+    if (record?.type === 'summary' && record.field && facet?.has(record.point) !== false) return record.field;
   return null;
 }

@@ -13,11 +13,12 @@ import { chartLineOf, isHistory } from './default-charts/chart-line.ts';
 import { historyChart } from './default-charts/training-chart.ts';
 import { NOTHING_ABOVE_0 } from './empty-note.ts';
 import { finishedPoints } from './finished-points.ts';
-import { collectResults } from './results.ts';
 import { shownIn } from './search/create-search-report.ts';
 import { trialsChart } from './search/trials-chart.ts';
-import type { View } from './search/views.ts';
+import { resultsOfView, type View } from './search/views.ts';
 import { withShownUnits } from './shown-units.ts';
+import { bestCurves } from './tuned/tuned-charts.ts';
+import { tuningOf } from './tuned/tuning.ts';
 
 /** The chart as the file has it: its index in the experiment, and its model. */
 export interface WrittenChart {
@@ -27,8 +28,8 @@ export interface WrittenChart {
 
 /** Arguments that describe what another argument draws: they are dropped when it draws something else. */
 export const DESCRIBING: Readonly<Partial<Record<keyof ChartChoice, readonly string[]>>> = {
-  x: ['title', 'xReference', 'xTitle', 'over'],
-  y: ['title', 'reference', 'yTitle', 'over'],
+  x: ['title', 'xReference', 'xTitle', 'over', 'xMin', 'xMax'],
+  y: ['title', 'reference', 'yTitle', 'over', 'yMin', 'yMax'],
   value: ['title'],
 };
 
@@ -44,7 +45,7 @@ function drawnWith({ place, model }: WrittenChart, choice: ChartChoice, view: Vi
   if (own) return restyled(own, choice);
   const chart = isKnown ? chosenChart(written, choice, experiment) : chartOf(model, choice, experiment, !written);
   const shown = experiment.search ? shownIn(chart, experiment, records) : view;
-  return createChart(chart, place, collectResults(shown.experiment, shown.records), shown.experiment);
+  return createChart(chart, place, resultsOfView(shown), shown.experiment);
 }
 
 /** Default charts that show more than a `chart` line can, such as histories without a trace, or a Pareto front. */
@@ -55,8 +56,14 @@ function withoutLine(model: SeriesChartModel, choice: ChartChoice, view: View): 
   if (!model.isStacked && x === model.x.label && y === model.y.label && choice.series === undefined) return model;
   if (x === SEARCH_RUNS) return scaled(trialsChart(figureOf(y, experiment), view));
   if (!isHistory(model, choice)) return undefined;
-  const results = collectResults(experiment, records);
-  return scaled(historyChart(figureOf(y, experiment), x !== 'step', experiment, results, finishedPoints(results)));
+  const tuning = tuningOf(experiment, records);
+  const curves = tuning && bestCurves(tuning, y, x !== 'step');
+  if (curves) return scaled(curves);
+  const shown = tuning?.best ?? view;
+  const results = resultsOfView(shown);
+  return scaled(
+    historyChart(figureOf(y, experiment), x !== 'step', shown.experiment, results, finishedPoints(results)),
+  );
 }
 
 /** The same points in another form or on other scales. */

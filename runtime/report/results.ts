@@ -17,7 +17,7 @@ import {
   type ScopeAt,
 } from '../base/expr/point-scope.ts';
 import { shownUnit } from '../base/units/format.ts';
-import { goalOf } from '../charts/drawing/answer.ts';
+import { goalOf } from '../charts/drawing/metric-goal.ts';
 import { notReached } from './not-reached.ts';
 
 /** Metrics that a run has only if it reaches the condition of `until`. */
@@ -49,6 +49,10 @@ export interface Results {
   chartScopes(metricOf?: FigureOf): ScopeAt;
   /** `size = 16 MiB, alg = multitree`; `axes` selects some. */
   describePoint(point: number, axes?: ReadonlySet<string>): string;
+  /** For the best trials of searches: the settings that were chosen at a point, as text. */
+  chosenAt?(point: number): Readonly<Record<string, string>> | undefined;
+  /** For one plot of a grid: its axis, and whether a point has its value. */
+  readonly facet?: { readonly axis: string; readonly value: AxisValue; has(point: number): boolean };
   /** Explains a missing value in a sentence that names the point. Returns the message of an error unchanged. */
   explain(missing: Missing | string): string;
 }

@@ -6,7 +6,7 @@ import type { Experiment } from '../api/plan.ts';
 import { namesIn } from '../base/expr/walk.ts';
 import { isGame } from '../bodies/methods/problems/players.ts';
 import { bodiesIn } from '../bodies/watch/measures-in.ts';
-import { goalOf } from '../charts/drawing/answer.ts';
+import { goalOf } from '../charts/drawing/metric-goal.ts';
 import { PROGRESS_METRICS } from '../charts/drawing/progress-metrics.ts';
 import type { FinishedPoint } from './finished-points.ts';
 import type { Results } from './results.ts';

@@ -9,6 +9,7 @@ import type { Answer, ChartModel, ExperimentReport } from '../api/report.ts';
 import type { RunRecord } from '../api/run.ts';
 import { answerOf } from '../charts/drawing/answer.ts';
 import { answersOfSearches } from '../charts/drawing/search-answer.ts';
+import { isSummary } from '../charts/tables/summary-table.ts';
 import { COLLECTIVE, STEP, type Timed, timeAnswer } from './answers/collective-answer.ts';
 import { withFabric } from './answers/fabric-answer.ts';
 import { planAnswer } from './answers/plan-answer.ts';
@@ -25,6 +26,8 @@ import { collectResults, type Results } from './results.ts';
 import { triedPoints } from './search/trials.ts';
 import { viewOfAll } from './search/views.ts';
 import { shownClaim, shownColumn, withShownUnits } from './shown-units.ts';
+import { tunedCharts, tunedTable } from './tuned/tuned-charts.ts';
+import { type Tuning, tuningOf } from './tuned/tuning.ts';
 
 type Points = readonly FinishedPoint[];
 
@@ -45,8 +48,7 @@ const SUMMARIES: Readonly<Record<Operation, Summary>> = {
   step: { answer: answerOfTime(STEP), charts: stepCharts },
   pretrain: { answer: planAnswer, charts: planCharts },
   train: {
-    answer: (experiment, results, points, ofChart) =>
-      trainingAnswer(experiment, results, points, experiment.charts.length > 0 ? ofChart : undefined),
+    answer: trainingAnswer,
     charts: (...given) => [...trainingCharts(...given), ...measureCharts(...given)],
   },
 };
@@ -61,10 +63,20 @@ export function withAnswer(
   const points = finishedPoints(results);
   const drawn = curves === results ? points : finishedPoints(curves);
   const summary = SUMMARIES[experiment.run.sentence];
-  const charts =
-    experiment.charts.length > 0 || drawn.length === 0 ? report.charts : summary.charts(experiment, curves, drawn);
+  const isDefault = experiment.charts.length === 0;
+  const tuning =
+    isDefault && points.length > 0
+      ? tuningOf(
+          experiment,
+          results.finished.filter((run) => run !== undefined),
+        )
+      : undefined;
+  const tuned = tuning && [...tunedCharts(tuning), ...measureCharts(experiment, curves, drawn)];
+  const charts = tuned ?? (isDefault && drawn.length > 0 ? summary.charts(experiment, curves, drawn) : report.charts);
   if (points.length === 0) return completed(report, experiment, allFailed(report), charts);
-  const ofChart = charts.slice(0, 1).map(answerOf)[0];
+  // The default curves of a training say no more than its last values.
+  const first = isDefault && isOperation('train', experiment.run) ? undefined : charts.at(0);
+  const ofChart = tuning ? tunedSentence(tuning, tunedTable(tuning)) : first && answerOf(first);
   const found = summary.answer(experiment, results, points, ofChart);
   const answer = isOperation('allreduce', experiment.run) ? withFabric(found, results, points) : found;
   return completed(report, experiment, answer, charts);
@@ -78,6 +90,8 @@ export function withSearchAnswer(
 ): ExperimentReport {
   const found = report.searches ?? [];
   if (found.length === 0) return completed(report, experiment, undefined, report.charts);
+  const tuning = tuningOf(experiment, records);
+  if (tuning) return withTuning(report, experiment, tuning);
   const isSingle = found.length === 1 && found[0].goals.length === 1;
   const isOfPlans = operationOf(experiment.run).isScreened && isSingle;
   if (experiment.charts.length > 0 && !isOfPlans) return completed(report, experiment, bestOf(report), report.charts);
@@ -94,6 +108,22 @@ export function withSearchAnswer(
   return completed(report, experiment, answer, charts);
 }
 
+/** Methods are compared on each data set, which the best of all searches would not do. */
+function withTuning(report: ExperimentReport, experiment: Experiment, tuning: Tuning): ExperimentReport {
+  const table = tunedTable(tuning);
+  const written = report.charts.slice(0, experiment.charts.length);
+  const own = written.length === 0 ? tunedCharts(tuning) : written.some(isSummary) ? [] : [table];
+  const text = tunedSentence(tuning, table);
+  const answer = text ? { text } : bestOf(report);
+  return completed(report, experiment, answer, [...written, ...own, ...report.charts.slice(written.length)]);
+}
+
+function tunedSentence({ best, atEnds }: Tuning, table: ChartModel): string | undefined {
+  const text = answerOf(withShownUnits(table, best.experiment));
+  const limit = ` Some best values of ${atEnds.join(' and ')} are at an end of their range, so a wider range may do better.`;
+  return text && `After tuning, ${continued(text)}${atEnds.length > 0 ? limit : ''}`;
+}
+
 /** Of several searches, that with the best value. */
 function bestOf(report: ExperimentReport): Answer {
   const { searches = [] } = report;
@@ -103,7 +133,9 @@ function bestOf(report: ExperimentReport): Answer {
   const first = values.indexOf(Math.min(...values));
   const [{ best }] = answersOfSearches({ ...report, searches: [searches[first]] });
   if (searches[first].best.length === 0) return { text: `There is no best point: ${best}.`, isWarning: true };
-  return { text: `Best${searches.length > 1 ? ` of ${searches.length} searches, at` : ':'} ${best}.` };
+  const nTied = values.filter((value) => value === values[first]).length - 1;
+  const tied = nTied > 0 ? ` (tied with ${counted(nTied, 'other')})` : '';
+  return { text: `Best${searches.length > 1 ? ` of ${searches.length} searches${tied}, at` : ':'} ${best}.` };
 }
 
 function allFailed({ failures, progress }: ExperimentReport): Answer | undefined {
@@ -124,10 +156,7 @@ function completed(
     experiment: name,
     title,
     ...(answer && {
-      answer:
-        done < total
-          ? { text: `So far: ${answer.text.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase())}` }
-          : answer,
+      answer: done < total ? { text: `So far: ${continued(answer.text)}` } : answer,
     }),
     axes,
     metrics: metrics.map((metric) => shownColumn(metric, experiment)),
@@ -137,3 +166,6 @@ function completed(
     charts: charts.map((chart) => withShownUnits(chart, experiment)),
   };
 }
+
+/** A sentence as the continuation of another one. */
+const continued = (text: string): string => text.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase());

@@ -3,6 +3,7 @@
  * it.
  */
 import { element } from '../element.ts';
+import { labelNode } from './label-node.ts';
 
 export interface Titles {
   readonly up: string;
@@ -26,9 +27,9 @@ export function createAxisTitles(): AxisTitles {
     above,
     below,
     show(titles) {
-      up.textContent = titles.up;
+      up.replaceChildren(labelNode(titles.up));
       colour.textContent = titles.colour ?? '';
-      below.textContent = titles.along;
+      below.replaceChildren(labelNode(titles.along));
       above.hidden = below.hidden = titles.up === '' && titles.along === '';
     },
   };

@@ -2,6 +2,7 @@
 import type { ChartModel, ExperimentReport } from '../../../runtime/api/report.ts';
 import { answerBelow } from '../../../runtime/charts/drawing/answer.ts';
 import { element, svgElement, withBoldNames } from '../element.ts';
+import { labelNode } from './label-node.ts';
 
 /** The parts of a report that a chart reads. */
 export type ChartContext = Pick<
@@ -44,7 +45,7 @@ export function createChartCard(
       const said = answerBelow(chart, report.answer?.text);
       answer.hidden = said === undefined;
       answer.replaceChildren(...(said === undefined ? [] : withBoldNames(said)));
-      heading.textContent = title;
+      heading.replaceChildren(labelNode(title));
       // Screen readers still find the heading.
       heading.classList.toggle('visually-hidden', repeatsHeader(title, report));
       save.setAttribute('aria-label', title ? `Save ${title}: picture, drawing, table or Vega-Lite` : SAVE);

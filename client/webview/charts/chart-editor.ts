@@ -10,6 +10,8 @@ export interface ChartEditor {
   readonly element: HTMLElement;
   /** `written` is the chart as specified in the file. Returns the selected options; none after a change of that chart. */
   show(written: ChartModel, report: ChartContext): ChartChoice;
+  /** Changes an option, as its list does. */
+  select(name: OptionName, value: string): void;
 }
 
 export interface ChoiceListener {
@@ -18,11 +20,11 @@ export interface ChoiceListener {
   onWrite(choice: ChartChoice): void;
 }
 
-/** Not for a chart of a plugin that is not drawn yet, nor for the parts of a single point, which has no axes. */
+/** Not for a table, a chart of a plugin that is not drawn yet, or the parts of a single point, which has no axes. */
 export const hasChoices = (model: ChartModel, { axes }: ChartContext): boolean =>
   model.y.label !== '' &&
   !(model.kind === 'line' && model.unfinished === 'all') &&
-  (model.kind === 'heatmap' || !model.isStacked || axes.some(({ name }) => name !== 'seed'));
+  (model.kind === 'heatmap' ? !model.summary : !model.isStacked || axes.some(({ name }) => name !== 'seed'));
 
 export function createChartEditor(settings: ChartSettings, { onChange, onWrite }: ChoiceListener): ChartEditor {
   let latest: { readonly written: ChartModel; readonly report: ChartContext } | undefined;
@@ -85,6 +87,7 @@ export function createChartEditor(settings: ChartSettings, { onChange, onWrite }
       write,
       reset,
     ),
+    select,
     show(written, report) {
       latest = { written, report };
       // A default chart can have another form while points are missing.

@@ -2,6 +2,7 @@
 
 import type { SeriesChartModel } from '../../../runtime/api/report.ts';
 import { type LegendEntry, levelLegend, SAMPLE, seriesLegend } from '../../../runtime/charts/drawing/legend.ts';
+import { unicodeText } from '../../../runtime/charts/drawing/text-spans.ts';
 import { wrappedText } from '../../../runtime/charts/drawing/wrapped-text.ts';
 import type { Theme } from '../theme.ts';
 import type { Titles } from './axis-titles.ts';
@@ -45,7 +46,7 @@ export function chartImage(image: ChartImage): string {
   if (title) {
     context.fillStyle = theme.foreground;
     context.font = `600 ${theme.fontSize * 1.15}px ${theme.fontFamily}`;
-    context.fillText(title, 0, 0, width);
+    context.fillText(unicodeText(title), 0, 0, width);
     context.translate(0, titleHeight);
   }
   rows.forEach((row, index) => {
@@ -84,7 +85,7 @@ interface PlacedEntry extends LegendEntry {
 function wrapped(text: string, theme: Theme, width: number): readonly string[] {
   const { context } = createCanvas(1, 1);
   context.font = legendFont(theme);
-  return wrappedText(text, width, (line) => context.measureText(line).width);
+  return wrappedText(unicodeText(text), width, (line) => context.measureText(line).width);
 }
 
 /** Arranges legend entries in rows. */
@@ -98,7 +99,7 @@ function legendRows(model: SeriesChartModel, theme: Theme, width: number) {
     i === 0 ? { ...entry, label: `${model.contours?.value.label}: ${entry.label}` } : entry,
   );
   for (const entry of [...series, ...levels]) {
-    const room = SAMPLE.width + 8 + context.measureText(entry.label).width;
+    const room = SAMPLE.width + 8 + context.measureText(unicodeText(entry.label)).width;
     if (x + room > width) {
       rows.push([]);
       x = 0;
@@ -114,7 +115,7 @@ function paintEntry(context: CanvasRenderingContext2D, { label, sample, x }: Pla
   context.translate(x, y);
   context.font = legendFont(theme);
   context.fillStyle = theme.foreground;
-  context.fillText(label, SAMPLE.width + 8, 0);
+  context.fillText(unicodeText(label), SAMPLE.width + 8, 0);
   context.translate(0, (theme.fontSize - SAMPLE.height) / 2);
   paintShapes(context, sample, theme);
   context.restore();

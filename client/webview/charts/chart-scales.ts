@@ -2,6 +2,7 @@
 import type { ScaleOptions } from 'chart.js';
 import type { ChartModelAxis, ChartPoint } from '../../../runtime/api/report.ts';
 import type { AxisFormat } from '../../../runtime/base/units/axis-format.ts';
+import { unicodeText } from '../../../runtime/charts/drawing/text-spans.ts';
 import type { Theme } from '../theme.ts';
 import { categoryLabel } from './category-label.ts';
 
@@ -96,7 +97,7 @@ export function categoryScale(
       // All categories are labelled, rotated if necessary, unless there are too many.
       autoSkip: keys.length > MOST_NAMED,
       maxRotation: 60,
-      callback: (_, index) => categoryLabel(labelOf(keys[index])),
+      callback: (_, index) => categoryLabel(unicodeText(labelOf(keys[index]))),
     },
   };
 }

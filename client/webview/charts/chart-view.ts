@@ -3,11 +3,9 @@
  * which the plot, the table and saved files are made.
  */
 import type { ChartChoice } from '../../../runtime/api/chart.ts';
-import type { ChartModel, HeatmapModel, SeriesChartModel } from '../../../runtime/api/report.ts';
-import { axisTitle } from '../../../runtime/base/units/axis-format.ts';
+import type { ChartModel, SeriesChartModel } from '../../../runtime/api/report.ts';
 import { chartNote } from '../../../runtime/charts/drawing/chart-note.ts';
-import { colourScale } from '../../../runtime/charts/drawing/colour-scale.ts';
-import { drawnAxes } from '../../../runtime/charts/drawing/drawn-axes.ts';
+import { liesFlat } from '../../../runtime/charts/drawing/flat-chart.ts';
 import { isCurveChart } from '../../../runtime/charts/drawing/is-curve.ts';
 import { withHidden, type Zoom, zoomed } from '../../../runtime/charts/drawing/shown-chart.ts';
 import { smoothed } from '../../../runtime/charts/drawing/smooth.ts';
@@ -17,18 +15,15 @@ import { element } from '../element.ts';
 import { createPointsTable } from '../table/points-table.ts';
 import { type Mark, type Row, rowOfMark } from '../table/row-of-point.ts';
 import { readTheme } from '../theme.ts';
-import { createAxisTitles, type Titles } from './axis-titles.ts';
+import { createPlot, titlesOf } from './any-plot.ts';
+import { createAxisTitles } from './axis-titles.ts';
 import { type ChartContext, createChartCard, slidersIcon, unzoomIcon } from './chart-card.ts';
 import { createChartEditor, hasChoices } from './chart-editor.ts';
 import { chartImage } from './chart-image.ts';
-import { createHeatmapPlot } from './heatmap-plot.ts';
 import { isolate } from './isolate.ts';
 import { createLegend } from './legend.ts';
 import { createLevelKey } from './level-key.ts';
-import type { PlotListener, PlotView } from './plot-view.ts';
-import { createSeriesPlot } from './series-plot.ts';
 import { createSmoothingSlider } from './smoothing-slider.ts';
-import { createStackedPlot } from './stacked-plot.ts';
 
 export interface ChartView {
   readonly element: HTMLElement;
@@ -96,6 +91,17 @@ export function createChartView(actions?: ChartActions, settings: ChartSettings 
     draw();
   });
   editor.element.hidden = true;
+  const offer = element(
+    'button',
+    { type: 'button', class: 'action scale-offer' },
+    'Most points are near 0: use a logarithmic y axis',
+  );
+  offer.addEventListener('click', () => {
+    // The form has the button that writes the choice into the file.
+    if (editor.element.hidden) edit.click();
+    edit.focus();
+    editor.select('yScale', 'log');
+  });
   const body = element(
     'div',
     {},
@@ -104,6 +110,7 @@ export function createChartView(actions?: ChartActions, settings: ChartSettings 
     titles.above,
     plot.element,
     titles.below,
+    offer,
     smoothing,
     table.element,
   );
@@ -176,6 +183,8 @@ export function createChartView(actions?: ChartActions, settings: ChartSettings 
     body.classList.toggle('is-plane', series?.isPlane === true);
     card.element.classList.toggle('is-brief', isBrief(chosen));
     card.element.classList.toggle('of-unfinished', series?.unfinished === 'all');
+    offer.hidden = edit.hidden || !liesFlat(chosen);
+    table.element.hidden = shown.kind === 'heatmap' && shown.summary !== undefined;
     table.show(shown);
     plot.show(shown);
   }
@@ -203,36 +212,6 @@ export function createChartView(actions?: ChartActions, settings: ChartSettings 
   };
 }
 
-/** A plot that is replaced when the model has another form. */
-function createPlot(listener: PlotListener): Required<PlotView<ChartModel>> {
-  const root = element('div');
-  let series: { readonly isStacked: boolean; readonly view: PlotView<SeriesChartModel> } | undefined;
-  let heatmap: PlotView<HeatmapModel> | undefined;
-  const current = () => series?.view ?? heatmap;
-  const replacement = <Model>(view: PlotView<Model>): PlotView<Model> => {
-    current()?.dispose();
-    [series, heatmap] = [undefined, undefined];
-    root.replaceChildren(view.element);
-    return view;
-  };
-  return {
-    element: root,
-    show(model) {
-      if (model.kind === 'heatmap') {
-        heatmap ??= replacement(createHeatmapPlot(listener));
-        return heatmap.show(model);
-      }
-      const isStacked = model.isStacked === true;
-      if (series?.isStacked !== isStacked)
-        series = { isStacked, view: replacement((isStacked ? createStackedPlot : createSeriesPlot)(listener)) };
-      series.view.show(model);
-    },
-    highlight: (name) => current()?.highlight?.(name),
-    picture: () => current()?.picture(),
-    dispose: () => current()?.dispose(),
-  };
-}
-
 const seriesIn = (model: ChartModel | undefined): SeriesChartModel | undefined =>
   model?.kind === 'heatmap' ? undefined : model;
 
@@ -248,10 +227,3 @@ const isBrief = (model: ChartModel): boolean =>
   model.kind !== 'heatmap' &&
   model.isStacked === true &&
   (model.timeline !== undefined || stacksOf(model).length === 1);
-
-function titlesOf(model: ChartModel): Titles {
-  if (model.kind === 'heatmap')
-    return { up: axisTitle(model.y), along: axisTitle(model.x), colour: colourScale(model).title };
-  // Stacked bars draw their own titles.
-  return model.isStacked ? { up: '', along: '' } : drawnAxes(model).titles;
-}

@@ -7,6 +7,7 @@ import { FORMS } from '../../../runtime/charts/drawing/chart-forms.ts';
 import { seriesLegend } from '../../../runtime/charts/drawing/legend.ts';
 import { element } from '../element.ts';
 import type { Theme } from '../theme.ts';
+import { labelNode } from './label-node.ts';
 import { createSwatch } from './swatch.ts';
 
 export interface Legend {
@@ -39,7 +40,7 @@ export function createLegend(options: LegendOptions): Legend {
         button.setAttribute('aria-pressed', String(!hidden.has(name)));
         const alone = named.length > 1 ? ' (double-click or Ctrl+Enter: show it alone, or all)' : '';
         button.title = `${hidden.has(name) ? 'Show' : 'Hide'} ${name}${alone}`;
-        button.replaceChildren(createSwatch(entry, theme), entry.label);
+        button.replaceChildren(createSwatch(entry, theme), labelNode(entry.label));
       });
     },
   };

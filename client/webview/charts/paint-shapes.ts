@@ -11,6 +11,7 @@ import {
   type Shape,
   type Stroke,
 } from '../../../runtime/charts/drawing/shape.ts';
+import { placeOfSpan, spansOf } from '../../../runtime/charts/drawing/text-spans.ts';
 import type { Theme } from '../theme.ts';
 
 /** The colour of an ink as CSS. */
@@ -44,10 +45,27 @@ function paintLabel(
   context.translate(...at);
   context.rotate((-turn * Math.PI) / 180);
   context.fillStyle = inkColour(ink, theme);
-  context.textAlign = align === 'middle' ? 'center' : (align ?? 'start');
   context.textBaseline = baseline ?? 'top';
-  context.fillText(text, 0, 0);
+  paintText(context, text, align === 'end' ? 1 : align === 'middle' ? 0.5 : 0);
   context.restore();
+}
+
+/** Paints at the origin, with subscripts and superscripts. `anchor` is the fraction of the text that is left of it. */
+function paintText(context: CanvasRenderingContext2D, text: string, anchor: number): void {
+  const spans = spansOf(text).map((span) => ({ ...span, ...placeOfSpan(span) }));
+  const widths = spans.map((span) => span.size * context.measureText(span.text).width);
+  const em = context.measureText('\u2003').width;
+  const baseline = context.measureText('H').actualBoundingBoxDescent;
+  context.textAlign = 'start';
+  context.translate(-anchor * widths.reduce((a, b) => a + b, 0), 0);
+  spans.forEach((span, i) => {
+    context.save();
+    context.translate(0, (1 - span.size) * baseline - span.rise * em);
+    context.scale(span.size, span.size);
+    context.fillText(span.text, 0, 0);
+    context.restore();
+    context.translate(widths[i], 0);
+  });
 }
 
 function paintLines(context: CanvasRenderingContext2D, { lines, isClosed, fill, stroke }: Lines, theme: Theme): void {

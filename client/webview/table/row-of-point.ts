@@ -1,6 +1,7 @@
 /** Finds the row of a mark in a chart, by its position and its label. */
 
 import type { ExperimentReport, ReportColumn, SeriesChartModel } from '../../../runtime/api/report.ts';
+import { chosenTexts } from '../../../runtime/charts/drawing/series-looks.ts';
 import { partsOf } from '../../../runtime/charts/drawing/short-labels.ts';
 import { cellText } from '../../../runtime/charts/tables/seed-means.ts';
 import { isHistory } from '../../../runtime/report/default-charts/chart-line.ts';
@@ -19,7 +20,7 @@ export interface Mark {
 /** `series` is an index. */
 export function markOfPoint(model: SeriesChartModel, series: number, point: DrawnPoint): Mark {
   const { x, y, contours } = model;
-  const label = model.series[series]?.name ?? '';
+  const label = [model.series[series]?.name ?? '', ...chosenTexts(model.series[series] ?? {})].join(', ');
   // The whole line of a history is the first run of its point.
   if (isHistory(model)) return { label, at: {} };
   const height = contours && point.exactHeight !== undefined && { [contours.value.label]: point.exactHeight };

@@ -30,7 +30,7 @@ export const OUTLINES: readonly Outline[] = [
   vary size = \${4:64 KiB} .. \${5:64 MiB} by *4
   vary alg  = [\${6:${EXAMPLE_ALGORITHMS}}]
 
-  chart line(x: size, y: busBandwidth, series: alg, xScale: log)
+  chart line(x: size, y: busBandwidth, series: alg, xScale: log, yScale: auto)
   expect \${0:time < 10 ms}
 }`,
   },
@@ -43,7 +43,7 @@ export const OUTLINES: readonly Outline[] = [
   vary rate = [\${6:0.01, 0.1}]
   measure trace(every: 2)
 
-  chart line(x: step, y: loss, series: rate, yScale: log)
+  chart line(x: step, y: loss, series: rate, yScale: auto)
   expect \${0:loss < 1}
 }`,
   },
@@ -56,7 +56,7 @@ export const OUTLINES: readonly Outline[] = [
   vary period = [\${7:1, 4, 16}]
   measure trace(every: 4)
 
-  chart line(x: wallClock, y: loss, series: period)
+  chart line(x: wallClock, y: loss, series: period, yScale: auto)
   expect \${0:loss < 2}
 }`,
   },

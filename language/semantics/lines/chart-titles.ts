@@ -4,8 +4,11 @@ import { drawnFigures, textOf } from '../../../runtime/base/expr/chart-title.ts'
 import type { ElaboratedChart } from './elaborate-chart.ts';
 
 export function withTitles(charts: readonly ElaboratedChart[], titleOfExperiment: string): Chart[] {
-  const untitled = charts.filter(({ title }) => title === undefined);
   const titleOf = (chart: ElaboratedChart): string => {
+    // A figure and its table can share a title.
+    const untitled = charts.filter(
+      ({ title, kind }) => title === undefined && (kind === 'table') === (chart.kind === 'table'),
+    );
     if (untitled.length === 1 || DRAWN[0](chart) === '') return titleOfExperiment;
     // The shortest text that no other chart has.
     const isOwn = (text: Text) => untitled.filter((other) => text(other) === text(chart)).length === 1;

@@ -3,7 +3,9 @@ import { AstUtils } from 'langium';
 import type { ChartDescriptor, Kept } from '../../../runtime/api/chart.ts';
 import type { Param, PlainValue } from '../../../runtime/api/descriptor.ts';
 import type { Chart, ChartArg, Figure } from '../../../runtime/api/plan.ts';
+import { toAxisValue } from '../../../runtime/base/expr/axis-values.ts';
 import { checkParamValue } from '../../../runtime/base/expr/check-param.ts';
+import { FACET_PARAM } from '../../../runtime/charts/build/params.ts';
 import * as ast from '../../generated/ast.ts';
 import { type Context, constantOf } from '../context.ts';
 import { findAxis } from '../expectation.ts';
@@ -12,6 +14,7 @@ import { referredName } from '../names/referred-name.ts';
 import { describeType, type Type, UNKNOWN, unitOfType } from '../types.ts';
 import { canonicalText } from '../values/canonical-text.ts';
 import { elaborate, elaborateInPlace } from '../values/elaborate-expression.ts';
+import { withLimits } from './chart-limits.ts';
 import { measuredIn } from './elaborate-measurement.ts';
 import { argumentsOf, wordOf } from './elaborate-statement.ts';
 import { namedAxis } from './named-axis.ts';
@@ -40,7 +43,23 @@ export function elaborateChart(
   }
   if (!keepsWhatIsRead(node, kind, args, experiment, context)) isWhole = false;
   const title = wordOf(found.args.get(TITLE), context);
-  return isWhole ? { kind: kind.name, title, args } : undefined;
+  const limited = withLimits(kind, args, found.args, context);
+  if (kind.params.facet === FACET_PARAM.facet && !hasFewFacets(args.facet, found.args.get('facet'), context))
+    isWhole = false;
+  return isWhole && limited ? { kind: kind.name, title, args: limited } : undefined;
+}
+
+/** A larger grid is unreadable, and slow to draw. */
+const MAX_FACETS = 36;
+
+function hasFewFacets(facet: ChartArg | undefined, node: ast.Argument | undefined, context: Context): boolean {
+  const { size } = new Set(facet?.is === 'axis' ? context.axisValues.get(facet.name)?.map(toAxisValue) : []);
+  if (!node || size <= MAX_FACETS) return true;
+  context.report({
+    ...outOfRange('`facet` of the chart', `draws at most ${MAX_FACETS} plots, found ${size}`),
+    spot: { node },
+  });
+  return false;
 }
 
 function byDefault({ default: value }: Param): ChartArg | undefined {

@@ -7,13 +7,15 @@ import { type ChartModel, SERIES_FORMS, SHOWN_UNITS } from '../../api/report.ts'
 
 const list = <S extends v.GenericSchema>(item: S) => v.pipe(v.array(item), v.readonly());
 const figure = v.pipe(v.number(), v.finite());
+const index = v.pipe(v.number(), v.integer(), v.minValue(0));
 const place = v.union([figure, v.string()]);
 
 const shownAs = v.exactOptional(v.picklist(SHOWN_UNITS));
 export const columnSchema = v.object({ name: v.string(), unit: v.string(), shownAs });
 
 const scaled = { label: v.string(), unit: v.string(), scale: v.picklist(['linear', 'log']) };
-const shown = { shownAs, title: v.exactOptional(v.string()) };
+const limits = v.exactOptional(v.object({ min: v.exactOptional(figure), max: v.exactOptional(figure) }));
+const shown = { limits, shownAs, title: v.exactOptional(v.string()) };
 const axis = { ...scaled, ...shown };
 const width = v.exactOptional(v.pipe(figure, v.minValue(1), v.maxValue(100)));
 const gridAxis = v.object({ ...scaled, values: list(place), ...shown });
@@ -29,6 +31,8 @@ const series = v.object({
   name: v.string(),
   role: v.optional(v.picklist(['reference', 'measured'])),
   points: list(point),
+  chosen: v.exactOptional(v.record(v.string(), v.string())),
+  facet: v.exactOptional(index),
 });
 const pair = v.pipe(v.tuple([figure, figure]), v.readonly());
 const pairs = list(pair);
@@ -38,23 +42,36 @@ const contours = v.object({
   heights: v.exactOptional(list(v.pipe(v.tuple([figure, figure, figure]), v.readonly()))),
 });
 
-const seriesChart = v.object({
-  kind: v.picklist(SERIES_FORMS),
-  title: v.string(),
-  x: v.object(axis),
-  y: v.object(axis),
-  series: list(series),
+const ofPlot = {
   verticals: v.optional(list(v.object({ name: v.string(), x: figure }))),
   contours: v.optional(contours),
   isPlane: v.optional(v.boolean()),
   places: v.optional(list(place)),
   unreached: v.optional(list(v.object({ series: v.string(), x: v.optional(place) }))),
   note: v.optional(v.string()),
+};
+const facet = v.object({ title: v.string(), value: place, ...ofPlot });
+
+const seriesChart = v.object({
+  kind: v.picklist(SERIES_FORMS),
+  title: v.string(),
+  x: v.object(axis),
+  y: v.object(axis),
+  series: list(series),
+  ...ofPlot,
   isStacked: v.exactOptional(v.literal(true)),
   timeline: v.exactOptional(v.object({ cuts: pairs, remarks: list(v.string()) })),
+  facets: v.exactOptional(v.object({ axis: v.string(), plots: list(facet) })),
   isDefault: v.exactOptional(v.literal(true)),
   unfinished: v.exactOptional(v.picklist(['some', 'all'])),
   width,
+});
+const cells = list(list(v.nullable(figure)));
+const summary = v.object({
+  deviations: cells,
+  best: v.picklist(['lowest', 'highest', 'none']),
+  digits: v.pipe(index, v.minValue(1), v.maxValue(10)),
+  nSeeds: v.exactOptional(index),
 });
 const heatmap = v.object({
   kind: v.literal('heatmap'),
@@ -62,7 +79,9 @@ const heatmap = v.object({
   x: gridAxis,
   y: gridAxis,
   value: v.object(axis),
-  cells: list(list(v.nullable(figure))),
+  cells,
+  summary: v.exactOptional(summary),
+  isDefault: v.exactOptional(v.literal(true)),
   width,
 });
 
@@ -73,7 +92,7 @@ const shownSeries = v.object({
   ...series.entries,
   role: v.optional(v.picklist(['reference', 'measured', 'earlier'])),
   isHidden: v.exactOptional(v.literal(true)),
-  like: v.exactOptional(v.pipe(v.number(), v.integer(), v.minValue(0))),
+  like: v.exactOptional(index),
   earlierName: v.exactOptional(v.string()),
 });
 

@@ -20,14 +20,17 @@ export interface AxisFormat {
 
 /** `values` are the numbers on the axis in base units. The largest determines the unit of a linear axis. */
 export function axisFormat(axis: ChartModelAxis, values: readonly number[]): AxisFormat {
-  return axis.scale === 'log' ? logFormat(axis) : linearFormat(axis, values);
+  return axis.scale === 'log' ? logFormat(axis, axis.range ?? values) : linearFormat(axis, values);
 }
 
 function linearFormat(axis: ChartModelAxis, values: readonly number[]): AxisFormat {
-  const largest = values.reduce((most, value) => Math.max(most, Math.abs(value)), 0);
+  const largest = (axis.range ?? values).reduce((most, value) => Math.max(most, Math.abs(value)), 0);
   const unit = bestUnit(largest, shownUnit(axis));
   const symbol = unit?.symbol ?? axis.unit;
   const title = axisTitle(axis);
+  const drawn = largest / (unit?.factor ?? 1);
+  // The first tick is about a tenth of the largest value.
+  const tickNumber = numberFormat([drawn / 10, drawn]);
   return {
     title: symbol ? `${title} [${symbol}]` : title,
     factor: unit?.factor ?? 1,
@@ -37,7 +40,8 @@ function linearFormat(axis: ChartModelAxis, values: readonly number[]): AxisForm
   };
 }
 
-function logFormat(axis: ChartModelAxis): AxisFormat {
+function logFormat(axis: ChartModelAxis, values: readonly number[]): AxisFormat {
+  const tickNumber = numberFormat(values);
   const unit = shownUnit(axis);
   // Round numbers of bits are no round numbers of bytes.
   const factor = unit === 'bps' ? 1 / 8 : 1;
@@ -50,13 +54,21 @@ function logFormat(axis: ChartModelAxis): AxisFormat {
   };
 }
 
-/** Writes `1e9` instead of `1000000000`, which would take a quarter of a narrow chart. */
-function tickNumber(value: number): string {
-  if (Math.abs(value) < LONGEST_WRITTEN_OUT) return formatNumber(value);
-  return Number(value.toPrecision(4)).toExponential().replace('e+', 'e');
+/** Numbers outside this range would take a quarter of a narrow chart. */
+const WRITTEN_OUT = { from: 1e-4, below: 1e7 } as const;
+
+/** One format for all ticks of an axis: with exponents if any of its values needs one. */
+function numberFormat(values: readonly number[]): (value: number) => string {
+  const needsExponent = (value: number): boolean =>
+    value > 0 && (value < WRITTEN_OUT.from || value >= WRITTEN_OUT.below);
+  return values.some(needsExponent) ? withExponent : writtenOut;
 }
 
-const LONGEST_WRITTEN_OUT = 1e7;
+const withExponent = (value: number): string =>
+  value === 0 ? '0' : Number(value.toPrecision(4)).toExponential().replace('e+', 'e');
+
+const writtenOut = (value: number): string =>
+  Math.abs(value) < WRITTEN_OUT.from ? value.toFixed(10).replace(/\.?0+$/, '') : formatNumber(value);
 
 /** `$1.2M`, `$300k`. */
 function tickDollars(value: number): string {

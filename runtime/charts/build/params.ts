@@ -22,6 +22,16 @@ export const sweepScaleParam = (of: string) =>
     doc: `Scale of ${of}.`,
   }) as const;
 
+/** The parameter for the scale of measured values. */
+export const valueScaleParam = (of: string) =>
+  ({
+    ...scaleParam(of),
+    choices: {
+      auto: 'Logarithmic if all values are positive and the largest is more than 30 times the smallest; otherwise linear.',
+      ...SCALES,
+    },
+  }) as const;
+
 export const TITLE_PARAM = {
   title: { kind: 'text', optional: true, doc: 'Text above the chart; without it, the title of the experiment.' },
 } as const satisfies Params;
@@ -91,7 +101,11 @@ export const TRIALS_PARAM = {
 /** For a figure in a paper. `runtime/report/charts.ts` applies them to the charts of all kinds. */
 export const FIGURE_PARAMS = {
   xTitle: { kind: 'text', optional: true, doc: 'Text at the horizontal axis, instead of `x`. The unit is added.' },
-  yTitle: { kind: 'text', optional: true, doc: 'Text at the vertical axis, instead of `y`. The unit is added.' },
+  yTitle: {
+    kind: 'text',
+    optional: true,
+    doc: 'Text at the vertical axis, instead of `y`. The unit is added. All labels can have formulas, such as `"$x_i^2$"`.',
+  },
   columns: {
     kind: 'count',
     max: 2,
@@ -105,4 +119,30 @@ export const FIGURE_PARAMS = {
     optional: true,
     doc: 'Width of the saved figure in cm, instead of `columns`. The font size is then 8 pt.',
   },
+} as const satisfies Params;
+
+/** `runtime/report/charts.ts` applies it, and the limits, to built-in kinds. */
+export const FACET_PARAM = {
+  facet: {
+    kind: 'axis',
+    optional: true,
+    doc: 'Draws a grid with one plot per value of this axis, and one legend. Each plot has its own ranges, unless limits are given.',
+  },
+} as const satisfies Params;
+
+const limitParam = (end: string, axis: string) =>
+  ({
+    kind: 'figure',
+    isAmount: true,
+    optional: true,
+    doc: `The ${end} end of the ${axis} axis: a constant with the unit of \`${axis}\`. Only the drawing is cut there.`,
+  }) as const;
+
+export const X_LIMIT_PARAMS = {
+  xMin: limitParam('lower', 'x'),
+  xMax: limitParam('upper', 'x'),
+} as const satisfies Params;
+export const Y_LIMIT_PARAMS = {
+  yMin: limitParam('lower', 'y'),
+  yMax: limitParam('upper', 'y'),
 } as const satisfies Params;

@@ -18,6 +18,21 @@ export function sweepScale(scale: Scale | 'auto', places: Iterable<Cell | undefi
   return isEven ? 'log' : 'linear';
 }
 
+/** Ratio of the largest to the smallest value above which an axis is logarithmic. */
+const WIDE = 30;
+
+export function scaleFor(values: readonly number[]): 'linear' | 'log' {
+  const least = values.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
+  return least > 0 && values.some((value) => value > WIDE * least) ? 'log' : 'linear';
+}
+
+/** Resolves the scale `auto` of the y axis, which never hides a point. */
+export function valueScale(scale: Scale | 'auto', { groups, measured }: ChartData): Scale {
+  if (scale !== 'auto') return scale;
+  const heights = [...groups, ...measured].flatMap(({ samples }) => samples.map(({ values }) => values.y));
+  return scaleFor(heights.filter((y) => typeof y === 'number'));
+}
+
 /** Values of the samples on the x axis. */
 export const placesIn = (groups: readonly SampleGroup[]): readonly Cell[] =>
   groups.flatMap(({ samples }) => samples.map(({ values }) => values.x ?? null));

@@ -3,8 +3,9 @@
 import type { SeriesChartModel } from '../../api/report.ts';
 import { formatQuantity, shownUnit } from '../../base/units/format.ts';
 import { FORMS, styleOf } from './chart-forms.ts';
+import { legendPlot } from './facets.ts';
 import { hatchedBar } from './marks.ts';
-import { seriesLooks } from './series-looks.ts';
+import { seriesLooks, withChosen } from './series-looks.ts';
 import { isStrokes } from './series-style.ts';
 import { type Ink, rectangle, type Shape } from './shape.ts';
 import { spanShapes } from './timeline-rows.ts';
@@ -23,7 +24,8 @@ export interface LegendEntry {
 }
 
 /** Series with the same name share an entry. Hidden series have none. */
-export function seriesLegend(model: SeriesChartModel): readonly LegendEntry[] {
+export function seriesLegend(chart: SeriesChartModel): readonly LegendEntry[] {
+  const model = legendPlot(chart);
   const names = model.series.map(({ name }) => name);
   return names.flatMap((name, series) =>
     name === '' || names.indexOf(name) < series || model.series[series].isHidden
@@ -34,7 +36,7 @@ export function seriesLegend(model: SeriesChartModel): readonly LegendEntry[] {
 
 /** The parts of a single stacked bar have their values in the legend, because most are too short for a text. */
 function labelOf({ isStacked, timeline, series, y }: SeriesChartModel, index: number): string {
-  if (!isStacked) return seriesLooks(series)[index].label;
+  if (!isStacked) return withChosen(seriesLooks(series)[index].label, series[index]);
   const { name, points } = series[index];
   return points.length === 1 && !timeline ? `${name} ${formatQuantity(points[0].y, shownUnit(y), 3)}` : name;
 }

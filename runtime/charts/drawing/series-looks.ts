@@ -55,3 +55,13 @@ function numbered(values: readonly string[]): readonly number[] {
 /** The series with their labels as names. */
 export const labelledSeries = (series: readonly ChartSeries[]): readonly ChartSeries[] =>
   series.map((one, index) => ({ ...one, name: seriesLooks(series)[index].label }));
+
+/** `lr = 0.1` for each setting that tuning has chosen. */
+export const chosenTexts = ({ chosen = {} }: Pick<ChartSeries, 'chosen'>): readonly string[] =>
+  Object.entries(chosen).map(([name, value]) => `${name} = ${value}`);
+
+/** `momentum (lr = 0.1, beta = 0.9)`. */
+export function withChosen(label: string, series: ChartSeries): string {
+  const chosen = chosenTexts(series);
+  return chosen.length > 0 && !series.role ? `${label} (${chosen.join(', ')})` : label;
+}

@@ -2,6 +2,8 @@
  * Shortens the names of series and bars to what differs between them: `10 Gbps, localSgd` instead of
  * `speed = 10 Gbps, rule = localSgd(lr: 3, period: 8)`. Names list the values of axes, separated by commas.
  */
+import type { ChartModelAxis } from '../../api/report.ts';
+import { formatQuantity, shownUnit } from '../../base/units/format.ts';
 
 /** One label per name. Different names have different labels. */
 export function shortLabels(names: readonly string[]): readonly string[] {
@@ -99,3 +101,20 @@ function differingArguments({ args }: Call, alike: readonly Call[]): readonly st
     return [`${own.name}${inner && `(${inner})`}`];
   });
 }
+
+/** Headings for the values of an axis: `a9a` for `./data/a9a.gz`, `workers = 8`, `10 Gbps`. */
+export function valueHeadings(
+  axis: Omit<ChartModelAxis, 'scale'>,
+  values: readonly (number | string)[],
+): readonly string[] {
+  const texts = values.map((value) => {
+    if (value === 'true' || value === 'false') return `${axis.label} = ${value}`;
+    if (typeof value === 'string') return value;
+    return `${axis.unit === '' ? `${axis.label} = ` : ''}${formatQuantity(value, shownUnit(axis))}`;
+  });
+  const names = texts.map((text) => FILE_NAME.exec(text)?.[1] ?? text);
+  return shortLabels(new Set(names).size === new Set(texts).size ? names : texts);
+}
+
+/** A relative path, alone or as the only argument of a kind. */
+const FILE_NAME = /^(?:\w+\(")?\.{1,2}\/(?:[^"]*\/)?([^/"]+?)(?:\.[a-z]\w*)*(?:"\))?$/;

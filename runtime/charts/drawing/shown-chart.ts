@@ -18,7 +18,7 @@ export interface Zoom {
 }
 
 export function zoomed(model: ChartModel, zoom: Zoom | undefined): ChartModel {
-  if (!zoom) return model;
+  if (!zoom || (model.kind === 'heatmap' && model.summary)) return model;
   return model.kind === 'heatmap' ? zoomedHeatmap(model, zoom) : zoomedSeries(model, zoom);
 }
 

@@ -1,10 +1,12 @@
 /** Lays out a whole chart with its title, legend and axes as shapes, without a browser. SVG, PDF and PNG write them. */
 import type { ChartModel, HeatmapModel, SeriesChartModel } from '../../api/report.ts';
 import { axisTitle } from '../../base/units/axis-format.ts';
+import { withinLimits } from '../drawing/axis-limits.ts';
 import { chartNote } from '../drawing/chart-note.ts';
 import { clipped } from '../drawing/clip-shapes.ts';
 import { colourScale } from '../drawing/colour-scale.ts';
 import { drawnAxes } from '../drawing/drawn-axes.ts';
+import { facetColumns, facetsOf } from '../drawing/facets.ts';
 import { heatmapLayout } from '../drawing/heatmap-layout.ts';
 import { heatmapShapes, NO_VALUE } from '../drawing/heatmap-shapes.ts';
 import { layersAbove, layersBelow } from '../drawing/layers.ts';
@@ -13,9 +15,11 @@ import { marksOf } from '../drawing/marks.ts';
 import { type Drawing, type Label, moved, type Shape } from '../drawing/shape.ts';
 import { stackedBars } from '../drawing/stacked-bars.ts';
 import { wrappedText } from '../drawing/wrapped-text.ts';
+import { summaryTable } from '../tables/summary-table.ts';
 import { axes, axisRoom } from './axes.ts';
 import { FONT, LINE, pixelsOf, SCREEN_WIDTH } from './figure-size.ts';
 import { seriesPlot } from './series-plot.ts';
+import { summaryShapes } from './summary-shapes.ts';
 import { measure } from './text-width.ts';
 
 /** px around a separate file. A paper has margins of its own. */
@@ -24,7 +28,7 @@ const MARGIN = { screen: 16, paper: 2 } as const;
 const PLOT = { share: 0.5, most: 334, onPaper: 240, plane: 520 } as const;
 
 /** A part of a drawing that begins at a height, with the height at which it ends. */
-interface Part {
+export interface Part {
   readonly shapes: readonly Shape[];
   readonly bottom: number;
 }
@@ -33,17 +37,17 @@ interface Part {
 export function chartDrawing(chart: ChartModel, isAlone: boolean): Drawing {
   const printed = isAlone ? chart.width : undefined;
   const margin = !isAlone ? 0 : printed === undefined ? MARGIN.screen : MARGIN.paper;
-  const width = printed === undefined ? SCREEN_WIDTH : pixelsOf(printed) - 2 * margin;
+  const table = chart.kind === 'heatmap' && chart.summary && summaryTable(chart, chart.summary);
+  const cells = table && summaryShapes(table);
+  const width = Math.max(
+    printed === undefined ? SCREEN_WIDTH : pixelsOf(printed) - 2 * margin,
+    cells ? cells.width : 0,
+  );
   const usual = Math.min(PLOT.share * width, printed === undefined ? PLOT.most : PLOT.onPaper);
   const height = chart.kind !== 'heatmap' && chart.isPlane ? Math.min(width, PLOT.plane) : usual;
   const title = texts(isAlone ? chart.title : '', 0, width, { isBold: true });
   const top = title.bottom + 4;
-  const body =
-    chart.kind === 'heatmap'
-      ? heatmap(chart, top, width)
-      : chart.isStacked
-        ? stacked(chart, top, width)
-        : series(chart, top, width, height);
+  const body = table && cells ? tableWithNote(cells, table.note, top, width) : plotsOf(chart, top, width, height);
   const shapes = moved([...title.shapes, ...body.shapes], margin, margin);
   return { width: width + 2 * margin, height: Math.ceil(body.bottom) + 2 * margin, shapes };
 }
@@ -57,10 +61,49 @@ function texts(text: string, top: number, width: number, more: Partial<Label> = 
   };
 }
 
-function series(chart: SeriesChartModel, top: number, width: number, height: number): Part {
-  const { titles } = drawnAxes(chart);
+function tableWithNote({ shapes, height }: Drawing, text: string, top: number, width: number): Part {
+  const note = texts(text, top + height + 6, width, { ink: 'faint' });
+  return { shapes: [...moved(shapes, 0, top), ...note.shapes], bottom: note.bottom };
+}
+
+function plotsOf(chart: ChartModel, top: number, width: number, height: number): Part {
+  if (chart.kind === 'heatmap') return heatmap(chart, top, width);
+  if (chart.isStacked) return stacked(chart, top, width);
   const key = legend(chart, top, width);
-  const up = texts(titles.up, key.bottom, width);
+  const plots = chart.facets
+    ? facetGrid(chart, key.bottom, width)
+    : series(withinLimits(chart), key.bottom, width, height);
+  return { shapes: [...key.shapes, ...plots.shapes], bottom: plots.bottom };
+}
+
+/** px of a plot in a grid: its least width, and the gap beside it. Its height is a share of its width. */
+const FACET = { onScreen: 260, onPaper: 165, gap: 8, share: 0.62 } as const;
+
+/** The title of the y axis stands once above the grid, unless the plots have different units. */
+export function facetGrid(chart: SeriesChartModel, top: number, width: number): Part {
+  const plots = facetsOf(chart).map(withinLimits);
+  const nColumns = facetColumns(plots.length, width / (chart.width === undefined ? FACET.onScreen : FACET.onPaper));
+  const own = (width - (nColumns - 1) * FACET.gap) / nColumns;
+  const height = chart.isPlane ? own : Math.min(FACET.share * own, PLOT.onPaper);
+  const titles = [...new Set(plots.map((plot) => drawnAxes(plot).titles.up))];
+  const parts = [texts(titles.length === 1 ? titles[0] : '', top, width)];
+  const bottom = (): number => Math.max(...parts.map((part) => part.bottom));
+  for (let first = 0; first < plots.length; first += nColumns) {
+    const row = plots.slice(first, first + nColumns);
+    const from = bottom() + (first > 0 ? FACET.gap : 0);
+    const heads = row.map(({ title }) => texts(title, from, own - 24, { align: 'middle', isBold: true }, own / 2 + 12));
+    const below = Math.max(...heads.map((head) => head.bottom)) - 4;
+    row.forEach((plot, column) => {
+      const part = series(plot, below, own, height, titles.length > 1);
+      parts.push({ ...part, shapes: moved([...heads[column].shapes, ...part.shapes], column * (own + FACET.gap), 0) });
+    });
+  }
+  return { shapes: parts.flatMap((part) => part.shapes), bottom: bottom() };
+}
+
+function series(chart: SeriesChartModel, top: number, width: number, height: number, hasYTitle = true): Part {
+  const { titles } = drawnAxes(chart);
+  const up = texts(hasYTitle ? titles.up : '', top, width);
   const { ticks, fitted, on } = seriesPlot(chart, { width, height });
   const { left, right, bottom, labels } = axisRoom(ticks, width);
   const area = fitted({ x: left, y: up.bottom + 8, width: width - left - right, height });
@@ -76,7 +119,7 @@ function series(chart: SeriesChartModel, top: number, width: number, height: num
   );
   const note = texts(chartNote(chart), along.bottom, width);
   return {
-    shapes: [...key.shapes, ...up.shapes, ...axes(ticks, area, labels), ...marks, ...along.shapes, ...note.shapes],
+    shapes: [...up.shapes, ...axes(ticks, area, labels), ...marks, ...along.shapes, ...note.shapes],
     bottom: note.bottom,
   };
 }

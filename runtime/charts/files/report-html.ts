@@ -10,6 +10,7 @@ import { escapeMarkup, tag } from '../../base/text/markup.ts';
 import { measuredText } from '../../base/units/measured-text.ts';
 import { answerBelow } from '../drawing/answer.ts';
 import { answersOfSearches } from '../drawing/search-answer.ts';
+import { unicodeText } from '../drawing/text-spans.ts';
 import { cellText, seedMeans, seedsNote } from '../tables/seed-means.ts';
 import { tableColumns, tellingAxes } from '../tables/table-columns.ts';
 import { chartSvg } from './chart-svg.ts';
@@ -75,7 +76,7 @@ function experimentOf(report: ExperimentReport, isOneOfMany: boolean): string {
     ...(origin ? [origin.file, `seed ${origin.seed}`, ...(origin.set ?? []), `Syncline ${origin.syncline}`] : []),
   ];
   const drawings = charts.map((chart) => {
-    const name = chart.title && chart.title !== title ? `<h3>${escapeMarkup(chart.title)}</h3>` : '';
+    const name = chart.title && chart.title !== title ? `<h3>${escapeMarkup(unicodeText(chart.title))}</h3>` : '';
     const answer = answerBelow(chart, report.answer?.text);
     const words = answer === undefined ? '' : `<p>${withNames(answer)}</p>`;
     const note = chart.kind !== 'heatmap' && chart.note !== undefined ? chart.note : undefined;

@@ -1,11 +1,12 @@
 /** Places a chart over two axes in a file: its scales, ticks and the positions of its marks. */
 import type { SeriesChartModel } from '../../api/report.ts';
-import { chartScale } from '../../base/units/chart-scale.ts';
+import { chartScale, type Tick } from '../../base/units/chart-scale.ts';
 import { FORMS } from '../drawing/chart-forms.ts';
 import { drawnAxes } from '../drawing/drawn-axes.ts';
 import { barsBeside } from '../drawing/marks.ts';
 import type { Plot } from '../drawing/plot.ts';
 import type { Rectangle } from '../drawing/shape.ts';
+import { powerOfTen } from '../drawing/text-spans.ts';
 import type { Ticks } from './axes.ts';
 import { LINE } from './figure-size.ts';
 import { measure } from './text-width.ts';
@@ -13,7 +14,7 @@ import { measure } from './text-width.ts';
 /** px per tick. */
 const TICK_ROOM = { x: 65, y: 32 } as const;
 
-/** In heights of the plot: how far below it a value is that a logarithmic axis cannot show. */
+/** In heights of the plot: the largest distance from it at which a value is placed. */
 const FAR = 1000;
 
 export interface SeriesPlot {
@@ -40,8 +41,8 @@ export function seriesPlot(model: SeriesChartModel, size: Pick<Rectangle, 'width
     ticks: {
       x: groups
         ? groups.map((group) => ({ label: labelOf(group), share: shareOf(group) }))
-        : x.ticks(Math.min(8, Math.max(3, Math.floor(size.width / TICK_ROOM.x)))),
-      y: y.ticks(Math.min(7, Math.max(3, Math.floor(size.height / TICK_ROOM.y)))),
+        : asPowers(x.ticks(Math.min(8, Math.max(3, Math.floor(size.width / TICK_ROOM.x))))),
+      y: asPowers(y.ticks(Math.min(7, Math.max(4, Math.floor(size.height / TICK_ROOM.y))))),
       isNamed: groups !== undefined,
     },
     fitted(box) {
@@ -56,7 +57,7 @@ export function seriesPlot(model: SeriesChartModel, size: Pick<Rectangle, 'width
       return {
         area,
         x: at,
-        y: (value) => area.y + (1 - inside(Math.max(-FAR, y.share(heightOf(value)) || 0))) * area.height,
+        y: (value) => area.y + (1 - inside(Math.min(FAR, Math.max(-FAR, y.share(heightOf(value)) || 0)))) * area.height,
         middle: (series, value) =>
           bars && isGrouped && model.series[series].role === undefined
             ? at(value) - area.width / groups.length / 2 + bars.left(series) + bars.width / 2
@@ -66,4 +67,10 @@ export function seriesPlot(model: SeriesChartModel, size: Pick<Rectangle, 'width
       };
     },
   };
+}
+
+/** Writes `10⁻⁴` instead of `1e-4`, as papers do, if all ticks are powers of ten. */
+function asPowers(ticks: readonly Tick[]): readonly Tick[] {
+  if (!ticks.every(({ label }) => /^1e-?\d+$/.test(label))) return ticks;
+  return ticks.map((tick) => ({ ...tick, label: powerOfTen(Number(tick.label.slice(2))) }));
 }

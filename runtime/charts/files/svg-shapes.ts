@@ -13,6 +13,7 @@ import {
   type Shape,
   type Stroke,
 } from '../drawing/shape.ts';
+import { placeOfSpan, spansOf } from '../drawing/text-spans.ts';
 import { FONT } from './figure-size.ts';
 import { fileColour, TEXT_INKS } from './file-colours.ts';
 
@@ -91,5 +92,17 @@ function labelOf({ text, at: [x, y], ink, align, baseline = 'top', isBold, turn 
     ...(turn && { transform: `rotate(${-turn} ${px(x)} ${px(y)})` }),
   };
   const place = { x, y: y + DOWN[baseline] * FONT, ...anchor, ...style };
-  return tag('text', { ...place, ...paint('fill', ink, undefined, ground) }, escapeMarkup(text));
+  return tag('text', { ...place, ...paint('fill', ink, undefined, ground) }, spansMarkup(text));
+}
+
+/** Uses `dy`, because few programs know `baseline-shift`. */
+function spansMarkup(text: string): string {
+  let height = 0;
+  const parts = spansOf(text).map((span) => {
+    const { size, rise } = placeOfSpan(span);
+    const dy = (height - rise) * FONT;
+    height = rise;
+    return dy === 0 ? escapeMarkup(span.text) : tag('tspan', { dy, 'font-size': size * FONT }, escapeMarkup(span.text));
+  });
+  return parts.join('');
 }

@@ -1,4 +1,6 @@
 /** Widths of texts in Helvetica, which Arial shares, so that files can be laid out without a browser. */
+
+import { placeOfSpan, spansOf } from '../drawing/text-spans.ts';
 import { FONT } from './figure-size.ts';
 
 /** Thousandths of the size of the font, by the characters that have this width. */
@@ -32,7 +34,11 @@ const widths = new Map(WIDTHS.flatMap(([width, characters]) => [...characters].m
 /** px. */
 export function textWidth(text: string): number {
   let sum = 0;
-  for (const character of text) sum += widths.get(character) ?? (character >= FIRST_SQUARE ? 1000 : USUAL);
+  for (const span of spansOf(text)) {
+    const { size } = placeOfSpan(span);
+    for (const character of span.text)
+      sum += size * (widths.get(character) ?? (character >= FIRST_SQUARE ? 1000 : USUAL));
+  }
   return (sum * FONT) / 1000;
 }
 

@@ -12,8 +12,14 @@ import type {
   SeriesChartModel,
 } from '../../api/report.ts';
 import { axisTitle } from '../../base/units/axis-format.ts';
+import { withinLimits } from '../drawing/axis-limits.ts';
 import { FORMS } from '../drawing/chart-forms.ts';
+import { facetColumns, facetsOf, legendPlot } from '../drawing/facets.ts';
+import { withChosen } from '../drawing/series-looks.ts';
+import { unicodeText } from '../drawing/text-spans.ts';
 import { cutAxis } from '../drawing/timeline-rows.ts';
+import { type SummaryTable, summaryTable } from '../tables/summary-table.ts';
+import { columnWidths } from './summary-shapes.ts';
 
 export const SCHEMA = 'https://vega.github.io/schema/vega-lite/v6.json';
 
@@ -21,6 +27,7 @@ type Json = string | number | boolean | null | readonly Json[] | { readonly [nam
 export type Specification = Readonly<Record<string, Json | undefined>>;
 
 const SIZE = { width: 640, height: 360 } as const;
+const FACET_SIZE = { width: 280, height: 200 } as const;
 
 /** One chart, or several below each other. */
 export function vegaLite(charts: readonly ChartModel[], title: string): Specification {
@@ -51,8 +58,42 @@ function firstFigure({ experiment, axes, metrics }: ExperimentReport): Specifica
 }
 
 function viewOf(chart: ChartModel): Specification {
-  const title = chart.title ? { title: chart.title } : {};
-  return { ...title, ...SIZE, ...(chart.kind === 'heatmap' ? fieldView(chart) : seriesView(drawable(chart))) };
+  const title = chart.title ? { title: unicodeText(chart.title) } : {};
+  if (chart.kind === 'heatmap') {
+    return {
+      ...title,
+      ...(chart.summary ? tableView(summaryTable(chart, chart.summary)) : { ...SIZE, ...fieldView(chart) }),
+    };
+  }
+  const { series: entries } = legendPlot(chart);
+  const plots = facetsOf(chart).map((plot) => {
+    const series = plot.series.map((one, i) => ({ ...one, name: unicodeText(withChosen(one.name, entries[i])) }));
+    return { title: unicodeText(plot.title), view: seriesView(withinLimits(drawable({ ...plot, series }))) };
+  });
+  if (!chart.facets) return { ...title, ...SIZE, ...plots[0].view };
+  return {
+    ...title,
+    columns: facetColumns(plots.length, 3),
+    concat: plots.map((plot) => ({ title: plot.title, ...FACET_SIZE, ...plot.view })),
+    resolve: { scale: { color: 'shared' } },
+  };
+}
+
+function tableView(table: SummaryTable): Specification {
+  const values = table.rows.flatMap((cells, row) =>
+    cells.map(({ text, isBest = false }, column) => ({ row, column, text: unicodeText(text), isBest })),
+  );
+  return {
+    description: unicodeText(table.note),
+    width: { step: Math.ceil(Math.max(...columnWidths(table))) },
+    data: { values },
+    mark: { type: 'text', fontWeight: { expr: "datum.isBest ? 'bold' : 'normal'" } },
+    encoding: {
+      x: { field: 'column', type: 'ordinal', axis: null },
+      y: { field: 'row', type: 'ordinal', axis: null },
+      text: { field: 'text' },
+    },
+  };
 }
 
 /** A logarithmic scale of Vega-Lite draws nothing at all if one value is 0. */
@@ -61,7 +102,7 @@ function drawable(chart: SeriesChartModel): SeriesChartModel {
   return { ...chart, series: chart.series.map((one) => ({ ...one, points: one.points.filter(({ y }) => y > 0) })) };
 }
 
-const titleOf = (axis: ChartModelAxis): string => `${axisTitle(axis)}${axis.unit && ` [${axis.unit}]`}`;
+const titleOf = (axis: ChartModelAxis): string => `${unicodeText(axisTitle(axis))}${axis.unit && ` [${axis.unit}]`}`;
 
 /** Formats numbers with SI prefixes, such as 4M, because the data are in base units. */
 function quantity(field: string, axis: ChartModelAxis, more: Specification = {}): Specification {

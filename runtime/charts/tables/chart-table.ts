@@ -16,9 +16,12 @@ export function chartTable(chart: ChartModel): ChartTable {
   const position = [columnOf(chart.x), columnOf(chart.y)];
   if (chart.kind === 'heatmap') {
     const rows = chart.cells.flatMap((row, r) => row.map((cell, c) => [chart.x.values[c], chart.y.values[r], cell]));
-    return { columns: [...position, columnOf(chart.value)], rows };
+    const columns = [...position, columnOf(chart.value)];
+    const deviations = chart.summary?.deviations.flat();
+    if (!deviations) return { columns, rows };
+    return { columns: [...columns, columnOf(chart.value, 'std')], rows: rows.map((row, i) => [...row, deviations[i]]) };
   }
-  const { series, contours, y } = chart;
+  const { series, contours, facets, y } = chart;
   if (series.length === 0 && contours?.heights)
     return { columns: [...position, columnOf(contours.value)], rows: contours.heights };
   // A zoom shows part of the x axis, and of a scatter plot also part of the y axis.
@@ -26,11 +29,17 @@ export function chartTable(chart: ChartModel): ChartTable {
     isInside(point.x, chart.x) && (chart.kind !== 'scatter' || isInside(point.y, y));
   const hasBand = series.some(({ points }) => points.some(({ low }) => low !== undefined));
   return {
-    columns: [{ label: 'series' }, ...position, ...(hasBand ? [columnOf(y, 'from'), columnOf(y, 'to')] : [])],
-    rows: series.flatMap(({ name, earlierName, points }) =>
+    columns: [
+      ...(facets ? [{ label: facets.axis }] : []),
+      { label: 'series' },
+      ...position,
+      ...(hasBand ? [columnOf(y, 'from'), columnOf(y, 'to')] : []),
+    ],
+    rows: series.flatMap(({ name, earlierName, points, facet = 0 }) =>
       points
         .filter(isShown)
         .map((point) => [
+          ...(facets ? [facets.plots[facet]?.value ?? null] : []),
           earlierName ? `${name}: ${earlierName}` : name,
           point.x,
           point.y,

@@ -5,15 +5,18 @@ import {
   besides,
   chartAxis,
   chartPlace,
+  FACET_PARAM,
   FIGURE_PARAMS,
   nameOfGroup,
   OVERLAY_PARAM,
   pointsOf,
   REFERENCE_PARAM,
-  scaleParam,
   seriesParam,
   TITLE_PARAM,
   TRIALS_PARAM,
+  valueScale,
+  valueScaleParam,
+  Y_LIMIT_PARAMS,
 } from '../../charts/index.ts';
 
 export const barChart = defineChart({
@@ -29,16 +32,19 @@ references and measured points are drawn as in a \`line\` chart, with the band a
     },
     y: { kind: 'figure', isAmount: true, spread: true, doc: 'The height of the bars.' },
     series: seriesParam('bars'),
-    yScale: scaleParam('the heights'),
+    yScale: valueScaleParam('the heights'),
     ...TITLE_PARAM,
     ...BAND_PARAM,
     ...REFERENCE_PARAM,
     ...OVERLAY_PARAM,
     ...FIGURE_PARAMS,
     ...TRIALS_PARAM,
+    ...FACET_PARAM,
+    ...Y_LIMIT_PARAMS,
   },
   examples: ['bar(x: alg, y: time)'],
-  build: ({ x, y, yScale, band }, data) => {
+  build: ({ x, y, yScale: wantedY, band }, data) => {
+    const yScale = valueScale(wantedY, data);
     const scales = { xScale: 'linear', yScale } as const;
     const bars = data.groups.map((group) => ({
       name: nameOfGroup(group, y),

@@ -5,20 +5,24 @@ import {
   besides,
   byX,
   chartAxis,
+  FACET_PARAM,
   FIGURE_PARAMS,
   nameOfGroup,
   OVERLAY_PARAM,
   placesIn,
   pointsOf,
   REFERENCE_PARAM,
-  scaleParam,
   seriesParam,
   sweepScale,
   sweepScaleParam,
   TITLE_PARAM,
   TRIALS_PARAM,
   VERTICAL_PARAM,
+  valueScale,
+  valueScaleParam,
   verticalsOf,
+  X_LIMIT_PARAMS,
+  Y_LIMIT_PARAMS,
 } from '../../charts/index.ts';
 
 export const lineChart = defineChart({
@@ -46,7 +50,7 @@ metrics. If one of the runs failed or has no value, the point is omitted.
     },
     series: seriesParam('lines'),
     xScale: sweepScaleParam('the horizontal axis'),
-    yScale: scaleParam('the vertical axis'),
+    yScale: valueScaleParam('the vertical axis'),
     ...TITLE_PARAM,
     ...BAND_PARAM,
     ...REFERENCE_PARAM,
@@ -54,12 +58,16 @@ metrics. If one of the runs failed or has no value, the point is omitted.
     ...OVERLAY_PARAM,
     ...FIGURE_PARAMS,
     ...TRIALS_PARAM,
+    ...FACET_PARAM,
+    ...X_LIMIT_PARAMS,
+    ...Y_LIMIT_PARAMS,
   },
   examples: [
     'line(x: size, y: busBandwidth, series: alg, xScale: log)',
     'line(x: size, y: time, reference: timeLowerBound, xScale: log, yScale: log)',
   ],
-  build: ({ x, y, xScale: wanted, yScale, band }, data) => {
+  build: ({ x, y, xScale: wanted, yScale: wantedY, band }, data) => {
+    const yScale = valueScale(wantedY, data);
     const xScale = sweepScale(wanted, placesIn(data.groups));
     const scales = { xScale, yScale };
     const lines = data.groups.map((group) => ({

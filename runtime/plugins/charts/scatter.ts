@@ -5,6 +5,7 @@ import {
   besides,
   chartAxis,
   chartPlace,
+  FACET_PARAM,
   FIGURE_PARAMS,
   fitsScale,
   nameOfGroup,
@@ -15,7 +16,11 @@ import {
   TITLE_PARAM,
   TRIALS_PARAM,
   VERTICAL_PARAM,
+  valueScale,
+  valueScaleParam,
   verticalsOf,
+  X_LIMIT_PARAMS,
+  Y_LIMIT_PARAMS,
 } from '../../charts/index.ts';
 import { contourModel } from './contour/contour-model.ts';
 import { LEVELS_PARAM } from './contour/params.ts';
@@ -57,20 +62,24 @@ behind the points. Both axes then have the same scale.`,
     ...LEVELS_PARAM,
     contourScale: scaleParam('the heights at which contours are drawn'),
     xScale: scaleParam('the horizontal axis'),
-    yScale: scaleParam('the vertical axis'),
+    yScale: valueScaleParam('the vertical axis'),
     ...TITLE_PARAM,
     ...REFERENCE_PARAM,
     ...VERTICAL_PARAM,
     ...OVERLAY_PARAM,
     ...FIGURE_PARAMS,
     ...TRIALS_PARAM,
+    ...FACET_PARAM,
+    ...X_LIMIT_PARAMS,
+    ...Y_LIMIT_PARAMS,
   },
   examples: [
     'scatter(x: particle[0], y: particle[1], series: lr, over: contour)',
     'scatter(x: time, y: efficiency, series: alg)',
   ],
   needs: ({ over }) => (over === 'contour' ? ['field'] : []),
-  build: ({ x, y, over, levels, contourScale, xScale, yScale }, data) => {
+  build: ({ x, y, over, levels, contourScale, xScale, yScale: wantedY }, data) => {
+    const yScale = valueScale(wantedY, data);
     const sizes = data.groups.flatMap(({ samples }) =>
       samples.flatMap(({ values: { size } }) => (typeof size === 'number' ? [size] : [])),
     );

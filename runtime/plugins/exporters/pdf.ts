@@ -7,7 +7,8 @@ export const pdf = defineExporter({
   name: 'pdf',
   summary: 'The charts as vector drawings, one per page, for papers.',
   doc: `A page is as large as its chart. With \`columns\` or \`centimeters\` in the \`chart\` line, it has this width and text of 8 pt. In LaTeX,
-the option \`page\` of \`includegraphics\` selects a chart. Its font is embedded, and has Latin and Greek letters.`,
+the option \`page\` of \`includegraphics\` selects a chart. Its fonts are embedded, and have Latin, Greek and Cyrillic letters and mathematical signs. Other
+characters are written as their code point. A summary table gets a page only if a \`chart table\` line asks for it.`,
   cites: [],
   params: {},
   examples: ['pdf'],
@@ -30,6 +31,8 @@ const emptyChart = ({ title, experiment }: ExperimentReport): ChartModel => ({
 });
 
 function pagesOf(reports: readonly ExperimentReport[]): string {
-  const charts = reports.flatMap((report) => report.charts);
+  const charts = reports
+    .flatMap((report) => report.charts)
+    .filter((chart) => chart.kind !== 'heatmap' || !chart.isDefault);
   return chartsPdf(charts.length > 0 ? charts : reports.map(emptyChart));
 }

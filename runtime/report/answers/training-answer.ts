@@ -4,13 +4,13 @@ import { sampleStandardDeviation } from 'simple-statistics';
 import type { Experiment } from '../../api/plan.ts';
 import type { Answer } from '../../api/report.ts';
 import { withCommas } from '../../base/units/format.ts';
-import { levelText } from '../../charts/drawing/answer.ts';
+import { levelText } from '../../charts/sentences/best-curve.ts';
 import { hasArrived } from '../arrivals.ts';
 import { type FinishedPoint, labelsOf, meanOf, type RankedPoint, ranked } from '../finished-points.ts';
 import type { Results } from '../results.ts';
 import { drawnTarget, hasCondition, isTimed, limitsOf, type Target, targetOf } from '../training-target.ts';
 import { risenLoss } from './risen-loss.ts';
-import { counted, longerThan, quoted, rounded } from './words.ts';
+import { counted, EQUAL, longerThan, quoted, rounded } from './words.ts';
 
 interface Training {
   readonly experiment: Experiment;
@@ -66,20 +66,30 @@ function arrivals(training: Training): Answer {
   const goal = limits.length === 1 ? valueOfMetric(target, limits[0]) : 'the condition of `until`';
   const count = `${nArrived} of ${counted(nRuns, 'run')} reached ${goal}`;
   const clock = isTimed(points) ? 'wallClock' : 'steps';
-  const [first, next] = ranked(
+  const times = ranked(
     points.filter(({ runs }, i) => arrived[i] === runs.length),
     (point) => meanOf(point, clock),
   );
+  const [first, next] = times;
   if (!first) return { text: `${count}${nArrived === 0 ? nearest(training) : ''}.`, isWarning: true };
   const time = clock === 'steps' ? counted(Math.round(first.value), 'step') : rounded(first.value, 's');
   const after = `after ${time}${first.runs.length > 1 ? ' on average' : ''}`;
   if (results.grid.nPoints === 1) return { text: `${nRuns === 1 ? `The run reached ${goal}` : `${count},`} ${after}.` };
   const [name, other] = labelsOf(next ? [first, next] : [first], results).map(quoted);
+  const nTied = times.filter(({ value }) => value <= first.value * (1 + EQUAL)).length;
+  if (nTied > 1) {
+    const tied = tiedNames(name, other, nTied);
+    if (nArrived === nRuns) return { text: `${tied} are tied: they reach ${goal} ${after}.` };
+    return { text: `${count}: ${tied} are tied, ${after}.`, isWarning: true };
+  }
   const unclear = next && isWithinNoise(first, next, clock) ? ', which is within the spread of the seeds' : '';
   const behind = next ? `; ${other} ${longerThan(first.value, next.value)}${unclear}` : '';
   if (nArrived === nRuns) return { text: `${name} reaches ${goal} first, ${after}${behind}.` };
   return { text: `${count}: ${name}${next ? ' first,' : ''} ${after}${behind}.`, isWarning: true };
 }
+
+const tiedNames = (first: string, second: string, nTied: number): string =>
+  nTied > 2 ? `${first}, ${second} and ${nTied - 2} more` : `${first} and ${second}`;
 
 /** Whether two means are less than two standard errors of their difference apart. */
 function isWithinNoise(one: RankedPoint, other: RankedPoint, metric: string): boolean {
@@ -117,6 +127,10 @@ function lastValues({ points, target, results }: Training): string | undefined {
   const last = rounded(all[all.length - 1].value, unit);
   if (last === value) return `All points end with ${valueOfMetric(target, best.value)}.`;
   if (!goal) return `The ${metric} ends between ${value} and ${last}.`;
+  if (rounded(next.value, unit) === value) {
+    const nTied = all.filter((point) => rounded(point.value, unit) === value).length;
+    return `${tiedNames(name, other, nTied)} end with the ${goal}est ${metric}, ${value}.`;
+  }
   const unclear = isWithinNoise(best, next, metric) ? ', which is within the spread of the seeds' : '';
   return `${name} ends with the ${goal}est ${metric}, ${value}; ${other} has ${rounded(next.value, unit)}${unclear}.`;
 }

@@ -13,7 +13,9 @@ export function chartLineOf(model: ChartModel, { kind, ...chosen }: ChartChoice,
     return { kind: 'heatmap', args: { x: x.label, y: y.label, value, ...(scale === 'log' && { scale }), ...chosen } };
   }
   const scales = { ...(x.scale === 'log' && { xScale: 'log' }), ...(y.scale === 'log' && { yScale: 'log' }) };
-  const args = { x: x.label, y: y.label, ...scales, ...chosen, ...(isSearch && { trials: 'all' }) };
+  const trials = isSearch && !isHistory(model, chosen) && { trials: 'all' };
+  const facet = model.facets && { facet: model.facets.axis };
+  const args = { x: x.label, y: y.label, ...scales, ...chosen, ...facet, ...trials };
   return { kind: kind ?? model.kind, args };
 }
 

@@ -2,10 +2,10 @@
 import type { Experiment } from '../../api/plan.ts';
 import type { ChartPoint, SeriesChartModel } from '../../api/report.ts';
 import { type Course, rangeNames } from '../../api/training.ts';
+import { scaleFor } from '../../charts/build/series.ts';
 import type { FinishedPoint } from '../finished-points.ts';
 import type { Results } from '../results.ts';
 import { MOST_LINES } from './draws-courses.ts';
-import { scaleFor } from './over-axes.ts';
 
 export function measureCharts(
   { measures = [] }: Experiment,

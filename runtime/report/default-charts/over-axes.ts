@@ -2,6 +2,7 @@
 
 import type { Chart, ChartArg, Experiment } from '../../api/plan.ts';
 import type { ChartModel, ReportColumn, SeriesChartModel } from '../../api/report.ts';
+import { scaleFor } from '../../charts/build/series.ts';
 import { createChart } from '../charts.ts';
 import type { Results } from '../results.ts';
 import { takenNames } from '../visible-metrics.ts';
@@ -10,13 +11,6 @@ import { MOST_LINES } from './draws-courses.ts';
 /** Larger sweeps get no chart unless they ask for one, because it takes as long as their table. */
 const MOST_POINTS = 5000;
 const MOST_BARS = 60;
-/** Ratio of the largest to the smallest value above which an axis is logarithmic. */
-const WIDE = 30;
-
-export function scaleFor(values: readonly number[]): 'linear' | 'log' {
-  const least = values.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
-  return least > 0 && values.some((value) => value > WIDE * least) ? 'log' : 'linear';
-}
 
 /** Whether an axis has at least three numbers, which a line can connect. */
 function isScale({ name }: ReportColumn, { grid }: Results): boolean {
@@ -56,11 +50,11 @@ export function chartOverAxes(y: ReportColumn, experiment: Experiment, results: 
   return [{ ...(createChart(chart, 0, results, experiment) as SeriesChartModel), isDefault: true }];
 }
 
-const figure = ({ name, unit }: ReportColumn): ChartArg => ({
+export const figure = ({ name, unit }: ReportColumn): ChartArg => ({
   is: 'figure',
   figure: { expr: { op: 'name', name }, label: name, unit },
 });
-const value = (text: string): ChartArg => ({ is: 'value', value: text });
+export const value = (text: string): ChartArg => ({ is: 'value', value: text });
 
 /** Over `x` and the largest other axis. Further axes have their first value, which the title names. */
 function heatmapOf(

@@ -2,12 +2,11 @@
 import type { AxisGroup, Experiment } from '../../api/plan.ts';
 import type { ChartPoint, FoundPoint, SeriesChartModel } from '../../api/report.ts';
 import { variedAxes } from '../../base/expr/searched-axes.ts';
-import { chartPlace } from '../../charts/build/series.ts';
+import { chartPlace, scaleFor } from '../../charts/build/series.ts';
 import type { FinishedPoint } from '../finished-points.ts';
 import type { Results } from '../results.ts';
 import { cellOf } from '../rows.ts';
 import { MOST_LINES } from './draws-courses.ts';
-import { scaleFor } from './over-axes.ts';
 
 const MOST_CHARTS = 6;
 const BEST = 'best point';

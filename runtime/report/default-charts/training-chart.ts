@@ -3,18 +3,19 @@ import type { Experiment, Figure } from '../../api/plan.ts';
 import type { ChartModel, ChartSeries, SeriesChartModel } from '../../api/report.ts';
 import type { SummaryRecord } from '../../api/run.ts';
 import { formatQuantity } from '../../base/units/format.ts';
+import { scaleFor } from '../../charts/build/series.ts';
 import { hasArrived } from '../arrivals.ts';
 import type { FinishedPoint } from '../finished-points.ts';
 import type { Results } from '../results.ts';
 import { cellOf } from '../rows.ts';
 import { hasCondition, isTimed, limitsOf, targetOf } from '../training-target.ts';
 import { drawsCourses } from './draws-courses.ts';
-import { chartOverAxes, scaleFor } from './over-axes.ts';
+import { chartOverAxes } from './over-axes.ts';
 
 /** The x axis ends at this multiple of the last arrival. */
 const BEYOND_ARRIVAL = 1.5;
 /** The y axis ends at this multiple of the largest start, so that a diverging run leaves the others readable. */
-const BEYOND_START = 3;
+export const BEYOND_START = 3;
 
 type Line = { readonly x: number; readonly y: number }[];
 
@@ -56,14 +57,17 @@ export function historyChart(
   const right = (!isFinal && BEYOND_ARRIVAL * Math.max(0, ...ends)) || Number.POSITIVE_INFINITY;
   const start = Math.max(...lines.map((line) => line[0]?.y ?? 0));
   const top = isTarget && target.best === 'low' && start > 0 ? BEYOND_START * start : Number.POSITIVE_INFINITY;
-  const drawn = lines.map((line) => cut(line, right, top));
-  const all = drawn.flat();
+  // A line that comes back from above stays whole.
+  const all = lines.flatMap((line) => line.slice(0, line.findLastIndex(({ x, y }) => x <= right && y <= top) + 1));
+  const highest = all.reduce((max, { y }) => Math.max(max, y), top);
+  const leavesTop = lines.some((line) => line.some(({ x, y }) => x <= right && y > highest));
   const limits = isTarget ? limitsOf(target, points, results) : [];
   // A loss can become exactly 0, which is then drawn at the lower end of a logarithmic axis.
   const yScale = scaleFor([...all.map(({ y }) => y), ...limits].filter((y) => y !== 0));
-  const last = all.reduce((most, { x }) => Math.max(most, x), 0);
+  const end = lines.reduce((max, line) => Math.max(max, line.at(-1)?.x ?? 0), 0);
+  const last = Math.min(end, right);
   const series: readonly ChartSeries[] = [
-    ...drawn.map((line, i) => ({ name: results.describePoint(points[i].point) || metric, points: line })),
+    ...lines.map((line, i) => ({ name: results.describePoint(points[i].point) || metric, points: line })),
     ...limits.map((y) => ({
       name: `target ${formatQuantity(y, unit)}`,
       role: 'reference' as const,
@@ -74,8 +78,13 @@ export function historyChart(
   return {
     kind: 'line',
     title: `${metric} over ${timed ? 'time' : 'steps'}${detail}`,
-    x: { label: timed ? 'wallClock' : 'step', unit: timed ? 's' : '', scale: 'linear' },
-    y: { label: metric, unit, scale: yScale },
+    x: {
+      label: timed ? 'wallClock' : 'step',
+      unit: timed ? 's' : '',
+      scale: 'linear',
+      ...(end > right && { limits: { max: right } }),
+    },
+    y: { label: metric, unit, scale: yScale, ...(leavesTop && { limits: { max: highest } }) },
     series,
     isDefault: true,
   };
@@ -96,15 +105,3 @@ const endOf = ({ metrics }: SummaryRecord, timed: boolean) => (timed ? metrics.e
 
 const numbers = (points: readonly { readonly x: unknown; readonly y: unknown }[]): Line =>
   points.filter((point): point is Line[number] => typeof point.x === 'number' && typeof point.y === 'number');
-
-/** Ends a line where it leaves the chart at the right, or at the top without coming back. */
-function cut(line: Line, right: number, top: number): Line {
-  const nInside = line.findLastIndex(({ x, y }) => x <= right && y <= top) + 1;
-  if (nInside === line.length || nInside === 0) return line.slice(0, nInside);
-  const [from, to] = [line[nInside - 1], line[nInside]];
-  const share = Math.min(
-    to.x > right ? (right - from.x) / (to.x - from.x) : 1,
-    to.y > top ? (top - from.y) / (to.y - from.y) : 1,
-  );
-  return [...line.slice(0, nInside), { x: from.x + share * (to.x - from.x), y: from.y + share * (to.y - from.y) }];
-}

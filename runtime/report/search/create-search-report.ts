@@ -19,7 +19,7 @@ import { frontOf, isValid, type RankedTrial, rankedTrials } from './rank-trials.
 import { frontChart, type NamedSearch, progressChart } from './search-charts.ts';
 import { type SearchedSpace, searchedSpace } from './searched-space.ts';
 import { isStopped, triedPoints } from './trials.ts';
-import { describeSearched, type View, viewOfAll, viewOfBest } from './views.ts';
+import { describeSearched, resultsOfView, type View, viewOfAll, viewOfBest } from './views.ts';
 
 /** With more searches, what mattered takes too long to be computed again during the run. */
 const FEW = 4;
@@ -28,7 +28,7 @@ const NAMED = 5;
 /** Share of the range of each axis within which points count as the same answer. */
 const HAIR = 0.03;
 
-interface Views {
+export interface Views {
   readonly all: View;
   readonly best: View;
   /** As `best`, but without the points that still wait for their fresh seeds. */
@@ -36,13 +36,13 @@ interface Views {
   readonly ranked: readonly (readonly RankedTrial[])[];
 }
 
-function viewsOf(experiment: Experiment, records: readonly RunRecord[]): Views {
+export function viewsOf(experiment: Experiment, records: readonly RunRecord[]): Views {
   const tried = triedPoints(experiment, records);
   const ranked = tried.map((trials) => rankedTrials(experiment, trials));
   const drawn = records.filter(({ type }) => type === 'header' || type === 'chart');
-  const withDrawn = ({ experiment: { search, ...plain }, records: own }: View, shift = 0): View => {
+  const withDrawn = ({ experiment: { search, ...plain }, records: own, chosen }: View, shift = 0): View => {
     const shifted = drawn.map((one) => (one.type === 'header' ? { ...one, seed: one.seed + shift } : one));
-    return { experiment: plain, records: [...shifted, ...own] };
+    return { experiment: plain, records: [...shifted, ...own], chosen };
   };
   const nSeeds = records.find((record) => record.type === 'header')?.nFreshSeeds ?? 0;
   const firsts = ranked.map(([first]) => first);
@@ -96,7 +96,7 @@ export function createSearchReport(
   const { all, best, settled, ranked } = viewsOf(experiment, records);
   const goals = experiment.search?.goals ?? [];
   const report = plainReport({ ...all.experiment, charts: [], claims: [] }, all.records);
-  const atBest = withSearched(collectResults(best.experiment, best.records), experiment, ranked);
+  const atBest = withSearched(resultsOfView(best), experiment, ranked);
   const atSettled = withSearched(collectResults(settled.experiment, settled.records), experiment, ranked);
   const ofAll = collectResults(all.experiment, all.records);
   const charts = experiment.charts.map((chart, place) =>

@@ -5,18 +5,28 @@
 
 import type { Expr } from '../../api/expr.ts';
 import type { AxisGroup, Column, Experiment } from '../../api/plan.ts';
-import type { AxisValue, RunRecord } from '../../api/run.ts';
+import type { RunRecord } from '../../api/run.ts';
 import { printAxisValue, rowsOf } from '../../base/expr/axis-values.ts';
 import { exprOfValue } from '../../base/expr/expr-of-value.ts';
 import { createGrid } from '../../base/expr/grid.ts';
 import { rowAt } from '../../base/expr/row-at.ts';
-import { variedAxes } from '../../base/expr/searched-axes.ts';
+import { searchedAxes, variedAxes } from '../../base/expr/searched-axes.ts';
 import { shownUnit } from '../../base/units/format.ts';
+import { chosenTexts } from '../../charts/drawing/series-looks.ts';
+import { collectResults, type Results } from '../results.ts';
 import { isStopped, type TrialRecord, type TriedPoint } from './trials.ts';
 
 export interface View {
   readonly experiment: Experiment;
   readonly records: readonly RunRecord[];
+  /** For the best trials: the searched settings of each point, as text. */
+  readonly chosen?: readonly (Readonly<Record<string, string>> | undefined)[];
+}
+
+/** The results that charts draw. The best trials of searches can have different numbers of runs. */
+export function resultsOfView({ experiment, records, chosen }: View): Results {
+  const results = collectResults(experiment, records, chosen !== undefined);
+  return chosen ? { ...results, chosenAt: (point) => chosen[point] } : results;
 }
 
 /** `searches` has the trials of each combination of the varied axes. */
@@ -71,6 +81,7 @@ export function viewOfBest(experiment: Experiment, best: readonly (TriedPoint | 
   return {
     experiment: { ...experiment, axes: varied, repeat, columns: [...columns, ...experiment.columns] },
     records: best.flatMap((trial, point) => (trial?.records ?? []).map((record) => ({ ...record, point }))),
+    chosen: best.map((trial) => trial && searchedTexts(experiment, trial.axes)),
   };
 }
 
@@ -93,13 +104,11 @@ function chosenBy(
   });
 }
 
-/** `rate = 10, keep = 0.84` */
-export function describeSearched(experiment: Experiment, axes: Readonly<Record<string, AxisValue>>): string {
-  return experiment.axes
-    .filter(({ searched }) => searched)
-    .flatMap((group) => group.axes)
-    .flatMap((axis) =>
-      axes[axis.name] === undefined ? [] : [`${axis.name} = ${printAxisValue(axes[axis.name], shownUnit(axis))}`],
-    )
-    .join(', ');
+function searchedTexts(experiment: Experiment, values: TriedPoint['axes']): Readonly<Record<string, string>> {
+  const used = searchedAxes(experiment).flatMap(({ axes }) => axes.filter(({ name }) => values[name] !== undefined));
+  return Object.fromEntries(used.map((axis) => [axis.name, printAxisValue(values[axis.name], shownUnit(axis))]));
 }
+
+/** `rate = 10, keep = 0.84` */
+export const describeSearched = (experiment: Experiment, axes: TriedPoint['axes']): string =>
+  chosenTexts({ chosen: searchedTexts(experiment, axes) }).join(', ');

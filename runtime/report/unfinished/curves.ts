@@ -38,9 +38,9 @@ export function marked(
   runs: readonly UnfinishedRecord[],
 ): SeriesChartModel {
   const before = finished?.kind === 'line' ? finished.series : [];
-  const whole = new Set(before.filter(({ points }) => points.length > 0).map(({ name }) => name));
+  const whole = new Set(before.filter(({ points }) => points.length > 0).map(({ name, facet }) => `${facet} ${name}`));
   const series = chart.series.map((one) =>
-    isLive(runs) || one.role || one.points.length === 0 || whole.has(one.name)
+    isLive(runs) || one.role || one.points.length === 0 || whole.has(`${one.facet} ${one.name}`)
       ? one
       : { ...one, name: [one.name, 'unfinished'].filter(Boolean).join(', ') },
   );

@@ -3,7 +3,7 @@ import type { Experiment } from '../../api/plan.ts';
 import type { ChartPoint, ChartSeries, SeriesChartModel } from '../../api/report.ts';
 import type { RunRecord, SummaryRecord } from '../../api/run.ts';
 import type { UnfinishedRecord } from '../../api/unfinished.ts';
-import { scaleFor } from '../default-charts/over-axes.ts';
+import { scaleFor } from '../../charts/build/series.ts';
 import { type Target, targetOf } from '../training-target.ts';
 import { latestValues } from './latest-values.ts';
 

@@ -10,6 +10,7 @@ import { printAxisValue } from '../../base/expr/axis-values.ts';
 import { groupAt } from '../../base/expr/row-at.ts';
 import { shownUnit } from '../../base/units/format.ts';
 import { isCurveChart } from '../../charts/drawing/is-curve.ts';
+import { isSummary } from '../../charts/tables/summary-table.ts';
 import { SEED } from '../rows.ts';
 import { asFailure, firstOfPoints, marked, unfinishedIn } from './curves.ts';
 import { latestValues } from './latest-values.ts';
@@ -36,14 +37,20 @@ export function withUnfinished(
       .map((axis) => `${axis.name} = ${printAxisValue(axesOf(run)[axis.name], shownUnit(axis))}`)
       .join(', ');
 
-  const charts = experiment.search
-    ? withTrials(report.charts, experiment, runs, nameOf, draw)
-    : withPoints(report.charts, experiment, records, runs, draw);
+  // The default charts of a tuned comparison show only the best finished runs.
+  const isTuned = experiment.charts.length === 0 && report.charts.some(isSummary);
+  const charts = isTuned
+    ? report.charts
+    : experiment.search
+      ? withTrials(report.charts, experiment, runs, nameOf, draw)
+      : withPoints(report.charts, experiment, records, runs, draw);
   const showsCurves = charts.some(
     (chart) => isCurveChart(chart) && chart.series.some(({ points }) => points.length > 0),
   );
   const showsAll =
-    showsCurves && (experiment.search ? experiment.charts.length > 0 : runs.every(({ repeat }) => repeat === 0));
+    showsCurves &&
+    !isTuned &&
+    (experiment.search ? experiment.charts.length > 0 : runs.every(({ repeat }) => repeat === 0));
   return {
     ...report,
     failures: report.failures.filter(({ code }) => code !== STOPPED_BY_USER),
@@ -84,7 +91,9 @@ function withTrials(
       const alone = { ...experiment, axes, repeat: 1, claims: [], charts: [experiment.charts[i]] };
       const [own] = draw(alone, [{ ...asFailure(run), point: 0, repeat: 0 }]);
       const series = isCurveChart(own) ? own.series.filter(({ role }) => !role) : [];
-      return series.map((one) => ({ ...one, name: nameOf(run) }));
+      const { facets } = chart;
+      const facet = facets?.plots.findIndex(({ value }) => String(value) === String(run.axes[facets.axis]));
+      return facet === -1 ? [] : series.map((one) => ({ ...one, name: nameOf(run), ...(facets && { facet }) }));
     });
     const { note: __, ...drawn } = chart;
     const finished = chart.series.filter(({ points }) => points.length > 0);

@@ -1,5 +1,6 @@
 /** The sentence and the charts with which the results of each operation begin. */
 import assert from 'node:assert/strict';
+import fc from 'fast-check';
 import { drawCharts } from '../../../cli/text-charts/draw-charts.ts';
 import { statusOf } from '../../../client/runs/status-text.ts';
 import type { ExperimentReport, SeriesChartModel } from '../../../runtime/api/report.ts';
@@ -47,6 +48,31 @@ describe('the answer of a training', () => {
     assert.equal(statusOf([view], 0).text, '$(warning) e: 0 of 2 runs reached a loss of 1e-12');
   });
 
+  for (const [stop, metric] of [
+    ['for 1 steps', 'loss'],
+    ['until loss <= 0.4', 'wallClock'],
+  ]) {
+    it(`names one winner only if random values of ${metric} have no tie`, async () => {
+      const { experiment, records } = await runOf(descent(stop), 'vary rate = [0.2, 0.3, 0.4]');
+      const values = fc.array(fc.constantFrom(0.1, 0.2, 0.3), { minLength: 3, maxLength: 3 });
+      fc.assert(
+        fc.property(values, (own) => {
+          const changed = records.map((run) =>
+            run.type === 'summary' ? { ...run, metrics: { ...run.metrics, [metric]: own[run.point] } } : run,
+          );
+          const { rows, answer: { text } = { text: '' } } = createReport(experiment, changed);
+          const best = rows.filter((row) => row[metric] === Math.min(...own));
+          assert.equal(/ends with the lowest| first,/.test(text), best.length === 1, text);
+          assert.ok(
+            best.length === 3 || text.startsWith(best.map(({ rate }) => `\`rate = ${rate}\``).join(' and ')),
+            text,
+          );
+        }),
+        { numRuns: 40 },
+      );
+    });
+  }
+
   it('names the first, and ends the axis soon after the last arrival', async () => {
     const report = await reportOf(descent('until loss <= 1e-6 within 5000 steps'), 'vary rate = [1e-4, 0.2, 0.9]');
     const [, slow, fast] = report.rows.map(({ wallClock }) => wallClock as number);
@@ -55,7 +81,8 @@ describe('the answer of a training', () => {
       new RegExp(`^2 of 3 runs .*: \`rate = 0.9\` first, after ${fast} s; \`rate = 0.2\` needs`),
     );
     const ends = chartsOf(report)[0].series.map(({ points }) => points.at(-1)?.x);
-    assert.deepEqual(ends, [1.5 * slow, slow, fast, 1.5 * slow]);
+    assert.deepEqual(ends, [5000, slow, fast, 1.5 * slow]);
+    assert.deepEqual(chartsOf(report)[0].x.limits, { max: 1.5 * slow });
   });
 
   it('names a row of a tuple by its text, and its chart does not tell of the arrival again', async () => {
@@ -96,7 +123,7 @@ describe('the answer of a training', () => {
       new RegExp(`^1 of 2 runs diverged, at step ${report.rows[1].steps}: \`rate = 11\`. `),
     );
     const [, { points }] = chartsOf(report)[0].series;
-    assert.ok(points.every(({ y }) => y <= 3.000001 * points[0].y));
+    assert.deepEqual(chartsOf(report)[0].y.limits, { max: 3 * points[0].y });
   });
 
   it('keeps a course only without a chart, with the same ids and metrics', async () => {

@@ -1,6 +1,8 @@
 /** Axes whose values read other axes, and the selection of the best setting. */
 import assert from 'node:assert/strict';
-import type { ExperimentReport, SeriesChartModel } from '../../../runtime/api/report.ts';
+import { mean, sampleStandardDeviation } from 'simple-statistics';
+import type { ExperimentReport, HeatmapModel, SeriesChartModel } from '../../../runtime/api/report.ts';
+import { seriesLegend } from '../../../runtime/charts/drawing/legend.ts';
 import { runExperiment } from '../../../runtime/operations/run-experiment.ts';
 import { createPointRunner, type PointRunner } from '../../../runtime/operations/run-point.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
@@ -127,5 +129,44 @@ describe('the best value of an axis', () => {
       seriesOf(report)[0].points.map(({ x }) => Number(x) / total),
       [0, 0.25, 0.5, 0.75, 1],
     );
+  });
+});
+
+describe('the default charts of a tuned comparison', () => {
+  const noisy = (method: string): string =>
+    `train leastSquares(gaussianRegression, batch: 4) with ${method} for 20 steps`;
+  const methods = [noisy('method'), 'vary method = [sgd(lr), momentum(lr, beta)]'];
+  const average = (rows: ExperimentReport['rows']): number => mean(rows.map(({ loss }) => Number(loss)));
+
+  for (const [word, more, seeds] of [
+    ['vary', 'repeat 3', 'repeat 3'],
+    ['search', 'minimize loss', 'seed 1 repeat 10'],
+  ]) {
+    it(`are the best curves, the sensitivity and a table, with ${word}`, async () => {
+      const report = await reportOf(...methods, `${word} lr = [0.001, 0.05, 500]`, `${word} beta = [0.1, 0.5]`, more);
+      const [curves, sensitivity, table] = report.charts as [SeriesChartModel, SeriesChartModel, HeatmapModel];
+      assert.deepEqual(
+        seriesLegend(curves).map(({ label }) => label),
+        ['sgd (lr = 0.05)', 'momentum (lr = 0.05, beta = 0.5)'],
+      );
+      const { rows } = await reportOf(noisy('sgd(0.05)'), seeds);
+      const { x, y, low = y, high = y } = curves.series[0].points.at(-1)!;
+      assert.ok(x === 20 && Math.abs(y / average(rows) - 1) < 1e-5 && low < y && y < high);
+      assert.deepEqual(
+        sensitivity.series[1].points.map((point) => point.x),
+        [0.001, 0.05],
+      );
+      assert.equal(table.cells[0][0], average(rows));
+      assert.equal(table.summary?.deviations[0][0], sampleStandardDeviation(rows.map(({ loss }) => Number(loss))));
+    });
+  }
+
+  it('give a method that always diverges no value, however few its steps', async () => {
+    const { charts } = await reportOf(
+      'train quadratic([1]) with m until loss <= 1e-9 within 500 steps',
+      'vary m = [sgd(lr), momentum(1e6 * lr)]',
+      'vary lr = [0.1, 1]',
+    );
+    assert.deepEqual((charts[2] as HeatmapModel).cells, [[1], [null]]);
   });
 });

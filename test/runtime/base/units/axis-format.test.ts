@@ -35,8 +35,8 @@ describe('axis format', () => {
   });
 
   it('large plain numbers are powers of ten', () => {
-    const log = axisFormat({ label: 'error', unit: '', scale: 'log' }, []);
-    assert.deepEqual([0.1, 100_000, 1e11, 2e16].map(log.tick), ['0.1', '100000', '1e11', '2e16']);
-    assert.equal(axisFormat({ label: 'steps', unit: '', scale: 'linear' }, []).tick(12_500_000), '1.25e7');
+    const log = axisFormat({ label: 'error', unit: '', scale: 'log' }, [0.1, 2e16]);
+    assert.deepEqual([0.1, 100_000, 1e11, 2e16].map(log.tick), ['1e-1', '1e5', '1e11', '2e16']);
+    assert.equal(axisFormat({ label: 'steps', unit: '', scale: 'linear' }, [2e7]).tick(12_500_000), '1.25e7');
   });
 });

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import fc from 'fast-check';
 import type { ChartModel, ChartPoint, SeriesChartModel } from '../../../../runtime/api/report.ts';
 import { answerOf } from '../../../../runtime/charts/drawing/answer.ts';
 
@@ -39,6 +40,24 @@ describe('what a chart says in words', () => {
         nccl: [2, 3, 4, 5],
       }),
       '`nccl` has the highest busBandwidth at every size.',
+    ],
+    [
+      'a tie is no win',
+      chart('bar', [axis('alg'), axis('time', 's')], ['ring', 'tree'], { ecmp: [1, 1.38], spray: [1, 1] }),
+      '`spray` is fastest at 1 of 2 values of alg, and is tied at 1.',
+    ],
+    [
+      'algorithms compete, and sizes do not',
+      chart('bar', [axis('alg'), axis('time', 's')], ['ring', 'tree'], { '1 kB': [2, 1], '1 MB': [9, 8] }),
+      '`tree` is fastest in every series.',
+    ],
+    [
+      'no count of the samples of curves',
+      chart('line', [axis('wallClock', 's'), axis('testAccuracy')], [0, 1, 2], {
+        a: [0.1, 0.5, 0.8],
+        b: [0.1, 0.8, 0.9],
+      }),
+      '`b` reaches a testAccuracy of 0.8 first, after 1 s; `a` needs 2 times as long.',
     ],
     ['nothing for equal series', chart('line', overSize, sizes, { a: [1, 2, 3, 4], b: [1, 2, 3, 4.01] }), undefined],
     ['nothing for a single line', chart('line', overSize, sizes, { a: [1, 2, 3, 4] }), undefined],
@@ -117,4 +136,90 @@ describe('what a chart says in words', () => {
       '`a` and `b` do not differ clearly: 1 and 1.2.',
     );
   });
+});
+
+describe('sentences about random tables with ties', () => {
+  const xs = [1, 2, 3, 4];
+  const row = fc.array(fc.integer({ min: 1, max: 4 }), { minLength: xs.length, maxLength: xs.length });
+  type Table = Readonly<Record<string, readonly number[]>>;
+  const tables = fc
+    .array(row, { minLength: 2, maxLength: 3 })
+    .map((rows): Table => Object.fromEntries(rows.map((ys, i) => ['abc'[i], ys])));
+  const metrics = fc.constantFrom({ y: axis('loss'), sign: 1 }, { y: axis('accuracy'), sign: -1 });
+  const leadersOf = (table: Table, sign: number): string[] =>
+    xs.map((_, i) =>
+      Object.keys(table)
+        .filter((name) => Object.values(table).every((ys) => sign * table[name][i] <= sign * ys[i]))
+        .join(''),
+    );
+  const namesIn = (text: string): string[] => text.match(/(?<=`)\w(?=`)/g) ?? [];
+  const numbersIn = (text: string, pattern = /\d+(?:\.\d+)?/g): number[] => (text.match(pattern) ?? []).map(Number);
+
+  it('count wins and ties, and give ranges, as the table does', () =>
+    fc.assert(
+      fc.property(tables, metrics, fc.boolean(), (table, { y, sign }, isNamed) => {
+        const text = answerOf(chart('line', [axis('n'), y], isNamed ? [...'pqrs'] : xs, table));
+        const leaders = leadersOf(table, sign);
+        const wins = (name: string): number => leaders.filter((names) => names === name).length;
+        const ties = (name: string): number =>
+          leaders.filter((names) => names.length > 1 && names.includes(name)).length;
+        if (text === undefined) return assert.equal(ties(''), xs.length);
+        const names = namesIn(text);
+        assert.ok(
+          names.every((name) => wins(name) > 0),
+          text,
+        );
+        if (text.includes('every')) return assert.equal(wins(names[0]), xs.length);
+        if (!text.includes('up to')) {
+          assert.equal(wins(names[0]), Math.max(...Object.keys(table).map(wins)));
+          return assert.deepEqual(
+            numbersIn(text),
+            [wins(names[0]), xs.length, ties(names[0]), wins(names[1])].filter(Boolean),
+          );
+        }
+        const ends = numbersIn(text, /(?<=n = )\d/g);
+        assert.ok(
+          xs.every((x, i) => leaders[i].includes(names[ends.filter((end) => end < x).length])),
+          text,
+        );
+        assert.equal(numbersIn(text, /(?<=ties? at )\d/g)[0] ?? 0, ties(''));
+      }),
+      { numRuns: 500 },
+    ));
+
+  it('name a curve only if it is strictly first or best', () =>
+    fc.assert(
+      fc.property(tables, metrics, (table, { y, sign }) => {
+        const text = answerOf(chart('line', [axis('step'), y], xs, table));
+        if (text === undefined) return;
+        const [first, next] = namesIn(text);
+        const last = leadersOf(table, sign)[xs.length - 1];
+        if (text.includes('do not differ')) return assert.ok(last.includes(first) && last.includes(next), text);
+        if (text.includes('ends with'))
+          return assert.deepEqual([first, ...numbersIn(text)], [last, table[first].at(-1), table[next].at(-1)]);
+        const [level, step, ratio] = numbersIn(text);
+        const arrival = (name: string): number => xs[table[name].findIndex((value) => sign * value <= sign * level)];
+        assert.ok(
+          Object.keys(table).every((name) => (name === first ? arrival(name) === step : arrival(name) > step)),
+          text,
+        );
+        assert.ok(Math.abs(ratio - arrival(next) / step) < 0.01, text);
+      }),
+      { numRuns: 500 },
+    ));
+
+  it('name one bar or cell only if no other equals it', () =>
+    fc.assert(
+      fc.property(row, (ys) => {
+        const nBest = ys.filter((y) => y === Math.min(...ys)).length;
+        const ofBars = answerOf(chart('bar', [axis('rule'), axis('loss')], [...'abcd'], { loss: ys })) ?? '';
+        assert.deepEqual(
+          [ofBars.includes('lowest'), namesIn(ofBars)[0]],
+          [nBest === 1, 'abcd'[ys.indexOf(Math.min(...ys))]],
+        );
+        const grid = { x: { ...axis('a'), values: xs }, y: { ...axis('b'), values: [1] } };
+        const ofCells = answerOf({ kind: 'heatmap', title: '', ...grid, value: axis('loss'), cells: [ys] }) ?? '';
+        assert.equal(1 + (numbersIn(ofCells, /\d(?= more)/g)[0] ?? 0), nBest);
+      }),
+    ));
 });

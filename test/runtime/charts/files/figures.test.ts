@@ -33,7 +33,7 @@ describe('a figure of one column', () => {
 
   it('is 8.5 cm wide with text of 8 pt', () => {
     assert.match(pdf, /MediaBox \[0 0 240.94 /);
-    assert.match(pdf, /stream\n0.66667 0 0 -0.66667 .*\/Plain 12 Tf/s);
+    assert.match(pdf, /stream\n0.66667 0 0 -0.66667 .*\/Arimo 12 Tf/s);
     assert.match(svg, /viewBox="0 0 361.42 .*font-size="12" width="8.5cm"/);
   });
 
@@ -59,7 +59,7 @@ describe('a figure of one column', () => {
   });
 
   it('embeds its only font, with Latin and Greek letters', () => {
-    assert.equal(textsOf(chartsPdf([{ ...chart, title: 'Łódź: ‖∇f‖ ≤ τ, 日' }]))[0], 'Łódź: ‖∇f‖ ≤ τ, ?');
+    assert.equal(textsOf(chartsPdf([{ ...chart, title: 'Łódź: ‖∇f‖ ≤ τ, 日' }]))[0], 'Łódź: ‖∇f‖ ≤ τ, [U+65E5]');
     assert.deepEqual(new Set(pdf.match(/\/BaseFont \S+/g)), new Set(['/BaseFont /SYNCLN+Arimo']));
     const [, size, text] = /\/Length1 (\d+) .*?stream\n(.*?)~>/s.exec(pdf)!;
     const groups = text.replaceAll('\n', '').match(/z|.{1,5}/g)!;
@@ -76,7 +76,7 @@ describe('a figure of one column', () => {
     const offsets = [...pages.matchAll(/^(\d{10}) 00000 n/gm)].map(([, offset]) => Number(offset));
     assert.deepEqual(
       offsets.map((offset) => Number.parseInt(pages.slice(offset), 10)),
-      [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11],
+      [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12],
     );
     assert.ok(pages.startsWith('xref', Number(/startxref\n(\d+)/.exec(pages)?.[1])));
     assert.equal(Buffer.byteLength(pages), pages.length);

@@ -1,0 +1,19 @@
+/** Writes a summary table as text. A star marks the best values. */
+import stringWidth from 'string-width';
+import { plainText } from '../../driver/plain-text.ts';
+import { unicodeText } from '../../runtime/charts/drawing/text-spans.ts';
+import type { SummaryTable } from '../../runtime/charts/tables/summary-table.ts';
+
+export function drawSummary({ rows, note }: SummaryTable): readonly string[] {
+  const texts = rows.map((row) =>
+    row.map(({ text, isBest }) => `${plainText(unicodeText(text))} ${isBest ? '*' : ' '}`),
+  );
+  const widths = texts[0].map((_, c) => texts.reduce((widest, row) => Math.max(widest, stringWidth(row[c])), 0));
+  const padded = (text: string, c: number): string => {
+    const blanks = ' '.repeat(widths[c] - stringWidth(text));
+    return c === 0 ? text + blanks : blanks + text;
+  };
+  return [...texts.map((row) => row.map(padded).join('  ').trimEnd()), plainText(unicodeText(note))].map(
+    (line) => `  ${line}`,
+  );
+}

@@ -1,0 +1,81 @@
+/** A grid of plots, one per value of an axis. A zoom applies to all of them. */
+import type { SeriesChartModel } from '../../../runtime/api/report.ts';
+import { withinLimits } from '../../../runtime/charts/drawing/axis-limits.ts';
+import { chartNote } from '../../../runtime/charts/drawing/chart-note.ts';
+import { drawnAxes } from '../../../runtime/charts/drawing/drawn-axes.ts';
+import { facetColumns, facetsOf } from '../../../runtime/charts/drawing/facets.ts';
+import { facetGrid } from '../../../runtime/charts/files/chart-drawing.ts';
+import { element } from '../element.ts';
+import type { Mark } from '../table/row-of-point.ts';
+import { readTheme } from '../theme.ts';
+import { createAxisTitles } from './axis-titles.ts';
+import { labelNode } from './label-node.ts';
+import { paintShapes } from './paint-shapes.ts';
+import type { PlotListener, PlotView } from './plot-view.ts';
+import { createSeriesPlot } from './series-plot.ts';
+
+const MAX_COLUMNS = 3;
+
+export function createFacetPlot({ onZoom, onPick }: PlotListener): PlotView<SeriesChartModel> {
+  const root = element('div', { class: 'facets' });
+  const views: PlotView<SeriesChartModel>[] = [];
+  let current: SeriesChartModel | undefined;
+
+  function add(index: number): PlotView<SeriesChartModel> {
+    const pick = (mark: Mark): void => {
+      const facets = current?.facets;
+      if (facets) onPick?.({ ...mark, at: { ...mark.at, [facets.axis]: facets.plots[index].value } });
+    };
+    const view = createTitledPlot({ onZoom, ...(onPick && { onPick: pick }) });
+    root.append(view.element);
+    return view;
+  }
+
+  return {
+    element: root,
+    show(model) {
+      current = model;
+      const plots = facetsOf(model);
+      root.style.setProperty('--columns', String(facetColumns(plots.length, MAX_COLUMNS)));
+      for (const view of views.splice(plots.length)) view.dispose();
+      // All are added first, so that each is drawn at its final size.
+      while (views.length < plots.length) views.push(add(views.length));
+      for (const [index, plot] of plots.entries()) views[index].show(withinLimits(plot));
+    },
+    highlight(name) {
+      for (const view of views) view.highlight?.(name);
+    },
+    picture() {
+      const width = root.clientWidth;
+      if (!current || width === 0) return undefined;
+      const { shapes, bottom } = facetGrid(current, 0, width);
+      return { width, height: bottom, paint: (context) => paintShapes(context, shapes, readTheme()) };
+    },
+    dispose() {
+      for (const view of views) view.dispose();
+    },
+  };
+}
+
+function createTitledPlot(listener: PlotListener): PlotView<SeriesChartModel> {
+  const plot = createSeriesPlot(listener);
+  const heading = element('h3');
+  const titles = createAxisTitles();
+  const note = element('p', { class: 'detail' });
+  const root = element('div', { class: 'facet' }, heading, titles.above, plot.element, titles.below, note);
+  return {
+    ...plot,
+    element: root,
+    show(model) {
+      heading.replaceChildren(labelNode(model.title));
+      titles.show(drawnAxes(model).titles);
+      note.textContent = chartNote(model);
+      note.hidden = note.textContent === '';
+      plot.show(model);
+    },
+    dispose() {
+      plot.dispose();
+      root.remove();
+    },
+  };
+}

@@ -1,0 +1,40 @@
+/** A summary table in the place of a plot. */
+import type { HeatmapModel } from '../../../runtime/api/report.ts';
+import { summaryShapes } from '../../../runtime/charts/files/summary-shapes.ts';
+import { type SummaryCell, type SummaryTable, summaryTable } from '../../../runtime/charts/tables/summary-table.ts';
+import { element } from '../element.ts';
+import { readTheme } from '../theme.ts';
+import { labelNode } from './label-node.ts';
+import { paintShapes } from './paint-shapes.ts';
+import type { PlotView } from './plot-view.ts';
+
+export function createSummaryPlot(): PlotView<HeatmapModel> {
+  const root = element('div', { class: 'summary-table', tabindex: 0, role: 'region' });
+  let table: SummaryTable | undefined;
+  return {
+    element: root,
+    show(model) {
+      table = model.summary && summaryTable(model, model.summary);
+      if (!table) return;
+      const [head, ...body] = table.rows.map((row, r) =>
+        element('tr', {}, ...row.map((cell, c) => cellOf(cell, r, c))),
+      );
+      root.setAttribute('aria-label', model.title || 'Summary');
+      root.replaceChildren(
+        element('table', { class: 'summary-cells' }, element('thead', {}, head), element('tbody', {}, ...body)),
+      );
+    },
+    picture() {
+      if (!table) return undefined;
+      const { width, height, shapes } = summaryShapes(table);
+      return { width, height, paint: (context) => paintShapes(context, shapes, readTheme()) };
+    },
+    dispose: () => root.remove(),
+  };
+}
+
+function cellOf({ text, isBest }: SummaryCell, row: number, column: number): HTMLElement {
+  const scope = row === 0 ? 'col' : column === 0 ? 'row' : undefined;
+  const content = isBest ? element('strong', {}, labelNode(text)) : labelNode(text);
+  return element(scope ? 'th' : 'td', { scope, class: column > 0 ? 'figure' : undefined }, content);
+}

@@ -1,0 +1,61 @@
+/** Joins the plots of a grid into one chart, and splits it again for drawing. */
+import type { ChartSeries, Facet, SeriesChartModel } from '../../api/report.ts';
+
+/** `plots` have the same form and axes. */
+export function joinFacets(
+  title: string,
+  axis: string,
+  plots: readonly { readonly value: Facet['value']; readonly model: SeriesChartModel }[],
+): SeriesChartModel {
+  const { kind, x, y, isPlane } = plots[0].model;
+  const facets = plots.map(({ value, model }): Facet => {
+    const { verticals, contours, places, unreached, note } = model;
+    const parts = Object.entries({ verticals, contours, places, unreached, note }).filter(([, part]) => part);
+    return { title: model.title, value, ...Object.fromEntries(parts) };
+  });
+  const series = plots.flatMap(({ model }, facet) => model.series.map((one) => ({ ...one, facet })));
+  return { kind, title, x, y, series, ...(isPlane && { isPlane }), facets: { axis, plots: facets } };
+}
+
+const keyOf = ({ name, role, earlierName }: ChartSeries): string => JSON.stringify([name, role, earlierName]);
+
+/** The series of all plots, with those that share a legend entry together. */
+function acrossFacets(series: readonly ChartSeries[]): readonly (readonly ChartSeries[])[] {
+  const groups = new Map<string, ChartSeries[]>();
+  for (const one of series) groups.set(keyOf(one), [...(groups.get(keyOf(one)) ?? []), one]);
+  return [...groups.values()];
+}
+
+/** The plots of a grid, or the chart itself. Every plot has every series, so that their colours agree. */
+export function facetsOf(model: SeriesChartModel): readonly SeriesChartModel[] {
+  const { facets, ...shared } = model;
+  if (!facets) return [model];
+  const groups = acrossFacets(model.series);
+  const seriesIn = (facet: number): ChartSeries[] =>
+    groups.map((group) => {
+      const own = group.find((one) => one.facet === facet) ?? { ...group[0], points: [], chosen: undefined };
+      const like =
+        own.like === undefined ? -1 : groups.findIndex((other) => other.includes(model.series[own.like ?? 0]));
+      return like < 0 ? own : { ...own, like };
+    });
+  return facets.plots.map(({ value: _, ...own }, facet) => ({ ...shared, ...own, series: seriesIn(facet) }));
+}
+
+/** A plot with the legend of the whole grid. Chosen settings that differ are listed in the order of the plots. */
+export function legendPlot(model: SeriesChartModel): SeriesChartModel {
+  if (!model.facets) return model;
+  const plots = facetsOf(model);
+  const series = acrossFacets(model.series).map((group, index) => {
+    const names = new Set(group.flatMap(({ chosen = {} }) => Object.keys(chosen)));
+    const chosen = [...names].map((name) => {
+      const values = plots.map((plot) => plot.series[index].chosen?.[name] ?? '–');
+      return [name, new Set(values).size === 1 ? values[0] : values.join(' / ')];
+    });
+    return { ...(group.find(({ points }) => points.length > 0) ?? group[0]), chosen: Object.fromEntries(chosen) };
+  });
+  return { ...model, facets: undefined, series };
+}
+
+/** Plots per row if `nFitting` fit: the rows are equally full, so four plots are two by two instead of three and one. */
+export const facetColumns = (nPlots: number, nFitting: number): number =>
+  Math.ceil(nPlots / Math.ceil(nPlots / Math.max(1, Math.floor(nFitting))));

@@ -1,0 +1,76 @@
+/** Says which series is best at the values of the x axis: `multitree is fastest up to 4 MiB, then nccl`. */
+import type { ChartModelAxis, ChartSeries } from '../../api/report.ts';
+import { shownUnit } from '../../base/units/format.ts';
+import { groupLabel } from '../drawing/drawn-axes.ts';
+import type { Goal } from '../drawing/metric-goal.ts';
+import { leaders, type Named, quoted } from './ranking.ts';
+
+/** Sentences with more ranges are hard to read. */
+const MAX_RANGES = 3;
+
+/** A value of x with the series that lead there. Only a sole leader wins it. */
+interface Contest {
+  readonly x: number | string;
+  readonly leaders: readonly string[];
+}
+
+/** `words` say that a series is best. `undefined` if none is ever clearly best. `x` has no label if it is unknown. */
+export function bestSeries(
+  series: readonly ChartSeries[],
+  x: ChartModelAxis,
+  goal: Goal,
+  words: string,
+): string | undefined {
+  const at = new Map<number | string, Named[]>();
+  for (const { name, points } of series)
+    for (const point of points) at.set(point.x, [...(at.get(point.x) ?? []), { name, point }]);
+  const all = [...at].map(
+    ([place, points]): Contest => ({ x: place, leaders: leaders(points, goal).map(({ name }) => name) }),
+  );
+  const isOrdered = all.every((contest) => typeof contest.x === 'number');
+  // Where a series is alone, it leads a range, but there is no win to count.
+  const contests = all.filter((contest) => at.get(contest.x)?.length !== 1);
+  const scores = series.map(({ name }) => ({ name, nWins: winsOf(name, contests) })).sort((a, b) => b.nWins - a.nWins);
+  const { name, nWins } = scores[0] ?? { name: '', nWins: 0 };
+  if (nWins === 0) return undefined;
+  if (at.size === 1) return `${quoted(name)} ${words}.`;
+  const preposition = x.label ? 'at' : 'in';
+  if (nWins === at.size) return `${quoted(name)} ${words} ${preposition} every ${x.label || 'series'}.`;
+  const ranges =
+    isOrdered &&
+    scores[1].nWins > 0 &&
+    inRanges(
+      all.sort((a, b) => Number(a.x) - Number(b.x)),
+      x,
+      words,
+    );
+  if (ranges) return ranges;
+  const values = `${contests.length < at.size ? 'compared ' : ''}${x.label ? `values of ${x.label}` : 'series'}`;
+  const head = `${quoted(name)} ${words} ${preposition} ${nWins} of ${contests.length} ${values}`;
+  const nTies = contests.filter((contest) => contest.leaders.includes(name)).length - nWins;
+  const tied = nTies > 0 ? `, and is tied ${preposition} ${nTies}` : '';
+  const [, next] = scores;
+  return `${head}${tied}${next.nWins > 0 ? `; ${quoted(next.name)} wins ${preposition} ${next.nWins}` : ''}.`;
+}
+
+const winsOf = (name: string, contests: readonly Contest[]): number =>
+  contests.filter((contest) => contest.leaders.length === 1 && contest.leaders[0] === name).length;
+
+/** Each range belongs to a series that leads all of it, and wins at least once there. */
+function inRanges(contests: readonly Contest[], x: ChartModelAxis, words: string): string | undefined {
+  const ranges: { readonly name: string; readonly upTo: string }[] = [];
+  for (let rest = contests; rest.length > 0; ) {
+    const name = rest.find((contest) => contest.leaders.length === 1)?.leaders[0];
+    if (name === undefined || ranges.length === MAX_RANGES) return undefined;
+    const end = rest.findIndex((contest) => !contest.leaders.includes(name));
+    const own = end < 0 ? rest : rest.slice(0, end);
+    if (winsOf(name, own) === 0) return undefined;
+    const last = groupLabel(own[own.length - 1].x, shownUnit(x));
+    ranges.push({ name: quoted(name), upTo: `up to ${x.unit === '' ? `${x.label} = ` : ''}${last}` });
+    rest = rest.slice(own.length);
+  }
+  const middle = ranges.slice(1, -1).map(({ name, upTo }) => `, ${name} ${upTo}`);
+  const nTies = contests.filter((contest) => contest.leaders.length > 1).length;
+  const ties = nTies > 0 ? `, with ${nTies === 1 ? 'a tie' : 'ties'} at ${nTies} of ${contests.length} values` : '';
+  return `${ranges[0].name} ${words} ${ranges[0].upTo}${middle.join('')}, then ${ranges[ranges.length - 1].name}${ties}.`;
+}

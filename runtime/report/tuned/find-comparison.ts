@@ -1,0 +1,102 @@
+/** Recognizes a tuned comparison: a training that varies its optimizer, and searches or varies the learning rate. */
+import type { Expr, Value } from '../../api/expr.ts';
+import { expressionsOf, isOperation } from '../../api/operations.ts';
+import type { AxisGroup, Experiment } from '../../api/plan.ts';
+import type { ReportColumn } from '../../api/report.ts';
+import { rowsOf } from '../../base/expr/axis-values.ts';
+import { beforeRun } from '../../base/expr/before-run.ts';
+import { EvaluationError, evaluate, isKindValue } from '../../base/expr/evaluate.ts';
+import { exprOfValue } from '../../base/expr/expr-of-value.ts';
+import { countPoints } from '../../base/expr/grid.ts';
+import { namesIn } from '../../base/expr/walk.ts';
+
+export interface Comparison {
+  readonly method: ReportColumn;
+  /** The lines whose best values are chosen for each method. */
+  readonly settings: readonly AxisGroup[];
+  /** The setting that changes the learning rate, or else the first one. */
+  readonly rate: AxisGroup;
+  /** The first other axis, such as the data set. */
+  readonly facet?: ReportColumn;
+}
+
+/** Larger experiments get the default charts of a sweep. */
+const LIMITS = { points: 2000, lines: 16, facets: 12 } as const;
+const LEARNING_RATE = /^(lr|rate|learningRate|stepSize|gamma|eta)$/i;
+
+export function comparisonOf(experiment: Experiment): Comparison | undefined {
+  const { run, axes, search } = experiment;
+  const methods = methodLines(experiment).find((line) => rowsOf(line).length > 1);
+  if (!methods || !isOperation('train', run)) return undefined;
+  if (search ? search.goals.length > 1 : countPoints(axes) > LIMITS.points) return undefined;
+  const elsewhere = namesRead(
+    expressionsOf(run).filter((expr) => expr !== run.optimizer),
+    experiment,
+  );
+  const ofOptimizer = namesRead([run.optimizer], experiment);
+  const isSetting = (line: AxisGroup): boolean =>
+    isNumeric(line) &&
+    rowsOf(line).length > 1 &&
+    line.axes.every(({ name }) => ofOptimizer.has(name) && !elsewhere.has(name));
+  const settings = axes.filter((line) => (search ? line.searched : isSetting(line)));
+  const rate = settings.find((line) => changesRate(line, run.optimizer, experiment)) ?? (search && settings[0]);
+  const [facets, ...others] = axes.filter(
+    (line) => line !== methods && !settings.includes(line) && rowsOf(line).length > 1,
+  );
+  if (!rate || countPoints([methods, ...others]) > LIMITS.lines) return undefined;
+  if (facets && rowsOf(facets).length > LIMITS.facets) return undefined;
+  return { method: namingAxis(methods), settings, rate, ...(facets && { facet: namingAxis(facets) }) };
+}
+
+/** Whether the default charts need the curves of all seeds. It also takes the experiment of a single trial. */
+export const comparesCurves = (experiment: Experiment): boolean =>
+  experiment.charts.length === 0 &&
+  (experiment.search ? methodLines(experiment).length > 0 : comparisonOf(experiment) !== undefined);
+
+/** The varied lines with names or kinds that the optimizer reads, outermost first. */
+function methodLines(experiment: Experiment): readonly AxisGroup[] {
+  const { run, axes } = experiment;
+  if (!isOperation('train', run)) return [];
+  const ofProblem = namesRead([run.problem], experiment);
+  return [...namesRead([run.optimizer], experiment)]
+    .filter((name) => !ofProblem.has(name))
+    .flatMap((name) => axes.filter((line) => line.axes.some((axis) => axis.name === name)))
+    .filter((line) => !line.searched && !isNumeric(line));
+}
+
+const isNumeric = (line: AxisGroup): boolean => rowsOf(line)[0].every((value) => typeof value === 'number');
+
+const namingAxis = (line: AxisGroup): ReportColumn =>
+  line.axes.find((_, i) => typeof rowsOf(line)[0][i] !== 'number') ?? line.axes[0];
+
+function namesRead(exprs: readonly Expr[], { columns }: Experiment): ReadonlySet<string> {
+  const names = new Set(exprs.flatMap((expr) => [...namesIn(expr)]));
+  // The loop also visits the names that it adds.
+  for (const name of names) for (const column of columns) if (column.name === name) namesIn(column.expr, names);
+  return names;
+}
+
+/** Compares the optimizer at two values of the line, with the first value of all other lines. */
+function changesRate(line: AxisGroup, optimizer: Expr, { axes, columns }: Experiment): boolean {
+  if (!isNumeric(line) || rowsOf(line).length < 2) return false;
+  if (LEARNING_RATE.test(line.axes[0].name)) return true;
+  const shortened = axes.map((one): AxisGroup => {
+    const rows = rowsOf(one).slice(0, one === line ? 2 : 1);
+    return { axes: one.axes, values: { form: 'list', rows: rows.map((row) => row.map(exprOfValue)) } };
+  });
+  const { scopeAt } = beforeRun({ axes: shortened, columns });
+  try {
+    const ratesAt = (point: number): string => JSON.stringify(ratesIn(evaluate(optimizer, scopeAt(point))));
+    return ratesAt(0) !== ratesAt(1);
+  } catch (error) {
+    if (error instanceof EvaluationError) return false;
+    throw error;
+  }
+}
+
+function ratesIn(value: Value): readonly unknown[] {
+  if (!isKindValue(value)) return [];
+  return Object.entries(value.args).flatMap(([name, arg]) =>
+    LEARNING_RATE.test(name) ? [arg] : ratesIn(arg as Value),
+  );
+}

@@ -1,0 +1,134 @@
+/** The default charts of a tuned comparison: the best curve of each method, its sensitivity, and the summary table. */
+import type { Chart, ChartArg } from '../../api/plan.ts';
+import type { ChartModel, ChartPoint, HeatmapModel, ReportColumn, SeriesChartModel } from '../../api/report.ts';
+import type { RunRecord } from '../../api/run.ts';
+import { byX, chartPlace, scaleFor, sweepScale } from '../../charts/build/series.ts';
+import { joinFacets } from '../../charts/drawing/facets.ts';
+import { PROGRESS_METRICS } from '../../charts/drawing/progress-metrics.ts';
+import { groupsOf } from '../chart-groups.ts';
+import { createChart, facetsOver } from '../charts.ts';
+import { figure, value } from '../default-charts/over-axes.ts';
+import { BEYOND_START } from '../default-charts/training-chart.ts';
+import { finishedPoints } from '../finished-points.ts';
+import type { Results } from '../results.ts';
+import { judgeTrial } from '../search/judge-trial.ts';
+import { isValid, type RankedTrial } from '../search/rank-trials.ts';
+import { goalValue } from '../search/search-charts.ts';
+import { resultsOfView } from '../search/views.ts';
+import { isTimed, targetOf } from '../training-target.ts';
+import type { Tuning } from './tuning.ts';
+
+const axis = ({ name, unit }: ReportColumn): ChartArg => ({ is: 'axis', name, unit });
+
+export function tunedCharts(tuning: Tuning): readonly ChartModel[] {
+  const { goal, best } = tuning;
+  const timed = isTimed(finishedPoints(resultsOfView(best)));
+  const ofGoal =
+    PROGRESS_METRICS.includes(goal.label) || goal.label === 'steps' ? undefined : bestCurves(tuning, goal.label, timed);
+  const curves = ofGoal ?? bestCurves(tuning, targetOf(best.experiment).metric, timed);
+  return [...(curves ? [curves] : []), sensitivity(tuning, ofGoal), tunedTable(tuning)];
+}
+
+/** `undefined` if the runs have no curve of this metric. */
+export function bestCurves(
+  { best, method, facet }: Tuning,
+  metric: string,
+  timed: boolean,
+): SeriesChartModel | undefined {
+  const y = best.experiment.metrics.find(({ name }) => name === metric);
+  const hasCurve = best.records.some((run) => run.type === 'summary' && (run.trace ?? run.course)?.values[metric]);
+  if (!y || !hasCurve) return undefined;
+  const args = {
+    x: figure(timed ? { name: 'wallClock', unit: 's' } : { name: 'step', unit: '' }),
+    y: figure(y),
+    series: axis(method),
+    xScale: value('linear'),
+    yScale: value('auto'),
+    band: value('ci95'),
+    ...(facet && { facet: axis(facet) }),
+  };
+  const chart: Chart = { kind: 'line', title: `${metric} of each ${method.name} at its best settings`, args };
+  const results = resultsOfView({ ...best, records: best.records.map(withLastStep) });
+  // The short history of a run stands in for a trace.
+  const model = createChart(chart, 0, results, { ...best.experiment, trace: { every: 1 } });
+  return { ...(model as SeriesChartModel), isDefault: true };
+}
+
+/** A history can end before the run does. */
+function withLastStep(record: RunRecord): RunRecord {
+  if (record.type !== 'summary' || !record.course) return record;
+  const { course, metrics } = record;
+  if (typeof metrics.steps !== 'number' || course.steps.at(-1) === metrics.steps) return record;
+  const values = Object.entries(course.values).map(([name, curve]) => [
+    name,
+    [...curve, metrics[name === 'wallClock' ? 'elapsedTime' : name] ?? null],
+  ]);
+  return { ...record, course: { steps: [...course.steps, metrics.steps], values: Object.fromEntries(values) } };
+}
+
+/** The goal over the learning rate, with the best values of the other settings. `curves` show the goal over the steps. */
+function sensitivity(tuning: Tuning, curves: SeriesChartModel | undefined): SeriesChartModel {
+  const { best, ranked, method, facet, rate, settings, goal } = tuning;
+  const [{ name, unit }] = rate.axes;
+  const pointsOf = (trials: readonly RankedTrial[]): ChartPoint[] => {
+    const firsts = new Map<ChartPoint['x'], number>();
+    for (const trial of trials.filter(isValid)) {
+      const x = chartPlace(trial.axes[name]);
+      if (x !== undefined && !firsts.has(x)) firsts.set(x, goalValue(goal, trial, 0));
+    }
+    return [...firsts].map(([x, y]) => ({ x, y })).sort(byX);
+  };
+  const all = ranked.flatMap(pointsOf);
+  const range = rate.searched?.form === 'between' ? rate.searched : undefined;
+  const places = all.map(({ x }) => Number(x));
+  const isLog = range ? range.log : [scaleFor(places), sweepScale('auto', places)].includes('log');
+  const start = Math.max(0, ...(curves?.series.map(({ points }) => points[0]?.y ?? 0) ?? []));
+  const max = goal.direction === 'minimize' && start > 0 ? BEYOND_START * start : Number.POSITIVE_INFINITY;
+  const visible = all.map(({ y }) => y).filter((y) => y <= max);
+  const isCut = visible.length > 0 && visible.length < all.length;
+  const byMethod: Chart = { kind: 'line', title: '', args: { series: axis(method) } };
+  const plotOf = (title: string, results: Results): SeriesChartModel => ({
+    // Trials from a range share no learning rate, so that a line would also jump with the other settings.
+    kind: range && settings.length > 1 ? 'scatter' : 'line',
+    title,
+    x: { label: name, unit, scale: isLog ? 'log' : 'linear' },
+    y: { label: goal.label, unit: goal.unit, scale: scaleFor(visible), ...(isCut && { limits: { max } }) },
+    series: groupsOf(byMethod, [goal], results, best.experiment.columns, false).map((group) => ({
+      name: group.name,
+      points: pointsOf(ranked[group.points[0]]),
+    })),
+  });
+  const title = `Sensitivity of each ${method.name} to ${name}`;
+  const results = resultsOfView(best);
+  if (!facet) return { ...plotOf(title, results), isDefault: true };
+  const plots = facetsOver(facet.name, results).map((one) => ({
+    value: one.value,
+    model: plotOf(one.title, one.results),
+  }));
+  return { ...joinFacets(title, facet.name, plots), isDefault: true };
+}
+
+export function tunedTable({ best, method, facet, goal, isFresh }: Tuning): HeatmapModel {
+  const args: Chart['args'] = {
+    row: axis(method),
+    value: { is: 'figure', figure: goal },
+    ...(facet && { column: axis(facet) }),
+    best: value(goal.direction === 'minimize' ? 'lowest' : 'highest'),
+    digits: { is: 'value', value: 3 },
+  };
+  const seeds = isFresh
+    ? ', measured with fresh seeds'
+    : best.experiment.repeat > 1
+      ? ', chosen with the same seeds'
+      : '';
+  const chart: Chart = { kind: 'table', title: `Each ${method.name} at its best settings${seeds}`, args };
+  // The steps of a run that diverged or missed its target are no result.
+  const search = { ...best.experiment, search: { goals: [goal], budget: { runs: 1 } } };
+  const records = best.records.map((run) =>
+    run.type === 'summary' && !isValid({ outcome: judgeTrial(search, run) }) ? { ...run, metrics: {} } : run,
+  );
+  return {
+    ...(createChart(chart, 0, resultsOfView({ ...best, records }), best.experiment) as HeatmapModel),
+    isDefault: true,
+  };
+}

@@ -1,0 +1,98 @@
+/** The trials of each method of a tuned comparison, best first. A grid is ranked as if its settings were searched. */
+import type { AxisGroup, Experiment, Goal } from '../../api/plan.ts';
+import type { RunRecord } from '../../api/run.ts';
+import { variedAxes } from '../../base/expr/searched-axes.ts';
+import { finishedPoints } from '../finished-points.ts';
+import { collectResults, type Results } from '../results.ts';
+import { axesAtEnds } from '../search/at-ends.ts';
+import { viewsOf } from '../search/create-search-report.ts';
+import { type RankedTrial, rankedTrials } from '../search/rank-trials.ts';
+import { searchedSpace } from '../search/searched-space.ts';
+import type { TriedPoint } from '../search/trials.ts';
+import { type View, viewOfBest } from '../search/views.ts';
+import { hasCondition, isTimed, targetOf } from '../training-target.ts';
+import { type Comparison, comparisonOf } from './find-comparison.ts';
+
+export interface Tuning extends Comparison {
+  readonly goal: Goal;
+  /** By point of `best`. */
+  readonly ranked: readonly (readonly RankedTrial[])[];
+  readonly best: View;
+  /** Whether the results of `best` come from seeds that took no part in the choice. */
+  readonly isFresh: boolean;
+  /** The settings for which the best value of a method is at an end of the range. */
+  readonly atEnds: readonly string[];
+}
+
+/** `undefined` if the experiment is no tuned comparison, or has no result yet. */
+export function tuningOf(experiment: Experiment, records: readonly RunRecord[]): Tuning | undefined {
+  const comparison = records.some(({ type }) => type === 'summary') && comparisonOf(experiment);
+  if (!comparison) return undefined;
+  if (!experiment.search) return tuningOfGrid(comparison, experiment, collectResults(experiment, records));
+  const { best, ranked } = viewsOf(experiment, records);
+  const isFresh = best.records.some((record) => 'isFresh' in record);
+  return {
+    ...comparison,
+    goal: experiment.search.goals[0],
+    ranked,
+    best,
+    isFresh,
+    atEnds: settingsAtEnds(
+      experiment,
+      ranked.map(([first]) => first),
+    ),
+  };
+}
+
+function tuningOfGrid(comparison: Comparison, experiment: Experiment, results: Results): Tuning | undefined {
+  const goal = goalOfGrid(experiment, results);
+  if (!goal) return undefined;
+  const { grid, finished, nRepeats } = results;
+  const axes = experiment.axes.map(
+    (line): AxisGroup => (comparison.settings.includes(line) ? { ...line, searched: { form: 'values' } } : line),
+  );
+  const search = { ...experiment, axes, search: { goals: [goal], budget: { runs: finished.length } } };
+  const keyOf = grid.keyBy(variedAxes(search).flatMap((line) => line.axes.map(({ name }) => name)));
+  const trials = new Map<number, TriedPoint[]>();
+  for (let point = 0; point < grid.nPoints; point++) {
+    const records = finished.slice(point * nRepeats, (point + 1) * nRepeats).filter((run) => run !== undefined);
+    const own = trials.get(keyOf(point)) ?? [];
+    if (records.length > 0) own.push({ point, axes: records[0].axes, records, fresh: [] });
+    trials.set(keyOf(point), own);
+  }
+  const ranked = [...trials.values()].map((own) => rankedTrials(search, own));
+  const firsts = ranked.map((own) => own[0] && withUsedSettings(own[0], own));
+  return {
+    ...comparison,
+    goal,
+    ranked,
+    best: viewOfBest({ ...experiment, axes }, firsts),
+    isFresh: false,
+    atEnds: settingsAtEnds(search, firsts),
+  };
+}
+
+function settingsAtEnds(search: Experiment, firsts: readonly (TriedPoint | undefined)[]): readonly string[] {
+  const space = searchedSpace(search);
+  return [...new Set(firsts.flatMap((trial) => (trial ? axesAtEnds(trial.axes, space).map(({ axis }) => axis) : [])))];
+}
+
+/** A setting is unused if another value of it gives a run with the same id. */
+function withUsedSettings(trial: TriedPoint, all: readonly TriedPoint[]): TriedPoint {
+  const equal = all.filter(({ records }) => records[0].id === trial.records[0].id);
+  const used = Object.entries(trial.axes).filter(([name, value]) => equal.every(({ axes }) => axes[name] === value));
+  return { ...trial, axes: Object.fromEntries(used) };
+}
+
+/** The time to the target of `until`, or else the final value of the main metric. */
+function goalOfGrid(experiment: Experiment, results: Results): Goal | undefined {
+  const clock = isTimed(finishedPoints(results)) ? { metric: 'wallClock', unit: 's' } : { metric: 'steps', unit: '' };
+  const { metric, unit, best } = hasCondition(experiment) ? { ...clock, best: 'low' } : targetOf(experiment);
+  if (!best) return undefined;
+  return {
+    expr: { op: 'name', name: metric },
+    label: metric,
+    unit,
+    direction: best === 'low' ? 'minimize' : 'maximize',
+  };
+}
