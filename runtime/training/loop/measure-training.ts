@@ -8,6 +8,7 @@ import type { TrainingResult } from '../../api/training.ts';
 import { createStream } from '../../base/random/random-stream.ts';
 import { boundsOf, isMeasured } from '../methods/measured-figures.ts';
 import { withObjectiveMetrics, withoutDisprovedMinimum } from '../objective/objective-metrics.ts';
+import { notesOnUnequalWorkers } from '../objective/unequal-workers.ts';
 import { finiteOrNull } from './folds.ts';
 import { startTraining, type Training, type TrainingParts } from './start-training.ts';
 import { type Stop, type TrainOptions, train } from './train.ts';
@@ -42,7 +43,11 @@ export function measureTraining(
   const measured = withObjectiveMetrics(problem, started, requested, (purpose) => createStream(seed, repeat, purpose));
   const training = { ...started, problem: measured.problem };
   const hasEpochs = requested.includes('epochs');
-  const notes = [...measured.notes, ...(hasEpochs && !started.epochs ? [NO_EPOCHS] : [])];
+  const notes = [
+    ...measured.notes,
+    ...notesOnUnequalWorkers(parts, started, measured.metrics),
+    ...(hasEpochs && !started.epochs ? [NO_EPOCHS] : []),
+  ];
   const around = { nWorkers, shape: parts.shape ?? null, graph };
   const bounds = boundsOf(optimizer.descriptor, facts, optimizer.values, around);
   const ofOwn = ownMetricsBeside([...problem.descriptor.metrics, ...optimizer.descriptor.metrics]);
