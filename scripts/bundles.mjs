@@ -180,9 +180,14 @@ module.exports = { LanguageClient, TransportKind };`,
   'torch-bridge': { ...host, entryPoints: ['runtime/host/torch/torch-bridge.ts'], outfile: 'dist/torch-bridge.cjs' },
   'torch-server': {
     ...common,
-    entryPoints: ['runtime/host/torch/serve.py'],
+    entryPoints: readdirSync('runtime/host/torch')
+      .filter((name) => name.endsWith('.py'))
+      .map((name) => ({
+        in: `runtime/host/torch/${name}`,
+        out: name === 'serve.py' ? 'torch-server' : name.slice(0, -3),
+      })),
     loader: { '.py': 'copy' },
-    outfile: 'dist/torch-server.py',
+    outdir: 'dist',
   },
   'plugin-hooks': {
     ...module,

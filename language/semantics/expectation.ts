@@ -402,6 +402,11 @@ export function paramOfArgument(
     const named =
       params.find(([name]) => name === argument.name) ??
       params.find(([, { aliases }]) => aliases?.includes(argument.name ?? ''));
+    if (!named && 'otherArguments' in taker && typeof taker.otherArguments === 'string') {
+      // Without a category, this parameter takes any value.
+      const param: Param = { kind: 'kind', doc: taker.otherArguments, optional: true };
+      return { name: argument.name, param, item: scalarType(param), isItem: false };
+    }
     return named && { name: named[0], param: named[1], item: typeAt(named[1], argument), isItem: false };
   }
   const position = owner.args.filter((arg) => arg.name === undefined).indexOf(argument);

@@ -318,6 +318,11 @@ export interface Descriptor<P extends Params = Params> extends OtherNames {
    * with this name keeps it.
    */
   readonly since?: string;
+  /**
+   * If present, the kind also takes named arguments of any type that `params` does not list, and checks them itself. The
+   * text describes them. Not available for plugins.
+   */
+  readonly otherArguments?: string;
   /** Where a plugin defines this kind. The loader of plugins sets it. */
   readonly source?: SourcePlace;
   /** Metrics that runs with this kind have in addition to the metrics of their operation. */

@@ -9,8 +9,18 @@ export interface TorchModel {
   readonly hash: string;
   /** The parameters that require gradients, in the order of `named_parameters()`. */
   readonly parameters: readonly (readonly [name: string, rows: number, columns: number])[];
+  /** 0 for a stream of unknown length. */
   readonly nSamples: number;
   readonly nTestSamples: number;
+  /** Whether the samples come from a sampling function or an `IterableDataset`. */
+  readonly isStream?: true;
+  readonly isTestStream?: true;
+  /** The number of samples of each client. Their samples follow one another. */
+  readonly clientSizes?: readonly number[];
+  readonly clientTestSizes?: readonly number[];
+  /** The names that `model()` and `data()` take; `**` stands for any name. */
+  readonly arguments?: readonly string[];
+  readonly warnings?: readonly (readonly [message: string, hint: string])[];
   /** Absent if the samples have no labels. `nClasses` is `null` for real numbers. */
   readonly labels?: { readonly nClasses: number | null; readonly perSample: number };
   /** The keys that the file's function `metrics` returns. */
@@ -58,16 +68,22 @@ export const usesTorch = (part: unknown): boolean => torchValueIn(part) !== unde
 export const onTestSamples = (name: string): string => `test${name[0].toUpperCase()}${name.slice(1)}`;
 
 /** The metrics that a model's function `metrics` adds to those of every network. */
-export const metricsOfModel = ({ metrics, nTestSamples }: TorchModel) =>
+export const metricsOfModel = ({ metrics, nTestSamples, isTestStream }: TorchModel) =>
   metrics
     .filter((name) => name !== 'loss' && name !== 'accuracy')
-    .flatMap((name) => [[name, 'training'], ...(nTestSamples > 0 ? [[onTestSamples(name), 'test']] : [])])
+    .flatMap((name) => [
+      [name, 'training'],
+      ...(nTestSamples > 0 || isTestStream ? [[onTestSamples(name), 'test']] : []),
+    ])
     .map(([name, samples]) => ({
       name,
       unit: '',
       fold: 'last' as const,
       doc: `From \`metrics\` of the Python file: the mean over the ${samples} samples.`,
     }));
+
+/** Keyword arguments for `model()` and `data()`. */
+export type TorchArguments = Readonly<Record<string, unknown>>;
 
 /** A batch of a worker. The seed decides its samples, and then dropout. */
 export interface TorchBatch {
@@ -77,15 +93,21 @@ export interface TorchBatch {
 
 /** By name: the request and its answer. All but the first three concern the run that was opened last. */
 export interface TorchCalls {
-  describe: [request: object, answer: { readonly model: TorchModel; readonly sources: readonly string[] }];
+  describe: [
+    request: { readonly arguments?: TorchArguments },
+    answer: { readonly model: TorchModel; readonly sources: readonly string[] },
+  ];
   /** The label of each sample. */
-  labels: [{ readonly isTest: boolean }, readonly number[]];
+  labels: [{ readonly isTest: boolean; readonly arguments: TorchArguments }, readonly number[]];
   /** Creates the model of a run. `parts` has the samples of each worker, or is `null` if all share them. */
   open: [
     {
       readonly seed: number;
       readonly device: string;
       readonly batch: number;
+      readonly accumulation: number;
+      readonly workers: number;
+      readonly arguments: TorchArguments;
       readonly parts: readonly (readonly number[])[] | null;
     },
     null,
@@ -97,6 +119,8 @@ export interface TorchCalls {
   /** Replaces the weights in the vector with their gradient, and returns the seconds that this took. */
   gradient: [TorchBatch & { readonly labels?: readonly number[] }, number];
   loss: [TorchBatch, number | null];
+  /** Replaces the weights in the vector with the gradient of the loss that `evaluate` reports, and returns that loss. */
+  fullGradient: [{ readonly samples: readonly number[]; readonly worker?: number }, number | null];
   /** Metrics on some samples, or on all. Without `worker`, the buffers are the mean over the workers. */
   evaluate: [
     { readonly isTest: boolean; readonly samples?: readonly number[]; readonly worker?: number },
@@ -119,6 +143,8 @@ let connected: CallTorch | undefined;
 export function useTorch(call: CallTorch | undefined): void {
   connected = call;
 }
+
+export const isTorchConnected = (): boolean => connected !== undefined;
 
 export const callTorch: CallTorch = (...given) => {
   if (!connected) throw new Error('a PyTorch model needs Python, which is not available here; use `syncline run`');

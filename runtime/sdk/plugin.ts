@@ -154,8 +154,10 @@ export {
 } from '../api/team.ts';
 export {
   callTorch,
+  isTorchConnected,
   metricsOfModel,
   onTestSamples,
+  type TorchArguments,
   type TorchCalls,
   type TorchFile,
   type TorchModel,

@@ -167,6 +167,13 @@ export const VALUE_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     fix: 'Fix the line that the message names. The output has the traceback.',
   },
   {
+    code: 'python/data',
+    severity: 'warning',
+    when: 'a part of what `data()` returns is ambiguous or not used, test samples are also training samples, or a reported value depends on the batch size.',
+    why: 'Syncline draws the batches itself and averages over them, so its results could differ from your own loop.',
+    fix: 'Change the Python file as the hint says.',
+  },
+  {
     code: 'python/large',
     severity: 'warning',
     when: 'a PyTorch model has more than 30 million weights, or its run probably needs more memory than this machine has.',

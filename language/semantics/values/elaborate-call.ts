@@ -300,6 +300,11 @@ function withDefaults(
       else whole = false;
     } else args.set(name, defaultOf(param, param.default, context.catalog));
   }
+  // Adds the `otherArguments` of the kind.
+  for (const [name, value] of given) {
+    if (value === 'broken') whole = false;
+    else args.set(name, value);
+  }
   if (missing.length > 0) {
     const names = missing.map((name) => `\`${name}\``).join(' and ');
     const example = descriptor.examples[0];

@@ -17,8 +17,10 @@ export function createGradientTimes() {
   return {
     note({ path: file, name, request }: PythonRequest, answer: unknown): void {
       if (name === 'open') {
-        const { batch, device } = request as TorchCalls['open'][0];
-        current = `${path.basename(file)}, ${batch > 0 ? `batch ${batch}` : 'full batch'}, ${device}`;
+        const { batch, device, accumulation, arguments: given } = request as TorchCalls['open'][0];
+        const named = Object.entries(given).map(([key, value]) => `${key} ${value}`);
+        const size = accumulation > 1 ? `${accumulation} x ${batch}` : batch;
+        current = [path.basename(file), ...named, batch > 0 ? `batch ${size}` : 'full batch', device].join(', ');
       }
       if (name !== 'gradient') return;
       const kept = times.get(current) ?? [];

@@ -1,12 +1,25 @@
 /** The user's PyTorch model as a problem. Python computes its gradients and metrics. */
+
 import type { Finding } from '../../api/issue.ts';
-import { defineProblem, type Layer } from '../../api/problem.ts';
-import { metricsOfModel, type TorchModel, torchFileIn, torchValue } from '../../api/torch.ts';
+import { defineProblem, type Layer, type ProblemDescriptor } from '../../api/problem.ts';
+import { metricsOfModel, type TorchModel, torchValue } from '../../api/torch.ts';
 import { TEAM_METRICS, TIME_METRICS, TRAINING_METRICS } from '../../api/training.ts';
-import { MIXTURE_PARAMS, NETWORK_METRICS, SAMPLING_PARAMS, samplesPerGradient } from '../../training/index.ts';
+import {
+  batchesPerEpoch,
+  MIXTURE_PARAMS,
+  NETWORK_METRICS,
+  OBJECTIVE_PARAM,
+  SAMPLING_PARAMS,
+  samplesPerGradient,
+} from '../../training/index.ts';
+import { checkArguments, checkSampling, describedModel, measuredCount } from './from-torch/described-model.ts';
 import { torchProblem } from './from-torch/torch-problem.ts';
 
-const { byClient: _, ...SPLITS } = SAMPLING_PARAMS.split.choices;
+const SPLITS = {
+  ...SAMPLING_PARAMS.split.choices,
+  byClient:
+    'Each worker has the samples of one client, from the key `clients` of `data()`. With fewer workers than clients, the clients are assigned round-robin.',
+};
 
 /** `check` warns above this number of weights, which leaves room for ResNet-50. */
 const MOST_WEIGHTS = 30e6;
@@ -29,11 +42,12 @@ const SAMPLE: TorchModel = {
   activationBytes: 12,
 };
 
-export const fromTorch = defineProblem({
+export const fromTorch: ProblemDescriptor = defineProblem({
   name: 'fromTorch',
   since: '0.5.0',
   summary: 'Your own PyTorch model, data and loss, from a Python file.',
-  doc: `The file defines \`model()\`, \`data()\` and \`loss(model, batch)\`. \`data()\` returns a map-style data set, or the pair \`train, test\`. Python
+  doc: `The file defines \`model()\`, \`data()\` and \`loss(model, batch)\`. \`data()\` returns a data set or a sampling function, the pair \`train, test\`, or
+\`{"clients": [...]}\`. Other named arguments, such as \`width: 256\`, are passed to \`model()\` and \`data()\`. Python
 computes the gradients; optimizers, workers, attacks and the clock are Syncline's. The practical limit is about 20 million weights.
 
 **Trust** The file is code that runs with your rights, also in a check. It needs a trusted workspace, or \`syncline trust\`.
@@ -44,7 +58,7 @@ computes the gradients; optimizers, workers, attacks and the clock are Syncline'
 each worker has its own, and metrics use their mean.
 
 **Labels** are the second item of a sample, or its key \`labels\`, \`label\`, \`targets\`, \`target\` or \`y\`. \`accuracy\` has a value if each sample has one class
-and the model returns scores or \`logits\`.
+and the loss predicts it from scores or \`logits\`.
 
 **Metrics** An optional \`metrics(model, batch)\` returns a dictionary. Its key \`top5\` becomes the metrics \`top5\` and \`testTop5\`.
 
@@ -80,55 +94,68 @@ and the model returns scores or \`logits\`.
       optional: true,
       suggestions: ['"1"'],
     },
+    accumulation: {
+      knownAs: ['gradient accumulation steps'],
+      kind: 'count',
+      min: 1,
+      optional: true,
+      isAdded: true,
+      doc: 'Number of micro-batches of `batch` samples that one gradient accumulates; 1 by default. A full batch is divided into this many. `computeTime` is the time of all together.',
+      suggestions: ['4'],
+    },
+    objective: OBJECTIVE_PARAM,
   },
+  otherArguments: 'A keyword argument for `model()` or `data()` of the Python file.',
   knownAs: ['PyTorch model', 'nn.Module (PyTorch)', 'torchvision', 'Hugging Face'],
   examples: ['fromTorch("./model.py")', 'fromTorch("./model.py", batch: 128, split: dirichlet)'],
   metrics: NETWORK_METRICS,
-  check: ({ file, split }): readonly Finding[] => {
-    const model = torchFileIn(file);
+  check: (values): readonly Finding[] => {
+    const model = describedModel(values, fromTorch.params);
     const taken = metricsOfModel(model).find(({ name }) => OF_EVERY_RUN.some((metric) => metric.name === name));
     if (taken) {
       const message = `\`metrics\` returns \`${taken.name}\`, which is already a metric of Syncline`;
       return [{ code: 'python/model', message, hint: 'give it another name', param: 'file' }];
     }
-    if (['sorted', 'dirichlet', 'byClass'].includes(split) && model.labels?.perSample !== 1) {
-      const message = `\`split: ${split}\` needs one label per sample, found ${model.labels?.perSample ?? 'none'}`;
-      const hint = 'use `split: dealt`, or samples such as `(input, label)`';
-      return [{ code: 'problem/data', message, hint, param: 'split' }];
-    }
+    const findings = [...checkArguments(model, fromTorch.params), ...checkSampling(model, values.batch, values.split)];
     const dimension = dimensionOf(model);
-    if (dimension <= MOST_WEIGHTS) return [];
+    if (dimension <= MOST_WEIGHTS) return findings;
     const message = `the model has ${Math.round(dimension / 1e6)} million weights, and the practical limit is about 20 million: Syncline keeps several float64 copies per worker, and updates them on one core`;
     const hint = 'freeze parameters, or train a smaller model with `gradient:` of `workers` for the real message size';
-    return [{ code: 'python/large', severity: 'warning', message, hint, param: 'file' }];
+    return [...findings, { code: 'python/large', severity: 'warning', message, hint, param: 'file' }];
   },
-  facts: ({ file, batch, split, device, measured, version }) => {
-    const model = torchFileIn(file);
+  facts: (values) => {
+    const { batch, split, device, measured, version, accumulation = 1 } = values;
+    const model = describedModel(values, fromTorch.params);
+    const sampling = { batch: batch * accumulation, split };
     const { nSamples, nTestSamples, labels, multiplications, parameterBytes, activationBytes } = model;
     const dimension = dimensionOf(model);
     const isCpu = device === 'cpu';
     const forward = multiplications / (isCpu ? ON_CPU : ON_GPU);
-    const nMeasured = Math.min(nSamples, measured || nSamples) + nTestSamples;
-    const perGradient = samplesPerGradient({ batch, split }, nSamples);
+    const nMeasured =
+      measuredCount(nSamples, measured) + (nTestSamples || (model.isTestStream ? measuredCount(0, measured) : 0));
+    const perGradient = samplesPerGradient(sampling, nSamples);
     return {
       dimension,
       role: 'minimum',
       layers: layersOf(model),
       // The backward pass has twice the multiplications of the forward pass.
-      gradientWork: PER_CALL + dimension + 3 * forward * (batch || nSamples),
+      gradientWork: PER_CALL + dimension + 3 * forward * (sampling.batch || nSamples),
       measureWork: PER_CALL * Math.ceil(nMeasured / (batch || nSamples)) + dimension + forward * nMeasured,
       // The file through which weights and gradients pass, and the parameters with their gradients.
-      memory: 8 * dimension + (isCpu ? parameterBytes + activationBytes * (perGradient ?? 1) : 0),
+      memory:
+        8 * dimension + (isCpu ? parameterBytes + activationBytes * Math.ceil((perGradient ?? 1) / accumulation) : 0),
       isExternal: true,
       ...(version === undefined && { isVolatile: true }),
       metrics: metricsOfModel(model),
       ...(labels && { nClasses: labels.nClasses, offers: ['labels'] }),
-      ...(split !== 'shared' && { mostWorkers: nSamples }),
+      ...(split !== 'shared' &&
+        !model.isApproximate && { mostWorkers: split === 'byClient' ? model.clientSizes?.length : nSamples }),
+      ...(nSamples > 0 && { batchesPerEpoch: batchesPerEpoch(sampling, nSamples) }),
       ...(perGradient && { samplesPerGradient: perGradient }),
     };
   },
-  build: ({ file, ...values }, setting) => {
-    const model = torchFileIn(file);
+  build: (values, setting) => {
+    const model = describedModel(values, fromTorch.params);
     return torchProblem(model, dimensionOf(model), values, setting);
   },
 });

@@ -29,7 +29,8 @@ FORMS = [
 ]
 
 script = runpy.run_path(str(Path("templates/pytorch/train.py").resolve()))
-server = runpy.run_path(str(Path("runtime/host/torch/serve.py").resolve()), {"torch": torch})
+sys.path.append(str(Path("runtime/host/torch").resolve()))
+server = runpy.run_module("syncline_source")
 folder = Path(sys.argv[1])
 (folder / "value.txt").write_text("3")
 for k, form in enumerate(FORMS):
@@ -37,8 +38,8 @@ for k, form in enumerate(FORMS):
     path.write_text(HEAD + form)
     script["seed_all"](0)
     train, collate = script["training_data"](script["load"](path, "user_model"))
-    source = server["Source"](str(path))
-    assert len(train) == len(source.train), form
+    source = server["UserFile"](str(path)).data({}).train
+    assert len(train) == source.size, form
     torch.testing.assert_close(collate([train[1], train[4]]), source.batch([1, 4]), msg=form)
 
 saved = folder / "rank0.pt"

@@ -1,11 +1,15 @@
 /** One run of a PyTorch model: the samples of its workers, and the calls of Python. */
+
 import type { Dataset } from '../../../api/oracles.ts';
 import type { LocalData, Problem, ProblemSetting } from '../../../api/problem.ts';
 import type { RandomStream } from '../../../api/random.ts';
-import { callTorch, onTestSamples, type TorchCalls, type TorchFile, type TorchModel } from '../../../api/torch.ts';
+import { callTorch, onTestSamples, type TorchCalls, type TorchModel, torchFileIn } from '../../../api/torch.ts';
 import { createSampler, localData } from '../../../training/index.ts';
+import { type DescribedModel, measuredCount, needsLabels } from './described-model.ts';
 
 type Values = Parameters<typeof createSampler>[1] & {
+  readonly file: string;
+  readonly accumulation?: number;
   readonly device: string;
   readonly measured: number;
   readonly version?: string;
@@ -16,16 +20,22 @@ const SEEDS = 2 ** 31;
 /** Python has the model of one run at a time. `pretrained` trains another one before its first step. */
 let opened: object | undefined;
 
-export function torchProblem(checked: TorchFile, dimension: number, values: Values, setting: ProblemSetting): Problem {
-  const { uri } = checked;
-  const { batch, split, device, measured, version } = values;
-  const { model } = callTorch(uri, 'describe', {});
+export function torchProblem(
+  described: DescribedModel,
+  dimension: number,
+  values: Values,
+  setting: ProblemSetting,
+): Problem {
+  const { uri, given } = described;
+  const { batch, split, device, measured, version, accumulation = 1 } = values;
+  // Python may have been restarted since the check, and have other data.
+  const model = { ...described, ...callTorch(uri, 'describe', { arguments: given }).model };
   const essence = ({ parameters, hash }: TorchModel): string => JSON.stringify([parameters, version && hash]);
-  if (essence(model) !== essence(checked))
+  if (essence(callTorch(uri, 'describe', {}).model) !== essence(torchFileIn(values.file)))
     throw new Error('the model has changed since the experiment was checked; save its file, and run again');
 
-  const train = indexedSamples(uri, model, false, !['shared', 'dealt', 'unequal'].includes(split));
-  const partition = createSampler(train, values, setting);
+  const train = indexedSamples(model, false, needsLabels(split));
+  const partition = createSampler(train, { ...values, batch: batch * accumulation }, setting);
   const samplesOf = (worker: number): number[] =>
     Array.from({ length: partition.count(worker) }, (_, k) => partition.at(worker, k));
   let run: TorchCalls['open'][0] | undefined;
@@ -47,16 +57,18 @@ export function torchProblem(checked: TorchFile, dimension: number, values: Valu
   const batchOf = (random: RandomStream, worker: number) => ({ worker, seed: random.integer(SEEDS) });
   /** At most `measured` of some training samples, evenly spaced. */
   const someOf = (count: number, at: (k: number) => number): number[] => {
-    const length = Math.min(count, measured || count);
+    const length = measuredCount(count, measured);
     return Array.from({ length }, (_, k) => at(Math.floor((k * count) / length)));
   };
 
   let own: LocalData | undefined;
   let measuredWorker = 0;
   const createOwn = (): LocalData => {
-    const hasLabels = split !== 'shared' && model.labels?.perSample === 1;
-    const [labelled, test] = [false, true].map((isTest) => indexedSamples(uri, model, isTest, hasLabels));
-    return localData({ train: labelled, test, partition, split, setting }, (x, { features }) => {
+    const hasLabels = split !== 'shared' && model.labels?.perSample === 1 && !model.isTestStream;
+    const [labelled, test] = [false, true].map((isTest) => indexedSamples(model, isTest, hasLabels));
+    // A common test set is weighted by the classes of each client.
+    const testSplit = split === 'byClient' && !model.clientTestSizes ? 'byClass' : split;
+    return localData({ train: labelled, test, partition, split: testSplit, setting }, (x, { features }) => {
       const isTest = features[0] < 0;
       const samples = isTest ? Array.from(features, (i) => -1 - i) : someOf(features.length, (k) => features[k]);
       const { loss, accuracy } = call('evaluate', { isTest, samples, worker: measuredWorker }, x);
@@ -71,7 +83,7 @@ export function torchProblem(checked: TorchFile, dimension: number, values: Valu
       const seed = random.integer(SEEDS);
       const parts = () =>
         split === 'shared' ? null : Array.from({ length: setting.nWorkers }, (_, k) => samplesOf(k));
-      run ??= { seed, device, batch, parts: parts() };
+      run ??= { seed, device, batch, accumulation, workers: setting.nWorkers, arguments: given, parts: parts() };
       call('start', { seed }, x, x);
     },
     gradient(x, out, random, worker = 0, relabel) {
@@ -82,8 +94,20 @@ export function torchProblem(checked: TorchFile, dimension: number, values: Valu
       call('gradient', { ...drawn, labels }, x, out);
     },
     batchLoss: (x, random, worker) => call('loss', batchOf(random, worker), x) ?? Number.NaN,
+    fullBatch: {
+      evaluate(x, gradient, worker) {
+        const samples =
+          worker === undefined
+            ? someOf(model.nSamples, (k) => k)
+            : someOf(partition.count(worker), (k) => partition.at(worker, k));
+        return call('fullGradient', { samples, worker }, x, gradient) ?? Number.NaN;
+      },
+    },
     local: {
-      count: partition.count,
+      ...(model.nSamples > 0 && {
+        count: partition.count,
+        epochsPerGradient: (worker: number) => partition.size(worker) / model.nSamples,
+      }),
       measure(x, worker) {
         own ??= createOwn();
         measuredWorker = worker;
@@ -93,7 +117,8 @@ export function torchProblem(checked: TorchFile, dimension: number, values: Valu
     measure(x) {
       const onTrain = call('evaluate', { isTest: false, samples: someOf(model.nSamples, (k) => k) }, x);
       // The vector still has the weights.
-      const onTest = model.nTestSamples > 0 ? call('evaluate', { isTest: true }) : {};
+      const samples = model.nTestSamples > 0 ? undefined : someOf(0, (k) => k);
+      const onTest = model.nTestSamples > 0 || model.isTestStream ? call('evaluate', { isTest: true, samples }) : {};
       const named = Object.entries(onTest).map(([name, value]) => [onTestSamples(name), value]);
       return { accuracy: null, testAccuracy: null, testLoss: null, ...onTrain, ...Object.fromEntries(named) };
     },
@@ -104,18 +129,22 @@ export function torchProblem(checked: TorchFile, dimension: number, values: Valu
  * A stand-in for the samples, to divide them among the workers. The only feature of a sample is its index i, or -1 - i
  * for a test sample. Reading all labels can take long, so they are 0 unless they are needed.
  */
-function indexedSamples(uri: string, model: TorchModel, isTest: boolean, needsLabels: boolean): Dataset {
+function indexedSamples(model: DescribedModel, isTest: boolean, hasLabels: boolean): Dataset {
   const nSamples = isTest ? model.nTestSamples : model.nSamples;
-  const labels = needsLabels ? Float64Array.from(callTorch(uri, 'labels', { isTest })) : new Float64Array(nSamples);
+  const labels = hasLabels
+    ? Float64Array.from(callTorch(model.uri, 'labels', { isTest, arguments: model.given }))
+    : new Float64Array(nSamples);
   const nClasses = model.labels?.nClasses ?? null;
   const wrong = nClasses === null ? undefined : labels.find((y) => !Number.isInteger(y) || y < 0 || y >= nClasses);
   if (wrong !== undefined) throw new Error(`expected labels from 0 to ${Number(nClasses) - 1}, found ${wrong}`);
+  const sizes = isTest ? model.clientTestSizes : model.clientSizes;
   let features: Float64Array | undefined;
   return {
     nSamples,
     nFeatures: 1,
     nClasses,
     labels,
+    ...(sizes && { clients: Int32Array.from(sizes.flatMap((size, client) => new Array(size).fill(client))) }),
     get features() {
       features ??= Float64Array.from({ length: nSamples }, (_, i) => (isTest ? -1 - i : i));
       return features;

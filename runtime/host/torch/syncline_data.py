@@ -1,0 +1,319 @@
+"""Reads what `data()` of a user's file returns, and draws its batches. Exported training scripts include this code."""
+
+from __future__ import annotations
+
+import inspect
+import itertools
+import random
+import sys
+from collections import deque
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from typing import Any
+
+import torch
+import torch.utils.data as torch_data
+
+# In the order of preference.
+TEST_KEYS = ("test", "validation", "val", "valid", "eval", "dev")
+DATA_HINT = 'return a data set, the pair `train, test`, or `{"clients": [...]}` with one data set per client'
+# The samples on which a stream is evaluated unless a number is given.
+EVALUATED_SAMPLES = 1000
+# The batches of a stream that each worker can use again.
+KEPT_BATCHES = 4
+
+
+class UsageError(Exception):
+    """The user's file does not follow the conventions. `function` is the one to link to."""
+
+    def __init__(self, message: str, hint: str, function: str = "") -> None:
+        super().__init__(message)
+        self.hint, self.function = hint, function
+
+
+def seed_all(seed: int, device: str = "cpu") -> None:
+    # `torch.manual_seed` also visits every kind of accelerator, which takes longer than a small gradient.
+    (torch.default_generator if device == "cpu" else torch).manual_seed(seed)
+    random.seed(seed)
+    if "numpy" in sys.modules:
+        sys.modules["numpy"].random.seed(seed % 2**32)
+
+
+def to_device(value: Any, device: str | torch.device) -> Any:
+    if hasattr(value, "to"):
+        return value.to(device)
+    if isinstance(value, Mapping):
+        return {key: to_device(item, device) for key, item in value.items()}
+    if isinstance(value, (list, tuple)):
+        items = [to_device(item, device) for item in value]
+        return type(value)(*items) if hasattr(value, "_fields") else type(value)(items)
+    return value
+
+
+def argument_names(function: Callable[..., Any]) -> list[str]:
+    """The names of its keyword arguments, with `**` if it takes any."""
+    parameters = inspect.signature(function).parameters.values()
+    return [
+        "**" if one.kind is one.VAR_KEYWORD else one.name for one in parameters if one.kind is not one.VAR_POSITIONAL
+    ]
+
+
+def arguments_for(function: Callable[..., Any], arguments: Mapping[str, Any]) -> dict[str, Any]:
+    """The arguments that a function takes. JSON does not tell 1 from 1.0, so the default decides."""
+    names = argument_names(function)
+    floats = [name for name, one in inspect.signature(function).parameters.items() if isinstance(one.default, float)]
+    return {
+        name: float(value) if name in floats and isinstance(value, int) else value
+        for name, value in arguments.items()
+        if name in names or "**" in names
+    }
+
+
+def is_indexable(source: Any) -> bool:
+    has_methods = hasattr(source, "__len__") and hasattr(source, "__getitem__")
+    return has_methods and not isinstance(source, torch_data.IterableDataset)
+
+
+def are_columns(value: Any) -> bool:
+    """Whether it is a tuple such as `inputs, labels`, of tensors or of NumPy arrays."""
+    if not isinstance(value, tuple) or not value:
+        return False
+    are_arrays = all(type(item).__name__ == "ndarray" and len(item) == len(value[0]) for item in value)
+    return all(map(torch.is_tensor, value)) or (are_arrays and len({item.shape for item in value}) > 1)
+
+
+def tensors_in(value: Any) -> list[torch.Tensor]:
+    if isinstance(value, Mapping):
+        value = list(value.values())
+    if isinstance(value, (list, tuple)):
+        return [tensor for item in value for tensor in tensors_in(item)]
+    return [value] if torch.is_tensor(value) else []
+
+
+def origin_of(source: Any) -> tuple[Any, Sequence[int]]:
+    """The data set below all `Subset`s, and the indices in it."""
+    if not isinstance(source, torch_data.Subset):
+        return source, range(len(source))
+    base, indices = origin_of(source.dataset)
+    return base, [indices[i] for i in source.indices]
+
+
+class Samples:
+    """A map-style data set, an `IterableDataset`, or a function that draws a batch. The last two are streams."""
+
+    def __init__(self, source: Any, collate: Callable[[list[Any]], Any]) -> None:
+        self.source = source
+        self.collate = collate
+        self.is_stream = not is_indexable(source)
+        self.is_function = self.is_stream and not isinstance(source, torch_data.IterableDataset)
+        # `None` for a stream of unknown length.
+        self.size = len(source) if hasattr(source, "__len__") else None
+
+    def batch(self, indices: Iterable[int]) -> Any:
+        return self.collate([self.source[i] for i in indices])
+
+    def sample(self, size: int, worker: int, workers: int) -> Any:
+        return self.source(size, **arguments_for(self.source, {"worker": worker, "workers": workers}))
+
+    def fixed_batches(
+        self, size: int, chosen: Sequence[int] | None = None, workers: int = 1, worker: int | None = None
+    ) -> Iterator[tuple[Any, int]]:
+        """Batches for an evaluation, each with its number of samples. A stream gives as many as `chosen` has."""
+        if chosen is None:
+            chosen = range(EVALUATED_SAMPLES if self.size is None else self.size)
+        size = size or max(1, len(chosen))
+        if self.is_function:
+            owners = range(workers) if worker is None and "worker" in argument_names(self.source) else [worker or 0]
+            share = -(-len(chosen) // len(owners))
+            for owner, first in itertools.product(owners, range(0, share, size)):
+                yield self.sample(min(size, share - first), owner, workers), min(size, share - first)
+            return
+        items = itertools.islice(self.source, len(chosen)) if self.is_stream else (self.source[i] for i in chosen)
+        while some := list(itertools.islice(items, size)):
+            yield self.collate(some), len(some)
+
+
+class Data:
+    """The training and test samples of a user's module. `warnings` has a message and a hint for each guess."""
+
+    def __init__(self, module: Any, arguments: Mapping[str, Any]) -> None:
+        self.collate = getattr(module, "collate", None)
+        self.warnings: list[tuple[str, str]] = []
+        # The number of samples of each client. They follow one another in `train` and in `test`.
+        self.client_sizes: list[int] | None = None
+        self.client_test_sizes: list[int] | None = None
+        value = module.data(**arguments_for(module.data, arguments))
+        if isinstance(value, Mapping) and "clients" in value:
+            self.train, self.test = self.read_clients(value)
+        else:
+            self.train, self.test = self.read_pair(value)
+        if self.train.size == 0:
+            raise UsageError("`data()` returned no training samples", DATA_HINT, "data")
+
+    def warn(self, message: str, hint: str) -> None:
+        if (message, hint) not in self.warnings:
+            self.warnings.append((message, hint))
+
+    def test_in(self, value: Mapping[Any, Any], train_key: str) -> Any:
+        key = next((key for key in TEST_KEYS if value.get(key) is not None), None)
+        unused = ", ".join(f"`{one}`" for one in value if one not in (train_key, key) and value[one] is not None)
+        if unused:
+            self.warn(f"Syncline does not use {unused} of `data()`", f"return only `{train_key}` and `{key or 'test'}`")
+        return value.get(key)
+
+    def read_pair(self, value: Any) -> tuple[Samples, Samples]:
+        if isinstance(value, Mapping) and "train" in value:
+            value = (value["train"], self.test_in(value, "train"))
+        elif isinstance(value, list) and value and isinstance(value[0], (torch_data.Dataset, torch_data.DataLoader)):
+            # `random_split` returns a list too, but rarely with equal parts for training and testing.
+            if len(value) == 2 and not (isinstance(value[0], torch_data.Subset) and len(value[0]) > len(value[1])):
+                hint = 'return the tuple `train, test`, or `{"clients": [...]}` for two clients'
+                self.warn("the second data set in the list of `data()` is used as the test set", hint)
+        elif not isinstance(value, tuple) or are_columns(value):
+            value = (value, None)
+        if len(value) != 2:
+            raise UsageError(f"`data()` returned {len(value)} values", DATA_HINT, "data")
+        train = self.read_samples(value[0], torch_data.default_collate)
+        test = self.read_samples(value[1], train.collate)
+        self.check_overlap(train, test)
+        return train, test
+
+    def check_overlap(self, train: Samples, test: Samples) -> None:
+        if train.is_stream or test.is_stream:
+            return
+        base, indices = origin_of(train.source)
+        test_base, test_indices = origin_of(test.source)
+        if base is test_base and (indices == test_indices or not set(test_indices).isdisjoint(indices)):
+            self.warn("test samples of `data()` are also training samples", "split them, as with `random_split`")
+
+    def read_clients(self, value: Mapping[Any, Any]) -> tuple[Samples, Samples]:
+        given = value["clients"]
+        if isinstance(given, torch_data.Dataset) or not isinstance(given, Iterable):
+            raise UsageError(f"`clients` is a `{type(given).__name__}`", DATA_HINT, "data")
+        pairs = [self.read_pair(client) for client in (given.values() if isinstance(given, Mapping) else given)]
+        if not pairs or any(train.is_stream or test.is_stream or not train.size for train, test in pairs):
+            hint = "for streams, return one function `sample(batch_size, worker)`"
+            raise UsageError("each client needs a map-style data set with samples", hint, "data")
+        train, test = (
+            Samples(torch_data.ConcatDataset([part.source for part in parts]), parts[0].collate)
+            for parts in zip(*pairs)
+        )
+        self.client_sizes = [len(own.source) for own, _ in pairs]
+        common = self.test_in(value, "clients")
+        if common is None:
+            self.client_test_sizes = [len(own.source) for _, own in pairs]
+            return train, test
+        if test.size:
+            raise UsageError("`data()` returned test sets of clients and a common one", "remove one of them", "data")
+        test = self.read_samples(common, train.collate)
+        for own, _ in pairs:
+            self.check_overlap(own, test)
+        return train, test
+
+    def read_samples(self, source: Any, collate: Any) -> Samples:
+        collate = self.collate or getattr(source, "collate_fn", collate)
+        if isinstance(source, torch_data.DataLoader):
+            source = self.read_loader(source)
+        elif are_columns(source):
+            source = torch_data.TensorDataset(*map(torch.as_tensor, source))
+        elif isinstance(source, Mapping) and 0 not in source:
+            raise UsageError("`data()` returned a dictionary without the key `train`", DATA_HINT, "data")
+        samples = Samples([] if source is None else source, collate)
+        if samples.is_function and (not callable(source) or inspect.isgeneratorfunction(source)):
+            hint = "use a map-style data set, an `IterableDataset`, or a function `sample(batch_size)`"
+            raise UsageError(f"`data()` returned a `{type(source).__name__}`, which cannot be indexed", hint, "data")
+        if samples.is_function and not argument_names(source):
+            raise UsageError("the sampling function takes no batch size", "define it as `sample(batch_size)`", "data")
+        if samples.is_stream:
+            self.check_stream(samples)
+        return samples
+
+    def check_stream(self, samples: Samples) -> None:
+        draws = []
+        for _ in range(2):
+            seed_all(0)
+            batches = list(samples.fixed_batches(3, range(3)))
+            if not batches:
+                raise UsageError("a stream of `data()` has no samples", "let `__iter__` start again each time", "data")
+            draws.append(tensors_in(batches))
+        if not all(map(torch.equal, *draws)):
+            hint = "use the global generators of `torch`, `random` or `numpy`, and keep no position between calls"
+            self.warn("a stream of `data()` does not repeat with the same seed, so runs cannot be reproduced", hint)
+        if samples.is_function and not any(3 in tensor.shape for tensor in draws[0]):
+            self.warn("the sampling function ignores its batch size", "return as many samples as its argument says")
+
+    def read_loader(self, loader: Any) -> Any:
+        """The samples that the loader visits."""
+        dataset = loader.dataset
+        if loader.batch_sampler is None:
+            hint = "return single samples, or a function `sample(batch_size)`"
+            raise UsageError("a `DataLoader` with `batch_size=None` has whole batches as samples", hint, "data")
+        is_plain = type(loader.batch_sampler) is torch_data.BatchSampler
+        sampler: Any = loader.batch_sampler.sampler if is_plain else loader.batch_sampler
+        # Syncline divides the samples among the workers itself.
+        if not is_indexable(dataset) or type(sampler) is torch_data.DistributedSampler:
+            return dataset
+        if type(sampler) in (torch_data.SequentialSampler, torch_data.RandomSampler):
+            count = len(sampler.data_source)
+            return dataset if count == len(dataset) else torch_data.Subset(dataset, range(count))
+        if type(sampler) is torch_data.SubsetRandomSampler or (is_plain and is_indexable(sampler)):
+            indices = sampler if is_indexable(sampler) else sampler.indices
+            return torch_data.Subset(dataset, [int(i) for i in indices])
+        hint = "to keep its weights or its order, return a function `sample(batch_size)`"
+        self.warn(f"batches are drawn uniformly from the samples that the `{type(sampler).__name__}` selects", hint)
+        if isinstance(sampler, torch_data.WeightedRandomSampler):
+            return torch_data.Subset(dataset, sampler.weights.nonzero().flatten().tolist())
+        # A sampler can be endless.
+        visited = itertools.islice(sampler if is_plain else itertools.chain.from_iterable(sampler), 20 * len(dataset))
+        return torch_data.Subset(dataset, sorted({int(i) for i in visited}))
+
+
+class Batches:
+    """The training batches of one run. `parts` has the samples of each worker, or is `None` if all share them."""
+
+    def __init__(
+        self, samples: Samples, size: int, accumulation: int, workers: int, parts: Sequence[Sequence[int]] | None
+    ) -> None:
+        self.samples = samples
+        self.size = size
+        self.accumulation = accumulation
+        self.workers = workers
+        self.parts = parts
+        # Only for an `IterableDataset`: the worker and seed of each draw. Drawing them again restores the position.
+        self.history: list[tuple[int, int]] = []
+        self.kept: dict[int, deque[tuple[int, list[Any]]]] = {}
+        self.stream = self.cycle()
+
+    def cycle(self) -> Iterator[Any]:
+        while True:
+            is_empty = True
+            for item in self.samples.source:
+                is_empty = False
+                yield item
+            if is_empty:
+                raise UsageError("the `IterableDataset` has ended", "let `__iter__` start again each time", "data")
+
+    def draw(self, worker: int, seed: int, device: str = "cpu") -> list[tuple[Any, int]]:
+        """The micro-batches of one gradient, each with its number of samples. The seed also decides dropout."""
+        seed_all(seed, device)
+        samples = self.samples
+        if samples.is_function:
+            return [(samples.sample(self.size, worker, self.workers), self.size) for _ in range(self.accumulation)]
+        if samples.is_stream:
+            items = self.next_items(worker, seed)
+            seed_all(seed + 1, device)
+        else:
+            own = self.parts[worker] if self.parts else range(len(samples.source))
+            count = self.size * self.accumulation
+            places = torch.randint(len(own), (count,)).tolist() if count else range(len(own))
+            items = [samples.source[own[place]] for place in places]
+        size = -(-len(items) // self.accumulation)
+        groups = [items[first : first + size] for first in range(0, len(items), size)]
+        return [(samples.collate(group), len(group)) for group in groups]
+
+    def next_items(self, worker: int, seed: int) -> list[Any]:
+        """Workers take turns on one stream. A recent seed gives the same samples again."""
+        kept = self.kept.setdefault(worker, deque(maxlen=KEPT_BATCHES))
+        if seed not in dict(kept):
+            self.history.append((worker, seed))
+            kept.append((seed, list(itertools.islice(self.stream, self.size * self.accumulation))))
+        return dict(kept)[seed]

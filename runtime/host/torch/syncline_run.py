@@ -1,0 +1,158 @@
+"""The model of one training run, with its gradients and metrics."""
+
+from __future__ import annotations
+
+import itertools
+import math
+import mmap
+import time
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import Any
+
+import torch
+from syncline_data import Batches, UsageError, seed_all, to_device
+from syncline_loss import labels_in, with_labels
+from syncline_source import Source, trained_parameters
+
+
+def finite_or_none(value: float) -> float | None:
+    return value if math.isfinite(value) else None
+
+
+class Run:
+    """The model of one training run. Each worker has its own buffers, such as the statistics of batch norm."""
+
+    def __init__(
+        self,
+        source: Source,
+        vector: str,
+        seed: int,
+        device: str,
+        batch: int,
+        accumulation: int,
+        workers: int,
+        parts: Any,
+    ) -> None:
+        try:
+            torch.empty(0, device=device)
+        except Exception as error:
+            hint = 'use `device: "cpu"`, or a build of PyTorch for this device'
+            raise UsageError(f"PyTorch cannot use the device `{device}`: {error}", hint) from None
+        self.source = source
+        self.seed = seed
+        self.device = device
+        self.batches = Batches(source.data.train, batch, accumulation, workers, parts)
+        self.model = source.create_model(seed, device)
+        self.parameters = list(trained_parameters(self.model).values())
+        self.initial = {name: buffer.clone() for name, buffer in self.model.named_buffers()}
+        # By worker: the buffers that differ from the initial ones, and the seed of the batch that changed them last.
+        self.buffers: dict[int, dict[str, Any]] = {}
+        self.last_seeds: dict[int, int] = {}
+        sizes = [p.numel() for p in self.parameters]
+        with open(vector, "r+b") as file:
+            values = torch.frombuffer(mmap.mmap(file.fileno(), 8 * sum(sizes)), dtype=torch.float64)
+        self.views = [part.view(p.shape) for part, p in zip(values.split(sizes), self.parameters)]
+
+    def store(self, tensors: Iterable[Any]) -> None:
+        for view, tensor in zip(self.views, tensors):
+            if tensor is None:
+                view.zero_()
+            else:
+                view.copy_(tensor.detach().to_dense().cpu())
+
+    def load(self, buffers: Mapping[str, Any]) -> None:
+        with torch.no_grad():
+            for parameter, view in zip(self.parameters, self.views):
+                # Some accelerators have no float64.
+                parameter.copy_(view if self.device == "cpu" else view.to(parameter.dtype))
+            for name, buffer in self.model.named_buffers():
+                kept = buffers.get(name, self.initial.get(name))
+                if kept is not None and kept.shape == buffer.shape:
+                    buffer.copy_(kept)
+
+    def mean_buffers(self) -> dict[str, Any]:
+        """Over the workers that have computed a gradient, weighted by their samples. Counters come from the first."""
+        parts = self.batches.parts
+        counts = [len(parts[worker]) if parts else 1 for worker in sorted(self.buffers)]
+        weights = [count * len(counts) / sum(counts) for count in counts]
+        means = {}
+        for name, initial in self.initial.items():
+            if any(name in own for own in self.buffers.values()):
+                values = [self.buffers[worker].get(name, initial) for worker in sorted(self.buffers)]
+                weighted = [weight * value for weight, value in zip(weights, values)]
+                means[name] = torch.stack(weighted).mean(0) if initial.is_floating_point() else values[0]
+        return means
+
+    def draw(self, worker: int, seed: int, labels: Sequence[float] | None = None) -> list[tuple[Any, int]]:
+        batches = self.batches.draw(worker, seed, self.device)
+        if labels is not None:
+            rest = iter(labels)
+            batches = [
+                (with_labels(one, list(itertools.islice(rest, labels_in(one).numel()))), n) for one, n in batches
+            ]
+        return [(self.on_device(batch), count) for batch, count in batches]
+
+    def on_device(self, batch: Any) -> Any:
+        return batch if self.device == "cpu" else to_device(batch, self.device)
+
+    def now(self) -> float:
+        if self.device != "cpu":
+            kind = torch.device(self.device).type
+            # Apple's backend has one device, and takes no argument.
+            getattr(torch, kind).synchronize(*([self.device] if ":" in self.device and kind != "mps" else []))
+        return time.perf_counter()
+
+    def start(self, seed: int) -> None:
+        is_own = seed == self.seed and not self.buffers
+        self.store(self.parameters if is_own else trained_parameters(self.source.create_model(seed, None)).values())
+
+    def batch_labels(self, worker: int, seed: int) -> Any:
+        batches = self.batches.draw(worker, seed, self.device)
+        return [float(label) for batch, _ in batches for label in labels_in(batch).flatten().tolist()]
+
+    def gradient(self, worker: int, seed: int, labels: Sequence[float] | None = None) -> float:
+        self.load(self.buffers.get(worker, {}))
+        batches = self.draw(worker, seed, labels)
+        self.model.train().zero_grad(set_to_none=True)
+        begin = self.now()
+        if len(batches) == 1:
+            self.source.loss(self.model, batches[0][0]).backward()
+        else:
+            self.source.loss.accumulate(self.model, batches)
+        seconds = self.now() - begin
+        self.store(parameter.grad for parameter in self.parameters)
+        # A second gradient on the same batch does not count it twice.
+        if self.last_seeds.get(worker) != seed:
+            self.last_seeds[worker] = seed
+            self.buffers[worker] = {
+                name: buffer.detach().clone()
+                for name, buffer in self.model.named_buffers()
+                if name in self.initial and buffer.shape == self.initial[name].shape
+                if not torch.equal(buffer, self.initial[name])
+            }
+        return seconds
+
+    def loss(self, worker: int, seed: int) -> float | None:
+        self.load(self.buffers.get(worker, {}))
+        with torch.no_grad():
+            return finite_or_none(self.source.loss.accumulate(self.model.train(), self.draw(worker, seed)))
+
+    def fixed_batches(self, is_test: bool, chosen: Sequence[int] | None, worker: int | None) -> Iterator[Any]:
+        self.load(self.mean_buffers() if worker is None else self.buffers.get(worker, {}))
+        samples = self.source.data.test if is_test else self.source.data.train
+        # One random stream can serve for training and testing.
+        seed_all(int(is_test and samples.is_stream), self.device)
+        size = self.batches.size
+        if size == 0 and self.batches.accumulation > 1:
+            size = math.ceil(len(self.source.data.train.source) / self.batches.accumulation)
+        batches = samples.fixed_batches(size, chosen, self.batches.workers, worker)
+        return ((self.on_device(batch), count) for batch, count in batches)
+
+    def evaluate(self, is_test: bool, samples: Sequence[int] | None = None, worker: int | None = None) -> Any:
+        found = self.source.loss.evaluate(self.model, self.fixed_batches(is_test, samples, worker))
+        return {name: finite_or_none(value) for name, value in found.items()}
+
+    def full_gradient(self, samples: Sequence[int], worker: int | None = None) -> float | None:
+        loss = self.source.loss.accumulate(self.model.eval(), self.fixed_batches(False, samples, worker))
+        self.store(parameter.grad for parameter in self.parameters)
+        return finite_or_none(loss)

@@ -1,0 +1,282 @@
+"""Imports a user's file, and describes its model and data for the checker."""
+
+from __future__ import annotations
+
+import codecs
+import hashlib
+import inspect
+import json
+import math
+import os
+import random
+import sys
+import types
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+import torch
+from syncline_data import Data, UsageError, argument_names, arguments_for, seed_all, to_device
+from syncline_loss import Loss, labels_in, scores_in
+
+# The number of samples whose labels tell classes from real numbers.
+PROBED_LABELS = 64
+# The number of samples on which the loss is evaluated with two batch sizes.
+PROBED_SAMPLES = 5
+HERE = os.path.dirname(os.path.abspath(__file__))
+
+
+def local_modules(folder: str) -> dict[str, str]:
+    """The paths of the imported modules in a folder by their names, without those of an environment in it."""
+    own = {name: getattr(module, "__dict__", {}).get("__file__") for name, module in list(sys.modules.items())}
+    inside = os.path.join(folder, "")
+    environments = tuple(os.path.join(one, "") for one in (sys.prefix, sys.base_prefix) if one.startswith(inside))
+    return {
+        name: path
+        for name, path in own.items()
+        if isinstance(path, str) and path.startswith(inside) and name != "__main__"
+        if not (name.startswith("syncline_") and path.startswith(HERE))
+        if "site-packages" not in path and not path.startswith(environments)
+    }
+
+
+def trained_parameters(model: Any) -> dict[str, Any]:
+    """A tied parameter is listed once, and a frozen one not at all."""
+    return {name: p for name, p in model.named_parameters() if p.requires_grad and p.numel() > 0}
+
+
+class UserFile:
+    """A user's file. It is imported once."""
+
+    def __init__(self, path: str) -> None:
+        self.path, self.folder = path, os.path.dirname(path)
+        self.dtype = torch.float32
+        self.enter()
+        seed_all(0)
+        name = os.path.splitext(os.path.basename(path))[0]
+        self.module = types.ModuleType(name if name not in sys.modules else f"syncline_{name}")
+        self.module.__file__ = path
+        sys.modules[self.module.__name__] = self.module
+        with open(path, "rb") as file:
+            code = file.read()
+        if code.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
+            raise UsageError("the file is encoded as UTF-16, which Python cannot read", "save it as UTF-8")
+        exec(compile(code, path, "exec", dont_inherit=True), vars(self.module))
+        for function in ("model", "data", "loss"):
+            found = getattr(self.module, function, None)
+            if not callable(found) or isinstance(found, torch.nn.Module):
+                hint = "define `model()`, `data()` and `loss(model, batch)`"
+                raise UsageError(f"the file has no function `{function}`", hint)
+        for function in ("model", "data"):
+            for one in inspect.signature(getattr(self.module, function)).parameters.values():
+                if one.default is one.empty and one.kind not in (one.VAR_POSITIONAL, one.VAR_KEYWORD):
+                    message = f"the argument `{one.name}` of `{function}()` has no default"
+                    raise UsageError(message, "give it one, with which the file is checked", function)
+        # `data()` continues from here for all arguments, so that their order does not matter.
+        self.random_state = random_state()
+        self.loaded: tuple[dict[str, Any], Data] | None = None
+        self.descriptions: dict[str, dict[str, Any]] = {}
+        self.labels: dict[bool, list[float]] = {}
+        self.dtype = torch.get_default_dtype()
+
+    def enter(self) -> None:
+        """Sets the global state in which the code of this file runs."""
+        os.chdir(self.folder)
+        sys.path[0], sys.argv = self.folder, [self.path]
+        torch.set_default_dtype(self.dtype)
+
+    def data(self, arguments: Mapping[str, Any]) -> Data:
+        """Only the data of the latest arguments are kept."""
+        own = arguments_for(self.module.data, arguments)
+        if self.loaded is None or self.loaded[0] != own:
+            self.loaded = None
+            self.labels = {}
+            restore_random_state(self.random_state)
+            self.loaded = (own, Data(self.module, own))
+            self.dtype = torch.get_default_dtype()
+        return self.loaded[1]
+
+    def describe(self, arguments: Mapping[str, Any]) -> dict[str, Any]:
+        key = json.dumps(arguments, sort_keys=True)
+        if key not in self.descriptions:
+            self.descriptions[key] = Source(self, arguments).describe()
+        return self.descriptions[key]
+
+
+class Source:
+    """A user's file with the arguments for its `model()` and `data()`."""
+
+    def __init__(self, file: UserFile, arguments: Mapping[str, Any]) -> None:
+        self.file = file
+        self.module = file.module
+        self.arguments = arguments
+        self.data = file.data(arguments)
+        self.labels = file.labels
+        self.loss = Loss(file.module)
+
+    def spaced(self, count: int) -> Sequence[int]:
+        """The indices of evenly spaced training samples."""
+        size = self.data.train.size or count
+        return [k * size // min(count, size) for k in range(min(count, size))]
+
+    def example(self, model: Any, count: int) -> Any:
+        """A batch on the device that `model()` has chosen."""
+        batch, _ = next(self.data.train.fixed_batches(0, self.spaced(count)))
+        return beside(model, batch)
+
+    def create_model(self, seed: int, device: str | None = "cpu") -> Any:
+        """Without a device, the model stays where `model()` has put it."""
+        seed_all(seed, device or "cpu")
+        model = self.module.model(**arguments_for(self.module.model, self.arguments))
+        if not isinstance(model, torch.nn.Module):
+            raise UsageError(f"`model()` returned a `{type(model).__name__}`", "return a `torch.nn.Module`", "model")
+        if any(map(torch.nn.parameter.is_lazy, model.parameters())):
+            with torch.no_grad():
+                self.loss(model.eval(), self.example(model, 1))
+        return model.to(device) if device else model
+
+    def all_labels(self, is_test: bool) -> list[float]:
+        if is_test not in self.labels:
+            samples = self.data.test if is_test else self.data.train
+            data = samples.source
+            # The data sets of torchvision list their labels, so that no image has to be decoded.
+            listed = getattr(data, "targets", None) if getattr(data, "target_transform", True) is None else None
+            if listed is None or len(listed) != len(data):
+                listed = [labels_in(samples.batch([i])) for i in range(len(data))]
+            self.labels[is_test] = [float(label) for label in listed]
+        return self.labels[is_test]
+
+    def describe_labels(self, scores: Any) -> dict[str, Any]:
+        """`scores` is the output of the model for one sample, if it is known."""
+        train = self.data.train
+        probed = [labels_in(batch) for batch, _ in train.fixed_batches(1, self.spaced(PROBED_LABELS))]
+        per_sample = max(0 if labels is None else labels.numel() for labels in probed)
+        first = probed[0]
+        if first is None:
+            return {}
+        values = torch.cat([labels.flatten() for labels in probed])
+        if values.is_floating_point() or values.dtype == torch.bool:
+            n_classes = 2 if set(values.tolist()) == {0, 1} else None
+        elif per_sample == 1 and values.min() < 0:
+            n_classes = None
+        elif scores is not None and scores.dim() == first.dim() + 1 and scores.numel() > first.numel():
+            n_classes = scores.numel() // first.numel()
+        else:
+            n_classes = (
+                int(max(self.all_labels(False)) if per_sample == 1 and not train.is_stream else values.max()) + 1
+            )
+        return {"labels": {"nClasses": n_classes, "perSample": per_sample}}
+
+    def describe(self) -> dict[str, Any]:
+        model = self.create_model(0, None).eval()
+        parameters = trained_parameters(model)
+        if not parameters or any(p.is_complex() for p in parameters.values()):
+            found = "complex parameters" if parameters else "no parameter that requires a gradient"
+            raise UsageError(f"the model has {found}", "Syncline trains real parameters", "model")
+        data = self.data
+        evaluated = self.evaluate_examples(model, 0)
+        warnings = [*data.warnings, *self.check_means(model, evaluated)]
+        with torch.no_grad():
+            metrics = list(self.loss.metrics(model, self.example(model, 2)))
+            scores, multiplications, activation_bytes = self.probe(model)
+        is_classifier = "accuracy" in evaluated or (scores is not None and scores.dim() > 2)
+        labels = self.describe_labels(scores if is_classifier else None)
+        sources = sorted({self.file.path, *local_modules(self.file.folder).values()})
+        digest = hashlib.sha256(torch.__version__.encode())
+        for path in sources:
+            with open(path, "rb") as file:
+                digest.update(hashlib.sha256(file.read()).digest())
+        rows = {name: len(p) if p.dim() else 1 for name, p in parameters.items()}
+        described = {
+            "hash": digest.hexdigest(),
+            "parameters": [[name, rows[name], p.numel() // rows[name]] for name, p in parameters.items()],
+            "nSamples": data.train.size or 0,
+            "nTestSamples": data.test.size or 0,
+            **labels,
+            "metrics": metrics,
+            "multiplications": max(multiplications, sum(p.numel() for p in parameters.values())),
+            "parameterBytes": sum(p.numel() * p.element_size() for p in model.parameters()),
+            "activationBytes": activation_bytes,
+        }
+        optional = {
+            "arguments": sorted({*argument_names(self.module.model), *argument_names(self.module.data)}),
+            "isStream": data.train.is_stream,
+            "isTestStream": data.test.is_stream,
+            "clientSizes": data.client_sizes,
+            "clientTestSizes": data.client_test_sizes,
+            "warnings": warnings,
+        }
+        return {"model": {**described, **{key: value for key, value in optional.items() if value}}, "sources": sources}
+
+    def probe(self, model: Any) -> tuple[Any, int, int]:
+        """The output, the multiplications and the bytes of the activations of one sample."""
+        scores, multiplications, activation_bytes = None, 0, 0
+
+        def count(module: Any, _inputs: Any, output: Any) -> None:
+            nonlocal scores, multiplications, activation_bytes
+            result = scores_in(output)
+            if module is model:
+                scores = result
+            if result is None or result.dim() == 0:
+                return
+            if not any(True for _ in module.children()):
+                activation_bytes += result.numel() * result.element_size()
+            if not isinstance(module, (torch.nn.Embedding, torch.nn.EmbeddingBag)):
+                for weight in module.parameters(recurse=False):
+                    width = len(weight) if weight.dim() > 2 else result.shape[-1]
+                    multiplications += weight.numel() * result.numel() // max(1, width) if weight.dim() > 1 else 0
+
+        try:
+            for module in model.modules():
+                module.register_forward_hook(count)
+            self.loss(model, self.example(model, 1))
+        except Exception:
+            # The loss may need a GPU or a larger batch. If it is wrong, the runs report that.
+            pass
+        return scores, multiplications, activation_bytes
+
+    def evaluate_examples(self, model: Any, size: int, seed: int = 0) -> dict[str, float]:
+        seed_all(0)
+        batches = list(self.data.train.fixed_batches(size, self.spaced(PROBED_SAMPLES)))
+        seed_all(seed)
+        try:
+            return self.loss.evaluate(model, [(beside(model, batch), count) for batch, count in batches])
+        except Exception:
+            # As in `probe`.
+            return {}
+
+    def check_means(self, model: Any, whole: Mapping[str, float]) -> list[tuple[str, str]]:
+        """Warns of values that change if the same samples are evaluated in smaller batches."""
+        if self.data.train.is_function:
+            return []
+        tolerance = max(1e-5, *(4 * torch.finfo(p.dtype).eps for p in trained_parameters(model).values()))
+        names = [
+            name
+            for name, value in self.evaluate_examples(model, 3).items()
+            if abs(value - whole.get(name, math.nan)) > tolerance * max(abs(value), 0.1)
+        ]
+        # A random loss differs anyway.
+        again = self.evaluate_examples(model, 0, seed=1) if names else {}
+        of_loss = "return a mean; if it is not over samples, let `loss_weight(batch)` return its denominator"
+        of_metric = "return means over the samples from `metrics`, and combine them in the experiment"
+        return [
+            (f"the reported `{name}` depends on the batch size", of_loss if name == "loss" else of_metric)
+            for name in names
+            if again.get(name) == whole[name]
+        ]
+
+
+def beside(model: Any, batch: Any) -> Any:
+    device = next(model.parameters()).device
+    return batch if device.type == "cpu" else to_device(batch, device)
+
+
+def random_state() -> tuple[Any, Any, Any]:
+    numpy = sys.modules.get("numpy")
+    return torch.get_rng_state(), random.getstate(), numpy and numpy.random.get_state()
+
+
+def restore_random_state(state: tuple[Any, Any, Any]) -> None:
+    torch.set_rng_state(state[0])
+    random.setstate(state[1])
+    if state[2]:
+        sys.modules["numpy"].random.set_state(state[2])
