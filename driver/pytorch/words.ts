@@ -222,6 +222,7 @@ export const WORD_TRANSLATIONS: Readonly<Record<string, Translation>> = {
   classCount: OF_DATA,
   smoothness: OF_DATA,
   smoothnessOf: OF_DATA,
+  rmsSmoothness: OF_DATA,
   dataSmoothness: OF_DATA,
   dataSmoothnessOf: OF_DATA,
 

@@ -27,6 +27,7 @@ const FILES = [
   'torch-model.ts',
   'exported-steps.ts',
   'data-files.ts',
+  'linear-problems.ts',
   'bound.ts',
   'searches.ts',
   'best.ts',

@@ -26,6 +26,7 @@ const onText = (name: string): string =>
 /** Each with the same problem on small data. */
 const PROBLEMS = {
   'an array of 47 MB': [softmax(`fromArrays(${inFile('x.idx')}, labels: ${inFile('y.idx')})`), softmax('digits')],
+  'a CSV file of 8 MB': [softmax(`fromCsv(${inFile('table.csv')})`), softmax('digits')],
   'a folder of 500 texts, 10 MB': [onText('texts'), onText('texts/0.txt')],
 };
 const textOf = (problem: string): string =>
@@ -36,6 +37,14 @@ function writeIdx(name: string, shape: readonly number[]): void {
   const head = Buffer.from([0, 0, 8, shape.length, ...shape.flatMap((side) => [0, 0, side >> 8, side & 255])]);
   const numbers = Buffer.alloc(shape.reduce((a, b) => a * b)).fill(Buffer.from([0, 1, 2, 3, 4, 5, 6, 7, 8, 9]));
   writeFileSync(path.join(folder, name), Buffer.concat([head, numbers]));
+}
+
+/** The size of the data set a9a. */
+function writeTable(name: string): void {
+  const line = (cell: (column: number) => string | number): string =>
+    Array.from({ length: 124 }, (_, column) => cell(column)).join();
+  const rows = Array.from({ length: 32_561 }, (_, row) => line((column) => Number((row + column ** 2) % 9 === 0)));
+  writeFileSync(path.join(folder, name), [line((column) => `f${column}`), ...rows].join('\n'));
 }
 
 /** s */
@@ -79,6 +88,7 @@ const row = ([name, ...cells]: readonly string[]): void =>
 try {
   writeIdx('x.idx', [60_000, 28, 28]);
   writeIdx('y.idx', [60_000]);
+  writeTable('table.csv');
   mkdirSync(path.join(folder, 'texts'));
   for (let i = 0; i < 500; i++)
     writeFileSync(path.join(folder, 'texts', `${i}.txt`), 'a line of this text\n'.repeat(1000));

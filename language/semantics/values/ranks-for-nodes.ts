@@ -14,7 +14,7 @@ export function ranksForNodes(
   value: Value | undefined,
   catalog: Catalog,
 ): SpottedIssue | undefined {
-  const { max } = descriptor.params[name];
+  const max = descriptor.params[name]?.max;
   if (descriptor.category !== 'topology' || typeof value !== 'number' || !max || value <= max) return undefined;
   const required = Object.entries(descriptor.params).filter(([, param]) => !param.optional);
   const smallest = required.map(([one, param]) => [one, param.default ?? param.min]);

@@ -125,6 +125,7 @@ describe('smoothness constants', () => {
     const problem = written('(worker + 1) * (dot(w, w) + w[0] * w[1])');
     assertNear(await constant('p', 'smoothness', problem), 6, 'of all', 1e-9);
     assertNear(await constant('p', 'smoothnessOf(2)', problem), 9, 'of a worker', 1e-9);
+    assertNear(await constant('p', 'rmsSmoothness ^ 2', problem), (9 + 36 + 81) / 3, 'mean square', 1e-9);
     const gram = `eigenvalues(transpose(features(${DATA}, 0)) @ features(${DATA}, 0))[0] / 23`;
     assertNear(await constant(`logistic(${DATA})`, `dataSmoothness - ${gram}`), 0, 'of the data', 1e-9);
   });

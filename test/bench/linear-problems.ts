@@ -1,0 +1,108 @@
+/** The standard experiments of papers on compression, beside NumPy: `node --import tsx test/bench/linear-problems.ts`. Build first. */
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { type DataSize, generateLibsvm } from '../../scripts/generate-libsvm.ts';
+import { judge } from './goals.ts';
+import { numpySeconds } from './numpy-seconds.ts';
+import { onThisMachine } from './reference.ts';
+
+const MUSHROOMS = { samples: 8124, features: 112, nonzero: 21 };
+const W8A = { samples: 49_749, features: 300, nonzero: 12 };
+const RCV1 = { samples: 20_242, features: 47_236, nonzero: 76 };
+
+const PROBLEMS = `
+problem logistic(data: dataset) {
+  state w = zeros(featureCount(data))
+  let margin = sign(labels(data, batch: 0) - 0.5) * (features(data, batch: 0) @ w)
+  loss = mean(log(1 + exp(-margin))) + 0.1 * sum(w ^ 2 / (1 + w ^ 2))
+}
+problem noisy {
+  state w = zeros(1000) + 1
+  loss = dot(w, w) / 2 + 0.01 * normal(1)[0] * sum(w)
+}`;
+
+const folder = mkdtempSync(path.join(tmpdir(), 'syncline-bench-'));
+const inFolder = (name: string): string => path.join(folder, name);
+
+/** Each process of a command appends its use of resources to a file. */
+const REPORTER = `if (require('node:worker_threads').isMainThread) process.on('exit', () =>
+  require('node:fs').appendFileSync(__dirname + '/usage', JSON.stringify(process.resourceUsage()) + '\\n'));`;
+
+/** Processor time in s and peak memory in MB of `syncline run`, summed over its processes. */
+function run(line: string): { readonly seconds: number; readonly megabytes: number } {
+  writeFileSync(inFolder('bench.syncline'), `${PROBLEMS}\nexperiment e { train ${line} }`);
+  writeFileSync(inFolder('usage'), '');
+  const env = { ...process.env, NODE_OPTIONS: `--require ${JSON.stringify(inFolder('reporter.cjs'))}` };
+  execFileSync(process.execPath, ['dist/cli.cjs', 'run', inFolder('bench.syncline'), '--no-cache', '--jobs', '1'], {
+    env,
+    stdio: 'pipe',
+  });
+  const usages = readFileSync(inFolder('usage'), 'utf8')
+    .trim()
+    .split('\n')
+    .map((text): NodeJS.ResourceUsage => JSON.parse(text));
+  return {
+    seconds: usages.reduce((sum, usage) => sum + (usage.userCPUTime + usage.systemCPUTime) / 1e6, 0),
+    megabytes: usages.reduce((sum, usage) => sum + (usage.maxRSS * 1024) / 1e6, 0),
+  };
+}
+
+function dataFile(size: DataSize): string {
+  writeFileSync(inFolder('data.libsvm'), generateLibsvm(size));
+  return 'fromLibsvm("./data.libsvm")';
+}
+
+const ef21 = (problem: string, steps: number): string =>
+  `${problem} with ef21(sgd(0.02), topK(count: 1)) across workers(20) for ${steps} steps`;
+
+function row(name: string, found: number, goal: number | undefined, unit: string, remark = ''): void {
+  const cells = [found, goal].map((value) =>
+    (value === undefined ? '' : `${value.toPrecision(3)} ${unit}`).padStart(10),
+  );
+  console.log(`${name.padEnd(54)}${cells.join('')}  ${judge(name, goal && found / goal)}  ${remark}`);
+}
+
+/** The time of a step is the difference between a long and a short run. `factor` times NumPy's time is the goal. */
+function stepRow(name: string, problem: string, size: DataSize, steps: number, factor: number): void {
+  const seconds = (run(ef21(problem, 100 + steps)).seconds - run(ef21(problem, 100)).seconds) / steps;
+  const peer = numpySeconds('ef21-numpy.py', ...[size.samples, size.features, steps / 5].map(String));
+  row(name, 1e3 * seconds, peer && 1e3 * factor * peer, 'ms', peer ? `NumPy ${(1e3 * peer).toPrecision(2)} ms` : '');
+}
+
+try {
+  writeFileSync(inFolder('reporter.cjs'), REPORTER);
+  console.log(`${''.padEnd(54)}  measured      goal`);
+  stepRow(
+    'EF21 step, written loss, like mushrooms',
+    `logistic(${dataFile(MUSHROOMS)}, split: blocks)`,
+    MUSHROOMS,
+    3000,
+    2,
+  );
+  const dense = `gaussianRegression(samples: ${MUSHROOMS.samples}, features: ${MUSHROOMS.features})`;
+  stepRow('EF21 step, written loss, dense data of that size', `logistic(${dense}, split: blocks)`, MUSHROOMS, 3000, 2);
+  stepRow(
+    'EF21 step, logisticRegression, like w8a',
+    `logisticRegression(${dataFile(W8A)}, split: blocks)`,
+    W8A,
+    400,
+    1 / 3,
+  );
+  const { megabytes } = run(ef21(`logisticRegression(${dataFile(RCV1)}, split: blocks)`, 10));
+  row('memory of logisticRegression, like rcv1', megabytes, 500, 'MB');
+  const noisy = run(
+    'noisy with sgd(0.001) across workers(1000, computeTime: exponential(1 s), barrier: asynchronous) for 2 steps',
+  );
+  const startUp = run('quadratic with sgd(0.1) for 2 steps').seconds;
+  row(
+    'noisy written loss, 1,000 workers, 2 steps',
+    noisy.seconds - startUp,
+    onThisMachine(0.5),
+    's',
+    `and ${startUp.toFixed(2)} s to start any run`,
+  );
+} finally {
+  rmSync(folder, { recursive: true, force: true });
+}
