@@ -236,6 +236,7 @@ function addQueryCommands(program: Command, host: CommandHost): void {
     .addOption(new Option('--point <N>', 'point of a sweep to export, numbered from 0').argParser(parseIndex))
     .option('--write <FILE>', 'write a .py or .tex file instead of printing it')
     .option('--script <FILE>', 'also write a training script for torchrun')
+    .option('--package', 'write the method alone, beside the support package syncline_torch')
     .option('--force', 'replace existing files')
     .addOption(choices('--format <FORMAT>', 'what to write', ['pytorch', 'latex']).default('pytorch'))
     .addHelpText('after', HELP.export)

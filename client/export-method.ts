@@ -1,6 +1,7 @@
 /** `Syncline: Export Method to PyTorch`: writes the method of an experiment as a Python file beside its source. */
 import * as vscode from 'vscode';
 import { EXPORT_REQUEST, type ExportAnswer, type ExportQuestion } from '../runtime/api/export-request.ts';
+import { readTemplates } from '../runtime/base/files/python-templates.ts';
 import type { SynclineLanguage } from './language-client.ts';
 import { isPlanned, planText } from './runs/plan-text.ts';
 import { chooseExperiment, currentFile, uriArgument } from './runs/run-target.ts';
@@ -22,14 +23,11 @@ export const registerExportMethod = (language: SynclineLanguage, extension: vsco
 
     const folder = uri.scheme === 'untitled' ? undefined : vscode.Uri.joinPath(uri, '..');
     const target = folder && (await freeName(folder, 'method.py', '_'));
-    const [runtime, train] = await Promise.all(
-      ['runtime', 'train'].map((one) => textOf(extension, `pytorch/${one}.py`)),
-    );
     const question: ExportQuestion = {
       uri: String(uri),
       experiment,
       method: nameOf(target) ?? 'method.py',
-      templates: { runtime, train },
+      templates: await readTemplates((template) => textOf(extension, `pytorch/${template}`)),
     };
     let answer = await language.ask<ExportAnswer>(EXPORT_REQUEST, {
       ...question,

@@ -35,7 +35,7 @@ export async function answerExport(
     catalog,
     declarations: elaborated(document, catalog).declarations,
     analyze: (...given) => createAnalyzer(catalog)(...given),
-    support: templates.runtime,
+    support: templates.support,
   });
   const exported = exporter(experiment, variant);
   if ('refusals' in exported) return { problem: refusalText(name, exported.refusals) };

@@ -1,5 +1,5 @@
 /** `syncline export`: the method of an experiment as a Python file for PyTorch, and a script that trains with it. */
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstNode, LangiumDocument } from 'langium';
@@ -20,6 +20,8 @@ import type { Analyze } from '../../language/analyze.ts';
 import { elaborated } from '../../language/document-analysis.ts';
 import type { Setting } from '../../language/override.ts';
 import type { Elaborated } from '../../language/semantics/context.ts';
+import type { PythonTemplates } from '../../runtime/api/export-request.ts';
+import { readTemplates, SUPPORT_PACKAGE } from '../../runtime/base/files/python-templates.ts';
 
 export interface ExportOptions {
   readonly set?: readonly Setting[];
@@ -27,6 +29,7 @@ export interface ExportOptions {
   readonly write?: string;
   readonly script?: string;
   readonly force?: boolean;
+  readonly package?: boolean;
 }
 
 /** The number of points that a message lists. */
@@ -57,14 +60,15 @@ export async function exportToPyTorch(
   const variants = variantsOf(experiment);
   if (typeof variants === 'string') throw new UsageError(variants);
   const variant = chosen(variants, options.point, experiment.name);
-  const template = (python: string): string =>
-    readFileSync(path.join(environment.templates, 'pytorch', python), 'utf8');
+  const templates = await readTemplates((one) =>
+    readFileSync(path.join(environment.templates, 'pytorch', one), 'utf8'),
+  );
   const exporter = await createExporter({
     file: file === '-' ? 'standard input' : path.basename(file),
     catalog,
     declarations,
     analyze: environment.analyze,
-    support: template('runtime.py'),
+    support: templates.support,
   });
   const exported = exporter(experiment, variant);
   if ('refusals' in exported) {
@@ -73,8 +77,9 @@ export async function exportToPyTorch(
   }
   for (const note of exported.notes) stderr.write(`note: ${note}\n`);
   const { write, script } = options;
+  if (write !== undefined && options.package) savePackage(path.dirname(write), templates, options, environment);
   if (write === undefined) stdout.write(exported.python);
-  else save(write, exported.python, environment);
+  else save(write, options.package ? exported.methodOnly : exported.python, environment);
   if (script !== undefined) {
     const folder = path.dirname(path.resolve(cwd, script));
     const fromScript = (target: string): string => path.relative(folder, target).replaceAll(path.sep, '/');
@@ -83,7 +88,7 @@ export async function exportToPyTorch(
       method: write === undefined ? 'method.py' : fromScript(path.resolve(cwd, write)),
       model: model === undefined ? 'model.py' : fromScript(fileURLToPath(model)),
     };
-    save(script, trainingScript(template('train.py'), variant.spec, exported.nWorkers, paths), environment);
+    save(script, trainingScript(templates.train, variant.spec, exported.nWorkers, paths), environment);
     stderr.write(
       `it reads ${paths.method} and ${paths.model}: torchrun --nproc-per-node ${exported.nWorkers} ${script}\n`,
     );
@@ -92,7 +97,9 @@ export async function exportToPyTorch(
 }
 
 /** Before anything is written, so that a failure leaves no half of an export. */
-function checkTargets({ write, script, force }: ExportOptions, cwd: string): void {
+function checkTargets({ write, script, force, package: hasPackage }: ExportOptions, cwd: string): void {
+  if (hasPackage && write === undefined)
+    throw new UsageError('`--package` writes several files; add `--write method.py`');
   const targets = [write, script].filter((file) => file !== undefined);
   if (new Set(targets.map((file) => path.resolve(cwd, file))).size < targets.length) {
     throw new UsageError('`--write` and `--script` need different files');
@@ -104,6 +111,26 @@ function checkTargets({ write, script, force }: ExportOptions, cwd: string): voi
     if (!force && existsSync(whole))
       throw new UsageError(`the file \`${file}\` already exists; \`--force\` replaces it`);
   }
+}
+
+/** Several methods can share the package, so an identical one needs no `--force`. */
+function savePackage(
+  parent: string,
+  { support }: PythonTemplates,
+  { force }: ExportOptions,
+  { cwd, stderr }: Environment,
+): void {
+  const folder = path.join(parent, SUPPORT_PACKAGE);
+  const files = Object.entries(support).map(([name, text]) => ({
+    file: path.resolve(cwd, folder, `${name}.py`),
+    text,
+  }));
+  if (!force && files.some(({ file, text }) => existsSync(file) && readFileSync(file, 'utf8') !== text)) {
+    throw new UsageError(`\`${folder}\` was edited or is from another version; \`--force\` replaces it`);
+  }
+  mkdirSync(path.resolve(cwd, folder), { recursive: true });
+  for (const { file, text } of files) writeFileSync(file, text);
+  stderr.write(`written: ${folder}${path.sep}\n`);
 }
 
 function save(file: string, text: string, { cwd, stderr }: Environment): void {

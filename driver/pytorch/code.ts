@@ -23,8 +23,16 @@ export interface Code {
   readonly form: Form;
   /** Whether it has a first dimension of workers. Gathered numbers are 1 x 1 matrices. */
   readonly isGathered?: boolean;
-  /** Whether it is a Python `int`. */
+  /** Whether it is a whole number. It is a Python `int`, unless `mayBeFloat`. */
   readonly isInt?: boolean;
+  readonly mayBeFloat?: boolean;
+  readonly isBool?: boolean;
+  /** Whether it is known to be above 0, so that Python can divide by it. */
+  readonly isPositive?: boolean;
+  /** Whether a number may be a tensor on the device, so that a branch on it would make the host wait. */
+  readonly mayBeTensor?: boolean;
+  /** For a comparison of such numbers: the comparison before its conversion to 1 or 0. */
+  readonly condition?: Code;
   /** For a mask: the tensor of booleans that it was converted from. */
   readonly test?: string;
   /**
@@ -46,7 +54,11 @@ export const isTensor = ({ form, isGathered }: Code): boolean => form === 'vecto
 /** The text as an operand of an operator with this precedence. */
 export const operand = ({ text, binds }: Code, least = BINDS.atom): string => (binds < least ? `(${text})` : text);
 
-export const asInt = (code: Code): string => (code.isInt ? code.text : `int(${code.text})`);
+export const asCondition = (code: Code): Code => code.condition ?? code;
+
+export const isExactInt = ({ isInt, mayBeFloat }: Code): boolean => isInt === true && !mayBeFloat;
+
+export const asInt = (code: Code): string => (isExactInt(code) ? code.text : `int(${code.text})`);
 
 /** The result of an elementwise operation. */
 export const joined = (text: string, binds: number, parts: readonly Code[]): Code => ({

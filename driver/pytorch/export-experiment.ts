@@ -1,5 +1,6 @@
 /** Exports an experiment of a checked file to PyTorch, for the command line and the editor. */
 import type { Analyze } from '../../language/analyze.ts';
+import type { PythonTemplates } from '../../runtime/api/export-request.ts';
 import { isOperation } from '../../runtime/api/operations.ts';
 import type { Experiment } from '../../runtime/api/plan.ts';
 import type { TrainSpec } from '../../runtime/api/run.ts';
@@ -44,8 +45,7 @@ export interface Exporter extends Pick<ExportSources, 'catalog' | 'declarations'
   /** The name of the file, for the docstring. */
   readonly file: string;
   readonly analyze: Analyze;
-  /** The text of `templates/pytorch/runtime.py`. */
-  readonly support: string;
+  readonly support: PythonTemplates['support'];
 }
 
 /** Experiments must be from the same analysis as `declarations`, because functions are named by the identity of their bodies. */

@@ -6,12 +6,14 @@ import type { Graph } from '../../runtime/api/graph.ts';
 import type { Role } from '../../runtime/api/problem.ts';
 import type { TrainSpec } from '../../runtime/api/run.ts';
 import { exprOfKind } from '../../runtime/base/expr/expr-of-value.ts';
+import { checkedBody } from '../../runtime/bodies/methods/checks/check-body.ts';
 import { prepareKind, prepareNetwork } from '../../runtime/operations/prepare.ts';
 import { EXPORTED_SETTINGS, HARDWARE_SETTINGS } from '../../runtime/plugins/exported-kinds.ts';
 import { graphOf } from '../../runtime/training/methods/gossip/graph-of.ts';
-import { argumentText, exportedKind, isDefault, type KindTexts, weightDifferences } from './built-in-kinds.ts';
+import { argumentText, builtIn, exportedKind, isDefault, type KindTexts, weightDifferences } from './built-in-kinds.ts';
 import { createModule, type PythonModule } from './python-module.ts';
 import { bracketed, docstring, indented, literal, WIDTH } from './python-text.ts';
+import { readsLoss, type Unit } from './scope.ts';
 import type { SupportCode } from './support-code.ts';
 
 export interface ExportSources {
@@ -22,7 +24,10 @@ export interface ExportSources {
 }
 
 export interface ExportedMethod {
+  /** With the support code that it needs. */
   readonly python: string;
+  /** The same with an import of the support package. */
+  readonly methodOnly: string;
   /** The number of workers of the experiment. */
   readonly nWorkers: number;
   /** How the file differs from the simulation. */
@@ -34,7 +39,7 @@ export type MethodExport = ExportedMethod | { readonly refusals: readonly string
 /** `origin` is the first line of the file's docstring. */
 export function exportMethod(spec: TrainSpec, origin: string, sources: ExportSources): MethodExport {
   const { catalog, support } = sources;
-  const method = exprOfKind(spec.optimizer);
+  const { method, maxNorm } = withoutClipping(exprOfKind(spec.optimizer), sources);
   const workers = spec.workers ? exprOfKind(spec.workers) : undefined;
   const params = (workers && catalog.find('workers', workers.kind)?.params) ?? {};
   const stated = new Map(
@@ -54,11 +59,14 @@ export function exportMethod(spec: TrainSpec, origin: string, sources: ExportSou
   };
   const settings = [
     ['method', method] as const,
+    ...(maxNorm ? [['maxNorm', maxNorm] as const] : []),
     ...[...stated].filter(([name]) => EXPORTED_SETTINGS.includes(name)),
   ].map(([name, value]) => `${name}=${valueText(value, WIDTH - 10 - name.length)}`);
-  const uses = (word: string): boolean => [...module.bodies.values()].some(({ unit }) => unit.uses.has(word));
-  checkSettings(spec, stated, module, uses, catalog);
-  const graph = ['mix', 'push', 'degree'].some(uses) ? graphOfRun(spec, catalog, module) : undefined;
+  const units = [...module.bodies.values()].map(({ unit }) => unit);
+  const words = units.flatMap((unit) => [...unit.words]);
+  const ofGraph = words.filter((word) => word.readsGraph || (word.sends === 'neighbours' && !word.isPointToPoint));
+  checkSettings(spec, method, stated, module, units, catalog);
+  const graph = ofGraph.length > 0 ? graphOfRun(spec, catalog, module) : undefined;
   if (module.refusals.size > 0) return { refusals: [...module.refusals] };
 
   const lr = pathToLr(method, module);
@@ -72,14 +80,19 @@ export function exportMethod(spec: TrainSpec, origin: string, sources: ExportSou
   const all = [
     ...settings,
     ...(lr ? [`lr=[${lr.map(literal).join(', ')}]`] : []),
-    ...(graph ? graphSettings(graph, uses('push')) : []),
+    ...(graph
+      ? graphSettings(
+          graph,
+          ofGraph.some((word) => word.sends && !word.isBidirectional),
+        )
+      : []),
     ...(startsApart ? ['broadcast=False'] : []),
     `seed=${spec.seed}`,
   ];
   const setup = ['def setup() -> Setup:', ...indented(bracketed('return Setup(', all, ')', 0))];
   const code = [...module.definitions, setup].map((lines) => lines.join('\n')).join('\n\n\n');
-  const { imports, definitions } = support.neededBy(code);
-  if (definitions.some((text) => /def (uniforms|normals|subset)\(/.test(text))) {
+  const { modules, selfContained, methodOnly } = support.link(code);
+  if (modules.includes('streams')) {
     module.note(
       'random vectors with more than 10,000 elements come from the generator of PyTorch, and differ from those of the simulation',
     );
@@ -92,7 +105,7 @@ export function exportMethod(spec: TrainSpec, origin: string, sources: ExportSou
     lr,
     nWorkers,
     isFixed: graph !== undefined,
-    readsSamples: uses('localSamples'),
+    readsSamples: units.some((unit) => unit.readsLocalSamples),
   });
   const head = docstring(
     [
@@ -102,9 +115,21 @@ export function exportMethod(spec: TrainSpec, origin: string, sources: ExportSou
       ...(notes.length > 0 ? ['', 'Differences from the simulation:', ...notes.map(listItem)] : []),
     ].join('\n'),
   );
-  const rule = '# Support code: the optimizer, and the built-in functions of Syncline on torch.distributed.';
-  const python = `${[`${head.join('\n')}\n\n${imports}`, code, rule, ...definitions].join('\n\n\n')}\n`;
-  return { python, nWorkers, notes };
+  const file = (text: string): string => `${head.join('\n')}\n\n${text}\n`;
+  return { python: file(selfContained), methodOnly: file(methodOnly), nWorkers, notes };
+}
+
+/** A method that computes its own gradients cannot be called by a text, so the support code clips them. */
+function withoutClipping(
+  kind: KindExpr,
+  { catalog, texts }: ExportSources,
+): { readonly method: KindExpr; readonly maxNorm?: Expr } {
+  const clips = kind.body ? undefined : exportedKind(kind.category, kind.kind).clips;
+  const inner = clips && kind.args[clips.optimizer];
+  if (!clips || inner?.op !== 'kind') return { method: kind };
+  const found = inner.body ? { body: inner.body } : builtIn(inner, catalog, texts);
+  const isMethod = 'body' in found && checkedBody(found.body).own !== undefined;
+  return isMethod ? { method: inner, maxNorm: kind.args[clips.maxNorm] } : { method: kind };
 }
 
 const listItem = (note: string): string =>
@@ -112,20 +137,21 @@ const listItem = (note: string): string =>
 
 function checkSettings(
   spec: TrainSpec,
+  method: KindExpr,
   stated: ReadonlyMap<string, Expr>,
   module: PythonModule,
-  uses: (word: string) => boolean,
+  units: readonly Unit[],
   catalog: Catalog,
 ): void {
-  const { optimizer, algorithm, overlap } = spec;
-  const differsWith = weightDifferences(exprOfKind(optimizer), catalog).flatMap(({ settings = [] }) => settings);
+  const { algorithm, overlap } = spec;
+  const differsWith = weightDifferences(method, catalog).flatMap(({ settings = [] }) => settings);
   for (const [name, arg] of stated) {
     const what = `${argumentText(name, arg)} of the workers`;
     if (differsWith.includes(name)) {
       module.refuse(
-        `${what}: \`${optimizer.kind}\` applies it differently than its text does; copy the text into your file`,
+        `${what}: \`${method.kind}\` applies it differently than its text does; copy the text into your file`,
       );
-    } else if (name === 'feedback' && (uses('receive') || uses('group'))) {
+    } else if (name === 'feedback' && units.some((unit) => unit.changesReceivers)) {
       module.refuse(`${what}: with \`receive\` or \`group\`, a worker does not get all earlier changes of a sender`);
     } else if (!EXPORTED_SETTINGS.includes(name) && !HARDWARE_SETTINGS.includes(name)) {
       module.refuse(
@@ -208,7 +234,7 @@ interface Usage {
 function usageText({ module, method, lr, nWorkers, isFixed, readsSamples }: Usage): string {
   const { unit } = module.translated(method) ?? {};
   const loop =
-    unit?.evaluatesModel || unit?.uses.has('loss')
+    unit && (unit.evaluatesModel || readsLoss(unit))
       ? [
           'batches = iter(loader)  # the method evaluates the model itself',
           'for _ in range(steps):',
@@ -223,7 +249,7 @@ function usageText({ module, method, lr, nWorkers, isFixed, readsSamples }: Usag
   return [
     ...indented([
       'torch.distributed.init_process_group()',
-      `optimizer = Optimizer(model${readsSamples ? ', local_samples=len(dataset)' : ''})  # without DistributedDataParallel`,
+      `optimizer = Optimizer(model${readsSamples ? ', local_samples=len(dataset)' : ''})  # it needs no DistributedDataParallel`,
       ...loop,
     ]),
     '',

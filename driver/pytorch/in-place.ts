@@ -15,7 +15,7 @@ const sidesOf = (expr: Expr, operator: string): readonly [Expr, Expr] | undefine
 function scaled(expr: Expr, translate: Translate): { readonly factor: Code; readonly rest: Expr } | undefined {
   const [left, rest] = sidesOf(expr, '*') ?? [];
   const factor = left && translate(left);
-  return factor && rest && !isTensor(factor) ? { factor, rest } : undefined;
+  return factor && rest && !isTensor(factor) && !factor.mayBeTensor ? { factor, rest } : undefined;
 }
 
 /** The call that adds a term to a tensor, or subtracts it. */
@@ -34,11 +34,13 @@ function added(term: Expr, sign: '' | '-', translate: Translate): string {
   return `${sign ? 'sub_' : 'add_'}(${translate(rest).text}${factor ? `, alpha=${factor.text}` : ''})`;
 }
 
-/** The statement for `name = name - term` or `name = number * name + term`; `undefined` for other assignments. */
+/** The statement for `name = name - term` or `name = number * name [+ term]`; `undefined` for other assignments. */
 export function inPlaceUpdate(name: string, target: string, value: Expr, translate: Translate): string | undefined {
   const isTarget = (expr: Expr): boolean => expr.op === 'name' && expr.name === name;
   const difference = sidesOf(value, '-');
   if (difference && isTarget(difference[0])) return `${target}.${added(difference[1], '-', translate)}`;
+  const shrunk = scaled(value, translate);
+  if (shrunk && isTarget(shrunk.rest)) return `${target}.mul_(${shrunk.factor.text})`;
   const [first, term] = sidesOf(value, '+') ?? [];
   const decay = first && scaled(first, translate);
   if (!decay || !term || !isTarget(decay.rest) || namesIn(term).has(name)) return undefined;

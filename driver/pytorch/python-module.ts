@@ -10,7 +10,7 @@ import { argumentFor } from '../../runtime/bodies/written-heads.ts';
 import { type BuiltIn, builtIn, exportedKind, type KindTexts, weightDifferences } from './built-in-kinds.ts';
 import { withComments } from './comments.ts';
 import { BUILTINS, bracketed, CALLED_BUILTINS, freeName } from './python-text.ts';
-import type { Module } from './scope.ts';
+import { type Module, readsLoss } from './scope.ts';
 import type { SupportCode } from './support-code.ts';
 import { type TranslatedBody, translateBody } from './translate-body.ts';
 
@@ -83,7 +83,7 @@ export function createModule({
     if (kind === method) return;
     if (wrapper === 'Method')
       refusals.add(`\`${kind.kind}\` inside another optimizer: its text computes its own gradients`);
-    if (unit.uses.has('loss')) refusals.add(`\`loss\` in \`${kind.kind}\`: only the outermost optimizer can read it`);
+    if (readsLoss(unit)) refusals.add(`\`loss\` in \`${kind.kind}\`: only the outermost optimizer can read it`);
   }
 
   function value(kind: KindExpr, args: (name: string) => string, width: number): string {
@@ -99,7 +99,7 @@ export function createModule({
     }
     if ('python' in found) {
       const [start, first] = found.python.call.split('(');
-      const items = found.python.params.map((name) => `${name}=${args(name)}`);
+      const items = found.python.params.filter((name) => name in kind.args).map((name) => `${name}=${args(name)}`);
       return bracketed(`${start}(`, first ? [first, ...items] : items, ')', width).join('\n');
     }
     if (kind.category === 'compressor') {
@@ -113,7 +113,7 @@ export function createModule({
 
   const module: PythonModule = {
     altersMessages,
-    reserved: new Set([...support.names, ...CALLED_BUILTINS, 'state', 'worker']),
+    reserved: new Set([...support.publicNames, ...CALLED_BUILTINS, 'state', 'worker']),
     kind: (kind, args) => value(kind, args, Number.POSITIVE_INFINITY),
     declared: (expr) => declared.get(expr)?.name,
     namesIn(expr) {

@@ -6,13 +6,13 @@ export const KEYWORDS = words(`False None True and as assert async await break c
 finally for from global if import in is lambda nonlocal not or pass raise return try while with yield`);
 
 /** Built-in names that translated bodies call. */
-export const CALLED_BUILTINS = words('abs enumerate int len list max min range sum');
+export const CALLED_BUILTINS = words('abs enumerate float int len list max min range sum');
 
 /** A top-level definition with one of these names could break the support code. */
 export const BUILTINS = [
   ...CALLED_BUILTINS,
-  ...words(`all any bool bytes callable dict divmod filter float getattr hasattr isinstance iter map next object pow
-print property repr reversed round set slice sorted staticmethod str super tuple type vars zip`),
+  ...words(`all any bool bytes callable dict divmod filter frozenset getattr hasattr id isinstance iter map next object pow
+NotImplemented print property repr reversed round set setattr slice sorted staticmethod str super tuple type vars zip`),
 ];
 
 /** `wanted`, or a similar identifier that is not taken. Leading underscores have a meaning in Python. */
@@ -33,7 +33,9 @@ export function literal(value: number | string | boolean): string {
   if (typeof value === 'string') return JSON.stringify(value).replace(/[\p{C}\p{Zl}\p{Zp}]/gu, escaped);
   if (Number.isNaN(value)) return 'math.nan';
   if (!Number.isFinite(value)) return value > 0 ? 'math.inf' : '-math.inf';
-  return String(value);
+  if (Object.is(value, -0)) return '-0.0';
+  // PyTorch refuses integers beyond 64 bits.
+  return Math.abs(value) > Number.MAX_SAFE_INTEGER ? value.toExponential() : String(value);
 }
 
 const escaped = (character: string): string => `\\U${(character.codePointAt(0) ?? 0).toString(16).padStart(8, '0')}`;

@@ -1,5 +1,6 @@
 /** What the translation of a body knows at a place in it. */
 import type { Expr, KindExpr } from '../../runtime/api/expr.ts';
+import type { Word } from '../../runtime/bodies/methods/words/word.ts';
 import type { Code } from './code.ts';
 import { freeName } from './python-text.ts';
 
@@ -38,8 +39,13 @@ export interface Unit {
   readonly module: Module;
   /** For messages. */
   readonly name: string;
-  /** The words and predefined names that it reads, and the statement `each`. */
-  readonly uses: Set<string>;
+  /** The built-in functions that it calls. */
+  readonly words: Set<Word>;
+  /** Whether an element of its result can depend on other elements of its inputs. */
+  mixesElements?: boolean;
+  /** Whether the receivers of a message can change from step to step. */
+  changesReceivers?: boolean;
+  readsLocalSamples?: boolean;
   /** Whether the result of a call is the same on all workers of a method. */
   isReplicated(call: Expr): boolean;
   /** Whether only some workers may have compressed a vector. */
@@ -49,6 +55,8 @@ export interface Unit {
   /** Whether it needs other gradients or losses than those of one backward pass before the step. */
   evaluatesModel?: boolean;
 }
+
+export const readsLoss = ({ words }: Unit): boolean => [...words].some(({ evaluates }) => evaluates === 'meanLoss');
 
 /** One Python function. */
 export interface Frame {

@@ -1,81 +1,82 @@
-/** Selects the definitions of `templates/pytorch/runtime.py` that a translated method needs. */
+/** Links a translated method with the support package: by an import, or with copies of the modules that it needs. */
+import type { PythonTemplates } from '../../runtime/api/export-request.ts';
+import { SUPPORT_PACKAGE } from '../../runtime/base/files/python-templates.ts';
+import { type Import, importBlock, isRelative, type PythonSource, parseSource, section } from './python-source.ts';
+
+export interface LinkedMethod {
+  /** The names of the support modules that it needs. */
+  readonly modules: readonly string[];
+  readonly selfContained: string;
+  /** Imports the support package. */
+  readonly methodOnly: string;
+}
 
 export interface SupportCode {
-  /** Its top-level names, and the capitalized built-in names that it uses. */
-  readonly names: ReadonlySet<string>;
-  /** The imports and the definitions for this code. */
-  neededBy(code: string): { readonly imports: string; readonly definitions: readonly string[] };
+  /** The names that translated code can use, which its variables must not hide. */
+  readonly publicNames: readonly string[];
+  /** All global names, which a translated definition must not replace. */
+  readonly names: readonly string[];
+  link(code: string): LinkedMethod;
 }
 
-interface Definition {
-  readonly name: string;
-  readonly head: string;
-  readonly methods: readonly { readonly name: string; readonly text: string }[];
-}
+/** What translated code can use besides the support package. */
+const LIBRARIES: readonly Import[] = [
+  ...['copy', 'math', 'torch'].map((module) => ({ module, names: [] })),
+  { module: 'collections.abc', names: ['Sequence'] },
+  { module: 'typing', names: ['Any'] },
+  { module: 'torch', names: ['Tensor'] },
+];
 
-/** The generated function that the support code calls. */
-const SETUP = 'setup';
+const OPTIMIZER = 'class Optimizer(MethodOptimizer):\n    setup = staticmethod(setup)';
+const HEADING = '# Support code: the optimizer, and the built-in functions of Syncline on torch.distributed.';
 
-const withoutText = (code: string): string =>
-  code.replace(/"""(?:[^"\\]|\\.|"(?!""))*"""|(?<!\bf)"(?:[^"\\\n]|\\.)*"|f"(?:[^"\\\n]|\\.)*"|#.*/g, (text) =>
-    text.startsWith('f') ? (text.match(/\{.*?\}/g)?.join(' ') ?? '') : '',
+const boundBy = ({ module, names }: Import): readonly string[] =>
+  names.length > 0 ? names : module.split(' as ').slice(-1);
+
+/** Without strings, comments, attributes and the names of keyword arguments. */
+const namesIn = (code: string): ReadonlySet<string> =>
+  new Set(
+    code.replace(/"""(?:[^"\\]|\\.|"(?!""))*"""|"(?:[^"\\\n]|\\.)*"|#.*/g, '').match(/(?<!\.)\b[A-Za-z]\w*\b(?!=)/g),
   );
 
-const nameIn = (text: string): string => /^ *(?:def|class) (\w+)/m.exec(text)?.[1] ?? '';
+/** The top-level names, and the built-in exceptions. */
+const globalsOf = ({ imports, code }: PythonSource): readonly string[] => [
+  ...imports.flatMap(boundBy),
+  ...(code.match(/(?<=^def |^class )\w+|^\w+(?= = )|\b[A-Z]\w+(?:Error|Warning)\b/gm) ?? []),
+];
 
-function definitionOf(text: string): Definition {
-  // PyTorch calls the methods of its subclasses.
-  const isOurs = text.startsWith('class ') && !/^class \w+\((torch|Tensor)/.test(text);
-  const [head, ...methods] = isOurs ? text.split(/\n\n(?= {4}(?:def |@))/) : [text];
-  return { name: nameIn(text), head, methods: methods.map((method) => ({ name: nameIn(method), text: method })) };
-}
+export function readSupportCode(files: PythonTemplates['support']): SupportCode {
+  const sources = Object.fromEntries(Object.entries(files).map(([name, text]) => [name, parseSource(text)]));
+  const exported = sources.__init__.imports;
+  const publicNames = ['setup', 'Optimizer', ...[...exported, ...LIBRARIES].flatMap(boundBy)];
 
-/** `import a.b as c` and `from a import b, c`, with only the names that are used; empty if none is. */
-function importLine(line: string, isUsed: (name: string) => boolean): string {
-  const [, start, names] = /^(from \S+ import |import (?:\S+ as )?)([\w, ]+?)(?: {2}#.*)?$/.exec(line) ?? [];
-  const used = names.split(', ').filter((name) => isUsed(name) || line.includes('__future__'));
-  return used.length > 0 ? `${start}${used.join(', ')}` : '';
-}
+  /** Each module follows the ones that it imports. */
+  function neededFor(imports: readonly Import[]): string[] {
+    const ordered = new Set<string>();
+    function visit({ module }: Import): void {
+      const name = module.slice(1);
+      if (ordered.has(name)) return;
+      sources[name].imports.filter((one) => isRelative(one) && !one.isForTypes).forEach(visit);
+      ordered.add(name);
+    }
+    imports.forEach(visit);
+    return [...ordered];
+  }
 
-export function readSupportCode(file: string): SupportCode {
-  const text = file.replace(/\r\n/g, '\n').trimEnd();
-  const [top, ...blocks] = text.split('\n\n\n');
-  const groups = top.slice(top.indexOf('from __future__')).split('\n\n');
-  const all = blocks.map(definitionOf).filter(({ name }) => name !== SETUP);
-  const imported = withoutText(groups.join('\n')).match(/\w+(?=,|\s*$)/gm) ?? [];
-  return {
-    names: new Set([
-      SETUP,
-      ...all.map(({ name }) => name),
-      ...imported,
-      ...(withoutText(text).match(/\b[A-Z]\w+Error\b/g) ?? []),
-    ]),
-    neededBy(code) {
-      const [names, attributes] = [new Set(['Optimizer']), new Set<string>()];
-      const kept = new Set<string>();
-      const keep = (piece: string): void => {
-        kept.add(piece);
-        for (const [, dot, name] of withoutText(piece).matchAll(/(\.|\bdef )?\b([A-Za-z_]\w*)\b(?!=)/g)) {
-          if (dot !== 'def ') (dot ? attributes : names).add(name);
-        }
-      };
-      keep(code);
-      for (let size = 0; size < kept.size; ) {
-        size = kept.size;
-        for (const { head, methods } of all.filter(({ name }) => names.has(name))) {
-          const needed = methods.filter(({ name }) => name.startsWith('__') || attributes.has(name));
-          for (const piece of [head, ...needed.map((method) => method.text)]) if (!kept.has(piece)) keep(piece);
-        }
-      }
-      const lines = groups.map((group) => group.split('\n').map((line) => importLine(line, (name) => names.has(name))));
-      return {
-        imports: lines.map((group) => group.filter(Boolean).join('\n')).join('\n\n'),
-        definitions: all
-          .filter(({ head }) => kept.has(head))
-          .map(({ head, methods }) =>
-            [head, ...methods.map((method) => method.text).filter((piece) => kept.has(piece))].join('\n\n'),
-          ),
-      };
-    },
-  };
+  function link(code: string): LinkedMethod {
+    const used = namesIn(`${code}\n${OPTIMIZER}`);
+    const isUsed = (one: Import): boolean => boundBy(one).some((name) => used.has(name));
+    const libraries = LIBRARIES.filter(isUsed);
+    const modules = neededFor(exported.filter(isUsed));
+    const ofModules = modules.flatMap((name) => sources[name].imports.filter((one) => !isRelative(one)));
+    const ofPackage = { module: SUPPORT_PACKAGE, names: exported.flatMap(boundBy).filter((name) => used.has(name)) };
+    const copies = modules.map((name) => section(`${SUPPORT_PACKAGE}/${name}.py`, sources[name]));
+    return {
+      modules,
+      selfContained: [importBlock([...libraries, ...ofModules]), code, HEADING, ...copies, OPTIMIZER].join('\n\n\n'),
+      methodOnly: [importBlock([...libraries, ofPackage]), code, OPTIMIZER].join('\n\n\n'),
+    };
+  }
+
+  return { publicNames, names: [...publicNames, ...Object.values(sources).flatMap(globalsOf)], link };
 }

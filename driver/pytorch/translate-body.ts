@@ -8,21 +8,39 @@ import { sourceText } from '../../language/semantics/context.ts';
 import { type Body, type BodyStatement, statementsIn } from '../../runtime/api/body.ts';
 import type { Param } from '../../runtime/api/descriptor.ts';
 import type { Expr, KindExpr } from '../../runtime/api/expr.ts';
-import { partsOf } from '../../runtime/base/expr/walk.ts';
 import { checkedBody } from '../../runtime/bodies/methods/checks/check-body.ts';
 import { GIVEN_NAMES } from '../../runtime/bodies/methods/given-names.ts';
 import { readOnce } from '../../runtime/bodies/methods/lower-expr.ts';
 import { callsIn } from '../../runtime/bodies/methods/program.ts';
-import { callOf } from '../../runtime/bodies/methods/words/kind-calls.ts';
-import { asInt, BINDS, type Code, called, copied, integer, number, operand, vector } from './code.ts';
+import {
+  allExprs,
+  assignmentsIn,
+  calledWord,
+  compresses,
+  exprsIn,
+  exprsOf,
+  isName,
+  isSpeculable,
+  isUpdate,
+  type Of,
+} from './body-queries.ts';
+import { asCondition, asInt, BINDS, type Code, called, copied, integer, number, operand, vector } from './code.ts';
 import { type Comments, commentsIn, withComments } from './comments.ts';
 import { inPlaceUpdate } from './in-place.ts';
 import { bracketed, comment, freeName, indented, literal } from './python-text.ts';
-import { innerScope, localName, type Module, refuseIn, type Scope, siteOf, type Unit, type Variable } from './scope.ts';
+import {
+  innerScope,
+  localName,
+  type Module,
+  readsLoss,
+  refuseIn,
+  type Scope,
+  siteOf,
+  type Unit,
+  type Variable,
+} from './scope.ts';
 import { bindAll, translateCall, translateExpr, widened } from './translate-expr.ts';
 import { OF_NEURONS, siteOfCall } from './words.ts';
-
-type Of<Do extends BodyStatement['do']> = Extract<BodyStatement, { do: Do }>;
 
 export interface TranslatedBody {
   readonly lines: readonly string[];
@@ -57,37 +75,6 @@ const nested = (lines: readonly Line[]): Line[] => lines.map((line) => () => ind
 /** Members of `State` in the support code. */
 const STATE_MEMBERS = 'at columns eachLayer index layers rows shape shared step store view worker workers'.split(' ');
 
-/** With only these, each element of the result depends on the same element of the inputs. */
-const ELEMENTWISE = new Set([callOf('schedule'), 'workers', 'staleness', 'sender']);
-
-export function exprsOf(statement: BodyStatement): readonly Expr[] {
-  if (statement.do === 'measure') return [];
-  if (statement.do === 'for') return statement.bindings.map(({ values }) => values);
-  if (statement.do === 'assign') return [...statement.indices, statement.value];
-  return 'value' in statement ? [statement.value] : 'condition' in statement ? [statement.condition] : [];
-}
-
-/** With all subexpressions, and those of the functions that it calls. */
-const exprsIn = (expr: Expr): readonly Expr[] => [
-  expr,
-  ...[...partsOf(expr), ...(expr.op === 'apply' ? [expr.body] : [])].flatMap(exprsIn),
-];
-
-const allExprs = (statements: readonly BodyStatement[]): readonly Expr[] =>
-  statementsIn(statements).flatMap(exprsOf).flatMap(exprsIn);
-
-const compresses = (statements: readonly BodyStatement[]): boolean =>
-  allExprs(statements).some((expr) => expr.op === 'call' && expr.fn === callOf('compressor'));
-
-const assignmentsIn = (statements: readonly BodyStatement[]): readonly Of<'assign'>[] =>
-  statementsIn(statements).filter((one) => one.do === 'assign');
-
-/** `name = optimizer(name, gradient)` */
-const isUpdate = ({ name, value, indices }: Of<'assign'>): boolean =>
-  indices.length === 0 && value.op === 'call' && value.fn === callOf('optimizer') && isName(value.args[1], name);
-
-const isName = (expr: Expr, name: string): boolean => expr.op === 'name' && expr.name === name;
-
 /** `name` is the name of the Python function. `kind.body` is absent if `body` is the text of a built-in kind. */
 export function translateBody(body: Body, name: string, kind: KindExpr, module: Module): TranslatedBody {
   const label = kind.kind;
@@ -97,7 +84,7 @@ export function translateBody(body: Body, name: string, kind: KindExpr, module: 
   const isMethod = category === 'optimizer' && checkedBody(body).own !== undefined;
   const unit = unitOf(body, label, module);
   const inLayers = statementsIn(statements).flatMap((one) => (one.do === 'each' ? assignmentsIn(one.body) : []));
-  const fuses = category === 'optimizer' && !isMethod && !kind.body;
+  const fuses = category === 'optimizer' && !isMethod && !kind.body && inLayers.length === 0;
   const inPlace = assignmentsIn(statements).filter((one) => fuses || one.indices.length > 0 || isUpdate(one));
   const walk: Walk = {
     unit,
@@ -119,9 +106,15 @@ export function translateBody(body: Body, name: string, kind: KindExpr, module: 
   const signature = Object.entries(body.params).map(([param, type]) => {
     const text = localName(param, walk);
     params.set(param, text);
+    const isInt = type.kind === 'count' && !type.list;
+    // A method has a single call, so its counts are known.
+    const arg: Expr | undefined = isMethod && isInt ? kind.args[param] : undefined;
     const code: Code = {
       ...number(text),
-      isInt: type.kind === 'count' && !type.list,
+      isInt,
+      mayBeFloat: isInt && !isMethod,
+      isBool: type.kind === 'boolean' && !type.list,
+      isPositive: arg?.op === 'literal' && Number(arg.value) > 0,
       shares: type.list ? 'constant' : undefined,
     };
     if (!walk.names.has(param)) walk.names.set(param, { code });
@@ -144,7 +137,7 @@ function unitOf(body: Body, name: string, module: Module): Unit {
   return {
     module,
     name,
-    uses: new Set(),
+    words: new Set(),
     isReplicated: (call) => own !== undefined && !calls.some(({ source, target }) => source === call && target.isOwn),
     compressesUnevenly: branchesApart && compresses(body.statements),
   };
@@ -155,9 +148,8 @@ function wrapperOf({ category, statements }: Body, isMethod: boolean, { unit, na
     return category === 'compressor' ? 'CompressorBody' : category === 'schedule' ? 'Schedule' : 'Aggregator';
   if (isMethod) return 'Method';
   const isElementwise =
-    [...unit.uses].every((word) => ELEMENTWISE.has(word)) &&
+    !unit.mixesElements &&
     !names.get('dimension')?.isRead &&
-    !unit.uses.has('each') &&
     statementsIn(statements).every((one) => !(one.do === 'assign' && one.indices.length > 0)) &&
     allExprs(statements).every(({ op }) => op !== 'index');
   return isElementwise ? 'ElementwiseRule' : 'Rule';
@@ -225,7 +217,7 @@ function declareGiven({ category, statements }: Body, isMethod: boolean, walk: W
       ...computed
         .filter(({ variable, isNeeded }) => isNeeded ?? variable.isRead)
         .map(({ variable, value }) => `${variable.code.text} = ${value()}`),
-      ...(walk.unit.uses.has('loss') ? ['worker.measureLoss()'] : []),
+      ...(readsLoss(walk.unit) ? ['worker.measureLoss()'] : []),
     ],
   };
 }
@@ -261,9 +253,14 @@ function translateStatement(statement: BodyStatement, node: AstNode, walk: Walk)
     case 'assign':
       return translateAssignment(statement, walk);
     case 'require':
-      return fixed([called('require', [translateExpr(statement.condition, walk).text, literal(statement.message)])]);
+      return fixed([
+        called('require', [asCondition(translateExpr(statement.condition, walk)).text, literal(statement.message)]),
+      ]);
     case 'if': {
-      const head = `if ${translateExpr(statement.condition, walk).text}:`;
+      const condition = translateExpr(statement.condition, walk);
+      const selection = condition.mayBeTensor && asSelection(statement, walk);
+      if (selection) return translateAssignment(selection, branch);
+      const head = `if ${asCondition(condition).text}:`;
       const whenTrue = nested(translateBlock(statement.whenTrue, blockOf(node, 'whenTrue'), branch));
       if (statement.whenFalse.length === 0) return [() => head, ...whenTrue];
       const [first, ...rest] = translateBlock(statement.whenFalse, node, branch);
@@ -298,6 +295,17 @@ function translateStatement(statement: BodyStatement, node: AstNode, walk: Walk)
   }
 }
 
+/** `if c { v = a }` as `v = if c then a else v`, for which the host need not wait for the condition. */
+function asSelection({ condition, whenTrue, whenFalse }: Of<'if'>, { names }: Walk): Of<'assign'> | undefined {
+  const [only] = whenTrue;
+  if (whenTrue.length !== 1 || whenFalse.length > 0 || only.do !== 'assign' || only.indices.length > 0)
+    return undefined;
+  const { name, value } = only;
+  const keepsShape = exprsIn(value).some((expr) => isName(expr, name)) && names.get(name)?.code.form === 'vector';
+  if (!keepsShape || !isSpeculable(condition) || !isSpeculable(value)) return undefined;
+  return { ...only, value: { op: 'if', condition, whenTrue: value, whenFalse: { op: 'name', name } } };
+}
+
 function declare(name: string, text: string, value: Code, walk: Walk, isKept = false): Variable {
   const { form, isGathered, compressed } = value;
   const isMutable = walk.mutated.has(name);
@@ -309,6 +317,9 @@ function declare(name: string, text: string, value: Code, walk: Walk, isKept = f
     compressed,
     shares,
     isInt: value.isInt && !walk.assigned.has(name),
+    isBool: value.isBool && !walk.assigned.has(name),
+    mayBeFloat: value.mayBeFloat,
+    mayBeTensor: form === 'plain' && (value.mayBeTensor || walk.assigned.has(name)),
   };
   const variable: Variable = { code, isKept };
   walk.names.set(name, variable);
@@ -333,7 +344,7 @@ function translateState({ name, value: first, isPlain }: Of<'state'>, walk: Walk
   const given = translateExpr(first, walk);
   const value =
     isPlain || given.form !== 'plain' ? given : widened(given, { ...vector(''), isGathered: given.isGathered }, walk);
-  if (value.form !== 'vector') walk.unit.uses.add('state of another shape');
+  if (value.form !== 'vector') walk.unit.mixesElements = true;
   const attribute = freeName(name, (one) => walk.attributes.has(one));
   walk.attributes.add(attribute);
   const variable = declare(name, `${walk.state}.${attribute}`, value, walk, true);
@@ -356,7 +367,7 @@ function assignmentLines(statement: Of<'assign'>, variable: Variable, walk: Walk
   if (variable.isInPlace || indices.length > 0) variable.isRead = true;
   if (expr.op === 'call' && isUpdate(statement) && !target.compressed && !target.isGathered && !keepsMessages) {
     const [kind, gradient] = [translate(expr.args[0]), translateGradient(expr.args[2], walk)];
-    walk.unit.uses.add(expr.fn);
+    walk.unit.mixesElements = true;
     const given = gradient.shares === 'mutable' ? copied(gradient) : gradient.text;
     return fixed([called(`${operand(kind)}.update`, [siteOfCall(expr, walk), target.text, given])]);
   }
@@ -402,7 +413,7 @@ function assignmentLines(statement: Of<'assign'>, variable: Variable, walk: Walk
 
 /** The `average(a - b)` of an outer optimizer is used up by the call, so it needs no new memory in each round. */
 function translateGradient(expr: Expr, walk: Walk): Code {
-  const [sent, ...options] = expr.op === 'call' && expr.fn === 'average' ? expr.args : [];
+  const [sent, ...options] = expr.op === 'call' && calledWord(expr)?.sends === 'average' ? expr.args : [];
   const sides = sent?.op === 'binary' && sent.operator === '-' ? [sent.left, sent.right] : [];
   const codes = sides.flatMap((side) => (side.op === 'name' ? [translateExpr(side, walk)] : []));
   if (expr.op !== 'call' || codes.filter(({ form }) => form === 'vector').length < 2) return translateExpr(expr, walk);
@@ -411,7 +422,7 @@ function translateGradient(expr: Expr, walk: Walk): Code {
 }
 
 function translateLayers({ body }: Of<'each'>, node: AstNode, outer: Walk): Line[] {
-  outer.unit.uses.add('each');
+  outer.unit.mixesElements = true;
   const loop = siteOf('layer', outer, 'eachLayer');
   const scope = innerScope(outer);
   const state = localName('layer', scope);

@@ -5,10 +5,26 @@ import { partsOf } from '../../runtime/base/expr/walk.ts';
 import { readOnce } from '../../runtime/bodies/methods/lower-expr.ts';
 import type { Word } from '../../runtime/bodies/methods/words/word.ts';
 import { wordOfCall } from '../../runtime/bodies/methods/words/words.ts';
-import { asInt, BINDS, type Code, called, copied, isTensor, joined, number, operand, vector } from './code.ts';
+import { isSpeculable } from './body-queries.ts';
+import {
+  asCondition,
+  asInt,
+  BINDS,
+  type Code,
+  called,
+  copied,
+  integer,
+  isExactInt,
+  isTensor,
+  joined,
+  number,
+  operand,
+  vector,
+} from './code.ts';
+import { BINARY_TRANSLATIONS, FUNCTION_TRANSLATIONS, UNARY_TRANSLATIONS } from './operators.ts';
 import { bracketed, indented, literal } from './python-text.ts';
 import { innerScope, localName, type Pass, refuseIn, type Scope, siteOf, type Variable } from './scope.ts';
-import { FUNCTION_TRANSLATIONS, WORD_TRANSLATIONS } from './words.ts';
+import { WORD_TRANSLATIONS } from './words.ts';
 
 type Of<Op extends Expr['op']> = Extract<Expr, { op: Op }>;
 
@@ -16,9 +32,10 @@ type Of<Op extends Expr['op']> = Extract<Expr, { op: Op }>;
 const NOTHING = number('None');
 
 export function translateExpr(expr: Expr, scope: Scope): Code {
-  const code = translateByOp(expr, scope);
+  const code = translateWithParts(expr, scope);
   const { module } = scope.unit;
-  if (!isConstant(expr) || module.declared(expr) === undefined) return code;
+  // Constants stand at the top of the Python file, where the functions of the support code are not defined yet.
+  if (!isConstant(expr) || /\w\(/.test(code.text) || module.declared(expr) === undefined) return code;
   return {
     ...code,
     text: module.define(expr, '', (name) => [`${name} = ${code.text}`]),
@@ -27,18 +44,33 @@ export function translateExpr(expr: Expr, scope: Scope): Code {
   };
 }
 
-/** Whether it can be computed at the top of the Python file, before the support code is defined. */
 const isConstant = (expr: Expr): boolean =>
-  ['literal', 'list', 'unary', 'binary'].includes(expr.op) &&
-  !(expr.op === 'binary' && expr.operator === 'mod') &&
-  partsOf(expr).every(isConstant);
+  ['literal', 'list', 'unary', 'binary'].includes(expr.op) && partsOf(expr).every(isConstant);
 
-function translateByOp(expr: Expr, scope: Scope): Code {
-  const inner = (part: Expr): Code => translateExpr(part, scope);
+/** A number may be a `float` or a tensor if one of its operands may. */
+function translateWithParts(expr: Expr, scope: Scope): Code {
+  const parts: Code[] = [];
+  const code = translateByOp(expr, scope, (part, inside = scope) => {
+    parts.push(translateExpr(part, inside));
+    return parts[parts.length - 1];
+  });
+  if (code.form !== 'plain') return code;
+  const mayBeFloat = [code, ...parts].some((one) => one.mayBeFloat);
+  const mayBeTensor = [code, ...parts].some((one) => one.mayBeTensor) && (!code.isInt || mayBeFloat);
+  return { ...code, mayBeFloat, mayBeTensor };
+}
+
+function translateByOp(expr: Expr, scope: Scope, translatePart: (part: Expr, inside?: Scope) => Code): Code {
+  const inner = (part: Expr): Code => translatePart(part);
   switch (expr.op) {
     case 'literal': {
       const text = literal(expr.value);
-      return { ...number(text, text.startsWith('-') ? BINDS.sign : BINDS.atom), isInt: /^-?\d+$/.test(text) };
+      return {
+        ...number(text, text.startsWith('-') ? BINDS.sign : BINDS.atom),
+        isInt: /^-?\d+$/.test(text),
+        isBool: typeof expr.value === 'boolean',
+        isPositive: Number(expr.value) > 0,
+      };
     }
     case 'name':
       return read(expr.name, scope) ?? NOTHING;
@@ -48,20 +80,12 @@ function translateByOp(expr: Expr, scope: Scope): Code {
     }
     case 'kind':
       return number(scope.unit.module.kind(expr, (name) => inner(expr.args[name]).text));
-    case 'unary': {
-      const value = inner(expr.value);
-      if (expr.operator === '-') {
-        const { isInt, compressed } = value;
-        return { ...joined(`-${operand(value, BINDS.sign)}`, BINDS.sign, [value]), isInt, compressed };
-      }
-      return isTensor(value)
-        ? mask(`${operand(value, BINDS.xor)} == 0`, [value])
-        : number(`not ${operand(value, BINDS.not)}`, BINDS.not);
-    }
+    case 'unary':
+      return UNARY_TRANSLATIONS[expr.operator](inner(expr.value));
     case 'binary':
-      return translateBinary(expr, inner(expr.left), inner(expr.right));
+      return BINARY_TRANSLATIONS[expr.operator](inner(expr.left), inner(expr.right));
     case 'if':
-      return translateChoice(inner(expr.condition), inner(expr.whenTrue), inner(expr.whenFalse), scope);
+      return translateChoice(expr, [expr.condition, expr.whenTrue, expr.whenFalse].map(inner), scope);
     case 'call':
       return read(readOnce(expr.fn), scope) ?? translateCall(expr, expr.args.map(inner), scope);
     case 'index':
@@ -71,8 +95,8 @@ function translateByOp(expr: Expr, scope: Scope): Code {
     case 'comprehension': {
       const inside = bindAll(expr.bindings, scope);
       const innermost = inside[inside.length - 1].scope;
-      const filter = expr.filter ? ` if ${operand(translateExpr(expr.filter, innermost), BINDS.or)}` : '';
-      const item = translateExpr(expr.item, innermost);
+      const filter = expr.filter ? ` if ${operand(asCondition(translateExpr(expr.filter, innermost)), BINDS.or)}` : '';
+      const item = translatePart(expr.item, innermost);
       return listOf(`[${copied(item)} ${inside.map((loop) => loop.header()).join(' ')}${filter}]`, [item]);
     }
     case 'apply':
@@ -94,64 +118,24 @@ const listOf = (text: string, items: readonly Code[]): Code => ({
   compressed: items.find(({ compressed }) => compressed)?.compressed,
 });
 
-/** Comparing tensors gives ones and zeros. */
-const mask = (test: string, parts: readonly Code[]): Code => ({
-  ...joined(`worker.tensor(${test})`, BINDS.atom, parts),
-  test,
-});
-
-const ARITHMETIC: Readonly<Record<string, readonly [string, number]>> = {
-  '+': ['+', BINDS.sum],
-  '-': ['-', BINDS.sum],
-  '*': ['*', BINDS.product],
-  '/': ['/', BINDS.product],
-  mod: ['%', BINDS.product],
-  div: ['//', BINDS.product],
-};
-
-function translateBinary({ operator }: Of<'binary'>, left: Code, right: Code): Code {
-  const both = [left, right];
-  const infix = (sign: string, binds: number): Code =>
-    joined(`${operand(left, binds)} ${sign} ${operand(right, binds + 1)}`, binds, both);
-  const areInts = left.isInt && right.isInt;
-  if (operator === '^') return joined(`${operand(left)} ** ${operand(right, BINDS.sign)}`, BINDS.power, both);
-  if (operator === 'xor')
-    return {
-      ...number(
-        `${operand({ ...left, text: asInt(left) }, BINDS.xor)} ^ ${operand({ ...right, text: asInt(right) }, BINDS.sum)}`,
-        BINDS.xor,
-      ),
-      isInt: true,
-    };
-  // Python's operators are exact for the stored numbers, so that `1 // 0.1` is 9.
-  if (operator === 'mod' && !areInts) return joined(`modulo(${left.text}, ${right.text})`, BINDS.atom, both);
-  if (operator === 'div' && !areInts) return FUNCTION_TRANSLATIONS.floor([infix('/', BINDS.product)]);
-  if (operator === 'and' || operator === 'or') {
-    if (!both.some(isTensor)) return infix(operator, BINDS[operator]);
-    const tests = both.map((code) => code.test ?? (isTensor(code) ? code.text : `worker.tensor(${code.text})`));
-    return mask(called(`torch.logical_${operator}`, tests), both);
-  }
-  if (!ARITHMETIC[operator]) {
-    const text = `${operand(left, BINDS.xor)} ${operator} ${operand(right, BINDS.xor)}`;
-    return both.some(isTensor) ? mask(text, both) : number(text, BINDS.compare);
-  }
-  const scaled =
-    operator === '*' && !isTensor(left) ? right : '*/'.includes(operator) && !isTensor(right) ? left : undefined;
-  return { ...infix(...ARITHMETIC[operator]), isInt: areInts && operator !== '/', compressed: scaled?.compressed };
-}
-
-function translateChoice(condition: Code, whenTrue: Code, whenFalse: Code, scope: Scope): Code {
+function translateChoice(expr: Of<'if'>, [condition, whenTrue, whenFalse]: readonly Code[], scope: Scope): Code {
   const branches = [whenTrue, whenFalse];
   if (isTensor(condition)) {
     const test = condition.test ?? `${operand(condition, BINDS.xor)} != 0`;
     return joined(called('worker.where', [test, whenTrue.text, whenFalse.text]), BINDS.atom, [condition, ...branches]);
   }
-  if (whenTrue.text === '1' && whenFalse.text === '0') return { ...number(`int(${condition.text})`), isInt: true };
+  if (condition.isBool && whenTrue.text === '1' && whenFalse.text === '0')
+    return { ...number(`int(${condition.text})`), isInt: true };
   const whole = joined('', BINDS.if, branches);
   const [first, second] = branches.map((branch) => widened(branch, whole, scope));
+  const arePlain =
+    branches.every(({ form, compressed }) => form !== 'vectors' && !compressed) && !branches.every(isExactInt);
+  if (condition.mayBeTensor && arePlain && isSpeculable(expr.whenTrue) && isSpeculable(expr.whenFalse)) {
+    return joined(called('either', [condition.text, first.text, second.text]), BINDS.atom, branches);
+  }
   return {
     ...whole,
-    text: `${operand(first, BINDS.or)} if ${operand(condition, BINDS.or)} else ${second.text}`,
+    text: `${operand(first, BINDS.or)} if ${operand(asCondition(condition), BINDS.or)} else ${second.text}`,
     form: branches.some(({ form }) => form === 'vectors') ? 'vectors' : whole.form,
     isInt: whenTrue.isInt && whenFalse.isInt,
     shares: branches.some(({ shares }) => shares) ? 'mutable' : undefined,
@@ -215,7 +199,7 @@ export function translateCall(source: Of<'call'>, args: readonly Code[], scope: 
     args.map(({ form }) => form),
   );
   if (!word) return FUNCTION_TRANSLATIONS[source.fn](args);
-  scope.unit.uses.add(word.name);
+  scope.unit.words.add(word);
   const takesAll = (position: number): boolean => word.params[position]?.isGathered === true;
   const translation =
     word.keepsState && args.some((arg, i) => arg.isGathered && !takesAll(i))
@@ -225,9 +209,11 @@ export function translateCall(source: Of<'call'>, args: readonly Code[], scope: 
     refuseIn(scope, word.shown ?? `\`${word.name}\``, translation.refused);
     return word.gives === 'number' ? NOTHING : vector('None');
   }
-  return forEachWorker(args, takesAll, scope, (single) =>
-    translation({ source, args: single, scope, given: (param) => single[givenAt(word, param, source)] }),
+  scope.unit.mixesElements ||= !translation.isUniform;
+  const code = forEachWorker(args, takesAll, scope, (single) =>
+    translation({ source, word, args: single, scope, given: (param) => single[givenAt(word, param, source)] }),
   );
+  return { mayBeTensor: code.form === 'plain' && !code.isInt && !translation.isUniform, ...code };
 }
 
 /** The position of an argument; -1 if it is the default. */
@@ -238,7 +224,10 @@ function givenAt({ params }: Word, param: string, { args }: Of<'call'>): number 
 }
 
 function translateSpan(expr: Of<'span'>, scope: Scope): Code {
-  const [from, to] = [expr.from, expr.to].map((bound) => translateExpr(bound, scope));
+  const [from, to] = [expr.from, expr.to].map((bound) => {
+    const code = translateExpr(bound, scope);
+    return code.isInt && code.mayBeFloat ? integer(asInt(code)) : code;
+  });
   if (expr.by || !from.isInt || !to.isInt) {
     const by = expr.by ? translateExpr(expr.by, scope).text : undefined;
     return number(called('span', [from.text, to.text, by, expr.inclusive && 'inclusive=True']));
@@ -272,7 +261,10 @@ function bind({ name, values }: BodyBinding, outer: Scope): Loop {
   const isInt = values.op === 'span' && list.text.startsWith('range(');
   const countsItself = isInt && values.from.op === 'literal';
   const pass: Pass = { name: countsItself ? text : localName(`${name}_index`, inside) };
-  const code: Code = list.form === 'vectors' ? { ...vector(text), shares: 'mutable' } : { ...number(text), isInt };
+  const code: Code =
+    list.form === 'vectors'
+      ? { ...vector(text), shares: 'mutable' }
+      : { ...number(text), isInt, mayBeTensor: list.mayBeTensor };
   const variable: Variable = { code };
   inside.names.set(name, variable);
   return {
@@ -302,12 +294,14 @@ function translateApply({ params, body }: Of<'apply'>, args: readonly Code[], ou
     passes: [],
   };
   const declared = params.map((param, i) => {
-    const { form, isGathered, compressed } = args[i];
+    const { form, isGathered, compressed, isBool, mayBeTensor } = args[i];
     const code: Code = {
       ...number(localName(param, scope)),
       form,
       isGathered,
       compressed,
+      isBool,
+      mayBeTensor,
       shares: form === 'plain' ? undefined : 'mutable',
     };
     scope.names.set(param, { code });
@@ -315,7 +309,7 @@ function translateApply({ params, body }: Of<'apply'>, args: readonly Code[], ou
   });
   const hadMoved = unit.hasMoved;
   unit.hasMoved = true;
-  const result = translateByOp(body, scope);
+  const result = translateWithParts(body, scope);
   unit.hasMoved = hadMoved;
   const hasState = /\b(state|worker)\b/.test(result.text);
   const all = hasState ? ['state: State', 'worker: Worker', ...declared] : declared;
@@ -325,5 +319,5 @@ function translateApply({ params, body }: Of<'apply'>, args: readonly Code[], ou
   ]);
   const state = scope.frame.sites.size > 0 ? siteOf(name, outer) : outer.state;
   const text = called(name, [...(hasState ? [state, 'worker'] : []), ...args.map((arg) => arg.text)]);
-  return { ...result, text, binds: BINDS.atom, test: undefined };
+  return { ...result, text, binds: BINDS.atom, test: undefined, condition: undefined };
 }

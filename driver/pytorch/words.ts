@@ -2,18 +2,28 @@
 import type { Expr } from '../../runtime/api/expr.ts';
 import { FOLD_NAMES, foldOver } from '../../runtime/bodies/methods/words/folds.ts';
 import { callOf } from '../../runtime/bodies/methods/words/kind-calls.ts';
-import { asInt, BINDS, type Code, called, copied, integer, isTensor, joined, number, operand, vector } from './code.ts';
+import type { Word } from '../../runtime/bodies/methods/words/word.ts';
+import { asInt, BINDS, type Code, called, copied, integer, number, operand, vector } from './code.ts';
 import { refuseIn, type Scope, siteOf } from './scope.ts';
 
 export interface Call {
   readonly source: Extract<Expr, { op: 'call' }>;
+  readonly word: Word;
   readonly args: readonly Code[];
   readonly scope: Scope;
   /** The argument for a parameter, unless it is the default. */
   given(param: string): Code | undefined;
 }
 
-export type Translation = ((call: Call) => Code) | { readonly refused: string };
+interface Translator {
+  (call: Call): Code;
+  /** Whether it gives a Python number that is the same for every range of the weights. */
+  readonly isUniform?: true;
+}
+
+export type Translation = Translator | { readonly refused: string };
+
+const uniformNumber = (translate: Translator): Translator => Object.assign(translate, { isUniform: true as const });
 
 const option = ({ given }: Call, param: string, name = param): string | undefined => {
   const code = given(param);
@@ -32,7 +42,7 @@ const plainly =
     );
 
 const ofState =
-  (attribute: string): Translation =>
+  (attribute: string): Translator =>
   ({ scope }) =>
     integer(`${scope.state}.${attribute}`);
 
@@ -53,24 +63,32 @@ function sent(call: Call, isConsumed = false): readonly (string | false)[] {
   const text = isConsumed && value.form === 'vector' && value.shares !== 'buffer' ? copied(value) : value.text;
   const hasState = (module.altersMessages && value.form === 'vector') || given('delay') !== undefined;
   return [
-    compressesUnevenly && value.form === 'vector' ? `worker.agreed(${text})` : text,
+    compressesUnevenly && value.form === 'vector' ? `agreed(worker, ${text})` : text,
     hasState && siteOf(source.fn, scope),
   ];
 }
 
-const sending =
-  (options: (call: Call) => readonly string[] = () => []): Translation =>
-  (call) => ({
-    text: called(`worker.${call.source.fn}`, [...sent(call), ...options(call)]),
-    binds: BINDS.atom,
-    form: call.args[0].form,
-    isGathered: call.source.fn === 'gather',
-  });
+const sending = (call: Call, ...options: readonly string[]): Code => ({
+  text: called(call.word.name, ['worker', ...sent(call), ...options]),
+  binds: BINDS.atom,
+  form: call.args[0].form,
+  isGathered: call.word.givesGathered,
+});
+
+function receive(call: Call): Code {
+  call.scope.unit.changesReceivers = true;
+  return sending(call, `source=${call.args[1].text}`);
+}
+
+function localSamples({ scope }: Call): Code {
+  scope.unit.readsLocalSamples = true;
+  return integer('worker.localSamples');
+}
 
 function average(call: Call): Code {
   const { args, scope, given } = call;
   if (given('deadline')) refuseIn(scope, '`deadline`', 'a collective of PyTorch cannot leave out late workers');
-  if (given('group')) scope.unit.uses.add('group');
+  if (given('group')) scope.unit.changesReceivers = true;
   if (given('weight')) {
     scope.unit.module.note(
       'a worker with `weight: 0` receives every mean, while the simulation only counts the means that it uses',
@@ -84,7 +102,7 @@ function average(call: Call): Code {
 function evaluated(call: Call): string {
   const { args, scope, source } = call;
   const isFirst = args[0] === scope.names.get('x')?.code && !scope.unit.hasMoved && scope.passes.length === 0;
-  if (!isFirst || call.given('fresh') || source.fn === 'lossAt') scope.unit.evaluatesModel = true;
+  if (!isFirst || call.given('fresh') || call.word.evaluates === 'loss') scope.unit.evaluatesModel = true;
   return called(`worker.${source.fn}`, [args[0].text, option(call, 'fresh')]);
 }
 
@@ -122,8 +140,8 @@ const random =
   (call) => {
     const { scope, source } = call;
     const state = call.given('fixed') ? siteOf(source.fn, scope) : scope.state;
-    const text = called(`worker.${source.fn}`, [state, size?.(call), option(call, 'shared'), option(call, 'fixed')]);
-    return size ? vector(text) : number(text);
+    const text = called(source.fn, [state, size?.(call), option(call, 'shared'), option(call, 'fixed')]);
+    return size ? vector(text) : { ...number(text), mayBeTensor: false };
   };
 
 /** The state of a call of a kind, named after the parameter or variable that holds the kind. */
@@ -149,19 +167,19 @@ export const WORD_TRANSLATIONS: Readonly<Record<string, Translation>> = {
   lossAt: (call) => number(evaluated(call)),
   loss: () => number('worker.loss'),
   worker: () => integer('worker.rank'),
-  workers: ofState('workers'),
-  localSamples: () => integer('worker.localSamples'),
+  workers: uniformNumber(ofState('workers')),
+  localSamples,
 
   average,
-  mix: sending(),
-  push: sending(),
-  gather: sending(),
-  receive: sending(({ args }) => [`source=${args[1].text}`]),
-  degree: () => integer('worker.degree'),
+  mix: sending,
+  push: sending,
+  gather: sending,
+  receive,
+  degree: () => integer('len(worker.setup.neighbors[worker.rank])'),
 
   // Only synchronous workers are exported.
-  staleness: () => integer('0'),
-  sender: () => integer('0'),
+  staleness: uniformNumber(() => integer('0')),
+  sender: uniformNumber(({ scope }) => integer(`worker.sender(${scope.state})`)),
   computedAt: { refused: 'a function cannot read it; pass it as an argument' },
   partner: OF_MEETINGS,
   meetingTime: OF_MEETINGS,
@@ -238,43 +256,7 @@ export const WORD_TRANSLATIONS: Readonly<Record<string, Translation>> = {
   [callOf('compressor')]: (call) => ({ ...applied(call, [call.args[1].text]), compressed: 'kept' }),
   [callOf('aggregator')]: (call) =>
     applied(call, [call.args[1].form === 'vectors' ? stacked(call.args[1]) : call.args[1].text]),
-  [callOf('schedule')]: ({ args: [kind, step], scope }) => number(`${operand(kind)}(${scope.state}, ${step.text})`),
-};
-
-type OfCodes = (args: readonly Code[]) => Code;
-
-const texts = (args: readonly Code[]): string[] => args.map(({ text }) => text);
-
-/** `isInt`: whether the function of numbers returns an `int`, for these arguments. */
-const elementwise =
-  (ofTensors: string, ofNumbers: string, isInt: (args: readonly Code[]) => boolean = () => false): OfCodes =>
-  (args) =>
-    args.some(isTensor)
-      ? joined(called(ofTensors, texts(args)), BINDS.atom, args)
-      : { ...number(called(ofNumbers, texts(args))), isInt: isInt(args) };
-
-const areInts = (args: readonly Code[]): boolean => args.every(({ isInt }) => isInt);
-const [maximum, minimum] = [elementwise('maximum', 'max', areInts), elementwise('minimum', 'min', areInts)];
-const floor = elementwise('torch.floor', 'math.floor', () => true);
-
-/** By the names of `FUNCTIONS`. */
-export const FUNCTION_TRANSLATIONS: Readonly<Record<string, OfCodes>> = {
-  ...Object.fromEntries(
-    ['sqrt', 'log2', 'log', 'exp', 'sin', 'cos', 'tanh'].map((name) => [
-      name,
-      elementwise(`torch.${name}`, `math.${name}`),
-    ]),
+  [callOf('schedule')]: uniformNumber(({ args: [kind, step], scope }) =>
+    number(`${operand(kind)}(${scope.state}, ${step.text})`),
   ),
-  max: maximum,
-  min: minimum,
-  clip: ([x, low, high]) => minimum([maximum([x, low]), high]),
-  abs: elementwise('torch.abs', 'abs', areInts),
-  sign: elementwise('torch.sign', 'signOf', () => true),
-  floor,
-  ceil: elementwise('torch.ceil', 'math.ceil', () => true),
-  // Python and PyTorch round halves to even.
-  round: ([x]) => floor([joined(`${operand(x, BINDS.sum)} + 0.5`, BINDS.sum, [x])]),
-  length: ([list]) => integer(`len(${list.text})`),
-  sum: ([list]) => number(`sum(${list.text})`),
-  contains: ([list, item]) => number(`${operand(item, BINDS.xor)} in ${operand(list, BINDS.xor)}`, BINDS.compare),
 };

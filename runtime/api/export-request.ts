@@ -2,6 +2,12 @@
 
 export const EXPORT_REQUEST = 'syncline/export';
 
+export interface PythonTemplates {
+  /** The modules of the support package, by name. */
+  readonly support: Readonly<Record<string, string>>;
+  readonly train: string;
+}
+
 export interface ExportQuestion {
   readonly uri: string;
   readonly experiment: string;
@@ -10,7 +16,7 @@ export interface ExportQuestion {
   /** The name of the exported file, which lies beside the document and the training script. */
   readonly method: string;
   /** The files of `templates/pytorch`, which a server in a browser cannot read. */
-  readonly templates: { readonly runtime: string; readonly train: string };
+  readonly templates: PythonTemplates;
 }
 
 export type ExportAnswer =

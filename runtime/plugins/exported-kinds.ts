@@ -8,10 +8,12 @@ export interface ExportedKind {
   readonly texts?: readonly string[];
   /** Why its `written` text cannot be exported. */
   readonly refused?: string;
-  /** Instead of a text: the start of a call in `templates/pytorch/runtime.py`, and the arguments that it takes. */
+  /** Instead of a text: the start of a call in `templates/pytorch/syncline_torch`, and the arguments that it takes. */
   readonly python?: { readonly call: string; readonly params: readonly string[] };
   /** The parameter that sets the number of processes, instead of `workers`. */
   readonly countsWorkers?: string;
+  /** Its parameters, if it only clips the gradients of another optimizer. Its text needs that to be an update rule. */
+  readonly clips?: { readonly optimizer: string; readonly maxNorm: string };
   /** How the exported code differs from the simulation. */
   readonly note?: string;
 }
@@ -26,6 +28,8 @@ schedule decay(steps: count, end: fraction, warmup: count, firstStep: text${para
 
 const krumText = (params: string, count: string): string => `/** Krum (Blanchard and others, 2017). */
 aggregator krum(faulty: count${params}) {
+  require workers > 2 * faulty + 2 "Krum needs more than 2 * faulty + 2 senders"
+  require ${count} <= workers - faulty "Krum cannot select that many senders"
   let vectors = [ofWorker(all, k) for k in 0 ..< workers]
   // The nearest vector is the vector itself.
   let scores = vector([sum(reshape(sort([dot(a - b, a - b) for b in vectors]), workers - faulty - 1)) for a in vectors])
@@ -38,6 +42,7 @@ export const EXPORTED_KINDS: Readonly<Record<string, ExportedKind>> = {
   'optimizer continuizedGossip': {
     refused: 'asynchronous meetings of pairs have no equivalent in `torch.distributed`',
   },
+  'optimizer clipped': { clips: { optimizer: 'rule', maxNorm: 'maxNorm' } },
   'optimizer ebm': { refused: 'a PyTorch model only provides a loss, and no energy or samples of a density' },
   'optimizer feedbackAlignment': { refused: 'it changes the backward pass; write that in the PyTorch model' },
   'optimizer labelNoise': { refused: 'it changes the labels; add the noise in the loss of the PyTorch model' },
@@ -81,9 +86,9 @@ export const EXPORTED_KINDS: Readonly<Record<string, ExportedKind>> = {
   },
 
   'aggregator mean': { texts: ['aggregator plainMean { result = mean(all, over: workers) }'] },
-  'aggregator median': { texts: ['aggregator middle { result = median(all, over: workers) }'] },
+  'aggregator median': { python: { call: 'WeightedAggregator(coordinateMedian', params: [] } },
   'aggregator majority': {
-    texts: ['aggregator majority { result = sign(sum(sign(all), over: workers)) }'],
+    python: { call: 'WeightedAggregator(majorityVote', params: [] },
     note: '`majority` uses an all-gather, while the simulation sums the votes in transit',
   },
   'aggregator trimmedMean': {
@@ -100,22 +105,16 @@ export const EXPORTED_KINDS: Readonly<Record<string, ExportedKind>> = {
     texts: [krumText(', selected: count', '(if selected == 0 then workers - faulty else selected)')],
   },
   'aggregator centeredClipping': {
-    texts: [
-      `/** Centered clipping (Karimireddy and others, 2021). */
-aggregator centeredClipping(radius: positive, iterations: count, center: text) {
-  state previous = 0
-  result = if center == "median" then median(all, over: workers) else previous
-  for k in 1 .. iterations { result = result + mean(min(1, radius / norm(all - result)) * (all - result), over: workers) }
-  if center == "previous" { previous = result }
-}`,
-    ],
+    python: { call: 'WeightedAggregator(centeredClipping', params: ['radius', 'iterations', 'center'] },
   },
-  'aggregator geometricMedian': { python: { call: 'Aggregator(weiszfeld', params: ['tolerance', 'maxIterations'] } },
+  'aggregator geometricMedian': {
+    python: { call: 'WeightedAggregator(weiszfeld', params: ['tolerance', 'maxIterations'] },
+  },
 
   'compressor uncompressed': { python: { call: 'Uncompressed(', params: [] } },
   'compressor piecewise': { python: { call: 'Piecewise(', params: ['values', 'at'] } },
-  'compressor topK': { python: { call: 'TopK(', params: ['share', 'chunk', 'bits'] } },
-  'compressor randomK': { python: { call: 'RandomK(', params: ['share', 'scale'] } },
+  'compressor topK': { python: { call: 'TopK(', params: ['share', 'chunk', 'bits', 'domain', 'count'] } },
+  'compressor randomK': { python: { call: 'RandomK(', params: ['share', 'scale', 'count'] } },
   'compressor qsgd': { python: { call: 'Qsgd(', params: ['levels'] } },
   'compressor signs': {
     python: { call: 'Signs(', params: [] },

@@ -1,12 +1,13 @@
 /** Exported methods on four gloo processes, against their simulation: weights, resumed runs and payloads. */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { createPointRunner } from '../../runtime/operations/run-point.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { exportAll } from '../driver/pytorch/export-all.ts';
-import { BUILT_IN, type Case, EXAMPLES, OTHER_BODIES, PAYLOADS, WITH_BATCH_NORM } from './export/cases.ts';
+import { BUILT_IN, type Case, EXAMPLES, IN_NODES, OTHER_BODIES, PAYLOADS, WITH_BATCH_NORM } from './export/cases.ts';
+import { runPython } from './export/python-tests.ts';
 import { trustedFolder } from './run-model.ts';
 
 const PYTHON = process.env.SYNCLINE_PYTHON ?? '';
@@ -22,6 +23,7 @@ interface Job extends Case {
 interface OfRank {
   readonly error?: string;
   readonly bytes: number;
+  readonly difference: number | null;
   readonly weights: readonly number[];
   readonly resumed: readonly number[];
 }
@@ -36,9 +38,16 @@ interface Simulated {
 const exact = (one: Case): Job => ({
   ...one,
   problem: 'net',
-  settings: { dtype: 'float64', width: 6, steps: 10, resumeAt: 7, chunk: 32 },
+  settings: { dtype: 'float64', width: 6, steps: 10, resumeAt: 7, chunk: 32, onDevice: true },
 });
 const counted = (one: Case): Job => ({ ...one, problem: 'wide', settings: { dtype: 'float32', width: 100, steps: 4 } });
+
+const inNodes = (one: Case): Job => ({
+  ...one,
+  problem: 'doubled',
+  topology: 'line(2, bandwidth: 1 GB/s)',
+  settings: { ...exact(one).settings, onDevice: false, inNodes: true },
+});
 
 const OF_MODEL = WITH_BATCH_NORM.map(
   (one): Job => ({
@@ -52,6 +61,7 @@ const WEIGHTS: Readonly<Record<string, readonly Job[]>> = {
   'other bodies': OTHER_BODIES.map(exact),
   'built-in kinds': BUILT_IN.map(exact),
   'with batch norm, dropout and random batches': OF_MODEL,
+  'as two nodes with DDP inside, against two workers with the doubled batch': IN_NODES.map(inNodes),
 };
 const BYTES = PAYLOADS.map(counted);
 const JOBS = [...Object.values(WEIGHTS).flat(), ...BYTES];
@@ -86,7 +96,7 @@ function experimentOf(job: Job): string {
       ? ''
       : 'using ring';
   return `experiment case${JOBS.indexOf(job)} {
-  train ${problem} with ${method} across workers(4${workers ? `, ${workers}` : ''}) on ${topology} ${reduces} for ${settings.steps} steps
+  train ${problem} with ${method} across workers(${settings.inNodes ? 2 : 4}${workers ? `, ${workers}` : ''}) on ${topology} ${reduces} for ${settings.steps} steps
   ${BYTES.includes(job) ? '' : 'measure particles'}
 }`;
 }
@@ -98,13 +108,12 @@ describe('an exported method on four processes', () => {
     'model.syncline': [declarations(), ...OF_MODEL.map(experimentOf)].join('\n'),
   });
   const simulated: Simulated[] = [];
-  let ranks: readonly (readonly OfRank[])[] = [];
+  let ranks: Readonly<Record<'cpu' | 'device', readonly (readonly OfRank[])[]>>;
 
   before(async function () {
     this.timeout(1_500_000);
     rmSync(FOLDER, { recursive: true, force: true });
     mkdirSync(FOLDER, { recursive: true });
-    copyFileSync('templates/pytorch/runtime.py', path.join(FOLDER, 'runtime.py'));
     writeFileSync(path.join(FOLDER, 'model.py'), model);
     // The exported file does not depend on the problem, and only the command line can run a model.
     const experiments = JOBS.map((job) => experimentOf(job).replace(/fromTorch\(.*?\)/, 'softmaxRegression(iris)'));
@@ -113,7 +122,11 @@ describe('an exported method on four processes', () => {
       await exportAll([declarations(), ...experiments].join('\n'))
     ).entries()) {
       assert.ok('python' in exported, `${titleOf(JOBS[index])}: ${JSON.stringify(exported)}`);
-      writeFileSync(path.join(FOLDER, `case${index}.py`), exported.python);
+      // The linter checks both forms. Most cases run the short one, which Python compiles faster.
+      const forms = [exported.methodOnly, exported.python];
+      if (BYTES.includes(JOBS[index])) forms.reverse();
+      writeFileSync(path.join(FOLDER, `case${index}.py`), forms[0]);
+      writeFileSync(path.join(FOLDER, `other${index}.py`), forms[1]);
       if (OF_MODEL.includes(JOBS[index])) continue;
       const result = run(spec);
       assert.ok(result.ok, `${titleOf(JOBS[index])}: ${JSON.stringify(result)}`);
@@ -127,13 +140,13 @@ describe('an exported method on four processes', () => {
     }
     const jobs = JOBS.map(({ settings }, index) => ({ ...settings, file: `case${index}.py` }));
     writeFileSync(path.join(FOLDER, 'jobs.json'), JSON.stringify(jobs));
-    execFileSync(PYTHON, ['test/torch/export/run_ranks.py', FOLDER], { stdio: 'inherit' });
-    ranks = [0, 1, 2, 3].map((rank) => JSON.parse(readFileSync(path.join(FOLDER, `rank${rank}.json`), 'utf8')));
+    runPython('test/torch/export/run_ranks.py', FOLDER);
+    ranks = JSON.parse(readFileSync(path.join(FOLDER, 'ranks.json'), 'utf8'));
   });
 
-  function resultsOf(job: Job) {
+  function resultsOf(job: Job, place: keyof typeof ranks = 'cpu') {
     const index = JOBS.indexOf(job);
-    const real = ranks.map((results) => results[index]);
+    const real = ranks[place].map((results) => results[index]);
     for (const { error } of real) assert.equal(error, undefined, error);
     return { real, result: simulated[index] };
   }
@@ -147,7 +160,7 @@ describe('an exported method on four processes', () => {
           const { real, result } = resultsOf(job);
           const rows = result.rows ?? assert.fail('no simulated weights');
           for (const [rank, { weights, resumed }] of real.entries()) {
-            const expected = rows[rank % rows.length];
+            const expected = rows[(job.settings.inNodes ? rank >> 1 : rank) % rows.length];
             assert.equal(weights.length, expected.length);
             const difference = Math.max(...weights.map((weight, i) => Math.abs(weight - expected[i])));
             assert.ok(difference < 1e-9, `rank ${rank} differs by ${difference}`);
@@ -157,6 +170,14 @@ describe('an exported method on four processes', () => {
       }
     });
   }
+
+  describe('has the weights of the CPU on the mock GPU, with the rules of NCCL and without float64', () => {
+    for (const job of JOBS.filter(({ settings }) => settings.onDevice)) {
+      it(titleOf(job), () => {
+        for (const { difference } of resultsOf(job, 'device').real) assert.equal(difference, 0);
+      });
+    }
+  });
 
   describe('sends the simulated bytes within 2 %', () => {
     for (const job of BYTES) {

@@ -6,7 +6,10 @@ import type { ExportSources, MethodExport } from '../../../driver/pytorch/export
 import { createAnalyzer } from '../../../language/analyze.ts';
 import { elaborated } from '../../../language/document-analysis.ts';
 import type { TrainSpec } from '../../../runtime/api/run.ts';
+import { readTemplates } from '../../../runtime/base/files/python-templates.ts';
 import { builtinCatalog as catalog } from '../../../runtime/plugins/catalog.ts';
+
+export const pythonTemplates = () => readTemplates((file) => readFileSync(`templates/pytorch/${file}`, 'utf8'));
 
 const analyze = createAnalyzer(catalog);
 
@@ -20,7 +23,7 @@ export async function exportAll(
   });
   const errors = issues.filter(({ severity }) => severity === 'error');
   assert.ok(planned, errors.map(({ message, place }) => `${text.split('\n')[place.startLine]}: ${message}`).join('\n'));
-  const support = readFileSync('templates/pytorch/runtime.py', 'utf8');
+  const { support } = await pythonTemplates();
   const exporter = await createExporter({ file: 'mine.syncline', catalog, declarations, analyze, support });
   return planned.plan.experiments.map((experiment) => {
     const variants = variantsOf(experiment);

@@ -3,8 +3,9 @@
 import assert from 'node:assert/strict';
 import { exportedTexts, readKindTexts } from '../../../driver/pytorch/built-in-kinds.ts';
 import type { ExportedMethod, MethodExport } from '../../../driver/pytorch/export-method.ts';
+import { FUNCTION_TRANSLATIONS } from '../../../driver/pytorch/operators.ts';
 import { docstring, literal } from '../../../driver/pytorch/python-text.ts';
-import { FUNCTION_TRANSLATIONS, WORD_TRANSLATIONS } from '../../../driver/pytorch/words.ts';
+import { WORD_TRANSLATIONS } from '../../../driver/pytorch/words.ts';
 import { createAnalyzer } from '../../../language/analyze.ts';
 import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
 import { SUM_OF_LIST } from '../../../runtime/bodies/methods/words/folds.ts';
@@ -116,7 +117,7 @@ def unit(v: Tensor) -> Tensor:
 def setup() -> Setup:
     return Setup(
         method=Method(mine, lr=0.1, period=4),
-        compressor=TopK(share=0.01, chunk=0, bits=32),
+        compressor=TopK(share=0.01, chunk=0, bits=32, domain="coordinates"),
         errorFeedback=True,
         lr=["lr"],
         seed=0,
@@ -164,11 +165,6 @@ def setup() -> Setup:
       /^`period: piecewise.*` of `localSgd`/,
     ],
     ['continuizedNesterov', '', /^`smoothness: 0` and `strongConvexity: 0` of `continuizedNesterov`/],
-    [
-      'sgd(0.1) across workers(4, compressor: topK(50%, chunk: 2, domain: frequencies))',
-      '',
-      /^`domain: frequencies` of `topK`/,
-    ],
     [
       'sgd(0.1) across workers(4, corrupted: 25%, attack: signFlip)',
       '',

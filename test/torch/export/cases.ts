@@ -73,12 +73,21 @@ export const OTHER_BODIES: readonly Case[] = [
     'sometimes(0.05, signs)',
     'arithmetic(lr: 0.05)',
     'lambda(lr: 0.05)',
+    'nearLimits(lr: 0.02)',
+    'outerSteps(aware(0.1), aware(1), period: 5)',
+    'feedback(sgd(lr: 0.05), sameMask)',
     'feedback(sgd(lr: 0.05), powerSgd(2))',
   ),
   { method: 'searched(lr: 0.8)', topology: 'chain' },
   { method: 'decentralized(lr: 0.05)', topology: 'oneWay(false)' },
   { method: 'pushSum(lr: 0.05)', topology: 'oneWay(true)', workers: 'compressor: halfPrecision' },
   ...across('sampled(lr: 0.05)', withFeedback('topK(25%)'), 'aggregator: centeredClipping(radius: 0.3)'),
+  ...across(
+    'unequal(lr: 0.05)',
+    ...['median', 'geometricMedian', 'majority', 'trimmedMean(1)', 'centeredClipping(0.1, center: median)'].map(
+      (one) => `aggregator: ${one}`,
+    ),
+  ),
   ...across('tracking(lr: 0.05)', withFeedback('signs'), 'aggregator: median'),
 ];
 
@@ -106,6 +115,13 @@ export const BUILT_IN: readonly Case[] = [
     'adamw(lr: 0.01, decayScale: schedule, schedule: warmup(3, next: inverseTime(4)))',
     'lion(lr: 0.01, weightDecay: 0.1)',
     'signSgd(lr: 0.01)',
+    'deMo(lr: 0.01, share: 25%, chunk: 8)',
+    ...[
+      'diloco(adam(lr: 0.01), momentum(lr: 0.7), period: 5)',
+      'scaffold(lr: 0.05, period: 5)',
+      'bgmd(lr: 0.05)',
+      'ef21(sgd(lr: 0.05), topK(25%))',
+    ].map((one) => `clipped(${one}, maxNorm: 0.1)`),
     'nesterov(lr: 0.05, momentumLaw: growing)',
     'lars(lr: 0.1, trust: 0.1, weightDecay: 0.1)',
     'lamb(lr: 0.01)',
@@ -134,6 +150,9 @@ export const BUILT_IN: readonly Case[] = [
     withFeedback('randomK(25%)'),
     'compressor: qsgd',
     'compressor: halfPrecision(fp16)',
+    'compressor: sameMask',
+    withFeedback('topK(count: 3, chunk: 8, domain: frequencies)'),
+    'compressor: randomK(count: 20, scale: unbiased)',
     'compressor: signs, aggregator: majority',
     'aggregator: median',
     'aggregator: trimmedMean(1)',
@@ -144,6 +163,17 @@ export const BUILT_IN: readonly Case[] = [
   ),
   ...across('diloco(adam(lr: 0.01), momentum(lr: 0.7), period: 3)', withFeedback('topK(25%)')),
   ...across('gossipSgd(lr: 0.05)', 'compressor: halfPrecision', 'aggregator: median'),
+];
+
+export const IN_NODES: readonly Case[] = [
+  ...of(
+    'diloco(adam(lr: 0.01), momentum(lr: 0.7), period: 4)',
+    'adam(lr: 0.01)',
+    'gossipSgd(lr: 0.05)',
+    'polyak',
+    'searched(lr: 0.8)',
+  ),
+  ...across('sgd(lr: 0.05)', withFeedback('randomK(25%)')),
 ];
 
 /** On model.py, through `fromTorch`. */

@@ -1,29 +1,26 @@
-"""Runs exported methods on gloo processes over loopback. Usage: run_ranks.py FOLDER, which has jobs.json.
-
-PyTorch is imported once, before the ranks are forked. Each rank writes its results to rankN.json.
-"""
+"""Runs the exported methods of jobs.json on four ranks, and writes ranks.json."""
 
 from __future__ import annotations
 
 import copy
-import datetime
 import functools
-import gc
 import importlib.util
 import io
+import itertools
 import json
 import math
-import os
 import sys
-import traceback
 from pathlib import Path
 from typing import Any
 
 import torch
 import torch.distributed as dist
+from launch import launch
+from syncline_torch.elementwise import ElementwiseRule
+from syncline_torch.xorshift import Xorshift, seedWords
 from torch import Tensor, nn
 
-FOLDER, RANKS = Path(sys.argv[1]), 4
+FOLDER, RANKS = Path.cwd(), 4
 sent = 0.0
 
 
@@ -77,11 +74,11 @@ class Problem:
 
     def __init__(self, job: dict[str, Any]) -> None:
         rank, self.job, self.user = dist.get_rank(), job, load(job["model"]) if "model" in job else None
-        self.samples = load("runtime.py").Stream.seeded(0, f"sample/{rank}" if rank else "sample")
+        self.samples = Xorshift(seedWords(0, f"sample/{rank}" if rank else "sample"))
         self.data = self.user.data() if self.user else (waves(rank, 3, 4, 8), torch.arange(rank, rank + 8.0).cos())
 
     def model(self) -> nn.Module:
-        torch.default_generator.manual_seed(self.samples.seeded(0, "start").nextInteger(2**31))
+        torch.default_generator.manual_seed(Xorshift(seedWords(0, "start")).nextInteger(2**31))
         return self.user.model() if self.user else Net(self.job["width"])
 
     def loss(self, model: nn.Module, batch: Any) -> Tensor:
@@ -98,15 +95,21 @@ class Problem:
         return torch.utils.data.default_collate([self.data[i] for i in chosen])
 
 
+def node_groups() -> list[dist.ProcessGroup]:
+    return [dist.new_subgroups_by_enumeration(ranks)[0] for ranks in ([[0, 1], [2, 3]], [[0, 2], [1, 3]])]
+
+
 def run(job: dict[str, Any]) -> dict[str, Any]:
     """Trains as the docstring of the exported file says, and from step `resumeAt` once more with a saved state."""
     global sent
     torch.set_default_dtype(getattr(torch, job["dtype"]))
     method, problem, sent = load(job["file"]), Problem(job), 0
-    if "chunk" in job and hasattr(method, "ElementwiseRule"):
-        method.ElementwiseRule.CHUNK = job["chunk"]
+    ElementwiseRule.CHUNK = job.get("chunk", 2**17)
+    node, across_nodes = node_groups() if job.get("inNodes") else (None, None)
 
     def train(model: nn.Module, optimizer: Any, steps: int) -> list[float]:
+        if node:
+            model = nn.parallel.DistributedDataParallel(model, process_group=node)
         for _ in range(steps):
             if "optimizer.step()" in method.__doc__:
                 optimizer.zero_grad()
@@ -117,9 +120,9 @@ def run(job: dict[str, Any]) -> dict[str, Any]:
         return nn.utils.parameters_to_vector(p for p in model.parameters() if p.requires_grad).tolist()
 
     model, first = problem.model(), job.get("resumeAt", job["steps"])
-    optimizer = method.Optimizer(model, local_samples=len(problem.data))
+    optimizer = method.Optimizer(model, local_samples=len(problem.data), process_group=across_nodes)
     train(model, optimizer, first)
-    file, samples = io.BytesIO(), copy.copy(problem.samples)
+    file, samples = io.BytesIO(), copy.deepcopy(problem.samples)
     torch.save([model.state_dict(), optimizer.state_dict()], file)
     if first == job["steps"]:
         return {"bytes": sent}
@@ -128,38 +131,40 @@ def run(job: dict[str, Any]) -> dict[str, Any]:
     saved = torch.load(io.BytesIO(file.getvalue()), weights_only=True)
     model, problem.samples = problem.model(), samples
     model.load_state_dict(saved[0])
-    optimizer = method.Optimizer(model, local_samples=len(problem.data))
+    optimizer = method.Optimizer(model, local_samples=len(problem.data), process_group=across_nodes)
     optimizer.load_state_dict(saved[1])
     return {"weights": weights, "resumed": train(model, optimizer, job["steps"] - first)}
 
 
+def run_on_device(job: dict[str, Any]) -> dict[str, Any]:
+    """The largest difference between the weights on the CPU and on the mock GPU, in float32."""
+    if not job.get("onDevice"):
+        return {}
+
+    def train(device: str) -> Tensor:
+        model = Net(job["width"]).to(device)
+        batches = itertools.repeat([part.to(device) for part in Problem(job).data])
+        optimizer = load(job["file"]).Optimizer(model, local_samples=2)
+        for step in range(5):
+            if step == 3:
+                optimizer.load_state_dict(optimizer.state_dict())
+            optimizer.step(model, batches)
+        return torch.cat([p.detach().cpu().flatten() for p in model.parameters()])
+
+    expected = train("cpu")
+    with sys.modules["mock_gpu"].strictest():
+        return {"difference": float((train("mock") - expected).abs().max())}
+
+
 def main() -> None:
-    torch.set_num_threads(1)
-    torch.optim.SGD([torch.zeros(1)]).zero_grad()  # imports what optimizers need
     count_bytes()
-    jobs, children = json.loads((FOLDER / "jobs.json").read_text()), []
-    for file in ["runtime.py", *(job["file"] for job in jobs)]:
-        load(file)
-    gc.freeze()
-    for rank in range(RANKS):
-        if pid := os.fork():
-            children.append(pid)
-            continue
-        os.environ["GLOO_SOCKET_IFNAME"] = "lo0" if sys.platform == "darwin" else "lo"
-        results = []
-        for index, job in enumerate(jobs):
-            if not dist.is_initialized():
-                store = (FOLDER / f"store{index}").as_uri()
-                dist.init_process_group("gloo", store, datetime.timedelta(seconds=60), RANKS, rank)
-            try:
-                results.append(run(job))
-            except Exception:
-                results.append({"error": traceback.format_exc()})
-                print(f"rank {rank}, {job['file']}: {results[-1]['error']}", file=sys.stderr)
-                dist.destroy_process_group()
-        (FOLDER / f"rank{rank}.json").write_text(json.dumps(results).replace("NaN", "null"))
-        os._exit(0)
-    sys.exit(max(os.waitpid(pid, 0)[1] != 0 for pid in children))
+    jobs = json.loads(Path("jobs.json").read_text())
+    for job in jobs:
+        load(job["file"])
+    results = {"cpu": launch(RANKS, [functools.partial(run, job) for job in jobs])}
+    importlib.import_module("mock_gpu")
+    results["device"] = launch(RANKS, [functools.partial(run_on_device, job) for job in jobs])
+    Path("ranks.json").write_text(json.dumps(results))
 
 
 main()

@@ -78,11 +78,11 @@ class Usage(unittest.TestCase):
         self.assertRaisesRegex(RuntimeError, r"step\(loss_of, batches\)", optimizer.step)
         self.assertRaisesRegex(TypeError, "iterator", optimizer.step, lambda batch: batch, [INPUTS])
         saved = optimizer.state_dict()
-        saved["worker"]["rank"] = 1
+        for entry in saved["state"].values():
+            entry["rank 1 of 2"] = entry.pop("rank 0 of 1")
         self.assertRaisesRegex(ValueError, "needs its own state_dict", optimizer.load_state_dict, saved)
         model.float()
         self.assertRaisesRegex(RuntimeError, "dtype or device", optimizer.step)
-        self.assertRaisesRegex(TypeError, "parameter groups", adamw.Optimizer, [{"params": model.parameters()}])
         self.assertRaisesRegex(ValueError, "no learning rate", unnamed.Optimizer(network(), lr=0.1).step)
 
 

@@ -1,0 +1,41 @@
+"""The support code of methods that Syncline exports. These are the names that an exported method can use."""
+
+# ruff: noqa: F401
+from .aggregators import WeightedAggregator, centeredClipping, coordinateMedian, majorityVote, weiszfeld
+from .arrays import largest, medianOf, oneHot, reshape, sortedElements, withElement
+from .compressed import Compressor
+from .compressors import CompressorBody, Piecewise, Uncompressed
+from .elementwise import ElementwiseRule
+from .kinds import Aggregator, Method, Rule, Schedule, Setup
+from .layout import require
+from .linalg import eigen, eigenvectors, matrixPower, orthonormal, pinv, polar
+from .messages import agreed, gather, mix, push, receive
+from .optimizer import MethodOptimizer
+from .power_sgd import PowerSgd
+from .qsgd import Qsgd
+from .quantizers import HalfPrecision, Signs
+from .random_k import RandomK
+from .sampling import categorical, normal, permutation, random, uniform
+from .scalars import (
+    ceil,
+    cos,
+    divide,
+    either,
+    exp,
+    floor,
+    log,
+    log2,
+    maximum,
+    minimum,
+    modulo,
+    power,
+    rounded,
+    sign,
+    sin,
+    span,
+    sqrt,
+    tanh,
+)
+from .sparsifiers import TopK
+from .state import State
+from .worker import Worker

@@ -1,0 +1,122 @@
+"""The state of a rank as part of `state_dict()["state"]`.
+
+`torch.distributed.checkpoint` loads only the tensors that a new optimizer already has, and keeps one rank's copy of
+each key. Bodies create their state as they run, and it can differ between ranks. So it is saved in a tuple, which is
+stored whole, under a key that names the rank.
+"""
+
+from __future__ import annotations
+
+import warnings
+from collections.abc import Sequence
+from typing import Any
+
+import torch
+from torch import Tensor, nn
+
+from .layout import require
+from .state import State
+from .weights import Weights
+from .worker import Worker
+
+
+def checkpointKey(worker: Worker) -> str:
+    return "all ranks" if worker.isReplicated else f"rank {worker.rank} of {worker.count}"
+
+
+def saveWorker(worker: Worker, params: Sequence[Tensor]) -> dict[str, Any]:
+    worker.ranks.finish()
+    worker.weights.read()
+    indices = {p: index for index, p in enumerate(params)}
+    saved = {
+        "size": len(worker.x),
+        "order": [indices[p] for p in worker.weights.params],
+        "state": worker.state._save(),
+        "streams": {name: f"{a:016x}{b:016x}" for name, (a, b) in worker.streams.items()},
+    }
+    hasMasterCopy = any(p.dtype != worker.x.dtype for p in worker.weights.params)
+    return {**saved, "x": worker.x} if hasMasterCopy or not worker.isReplicated else saved
+
+
+def packStates(worker: Worker, params: Sequence[Tensor], byRank: dict[str, Any]) -> dict[int, Any]:
+    """All parameters have the same keys, whichever are frozen. The last trainable one holds the values."""
+    holder = max((index for index, p in enumerate(params) if p.requires_grad), default=0)
+    return {
+        index: {
+            "step": worker.x.new_full((1,), worker.state.step, dtype=torch.int64),
+            **{key: (saved,) if index == holder else () for key, saved in byRank.items()},
+        }
+        for index in range(len(params))
+    }
+
+
+def findSavedWorker(worker: Worker, stateDict: dict[str, Any]) -> dict[str, Any]:
+    """Raises on all ranks if one of them does not find its state."""
+    key = checkpointKey(worker)
+    saved = stateDict.get("worker")  # the format of Syncline 0.4
+    if saved and "rank" in saved and (saved["rank"], saved["ranks"]) != (worker.rank, worker.count):
+        saved = None
+    entries: dict[str, Any] = {}
+    for index, entry in stateDict["state"].items():  # `dcp.load` puts all but the tensors of entry 5 under "5"
+        entries.setdefault(str(index), {}).update(entry)
+    for entry in entries.values():
+        if entry.get(key) and entry[key][0]["state"]["step"] == int(entry["step"]):
+            saved = entry[key][0]
+    step = saved["state"]["step"] if saved else -1
+    steps = [step] if worker.isReplicated else [int(one) for one in worker.ranks.gatherNumbers(step)]
+    if saved is None or -1 in steps:
+        advice = "load one that this method has saved, and freeze the same parameters first"
+        require(not worker.isReplicated, f"the state_dict has no state of this method; {advice}")
+        raise ValueError(
+            f"rank {steps.index(-1)} of {worker.count} needs its own state_dict, from a run with as many ranks; save "
+            "one file per rank, or call `optimizer.consolidate_state_dict()` on all ranks before rank 0 saves"
+        )
+    require(len(set(steps)) == 1, f"the ranks have loaded different steps, {steps}; load the files of one checkpoint")
+    return saved
+
+
+def loadWorker(worker: Worker, params: Sequence[Tensor], saved: dict[str, Any]) -> None:
+    trained = [params[index] for index in saved["order"]] if "order" in saved else worker.weights.params
+    size = sum(p.numel() for p in trained)
+    require(saved["size"] == size, f"expected the state of {size} weights, found {saved['size']}")
+    worker.ranks.finish()
+    if list(map(id, trained)) != list(map(id, worker.weights.params)):
+        worker.use(Weights(trained))
+    if "x" in saved:
+        worker.weights.read()
+        worker.x.copy_(saved["x"])
+        worker.weights.write()
+    worker.state = State(worker)
+    worker.state._load(saved["state"])
+    streams = saved.get("streams", {})
+    worker.streams = {name: [int(text[:16], 16), int(text[16:], 16)] for name, text in streams.items()}
+
+
+class LoadedWeights:
+    """Protects the weights that a rank has loaded with its optimizer, until the next forward pass.
+
+    The checkpoint of a model has only one rank's weights, and `set_state_dict` loads it after the optimizer.
+    """
+
+    def __init__(self, worker: Worker) -> None:
+        self._weights = worker.weights
+        self._own = worker.x.clone()
+        self._handles = [nn.modules.module.register_module_forward_pre_hook(self.release)]
+        if worker.model is not None:
+            self._handles.append(worker.model.register_load_state_dict_post_hook(self.restore))
+
+    def restore(self, *_: object) -> None:
+        self._weights.read()
+        if not torch.equal(self._weights.x, self._own):
+            message = "this rank keeps the weights from its optimizer's state_dict, instead of the ones loaded later"
+            warnings.warn(message, stacklevel=1)
+            self._weights.x.copy_(self._own)
+            self._weights.write()
+
+    @torch.compiler.disable
+    def release(self, *_: object) -> None:
+        if self._handles:
+            while self._handles:
+                self._handles.pop().remove()
+            self.restore()
+            del self._own

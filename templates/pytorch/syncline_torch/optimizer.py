@@ -1,0 +1,210 @@
+"""The interface of `torch.optim`."""
+
+from __future__ import annotations
+
+import contextlib
+import warnings
+from collections.abc import Callable, Iterable, Iterator
+from typing import Any
+
+import torch
+import torch.distributed as dist
+from torch import Tensor, nn
+
+from .backward import BackwardHook
+from .checkpoint import LoadedWeights, checkpointKey, findSavedWorker, loadWorker, packStates, saveWorker
+from .kinds import Setup
+from .layout import mapTensors, upload
+from .param_groups import GROUP_OPTIONS, GroupOptions
+from .ranks import Ranks
+from .state import State
+from .weights import Weights
+from .worker import Worker
+from .wrappers import DdpWatcher, refuseSharding
+
+
+class MethodOptimizer(torch.optim.Optimizer):
+    """Runs a method on this rank, and does its communication.
+
+    Args:
+        model: a module, its parameters, named parameters, or parameter groups.
+        lr: replaces the learning rate of the experiment.
+        seed: of the method's random numbers; the same on all ranks.
+        local_samples: the size of this rank's dataset, for methods that read `localSamples`.
+        process_group: the ranks that are the method's workers; all ranks by default.
+        module: the module, if `model` is not one. Its buffers are then broadcast, and batch norm counts a batch once
+            even if the method evaluates it twice.
+        options: defaults of the parameter groups, such as `weight_decay` and `betas`.
+    """
+
+    setup: Callable[[], Setup]
+
+    def __init__(
+        self,
+        model: nn.Module | Iterable[Any],
+        lr: float | None = None,
+        *,
+        seed: int | None = None,
+        local_samples: int | None = None,
+        process_group: dist.ProcessGroup | None = None,
+        module: nn.Module | None = None,
+        **options: Any,
+    ) -> None:
+        for name in options.keys() - GROUP_OPTIONS.keys():
+            raise TypeError(f"the optimizer has no argument `{name}`; change the method's arguments in `setup`")
+        settings = self.setup() if seed is None else self.setup()._replace(seed=seed)
+        self._options = GroupOptions(settings)
+        if isinstance(model, nn.Module):
+            module = model
+            model = model.parameters()
+        super().__init__(model, {**self._options.defaults, **options, **({} if lr is None else {"lr": lr})})
+        params = self.parameters()
+        refuseSharding(params)
+        weights = Weights([p for p in params if p.requires_grad and p.numel()])
+        ranks = Ranks(process_group, weights.x.device)
+        self.worker: Worker = Worker(settings, weights, ranks, module, local_samples)
+        self.ddp: DdpWatcher = DdpWatcher(ranks, self.worker.isSynchronous)
+        self._hook = BackwardHook(self)
+        self._loaded: LoadedWeights | None = None
+        self._consolidated: dict[str, Any] = {}
+        self._register(params + ([*module.parameters(), *module.buffers()] if module is not None else []))
+        self._publishState()
+        warnings.filterwarnings("ignore", "GradScaler is going to stop passing itself", FutureWarning)
+
+    def parameters(self) -> list[Tensor]:
+        return [p for group in self.param_groups for p in group["params"]]
+
+    def add_param_group(self, param_group: dict[str, Any]) -> None:
+        super().add_param_group(param_group)
+        param_group["params"] = list(dict.fromkeys(param_group["params"]))
+        if hasattr(self, "worker"):
+            self._register(param_group["params"])
+
+    def _register(self, tensors: list[Tensor]) -> None:
+        if self.worker.setup.broadcast:
+            for tensor in dict.fromkeys(tensors):
+                self.worker.ranks.broadcast(tensor)
+        self.ddp.params = self.parameters()
+        self._hook.attach(self.ddp.params)
+
+    @contextlib.contextmanager
+    def no_sync(self) -> Iterator[None]:
+        """Backward passes in this block only accumulate gradients, as in DDP."""
+        before = self._hook.isPaused
+        self._hook.isPaused = True
+        try:
+            yield
+        finally:
+            self._hook.isPaused = before
+
+    @torch.compiler.disable
+    @torch.no_grad()
+    def step(
+        self,
+        closure: Callable[..., Tensor] | None = None,
+        batches: Iterator[Any] | None = None,
+        grad_scaler: torch.amp.GradScaler | None = None,
+    ) -> Tensor | None:
+        """Runs one step. With a closure, it returns this rank's first loss of the step.
+
+        `step()` uses the gradients of the last `backward()`.
+        `step(closure)` calls `closure()`, which computes the loss, calls `backward()` and returns the loss.
+        `step(loss_of, batches)` calls `loss_of(next(batches))`, which only returns the loss.
+        """
+        if batches is not None and not isinstance(batches, Iterator):
+            raise TypeError("`batches` must be an iterator, such as iter(loader)")
+        worker = self.worker
+        params = self.parameters()
+        if worker.state.step == 0 or self._loaded:
+            refuseSharding(params, mayBeReplaced=closure is None and all(p.grad is None for p in params))
+        if self._overflowed(grad_scaler):
+            return None
+        self._releaseLoaded()
+        self._hook.attach(params)
+        worker.include(params)
+        self._options.apply(self.param_groups, worker)
+        if not self.state:  # the user has cleared it
+            worker.state = State(worker)
+        self.state.clear()
+        self._consolidated = {}
+        try:
+            with contextlib.ExitStack() as contexts:
+                if batches is not None and not self.ddp.isActive:
+                    contexts.enter_context(self.no_sync())
+                if closure is None and torch._C._is_any_autocast_enabled():
+                    contexts.enter_context(torch.autocast(worker.x.device.type, enabled=False))
+                return worker.run(closure, batches)
+        finally:
+            self._publishState()
+
+    @property
+    def _step_supports_amp_scaling(self) -> bool:
+        """Makes `GradScaler` call `step` even after an overflow, unless all ranks have seen the same gradients."""
+        return self.worker.count > 1 and not self.worker.gradients.areAveraged
+
+    def _overflowed(self, scaler: torch.amp.GradScaler | None) -> bool:
+        """Unscales the gradients, and returns whether they have overflowed on any rank."""
+        if scaler is not None:
+            if not scaler._found_inf_per_device(self):
+                scaler.unscale_(self)
+            # Changing the scaler's own flag keeps the scale equal on all ranks.
+            device = self.worker.x.device
+            found = scaler._found_inf_per_device(self).setdefault(device, upload(0, torch.float32, device))
+        elif hasattr(self, "found_inf"):  # the protocol of fused optimizers, which Accelerate leads to
+            found = self.worker.tensor(self.found_inf)
+            for p in self.parameters():
+                if p.grad is not None and self.grad_scale is not None:
+                    p.grad.div_(self.grad_scale)
+        else:
+            return False
+        self.worker.ranks.allReduce(found)
+        return bool(found)
+
+    def _publishState(self) -> None:
+        """Shows each parameter's part of the state vectors in `self.state`, as views."""
+        worker = self.worker
+        entries = [{"step": worker.state.step} for _ in worker.layers]
+        for path, site in worker.state._modelSites():
+            for name, value in vars(site).items():
+                if isinstance(value, Tensor) and value.shape == worker.x.shape:
+                    for entry, view in zip(entries, worker.weights.split(value)):
+                        entry[path + name] = view
+        self.state.update(zip(worker.weights.params, entries))
+
+    def _releaseLoaded(self) -> None:
+        if self._loaded:
+            self._loaded.release()
+        self._loaded = None
+
+    def consolidate_state_dict(self, to: int = 0) -> None:
+        """Call it on all ranks. Until the next step, `state_dict()` of rank `to` then serves all of them."""
+        worker = self.worker
+        if not worker.isReplicated:
+            own = mapTensors(saveWorker(worker, self.parameters()), Tensor.cpu)
+            self._consolidated = dict(worker.ranks.gatherObjects((checkpointKey(worker), own), to))
+
+    def state_dict(self) -> dict[str, Any]:
+        """The state of this rank. If ranks can differ, it includes the rank's weights."""
+        params = self.parameters()
+        refuseSharding(params)
+        if self._loaded:
+            self._loaded.release()
+        byRank = {**self._consolidated, checkpointKey(self.worker): saveWorker(self.worker, params)}
+        return {**super().state_dict(), "state": packStates(self.worker, params, byRank)}
+
+    def load_state_dict(self, state_dict: dict[str, Any]) -> None:
+        """Call it on all ranks."""
+        worker = self.worker
+        saved = findSavedWorker(worker, state_dict)
+        groups = [{**self.defaults, **group} for group in state_dict["param_groups"]]
+        if "worker" in state_dict:  # Syncline 0.4 did not list frozen parameters
+            groups[0]["params"] = list(range(len(self.parameters())))
+        self._releaseLoaded()
+        self._consolidated = {}
+        try:
+            super().load_state_dict({"state": {}, "param_groups": groups})
+            loadWorker(worker, self.parameters(), saved)
+        finally:
+            self._publishState()
+        if not worker.isReplicated and worker.count > 1 and worker.state.step > 0:
+            self._loaded = LoadedWeights(worker)

@@ -1,0 +1,100 @@
+"""Notices DistributedDataParallel and FSDP around the parameters, also if they are added after the optimizer."""
+
+from __future__ import annotations
+
+import functools
+import gc
+import sys
+import warnings
+import weakref
+from collections.abc import Callable, Sequence
+from typing import Any
+
+import torch
+import torch.distributed as dist
+from torch import Tensor, nn
+
+from .ranks import Ranks
+
+
+def instancesOf(kind: type) -> list[Any]:
+    """Asks the garbage collector, because a parameter does not know the modules around it."""
+    kinds = [kind]
+    for known in kinds:
+        kinds.extend(type.__subclasses__(known))
+    return [one for one in gc.get_referrers(*kinds) if type(one) in kinds]
+
+
+def refuseSharding(params: Sequence[Tensor], mayBeReplaced: bool = False) -> None:
+    """`fully_shard` replaces parameters by new ones, so that the optimizer's parameters get no gradients."""
+    isSharded = any(hasattr(p, mark) for p in params for mark in ("placements", "_fsdp_flattened", "_is_flat_param"))
+    wrapper = getattr(sys.modules.get("torch.distributed.fsdp"), "FSDPModule", None)
+    if isSharded or (mayBeReplaced and wrapper and instancesOf(wrapper)):
+        raise TypeError(
+            "FSDP and tensor parallelism are not supported, because the method needs whole parameters on each rank; "
+            "use DistributedDataParallel inside a node, and pass one rank of each node as `process_group`"
+        )
+
+
+class DdpWatcher:
+    """Keeps DDP from averaging gradients that the method needs separately."""
+
+    def __init__(self, ranks: Ranks, isSynchronous: bool) -> None:
+        self.ranks = ranks
+        self.isSynchronous = isSynchronous
+        self.params: list[Tensor] = []
+        # What DDP does in the next backward pass.
+        self.isActive = False
+        self.isPaused = False
+        self.averagesAll = False
+        if dist.is_available() and dist.is_initialized():
+            ddpWatchers().add(self)
+
+    def beforeForward(self, ddp: Any) -> None:
+        wrapped = set(map(id, ddp._module_parameters))
+        trained = {id(p) for p in self.params if p.requires_grad}
+        if not trained & wrapped:
+            return
+        own = set(self.ranks.globalRanks)
+        averaged = set(dist.get_process_group_ranks(ddp.process_group))
+        self.isActive = True
+        self.isPaused = not ddp.require_backward_grad_sync
+        reduced = wrapped.intersection(map(id, ddp._syncline_trainable))  # DDP ignores what is unfrozen later
+        self.averagesAll = own <= averaged and trained <= reduced
+        self.ranks.node = ddp.process_group if len(own & averaged) == 1 else None
+        if self.isSynchronous or self.ranks.node is not None:
+            return
+        if own != averaged or ddp.static_graph or ddp._delay_all_reduce_params:
+            raise RuntimeError(
+                f"DistributedDataParallel averages the gradients of ranks {sorted(own & averaged)}, which are separate "
+                "workers of the method; remove it, or give DDP the ranks of one node and the optimizer one rank of "
+                "each node as `process_group`"
+            )
+        if not self.isPaused:
+            warnings.warn("the method communicates itself, so the all-reduce of DDP is switched off", stacklevel=1)
+        ddp.require_backward_grad_sync = False
+        ddp.require_forward_param_sync = False
+
+
+@functools.cache
+def ddpWatchers() -> weakref.WeakSet[DdpWatcher]:
+    """The first call starts to watch all existing and future instances of DDP."""
+
+    def watch(ddp: nn.Module, name: str, module: nn.Module) -> None:
+        # A forward hook would miss `ddp.forward()` and the composable `replicate`.
+        if isinstance(ddp, nn.parallel.DistributedDataParallel) and name == "module":
+            ddp._pre_forward = functools.partial(beforeDdpForward, ddp, ddp._pre_forward)
+            ddp._syncline_trainable = [p for p in module.parameters() if p.requires_grad]
+
+    for ddp in instancesOf(nn.parallel.DistributedDataParallel):
+        if hasattr(ddp, "module"):
+            watch(ddp, "module", ddp.module)
+    nn.modules.module.register_module_module_registration_hook(watch)
+    return weakref.WeakSet()
+
+
+@torch.compiler.disable
+def beforeDdpForward(ddp: nn.Module, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+    for watcher in ddpWatchers():
+        watcher.beforeForward(ddp)
+    return original(*args, **kwargs)

@@ -1,0 +1,96 @@
+"""Each way to save and resume gives the weights of an undisturbed run."""
+
+from __future__ import annotations
+
+import copy
+from pathlib import Path
+from typing import Any
+
+import torch
+import torch.distributed as dist
+import torch.distributed.checkpoint as dcp
+from torch.distributed.checkpoint.state_dict import StateDictOptions, get_state_dict, set_state_dict
+from training import assert_close, exported, network, ours, raises, theirs, train, weights
+
+METHODS = ("plain", "rounds", "twoBits", "orthogonal", "lowRank")
+
+
+def stopped(name: str) -> tuple[Any, Any]:
+    run = ours(name)
+    train(*run, range(6))
+    return run
+
+
+def assert_resumes(name: str, model: Any, optimizer: Any) -> None:
+    assert torch.equal(train(model, optimizer, range(6, 11)), train(*ours(name))), name
+
+
+def test_distributed_checkpoint() -> None:
+    for name in METHODS:
+        dcp.save(dict(zip("mo", stopped(name))), checkpoint_id=f"objects-{name}")
+        resumed = ours(name)
+        dcp.load(dict(zip("mo", resumed)), checkpoint_id=f"objects-{name}")
+        assert_resumes(name, *resumed)
+
+
+def test_get_and_set_state_dict() -> None:
+    for name in METHODS:
+        first = stopped(name)
+        before = weights(first[0])
+        saving = dcp.async_save(dict(zip("mo", get_state_dict(*first))), checkpoint_id=f"states-{name}")
+        saving.result()
+        assert torch.equal(weights(first[0]), before)
+        assert_resumes(name, *first)
+        model = network()
+        optimizer = exported(name)(model.parameters())
+        saved = dict(zip("mo", get_state_dict(model, optimizer)))
+        dcp.load(saved, checkpoint_id=f"states-{name}")
+        set_state_dict(model, optimizer, model_state_dict=saved["m"], optim_state_dict=saved["o"])
+        assert_resumes(name, model, optimizer)
+
+
+def test_a_full_state_dict_from_rank_0() -> None:
+    def transfer(source: Any, target: Any) -> None:
+        m, o = get_state_dict(*source, options=StateDictOptions(full_state_dict=True, cpu_offload=True))
+        options = StateDictOptions(full_state_dict=True, broadcast_from_rank0=True)
+        set_state_dict(*target, model_state_dict=m, optim_state_dict=o, options=options)
+
+    raises(ValueError, "consolidate_state_dict", transfer, stopped("rounds"), ours("rounds"))
+    for name in ("plain", "rounds"):
+        first = stopped(name)
+        first[1].consolidate_state_dict()
+        resumed = ours(name)
+        transfer(first, resumed)
+        assert_resumes(name, *resumed)
+
+
+def test_bfloat16_with_a_layer_unfrozen_in_the_middle_of_a_round() -> None:
+    def start(name: str) -> tuple[Any, Any]:
+        model = network().bfloat16()
+        model[0].requires_grad_(False)
+        return model, exported(name)(model)
+
+    for name in ("plain", "rounds"):
+        first = start(name)
+        train(*first, range(5))
+        first[0].requires_grad_(True)
+        train(*first, [5])
+        resumed = start(name)
+        for target, source in zip(resumed, first):
+            target.load_state_dict(copy.deepcopy(source.state_dict()))
+        resumed[0].requires_grad_(True)
+        assert torch.equal(train(*resumed), train(*first))
+
+
+def test_the_state_of_another_optimizer_is_refused() -> None:
+    raises(ValueError, "no state of this method", ours()[1].load_state_dict, theirs()[1].state_dict())
+
+
+def test_checkpoints_of_earlier_exports() -> None:
+    """The file has `stopped(name)` of both ranks, with the exports of commit e4844ecf."""
+    saved = torch.load(Path(__file__).with_name("released-checkpoints.pt"))[dist.get_rank()]
+    for name in METHODS:
+        resumed = ours(name)
+        for target, state in zip(resumed, saved[name]):
+            target.load_state_dict(state)
+        assert_close(train(*resumed, range(6, 11)), train(*ours(name)))
