@@ -80,7 +80,7 @@ function declarations(): string {
   ]
     .map((file) => readFileSync(file, 'utf8'))
     .join('\n');
-  const bodies = texts.match(/^(?:optimizer|compressor|aggregator|schedule) [^\n]*\{\n.*?^\}\n/gms) ?? [];
+  const bodies = texts.match(/^(?:optimizer|compressor|aggregator|schedule) \w+(?:\(|[^\n]*\{)\n.*?^\}\n/gms) ?? [];
   return [...bodies, readFileSync('test/torch/export/more-bodies.syncline', 'utf8')]
     .join('\n')
     .replace('optimizer signs', 'optimizer ownSigns')
