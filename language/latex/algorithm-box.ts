@@ -13,7 +13,9 @@ import { escapeName } from './symbols.ts';
 
 /** The methods and algorithms with a body that a file declares or uses. */
 export const printableBodies = (file: ElaboratedFile): readonly ast.KindDeclaration[] =>
-  [...file.bodies].flatMap(([one, body]) => (typeof body === 'object' && one.category !== 'topology' ? [one] : []));
+  [...file.bodies].flatMap(([one, body]) =>
+    typeof body === 'object' && ast.isKindDeclaration(one) && one.category !== 'topology' ? [one] : [],
+  );
 
 const indented = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
 
