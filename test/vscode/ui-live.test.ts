@@ -83,7 +83,7 @@ for (const [where, start] of [
       await shoot('5s', 5);
       await shoot('30s', 25);
       await runs('running')
-        .filter({ hasText: /step [\d,]+ of 60,000, about .* left.*loss [\d.]+, speed/ })
+        .filter({ hasText: /step [\d,]+ of 60,000, about .* left.*loss [\d.]+, .*speed/ })
         .waitFor();
       await grows();
       await chooseY('accuracy');
