@@ -5,6 +5,8 @@
 
 import type { Barrier } from './barrier.ts';
 import type { State } from './method.ts';
+import type { Layer } from './problem.ts';
+import type { Product } from './workload.ts';
 
 export interface Clock {
   /** The time until which each worker is busy, and the totals so far. */
@@ -113,6 +115,28 @@ export interface Pace {
   /** Cost per second for all workers together. */
   readonly price?: number;
   readonly failures?: Failures;
+  /** Present if the accelerator and the matrices of the model are known. */
+  readonly matmuls?: MatmulTimes;
+  /** The factor by which a worker multiplies matrices more slowly; 1 if absent. */
+  readonly slowdownOf?: (worker: number) => number;
+}
+
+export interface MatmulTimes {
+  /** The weight matrices that are timed; see `UpdateProducts`. */
+  readonly blocks: readonly Layer[];
+  readonly isRepresented: boolean;
+  seconds(products: readonly Product[]): number;
+}
+
+/** For the matrix multiplications of an optimizer that its `updateProducts` do not include. */
+export interface MatmulClock extends MatmulTimes {
+  /** Of the whole problem. */
+  readonly dimension: number;
+  /** Receives sentences for the results. */
+  readonly notes: Set<string>;
+  /** The workers that are computing; `undefined` during the update of the common model. */
+  workers: readonly number[] | undefined;
+  charge(seconds: number): void;
 }
 
 /** Workers that fail and restart. */

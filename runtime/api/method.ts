@@ -15,7 +15,7 @@ import type { GradientOrigin, Layer, Measure, Problem, ProblemFacts, ProblemMetr
 import type { RandomStream } from './random.ts';
 import type { MetricInfo, Metrics } from './run.ts';
 import type { CompressorCall, SendingAccess } from './sending.ts';
-import type { Aggregation, Aggregator, Alteration, Compression, TeamFacts } from './team.ts';
+import type { Aggregation, Aggregator, Alteration, Compression, TeamFacts, UnusedSetting } from './team.ts';
 import type { Product } from './workload.ts';
 
 /** Named vectors only, so that a run can be stored and resumed. */
@@ -267,6 +267,8 @@ export interface OptimizerFacts {
   readonly readsLoss?: boolean;
   /** Whether it can weight workers by their numbers of samples. Otherwise all workers count equally. */
   readonly weightsSamples?: boolean;
+  /** Its parameters that have no effect with these arguments. */
+  readonly unusedSettings?: readonly UnusedSetting[];
   /** Whether it reads `Problem.gradientOrigin`. */
   readonly readsOrigin?: boolean;
   /** For `neighbours`: whether a step is a meeting of two neighbours instead of a step of all workers. */

@@ -2,6 +2,7 @@
  * Problems: they define the initial iterate, the gradient and the metrics of an iterate. `oracles.ts` has further,
  * optional information.
  */
+import type { MatmulClock } from './clock.ts';
 import type { Descriptor, Params, ValuesOf } from './descriptor.ts';
 import type { Symmetry } from './group.ts';
 import type { Dataset, GridOracle, OracleName, Oracles, Relabel } from './oracles.ts';
@@ -218,6 +219,8 @@ export interface Problem extends Partial<Oracles> {
   batchLoss?(x: Float64Array, random: RandomStream, worker: number): number;
   /** Writes the trained weights of the run with this name, and returns a note that says where. */
   saveWeights?(x: Float64Array, name: string): string;
+  /** Added by the run if matrix multiplications take time, so that it also reaches inner optimizers. */
+  readonly matmulClock?: MatmulClock;
   /** Added by the run for methods that read it: the mean `batchLoss` of the gradients since the previous call. */
   recentLoss?(): number;
   /** For problems whose workers have different data. If absent, all workers have the metrics of `measure`. */

@@ -190,6 +190,27 @@ export interface Aggregation {
 /** Settings of workers that change what they send, or when. */
 export type Alteration = 'aggregator' | 'attack' | 'compressor' | 'delay' | 'barrier';
 
+/** A setting that cannot affect a run, whatever its value. */
+export interface UnusedSetting {
+  readonly name: string;
+  /** Whether it differs from its default. */
+  readonly isSet: boolean;
+  /** Completes the sentence "it has no effect, because". */
+  readonly reason: string;
+  readonly hint: string;
+  /** Whether the results say so too, because it would bias a comparison with points at which it has an effect. */
+  readonly isNoted?: boolean;
+}
+
+/** What decides whether the settings of workers have an effect. */
+export interface RunContext {
+  readonly problem: ProblemFacts;
+  readonly optimizer: OptimizerFacts;
+  readonly hasNetwork: boolean;
+  /** Whether the experiment has an `overlap` line. */
+  readonly overlaps: boolean;
+}
+
 export interface TeamFacts {
   readonly nWorkers: number;
   readonly nCorrupted: number;
@@ -229,6 +250,7 @@ export interface TeamFacts {
   readonly keptVectors?: number;
   /** The `work` of the compressors, the attack and the aggregator in a step; none if absent. */
   readonly aggregationWork?: (dimension: number, layers?: readonly Layer[]) => number;
+  readonly unusedSettings?: (run: RunContext) => readonly UnusedSetting[];
   /** What the times of a run do not include, in sentences for its results. */
   readonly notes?: readonly string[];
   /** Whether the matrix multiplications in the update of an optimizer take time on this problem; `false` if absent. */

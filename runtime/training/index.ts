@@ -107,6 +107,7 @@ export {
   reductionsOf,
 } from './methods/workers/rounds.ts';
 export { checkRoundsUnder, startServedRounds } from './methods/workers/served-rounds.ts';
+export { singleMessages } from './methods/workers/single-messages.ts';
 export { teamSource } from './methods/workers/team-source.ts';
 export {
   addAffineGradient,

@@ -26,7 +26,7 @@ export const FABRIC_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'fabric/unsupported',
     severity: 'error',
-    when: 'a routing, a link fault or a `beside` line is used where it would have no effect, as in `pretrain` or with gossip.',
+    when: 'a routing, a link fault or a `beside` line is used where it would have no effect, as in `pretrain`.',
     why: 'The results would look as if it had been simulated.',
     fix: 'Time the collective in a separate experiment, such as `allreduce 1 GiB`.',
   },

@@ -23,8 +23,8 @@ export const TRAINING_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     code: 'optimizer/network',
     severity: 'error',
     when:
-      'the `train` line does not fit its optimizer: a gossip optimizer has no network or has an ' +
-      'all-reduce; another optimizer has a network but no all-reduce; an optimizer that compresses ' +
+      'the `train` line does not fit its optimizer: a gossip optimizer has no network; ' +
+      'another optimizer has a network but no all-reduce; an optimizer that compresses ' +
       'messages has no workers; or per-edge values do not match the edges of the network.',
     why: 'Exchanging iterates with neighbours and summing gradients over all ranks are different methods.',
     fix: 'Add or remove the part of the line that the hint names.',
@@ -111,9 +111,9 @@ export const TRAINING_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'workers/ignored',
     severity: 'error',
-    when: 'workers have aggregators, attacks, compressors or delays, but the optimizer collects no gradients, or does its own aggregation or compression.',
+    when: 'workers have aggregators, attacks, compressors or delays, but the optimizer does not support them, or does its own aggregation or compression.',
     why: 'The settings would have no effect, and the results would be attributed to the wrong method.',
-    fix: 'Remove the settings, or choose an optimizer that collects gradients.',
+    fix: 'Remove the settings, or choose an optimizer that supports them.',
   },
   {
     code: 'workers/labels',
@@ -135,6 +135,13 @@ export const TRAINING_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     when: 'a robust aggregator is asked to tolerate, remove or select more workers than send in a step, round, group or neighborhood.',
     why: 'Its guarantee does not hold beyond the limit.',
     fix: 'Use the largest value that the hint names, or more workers.',
+  },
+  {
+    code: 'train/no-effect',
+    severity: 'warning',
+    when: 'a setting of a training run has no effect at any point of the experiment, such as `overlap` with asynchronous workers, or `slowdown` without stragglers.',
+    why: 'The results would look as if it had been simulated.',
+    fix: 'Remove the setting, or add the one that the hint names.',
   },
   {
     code: 'workers/settings',

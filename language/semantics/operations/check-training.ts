@@ -22,6 +22,7 @@ import { checkAmount, MOST_STEPS, STEPS } from '../values/check-amount.ts';
 import { createContentCache } from '../values/content-cache.ts';
 import { combinations, type Pick, picksOf, type Varied, valueAt } from '../values/picks.ts';
 import { checkEngine } from './check-networks.ts';
+import { unusedSettingsCheck } from './check-unused.ts';
 import {
   type CheckedKind,
   FEW_MODELS,
@@ -66,16 +67,23 @@ export function checkTraining(
   const keepsField = statements.some((line) => ast.isMeasure(line) && line.kind === 'field');
   const overlaps = run.overlap !== undefined;
   const hasManyProblems = combinations(varied, namesRead([run.problem], columns)) > FEW_MODELS;
-  const findingsAt = (pick: Pick): readonly Placed[] => {
+  const kindsAt = (pick: Pick): ReadonlyMap<Part, CheckedKind> | undefined => {
     const parts = new Map<Part, CheckedKind>();
     for (const [part, at] of kinds) {
       const found = at(pick);
-      if (!found) return [];
+      if (!found) return undefined;
       parts.set(part, found);
     }
-    return partFindings(parts, pick, { keepsField, overlaps }, context);
+    return parts;
   };
-  reportFindings(varied, context, picksOf(varied, names), findingsAt, hasManyProblems ? FEW_MODELS : undefined);
+  const picks = [...picksOf(varied, names)];
+  const unusedAt = unusedSettingsCheck(operation, picks, kindsAt, context);
+  const findingsAt = (pick: Pick): readonly Placed[] => {
+    const parts = kindsAt(pick);
+    const found = parts ? partFindings(parts, pick, { keepsField, overlaps }, context) : [];
+    return found.some(isError) ? found : [...found, ...unusedAt(pick)];
+  };
+  reportFindings(varied, context, picks, findingsAt, hasManyProblems ? FEW_MODELS : undefined);
 }
 
 /** Refuses kinds such as `overlap fsdp`: workers of a training run keep all parameters. */

@@ -29,7 +29,7 @@ export function recordedMetrics(
   const read = metricsAt(node, catalog).filter(({ name }) => names.has(name));
   const isRead = (metrics: readonly MetricInfo[]): boolean => read.some((metric) => metrics.includes(metric));
   const onRequest: readonly MetricInfo[] = [...HARDWARE_METRICS, ...OPTIONAL_METRICS, ...PAYLOAD_METRICS];
-  const optionalMetrics = optionalMetricsOf(node, catalog)
+  const optionalMetrics = [...optionalMetricsOf(node, catalog), ...PAYLOAD_METRICS.filter((metric) => isRead([metric]))]
     .map(({ name }) => name)
     .filter((name) => read.some((metric) => metric.name === name));
   const optional = optionalMetrics.length > 0 && { optionalMetrics };

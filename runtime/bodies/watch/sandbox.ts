@@ -37,7 +37,7 @@ export function sandboxOf(host: Host, { seed, step, samples, iterates, problem }
     problem().batchLoss?.(at, batchOf(worker, isFresh), worker) ?? Number.NaN;
   const lossOf = (worker: number): number => lossAt(worker, iterates()[worker % iterates().length], false);
   const quiet = ({ problem: own, facts, nWorkers, graph }: Setting): Setting => ({
-    ...{ problem: { ...own, recentLoss: undefined }, facts, nWorkers, graph, stream },
+    ...{ problem: { ...own, recentLoss: undefined, matmulClock: undefined }, facts, nWorkers, graph, stream },
     get gradients() {
       return unavailable();
     },

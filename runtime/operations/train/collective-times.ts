@@ -41,11 +41,11 @@ export function collectiveTimes(parts: CollectiveParts, message: CollectiveMessa
   const bySenders = createLruCache<readonly (readonly Reduction[])[]>(MAX_SENDER_SETS, () => 1);
 
   function simulate(placement: Placement, bucket: Bucket, faults: readonly LinkFault[]): MeasuredReduction {
-    const { algorithm: used, groups, substitution } = placement;
+    const { algorithm: used, groups, substitution, engine = parts.spec.engine } = placement;
     const topology = withFaults(placement.topology, renumberedFaults(faults, placement.numberOf));
     const key = [bucket.size, bucket.sending.isGathered, groups?.size, kindContent(used), kindContent(topology)].join();
     return simulations.get(key, () => {
-      const spec = { ...parts.spec, topology, algorithm: used, ...(groups && { groups }) };
+      const spec = { ...parts.spec, engine, topology, algorithm: used, ...(groups && { groups }) };
       const found = timeBucket(catalog, bucket, { nRanks: placement.nRanks, spec, runAllReduce });
       const isCut = !found.ok && found.failure.code === 'topology/disconnected' && faults.length > 0;
       const measured = isCut ? NEVER : required(found);

@@ -11,11 +11,13 @@ import type { Cabling } from './network-history.ts';
 import { substituteAlgorithm } from './reduction-times.ts';
 import { subnetworksOf } from './subnetwork.ts';
 import { countOf } from './transfer-times.ts';
-import { listedNetwork, withRanks, withUnlistedKinds } from './unlisted-kinds.ts';
+import { listedNetwork, ROUND_ENGINE, withRanks, withUnlistedKinds } from './unlisted-kinds.ts';
 
 /** Everything that the time of a collective depends on, apart from its message and the link faults. */
 export interface Placement extends Pick<AllReduceSpec, 'topology' | 'algorithm' | 'groups'> {
   readonly nRanks: number;
+  /** The engine of the run if absent. */
+  readonly engine?: AllReduceSpec['engine'];
   /** For link faults: the number in `topology` of each vertex of the whole network; the same if absent. */
   readonly numberOf?: Int32Array;
   /** Why `algorithm` runs instead of the named one. */
@@ -64,7 +66,8 @@ export function placeRound(placing: Placing, cabling: Cabling, senders: readonly
     return { ...common, topology: withRanks(topology, ranks), numberOf: inverse(verticesOfRanks(shape, ranks)) };
   }
   const { listed, numberOf } = parts.of(ranks);
-  return { ...common, topology: listedNetwork(listed, topology, fabric.routing !== undefined), numberOf };
+  const engine = !parts.isUniform && catalog.find('engine', spec.engine.kind)?.isDefault ? ROUND_ENGINE : undefined;
+  return { ...common, engine, topology: listedNetwork(listed, topology, fabric.routing !== undefined), numberOf };
 }
 
 /** A link that k groups use gives each 1/k of its bandwidth. A group of fewer than two senders has no placement. */

@@ -11,7 +11,8 @@ import { UNUSED_COMPRESSION_CODE } from '../../training/methods/check-compressio
 import { fitFindings, ONE_WAY_CODE, workersOf } from '../../training/methods/check-fit.ts';
 import { MEMORY_CODE } from '../../training/methods/check-memory.ts';
 import { IGNORED_WEIGHTS_CODE } from '../../training/methods/check-senders.ts';
-import { graphOf } from '../../training/methods/gossip/graph-of.ts';
+import { checkGraphSize, graphOf } from '../../training/methods/gossip/graph-of.ts';
+import { describeUnused, unusedSettingsOf } from '../../training/methods/unused-settings.ts';
 import { failed } from '../point-result.ts';
 import { firstError, type Prepared, prepareKind, prepareNetwork } from '../prepare.ts';
 
@@ -64,7 +65,10 @@ export function prepareTraining(catalog: Catalog, kinds: Kinds): Prepared<Prepar
   const parts = { problem: problem.value, optimizer: optimizer.value, workers: workers.value };
   const shape = network.value?.shape;
   const { talks } = optimizer.value.descriptor.facts(optimizer.value.values);
-  const graph = network.value && (!reduces || talks === 'neighbours') ? graphOf(network.value) : undefined;
+  const gossipsOn = !reduces || talks === 'neighbours' ? network.value : undefined;
+  const tooLarge = gossipsOn && checkGraphSize(gossipsOn);
+  if (tooLarge) return failed(tooLarge);
+  const graph = gossipsOn && graphOf(gossipsOn);
   const asked = {
     ...parts,
     shape,
@@ -80,6 +84,8 @@ export function prepareTraining(catalog: Catalog, kinds: Kinds): Prepared<Prepar
   const notes = findings
     .filter(({ code }) => NOTED_CODES.includes(code))
     .map(({ message, hint }) => `${message}; ${hint}`);
+  const unused = unusedSettingsOf(asked, { hasNetwork: shape !== undefined });
+  notes.push(...unused.filter(({ isSet, isNoted }) => isSet && isNoted).map(describeUnused));
   return {
     ok: true,
     value: { parts: { ...parts, workers: workersOf(parts), shape, graph }, network: network.value, notes },

@@ -21,6 +21,7 @@ import type { SiteSteps } from './site-step.ts';
 import { createTraffic } from './traffic.ts';
 import { trainBodies } from './train-bodies.ts';
 import type { MessageRunner } from './unlisted-kinds.ts';
+import { notesOnComputation } from './untimed-work.ts';
 
 /** Returns the function with which other threads help to compute the gradients of a problem. */
 export type GradientThreads = (problem: KindValue) => SharesGradients;
@@ -85,7 +86,7 @@ export function runTraining(
       : []),
     ...ofData,
     ...describePlacement(parts),
-    ...notesOnWorkers(parts, metrics),
+    ...notesOnComputation(spec, parts, metrics),
     ...prepared.value.notes,
     ...traffic.notes,
     ...(site.value ? [site.value.note] : []),
@@ -104,18 +105,6 @@ const isVolatile = ({ problem }: TrainingParts): boolean =>
   problem.descriptor.facts(problem.values).isVolatile === true;
 
 const NO_MESSAGES = 'the workers never communicated: each trained its own model';
-
-/** What the compute times of the workers leave out. */
-function notesOnWorkers({ problem, optimizer, workers }: TrainingParts, metrics: Metrics): readonly string[] {
-  const { notes = [], timesUpdates } = workers?.descriptor.facts(workers.values) ?? {};
-  const { updateProducts, outerProducts } = optimizer.descriptor.facts(optimizer.values);
-  if (!(updateProducts ?? outerProducts) || !metrics.computeTime) return notes;
-  if (timesUpdates?.(problem.descriptor.facts(problem.values))) return notes;
-  return [
-    ...notes,
-    "the optimizer's matrix multiplications are not timed, because the accelerator or the matrix shapes are unknown",
-  ];
-}
 
 /**
  * A condition is false if it reads a metric without a value, such as the error of a diverging run. `what` is its name

@@ -5,6 +5,7 @@
  */
 
 import { type AnyValues, type Catalog, defineAlgorithm, defineTopology } from '../../api/descriptor.ts';
+import type { EngineDescriptor } from '../../api/engine.ts';
 import type { KindValue } from '../../api/expr.ts';
 import type { NetworkShape } from '../../api/network.ts';
 import type { LinkFault } from '../../api/routing.ts';
@@ -12,6 +13,7 @@ import type { AllReduceSpec } from '../../api/run.ts';
 import { descriptorIn, valuesOf } from '../../bodies/kind-of-value.ts';
 import { concatenated, unfitConcatenation } from '../../collectives/schedule/concatenated.ts';
 import { networkOfRanks, shapeOfRanks, verticesOfRanks } from '../../collectives/schedule/participants.ts';
+import { simulatePrivatePaths } from '../../engines/flow/private-paths.ts';
 import { buildNetwork } from '../../networks/build/network-builder.ts';
 import { fabricOf, hasLayers } from '../../networks/routing/fabric-of.ts';
 import { forMessage } from '../collective/prepare-collective.ts';
@@ -24,6 +26,7 @@ export type MessageRunner = (spec: AllReduceSpec) => PointResult;
 const SOME_RANKS = 'some ranks';
 const LISTED_LINKS = 'listed links';
 const TIMED_FAULT = 'timed fault';
+const ROUND_ENGINE_NAME = 'engine for rounds';
 const CONCATENATING = 'concatenating messages';
 
 const UNLISTED = { summary: '', doc: '', cites: [], examples: [] };
@@ -50,11 +53,15 @@ export interface ListedNetwork {
 }
 
 /** A part of the network `whole`, with its routing if it `hasRouting`. */
-export const listedNetwork = (listed: ListedNetwork, whole: KindValue, hasRouting: boolean): KindValue => ({
+export const listedNetwork = (
+  { shape, ...listed }: ListedNetwork,
+  whole: KindValue,
+  hasRouting: boolean,
+): KindValue => ({
   category: 'topology',
   kind: LISTED_LINKS,
   label: whole.label,
-  args: { json: JSON.stringify(listed), ...(hasRouting && { whole }) },
+  args: { shape: JSON.stringify(shape), json: JSON.stringify(listed), ...(hasRouting && { whole }) },
 });
 
 export const withFaults = (healthy: KindValue, faults: readonly LinkFault[]): KindValue =>
@@ -71,11 +78,15 @@ export const withFaults = (healthy: KindValue, faults: readonly LinkFault[]): Ki
 const listedLinks = defineTopology({
   ...UNLISTED,
   name: LISTED_LINKS,
-  params: { json: { kind: 'text', doc: '' }, whole: { kind: 'kind', of: 'topology', optional: true, doc: '' } },
-  shape: ({ json }) => (JSON.parse(json) as ListedNetwork).shape,
-  build({ json }) {
-    const { shape, interfaces, links, rated, reducers } = JSON.parse(json) as ListedNetwork;
-    const network = buildNetwork(shape, interfaces, (add) => {
+  params: {
+    shape: { kind: 'text', doc: '' },
+    json: { kind: 'text', doc: '' },
+    whole: { kind: 'kind', of: 'topology', optional: true, doc: '' },
+  },
+  shape: ({ shape }) => JSON.parse(shape),
+  build({ shape, json }) {
+    const { interfaces, links, rated, reducers } = JSON.parse(json) as ListedNetwork;
+    const network = buildNetwork(JSON.parse(shape), interfaces, (add) => {
       for (const link of links) add(...link);
     });
     return {
@@ -94,6 +105,24 @@ const timedFault = defineTopology({
   fabric: ({ json }) => ({ fault: JSON.parse(json, (_, value) => value ?? Infinity) as LinkFault }),
   shape: ({ network }) => network.descriptor.shape(network.values),
   build: ({ network }) => network.descriptor.build(network.values),
+});
+
+/** The default engine with a fast path, for rounds that each have other links. It rounds differently. */
+export const ROUND_ENGINE: KindValue = { category: 'engine', kind: ROUND_ENGINE_NAME, label: 'auto', args: {} };
+
+/** Larger schedules are not listed. */
+const MAX_LISTED_TRANSFERS = 1_000_000;
+
+const roundEngine = (usual: EngineDescriptor): EngineDescriptor => ({
+  ...usual,
+  name: ROUND_ENGINE_NAME,
+  simulate(network, runnable, size, ...rest) {
+    const isListed = !runnable.fabric && runnable.nTransfers <= MAX_LISTED_TRANSFERS;
+    return (
+      (isListed && simulatePrivatePaths(network, runnable.written(), size)) ||
+      usual.simulate(network, runnable, size, ...rest)
+    );
+  },
 });
 
 /** Its all-gather fails with `algorithm/collective` if the messages cannot be concatenated. */
@@ -147,7 +176,10 @@ export function withUnlistedKinds(catalog: Catalog): Catalog {
     forMessage: (values, size, network) =>
       ({ algorithm: forMessage(inPlan(values), size, network, catalog) }) as unknown as typeof values,
   });
-  const unlisted = [someRanks, listedLinks, timedFault, gathering];
+  const engines = catalog.kinds.flatMap((kind) =>
+    kind.category === 'engine' && kind.isDefault ? [roundEngine(kind)] : [],
+  );
+  const unlisted = [someRanks, listedLinks, timedFault, gathering, ...engines];
   const find = (category: Parameters<Catalog['find']>[0], name: string) =>
     unlisted.find((kind) => kind.name === name) ?? catalog.find(category, name);
   return Object.create(catalog, { find: { value: find } });

@@ -11,6 +11,7 @@ import {
   localSteps,
   rowViews,
   STEP_BOUND_METRIC,
+  singleMessages,
   startRows,
   stepBoundOf,
 } from '../../training/index.ts';
@@ -27,6 +28,8 @@ not averaged, and its schedule follows the number of gradients of this worker.
 
 **Time** A slow worker does not delay the others; it only computes fewer gradients. A worker waits for its neighbour's reply, but the
 neighbour does not wait. Without a compute time, the workers take turns.
+
+**Compressors and attacks** apply to the iterates that the two workers send. Sparsifiers therefore need \`errorFeedback\`.
 
 **Cost** one message each way over one edge per step.
 
@@ -52,6 +55,8 @@ optimizer writtenAdPsgd(lr: positive) {
     effectiveStep: null,
     talks: 'neighbours',
     exchanges: 0,
+    meets: true,
+    applies: ['compressor', 'attack'],
     accepts: ['minimum'],
     stepWork: (problem, _nWorkers, gradientWork, nSteps) =>
       problem.dimension + (factsOfRule(lr).stepWork?.(problem, 1, gradientWork, nSteps) ?? gradientWork),
@@ -73,11 +78,21 @@ optimizer writtenAdPsgd(lr: positive) {
       /** The step in which each worker began its current gradient. */
       const begunIn = new Float64Array(nWorkers);
       const steps = localSteps(lr, setting);
+      const { messages } = setting.gradients;
+      const single = singleMessages(messages, nWorkers, n);
+      const buffers = rowViews(n)(new Float64Array(messages ? 2 * n : 0));
+      /** The iterate of a worker as its partner receives it. */
+      const received = (worker: number, side: number): Float64Array => {
+        if (!messages) return rows[worker];
+        buffers[side].set(rows[worker]);
+        single.send(worker, buffers[side]);
+        return buffers[side];
+      };
       const random = stream('neighbour');
       return {
         x,
         nRows: nWorkers,
-        state: { x, begun, begunIn, taken, ...steps.state },
+        state: { x, begun, begunIn, taken, ...single.state, ...steps.state },
         touched: 2 * n,
         ...(typeof lr === 'number' && { flowTime: (step) => (step * lr) / nWorkers }),
         step(step) {
@@ -88,10 +103,12 @@ optimizer writtenAdPsgd(lr: positive) {
             const neighbour = graph.neighbours[first + random.integer(end - first)];
             clock?.visit(worker, neighbour);
             const other = rows[neighbour];
+            const fromWorker = received(worker, 0);
+            const fromNeighbour = received(neighbour, 1);
             for (let i = 0; i < n; i++) {
-              const mean = (row[i] + other[i]) / 2;
+              const mean = (row[i] + fromNeighbour[i]) / 2;
+              other[i] = (other[i] + fromWorker[i]) / 2;
               row[i] = mean;
-              other[i] = mean;
             }
           }
           steps.take(worker, row, starts[worker], row, taken[worker]++, step - begunIn[worker]);

@@ -38,6 +38,8 @@ import {
 import { fragmentsOf, mostWholeFragments } from './diloco/fragments.ts';
 import { NEEDS_SYNCHRONOUS_WORKERS, PASSES_ONE_GRADIENT } from './shared/written-differences.ts';
 
+const DEFAULT_KEEP = 0.5;
+
 export const diloco = defineOptimizer({
   name: 'diloco',
   summary: 'Workers train independently for many steps. An outer optimizer uses their mean change as its gradient.',
@@ -181,7 +183,7 @@ optimizer streamingSteps(
     keep: {
       kind: 'fraction',
       doc: "Weight of a worker's own iterate when it receives a delayed outer step.",
-      default: 0.5,
+      default: DEFAULT_KEEP,
       suggestions: ['0', '50%'],
     },
     participation: PARTICIPATION_PARAM,
@@ -207,7 +209,7 @@ optimizer streamingSteps(
     ...checkDelay(delay, period),
     ...checkFragments(fragments, period, participation),
   ],
-  facts: ({ inner, outer, period, delay, fragments, participation }) => {
+  facts: ({ inner, outer, period, delay, keep, fragments, participation }) => {
     const { accepts = ['minimum'], ...ofInner } = factsOfRule(inner);
     const ofOuter = factsOfRule(outer);
     // A worker that has skipped a round needs the whole model.
@@ -230,6 +232,17 @@ optimizer streamingSteps(
       outerProducts: ofOuter.updateProducts,
       ...(typeof period === 'number' && { roundLength: period }),
       applies: [...COMBINES, 'barrier'],
+      unusedSettings:
+        delay > 0
+          ? []
+          : [
+              {
+                name: 'keep',
+                isSet: keep !== DEFAULT_KEEP,
+                reason: 'no outer step is delayed',
+                hint: 'add `delay: 1`',
+              },
+            ],
     };
   },
   bounds: () => ({}),

@@ -1,6 +1,8 @@
 /** Local steps that are corrected for the different data of the workers. */
 import { defineOptimizer } from '../../api/method.ts';
 import {
+  COMBINES,
+  combineChanges,
   createRounds,
   LR_PARAM,
   localSteps,
@@ -9,6 +11,7 @@ import {
   rowViews,
   startRows,
 } from '../../training/index.ts';
+import { controlMessages } from './scaffold/control-messages.ts';
 import { withCorrection } from './shared/corrected-gradients.ts';
 
 export const scaffold = defineOptimizer({
@@ -22,6 +25,8 @@ these start at 0.
 With different data, \`localSgd\` has a biased fixed point, because workers move towards their own optima. Here the fixed point is the optimum.
 
 **Proximal term** \`proximal\` also pulls each worker to the common iterate, as in \`localSgd\`.
+
+**Compressors, attacks and aggregators** apply to both messages of a worker: \`c_v\`, and the change of its iterate.
 
 **Cost** two all-reduces after every \`period\` steps, of the iterate and of c.
 
@@ -38,7 +43,7 @@ optimizer correctedSteps(lr: positive, period: count = 8) {
   if (step + 1) mod period == 0 {
     mine   = mine - c + (common - x) / (period * lr)
     c      = average(mine)
-    common = average(x)
+    common = common - average(common - x)
     x      = common
   }
 }`,
@@ -76,6 +81,7 @@ optimizer correctedSteps(lr: positive, period: count = 8) {
     talks: 'everyone',
     reductions: 0,
     participation,
+    applies: COMBINES,
     accepts: ['minimum'],
   }),
   bounds: () => ({}),
@@ -99,6 +105,10 @@ optimizer correctedSteps(lr: positive, period: count = 8) {
         }
       });
       const steps = localSteps(lr, corrected);
+      const { messages } = setting.gradients;
+      const ofControls = messages && controlMessages(messages, setting);
+      const changes = messages && combineChanges(messages, setting, rounds.workers.length);
+      const combined = new Float64Array(messages ? n : 0);
 
       function average(): void {
         const { workers } = rounds;
@@ -111,15 +121,29 @@ optimizer correctedSteps(lr: positive, period: count = 8) {
             controls[worker * n + i] = next;
             moved += change / workers.length;
           }
+          if (messages) continue;
           common[i] += server * moved;
           control[i] += changed / nWorkers;
         }
+        ofControls?.combine(controls, workers, control);
+        changes?.combine(common, x, workers, combined);
+        for (let i = 0; i < combined.length; i++) common[i] += server * (combined[i] - common[i]);
         for (const row of rows) row.set(common);
       }
       return {
         x,
         nRows: nWorkers,
-        state: { x, common, controls, control, count, ...rounds.state, ...steps.state },
+        state: {
+          x,
+          common,
+          controls,
+          control,
+          count,
+          ...rounds.state,
+          ...steps.state,
+          ...ofControls?.state,
+          ...changes?.state,
+        },
         step(step) {
           steps.expect?.(rounds.workers, rows);
           for (const worker of rounds.workers) steps.take(worker, rows[worker], rows[worker], rows[worker], step);

@@ -11,6 +11,7 @@ import {
   type AttackDescriptor,
   type CompressorDescriptor,
   defineWorkers,
+  type UnusedSetting,
 } from '../../api/team.ts';
 import { TEAM_METRICS, UNFINISHED_METRIC } from '../../api/training.ts';
 import { layersOf, type MessageParts, teamSource } from '../../training/index.ts';
@@ -20,6 +21,7 @@ import { checkTime } from './workers/check-time.ts';
 import { compressionTimesOf, messagesOf, NO_COMPRESSOR, notesOnCompression } from './workers/compression.ts';
 import { paceOf } from './workers/pace.ts';
 import { workloadOf } from './workers/sending.ts';
+import { unusedSettings } from './workers/unused-settings.ts';
 import { updateTimer } from './workers/update-time.ts';
 
 export const workers = defineWorkers({
@@ -41,10 +43,8 @@ attack and aggregator then apply to the changes.
 **Breakdown** An aggregator with breakdown point b tolerates a corrupted fraction below b: the mean tolerates none, a median less than one
 half. A larger fraction is a warning, not an error, so that experiments can show its effect.
 
-**Time** A worker needs \`computeTime\` for a gradient, a fixed or random time. It is multiplied by 1 plus an exponential random variable with mean
-\`jitter\`, and by \`slowdown\` for the first \`stragglers\` workers. The optimizer determines which workers wait for each other: all at every
-step (\`sgd\`), all after some steps (\`localSgd\`, \`diloco\`), neighbours (\`gossipSgd\`) or none (\`adPsgd\`). If all wait at every step,
-\`barrier\` can ignore the slowest ones, or make the training asynchronous with a server.
+**Time** A gradient takes \`computeTime\`, multiplied by 1 plus an exponential random variable with mean \`jitter\`, and by \`slowdown\` for
+\`stragglers\`. All rules for waiting, messages and failures are in \`docs/reference/timing.md\`.
 
 **Sites** With \`site\` and \`division\`, a worker is a whole cluster that trains the language model of \`gradient\` across its GPUs. Its step is simulated
 as in a \`pretrain\` line, including all communication within the site, and its cost is the price of its GPUs.
@@ -62,20 +62,11 @@ correspond to these fractions:
 | 200 and 50 Mb/s over TCP | the same | 90 and 79 % |
 | 100 Gb/s InfiniBand, shared by the 8 GPUs of a node | 672 MB in two levels (\`hierarchical\`), 16 to 64 V100 | 25 % |
 
-**Compression** takes the time that published measurements give for each compressor, if \`gradient\` states a size. Workers that
-average after several steps compress once per average.
-
-**Updates** The matrix multiplications of \`muon\`, \`shampoo\` and \`soap\` take time if the compute time comes from a \`site\`, from a language model as
-\`gradient\`, or from an \`accelerator\` for the layers of the problem.
-
 **Gradient accumulation** over k batches of 16 samples is one gradient of \`16 * k\` samples that takes k times as long: \`batch: 16 * k\` in
 the problem and \`computeTime: k * 10 ms\`. The workers then send one message per k batches.
 
-**Failures** The mean time until a worker fails is \`timeToFailure\`, and it then needs \`restart\` to return. With checkpoints, all workers
-repeat their work since the last one that was saved completely. For N workers with a rate r of failures, restarts of u, and checkpoints that
-take w after every d, the useful fraction of the time (goodput) is \`(1 - N r (u + d / 2)) / (1 + w / d)\`. Workers save checkpoints after a step, also between two
-averages of local steps. Without checkpoints, and for asynchronous workers, a failed worker is late by \`restart\` and then completes its
-gradient; it repeats nothing, and the others wait for it as for any slow worker.
+**Goodput** For N workers with a rate r of failures, restarts of u, and checkpoints that take w after every d, the useful fraction of the
+time is \`(1 - N r (u + d / 2)) / (1 + w / d)\`.
 
 **Cost** n gradients per step, and the memory of n of them.
 
@@ -113,7 +104,7 @@ without compression. The times of the slowest of n workers, of backup workers, o
     corrupted: {
       knownAs: ['Byzantine workers'],
       kind: 'fraction',
-      doc: 'Fraction of the workers that are corrupted, rounded down to whole workers; `attack` says what they send.',
+      doc: 'Fraction of the workers that are corrupted, rounded down to whole workers. They are the first ones, as stragglers are by default; `attack` says what they send.',
       default: 0,
       suggestions: ['20%', '40%'],
     },
@@ -143,7 +134,8 @@ without compression. The times of the slowest of n workers, of backup workers, o
     computeTime: {
       kind: 'time',
       or: 'law',
-      doc: 'Time that a worker needs to compute one gradient: a fixed time or a distribution. 0 takes the time of the workload in `gradient`; without one, `wallClock` only includes communication time.',
+      per: 'count',
+      doc: 'Time that a worker needs to compute one gradient: a fixed time, a distribution, or a list with a time for each worker, such as `[sqrt(i) * 1 s for i in 1 .. 8]`. 0 takes the time of the workload in `gradient`; without one, `wallClock` only includes communication time.',
       default: 0,
       suggestions: ['10 ms', '100 ms'],
     },
@@ -289,9 +281,18 @@ without compression. The times of the slowest of n workers, of backup workers, o
       doc: 'The parallel layout of the model within a site, as in a `pretrain` line.',
       suggestions: ['parallel(zero: 3)', 'parallel(tensor: 8)'],
     },
+    stragglerRanks: {
+      kind: 'choice',
+      doc: 'Which workers are the `stragglers`. Corrupted workers are always the first ones.',
+      default: 'first',
+      choices: {
+        first: 'The first workers, so that stragglers and attackers are the same workers.',
+        last: 'The last workers, so that stragglers are honest unless the two sets together exceed `count`.',
+      },
+    },
   },
   subjects: {
-    computing: ['count', 'computeTime', 'accelerator', 'jitter', 'stragglers', 'slowdown', 'drawn'],
+    computing: ['count', 'computeTime', 'accelerator', 'jitter', 'stragglers', 'slowdown', 'stragglerRanks', 'drawn'],
     messages: ['gradient', 'reachedBandwidth'],
     waiting: ['barrier', 'delay', 'serverTime'],
     compression: ['compressor', 'compressedSize', 'compressionTime', 'errorFeedback', 'feedback', 'feedbackDecay'],
@@ -321,7 +322,6 @@ without compression. The times of the slowest of n workers, of backup workers, o
       ...values,
       compressionTimes: compressionTimesOf(values),
       workload: workloadOf(values),
-      nCorrupted: nCorruptedOf(values),
       aggregator: isDefault('aggregator', values.aggregator) ? undefined : values.aggregator.label,
       delay: isDefault('delay', values.delay) ? undefined : values.delay.label,
     }),
@@ -363,6 +363,7 @@ without compression. The times of the slowest of n workers, of backup workers, o
           dimension * (aggregator.descriptor.work?.(aggregator.values, count, sized) ?? 0)
         );
       },
+      unusedSettings: (run): readonly UnusedSetting[] => unusedSettings({ ...values, nCorrupted }, workers.params, run),
       notes: notesOnCompression(values),
       timesUpdates: (problem) => updateTimer(values, problem) !== undefined,
       changes: values.compressor.descriptor.stages !== undefined,
@@ -373,13 +374,13 @@ without compression. The times of the slowest of n workers, of backup workers, o
   compressedBy: (values, compressor) => ({ ...values, compressor }),
   site: { topology: 'site', workload: 'gradient', division: 'division' },
   pace: (values, stream, problem, step, optimizer) => {
-    const timeOf = updateTimer(values, problem, step);
+    const matmuls = updateTimer(values, problem, step);
     const workload = workloadOf(values, problem?.works);
     return paceOf(
       { ...values, compressionTimes: compressionTimesOf(values), workload, step },
       stream,
       optimizer,
-      timeOf,
+      matmuls,
     );
   },
   sends: messagesOf,

@@ -3,7 +3,7 @@
  * for each other.
  */
 
-import type { Clock, Pace } from '../../api/clock.ts';
+import type { Clock, MatmulClock, Pace } from '../../api/clock.ts';
 import type { Graph } from '../../api/graph.ts';
 import type { Channel } from '../../api/sending.ts';
 import type { Traffic } from '../../api/traffic.ts';
@@ -15,6 +15,7 @@ import { createDowntime, createRecovery, type Downtime, deferDowntime } from './
 import { createFreeRunning } from './free-running.ts';
 import { createJournal } from './journal.ts';
 import { createLedger, type Ledger, type Tracer } from './ledger.ts';
+import { createMatmulClock } from './matmul-clock.ts';
 import { type DeclaredMessages, sendingAt } from './payload.ts';
 import { createRace } from './race.ts';
 import { createServer } from './server.ts';
@@ -23,6 +24,8 @@ import { secondsOf, ticksOf } from './ticks.ts';
 
 export interface ClockParts {
   readonly nWorkers: number;
+  /** Of the problem. */
+  readonly dimension?: number;
   readonly declared: DeclaredMessages;
   readonly pace?: Pace;
   readonly traffic?: Traffic;
@@ -53,15 +56,13 @@ export interface RunClock extends Clock {
   computeFor(seconds: number): void;
   /** One worker, or each, compresses a vector for `seconds`. */
   spend(seconds: number, worker?: number): void;
-  /** A worker multiplies matrices for `seconds`. */
-  multiply(seconds: number, worker: number): void;
-  /** The update of the common model takes `seconds` longer. Must be called after the messages of a step. */
-  extendUpdate(seconds: number): void;
+  /** Present if matrix multiplications take time. */
+  readonly matmuls?: MatmulClock;
   /** Makes later channels follow what the values of a body wait for. */
   track(overlaps: boolean): RunDataflow;
   /** For messages with times of their own. */
   channel(carried: Carried): Channel;
-  /** Lets the workers store a checkpoint after a step, or draws the failures that are deferred. Absent without either, and without a tracer. */
+  /** Charges what is due after the messages of a step: updates, checkpoints and failures. Absent if nothing can be. */
   endStep?(): void;
   /** s, total compute time, mean over the workers. */
   computed(): number;
@@ -89,7 +90,6 @@ export function createClock(parts: ClockParts): RunClock {
   let rested = true;
   let reduced = false;
   let given = -1;
-  let served = 0;
 
   // The server of asynchronous workers has the model, so the failure of a worker causes no rollback.
   const rollsBack = failures?.checkpoints !== undefined && !isAsynchronous;
@@ -130,9 +130,10 @@ export function createClock(parts: ClockParts): RunClock {
   const sending = () => sendingAt(declared.fragments[0], step);
   const paceNow = gradient ? { ...pace, gradient: (worker: number) => gradient(worker, step) } : pace;
   const server = isAsynchronous
-    ? createServer({ nWorkers, pace: paceNow, ahead: barrier.ahead, traffic, sending, downtime, tracer })
+    ? createServer({ nWorkers, pace: paceNow, ahead: barrier.ahead, traffic, sending, downtime, tracer, notes })
     : undefined;
   const race = nDropped > 0 ? createRace(ledger, nDropped, draw, downtime) : undefined;
+  const matmuls = createMatmulClock({ channels: ofChannels, pace, dimension: parts.dimension ?? 0, server, work });
   const staleness = createStaleness(isRunning);
 
   function draw(worker: number): number {
@@ -228,17 +229,7 @@ export function createClock(parts: ClockParts): RunClock {
         compressed[one] += ticks;
       }
     },
-    multiply(seconds, worker) {
-      if (server) server.extend(ticksOf(seconds), worker);
-      else work(worker, ticksOf(seconds), 'matrix multiplication');
-    },
-    extendUpdate(seconds) {
-      const ticks = ticksOf(seconds);
-      if (server) {
-        server.extend(ticks);
-        ledger.receive(served, now[served] + ticks, ticks, null);
-      } else for (const worker of everyone) ledger.compute(worker, ticks, 0, 'update');
-    },
+    matmuls,
     track(overlaps) {
       ofChannels.dataflow = createDataflow(ofChannels, overlaps);
       return ofChannels.dataflow;
@@ -283,15 +274,15 @@ export function createClock(parts: ClockParts): RunClock {
       ledger.communicate(one.waited, one.waited);
       const { size, model = size } = sending();
       ledger.addPayload(size, model);
-      served = one.worker;
       ledger.send(one.sent);
       ledger.onSent?.(one.worker, one.sent);
       staleness.add(one.staleness);
       return one;
     },
     late: staleness.add,
-    ...((recovery ?? deferred ?? tracer) && {
+    ...((recovery ?? deferred ?? tracer ?? matmuls) && {
       endStep() {
+        matmuls?.endStep();
         recovery?.until(ledger.latest());
         deferred?.settle();
         tracer?.endStep(ledger.latest(), recovery?.delay() ?? 0);

@@ -185,6 +185,7 @@ export function createCollectives(parts: ChannelParts, carried: Carried): Collec
   return {
     start,
     inTime({ senders = everyone, groups }, seconds) {
+      if (!parts.isRunning) parts.notes.add('`deadline` has no effect, because the run has no simulated time');
       dataflow?.download(senders);
       deferred?.settle();
       return sendersOf(groups, senders).flatMap((own) => {

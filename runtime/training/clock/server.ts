@@ -23,6 +23,7 @@ export interface ServerParts {
   readonly sending: () => Sending;
   readonly downtime?: Downtime;
   readonly tracer?: Tracer;
+  readonly notes: Set<string>;
 }
 
 export interface Served {
@@ -44,8 +45,10 @@ export interface Server {
   readonly state: State;
   /** The next gradient that the server processes. Returns the same object each time. */
   serve(rounds?: ServedRounds): Served;
-  /** The last update takes `ticks` longer. With `worker`, the next computation of that worker does instead. */
-  extend(ticks: number, worker?: number): void;
+  /** The last update takes `ticks` longer. */
+  extendUpdate(ticks: number): Served;
+  /** The next computation of a worker takes `ticks` longer. */
+  extendRound(worker: number, ticks: number): void;
 }
 
 /**
@@ -54,14 +57,23 @@ export interface Server {
  */
 const [COMPUTES, SENDS, RECEIVES] = [0, 1, 2];
 
-export function createServer({ nWorkers, pace, ahead, traffic, sending, downtime, tracer }: ServerParts): Server {
+export function createServer({
+  nWorkers,
+  pace,
+  ahead,
+  traffic,
+  sending,
+  downtime,
+  tracer,
+  notes,
+}: ServerParts): Server {
   const { gradient, update, beforeReduction } = pace;
   const events = createEarliest(nWorkers);
   const routes = traffic.server?.(sending());
   const queues = createLinkQueues(routes?.nLinks ?? 0, traffic.changes?.map(ticksOf) ?? []);
   const doing = new Float64Array(nWorkers).fill(RECEIVES);
   const computing = new Float64Array(nWorkers);
-  /** Ticks, by worker: see `extend`. */
+  /** Ticks, by worker: see `extendRound`. */
   const owed = new Float64Array(nWorkers);
   const doneAt = new Float64Array(nWorkers);
   /** The number of processed gradients of each worker, and the step of its iterate. */
@@ -70,6 +82,7 @@ export function createServer({ nWorkers, pace, ahead, traffic, sending, downtime
   /** The time in ticks until which the server is busy, the number of its steps, and the minimum of `taken`. */
   const server = new Float64Array(3);
   const [FREE, STEPS, LEAST] = [0, 1, 2];
+  let disconnected: Error | undefined;
   let beginning: number[] = [];
   const served: Served = { worker: 0, beginning, computed: 0, waited: 0, sent: 0, staleness: 0, at: 0 };
 
@@ -84,7 +97,12 @@ export function createServer({ nWorkers, pace, ahead, traffic, sending, downtime
       last = Math.max(last, queues.send(route, from, share));
       if (route[0].length > 0) served.sent += share;
     }
-    if (!Number.isFinite(last)) throw routes.disconnected(worker);
+    if (!Number.isFinite(last)) {
+      disconnected = routes.disconnected(worker);
+      if (ahead < Infinity) throw disconnected;
+      notes.add(`${disconnected.message}; the other workers continue`);
+      return Infinity;
+    }
     if (tracer) {
       const alone = Math.max(0, ...toServers.map((route) => queues.alone(route, from, share)));
       const what = direction === 'to' ? 'upload to the server' : 'download from the server';
@@ -130,13 +148,14 @@ export function createServer({ nWorkers, pace, ahead, traffic, sending, downtime
       owed,
       ...prefixState('queues', queues.state),
     },
-    extend(ticks, worker) {
-      if (worker !== undefined) {
-        owed[worker] += ticks;
-        return;
-      }
+    extendUpdate(ticks) {
       server[FREE] += ticks;
-      for (const next of beginning) events.set(next, server[FREE]);
+      served.at = server[FREE];
+      for (const next of beginning) events.set(next, served.at);
+      return served;
+    },
+    extendRound(worker, ticks) {
+      owed[worker] += ticks;
     },
     serve(rounds) {
       beginning = [];
@@ -149,6 +168,7 @@ export function createServer({ nWorkers, pace, ahead, traffic, sending, downtime
       for (;;) {
         const worker = events.first();
         const now = events.times[worker];
+        if (disconnected && now === Infinity) throw disconnected;
         if (doing[worker] === RECEIVES) {
           const start = version[worker] === 0 ? now : send('back', worker, now);
           computing[worker] = computeTicks(worker, rounds);

@@ -4,7 +4,7 @@
  */
 
 import { ownMetricsBeside } from '../../api/own-metrics.ts';
-import type { TrainingResult } from '../../api/training.ts';
+import { PAYLOAD_METRICS, type TrainingResult } from '../../api/training.ts';
 import { createStream } from '../../base/random/random-stream.ts';
 import { boundsOf, isMeasured } from '../methods/measured-figures.ts';
 import { withObjectiveMetrics, withoutDisprovedMinimum } from '../objective/objective-metrics.ts';
@@ -36,7 +36,8 @@ export function measureTraining(
 ): TrainingResult {
   const { problem, optimizer, graph = null } = parts;
   const countsEpochs = stop.epochs !== undefined || optionalMetrics.includes('epochs');
-  const started = startTraining({ ...parts, countsEpochs }, seed, repeat);
+  const countsPayload = PAYLOAD_METRICS.some(({ name }) => optionalMetrics.includes(name));
+  const started = startTraining({ ...parts, countsEpochs, countsPayload }, seed, repeat);
   const { facts, nWorkers } = started;
   const taken = [...problem.descriptor.metrics, ...(facts.metrics ?? []), ...optimizer.descriptor.metrics];
   const requested = optionalMetrics.filter((name) => !taken.some((metric) => metric.name === name));

@@ -12,7 +12,7 @@ import type { RunDataflow } from '../clock/dataflow.ts';
 import { sentIn } from '../clock/sent-in-message.ts';
 import type { TrainingParts } from './start-training.ts';
 
-export interface SendingParts extends Pick<TrainingParts, 'workers'> {
+export interface SendingParts extends Pick<TrainingParts, 'workers' | 'traffic' | 'notes'> {
   readonly facts: ProblemFacts;
   readonly clock: RunClock;
   readonly pace?: Pace;
@@ -22,11 +22,20 @@ export interface SendingParts extends Pick<TrainingParts, 'workers'> {
 /** Such workers state the time of their compression apart from that of a gradient. */
 const AVERAGING: OptimizerFacts = { effectiveStep: null, talks: 'everyone' };
 
-export function createSendingAccess({ workers, facts, clock, pace, gradients }: SendingParts): SendingAccess {
+export function createSendingAccess({
+  workers,
+  traffic,
+  notes,
+  facts,
+  clock,
+  pace,
+  gradients,
+}: SendingParts): SendingAccess {
   let dataflow: RunDataflow | undefined;
   return {
     locate: (statementNow) => clock.ledger.tracer?.locate(statementNow),
     track(overlaps) {
+      if (overlaps && !traffic?.direct) notes?.add('`schedule dataflow` has no effect, because the run has no network');
       dataflow = clock.isRunning ? clock.track(overlaps) : undefined;
       return dataflow;
     },

@@ -53,6 +53,8 @@ export interface TrainingParts {
   /** Is told what the workers do, for a timeline. */
   readonly tracer?: Tracer;
   readonly countsEpochs?: boolean;
+  /** Whether the run measures the `PAYLOAD_METRICS`. */
+  readonly countsPayload?: boolean;
   /** Receives a sentence for each approximation that has affected the times. */
   readonly notes?: Set<string>;
 }
@@ -87,7 +89,7 @@ export interface Training {
   readonly begin?: (step: number) => void;
   /** Called after each step to advance the clock. Absent if the run has no simulated time. */
   readonly keepTime?: (step: number) => void;
-  /** Present if the run has workers or a network. */
+  /** Present with `countsPayload`. */
   readonly measurePayload?: PayloadMeter;
   save(): Checkpoint;
   /** The run must have been started with the same parts and seed. */
@@ -138,6 +140,7 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
   const declared = declaredMessages(parts, nWorkers);
   const clock = createClock({
     nWorkers,
+    dimension: facts.dimension,
     declared,
     notes: parts.notes,
     pace,
@@ -155,10 +158,9 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
     return source;
   };
   const method = buildOptimizer(parts.optimizer);
-  const { workers } = parts;
   const sourceNow = (): GradientSource => source ?? collect(problem.gradient);
   const optimizerRun = method.start({
-    problem,
+    problem: clock.matmuls ? { ...problem, matmulClock: clock.matmuls } : problem,
     facts,
     nWorkers,
     // Created on demand: if a method uses its own source (`collect`), only that one may use the random streams.
@@ -167,8 +169,10 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
     },
     collect,
     graph,
-    ...((clock.isRunning || clock.nDropped > 0 || (workers && optimizerFacts.talks === 'everyone')) && { clock }),
-    sending: createSendingAccess({ workers, facts, clock, pace, gradients: sourceNow }),
+    ...((clock.isRunning || clock.nDropped > 0 || (parts.countsPayload && optimizerFacts.talks === 'everyone')) && {
+      clock,
+    }),
+    sending: createSendingAccess({ ...parts, facts, clock, pace, gradients: sourceNow }),
     stream,
   });
   const gradients = sourceNow();
@@ -202,7 +206,7 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
         : undefined,
     ...((ofWorkers?.changes || optimizerFacts.sendsItself || optimizerFacts.reply) && { begin: clock.begin }),
     keepTime: withStepEnd(keepsTime, clock),
-    measurePayload: workers || clock.isRunning ? payloadMeter(clock, optimizerFacts, declared) : undefined,
+    measurePayload: parts.countsPayload ? payloadMeter(clock, optimizerFacts, declared) : undefined,
     save: () => ({
       vectors: mapValues(state, (vector) => Array.from(vector)),
       streams: Object.fromEntries([...streams].map(([name, one]) => [name, one.save()])),

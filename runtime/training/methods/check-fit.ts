@@ -10,7 +10,8 @@ import type { OptimizerDescriptor, OptimizerFacts } from '../../api/method.ts';
 import type { NetworkShape } from '../../api/network.ts';
 import type { OracleName } from '../../api/oracles.ts';
 import type { ProblemDescriptor, ProblemFacts, Role } from '../../api/problem.ts';
-import type { Alteration, TeamFacts, WorkersDescriptor } from '../../api/team.ts';
+import type { TeamFacts, WorkersDescriptor } from '../../api/team.ts';
+import { checkAlterations } from './check-alterations.ts';
 import { checkCompression } from './check-compression.ts';
 import { checkMemory } from './check-memory.ts';
 import { checkSenders } from './check-senders.ts';
@@ -220,7 +221,7 @@ function checkField(name: string, { offers = [] }: ProblemFacts): readonly Findi
 
 function checkNetwork(
   name: string,
-  { talks = 'server', reducesToo = false, sendsItself }: OptimizerFacts,
+  { talks = 'server', reducesToo = false }: OptimizerFacts,
   hasNetwork: boolean,
   reduces: boolean,
 ): readonly Finding[] {
@@ -232,11 +233,6 @@ function checkNetwork(
   if (reducesToo && !reduces) {
     const message = `\`${name}\` also averages over all workers, but no all-reduce algorithm is given`;
     return [{ code, message, hint: 'add `using` and an algorithm' }];
-  }
-  // A body may leave the all-reduce unused, so that one sweep can compare it with methods that need it.
-  if (talks === 'neighbours' && reduces && !reducesToo && !sendsItself) {
-    const message = `\`${name}\` communicates directly over the links, so it cannot use an all-reduce algorithm`;
-    return [{ code, message, hint: 'remove `using` and the algorithm' }];
   }
   if ((talks === 'server' || talks === 'everyone') && hasNetwork && !reduces) {
     const message = `\`${name}\` needs an all-reduce algorithm to communicate over this network, found none`;
@@ -266,9 +262,10 @@ function checkTeam(
   name: string,
   team: TeamFacts,
   problem: ProblemFacts,
-  { talks = 'server', aggregation, applies = [] }: OptimizerFacts,
+  optimizer: OptimizerFacts,
   shape: NetworkShape | undefined,
 ): readonly Finding[] {
+  const { talks = 'server', aggregation, applies = [] } = optimizer;
   const { nWorkers, needsLabels, checkAttack, checkAggregation } = team;
   const found: Finding[] = [];
   if (shape && shape.nRanks !== nWorkers) {
@@ -279,7 +276,7 @@ function checkTeam(
     const message = `\`${name}\` is not distributed, so it cannot use workers`;
     found.push({ code: 'workers/ignored', message, hint: 'remove `across`' });
   }
-  if (talks === 'neighbours' || talks === 'everyone') found.push(...checkAlterations(name, team, applies));
+  if (talks === 'neighbours' || talks === 'everyone') found.push(...checkAlterations(name, team, optimizer));
   if (needsLabels && !problem.offers?.includes('labels')) {
     const message = 'an attack on labels needs a problem with labelled samples';
     found.push({ code: 'workers/labels', message, hint: 'choose another attack or another problem', param: 'attack' });
@@ -288,23 +285,6 @@ function checkTeam(
     found.push(...(checkAggregation?.(name, aggregation?.(nWorkers)) ?? []));
   }
   return found;
-}
-
-/** Workers with iterates of their own do not send gradients, so that settings for these may have no effect. */
-function checkAlterations(
-  name: string,
-  { isPlain, alters }: TeamFacts,
-  applies: readonly Alteration[],
-): readonly Finding[] {
-  const ignored = alters?.filter((one) => !applies.includes(one));
-  if (isPlain || ignored?.length === 0) return [];
-  const what = ignored ? ignored.map((one) => `\`${one}\``).join(' and ') : 'their settings';
-  const message = `\`${name}\` collects no gradients, so ${what} would be ignored`;
-  const hint =
-    ignored?.[0] === 'barrier'
-      ? 'a `barrier` only applies to `localSgd`, `diloco` and update rules that read `gradient` and `sender` instead of `gradientAt` and `worker`'
-      : 'remove it, or choose another optimizer';
-  return [{ code: 'workers/ignored', message, hint, param: ignored?.[0] }];
 }
 
 /** Asynchronous workers send one gradient at a time and need a server. */

@@ -44,7 +44,7 @@ describe('workers and networks of a training run', () => {
       experiment a { train bowl with gossip for 10 steps }
                                      ^^^^^^ optimizer/network needs a network, found none
       experiment b { train bowl with gossip on pod using ring for 10 steps }
-                                     ^^^^^^ optimizer/network cannot use an all-reduce algorithm; remove \`using\`
+                                                         ^^^^ warning train/no-effect \`using\` has no effect
       experiment c { train bowl with sgd(lr: 0.1) on pod for 10 steps }
                                      ^^^^^^^^^^^^ optimizer/network \`sgd\` needs an all-reduce algorithm
       experiment d { train bowl with sgd(lr: 0.1) across workers(8) on pod using ring for 10 steps }

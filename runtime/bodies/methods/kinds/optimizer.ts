@@ -3,26 +3,25 @@
 import type { Body } from '../../../api/body.ts';
 import type { BoundKind } from '../../../api/descriptor.ts';
 import type { Finding } from '../../../api/issue.ts';
-import type { OptimizerDescriptor, OptimizerFacts, Surroundings, UpdateProducts } from '../../../api/method.ts';
+import type { OptimizerDescriptor, OptimizerFacts, Surroundings } from '../../../api/method.ts';
 import { type ProblemFacts, ROLES } from '../../../api/problem.ts';
 import type { AggregatorDescriptor } from '../../../api/team.ts';
-import type { Product } from '../../../api/workload.ts';
 import { layersOf } from '../../../training/methods/gradient-method.ts';
 import { checkRule } from '../../../training/methods/workers/local-steps.ts';
 import { asFinding } from '../../finding.ts';
 import { meetsAfterGradients } from '../checks/asynchrony.ts';
 import { type CheckedBody, checkedBody, checkedFor } from '../checks/check-body.ts';
 import { compressorCallsOf, replyOfRule } from '../checks/compressor-calls.ts';
-import { createDryRun, succeeds } from '../checks/dry-run.ts';
+import { createDryRun } from '../checks/dry-run.ts';
 import { checkAverages, hasSubgroups } from '../checks/senders.ts';
 import { replyCallOfRule } from '../compressed-reply.ts';
 import { checkLimits, costsOfBody } from '../costs/body-costs.ts';
+import { fixedProducts, multiplies } from '../costs/matmuls.ts';
 import { allIn, callsIn } from '../program.ts';
 import type { KindOf, Values } from '../run/machine.ts';
 import { statementText } from '../statement-text.ts';
-import { type Shape, shapeText } from '../tensor.ts';
-import { callOf, layersOfShape } from '../words/kind-calls.ts';
-import { MatrixError, PRODUCT } from '../words/matrices.ts';
+import { shapeText } from '../tensor.ts';
+import { MatrixError } from '../words/matrices.ts';
 import { startOptimizer } from './start-optimizer.ts';
 
 type Functions = Pick<OptimizerDescriptor, 'metrics' | 'check' | 'facts' | 'bounds' | 'requires' | 'build'>;
@@ -58,11 +57,7 @@ function factsOf(checked: CheckedBody, values: Values, kindOf: KindOf): Optimize
   const { program, own } = checked;
   const words = callsIn(program.instructions).map(({ word }) => word);
   const sends = (form: string): boolean => words.some((word) => word.sends === form);
-  const multiplies =
-    words.includes(PRODUCT) ||
-    calledWith(checked, values, 'optimizer').some(
-      ([, kind]) => (kind.descriptor as OptimizerDescriptor).facts(kind.values).updateProducts,
-    );
+  const bound = { program, own, values, kindOf };
   const hasNeurons = allIn(program.instructions).some((one) => one.do === 'each' && one.part === 'neuron');
   const needs = [...(hasNeurons ? (['neurons'] as const) : []), ...new Set(words.flatMap((word) => word.needs ?? []))];
   const costsOn = (problem: ProblemFacts, nWorkers: number, nSteps?: number) =>
@@ -88,7 +83,7 @@ function factsOf(checked: CheckedBody, values: Values, kindOf: KindOf): Optimize
     ...(words.some((word) => word.calls === 'compressor') && {
       compressorCalls: (problem, nWorkers) => compressorCallsOf(checked, { values, kindOf, problem, nWorkers }),
     }),
-    ...(multiplies && { updateProducts: productsOf(checked, values, kindOf) }),
+    ...(multiplies(bound) && { updateProducts: fixedProducts(bound) }),
   };
   if (!own)
     return words.some(({ isRandom }) => isRandom)
@@ -103,7 +98,7 @@ function factsOf(checked: CheckedBody, values: Values, kindOf: KindOf): Optimize
       sendsItself: true,
       reductions: 0,
       exchanges: 0,
-      applies: ['compressor'],
+      applies: ['compressor', 'attack'],
     };
   }
   const hasNeighbours = sends('neighbours') || words.some((word) => word.readsGraph);
@@ -140,35 +135,6 @@ function checkCommunication({ program, own }: CheckedBody, { shape, nWorkers }: 
   const message = `the ${nWorkers} workers never communicate, although the experiment names a network`;
   const hint = '`gradientAt(x)` is the gradient of one worker; `average(gradientAt(x))` is the mean of all';
   return [{ code: 'method/no-communication', severity: 'warning', message, hint }];
-}
-
-/** Steps over which the products are averaged, for those that are not computed in every step. */
-const AVERAGED_STEPS = 100;
-
-function productsOf({ program }: CheckedBody, values: Values, kindOf: KindOf): UpdateProducts {
-  return (layers, isRepresented) => {
-    const dimension = layers.reduce((sum, { rows, columns }) => sum + rows * columns, 0);
-    const counts = new Map<string, Product>();
-    let ofStep: Product[] = [];
-    const dry = createDryRun({
-      ...{ program, kindOf, values, dimension, layers },
-      onCall({ word }, args) {
-        const [a, b] = args as readonly (Shape | undefined)[];
-        if (word === PRODUCT && a && b) ofStep.push({ rows: a.rows, columns: b.columns, inner: a.columns });
-        const kind = word.name === callOf('optimizer') && (args[0] as BoundKind<OptimizerDescriptor> | undefined);
-        const inner = kind && b && kind.descriptor.facts(kind.values).updateProducts;
-        if (inner) ofStep.push(...inner(layersOfShape(b, { dimension, layers }), isRepresented));
-      },
-    });
-    let nSteps = 0;
-    for (; nSteps < AVERAGED_STEPS && succeeds(() => dry.step(nSteps)); nSteps++, ofStep = []) {
-      for (const { count = 1, ...product } of ofStep) {
-        const key = `${product.rows} ${product.columns} ${product.inner}`;
-        counts.set(key, { ...product, count: count + (counts.get(key)?.count ?? 0) });
-      }
-    }
-    return [...counts.values()].map(({ count = 1, ...product }) => ({ ...product, count: count / nSteps }));
-  };
 }
 
 /** A synchronous step has the mean gradient of all workers, so no single one is its sender. */

@@ -29,7 +29,8 @@ export function compileBlock(block: Block, machine: Machine, own: ReadonlySet<In
     return instruction.do === 'set' ? writing(instruction, machine, compileSetElement(call, machine)) : () => {};
   };
   const compiled = block.map((instruction) => {
-    const run = compile(instruction);
+    const untimed = compile(instruction);
+    const run = machine.meter?.(instruction, untimed) ?? untimed;
     return machine.tracker?.instruction(instruction, run) ?? run;
   });
   const runs = currentDevice() ? releasingTemporaries(block, compiled, machine) : compiled;

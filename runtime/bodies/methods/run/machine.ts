@@ -37,6 +37,8 @@ export interface Machine extends BodyRuntime {
   watcher: MethodWatcher | undefined;
   /** Present if values can be late or missing at a worker. Set before the program is compiled. */
   tracker?: Tracker;
+  /** Present if matrix multiplications take time. Wraps compiled instructions, and is set before they are. */
+  meter?: (instruction: Instruction, run: Execute) => Execute;
   /** Present if pair values may be deferred. Set before the program is compiled. */
   pairs?: PairValues;
   slot(variable: Variable): number;

@@ -12,6 +12,7 @@ import { TooFewSendersError } from '../words/combine-senders.ts';
 import type { Host } from '../words/word.ts';
 import { compileBlock } from './compile-block.ts';
 import { createMachine, type KindOf, type Machine, type Values } from './machine.ts';
+import { createMatmulMeter } from './time-matmuls.ts';
 import { createTracker } from './track-values.ts';
 
 export interface Started {
@@ -37,8 +38,9 @@ export function startProgram(checked: Compilable, values: Values, host: Host, wo
   let isRunning = false;
   if (own) host.training?.setting.sending?.locate(() => (isRunning ? interpreter.at : undefined));
   if (own) machine.tracker = createTracker(machine);
-  // The debugger and the replay of a failure read every variable after its statement.
-  if (own && !currentMonitor().follower) machine.pairs = findPairValues(program);
+  machine.meter = createMatmulMeter({ program, own, values, kindOf }, machine, worker);
+  // The meter, the debugger and the replay of a failure read every variable after its statement.
+  if (own && !machine.meter && !currentMonitor().follower) machine.pairs = findPairValues(program);
   const block = compileBlock(program.instructions, machine, own ?? new Set());
   const execute = machine.tracker?.step(block) ?? block;
   const everyone = [...frames.keys()];

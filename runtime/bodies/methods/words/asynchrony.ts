@@ -1,6 +1,7 @@
 /** Words for methods without common steps: the origin of a late gradient, and meetings of two neighbors. */
 import type { Route } from '../../../api/sending.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
+import { type SingleMessages, singleMessages } from '../../../training/methods/workers/single-messages.ts';
 import {
   asTensor,
   copyInto,
@@ -79,10 +80,14 @@ function meetingOf(host: Host): Meeting {
   return meeting;
 }
 
+interface PairRoute extends Pick<Route, 'channel'> {
+  readonly messages: SingleMessages;
+}
+
 const PARTNER: Word = {
   name: 'partner',
   isPairwise: true,
-  doc: 'The value that the other worker has in a pairwise exchange (a meeting): one message each way, with the compressor of the workers. A body that calls it has no common steps; it runs on two neighbors whenever they meet.',
+  doc: 'The value that the other worker has in a pairwise exchange (a meeting): one message each way, with the compressor and attack of the workers. A body that calls it has no common steps; it runs on two neighbors whenever they meet.',
   params: [{ name: 'v', takes: 'value' }],
   gives: 'same',
   in: ['optimizer'],
@@ -93,12 +98,17 @@ const PARTNER: Word = {
     const meeting = meetingOf(host);
     const sent = [createTensor(), createTensor()];
     const results: Tensor[] = Array.from({ length: host.nWorkers }, () => sent[0]);
-    const routes = new Map<string, Route>();
-    function routeOf({ rows, columns }: Shape, isNumber: boolean, compressor: Tensor['sentAs']): Route {
+    const routes = new Map<string, PairRoute>();
+    function routeOf({ rows, columns }: Shape, isNumber: boolean, compressor: Tensor['sentAs']): PairRoute {
       const key = `${rows} ${columns} ${compressor?.label} ${Object.values(compressor?.values ?? {})}`;
+      const known = routes.get(key);
+      if (known) return known;
       const layers = layersOfShape({ rows, columns }, host);
       const message = { form: 'neighbours', count: rows * columns, layers, isNumber, compressor } as const;
-      const route = routes.get(key) ?? trainingOf(host).setting.sending?.route(message) ?? {};
+      const { messages, channel } = trainingOf(host).setting.sending?.route(message) ?? {};
+      // What the body has compressed is not compressed again.
+      const altering = compressor ? { ...messages, send: undefined } : messages;
+      const route = { channel, messages: singleMessages(altering, host.nWorkers, message.count) };
       routes.set(key, route);
       return route;
     }
@@ -114,10 +124,8 @@ const PARTNER: Word = {
       if (sender === partner) return results;
       const compressor = second.sentAs && first.sentAs;
       const { messages, channel } = routeOf(first, typeof argsOf[sender][0] !== 'object', compressor);
-      if (!compressor) {
-        messages?.send?.(sender, sent[0].data);
-        messages?.send?.(partner, sent[1].data);
-      }
+      messages.send(sender, sent[0].data);
+      messages.send(partner, sent[1].data);
       if (partnerWaits) channel?.meet(sender, partner);
       else channel?.visit(sender, partner);
       return results;

@@ -34,6 +34,7 @@ function checkProduct(a: Shape, b: Shape): void {
 export const PRODUCT: Word = {
   name: '@',
   shown: '@',
+  acceleratorWork: 'matmul',
   doc: 'Matrix multiplication. It has the same precedence as `*`.',
   params: ['a', 'b'].map((name) => ({ name, takes: 'vector' })),
   gives: 'vector',
@@ -183,6 +184,7 @@ export const MATRIX_WORDS: readonly Word[] = [
   },
   {
     name: 'orthonormal',
+    acceleratorWork: 'decomposition',
     doc: 'Orthonormal columns that span the columns of a matrix, by Gram-Schmidt. A column that depends on earlier ones is 0.',
     params: [VECTOR_PARAM],
     gives: 'vector',
@@ -198,6 +200,7 @@ export const MATRIX_WORDS: readonly Word[] = [
   },
   {
     name: 'solve',
+    acceleratorWork: 'decomposition',
     doc: 'The solution `w` of `a @ w = b` for an invertible matrix `a`, by LU decomposition. `b` can have several columns.',
     params: ['a', 'b'].map((name) => ({ name, takes: 'vector' })),
     gives: 'vector',
@@ -218,6 +221,7 @@ export const MATRIX_WORDS: readonly Word[] = [
   },
   {
     name: 'matrixPower',
+    acceleratorWork: 'decomposition',
     doc: 'A power of a symmetric matrix, computed from its eigenvalues; eigenvalues of 0 stay 0. The exponent -1 gives the inverse.',
     params: [VECTOR_PARAM, { name: 'exponent', takes: 'number' }],
     gives: 'vector',
@@ -227,6 +231,7 @@ export const MATRIX_WORDS: readonly Word[] = [
   },
   {
     name: 'eigenvalues',
+    acceleratorWork: 'decomposition',
     doc: 'The eigenvalues of a symmetric matrix, the largest first.',
     params: [VECTOR_PARAM],
     gives: 'vector',
@@ -238,6 +243,7 @@ export const MATRIX_WORDS: readonly Word[] = [
   },
   {
     name: 'eigenvectors',
+    acceleratorWork: 'decomposition',
     doc: 'The eigenvectors of a symmetric matrix as columns, in the order of `eigenvalues`: at most `count`, or all for 0. In each column, the component with the largest absolute value is positive (the first one, if several are equal within 1e-6). The eigenvectors of `g @ transpose(g)` are the left singular vectors of `g`.',
     params: [VECTOR_PARAM, { name: 'count', takes: 'number', default: 0 }],
     gives: 'vector',

@@ -55,6 +55,7 @@ const time = ([v]: [Outline?]): number =>
 export const SVD_WORDS: readonly Word[] = [
   {
     name: 'polar',
+    acceleratorWork: 'decomposition',
     doc: 'The orthogonal factor `U @ transpose(V)` of the singular value decomposition, which Muon approximates. Singular values below 1e-12 times the largest one are dropped.',
     params: [VECTOR_PARAM],
     gives: 'vector',
@@ -64,6 +65,7 @@ export const SVD_WORDS: readonly Word[] = [
   },
   {
     name: 'pinv',
+    acceleratorWork: 'decomposition',
     doc: 'The pseudoinverse: `pinv(a) @ b` is the least-squares solution of `a @ w = b`. Singular values up to `cutoff`, or below 1e-12 times the largest one, are dropped.',
     params: [VECTOR_PARAM, { name: 'cutoff', takes: 'number', default: 0 }],
     gives: 'vector',

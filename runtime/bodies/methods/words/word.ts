@@ -188,6 +188,8 @@ export interface Word {
   readonly concatenates?: true;
   /** For the checker: throws what a run would throw for these arguments, which are as for `shape`. */
   readonly check?: (args: never, nWorkers: number) => void;
+  /** A matmul of its two arguments takes simulated time. The results name a decomposition as not timed. */
+  readonly acceleratorWork?: 'matmul' | 'decomposition';
   /** Whether it takes the time of a gradient. */
   readonly computes?: true;
   readonly needsWorkers?: true;

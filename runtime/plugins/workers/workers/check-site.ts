@@ -1,13 +1,13 @@
 /** Checks that a worker which is a site of many ranks has a model and its division. */
 import type { BoundKind } from '../../../api/descriptor.ts';
 import type { Finding } from '../../../api/issue.ts';
-import type { TimeOrLaw } from './compute-times.ts';
+import type { ComputeTime } from './compute-times.ts';
 
 export interface Site {
   readonly site?: BoundKind;
   readonly division?: BoundKind;
   readonly gradient: number | BoundKind;
-  readonly computeTime: TimeOrLaw;
+  readonly computeTime: ComputeTime;
 }
 
 const CODE = 'workers/site';

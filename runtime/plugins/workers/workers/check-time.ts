@@ -4,14 +4,18 @@ import { createStream } from '../../../base/index.ts';
 import { type Paced, paceOf } from './pace.ts';
 
 export interface Checked extends Paced {
-  readonly nCorrupted: number;
   /** Labels of the aggregator and of the delay, if they are named. */
   readonly aggregator?: string;
   readonly delay?: string;
 }
 
 export function checkTime(values: Checked): readonly Finding[] {
-  const { count, barrier } = values;
+  const { count, barrier, computeTime } = values;
+  if (Array.isArray(computeTime) && computeTime.length !== count) {
+    const message = `\`computeTime\` needs one time for each of the ${count} workers, found ${computeTime.length}`;
+    const hint = `a formula gives them all: \`[sqrt(i) * 1 s for i in 1 .. ${count}]\`; to sweep over times, write a name here and \`vary\` it`;
+    return [{ code: 'value/range', message, hint, param: 'computeTime' }];
+  }
   const rule = barrier.descriptor.rule(barrier.values, count);
   if (rule.waitsFor === 'first' && rule.count < 1) {
     const message = `\`${barrier.label}\` ignores all ${count} workers, so a step has no gradients`;
@@ -23,7 +27,7 @@ export function checkTime(values: Checked): readonly Finding[] {
 /**
  * A server that applies gradients one at a time has nothing to aggregate, and delays result from the simulated times.
  */
-function checkServed({ barrier, nCorrupted, aggregator, delay }: Checked): readonly Finding[] {
+function checkServed({ barrier, aggregator, delay }: Checked): readonly Finding[] {
   const ignored = (param: string, what: string, hint: string): Finding => ({
     code: 'workers/ignored',
     message: `\`${barrier.label}\` applies one gradient at a time, so ${what} would be ignored`,
@@ -31,11 +35,18 @@ function checkServed({ barrier, nCorrupted, aggregator, delay }: Checked): reado
     param,
   });
   return [
-    ...(aggregator ? [ignored('aggregator', `\`${aggregator}\``, 'remove the aggregator')] : []),
+    ...(aggregator
+      ? [
+          ignored(
+            'aggregator',
+            `\`${aggregator}\``,
+            'remove the aggregator; an update rule can collect several gradients in a `state` and aggregate them',
+          ),
+        ]
+      : []),
     ...(delay
       ? [ignored('delay', `\`${delay}\``, 'remove it: gradient staleness follows from the simulated times')]
       : []),
-    ...(nCorrupted > 0 ? [ignored('corrupted', 'corrupted workers', 'remove them, or remove the barrier')] : []),
   ];
 }
 
@@ -56,7 +67,7 @@ function checkUnused(values: Checked): readonly Finding[] {
     ...(serverTime !== 0 && !isServed
       ? [unused('serverTime', '`serverTime` only applies to asynchronous workers', 'add `barrier: asynchronous`')]
       : []),
-    ...(drawn !== 'perGradient' && typeof computeTime === 'number'
+    ...(drawn !== 'perGradient' && (typeof computeTime === 'number' || Array.isArray(computeTime))
       ? [
           unused(
             'drawn',

@@ -1,4 +1,4 @@
-/** Compute time of gradients for each worker: a constant or a law, with jitter and stragglers. */
+/** Compute time of gradients for each worker: a constant, a list or a distribution, with jitter and stragglers. */
 import type { Pace } from '../../../api/clock.ts';
 import type { BoundKind } from '../../../api/descriptor.ts';
 import type { LawDescriptor } from '../../../api/law.ts';
@@ -7,13 +7,17 @@ import type { CompressionTimes } from './compression.ts';
 
 export type TimeOrLaw = number | BoundKind<LawDescriptor>;
 
+/** A list has one item per worker. */
+export type ComputeTime = TimeOrLaw | readonly TimeOrLaw[];
+
 export interface ComputeTimes {
   /** s */
-  readonly computeTime: TimeOrLaw;
+  readonly computeTime: ComputeTime;
   readonly drawn: 'perGradient' | 'perWorker' | 'perStep';
   /** Mean of the additional exponentially distributed part. */
   readonly jitter: number;
   readonly stragglers: number;
+  readonly stragglerRanks: 'first' | 'last';
   readonly slowdown: number;
   readonly compressionTimes: CompressionTimes;
 }
@@ -33,32 +37,40 @@ export const compressionAt = (times: CompressionTimes, step: number): number =>
  * Returns a function that draws the time of the next gradient of a worker in s; `undefined` if no compute time is
  * given.
  */
-export function computeTimes(
-  { computeTime, drawn, jitter, stragglers, slowdown, compressionTimes }: ComputeTimes,
-  count: number,
-  stream: Streams,
-): Pace['gradient'] {
+export function computeTimes(values: ComputeTimes, count: number, stream: Streams): Pace['gradient'] {
+  const { computeTime, drawn, jitter, compressionTimes } = values;
   if (computeTime === 0) {
     return compressionTimes.some(({ time }) => time > 0)
       ? (_worker, step = 0) => compressionAt(compressionTimes, step)
       : undefined;
   }
   const draws = drawnBy(computeTime, drawn, count, stream);
+  const slowdownOf = slowdowns(values, count);
   const random = stream('compute');
   return (worker, step = 0) => {
     const share = jitter === 0 ? 1 : 1 - jitter * Math.log(1 - random.uniform());
-    return draws(worker) * share * (worker < stragglers ? slowdown : 1) + compressionAt(compressionTimes, step);
+    return draws(worker) * share * slowdownOf(worker) + compressionAt(compressionTimes, step);
   };
+}
+
+/** Returns the factor on the compute time of each worker. */
+export function slowdowns(
+  { stragglers, stragglerRanks, slowdown }: ComputeTimes,
+  count: number,
+): (worker: number) => number {
+  const first = stragglerRanks === 'last' ? count - stragglers : 0;
+  return (worker) => (worker >= first && worker < first + stragglers ? slowdown : 1);
 }
 
 /** Without jitter and stragglers. */
 function drawnBy(
-  time: TimeOrLaw,
+  time: ComputeTime,
   drawn: ComputeTimes['drawn'],
   count: number,
   stream: Streams,
 ): (worker: number) => number {
   if (typeof time === 'number') return () => time;
+  if (!('descriptor' in time)) return (worker) => Number(time[worker]);
   const start = stream('law').save();
   const samplerFor = (worker: number): (() => number) => {
     const random = stream('law', worker);

@@ -1,15 +1,21 @@
 /** Settings of the workers for the clock of a run: compute times, barrier, failures and price. */
 
 import type { BarrierDescriptor } from '../../../api/barrier.ts';
-import type { Failures, Pace } from '../../../api/clock.ts';
+import type { Failures, MatmulTimes, Pace } from '../../../api/clock.ts';
 import type { BoundKind } from '../../../api/descriptor.ts';
 import type { OptimizerFacts } from '../../../api/method.ts';
 import type { RandomStream } from '../../../api/random.ts';
 import type { SiteStep } from '../../../api/team.ts';
 import type { Workload } from '../../../api/workload.ts';
-import { type ComputeTimes, compressionAt, computeTimes, samplerOf, type TimeOrLaw } from './compute-times.ts';
+import {
+  type ComputeTimes,
+  compressionAt,
+  computeTimes,
+  samplerOf,
+  slowdowns,
+  type TimeOrLaw,
+} from './compute-times.ts';
 import { failureTimes } from './failure-times.ts';
-import type { UpdateTimer } from './update-time.ts';
 
 export interface Paced extends ComputeTimes, Failing {
   readonly count: number;
@@ -34,10 +40,12 @@ interface Failing {
 type Streams = (purpose: string, worker?: number) => RandomStream;
 
 /** The optimizer decides when workers compress and update: with each gradient, or around an all-reduce. */
-export function paceOf(values: Paced, stream: Streams, optimizer?: OptimizerFacts, timeOf?: UpdateTimer): Pace {
+export function paceOf(values: Paced, stream: Streams, optimizer?: OptimizerFacts, matmuls?: MatmulTimes): Pace {
   const { count, barrier, serverTime, computeTime, compressionTimes, workload, step } = values;
   const { talks = 'server', sentShare = 1, updateProducts, outerProducts } = optimizer ?? {};
-  const [update, outer] = [updateProducts, outerProducts].map((products) => (products && timeOf?.(products)) ?? 0);
+  const [update, outer] = [updateProducts, outerProducts].map(
+    (products) => (products && matmuls?.seconds(products(matmuls.blocks, matmuls.isRepresented))) ?? 0,
+  );
   const known = (step?.time ?? (workload ? stepTime(workload) : 0)) + (talks === 'server' ? 0 : update);
   const compressesRounds = talks === 'everyone' && compressionTimes.some(({ time }) => time > 0);
   const ofGradient = {
@@ -55,6 +63,8 @@ export function paceOf(values: Paced, stream: Streams, optimizer?: OptimizerFact
     barrier: barrier.descriptor.rule(barrier.values, count),
     update: ofMessage > 0 ? () => ofMessage + (ofServer?.() ?? 0) : ofServer,
     price: price > 0 ? (price * count) / 3600 : undefined,
+    matmuls,
+    slowdownOf: slowdowns(values, count),
     failures: failuresOf(values, stream),
   };
 }

@@ -4,7 +4,31 @@
  * worker only receives from those that have a path to it.
  */
 import type { Graph } from '../../../api/graph.ts';
+import type { Finding } from '../../../api/issue.ts';
 import type { Network } from '../../../api/network.ts';
+
+/** Neighbours of all workers together: those of 8,192 ranks on a switch. Each takes about 40 B in a run. */
+const MAX_NEIGHBOURS = 2 ** 26;
+const N_SAMPLED_RANKS = 8;
+
+/** Estimates the size of the graph from a few ranks, without building it. */
+export function checkGraphSize(network: Network): Finding | undefined {
+  const { nRanks } = network.shape;
+  if (nRanks ** 2 <= MAX_NEIGHBOURS) return undefined;
+  let degree = 0;
+  for (let k = 0; k < N_SAMPLED_RANKS; k++) {
+    const rank = Math.floor(((k + 0.5) * nRanks) / N_SAMPLED_RANKS);
+    degree += (ranksBehind(network, rank).add(rank).size - 1) / N_SAMPLED_RANKS;
+  }
+  if (nRanks * degree <= MAX_NEIGHBOURS) return undefined;
+  const [workers, found, limit] = [nRanks, degree, MAX_NEIGHBOURS / nRanks].map((n) =>
+    Math.floor(n).toLocaleString('en'),
+  );
+  return {
+    code: 'run/memory',
+    message: `expected at most ${limit} neighbours for each of ${workers} workers, found ${found}, because all ranks behind a switch are neighbours; use fewer workers, or a network with direct links`,
+  };
+}
 
 export function graphOf(network: Network): Graph {
   const { shape, to, outStart, outLinks } = network;

@@ -33,8 +33,6 @@ export interface MessageParts {
 
 export interface TeamMessages extends Messages {
   readonly state: State;
-  /** The part of the state that belongs to compression and error feedback. */
-  readonly compression: State;
   /** The same as `send` for the vectors of all workers. Corrupted workers then replace theirs. */
   sendAll(rows: Float64Array): void;
   /** The same as `Messages.combine`. Only the vectors of `workers` are used, in ascending order. */
@@ -101,7 +99,6 @@ export function createMessages(parts: MessageParts, dimension: number): TeamMess
     return rows.subarray(0, workers.length * dimension);
   }
   return {
-    compression,
     state: { ...compression, ...prefixState('aggregator', aggregator.state), ...prefixState('attack', attack.state) },
     nCorrupted,
     errorFeedback,

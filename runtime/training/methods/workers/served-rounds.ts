@@ -14,6 +14,7 @@ import { randomPlaces } from '../densities/random-places.ts';
 import type { LocalSteps } from './local-steps.ts';
 import { rowViews } from './plain-source.ts';
 import { type Period, roundLengths } from './rounds.ts';
+import { singleMessages } from './single-messages.ts';
 
 export interface ServedRoundParts {
   /** The server's model, at its initial value. */
@@ -40,6 +41,7 @@ export function startServedRounds(
   const local = newVector(x.length);
   /** Number of local steps of each worker so far. */
   const taken = new Float64Array(nWorkers);
+  const messages = singleMessages(gradients.messages, nWorkers, x.length);
   const lengthAt = roundLengths(period);
   const nActive = nTakingPart(nWorkers, participation);
   const idle = new Float64Array(nWorkers - nActive);
@@ -50,7 +52,7 @@ export function startServedRounds(
   return {
     x,
     nRows: 1,
-    state: { x, begun, taken, idle, ...steps.state },
+    state: { x, begun, taken, idle, ...messages.state, ...steps.state },
     step(step) {
       const { worker, beginning, staleness } = clock.serve(rounds);
       const start = starts[worker];
@@ -59,7 +61,7 @@ export function startServedRounds(
       for (let left = rounds.lengthOf(worker); left > 0; left--)
         steps.take(worker, local, local, local, taken[worker]++);
       addScaled(local, start, -1, local);
-      gradients.messages?.send?.(worker, local);
+      messages.send(worker, local);
       apply(local, { sender: worker, staleness, computedAt: start }, step);
       for (const next of beginning) starts[next].set(x);
     },

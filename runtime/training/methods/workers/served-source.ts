@@ -6,6 +6,7 @@
 import type { Clock } from '../../../api/clock.ts';
 import { newVector } from '../../../api/device/vectors.ts';
 import type { GradientSource, State } from '../../../api/method.ts';
+import type { Relabel } from '../../../api/oracles.ts';
 import type { Problem } from '../../../api/problem.ts';
 import type { RandomStream } from '../../../api/random.ts';
 import { expectOf } from '../expected-gradients.ts';
@@ -14,15 +15,17 @@ import { rowViews, type Streams } from './plain-source.ts';
 export interface ServedParts {
   readonly nWorkers: number;
   readonly clock: Clock;
-  /** Replaces the gradient of a worker by what arrives after compression. */
-  readonly compress?: (worker: number, gradient: Float64Array) => void;
-  /** State of the compressors. */
+  /** Replaces the gradient of a worker by what arrives after compression and attacks. */
+  readonly send: (worker: number, gradient: Float64Array) => void;
+  /** The labels of a corrupted worker. These are the first workers. */
+  readonly relabelOf: (worker: number) => Relabel | undefined;
+  /** State of the compressors and the attack. */
   readonly state: State;
 }
 
 export function servedSource(
   problem: Problem,
-  { nWorkers, clock, compress, state }: ServedParts,
+  { nWorkers, clock, send, relabelOf, state }: ServedParts,
   stream: Streams,
 ): GradientSource {
   const { dimension } = problem;
@@ -33,7 +36,8 @@ export function servedSource(
   /** The number of workers that begin at the current iterate, followed by their indices. Initially all. */
   const begins = Float64Array.from({ length: nWorkers + 1 }, (_, i) => (i === 0 ? nWorkers : i - 1));
 
-  const expect = expectOf(problem.gradient);
+  // Changed labels are known to this thread only.
+  const expect = relabelOf(0) ? undefined : expectOf(problem.gradient);
   function streamOf(worker: number): RandomStream {
     samples[worker] ??= stream('sample', worker);
     return samples[worker];
@@ -48,8 +52,8 @@ export function servedSource(
     origin.computedAt = rows[worker];
     begins[0] = beginning.length;
     begins.set(beginning, 1);
-    problem.gradient(rows[worker], out, streamOf(worker), worker);
-    compress?.(worker, out);
+    problem.gradient(rows[worker], out, streamOf(worker), worker, relabelOf(worker));
+    send(worker, out);
   }
   const refuse = (): never => {
     throw new Error('expected a method that takes one gradient at a time, as asynchronous workers send them');
@@ -59,7 +63,7 @@ export function servedSource(
     combined: next,
     each: refuse,
     // For local steps, whose time the method reports with `Clock.serve`.
-    own: (worker, x, out) => problem.gradient(x, out, streamOf(worker), worker),
+    own: (worker, x, out) => problem.gradient(x, out, streamOf(worker), worker, relabelOf(worker)),
     origin: () => origin,
     seconds: () => null,
   };

@@ -14,6 +14,7 @@ import { createHistory } from './history.ts';
 import { createMessages, type MessageParts } from './messages.ts';
 import { averageOnDevice, rowViews, type Streams } from './plain-source.ts';
 import { servedSource } from './served-source.ts';
+import { singleMessages } from './single-messages.ts';
 
 export interface TeamParts extends MessageParts {
   /** One per worker, in steps; empty without delays. */
@@ -83,7 +84,9 @@ export function teamSource(problem: Problem, parts: TeamParts, stream: Streams):
     return { sender: 0, staleness: totalDelay / nWorkers, computedAt: meanIterate };
   }
   if (clock?.isAsynchronous) {
-    const served = { nWorkers, clock, compress: messages.send, state: messages.compression };
+    const single = singleMessages(messages, nWorkers, dimension);
+    const relabelOf = (worker: number) => (worker < nCorrupted ? attack.relabel : undefined);
+    const served = { nWorkers, clock, send: single.send, relabelOf, state: { ...messages.state, ...single.state } };
     return { ...servedSource(problem, served, stream), messages };
   }
   return {

@@ -120,11 +120,11 @@ describe('messages of workers with their own iterates', () => {
 
   it('names the settings that a method ignores, and neighbourhoods that are too small', async () => {
     const { issues } = await analyze(
-      'experiment e {\n  train quadratic([1, 2]) with adPsgd(0.1) across workers(4, compressor: signs, errorFeedback: true)\n    on ring(4, bandwidth: 1 GB/s) for 9 steps\n}\n',
+      'experiment e {\n  train quadratic([1, 2]) with adPsgd(0.1) across workers(4, aggregator: median)\n    on ring(4, bandwidth: 1 GB/s) for 9 steps\n}\n',
     );
     assert.deepEqual(
       issues.map(({ message }) => message),
-      ['`adPsgd` collects no gradients, so `compressor` would be ignored'],
+      ['`adPsgd` combines the values of only two workers at a time, so `aggregator` would be ignored'],
     );
     await assert.rejects(
       runText(

@@ -2,8 +2,8 @@
 
 import fc from 'fast-check';
 import { cases } from '../../../size.ts';
-import { assertNear, trainEach } from '../../bodies/methods/run-file.ts';
-import { type Average, type Line, type Name, type Scenario, simulate } from './reference-clock.ts';
+import type { Average, Line, Name, Scenario } from './reference-clock.ts';
+import { assertAgrees, computeTimesOn, restarts, rollbacks, slowdownsOn } from './scenarios.ts';
 
 const name = fc.constantFrom<Name>('x', 'a', 'b');
 const sometimes = <T>(...values: T[]) => fc.oneof(fc.constant(undefined), fc.constantFrom(...values));
@@ -11,12 +11,12 @@ const call = <const C extends string>(...calls: C[]) => fc.constantFrom(...calls
 
 function linesOn(network: Scenario['network']): fc.Arbitrary<Line[]> {
   const common = { to: name, from: name, period: fc.constantFrom(1, 1, 1, 2) };
-  // On a ring, the time of a collective of some workers is a mean over their possible places.
-  const ofSome = (...values: number[]) => (network === 'switch' ? sometimes(...values) : fc.constant(undefined));
+  // The reference has neither the routes among some workers of a ring, nor a joint simulation of groups.
+  const ofSome = (...values: number[]) => (network !== 'ring' ? sometimes(...values) : fc.constant(undefined));
   const average = fc.record({
     ...common,
     call: call('average'),
-    among: ofSome(2, 3),
+    among: network === 'tree' ? ofSome(3) : ofSome(2, 3),
     group: ofSome(2, 4),
     silent: ofSome(2, 3, 5),
     deadline: ofSome(7, 33),
@@ -38,14 +38,14 @@ function linesOn(network: Scenario['network']): fc.Arbitrary<Line[]> {
   return fc.array(line, { minLength: 1, maxLength: 6, size: 'max' });
 }
 
-const scenarios = fc.constantFrom('switch', 'switch', 'ring').chain((network) =>
+const scenarios = fc.constantFrom('switch', 'switch', 'tree', 'tree', 'ring').chain((network) =>
   fc.record({
     network: fc.constant(network),
     algorithm: network === 'ring' ? call('ring') : call('ring', 'parameterServer'),
     dataflow: fc.boolean(),
-    computeTimes: fc
-      .tuple(fc.constantFrom(10, 90, 700), fc.constantFrom(1, 3))
-      .map(([ms, slowdown]) => [slowdown * ms, ...Array<number>(network === 'ring' ? 4 : 5).fill(ms)]),
+    slowdowns: slowdownsOn(network),
+    failures: fc.oneof(fc.constant(undefined), restarts),
+    computeTimes: computeTimesOn(network),
     size: fc.constant(120),
     steps: fc.constant(5),
     lines: linesOn(network).map((lines): Line[] => [
@@ -81,25 +81,32 @@ function textOf(line: Line): string {
   return line.call === 'gather' ? `${to} = mean(gather(${from}), over: workers)` : `${to} = ${line.call}(${from})`;
 }
 
-describe('the clock of random bodies', () => {
-  it('agrees with an independent simulator in `wallClock` and `bytesSent`', async function () {
-    this.timeout(600_000);
-    const agrees = fc.asyncProperty(scenarios, async (scenario) => {
-      const { network, algorithm, dataflow, computeTimes, size, steps, lines } = scenario;
-      const [n, [slow, ms]] = [computeTimes.length, computeTimes];
-      const body = lines.map((line) =>
-        line.period > 1 ? `if step mod ${line.period} == 0 { ${textOf(line)} }` : textOf(line),
-      );
-      const text = `compressor half { result = v  bits = 16 * dimension  addsUp = true }
-optimizer mine {\n${dataflow ? 'schedule dataflow' : ''}\nstate a = x\nstate b = x\n${body.join('\n')}\n}`;
-      const team = `workers(${n}, computeTime: ${ms} ms, gradient: ${size} MB${slow > ms ? `, stragglers: 1, slowdown: ${slow / ms}` : ''})`;
-      const on = `${network === 'ring' ? 'ring' : 'switched'}(${n}, bandwidth: 1 GB/s, latency: 0 s)`;
-      const train = `train quadratic([1, 1, 1, 1]) with rule across ${team} on ${on} using ${algorithm} for ${steps} steps`;
-      const [{ metrics }] = await trainEach(text, train, ['mine']);
-      const expected = simulate(scenario);
-      assertNear(1000 * metrics.wallClock!, expected.ms, `${text}\n${train}\nms`, 1e-9);
-      assertNear(metrics.bytesSent! / 1e6, expected.MB, `${text}\n${train}\nMB`, 1e-9);
-    });
-    await fc.assert(agrees, { numRuns: Number(process.env.SYNCLINE_BODIES ?? cases(100)) });
+function assertBodyAgrees(scenario: Scenario): Promise<void> {
+  const body = scenario.lines.map((line) =>
+    line.period > 1 ? `if step mod ${line.period} == 0 { ${textOf(line)} }` : textOf(line),
+  );
+  const schedule = scenario.dataflow ? 'schedule dataflow' : '';
+  return assertAgrees(scenario, `optimizer mine {\n${schedule}\nstate a = x\nstate b = x\n${body.join('\n')}\n}`);
+}
+
+/** With blocking calls only, and a barrier at the end of each step. */
+function blocking(scenario: Scenario): Scenario {
+  const lines = scenario.lines.map((line) => ({ ...line, silent: undefined, delay: undefined, deadline: undefined }));
+  return { ...scenario, dataflow: false, lines: [...lines, { call: 'average', to: 'x', from: 'x', period: 1 }] };
+}
+
+describe('the clock of random bodies', function () {
+  this.timeout(600_000);
+  const numRuns = Number(process.env.SYNCLINE_BODIES ?? cases(100));
+
+  it('agrees with an independent simulator in `wallClock` and `bytesSent`', async () => {
+    await fc.assert(fc.asyncProperty(scenarios, assertBodyAgrees), { numRuns });
+  });
+
+  it('agrees with a simulator that really repeats the steps after a rollback', async () => {
+    const agrees = fc.asyncProperty(scenarios, rollbacks, (scenario, failures) =>
+      assertBodyAgrees({ ...blocking(scenario), failures }),
+    );
+    await fc.assert(agrees, { numRuns: Math.ceil(numRuns / 4) });
   });
 });

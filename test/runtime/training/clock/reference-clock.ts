@@ -1,9 +1,10 @@
 /**
- * A second implementation of "How calls are timed" in docs/reference/timing.md, for one switch or a ring without latency.
- * It shares no code with the clock, and is written to be checked by eye: every message is routed over named links, every
- * value is the set of all events that it depends on, and nothing is merged or cached. Times are in ms and sizes in MB;
- * links carry 1 MB per ms.
+ * A second implementation of docs/reference/timing.md. It shares no code with the clock or the engines, and is written
+ * to be checked by eye: every message is routed over named links, every value is the set of all events that it depends
+ * on, and nothing is merged or cached. Times are in ms and sizes in MB.
  */
+import { failingWorker, type ScriptedFailures, withRollbacks } from './reference-failures.ts';
+import { type Cables, EPSILON, type Message, referenceNetwork, ringFlows, serverFlows } from './reference-network.ts';
 
 export type Name = 'x' | 'a' | 'b';
 
@@ -22,8 +23,8 @@ export interface Average {
   readonly reply?: boolean;
 }
 
-/** `to = call(from)`, in every `period`-th step. */
-export type Line = { readonly to: Name; readonly from: Name; readonly period: number } & (
+/** `to = call(from)`, whenever `period` divides `step + offset`. */
+export type Line = { readonly to: Name; readonly from: Name; readonly period: number; readonly offset?: number } & (
   | { readonly call: 'add'; readonly other: Name }
   /** Only the workers from `first` on compute. */
   | { readonly call: 'gradientAt'; readonly first: number }
@@ -32,8 +33,7 @@ export type Line = { readonly to: Name; readonly from: Name; readonly period: nu
   | Average
 );
 
-export interface Scenario {
-  readonly network: 'switch' | 'ring';
+export interface Scenario extends Cables {
   readonly algorithm: 'ring' | 'parameterServer';
   readonly dataflow: boolean;
   /** By worker. */
@@ -41,6 +41,10 @@ export interface Scenario {
   readonly size: number;
   readonly steps: number;
   readonly lines: readonly Line[];
+  readonly failures?: ScriptedFailures;
+  /** For built-in methods, which download nothing: the workers of each step, and how many of them are not waited for. */
+  readonly clients?: readonly (readonly number[])[];
+  readonly backups?: number;
 }
 
 /** A mean that a worker has not received. */
@@ -53,11 +57,15 @@ interface Missed {
 }
 
 type Value = readonly (number | Missed)[];
-type Message = readonly [from: number, to: number];
+/** The duration from a start. */
+type Timer = (start: number) => number;
 
-export function simulate({ network, algorithm, dataflow, computeTimes, size, steps, lines }: Scenario) {
+export function simulate(scenario: Scenario) {
+  const { network, algorithm, dataflow, computeTimes, size, steps, lines, failures, clients, backups } = scenario;
   const n = computeTimes.length;
   const workers = [...computeTimes.keys()];
+  const { linksOf, speedOf, integrate, flowTime } = referenceNetwork(scenario, n);
+  const machines = workers.map(() => failingWorker(failures));
   const now = workers.map(() => 0);
   const nothing = (): Value[] => workers.map(() => []);
   const values = { x: nothing(), a: nothing(), b: nothing() };
@@ -72,26 +80,32 @@ export function simulate({ network, algorithm, dataflow, computeTimes, size, ste
   let [bytes, begun, delayedUntil] = [0, [...now], 0];
 
   const timeOf = (value: Value): number => Math.max(0, ...value.filter((event) => typeof event === 'number'));
-  const readyAt = (value: Value, worker: number) => (dataflow ? Math.max(begun[worker], timeOf(value)) : now[worker]);
+  const readyAt = (value: Value, worker: number) =>
+    Math.max(dataflow ? Math.max(begun[worker], timeOf(value)) : now[worker], machines[worker].downUntil);
 
-  function linksOf([from, to]: Message): string[] {
-    if (network === 'switch') return [`up ${from}`, `down ${to}`];
-    const next = (from + ((to - from + n) % n < n / 2 ? 1 : n - 1)) % n;
-    return from === to ? [] : [`${from} to ${next}`, ...linksOf([next, to])];
+  function stop(worker: number, at: number): void {
+    machines[worker].stop(at);
+    now[worker] = at;
   }
 
   /** Messages that leave together share their links equally. */
-  function durationsOf(messages: readonly Message[], each: number): number[] {
+  function durationsOf(messages: readonly Message[], each: number): Timer[] {
     bytes += each * messages.length;
     const load = (link: string) => messages.filter((message) => linksOf(message).includes(link)).length;
-    return messages.map((message) => each * Math.max(...linksOf(message).map(load)));
+    return messages.map(
+      (message) => (start) =>
+        integrate(
+          start,
+          (time) => each * Math.max(...linksOf(message).map((link) => load(link) / speedOf(link, time))),
+        ),
+    );
   }
 
-  function firstFree(needs: readonly string[], ready: number, duration: number): number {
+  function firstFree(needs: readonly string[], ready: number, duration: Timer): number {
     const others = bookings.filter(({ holds, start, end }) => end > start && holds.some((one) => needs.includes(one)));
-    const isFree = (at: number) =>
-      duration === 0 || others.every(({ start, end }) => end <= at || start >= at + duration);
-    return Math.min(...[ready, ...others.map(({ end }) => end)].filter((at) => at >= ready && isFree(at)));
+    const isFree = (at: number, length = duration(at)) =>
+      length === 0 || others.every(({ start, end }) => end <= at + EPSILON || start >= at + length - EPSILON);
+    return [ready, ...others.map(({ end }) => end)].sort((a, b) => a - b).find((at) => at >= ready && isFree(at))!;
   }
 
   /** Returns when each message arrives, after it has waited for its links. */
@@ -99,7 +113,11 @@ export function simulate({ network, algorithm, dataflow, computeTimes, size, ste
     const durations = durationsOf(messages, each);
     const booked = messages.map((message, k) => {
       const start = firstFree([...linksOf(message), ...message.map((w) => `collective ${w}`)], ready[k], durations[k]);
-      return { holds: [...linksOf(message), ...message.map((w) => `message ${w}`)], start, end: start + durations[k] };
+      return {
+        holds: [...linksOf(message), ...message.map((w) => `message ${w}`)],
+        start,
+        end: start + durations[k](start),
+      };
     });
     bookings.push(...booked);
     return booked.map(({ end }) => end);
@@ -116,6 +134,7 @@ export function simulate({ network, algorithm, dataflow, computeTimes, size, ste
       });
       for (const { to, mean } of wanted) fetched[to] = mean.round;
       const sent = wanted
+        .filter(({ to }) => machines[to].downUntil <= now[to])
         .map(({ to, mean }, k) => ({ to, mean, from: mean.holders[k % mean.holders.length] }))
         .filter(({ from, to }) => from !== to);
       const asked = (to: number) => ((line as Average).delay ? 0 : dataflow ? begun[to] : now[to]);
@@ -128,8 +147,11 @@ export function simulate({ network, algorithm, dataflow, computeTimes, size, ste
 
   function exchange(messages: readonly Message[], of: readonly Value[], keepsOwn: boolean): Value[] {
     download([...new Set(messages.map(([from]) => from))], of);
+    for (const [from] of messages) now[from] = Math.max(now[from], machines[from].downUntil);
     const ready = messages.map(([from]) => readyAt(of[from], from));
-    const ends = dataflow ? queued(messages, size, ready) : durationsOf(messages, size).map((ms, k) => ready[k] + ms);
+    const ends = dataflow
+      ? queued(messages, size, ready)
+      : durationsOf(messages, size).map((ms, k) => ready[k] + ms(ready[k]));
     return workers.map((worker) => {
       const arrivals = ends.filter((_, k) => messages[k][1] === worker);
       if (!dataflow) now[worker] = Math.max(now[worker], ...arrivals);
@@ -137,52 +159,53 @@ export function simulate({ network, algorithm, dataflow, computeTimes, size, ste
     });
   }
 
-  /** The duration of a collective, as the sum of its rounds of messages. `up` and `back` are sizes. */
-  function collectiveTime(ranks: readonly number[], up: number, back: number, isGather: boolean): number {
-    const round = (messages: readonly Message[], each: number) => Math.max(0, ...durationsOf(messages, each));
-    const [server, ...clients] = ranks;
-    if (algorithm === 'parameterServer') {
-      const [pushes, pulls] = [clients.map((w): Message => [w, server]), clients.map((w): Message => [server, w])];
-      return round(pushes, up) + round(pulls, back);
-    }
-    const circle = ranks.map((from, k): Message => [from, ranks[(k + 1) % ranks.length]]);
-    const rounds = Array.from({ length: (isGather ? 1 : 2) * clients.length });
-    return rounds.reduce<number>((sum) => sum + round(circle, isGather ? up : up / ranks.length), 0);
+  /** The server of all workers is rank 0. Unless all others send, its own worker is a client beside it. */
+  function withServer(senders: readonly number[]): readonly number[] {
+    if (workers.slice(1).every((worker) => senders.includes(worker))) return workers;
+    return [0, ...senders.map((worker) => worker || 0.5)];
   }
 
   function collective(line: Line, of: readonly Value[], step: number): Value[] {
     const { among = n, group = 1, silent, delay = 0, deadline, only, compressed, reply } = line as Average;
     const keyOf = (worker: number) => `${Math.floor(worker / among)} ${(worker + step) % group}`;
     const groups = [...new Set(workers.map(keyOf))].map((key) => workers.filter((worker) => keyOf(worker) === key));
-    const willing = workers.filter((worker) => !silent || (worker + step) % silent !== 0);
+    const willing = (clients?.[step] ?? workers)
+      .filter((worker) => !silent || (worker + step) % silent !== 0)
+      .filter((worker) => !backups || machines[worker].downUntil <= Math.max(...now));
     const whole = only ? size / 2 : size;
     const up = compressed ? whole / 2 : whole;
     const back = reply ? whole / 2 : up;
     download(willing, of);
     const result = only && !delay ? [...of] : nothing();
     const [ends, senders] = [workers.map(() => 0), new Set<number>()];
-    for (const members of groups) {
+    const hasServer = algorithm === 'parameterServer' && groups.length === 1;
+    const planned = groups.flatMap((members) => {
       const ready = new Map(members.filter((w) => willing.includes(w)).map((w) => [w, readyAt(of[w], w)]));
       const limit = Math.min(...ready.values()) + (deadline ?? Infinity);
-      const own = [...ready.keys()].filter((worker) => ready.get(worker)! <= limit);
-      for (const [worker, at] of ready) if (at > limit && at === now[worker]) now[worker] = limit;
-      if (own.length === 0) continue;
-      // The server of all workers is rank 0. Some workers count as so many clients beside it.
-      const hasServer = algorithm === 'parameterServer' && groups.length === 1;
-      const duration = collectiveTime(
-        hasServer ? workers.slice(0, own.length + 1) : own,
-        up,
-        back,
-        line.call === 'gather',
-      );
+      const own = [...ready.keys()].filter((worker) => ready.get(worker)! <= limit + EPSILON);
+      for (const [worker, at] of ready) if (!own.includes(worker) && at === now[worker]) stop(worker, limit);
+      if (own.length === 0) return [];
+      const flows =
+        algorithm === 'ring'
+          ? ringFlows(own, up, line.call === 'gather')
+          : serverFlows(hasServer ? withServer(own) : own, up, back);
+      const links = new Set(flows.flatMap(({ message }) => linksOf(message)));
+      return [{ members, own, flows, links, ready: Math.min(limit, Math.max(...ready.values())) }];
+    });
+    const users = (link: string): number => planned.filter(({ links }) => links.has(link)).length;
+    for (const { members, own, flows, ready } of planned) {
+      for (const flow of flows) bytes += flow.size;
+      const isInterpolated = algorithm === 'parameterServer' && up !== back;
+      const duration: Timer = (at) =>
+        isInterpolated ? integrate(at, (time) => flowTime(flows, time, users, true)) : flowTime(flows, at, users);
       const needs = own.flatMap((worker) => [`collective ${worker}`, `message ${worker}`]);
-      const start = firstFree(needs, Math.max(Math.min(limit, Math.max(...ready.values())), delayedUntil), duration);
-      const end = start + duration;
+      const start = firstFree(needs, Math.max(ready, delayedUntil), duration);
+      const end = start + duration(start);
       bookings.push({ holds: own.map((worker) => `collective ${worker}`), start, end });
       const missed = { line, end, round: step, holders: hasServer ? [0] : own, size: back };
       for (const worker of members) {
         ends[worker] = end;
-        result[worker] = [...result[worker], end, ...(own.includes(worker) ? [] : [missed])];
+        result[worker] = [...result[worker], end, ...(own.includes(worker) || clients || backups ? [] : [missed])];
       }
       for (const worker of own) senders.add(worker);
     }
@@ -212,11 +235,18 @@ export function simulate({ network, algorithm, dataflow, computeTimes, size, ste
       case 'add':
         return workers.map((worker) => [...new Set([...of[worker], ...values[line.other][worker]])]);
       case 'gradientAt': {
-        const computing = workers.slice(line.first);
+        const computing = clients?.[step] ?? workers.slice(line.first);
         download(computing, of);
         for (const worker of computing) {
-          now[worker] = Math.max(now[worker], dataflow ? timeOf(of[worker]) : 0) + computeTimes[worker];
+          now[worker] = machines[worker].compute(
+            Math.max(now[worker], dataflow ? timeOf(of[worker]) : 0),
+            computeTimes[worker],
+          );
           for (const { computed } of kept.values()) computed.add(worker);
+        }
+        if (backups) {
+          const end = computing.map((worker) => now[worker]).sort((a, b) => b - a)[backups];
+          for (const worker of computing) if (now[worker] > end) stop(worker, end);
         }
         return workers.map((worker) => (worker < line.first ? values[line.to][worker] : [now[worker]]));
       }
@@ -230,9 +260,22 @@ export function simulate({ network, algorithm, dataflow, computeTimes, size, ste
     }
   }
 
-  for (let step = 0; step < steps; step++) {
+  function runStep(step: number): void {
     begun = [...now];
-    for (const line of lines) if (step % line.period === 0) values[line.to] = run(line, step);
+    for (const line of lines) if ((step + (line.offset ?? 0)) % line.period === 0) values[line.to] = run(line, step);
   }
+
+  if (failures?.rollbacks) {
+    const ms = withRollbacks(failures, steps, (step, start, isRepeated) => {
+      const before = bytes;
+      now.fill(start);
+      bookings.length = 0;
+      runStep(step);
+      if (isRepeated) bytes = before;
+      return Math.max(...now);
+    });
+    return { ms, MB: bytes };
+  }
+  for (let step = 0; step < steps; step++) runStep(step);
   return { ms: Math.max(...now, ...(dataflow ? values.x.map(timeOf) : [])), MB: bytes };
 }

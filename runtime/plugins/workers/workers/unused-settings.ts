@@ -1,0 +1,157 @@
+/** The settings of workers that cannot affect a run, each with its reason. */
+import type { BoundKind, Params } from '../../../api/descriptor.ts';
+import type { RunContext, UnusedSetting } from '../../../api/team.ts';
+import { type Compressing, compressionTimesOf, NO_COMPRESSOR } from './compression.ts';
+import type { Paced } from './pace.ts';
+
+interface Settings extends Omit<Paced, 'compressionTimes'>, Compressing {
+  readonly accelerator?: BoundKind;
+  readonly errorFeedback: boolean;
+  readonly feedback: string;
+  readonly nCorrupted: number;
+}
+
+interface Rule extends Omit<UnusedSetting, 'name' | 'isSet'> {
+  readonly names: readonly string[];
+  readonly holds: boolean;
+}
+
+export function unusedSettings(values: Settings, params: Params, run: RunContext): readonly UnusedSetting[] {
+  const found = new Map<string, UnusedSetting>();
+  for (const { names, holds, ...why } of [...rulesOfTime(values, run), ...rulesOfMessages(values, run)]) {
+    for (const name of holds ? names : []) {
+      const isSet = values[name as keyof Settings] !== params[name].default;
+      if (!found.has(name)) found.set(name, { name, isSet, ...why });
+    }
+  }
+  return [...found.values()];
+}
+
+function rulesOfTime(values: Settings, { problem, optimizer, hasNetwork, overlaps }: RunContext): readonly Rule[] {
+  const { count, barrier, computeTime, gradient, accelerator, stragglers, nCorrupted, checkpointEvery } = values;
+  const rule = barrier.descriptor.rule(barrier.values, count);
+  const isAsynchronous = rule.waitsFor === 'nobody';
+  const nDropped = rule.waitsFor === 'first' ? count - rule.count : 0;
+  const timesLayers = gradient === 0 && problem.works !== undefined;
+  const computes = computeTime !== 0 || typeof gradient === 'object' || (timesLayers && accelerator !== undefined);
+  const compresses = optimizer.compression ?? optimizer.compressorCalls;
+  const isBusy = computes || compresses !== undefined || compressionTimesOf(values).some(({ time }) => time > 0);
+  const addTime = 'add a `computeTime`';
+  return [
+    {
+      names: ['checkpointEvery', 'checkpointTime'],
+      holds: isAsynchronous,
+      reason: 'the server of asynchronous workers keeps the model, so they neither save checkpoints nor roll back',
+      hint: 'remove it; a failed worker is late by `restart`',
+      isNoted: true,
+    },
+    {
+      names: ['computeTime', 'jitter', 'stragglers', 'slowdown'],
+      holds: problem.role === 'consensus' && !optimizer.sendsItself,
+      reason: 'a consensus problem has no gradients to compute',
+      hint: 'remove it',
+    },
+    {
+      names: ['jitter', 'stragglers', 'slowdown', 'stragglerRanks'],
+      holds: !computes,
+      reason: 'gradients take no time',
+      hint: addTime,
+    },
+    {
+      names: ['price', 'timeToFailure', 'checkpointEvery'],
+      holds: !isBusy && !hasNetwork && !isAsynchronous,
+      reason: 'the run has no simulated time',
+      hint: addTime,
+    },
+    {
+      names: ['timeToFailure'],
+      holds: !isBusy && (checkpointEvery === 0 || isAsynchronous),
+      reason: 'without checkpoints, workers only fail while they compute, and gradients take no time',
+      hint: addTime,
+    },
+    {
+      names: ['checkpointEvery'],
+      holds: values.timeToFailure === 0 && values.checkpointTime === 0,
+      reason: 'workers never fail, and checkpoints take no time',
+      hint: 'add `timeToFailure` or `checkpointTime`',
+    },
+    {
+      names: ['slowdown', 'stragglerRanks'],
+      holds: stragglers === 0,
+      reason: 'there are no stragglers',
+      hint: 'add `stragglers: 1`',
+    },
+    { names: ['stragglers'], holds: values.slowdown === 1, reason: '`slowdown` is 1', hint: 'raise `slowdown`' },
+    {
+      names: ['accelerator'],
+      holds: !timesLayers,
+      reason: gradient === 0 ? 'the problem has no layers to time' : '`gradient` replaces the layers of the problem',
+      hint: 'give the accelerator to a workload in `gradient`, or state a `computeTime`',
+    },
+    {
+      names: ['accelerator'],
+      holds: computeTime !== 0 && !overlaps,
+      reason: '`computeTime` overrides it',
+      hint: 'remove one of them',
+    },
+    {
+      names: ['corrupted'],
+      holds:
+        computes &&
+        typeof computeTime === 'number' &&
+        values.jitter === 0 &&
+        values.timeToFailure === 0 &&
+        values.slowdown > 1 &&
+        values.stragglerRanks === 'first' &&
+        nCorrupted <= stragglers &&
+        stragglers <= nDropped,
+      reason: `all corrupted workers are also stragglers, which \`${barrier.label}\` drops`,
+      hint: 'add `stragglerRanks: last` to make other workers slow',
+      isNoted: true,
+    },
+  ];
+}
+
+function rulesOfMessages(values: Settings, { optimizer, hasNetwork }: RunContext): readonly Rule[] {
+  const { compression, compressorCalls, talks, sendsItself, exchanges = 1 } = optimizer;
+  const hasCompressor = values.compressor.descriptor.name !== NO_COMPRESSOR;
+  return [
+    {
+      names: ['reachedBandwidth'],
+      holds: !hasNetwork,
+      reason: 'the run has no network',
+      hint: 'add `on` and a topology',
+    },
+    {
+      names: ['errorFeedback', 'feedback', 'feedbackDecay'],
+      holds: !hasCompressor,
+      reason: 'the workers have no `compressor`',
+      hint: (compression ?? compressorCalls) ? "remove it; it does not apply to the optimizer's compressor" : 'add one',
+    },
+    {
+      names: ['feedback', 'feedbackDecay'],
+      holds: !values.errorFeedback,
+      reason: 'error feedback is off',
+      hint: 'add `errorFeedback: true`',
+    },
+    {
+      names: ['feedback', 'feedbackDecay'],
+      holds: talks === 'neighbours' && !sendsItself && exchanges > 0,
+      reason: 'gossip with error feedback always compresses the change of a public copy, as in CHOCO-SGD',
+      hint: 'remove it',
+      isNoted: true,
+    },
+    {
+      names: ['feedbackDecay'],
+      holds: values.feedback === 'changes',
+      reason: '`feedback: changes` keeps no error that could decay',
+      hint: 'remove one of them',
+    },
+    {
+      names: ['compressionTime'],
+      holds: !hasCompressor && values.compressedSize === 0 && !compression && !compressorCalls,
+      reason: 'nothing is compressed',
+      hint: 'add a `compressor`',
+    },
+  ];
+}

@@ -1,0 +1,65 @@
+/** The failures of the reference clock, which are scripted instead of random. Times are in ms. */
+
+export interface ScriptedFailures {
+  /** Without checkpoints, a worker fails each time that it has computed for so long. */
+  readonly every: number;
+  readonly restart: number;
+  /** With checkpoints, some worker fails at each of the times `at`. */
+  readonly rollbacks?: { readonly at: readonly number[]; readonly interval: number; readonly saving: number };
+}
+
+/** A worker that keeps a list of all its computations. */
+export function failingWorker(failures: ScriptedFailures | undefined) {
+  const { every = Infinity, restart = 0 } = failures && !failures.rollbacks ? failures : {};
+  let pieces: { from: number; to: number; fails: boolean }[] = [];
+  const worker = {
+    downUntil: 0,
+    /** Returns when it has finished. */
+    compute(start: number, duration: number): number {
+      const from = Math.max(start, worker.downUntil);
+      const sinceFailure = pieces.reduce((sum, one) => (one.fails ? 0 : sum + one.to - one.from), 0);
+      const length = Math.min(duration, every - sinceFailure);
+      pieces.push({ from, to: from + length, fails: length < duration });
+      return length < duration ? worker.compute(from + length + restart, duration - length) : from + length;
+    },
+    stop(at: number): void {
+      pieces = pieces
+        .filter(({ from }) => from < at)
+        .map((one) => (one.to < at ? one : { ...one, to: at, fails: false }));
+      const failure = pieces.findLast(({ fails }) => fails);
+      if (failure && failure.to + restart > at) worker.downUntil = Math.max(worker.downUntil, failure.to + restart);
+    },
+  };
+  return worker;
+}
+
+/**
+ * Returns the end of a run whose steps each end with a barrier. `runStep` returns the end of a step that all workers
+ * begin at `start`. After a failure, the steps since the last checkpoint really run again.
+ */
+export function withRollbacks(
+  { restart, rollbacks }: ScriptedFailures,
+  steps: number,
+  runStep: (step: number, start: number, isRepeated: boolean) => number,
+): number {
+  const { at, interval, saving } = rollbacks!;
+  const pending = [...at];
+  let time = 0;
+  let unsaved = 0;
+  let firstUnsaved = 0;
+  for (let step = 0; step < steps; step++) {
+    const end = runStep(step, time, false);
+    unsaved += end - time;
+    const saves = unsaved >= interval;
+    time = end + (saves ? saving : 0);
+    while (pending[0] < time) {
+      time = pending.shift()! + restart;
+      for (let again = firstUnsaved; again <= step; again++) time = runStep(again, time, true);
+      if (saves) time += saving;
+    }
+    if (!saves) continue;
+    unsaved = 0;
+    firstUnsaved = step + 1;
+  }
+  return time;
+}
