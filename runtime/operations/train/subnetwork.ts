@@ -81,8 +81,11 @@ function createSubnetworks(network: Network): Subnetworks {
       if (isStar) kept.sort((a, b) => a[0] - b[0] || a[1] - b[1]);
       const switches = vertices.slice(ranks.length);
       const canReduce = (vertex: number): number => (vertex < nRanks ? 0 : (reducers?.[vertex - nRanks] ?? 1));
+      // A tree has no routes to choose. Choosing would read the speeds, and keep its schedule from being shared.
+      const isTree = !shape.oneWay && kept.length === 2 * (vertices.length - 1);
+      const routed = isTree ? { ...shape, spread: undefined, uneven: undefined } : shape;
       const listed: ListedNetwork = {
-        shape: { ...shapeOfRanks(shape, ranks.length), nSwitches: switches.length, nLinks: kept.length },
+        shape: { ...shapeOfRanks(routed, ranks.length), nSwitches: switches.length, nLinks: kept.length },
         interfaces,
         links: kept.map(([tail, head, link]) => [tail, head, bandwidth[link], latency[link]]),
         ...(rated && { rated: kept.map(([, , link]) => rated[link]) }),

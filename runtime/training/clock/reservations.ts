@@ -18,6 +18,18 @@ export interface Reservations {
   transfers(transfers: readonly Transfer[], readyOf: (transfer: Transfer) => number): readonly Flight[];
 }
 
+interface Interval {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** The index of the first interval that ends at `time` or later. Most calls concern the last ones. */
+function firstUntil(intervals: readonly Interval[], time: number): number {
+  let index = intervals.length;
+  while (index > 0 && intervals[index - 1].to >= time) index--;
+  return index;
+}
+
 /** Resources are links, from 0, and two for each worker: its collectives, and its point-to-point messages. */
 const collectivesOf = (worker: number): number => -1 - 2 * worker;
 const messagesOf = (worker: number): number => -2 - 2 * worker;
@@ -25,7 +37,7 @@ const messagesOf = (worker: number): number => -2 - 2 * worker;
 /** `delay`: see `ChannelParts`. */
 export function createReservations(delay: () => number): Reservations {
   /** Disjoint intervals in ascending order. */
-  const occupied = new Map<number, readonly (readonly [number, number])[]>();
+  const occupied = new Map<number, Interval[]>();
 
   function firstFree(resources: readonly number[], ready: number, durationFrom: (start: number) => number): number {
     let start = ready;
@@ -34,7 +46,9 @@ export function createReservations(delay: () => number): Reservations {
       const duration = durationFrom(start);
       if (duration <= 0) break;
       for (const resource of resources) {
-        for (const [from, to] of occupied.get(resource) ?? []) {
+        const known = occupied.get(resource) ?? [];
+        for (let i = firstUntil(known, start); i < known.length; i++) {
+          const { from, to } = known[i];
           if (from < before + duration - SLACK && to > start + SLACK) start = to;
         }
       }
@@ -45,11 +59,13 @@ export function createReservations(delay: () => number): Reservations {
   function occupy(resources: readonly number[], start: number, end: number): void {
     for (const resource of end > start ? resources : []) {
       const known = occupied.get(resource) ?? [];
-      const touched = known.filter(([from, to]) => from <= end && to >= start);
-      const merged = [Math.min(start, touched[0]?.[0] ?? start), Math.max(end, touched.at(-1)?.[1] ?? end)] as const;
-      const all = [...known.filter(([, to]) => to < start), merged, ...known.filter(([from]) => from > end)];
-      if (all.length > MOST_INTERVALS) all.splice(0, 2, [all[0][0], all[1][1]]);
-      occupied.set(resource, all);
+      if (known.length === 0) occupied.set(resource, known);
+      const first = firstUntil(known, start);
+      let last = first;
+      while (last < known.length && known[last].from <= end) last++;
+      const from = Math.min(start, known[first]?.from ?? start);
+      known.splice(first, last - first, { from, to: last > first ? Math.max(end, known[last - 1].to) : end });
+      if (known.length > MOST_INTERVALS) known.splice(0, 2, { from: known[0].from, to: known[1].to });
     }
   }
 
