@@ -19,8 +19,8 @@ one, the run fails. No data is lost or sent twice.
 
 **Several faults** are nested calls, each with its own times. On the same cable, they make it flap; where they overlap, their speeds multiply.
 
-**In a training run**, the times count from its start, and a collective sees the faults that have begun when it starts. With \`nccl\`, they count from
-the first byte, without the latencies of the library.
+**In a training run**, the times count from its start; see \`docs/reference/timing.md\`. With \`nccl\`, a collective meets them without the
+latencies of the library.
 
 **Validated** against closed forms for a ring that slows down, a flow that stalls, and spraying without one spine; see \`docs/evidence/fabrics.md\`.`,
   cites: [],

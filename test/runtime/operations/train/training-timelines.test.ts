@@ -1,5 +1,6 @@
 /** The timeline of a training point agrees with its metrics, and leads to the lines of a body. */
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { linesOfBodies, type TrainingCharts, type TrainingTimeline } from '../../../../runtime/api/point-details.ts';
 import { createExpansion } from '../../../../runtime/operations/expand.ts';
 import { pointAnswer } from '../../../../runtime/operations/point-answer.ts';
@@ -115,5 +116,21 @@ describe('the timeline of a training point', () => {
     const { traceEvents } = (await open('local')).ask('trace') as { traceEvents: Record<string, unknown>[] };
     const { ts, dur, args } = traceEvents.findLast(({ cat }) => cat === 'sending') ?? {};
     assert.deepEqual([ts, dur, args], [90_000, 12_000, { step: 2, statement: 'x = average(x)', line: 3 }]);
+  });
+});
+
+describe('the example of client selection', () => {
+  it('shows the long download of the slow client, and only the selected clients in the all-reduce', async () => {
+    const { planned } = await analyze(readFileSync('examples/client-selection.syncline', 'utf8'));
+    const answer = pointAnswer(planned!.plan.experiments[0], { axes: { eligible: 7 } }, builtinCatalog);
+    const [, { bars, lines }] = (JSON.parse([...answer].join('')) as TrainingCharts).timelines ?? [];
+    const named = (name: string): number[] => [...bars.line.keys()].filter((i) => bars.name?.[i] === name);
+    // 25 MB at 10 Mb/s.
+    const slow = named('download').filter((i) => Math.abs(bars.end[i] - bars.start[i] - 20) < 1e-6);
+    assert.deepEqual(
+      slow.map((i) => lines[bars.line[i]].name),
+      ['worker 7'],
+    );
+    assert.equal(named('all-reduce').length, 3);
   });
 });
