@@ -220,7 +220,21 @@ function restore(state: State, panel: vscode.WebviewPanel, stored: StoredResults
   state.entries.set(keyOf(entry), entry);
   state.panels.adopt(panel, entry);
   updateContext(state);
-  void remember(state, restored.run);
+  const loading = stored.view.report ? Promise.resolve() : loadReport(state, restored);
+  void loading.catch((error: Error) => console.error(error.message)).then(() => remember(state, restored.run));
+}
+
+/** The state of a panel lacks a large report, and one that has arrived just before the reload. The history has both. */
+async function loadReport({ history, platform, entries, panels, texts }: State, restored: Entry): Promise<void> {
+  const past = restored.run === undefined ? undefined : await history.find(restored.run);
+  const records = past && (await history.readRecords(past.id));
+  if (!records) return;
+  const [{ report }] = await platform.readStored(records, past.file);
+  if (entries.get(keyOf(restored)) !== restored) return;
+  const view = { ...restored.view(), state: past.state, problem: past.problem, report };
+  const entry = storedEntry({ uri: restored.uri, view }, texts);
+  entries.set(keyOf(entry), entry);
+  panels.update(entry);
 }
 
 /** Loads the text of a past run, to detect changes of the file. */

@@ -38,6 +38,10 @@ export function outcomeOf(view: ResultsView): Outcome {
   if (view.changed) return { icon: 'history', words: ': out of date', isError: false };
   if (state === 'cancelled') return { icon: 'circle-slash', words: ' cancelled', isError: false };
   if (state === 'failed') return { icon: 'error', words: ' failed', isError: true };
+  const hasFailed = report?.failures.length || report?.expectations.some(({ passed }) => passed === false);
+  // The claims that stopped points leave undecided have not failed.
+  if (report?.unfinished && !hasFailed)
+    return { icon: 'circle-slash', words: `: done, ${report.unfinished.length} stopped`, isError: false };
   return judged([view], '');
 }
 

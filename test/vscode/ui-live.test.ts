@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import type { Locator } from 'playwright-core';
 import { TAKES_SHOTS } from './harness/drive-workbench.ts';
 import { inPlayground, inVsCode } from './harness/panel-hosts.ts';
+import { storedState } from './harness/stored-state.ts';
 import { until } from './harness/until.ts';
 import { checkViews, closePoint, type PanelHost, press, tableOf } from './harness/use-controls.ts';
 
@@ -109,7 +110,12 @@ for (const [where, start] of [
     });
 
     it('opens an unfinished point in sight, with its measures, also after a reload', async () => {
-      if (where === 'panel') await host.page.reload();
+      if (where === 'panel') {
+        await until('the workbench has stored the panel', async () =>
+          (await storedState(host.page)).includes('long results'),
+        );
+        await host.page.reload();
+      }
       await runs('stopped').waitFor();
       if (where === 'panel') await host.panel.getByText('from an earlier session').waitFor();
       await shoot('reloaded');

@@ -13,9 +13,10 @@ export function latestValues({ trace, course }: UnfinishedRecord, experiment: Ex
   const wanted = [
     targetOf(experiment).metric,
     drawnTarget(experiment)?.metric ?? 'loss',
+    'testAccuracy',
     ...(experiment.measures ?? []),
   ];
-  const names = [...new Set([...wanted, 'testAccuracy'])].filter(
+  const names = [...new Set(wanted)].filter(
     (name) => Object.hasOwn(values, name) && values[name].some((value) => value !== null),
   );
   return Object.fromEntries(names.slice(0, MAX_METRICS).map((name) => [name, values[name].at(-1) ?? null]));
