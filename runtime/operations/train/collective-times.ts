@@ -121,15 +121,18 @@ export function collectiveTimes(parts: CollectiveParts, message: CollectiveMessa
     );
   }
 
-  const keyOf = (senders: readonly number[]): string =>
-    senders.length === nRanks || (history.isHealthy && subnetworksOf(first.network).isSymmetric)
-      ? `any ${senders.length}`
-      : senders.join();
+  const isSymmetric = history.isHealthy && subnetworksOf(first.network).isSymmetric;
+  const keyOf = (senders: readonly number[]): string => (isSymmetric ? `${senders.length}` : senders.join());
+  const roundOf = (senders: readonly number[]) => reductionsOf((cabling) => placeRound(parts, cabling, senders));
+  const byCount: (readonly Reduction[])[] = [];
 
   return {
     servers: algorithm.descriptor.servers?.(algorithm.values, nRanks),
-    among: (senders) =>
-      bySenders.get(keyOf(senders), () => [reductionsOf((cabling) => placeRound(parts, cabling, senders))])[0],
+    among(senders) {
+      if (!isSymmetric && senders.length < nRanks) return bySenders.get(senders.join(), () => [roundOf(senders)])[0];
+      byCount[senders.length] ??= roundOf(senders);
+      return byCount[senders.length];
+    },
     inGroups: (groups, isRegular) =>
       bySenders.get(isRegular ? `blocks ${groups.length}` : `groups ${groups.map(keyOf).join(';')}`, () => {
         if (isRegular) return together(groups);

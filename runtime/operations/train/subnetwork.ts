@@ -72,6 +72,10 @@ function createSubnetworks(network: Network): Subnetworks {
         if (vertex < 0) {
           const { out, into, peer } = cableBeside(~vertex);
           kept.push([number, numberOf[peer], out], [numberOf[peer], number, into]);
+          // A complete graph stays complete, so that other servers are reached directly.
+          for (const link of isComplete ? linksFrom(~vertex).filter((one) => members.has(to[one])) : []) {
+            kept.push([number, numberOf[to[link]], link], [numberOf[to[link]], number, link]);
+          }
           continue;
         }
         for (const link of linksFrom(vertex))

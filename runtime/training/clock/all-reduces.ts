@@ -80,8 +80,10 @@ export function createAllReduces(shared: ChannelParts, pace: Pace, declared: Dec
   return {
     state: { sent, durations, turns },
     select(workers) {
-      const isSame = selected?.length === workers.length && selected.every((worker, i) => worker === workers[i]);
-      if (!isSame) selected = Array.from(workers);
+      // Caches and the journal keep the earlier list.
+      const senders = new Array<number>(workers.length);
+      for (let i = 0; i < senders.length; i++) senders[i] = workers[i];
+      selected = senders;
     },
     reduce() {
       const who = participants();

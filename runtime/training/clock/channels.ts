@@ -20,6 +20,7 @@ export interface ChannelParts {
   readonly everyone: readonly number[];
   /** Whether the run has simulated time. If not, channels only count bytes. */
   readonly isRunning: boolean;
+  readonly countsPayload?: boolean;
   /** Ticks, by worker: compute time of its last gradient, and of the compression since then. */
   readonly last: Float64Array;
   readonly compressed: Float64Array;

@@ -26,6 +26,8 @@ export interface ClockParts {
   readonly nWorkers: number;
   /** Of the problem. */
   readonly dimension?: number;
+  /** If false, `ledger.payload` is incomplete. */
+  readonly countsPayload?: boolean;
   readonly declared: DeclaredMessages;
   readonly pace?: Pace;
   readonly traffic?: Traffic;
@@ -110,6 +112,7 @@ export function createClock(parts: ClockParts): RunClock {
     graph,
     everyone: Array.from(everyone),
     isRunning,
+    countsPayload: parts.countsPayload,
     last,
     compressed,
     nGradients,

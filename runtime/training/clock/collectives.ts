@@ -136,7 +136,7 @@ export function createCollectives(parts: ChannelParts, carried: Carried): Collec
     const { senders: all = everyone, groups = usual } = participants;
     if (all.length === 0) return [];
     const sending = sendersOf(groups, participants.senders);
-    countPayload(groups, sending);
+    if (parts.countsPayload) countPayload(groups, sending);
     if (!parts.isRunning) return [];
     dataflow?.download(all);
     if (compression) compress(all);

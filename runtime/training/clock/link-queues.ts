@@ -24,6 +24,10 @@ export interface LinkQueues {
   alone(routes: Routes, from: number, size: number): number;
 }
 
+/** The ticks of a transmission, which may depend on when it begins. */
+type Timer = number | ((begin: number) => number);
+
+const ticksFrom = (timer: Timer, begin: number): number => (typeof timer === 'number' ? timer : timer(begin));
 const ticksOn = ({ share, bandwidth }: Hop, size: number): number => size && ticksOf((size * share) / bandwidth);
 const isDown = ({ bandwidth }: Hop): boolean => bandwidth === 0;
 
@@ -36,31 +40,32 @@ export function createLinkQueues(nLinks: number, changes: readonly number[]): Li
 
   /** Replaces a gap that is over at `now`, or else the one that is over first. */
   function addGap(link: number, begin: number, end: number, now: number): void {
+    if (end <= now) return;
     let place = link * 2 * MOST_GAPS;
     for (let at = place; at < (link + 1) * 2 * MOST_GAPS; at += 2) if (gaps[at + 1] < gaps[place + 1]) place = at;
-    if (end <= now || end <= gaps[place + 1]) return;
+    if (end <= gaps[place + 1]) return;
     gaps[place] = begin;
     gaps[place + 1] = end;
   }
   /** The time at which a link begins to transmit a message that arrives at `head`. */
-  function transmit(link: number, head: number, ticksFrom: (begin: number) => number, now: number): number {
-    for (let at = link * 2 * MOST_GAPS; at < (link + 1) * 2 * MOST_GAPS; at += 2) {
-      const [from, to] = [gaps[at], gaps[at + 1]];
+  function transmit(link: number, head: number, timer: Timer, now: number): number {
+    for (let at = link * 2 * MOST_GAPS; head < free[link] && at < (link + 1) * 2 * MOST_GAPS; at += 2) {
+      const to = gaps[at + 1];
+      if (to < head) continue;
+      const from = gaps[at];
       const begin = Math.max(head, from);
-      if (begin > to || begin >= free[link] || begin + ticksFrom(begin) > to) continue;
-      gaps[at] = begin + ticksFrom(begin);
+      if (begin >= free[link] || begin + ticksFrom(timer, begin) > to) continue;
+      gaps[at] = begin + ticksFrom(timer, begin);
       if (begin > from) addGap(link, from, begin, now);
       return begin;
     }
     const begin = Math.max(head, free[link]);
     if (begin > free[link]) addGap(link, free[link], begin, now);
-    free[link] = begin + ticksFrom(begin);
+    free[link] = begin + ticksFrom(timer, begin);
     return begin;
   }
   /** A link that the route leaves in a later phase stands for the one that replaces it, at the same speed. */
-  function timerOf(hop: Hop, routes: Routes, size: number): (begin: number) => number {
-    const ticks = ticksOn(hop, size);
-    if (changes.length === 0) return () => ticks;
+  function timerOf(hop: Hop, routes: Routes, size: number): Timer {
     const ticksIn = (phase: number): number =>
       ticksOn(routes[phase].find(({ link }) => link === hop.link) ?? hop, size);
     return (begin) => durationOver(changes, begin, ticksIn);
@@ -89,15 +94,17 @@ export function createLinkQueues(nLinks: number, changes: readonly number[]): Li
           head = nextHead;
           tail = nextTail;
         }
-        const ticksFrom = timerOf(hop, routes, size);
-        const begin = transmit(hop.link, head, ticksFrom, from);
+        const timer = changes.length === 0 ? ticksOn(hop, size) : timerOf(hop, routes, size);
+        const begin = transmit(hop.link, head, timer, from);
         const latency = ticksOf(hop.latency);
         nextHead = Math.max(nextHead, begin + latency);
         // An earlier, slower link delays the last byte.
-        nextTail = Math.max(nextTail, tail + latency, begin + latency + ticksFrom(begin));
+        nextTail = Math.max(nextTail, tail + latency, begin + latency + ticksFrom(timer, begin));
       }
       // A change can also hit a fast link while a slower one still holds the message up.
-      return nextTail > changes[phase] ? Math.max(nextTail, from + alone(routes, from, size)) : nextTail;
+      return phase < changes.length && nextTail > changes[phase]
+        ? Math.max(nextTail, from + alone(routes, from, size))
+        : nextTail;
     },
     alone,
   };

@@ -141,6 +141,7 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
   const clock = createClock({
     nWorkers,
     dimension: facts.dimension,
+    countsPayload: parts.countsPayload,
     declared,
     notes: parts.notes,
     pace,

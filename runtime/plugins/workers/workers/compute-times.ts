@@ -30,8 +30,11 @@ export function samplerOf(time: TimeOrLaw, random: RandomStream, worker: number)
   return time.descriptor.build(time.values, random, worker);
 }
 
-export const compressionAt = (times: CompressionTimes, step: number): number =>
-  times.findLast(({ from }) => from <= step)!.time;
+export function compressionAt(times: CompressionTimes, step: number): number {
+  let stage = times.length - 1;
+  while (times[stage].from > step) stage--;
+  return times[stage].time;
+}
 
 /**
  * Returns a function that draws the time of the next gradient of a worker in s; `undefined` if no compute time is

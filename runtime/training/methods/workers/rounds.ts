@@ -65,15 +65,22 @@ export function createRounds(
   const chosen = new Float64Array(random ? workers.length : 0);
   const racing = clock && clock.nDropped > 0 ? clock : undefined;
   const inTime = new Float64Array(racing ? workers.length - racing.nDropped : 0);
+  let isReported = true;
   function draw(): void {
     if (!random) return;
     randomPlaces(random, nWorkers, workers);
     chosen.set(workers);
+    isReported = false;
   }
   function selected(): Int32Array {
     // A stored run continues with the workers of its round.
     if (random) workers.set(chosen);
     return workers;
+  }
+  /** Only when the round begins, because the loop reports the all-reduce of the previous one after `next`. */
+  function report(): void {
+    if (!isReported) clock?.select?.(selected());
+    isReported = true;
   }
   draw();
   return {
@@ -82,7 +89,7 @@ export function createRounds(
       return racing ? Int32Array.from(inTime) : selected();
     },
     begin(step) {
-      if (random) clock?.select?.(selected());
+      report();
       if (!racing) return;
       if (isFixed ? step % period === 0 : step === begin[0]) inTime.set(racing.race(selected(), lengthAt(step)));
       // The work of late workers takes time, but its result is never needed.
@@ -90,7 +97,7 @@ export function createRounds(
       for (const worker of selected()) if (!used.has(worker)) racing.compute(worker);
     },
     ends(step) {
-      if (random) clock?.select?.(selected());
+      report();
       if (isFixed) return (step + 1) % period === 0;
       if (step + 1 - begin[0] < lengthAt(begin[0])) return false;
       begin[0] = step + 1;
