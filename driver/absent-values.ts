@@ -5,7 +5,8 @@
  */
 import type { PlacedIssue } from '../language/analyze.ts';
 import type { Setting } from '../language/override.ts';
-import type { PlannedFile } from '../runtime/api/plan.ts';
+import { readsOtherPoints } from '../language/semantics/lines/check-claims.ts';
+import type { Experiment, PlannedFile } from '../runtime/api/plan.ts';
 
 export interface Reduced {
   /** The text that reads the value of each point in place of the absent ones: `time[alg: alg]`. */
@@ -27,19 +28,30 @@ export function withoutAbsentValues(
   const errors = issues.filter(({ severity }) => severity === 'error');
   for (const { code, place } of errors.toReversed()) {
     const start = starts[place.startLine] + place.startCharacter;
-    const axis = /([\p{L}\p{N}_]+)\s*:\s*$/u.exec(text.slice(starts[place.startLine], start))?.[1] ?? '';
+    const [, axis = '', sign] =
+      /([\p{L}\p{N}_]+)\s*(:|[=!]=)\s*$/u.exec(text.slice(starts[place.startLine], start)) ?? [];
     if (code !== 'axis/not-on-grid' || !settings.some(({ name }) => name === axis)) continue;
     axes.add(axis);
-    pieces.push(text.slice(starts[place.endLine] + place.endCharacter, end), axis);
-    end = start;
+    // No point has the absent value: `method == adam` becomes `method != method`.
+    const isCompared = sign !== ':';
+    const negated = `${sign === '==' ? '!=' : '=='} ${axis}`;
+    pieces.push(text.slice(starts[place.endLine] + place.endCharacter, end), isCompared ? negated : axis);
+    end = isCompared ? text.lastIndexOf(sign, start) : start;
   }
   if (axes.size === 0) return undefined;
   return { text: [text.slice(0, end), ...pieces.toReversed()].join(''), axes: [...axes] };
 }
 
-/** The plan of the unchanged file, with the axes of the changed one. */
+/**
+ * The plan of the unchanged file, with the axes of the changed one. Its operation and columns come along, because they
+ * contain the items of labelled axes, such as `sgd(lr)`.
+ */
 export function withAxesOf(whole: PlannedFile, changed: PlannedFile): PlannedFile {
-  const axesOf = new Map(changed.plan.experiments.map(({ name, axes }) => [name, axes]));
-  const experiments = whole.plan.experiments.map((one) => ({ ...one, axes: axesOf.get(one.name) ?? one.axes }));
+  const experiments = whole.plan.experiments.map((one): Experiment => {
+    const other = changed.plan.experiments.find(({ name }) => name === one.name);
+    if (!other) return one;
+    const columns = one.columns.map((column, i) => (readsOtherPoints(column.expr) ? column : other.columns[i]));
+    return { ...one, axes: other.axes, run: other.run, columns };
+  });
   return { ...whole, plan: { ...whole.plan, experiments } };
 }

@@ -16,12 +16,16 @@ import type { Place } from '../runtime/api/plan.ts';
 import * as ast from './generated/ast.ts';
 import { plainRuleName, wantedBy } from './parser-messages.ts';
 import { createPlainServices } from './plain-services.ts';
+import { axesOf, calleeName } from './semantics/expectation.ts';
 import { code } from './semantics/issues.ts';
+import { itemsOfAxis } from './semantics/lines/axis-items.ts';
 import { nearest } from './semantics/names/nearest.ts';
+import { isCallee } from './semantics/names/resolve.ts';
 import { explainCharacter } from './syntax/explain-character.ts';
 import { explainParserError } from './syntax/explain-parser-error.ts';
 import { plainNumber } from './syntax/odd-number.ts';
 import type { SyntaxIssue } from './syntax/syntax-spot.ts';
+import { nodesIn } from './syntax/walk-tree.ts';
 
 export interface Setting {
   readonly name: string;
@@ -124,8 +128,29 @@ function editsFor(setting: Setting, model: ast.Model, experiment: string | undef
   const isList = value.operator || ast.isList(value.start) || isConstantList(value.start, lets);
   return [
     ...constants.map((node) => edit(setting, node, 'value', written)),
-    ...axes.map((node) => edit(setting, node, 'values', isList ? written : `[${written}]`)),
+    ...axes.map((node) =>
+      edit(setting, node, 'values', itemsNamed(value, node) ?? (isList ? written : `[${written}]`)),
+    ),
   ];
+}
+
+/** `--set method=sgd` selects `sgd(lr)` from a list that uses other axes, because results call it by this name. */
+function itemsNamed({ start, operator }: ast.Range, line: ast.Vary): string | undefined {
+  if (operator || line.searched) return undefined;
+  const items = itemsOfAxis(line.axes[0]);
+  const columns = line.$container.statements.filter(ast.isLetDeclaration);
+  const names = new Set([...axesOf(line.$container), ...columns].map(({ name }) => name));
+  const readsAxis = (node: AstNode): boolean =>
+    ast.isNameReference(node) && !isCallee(node) && names.has(node.target.$refText);
+  if (!items.flatMap((item) => nodesIn(item)).some(readsAxis)) return undefined;
+  const selected = (ast.isList(start) ? start.items : [start]).map((one) =>
+    items.filter((item) => (ast.isCall(item) ? calleeName(item) : item.$cstNode?.text) === one.$cstNode?.text),
+  );
+  if (selected.some((found) => found.length === 0)) return undefined;
+  return `[${selected
+    .flat()
+    .map((item) => item.$cstNode?.text)
+    .join(', ')}]`;
 }
 
 /**

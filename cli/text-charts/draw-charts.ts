@@ -3,6 +3,7 @@
  */
 
 import pc from 'picocolors';
+import stringWidth from 'string-width';
 import { plainText } from '../../driver/plain-text.ts';
 import type { ChartModel } from '../../runtime/api/report.ts';
 import { answerBelow } from '../../runtime/charts/drawing/answer.ts';
@@ -12,6 +13,7 @@ import { chartNote } from '../../runtime/charts/drawing/chart-note.ts';
 import { facetsOf } from '../../runtime/charts/drawing/facets.ts';
 import { labelledSeries, withChosen } from '../../runtime/charts/drawing/series-looks.ts';
 import { unicodeText } from '../../runtime/charts/drawing/text-spans.ts';
+import { wrappedText } from '../../runtime/charts/drawing/wrapped-text.ts';
 import { summaryTable } from '../../runtime/charts/tables/summary-table.ts';
 import { drawBars } from './draw-bars.ts';
 import { drawField, fieldOf } from './draw-field.ts';
@@ -38,7 +40,7 @@ export function drawCharts(charts: readonly ChartModel[], { colors, width, said 
       const answer = answerBelow(chart, said);
       return [
         ...(chart.title ? [bold(plainText(unicodeText(chart.title)))] : []),
-        ...(answer ? [plainText(answer).replaceAll('`', '')] : []),
+        ...wrappedText(plainText(answer ?? '').replaceAll('`', ''), width, stringWidth),
         ...linesOf(chart, width, paint),
         '',
       ];

@@ -248,6 +248,7 @@ Measured times come from files: \`overlay: fromNcclTests("./all_reduce.log")\` i
 | Which all-reduce is fastest on this network? | \`vary alg = [ring, nccl, best]\` and \`chart line(x: size, y: time, series: alg)\` |
 | How far is it from the best possible time? | \`expect efficiency > 0.8\`: the ratio of \`timeLowerBound\` to \`time\` |
 | What does one slow link cost? | \`vary net = [pod, weakLink(pod, 0, 1, speed: 40%)]\` |
+| Which method is best after tuning? | \`vary method = [sgd(lr), adam(lr)]\`, \`search lr = 0.001 .. 1 log\` and \`minimize loss\` |
 | Which learning rate is best? | \`vary lr = 0.01 .. 1 in 5 log\` and \`let best = argmin(loss, over: lr)\` |
 | The same with fewer runs? | \`search lr = 0.01 .. 1 log\` instead of \`vary\`, and \`minimize loss within 40 runs\` |
 | After how many steps is the loss below 0.5? | \`measure trace(every: 1)\` and \`let arrival = stepsTo(loss <= 0.5)\` |

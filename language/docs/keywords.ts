@@ -142,7 +142,8 @@ export const STATEMENT_WORDS: readonly KeywordDoc[] = [
   },
   {
     word: 'vary',
-    summary: 'Adds an axis, which can be used anywhere in the experiment. Several axes make a grid.',
+    summary:
+      'Adds an axis, which can be used anywhere in the experiment. Several axes make a grid. Listed values can use other axes: `[sgd(lr), adam(lr)]`.',
     example:
       'vary size = 32 KiB .. 64 MiB by *2\nvary alg = [base, ours]\nvary (rows, cols) = [(4, 4), (4, 8)]\nvary n = 4 .. 64 by *2\nvary latency = 0 ns .. 1 us in 5',
     snippet: 'vary ${1:name} = $0',

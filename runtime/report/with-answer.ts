@@ -5,7 +5,7 @@
 
 import { isOperation, type Operation, operationOf } from '../api/operations.ts';
 import type { Experiment } from '../api/plan.ts';
-import type { Answer, ChartModel, ExperimentReport } from '../api/report.ts';
+import type { Answer, ChartModel, ExperimentReport, HeatmapModel } from '../api/report.ts';
 import type { RunRecord } from '../api/run.ts';
 import { answerOf } from '../charts/drawing/answer.ts';
 import { answersOfSearches } from '../charts/drawing/search-answer.ts';
@@ -13,8 +13,8 @@ import { isSummary } from '../charts/tables/summary-table.ts';
 import { COLLECTIVE, STEP, type Timed, timeAnswer } from './answers/collective-answer.ts';
 import { withFabric } from './answers/fabric-answer.ts';
 import { planAnswer } from './answers/plan-answer.ts';
-import { trainingAnswer } from './answers/training-answer.ts';
-import { counted } from './answers/words.ts';
+import { divergence, trainingAnswer } from './answers/training-answer.ts';
+import { counted, quoted } from './answers/words.ts';
 import { askedColumns } from './asked-columns.ts';
 import { collectiveCharts, stepCharts } from './default-charts/collective-chart.ts';
 import { measureCharts } from './default-charts/measure-charts.ts';
@@ -76,8 +76,8 @@ export function withAnswer(
   if (points.length === 0) return completed(report, experiment, allFailed(report), charts);
   // The default curves of a training say no more than its last values.
   const first = isDefault && isOperation('train', experiment.run) ? undefined : charts.at(0);
-  const ofChart = tuning ? tunedSentence(tuning, tunedTable(tuning)) : first && answerOf(first);
-  const found = summary.answer(experiment, results, points, ofChart);
+  const ofTuning = tuning && tunedAnswer(tuning, tunedTable(tuning), divergence({ points, results }));
+  const found = ofTuning ?? summary.answer(experiment, results, points, first && answerOf(first));
   const answer = isOperation('allreduce', experiment.run) ? withFabric(found, results, points) : found;
   return completed(report, experiment, answer, charts);
 }
@@ -113,15 +113,23 @@ function withTuning(report: ExperimentReport, experiment: Experiment, tuning: Tu
   const table = tunedTable(tuning);
   const written = report.charts.slice(0, experiment.charts.length);
   const own = written.length === 0 ? tunedCharts(tuning) : written.some(isSummary) ? [] : [table];
-  const text = tunedSentence(tuning, table);
-  const answer = text ? { text } : bestOf(report);
+  const answer = tunedAnswer(tuning, table) ?? bestOf(report);
   return completed(report, experiment, answer, [...written, ...own, ...report.charts.slice(written.length)]);
 }
 
-function tunedSentence({ best, atEnds }: Tuning, table: ChartModel): string | undefined {
+/** Some learning rates are expected to diverge, so only a method without any result is a warning. */
+function tunedAnswer({ best, atEnds }: Tuning, table: HeatmapModel, diverged?: string): Answer | undefined {
   const text = answerOf(withShownUnits(table, best.experiment));
-  const limit = ` Some best values of ${atEnds.join(' and ')} are at an end of their range, so a wider range may do better.`;
-  return text && `After tuning, ${continued(text)}${atEnds.length > 0 ? limit : ''}`;
+  if (!text) return undefined;
+  const lost = table.y.values.filter((_, row) => table.cells[row].includes(null)).map((name) => quoted(String(name)));
+  const sentences = [
+    `After tuning, ${continued(text)}`,
+    lost.length > 0 && `Results are missing for ${lost.join(' and ')}.`,
+    atEnds.length > 0 &&
+      `Some best values of ${atEnds.join(' and ')} are at an end of their range, so a wider range may do better.`,
+    diverged,
+  ];
+  return { text: sentences.filter(Boolean).join(' '), ...(lost.length > 0 && { isWarning: true }) };
 }
 
 /** Of several searches, that with the best value. */

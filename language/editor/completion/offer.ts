@@ -139,6 +139,7 @@ export const foldOffer = (fold: FoldInfo): Offer => ({
 export function statementKindOffer(kind: StatementKind, catalog: Catalog): Offer {
   const required = Object.keys(kind.params).filter((name) => isRequired(kind.params[name]));
   const stops = required.map((name, index) => `${name}: \${${index + 1}:${name}}`);
+  if (kind.params.yScale?.choices?.auto) stops.push('yScale: auto');
   return {
     label: kind.name,
     kind: CompletionItemKind.Class,

@@ -37,7 +37,7 @@ export function valueOffers(node: ast.NameReference, expected: Expectation | und
   if (expected?.axisName) return axes.map((axis) => axisOffer(axis, catalog));
   if (ast.isAxisArgument(node.$container) && node.$container.axis)
     return gridOffers(node.$container.axis?.$refText, axes);
-  const locals = AstUtils.getContainerOfType(node, ast.isVary) ? [] : localsOf(node);
+  const locals = readableLocals(node);
   if (isLinkEnd(node))
     return locals
       .filter((local) => isLocal(local) && localFitsPlace(local, node))
@@ -103,6 +103,14 @@ function isSame(own: ast.KindDeclaration | ast.LetDeclaration | undefined, decla
 }
 
 /** In `time[alg: |]`, the values from the `vary` line of the axis. */
+/** In a `vary` or `search` line, the arguments of listed items are offered the axes of other lines. */
+function readableLocals(node: ast.NameReference): readonly ast.Named[] {
+  const line = AstUtils.getContainerOfType(node, ast.isVary);
+  if (!line) return localsOf(node);
+  const isArgument = ast.isList(line.values?.start) && AstUtils.hasContainerOfType(node, ast.isArgument);
+  return isArgument ? localsOf(node).filter((local) => ast.isAxis(local) && local.$container !== line) : [];
+}
+
 function gridOffers(name: string, axes: readonly ast.Axis[]): Offer[] {
   const range = axes.find((axis) => axis.name === name)?.$container.values;
   if (!range?.start) return [];

@@ -45,12 +45,23 @@ export function bestValuesEdits(
   const edits = lines.map((line): OffsetEdit => {
     const node = line.$cstNode!;
     const names = ast.isVary(line) ? line.axes.map(({ name }) => name) : [];
-    if (names.some((name) => values[name] === undefined) || names.every(isWrittenOut)) return removal(text, node);
+    const isUnused = names.some((name) => values[name] === undefined);
+    // Another method may need the setting.
+    if (ast.isVary(line) && isUnused && names.some((name) => readElsewhere.has(name))) return asVaried(line);
+    if (isUnused || names.every(isWrittenOut)) return removal(text, node);
     const written = names.map(print).join(', ');
     const [left, right] = names.length > 1 ? [`(${names.join(', ')})`, `(${written})`] : [names[0], written];
     return { start: node.offset, end: node.end, text: `vary ${left} = [${right}]` };
   });
   return edits.some((edit) => edit.text !== '') ? edits : [];
+}
+
+/** The line with all its values, or with the start of a continuous range. */
+function asVaried(line: ast.Vary): OffsetEdit {
+  const { offset: start, end, text } = line.$cstNode!;
+  const { operator, by, count, start: first } = line.values;
+  if (operator && !by && !count) return { start, end, text: `vary ${line.axes[0].name} = [${first.$cstNode?.text}]` };
+  return { start, end, text: text.replace('search', 'vary') };
 }
 
 const nodesIn = (lines: readonly AstNode[]): AstNode[] => lines.flatMap((line) => AstUtils.streamAst(line).toArray());

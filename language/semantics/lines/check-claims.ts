@@ -85,5 +85,5 @@ function needsRuns(expr: Expr, columns: readonly Column[]): boolean {
   return exprs.some(readsOtherPoints);
 }
 
-const readsOtherPoints = (expr: Expr): boolean =>
+export const readsOtherPoints = (expr: Expr): boolean =>
   expr.op === 'at' || expr.op === 'fold' || partsOf(expr).some(readsOtherPoints);

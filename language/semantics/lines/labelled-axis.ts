@@ -66,17 +66,21 @@ export function axisAt(node: ast.NameReference, axis: ast.Axis, context: Context
 
 const isNamed = ({ is }: Type): boolean => is === 'kind' || is === 'file';
 
+const NO_VALUE: Expr = { op: 'index', target: { op: 'list', items: [] }, indices: [{ op: 'literal', value: 0 }] };
+
 /** `if method == "sgd" then values[0] else ...`. It reads the axis even if there is only one item. */
 export function selectedBy(axis: ast.Axis, values: readonly (Expr | undefined)[], context: Context): Expr | undefined {
   const items = context.labelledAxes?.get(axis);
   if (!items || !values.every(isDefined)) return undefined;
   const left: Expr = { op: 'name', name: axis.name };
-  return items.slice(0, Math.max(1, items.length - 1)).reduceRight(
+  // Results can be read with an axis that `--set` has changed. An unknown label then has no value.
+  const isOpen = context.phase === 'result';
+  return items.slice(0, isOpen ? items.length : Math.max(1, items.length - 1)).reduceRight(
     (whenFalse, { label }, i): Expr => {
       const condition: Expr = { op: 'binary', operator: '==', left, right: literal(label) };
       return { op: 'if', condition, whenTrue: values[i], whenFalse };
     },
-    values[values.length - 1],
+    isOpen ? NO_VALUE : values[values.length - 1],
   );
 }
 

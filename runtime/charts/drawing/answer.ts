@@ -35,6 +35,8 @@ export function answerOf(chart: ChartModel): string | undefined {
   if (!goal || chart.contours || chart.isStacked || !hasPositions(chart.kind)) return undefined;
   const isCurve: boolean = isCurveChart(chart);
   if (chart.facets) return isCurve && !chart.isDefault ? bestInFacets(chart, chart.facets.axis, goal) : undefined;
+  // A sensitivity chart shows the trials of a search, whose noise is not known.
+  if (chart.isDefault && chart.x.limits) return undefined;
   const series = comparedSeries(chart);
   if (isCurve) return chart.isDefault ? undefined : firstToReach(chart, series, goal);
   if (chart.unreached?.length && series.length === 1 && series[0].points.length === 1)
@@ -130,7 +132,9 @@ function bestRow(
     }),
   }));
   if (x.values.length > 1) {
-    return bestSeries(series, x, goal, bestWords(value, goal)) ?? `No ${y.label} is clearly best at any ${x.label}.`;
+    // A bold mean can be within the noise.
+    const words = bestWords(value, goal).replace(/^is /, 'is clearly ').replace(/^has /, 'clearly has ');
+    return bestSeries(series, x, goal, words) ?? `No ${y.label} is clearly best at any ${x.label}.`;
   }
   const points = series.flatMap((row) => row.points.map((point) => ({ ...point, x: row.name })));
   return bestGroup({ kind: 'bar', title, x: y, y: value, series: [{ name: '', points }] }, points, goal);

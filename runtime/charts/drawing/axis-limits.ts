@@ -3,6 +3,19 @@ import type { ChartModelAxis, SeriesChartModel } from '../../api/report.ts';
 import { FORMS } from './chart-forms.ts';
 import { drawnAxes } from './drawn-axes.ts';
 
+/** Fraction of a range that is added at an end without a limit, so that markers there stay whole. */
+const MARGIN = 0.03;
+
+export function widened(
+  from: number,
+  to: number,
+  scale: ChartModelAxis['scale'],
+  margin = MARGIN,
+): readonly [number, number] {
+  if (scale === 'log') return [from * (from / to) ** margin, to * (to / from) ** margin];
+  return [from - margin * (to - from), to + margin * (to - from)];
+}
+
 /** A zoom takes precedence. */
 export function withinLimits(model: SeriesChartModel): SeriesChartModel {
   if (!model.x.limits && !model.y.limits) return model;
@@ -12,10 +25,10 @@ export function withinLimits(model: SeriesChartModel): SeriesChartModel {
     !x.range || (Number(at) >= x.range[0] && Number(at) <= x.range[1]);
   const series = model.series.map((one) => ({ ...one, points: one.points.filter((point) => isVisible(point.x)) }));
   const { ys } = drawnAxes({ ...model, series });
-  return { ...model, x, y: ranged(model.y, FORMS[model.kind].fromZero ? [0, ...ys] : ys) };
+  return { ...model, x, y: ranged(model.y, FORMS[model.kind].fromZero ? [0, ...ys] : ys, MARGIN) };
 }
 
-function ranged(axis: ChartModelAxis, values: readonly number[]): ChartModelAxis {
+function ranged(axis: ChartModelAxis, values: readonly number[], margin = 0): ChartModelAxis {
   if (axis.range) return axis;
   const isLog = axis.scale === 'log';
   const fits = (value: number | undefined): value is number => value !== undefined && (!isLog || value > 0);
@@ -23,7 +36,10 @@ function ranged(axis: ChartModelAxis, values: readonly number[]): ChartModelAxis
   const drawable = values.filter(fits);
   const from = fits(min) ? min : drawable.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
   const to = fits(max) ? max : drawable.reduce((a, b) => Math.max(a, b), Number.NEGATIVE_INFINITY);
-  if (from < to) return { ...axis, range: [from, to] };
+  if (from < to) {
+    const [low, high] = widened(from, to, axis.scale, margin);
+    return { ...axis, range: [fits(min) || from === 0 ? from : low, fits(max) ? to : high] };
+  }
   // All points are beyond the only limit.
   if (fits(min)) return { ...axis, range: [min, isLog ? 10 * min : min + (Math.abs(min) || 1)] };
   return fits(max) ? { ...axis, range: [isLog ? max / 10 : max - (Math.abs(max) || 1), max] } : axis;

@@ -13,13 +13,13 @@ const LARGEST_BUNDLE = 4;
 /**
  * For each series, the number of earlier ones, drawn above it, that coincide with it at most of its points.
  */
-export function coveredBy(series: readonly ChartSeries[], { scale }: ChartModelAxis): readonly number[] {
+export function coveredBy(series: readonly ChartSeries[], { scale, range }: ChartModelAxis): readonly number[] {
   const place = scale === 'log' ? Math.log : (y: number) => y;
   const heights = series.map(({ points }) => {
     const stride = Math.max(1, Math.ceil(points.length / MOST_PLACES));
     return new Map(points.filter((_, i) => i % stride === 0).map(({ x, y }) => [x, place(y)]));
   });
-  const all = heights.flatMap((line) => [...line.values()]).filter(Number.isFinite);
+  const all = range?.map(place) ?? heights.flatMap((line) => [...line.values()]).filter(Number.isFinite);
   const span =
     all.reduce((a, b) => Math.max(a, b), Number.NEGATIVE_INFINITY) -
     all.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);

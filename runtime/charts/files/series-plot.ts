@@ -41,7 +41,9 @@ export function seriesPlot(model: SeriesChartModel, size: Pick<Rectangle, 'width
     ticks: {
       x: groups
         ? groups.map((group) => ({ label: labelOf(group), share: shareOf(group) }))
-        : asPowers(x.ticks(Math.min(8, Math.max(3, Math.floor(size.width / TICK_ROOM.x))))),
+        : asPowers(
+            x.ticks(Math.min(8, Math.max(model.x.scale === 'log' ? 3 : 4, Math.floor(size.width / TICK_ROOM.x)))),
+          ),
       y: asPowers(y.ticks(Math.min(7, Math.max(4, Math.floor(size.height / TICK_ROOM.y))))),
       isNamed: groups !== undefined,
     },

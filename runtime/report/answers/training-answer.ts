@@ -44,7 +44,7 @@ const nRunsOf = (points: readonly FinishedPoint[]): number => points.reduce((n, 
 const MOST_NAMED = 2;
 
 /** `2 of 6 runs diverged, at step 31: rate = 10 and rate = 30.` */
-function divergence({ points, results }: Training): string | undefined {
+export function divergence({ points, results }: Pick<Training, 'points' | 'results'>): string | undefined {
   const diverged = points.filter(({ runs }) => runs.some(({ metrics }) => metrics.diverged));
   if (diverged.length === 0) return undefined;
   const steps = diverged

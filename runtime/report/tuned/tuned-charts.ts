@@ -3,6 +3,7 @@ import type { Chart, ChartArg } from '../../api/plan.ts';
 import type { ChartModel, ChartPoint, HeatmapModel, ReportColumn, SeriesChartModel } from '../../api/report.ts';
 import type { RunRecord } from '../../api/run.ts';
 import { byX, chartPlace, scaleFor, sweepScale } from '../../charts/build/series.ts';
+import { widened } from '../../charts/drawing/axis-limits.ts';
 import { joinFacets } from '../../charts/drawing/facets.ts';
 import { PROGRESS_METRICS } from '../../charts/drawing/progress-metrics.ts';
 import { groupsOf } from '../chart-groups.ts';
@@ -80,8 +81,15 @@ function sensitivity(tuning: Tuning, curves: SeriesChartModel | undefined): Seri
   };
   const all = ranked.flatMap(pointsOf);
   const range = rate.searched?.form === 'between' ? rate.searched : undefined;
-  const places = all.map(({ x }) => Number(x));
+  // The axis includes the rates at which every run diverged.
+  const places = ranked
+    .flat()
+    .map(({ axes }) => axes[name])
+    .filter((x) => typeof x === 'number')
+    .sort((a, b) => a - b);
   const isLog = range ? range.log : [scaleFor(places), sweepScale('auto', places)].includes('log');
+  const scale = isLog ? 'log' : 'linear';
+  const [from, to] = widened(places[0], places[places.length - 1], scale);
   const start = Math.max(0, ...(curves?.series.map(({ points }) => points[0]?.y ?? 0) ?? []));
   const max = goal.direction === 'minimize' && start > 0 ? BEYOND_START * start : Number.POSITIVE_INFINITY;
   const visible = all.map(({ y }) => y).filter((y) => y <= max);
@@ -91,7 +99,7 @@ function sensitivity(tuning: Tuning, curves: SeriesChartModel | undefined): Seri
     // Trials from a range share no learning rate, so that a line would also jump with the other settings.
     kind: range && settings.length > 1 ? 'scatter' : 'line',
     title,
-    x: { label: name, unit, scale: isLog ? 'log' : 'linear' },
+    x: { label: name, unit, scale, ...(from < to && { limits: { min: from, max: to } }) },
     y: { label: goal.label, unit: goal.unit, scale: scaleFor(visible), ...(isCut && { limits: { max } }) },
     series: groupsOf(byMethod, [goal], results, best.experiment.columns, false).map((group) => ({
       name: group.name,

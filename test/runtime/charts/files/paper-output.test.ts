@@ -69,7 +69,7 @@ describe('the limits of axes', () => {
       [withinLimits(cut).x.range, withinLimits(cut).y.range],
       [
         [0, 2],
-        [0.25, 0.75],
+        [0.25, 0.765],
       ],
     );
     assert.ok(textsOf(whole).includes('4') && !textsOf(cut).includes('4'));
