@@ -180,6 +180,31 @@ for (const [where, start] of [
       });
     }
 
+    it('shows a tuned comparison as a grid and a table, and offers a logarithmic axis', async () => {
+      const lines = [
+        'train quadratic([c]) with method for 20 steps',
+        'vary c = [1, 2]',
+        'vary method = [sgd(lr), momentum(lr, 0.1)]',
+        'search lr = [0.1, 0.3]',
+        'minimize loss',
+        'measure trace(every: 2)',
+        'chart line(x: step, y: loss, series: method, facet: c)',
+      ];
+      await run({ ...SWEEP, name: 'tuned', lines });
+      const grid = charts().first();
+      await checkViews(host, 'the run', grid);
+      assert.deepEqual(await grid.locator('.facet h3').allTextContents(), ['c = 1', 'c = 2']);
+      assert.equal(await host.panel.locator('.summary-cells strong').count(), 2);
+      await grid.locator('.scale-offer').click();
+      await grid.locator('.scale-offer').waitFor({ state: 'hidden' });
+      assert.deepEqual(await grid.locator('.legend-item').allTextContents(), ['sgd (lr = 0.3)', 'momentum (lr = 0.3)']);
+      await grid.locator('.legend-item').first().click();
+      await checkViews(host, 'hiding a method', grid);
+      await shoot('tuned');
+      await grid.getByRole('button', { name: 'Write into the file' }).click();
+      await host.lines.filter({ hasText: /yScale:\slog/ }).waitFor();
+    });
+
     it('keeps all views equal during a run, and after it was cancelled', async () => {
       const endless = (name: string, ...lines: string[]) => host.run(textOf({ ...SWEEP, name, lines }));
       const training = 'train softmaxRegression(digits, batch: 16) with sgd(lr) across workers(2, computeTime: 20 ms)';

@@ -6,7 +6,7 @@ import { unicodeText } from '../../../runtime/charts/drawing/text-spans.ts';
 import { wrappedText } from '../../../runtime/charts/drawing/wrapped-text.ts';
 import type { Theme } from '../theme.ts';
 import type { Titles } from './axis-titles.ts';
-import { paintShapes } from './paint-shapes.ts';
+import { paintShapes, paintText } from './paint-shapes.ts';
 
 export const IMAGE_RATIO = 2;
 
@@ -55,12 +55,11 @@ export function chartImage(image: ChartImage): string {
   context.translate(0, legendHeight);
   context.font = legendFont(theme);
   context.fillStyle = theme.foreground;
-  for (const [i, line] of above.entries()) context.fillText(line, 0, i * rowHeight(theme));
+  for (const [i, line] of above.entries()) paintText(context, line, [0, i * rowHeight(theme)]);
   context.textAlign = 'right';
   if (image.titles.colour) context.fillText(image.titles.colour, width, 0, width * 0.4);
-  context.textAlign = 'center';
   const foot = aboveHeight + height + 4;
-  for (const [i, line] of below.entries()) context.fillText(line, width / 2, foot + i * rowHeight(theme));
+  for (const [i, line] of below.entries()) paintText(context, line, [width / 2, foot + i * rowHeight(theme)], 0.5);
   context.textAlign = 'left';
   context.translate(0, aboveHeight);
   image.paint(context);
@@ -85,7 +84,7 @@ interface PlacedEntry extends LegendEntry {
 function wrapped(text: string, theme: Theme, width: number): readonly string[] {
   const { context } = createCanvas(1, 1);
   context.font = legendFont(theme);
-  return wrappedText(unicodeText(text), width, (line) => context.measureText(line).width);
+  return wrappedText(text, width, (line) => context.measureText(unicodeText(line)).width);
 }
 
 /** Arranges legend entries in rows. */
@@ -115,7 +114,7 @@ function paintEntry(context: CanvasRenderingContext2D, { label, sample, x }: Pla
   context.translate(x, y);
   context.font = legendFont(theme);
   context.fillStyle = theme.foreground;
-  context.fillText(unicodeText(label), SAMPLE.width + 8, 0);
+  paintText(context, label, [SAMPLE.width + 8, 0]);
   context.translate(0, (theme.fontSize - SAMPLE.height) / 2);
   paintShapes(context, sample, theme);
   context.restore();

@@ -7,8 +7,8 @@ import { facetColumns, facetsOf } from '../../../runtime/charts/drawing/facets.t
 import { facetGrid } from '../../../runtime/charts/files/chart-drawing.ts';
 import { element } from '../element.ts';
 import type { Mark } from '../table/row-of-point.ts';
-import { readTheme } from '../theme.ts';
 import { createAxisTitles } from './axis-titles.ts';
+import { figureTheme } from './figure-image.ts';
 import { labelNode } from './label-node.ts';
 import { paintShapes } from './paint-shapes.ts';
 import type { PlotListener, PlotView } from './plot-view.ts';
@@ -49,7 +49,7 @@ export function createFacetPlot({ onZoom, onPick }: PlotListener): PlotView<Seri
       const width = root.clientWidth;
       if (!current || width === 0) return undefined;
       const { shapes, bottom } = facetGrid(current, 0, width);
-      return { width, height: bottom, paint: (context) => paintShapes(context, shapes, readTheme()) };
+      return { width, height: bottom, paint: (context) => paintShapes(context, shapes, figureTheme()) };
     },
     dispose() {
       for (const view of views) view.dispose();

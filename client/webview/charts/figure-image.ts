@@ -12,6 +12,9 @@ const DOTS_PER_INCH = 600;
 /** Canvases of browsers are limited. */
 const MOST_DOTS = 8000;
 
+/** The current colours, with the font for which saved figures are laid out. */
+export const figureTheme = (): Theme => ({ ...readTheme(), fontFamily: FONT_FAMILY, fontSize: FONT + 1 });
+
 /** Returns the image of a chart in Base64. */
 export function figureImage(model: ChartModel): string {
   const { width, height, shapes } = chartDrawing(model, true);
@@ -19,8 +22,8 @@ export function figureImage(model: ChartModel): string {
   const canvas = element('canvas', { width: Math.round(width * scale), height: Math.round(height * scale) });
   const context = canvas.getContext('2d')!;
   const paper: Theme = {
-    ...readTheme(),
-    ...{ backdrop: 'light', background: '#ffffff', palette: COLOURS, fontFamily: FONT_FAMILY, fontSize: FONT + 1 },
+    ...figureTheme(),
+    ...{ backdrop: 'light', background: '#ffffff', palette: COLOURS },
     ...{ foreground: TEXT_COLOUR, faint: `${TEXT_COLOUR}cc`, axis: `${TEXT_COLOUR}99` },
   };
   context.fillStyle = paper.background;

@@ -8,6 +8,7 @@ import {
   type MarkerShape,
   markerPath,
   PATH_RADIUS,
+  type Point,
   type Shape,
   type Stroke,
 } from '../../../runtime/charts/drawing/shape.ts';
@@ -46,18 +47,19 @@ function paintLabel(
   context.rotate((-turn * Math.PI) / 180);
   context.fillStyle = inkColour(ink, theme);
   context.textBaseline = baseline ?? 'top';
-  paintText(context, text, align === 'end' ? 1 : align === 'middle' ? 0.5 : 0);
+  paintText(context, text, [0, 0], align === 'end' ? 1 : align === 'middle' ? 0.5 : 0);
   context.restore();
 }
 
-/** Paints at the origin, with subscripts and superscripts. `anchor` is the fraction of the text that is left of it. */
-function paintText(context: CanvasRenderingContext2D, text: string, anchor: number): void {
+/** Paints a label with its subscripts and superscripts. `anchor` is the fraction of it that is left of the point. */
+export function paintText(context: CanvasRenderingContext2D, text: string, [x, y]: Point, anchor = 0): void {
   const spans = spansOf(text).map((span) => ({ ...span, ...placeOfSpan(span) }));
   const widths = spans.map((span) => span.size * context.measureText(span.text).width);
   const em = context.measureText('\u2003').width;
   const baseline = context.measureText('H').actualBoundingBoxDescent;
+  context.save();
   context.textAlign = 'start';
-  context.translate(-anchor * widths.reduce((a, b) => a + b, 0), 0);
+  context.translate(x - anchor * widths.reduce((a, b) => a + b, 0), y);
   spans.forEach((span, i) => {
     context.save();
     context.translate(0, (1 - span.size) * baseline - span.rise * em);
@@ -66,6 +68,7 @@ function paintText(context: CanvasRenderingContext2D, text: string, anchor: numb
     context.restore();
     context.translate(widths[i], 0);
   });
+  context.restore();
 }
 
 function paintLines(context: CanvasRenderingContext2D, { lines, isClosed, fill, stroke }: Lines, theme: Theme): void {

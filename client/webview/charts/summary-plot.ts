@@ -3,7 +3,7 @@ import type { HeatmapModel } from '../../../runtime/api/report.ts';
 import { summaryShapes } from '../../../runtime/charts/files/summary-shapes.ts';
 import { type SummaryCell, type SummaryTable, summaryTable } from '../../../runtime/charts/tables/summary-table.ts';
 import { element } from '../element.ts';
-import { readTheme } from '../theme.ts';
+import { figureTheme } from './figure-image.ts';
 import { labelNode } from './label-node.ts';
 import { paintShapes } from './paint-shapes.ts';
 import type { PlotView } from './plot-view.ts';
@@ -27,7 +27,7 @@ export function createSummaryPlot(): PlotView<HeatmapModel> {
     picture() {
       if (!table) return undefined;
       const { width, height, shapes } = summaryShapes(table);
-      return { width, height, paint: (context) => paintShapes(context, shapes, readTheme()) };
+      return { width, height, paint: (context) => paintShapes(context, shapes, figureTheme()) };
     },
     dispose: () => root.remove(),
   };

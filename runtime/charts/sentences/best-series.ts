@@ -38,7 +38,6 @@ export function bestSeries(
   if (nWins === at.size) return `${quoted(name)} ${words} ${preposition} every ${x.label || 'series'}.`;
   const ranges =
     isOrdered &&
-    scores[1].nWins > 0 &&
     inRanges(
       all.sort((a, b) => Number(a.x) - Number(b.x)),
       x,
@@ -56,12 +55,18 @@ export function bestSeries(
 const winsOf = (name: string, contests: readonly Contest[]): number =>
   contests.filter((contest) => contest.leaders.length === 1 && contest.leaders[0] === name).length;
 
-/** Each range belongs to a series that leads all of it, and wins at least once there. */
+/** Each range belongs to a series that leads all of it, and wins there at least once. The last one can be shared. */
 function inRanges(contests: readonly Contest[], x: ChartModelAxis, words: string): string | undefined {
   const ranges: { readonly name: string; readonly upTo: string }[] = [];
   for (let rest = contests; rest.length > 0; ) {
+    if (ranges.length === MAX_RANGES) return undefined;
     const name = rest.find((contest) => contest.leaders.length === 1)?.leaders[0];
-    if (name === undefined || ranges.length === MAX_RANGES) return undefined;
+    if (name === undefined) {
+      const tied = rest[0].leaders.filter((one) => rest.every((contest) => contest.leaders.includes(one)));
+      if (tied.length < 2) return undefined;
+      ranges.push({ name: tied.map(quoted).join(' and '), upTo: '' });
+      break;
+    }
     const end = rest.findIndex((contest) => !contest.leaders.includes(name));
     const own = end < 0 ? rest : rest.slice(0, end);
     if (winsOf(name, own) === 0) return undefined;
@@ -69,6 +74,7 @@ function inRanges(contests: readonly Contest[], x: ChartModelAxis, words: string
     ranges.push({ name: quoted(name), upTo: `up to ${x.unit === '' ? `${x.label} = ` : ''}${last}` });
     rest = rest.slice(own.length);
   }
+  if (ranges.length < 2) return undefined;
   const middle = ranges.slice(1, -1).map(({ name, upTo }) => `, ${name} ${upTo}`);
   const nTies = contests.filter((contest) => contest.leaders.length > 1).length;
   const ties = nTies > 0 ? `, with ${nTies === 1 ? 'a tie' : 'ties'} at ${nTies} of ${contests.length} values` : '';

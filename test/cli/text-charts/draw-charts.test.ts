@@ -41,7 +41,9 @@ describe('charts as text', () => {
       { x: 'ring', y: 1 },
       { x: 'tree', y: 4 },
     ];
-    const rows = drawn({ ...line, kind: 'bar', series: [{ name: 'time', points }] }).split('\n');
+    const rows = drawn({ ...line, kind: 'bar', series: [{ name: 'time', points }] }, { ...plain, width: 60 }).split(
+      '\n',
+    );
     const length = (row: string) => row.split('█').length - 1;
     assert.equal(rows[1], 'ring is fastest: 1 s; tree needs 4 times as long.');
     assert.equal(length(rows[4]), 4 * length(rows[3]));

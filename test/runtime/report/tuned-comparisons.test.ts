@@ -6,6 +6,8 @@ import { seriesLegend } from '../../../runtime/charts/drawing/legend.ts';
 import { runExperiment } from '../../../runtime/operations/run-experiment.ts';
 import { createPointRunner, type PointRunner } from '../../../runtime/operations/run-point.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
+import { drawChosen } from '../../../runtime/report/chosen-chart.ts';
+import { createReport } from '../../../runtime/report/create-report.ts';
 import { reportOf, runOf } from './report-of.ts';
 
 const train = (method: string): string => `train quadratic([1, 10]) with ${method} for 40 steps`;
@@ -160,6 +162,21 @@ describe('the default charts of a tuned comparison', () => {
       assert.equal(table.summary?.deviations[0][0], sampleStandardDeviation(rows.map(({ loss }) => Number(loss))));
     });
   }
+
+  it('keep the best curves when the panel chooses another metric', async () => {
+    const view = await runOf(
+      train('m'),
+      'vary m = [sgd(lr), adam(lr)]',
+      'vary lr = [0.01, 0.1]',
+      'measure trace(every: 10)',
+    );
+    const { charts, rows } = createReport(view.experiment, view.records);
+    const { series } = drawChosen({ place: 0, model: charts[0] }, { y: 'distance' }, view) as SeriesChartModel;
+    assert.deepEqual(
+      series.map(({ points }) => points[4].y),
+      rows.filter(({ lr }) => lr === 0.1).map(({ distance }) => distance),
+    );
+  });
 
   it('give a method that always diverges no value, however few its steps', async () => {
     const { charts } = await reportOf(

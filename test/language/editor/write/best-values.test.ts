@@ -24,6 +24,11 @@ function written(values: FoundValues['values'], file = FILE): string {
 }
 
 describe('the best values of a search', () => {
+  it('keep a setting that another varied method needs', () => {
+    const text = written({ rate: 6.4, speed: 1e9, size: 2 }, FILE.replace('search rule', 'vary rule'));
+    assert.match(text, /vary rate = \[6.4\].*\n {2}vary keep = \[0\]\n/);
+  });
+
   it('replace its lines in the file', () => {
     const text = written({ rate: 6.4, keep: 0.85, rule: 'momentum(lr: rate, momentum: keep)', speed: 1e9, size: 2 });
     assert.equal(

@@ -165,8 +165,9 @@ describe('sentences about random tables with ties', () => {
           leaders.filter((names) => names.length > 1 && names.includes(name)).length;
         if (text === undefined) return assert.equal(ties(''), xs.length);
         const names = namesIn(text);
+        const shared = namesIn(/then `.` and .*/.exec(text)?.[0] ?? '');
         assert.ok(
-          names.every((name) => wins(name) > 0),
+          names.every((name) => wins(name) > 0 || shared.includes(name)),
           text,
         );
         if (text.includes('every')) return assert.equal(wins(names[0]), xs.length);
@@ -182,6 +183,11 @@ describe('sentences about random tables with ties', () => {
           xs.every((x, i) => leaders[i].includes(names[ends.filter((end) => end < x).length])),
           text,
         );
+        for (const last of leaders.slice(ends.at(-1)))
+          assert.ok(
+            shared.every((name) => last.includes(name)),
+            text,
+          );
         assert.equal(numbersIn(text, /(?<=ties? at )\d/g)[0] ?? 0, ties(''));
       }),
       { numRuns: 500 },
