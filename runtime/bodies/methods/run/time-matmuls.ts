@@ -24,7 +24,7 @@ export function createMatmulMeter(body: BoundBody, machine: Machine, owner?: num
   function timerOf(call: Call): (worker: number) => number {
     const [left, right] = call.args.map(machine.slot);
     const known = new Map<string, number>();
-    const memberOf = (value: unknown): Shape => (Array.isArray(value) ? value[0] : value);
+    const memberOf = (value: unknown): Shape => (Array.isArray(value) ? value[0] : (value as Shape));
     return (worker) => {
       const first = memberOf(frames[worker][left]);
       const second = memberOf(frames[worker][right]);
