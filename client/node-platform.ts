@@ -61,12 +61,9 @@ export function createNodePlatform(context: vscode.ExtensionContext): Platform {
     async connect(options) {
       const { LanguageClient, TransportKind } = await import('vscode-languageclient/node');
       const server = { module: bundle('server'), transport: TransportKind.ipc, options: { execArgv } };
-      return new LanguageClient(
-        LANGUAGE,
-        'Syncline',
-        { run: server, debug: server },
-        { ...options, outputChannel: log() },
-      );
+      // Used when the extension itself is debugged; .vscode/launch.json attaches to this port.
+      const debug = { ...server, options: { execArgv: [...execArgv, '--inspect=127.0.0.1:6009'] } };
+      return new LanguageClient(LANGUAGE, 'Syncline', { run: server, debug }, { ...options, outputChannel: log() });
     },
     async run(planned, onText, signal, onUnderway, onStop, onNote) {
       const cache = keptPoints();
