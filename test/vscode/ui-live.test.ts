@@ -125,8 +125,8 @@ for (const [where, start] of [
       assert.ok(await speed.evaluate((node) => node.getBoundingClientRect().bottom <= window.innerHeight));
       await shoot('point');
       await host.panel.locator('.point').getByRole('slider').fill('0.8');
-      await speed.filter({ hasText: 'smoothing 0.8' }).waitFor();
       await shoot('smoothed');
+      assert.ok((await tableOf(speed)).some(([name]) => name === 'raw: speed'));
       await closePoint(host);
     });
 
