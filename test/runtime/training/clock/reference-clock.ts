@@ -252,6 +252,8 @@ export function simulate(scenario: Scenario) {
       }
       case 'mix':
       case 'push':
+        // The senders of a mean serve its downloads in turn: here in the order of the workers, else of their messages.
+        if (line.call === 'mix' && !dataflow) download(workers, of);
         return exchange(from(network === 'ring' ? [1, n - 1] : workers.slice(1)), of, true);
       case 'receive':
         return exchange(from([line.shift]), of, false);
