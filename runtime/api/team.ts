@@ -207,6 +207,8 @@ export interface RunContext {
   readonly problem: ProblemFacts;
   readonly optimizer: OptimizerFacts;
   readonly hasNetwork: boolean;
+  /** Whether the experiment reads `bytesUploaded` or `bytesDownloaded`. */
+  readonly countsPayload?: boolean;
   /** Whether the experiment has an `overlap` line. */
   readonly overlaps: boolean;
 }

@@ -1,4 +1,6 @@
 /** Warns of the settings of a training run that have no effect at any point of the experiment. */
+
+import { PAYLOAD_METRICS } from '../../../runtime/api/training.ts';
 import type { TrainedParts } from '../../../runtime/training/methods/check-fit.ts';
 import {
   describeUnused,
@@ -6,9 +8,11 @@ import {
   type UnusedInRun,
   unusedSettingsOf,
 } from '../../../runtime/training/methods/unused-settings.ts';
-import type * as ast from '../../generated/ast.ts';
+import * as ast from '../../generated/ast.ts';
+import { nodesIn } from '../../syntax/walk-tree.ts';
 import type { Context } from '../context.ts';
 import { settingIn } from '../lines/setting-in.ts';
+import { referredName } from '../names/referred-name.ts';
 import { createContentCache } from '../values/content-cache.ts';
 import type { Pick } from '../values/picks.ts';
 import { type CheckedKind, isError, type Placed, placed } from './findings-at-points.ts';
@@ -31,16 +35,18 @@ export function unusedSettingsCheck(
   };
   const overlaps = lines.overlap !== undefined;
   const namesEngine = lines.fidelity !== undefined;
+  const names = new Set(nodesIn(operation.$container).filter(ast.isNameReference).map(referredName));
+  const countsPayload = PAYLOAD_METRICS.some(({ name }) => names.has(name));
   const everywhere = new Map<string, boolean>();
 
   function unusedAt(pick: Pick): readonly UnusedInRun[] {
     const kinds = kindsAt(pick);
     if (!kinds || [...kinds.values()].some(({ findings }) => findings.some(isError))) return [];
-    const inputs = [...[...kinds.values()].map(({ value }) => value), overlaps, namesEngine];
+    const inputs = [...[...kinds.values()].map(({ value }) => value), overlaps, namesEngine, countsPayload];
     return known(context.catalog, inputs, () => {
       const bound = Object.fromEntries([...kinds].map(([part, kind]) => [part, kind.bound]));
       const parts = { ...bound, reduces: kinds.has('algorithm'), overlaps } as TrainedParts;
-      return unusedSettingsOf(parts, { hasNetwork: kinds.has('topology'), namesEngine });
+      return unusedSettingsOf(parts, { hasNetwork: kinds.has('topology'), namesEngine, countsPayload });
     });
   }
 

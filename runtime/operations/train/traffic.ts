@@ -35,6 +35,10 @@ export function createTraffic(
   const { id, seed, topology, algorithm: named, engine } = spec;
   if (!topology || !network) return { chosen, notes };
   const history = networkHistory(catalog, spec, topology, network);
+  const { nRanks, nSwitches, nLinks, oneWay } = history.first.network.shape;
+  if (spec.routes && !oneWay && nLinks === 2 * (nRanks + nSwitches - 1)) {
+    notes.add('`routes` has no paths to choose from, because the network is a tree');
+  }
   const onUnequal = (): void => void notes.add(EQUAL_SHARES);
   const traffic: RunTraffic = {
     chosen,

@@ -151,6 +151,7 @@ export function createCollectives(parts: ChannelParts, carried: Carried): Collec
       if (senders.length === 0) continue;
       const reductions = byGroup?.[group] ?? NO_REDUCTIONS;
       for (let i = 0; i < reductions.length; i++) ledger.send(reductions[i].bytes);
+      if (isDelayed && reductions.some(({ left }) => left > 0)) parts.notes.add(NOT_OVERLAPPED);
       const slowest = latestOf(readyTimes, senders);
       const followsGradient = !isDelayed && readyTimes[slowest] === now[slowest];
       const computed = followsGradient ? last[slowest] + (isInEveryStep ? compressed[slowest] : 0) : 0;
@@ -234,6 +235,7 @@ export function createCollectives(parts: ChannelParts, carried: Carried): Collec
   };
 }
 
+const NOT_OVERLAPPED = '`overlap` splits a delayed average into buckets, but does not start it earlier';
 const NO_REDUCTIONS: readonly Reduction[] = [];
 
 /** The first of the workers with the latest time. */

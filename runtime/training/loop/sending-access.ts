@@ -22,6 +22,8 @@ export interface SendingParts extends Pick<TrainingParts, 'workers' | 'traffic' 
 /** Such workers state the time of their compression apart from that of a gradient. */
 const AVERAGING: OptimizerFacts = { effectiveStep: null, talks: 'everyone' };
 
+const COMPRESSED_ONCE = 'the `compressor` of the workers has no effect on messages that the optimizer has compressed';
+
 export function createSendingAccess({
   workers,
   traffic,
@@ -43,6 +45,7 @@ export function createSendingAccess({
       const { form, count, layers, isNumber, compressor, among } = message;
       const all = isNumber ? undefined : gradients().messages;
       const messages = all?.ofFragment?.({ offset: 0, dimension: count, layers }) ?? all;
+      if (compressor && messages?.send) notes?.add(COMPRESSED_ONCE);
       if (!clock.isRunning && !workers) return { messages };
       const sending = sentIn(message, facts, workers);
       const ofWhole = isNumber || compressor ? undefined : pace?.beforeReduction;

@@ -2,7 +2,7 @@
  * The settings that cannot affect a training run. The checker warns of those that affect no point of an experiment, so
  * that a sweep can include a baseline that ignores some.
  */
-import type { UnusedSetting } from '../../api/team.ts';
+import type { RunContext, UnusedSetting } from '../../api/team.ts';
 import type { TrainedParts } from './check-fit.ts';
 
 export const NO_EFFECT_CODE = 'train/no-effect';
@@ -18,12 +18,15 @@ export const describeUnused = ({ name, reason }: UnusedSetting): string =>
 /** `workers` must be those that the experiment names. `namesEngine`: whether it has a `fidelity` line. */
 export function unusedSettingsOf(
   parts: TrainedParts,
-  { hasNetwork, namesEngine = false }: { readonly hasNetwork: boolean; readonly namesEngine?: boolean },
+  {
+    namesEngine = false,
+    ...context
+  }: Pick<RunContext, 'hasNetwork' | 'countsPayload'> & { readonly namesEngine?: boolean },
 ): readonly UnusedInRun[] {
   const { problem, workers, algorithm, reduces, overlaps = false } = parts;
   const optimizer = parts.optimizer.descriptor.facts(parts.optimizer.values);
   const team = workers?.descriptor.facts(workers.values);
-  const run = { problem: problem.descriptor.facts(problem.values), optimizer, hasNetwork, overlaps };
+  const run = { problem: problem.descriptor.facts(problem.values), optimizer, overlaps, ...context };
   const found: UnusedInRun[] = [
     ...(team?.unusedSettings?.(run) ?? []).map((setting) => ({ ...setting, of: 'workers' as const })),
     ...(optimizer.unusedSettings ?? []).map((setting) => ({ ...setting, of: 'optimizer' as const })),

@@ -84,6 +84,7 @@ describe('a setting without an effect', () => {
     ],
     ['feedbackDecay', 'compressor: signs, errorFeedback: true, feedback: changes, feedbackDecay: 0.5'],
     ['accelerator', 'accelerator: throughput(1 TFLOP/s)'],
+    ['gradient,compressedSize', 'gradient: 1 GB, compressedSize: 1 MB'],
     ['corrupted', ATTACKED],
     ['', `${ATTACKED}, stragglerRanks: last`],
   ]) {
@@ -110,6 +111,29 @@ describe('a setting without an effect', () => {
       runs.map(({ notes }) => notes.join().includes('`overlap` has no effect')),
       [false, true],
     );
+  });
+
+  it('is named in the results if only the run can tell', async () => {
+    const bodies = `optimizer hurried { x = x - 0.1 * average(gradientAt(x), deadline: 1 s) }
+      optimizer flowing { schedule dataflow  x = x - 0.1 * average(gradientAt(x)) }
+      optimizer packed(pack: compressor) { x = x - 0.1 * average(pack(gradientAt(x))) }`;
+    for (const [name, rule, rest] of [
+      ['deadline', 'hurried', 'workers(8) for 1 steps'],
+      ['schedule dataflow', 'flowing', 'workers(8) for 1 steps'],
+      ['compressor', 'packed(signs)', 'workers(8, compressor: halfPrecision) for 1 steps'],
+      ['routes', 'sgd(0.1)', `team ${ON} for 1 steps routes ecmp`],
+      [
+        'overlap',
+        'diloco(sgd(0.1), sgd(1), period: 2, delay: 1)',
+        `workers(8, gradient: resnet50) ${ON} for 2 steps overlap bucket`,
+      ],
+    ]) {
+      const [{ notes }] = await runLine(`rule across ${rest}`, [rule], bodies);
+      assert.ok(
+        notes.some((note) => note.includes(`\`${name}\``)),
+        name,
+      );
+    }
   });
 
   it('regains it if other workers than the attackers are the stragglers', async () => {

@@ -112,7 +112,7 @@ function rulesOfTime(values: Settings, { problem, optimizer, hasNetwork, overlap
   ];
 }
 
-function rulesOfMessages(values: Settings, { optimizer, hasNetwork }: RunContext): readonly Rule[] {
+function rulesOfMessages(values: Settings, { optimizer, hasNetwork, countsPayload }: RunContext): readonly Rule[] {
   const { compression, compressorCalls, talks, sendsItself, exchanges = 1 } = optimizer;
   const hasCompressor = values.compressor.descriptor.name !== NO_COMPRESSOR;
   return [
@@ -121,6 +121,18 @@ function rulesOfMessages(values: Settings, { optimizer, hasNetwork }: RunContext
       holds: !hasNetwork,
       reason: 'the run has no network',
       hint: 'add `on` and a topology',
+    },
+    {
+      // A workload also gives a compute time, and a size the time of compression.
+      names: [
+        ...(typeof values.gradient === 'number' && !(hasCompressor || compression || compressorCalls)
+          ? ['gradient']
+          : []),
+        ...(hasCompressor || !values.compressionTime ? ['compressedSize'] : []),
+      ],
+      holds: !hasNetwork && !countsPayload,
+      reason: 'the run has no network',
+      hint: 'add `on` and a topology, or read `bytesUploaded`',
     },
     {
       names: ['errorFeedback', 'feedback', 'feedbackDecay'],
