@@ -118,6 +118,8 @@ const REDUCTIONS: Readonly<Record<string, string>> = {
   max: 'torch.amax',
   min: 'torch.amin',
   median: 'medianOf',
+  argmax: 'argmaxOf',
+  argmin: 'argminOf',
 };
 
 function foldWords(name: string): readonly (readonly [string, Translation])[] {

@@ -8,6 +8,7 @@ import type { Catalog } from '../../api/descriptor.ts';
 import type { BodyFault, TrainSpec } from '../../api/run.ts';
 import type { KeptOfRun, TrainingResult } from '../../api/training.ts';
 import { BodyError } from '../../bodies/interpreter.ts';
+import { TooFewSendersError } from '../../bodies/methods/words/combine-senders.ts';
 import { describeFault } from '../../bodies/watch/describe-fault.ts';
 import { bodiesIn, measureNames } from '../../bodies/watch/measures-in.ts';
 import { currentMonitor, type Follower } from '../../bodies/watch/monitor.ts';
@@ -87,6 +88,7 @@ export function trainBodies(
   } catch (error) {
     if (!(error instanceof BodyError) || !failed) throw error;
     const { fault, kept } = replay(failed.from, failed.to);
-    return { failure: { ...failureOf(error), ...(fault && { message: fault.message }), kept: { ...kept, fault } } };
+    const failure = failureOf(error.cause instanceof TooFewSendersError ? error.cause : error);
+    return { failure: { ...failure, ...(fault && { message: fault.message }), kept: { ...kept, fault } } };
   }
 }

@@ -2,7 +2,7 @@
 
 # ruff: noqa: F401
 from .aggregators import WeightedAggregator, centeredClipping, coordinateMedian, majorityVote, weiszfeld
-from .arrays import largest, medianOf, oneHot, reshape, sortedElements, withElement
+from .arrays import argmaxOf, argminOf, largest, medianOf, oneHot, reshape, sortedElements, withElement
 from .compressed import Compressor
 from .compressors import CompressorBody, Piecewise, Uncompressed
 from .elementwise import ElementwiseRule

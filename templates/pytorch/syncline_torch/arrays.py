@@ -45,6 +45,17 @@ def medianOf(v: Tensor, dim: int | None = None, keepdim: bool = False) -> Tensor
     return (low + high) / 2
 
 
+def argmaxOf(v: Tensor, dim: int | None = None, keepdim: bool = False) -> Tensor:
+    """Skips NaN, which `torch.argmax` would select. If all values are NaN, it gives the last index."""
+    v, dim = (v.flatten(), 0) if dim is None else (v, dim)
+    isTop = v == torch.where(v.isnan(), -math.inf, v).amax(dim, keepdim=True)
+    return torch.where(isTop.any(dim, keepdim), isTop.byte().argmax(dim, keepdim), v.size(dim) - 1)
+
+
+def argminOf(v: Tensor, dim: int | None = None, keepdim: bool = False) -> Tensor:
+    return argmaxOf(-v, dim, keepdim)
+
+
 def sortedElements(v: Tensor) -> Tensor:
     return v.flatten().sort().values.view(v.shape)
 

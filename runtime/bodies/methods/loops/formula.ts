@@ -21,6 +21,9 @@ export interface Operation extends Omit<Operator, 'apply'> {
   readonly derivative?: FunctionInfo['derivative'];
 }
 
+/** The product of the chain rule. A value without effect, such as a branch that is not taken, needs no derivative. */
+export const chainRule = (a: number, b: number): number => (a === 0 || b === 0 ? 0 : a * b);
+
 const OPERATIONS: readonly Operation[] = [
   ...Object.entries(OPERATORS).map(([name, operator]) => ({ name, ...operator })),
   {
@@ -41,10 +44,9 @@ const OPERATIONS: readonly Operation[] = [
     partials: ({ a, zero, op }) => [zero, op('!=', a, zero), op('==', a, zero)],
     time: 3,
   },
-  // The product of the chain rule. A value without effect, such as a branch that is not taken, needs no derivative.
   {
     name: 'chainRule',
-    apply: (a, b) => (a === 0 || b === 0 ? 0 : a * b),
+    apply: chainRule,
     text: (a, b) => `${a} === 0 || ${b} === 0 ? 0 : ${a} * ${b}`,
   },
   ...FUNCTIONS.filter(({ ofList }) => !ofList),

@@ -11,7 +11,6 @@ import { variablesIn } from '../reads.ts';
 import { type Machine, passIn } from '../run/machine.ts';
 import { asTensor, copyInto, isTensor as isDenseTensor, type Tensor, tensorOn } from '../tensor.ts';
 import { itemOf } from '../words/folds.ts';
-import { PRODUCT } from '../words/matrices.ts';
 import type { Call } from '../words/word.ts';
 import { SampleMatrix } from './sample-matrix.ts';
 import { type Differentiable, differentiable, type Tape } from './tape.ts';
@@ -83,7 +82,8 @@ export function createEvaluator(machine: Machine): (block: Block, evaluation: Ev
     const given = instruction.args.map(get);
     if (word.joinsItems) return JOINS[word.joinsItems](given[0] as unknown[], tape);
     if (word.selectsItem && given.length === 2) return itemOf(given[0] as Tensor[], asTensor(given[1]).data[0]);
-    const product = word === PRODUCT && given[0] instanceof SampleMatrix && given[0].times(given[1] as Tensor, tape);
+    const product =
+      word.acceleratorWork === 'matmul' && given[0] instanceof SampleMatrix && given[0].times(given[1] as Tensor, tape);
     if (product) return product;
     const args = given.map((arg, k) => (instruction.args[k].form === 'plain' && isTensor(arg) ? arg.data[0] : arg));
     const key = word.keepsState ? `${worker} ${machine.pass}` : worker;

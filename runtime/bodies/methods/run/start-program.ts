@@ -8,7 +8,6 @@ import { programToRun, watchMethod } from '../../watch/watch-method.ts';
 import type { CheckedBody } from '../checks/check-body.ts';
 import { findPairValues } from '../pair-values.ts';
 import { statementText } from '../statement-text.ts';
-import { TooFewSendersError } from '../words/combine-senders.ts';
 import type { Host } from '../words/word.ts';
 import { compileBlock } from './compile-block.ts';
 import { createMachine, type KindOf, type Machine, type Values } from './machine.ts';
@@ -67,8 +66,7 @@ export function startProgram(checked: Compilable, values: Values, host: Host, wo
 export function inStatement(error: unknown, body: Body, at: number, step?: number): unknown {
   if (!(error instanceof EvaluationError)) return error;
   const when = step === undefined ? '' : `, in step ${step}`;
-  const code = error instanceof TooFewSendersError ? error.code : 'body/value';
-  return new BodyError(code, at, `${error.message} (\`${statementText(body, at)}\`${when})`, undefined, {
+  return new BodyError('body/value', at, `${error.message} (\`${statementText(body, at)}\`${when})`, undefined, {
     cause: error,
   });
 }

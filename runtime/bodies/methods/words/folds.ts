@@ -3,6 +3,7 @@
  */
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { medianOf } from '../../../training/methods/columns.ts';
+import { chainRule } from '../loops/formula.ts';
 import { packedOf } from '../packed.ts';
 import {
   asTensor,
@@ -84,7 +85,7 @@ const ofComponents = ({ name, what, of, derivative, sorts }: Fold): Word => ({
   start: () => (v: Tensor) => of(v.data),
   back([by], [v]: [Tensor], [into], result) {
     const at = derivative(v.data, result.data[0]);
-    for (let i = 0; into && i < into.length; i++) into[i] += by * at(i);
+    for (let i = 0; into && i < into.length; i++) into[i] += chainRule(by, at(i));
   },
 });
 
@@ -174,7 +175,7 @@ const overAxis = ({ name, what, of, derivative, sorts }: Fold, axis: 'rows' | 'c
   back: (by, [v]: [Tensor], [into], result) =>
     eachLine(v, axis, (line, index, first, stride) => {
       const at = derivative(line, result.data[index]);
-      for (let k = 0; into && k < line.length; k++) into[first + k * stride] += by[index] * at(k);
+      for (let k = 0; into && k < line.length; k++) into[first + k * stride] += chainRule(by[index], at(k));
     }),
 });
 
@@ -209,7 +210,7 @@ export const FOLD_WORDS: readonly Word[] = [
     ofPacked: ([a, b], results) => dotsOfPacked(a, b, results),
     back: ([by], args: Tensor[], into) => {
       for (const [k, sum] of into.entries()) {
-        for (let i = 0; sum && i < sum.length; i++) sum[i] += by * args[1 - k].data[i];
+        for (let i = 0; sum && i < sum.length; i++) sum[i] += chainRule(by, args[1 - k].data[i]);
       }
     },
   },

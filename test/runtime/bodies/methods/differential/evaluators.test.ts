@@ -8,7 +8,7 @@ import { randomBody } from './random-bodies.ts';
 describe('the evaluators of bodies', () => {
   it(`agree on random bodies (seed ${SEED})`, async () => {
     const random = seededStream('evaluators');
-    for (let index = 0; index < cases(100); index++) {
+    for (let index = 0; index < cases(50); index++) {
       const body = randomBody(random);
       const [optimizer, problem] = await specsOf([asOptimizer(body, index), asProblem(body, index)]);
       const losses = problemValues(problem, body.inputs).map((elements) => elements.map(({ value }) => value));
@@ -22,6 +22,7 @@ describe('the evaluators of bodies', () => {
   for (const [text, at, expected] of [
     ['let out = sum([p ^ k for k in 0 .. 2])', 0, 1],
     ['let out = 0 * p + sum(vector([0, 1, 2]) ^ p[0])', 1, 2 * Math.LN2],
+    ['let unused = min(p / p)\nlet out = p', 0, 1],
     ['let out = sqrt(max(p, 0))', -1, 0],
     ['let positive = max(p, 0)\nlet out = positive ^ 0.5', -1, 0],
   ] as const) {

@@ -1,0 +1,43 @@
+/** Violations of the oracles that are correct or documented behavior, by their reason. */
+import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
+import { onlyGossips } from './methods.ts';
+import { followsClock, type Violation } from './oracles.ts';
+import { has } from './outcomes.ts';
+
+const uses = ({ features }: Violation, word: string): boolean =>
+  features.some(({ text }) => text.split(/\W+/).includes(word));
+
+const isOnlyLoss = ({ detail }: Violation): boolean => /^loss [^;]*$/.test(detail);
+
+/** The feature whose effect is missing. */
+const ignored = ({ oracle, subject, features }: Violation) =>
+  oracle === 'ignored' ? features.find(({ name }) => name === subject) : undefined;
+
+function isStatedDifference(one: Violation): boolean {
+  const differences = builtinCatalog.find('optimizer', one.subject.split('(')[0])?.writtenDifferences ?? [];
+  return differences.some((stated) => stated.in === 'weights' && stated.settings?.some((name) => uses(one, name)));
+}
+
+export const EXCEPTIONS: Readonly<Record<string, (violation: Violation) => boolean>> = {
+  'the reference page states that the text has other weights': (one) =>
+    one.oracle === 'twins differ' && isOnlyLoss(one) && isStatedDifference(one),
+  'each call in a body draws its own initial factors for PowerSGD': (one) =>
+    one.oracle === 'twins differ' &&
+    isOnlyLoss(one) &&
+    uses(one, 'powerSgd') &&
+    !/writtenRule|writtenMeasured/.test(one.method),
+  'senders that depend on the step or on the links are only counted in the run': (one) =>
+    one.detail.startsWith('workers/too-few') && /Group|Deadline|gossip|dadam/i.test(one.method),
+  'a gossip method leaves `using` unused, so that one sweep can have both kinds of methods': (one) =>
+    ignored(one)?.place === 'algorithm' && onlyGossips(one.method),
+  'asynchronous workers use the parameter server anyway': (one) =>
+    ignored(one)?.name === 'server' && has(one, 'async', 'ssp'),
+  'the method overlaps communication and computation, so the longer one hides the other': (one) =>
+    /writtenFlow|writtenLate|delay: 1/.test(one.method) && /slower|changesTime/.test(`${ignored(one)?.effect}`),
+  'other times select other senders, or fewer': (one) => one.oracle === 'faster' && followsClock(one),
+  '`until` charges a final average of the workers': (one) =>
+    one.oracle === 'not neutral' &&
+    one.subject === 'until' &&
+    !one.detail.includes('loss') &&
+    one.detail.includes('bytesSent'),
+};
