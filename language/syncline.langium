@@ -9,9 +9,11 @@ ImportedName: target=[Importable:Name];
 
 Declaration: KindDeclaration | LetDeclaration | FnDeclaration | Experiment;
 
-// topology pod = torus(8, 8, bandwidth: 16 GB/s)   topology dgx(gpus: count = 8) { ... }
+// topology pod = torus(8, 8, bandwidth: 16 GB/s)   topology dgx(gpus: count = 8) { ... }   algorithm sparbit for allgather { ... }
 KindDeclaration: category=('topology' | 'algorithm' | 'workload' | 'problem' | 'optimizer' | 'workers' | 'compressor' | 'aggregator' | 'attack' | 'schedule') name=Name
-  ('=' value=Expression | ('(' (parameters+=Parameter (',' parameters+=Parameter)*)? ')')? body=Block);
+  ('=' value=Expression | ('(' (parameters+=Parameter (',' parameters+=Parameter)*)? ')')? ('for' collective=DeclaredCollective)? body=Block);
+
+DeclaredCollective returns string: 'allreduce' | CollectiveWord | ID;
 
 // lr: positive = 0.01   sides: list<count>
 Parameter: name=Name ':' type=TypeName ('=' default=Expression)?;

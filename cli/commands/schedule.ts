@@ -12,6 +12,7 @@ import { isOperation } from '../../runtime/api/operations.ts';
 import type { PointFileFormat } from '../../runtime/api/point-details.ts';
 import type { AllReduceSpec } from '../../runtime/api/run.ts';
 import type { Schedule } from '../../runtime/api/schedule.ts';
+import { withDelegate } from '../../runtime/bodies/with-delegate.ts';
 import { EXECUTION_RULES } from '../../runtime/collectives/schedule/execution-rules.ts';
 import { traceEvents } from '../../runtime/engines/chrome-trace.ts';
 import { withSlashes } from '../../runtime/host/with-slashes.ts';
@@ -47,10 +48,12 @@ export async function schedule(
   options: ScheduleOptions,
   environment: Environment,
 ): Promise<ExitCode> {
-  const spec = await readSpec(algorithm, options, environment);
+  const spec = withDelegate(await readSpec(algorithm, options, environment), environment.catalog);
   if (options.format === 'pytorch') return writeProgram(spec, options, environment);
-  const { network, schedule: built } = shownOf(spec, environment.catalog);
+  const { network, schedule: found } = shownOf(spec, environment.catalog);
   const { chunk, show, format } = options;
+  // Lists show the chunks of a written all-to-all as `source * n + destination`.
+  const built = format === 'trace' || format === 'msccl' ? found : (found.byPairs ?? found);
   if (chunk !== undefined && chunk >= built.nChunks) {
     throw new UsageError(`expected a chunk in 0 .. ${built.nChunks - 1}, found ${chunk}`);
   }
@@ -69,7 +72,13 @@ export async function schedule(
     }
     const written = readyOf(
       pointFile(
-        { title, algorithm: spec.algorithm.label, network, schedule: built, size: spec.size },
+        {
+          title,
+          algorithm: spec.algorithm.label,
+          network,
+          schedule: built,
+          size: spec.size * (built.bufferFactor ?? 1),
+        },
         format,
         spec.collective,
       ),

@@ -42,7 +42,9 @@ const table = createCableTable();
 const flows = createFlowPanel((nth) => picture && show({ ...picture, traffic: picture.seeds?.[nth].traffic }));
 const drawing = createDrawing(canvas, readTheme());
 const pin = button('Pin', 'Keep showing this network', () => post({ type: 'pin', isPinned: !place?.isPinned }));
-const steps = button('Steps', 'Play the algorithm step by step', () => post({ type: 'play' }));
+const steps = button('Steps', 'Play the algorithm step by step', () =>
+  picture?.sent ? followDebugger(picture) : post({ type: 'play' }),
+);
 const player = createPlayer({ play: (frame) => drawing.play(frame && closed ? closed.frameOf(frame) : frame) }, () =>
   player.show(undefined),
 );
@@ -85,7 +87,7 @@ const ROOM_OF_BOXES = 1.4;
 const PATIENCE = 600;
 
 window.addEventListener('message', ({ data }: MessageEvent<ToNetworkPage>) => {
-  if (data?.type === 'play') {
+  if (data?.type === 'play' && !picture?.sent) {
     reason.replaceChildren(...prose(data.answer.reason ?? ''));
     player.show(data.answer.schedule, (vertex) => (picture ? nameOf(picture, vertex) : String(vertex)));
   }
@@ -142,8 +144,9 @@ function show(next: NetworkPicture): void {
   const isSameForm = picture !== undefined && formOf(picture) === formOf(next);
   // The load of a run can arrive while steps are played; the schedule is requested again, because an edit can have
   // changed it.
-  if (isSameForm && next.traffic && !player.element.hidden) post({ type: 'play' });
-  else player.show(undefined);
+  const staysOpen = isSameForm && next.traffic && !player.element.hidden && !picture?.sent === !next.sent;
+  if (!staysOpen) player.show(undefined);
+  else if (!next.sent) post({ type: 'play' });
   // The player knows neither placements nor routings.
   steps.hidden = !next.traffic || next.traffic.flows !== undefined;
   picture = next;
@@ -159,6 +162,7 @@ function show(next: NetworkPicture): void {
     opened.clear();
   }
   draw(!isSameForm);
+  followDebugger(next);
   const { title, ends, traffic } = next;
   const run = traffic?.run && { experiment: traffic.run.experiment, point: traffic.run.point };
   post({
@@ -168,6 +172,10 @@ function show(next: NetworkPicture): void {
     nCables: ends.length / 2,
     ...(run && { run }),
   });
+}
+
+function followDebugger(shown: NetworkPicture): void {
+  if (shown.sent) player.follow(shown.sent, (vertex) => nameOf(shown, vertex));
 }
 
 /** Draws the network with its open and closed nodes. */

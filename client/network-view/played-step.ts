@@ -1,8 +1,10 @@
 /** One step of a played schedule, as a frame for the drawing and in words. */
 import type { PlayedSchedule, PlayedTransfer } from '../../runtime/api/network-picture.ts';
+import { type ChunkTable, chunkTable } from '../../runtime/collectives/schedule/chunk-table.ts';
+import { pairName } from '../../runtime/collectives/schedule/find-holders.ts';
+import { holdingsAfter } from '../../runtime/collectives/schedule/holdings.ts';
 import { routeOfChunk } from './chunk-route.ts';
 import type { Frame } from './frame.ts';
-import { holdingsAfter } from './holdings.ts';
 
 /** Longest lists of transfers of a step, and of chunks of a rank. */
 const MOST_TRANSFERS = 200;
@@ -12,6 +14,8 @@ export interface PlayedStep {
   /** Without `progress`, the step stands still. */
   frame(progress?: number): Frame;
   readonly status: string;
+  /** After the step; absent if the schedule is too large. */
+  readonly table: ChunkTable | undefined;
   /** A sentence for each transfer. */
   transfers(nameOf: (vertex: number) => string): readonly string[];
   /** What a rank holds after the step. */
@@ -20,29 +24,33 @@ export interface PlayedStep {
 
 /** `step` counts from 1. With `chosen`, only this chunk is shown. */
 export function playedStep(schedule: PlayedSchedule, step: number, chosen: number | undefined): PlayedStep {
-  const { steps, stepsPerPhase, algorithm, ways, nRanks, nChunks } = schedule;
+  const { steps, algorithm, ways, nRanks, nChunks } = schedule;
   const holdings = holdingsAfter(step, schedule);
   const route = chosen === undefined ? [] : routeOfChunk(schedule, chosen, step);
   const all = steps[step - 1] ?? [];
   const now = chosen === undefined ? all : all.filter(([, chunk, count]) => chosen >= chunk && chosen < chunk + count);
-  const phase = step <= stepsPerPhase ? 'reducing' : 'broadcasting';
+  const table = holdings && chunkTable(schedule, holdings);
+  const copying = schedule.first ? 'copying' : 'broadcasting';
+  const phase = all.some(([adds]) => adds) ? 'reducing' : copying;
   const nTransfers = `${now.length} ${now.length === 1 ? 'transfer' : 'transfers'}`;
-  /** Fraction of the shown chunks that contain the sum of all ranks. */
+  /** Fraction of the shown chunks that are complete. */
   const finishedBy = (rank: number): number => {
     if (!holdings) return 0;
-    return chosen === undefined
-      ? holdings.finished(rank)
-      : Number(holdings.contributions(rank, chosen).length === nRanks);
+    return chosen === undefined ? holdings.finished(rank) : Number(holdings.isComplete(rank, chosen));
   };
 
   return {
     // Messages about algorithms count steps from 0, as ranks and chunks.
-    status: `${algorithm}, step ${step - 1} (last: ${steps.length - 1}), ${phase}: ${nTransfers}`,
+    status:
+      steps.length === 0
+        ? `${algorithm}: no transfers`
+        : `${algorithm}, step ${step - 1} (last: ${steps.length - 1}), ${phase}: ${nTransfers}`,
+    table,
     frame(progress) {
       const transfers = now.map(([adds, chunk, count, way]) => ({
         way: ways[way],
         adds: adds === 1,
-        label: count === 1 ? String(chunk) : `${chunk}+`,
+        label: `${chunkName(schedule, chunk).replace(/[() ]/g, '')}${count === 1 ? '' : '+'}`,
       }));
       const finished = Array.from({ length: nRanks }, (_, rank) => finishedBy(rank));
       return { transfers, route, ...(progress !== undefined && { progress }), finished };
@@ -53,6 +61,8 @@ export function playedStep(schedule: PlayedSchedule, step: number, chosen: numbe
     },
     describe(vertex) {
       if (!holdings) return '';
+      if (schedule.hasPairs && table)
+        return vertex < nRanks ? `\nhas its chunks from: ${table.cell(vertex, vertex).text}` : '';
       const listed =
         chosen === undefined ? Array.from({ length: Math.min(nChunks, MOST_CHUNKS) }, (_, i) => i) : [chosen];
       const lines = listed.map((chunk) => {
@@ -69,13 +79,17 @@ export function playedStep(schedule: PlayedSchedule, step: number, chosen: numbe
   };
 }
 
+export const chunkName = (schedule: PlayedSchedule, chunk: number): string =>
+  schedule.hasPairs ? pairName(schedule, chunk) : String(chunk);
+
 function describeTransfer(
-  { ways }: PlayedSchedule,
+  schedule: PlayedSchedule,
   [adds, chunk, count, way]: PlayedTransfer,
   nameOf: (vertex: number) => string,
 ): string {
-  const vertices = ways[way];
-  const chunks = count === 1 ? `chunk ${chunk}` : `chunks ${chunk} to ${chunk + count - 1}`;
+  const vertices = schedule.ways[way];
+  const first = chunkName(schedule, chunk);
+  const chunks = count === 1 ? `chunk ${first}` : `chunks ${first} to ${chunkName(schedule, chunk + count - 1)}`;
   const [from, to] = [nameOf(vertices[0]), nameOf(vertices[vertices.length - 1])];
   return `${from} sends ${chunks} to ${to}, which ${adds ? 'adds it to its own' : 'keeps it'}`;
 }

@@ -2,8 +2,9 @@
 import type { PlayedSchedule } from '../../runtime/api/network-picture.ts';
 import { element } from '../webview/element.ts';
 import { button } from './button.ts';
+import { chunkGrid } from './chunk-grid.ts';
 import type { Drawing } from './drawing.ts';
-import { type PlayedStep, playedStep } from './played-step.ts';
+import { chunkName, type PlayedStep, playedStep } from './played-step.ts';
 
 /** Duration of a step in ms. */
 const STEP_TIME = 900;
@@ -13,6 +14,8 @@ export interface Player {
   readonly element: HTMLElement;
   /** Starts at the first step, or goes on if the schedule is the same; `undefined` closes the player. */
   show(schedule: PlayedSchedule | undefined, nameOf?: (vertex: number) => string): void;
+  /** For the debugger: pauses at the last of the steps so far, with the table of chunks. */
+  follow(sent: PlayedSchedule, nameOf: (vertex: number) => string): void;
   /** Draws the current step again, after other nodes were opened. */
   redraw(): void;
   /** What a rank holds after the current step; empty if nothing is played. */
@@ -27,7 +30,7 @@ export function createPlayer(drawing: Pick<Drawing, 'play'>, onClose: () => void
   let played: PlayedStep | undefined;
   /** When the step began; `undefined` during a pause. */
   let started: number | undefined;
-  const { root, play, slider, choice, mistake, status, words, list } = createControls({
+  const { root, play, slider, choice, mistake, status, words, list, chunks, grid } = createControls({
     onPlay: () => (started === undefined ? start() : goTo(step)),
     onStep: (by) => goTo(step + by),
     onClose,
@@ -38,6 +41,8 @@ export function createPlayer(drawing: Pick<Drawing, 'play'>, onClose: () => void
     redraw();
   });
   words.addEventListener('toggle', listTransfers);
+  chunks.addEventListener('toggle', drawGrid);
+  const chosen = (): number | undefined => (choice.value === '' ? undefined : Number(choice.value));
 
   function start(): void {
     if (step === schedule?.steps.length) goTo(1);
@@ -71,9 +76,17 @@ export function createPlayer(drawing: Pick<Drawing, 'play'>, onClose: () => void
   function show(next: number): void {
     step = next;
     slider.value = String(step);
-    played = schedule && playedStep(schedule, step, choice.value === '' ? undefined : Number(choice.value));
+    played = schedule && playedStep(schedule, step, chosen());
     status.textContent = played?.status ?? '';
     listTransfers();
+    drawGrid();
+  }
+
+  function drawGrid(): void {
+    chunks.hidden = !played?.table;
+    grid.replaceChildren(
+      chunks.open && schedule && played?.table ? chunkGrid(schedule, played.table, step, chosen()) : '',
+    );
   }
 
   function listTransfers(): void {
@@ -93,15 +106,25 @@ export function createPlayer(drawing: Pick<Drawing, 'play'>, onClose: () => void
       nameOf = name;
       root.hidden = !schedule;
       if (!schedule) return goTo(1);
-      const { steps, nChunks, mistake: found } = schedule;
+      const { steps, mistake: found } = schedule;
       slider.max = String(steps.length);
-      listChunks(choice, nChunks);
+      listChunks(choice, schedule);
       mistake.textContent = found?.message ?? '';
       mistake.hidden = !found;
       // The step before the result is wrong, and where the chunk is then.
       if (found?.chunk !== undefined && found.chunk < MOST_CHOICES) choice.value = String(found.chunk);
       goTo(found ? (found.step ?? steps.length - 1) + 1 : 1);
       if (!found && !matchMedia('(prefers-reduced-motion: reduce)').matches) start();
+    },
+    follow(sent, name) {
+      if (root.hidden) chunks.open = true;
+      if (sent.nChunks !== schedule?.nChunks) listChunks(choice, sent);
+      schedule = sent;
+      nameOf = name;
+      root.hidden = false;
+      mistake.hidden = true;
+      slider.max = String(sent.steps.length);
+      goTo(sent.steps.length);
     },
     redraw,
     describe: (vertex) => played?.describe(vertex) ?? '',
@@ -118,6 +141,8 @@ interface Controls {
   readonly status: HTMLElement;
   readonly words: HTMLDetailsElement;
   readonly list: HTMLElement;
+  readonly chunks: HTMLDetailsElement;
+  readonly grid: HTMLElement;
 }
 
 interface Actions {
@@ -137,6 +162,8 @@ function createControls({ onPlay, onStep, onClose }: Actions): Controls {
   const status = element('p', { class: 'status', role: 'status' });
   const list = element('ul', {});
   const words = element('details', {}, element('summary', {}, 'This step in words'), list);
+  const grid = element('div', {});
+  const chunks = element('details', {}, element('summary', {}, 'Ranks by chunks'), grid);
   const root = element(
     'section',
     { class: 'player', 'aria-label': 'Steps' },
@@ -153,17 +180,19 @@ function createControls({ onPlay, onStep, onClose }: Actions): Controls {
     mistake,
     status,
     words,
+    chunks,
   );
   root.hidden = true;
-  return { root, play, slider, choice, mistake, status, words, list };
+  return { root, play, slider, choice, mistake, status, words, list, chunks, grid };
 }
 
-function listChunks(choice: HTMLSelectElement, nChunks: number): void {
+function listChunks(choice: HTMLSelectElement, schedule: PlayedSchedule): void {
+  const { nChunks } = schedule;
   choice.hidden = nChunks < 2;
   choice.replaceChildren(
     element('option', { value: '' }, 'All chunks'),
     ...Array.from({ length: Math.min(nChunks, MOST_CHOICES) }, (_, chunk) =>
-      element('option', { value: chunk }, `Chunk ${chunk}`),
+      element('option', { value: chunk }, `Chunk ${chunkName(schedule, chunk)}`),
     ),
   );
 }

@@ -2,6 +2,7 @@
 
 import type { BackgroundCheck } from './background-checks.ts';
 import { checkChunkSizes } from './chunk-sizes.ts';
+import { proveDeclaredAlgorithms } from './declared-algorithms.ts';
 import { checkFitOnGraph } from './fit-on-graph.ts';
 import { proveAlgorithms } from './prove-algorithms.ts';
 import { checkReplacedAlgorithms } from './replaced-algorithms.ts';
@@ -12,6 +13,7 @@ export const BACKGROUND_CHECKS: readonly BackgroundCheck[] = [
   runSlowChecks,
   checkRunTime,
   proveAlgorithms,
+  proveDeclaredAlgorithms,
   checkChunkSizes,
   checkFitOnGraph,
   checkReplacedAlgorithms,

@@ -45,7 +45,9 @@ export const CHUNKS: PortableWork<readonly Pair[], Shortage | undefined> = {
     for (const pair of pairs) {
       const built = yield* buildPair(pair, catalog);
       if (!built || 'refusal' in built) continue;
-      const { nChunks } = built.schedule;
+      // The chunks of a written all-to-all are the buffers of all ranks.
+      const nChunks =
+        built.schedule.nChunks / (pair.algorithm.body?.collective === 'allToAll' ? built.schedule.nRanks : 1);
       if (pair.least >= nChunks) continue;
       if (!worst || pair.least / nChunks < worst.pair.least / worst.nChunks) worst = { pair, nChunks };
     }

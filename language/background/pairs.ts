@@ -9,12 +9,15 @@ import type { Network, NetworkShape } from '../../runtime/api/network.ts';
 import { type ByOperation, byOperation } from '../../runtime/api/operations.ts';
 import type { Experiment } from '../../runtime/api/plan.ts';
 import type { Schedule } from '../../runtime/api/schedule.ts';
+import { formatQuantity } from '../../runtime/base/units/format.ts';
 import { asFinding } from '../../runtime/bodies/finding.ts';
+import { withDelegate } from '../../runtime/bodies/with-delegate.ts';
 import { halvesOf } from '../../runtime/collectives/schedule/collective-refusal.ts';
 import { networkOfGroup, unfitGroups } from '../../runtime/collectives/schedule/in-groups.ts';
+import { namesRead } from '../semantics/check-experiment.ts';
 import { collectivesOfStep, type Sent } from '../semantics/estimates/sent-in-step.ts';
 import { validKind } from '../semantics/values/valid-kind.ts';
-import { atPoints, type Listing, oncePerExperiment } from './at-points.ts';
+import { atPoints, type Listing, oncePerExperiment, type ValuesAt } from './at-points.ts';
 import { contentKey } from './background-checks.ts';
 
 /** Limit of the ranks of a network that is built while typing; the proof for 1,024 ranks takes less than a second. */
@@ -24,6 +27,8 @@ const MOST_LINKS = 200_000;
 export interface Pair extends Sent {
   readonly topology: KindValue;
   readonly algorithm: KindValue;
+  /** The axes that topology and algorithm read at a point with this pair, such as `p = 22`. */
+  readonly point?: string;
   /** B: the smallest message, at least 1 B, of the points with this pair. */
   readonly least: number;
   /** `true` if the engine gives all algorithms the costs of a library, for which it lists every message. */
@@ -34,12 +39,32 @@ export interface Pair extends Sent {
 
 /** One entry per pair and collective. */
 export const pairsOf = oncePerExperiment(function* (experiment, catalog): Listing<Pair> {
+  const { run, columns, axes } = experiment;
+  const read = namesRead(
+    [run.topology, run.algorithm].flatMap((expr) => expr ?? []),
+    columns,
+  );
+  const readAxes = axes.flatMap((group) => group.axes).filter(({ name }) => read.has(name));
+  const pointAt = (value: ValuesAt['value']): string =>
+    readAxes
+      .flatMap(({ name, unit }) => {
+        const found = value({ op: 'name', name });
+        return typeof found === 'object'
+          ? []
+          : `${name} = ${typeof found === 'number' ? formatQuantity(found, unit) : found}`;
+      })
+      .join(', ');
   const listings: ByOperation<Experiment['run'], Iterable<readonly Pair[]>> = {
     allreduce: ({ topology, algorithm, engine, collective, size, messages, routes }) =>
       atPoints(experiment, ({ kind, value }): readonly Pair[] => {
         if (messages) return [];
         const paysLibrary = catalog.find('engine', kind(engine).kind)?.hasLibraryCosts;
-        const pair = { topology: kind(topology), algorithm: kind(algorithm), ...(paysLibrary && { paysLibrary }) };
+        const pair = {
+          topology: kind(topology),
+          algorithm: kind(algorithm),
+          point: pointAt(value),
+          ...(paysLibrary && { paysLibrary }),
+        };
         const bytes = value(size) as number;
         return [
           {
@@ -51,8 +76,8 @@ export const pairsOf = oncePerExperiment(function* (experiment, catalog): Listin
         ];
       }),
     step: ({ topology, algorithm, workload, overlap }) => {
-      return atPoints(experiment, ({ kind }): readonly Pair[] => {
-        const pair = { topology: kind(topology), algorithm: kind(algorithm) };
+      return atPoints(experiment, ({ kind, value }): readonly Pair[] => {
+        const pair = { topology: kind(topology), algorithm: kind(algorithm), point: pointAt(value) };
         const nRanks = validShape(pair.topology, catalog)?.nRanks;
         if (nRanks === undefined) return [];
         // The overlap of a workload decides its message sizes during the run.
@@ -70,7 +95,7 @@ export const pairsOf = oncePerExperiment(function* (experiment, catalog): Listin
   const pairs = new Map<string, Pair>();
   for (const atPoint of all) {
     yield;
-    for (const pair of atPoint) {
+    for (const pair of atPoint.map((one) => withDelegate(one, catalog))) {
       const key = keyOfPair(pair);
       pairs.set(key, { ...pair, least: Math.min(pairs.get(key)?.least ?? NOTHING, pair.least) });
     }

@@ -8,15 +8,17 @@ import type { Catalog } from '../../runtime/api/descriptor.ts';
 import type { Finding } from '../../runtime/api/issue.ts';
 import type { Network } from '../../runtime/api/network.ts';
 import type { Schedule } from '../../runtime/api/schedule.ts';
-import { collectiveRefusal } from '../../runtime/collectives/schedule/collective-refusal.ts';
+import { withStatement } from '../../runtime/collectives/proof/schedule-fault.ts';
+import { collectiveRefusal, noWayFor } from '../../runtime/collectives/schedule/collective-refusal.ts';
 import { partOf } from '../../runtime/collectives/schedule/collective-schedule.ts';
 import { describeGroups, inAllGroups } from '../../runtime/collectives/schedule/in-groups.ts';
-import { scheduleRefusal } from '../../runtime/collectives/schedule/schedule-refusal.ts';
+import { faultAs, firstTransfer, verifiedAs } from '../../runtime/collectives/schedule/own-collective.ts';
 import type * as ast from '../generated/ast.ts';
 import { spotInBody } from '../semantics/bodies/spot-in-body.ts';
 import { simpleError } from '../semantics/issues.ts';
 import { wholeModel } from '../semantics/names/visible-declarations.ts';
 import { isMeasuredCollective } from '../semantics/operations/collective-words.ts';
+import { validKind } from '../semantics/values/valid-kind.ts';
 import { type BackgroundCheck, contentKey, portable } from './background-checks.ts';
 import type { BackgroundIssue } from './merge-by-place.ts';
 import { buildPair, keyOfPair, type Pair, pairsOf, validShape } from './pairs.ts';
@@ -52,12 +54,12 @@ export const PROOF: PortableWork<Pair & { readonly collective: Collective }, Fin
 
 function issueOf(
   { code, message, hint, statement, severity = 'error' }: Finding,
-  { topology, algorithm, groups }: Pair,
+  { topology, algorithm, groups, point }: Pair,
   operation: ast.AllReduce,
 ): BackgroundIssue {
   const model = wholeModel(operation);
   const spot = model && spotInBody(algorithm, statement, { model });
-  const among = `\`${algorithm.label}\` on \`${topology.label}\`${groups ? ` ${describeGroups(groups)}` : ''}`;
+  const among = `\`${algorithm.label}\` on \`${topology.label}\`${groups ? ` ${describeGroups(groups)}` : ''}${point ? ` at ${point}` : ''}`;
   return { ...simpleError(code, message, hint), severity, spot: spot ?? { node: operation.algorithm }, among };
 }
 
@@ -67,27 +69,35 @@ function* prove(
   catalog: Catalog,
 ): Generator<void, Finding | undefined, void> {
   const { collective } = pair;
+  const kind = validKind('algorithm', pair.algorithm, catalog);
+  // Another check reports a collective that the algorithm lacks, unless a workload leaves it to other algorithms.
+  if (!kind || (kind.descriptor.collectiveOf && noWayFor(collective, kind.descriptor, kind.values))) return undefined;
   if (takesShortWay(pair, catalog)) return undefined;
   const tooLarge = tooLargeSchedule(pair, catalog);
   // Without an all-reduce there is no schedule to prove.
-  if (tooLarge || infoOf(collective).madeBy) return tooLarge;
+  if (tooLarge || (infoOf(collective).madeBy && !kind.descriptor.collectiveOf)) return tooLarge;
   const built = yield* buildPair(pair, catalog);
   if (!built) return undefined;
   if ('refusal' in built) return built.refusal;
   const { network, schedule } = built;
   yield;
-  const refusal = yield* scheduleRefusal(schedule, network, MOST_CELLS);
+  const own = yield* verifiedAs(kind, schedule, network, collective);
+  const refusal = yield* faultAs(own, schedule, network, MOST_CELLS);
   if (!refusal) {
     // Algorithms that select among others skip unsuitable ones.
     if (catalog.find('algorithm', pair.algorithm.kind)?.candidates) return undefined;
     return (
-      (collective !== 'allReduce' && (yield* refusalOfPart(schedule, network, collective, pair))) ||
+      (collective !== own && (yield* refusalOfPart(schedule, network, collective, pair))) ||
       refusalInGroups(schedule, pair, catalog)
     );
   }
-  const { code, message, hint, step, transfer } = refusal;
-  const statement = step === undefined || transfer === undefined ? undefined : schedule.statementOf?.(step, transfer);
-  return { code, message, ...(hint && { hint }), ...(statement !== undefined && { statement }) };
+  const lacksSums =
+    pair.algorithm.body &&
+    !pair.algorithm.body.collective &&
+    infoOf(own).holders?.first === 'all' &&
+    !firstTransfer(schedule, 'reduce');
+  const hint = `the ${infoOf(own).name} needs \`reduce\`; declare another collective as in \`algorithm ${pair.algorithm.kind} for allgather\``;
+  return { ...(lacksSums && { hint }), ...withStatement(refusal, schedule) };
 }
 
 /** Checks that all groups can run the schedule at the same time. */

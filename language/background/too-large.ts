@@ -51,7 +51,7 @@ function tooLargeBody(pair: Pair, catalog: Catalog): Finding | undefined {
   const { body } = pair.algorithm;
   const topology = validKind('topology', pair.topology, catalog);
   const algorithm = validKind('algorithm', pair.algorithm, catalog);
-  if (!body || !topology || !algorithm || groups || infoOf(collective).madeBy) return undefined;
+  if (!body || !topology || !algorithm || groups) return undefined;
   const written = writtenAlgorithm(body, algorithm.values, topology);
   const { endless, transfers } = sampleAlgorithm(written);
   if (endless) return endless;

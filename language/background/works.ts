@@ -2,13 +2,14 @@
 
 import { LOWER_BOUND } from '../editor/lower-bound.ts';
 import { CHUNKS } from './chunk-sizes.ts';
+import { DECLARED } from './declared-algorithms.ts';
 import { FIT } from './fit-on-graph.ts';
 import type { PortableWork } from './portable-work.ts';
 import { PROOF } from './prove-algorithms.ts';
 import { REPLACEMENT } from './replaced-algorithms.ts';
 import { ESTIMATE } from './run-time.ts';
 
-export const WORKS = [PROOF, CHUNKS, FIT, REPLACEMENT, ESTIMATE, LOWER_BOUND] as readonly PortableWork<
+export const WORKS = [PROOF, DECLARED, CHUNKS, FIT, REPLACEMENT, ESTIMATE, LOWER_BOUND] as readonly PortableWork<
   unknown,
   unknown
 >[];

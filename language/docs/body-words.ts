@@ -99,7 +99,8 @@ export const BODY_WORDS: readonly BodyWord[] = [
     word: 'copy',
     category: 'algorithm',
     inStep: true,
-    summary: 'Overwrites one or more chunks of the receiver with the same chunks of the sender.',
+    summary:
+      'Overwrites one or more chunks of the receiver with the same chunks of the sender. A chunk of an all-to-all is `(source, destination)`.',
     example: 'copy c from a to b',
     snippet: 'copy ${1:chunk} from ${2:source} to ${3:destination}$0',
   },

@@ -29,6 +29,7 @@ export interface ElaboratedExperiment {
 }
 
 export interface ElaboratedFile {
+  readonly model: ast.Model;
   readonly issues: readonly SpottedIssue[];
   /** Their issues are not among `issues`, and do not prevent a plan. */
   readonly slowChecks: readonly SlowCheck[];
@@ -133,7 +134,7 @@ export function* elaborateFile(
   const planned = wrong ? undefined : plannedFile(experiments);
   const slowChecks = all.flatMap((found) => found?.slowChecks ?? []);
   const { declarations, locals, bodies } = context;
-  return { issues, slowChecks, planned, experiments, declarations, locals, bodies };
+  return { model, issues, slowChecks, planned, experiments, declarations, locals, bodies };
 }
 
 const isCircular = ({ issues }: Part): boolean => issues.some(({ code }) => code === 'name/cycle');

@@ -3,6 +3,8 @@
  * contains it, so a plan is self-contained and equal bodies give equal runs. Checker and runs use the same interpreter,
  * `runtime/bodies`.
  */
+
+import type { Collective } from './collective.ts';
 import type { Category, Params } from './descriptor.ts';
 import type { Expr } from './expr.ts';
 
@@ -19,6 +21,8 @@ export interface Body {
   /** Parameters with types and ranges. Defaults are already written into the values. */
   readonly params: Params;
   readonly statements: readonly BodyStatement[];
+  /** The collective of an algorithm, if it is declared or follows from chunks such as `(source, destination)`. */
+  readonly collective?: Collective;
 }
 
 /**

@@ -139,14 +139,7 @@ export interface RankGroups {
   readonly within?: number;
 }
 
-/**
- * Which rank has a chunk at the beginning (`first`) and which must have it at the end (`last`), per chunk. If absent,
- * all ranks do. If all ranks begin with a chunk, its result is the sum of their values.
- */
-export interface Holders {
-  readonly first?: Int32Array;
-  readonly last?: Int32Array;
-}
+export type { Holders } from './schedule.ts';
 
 /** One message of a `sendrecv` line with a list. */
 export type ListedMessage = readonly [source: number, destination: number, bytes: number];

@@ -454,6 +454,14 @@ export interface AlgorithmDescriptor<P extends Params = Params> extends Descript
    * these phases, or if there is none.
    */
   buildInHalves?(network: Network, values: ValuesOf<P>): Schedule;
+  /**
+   * For kinds whose `build` need not be an all-reduce: the collective that it is. With `undefined`, a schedule that is
+   * no all-reduce is verified as the collective for which it is used. An all-to-all has equally many chunks for each
+   * pair of ranks, ordered by source and then by destination.
+   */
+  collectiveOf?(values: ValuesOf<P>): Collective | undefined;
+  /** For a kind that only combines other algorithms: the parameter whose algorithm runs this collective. */
+  delegateFor?(collective: Collective): string;
   /** The all-to-all of this algorithm, which is independent of its all-reduce. Absent if it has none. */
   exchange?(network: Network, values: ValuesOf<P>, loads: Loads): AllToAll;
   /**

@@ -26,6 +26,8 @@ export interface NetworkPicture {
   readonly speedOf: readonly number[];
   readonly speeds: readonly CableSpeed[];
   readonly traffic?: Traffic;
+  /** In the debugger: the transfers before the current statement. */
+  readonly sent?: PlayedSchedule;
   /** Present if jobs are placed on some of the ranks, or share the network. `does`: the collective and its algorithm. */
   readonly jobs?: readonly { readonly name: string; readonly does?: string; readonly ranks: readonly number[] }[];
   /** The traffic of the same point with several seeds, of which `traffic` is one. */
@@ -129,6 +131,11 @@ export interface PlayedSchedule {
   readonly steps: readonly (readonly PlayedTransfer[])[];
   /** Paths of transfers: the vertices from the source to the destination. */
   readonly ways: readonly (readonly number[])[];
+  /** Per chunk: the rank that has it at the start, and the rank that needs it at the end. If absent, all ranks do. */
+  readonly first?: readonly number[];
+  readonly last?: readonly number[];
+  /** `true` for an all-to-all, whose chunks are named by source and destination. */
+  readonly hasPairs?: boolean;
   /** Why the result is wrong. */
   readonly mistake?: PlayedMistake;
 }

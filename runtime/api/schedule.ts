@@ -68,6 +68,15 @@ export interface ChunkOrder {
 }
 
 /**
+ * Which rank has a chunk at the beginning (`first`) and which must have it at the end (`last`), per chunk. If absent,
+ * all ranks do. If all ranks begin with a chunk, its result is the sum of their values.
+ */
+export interface Holders {
+  readonly first?: Int32Array;
+  readonly last?: Int32Array;
+}
+
+/**
  * A schedule for a message of `nChunks` equal chunks. All transfers of a step read the values from before the step. A
  * transfer can start as soon as all writes of earlier steps to the chunks that it reads have arrived (dataflow),
  * independent of other ranks.
@@ -89,6 +98,12 @@ export interface Schedule {
    * multiplies its results, as some published simulators do.
    */
   readonly rounds?: number;
+  /** The size of all chunks divided by the message size, if some chunks are scratch space; 1 if absent. */
+  readonly bufferFactor?: number;
+  /** For a written collective that is no all-reduce: the holders with which it is verified. */
+  readonly holders?: Holders;
+  /** For a written all-to-all of equal parts: the same transfers, with chunks by source and then by destination. */
+  readonly byPairs?: Schedule;
   /** Present if the schedule looks the same from every rank. */
   readonly symmetry?: Symmetry;
   /** Paths that transfers refer to, for algorithms that route messages themselves. */

@@ -29,9 +29,10 @@ export function bodyFunctions(body: Body, catalog: Catalog): Partial<AnyDescript
     case 'topology':
       return topologyFunctions(body, descriptorOfKind);
     case 'algorithm': {
-      const functions: Pick<AlgorithmDescriptor, 'requires' | 'build' | 'buildInSlices'> = {
+      const functions: Pick<AlgorithmDescriptor, 'requires' | 'collectiveOf' | 'build' | 'buildInSlices'> = {
         // The requirements of a body for a network are only known when it runs.
         requires: () => [],
+        collectiveOf: () => body.collective,
         ...sharedWithChecks({
           build: (network, values: AnyValues) => runAlgorithm(body, values, network, descriptorOfKind),
           buildInSlices: (network, values) => runInSlices(body, values, network, descriptorOfKind),

@@ -13,6 +13,8 @@ export const MOST_TRANSFERS = 32_000_000;
 export interface AlgorithmState {
   readonly network: Network;
   readonly written: TransferList;
+  /** Whether chunks are written as `(source, destination)`. */
+  readonly hasPairs: boolean;
   nChunks: number;
   isInStep: boolean;
 }
@@ -29,7 +31,7 @@ export function compileTransfer(
   const source = compileNumber(statement.source, slots, runtime);
   const destination = compileNumber(statement.destination, slots, runtime);
   const isCopy = operation === 'copy';
-  const chunks = compileChunks(statement.chunks, slots, runtime, (first, count, src, dst) => {
+  const send: Send = (first, count, src, dst) => {
     const { nChunks } = state;
     if (!(Number.isInteger(first) && first >= 0 && first + count <= nChunks)) {
       const wrong = Number.isInteger(first) && first >= 0 ? first + count - 1 : first;
@@ -41,7 +43,10 @@ export function compileTransfer(
       throw new BodyError('algorithm/too-large', at, message, 'use fewer ranks or fewer chunks');
     }
     written.add(isCopy, first, src, dst, count, at);
-  });
+  };
+  const chunks = state.hasPairs
+    ? compilePairs(statement, state.network.shape.nRanks, slots, runtime, send)
+    : compileChunks(statement.chunks, slots, runtime, send);
   return (frame) => {
     if (!state.isInStep) {
       const message = `\`${operation}\` must be in a \`step\`, which groups transfers that start together`;
@@ -79,6 +84,27 @@ function createRankCheck(network: Network): (rank: number, word: string, at: num
 }
 
 type Send = (first: number, count: number, src: number, dst: number) => void;
+
+/** The expression is a list of pairs. Each is one message, with the chunk number `source * n + destination`. */
+function compilePairs(
+  { chunks, at }: Extract<BodyStatement, { do: 'transfer' }>,
+  nRanks: number,
+  slots: Slots,
+  runtime: BodyRuntime,
+  send: Send,
+) {
+  const pairs = compile(chunks, slots, runtime);
+  const isRank = (rank: number): boolean => Number.isInteger(rank) && rank >= 0 && rank < nRanks;
+  return (frame: Frame, src: number, dst: number): void => {
+    for (const pair of pairs(frame) as readonly (readonly number[])[]) {
+      if (pair.length !== 2 || !pair.every(isRank)) {
+        const message = `expected a source and a destination in 0 .. ${nRanks - 1}, found chunk (${pair.join(', ')})`;
+        throw new BodyError('algorithm/incorrect', at, message);
+      }
+      send(pair[0] * nRanks + pair[1], 1, src, dst);
+    }
+  };
+}
 
 /** A range of chunks is one message. In a list, consecutive chunks are one message. */
 export function compileChunks(expr: Expr, slots: Slots, runtime: BodyRuntime, send: Send) {

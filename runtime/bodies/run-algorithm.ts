@@ -8,6 +8,7 @@ import { type BodyRuntime, compileNumber, createSlots, slotOf } from './compile-
 import { compileRounds } from './compile-statements.ts';
 import { type AlgorithmState, compileTransfer } from './compile-transfer.ts';
 import { transferLoopCompiler } from './compile-transfer-loop.ts';
+import { asFinding } from './finding.ts';
 import { BodyError, createInterpreter, type Frame, MOST_STATEMENTS, type Run, runAll } from './interpreter.ts';
 import { networkFunctions, networkNames } from './network-names.ts';
 import { TransferList } from './transfer-list.ts';
@@ -28,22 +29,41 @@ export function* runInSlices(
   values: Readonly<Record<string, unknown>>,
   network: Network,
   kindOf: BodyRuntime['kindOf'],
+  watch = watchStatements,
 ): Generator<void, Schedule, void> {
   const { params, statements } = body;
   const { nRanks, nSwitches } = network.shape;
   const interpreter = createInterpreter(MOST_STATEMENTS);
   const slots = createSlots();
   const [given, functions] = [networkNames(network), networkFunctions(network)];
+  /** The debugger needs the whole schedule to know who owns the chunks; `null` if the body fails. */
+  let complete: Schedule | null | undefined;
+  const runUnwatched = (): Schedule | null => {
+    try {
+      return runAlgorithm(body, values, network, kindOf, () => undefined);
+    } catch (error) {
+      asFinding(error);
+      return null;
+    }
+  };
   const progress = () => {
-    const [count, { nChunks }] = [written.length, state];
-    const picture = () => pictureOfTransfers(network, written.first(count, nRanks, nSwitches, nChunks));
+    const count = written.length;
+    const { nChunks } = state;
+    const picture = () => {
+      const sent = written.schedule(nRanks, nSwitches, nChunks, false, count);
+      return pictureOfTransfers(network, body, sent, () => {
+        if (complete === undefined) complete = runUnwatched();
+        return complete?.nChunks === nChunks ? complete : sent;
+      });
+    };
     return { step: written.nSteps, picture };
   };
-  const watcher = watchStatements({ body, slots, given: Object.keys(given), functions, kindOf, progress });
+  const watcher = watch({ body, slots, given: Object.keys(given), functions, kindOf, progress });
   const written = new TransferList();
-  const state: AlgorithmState = { network, written, nChunks: 1, isInStep: false };
+  const hasPairs = body.collective === 'allToAll';
+  const state: AlgorithmState = { network, written, hasPairs, nChunks: hasPairs ? nRanks ** 2 : 1, isInStep: false };
   // The debugger can stop at every iteration.
-  const compileBlocks = watcher ? undefined : transferLoopCompiler(state, slots, interpreter);
+  const compileBlocks = watcher || hasPairs ? undefined : transferLoopCompiler(state, slots, interpreter);
   const runtime: BodyRuntime = { interpreter, functions, kindOf, statementWatcher: watcher, compileBlocks };
   let isLockstep = false;
 

@@ -46,14 +46,11 @@ export class TransferList {
     if (this.length > this.stepStart[this.nSteps]) this.stepStart.push(this.length);
   }
 
-  /** The first `n` transfers as one step of reductions. */
-  first(n: number, nRanks: number, nSwitches: number, nChunks: number): Schedule {
-    const emit: Schedule['emit'] = (_, { reduce }) => this.emit(0, n, { reduce, copy: reduce });
-    return { nRanks, nSwitches, nChunks, nSteps: 1, stepsPerPhase: 1, emit };
-  }
-
-  schedule(nRanks: number, nSwitches: number, nChunks: number, isLockstep: boolean): Schedule {
-    const { nSteps, stepStart, blocks } = this;
+  /** The schedule of the first `count` transfers. Its last step may be unfinished. */
+  schedule(nRanks: number, nSwitches: number, nChunks: number, isLockstep: boolean, count = this.length): Schedule {
+    const { blocks } = this;
+    const stepStart = [...this.stepStart.filter((start) => start < count), count];
+    const nSteps = stepStart.length - 1;
     return {
       nRanks,
       ...(this.highestVertex >= nRanks && { nSwitches }),

@@ -86,7 +86,7 @@ export function buildSchedule(
   }
   try {
     const found = scheduleOfCollective(descriptor, values, network, collective, loads);
-    return 'code' in found ? failed(found) : { ok: true, value: found };
+    return 'code' in found ? failedInBody(algorithm, found) : { ok: true, value: found };
   } catch (error) {
     if (!body) throw error;
     return failedInBody(algorithm, asFinding(error));
@@ -94,8 +94,9 @@ export function buildSchedule(
 }
 
 /** Keeps the statement, so that the report can show its line. */
-function failedInBody({ kind }: KindValue, { code, message, statement }: Finding): Prepared<never> {
-  if (statement === undefined) return failed({ code, message });
+function failedInBody({ kind }: KindValue, finding: Finding): Prepared<never> {
+  const { code, message, statement } = finding;
+  if (statement === undefined) return failed(finding);
   return {
     ok: false,
     failure: { code, message, kept: { fault: { category: 'algorithm', kind, statement, message } } },

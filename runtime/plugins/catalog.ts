@@ -45,6 +45,7 @@ import { nccl } from './algorithms/nccl.ts';
 import { nvlsChain } from './algorithms/nvls-chain.ts';
 import { nvlsTree } from './algorithms/nvls-tree.ts';
 import { parameterServer } from './algorithms/parameter-server.ts';
+import { perCollective } from './algorithms/per-collective.ts';
 import { recursiveDoubling } from './algorithms/recursive-doubling.ts';
 import { ring as ringAlgorithm } from './algorithms/ring.ts';
 import { ring2d } from './algorithms/ring2d.ts';
@@ -366,6 +367,7 @@ export const builtinCatalog: Catalog = createCatalog([
   tto,
   synthesized,
   fromMsccl,
+  perCollective,
   resnet50,
   alexnet,
   alphaGoZero,

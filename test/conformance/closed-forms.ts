@@ -77,6 +77,7 @@ export const CLOSED_FORMS: Readonly<Record<string, (shape: NetworkShape, values:
   nvlsChain: () => ({ stepsPerPhase: undefined, bytes: undefined }),
   // The values of the selected algorithm.
   nccl: () => ({ stepsPerPhase: undefined, bytes: undefined }),
+  perCollective: ({ nRanks: n }) => ({ stepsPerPhase: n - 1, bytes: least(n) }),
   best: ({ nRanks: n }) => ({ stepsPerPhase: n - 1, bytes: least(n) }),
   multipath: ({ nRanks: n }) => ({ stepsPerPhase: n > 1 ? 1 : 0, bytes: least(n) }),
   treePacking: ({ nRanks: n }) => ({ stepsPerPhase: undefined, bytes: least(n) }),

@@ -14,7 +14,10 @@ export function kindsThatFit(node: ast.NameReference): (kind: AnyDescriptor) => 
   const infos: readonly CollectiveInfo[] = Object.values(COLLECTIVES);
   const { madeBy, lacking } = infos.find(({ word }) => word === line.collective) ?? {};
   if (!madeBy || !lacking) return () => true;
-  return (kind) => kind.category !== 'algorithm' || kind.candidates !== undefined || kind[madeBy] !== undefined;
+  return (kind) =>
+    kind.category !== 'algorithm' ||
+    (kind.candidates ?? kind.delegateFor ?? kind[madeBy]) !== undefined ||
+    (madeBy === 'exchange' && kind.collectiveOf !== undefined);
 }
 
 /** The expression whose value is being written: the call of a name, or the use of the axis whose list it is in. */

@@ -4,6 +4,7 @@
  */
 import type { LangiumDocument } from 'langium';
 import type { Position } from 'vscode-languageserver';
+import type { Collective } from '../../../runtime/api/collective.ts';
 import type { Catalog, ParamValue } from '../../../runtime/api/descriptor.ts';
 import type { KindValue, Value } from '../../../runtime/api/expr.ts';
 import type { Experiment } from '../../../runtime/api/plan.ts';
@@ -22,6 +23,8 @@ export interface Shown {
   readonly title: string;
   readonly topology: KindValue;
   readonly algorithm?: KindValue;
+  /** Absent for an all-reduce. */
+  readonly collective?: Collective;
   /** `true` if lines of the experiment decide its messages or their routes, so that only a run knows the traffic. */
   readonly needsRun?: true;
 }
@@ -83,10 +86,12 @@ export const isNamed = ({ label, kind }: KindValue, name: string): boolean => la
 function networksOfExperiment(experiment: Experiment, catalog: Catalog): Shown[] {
   const { topology, algorithm, routes } = experiment.run;
   const needsRun = routes || 'messages' in experiment.run || 'beside' in experiment.run;
+  const collective = 'collective' in experiment.run ? experiment.run.collective : undefined;
   if (!topology) return [];
   const pairs = atPoints(experiment, ({ kind }) => ({
     topology: kind(topology),
     ...(algorithm && { algorithm: kind(algorithm) }),
+    ...(collective && { collective }),
     ...(needsRun && { needsRun: true as const }),
   }));
   return once([...pairs], catalog);

@@ -5,11 +5,13 @@
 
 import { interruptAndCheck } from 'langium';
 import type { CancellationToken } from 'vscode-languageserver';
+import { infoOf } from '../../../runtime/api/collective.ts';
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import type { KindValue } from '../../../runtime/api/expr.ts';
 import type { Network } from '../../../runtime/api/network.ts';
 import type { Traffic } from '../../../runtime/api/network-picture.ts';
 import type { Schedule } from '../../../runtime/api/schedule.ts';
+import { withDelegate } from '../../../runtime/bodies/with-delegate.ts';
 import { countTraffic } from '../../../runtime/collectives/schedule/cable-traffic.ts';
 import { countTransfers } from '../../../runtime/collectives/schedule/write-out.ts';
 import { fabricOf, hasLayers } from '../../../runtime/networks/routing/fabric-of.ts';
@@ -21,16 +23,22 @@ const MOST_TRANSFERS = 3_000_000;
 
 /** The schedule of a pair; `undefined` if the two do not fit each other or are too large. */
 export async function scheduleOf(
-  { topology, algorithm }: Shown,
+  { topology, algorithm: named, collective }: Shown,
   catalog: Catalog,
   token: CancellationToken,
 ): Promise<{ readonly network: Network; readonly schedule: Schedule; readonly algorithm: KindValue } | undefined> {
-  if (!algorithm) return undefined;
-  const building = buildPair({ topology, algorithm, least: 0 }, catalog);
+  if (!named) return undefined;
+  const { algorithm } = withDelegate({ algorithm: named, collective }, catalog);
+  const built = await withPauses(buildPair({ topology, algorithm, least: 0 }, catalog), token);
+  return built && 'schedule' in built ? { ...built, algorithm } : undefined;
+}
+
+/** Lets other requests run, or cancel the work, at each `yield`. */
+export async function withPauses<T>(work: Generator<void, T, void>, token: CancellationToken): Promise<T> {
   for (;;) {
-    const { done, value } = building.next();
-    if (!done) await interruptAndCheck(token);
-    else return value && 'schedule' in value ? { ...value, algorithm } : undefined;
+    const { done, value } = work.next();
+    if (done) return value;
+    await interruptAndCheck(token);
   }
 }
 
@@ -43,10 +51,9 @@ export async function trafficOf(
   if (shown.needsRun || (topology && hasLayers(fabricOf(topology)))) return undefined;
   const built = await scheduleOf(shown, catalog, token);
   if (!built || countTransfers(built.schedule) > MOST_TRANSFERS) return undefined;
-  const counting = countTraffic(built.network, built.schedule);
-  for (;;) {
-    const { done, value } = counting.next();
-    if (done) return { algorithm: built.algorithm.label, load: value };
-    await interruptAndCheck(token);
-  }
+  const load = await withPauses(countTraffic(built.network, built.schedule), token);
+  const kind = validKind('algorithm', built.algorithm, catalog);
+  // The chunks of a written all-to-all or send are the buffers of all ranks.
+  const { madeBy } = infoOf(kind?.descriptor.collectiveOf?.(kind.values) ?? 'allReduce');
+  return { algorithm: built.algorithm.label, load: madeBy ? load.map((share) => share * built.schedule.nRanks) : load };
 }

@@ -14,6 +14,7 @@ import { numberState } from '../methods/vector-hints.ts';
 import { referredName } from '../names/referred-name.ts';
 import { type Type, typeOfParam } from '../types.ts';
 import { elaborate, elaborateAs, elaborateInPlace, isDefined } from '../values/elaborate-expression.ts';
+import { elaboratePairs, namesPairs } from './body-collective.ts';
 import { declareLocal } from './declare-local.ts';
 import { elaborateLinkEnd } from './elaborate-link-end.ts';
 import { elaborateIteration, elaborateSpan } from './elaborate-lists.ts';
@@ -22,6 +23,7 @@ import { elaborateTarget } from './elaborate-target.ts';
 export interface BodyWalk {
   readonly context: Context;
   readonly category: Body['category'];
+  readonly collective?: Body['collective'];
   /** The node of each statement, by its number. */
   readonly nodes: AstNode[];
   readonly isInStep: boolean;
@@ -153,6 +155,10 @@ function elaborateByType(node: ast.BodyStatement, walk: BodyWalk): WithoutPlace 
     case 'Chunks': {
       const count = value(node.count);
       if (!isOutside(node, '`chunks`', walk)) return undefined;
+      if (walk.collective === 'allToAll') {
+        const message = 'an all-to-all has one chunk for each source and destination';
+        context.report({ ...simpleError('body/place', message, 'remove `chunks`'), spot: { node } });
+      }
       return count && { do: 'chunks', count };
     }
     case 'ScheduleMode':
@@ -232,7 +238,10 @@ function elaborateLink(node: ast.Link, context: Context): WithoutPlace | undefin
 function elaborateTransfer(node: ast.Transfer, walk: BodyWalk): WithoutPlace | undefined {
   const { context } = walk;
   const { operation } = node;
-  const chunks = elaborateSpan(node.chunks, `\`${operation}\``, context, true);
+  const chunks =
+    walk.collective === 'allToAll' || namesPairs(node)
+      ? elaboratePairs(node, walk.collective, context)
+      : elaborateSpan(node.chunks, `\`${operation}\``, context, true);
   const source = elaborateInPlace(node.source, context).expr;
   const destination = elaborateInPlace(node.destination, context).expr;
   if (!walk.isInStep) {

@@ -11,6 +11,7 @@ import type { Context, SpottedIssue } from '../context.ts';
 import { replaceBy, simpleError, unknownName, warning } from '../issues.ts';
 import { checkEffect, checkProgram } from '../methods/check-method.ts';
 import { checkLets, checkUnused } from '../methods/check-unused.ts';
+import { collectiveOfBody } from './body-collective.ts';
 import { givenMeaning } from './declare-local.ts';
 import { elaborateBlock } from './elaborate-body-statements.ts';
 import { elaborateDefault } from './elaborate-parameter.ts';
@@ -56,11 +57,19 @@ export function elaborateBody(
   }
   checkParameters(declaration, context);
   const nodes: AstNode[] = [];
-  const statements = elaborateBlock(declaration.body, { context, category, nodes, isInStep: false, depth: 0 });
+  const collective = collectiveOfBody(declaration, context);
+  const statements = elaborateBlock(declaration.body, {
+    context,
+    category,
+    collective,
+    nodes,
+    isInStep: false,
+    depth: 0,
+  });
   checkEffect(declaration, category, context);
   checkLets(nodes, isWhole, context);
   if (!isWhole) return undefined;
-  const body: Body = { category, params: paramsOf(declaration), statements };
+  const body: Body = { category, params: paramsOf(declaration), statements, ...(collective && { collective }) };
   sources.set(body, { declaration, nodes });
   if (isMethodCategory(category)) checkProgram(body, { declaration, nodes }, context);
   if (isMethodCategory(category) && isWhole) checkUnused(body, { declaration, nodes }, context);

@@ -152,7 +152,7 @@ function pairFindings(
   // A sweep can begin with one rank, to compare others with it.
   const isFixed = namesRead([topology.expr], []).size === 0;
   if (shape.nRanks === 1 && isFixed) wrong.push(placed(LONE_RANK, topology, pick, context));
-  const found = sentAt(pick, shape.nRanks, schedule.descriptor).flatMap((sent) =>
+  const found = sentAt(pick, shape.nRanks, schedule).flatMap((sent) =>
     algorithmFindings(sent, schedule.descriptor, schedule.values, shape),
   );
   return [

@@ -1,5 +1,5 @@
 /** Checks that the ranks of a network can run the collectives of a training step. */
-import type { AlgorithmDescriptor } from '../../../runtime/api/descriptor.ts';
+import type { AlgorithmDescriptor, BoundKind } from '../../../runtime/api/descriptor.ts';
 import type { Column, WorkloadStep } from '../../../runtime/api/plan.ts';
 import { isKindValue } from '../../../runtime/base/expr/evaluate.ts';
 import { isLeftToOthers, unfitImbalance } from '../../../runtime/collectives/schedule/collective-refusal.ts';
@@ -14,7 +14,7 @@ import { validKind } from '../values/valid-kind.ts';
 import { FEW_MODELS, type Placed, placed, reportFindings } from './findings-at-points.ts';
 
 /** The collectives at a point for this number of ranks, without those that the algorithm leaves to another one. */
-export type SentAt = (pick: Pick, nRanks: number, algorithm?: AlgorithmDescriptor) => readonly Sent[];
+export type SentAt = (pick: Pick, nRanks: number, algorithm?: BoundKind<AlgorithmDescriptor>) => readonly Sent[];
 
 export function createSentAt(
   { workload, overlap }: WorkloadStep,
@@ -24,7 +24,8 @@ export function createSentAt(
   return (pick, nRanks, algorithm) => {
     const [network, how] = [valueAt(workload, pick, columns), valueAt(overlap, pick, columns)];
     if (network === undefined || how === undefined || !isKindValue(network) || !isKindValue(how)) return [];
-    const isLeft = ({ collective }: Sent) => algorithm && isLeftToOthers(collective, algorithm);
+    const isLeft = ({ collective }: Sent) =>
+      algorithm && isLeftToOthers(collective, algorithm.descriptor, algorithm.values);
     return collectivesOfStep(network, how, nRanks, catalog).filter((sent) => !isLeft(sent));
   };
 }

@@ -148,6 +148,7 @@ function elaborateGroup(node: ast.Group, context: Context): Elaborated {
   const holder = node.$container;
   if (
     (ast.isList(holder) && (holder.iterations.length > 0 || !ast.isRange(holder.$container))) ||
+    (ast.isSpan(holder) && !holder.operator && ast.isTransfer(holder.$container)) ||
     (ast.isGroup(holder) && holder.items.length > 1)
   ) {
     const items = node.items.map((item) => elaborateInPlace(item, context));

@@ -61,7 +61,11 @@ export function describePick(pick: Pick, varied: readonly Varied[], marked: stri
 }
 
 /** `undefined` if the evaluation fails, as for `1 / 0`. */
-export function valueAt(expr: Expr, pick: Pick, columns: readonly Column[]): Value | undefined {
+export function valueAt(
+  expr: Expr,
+  pick: { readonly values: Pick['values'] },
+  columns: readonly Column[],
+): Value | undefined {
   try {
     return evaluateShared(expr, scopeOf(pick.values, columns));
   } catch (error) {

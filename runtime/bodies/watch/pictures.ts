@@ -1,9 +1,14 @@
 /** Pictures of what the body of a topology has built, and of what that of an algorithm has sent, up to a statement. */
+
+import { type Body, statementsIn } from '../../api/body.ts';
 import type { Network } from '../../api/network.ts';
 import type { NetworkPicture } from '../../api/network-picture.ts';
-import type { Schedule } from '../../api/schedule.ts';
+import type { Holders, Schedule } from '../../api/schedule.ts';
 import { runToEnd } from '../../base/numbers/run-to-end.ts';
 import { countTraffic } from '../../collectives/schedule/cable-traffic.ts';
+import { endsOfChunks, findHolders } from '../../collectives/schedule/find-holders.ts';
+import { MAX_PLAYED_TRANSFERS, playbackOf } from '../../collectives/schedule/playback.ts';
+import { countTransfers } from '../../collectives/schedule/write-out.ts';
 import { cablesOf, MOST_DRAWN_LINKS, placesOf } from '../../networks/routing/cables.ts';
 import type { TopologyState } from '../compile-parts.ts';
 import { nameOfVertex } from '../layout.ts';
@@ -26,13 +31,31 @@ export function pictureOfLayout({ links, sizes, names }: TopologyState): () => N
   };
 }
 
-export function pictureOfTransfers(network: Network, sent: Schedule): NetworkPicture | undefined {
+/** `complete` returns the schedule at the end of the body. */
+export function pictureOfTransfers(
+  network: Network,
+  body: Body,
+  sent: Schedule,
+  complete: () => Schedule,
+): NetworkPicture | undefined {
   const { nRanks, nSwitches, nLinks } = network.shape;
   if (nLinks > MOST_DRAWN_LINKS) return undefined;
+  const isSmall = Math.max(countTransfers(sent), sent.nChunks) <= MAX_PLAYED_TRANSFERS;
+  const played = isSmall && runToEnd(playbackOf(network, sent, holdersOf(body, complete)));
   return {
     ...{ title: 'Sent so far', nRanks, nSwitches, nLinks },
     ...placesOf(network),
     ...cablesOf(network).columns,
     traffic: { algorithm: 'the transfers so far', load: runToEnd(countTraffic(network, sent)) },
+    ...(played && { sent: { ...played, algorithm: 'Sent so far', hasPairs: body.collective === 'allToAll' } }),
   };
+}
+
+/** Without a declaration, a body that only copies is a broadcast or an all-gather. */
+function holdersOf({ collective, statements }: Body, complete: () => Schedule): Holders {
+  if (collective) return findHolders(complete(), collective);
+  if (statementsIn(statements).some((one) => one.do === 'transfer' && one.operation === 'reduce')) return {};
+  const schedule = complete();
+  const isRooted = schedule.nChunks % schedule.nRanks !== 0 || new Set(endsOfChunks(schedule, 'first')).size === 1;
+  return findHolders(schedule, isRooted ? 'broadcast' : 'allGather');
 }

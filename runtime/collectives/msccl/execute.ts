@@ -2,6 +2,8 @@
  * Executes an MSCCL program on contributions instead of numbers, to find deadlocks and the result at each rank. A send does not wait for
  * its receiver, because GPUs have buffers; all other waits are those of the program.
  */
+
+import { buffersOf, isSummed } from './buffers.ts';
 import { errorAt, type Place, type Program, STEP_TYPES, type Step, type ThreadBlock } from './program.ts';
 
 /** The content of a buffer position: a sum of the rank's own contribution and of received data. */
@@ -33,7 +35,7 @@ export interface Move {
 
 export interface Outcome {
   readonly moves: readonly Move[];
-  /** For each rank and chunk, the content of the result position. */
+  /** The output buffer of each rank. */
   readonly results: readonly (readonly (Value | undefined)[])[];
 }
 
@@ -54,9 +56,14 @@ interface Connections {
  * @throws FileError for a deadlock
  */
 export function execute(program: Program, inPlace: boolean, areSendsLate = false): Outcome {
-  const { nRanks, nChunks, blocks } = program;
+  const { nRanks, blocks } = program;
   const moves: Move[] = [];
-  const memory = Array.from({ length: nRanks }, (_, rank) => initialMemory(rank, nRanks, nChunks));
+  const buffers = Array.from({ length: nRanks }, (_, rank) => buffersOf(program, rank));
+  const startOf = (rank: number, { buffer, offset }: Place): number =>
+    offset + (inPlace && (buffer === 'i' || buffer === 'o') ? buffers[rank].inPlaceOffset[buffer] : 0);
+  const memory = buffers.map(({ input }, rank) =>
+    initialMemory(rank, nRanks, input, startOf(rank, { buffer: 'i', offset: 0 })),
+  );
   const cellsAt = (rank: number, { buffer }: Place): (Value | undefined)[] =>
     memory[rank][inPlace && buffer === 'o' ? 'i' : buffer];
   const connections = connectionsOf(program);
@@ -89,7 +96,7 @@ export function execute(program: Program, inPlace: boolean, areSendsLate = false
         throw errorAt(step, `GPU ${block.receive} sends ${message.length} chunks, found a step for ${step.count}`);
     }
     const read = (place: Place, i: number): Value => {
-      const value = cellsAt(block.rank, place)[place.offset + i];
+      const value = cellsAt(block.rank, place)[startOf(block.rank, place) + i];
       if (value) return value;
       throw errorAt(
         step,
@@ -102,11 +109,12 @@ export function execute(program: Program, inPlace: boolean, areSendsLate = false
     });
     if (writes) {
       const cells = cellsAt(block.rank, step.target);
-      for (const [i, value] of values.entries()) cells[step.target.offset + i] = { ...value, writer: step };
+      for (const [i, value] of values.entries())
+        cells[startOf(block.rank, step.target) + i] = { ...value, writer: step };
     }
     if (sends) {
       const sent = values.map((value): Value => {
-        const isComplete = value.counts.every((times) => times === 1);
+        const isComplete = !isSummed(program) || value.counts.every((times) => times === 1);
         const { chunk, parts } = value;
         moves.push({ message: nMessages, chunk, src: block.rank, dst: block.send, parts, isComplete, step });
         return { ...value, parts: [moves.length - 1] };
@@ -149,18 +157,27 @@ export function execute(program: Program, inPlace: boolean, areSendsLate = false
   const stuck = blocks.filter((block) => done.get(block)! < block.steps.length);
   if (stuck.length > 0) throw deadlock(stuck, (block) => done.get(block)!, byId);
   checkAllReceived(connections);
-  const results = memory.map((own) => {
-    const result = inPlace ? own.i : own.o;
-    return Array.from({ length: nChunks }, (_, chunk) => result[chunk]);
-  });
+  const start = { buffer: 'o', offset: 0 };
+  const results = buffers.map(({ output }, rank) =>
+    output.map((_, i) => cellsAt(rank, start)[startOf(rank, start) + i]),
+  );
   return { moves, results };
 }
 
 /** By buffer and position. */
-function initialMemory(rank: number, nRanks: number, nChunks: number): Record<string, (Value | undefined)[]> {
+function initialMemory(
+  rank: number,
+  nRanks: number,
+  input: readonly number[],
+  offset: number,
+): Record<string, (Value | undefined)[]> {
   const counts = new Uint16Array(nRanks);
   counts[rank] = 1;
-  return { i: Array.from({ length: nChunks }, (_, chunk) => ({ chunk, counts, parts: [OWN] })), o: [], s: [] };
+  return {
+    i: [...new Array<undefined>(offset), ...input.map((chunk) => ({ chunk, counts, parts: [OWN] }))],
+    o: [],
+    s: [],
+  };
 }
 
 function sum(a: Value, b: Value, step: Step): Value {

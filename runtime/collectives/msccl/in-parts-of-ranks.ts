@@ -1,17 +1,12 @@
 /** Numbers the chunks of an all-gather or reduce-scatter as the buffers of NCCL have them: first the part of rank 0, then that of rank 1. */
 import type { Schedule, TransferSink } from '../../api/schedule.ts';
+import { endsOfChunks } from '../schedule/find-holders.ts';
 
-/** A chunk belongs to the rank that sends it first (`isGathered`), or that receives it last. All ranks have equally many. */
+/** Without `holders`, a chunk belongs to the rank that sends it first (`isGathered`), or that receives it last. All ranks have equally many. */
 export function inPartsOfRanks(schedule: Schedule, isGathered: boolean): Schedule {
   const { nRanks, nChunks, nSteps, emit } = schedule;
-  const owners = new Int32Array(nChunks).fill(-1);
-  const note: TransferSink['copy'] = (chunk, src, dst, count = 1) => {
-    for (let own = chunk; own < chunk + count; own++) {
-      if (!isGathered) owners[own] = dst;
-      else if (owners[own] < 0) owners[own] = src;
-    }
-  };
-  for (let step = 0; step < nSteps; step++) emit(step, { reduce: note, copy: note });
+  const end = isGathered ? 'first' : 'last';
+  const owners = schedule.holders?.[end] ?? endsOfChunks(schedule, end);
   const perRank = nChunks / nRanks;
   const nTaken = new Int32Array(nRanks);
   const placeOf = owners.map((rank) => rank * perRank + nTaken[rank]++);

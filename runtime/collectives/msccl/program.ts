@@ -2,7 +2,17 @@
 import { FileError } from '../../base/files/file-error.ts';
 import { readXml, type XmlElement } from '../../base/files/read-xml.ts';
 
+/** By the attribute `coll`. MSCCL's compiler and RCCL spell the reduce-scatter differently. */
+const COLLECTIVES = {
+  allreduce: 'allReduce',
+  allgather: 'allGather',
+  reducescatter: 'reduceScatter',
+  reduce_scatter: 'reduceScatter',
+  alltoall: 'allToAll',
+} as const;
+
 export interface Program {
+  readonly collective: (typeof COLLECTIVES)[keyof typeof COLLECTIVES];
   readonly name: string;
   readonly nRanks: number;
   /** Number of chunks of the message. */
@@ -29,6 +39,8 @@ export interface Step {
   readonly count: number;
   /** The step of another thread block of this rank that must be complete before; `undefined` for none. */
   readonly after: { readonly block: number; readonly step: number } | undefined;
+  /** In files that Syncline wrote: the step of a send in its schedule, and its index there. */
+  readonly order?: { readonly step: number; readonly index: number };
   readonly line: number;
   readonly column: number;
 }
@@ -62,11 +74,17 @@ const MOST_CHUNKS = 65_536;
 export function readProgram(text: string): Program {
   const root = readXml(text);
   if (root.name !== 'algo') throw errorAt(root, `expected the element \`algo\` of MSCCL, found \`${root.name}\``);
-  const { coll } = root.attributes;
-  if (coll !== 'allreduce')
-    throw errorAt(root, `expected an algorithm with \`coll="allreduce"\`, found \`${coll ?? 'none'}\``);
+  const { coll = 'none' } = root.attributes;
+  if (!Object.hasOwn(COLLECTIVES, coll))
+    throw errorAt(
+      root,
+      `expected \`allreduce\`, \`allgather\`, \`reducescatter\` or \`alltoall\` in \`coll\`, found \`${coll}\``,
+    );
+  const collective = COLLECTIVES[coll as keyof typeof COLLECTIVES];
   const nRanks = number(root, 'ngpus', 1, MOST_RANKS);
   const nChunks = number(root, 'nchunksperloop', 1, MOST_CHUNKS);
+  if (collective !== 'allReduce' && nChunks % nRanks !== 0)
+    throw errorAt(root, `expected a multiple of the ${nRanks} GPUs in \`nchunksperloop\`, found ${nChunks}`);
   const gpus = root.children.filter((child) => isNamed(child, 'gpu'));
   if (gpus.length !== nRanks) throw errorAt(root, `\`ngpus\` is ${nRanks}, found ${gpus.length} elements \`gpu\``);
   const seen = new Set<number>();
@@ -76,13 +94,14 @@ export function readProgram(text: string): Program {
     seen.add(rank);
     return gpu.children.filter((child) => isNamed(child, 'tb')).map((tb, id) => blockOf(tb, rank, id, nRanks));
   });
-  const isOutOfPlace = root.attributes.outofplace === '1';
+  const isOutOfPlace =
+    root.attributes.outofplace === '1' || (collective !== 'allReduce' && root.attributes.inplace === '0');
   // Old files have neither attribute and are in place.
   const inPlace = [
     ...(root.attributes.inplace === '1' || !isOutOfPlace ? [true] : []),
     ...(isOutOfPlace ? [false] : []),
   ];
-  return { name: root.attributes.name ?? '', nRanks, nChunks, inPlace, blocks };
+  return { collective, name: root.attributes.name ?? '', nRanks, nChunks, inPlace, blocks };
 }
 
 function blockOf(tb: XmlElement, rank: number, id: number, nRanks: number): ThreadBlock {
@@ -120,7 +139,9 @@ function stepOf(element: XmlElement, index: number): Step {
       throw errorAt(element, `expected the buffer \`i\`, \`o\` or \`s\`, found \`${buffer}\``);
     return { buffer, offset: isIdle ? -1 : number(element, offset, 0, MOST_CHUNKS) };
   };
+  const order = /^(\d{1,6}):(\d{1,9})$/.exec(element.attributes.order ?? '');
   return {
+    ...(order && { order: { step: Number(order[1]), index: Number(order[2]) } }),
     type: type as StepType,
     source: place(srcbuf, 'srcoff'),
     target: place(dstbuf, 'dstoff'),

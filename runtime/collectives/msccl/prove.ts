@@ -1,5 +1,6 @@
-/** Proves that an MSCCL program is an all-reduce for every timing of its thread blocks. Errors refer to positions in the XML. */
+/** Proves that an MSCCL program computes its collective for every timing of its thread blocks. Errors refer to positions in the XML. */
 import type { FileError } from '../../base/files/file-error.ts';
+import { buffersOf, isSummed } from './buffers.ts';
 import { execute, type Outcome } from './execute.ts';
 import { errorAt, type Program } from './program.ts';
 
@@ -25,14 +26,19 @@ function faultOf(program: Program, { results }: Outcome, isOtherOrder: boolean):
     ? 'the result depends on which thread block runs first: make the later one wait for the earlier with `depid` and `deps`'
     : undefined;
   for (const [rank, chunks] of results.entries()) {
+    const { output } = buffersOf(program, rank);
     for (const [chunk, value] of chunks.entries()) {
       const start = program.blocks.find((block) => block.rank === rank)?.steps[0] ?? { line: 1, column: 1 };
       const place = value?.doubled ?? value?.writer ?? start;
       if (!value) return errorAt(place, `GPU ${rank} ends with nothing in chunk ${chunk} of its output`, hint);
-      if (value.chunk !== chunk) {
-        return errorAt(place, `GPU ${rank} ends with chunk ${value.chunk} in the place of chunk ${chunk}`, hint);
+      if (value.chunk !== output[chunk]) {
+        return errorAt(
+          place,
+          `GPU ${rank} ends with ${nameOf(program, value.chunk)} in the place of ${nameOf(program, output[chunk])}`,
+          hint,
+        );
       }
-      const contributor = value.counts.findIndex((times) => times !== 1);
+      const contributor = value.counts.findIndex((times) => (isSummed(program) ? times !== 1 : times > 1));
       if (contributor < 0) continue;
       const times = value.counts[contributor];
       const found = times === 0 ? 'found none' : `found it ${times} times`;
@@ -42,3 +48,6 @@ function faultOf(program: Program, { results }: Outcome, isOtherOrder: boolean):
   }
   return undefined;
 }
+
+const nameOf = ({ collective, nChunks }: Program, chunk: number): string =>
+  collective === 'allToAll' ? `chunk ${chunk % nChunks} of GPU ${Math.floor(chunk / nChunks)}` : `chunk ${chunk}`;

@@ -17,13 +17,16 @@ interface State {
 }
 
 /** @throws FileError for a program in which a rank has two separate sums of a chunk */
-export function scheduleOf({ nRanks, nChunks }: Program, { moves, results }: Outcome): Schedule {
-  const order = createOrder((moves.at(-1)?.message ?? -1) + 1);
+export function scheduleOf(program: Program, { moves, results }: Outcome): Schedule {
+  const { nRanks, collective } = program;
+  const nChunks = program.nChunks * (collective === 'allToAll' ? nRanks : 1);
+  const nMessages = (moves.at(-1)?.message ?? -1) + 1;
+  const order = createOrder(nMessages);
   const isCopy = new Uint8Array(moves.length);
   const cells = statesOf(
     nChunks,
     moves,
-    results.map((chunks) => chunks.map((value) => value?.parts ?? [])),
+    results.map((chunks) => new Map(chunks.map((value) => [value!.chunk, value!.parts]))),
   );
   for (const states of cells.values()) {
     const written = new Set([OWN]);
@@ -63,6 +66,9 @@ export function scheduleOf({ nRanks, nChunks }: Program, { moves, results }: Out
       before = parts;
     }
   }
+  const start = order.addNode();
+  for (const { message, step } of moves)
+    if (step.order) order.before(start, message, Math.min(step.order.step, nMessages));
   const steps = order.solve();
   if (!steps) throw new FileError(1, 'the partial sums of this algorithm cannot be arranged into a sequence of steps');
   return emitterOf(nRanks, nChunks, moves, isCopy, steps);
@@ -72,7 +78,7 @@ export function scheduleOf({ nRanks, nChunks }: Program, { moves, results }: Out
 function statesOf(
   nChunks: number,
   moves: readonly Move[],
-  results: readonly (readonly (readonly number[])[])[],
+  results: readonly ReadonlyMap<number, readonly number[]>[],
 ): ReadonlyMap<number, readonly State[]> {
   const cells = new Map<number, Map<string, State>>();
   const stateAt = (rank: number, chunk: number, parts: readonly number[]): State => {
@@ -98,7 +104,10 @@ function statesOf(
   });
   const sorted = new Map<number, State[]>();
   for (const [cell, states] of cells) {
-    const result = results[Math.floor(cell / nChunks)][cell % nChunks].toSorted((a, b) => a - b).join();
+    const result = results[Math.floor(cell / nChunks)]
+      .get(cell % nChunks)
+      ?.toSorted((a, b) => a - b)
+      .join();
     const rankOf = ({ parts }: State): number =>
       parts[0] === OWN ? parts.length : parts.join() === result ? 2e9 : 1e9;
     sorted.set(
@@ -111,7 +120,8 @@ function statesOf(
     if (used[move]) return;
     if (!isComplete)
       throw errorAt(step, `GPU ${dst} never uses the sum of chunk ${chunk} that it receives from this step`);
-    sorted.get(dst * nChunks + chunk)!.push({ parts: [move], readers: new Set() });
+    const cell = dst * nChunks + chunk;
+    sorted.set(cell, [...(sorted.get(cell) ?? []), { parts: [move], readers: new Set() }]);
   });
   return sorted;
 }
@@ -140,7 +150,7 @@ function createOrder(nMessages: number) {
       for (let i = 0; i < queue.length; i++) {
         const node = queue[i];
         isQueued[node] = 0;
-        if (steps[node] > nMessages) return undefined;
+        if (steps[node] > 2 * nMessages) return undefined;
         for (const { to, weight } of edges[node]) {
           if (steps[node] + weight <= steps[to]) continue;
           steps[to] = steps[node] + weight;
@@ -155,6 +165,7 @@ function createOrder(nMessages: number) {
 }
 
 interface Transfer {
+  readonly index: number;
   readonly copies: boolean;
   readonly chunk: number;
   readonly src: number;
@@ -170,16 +181,16 @@ function emitterOf(
   steps: Int32Array,
 ): Schedule {
   const byStep: Transfer[][] = [];
-  moves.forEach(({ message, chunk, src, dst }, i) => {
+  moves.forEach(({ message, chunk, src, dst, step: { order } }, i) => {
     byStep[steps[message]] ??= [];
     const step = byStep[steps[message]];
     const last = step.at(-1);
     const copies = isCopy[i] === 1;
     const goesOn = i > 0 && moves[i - 1].message === message && last?.copies === copies;
     if (last && goesOn && last.chunk + last.count === chunk) last.count++;
-    else step.push({ copies, chunk, src, dst, count: 1 });
+    else step.push({ index: order?.index ?? 0, copies, chunk, src, dst, count: 1 });
   });
-  const full = byStep.filter((step) => step !== undefined);
+  const full = byStep.filter((step) => step !== undefined).map((step) => step.sort((a, b) => a.index - b.index));
   return {
     nRanks,
     nChunks,

@@ -1,11 +1,14 @@
 /**
  * Writes a schedule as MSCCL XML for the parser of NCCL, RCCL and Azure: no declaration, only blanks between attributes, and one element
- * per line. The program runs in place. The messages of a rank in a step become steps of thread blocks, sends first. Dependencies follow
+ * per line. An all-to-all runs out of place, and other programs in place.
+ * The messages of a rank in a step become steps of thread blocks, sends first. Dependencies follow
  * from the reads and writes of chunks. They always refer to earlier steps of the schedule, so there is no deadlock.
  */
 import { type Collective, infoOf } from '../../api/collective.ts';
 import type { Schedule } from '../../api/schedule.ts';
+import { inPairs, pairPlaces } from './in-pairs.ts';
 import { inPartsOfRanks } from './in-parts-of-ranks.ts';
+import type { Place } from './program.ts';
 
 /** Limits of RCCL, the lowest of the three. Messages with more chunks are split. */
 const MOST = { steps: 64, blocks: 64, blocksPerChannel: 32, channels: 32, elements: 4096, count: 71 } as const;
@@ -14,6 +17,7 @@ const MOST = { steps: 64, blocks: 64, blocksPerChannel: 32, channels: 32, elemen
 const NO_END = '9223372036854775807';
 
 interface Message {
+  readonly order: string;
   readonly copies: boolean;
   readonly chunk: number;
   readonly src: number;
@@ -22,7 +26,9 @@ interface Message {
 }
 
 interface Instruction {
-  readonly type: 's' | 'r' | 'rrc' | 'nop';
+  readonly type: 's' | 'r' | 'rrc' | 'cpy' | 'nop';
+  /** For a send: `step:index` in the schedule. MSCCL ignores it, and leaves the order of thread blocks open. */
+  order?: string;
   readonly chunk: number;
   readonly count: number;
   /** An instruction that must be complete before. */
@@ -48,22 +54,24 @@ export type Written = { readonly text: string } | { readonly refusal: string };
 /** `collective` is absent for an all-reduce. */
 export function writeMsccl(given: Schedule, name: string, collective?: Collective): Written {
   if (given.nSwitches) return { refusal: 'the format does not support in-network reduction' };
-  const { word, holders } = infoOf(collective ?? 'allReduce');
-  const isGathered = holders?.first === 'part' && holders.last === 'all';
-  if (collective && !isGathered && !(holders?.first === 'all' && holders.last === 'part'))
-    return { refusal: 'only all-reduces, all-gathers and reduce-scatters can be written' };
-  const schedule = collective && given.nSteps > 0 ? inPartsOfRanks(given, isGathered) : given;
+  const { word, holders, madeBy } = infoOf(collective ?? 'allReduce');
+  const isGathered = holders?.first === 'part';
+  const isExchange = madeBy === 'exchange';
+  if (collective && !isGathered && !isExchange && holders?.last !== 'part')
+    return { refusal: 'only all-reduces, all-gathers, reduce-scatters and all-to-alls can be written' };
+  if (given.nSteps === 0) return { refusal: 'a single rank sends nothing' };
+  const schedule = isExchange ? inPairs(given) : collective ? inPartsOfRanks(given, isGathered) : given;
+  if (!schedule) return { refusal: 'the format has no all-to-all with `imbalance`' };
   const steps = Array.from({ length: schedule.nSteps }, (_, step) => messagesOf(schedule, step));
-  if (steps.length === 0) return { refusal: 'a single rank sends nothing' };
   let refusal = '';
   // Each part of the steps uses its own channels, so that the thread blocks are short enough.
   for (let nParts = 1; nParts <= Math.min(MOST.channels, steps.length); nParts++) {
     const { nChannels, channelOf } = channelsFor(steps, nParts);
-    const ranks = Array.from({ length: schedule.nRanks }, (_, rank) =>
-      programOf(rank, schedule.nChunks, steps, channelOf),
-    );
+    const ranks = Array.from({ length: schedule.nRanks }, (_, rank) => programOf(rank, steps, channelOf));
+    if (isExchange) for (const [rank, blocks] of ranks.entries()) copyOwnPart(schedule, rank, blocks);
     const problem = tooMuch(ranks, nChannels);
-    if (!problem) return { text: xmlOf(schedule, { name, word, buffer: isGathered ? 'o' : 'i' }, nChannels, ranks) };
+    if (!problem)
+      return { text: xmlOf(schedule, { name, word, isExchange, buffer: isGathered ? 'o' : 'i' }, nChannels, ranks) };
     refusal = problem;
     if (ranks.some((blocks) => blocks.length > MOST.blocks)) break;
   }
@@ -105,7 +113,14 @@ function messagesOf(schedule: Schedule, step: number): readonly Message[] {
   const messages: Message[] = [];
   const add = (copies: boolean, chunk: number, src: number, dst: number, count: number): void => {
     for (let done = 0; done < count; done += MOST.count) {
-      messages.push({ copies, chunk: chunk + done, src, dst, count: Math.min(MOST.count, count - done) });
+      messages.push({
+        order: `${step}:${messages.length}`,
+        copies,
+        chunk: chunk + done,
+        src,
+        dst,
+        count: Math.min(MOST.count, count - done),
+      });
     }
   };
   schedule.emit(step, {
@@ -133,12 +148,7 @@ function tooMuch(ranks: readonly (readonly Block[])[], nChannels: number): strin
 }
 
 /** The thread blocks of a rank. */
-function programOf(
-  rank: number,
-  nChunks: number,
-  steps: readonly (readonly Message[])[],
-  channelOf: ChannelOf,
-): readonly Block[] {
+function programOf(rank: number, steps: readonly (readonly Message[])[], channelOf: ChannelOf): readonly Block[] {
   const own = steps.map((messages) => messages.filter(({ src, dst }) => src === rank || dst === rank));
   const ends = own.flatMap((messages, step) =>
     messages.map(({ src, dst }) => ({ src, dst, channel: channelOf(step, src, dst) })),
@@ -154,24 +164,25 @@ function programOf(
     }
   }
   /** For each chunk, the instruction that wrote it last, and those that have read it since. */
-  const writer: (Instruction | undefined)[] = new Array(nChunks).fill(undefined);
-  const readers: Instruction[][] = Array.from({ length: nChunks }, () => []);
+  const writer: (Instruction | undefined)[] = [];
+  const readers: Instruction[][] = [];
   own.forEach((messages, step) => {
     const blockFor = (end: 'send' | 'receive', peer: number): Block => {
       const channel = end === 'send' ? channelOf(step, rank, peer) : channelOf(step, peer, rank);
       return blocks.find((block) => block.channel === channel && block[end] === peer)!;
     };
-    for (const { src, dst, chunk, count } of messages) {
+    for (const { src, dst, chunk, count, order } of messages) {
       if (src !== rank) continue;
       const chunks = range(chunk, count);
       const waits = chunks.flatMap((one) => writer[one] ?? []);
       const instruction = append(blockFor('send', dst), 's', chunk, count, waits);
-      for (const one of chunks) readers[one].push(instruction);
+      for (const one of chunks) readers[one] = [...(readers[one] ?? []), instruction];
+      instruction.order = order;
     }
     for (const { src, dst, chunk, count, copies } of messages) {
       if (dst !== rank) continue;
       const chunks = range(chunk, count);
-      const waits = chunks.flatMap((one) => [...readers[one], ...(writer[one] ? [writer[one]] : [])]);
+      const waits = chunks.flatMap((one) => [...(readers[one] ?? []), ...(writer[one] ? [writer[one]] : [])]);
       const instruction = append(blockFor('receive', src), copies ? 'r' : 'rrc', chunk, count, waits);
       for (const one of chunks) {
         writer[one] = instruction;
@@ -180,6 +191,14 @@ function programOf(
     }
   });
   return blocks;
+}
+
+/** Copies the part that a rank sends to itself from its input to its output, in its shortest thread block. */
+function copyOwnPart({ nRanks, nChunks }: Schedule, rank: number, blocks: readonly Block[]): void {
+  const perPair = nChunks / nRanks ** 2;
+  const [block] = blocks.toSorted((a, b) => a.instructions.length - b.instructions.length);
+  for (let done = 0; done < perPair; done += MOST.count)
+    append(block, 'cpy', (rank * nRanks + rank) * perPair + done, Math.min(MOST.count, perPair - done), []);
 }
 
 const distinct = (numbers: readonly number[]): readonly number[] => [...new Set(numbers)].sort((a, b) => a - b);
@@ -225,34 +244,40 @@ interface Heading {
   readonly name: string;
   /** The collective, as MSCCL and Syncline write it. */
   readonly word: string;
+  readonly isExchange: boolean;
   /** In place, the whole message is the output of an all-gather, and the input of the others. */
   readonly buffer: 'i' | 'o';
 }
 
 function xmlOf(
-  { nRanks, nChunks }: Schedule,
-  { name, word, buffer }: Heading,
+  schedule: Schedule,
+  { name, word, isExchange, buffer }: Heading,
   nChannels: number,
   ranks: readonly (readonly Block[])[],
 ): string {
+  const { nRanks } = schedule;
+  const nChunks = schedule.nChunks / (isExchange ? nRanks : 1);
   const plain = name.replace(/[^\w.-]+/g, '_').slice(0, 63);
   const lines = [
-    `<algo name="${plain}" proto="Simple" nchannels="${nChannels}" nchunksperloop="${nChunks}" ngpus="${nRanks}" coll="${word}" inplace="1" outofplace="0" minBytes="0" maxBytes="${NO_END}">`,
+    `<algo name="${plain}" proto="Simple" nchannels="${nChannels}" nchunksperloop="${nChunks}" ngpus="${nRanks}" coll="${word}" inplace="${Number(!isExchange)}" outofplace="${Number(isExchange)}" minBytes="0" maxBytes="${NO_END}">`,
   ];
   ranks.forEach((blocks, rank) => {
-    const [nIn, nOut] = buffer === 'i' ? [nChunks, 0] : [0, nChunks];
-    lines.push(`  <gpu id="${rank}" i_chunks="${nIn}" o_chunks="${nOut}" s_chunks="0">`);
-    for (const { id, send, receive, channel, instructions } of blocks) {
-      lines.push(`    <tb id="${id}" send="${send}" recv="${receive}" chan="${channel}">`);
-      lines.push(...instructions.map((one) => lineOf(one, buffer)), '    </tb>');
-    }
-    lines.push('  </gpu>');
+    const pairs = isExchange ? pairPlaces(schedule, rank) : undefined;
+    const placeOf = (chunk: number): Place => (pairs && chunk >= 0 ? pairs.placeOf(chunk) : { buffer, offset: chunk });
+    const body = blocks.flatMap(({ id, send, receive, channel, instructions }) => [
+      `    <tb id="${id}" send="${send}" recv="${receive}" chan="${channel}">`,
+      ...instructions.map((one) => lineOf(one, placeOf(one.chunk))),
+      '    </tb>',
+    ]);
+    const sizeOf = (one: string): number => (isExchange || one === buffer ? nChunks : 0);
+    const sizes = `i_chunks="${sizeOf('i')}" o_chunks="${sizeOf('o')}" s_chunks="${pairs?.nScratch() ?? 0}"`;
+    lines.push(`  <gpu id="${rank}" ${sizes}>`, ...body, '  </gpu>');
   });
   return [...lines, '</algo>', ''].join('\n');
 }
 
-function lineOf({ type, chunk, count, wait, index, isWaitedFor }: Instruction, buffer: Heading['buffer']): string {
-  const places = `srcbuf="${buffer}" srcoff="${chunk}" dstbuf="${buffer}" dstoff="${chunk}" cnt="${count}"`;
+function lineOf({ type, count, wait, index, isWaitedFor, order }: Instruction, { buffer, offset }: Place): string {
+  const places = `srcbuf="${buffer}" srcoff="${offset}" dstbuf="${type === 'cpy' ? 'o' : buffer}" dstoff="${offset}" cnt="${count}"`;
   const waits = `depid="${wait?.block.id ?? -1}" deps="${wait?.index ?? -1}" hasdep="${isWaitedFor ? 1 : 0}"`;
-  return `      <step s="${index}" type="${type}" ${places} ${waits}/>`;
+  return `      <step s="${index}" type="${type}" ${places} ${waits}${order ? ` order="${order}"` : ''}/>`;
 }

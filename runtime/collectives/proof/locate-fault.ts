@@ -81,6 +81,8 @@ function findCause(
   arrivals[contributor] = -1;
   /** The copy that replaced the last value with this contribution. */
   let lost: Cause | undefined;
+  let stranded: Cause | undefined;
+  let unsent: Cause | undefined;
   steps.forEach((transfers, step) => {
     const read = transfers.map(({ src }) => ({ times: times[src], cause: causes[src] }));
     let last: Omit<Cause, 'how'> | undefined;
@@ -90,6 +92,8 @@ function findCause(
       times[dst] = copies ? carried.times : before + carried.times;
       const here = { step, src, dst, index };
       if (copies && before > 0 && carried.times === 0) last = here;
+      if (!copies) unsent = { ...here, how: 'unsent' };
+      if (before === 0 && carried.times > 0) stranded = { ...here, how: 'stranded' };
       if (times[dst] > 0) arrivals[dst] = Math.min(arrivals[dst], step);
       if (times[dst] === 1) causes[dst] = undefined;
       else if (carried.times > 0) {
@@ -101,11 +105,11 @@ function findCause(
     if (last && times.every((held) => held === 0)) lost ??= { ...last, how: 'lost' };
   });
   const cause = causes[rank];
-  if (cause === undefined) return times[rank] === 0 ? lost : undefined;
+  if (cause === undefined) return times[rank] === 0 ? (lost ?? stranded ?? unsent) : undefined;
   if (cause.how !== 'early') return cause;
   // If the contribution never arrives at the sender, the cause is an earlier transfer.
   const arrival = arrivals[cause.src];
-  return Number.isFinite(arrival) ? { ...cause, arrival } : undefined;
+  return Number.isFinite(arrival) ? { ...cause, arrival } : (stranded ?? unsent);
 }
 
 function earlier(a: Cause | undefined, b: Cause | undefined): Cause | undefined {

@@ -96,11 +96,9 @@ function* checkContributions(
     for (let cell = 0; cell < nRanks * nChunks; cell++) {
       const [rank, chunk] = [Math.floor(cell / nChunks), cell % nChunks];
       if (last && last[chunk] !== rank) continue;
-      if (buffer.at(rank, chunk) !== (first ? contribution[first[chunk]] : total))
-        return shapeFault(
-          `${first ? 'the data of its owner' : 'the sum over all ranks'} in chunk ${chunk} of rank ${rank}`,
-          'less',
-        );
+      if (buffer.at(rank, chunk) === (first ? contribution[first[chunk]] : total)) continue;
+      if (!first) return locateFault(schedule, rank, chunk);
+      return shapeFault(`the data of its owner in chunk ${chunk} of rank ${rank}`, 'less');
     }
     return undefined;
   }

@@ -1,5 +1,6 @@
 /** Describes why a schedule is not a correct all-reduce, as data and as a sentence. Steps, ranks and chunks count from 0, as in schedules. */
 import type { Finding } from '../../api/issue.ts';
+import type { Schedule } from '../../api/schedule.ts';
 
 export interface ScheduleFault extends Finding {
   /** The rank with the wrong result, or the one that the faulty transfer writes. */
@@ -30,15 +31,22 @@ export interface EmittedTransfer {
 export interface Cause {
   /**
    * `early`: it sent the chunk before the contribution arrived at its source, in step `arrival`. `lost`: it replaced the last value that contained
-   * the contribution.
+   * the contribution. `stranded`: it was the last to bring the contribution to a new rank. `unsent`: the contribution never leaves its
+   * rank, and this is the last reduction of the chunk.
    */
-  readonly how: 'doubled' | 'replaced' | 'early' | 'lost';
+  readonly how: 'doubled' | 'replaced' | 'early' | 'lost' | 'stranded' | 'unsent';
   readonly arrival?: number;
   /** Index within the step. */
   readonly index: number;
   readonly step: number;
   readonly src: number;
   readonly dst: number;
+}
+
+/** The fault as a finding, at the statement that wrote its transfer if the schedule comes from a body. */
+export function withStatement({ code, message, hint, step, transfer }: ScheduleFault, schedule: Schedule): Finding {
+  const statement = step === undefined || transfer === undefined ? undefined : schedule.statementOf?.(step, transfer);
+  return { code, message, ...(hint && { hint }), ...(statement !== undefined && { statement }) };
 }
 
 export function shapeFault(expected: string, found: string): ScheduleFault {
@@ -77,7 +85,7 @@ export function countFault(
   cause: Cause | undefined,
 ): ScheduleFault {
   const found = times === 0 ? 'found none' : `found it ${times} times`;
-  const why = cause && `, ${reasonOf(cause)}`;
+  const why = cause && `, ${reasonOf(cause, contributor)}`;
   return {
     code: 'algorithm/incorrect',
     message: `expected the contribution of rank ${contributor} once in chunk ${chunk} of rank ${rank}, ${found}${why ?? ''}`,
@@ -89,8 +97,11 @@ export function countFault(
   };
 }
 
-function reasonOf({ how, step, src, dst, arrival }: Cause): string {
+function reasonOf({ how, step, src, dst, arrival }: Cause, contributor: number): string {
   const transfer = `the transfer from rank ${src} to rank ${dst}`;
+  if (how === 'stranded') return `because it stops at rank ${dst}, which receives it from rank ${src} in step ${step}`;
+  if (how === 'unsent')
+    return `because it has not left rank ${contributor} when ${transfer} ends the sum in step ${step}`;
   if (how === 'lost') return `lost in step ${step}, when ${transfer} replaced the last value that held it`;
   if (how !== 'early') return `${how === 'doubled' ? 'first duplicated' : 'replaced'} in step ${step} by ${transfer}`;
   return `which reaches rank ${src} in step ${arrival}, after ${transfer} in step ${step} has already forwarded the chunk`;

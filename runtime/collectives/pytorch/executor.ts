@@ -170,8 +170,8 @@ def main(schedule):
     if rank == 0:
         table.writerow([options.axes[0], f"{options.axes[1]} (B)", "time (s)", "fastest (s)", "slowest (s)"])
     for size in map(int, options.bytes):
-        # The chunks of a send and receive are the buffers of all ranks.
-        count = size // 4 * (ranks if schedule["collective"] == "sendReceive" else 1)
+        # The chunks of a send and receive are the buffers of all ranks. An all-to-all can have scratch buffers.
+        count = size // 4 * (ranks if schedule["collective"] == "sendReceive" else schedule["bufferFactor"])
         given, expected = numbers_of(rank, count).to(device), expected_of(schedule, count).to(device)
         steps = own_steps(schedule, rank, given)
         runs = [(schedule["algorithm"], lambda data: execute(schedule, steps, data))]

@@ -17,7 +17,7 @@ export function writePytorch(
   { algorithm, title }: { readonly algorithm: string; readonly title: string },
   collective: Collective = 'allReduce',
 ): { readonly text: string } | { readonly refusal: string } {
-  const { nRanks, nChunks, nSteps, lockstep = false } = schedule;
+  const { nRanks, nChunks, nSteps, lockstep = false, bufferFactor = 1, holders } = schedule;
   const steps: Transfer[][] = [];
   for (let step = 0, nTransfers = 0; step < nSteps; step++) {
     const own: Transfer[] = [];
@@ -32,8 +32,20 @@ export function writePytorch(
     if (nTransfers > MOST_TRANSFERS) return { refusal: 'it has more than 500,000 messages; use fewer ranks or chunks' };
     steps.push(own);
   }
-  const results = collective === 'allReduce' ? null : resultsOf(steps, nChunks);
-  const data = JSON.stringify({ title, algorithm, collective, nRanks, nChunks, lockstep, steps, results });
+  const declared =
+    holders?.last && Array.from(holders.last, (rank, chunk): Result => [rank, chunk, holders.first?.[chunk] ?? -1]);
+  const results = collective === 'allReduce' ? null : (declared ?? resultsOf(steps, nChunks));
+  const data = JSON.stringify({
+    title,
+    algorithm,
+    collective,
+    nRanks,
+    nChunks,
+    bufferFactor,
+    lockstep,
+    steps,
+    results,
+  });
   const head = `"""Runs a schedule of Syncline with torch.distributed, checks its result, and prints its times as CSV.
 
     torchrun --nproc-per-node ${nRanks} THIS_FILE.py --bytes 1e6 16e6 > measured.csv

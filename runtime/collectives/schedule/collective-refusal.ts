@@ -1,31 +1,55 @@
 /** Builds the schedule of an algorithm for a collective, and returns why it cannot run. Used by checks and by runs. */
 import { type AllToAll, type Collective, infoOf, type Loads } from '../../api/collective.ts';
-import type { AlgorithmDescriptor, AnyValues } from '../../api/descriptor.ts';
+import type { AlgorithmDescriptor, AnyValues, BoundKind } from '../../api/descriptor.ts';
 import type { Finding } from '../../api/issue.ts';
 import type { Network, NetworkShape } from '../../api/network.ts';
 import type { Schedule } from '../../api/schedule.ts';
+import { runToEnd } from '../../base/numbers/run-to-end.ts';
 import type { SentPart } from '../../workloads/step/parts-of-step.ts';
 import { proofInSlices } from '../proof/prove.ts';
 import { proveExchange } from '../proof/prove-exchange.ts';
-import type { ScheduleFault } from '../proof/schedule-fault.ts';
+import { type ScheduleFault, withStatement } from '../proof/schedule-fault.ts';
 import { type CollectiveSchedule, partOf } from './collective-schedule.ts';
 import { describeGroups, shapeOfGroup, unfitGroups } from './in-groups.ts';
+import { faultAs, runnableAs, verifiedAs } from './own-collective.ts';
 import { scheduleRefusal } from './schedule-refusal.ts';
 import { sendToNext } from './send-to-next.ts';
 import { checkScheduleSize } from './size-limit.ts';
 
 /** Whether a workload sends this collective with another algorithm, because the named one has none. */
-export const isLeftToOthers = (
+export function isLeftToOthers(
   collective: Collective | undefined,
-  { exchange, candidates }: AlgorithmDescriptor,
-): boolean => collective !== undefined && infoOf(collective).madeBy === 'exchange' && !exchange && !candidates;
+  { exchange, candidates, collectiveOf, delegateFor }: AlgorithmDescriptor,
+  values: AnyValues,
+): boolean {
+  const own = collectiveOf?.(values) ?? 'allReduce';
+  if (own !== 'allReduce') return own !== collective;
+  return (
+    collective !== undefined && infoOf(collective).madeBy === 'exchange' && !exchange && !candidates && !delegateFor
+  );
+}
 
 /**
  * Returns why an algorithm does not support a collective that cannot be derived from its all-reduce. `undefined` if it supports the operation,
  * or selects among other algorithms.
  */
-function noWayFor(collective: Collective, descriptor: AlgorithmDescriptor): Finding | undefined {
+export function noWayFor(
+  collective: Collective,
+  descriptor: AlgorithmDescriptor,
+  values: AnyValues,
+): Finding | undefined {
   const { madeBy, lacking, word } = infoOf(collective);
+  const own = descriptor.collectiveOf?.(values);
+  if (own === collective) return undefined;
+  if (own && own !== 'allReduce') {
+    const message = `\`${descriptor.name}\` is written for \`${infoOf(own).word}\`, found \`${word}\``;
+    return { code: 'algorithm/collective', message };
+  }
+  if (descriptor.collectiveOf && !own) {
+    if (madeBy !== 'exchange') return undefined;
+    const message = `\`${descriptor.name}\` does not support \`${word}\`: its chunks have no source and destination`;
+    return { code: 'algorithm/collective', message, hint: 'write `copy (source, destination) from a to b`' };
+  }
   if (!madeBy || !lacking || descriptor.candidates || descriptor[madeBy]) return undefined;
   const message = `\`${descriptor.name}\` does not support \`${word}\`: ${lacking.why}`;
   return { code: 'algorithm/collective', message, hint: lacking.hint };
@@ -49,8 +73,14 @@ export function algorithmFindings(
   shape: NetworkShape,
 ): readonly Finding[] {
   if (groups && unfitGroups(groups, shape.nRanks)) return [];
+  if (descriptor.delegateFor) {
+    const param = descriptor.delegateFor(collective);
+    const inner = values[param] as BoundKind<AlgorithmDescriptor>;
+    const findings = algorithmFindings({ collective, groups }, inner.descriptor, inner.values, shape);
+    return findings.map(({ code, severity, message, hint }) => ({ code, severity, message, hint, param }));
+  }
   const own = groups ? shapeOfGroup(shape, groups) : shape;
-  const lacks = noWayFor(collective, descriptor);
+  const lacks = noWayFor(collective, descriptor, values);
   const unfit = lacks ? [lacks] : descriptor.requires(own, values);
   if (groups) return unfit.map((finding) => ({ ...finding, message: `${finding.message} ${describeGroups(groups)}` }));
   // In a send and receive each rank sends one message, so advice about the algorithm does not apply.
@@ -68,7 +98,7 @@ export function halvesOf(
 }
 
 /** The schedule of a collective with what its proof needs. */
-export type BuiltSchedule = CollectiveSchedule | AllToAll;
+export type BuiltSchedule = CollectiveSchedule | AllToAll | { readonly schedule: Schedule; readonly isProved: true };
 
 /** `schedule`: the all-reduce of the algorithm, if it has been built already. */
 export function scheduleOfCollective(
@@ -79,8 +109,15 @@ export function scheduleOfCollective(
   loads: Loads,
   schedule?: Schedule,
 ): BuiltSchedule | Finding {
-  const lacks = noWayFor(collective, { ...descriptor, candidates: undefined });
+  const lacks = noWayFor(collective, { ...descriptor, candidates: undefined }, values);
   if (lacks) return lacks;
+  if (descriptor.collectiveOf) {
+    const built = schedule ?? descriptor.build(network, values);
+    const own = runToEnd(verifiedAs({ descriptor, values }, built, network, collective));
+    if (own === 'allReduce') return partOf(built, collective, descriptor.name);
+    const fault = runToEnd(faultAs(own, built, network));
+    return fault ? withStatement(fault, built) : { schedule: runnableAs(own, built, loads), isProved: true };
+  }
   const { madeBy } = infoOf(collective);
   if (madeBy === 'exchange') return descriptor.exchange!(network, values, loads);
   if (madeBy === 'successors') return sendToNext(descriptor.successors!(network, values));
@@ -110,7 +147,7 @@ export function* collectiveRefusal(
   const isAllReduce = 'holders' in found && !found.holders.first && !found.holders.last;
   if (isAllReduce) return yield* scheduleRefusal(schedule, network, mostCells);
   const tooLarge = checkScheduleSize(schedule, undefined, 1);
-  if (tooLarge || schedule.nRanks * schedule.nChunks > mostCells) return tooLarge;
+  if (tooLarge || 'isProved' in found || schedule.nRanks * schedule.nChunks > mostCells) return tooLarge;
   if ('destination' in found) return loads && proveExchange(found, loads, network);
   return yield* proofInSlices(schedule, network, found.holders);
 }

@@ -116,12 +116,13 @@ export function inAllGroups(schedule: Schedule, groups: RankGroups, nRanks: numb
       hint: 'use `ring`, `nccl` or `best`',
     };
   }
-  const { nChunks, nSteps, stepsPerPhase, lockstep, channelOf } = schedule;
+  const { nChunks, nSteps, stepsPerPhase, lockstep, channelOf, bufferFactor } = schedule;
   return {
     nRanks,
     nChunks: members.length * nChunks,
     nSteps,
     stepsPerPhase,
+    ...(bufferFactor && { bufferFactor }),
     ...(lockstep && { lockstep }),
     ...(channelOf && { channelOf: (chunk) => channelOf(chunk % nChunks) }),
     emit: (step, out) => {

@@ -37,10 +37,11 @@ export function checkScheduleSize(
   where = 'in a schedule',
   leastMoves = 2 * (schedule.nRanks - 1),
 ): Finding | undefined {
-  const certain = checkLeastMoves(schedule, leastMoves, where);
-  if (certain) return certain;
-  return checkMoves(countSteps(schedule, MAX_CHUNK_MOVES).nMoves, where);
+  return checkLeastMoves(schedule, leastMoves, where) ?? checkMoveCount(schedule, where);
 }
+
+export const checkMoveCount = (schedule: Schedule, where = 'in a schedule'): Finding | undefined =>
+  checkMoves(Math.max(schedule.nChunks, countSteps(schedule, MAX_CHUNK_MOVES).nMoves), where);
 
 /** The same without counting. Proofs and engines have a cell for each rank and chunk, also if few chunks move. */
 export const checkLeastMoves = (

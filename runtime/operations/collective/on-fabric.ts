@@ -7,6 +7,7 @@ import type { AllReduceSpec, JobSpec } from '../../api/run.ts';
 import { createLruCache } from '../../base/numbers/lru-cache.ts';
 import { formatQuantity } from '../../base/units/format.ts';
 import { descriptorIn } from '../../bodies/kind-of-value.ts';
+import { withDelegate } from '../../bodies/with-delegate.ts';
 import { otherCables } from '../../collectives/schedule/fabric-limits.ts';
 import { TooLargeError } from '../../collectives/schedule/size-limit.ts';
 import { pipelined } from '../../engines/fabric/job.ts';
@@ -62,7 +63,10 @@ export function createFabricRunner(catalog: Catalog, collectives: Collectives): 
   function setUp(spec: AllReduceSpec): Prepared<Setup> {
     const { id, seed, sentence, engine, routes, beside = [], startsAt } = spec;
     const own = { ...spec, beside: undefined, startsAt: undefined };
-    const lines = [own, ...beside.map((job: JobSpec) => ({ id, seed, sentence, engine, routes, ...job }))];
+    const lines = [
+      own,
+      ...beside.map((job: JobSpec) => ({ id, seed, sentence, engine, routes, ...withDelegate(job, catalog) })),
+    ];
     const ofLine = routes && prepareKind(catalog, 'routing', routes);
     if (ofLine && !ofLine.ok) return ofLine;
     let routing = ofLine?.value;

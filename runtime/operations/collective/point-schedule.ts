@@ -7,6 +7,7 @@ import type { Network } from '../../api/network.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
 import type { Schedule } from '../../api/schedule.ts';
 import { descriptorIn } from '../../bodies/kind-of-value.ts';
+import { withDelegate } from '../../bodies/with-delegate.ts';
 import { checkScheduleSize } from '../../collectives/schedule/size-limit.ts';
 import { arranged } from '../../networks/arrange/arrange.ts';
 import { inNumbersOfFile } from '../../networks/arrange/renumber-schedule.ts';
@@ -27,7 +28,8 @@ export interface PointSchedule {
   readonly size: number;
 }
 
-export function pointSchedule(catalog: Catalog, spec: AllReduceSpec): Prepared<PointSchedule> {
+export function pointSchedule(catalog: Catalog, given: AllReduceSpec): Prepared<PointSchedule> {
+  const spec = withDelegate(given, catalog);
   const { topology, size, collective, imbalance = 1 } = spec;
   if (spec.messages) return failed({ code: 'run/file', message: 'a list of messages can only be written as a trace' });
   const written = prepareNetwork(catalog, topology);
@@ -53,7 +55,7 @@ export function pointSchedule(catalog: Catalog, spec: AllReduceSpec): Prepared<P
       title: `${name} on ${topology.label}`,
       network: job.vertices ? written.value : (protocol?.on(network) ?? network),
       schedule: inNumbersOfFile(inNumbersOfFile(schedule.value, order), job),
-      size: bytesOfChunks(size, collective, imbalance, network),
+      size: bytesOfChunks(size, collective, imbalance, network) * (schedule.value.bufferFactor ?? 1),
     },
   };
 }

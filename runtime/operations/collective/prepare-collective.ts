@@ -116,7 +116,7 @@ export function createCollectives(catalog: Catalog): Collectives {
     const { madeBy } = infoOf(collective ?? 'allReduce');
     const isChosen =
       named?.candidates !== undefined && !(madeBy && named[madeBy]) && (!listed || named.hasLibraryCosts === true);
-    const most =
+    const payload =
       listed?.value.size ?? (nRanks / parts[0].shape.nRanks) * bytesOfChunks(size, collective, imbalance, parts[0]);
     const speedup = speedupOf(catalog, spec);
 
@@ -147,6 +147,9 @@ export function createCollectives(catalog: Catalog): Collectives {
     const runnableOf = (candidate: CandidateInForm, instead?: CountedSchedule): Prepared<CountedSchedule> =>
       instead ? { ok: true, value: instead } : scheduleOf(candidate).runnable();
     const { descriptor, values } = ofEngine.value;
+    const only = { algorithm };
+    const exchange = madeBy === 'exchange' && named?.collectiveOf ? runnableOf(only) : undefined;
+    const most = payload * ((exchange?.ok && exchange.value.schedule.bufferFactor) || 1);
 
     /** A search for chunks meets schedules again that have run to their end. */
     const finished = new WeakMap<RunnableSchedule, EngineRun>();
@@ -195,9 +198,8 @@ export function createCollectives(catalog: Catalog): Collectives {
       traced,
     };
     if (!isChosen) {
-      const candidate = { algorithm };
-      const fastest = () => ({ result: run(candidate), candidate });
-      return { ok: true, value: { ...prepared, candidates: [candidate], fastest } };
+      const fastest = () => ({ result: run(only), candidate: only });
+      return { ok: true, value: { ...prepared, candidates: [only], fastest } };
     }
 
     const chooser = prepareKind(catalog, 'algorithm', algorithm);

@@ -1,6 +1,7 @@
 /** Runs a collective: by a closed form, by a simulation of its schedule, or on a fabric with routes, faults and other jobs. */
 import type { Catalog } from '../../api/descriptor.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
+import { withDelegate } from '../../bodies/with-delegate.ts';
 import { leavesNoChoice } from '../../collectives/schedule/fabric-limits.ts';
 import { networkOfGroup } from '../../collectives/schedule/in-groups.ts';
 import { failed, type PointResult } from '../point-result.ts';
@@ -68,5 +69,5 @@ export function createAllReduceRunner(catalog: Catalog): AllReduceRunner {
     const note = runnable.ok && noteOfSchedule(on, runnable.value.schedule);
     return note ? { ...result, routes: note } : result;
   };
-  return run;
+  return (spec, onWinner) => run(withDelegate(spec, catalog), onWinner);
 }

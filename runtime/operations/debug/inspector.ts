@@ -9,6 +9,7 @@ import { fullText, normText, valueText } from '../../bodies/watch/describe-value
 import { type ByWorker, type ClockReading, valueFor } from '../../bodies/watch/monitor.ts';
 import { operandsOf } from '../../bodies/watch/operands.ts';
 import type { Moment } from '../../bodies/watch/tracer.ts';
+import { chunkVariables } from './chunk-variables.ts';
 import { frameOf, isOnServer, isReachedBy, placeOf } from './stops.ts';
 import type { Timeline } from './timeline.ts';
 import { createVariables } from './variables.ts';
@@ -70,6 +71,9 @@ export function createInspector(cursor: Moment, timeline: Timeline, sources: Rea
     scopes(id) {
       const frame = frameAt(id);
       const own = group('Variables', '', () => variablesOf(frame));
+      const { snapshot } = frame.moment;
+      if (snapshot.body.category === 'algorithm')
+        return [own, group('Chunks', '', () => chunkVariables(snapshot, group))];
       if (isOnServer(frame.moment)) return [own];
       return frame.moment.step ? [own, group('Worker', '', () => workerOf(frame))] : [own];
     },

@@ -5,6 +5,7 @@ import type { Network } from '../../api/network.ts';
 import type { Division, GroupMessage, PretrainSpec } from '../../api/pretraining.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
 import { descriptorIn, valuesOf } from '../../bodies/kind-of-value.ts';
+import { withDelegate } from '../../bodies/with-delegate.ts';
 import type { DividedStep } from '../../workloads/pretraining/divided-step.ts';
 import { groupOf, type RankGroup } from '../../workloads/pretraining/group-of.ts';
 import { createSharedTime } from '../../workloads/pretraining/shared-links.ts';
@@ -65,7 +66,10 @@ export function createMessageTimer(
     const key = keyOf(message, group);
     if (!ofClosedForm.has(key)) {
       const { sent, on } = requestOf(message, group);
-      ofClosedForm.set(key, group.count === 1 ? 0 : runOnCluster(catalog, { ...on, ...sent })?.time);
+      ofClosedForm.set(
+        key,
+        group.count === 1 ? 0 : runOnCluster(catalog, withDelegate({ ...on, ...sent }, catalog))?.time,
+      );
     }
     return ofClosedForm.get(key);
   };

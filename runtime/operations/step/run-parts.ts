@@ -3,6 +3,7 @@
  * engine simulates each different collective once; then the parts are scheduled in time.
  */
 
+import { infoOf } from '../../api/collective.ts';
 import type { Catalog } from '../../api/descriptor.ts';
 import { defaultsOf } from '../../api/descriptor.ts';
 import type { KindValue } from '../../api/expr.ts';
@@ -10,7 +11,6 @@ import type { StepMetric } from '../../api/metrics.ts';
 import type { NetworkShape } from '../../api/network.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
 import type { Message, StepPart } from '../../api/workload.ts';
-import { descriptorIn } from '../../bodies/kind-of-value.ts';
 import { isLeftToOthers } from '../../collectives/schedule/collective-refusal.ts';
 import { type SentPart, sentIn } from '../../workloads/step/parts-of-step.ts';
 import { stepTimes } from '../../workloads/step/step-times.ts';
@@ -55,7 +55,9 @@ export function runsOfParts(
         ? runWith(algorithm)
         : fastestCandidate(candidates, { run: (one) => runWith(one.algorithm) }).result;
     if (!run.ok) return run;
-    runs.set(keyOf(part), run);
+    const isReplaced = algorithm !== on.algorithm && others.length === 0;
+    const note = `\`${on.algorithm.label}\` has no ${infoOf(collective ?? 'allReduce').name}, so \`${algorithm.label}\` runs it`;
+    runs.set(keyOf(part), isReplaced ? { ...run, notes: [...(run.notes ?? []), note] } : run);
   }
   return { ok: true, value: { any: [...runs.values()][0], of: (part) => runs.get(keyOf(part)) as Success } };
 }
@@ -92,12 +94,14 @@ export function runParts(
   };
 }
 
-/** If the named algorithm has no all-to-all, those of the catalog are tried. */
+/** If the named algorithm lacks the collective: all all-to-alls of the catalog, or its general substitute. */
 function algorithmsFor(collective: SentPart['collective'], named: KindValue, catalog: Catalog): readonly KindValue[] {
-  const descriptor = descriptorIn('algorithm', named, catalog);
-  if (!descriptor || !isLeftToOthers(collective, descriptor)) return [named];
+  const bound = prepareKind(catalog, 'algorithm', named);
+  if (!bound.ok || !isLeftToOthers(collective, bound.value.descriptor, bound.value.values)) return [named];
+  const isExchange = infoOf(collective ?? 'allReduce').madeBy === 'exchange';
   return catalog.kinds.flatMap((kind): KindValue[] => {
-    if (kind.category !== 'algorithm' || !kind.exchange || kind.searches) return [];
+    if (kind.category !== 'algorithm' || !(isExchange ? kind.exchange : kind.gathersForOthers) || kind.searches)
+      return [];
     const args = defaultsOf(kind.params);
     if (Object.keys(kind.params).some((name) => !(name in args))) return [];
     return [{ category: 'algorithm', kind: kind.name, label: kind.name, args: args as KindValue['args'] }];

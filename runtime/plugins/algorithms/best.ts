@@ -128,7 +128,7 @@ function candidatesOf(
   catalog: Catalog,
   settings: readonly Setting[],
 ): readonly AlgorithmCandidate[] {
-  if (kind.candidates) return [];
+  if (kind.candidates || kind.delegateFor) return [];
   const values = defaultsOf(kind.params);
   const needsMore = Object.entries(kind.params).some(
     ([name, { isAdded }]) => !(isAdded || name in values) || typeof values[name] === 'object',

@@ -1,14 +1,13 @@
-/** An all-reduce from an XML file of MSCCL, as its compiler and synthesizers write it and RCCL includes it. */
+/** A collective from an XML file of MSCCL, as its compiler and synthesizers write it and RCCL includes it. */
 import { defineAlgorithm } from '../../api/descriptor.ts';
 import type { Finding } from '../../api/issue.ts';
-import type { Schedule } from '../../api/schedule.ts';
 import { FileError, findingOf } from '../../base/index.ts';
 import { readMsccl } from '../../collectives/index.ts';
 
 export const fromMsccl = defineAlgorithm({
   name: 'fromMsccl',
-  summary: 'An all-reduce read from an MSCCL XML file, such as those that ship with RCCL or come from a synthesizer.',
-  doc: `The file is read when the experiment is checked. The program is checked by a symbolic run:
+  summary: 'A collective read from an MSCCL XML file, such as those that ship with RCCL or come from a synthesizer.',
+  doc: `The file may be an all-reduce, all-gather, reduce-scatter or all-to-all, in place or out of place. The program is checked by a symbolic run:
 deadlocks of thread blocks, messages without a receiver, and contributions that are missing or counted twice are reported with their
 line and column in the XML. A second run with another order of the thread blocks finds race conditions.
 
@@ -23,7 +22,8 @@ on the program.
 **Needs** as many ranks as the file has GPUs. Programs in which a GPU has two partial sums of a chunk and sends both cannot be
 simulated.
 
-\`syncline schedule ALGORITHM --on TOPOLOGY --format msccl\` writes such a file from any algorithm.
+\`syncline schedule ALGORITHM --on TOPOLOGY --format msccl\` writes such a file from any algorithm. Its sends have an additional attribute
+\`order\`, which MSCCL ignores, so that they are read back in the same order. Explicit routes and barriers are not stored.
 
 **Validated**: all 47 all-reduces of RCCL and of Azure's MSCCL executor are read and verified; their ring takes as long as \`ring\`.
 Built-in algorithms that are written to XML and read again send the same chunks.`,
@@ -53,15 +53,16 @@ Built-in algorithms that are written to XML and read again send the same chunks.
     }
   },
   requires: ({ nRanks }, { file }) => needsItsRanks(nRanks, file),
+  collectiveOf: ({ file }) => scheduleIn(file).collective,
   build: (_, { file }) => scheduleIn(file),
 });
 
 /** Schedules by the text of the file, because checks and runs on several networks request the same ones. */
-const known = new Map<string, Schedule>();
+const known = new Map<string, ReturnType<typeof readMsccl>>();
 const MOST_KNOWN = 8;
 
 /** @throws FileError */
-function scheduleIn(file: string): Schedule {
+function scheduleIn(file: string): ReturnType<typeof readMsccl> {
   const before = known.get(file);
   if (before) return before;
   const schedule = readMsccl(file);

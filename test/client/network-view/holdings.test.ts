@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { holdingsAfter } from '../../../client/network-view/holdings.ts';
 import type { PlayedSchedule } from '../../../runtime/api/network-picture.ts';
+import { holdingsAfter } from '../../../runtime/collectives/schedule/holdings.ts';
 
 /** Three ranks: all to rank 0, and back. */
 const schedule: PlayedSchedule = {

@@ -1,0 +1,124 @@
+/** Proves algorithms that declare their collective, but that no experiment of the file uses, on a few small networks. */
+import type { Catalog } from '../../runtime/api/descriptor.ts';
+import type { KindValue, Value } from '../../runtime/api/expr.ts';
+import type { Finding } from '../../runtime/api/issue.ts';
+import type { Network } from '../../runtime/api/network.ts';
+import { asFinding } from '../../runtime/bodies/finding.ts';
+import { withStatement } from '../../runtime/collectives/proof/schedule-fault.ts';
+import { faultAs } from '../../runtime/collectives/schedule/own-collective.ts';
+import { buildGrid } from '../../runtime/networks/build/grid.ts';
+import * as ast from '../generated/ast.ts';
+import { spotInBody } from '../semantics/bodies/spot-in-body.ts';
+import type { ElaboratedFile } from '../semantics/elaborate-file.ts';
+import { simpleError } from '../semantics/issues.ts';
+import { valueAt } from '../semantics/values/picks.ts';
+import { validKind } from '../semantics/values/valid-kind.ts';
+import { type BackgroundCheck, contentKey, portable } from './background-checks.ts';
+import { pairsOf } from './pairs.ts';
+import type { PortableWork } from './portable-work.ts';
+
+/** The sides of tori, whose rows are nodes. */
+const SAMPLES = [
+  [2, 2],
+  [2, 3],
+  [2, 4],
+  [3, 3],
+  [4, 4],
+  [8, 8],
+];
+
+export const proveDeclaredAlgorithms: BackgroundCheck = function* (file, catalog) {
+  const { model, experiments, bodies } = file;
+  const declared = model.declarations.filter(ast.isKindDeclaration).filter(({ collective }) => collective);
+  if (declared.length === 0) return;
+  const used = new Set<string>();
+  for (const { plan } of experiments) {
+    for (const { algorithm, collective = 'allReduce' } of yield* pairsOf(plan, catalog)) {
+      if (algorithm.body?.collective === collective) used.add(algorithm.kind);
+    }
+  }
+  for (const declaration of declared) {
+    const { name } = declaration;
+    const body = bodies.get(declaration);
+    if (!body || body === 'open' || used.has(name)) continue;
+    const args = defaultsOf(declaration, file);
+    const algorithm: KindValue | null = args ? { category: 'algorithm', kind: name, label: name, args, body } : null;
+    yield portable({
+      key: contentKey('declared', algorithm),
+      operation: declaration,
+      work: DECLARED,
+      input: algorithm,
+      catalog,
+      issuesOf: (findings) =>
+        findings.map(({ code, message, hint, statement, severity = 'error' }) => ({
+          ...simpleError(code, message, hint),
+          severity,
+          spot: spotInBody({ body }, statement, { model }) ?? { node: declaration, property: 'name' },
+        })),
+    });
+  }
+};
+
+/** `undefined` if a parameter has no default. */
+function defaultsOf(
+  { parameters }: ast.KindDeclaration,
+  { declarations }: ElaboratedFile,
+): KindValue['args'] | undefined {
+  const args: Record<string, Value> = {};
+  for (const parameter of parameters) {
+    const found = declarations.get(parameter);
+    if (!found || found === 'open' || !found.expr) return undefined;
+    const value = valueAt(found.expr, { values: args }, []);
+    if (value === undefined) return undefined;
+    args[parameter.name] = value;
+  }
+  return args as KindValue['args'];
+}
+
+const notVerified = (why: string): Finding => ({
+  code: 'algorithm/requires',
+  severity: 'info',
+  message: `this algorithm is only verified where an experiment uses it, because ${why}`,
+});
+
+/** An algorithm that is right on some samples may be meant only for these, so its errors on others are warnings. */
+export const DECLARED: PortableWork<KindValue | null, readonly Finding[]> = {
+  name: 'declared',
+  *run(algorithm, catalog) {
+    if (!algorithm) return [notVerified('a parameter has no default')];
+    const faults: Finding[] = [];
+    const correct: number[] = [];
+    for (const dims of SAMPLES) {
+      const torus = buildGrid(dims, true, { bandwidth: 1, latency: 0, interfaces: 0 });
+      const { nRanks } = torus.shape;
+      const fault = yield* faultOn(
+        { ...torus, shape: { ...torus.shape, groups: { size: dims[1] } } },
+        algorithm,
+        catalog,
+      );
+      if (fault?.code === 'body/endless') return [{ ...fault, severity: 'warning' }];
+      if (!fault) correct.push(nRanks);
+      else if (fault.code === 'algorithm/incorrect')
+        faults.push({ ...fault, message: `${fault.message} (on ${nRanks} ranks)` });
+    }
+    if (correct.length === 0) return [faults[0] ?? notVerified('it does not run on small 2D tori')];
+    const hint = `it is correct on ${correct.join(', ')} ranks; exclude other networks with \`require\` if it is not meant for them`;
+    return faults.slice(0, 1).map((fault) => ({ ...fault, severity: 'warning', hint }));
+  },
+};
+
+function* faultOn(
+  network: Network,
+  algorithm: KindValue,
+  catalog: Catalog,
+): Generator<void, Finding | undefined, void> {
+  const kind = validKind('algorithm', algorithm, catalog);
+  if (!kind) return notVerified('a default is out of range');
+  try {
+    const schedule = yield* kind.descriptor.buildInSlices!(network, kind.values);
+    const fault = yield* faultAs(algorithm.body!.collective!, schedule, network);
+    return fault && withStatement(fault, schedule);
+  } catch (error) {
+    return asFinding(error);
+  }
+}

@@ -1,0 +1,35 @@
+/** One algorithm for each collective of a training step. */
+import { infoOf } from '../../api/collective.ts';
+import { defineAlgorithm } from '../../api/descriptor.ts';
+
+const ALGORITHM = { kind: 'kind', of: 'algorithm' } as const;
+
+const PARAMS = {
+  allreduce: { ...ALGORITHM, default: 'ring', doc: 'The algorithm for all-reduces, broadcasts and reduces.' },
+  allgather: { ...ALGORITHM, default: 'ring', doc: 'The algorithm that gathers sharded parameters.' },
+  reducescatter: { ...ALGORITHM, default: 'ring', doc: 'The algorithm that reduces sharded gradients.' },
+  alltoall: { ...ALGORITHM, default: 'direct', doc: 'The algorithm for the traffic between experts.' },
+  sendrecv: { ...ALGORITHM, default: 'direct', doc: 'The algorithm for sends to the next rank.' },
+} as const;
+
+export const perCollective = defineAlgorithm({
+  name: 'perCollective',
+  since: '0.5.0',
+  summary: 'Runs each collective of a training step with an algorithm of its own.',
+  doc: `A sharded step or a mixture of experts needs several collectives, while a written algorithm or an MSCCL file often has only one.
+
+**Cost** Each collective takes as long as with its algorithm alone.
+
+**Needs** what the algorithms need whose collectives are run.
+
+**Validated**: a sharded step with experts takes as long with written algorithms as with the equivalent built-in ones.`,
+  cites: [],
+  params: PARAMS,
+  examples: ['perCollective(allgather: bruck, alltoall: bruck)'],
+  delegateFor: (collective) => {
+    const { word } = infoOf(collective);
+    return word in PARAMS ? word : 'allreduce';
+  },
+  requires: (shape, { allreduce }) => allreduce.descriptor.requires(shape, allreduce.values),
+  build: (network, { allreduce }) => allreduce.descriptor.build(network, allreduce.values),
+});
