@@ -14,7 +14,7 @@ export interface AlgorithmState {
   readonly network: Network;
   readonly written: TransferList;
   /** Whether chunks are written as `(source, destination)`. */
-  readonly hasPairs: boolean;
+  readonly hasPairs?: boolean;
   nChunks: number;
   isInStep: boolean;
 }

@@ -139,7 +139,7 @@ function stepOf(element: XmlElement, index: number): Step {
       throw errorAt(element, `expected the buffer \`i\`, \`o\` or \`s\`, found \`${buffer}\``);
     return { buffer, offset: isIdle ? -1 : number(element, offset, 0, MOST_CHUNKS) };
   };
-  const order = /^(\d{1,6}):(\d{1,9})$/.exec(element.attributes.order ?? '');
+  const order = /^(\d{1,6})-(\d{1,9})$/.exec(element.attributes.order ?? '');
   return {
     ...(order && { order: { step: Number(order[1]), index: Number(order[2]) } }),
     type: type as StepType,

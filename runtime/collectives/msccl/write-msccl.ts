@@ -27,7 +27,7 @@ interface Message {
 
 interface Instruction {
   readonly type: 's' | 'r' | 'rrc' | 'cpy' | 'nop';
-  /** For a send: `step:index` in the schedule. MSCCL ignores it, and leaves the order of thread blocks open. */
+  /** For a send: `step-index` in the schedule. MSCCL ignores it, and leaves the order of thread blocks open. */
   order?: string;
   readonly chunk: number;
   readonly count: number;
@@ -114,7 +114,7 @@ function messagesOf(schedule: Schedule, step: number): readonly Message[] {
   const add = (copies: boolean, chunk: number, src: number, dst: number, count: number): void => {
     for (let done = 0; done < count; done += MOST.count) {
       messages.push({
-        order: `${step}:${messages.length}`,
+        order: `${step}-${messages.length}`,
         copies,
         chunk: chunk + done,
         src,

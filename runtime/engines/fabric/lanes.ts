@@ -1,4 +1,4 @@
-/** A lane is one flow of a connection as the simulation needs it: its resources, its latency, and what it has sent. */
+/** A lane is one flow of a connection as the simulation needs it: its resources and its latency. */
 import type { Network } from '../../api/network.ts';
 import { hashOf } from '../../networks/routing/next-links.ts';
 import { sharedResources } from '../flow/shared-resources.ts';
@@ -16,8 +16,8 @@ export interface Lane extends PackedFlow {
   readonly perByteOfFirst: number;
   /** `true` if each of its messages has all its resources to itself, so that its rate needs no computation. */
   isAlone: boolean;
-  /** B since the bandwidth of links last changed. */
-  sent: number;
+  /** Its number in `FlowProgress`; -1 before its first message. */
+  index: number;
 }
 
 /** Per connection, a lane for each of its flows. */
@@ -56,7 +56,7 @@ function laneOf(network: Network, { links, shares }: PackedFlow, resources: Int3
   const hasInterfaces = shares && resources.length > links.length;
   const weights = hasInterfaces ? Float64Array.from(resources, (_, i) => shares[i] ?? 1) : shares;
   const perByteOfFirst = (shares?.[0] ?? 1) / bandwidth[links[0]];
-  return { links, shares, resources, weights, latency, perByte, perByteOfFirst, isAlone: false, sent: 0 };
+  return { links, shares, resources, weights, latency, perByte, perByteOfFirst, isAlone: false, index: -1 };
 }
 
 /**

@@ -14,6 +14,7 @@ import { FairRates } from '../flow/fair-rates.ts';
 import { sharedResources } from '../flow/shared-resources.ts';
 import { type FlowOptions, SAME_MOMENT } from '../flow/simulate-flow.ts';
 import { Deadlines } from './deadlines.ts';
+import { FlowProgress } from './flow-progress.ts';
 import { JobState, type SizedJob } from './job-state.ts';
 import { dropSpareResources, type Lane, markLoneLanes } from './lanes.ts';
 
@@ -61,15 +62,8 @@ class Sending {
   /** The place of its lane in the connection. */
   nth = 0;
   sentAt = NEVER;
-  /** B at the time `since`, and B/s since then. */
-  toGo = NEVER;
-  since = NEVER;
-  rate = NEVER;
-  /** When its first byte arrives, its last byte leaves the source, and its last byte arrives. */
+  /** When its first byte arrives. */
   arrivesAt = NEVER;
-  leavesAt = NEVER;
-  endsAt = NEVER;
-  hasLeft = false;
   isOver = false;
 
   constructor(slot: number, job: JobState, lane: Lane) {
@@ -88,6 +82,7 @@ class FabricRun {
   private readonly capacity: Float64Array;
   private readonly rates: FairRates;
   private readonly deadlines = new Deadlines();
+  private readonly progress = new FlowProgress();
   /** By slot. */
   private readonly sendings: Sending[] = [];
   private readonly resourcesOf: Int32Array[] = [];
@@ -152,7 +147,7 @@ class FabricRun {
         // Messages that are shorter than the latency leave one after the other too, although their rates are not known yet.
         const sent = Math.max(now, job.sentBy[lane.links[0]]) + bytes * lane.perByteOfFirst;
         job.sentBy[lane.links[0]] = sent;
-        sending.leavesAt = Math.max(now + bytes * lane.perByte, sent);
+        this.progress.expectToLeave(sending.slot, Math.max(now + bytes * lane.perByte, sent));
         this.schedule(sending);
       }
     }
@@ -167,35 +162,32 @@ class FabricRun {
     sending.lane = lane;
     sending.transfer = transfer;
     sending.nth = nth;
-    sending.sentAt = sending.since = now;
-    sending.toGo = toGo;
-    sending.rate = 0;
+    sending.sentAt = now;
     sending.arrivesAt = lane.isAlone ? NEVER : now + lane.latency;
-    sending.endsAt = lane.isAlone ? now + lane.latency + toGo * lane.perByte : NEVER;
-    sending.leavesAt = NEVER;
-    sending.hasLeft = sending.isOver = false;
+    sending.isOver = false;
+    this.progress.begin(slot, lane, toGo, now);
     this.resourcesOf[slot] = lane.resources;
     this.weightsOf[slot] = lane.weights;
     return sending;
   }
 
-  private schedule({ slot, arrivesAt, leavesAt, endsAt }: Sending): void {
-    this.deadlines.set(slot, Math.min(arrivesAt, leavesAt, endsAt));
+  private schedule({ slot, arrivesAt }: Sending): void {
+    this.deadlines.set(slot, Math.min(arrivesAt, this.progress.leavesAt(slot), this.progress.endsAt(slot)));
   }
 
   private handle(sending: Sending, moment: number): void {
-    const { job, transfer, slot, lane, toGo } = sending;
-    const { now } = this;
+    const { job, transfer, slot, lane } = sending;
+    const { now, progress } = this;
+    const toGo = progress.toGo(slot);
     const arrives = sending.arrivesAt <= moment;
-    const ends = sending.endsAt <= moment || (arrives && toGo === 0);
-    if (!sending.hasLeft && (ends || sending.leavesAt <= moment)) {
-      sending.hasLeft = true;
-      sending.leavesAt = NEVER;
+    const ends = progress.endsAt(slot) <= moment || (arrives && toGo === 0);
+    if (!progress.hasLeft(slot) && (ends || progress.leavesAt(slot) <= moment)) {
+      progress.leave(slot);
       job.left(transfer);
     }
     if (ends) {
       this.retire(sending);
-      lane.sent += toGo;
+      progress.finish(slot);
       job.arrived(transfer, now);
       return;
     }
@@ -239,33 +231,17 @@ class FabricRun {
   }
 
   private settle(): void {
-    const { rates, now, sendings, released } = this;
+    const { rates, now, released } = this;
     rates.settle();
     this.settleBy = NEVER;
     this.nChanged = 0;
     while (released.length > 0) this.free.push(released.pop()!);
-    const { items, length } = rates.changed;
-    for (let k = 0; k < length; k++) {
-      const sending = sendings[items[k]];
-      this.advance(sending);
-      sending.rate = rates.rate[sending.slot];
-      sending.endsAt = sending.toGo > 0 ? now + sending.toGo / sending.rate : now;
-      // The last byte leaves the source one latency before it arrives.
-      if (!sending.hasLeft) sending.leavesAt = Math.max(now, sending.endsAt - sending.lane.latency);
-      this.schedule(sending);
-    }
-  }
-
-  private advance(sending: Sending): void {
-    const bytes = Math.min(sending.toGo, sending.rate * (this.now - sending.since));
-    sending.lane.sent += bytes;
-    sending.toGo -= bytes;
-    sending.since = this.now;
+    this.progress.takeRates(rates, now, this.deadlines);
   }
 
   /** Gives the links the bandwidth that they have at this time, and moves the flows to the routes for it. */
   private changeLinks(time: number): void {
-    const { network, capacity, rates } = this;
+    const { network, capacity, rates, progress } = this;
     this.countBusyTime();
     const active = this.options.faults.filter(({ after, until }) => after <= time && time < until);
     speedsUnder(network, active).forEach((speed, link) => {
@@ -276,13 +252,15 @@ class FabricRun {
     const known = active.filter(({ after, reroute }) => after + reroute <= time);
     for (const job of this.jobs) job.reroute(speedsUnder(network, known));
     for (const old of this.sendings.filter(({ isOver }) => !isOver)) {
-      const { job, transfer, nth, toGo, hasLeft, leavesAt, arrivesAt } = old;
+      const { job, transfer, nth, slot, arrivesAt } = old;
       const lanes = job.lanes[job.messages.connectionOf[transfer]];
       if (lanes[nth % lanes.length] === old.lane) continue;
       this.retire(old);
-      const moved = this.begin(job, transfer, nth, lanes[nth % lanes.length], toGo);
-      const times = arrivesAt === NEVER ? { arrivesAt: this.now } : { arrivesAt, leavesAt };
-      this.schedule(Object.assign(moved, { hasLeft, ...times }));
+      const moved = this.begin(job, transfer, nth, lanes[nth % lanes.length], progress.toGo(slot));
+      moved.arrivesAt = arrivesAt === NEVER ? this.now : arrivesAt;
+      if (progress.hasLeft(slot)) progress.leave(moved.slot);
+      else if (arrivesAt !== NEVER) progress.expectToLeave(moved.slot, progress.leavesAt(slot));
+      this.schedule(moved);
     }
     this.expectRates(0);
   }
@@ -290,12 +268,12 @@ class FabricRun {
   /** Adds what the first job has sent since the last change of bandwidths. */
   private countBusyTime(): void {
     const { linkBusy, capacity } = this;
-    for (const sending of this.sendings) if (!sending.isOver) this.advance(sending);
+    for (const sending of this.sendings) if (!sending.isOver) this.progress.advance(sending.slot, this.now);
     for (const lane of this.jobs[0].lanes.flat()) {
-      const { links, shares, sent } = lane;
+      const { links, shares } = lane;
+      const sent = this.progress.takeSent(lane);
       if (sent === 0) continue;
       for (let i = 0; i < links.length; i++) linkBusy[links[i]] += (sent * (shares?.[i] ?? 1)) / capacity[links[i]];
-      lane.sent = 0;
     }
   }
 

@@ -39,6 +39,9 @@ export class FairRates {
   /** The resources that have flows or had some at the last `settle`, and the weights that are not exact. */
   private nUsed = 0;
   private nInexact = 0;
+  private hasWeights = false;
+  /** The flows whose rate the current `fill` fixes. */
+  private filled = new Int32Array(0);
   /** Per resource: its flows. Removed ones stay in the list until `settle`. */
   private readonly flowsOn: readonly NumberList[];
   /** Resources that are affected by a change. */
@@ -87,7 +90,9 @@ export class FairRates {
       if (flows.length === 0) this.nUsed++;
       flows.add(flow);
     }
-    this.table.add(flow, resources, flow < this.weightsOf.length ? this.weightsOf[flow] : undefined);
+    const weights = flow < this.weightsOf.length ? this.weightsOf[flow] : undefined;
+    this.hasWeights ||= weights !== undefined;
+    this.table.add(flow, resources, weights);
     this.rate[flow] = 0;
     this.count(flow, 1);
     this.visit(flow);
@@ -149,9 +154,28 @@ export class FairRates {
   /** Finds the resources that a change affects. In dense traffic, a few flows already lead to all of them. */
   private spread(): void {
     const { stamp, epoch, flowsOn, reached } = this;
+    let nRead = 0;
+    let nextSweep = flowsOn.length;
     for (let i = 0; i < reached.length && (reached.length < this.nUsed || this.nInexact > 0); i++) {
       const { items, length } = flowsOn[reached.items[i]];
       for (let k = 0; k < length; k++) if (stamp[items[k]] < epoch) this.visit(items[k]);
+      nRead += length;
+      if (nRead < nextSweep || this.nInexact > 0) continue;
+      this.sweep();
+      nextSweep = 2 * nRead;
+    }
+  }
+
+  /** Searches from the other side: a resource is affected if its newest flow also uses an affected one. */
+  private sweep(): void {
+    const { flowsOn, isReached } = this;
+    const { spans, resources } = this.table;
+    for (let resource = 0; resource < flowsOn.length; resource++) {
+      const { items, length } = flowsOn[resource];
+      if (isReached[resource] === 1 || length === 0) continue;
+      const flow = items[length - 1];
+      for (let i = spans[2 * flow]; i < spans[2 * flow + 1]; i++)
+        if (isReached[resources[i]] === 1) this.touch(resource);
     }
   }
 
@@ -195,24 +219,49 @@ export class FairRates {
 
   /** Fixes the rates of the open flows of a full resource. */
   private fill(full: number, level: number): void {
-    const { rate, changed, stamp, epoch, left, nOpen, weight, nInexact } = this;
-    const { spans, resources, weights } = this.table;
-    const { items, length } = this.flowsOn[full];
-    for (let k = 0; k < length; k++) {
-      const flow = items[k];
-      if (stamp[flow] > epoch) continue;
-      stamp[flow] = epoch + 1;
-      this.nSettled++;
-      for (let i = spans[2 * flow], end = spans[2 * flow + 1]; i < end; i++) {
-        const resource = resources[i];
-        const part = weights[i];
-        left[resource] -= part * level;
-        weight[resource] -= part;
-        if (nInexact > 0) nOpen[resource]--;
-      }
+    const count = this.collectOpen(this.flowsOn[full]);
+    this.nSettled += count;
+    this.subtract(count, level);
+    if (this.nInexact > 0) this.close(count);
+    const { rate, changed, filled } = this;
+    for (let k = 0; k < count; k++) {
+      const flow = filled[k];
       // A new flow on a broken link keeps the rate 0.
       if (rate[flow] !== level || level === 0) changed.add(flow);
       rate[flow] = level;
     }
+  }
+
+  /** Writes the open flows to `filled`, without a branch, which the processor could not predict. */
+  private collectOpen({ items, length }: NumberList): number {
+    if (length > this.filled.length) this.filled = new Int32Array(2 * length);
+    const { stamp, filled } = this;
+    const fixed = this.epoch + 1;
+    let count = 0;
+    for (let k = 0; k < length; k++) {
+      const flow = items[k];
+      filled[count] = flow;
+      count += (stamp[flow] - fixed) >>> 31;
+      stamp[flow] = fixed;
+    }
+    return count;
+  }
+
+  private subtract(count: number, level: number): void {
+    const { filled, left, weight, hasWeights } = this;
+    const { spans, resources, weights } = this.table;
+    for (let k = 0; k < count; k++) {
+      const at = filled[k] << 1;
+      for (let i = spans[at], end = spans[at + 1]; i < end; i++) {
+        const resource = resources[i];
+        const part = hasWeights === true ? weights[i] : 1;
+        left[resource] -= part * level;
+        weight[resource] -= part;
+      }
+    }
+  }
+
+  private close(count: number): void {
+    for (let k = 0; k < count; k++) for (const resource of this.resourcesOf[this.filled[k]]) this.nOpen[resource]--;
   }
 }

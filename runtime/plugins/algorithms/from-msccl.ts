@@ -23,10 +23,11 @@ on the program.
 simulated.
 
 \`syncline schedule ALGORITHM --on TOPOLOGY --format msccl\` writes such a file from any algorithm. Its sends have an additional attribute
-\`order\`, which MSCCL ignores, so that they are read back in the same order. Explicit routes and barriers are not stored.
+\`order\`, which MSCCL ignores, so that they are read back in the same order. The time can differ if the schedule has explicit routes or barriers,
+which are not stored, or messages of shards that are not adjacent in the buffer, which are split.
 
 **Validated**: all 47 all-reduces of RCCL and of Azure's MSCCL executor are read and verified; their ring takes as long as \`ring\`.
-Built-in algorithms that are written to XML and read again send the same chunks.`,
+So are ten all-gathers and all-to-alls of RCCL. Built-in algorithms that are written to XML and read again send the same chunks.`,
   cites: [
     {
       authors: 'M. Cowan, S. Maleki, M. Musuvathi, O. Saarikivi, Y. Xiong',

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import type { Schedule, TransferSink } from '../../../runtime/api/schedule.ts';
 import { runToEnd } from '../../../runtime/base/numbers/run-to-end.ts';
+import type { ScheduleFault } from '../../../runtime/collectives/proof/schedule-fault.ts';
 import { faultAs } from '../../../runtime/collectives/schedule/own-collective.ts';
 import { writeOut } from '../../../runtime/collectives/schedule/write-out.ts';
 import { pointSchedule } from '../../../runtime/operations/collective/point-schedule.ts';
@@ -60,7 +61,7 @@ describe('a written collective', () => {
       const schedule = point.value.schedule.byPairs ?? point.value.schedule;
       const { nTransfers, chunk, step, src, dst } = writeOut(schedule);
       for (let t = 0; t < nTransfers; t++) {
-        const [removed, doubled] = [0, 2].map((times) =>
+        const [removed, doubled] = [0, 2].map((times): ScheduleFault | undefined =>
           runToEnd(faultAs(spec.collective!, mutated(schedule, t, times), point.value.network)),
         );
         assert.deepEqual([removed?.chunk, doubled?.chunk, doubled?.step], [chunk[t], chunk[t], step[t]]);
@@ -132,11 +133,12 @@ describe('a written collective', () => {
   });
 });
 
+// Not for the halves of `hierarchical`: their messages have shards that are apart in NCCL's buffer, and are split.
 describe('an MSCCL export, read again, takes the same time', () => {
   for (const [word, algorithms] of Object.entries({
     allreduce: ['ring', 'direct', 'bruck'],
-    allgather: ['sparbit', 'ring', 'direct', 'bruck', 'hierarchical'],
-    reducescatter: ['aroundRing', 'ring', 'direct', 'bruck', 'hierarchical'],
+    allgather: ['sparbit', 'ring', 'direct', 'bruck'],
+    reducescatter: ['aroundRing', 'ring', 'direct', 'bruck'],
     alltoall: ['byBits', 'twoLevel', 'direct', 'bruck', 'hierarchical'],
   })) {
     for (const [nth, name] of algorithms.entries()) {

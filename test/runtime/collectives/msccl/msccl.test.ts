@@ -137,7 +137,12 @@ describe('a program of MSCCL', () => {
   });
 
   for (const [from, to, message] of [
-    ['coll="allreduce"', 'coll="allgather"', '1:1 expected an algorithm with `coll="allreduce"`, found `allgather`'],
+    ['coll="allreduce"', 'coll="allgather"', '1:1 expected a multiple of the 2 GPUs in `nchunksperloop`, found 1'],
+    [
+      'coll="allreduce"',
+      'coll="custom"',
+      '1:1 expected `allreduce`, `allgather`, `reducescatter` or `alltoall` in `coll`, found `custom`',
+    ],
     ['ngpus="2"', 'ngpus="3"', '1:1 `ngpus` is 3, found 2 elements `gpu`'],
     [
       'type="s"',

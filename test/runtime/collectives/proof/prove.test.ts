@@ -50,7 +50,10 @@ describe('proveAllReduce', () => {
   it('checks every chunk', () => {
     assert.deepEqual(faultOf(2, 2, [[['reduce', 0, 0, 1, 2]], [['copy', 0, 1, 0]], [['copy', 0, 0, 1]], [], []]), {
       code: 'algorithm/incorrect',
-      message: 'expected the contribution of rank 1 once in chunk 1 of rank 0, found none',
+      message:
+        'expected the contribution of rank 1 once in chunk 1 of rank 0, found none, because it has not left rank 1 when the transfer from rank 0 to rank 1 ends the sum in step 0',
+      step: 0,
+      transfer: 0,
       rank: 0,
       chunk: 1,
       contributor: 1,

@@ -1,0 +1,23 @@
+/** PyTorch runs the exports of written collectives, and gets the right tensors. */
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { exported, writtenSpec } from '../runtime/bodies/written-collectives.ts';
+
+describe('the export of a written collective', () => {
+  it('leaves the tensors that define its collective', async () => {
+    const lines = [
+      'allgather 1 MB on h100(2, gpus: 2) using sparbit',
+      'reducescatter 1 MB on h100(2, gpus: 2) using aroundRing',
+      'broadcast 1 MB on hypercube(2, bandwidth: 1 GB/s) using disjointTrees',
+      'alltoall 1 MB on h100(2, gpus: 2) using byBits',
+      'alltoall 1 MB on h100(2, gpus: 2) using twoLevel',
+    ];
+    const programs: string[] = [];
+    for (const line of lines) programs.push(exported(await writtenSpec(line), 'pytorch'));
+    const output = execFileSync(process.env.SYNCLINE_PYTHON ?? 'python3', ['test/torch/run_collectives.py'], {
+      input: JSON.stringify(programs),
+      encoding: 'utf8',
+    });
+    assert.deepEqual(output.trim().split('\n'), ['sparbit', 'aroundRing', 'disjointTrees', 'byBits', 'twoLevel']);
+  });
+});
