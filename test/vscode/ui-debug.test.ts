@@ -37,6 +37,20 @@ ${TRAINING}`,
   x = mix(x - lr * d * gradientAt(x))
 }
 ${TRAINING}`,
+  'ring.syncline': `algorithm half {
+  chunks n
+  for s in 0 ..< n - 1 {
+    step { for r in 0 ..< n { reduce (r - s) mod n from r to (r + 1) mod n } }
+  }
+  step {
+    copy 0 from 0 to 1
+  }
+}
+
+experiment wrong {
+  allreduce 6 MiB on ring(6, bandwidth: 8 Gbps) using half
+}
+`,
   'loop.syncline': `topology loop {
   node gpu[8]
   for i in 0 ..< 8 {
@@ -155,6 +169,18 @@ describe('debugging in the user interface', () => {
     }
     await panel.getByText('Built so far').first().waitFor();
     await workbench.shoot('debug-6-network');
+    await stop();
+  });
+
+  it('the network view shows the ranks by chunks at the current statement', async () => {
+    await workbench.command('View: Close All Editors');
+    await workbench.openFile('ring.syncline');
+    await workbench.putCursorBehind('copy', { line: 'copy 0' });
+    await page.keyboard.press('F9');
+    await page.locator('.codelens-decoration a', { hasText: 'Debug' }).click();
+    await panel.getByText('Sent so far, step 4').waitFor();
+    await panel.locator('.chunks .complete').nth(5).waitFor();
+    await workbench.shoot('debug-7-chunks');
     await stop();
   });
 });
