@@ -93,7 +93,7 @@ export interface Param extends OtherNames, Aliased {
   /** The value is a list. If this is the first parameter, it takes all positional arguments: `torus(8, 8)`. */
   readonly list?: boolean;
   /**
-   * Name of a list parameter. The value is either one for all items of that list, or a list with one value per item.
+   * Name of a list or count parameter. The value is either one for all its items, or a list with one value per item.
    * The kind's own `check` must verify that the lengths agree.
    */
   readonly per?: string;

@@ -61,8 +61,8 @@ export function createFabricRunner(catalog: Catalog, collectives: Collectives): 
   const keyOf = ({ id: _, ...spec }: AllReduceSpec): string => contentId({ ...spec, seed: 0 }, (text) => text);
 
   function setUp(spec: AllReduceSpec): Prepared<Setup> {
-    const { id, seed, sentence, engine, routes, beside = [], startsAt } = spec;
-    const own = { ...spec, beside: undefined, startsAt: undefined };
+    const { id, seed, sentence, engine, routes, beside = [] } = spec;
+    const own = { ...spec, beside: undefined };
     const lines = [
       own,
       ...beside.map((job: JobSpec) => ({ id, seed, sentence, engine, routes, ...withDelegate(job, catalog) })),
@@ -85,7 +85,7 @@ export function createFabricRunner(catalog: Catalog, collectives: Collectives): 
       if (unfit) return failed(unfit);
       jobs.push(found.value);
     }
-    return { ok: true, value: { jobs, routing, faults: faultsOf(jobs, startsAt) } };
+    return { ok: true, value: { jobs, routing, faults: faultsOf(jobs) } };
   }
 
   /** The jobs with the routes of `by`, and their run. */
@@ -174,7 +174,7 @@ export function createFabricRunner(catalog: Catalog, collectives: Collectives): 
       } catch (error) {
         if (!(error instanceof NoPathError)) throw error;
         const nameOf = vertexNames(setup.value.jobs[0].fabric.cables);
-        const at = formatQuantity(Math.max(0, error.at) + (spec.startsAt ?? 0), 's');
+        const at = formatQuantity(Math.max(0, error.at), 's');
         const message = `the network becomes disconnected at ${at}: no path is left from ${nameOf(error.src)} to ${nameOf(error.dst)}, and the cable does not recover`;
         return failed({ code: 'topology/disconnected', message });
       }
@@ -188,19 +188,10 @@ export function withAllSwitches(catalog: Catalog, topology: KindValue): KindValu
   return args ? { ...topology, args: { ...args, ...topology.args } } : topology;
 }
 
-/** A fault in the network of any job is one of the fabric. A collective that starts later sees those that have begun. */
-function faultsOf(jobs: readonly PlannedJob[], startsAt: number | undefined): readonly LinkFault[] {
+/** A fault in the network of any job is one of the fabric. */
+function faultsOf(jobs: readonly PlannedJob[]): readonly LinkFault[] {
   const texts = jobs.map(({ fabric }) => fabric.faults.map((fault) => JSON.stringify(fault)));
-  const faults = jobs.flatMap(({ fabric }, nth) =>
+  return jobs.flatMap(({ fabric }, nth) =>
     fabric.faults.filter((_, i) => !texts.slice(0, nth).flat().includes(texts[nth][i])),
   );
-  if (startsAt === undefined) return faults;
-  return faults
-    .filter(({ after, until }) => after <= startsAt && startsAt < until)
-    .map((fault) => ({
-      ...fault,
-      after: 0,
-      until: fault.until - startsAt,
-      reroute: Math.max(0, fault.after + fault.reroute - startsAt),
-    }));
 }

@@ -84,8 +84,13 @@ export interface Collectives {
   prepare(spec: AllReduceSpec): Prepared<PreparedCollective>;
 }
 
+export interface CollectiveOptions {
+  /** Whether results need no metric but `time`. A lower bound can take longer than the simulation. */
+  readonly isTimeOnly?: boolean;
+}
+
 /** Caches recent networks and schedules, so that a sweep over sizes builds each only once. Errors are cached too. */
-export function createCollectives(catalog: Catalog): Collectives {
+export function createCollectives(catalog: Catalog, { isTimeOnly }: CollectiveOptions = {}): Collectives {
   const networks = createLruCache<Prepared<Network>>(KEPT_LINKS, (network) =>
     network.ok ? network.value.shape.nLinks + network.value.shape.nRanks : 1,
   );
@@ -169,7 +174,9 @@ export function createCollectives(catalog: Catalog): Collectives {
       const timed = own ?? { ...found, time: found.time + startup };
       const metrics =
         listed?.value.measure(timed, speedup) ??
-        measureAllReduce(parts[0], schedule, size, timed, collective, imbalance, speedup);
+        (isTimeOnly && !isChosen
+          ? { time: timed.time }
+          : measureAllReduce(parts[0], schedule, size, timed, collective, imbalance, speedup));
       const ofDefault = fabric ? descriptor.choose?.({ nRanks: 1, nTransfers: () => 0 }) : ofFormulas;
       const notes = [...job.notes, ...(candidate.notes ?? []), ...(found.notes ?? [])];
       const ran = {

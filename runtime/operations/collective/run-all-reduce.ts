@@ -11,14 +11,14 @@ import { jobNetwork } from './job-network.ts';
 import { engineOfFormulas, speedupOf } from './library-costs.ts';
 import { runOnCluster } from './on-cluster.ts';
 import { createFabricRunner } from './on-fabric.ts';
-import { createCollectives, type Winner } from './prepare-collective.ts';
+import { type CollectiveOptions, createCollectives, type Winner } from './prepare-collective.ts';
 import { FIXED_ROUTES, NO_CHOICE, noteOfSchedule } from './route-notes.ts';
 
 export type AllReduceRunner = (spec: AllReduceSpec, onWinner?: (winner: Winner) => void) => PointResult;
 
 /** Caches recent networks and schedules, so that a sweep over sizes builds each only once. Errors are cached too. */
-export function createAllReduceRunner(catalog: Catalog): AllReduceRunner {
-  const collectives = createCollectives(catalog);
+export function createAllReduceRunner(catalog: Catalog, options?: CollectiveOptions): AllReduceRunner {
+  const collectives = createCollectives(catalog, options);
   const fabrics = createFabricRunner(catalog, collectives);
   const ofFormulas = engineOfFormulas(catalog);
 

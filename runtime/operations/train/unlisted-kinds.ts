@@ -134,7 +134,7 @@ export const concatenating = (algorithm: KindValue): KindValue => ({
 });
 
 export const createMessageRunner = (catalog: Catalog): MessageRunner =>
-  createAllReduceRunner(withUnlistedKinds(catalog));
+  createAllReduceRunner(withUnlistedKinds(catalog), { isTimeOnly: true });
 
 export function withUnlistedKinds(catalog: Catalog): Catalog {
   const someRanks = defineTopology({
