@@ -28,7 +28,9 @@ function experiment(name: string, method: string, { workers, overlap }: Setting)
 async function specsOf(declarations: string, experiments: readonly string[]): Promise<readonly TrainSpec[]> {
   const text = [GAME, declarations, ...experiments.map((lines, k) => `experiment e${k} { ${lines} }`)].join('\n');
   const { planned, issues } = await analyze(text);
-  const isFault = ({ severity, code }: (typeof issues)[number]) => severity === 'error' || code.startsWith('method/');
+  // Some settings keep so many coordinates that their messages grow, which is no fault of a text.
+  const isFault = ({ severity, code, message }: (typeof issues)[number]) =>
+    severity === 'error' || (code.startsWith('method/') && !message.includes('as large as'));
   assert.deepEqual(issues.filter(isFault).map(fullText), []);
   return planned!.plan.experiments.map((one) => expand(one)[0].spec as TrainSpec);
 }

@@ -47,6 +47,8 @@ def power(base: Any, exponent: Any) -> Any:
     """Unlike in C, 1 and -1 to an infinite or undefined power are NaN."""
     if isinstance(base, PerLayer):
         return base.combine(power, exponent)
+    if isinstance(base, Tensor) and isinstance(exponent, float) and abs(exponent) == 0.5:
+        base = base.masked_fill(base == -math.inf, math.inf)  # PyTorch would take its square root, which is NaN
     result = plainPower(base, exponent)
     if isinstance(exponent, Tensor):
         return result.masked_fill((abs(base) == 1) & ~exponent.isfinite(), math.nan)
