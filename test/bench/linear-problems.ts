@@ -34,8 +34,12 @@ const REPORTER = `if (require('node:worker_threads').isMainThread) process.on('e
 function run(line: string): { readonly seconds: number; readonly megabytes: number } {
   writeFileSync(inFolder('bench.syncline'), `${PROBLEMS}\nexperiment e { train ${line} }`);
   writeFileSync(inFolder('usage'), '');
-  const env = { ...process.env, NODE_OPTIONS: `--require ${JSON.stringify(inFolder('reporter.cjs'))}` };
-  execFileSync(process.execPath, ['dist/cli.cjs', 'run', inFolder('bench.syncline'), '--no-cache', '--jobs', '1'], {
+  const env = {
+    ...process.env,
+    SYNCLINE_CACHE: mkdtempSync(inFolder('cache')),
+    NODE_OPTIONS: `--require ${JSON.stringify(inFolder('reporter.cjs'))}`,
+  };
+  execFileSync(process.execPath, ['dist/cli.cjs', 'run', inFolder('bench.syncline'), '--jobs', '1'], {
     env,
     stdio: 'pipe',
   });

@@ -33,17 +33,17 @@ export interface FunctionInfo {
 export const FUNCTIONS: readonly FunctionInfo[] = [
   { ...extreme('min', 'The smallest of its arguments.', Math.min), isUpperBounded: true },
   extreme('max', 'The largest of its arguments.', Math.max),
-  unary('abs', 'same', 'The absolute value of a quantity.', Math.abs, Math.sign),
+  unary('abs', 'same', 'The absolute value of a quantity.', Math.abs, (_, x) => Math.sign(x)),
   unary('floor', 'number', 'The largest integer that is at most x.', Math.floor, 0),
   unary('ceil', 'number', 'The smallest integer that is at least x.', Math.ceil, 0),
   unary('round', 'number', 'The nearest integer; halves are rounded up.', Math.round, 0),
-  unary('sqrt', 'root', 'The square root; the square root of B^2 is B.', Math.sqrt, (_, y) => 1 / (2 * y), 3),
-  unary('log2', 'number', 'The logarithm to base 2.', Math.log2, (x) => 1 / (Math.LN2 * x), 20),
-  unary('log', 'number', 'The natural logarithm.', Math.log, (x) => 1 / x, 20),
-  unary('exp', 'number', 'The exponential function: e to the power of x.', Math.exp, (_, y) => y, 20),
-  unary('sin', 'number', 'The sine of x, in radians.', Math.sin, Math.cos, 15),
-  unary('cos', 'number', 'The cosine of x, in radians.', Math.cos, (x) => -Math.sin(x), 15),
-  unary('tanh', 'number', 'The hyperbolic tangent of x, between -1 and 1.', Math.tanh, (_, y) => 1 - y * y, 30),
+  unary('sqrt', 'root', 'The square root; the square root of B^2 is B.', Math.sqrt, (y) => 1 / (2 * y), 3),
+  unary('log2', 'number', 'The logarithm to base 2.', Math.log2, (_, x) => 1 / (Math.LN2 * x), 20),
+  unary('log', 'number', 'The natural logarithm.', Math.log, (_, x) => 1 / x, 20),
+  unary('exp', 'number', 'The exponential function: e to the power of x.', Math.exp, (y) => y, 20),
+  unary('sin', 'number', 'The sine of x, in radians.', Math.sin, (_, x) => Math.cos(x), 15),
+  unary('cos', 'number', 'The cosine of x, in radians.', Math.cos, (_, x) => -Math.sin(x), 15),
+  unary('tanh', 'number', 'The hyperbolic tangent of x, between -1 and 1.', Math.tanh, (y) => 1 - y * y, 30),
   unary('sign', 'number', '-1, 0 or 1: the sign of x.', Math.sign, 0, 5),
   {
     name: 'clip',
@@ -94,16 +94,16 @@ function ofList(
   };
 }
 
-/** `slope` takes the argument and the result. */
+/** `slope` is not wrapped, so that generated loops can inline it. */
 function unary(
   name: string,
   dimensions: FunctionInfo['dimensions'],
   doc: string,
   apply: (x: number) => number,
-  slope: 0 | ((x: number, result: number) => number),
+  slope: 0 | ((result: number, x: number) => number),
   time?: number,
 ): FunctionInfo {
-  const derivative = slope && ((): PartialDerivative => (result, x) => slope(x, result));
+  const derivative = slope && ((): PartialDerivative => slope);
   return { name, parameters: ['x'], dimensions, doc, apply, derivative, time, minArgs: 1, maxArgs: 1 };
 }
 

@@ -17,6 +17,7 @@ with up to 20 different values, are classes; other numbers are real labels.
 - **Features** that are numbers are standardized to mean 0 and standard deviation 1, unless \`standardized\` is false. Missing values are replaced by the mean.
 - **Words** among the features, up to 20 different ones, become one feature per word: 1 for the word of the row and 0 for the others.
 - **Ignored** are rows without a label, and columns with more than 20 different words; a warning names them.
+- **Comments** start with \`#\` and a blank. Rows that start with a spreadsheet error such as \`#N/A\`, or with a name such as \`#7\`, are data.
 
 In each class, every \`judged\`-th row is a test sample. The table can come from a spreadsheet: commas, semicolons or tabs, decimal points
 or commas. A file whose name ends with \`.parquet\` is read as Parquet, with any compression that pandas writes. Tables may be compressed

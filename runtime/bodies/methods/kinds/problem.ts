@@ -184,7 +184,7 @@ export function problemFunctions(body: Body, kindOf: KindOf): Functions {
         smoothness: (worker) => smoothnessOf((x, gradient) => evaluate(x, gradient, worker), dimension, values),
         start: (x, stream) => x.set(loss.start(stream).x),
         gradient(x, out, stream, worker = 0) {
-          loss.evaluate(layers, x, out, stream, worker);
+          loss.evaluate(layers, x, out, stream, worker, 'batch', false);
           for (const { offset, rows, columns } of ascending) {
             for (let i = offset; i < offset + rows * columns; i++) out[i] = -out[i];
           }

@@ -33,6 +33,8 @@ export function sourceOf(formula: Formula): { readonly text: string; readonly ca
   const before = new Set<string>();
   const lines: string[] = [];
   const called: Operation[] = [];
+  // Derivatives use the parts of a formula several times.
+  const computed = new Map<Formula, string>();
   const nameOf = (part: Formula): string => {
     if ('number' in part) {
       before.add(`const s${part.number} = numbers[${part.number}];`);
@@ -42,9 +44,14 @@ export function sourceOf(formula: Formula): { readonly text: string; readonly ca
       before.add(`const v${part.vector} = vectors[${part.vector}];`);
       return `v${part.vector}[i]`;
     }
+    const known = computed.get(part);
+    if (known) return known;
     const args = part.args.map(nameOf);
     const value = part.operation.text?.(...args) ?? `f${called.push(part.operation) - 1}(${args.join(', ')})`;
-    return `t${lines.push(`const t${lines.length} = ${value};`) - 1}`;
+    const name = `t${lines.length}`;
+    lines.push(`const ${name} = ${value};`);
+    computed.set(part, name);
+    return name;
   };
   const result = nameOf(formula);
   const text = `return (out, vectors, numbers) => {

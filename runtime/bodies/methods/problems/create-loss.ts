@@ -1,4 +1,5 @@
 /** Runs the body of a problem: its initial weights, and its loss and gradient for one worker. */
+
 import type { Body } from '../../../api/body.ts';
 import type { Layer } from '../../../api/problem.ts';
 import type { RandomStream } from '../../../api/random.ts';
@@ -13,6 +14,7 @@ import { asTensor, type Tensor, tensorOn } from '../tensor.ts';
 import type { Batch, Data } from '../words/samples.ts';
 import type { Host } from '../words/word.ts';
 import { createEvaluator, type Evaluation } from './evaluate-loss.ts';
+import { lossOnlyFormulas } from './loss-only.ts';
 import { type ArrayPool, createTape } from './tape.ts';
 
 export const sizeOf = (layers: readonly Layer[]): number =>
@@ -35,6 +37,7 @@ export function createLoss(
   const fixed = new Map<string, RandomStream>();
   const samples = createProblemSamples(splittingOf(body.params, values), nWorkers, seed, isCheck);
   let batches = new Map<string, Batch>();
+  const lossOnly = lossOnlyFormulas(program);
   const pool: ArrayPool = [];
   let random: RandomStream | undefined;
   let [current, uses]: [number, UsedSamples] = [0, 'batch'];
@@ -101,7 +104,7 @@ export function createLoss(
       for (const [k, { offset }] of layers.entries()) x.set(tensors[k].data, offset);
       return { x, layers };
     },
-    /** Returns the loss, and writes its gradient to `out`. */
+    /** Returns the loss if it is needed, and writes its gradient to `out`. */
     evaluate(
       layers: readonly Layer[],
       x: Float64Array,
@@ -109,9 +112,10 @@ export function createLoss(
       stream: RandomStream,
       worker: number,
       used: UsedSamples = 'batch',
+      needsLoss = true,
     ) {
       // Observers keep the values of earlier evaluations.
-      const tape = createTape(watcher ? [] : pool);
+      const tape = watcher ? createTape() : createTape(pool, needsLoss ? undefined : lossOnly);
       let next = 0;
       const weights = (): Tensor => {
         const { offset, rows, columns } = layers[next++];
@@ -124,7 +128,7 @@ export function createLoss(
       out.fill(0);
       const loss = run(instructions, stream, { worker, tape, weights });
       tape.rewind(loss);
-      return asTensor(loss).data[0];
+      return needsLoss ? asTensor(loss).data[0] : Number.NaN;
     },
   };
 }

@@ -9,6 +9,8 @@ import { CONSTANTS, derivativeOf } from './derivatives.ts';
 const MAX_POOLED = 2 ** 20;
 
 export interface Tape {
+  /** Formulas that are only differentiated. Their values are left at 0. */
+  readonly skipped: ReadonlySet<Expr> | undefined;
   /** Whether a value depends on the weights. */
   has(value: unknown): boolean;
   /** The array to which the gradient by a value is added; `undefined` if it does not depend on the weights. */
@@ -24,7 +26,7 @@ export interface Tape {
 /** Arrays in the order in which a tape has requested them. The next tape usually requests the same lengths. */
 export type ArrayPool = Float64Array[];
 
-export function createTape(pool: ArrayPool = []): Tape {
+export function createTape(pool: ArrayPool = [], skipped?: ReadonlySet<Expr>): Tape {
   let nUsed = 0;
   function take(length: number): Float64Array {
     const index = nUsed++;
@@ -37,6 +39,7 @@ export function createTape(pool: ArrayPool = []): Tape {
   const gradients = new Map<unknown, Float64Array>();
   const steps: (() => void)[] = [];
   return {
+    skipped,
     has: (value) => gradients.has(value),
     gradientOf: (value) => gradients.get(value),
     record(value, back, gradient = take(value.data.length).fill(0)) {
@@ -67,7 +70,9 @@ export function differentiable(expr: Expr, isVector: (name: string) => boolean):
   const by = { vector: vectors.length };
   const backward = vectors.map((_, k) => {
     const derivative = derivativeOf(formula, k, numbers.length);
-    return derivative && byComponent(applied('chainRule', by, derivative));
+    if (!derivative) return undefined;
+    const product = applied('chainRule', by, derivative);
+    return { write: byComponent(product), add: byComponent(applied('+', { vector: vectors.length + 1 }, product)) };
   });
   const term = createTensor();
   const all = Float64Array.of(...numbers.map(() => 0), ...CONSTANTS);
@@ -80,14 +85,22 @@ export function differentiable(expr: Expr, isVector: (name: string) => boolean):
     numbers,
     apply(operands, given, tape) {
       const out = tape.allocate(commonShape(operands));
-      forward(out, operands, withConstants(given));
+      if (tape.skipped?.has(expr)) out.data.fill(0);
+      else forward(out, operands, withConstants(given));
       if (!operands.some(tape.has)) return out;
       tape.record(out, (gradient) => {
-        for (const [k, operand] of operands.entries()) {
-          const into = tape.gradientOf(operand);
-          if (!into || !backward[k]) continue;
-          backward[k](term, [...operands, tensorOn(gradient, out.rows, out.columns)], withConstants(given));
-          addRepeated(into, operand, term);
+        const byResult = tensorOn(gradient, out.rows, out.columns);
+        for (let k = 0; k < operands.length; k++) {
+          const into = tape.gradientOf(operands[k]);
+          const loops = backward[k];
+          if (!into || !loops) continue;
+          if (into.length === gradient.length) {
+            const sum = tensorOn(into, out.rows, out.columns);
+            loops.add(sum, [...operands, byResult, sum], withConstants(given));
+          } else {
+            loops.write(term, [...operands, byResult], withConstants(given));
+            addRepeated(into, operands[k], term);
+          }
         }
       });
       return out;
@@ -97,10 +110,6 @@ export function differentiable(expr: Expr, isVector: (name: string) => boolean):
 
 /** An operand whose row or column was repeated gets the sum over the repetitions. */
 function addRepeated(into: Float64Array, operand: Tensor, { data, rows, columns }: Tensor): void {
-  if (into.length === data.length) {
-    for (let i = 0; i < into.length; i++) into[i] += data[i];
-    return;
-  }
   const [perRow, perColumn] = stridesOf(operand);
   for (let i = 0; i < rows; i++) {
     for (let j = 0; j < columns; j++) into[i * perRow + j * perColumn] += data[i * columns + j];

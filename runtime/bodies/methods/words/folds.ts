@@ -76,8 +76,9 @@ export const FOLD_AXES = ['workers', 'rows', 'columns'] as const;
 /** The name of the word for `sum(v, over: workers)`. */
 export const foldOver = (name: string, axis: string): string => `${name} over ${axis}`;
 
-const ofComponents = ({ name, what, of, derivative, sorts }: Fold): Word => ({
+const ofComponents = ({ name, what, of, derivative, sorts, divisor }: Fold): Word => ({
   name,
+  ...(divisor && { isLinear: true }),
   doc: `The ${what} of the components of a vector. With \`over: workers\`, \`rows\` or \`columns\`, only these are combined.`,
   params: [{ name: 'a', takes: 'vector' }],
   gives: 'number',
@@ -85,9 +86,14 @@ const ofComponents = ({ name, what, of, derivative, sorts }: Fold): Word => ({
   start: () => (v: Tensor) => of(v.data),
   back([by], [v]: [Tensor], [into], result) {
     const at = derivative(v.data, result.data[0]);
-    for (let i = 0; into && i < into.length; i++) into[i] += chainRule(by, at(i));
+    if (into && divisor) addToAll(into, chainRule(by, at(0)));
+    else for (let i = 0; into && i < into.length; i++) into[i] += chainRule(by, at(i));
   },
 });
+
+function addToAll(values: Float64Array, term: number): void {
+  for (let i = 0; i < values.length; i++) values[i] += term;
+}
 
 const overWorkers = ({ name, what, of, sorts, divisor }: Fold): Word => ({
   name: foldOver(name, 'workers'),

@@ -68,14 +68,20 @@ export const SAMPLE_WORDS: readonly Word[] = [
     gives: 'vector',
     shape: ([data, size]: [Data?, number?], around) => sized(sizeOfBatch(data, size, around), 1),
     in: READERS,
-    start: writing((out, host, given: Data, size: number) => {
-      const {
-        data: { labels: all },
-        rows,
-      } = batchOf(host, given, size);
-      const labels = reshape(out, rows.length, 1);
-      for (let k = 0; k < rows.length; k++) labels[k] = all[rows[k]];
-    }),
+    start({ host }) {
+      const out = createTensor();
+      let last: Batch | undefined;
+      return (given: Data, size: number) => {
+        const batch = batchOf(host, given, size);
+        if (batch === last && !host.training) return out;
+        last = batch;
+        const { rows } = batch;
+        const all = batch.data.labels;
+        const labels = reshape(out, rows.length, 1);
+        for (let k = 0; k < rows.length; k++) labels[k] = all[rows[k]];
+        return out;
+      };
+    },
   },
   {
     name: 'oneHot',

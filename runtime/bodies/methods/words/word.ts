@@ -198,6 +198,8 @@ export interface Word {
   readonly isRandom?: true;
   /** Whether small changes of the components of its arguments leave the result as it is. */
   readonly isConstant?: true;
+  /** Whether `back` reads no components of the arguments or the result. */
+  readonly isLinear?: true;
   /** Whether a result depends on earlier calls. */
   readonly keepsState?: true;
   /** One of the two is present: `startAll` for words that send. */

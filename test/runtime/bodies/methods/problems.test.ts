@@ -34,8 +34,9 @@ async function problemOf(body: string) {
 }
 
 describe('a problem with a body', () => {
+  const reused = 'let a = sum(x ^ 3)\nloss = 2 * a - mean(exp(w)) / 3\nloss = loss + a * sum(w ^ 2) + sum(sin(x)) / 2';
   const inLoop = 'let h = x\nfor k in 1 .. 3 { h = tanh(transpose(w) @ (w @ h)) }\nloss = sum(h)';
-  for (const lines of [...LOSSES.map((loss) => `loss = ${loss}`), inLoop]) {
+  for (const lines of [...LOSSES.map((loss) => `loss = ${loss}`), inLoop, reused]) {
     it(`has the gradient of ${lines}`, async () => {
       const problem = await problemOf(`${WEIGHTS}\n${lines}`);
       const [x, gradient] = [0, 1].map(() => new Float64Array(problem.dimension));
