@@ -3,7 +3,7 @@ import { EigenvalueDecomposition, Matrix } from 'ml-matrix';
 import type { Dataset } from '../../api/oracles.ts';
 import type { SelectedSamples } from '../../api/problem.ts';
 import { featureMatrix } from '../methods/data/feature-matrix.ts';
-import { difference, holdsOnLines, probeAt, probeDirections } from './line-probes.ts';
+import { difference, holdsOnLines, probeAt } from './line-probes.ts';
 import { addScaled, dot, norm, type Objective, randomDirection, scale } from './objective.ts';
 
 const MAX_LANCZOS_STEPS = 150;
@@ -94,7 +94,7 @@ export function lossSmoothness(objective: Objective, dimension: number): number 
   const isBound = holdsOnLines(
     objective,
     new Float64Array(dimension),
-    [vector, ...probeDirections(dimension)],
+    [vector, randomDirection(dimension, 1), randomDirection(dimension, 2)],
     (from, to) =>
       norm(difference(to.gradient, from.gradient)) <= (1 + TOLERANCE) * value * norm(difference(to.x, from.x)),
   );
