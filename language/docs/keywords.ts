@@ -16,7 +16,7 @@ export const DECLARATION_WORDS: readonly KeywordDoc[] = [
   },
   {
     word: 'algorithm',
-    summary: 'Declares an all-reduce algorithm with its settings.',
+    summary: 'Declares the algorithm of a collective, by its settings or with a body.',
     example:
       'algorithm plain = $algorithm\nalgorithm toFirst {\n  step { for r in 1 ..< n { reduce 0 from r to 0 } }\n  step { for r in 1 ..< n { copy 0 from 0 to r } }\n}',
     snippet: 'algorithm ${1:name} = $0',
@@ -218,7 +218,11 @@ export const INNER_WORDS: readonly KeywordDoc[] = [
     summary: 'The optimizer of the run, the parallel layout of a language model, or `halving` for a search.',
     example: 'train target with slow for 2_000 steps\npretrain llama3_8b with parallel(zero: 3) on h100(1)',
   },
-  { word: 'for', summary: 'The number of steps, epochs or tokens.', example: 'train target with slow for 2_000 steps' },
+  {
+    word: 'for',
+    summary: 'The number of steps, epochs or tokens, or the collective of an algorithm.',
+    example: 'train target with slow for 2_000 steps',
+  },
   {
     word: 'tokens',
     summary: 'Follows the number of training tokens.',

@@ -47,13 +47,17 @@ export const PAPERS: readonly Paper[] = [
     method: 'MultiTree all-reduce',
     example: 'multitree',
     venue: 'ISCA 2021',
-    claim: 'All-reduce is 2.3 times as fast as with a ring, and 1.56 times as fast as with a 2D ring.',
-    result: (at) =>
-      `${exact(at('multitree', 'overRing'), 2)} and ${exact(at('multitree', 'overRing2d'), 2)} times as fast. The simulation is deterministic, so there is no interval.`,
-    size: `${link('As in the paper', 'multitree-paper')}: 64 ranks on a torus, the gradients of seven models.`,
-    verdict: 'Not reproduced',
+    claim:
+      'All-reduce is 2.2 times as fast as with a ring, and 1.51 times as fast as with a 2D ring; with message-based flow control, 2.3 and 1.56 times.',
+    result(at) {
+      const speedups = (alg: string): string =>
+        `${exact(at('multitree', 'overRing', { alg }), 2)} and ${exact(at('multitree', 'overRing2d', { alg }), 2)}`;
+      return `${speedups('trees')} times as fast; with message-based flow control, ${speedups('treesInMessages')}. The simulation is deterministic, so there is no interval.`;
+    },
+    size: `${link("The authors' setting", 'papers/multitree')}: 64 ranks on a torus, flit by flit. Five of the seven gradients are reduced to 5 to 7 MB.`,
+    verdict: 'Reproduced at a smaller size',
     reason:
-      "MultiTree is the fastest, but by larger factors. The authors' simulator [does not give the published factors either](multitree.md).",
+      'This holds for packet-based flow control. With messages, our speedups are [15 and 18 % higher](multitree.md#the-multitree-paper).',
   },
   {
     method: 'Asynchronous momentum SGD',

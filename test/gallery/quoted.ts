@@ -12,7 +12,7 @@ export interface Quoted {
 }
 
 export const QUOTED = {
-  multitree: { file: 'multitree-paper', experiment: 'networks', metrics: ['overRing', 'overRing2d'] },
+  multitree: { file: 'papers/multitree', experiment: 'gradients', metrics: ['overRing', 'overRing2d'] },
   momentum: { file: 'papers/momentum', experiment: 'delays', metrics: ['score'] },
   robust: { file: 'papers/robust', experiment: 'attacks', metrics: ['score'] },
   features: { file: 'optimized-random-features', experiment: 'classification', metrics: ['error'] },
