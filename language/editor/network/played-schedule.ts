@@ -1,3 +1,4 @@
+/** The schedule that the network view plays, with its first error. */
 import type { CancellationToken } from 'vscode-languageserver';
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import type { PlayedMistake, ScheduleAnswer } from '../../../runtime/api/network-picture.ts';
