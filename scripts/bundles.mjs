@@ -115,6 +115,14 @@ const SUBJECTS = Object.keys(JSON.parse(readFileSync('package.json', 'utf8')).ex
 const suite = 'test/vscode/suite';
 const suiteFiles = existsSync(suite) ? readdirSync(suite).filter((name) => name.endsWith('.ts')) : [];
 
+const pythonModules = (folder, prefix = '') =>
+  readdirSync(folder)
+    .filter((name) => name.endsWith('.py'))
+    .map((name) => ({
+      in: `${folder}/${name}`,
+      out: name === 'serve.py' ? 'torch-server' : prefix + name.slice(0, -3),
+    }));
+
 /** The first line of commands. Options of Node would need `env -S`, which Alpine does not support. */
 export const COMMAND = { js: '#!/usr/bin/env node' };
 /**
@@ -180,12 +188,11 @@ module.exports = { LanguageClient, TransportKind };`,
   'torch-bridge': { ...host, entryPoints: ['runtime/host/torch/torch-bridge.ts'], outfile: 'dist/torch-bridge.cjs' },
   'torch-server': {
     ...common,
-    entryPoints: readdirSync('runtime/host/torch')
-      .filter((name) => name.endsWith('.py'))
-      .map((name) => ({
-        in: `runtime/host/torch/${name}`,
-        out: name === 'serve.py' ? 'torch-server' : name.slice(0, -3),
-      })),
+    entryPoints: [
+      ...pythonModules('runtime/host/torch'),
+      ...pythonModules('runtime/host/torch/syncline_device', 'syncline_device/'),
+      ...pythonModules('templates/pytorch/syncline_torch', 'syncline_torch/'),
+    ],
     loader: { '.py': 'copy' },
     outdir: 'dist',
   },

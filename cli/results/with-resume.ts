@@ -27,6 +27,7 @@ export async function withResume(
   run: (environment: Environment) => Promise<ExitCode>,
 ): Promise<ExitCode> {
   const { cwd, store: cache } = environment;
+  if (fresh) environment.torch?.ignoreCheckpoints();
   const folder = out === undefined ? undefined : path.resolve(cwd, out);
   const command = [args, experiments.map(({ name }) => name)];
   const hidden = folder && !cache && path.join(folder, `.resume-${sha256(JSON.stringify(command)).slice(0, 8)}`);

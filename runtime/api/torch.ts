@@ -2,6 +2,7 @@
  * A PyTorch model in a Python file: what the checker knows about it, and the requests with which a run uses it. Python
  * answers them in `runtime/host/torch/serve.py`.
  */
+import type { DeviceBatch, Recording } from './device/device.ts';
 
 /** What Python reports after it has imported the file. It depends on nothing that is measured. */
 export interface TorchModel {
@@ -30,6 +31,8 @@ export interface TorchModel {
   /** B of all parameters, and of the activations of one sample. */
   readonly parameterBytes: number;
   readonly activationBytes: number;
+  /** Of a vector on the device. Absent if `parameterBytes` tells it, so that points keep their ids. */
+  readonly bytesPerWeight?: number;
 }
 
 /** A model with the `file:` URL of its file. */
@@ -112,6 +115,14 @@ export interface TorchCalls {
     },
     null,
   ];
+  /** The same for a run whose vectors stay on the device. The next three are its `DeviceLink`. */
+  openDevice: TorchCalls['open'];
+  resume: [{ readonly name: string }, Recording | null];
+  /** `seconds` are the times of some gradients. */
+  runBatch: [DeviceBatch, { readonly answer: unknown; readonly seconds: readonly number[] }];
+  closeDevice: [{ readonly keepsCheckpoint: boolean }, null];
+  /** Writes the `state_dict` with the weights in the vector and the mean buffers. */
+  saveWeights: [{ readonly file: string }, null];
   /** Writes the initial weights for a seed to the vector. */
   start: [{ readonly seed: number }, null];
   /** All labels of a batch. */

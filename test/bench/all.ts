@@ -25,6 +25,7 @@ const FILES = [
   'networks.ts',
   'network-steps.ts',
   'torch-model.ts',
+  'device-vectors.ts',
   'exported-steps.ts',
   'data-files.ts',
   'linear-problems.ts',

@@ -12,7 +12,7 @@ import { bundle } from '../bundles.ts';
 export function trustedFolder(files: Readonly<Record<string, string>>) {
   const folder = realpathSync(mkdtempSync(path.join(tmpdir(), 'syncline-torch ')));
   const [config, cache, temporary] = ['config', 'cache', 'tmp'].map((name) => path.join(folder, name));
-  const env = { ...process.env, XDG_CONFIG_HOME: config, SYNCLINE_CACHE: cache, TMPDIR: temporary };
+  const env: NodeJS.ProcessEnv = { ...process.env, XDG_CONFIG_HOME: config, SYNCLINE_CACHE: cache, TMPDIR: temporary };
   const write = (name: string, text: string): void => writeFileSync(path.join(folder, name), text);
   mkdirSync(temporary);
   createTrustStore(trustFile(env)).trust(folder);
@@ -35,5 +35,5 @@ export function trustedFolder(files: Readonly<Record<string, string>>) {
       failures: (name: string) => of(name).filter((record) => record.type === 'failure'),
     };
   }
-  return { folder, temporary, write, start, run };
+  return { folder, temporary, env, write, start, run };
 }

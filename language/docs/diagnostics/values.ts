@@ -174,10 +174,24 @@ export const VALUE_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     fix: 'Change the Python file as the hint says.',
   },
   {
+    code: 'python/device-memory',
+    severity: 'info',
+    when: 'a run keeps 1 GB or more on the device of its PyTorch model.',
+    why: 'The weights and optimizer states of all workers share one device. The estimate counts two states per optimizer.',
+    fix: 'If the device has less, use fewer workers, or a smaller `batch` with `accumulation`.',
+  },
+  {
+    code: 'python/host-vectors',
+    severity: 'warning',
+    when: 'the vectors of a PyTorch model should stay on its device, but a part of the method only runs in Node.',
+    why: 'Every gradient is then copied to the host, which keeps float64 copies and writes no checkpoints.',
+    fix: 'Write that part as a body, for example by copying its text, or accept the cost with `vectors: host`.',
+  },
+  {
     code: 'python/large',
     severity: 'warning',
-    when: 'a PyTorch model has more than 30 million weights, or its run probably needs more memory than this machine has.',
-    why: 'Syncline keeps several float64 copies of the weights per worker, and updates them on one core.',
+    when: 'a PyTorch model has more than 30 million weights and `vectors: host`, or its run probably needs more memory than this machine has.',
+    why: 'On the host, Syncline keeps several float64 copies of the weights per worker, and updates them on one core.',
     fix: 'Freeze parameters, use fewer workers, or train a smaller model with `gradient:` of `workers` for the real message size.',
   },
   {

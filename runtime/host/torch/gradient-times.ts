@@ -16,19 +16,16 @@ export function createGradientTimes() {
   let current = '';
   return {
     note({ path: file, name, request }: PythonRequest, answer: unknown): void {
-      if (name === 'open') {
+      if (name === 'open' || name === 'openDevice') {
         const { batch, device, accumulation, arguments: given } = request as TorchCalls['open'][0];
         const named = Object.entries(given).map(([key, value]) => `${key} ${value}`);
         const size = accumulation > 1 ? `${accumulation} x ${batch}` : batch;
         current = [path.basename(file), ...named, batch > 0 ? `batch ${size}` : 'full batch', device].join(', ');
       }
-      if (name !== 'gradient') return;
+      if (name !== 'gradient' && name !== 'runBatch') return;
+      const seconds = name === 'gradient' ? [answer as number] : (answer as TorchCalls['runBatch'][1]).seconds;
       const kept = times.get(current) ?? [];
-      if (kept.length < MOST_KEPT)
-        times
-          .set(current, kept)
-          .get(current)
-          ?.push(answer as number);
+      if (seconds.length > 0 && kept.length < MOST_KEPT) times.set(current, [...kept, ...seconds]);
     },
     take(this: void): string | undefined {
       const parts = [...times].map(([what, seconds]) => {

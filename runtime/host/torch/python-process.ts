@@ -29,6 +29,8 @@ export interface PythonProcess {
   ask(request: PythonRequest): Promise<PythonReply>;
   hasEnded(): boolean;
   kill(): void;
+  /** Lets Python write its checkpoint and end. This process stays alive until then. */
+  finish(): void;
 }
 
 export interface PythonOptions {
@@ -83,6 +85,7 @@ export function startPython({ python, script, folder, onOutput }: PythonOptions)
     const at = line.indexOf(MARK);
     if (at < 0) return print(`${line}\n`);
     hasAnswered = true;
+    if (ended) return;
     const found = JSON.parse(line.slice(at + MARK.length)) as PythonReply;
     reply(found);
     if ('error' in found && found.error.isFatal) kill();
@@ -113,6 +116,11 @@ export function startPython({ python, script, folder, onOutput }: PythonOptions)
         child.stdin.write(`${JSON.stringify(request)}\n`);
       }),
     hasEnded: () => ended !== undefined,
+    finish() {
+      end(() => ({ message: 'Python was stopped' }));
+      child.stdin.end();
+      child.ref();
+    },
     kill,
   };
 }

@@ -6,6 +6,7 @@ values in the file `vector` of the folder that is the only argument.
 
 from __future__ import annotations
 
+import contextlib
 import faulthandler
 import importlib.util
 import json
@@ -22,11 +23,15 @@ from typing import TYPE_CHECKING, Any, BinaryIO
 # These import PyTorch, which may be missing or print something, so `main` imports them.
 if TYPE_CHECKING:
     import syncline_data
+    import syncline_device.model
+    import syncline_device.session
     import syncline_run
     import syncline_source
 
 # Starts each answer, because a wrapper script or `sitecustomize` may have printed before.
 MARK = b"\x1esyncline "
+# Seconds that an interrupted run may take to finish its step, before it ends without a new checkpoint.
+MAX_WAIT = 60
 HERE = os.path.dirname(os.path.abspath(__file__))
 
 
@@ -39,7 +44,11 @@ class Server:
         self.vector = os.path.join(folder, "vector")
         self.files: dict[str, syncline_source.UserFile] = {}
         self.folders: set[str] = set()
-        self.run: syncline_run.Run | None = None
+        self.run: Any = None
+        # Held during a request.
+        self.busy = threading.Lock()
+        # Held for good once the process is ending.
+        self.ending = threading.Lock()
         self.printed: set[str] = set()
 
     def file(self, path: str) -> syncline_source.UserFile:
@@ -65,7 +74,21 @@ class Server:
             self.run = None  # Frees the memory of the previous model first.
             self.run = syncline_run.Run(syncline_source.Source(file, arguments), self.vector, **options)
             return None
+        if name == "openDevice":
+            self.run = None
+            model = syncline_device.model.DeviceModel(syncline_source.Source(file, arguments), **options)
+            self.run = syncline_device.session.Session(model)
+            return None
         return getattr(self.run, snake_case(name))(**options)
+
+    def end(self, code: int) -> None:
+        """A run on a device first finishes its step and writes a checkpoint. Called from another thread."""
+        self.ending.acquire()
+        try:
+            if getattr(self.run, "checkpoint", None) and self.busy.acquire(timeout=MAX_WAIT):
+                self.run.interrupt()
+        finally:
+            os._exit(code)
 
     def failure(self, error: BaseException, path: str, name: str) -> dict[str, Any]:
         frames = traceback.extract_tb(error.__traceback__)
@@ -73,7 +96,7 @@ class Server:
         if isinstance(error, SyntaxError) and error.filename == path:
             lines.append(error.lineno)
         usage = error if isinstance(error, syncline_data.UsageError) else None
-        function = usage.function if usage else "model" if name == "open" else "loss"
+        function = usage.function if usage else "model" if name.startswith("open") else "loss"
         modules = [self.files[path].module] if path in self.files else []
         modules += [one for one in list(sys.modules.values()) if getattr(one, "__dict__", {}).get("__file__") == path]
         code = getattr(getattr(modules[0], function, None), "__code__", None) if modules else None
@@ -86,7 +109,7 @@ class Server:
         message = f"{type(error).__name__}: {first_line}" if first_line else type(error).__name__
         if message not in self.printed:
             self.printed.add(message)
-            shown = traceback.format_list([frame for frame in frames if os.path.dirname(frame.filename) != HERE])
+            shown = traceback.format_list([frame for frame in frames if not frame.filename.startswith(HERE)])
             ending = traceback.format_exception_only(type(error), error)
             print("Traceback (most recent call last):\n", *shown, *ending, sep="", end="", file=sys.stderr)
         if isinstance(error, MemoryError) or "out of memory" in message or "can't allocate memory" in message:
@@ -97,16 +120,16 @@ class Server:
         return {"message": message, "isFatal": "CUDA error" in message, **details}
 
 
-def read_requests(stream: BinaryIO, requests: queue.SimpleQueue[bytes], folder: str) -> None:
+def read_requests(stream: BinaryIO, requests: queue.SimpleQueue[bytes], folder: str, server: Server) -> None:
     """Ends this process when Syncline has ended, also by `kill -9` and during a long gradient."""
     for line in stream:
         requests.put(line)
     shutil.rmtree(folder, ignore_errors=True)
-    os._exit(0)
+    server.end(0)
 
 
 def main(folder: str) -> None:
-    global syncline_data, syncline_run, syncline_source
+    global syncline_data, syncline_device, syncline_run, syncline_source
     # The user's code gets an empty input, and prints to standard error.
     incoming, outgoing = os.fdopen(os.dup(0), "rb"), os.fdopen(os.dup(1), "wb")
     os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
@@ -114,26 +137,35 @@ def main(folder: str) -> None:
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     faulthandler.enable(all_threads=False)
     requests: queue.SimpleQueue[bytes] = queue.SimpleQueue()
-    threading.Thread(target=read_requests, args=(incoming, requests, folder), daemon=True).start()
+    server = Server(folder)
+    # Slurm signals every process of a job.
+    signal.signal(signal.SIGTERM, lambda *_: threading.Thread(target=server.end, args=(143,)).start())
+    threading.Thread(target=read_requests, args=(incoming, requests, folder, server), daemon=True).start()
     unusable = None
     # The first entry later becomes the folder of the user's file.
     sys.path.insert(0, HERE)
     try:
         import syncline_data
+        import syncline_device.model
+        import syncline_device.session
         import syncline_run
         import syncline_source
     except Exception as error:
         found = "has no PyTorch" if importlib.util.find_spec("torch") is None else f"cannot import PyTorch: {error}"
         unusable = {"message": f"the Python at `{sys.executable}` {found}".splitlines()[0], "isMissing": True}
-    server = Server(folder)
     while True:
         asked = json.loads(requests.get())
+        with server.ending:
+            server.busy.acquire()
         try:
             reply = {"error": unusable} if unusable else {"answer": server.answer(**asked)}
         except BaseException as error:
             reply = {"error": server.failure(error, asked["path"], asked["name"])}
-        outgoing.write(MARK + json.dumps(reply).encode() + b"\n")
-        outgoing.flush()
+        server.busy.release()
+        # If Syncline has ended, the other thread ends this process.
+        with contextlib.suppress(OSError):
+            outgoing.write(MARK + json.dumps(reply).encode() + b"\n")
+            outgoing.flush()
 
 
 if __name__ == "__main__":

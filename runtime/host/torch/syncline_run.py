@@ -11,6 +11,7 @@ from typing import Any
 
 import torch
 from syncline_data import Batches, UsageError, seed_all, to_device
+from syncline_device.checkpoint import save_atomically
 from syncline_loss import labels_in, with_labels
 from syncline_source import Source, trained_parameters
 
@@ -25,7 +26,7 @@ class Run:
     def __init__(
         self,
         source: Source,
-        vector: str,
+        vector: str | None,
         seed: int,
         device: str,
         batch: int,
@@ -48,10 +49,16 @@ class Run:
         # By worker: the buffers that differ from the initial ones, and the seed of the batch that changed them last.
         self.buffers: dict[int, dict[str, Any]] = {}
         self.last_seeds: dict[int, int] = {}
-        sizes = [p.numel() for p in self.parameters]
-        with open(vector, "r+b") as file:
-            values = torch.frombuffer(mmap.mmap(file.fileno(), 8 * sum(sizes)), dtype=torch.float64)
-        self.views = [part.view(p.shape) for part, p in zip(values.split(sizes), self.parameters)]
+        self.sizes = [p.numel() for p in self.parameters]
+        self.views: list[Any] = []
+        if vector is not None:
+            with open(vector, "r+b") as file:
+                memory = mmap.mmap(file.fileno(), 8 * sum(self.sizes))
+            self.views = self.split(torch.frombuffer(memory, dtype=torch.float64))
+
+    def split(self, vector: Any) -> list[Any]:
+        """The parts of a flat tensor, in the shapes of the parameters."""
+        return [part.view(p.shape) for part, p in zip(vector.split(self.sizes), self.parameters)]
 
     def store(self, tensors: Iterable[Any]) -> None:
         for view, tensor in zip(self.views, tensors):
@@ -105,6 +112,10 @@ class Run:
     def start(self, seed: int) -> None:
         is_own = seed == self.seed and not self.buffers
         self.store(self.parameters if is_own else trained_parameters(self.source.create_model(seed, None)).values())
+
+    def save_weights(self, file: str) -> None:
+        self.load(self.mean_buffers())
+        save_atomically(to_device(self.model.state_dict(), "cpu"), file)
 
     def batch_labels(self, worker: int, seed: int) -> Any:
         batches = self.batches.draw(worker, seed, self.device)

@@ -39,6 +39,11 @@ def local_modules(folder: str) -> dict[str, str]:
     }
 
 
+def vector_type(parameters: Any) -> Any:
+    """The type of the vectors that stay on a device."""
+    return torch.float64 if any(p.dtype == torch.float64 for p in parameters) else torch.float32
+
+
 def trained_parameters(model: Any) -> dict[str, Any]:
     """A tied parameter is listed once, and a frozen one not at all."""
     return {name: p for name, p in model.named_parameters() if p.requires_grad and p.numel() > 0}
@@ -197,7 +202,10 @@ class Source:
             "parameterBytes": sum(p.numel() * p.element_size() for p in model.parameters()),
             "activationBytes": activation_bytes,
         }
+        width = vector_type(parameters.values()).itemsize
+        implied_width = 8 if described["parameterBytes"] == 8 * sum(p.numel() for p in parameters.values()) else 4
         optional = {
+            "bytesPerWeight": width != implied_width and width,
             "arguments": sorted({*argument_names(self.module.model), *argument_names(self.module.data)}),
             "isStream": data.train.is_stream,
             "isTestStream": data.test.is_stream,

@@ -2,6 +2,7 @@
  * The Python of one command. It starts at the first request, and again after a crash. The checker asks it directly.
  * Runs are in other processes and threads, and ask through a local socket, so that PyTorch and the data load only once.
  */
+
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
@@ -13,6 +14,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { type TorchCalls, torchValue } from '../../api/torch.ts';
 import { UnusableModel } from '../../base/files/unusable-model.ts';
 import { atPlace } from '../../base/text/place-in-message.ts';
+import { checkpointOptions } from './checkpoint-options.ts';
 import { createGradientTimes } from './gradient-times.ts';
 import { type PythonFailure, type PythonProcess, type PythonRequest, startPython } from './python-process.ts';
 import type { TorchLink, TorchReply } from './torch-link.ts';
@@ -44,7 +46,9 @@ export interface TorchHost {
   link(): Promise<TorchLink>;
   /** The measured times of the gradients since the last call, as a sentence, if there were any. */
   takeTimes(): string | undefined;
-  /** Kills Python. Further requests fail. */
+  /** Runs on a device then start at step 0. */
+  ignoreCheckpoints(): void;
+  /** Ends Python, after the checkpoint of a run on a device. Further requests fail. */
   close(this: void): void;
 }
 
@@ -61,6 +65,8 @@ export function createTorchHost(options: TorchHostOptions): TorchHost {
   let link: Promise<TorchLink> | undefined;
   let last: Promise<unknown> = Promise.resolve();
   let isClosed = false;
+  let isFresh = false;
+  let writesCheckpoints = false;
 
   /** Only this user can open it. */
   function privateFolder(): string {
@@ -90,10 +96,18 @@ export function createTorchHost(options: TorchHostOptions): TorchHost {
     return reply.answer;
   }
 
+  async function askForRun(asked: PythonRequest): Promise<unknown> {
+    if (asked.name === 'closeDevice') writesCheckpoints = false;
+    if (asked.name !== 'resume') return ask(asked);
+    const options = checkpointOptions((asked.request as TorchCalls['resume'][0]).name);
+    writesCheckpoints = options !== undefined;
+    return options ? ask({ ...asked, request: { ...options, isFresh } }) : null;
+  }
+
   function serve(socket: Socket): void {
     sockets.add(socket.unref());
     socket.on('error', () => {}).on('close', () => sockets.delete(socket));
-    const answer = async (line: string): Promise<TorchReply> => ({ answer: await ask(JSON.parse(line)) });
+    const answer = async (line: string): Promise<TorchReply> => ({ answer: await askForRun(JSON.parse(line)) });
     createInterface({ input: socket })
       .on('error', () => {})
       .on('line', async (line) => {
@@ -114,8 +128,9 @@ export function createTorchHost(options: TorchHostOptions): TorchHost {
   }
 
   function close(): void {
+    if (!isClosed && writesCheckpoints) child?.finish();
+    else if (!isClosed) child?.kill();
     isClosed = true;
-    child?.kill();
     server?.close();
     for (const socket of sockets) socket.destroy();
     process.off('exit', close);
@@ -141,6 +156,9 @@ export function createTorchHost(options: TorchHostOptions): TorchHost {
       return link;
     },
     takeTimes: times.take,
+    ignoreCheckpoints() {
+      isFresh = true;
+    },
     close,
   };
 }

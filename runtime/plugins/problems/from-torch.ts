@@ -21,8 +21,8 @@ const SPLITS = {
     'Each worker has the samples of one client, from the key `clients` of `data()`. With fewer workers than clients, the clients are assigned round-robin.',
 };
 
-/** `check` warns above this number of weights, which leaves room for ResNet-50. */
-const MOST_WEIGHTS = 30e6;
+/** Above this number of weights, which leaves room for ResNet-50, `vectors: auto` selects the device. */
+const MAX_WEIGHTS_ON_HOST = 30e6;
 /** Multiplications of PyTorch per unit of `gradientWork`: measured for ResNet-18 on one core, and a guess for a GPU. */
 const [ON_CPU, ON_GPU] = [200, 20_000];
 /** Work of a call of Python besides its multiplications and the transfer of the weights: about 1 ms. */
@@ -48,7 +48,7 @@ export const fromTorch: ProblemDescriptor = defineProblem({
   summary: 'Your own PyTorch model, data and loss, from a Python file.',
   doc: `The file defines \`model()\`, \`data()\` and \`loss(model, batch)\`. \`data()\` returns a data set or a sampling function, the pair \`train, test\`, or
 \`{"clients": [...]}\`. Other named arguments, such as \`width: 256\`, are passed to \`model()\` and \`data()\`. Python
-computes the gradients; optimizers, workers, attacks and the clock are Syncline's. The practical limit is about 20 million weights.
+computes the gradients; optimizers, workers, attacks and the clock are Syncline's.
 
 **Trust** The file is code that runs with your rights, also in a check. It needs a trusted workspace, or \`syncline trust\`.
 
@@ -104,6 +104,24 @@ and the loss predicts it from scores or \`logits\`.
       suggestions: ['4'],
     },
     objective: OBJECTIVE_PARAM,
+    vectors: {
+      kind: 'choice',
+      doc: 'Where the weights and optimizer states of all workers are kept. Default: `auto`.',
+      optional: true,
+      isAdded: true,
+      choices: {
+        auto: '`host` for a model on the CPU with at most 30 million weights, otherwise `device`.',
+        host: 'In Node, in float64. Every method runs there.',
+        device: 'In PyTorch, in float32 unless the model is in float64. Such a run writes checkpoints.',
+      },
+    },
+    save: {
+      kind: 'text',
+      doc: 'A folder, relative to the Python file, into which each run writes its trained `state_dict` as `ID.pt`.',
+      optional: true,
+      isAdded: true,
+      suggestions: ['"./weights"'],
+    },
   },
   otherArguments: 'A keyword argument for `model()` or `data()` of the Python file.',
   knownAs: ['PyTorch model', 'nn.Module (PyTorch)', 'torchvision', 'Hugging Face'],
@@ -118,17 +136,18 @@ and the loss predicts it from scores or \`logits\`.
     }
     const findings = [...checkArguments(model, fromTorch.params), ...checkSampling(model, values.batch, values.split)];
     const dimension = dimensionOf(model);
-    if (dimension <= MOST_WEIGHTS) return findings;
-    const message = `the model has ${Math.round(dimension / 1e6)} million weights, and the practical limit is about 20 million: Syncline keeps several float64 copies per worker, and updates them on one core`;
-    const hint = 'freeze parameters, or train a smaller model with `gradient:` of `workers` for the real message size';
+    if (dimension <= MAX_WEIGHTS_ON_HOST || values.vectors !== 'host') return findings;
+    const message = `the model has ${Math.round(dimension / 1e6)} million weights, and the practical limit on the host is about 20 million: Syncline keeps several float64 copies per worker, and updates them on one core`;
+    const hint = 'remove `vectors: host`, or freeze parameters';
     return [...findings, { code: 'python/large', severity: 'warning', message, hint, param: 'file' }];
   },
   facts: (values) => {
-    const { batch, split, device, measured, version, accumulation = 1 } = values;
+    const { batch, split, device, measured, version, accumulation = 1, vectors = 'auto', save } = values;
     const model = describedModel(values, fromTorch.params);
     const sampling = { batch: batch * accumulation, split };
     const { nSamples, nTestSamples, labels, multiplications, parameterBytes, activationBytes } = model;
     const dimension = dimensionOf(model);
+    const bytesPerWeight = model.bytesPerWeight ?? (parameterBytes === 8 * dimension ? 8 : 4);
     const isCpu = device === 'cpu';
     const forward = multiplications / (isCpu ? ON_CPU : ON_GPU);
     const nMeasured =
@@ -145,7 +164,15 @@ and the loss predicts it from scores or \`logits\`.
       memory:
         8 * dimension + (isCpu ? parameterBytes + activationBytes * Math.ceil((perGradient ?? 1) / accumulation) : 0),
       isExternal: true,
-      ...(version === undefined && { isVolatile: true }),
+      device: {
+        name: device,
+        isWanted: vectors === 'auto' ? !isCpu || dimension > MAX_WEIGHTS_ON_HOST : vectors === 'device',
+        bytesPerWeight,
+        modelBytes:
+          parameterBytes + bytesPerWeight * dimension + activationBytes * Math.ceil((perGradient ?? 1) / accumulation),
+      },
+      // A cached result would write no weights.
+      ...((version === undefined || save !== undefined) && { isVolatile: true }),
       metrics: metricsOfModel(model),
       ...(labels && { nClasses: labels.nClasses, offers: ['labels'] }),
       ...(split !== 'shared' &&
@@ -154,6 +181,7 @@ and the loss predicts it from scores or \`logits\`.
       ...(perGradient && { samplesPerGradient: perGradient }),
     };
   },
+  onDevice: 'build',
   build: (values, setting) => {
     const model = describedModel(values, fromTorch.params);
     return torchProblem(model, dimensionOf(model), values, setting);

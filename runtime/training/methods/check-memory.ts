@@ -1,12 +1,14 @@
 /** Whether a training run fits into the memory of this machine. The estimate is a lower bound, so that no run that would fit is refused. */
+
 import type { Finding } from '../../api/issue.ts';
 import type { OptimizerFacts } from '../../api/method.ts';
 import type { ProblemFacts } from '../../api/problem.ts';
 import type { TeamFacts } from '../../api/team.ts';
 import { memoryOfMachine } from '../../base/numbers/machine-memory.ts';
-import { formatQuantity } from '../../base/units/format.ts';
 import type { FitFinding, TrainedParts } from './check-fit.ts';
+import { checkPlacement, roughly } from './check-placement.ts';
 import { datasetsIn } from './data/describe-samples.ts';
+import { placementOf } from './placement.ts';
 
 export const MEMORY_CODE = 'train/memory';
 
@@ -15,7 +17,7 @@ const DOUBLE = 8;
 /** Numbers of one array in the oldest JavaScript engine that runs Syncline. */
 const LONGEST_ARRAY = 2 ** 32;
 
-interface Facts {
+export interface RunFacts {
   readonly problem: ProblemFacts;
   readonly optimizer: OptimizerFacts;
   readonly team?: TeamFacts;
@@ -23,7 +25,14 @@ interface Facts {
 }
 
 /** A warning, because the run may happen on another machine. A run takes it as an error. */
-export function checkMemory(parts: TrainedParts, { problem, optimizer, team, nWorkers }: Facts): readonly FitFinding[] {
+export function checkMemory(parts: TrainedParts, facts: RunFacts): readonly FitFinding[] {
+  const { problem, optimizer, team, nWorkers } = facts;
+  const placement = problem.isExternal ? placementOf(parts) : undefined;
+  const ofModel = (placement ? checkPlacement(placement, facts) : []).map((finding) => ({
+    part: 'problem' as const,
+    finding,
+  }));
+  if (placement?.isOnDevice) return ofModel;
   const { dimension, memory = 0 } = problem;
   const { talks = 'server' } = optimizer;
   // Workers have iterates of their own, or a team keeps the gradients of all.
@@ -60,36 +69,11 @@ export function checkMemory(parts: TrainedParts, { problem, optimizer, team, nWo
   ];
   const total = shares.reduce((sum, { bytes }) => sum + bytes, 0);
   const most = memoryOfMachine();
-  if (total <= most && nRows * dimension <= LONGEST_ARRAY)
-    return problem.isExternal ? checkUsualMemory(problem, talks, nWorkers) : [];
+  if (total <= most && nRows * dimension <= LONGEST_ARRAY) return ofModel;
   const { what, part, hint } = shares.reduce((a, b) => (b.bytes > a.bytes ? b : a));
   const limit =
     total > most ? `this machine has ${roughly(most)}` : `an array can hold at most ${roughly(DOUBLE * LONGEST_ARRAY)}`;
   const message = `a run needs at least ${roughly(total)} of memory, mostly for ${what()}, and ${limit}`;
   const finding: Finding = { code: MEMORY_CODE, severity: 'warning', message, hint };
-  return [{ part, finding }];
+  return [{ part, finding }, ...ofModel.filter((one) => one.finding.code === 'python/host-vectors')];
 }
-
-/**
- * Copies of the weights that a run usually has, measured with 4 workers: 9 for Adam, and 28 for DiLoCo with Adam, whose
- * workers have their own weights and optimizer state.
- */
-const usualCopies = (talks: OptimizerFacts['talks'], nWorkers: number): number =>
-  talks === 'neighbours' || talks === 'everyone' ? 6 * nWorkers + 4 : nWorkers + 5;
-
-/** For large models, the lower bound is far too low. This estimate does not stop a run. */
-function checkUsualMemory(
-  { dimension, memory = 0 }: ProblemFacts,
-  talks: OptimizerFacts['talks'],
-  nWorkers: number,
-): readonly FitFinding[] {
-  const [nCopies, most] = [usualCopies(talks, nWorkers), memoryOfMachine()];
-  const total = DOUBLE * nCopies * dimension + memory;
-  if (total <= most) return [];
-  const copies = `about ${nCopies} copies of ${dimension.toLocaleString('en')} weights`;
-  const message = `a run probably needs ${roughly(total)} of memory, for ${copies}, and this machine has ${roughly(most)}`;
-  const hint = 'use fewer workers, or train a smaller model and set the full message size with `gradient:`';
-  return [{ part: 'problem', finding: { code: 'python/large', severity: 'warning', message, hint } }];
-}
-
-const roughly = (bytes: number): string => formatQuantity(Number(bytes.toPrecision(3)), 'B');

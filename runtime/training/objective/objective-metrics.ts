@@ -1,6 +1,8 @@
 /** Adds `gradientNorm` and `suboptimality` to the metrics of a problem, and applies its argument `objective`. */
 
 import type { BoundKind } from '../../api/descriptor.ts';
+import { total } from '../../api/device/formulas.ts';
+import { isOnDevice, newVector } from '../../api/device/vectors.ts';
 import { OPTIONAL_METRICS } from '../../api/optional-metrics.ts';
 import type {
   LocalData,
@@ -70,14 +72,14 @@ export function withObjectiveMetrics(
   else if (minimum && !facts.isConvex && facts.optimum === undefined) notes.push(ASSUMES_CONVEXITY);
 
   const values = new Float64Array(own.length);
-  const gradient = new Float64Array(objective ? problem.dimension : 0);
+  const gradient = newVector(objective ? problem.dimension : 0);
   function measure(x: Float64Array, at: Standing): Metrics {
     writeMeasured(problem.measure(x, at, values), own, values);
     const measured = Object.fromEntries(own.map(({ name }, i) => [name, values[i]]));
     if (local) Object.assign(measured, meanOfWorkers(local, nWorkers, x));
     if (objective) {
       objective(x, gradient);
-      measured.gradientNorm = norm(gradient);
+      measured.gradientNorm = isOnDevice(gradient) ? Math.sqrt(total`square(${gradient})`) : norm(gradient);
     }
     if (minimum && 'value' in minimum) {
       const gap = measured.loss - minimum.value;

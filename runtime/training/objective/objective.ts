@@ -1,4 +1,6 @@
 /** A deterministic loss with its gradient, and the vector operations that its analyses share. */
+import { assign } from '../../api/device/formulas.ts';
+import { isOnDevice, newVector } from '../../api/device/vectors.ts';
 import type { FullBatch } from '../../api/problem.ts';
 import { createStream } from '../../base/random/random-stream.ts';
 
@@ -7,13 +9,14 @@ export type Objective = (x: Float64Array, gradient: Float64Array) => number;
 
 /** The mean of the workers' losses. */
 export function meanOverWorkers({ evaluate }: FullBatch, nWorkers: number, dimension: number): Objective {
-  const term = new Float64Array(dimension);
+  const term = newVector(dimension);
   return (x, gradient) => {
     let loss = 0;
     gradient.fill(0);
     for (let worker = 0; worker < nWorkers; worker++) {
       loss += evaluate(x, term, worker);
-      addScaled(gradient, 1 / nWorkers, term);
+      if (isOnDevice(gradient)) assign(gradient)`${gradient} + ${term} / ${nWorkers}`;
+      else addScaled(gradient, 1 / nWorkers, term);
     }
     return loss / nWorkers;
   };

@@ -10,7 +10,16 @@ describe('the issues of a PyTorch model', () => {
                             ^^^^^^^^^^^^^^^^^^ python/unavailable install it
       problem c = fromTorch("./clash.py")
                             ^^^^^^^^^^^^ python/model \`steps\`, which is already a metric
-      problem d = fromTorch("./large.py")
+      problem d = fromTorch("./large.py", vectors: host)
                             ^^^^^^^^^^^^ warning python/large 31 million weights
+    `));
+
+  it('tell the memory on the device, or what keeps the vectors on the host', () =>
+    expectIssues(`
+      problem large = fromTorch("./large.py", device: "cuda")
+      experiment a { train large with diloco(adam(0.1), sgd(1)) across workers(2) for 1 steps }
+                           ^^^^^ info python/device-memory about 12 copies
+      experiment b { train large with scaffold(0.1) across workers(2) for 1 steps }
+                           ^^^^^ warning python/host-vectors \`scaffold\` does not run on a device
     `));
 });

@@ -1,11 +1,13 @@
 /** One run of a PyTorch model: the samples of its workers, and the calls of Python. */
 
+import { currentDevice } from '../../../api/device/device.ts';
 import type { Dataset } from '../../../api/oracles.ts';
 import type { LocalData, Problem, ProblemSetting } from '../../../api/problem.ts';
 import type { RandomStream } from '../../../api/random.ts';
 import { callTorch, onTestSamples, type TorchCalls, type TorchModel, torchFileIn } from '../../../api/torch.ts';
 import { createSampler, localData } from '../../../training/index.ts';
 import { type DescribedModel, measuredCount, needsLabels } from './described-model.ts';
+import { callOnDevice, openDevice } from './on-device.ts';
 
 type Values = Parameters<typeof createSampler>[1] & {
   readonly file: string;
@@ -13,6 +15,7 @@ type Values = Parameters<typeof createSampler>[1] & {
   readonly device: string;
   readonly measured: number;
   readonly version?: string;
+  readonly save?: string;
 };
 
 const SEEDS = 2 ** 31;
@@ -27,7 +30,7 @@ export function torchProblem(
   setting: ProblemSetting,
 ): Problem {
   const { uri, given } = described;
-  const { batch, split, device, measured, version, accumulation = 1 } = values;
+  const { batch, split, device, measured, version, save, accumulation = 1 } = values;
   // Python may have been restarted since the check, and have other data.
   const model = { ...described, ...callTorch(uri, 'describe', { arguments: given }).model };
   const essence = ({ parameters, hash }: TorchModel): string => JSON.stringify([parameters, version && hash]);
@@ -45,7 +48,16 @@ export function torchProblem(
     request: TorchCalls[Name][0],
     x?: Float64Array,
     out?: Float64Array,
-  ) {
+  ): TorchCalls[Name][1] {
+    const vectors = currentDevice();
+    if (vectors) {
+      if (run && opened !== run) {
+        openDevice(vectors, uri, run);
+        opened = run;
+      }
+      // Only the problem that is trained has been started.
+      return callOnDevice(vectors, { name, request, x, out, isProbe: !run }) as TorchCalls[Name][1];
+    }
     if (run && opened !== run) {
       // Python maps the file of the vector, which `x` gives its size.
       callTorch(uri, 'open', run, x);
@@ -93,6 +105,13 @@ export function torchProblem(
       const labels = relabel && call('batchLabels', drawn).map((label) => (isIgnored(label) ? label : relabel(label)));
       call('gradient', { ...drawn, labels }, x, out);
     },
+    ...(save !== undefined && {
+      saveWeights(x, name) {
+        const file = `${save.replace(/[/\\]$/, '') || '.'}/${name}.pt`;
+        call('saveWeights', { file }, x);
+        return `weights: saved as ${file}`;
+      },
+    }),
     batchLoss: (x, random, worker) => call('loss', batchOf(random, worker), x) ?? Number.NaN,
     fullBatch: {
       evaluate(x, gradient, worker) {

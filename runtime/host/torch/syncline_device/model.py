@@ -1,0 +1,75 @@
+"""The model of a run whose weights and gradients are parts of flat tensors on its device."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Iterable
+from typing import Any
+
+from syncline_data import seed_all, tensors_in
+from syncline_run import Run
+from syncline_source import Source, vector_type
+from torch import Tensor
+
+# Timing a gradient makes the host wait for a GPU, so only the first ones are timed.
+TIMED_GRADIENTS = 20
+# Samples, and elements of each tensor, by which a checkpoint recognizes its data and initial weights.
+COMPARED = 16
+
+
+class DeviceModel(Run):
+    """Weights are copied into the parameters, so these keep their own types and memory formats."""
+
+    def __init__(self, source: Source, **options: Any) -> None:
+        super().__init__(source, None, **options)
+        self.dtype = vector_type(self.parameters)
+        self.seconds: list[float] = []
+        self.n_timed = 0
+        self.results: list[Tensor] = []
+
+    def store(self, tensors: Iterable[Any]) -> None:
+        for view, tensor in zip(self.results, tensors):
+            if tensor is None:
+                view.zero_()
+            else:
+                view.copy_(tensor.detach().to_dense())
+
+    def now(self) -> float:
+        return super().now() if self.n_timed < TIMED_GRADIENTS else 0.0
+
+    def call(self, name: str, options: dict[str, Any], x: Tensor | None, out: Tensor | None, is_probe: bool) -> Any:
+        """Without `x`, the parameters keep their values. A probe leaves the buffers of the workers unchanged."""
+        self.views = [] if x is None else self.split(x)
+        self.results = [] if out is None else self.split(out)
+        before = dict(self.buffers), dict(self.last_seeds)
+        answer = getattr(self, name)(**options)
+        self.model.zero_grad(set_to_none=True)
+        self.views = self.results = []
+        if is_probe:
+            self.buffers, self.last_seeds = before
+        if name != "gradient":
+            return answer
+        if self.n_timed < TIMED_GRADIENTS:
+            self.n_timed += 1
+            self.seconds.append(answer)
+        return None
+
+    def identity(self) -> str:
+        """A hash of the code, and of a sample of the data and the initial weights, which can come from other files."""
+        source = self.source
+        code = source.file.describe(source.arguments)["model"]["hash"]
+        seed_all(0)
+        tensors = [*tensors_in(source.example(self.model, COMPARED)), *self.model.parameters()]
+        values = [tensor.detach().to_dense().flatten() for tensor in tensors]
+        samples = [one[:: max(1, len(one) // COMPARED)].tolist() for one in values]
+        return hashlib.sha256(json.dumps([code, samples], default=str).encode()).hexdigest()
+
+    def state_dict(self) -> dict[str, Any]:
+        return {"buffers": self.buffers, "last_seeds": self.last_seeds, "draws": self.batches.history}
+
+    def load_state_dict(self, state: dict[str, Any]) -> None:
+        self.buffers = self.on_device(state["buffers"])
+        self.last_seeds = state["last_seeds"]
+        for worker, seed in state["draws"]:
+            self.batches.draw(worker, seed, self.device)

@@ -1,0 +1,52 @@
+"""A model with buffers, dropout and a stream of samples. The file `plan` says how its run is interrupted."""
+
+import os
+import signal
+import time
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import torch
+from torch import nn
+
+PLAN = Path("plan").read_text()
+counts = {"gradients": 0, "writes": 0}
+
+
+def save(value: Any, file: Any, write: Any = torch.save) -> None:
+    counts["writes"] += 1
+    if PLAN == "kill while writing" and counts["writes"] == 4:
+        file.write(b"half of a checkpoint")
+        file.flush()
+        os.kill(os.getpid(), signal.SIGKILL)
+    write(value, file)
+
+
+torch.save = save
+
+
+class Samples(torch.utils.data.IterableDataset):
+    def __iter__(self) -> Iterator[Any]:
+        for position in range(1000):
+            yield torch.randn(4) + position % 3, position % 3
+
+
+def model() -> nn.Module:
+    return nn.Sequential(nn.Linear(4, 8), nn.BatchNorm1d(8), nn.Dropout(0.2), nn.Linear(8, 3))
+
+
+def data() -> Any:
+    return Samples()
+
+
+def loss(model: nn.Module, batch: Any) -> torch.Tensor:
+    if model.training:
+        counts["gradients"] += 1
+        print("<gradient>")
+        if PLAN == "signal" and counts["gradients"] == 10:
+            print("<waiting>")
+            time.sleep(1)
+        # Time passes, so that the next checkpoint is due.
+        time.sleep(0.1 if PLAN == "kill while writing" else 0)
+    return nn.functional.cross_entropy(model(batch[0]), batch[1])
