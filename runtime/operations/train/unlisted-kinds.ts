@@ -14,6 +14,7 @@ import { descriptorIn, valuesOf } from '../../bodies/kind-of-value.ts';
 import { concatenated, unfitConcatenation } from '../../collectives/schedule/concatenated.ts';
 import { networkOfRanks, shapeOfRanks, verticesOfRanks } from '../../collectives/schedule/participants.ts';
 import { simulatePrivatePaths } from '../../engines/flow/private-paths.ts';
+import { simulateSingleServer } from '../../engines/flow/single-server.ts';
 import { buildNetwork } from '../../networks/build/network-builder.ts';
 import { fabricOf, hasLayers } from '../../networks/routing/fabric-of.ts';
 import { forMessage } from '../collective/prepare-collective.ts';
@@ -107,7 +108,7 @@ const timedFault = defineTopology({
   build: ({ network }) => network.descriptor.build(network.values),
 });
 
-/** The default engine with a fast path, for rounds that each have other links. It rounds differently. */
+/** The default engine with fast paths, for rounds that each have other links. It rounds differently. */
 export const ROUND_ENGINE: KindValue = { category: 'engine', kind: ROUND_ENGINE_NAME, label: 'auto', args: {} };
 
 /** Larger schedules are not listed. */
@@ -118,10 +119,10 @@ const roundEngine = (usual: EngineDescriptor): EngineDescriptor => ({
   name: ROUND_ENGINE_NAME,
   simulate(network, runnable, size, ...rest) {
     const isListed = !runnable.fabric && runnable.nTransfers <= MAX_LISTED_TRANSFERS;
-    return (
-      (isListed && simulatePrivatePaths(network, runnable.written(), size)) ||
-      usual.simulate(network, runnable, size, ...rest)
-    );
+    const written = isListed ? runnable.written() : undefined;
+    const fast =
+      written && (simulatePrivatePaths(network, written, size) ?? simulateSingleServer(network, written, size));
+    return fast ?? usual.simulate(network, runnable, size, ...rest);
   },
 });
 

@@ -14,6 +14,7 @@ export function joined(a: Dependency, b: Dependency): Dependency {
   if (a === AVAILABLE) return b;
   const last = b.at > a.at ? b : a;
   const missed = latestOfEachCall(a.missed, b.missed);
+  if (missed === b.missed && b.at === last.at && b.sending === last.sending) return b;
   return missed === last.missed ? last : { at: last.at, sending: last.sending, missed };
 }
 
@@ -21,6 +22,7 @@ export function joined(a: Dependency, b: Dependency): Dependency {
 function latestOfEachCall(a: readonly MissedMean[], b: readonly MissedMean[]): readonly MissedMean[] {
   if (a === b || b.length === 0) return a;
   if (a.length === 0) return b;
+  if (a.length === 1 && b.length === 1 && a[0].call === b[0].call) return b[0].round > a[0].round ? b : a;
   const latest = new Map(a.map((mean) => [mean.call, mean]));
   for (const mean of b) if (mean.round > (latest.get(mean.call)?.round ?? 0)) latest.set(mean.call, mean);
   return [...latest.values()];

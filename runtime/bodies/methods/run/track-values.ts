@@ -38,7 +38,11 @@ export function createTracker(machine: Machine): Tracker | undefined {
 
   const reader = (variables: readonly Variable[]) => {
     const operands = variables.map(marksOf);
-    return (worker: number): Dependency => operands.reduce((all, one) => joined(all, one[worker]), control[worker]);
+    return (worker: number): Dependency => {
+      let all: Dependency = control[worker];
+      for (let i = 0; i < operands.length; i++) all = joined(all, operands[i][worker]);
+      return all;
+    };
   };
   /** The mark of a variable that also waits for `more`. */
   const extended = ({ form }: Variable, mark: Mark, more: Dependency): Mark =>

@@ -71,6 +71,21 @@ describe('the time of a training run', function () {
       options,
     ));
 
+  it('is the same in the flow engine and in the fast path for one server', async () => {
+    const uneven = `topology uneven(server: bandwidth) {
+      node machine[8]
+      switch hub
+      link machine[0] <-> hub (bandwidth: server, latency: 10 ms)
+      for i in 1 .. 7 { link machine[i] <-> hub (bandwidth: i * 1 GB/s, latency: (i * 5 mod 7) * 90 ms) }
+    }`;
+    const line =
+      'localSgd(0.1, period: 1, participation: 70%) across team on uneven(rule) using parameterServer for 9 steps';
+    const speeds = ['0.5 GB/s', '6 GB/s', '100 GB/s'];
+    const expected = await timesOf(`${line} fidelity flow`, speeds, uneven);
+    for (const [k, time] of (await timesOf(line, speeds, uneven)).entries())
+      assertNear(time, expected[k], speeds[k], 1e-9);
+  });
+
   it('stays the same if the clients of a star are renumbered together with their links, with or without the fast path', () => {
     const clients = [0, 1, 2, 3, 4, 5];
     const timeWith = async (order: readonly number[], nSenders: number, more = ''): Promise<number> => {
