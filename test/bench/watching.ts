@@ -10,9 +10,9 @@ const GOAL = 1.05;
 const N_REPEATS = 3;
 const TRAININGS = {
   'watching a network':
-    'network(dense(49, 128), activation, dense(128, 10)) with adam(0.001) across workers(4) for 2000 steps',
+    'network(dense(49, 128), activation, dense(128, 10)) with adam(0.001) across workers(4) for 400 steps',
   'watching a trace':
-    'softmaxRegression(digits) with sgd(0.01) across workers(4) for 20000 steps measure trace(every: 100)',
+    'softmaxRegression(digits, batch: 16) with sgd(0.01) across workers(4) for 20000 steps measure trace(every: 100)',
 };
 
 /** Budgets follow the processor time, so that other load does not add reports. */
