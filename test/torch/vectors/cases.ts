@@ -12,7 +12,7 @@ export const CASES: readonly Case[] = [
   [`diloco(${DILOCO})`, 'timeToFailure: 300 ms, restart: 20 ms', 'expect ownLoss > 0'],
   [`diloco(${DILOCO}, fragments: 2, delay: 1)`],
   [`diloco(${DILOCO}, fragments: 2)`, `${FEEDBACK} topK(25%), aggregator: median`],
-  [`diloco(${DILOCO})`, `barrier: asynchronous, ${FEEDBACK} signs`],
+  [`diloco(${DILOCO})`, `barrier: asynchronous, ${FEEDBACK} signs, ${ATTACK} innerProduct`],
   [`diloco(${DILOCO}, participation: 75%)`, `${ATTACK} littleIsEnough, aggregator: trimmedMean(1)`],
   ['localSgd(0.1, period: 2, proximal: 0.5)', 'barrier: backupWorkers(1)'],
   ['localSgd(clipped(lion(0.01), 0.1), period: 2)', 'barrier: boundedStaleness(1)'],

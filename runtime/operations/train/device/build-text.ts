@@ -32,7 +32,8 @@ export function buildText(rule: BoundKind<OptimizerDescriptor>, catalog: Catalog
   const text = descriptorOf({ category: 'optimizer', kind: descriptor.name, body }, catalog) as OptimizerDescriptor;
   const args = Object.fromEntries(Object.keys(body.params).map((name) => [name, values[argumentFor(name)]]));
   return {
-    start({ problem, facts, nWorkers, worker, gradients, collect, graph, stream }) {
+    start({ problem: timed, facts, nWorkers, worker, gradients, collect, graph, stream }) {
+      const problem = { ...timed, matmulClock: undefined };
       const layers = descriptor.layersOfText?.(values, layersOf(facts)) ?? facts.layers;
       const setting = { problem, facts: { ...facts, layers }, nWorkers, worker, gradients, collect, graph, stream };
       // The debugger does not step into built-in kinds.

@@ -1,4 +1,5 @@
 /** Compression and attacks for workers that send one at a time: to a server, or to one neighbour. */
+import { newVector } from '../../../api/device/vectors.ts';
 import type { Messages, State } from '../../../api/method.ts';
 
 export interface SingleMessages {
@@ -18,9 +19,9 @@ export function singleMessages(
 ): SingleMessages {
   const { send, corrupt, nCorrupted = 0 } = messages ?? {};
   if (!corrupt) return { state: {}, send: send ?? (() => {}) };
-  const latest = new Float64Array(nWorkers * dimension);
+  const latest = newVector(nWorkers * dimension);
   const hasSent = new Float64Array(nWorkers);
-  const rows = new Float64Array(latest.length);
+  const rows = newVector(latest.length);
   return {
     state: { latest, hasSent },
     send(worker, vector) {
