@@ -2,7 +2,7 @@
 // there had the same sources.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 
 export const BUILT = 'out/minified';
 /** Identifies the sources of the build. It is written last, so that an interrupted build is not used. */
@@ -17,6 +17,15 @@ export function buildForPackages() {
     stdio: ['ignore', process.stderr, process.stderr],
   });
   if (sources !== undefined) writeFileSync(MARK, sources);
+}
+
+/** The files and folders that the `!` lines of an ignore file allow. Patterns are expanded only below dist/. */
+export function allowedFiles(ignoreFile) {
+  const built = readdirSync(BUILT, { recursive: true }).map((file) => `dist/${file.replaceAll('\\', '/')}`);
+  return [...readFileSync(ignoreFile, 'utf8').matchAll(/^!(.+?)(?:\/\*+)?$/gm)].flatMap(([, entry]) => {
+    const pattern = new RegExp(`^${entry.replaceAll('.', '\\.').replaceAll('*', '[^/]*')}$`);
+    return entry.includes('*') ? built.filter((file) => pattern.test(file)) : [entry];
+  });
 }
 
 /** The committed tree, what has changed since, and Node, whose exports are listed in bundles. Undefined without git. */

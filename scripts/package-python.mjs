@@ -4,7 +4,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { BUILT, buildForPackages } from './build-for-packages.mjs';
+import { allowedFiles, BUILT, buildForPackages } from './build-for-packages.mjs';
 
 const FOLDER = 'out/python';
 /** The folder of the npm package inside the Python package. */
@@ -26,8 +26,7 @@ rmSync(FOLDER, { recursive: true, force: true });
 cpSync('python', FOLDER, { recursive: true, filter: (file) => !/__pycache__|^python[\\/]tests/.test(file) });
 cpSync('LICENSE', `${FOLDER}/LICENSE`);
 
-const files = [...readFileSync('.npmignore', 'utf8').matchAll(/^!((?:dist|templates)\b[^*\n]*?)(?:\/\*+)?$/gm)];
-for (const [, file] of files.filter(([, file]) => !OTHERS.test(file)))
+for (const file of allowedFiles('.npmignore').filter((one) => /^(dist|templates)\b/.test(one) && !OTHERS.test(one)))
   cpSync(file.replace(/^dist\b/, BUILT), path.join(NODE, file), { recursive: true });
 
 const { name, version, license, type, engines } = JSON.parse(readFileSync('package.json', 'utf8'));

@@ -2,10 +2,10 @@
 // packs that folder. Bundles contain their dependencies, so no node_modules are packed. Other bundles in dist/ do not
 // change, because tests may be using them.
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { repositoryOf } from '../runtime/base/text/repository.mjs';
-import { BUILT, buildForPackages } from './build-for-packages.mjs';
+import { allowedFiles, BUILT, buildForPackages } from './build-for-packages.mjs';
 import { installFolder } from './install-folder.mjs';
 import { readmeOfPage } from './readme-of-page.mjs';
 
@@ -22,16 +22,9 @@ buildForPackages();
 rmSync(folder, { recursive: true, force: true });
 
 for (const wanted of ['dist', folder]) mkdirSync(wanted, { recursive: true });
-const allowed = readFileSync('.vscodeignore', 'utf8').matchAll(/^!(.+?)(?:\/\*)?$/gm);
 // These experiments download their data into a clone.
 const filter = (file) => !['examples/papers', 'examples/full-size'].map(path.normalize).includes(path.normalize(file));
-const built = readdirSync(BUILT, { recursive: true }).map((file) => `dist/${file.replaceAll(path.sep, '/')}`);
-/** Entries below dist/ can contain `*`. */
-function filesOf([, entry]) {
-  const pattern = new RegExp(`^${entry.replaceAll('.', '\\.').replaceAll('*', '[^/]*')}$`);
-  return entry.includes('*') ? built.filter((file) => pattern.test(file)) : [entry];
-}
-for (const file of [...allowed].flatMap(filesOf))
+for (const file of allowedFiles('.vscodeignore'))
   cpSync(file.replace(/^dist\b/, BUILT), path.join(folder, file), { recursive: true, filter });
 
 const manifest = JSON.parse(readFileSync('package.json', 'utf8'));
