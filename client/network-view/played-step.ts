@@ -31,7 +31,7 @@ export function playedStep(schedule: PlayedSchedule, step: number, chosen: numbe
   const now = chosen === undefined ? all : all.filter(([, chunk, count]) => chosen >= chunk && chosen < chunk + count);
   const table = holdings && chunkTable(schedule, holdings);
   const copying = schedule.first ? 'copying' : 'broadcasting';
-  const phase = all.some(([adds]) => adds) ? 'reducing' : copying;
+  const phase = all.length === 0 ? 'starting' : all.some(([adds]) => adds) ? 'reducing' : copying;
   const nTransfers = `${now.length} ${now.length === 1 ? 'transfer' : 'transfers'}`;
   /** Fraction of the shown chunks that are complete. */
   const finishedBy = (rank: number): number => {

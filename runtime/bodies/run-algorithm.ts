@@ -48,9 +48,10 @@ export function* runInSlices(
   };
   const progress = () => {
     const count = written.length;
-    const { nChunks } = state;
+    const { nChunks, isInStep } = state;
+    const nSteps = written.nSteps + Number(isInStep);
     const picture = () => {
-      const sent = written.schedule(nRanks, nSwitches, nChunks, false, count);
+      const sent = written.schedule(nRanks, nSwitches, nChunks, false, { nSteps, count });
       return pictureOfTransfers(network, body, sent, () => {
         if (complete === undefined) complete = runUnwatched();
         return complete?.nChunks === nChunks ? complete : sent;

@@ -46,11 +46,16 @@ export class TransferList {
     if (this.length > this.stepStart[this.nSteps]) this.stepStart.push(this.length);
   }
 
-  /** The schedule of the first `count` transfers. Its last step may be unfinished. */
-  schedule(nRanks: number, nSwitches: number, nChunks: number, isLockstep: boolean, count = this.length): Schedule {
+  /** The last argument ends it after `count` transfers, in a step that may be unfinished or still empty. */
+  schedule(
+    nRanks: number,
+    nSwitches: number,
+    nChunks: number,
+    isLockstep: boolean,
+    { nSteps, count } = { nSteps: this.nSteps, count: this.length },
+  ): Schedule {
     const { blocks } = this;
-    const stepStart = [...this.stepStart.filter((start) => start < count), count];
-    const nSteps = stepStart.length - 1;
+    const stepStart = [...this.stepStart.slice(0, nSteps), count];
     return {
       nRanks,
       ...(this.highestVertex >= nRanks && { nSwitches }),

@@ -178,7 +178,7 @@ describe('debugging in the user interface', () => {
     await workbench.putCursorBehind('copy', { line: 'copy 0' });
     await page.keyboard.press('F9');
     await page.locator('.codelens-decoration a', { hasText: 'Debug' }).click();
-    await panel.getByText('Sent so far, step 4').waitFor();
+    await panel.getByText('Sent so far, step 5').waitFor();
     await panel.locator('.chunks .complete').nth(5).waitFor();
     await workbench.shoot('debug-7-chunks');
     await stop();

@@ -1,6 +1,7 @@
 /** Pictures of what the body of a topology has built, and of what that of an algorithm has sent, up to a statement. */
 
 import { type Body, statementsIn } from '../../api/body.ts';
+import { infoOf } from '../../api/collective.ts';
 import type { Network } from '../../api/network.ts';
 import type { NetworkPicture } from '../../api/network-picture.ts';
 import type { Holders, Schedule } from '../../api/schedule.ts';
@@ -40,13 +41,18 @@ export function pictureOfTransfers(
 ): NetworkPicture | undefined {
   const { nRanks, nSwitches, nLinks } = network.shape;
   if (nLinks > MOST_DRAWN_LINKS) return undefined;
+  // The chunks of an all-to-all or a send are the buffers of all ranks.
+  const nBuffers = infoOf(body.collective ?? 'allReduce').madeBy ? nRanks : 1;
   const isSmall = Math.max(countTransfers(sent), sent.nChunks) <= MAX_PLAYED_TRANSFERS;
   const played = isSmall && runToEnd(playbackOf(network, sent, holdersOf(body, complete)));
   return {
     ...{ title: 'Sent so far', nRanks, nSwitches, nLinks },
     ...placesOf(network),
     ...cablesOf(network).columns,
-    traffic: { algorithm: 'the transfers so far', load: runToEnd(countTraffic(network, sent)) },
+    traffic: {
+      algorithm: 'the algorithm so far',
+      load: runToEnd(countTraffic(network, sent)).map((share) => share * nBuffers),
+    },
     ...(played && { sent: { ...played, algorithm: 'Sent so far', hasPairs: body.collective === 'allToAll' } }),
   };
 }

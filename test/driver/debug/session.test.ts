@@ -233,7 +233,7 @@ experiment e {
     assert.match(await client.move('continue'), /half: reduce/);
     assert.equal(await client.evaluate('[r, n]'), '[2, 6]');
     assert.equal(client.last('network').picture.traffic.load.filter(Boolean).length, 2);
-    assert.equal(client.last('network').picture.sent.steps.length, 2);
+    assert.equal(client.last('network').picture.sent.steps.length, 3);
     assert.deepEqual(Object.values(await client.variables('Chunks')), ['0', '0-1', '0-2', '3', '4', '5']);
     assert.equal(await client.move('continue'), 'terminated');
     assert.match(client.output(), /The run failed: .*contribution/);

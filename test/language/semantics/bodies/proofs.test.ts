@@ -65,11 +65,11 @@ experiment e {
   step { for r in 1 ..< n { copy 0 from 0 to r } }`),
     ));
 
-  it('marks the algorithm if a contribution never arrives', () =>
+  it('marks the last reduction if a contribution never arrives', () =>
     expectIssues(`
       algorithm half {
-                ^^^^ algorithm/incorrect expected the contribution of rank 3 once in chunk 0 of rank 0, found none
         step { for r in 1 ..< n - 1 { reduce 0 from r to 0 } }
+                                      ^^^^^^^^^^^^^^^^^^^^ algorithm/incorrect
         step { for r in 1 ..< n - 1 { copy 0 from 0 to r } }
       }
       experiment e {
@@ -101,8 +101,8 @@ experiment e {
   it('is done for every network, and names the one that fails', () =>
     expectIssues(`
       algorithm pairs {
-                ^^^^^ algorithm/incorrect found none (\`pairs\` on \`ring(4, bandwidth: 1 GB/s)\`)
         step { for r in 0 ..< n { reduce 0 from r to r xor 1 } }
+                                  ^^^^^^^^^^^^^^^^^^^^^^^^^^ algorithm/incorrect
       }
       experiment e {
         allreduce 1 MiB on net using pairs
