@@ -29,6 +29,7 @@ const FILES = [
   'exported-steps.ts',
   'data-files.ts',
   'linear-problems.ts',
+  'engines.ts',
   'bound.ts',
   'searches.ts',
   'best.ts',

@@ -18,12 +18,20 @@ export const perCollective = defineAlgorithm({
   summary: 'Runs each collective of a training step with an algorithm of its own.',
   doc: `A sharded step or a mixture of experts needs several collectives, while a written algorithm or an MSCCL file often has only one.
 
-**Cost** Each collective takes as long as with its algorithm alone.
+**Cost** Each collective takes as long as with its algorithm alone. The default all-reduce of S bytes on a ring of n ranks takes
+\`2 (n - 1) (L + S / (n B))\`, with latency L and bandwidth B of a link.
 
 **Needs** what the algorithms need whose collectives are run.
 
 **Validated**: a sharded step with experts takes as long with written algorithms as with the equivalent built-in ones.`,
-  cites: [],
+  cites: [
+    {
+      authors: 'R. Thakur, R. Rabenseifner, W. Gropp',
+      title: 'Optimization of Collective Communication Operations in MPICH',
+      venue: 'International Journal of High Performance Computing Applications 19(1)',
+      year: 2005,
+    },
+  ],
   params: PARAMS,
   examples: ['perCollective(allgather: bruck, alltoall: bruck)'],
   delegateFor: (collective) => {
