@@ -1,4 +1,5 @@
 /** The work and the memory of a body, counted from an average step, and the limits that it exceeds. */
+
 import type { Finding } from '../../../api/issue.ts';
 import type { Layer, ProblemFacts } from '../../../api/problem.ts';
 import { groupBy } from '../../../base/group-by.ts';
@@ -14,6 +15,7 @@ import { type CallSize, NANOSECONDS_PER_WORK } from '../words/word.ts';
 import { type Extent, shapeIn, type Visit, walkAverageStep } from './average-step.ts';
 import { callTime, formulaTime, PER_ALLOCATION, PER_COMPONENT, PER_NUMBER, PER_VECTOR } from './instruction-time.ts';
 import { createLimits } from './limits.ts';
+import { createSampleCosts } from './sample-products.ts';
 
 export interface CostSetting {
   readonly values: Values;
@@ -65,6 +67,7 @@ export function costsOfBody({ body, program, own }: CheckedBody, setting: CostSe
   const pairs = own && findPairValues(program);
   const pairUses = groupBy([...(pairs?.needed.values() ?? [])].flat(), (one): Instruction => one);
   const elementWrites = elementWritesIn(isProblem ? [] : allIn(program.instructions));
+  const sampleCosts = isProblem ? createSampleCosts() : undefined;
   const limits = createLimits(body);
   let [time, nGradients, memory] = [0, 0, 0];
   /** For each variable or call, its vectors and bytes. It has separate ones for each length, or for each layer. */
@@ -135,7 +138,10 @@ export function costsOfBody({ body, program, own }: CheckedBody, setting: CostSe
 
   function visit(one: Instruction, args: readonly unknown[], result: unknown, where: Visit): void {
     const isApart = [...where.loops, one].some((loop) => loop.do === 'for' && own?.has(loop));
-    if (one.do === 'for') {
+    const ofSamples = sampleCosts?.(one, args, result);
+    if (ofSamples !== undefined) {
+      time += where.times * (PER_RECORDED + ofSamples);
+    } else if (one.do === 'for') {
       limits.checkLoop(where.passes * Number(result) * (isApart ? nAtOnce : 1), one.at, where);
       time += where.times * Number(result) * PER_NUMBER * (isApart ? nAtOnce : 1);
     } else if (one.do === 'each') {

@@ -42,7 +42,9 @@ export function createEvaluator(machine: Machine): (block: Block, evaluation: Ev
   const calls = new Map<Instruction, Map<string | number, Call>>();
 
   function entryOf(expr: Expr) {
-    const entry = compiled.get(expr) ?? { reads: variablesIn(expr, program.variables), compute: machine.compile(expr) };
+    const known = compiled.get(expr);
+    if (known) return known;
+    const entry = { reads: variablesIn(expr, program.variables), compute: machine.compile(expr) };
     compiled.set(expr, entry);
     return entry;
   }
@@ -62,14 +64,15 @@ export function createEvaluator(machine: Machine): (block: Block, evaluation: Ev
         evaluated(expr.target, tape),
       );
     const { reads, compute } = entryOf(expr);
+    if (expr.op === 'name') return compute(frame);
     const operands = reads.filter((one) => hasTensor(get(one)));
-    if (expr.op === 'name' || operands.length === 0) return compute(frame);
+    if (operands.length === 0) return compute(frame);
     if (expr.op === 'call' && expr.fn === 'length') return plainValue(expr);
     if (expr.op === 'call' && expr.fn === 'sum') return sumOf(evaluated(expr.args[0], tape) as unknown[], tape);
-    const key = operands.map(({ name }) => name).join();
+    const key = operands.length === reads.length ? '' : operands.map(({ name }) => name).join();
     const known = formulas.get(expr) ?? new Map<string, Differentiable>();
     const formula = known.get(key) ?? differentiable(expr, (name) => operands.some((one) => one.name === name));
-    formulas.set(expr, known.set(key, formula));
+    if (!known.has(key)) formulas.set(expr, known.set(key, formula));
     return formula.apply(
       formula.vectors.map((part) => asTensor(evaluated(part, tape))),
       formula.numbers.map((part) => Number(plainValue(part))),
@@ -89,7 +92,7 @@ export function createEvaluator(machine: Machine): (block: Block, evaluation: Ev
     const key = word.keepsState ? `${worker} ${machine.pass}` : worker;
     const known = calls.get(instruction) ?? new Map<string | number, Call>();
     const call = known.get(key) ?? (word.start?.({ host, worker, isOwn: true }) as Call);
-    calls.set(instruction, known.set(key, call));
+    if (!known.has(key)) calls.set(instruction, known.set(key, call));
     const result = call(...(args as never[]));
     const depends = (word.replacesElement ? given : args).some(tape.has) && !word.isConstant;
     if (result instanceof SampleMatrix || (!depends && !isTensor(result))) return result;

@@ -50,6 +50,10 @@ export const SAMPLE_WORDS: readonly Word[] = [
     shape: ([data, size]: [Data?, number?], around) =>
       sized(sizeOfBatch(data, size, around), data?.descriptor.shape(data.values).nFeatures),
     in: READERS,
+    storedPerRow([data]: [Data?]) {
+      const shape = data?.descriptor.shape(data.values);
+      return shape?.nStored ?? shape?.nFeatures;
+    },
     start({ host }) {
       const out = createTensor();
       let last: SampleMatrix | undefined;

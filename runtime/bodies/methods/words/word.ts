@@ -200,6 +200,8 @@ export interface Word {
   readonly isConstant?: true;
   /** Whether `back` reads no components of the arguments or the result. */
   readonly isLinear?: true;
+  /** For estimates, if the result is a matrix of samples: the mean number of stored features of a row. */
+  readonly storedPerRow?: (args: never) => number | undefined;
   /** Whether a result depends on earlier calls. */
   readonly keepsState?: true;
   /** One of the two is present: `startAll` for words that send. */
