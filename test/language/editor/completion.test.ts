@@ -125,7 +125,7 @@ describe('completion', () => {
   it('offers `steps` after the number of steps of a training, also for an incomplete word', async () => {
     const training = (end: string) => `experiment e {\n  train quadratic(1, 4) with sgd(0.1) ${end}\n}`;
     for (const end of ['for 300 |', 'for 300 st|', 'until loss < 1 within 300 |'])
-      assert.deepEqual(await labels(training(end)), ['steps'], end);
+      assert.deepEqual(await labels(training(end)), end.includes('within') ? ['steps'] : ['steps', 'epochs'], end);
     for (const end of ['for 300 steps|', 'for 300 steps |']) assert.deepEqual(await labels(training(end)), [], end);
     const [{ textEdit, filterText }] = await complete(training('for 300 st|'));
     assert.deepEqual([filterText, textEdit?.newText.trimEnd()], ['300 steps', '300 steps']);

@@ -24,7 +24,7 @@ export function readArrays(entries: readonly Entry[]): readonly NumberArray[] {
   const found = entries.every(({ bytes }) => bytes.length === 0) ? 'an empty file' : 'other bytes';
   throw new UnreadableFile(
     `expected arrays of numbers in IDX, NPY or NPZ, or a binary batch of CIFAR, found ${found}`,
-    'the reference page of `fromArrays` explains how to write them',
+    'the reference page of `fromArrays` explains how to write them; `fromLibsvm` and `fromCsv` read text files',
   );
 }
 
