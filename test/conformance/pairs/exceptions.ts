@@ -7,7 +7,8 @@ import { has } from './outcomes.ts';
 const uses = ({ features }: Violation, word: string): boolean =>
   features.some(({ text }) => text.split(/\W+/).includes(word));
 
-const isOnlyLoss = ({ detail }: Violation): boolean => /^loss [^;]*$/.test(detail);
+/** A run that diverges has no loss, and ends early. */
+const isOnlyLoss = ({ detail }: Violation): boolean => /^loss [^;]*($|undefined)/.test(detail);
 
 /** The feature whose effect is missing. */
 const ignored = ({ oracle, subject, features }: Violation) =>
@@ -34,6 +35,8 @@ export const EXCEPTIONS: Readonly<Record<string, (violation: Violation) => boole
     ignored(one)?.name === 'server' && has(one, 'async', 'ssp'),
   'the method overlaps communication and computation, so the longer one hides the other': (one) =>
     /writtenFlow|writtenLate|delay: 1/.test(one.method) && /slower|changesTime/.test(`${ignored(one)?.effect}`),
+  'a run of twelve meetings can end before any of its workers fails': (one) =>
+    ignored(one)?.name === 'fails' && /adPsgd|writtenPair/.test(one.method),
   'other times select other senders, or fewer': (one) => one.oracle === 'faster' && followsClock(one),
   '`until` charges a final average of the workers': (one) =>
     one.oracle === 'not neutral' &&

@@ -11,6 +11,7 @@ export const LISTED_FAMILIES: readonly (readonly string[])[] = [
   ['scaffold(LR, period: 3)', 'writtenScaffold(LR)'],
   ['ef21(sgd(LR), topK(40%))', 'writtenEf21(sgd(LR), topK(40%))'],
   ['bgmd(LR, share: 0.4)', 'writtenBgmd(LR)'],
+  ['sparseLoCo(sgd(LR), period: 3, share: 50%)'],
   ['deMo(LR, share: 0.5, chunk: 4)'],
   ['gossipSgd(LR)', 'writtenGossip(LR)'],
   ['adPsgd(LR)', 'writtenPair(LR)'],
