@@ -150,6 +150,7 @@ function addRunCommands(program: Command, host: CommandHost): void {
     .addOption(formatOption(formatNames(host.environment.catalog).filter((name) => name !== 'jsonl')))
     .addOption(allOption())
     .option('--from <FILE>', 'the .syncline file, for results of version 0.1.0, which do not contain their experiment')
+    .option('--simulated <RESULTS>', 'compare the results of an exported train.py with these .jsonl results of `run`')
     .addHelpText('after', HELP.report)
     .action(async (results, experiment, options) => done(await report(results, experiment, options, host.environment)));
 

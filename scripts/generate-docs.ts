@@ -13,6 +13,7 @@ import { withWords } from '../cli/reference/words-page.ts';
 import { guidePage } from '../language/docs/guide.ts';
 import { builtinCatalog } from '../runtime/plugins/catalog.ts';
 import { COMMANDS_PAGE, commandsPage } from './commands-page.ts';
+import { EXPORT_PAGE, withExportTables } from './export-page.ts';
 import { answeredReadme } from './readme-answer.ts';
 
 const FOLDER = 'docs/reference';
@@ -33,5 +34,6 @@ writeFileSync('docs/reference/formats.md', withFormats(readFileSync('docs/refere
 writeFileSync('docs/reference/methods.md', withWords(readFileSync('docs/reference/methods.md', 'utf8')));
 writeFileSync('docs/reference/language.md', withLines(readFileSync('docs/reference/language.md', 'utf8')));
 writeFileSync('docs/reference/plugin-api.md', withExports(readFileSync('docs/reference/plugin-api.md', 'utf8')));
+writeFileSync(EXPORT_PAGE, await withExportTables(readFileSync(EXPORT_PAGE, 'utf8')));
 writeFileSync(COMMANDS_PAGE, commandsPage());
 writeFileSync('README.md', await answeredReadme(readFileSync('README.md', 'utf8')));

@@ -1,13 +1,7 @@
 /** Answers the request `syncline/export`: the method of an experiment in the editor as Python files for PyTorch. */
 import { URI, UriUtils } from 'langium';
-import {
-  areAlike,
-  createExporter,
-  modelFileOf,
-  refusalText,
-  trainingScript,
-  variantsOf,
-} from '../driver/pytorch/export-experiment.ts';
+import { areAlike, createExporter, modelFileOf, refusalText, variantsOf } from '../driver/pytorch/export-experiment.ts';
+import { trainingScript } from '../driver/pytorch/training-script.ts';
 import { createAnalyzer } from '../language/analyze.ts';
 import type { Catalogs } from '../language/catalogs.ts';
 import { elaborated } from '../language/document-analysis.ts';
@@ -41,5 +35,7 @@ export async function answerExport(
   if ('refusals' in exported) return { problem: refusalText(name, exported.refusals) };
   const model = modelFileOf(variant.spec);
   const paths = { method, model: model ? UriUtils.relative(UriUtils.dirname(address), URI.parse(model)) : 'model.py' };
-  return { ...exported, script: trainingScript(templates.train, variant.spec, exported.nWorkers, paths) };
+  const { python, nWorkers, notes } = exported;
+  const script = trainingScript(templates.script, { experiment: name, variant, nWorkers, catalog, paths });
+  return { python, script, nWorkers, notes };
 }

@@ -12,10 +12,10 @@ import {
   createExporter,
   modelFileOf,
   refusalText,
-  trainingScript,
   type Variant,
   variantsOf,
 } from '../../driver/pytorch/export-experiment.ts';
+import { trainingScript } from '../../driver/pytorch/training-script.ts';
 import type { Analyze } from '../../language/analyze.ts';
 import { elaborated } from '../../language/document-analysis.ts';
 import type { Setting } from '../../language/override.ts';
@@ -88,7 +88,8 @@ export async function exportToPyTorch(
       method: write === undefined ? 'method.py' : fromScript(path.resolve(cwd, write)),
       model: model === undefined ? 'model.py' : fromScript(fileURLToPath(model)),
     };
-    save(script, trainingScript(templates.train, variant.spec, exported.nWorkers, paths), environment);
+    const settings = { experiment: experiment.name, variant, nWorkers: exported.nWorkers, catalog, paths };
+    save(script, trainingScript(templates.script, settings), environment);
     stderr.write(
       `it reads ${paths.method} and ${paths.model}: torchrun --nproc-per-node ${exported.nWorkers} ${script}\n`,
     );

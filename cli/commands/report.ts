@@ -18,13 +18,15 @@ export interface ReportOptions {
   readonly all?: boolean;
   /** The `.syncline` file, for results of 0.1.0, which do not contain their experiment. */
   readonly from?: string;
+  /** Records of the simulation, if the results are those of an exported `train.py`. */
+  readonly simulated?: string;
 }
 
 /** `place`: a file with results, or a folder that `--out` has written. */
 export async function report(
   place: string,
   name: string | undefined,
-  { format, from, all: hasAll }: ReportOptions,
+  { format, from, simulated, all: hasAll }: ReportOptions,
   environment: Environment,
 ): Promise<ExitCode> {
   const { stdout, stderr, cwd } = environment;
@@ -34,8 +36,16 @@ export async function report(
     stderr.write(formatIssues(source, false));
     return 1;
   }
-  const read = async (file: string) =>
-    readResults(await textOf(file, readText(path.resolve(cwd, file))), file, source?.planned);
+  const textAt = (file: string) => textOf(file, readText(path.resolve(cwd, file)));
+  async function read(file: string) {
+    const text = await textAt(file);
+    const results = readResults(text, file, source?.planned);
+    if (simulated === undefined) return results;
+    if (!results[0].real)
+      throw new UsageError(`\`--simulated\` needs results of \`train.py\`, but \`${file}\` is simulated`);
+    const others = await Promise.all(resultFilesAt(simulated, cwd).map(textAt));
+    return readResults([...others, text].join('\n'), simulated);
+  }
   const all = (await Promise.all(resultFilesAt(place, cwd).map(read))).flat();
   const chosen = name === undefined ? all : all.filter((result) => result.report.experiment === name);
   const names = all.map((result) => result.report.experiment);

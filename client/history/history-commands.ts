@@ -7,7 +7,8 @@ import type { Platform } from '../platform.ts';
 import type { RunController } from '../runs/run-controller.ts';
 import { RUN_SCHEME } from '../runs/run-texts.ts';
 import { editsBetween, ownLines } from './changed-inputs.ts';
-import type { PastRun } from './past-run.ts';
+import { type PastRun, pastRun } from './past-run.ts';
+import { findSimulation } from './real-runs.ts';
 import { comparisonLabel, momentOf, runDescription } from './run-label.ts';
 
 export function registerHistoryCommands(
@@ -46,7 +47,45 @@ export function registerHistoryCommands(
 
   async function open(item: unknown): Promise<void> {
     const run = await pastOf(item, 'Which run do you want to open?');
-    if (run) runs.open({ uri: uriOf(run), view: await viewOf(run), source: vscode.Uri.parse(run.source) });
+    if (run?.isReal) await openReal(run);
+    else if (run) runs.open({ uri: uriOf(run), view: await viewOf(run), source: vscode.Uri.parse(run.source) });
+  }
+
+  /** Draws a real run over a simulated one: by default, the one that was exported. */
+  async function openReal(run: PastRun, chosen?: PastRun): Promise<void> {
+    const text = (await history.readRecords(run.id)) ?? '';
+    const [{ real }] = await readStored(text, run.file);
+    const simulation = chosen
+      ? { run: chosen, records: await history.readRecords(chosen.id) }
+      : real && (await findSimulation(history, run.experiment, real));
+    const [{ report }] = await readStored(`${text}\n${simulation?.records ?? ''}`, run.file);
+    const { experiment, file, state } = run;
+    const view = { experiment, file, state, problem: null, report, earlier: true, from: 'real run' };
+    runs.open({
+      uri: uriOf(run, simulation?.run.id),
+      view: simulation ? view : { ...view, note: `run ${experiment}, and then choose Compare Runs` },
+      ...(simulation && { source: vscode.Uri.parse(simulation.run.source) }),
+    });
+  }
+
+  /** Copies a real run into the history, so that it can be compared with later simulations too. */
+  async function addReal(file: vscode.Uri, text: string, report: ExperimentReport): Promise<PastRun> {
+    const { mtime, size } = await vscode.workspace.fs.stat(file);
+    const id = `real-${Math.round(mtime)}-${size}`;
+    const seconds = Number(report.rows.at(-1)?.wallClock ?? 0);
+    const facts = { id, source: String(file), started: new Date(), seconds, text: '' };
+    const view: ResultsView = {
+      experiment: report.experiment,
+      file: baseName(file.path),
+      state: 'done',
+      problem: null,
+      report,
+      earlier: true,
+    };
+    const run = (await history.find(id)) ?? { ...pastRun(facts, view), isReal: true };
+    await vscode.workspace.fs.writeFile(vscode.Uri.parse(history.recordsOf(id)), new TextEncoder().encode(text));
+    await change(() => history.put(run));
+    return run;
   }
 
   /** Opens the later of two runs, with the series of the earlier one in pale colours. */
@@ -63,19 +102,20 @@ export function registerHistoryCommands(
         others,
         `With which other run of ${one.experiment} do you want to compare it?`,
         `${one.experiment} has run once: run it again to compare.`,
-        (run) => ownLines(run, one),
+        (run) => (run.isReal || one.isReal ? '' : ownLines(run, one)),
       ));
     if (!other) return;
+    if (one.isReal !== other.isReal) return one.isReal ? openReal(one, other) : openReal(other, one);
     const [then, now] = one.started < other.started ? [one, other] : [other, one];
     const [view, before] = await Promise.all([viewOf(now), viewOf(then)]);
     const label = comparisonLabel(new Date(now.started), new Date(then.started), new Date());
     // Otherwise the missing lines of the earlier run would look like a fault.
     const isSame = JSON.stringify(view.report?.rows) === JSON.stringify(before.report?.rows);
     const from = isSame ? `${label}: same results` : label;
-    const edits = editsBetween(then, now);
+    const edits = now.isReal ? undefined : editsBetween(then, now);
     runs.open({
       uri: uriOf(now, then.id),
-      source: vscode.Uri.parse(now.source),
+      ...(!now.isReal && { source: vscode.Uri.parse(now.source) }),
       view: { ...view, ...(before.report && { before: before.report }), ...(edits && { edits }), from },
     });
   }
@@ -114,6 +154,7 @@ export function registerHistoryCommands(
     try {
       const text = new TextDecoder().decode(await vscode.workspace.fs.readFile(file));
       const results = await readStored(text, name);
+      if (results.length === 1 && results[0].real) return await openReal(await addReal(file, text, results[0].report));
       for (const { report } of results) {
         const { experiment, origin, progress } = report;
         const source = origin && (await sourceOf(origin.file));

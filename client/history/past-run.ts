@@ -29,6 +29,8 @@ const schema = v.object({
   problem: v.nullable(v.string()),
   note: v.optional(v.string()),
   isQuick: v.optional(v.boolean()),
+  /** Whether an exported `train.py` has measured it. `source` is then its result file. */
+  isReal: v.optional(v.boolean()),
   runs: v.object({ done: count, total: count }),
   claims: v.object({ hold: count, total: count }),
   nFailures: count,

@@ -11,7 +11,7 @@ export function runDescription(run: PastRun, now: Date): string {
   const started = new Date(run.started);
   const moment =
     started.toDateString() === now.toDateString() ? started.toLocaleTimeString('en-GB') : momentOf(started, now);
-  const outcome = [outcomeOf(run), ...(isQuickRun(run) ? ['quick run'] : [])];
+  const outcome = [run.isReal ? 'real run' : outcomeOf(run), ...(isQuickRun(run) ? ['quick run'] : [])];
   return [moment, ...outcome, formatDuration(seconds * 1000), file].join(', ');
 }
 

@@ -3,18 +3,18 @@ import type { Analyze } from '../../language/analyze.ts';
 import type { PythonTemplates } from '../../runtime/api/export-request.ts';
 import { isOperation } from '../../runtime/api/operations.ts';
 import type { Experiment } from '../../runtime/api/plan.ts';
-import type { TrainSpec } from '../../runtime/api/run.ts';
+import type { AxisValue, TrainSpec } from '../../runtime/api/run.ts';
 import { torchFileIn, torchValueIn } from '../../runtime/api/torch.ts';
 import { kindContent } from '../../runtime/operations/content-id.ts';
 import { createExpansion } from '../../runtime/operations/expand.ts';
 import { readKindTexts } from './built-in-kinds.ts';
 import { type ExportSources, exportMethod, type MethodExport } from './export-method.ts';
-import { literal } from './python-text.ts';
 import { readSupportCode } from './support-code.ts';
 
 export interface Variant {
   /** The values of the axes, as in `lr = 0.1, period = 8`; empty without axes. */
   readonly label: string;
+  readonly axes: Readonly<Record<string, AxisValue>>;
   readonly spec: TrainSpec;
 }
 
@@ -28,7 +28,7 @@ export function variantsOf(experiment: Experiment): readonly Variant[] | string 
     const spec = specAt(index, 0);
     if (!isOperation('train', spec)) return `\`${name}\` has no \`train\` line, and so no method to export`;
     const label = Object.entries(axesAt(index)).map(([axis, value]) => `${axis} = ${value}`);
-    variants.push({ label: label.join(', '), spec });
+    variants.push({ label: label.join(', '), axes: axesAt(index), spec });
   }
   return variants;
 }
@@ -76,33 +76,4 @@ export const refusalText = (experiment: string, refusals: readonly string[]): st
 export function modelFileOf({ problem }: TrainSpec): string | undefined {
   const value = torchValueIn(problem);
   return value && torchFileIn(value).uri;
-}
-
-export interface ScriptPaths {
-  /** Relative to the script, with forward slashes. */
-  readonly method: string;
-  readonly model: string;
-}
-
-/** `template` is the text of `templates/pytorch/train.py`. */
-export function trainingScript(
-  template: string,
-  { problem, stop, seed }: TrainSpec,
-  nWorkers: number,
-  paths: ScriptPaths,
-): string {
-  const { batch } = problem.args;
-  const values: Readonly<Record<string, string | number | undefined>> = {
-    METHOD: paths.method,
-    MODEL: paths.model,
-    STEPS: stop.maxSteps,
-    BATCH: typeof batch === 'number' ? batch : undefined,
-    SEED: seed,
-  };
-  return template
-    .replace(/\r\n/g, '\n')
-    .replace('--nproc-per-node WORKERS', `--nproc-per-node ${nWorkers}`)
-    .replace(/^([A-Z]+) = .*$/gm, (line, name: string) =>
-      values[name] === undefined ? line : `${name} = ${literal(values[name])}`,
-    );
 }

@@ -18,7 +18,7 @@ export interface ModuleParts {
   readonly catalog: Catalog;
   readonly texts: KindTexts;
   readonly declarations: ElaboratedFile['declarations'];
-  readonly support: SupportCode;
+  readonly support: Pick<SupportCode, 'names' | 'publicNames'>;
   readonly altersMessages: boolean;
   /** The method of the experiment. Other optimizers are called by it. */
   readonly method: KindExpr;

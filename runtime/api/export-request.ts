@@ -5,7 +5,8 @@ export const EXPORT_REQUEST = 'syncline/export';
 export interface PythonTemplates {
   /** The modules of the support package, by name. */
   readonly support: Readonly<Record<string, string>>;
-  readonly train: string;
+  /** The module `train`, and the ones that it imports. */
+  readonly script: Readonly<Record<string, string>>;
 }
 
 export interface ExportQuestion {

@@ -146,6 +146,20 @@ export interface HeaderRecord {
   readonly claimPlaces?: readonly Place[];
   /** Present if the results are one shard of several. */
   readonly shard?: ShardInfo;
+  /** Present if an exported `train.py` has measured the results. */
+  readonly real?: RealRun;
+}
+
+export interface RealRun {
+  /** The id and the axis values of the simulated run that was exported. */
+  readonly id: string;
+  readonly axes: Readonly<Record<string, AxisValue>>;
+  /** The planned number of steps. */
+  readonly steps: number;
+  /** The settings that differ from the experiment's, as phrases. */
+  readonly changes: readonly string[];
+  /** The simulated problem, if it is no PyTorch model. */
+  readonly otherProblem?: string;
 }
 
 /** How many points of a search over parallel layouts of a model were not run, and why. */

@@ -5,10 +5,11 @@
  */
 import type { PlannedFile } from '../api/plan.ts';
 import type { ExperimentReport } from '../api/report.ts';
-import type { HeaderRecord, RunRecord } from '../api/run.ts';
+import type { HeaderRecord, RealRun, RunRecord } from '../api/run.ts';
 import { decodeRecords, RecordError } from '../base/records/decode.ts';
 import { readReport } from '../base/records/report-schema.ts';
 import { createReport } from '../report/create-report.ts';
+import { realRunReport } from '../report/real-run.ts';
 import { bareExperiment } from './bare-experiment.ts';
 import { readPlan } from './plan-schema.ts';
 import { type Judging, judge } from './run-reader.ts';
@@ -22,6 +23,7 @@ export interface StoredResult {
   readonly lets?: readonly string[];
   /** Whether only axes and metrics are known. */
   readonly isBare: boolean;
+  readonly real?: RealRun;
 }
 
 /**
@@ -34,6 +36,7 @@ export function readResults(text: string, name: string, planned?: PlannedFile): 
   const records = recordsIn(text, name);
   const headers = records.filter((record) => record.type === 'header');
   if (headers.length === 0) throw new ResultsError(`expected results of \`syncline run\` in \`${name}\`, found none`);
+  if (headers.some(({ real }) => real)) return realResults(records, name);
   return headers.map((header) => {
     const own = records.filter(({ experiment }) => experiment === header.experiment);
     const found = experimentOf(header, planned);
@@ -43,6 +46,18 @@ export function readResults(text: string, name: string, planned?: PlannedFile): 
     }
     const bare = bareExperiment(header, own);
     return { report: createReport(bare.experiment, bare.records), isBare: true };
+  });
+}
+
+/** Simulated results in the same text are what the real runs are compared with. */
+function realResults(records: readonly RunRecord[], name: string): readonly StoredResult[] {
+  const simulated = records.filter((record) => record.type === 'summary').filter(({ id }) => id !== '');
+  return records.flatMap((header, index) => {
+    if (header.type !== 'header' || !header.real) return [];
+    const summary = records.at(index + 1);
+    if (summary?.type !== 'summary') throw new ResultsError(`the real run in \`${name}\` has no results`);
+    const candidates = simulated.filter(({ experiment }) => experiment === header.experiment);
+    return [{ report: realRunReport(header, header.real, summary, candidates), isBare: false, real: header.real }];
   });
 }
 

@@ -1,26 +1,31 @@
 """Trains a model with a method that was exported from Syncline.
 
     torchrun --nproc-per-node WORKERS train.py
+    torchrun --nnodes 2 --node-rank N --master-addr HOST --nproc-per-node RANKS train.py  # on each of two machines
 
-The model file defines `model()`, `data()` and `loss(model, batch)`, as for `fromTorch`. Each rank draws random batches
-from its own equal share of the data. With `--checkpoint DIR`, an interrupted run resumes from its last checkpoint.
+The model file defines `model()`, `data()` and `loss(model, batch)`, as for `fromTorch`. Rank 0 saves the mean weights
+of the ranks, and results that Syncline compares with the simulation. See `--help`.
 """
 
 from __future__ import annotations
 
 import argparse
+import contextlib
 import importlib.util
+import math
 import os
-import random
 import sys
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator
 from pathlib import Path
 from types import ModuleType
 from typing import Any
 
 import torch
 import torch.distributed as dist
-from torch.utils.data import DataLoader, Dataset, TensorDataset, default_collate
+from syncline_batches import RankBatches, simulated_seeds
+from syncline_data import EVALUATED_SAMPLES, Data, UsageError, arguments_for, seed_all, to_device
+from syncline_loss import Loss
+from syncline_results import RunLog
 
 HERE = Path(__file__).resolve().parent
 METHOD = "method.py"
@@ -28,6 +33,58 @@ MODEL = "model.py"
 STEPS = 1000
 BATCH = 32
 SEED = 0
+EPOCHS = 0
+ACCUMULATION = 1
+MEASURED = 1000
+ARGUMENTS: dict[str, Any] = {}
+SPLIT = "shared"
+WORKERS = 1
+SIMULATION: dict[str, Any] = {"experiment": "training", "id": "", "axes": {}}
+
+
+def parse_arguments() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description="Trains a model with a method that was exported from Syncline.")
+    name = SIMULATION["experiment"]
+    parser.add_argument("--model", type=os.path.abspath, default=str(HERE / MODEL))
+    parser.add_argument("--steps", type=int, default=None if EPOCHS else STEPS)
+    parser.add_argument("--batch", type=int, default=BATCH, help="samples per rank; 0 for all of its samples")
+    parser.add_argument("--lr", type=float)
+    parser.add_argument("--seed", type=int, default=SEED)
+    parser.add_argument("--every", type=int, default=100, help="steps between log lines and checkpoints")
+    parser.add_argument("--checkpoint", type=os.path.abspath, help="a folder with one file per rank, to resume from")
+    parser.add_argument("--device", default="cuda" if torch.cuda.is_available() else "cpu", help="cpu, cuda, mps, ...")
+    parser.add_argument("--points", type=int, default=20, help="the number of evaluations after the first one")
+    parser.add_argument("--replay", action="store_true", help="use the initial weights and batches of the simulation")
+    parser.add_argument("--results", type=os.path.abspath, default=f"{name}-real.jsonl", help="default: %(default)s")
+    parser.add_argument("--weights", type=os.path.abspath, default=f"{name}-real.pt", help="default: %(default)s")
+    args = parser.parse_args()
+    if min(args.every, args.points) < 1:
+        parser.error("--every and --points must be at least 1")
+    return args
+
+
+def start_ranks(name: str) -> torch.device:
+    """Selects this rank's device, and joins the other ranks."""
+    try:
+        device = torch.device(name)
+        torch.empty(0, device=device)
+    except (RuntimeError, AssertionError, ImportError) as error:
+        sys.exit(f"PyTorch cannot use the device `{name}`: {str(error).splitlines()[0]}; try `--device cpu`")
+    ranks = int(os.environ.get("WORLD_SIZE", "1"))
+    if device.type == "mps" and ranks > 1:
+        sys.exit("PyTorch cannot send tensors of `mps` between ranks; use `--device cpu`")
+    if device.type not in ("cpu", "mps"):
+        backend = getattr(torch, device.type)
+        available = backend.device_count() if device.index is None else 1
+        local_ranks = int(os.environ.get("LOCAL_WORLD_SIZE", "1"))
+        if local_ranks > available:
+            advice = f"use `--nproc-per-node {available}` on more machines, or `--device cpu`"
+            sys.exit(f"each rank needs its own GPU, but `{name}` has {available} for {local_ranks} ranks; {advice}")
+        device = torch.device(device.type, device.index or int(os.environ.get("LOCAL_RANK", "0")))
+        backend.set_device(device)
+    if ranks > 1 and not dist.is_initialized():
+        dist.init_process_group(dist.Backend.default_device_backend_map.get(device.type))
+    return device
 
 
 def load(path: Path, name: str) -> ModuleType:
@@ -42,37 +99,6 @@ def load(path: Path, name: str) -> ModuleType:
     return module
 
 
-def seed_all(seed: int) -> None:
-    torch.manual_seed(seed)
-    random.seed(seed)
-    if "numpy" in sys.modules:
-        sys.modules["numpy"].random.seed(seed % 2**32)
-
-
-def training_data(user: ModuleType) -> tuple[Any, Callable[[list[Any]], Any]]:
-    """The training samples, and the function that makes a batch of them."""
-    data = user.data()
-    if isinstance(data, Mapping) and "train" in data:
-        data = data["train"]
-    elif isinstance(data, tuple):
-        data = TensorDataset(*data) if all(map(torch.is_tensor, data)) else data[0]
-    elif isinstance(data, list) and data and isinstance(data[0], Dataset):
-        data = data[0]
-    collate: Any = getattr(user, "collate", getattr(data, "collate_fn", default_collate))
-    return data.dataset if isinstance(data, DataLoader) else data, collate
-
-
-def to_device(value: Any, device: torch.device) -> Any:
-    if hasattr(value, "to"):
-        return value.to(device)
-    if isinstance(value, Mapping):
-        return {key: to_device(item, device) for key, item in value.items()}
-    if isinstance(value, (list, tuple)):
-        items = [to_device(item, device) for item in value]
-        return type(value)(*items) if hasattr(value, "_fields") else type(value)(items)
-    return value
-
-
 def read_checkpoint(file: Path, ranks: int, device: torch.device) -> dict[str, Any]:
     """Exits unless the files of all ranks are from the same step of a run with as many ranks."""
     saved = torch.load(file, map_location=device) if file.exists() else {"step": 0, "ranks": ranks}
@@ -85,63 +111,125 @@ def read_checkpoint(file: Path, ranks: int, device: torch.device) -> dict[str, A
     return saved
 
 
-def main() -> None:
-    parser = argparse.ArgumentParser(description="Trains a model with a method that was exported from Syncline.")
-    parser.add_argument("--model", type=Path, default=HERE / MODEL)
-    parser.add_argument("--steps", type=int, default=STEPS)
-    parser.add_argument("--batch", type=int, default=BATCH, help="samples per rank; 0 for all of its samples")
-    parser.add_argument("--lr", type=float)
-    parser.add_argument("--seed", type=int, default=SEED)
-    parser.add_argument("--every", type=int, default=100, help="steps between log lines and checkpoints")
-    parser.add_argument("--checkpoint", type=Path, help="a folder with one file per rank")
-    args = parser.parse_args()
+def save(value: Any, file: Path, on_all_ranks: bool = False) -> None:
+    file.parent.mkdir(parents=True, exist_ok=True)
+    torch.save(value, file.with_suffix(".tmp"))
+    if on_all_ranks and dist.is_initialized():
+        dist.barrier()  # no rank replaces its checkpoint before all have written the next one
+    file.with_suffix(".tmp").replace(file)
 
-    device = torch.device("cpu")
-    if torch.cuda.is_available():
-        device = torch.device("cuda", int(os.environ.get("LOCAL_RANK", "0")))
-        torch.cuda.set_device(device)
-    rank, ranks = int(os.environ.get("RANK", "0")), int(os.environ.get("WORLD_SIZE", "1"))
-    if ranks > 1:
-        dist.init_process_group("gloo" if device.type == "cpu" else "nccl")
 
-    file = args.checkpoint and args.checkpoint.resolve() / f"rank{rank}.pt"
-    seed_all(0)  # all ranks get the same data, as in the simulation
-    method, user = load(HERE / METHOD, "exported_method"), load(args.model.resolve(), "user_model")
-    train, collate = training_data(user)
-    own = torch.arange(rank, len(train), ranks)
-    seed_all(args.seed)
-    model = user.model().to(device)
-    optimizer = method.Optimizer(model, args.lr, seed=args.seed, local_samples=len(own))
+@contextlib.contextmanager
+def mean_model(model: torch.nn.Module, worker: Any) -> Iterator[None]:
+    """In this block, the model has the mean weights and buffers of the ranks, which the simulation evaluates too."""
+    tensors = [*model.buffers(), *([] if worker.isReplicated else worker.weights.params)]
+    own = [(one.data, one.detach().clone()) for one in tensors if one.is_floating_point() and worker.count > 1]
+    for tensor, value in own:
+        total = value.to(worker.x.dtype).contiguous() / worker.count
+        dist.all_reduce(total)
+        tensor.copy_(total)
+    yield
+    for tensor, value in own:
+        tensor.copy_(value)
 
-    def batches() -> Iterator[Any]:
-        while True:
-            chosen = own[torch.randint(len(own), (args.batch,))] if args.batch else own
-            yield to_device(collate([train[i] for i in chosen.tolist()]), device)
 
-    saved = read_checkpoint(file, ranks, device) if file else {"step": 0}
+def evaluate(model: torch.nn.Module, loss: Loss, data: Data, size: int, worker: Any) -> dict[str, float]:
+    """On `MEASURED` evenly spaced training samples, and on all test samples."""
+    device = worker.x.device
+    modes = [(module, module.training) for module in model.modules()]
+    metrics = {}
+    for samples in [data.train] if data.test.size == 0 else [data.train, data.test]:
+        is_test = samples is data.test
+        total = samples.size or MEASURED or EVALUATED_SAMPLES
+        count = total if is_test else min(total, MEASURED or total)
+        seed_all(int(is_test and samples.is_stream), device.type)
+        batches = samples.fixed_batches(size, [k * total // count for k in range(count)], worker.count)
+        for name, value in loss.evaluate(model, ((to_device(batch, device), n) for batch, n in batches)).items():
+            metrics[f"test{name[0].upper()}{name[1:]}" if is_test else name] = value
+    for module, is_training in modes:
+        module.training = is_training
+    return metrics
+
+
+def changed_settings(args: argparse.Namespace, ranks: int) -> list[str]:
+    changes = {
+        f"{ranks} instead of {WORKERS} workers": ranks != WORKERS,
+        f"`--batch {args.batch}`": args.batch != BATCH,
+        f"`--lr {args.lr}`": args.lr is not None,
+        f"`--seed {args.seed}`": args.seed != SEED,
+        f"`--model {Path(args.model).name}`": args.model != os.path.abspath(HERE / MODEL),
+        f"equal shares of the data instead of `split: {SPLIT}`": SPLIT not in ("shared", "byClient"),
+    }
+    return [text for text, is_changed in changes.items() if is_changed]
+
+
+def train(args: argparse.Namespace, device: torch.device) -> None:
+    rank, ranks = (dist.get_rank(), dist.get_world_size()) if dist.is_initialized() else (0, 1)
+    seed_all(0, device.type)  # all ranks get the same data, as in the simulation
+    method = load(HERE / METHOD, "exported_method")
+    user = load(Path(args.model), "user_model")
+    data = Data(user, ARGUMENTS)
+    for message, hint in data.warnings if rank == 0 else []:
+        print(f"warning: {message}; {hint}", file=sys.stderr)
+    loss = Loss(user)
+    batches = RankBatches(data, SPLIT, args, ACCUMULATION, rank, ranks, device)
+    steps = math.ceil(EPOCHS * batches.steps_per_epoch() - 1e-9) if args.steps is None else args.steps
+
+    seed_all(next(simulated_seeds(args.seed, "start")) if args.replay else args.seed, device.type)
+    model = user.model(**arguments_for(user.model, ARGUMENTS))
+    if any(map(torch.nn.parameter.is_lazy, model.parameters())):
+        loss(model.eval(), next(data.train.fixed_batches(1))[0])
+        model.train()
+    optimizer = method.Optimizer(model.to(device), args.lr, seed=args.seed, local_samples=batches.local_samples)
+    log = RunLog(optimizer.worker.ranks)
+
+    def loss_of(parts: list[tuple[Any, int]]) -> Any:
+        return loss(model, parts[0][0]) if len(parts) == 1 else loss.accumulate(model, parts)
+
+    def record(step: int) -> None:
+        log.gather_times()
+        with mean_model(model, optimizer.worker):
+            if rank == 0:
+                log.add(step, evaluate(model, loss, data, args.batch, optimizer.worker))
+                about = {**SIMULATION, "steps": steps, "changes": changed_settings(args, ranks)}
+                log.write(Path(args.results), args.seed, about)
+            if rank == 0 and step >= steps:
+                save(to_device(model.state_dict(), "cpu"), Path(args.weights))
+        if ranks > 1:
+            dist.barrier()  # waiting for the evaluation is no part of the next step
+
+    file = args.checkpoint and Path(args.checkpoint, f"rank{rank}.pt")
+    saved: dict[str, Any] = read_checkpoint(file, ranks, device) if file else {"step": 0}
     start = saved["step"]
     if start > 0:
-        model.load_state_dict(saved["model"])
-        optimizer.load_state_dict(saved["optimizer"])
-
-    stream = batches()
-    for step in range(start + 1, args.steps + 1):
-        seed_all(hash((args.seed, rank, step)))  # a resumed run has the same batches and dropout
-        loss = optimizer.step(lambda batch: user.loss(model, batch), stream)
-        if step % args.every == 0 or step == args.steps:
-            if rank == 0 and loss is not None:
-                print(f"step {step}: loss {float(loss):.4g}", flush=True)
+        model.load_state_dict(saved.pop("model"))
+        optimizer.load_state_dict(saved.pop("optimizer"))
+        optimizer._releaseLoaded()  # the evaluation below replaces the weights on purpose
+        batches.skip(saved.get("batches", start))
+        log.state = saved.get("log", log.state)
+    record(start)
+    for step in range(start + 1, steps + 1):
+        with log.step():
+            value = optimizer.step(loss_of, batches)
+        if step % math.ceil(steps / args.points) == 0 or step == steps:
+            record(step)
+        if step % args.every == 0 or step == steps:
+            if rank == 0 and value is not None:
+                print(f"step {step}: loss {float(value):.4g}", flush=True)
             if file:
-                file.parent.mkdir(parents=True, exist_ok=True)
-                saved = {"model": model.state_dict(), "optimizer": optimizer.state_dict(), "step": step, "ranks": ranks}
-                torch.save(saved, file.with_suffix(".tmp"))
-                if ranks > 1:
-                    dist.barrier()  # no rank replaces its checkpoint before all have written the next one
-                file.with_suffix(".tmp").replace(file)
-    if ranks > 1:
+                log.gather_times()
+                progress = {"step": step, "ranks": ranks, "batches": batches.count, "log": log.state}
+                save({"model": model.state_dict(), "optimizer": optimizer.state_dict(), **progress}, file, True)
+    if rank == 0:
+        print(log.summary(), f"written: {args.weights}", f"written: {args.results}", sep="\n")
+
+
+def main() -> None:
+    args = parse_arguments()
+    try:
+        train(args, start_ranks(args.device))
+    except UsageError as error:
+        sys.exit(f"{error}; {error.hint}")
+    if dist.is_initialized():
         dist.barrier()
         dist.destroy_process_group()
-
-
-if __name__ == "__main__":
-    main()

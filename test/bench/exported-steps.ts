@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { judge } from './goals.ts';
 
-const GOAL = 1.5;
+const GOAL = 1.2;
 const PYTHON = process.env.SYNCLINE_PYTHON ?? 'python3';
 const METHODS = {
   adam: { label: 'Adam', text: 'adam(lr: 0.001)' },

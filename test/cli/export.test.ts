@@ -1,6 +1,6 @@
 /** `syncline export`: choosing an experiment and a point, and the files that it writes. */
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { inFolder } from './call-cli.ts';
 
@@ -60,6 +60,17 @@ describe('syncline export', () => {
       assert.match(script, /^METHOD = "code\/my method.py"\nMODEL = "model.py"\nSTEPS = 50\nBATCH = 32\nSEED = 7$/m);
       assert.match((await call(args)).stderr, /already exists; `--force` replaces it/);
       assert.equal((await call([...args, '--force'])).code, 0);
+    }));
+
+  it('writes the method alone with `--package`, and does not replace an edited package', () =>
+    inFolder(FILES, async ({ call, path: folder }) => {
+      const write = (file: string) => call(['export', 'a.syncline', 'sizes', '--package', '--write', file]);
+      for (const file of ['one.py', 'two.py']) assert.equal((await write(file)).code, 0);
+      assert.ok(readFileSync(path.join(folder, 'one.py'), 'utf8').split('\n').length < 50);
+      const copy = path.join(folder, 'syncline_torch/worker.py');
+      assert.deepEqual(readFileSync(copy), readFileSync('templates/pytorch/syncline_torch/worker.py'));
+      writeFileSync(copy, '');
+      assert.match((await write('three.py')).stderr, /`syncline_torch` was edited/);
     }));
 
   it('names all that it cannot export, and writes nothing', () =>

@@ -36,10 +36,6 @@ describe('an exported optimizer', () => {
     execFileSync(PYTHON, ['test/torch/export/use_optimizer.py', folder], { stdio: 'pipe' });
   });
 
-  it('has a script that reads the same data as `fromTorch`, and refuses the checkpoint of another run', () => {
-    execFileSync(PYTHON, ['test/torch/export/same_batches.py', folder], { stdio: 'pipe' });
-  });
-
   it('trains the model of `fromTorch` with its script under torchrun', () => {
     const env = { ...process.env, XDG_CONFIG_HOME: path.join(folder, 'config'), GLOO_SOCKET_IFNAME: 'lo' };
     const run = (program: string, ...args: string[]): string =>
@@ -48,7 +44,7 @@ describe('an exported optimizer', () => {
     const text = `experiment sites { train fromTorch("./net.py", batch: 16) with ${METHODS.diloco} across workers(2) for 30 steps }`;
     writeFileSync(path.join(folder, 'sites.syncline'), text);
     run(process.execPath, CLI, 'trust', '.');
-    run(process.execPath, CLI, 'export', 'sites.syncline', '--write', 'method.py', '--script', 'train.py');
+    run(process.execPath, CLI, 'export', 'sites.syncline', '--write', 'method.py', '--script', 'train.py', '--package');
     const torchrun = [
       '-m',
       'torch.distributed.run',

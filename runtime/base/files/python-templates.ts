@@ -3,7 +3,12 @@ import type { PythonTemplates } from '../../api/export-request.ts';
 
 export const SUPPORT_PACKAGE = 'syncline_torch';
 
-/** `read` takes a path within `templates/pytorch`. */
+const SCRIPT_MODULES = ['train', 'syncline_batches', 'syncline_results', `${SUPPORT_PACKAGE}.xorshift`];
+
+/** The script reads and evaluates data with the code of `fromTorch`. */
+const SERVER_MODULES = ['syncline_data', 'syncline_loss'];
+
+/** `read` takes a path relative to `templates/pytorch`. */
 export async function readTemplates(read: (file: string) => string | Promise<string>): Promise<PythonTemplates> {
   const support: Record<string, string> = {};
   const names = new Set(['__init__']);
@@ -11,5 +16,15 @@ export async function readTemplates(read: (file: string) => string | Promise<str
     support[name] = await read(`${SUPPORT_PACKAGE}/${name}.py`);
     for (const [, imported] of support[name].matchAll(/^from \.(\w+) import/gm)) names.add(imported);
   }
-  return { support, train: await read('train.py') };
+  const script: Record<string, string> = {};
+  for (const name of SCRIPT_MODULES) script[name] = await read(`${name.replace('.', '/')}.py`);
+  for (const name of SERVER_MODULES) {
+    try {
+      script[name] = await read(`../../dist/${name}.py`);
+    } catch {
+      // A checkout has no `dist` before its first build.
+      script[name] = await read(`../../runtime/host/torch/${name}.py`);
+    }
+  }
+  return { support, script };
 }

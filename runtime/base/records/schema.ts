@@ -46,6 +46,15 @@ export const recordSchema: v.GenericSchema<unknown, RunRecord> = v.variant('type
     origin: v.optional(originSchema),
     // Code that creates a report from the plan checks it with its own schema (`runtime/host/plan-schema.ts`).
     plan: v.optional(v.custom<ExperimentPlan>((value) => typeof value === 'object' && value !== null)),
+    real: v.exactOptional(
+      v.object({
+        id: text,
+        axes: v.record(text, v.union([text, v.number(), v.boolean()])),
+        steps: index,
+        changes: v.array(text),
+        otherProblem: v.exactOptional(text),
+      }),
+    ),
     shard: v.optional(
       v.object({
         index,

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import type { SynclineExports } from '../../../client/extension.ts';
 import type { PastRun } from '../../../client/history/past-run.ts';
+import { realRecords, SIMULATED } from '../../real-records.ts';
 import { until } from '../harness/until.ts';
 import { activateExtension, openFile, replace, SMALL } from './editing.ts';
 
@@ -69,6 +70,31 @@ describe('history of runs', () => {
       (await past()).map(({ id }) => id),
       [first.id],
     );
+  });
+
+  it('draws a real run over its simulation, and compares it with a later one', async () => {
+    const sites = await openFile('sites.syncline', SIMULATED);
+    const runsOfSites = async () =>
+      (await api.history.items()).flatMap((item) =>
+        'past' in item && item.past.experiment === 'sites' ? [item.past] : [],
+      );
+    async function simulate(count: number): Promise<PastRun> {
+      await vscode.commands.executeCommand('syncline.runExperiment', sites.uri, 'sites');
+      return (await until('it is kept', async () => (await runsOfSites()).length === count && runsOfSites()))[0];
+    }
+    const first = await simulate(1);
+    const file = vscode.Uri.joinPath(sites.uri, '../sites-real.jsonl');
+    await vscode.workspace.fs.writeFile(file, new TextEncoder().encode(realRecords({})));
+    await vscode.commands.executeCommand('syncline.openResults', file);
+    const [real] = await runsOfSites();
+    const answerWith = ({ id }: PastRun) => api.view(panelOf(real, id), 'sites')?.report?.answer?.text ?? '';
+    const drawn = await until('the panel has drawn', () => api.drawn(panelOf(real, first.id), 'sites'));
+    assert.deepEqual(drawn, { type: 'drawn', state: 'done', nRows: 2, nCharts: 3 });
+    assert.match(answerWith(first), /communication 25 % too long/);
+    await replace(sites, '1 MB/s', '1.25 MB/s');
+    const later = await simulate(3);
+    await vscode.commands.executeCommand('syncline.compareRuns', undefined, [{ past: later }, { past: real }]);
+    assert.match(answerWith(later), /communication within 1 %/);
   });
 
   it('opens results of the command line, with charts and claims', async () => {

@@ -1,0 +1,87 @@
+"""The training batches of one rank."""
+
+from __future__ import annotations
+
+import argparse
+import itertools
+from collections.abc import Iterator
+from typing import Any
+
+import torch
+from syncline_data import Batches, Data, UsageError, seed_all, to_device
+from syncline_torch.xorshift import Xorshift, seedWords
+
+
+def simulated_seeds(seed: int, purpose: str) -> Iterator[int]:
+    generator = Xorshift(seedWords(seed, purpose))
+    while True:
+        yield generator.nextInteger(2**31)
+
+
+def rank_seeds(args: argparse.Namespace, rank: int) -> Iterator[int]:
+    """A seed for each batch. It also decides dropout, so that a resumed run repeats both."""
+    if args.replay:
+        return simulated_seeds(args.seed, f"sample/{rank}" if rank else "sample")
+    return (hash((args.seed, rank, count)) for count in itertools.count(1))
+
+
+def rank_samples(data: Data, split: str, ranks: int, replay: bool) -> list[range] | None:
+    """The samples of each rank: its client's, or an equal share. `None` if all draw from all samples."""
+    if split == "byClient" and data.client_sizes:
+        if len(data.client_sizes) != ranks:
+            raise UsageError(f"the data have {len(data.client_sizes)} clients", "start one rank for each")
+        return [range(end - size, end) for size, end in zip(data.client_sizes, itertools.accumulate(data.client_sizes))]
+    if replay and split != "shared":
+        raise UsageError(f"`--replay` cannot repeat `split: {split}`", 'return `{"clients": [...]}` from `data()`')
+    if replay or data.train.is_stream:
+        return None
+    return [range(rank, len(data.train.source), ranks) for rank in range(ranks)]
+
+
+class RankBatches:
+    """An iterator over the micro-batches of each gradient."""
+
+    def __init__(
+        self,
+        data: Data,
+        split: str,
+        args: argparse.Namespace,
+        accumulation: int,
+        rank: int,
+        ranks: int,
+        device: torch.device,
+    ) -> None:
+        parts = rank_samples(data, split, ranks, args.replay)
+        self.source = Batches(data.train, args.batch, accumulation, ranks, parts)
+        self.local_samples = len(parts[rank]) if parts else data.train.size
+        self.rank = rank
+        self.device = device
+        self.count = 0
+        # Workers take turns on an `IterableDataset`, so each rank also reads the samples of the others.
+        self.takes_turns = data.train.is_stream and not data.train.is_function
+        self.seeds = {k: rank_seeds(args, k) for k in (range(ranks) if self.takes_turns else [rank])}
+
+    def steps_per_epoch(self) -> float:
+        source = self.source
+        if source.size == 0:
+            return 1 if source.parts else 1 / source.workers
+        return len(source.samples.source) / (source.size * source.accumulation * source.workers)
+
+    def advance(self) -> int:
+        self.count += 1
+        seeds = {k: next(own) for k, own in self.seeds.items()}
+        if self.takes_turns:
+            for k, seed in seeds.items():
+                seed_all(seed)
+                self.source.next_items(k, seed)
+        return seeds[self.rank]
+
+    def skip(self, count: int) -> None:
+        for _ in range(count):
+            self.advance()
+
+    def __iter__(self) -> RankBatches:
+        return self
+
+    def __next__(self) -> list[tuple[Any, int]]:
+        return to_device(self.source.draw(self.rank, self.advance(), self.device.type), self.device)
