@@ -27,6 +27,7 @@ export function missingForPython() {
 
 export function missingForTorch() {
   if (process.platform !== 'linux') return 'they need Linux';
+  if (!installsPackages() && !works('g++', '--version')) return `the mock GPU needs a compiler: ${apt('g++')}`;
   const named = process.env.SYNCLINE_PYTHON;
   if (works('micromamba', '--version') || (named && works(named, '-c', 'import torch, ruff, mypy'))) return undefined;
   return 'PyTorch is missing: install micromamba, which gets it for these tests, or name a Python with torch, ruff and mypy in SYNCLINE_PYTHON';

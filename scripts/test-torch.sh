@@ -4,6 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 SYNCLINE_PYTHON=$(bash scripts/setup-torch.sh)
+command -v g++ >/dev/null || bash scripts/install-debian.sh g++ # for the mock GPU
 export SYNCLINE_PYTHON OMP_NUM_THREADS=1 PYTHONDONTWRITEBYTECODE=1
 
 if [ $# -eq 0 ]; then

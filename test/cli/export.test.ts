@@ -17,7 +17,7 @@ experiment sizes {
   train quadratic([1, n]) with sgd(0.1) for 10 steps
   vary n = [2, 3]
 }
-experiment refused { train quadratic([1, 2]) with shampoo(0.1) across workers(4, delay: geometric(2)) for 10 steps }
+experiment refused { train quadratic([1, 2]) with sgd(0.1) across workers(4, corrupted: 25%, attack: signFlip) for 10 steps }
 experiment collective { allreduce 1 MB on ring(4, bandwidth: 1 GB/s) using ring }`,
   'code/model.py': '',
 };
@@ -77,7 +77,7 @@ describe('syncline export', () => {
     inFolder(FILES, async ({ call, path: folder }) => {
       const { code, stderr } = await call(['export', 'a.syncline', 'refused', '--write', 'method.py']);
       assert.equal(code, 1);
-      assert.match(stderr, /cannot export `refused`:\n- the optimizer `shampoo`: .*\n- `delay: geometric/);
+      assert.match(stderr, /cannot export `refused`:\n- `corrupted: 0.25`.*\n- `attack: signFlip/);
       assert.ok(!existsSync(path.join(folder, 'method.py')));
     }));
 

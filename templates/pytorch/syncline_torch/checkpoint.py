@@ -35,7 +35,15 @@ def saveWorker(worker: Worker, params: Sequence[Tensor]) -> dict[str, Any]:
         "streams": {name: f"{a:016x}{b:016x}" for name, (a, b) in worker.streams.items()},
     }
     hasMasterCopy = any(p.dtype != worker.x.dtype for p in worker.weights.params)
-    return {**saved, "x": worker.x} if hasMasterCopy or not worker.isReplicated else saved
+    if hasMasterCopy or not worker.isReplicated:
+        saved["x"] = worker.x
+    return {**saved, "count": countValues(saved)}
+
+
+def countValues(value: Any) -> int:
+    if isinstance(value, dict):
+        return countValues(list(value.values()))
+    return sum(map(countValues, value)) if isinstance(value, (list, tuple)) else 1
 
 
 def packStates(worker: Worker, params: Sequence[Tensor], byRank: dict[str, Any]) -> dict[int, Any]:
@@ -63,7 +71,10 @@ def findSavedWorker(worker: Worker, stateDict: dict[str, Any]) -> dict[str, Any]
         if entry.get(key) and entry[key][0]["state"]["step"] == int(entry["step"]):
             saved = entry[key][0]
     step = saved["state"]["step"] if saved else -1
-    steps = [step] if worker.isReplicated else [int(one) for one in worker.ranks.gatherNumbers(step)]
+    # `broadcast_from_rank0` sends only the values that a new optimizer has too.
+    isPartial = saved and "count" in saved and saved["count"] != countValues(saved) - 1
+    steps = [int(one) for one in worker.ranks.gatherNumbers(-2 if isPartial else step)]
+    require(-2 not in steps, "a rank got an incomplete state; load it on each rank, without `broadcast_from_rank0`")
     if saved is None or -1 in steps:
         advice = "load one that this method has saved, and freeze the same parameters first"
         require(not worker.isReplicated, f"the state_dict has no state of this method; {advice}")

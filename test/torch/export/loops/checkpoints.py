@@ -9,7 +9,12 @@ from typing import Any
 import torch
 import torch.distributed as dist
 import torch.distributed.checkpoint as dcp
-from torch.distributed.checkpoint.state_dict import StateDictOptions, get_state_dict, set_state_dict
+from torch.distributed.checkpoint.state_dict import (
+    StateDictOptions,
+    get_state_dict,
+    set_optimizer_state_dict,
+    set_state_dict,
+)
 from training import assert_close, exported, network, ours, raises, theirs, train, weights
 
 METHODS = ("plain", "rounds", "twoBits", "orthogonal", "lowRank")
@@ -49,18 +54,23 @@ def test_get_and_set_state_dict() -> None:
         assert_resumes(name, model, optimizer)
 
 
-def test_a_full_state_dict_from_rank_0() -> None:
-    def transfer(source: Any, target: Any) -> None:
-        m, o = get_state_dict(*source, options=StateDictOptions(full_state_dict=True, cpu_offload=True))
-        options = StateDictOptions(full_state_dict=True, broadcast_from_rank0=True)
-        set_state_dict(*target, model_state_dict=m, optim_state_dict=o, options=options)
+def test_a_consolidated_state_dict_from_rank_0() -> None:
+    def of_rank_0(run: Any) -> Any:
+        sent = [get_state_dict(*run, options=full)]
+        dist.broadcast_object_list(sent)
+        return dict(zip(("model_state_dict", "optim_state_dict"), sent[0]))
 
-    raises(ValueError, "consolidate_state_dict", transfer, stopped("rounds"), ours("rounds"))
+    full = StateDictOptions(full_state_dict=True)
+    broadcast = StateDictOptions(full_state_dict=True, broadcast_from_rank0=True)
+    raises(ValueError, "consolidate", set_state_dict, *ours("rounds"), **of_rank_0(stopped("rounds")), options=full)
     for name in ("plain", "rounds"):
         first = stopped(name)
         first[1].consolidate_state_dict()
+        saved = of_rank_0(first)
+        own = {} if dist.get_rank() else saved["optim_state_dict"]
+        raises(ValueError, "without `broadcast", set_optimizer_state_dict, *ours(name), own, options=broadcast)
         resumed = ours(name)
-        transfer(first, resumed)
+        set_state_dict(*resumed, **saved, options=full)
         assert_resumes(name, *resumed)
 
 
