@@ -12,6 +12,7 @@ describe('one-way links', () => {
       optimizer pushing { x = push(x - gradientAt(x)) }
       experiment a { train quadratic([1]) with mixing on chords(1) using ring for 1 steps }
                                                ^^^^^^ warning optimizer/one-way 5 of its 10 messages take detours
+                                                                         ^^^^ warning train/no-effect
       experiment b { train quadratic([1]) with mixing on chords(0) for 1 steps }
       experiment c { train quadratic([1]) with pushing on chords(1) for 1 steps }
     `));
