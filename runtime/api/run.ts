@@ -38,8 +38,6 @@ export interface AllReduceSpec extends AnySpec, JobSpec {
   readonly beside?: readonly JobSpec[];
   /** Present in a step or a training, whose results say nothing about single links. */
   readonly isPart?: true;
-  /** In a training: the time in s at which the collective starts, which decides the link faults that it sees. */
-  readonly startsAt?: number;
 }
 
 export interface StepSpec extends AnySpec {
