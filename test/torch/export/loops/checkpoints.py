@@ -62,7 +62,7 @@ def test_a_consolidated_state_dict_from_rank_0() -> None:
 
     full = StateDictOptions(full_state_dict=True)
     broadcast = StateDictOptions(full_state_dict=True, broadcast_from_rank0=True)
-    raises(ValueError, "consolidate", set_state_dict, *ours("rounds"), **of_rank_0(stopped("rounds")), options=full)
+    raises(ValueError, "consolidate", set_state_dict, *ours("rounds"), **of_rank_0(stopped("rounds")))
     for name in ("plain", "rounds"):
         first = stopped(name)
         first[1].consolidate_state_dict()
@@ -70,7 +70,7 @@ def test_a_consolidated_state_dict_from_rank_0() -> None:
         own = {} if dist.get_rank() else saved["optim_state_dict"]
         raises(ValueError, "without `broadcast", set_optimizer_state_dict, *ours(name), own, options=broadcast)
         resumed = ours(name)
-        set_state_dict(*resumed, **saved, options=full)
+        set_state_dict(*resumed, **saved)
         assert_resumes(name, *resumed)
 
 
