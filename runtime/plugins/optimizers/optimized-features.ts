@@ -62,6 +62,7 @@ optimizer leverageFeatures(features: count, epsilon: positive = 0.001, regulariz
     NEEDS_SYNCHRONOUS_WORKERS,
     {
       in: 'time',
+      settings: ['accelerator', 'site'],
       doc: 'On a known accelerator, only the text is charged for its matmuls.',
     },
   ],
