@@ -248,7 +248,12 @@ export const INNER_WORDS: readonly KeywordDoc[] = [
     summary: 'Follows the number of passes over the training data, by all workers together.',
     example: 'train target with slow for 5 epochs',
   },
-  { word: 'steps', summary: 'Follows the number of steps.', example: 'train target with slow for 2_000 steps' },
+  {
+    word: 'steps',
+    isUsual: true,
+    summary: 'Follows the number of steps.',
+    example: 'train target with slow for 2_000 steps',
+  },
   {
     word: 'until',
     summary: 'The condition that ends a run. A plan ends at a loss: `until loss <= 2.6`.',

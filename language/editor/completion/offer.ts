@@ -193,5 +193,11 @@ export function keywordOffer(word: KeywordDoc, catalog: Catalog): Offer {
 
 /** A keyword after a number; the item also contains the typed number. */
 export function afterNumber(offer: Offer, typed: string): Offer {
-  return { ...offer, rank: 7, snippet: `${typed}${offer.snippet ?? offer.label}`, filter: `${typed}${offer.label}` };
+  return {
+    ...offer,
+    rank: 7,
+    ...(offer.rank === 0 && offer.kind === CompletionItemKind.Keyword && { order: 0 }),
+    snippet: `${typed}${offer.snippet ?? offer.label}`,
+    filter: `${typed}${offer.label}`,
+  };
 }
