@@ -110,7 +110,7 @@ and the loss predicts it from scores or \`logits\`.
       optional: true,
       isAdded: true,
       choices: {
-        auto: '`host` for a model on the CPU with at most 30 million weights, otherwise `device`.',
+        auto: 'Selects `host` for a model on the CPU with at most 30 million weights, otherwise `device`.',
         host: 'In Node, in float64. Every method runs there.',
         device: 'In PyTorch, in float32 unless the model is in float64. Such a run writes checkpoints.',
       },
