@@ -29,7 +29,7 @@ export function realRunReport(
   const testMetric = ['testAccuracy', 'testLoss'].find((name) => typeof real.metrics[name] === 'number');
   return {
     experiment,
-    title: `${experiment}: ${simulated ? 'real and simulated run' : 'real run'}`,
+    title: simulated ? 'Real and simulated run' : 'Real run',
     answer: answerOf(real, simulated, warnings),
     axes: [{ name: 'run', unit: '' }],
     metrics,

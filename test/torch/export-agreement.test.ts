@@ -147,6 +147,7 @@ describe('an exported method on four processes', () => {
   function resultsOf(job: Job, place: keyof typeof ranks = 'cpu') {
     const index = JOBS.indexOf(job);
     const real = ranks[place].map((results) => results[index]);
+    assert.equal(real.length, 4);
     for (const { error } of real) assert.equal(error, undefined, error);
     return { real, result: simulated[index] };
   }

@@ -28,4 +28,5 @@ for rank in 0 1 2 3; do
 done
 for pid in "${pids[@]}"; do wait "$pid"; done
 syncline report sites-real.jsonl --simulated simulated.jsonl
-syncline report sites-real.jsonl --simulated simulated.jsonl --format svg >"$root/docs/images/real-run.svg"
+syncline report sites-real.jsonl --simulated simulated.jsonl --format json >report.json
+node --import tsx "$root/test/validation/exported-clock/first-chart.ts" <report.json >"$root/docs/images/real-run.svg"
