@@ -12,7 +12,7 @@ const problem = (args: string): string => `fromTorch("./model.py", batch: 8, mea
 
 function experiment([method, workers = '', rest = '']: Case, name: string, place: string, end = 'for 8 steps'): string {
   const using = /^(gossip|pairs)/.test(method) ? '' : 'using parameterServer';
-  const settings = [workers.includes('accelerator') ? '' : 'computeTime: 10 ms', 'jitter: 0.3', workers];
+  const settings = [workers.includes('gradient') ? '' : 'computeTime: 10 ms', 'jitter: 0.3', workers];
   return `experiment ${name} {
     train ${problem(place)} with ${method} across workers(4, ${settings.filter(Boolean).join(', ')})
       on ring(4, bandwidth: 1 MB/s) ${using} ${end}

@@ -19,7 +19,7 @@ export const CASES: readonly Case[] = [
   ['sparseLoCo(momentum(0.1), period: 2, share: 30%, chunk: 8)'],
   ['deMo(0.01, share: 30%, chunk: 7)'],
   ['ef21(nesterov(0.05), topK(count: 9))'],
-  ['muon(0.02, weightDecay: 0.1)', 'accelerator: throughput(1 MFLOP/s)'],
+  ['muon(0.02, weightDecay: 0.1)', 'gradient: transformer(1, 64, heads: 2)'],
   ['muon(0.02, matrices: hidden, iterations: 2)', 'delay: geometric(mean: 1)'],
   ['sgd(0.1, weightDecay: 0.1, schedule: cosine(8))', 'barrier: asynchronous, compressor: halfPrecision'],
   ['adam(0.01, amsgrad: true, frozenFrom: 3)', `barrier: backupWorkers(1), ${ATTACK} labelFlip`],
