@@ -43,8 +43,22 @@ export type {
   PlainValue,
   TopologyDescriptor,
   ValuesOf,
+  WrittenDifference,
 } from '../api/descriptor.ts';
 export { defaultsOf, defineAlgorithm, defineTopology } from '../api/descriptor.ts';
+export { buildOptimizer, currentDevice, type Device, requireDevice } from '../api/device/device.ts';
+export {
+  addScaled,
+  assign,
+  drawSeed,
+  fillRandom,
+  MAX_DRAWN_ON_HOST,
+  rowsOf,
+  total,
+  writeMean,
+  writeTrimmedMean,
+} from '../api/device/formulas.ts';
+export { isOnDevice, newVector, release, toHost, withScratch } from '../api/device/vectors.ts';
 export type { RunSize } from '../api/engine.ts';
 export { defineEngine, type EngineDescriptor, type EngineRun, type RunnableSchedule } from '../api/engine.ts';
 export type { ExportContext } from '../api/exporter.ts';

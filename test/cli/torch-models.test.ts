@@ -189,7 +189,7 @@ describe('the check of a PyTorch model', () => {
       /about 1\d(\.\d)? h/,
     );
     assert.match(
-      await issuesOf(TEXT, { parameters: [['w', 31_000, 1000]] }),
+      await issuesOf(training(', vectors: host) with sgd(0.1) for 1 steps'), { parameters: [['w', 31_000, 1000]] }),
       /python\/large: the model has 31 million/,
     );
     const before = memoryOfMachine();

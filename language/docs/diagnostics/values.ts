@@ -175,7 +175,7 @@ export const VALUE_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   },
   {
     code: 'python/device-memory',
-    severity: 'info',
+    severity: 'hint',
     when: 'a run keeps 1 GB or more on the device of its PyTorch model.',
     why: 'The weights and optimizer states of all workers share one device. The estimate counts two states per optimizer.',
     fix: 'If the device has less, use fewer workers, or a smaller `batch` with `accumulation`.',

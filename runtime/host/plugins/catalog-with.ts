@@ -38,7 +38,8 @@ export function catalogWith<K>(
         continue;
       }
       taken.add(nameOf(kind));
-      kinds.push(kind);
+      // A changed copy of a built-in kind must run its own code, and not the original's text or kernels.
+      kinds.push(kind.onDevice ? { ...kind, onDevice: undefined } : kind);
     }
   }
   return { catalog: { ...createCatalog(kinds), ...(missing && { missing }) }, clashes };
