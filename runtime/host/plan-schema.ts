@@ -132,6 +132,7 @@ const statements: v.GenericSchema<unknown, readonly BodyStatement[]> = v.lazy(()
 
 const body: v.GenericSchema<unknown, Body> = v.object({
   category: v.picklist(BODY_CATEGORIES),
+  collective: v.exactOptional(v.picklist(COLLECTIVE_NAMES)),
   params: valuesByName(
     v.object({
       kind: v.picklist(PARAM_KINDS),

@@ -27,7 +27,7 @@ function printDeclaration(node: ast.Declaration): string {
   if (ast.isFnDeclaration(node)) return `fn ${node.name}(${parameters}) = ${printExpression(node.value)}`;
   const head = `${node.category} ${node.name}`;
   if (node.value) return `${head} = ${printExpression(node.value)}`;
-  return `${head}(${parameters}) ${printBlock(node.body)}`;
+  return `${head}(${parameters})${node.collective ? ` for ${node.collective}` : ''} ${printBlock(node.body)}`;
 }
 
 function printParameter({ name, type, default: value }: ast.Parameter): string {

@@ -1,5 +1,4 @@
 /** One algorithm for each collective of a training step. */
-import { infoOf } from '../../api/collective.ts';
 import { defineAlgorithm } from '../../api/descriptor.ts';
 
 const ALGORITHM = { kind: 'kind', of: 'algorithm' } as const;
@@ -35,7 +34,7 @@ export const perCollective = defineAlgorithm({
   params: PARAMS,
   examples: ['perCollective(allgather: bruck, alltoall: bruck)'],
   delegateFor: (collective) => {
-    const { word } = infoOf(collective);
+    const word = collective === 'sendReceive' ? 'sendrecv' : collective.toLowerCase();
     return word in PARAMS ? word : 'allreduce';
   },
   requires: (shape, { allreduce }) => allreduce.descriptor.requires(shape, allreduce.values),

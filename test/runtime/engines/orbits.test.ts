@@ -70,6 +70,7 @@ describe('a schedule that looks the same from every rank', () => {
       'hierarchical',
       'multipath',
       'multitree',
+      'perCollective',
       'ring',
     ]);
     assert.ok(CASES.length >= 40);

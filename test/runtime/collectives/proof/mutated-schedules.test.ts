@@ -191,7 +191,19 @@ describe('the proof of schedules with random changes', () => {
       assert.ok(blamed, message);
       const [op, first, src, dst, count = 1] = blamed;
       assert.ok(first <= chunk && chunk < first + count, message);
+      if (message.includes(`stops at rank ${dst}, which receives it from rank ${src}`)) {
+        assert.equal(timesAt(size, steps.slice(0, step), fault, dst), 0, message);
+        assert.ok(timesAt(size, steps.slice(0, step + 1), fault, dst) > 0, message);
+        return;
+      }
       assert.ok(message.includes(`the transfer from rank ${src} to rank ${dst}`), message);
+      if (message.includes('has not left')) {
+        assert.equal(op, 'reduce');
+        for (let r = 0; r < size.nRanks; r++) {
+          if (r !== fault.contributor) assert.equal(timesAt(size, steps.slice(0, step + 1), fault, r), 0, message);
+        }
+        return;
+      }
       const [, how] = /(first duplicated|replaced|lost) in step \d+/.exec(message) ?? [];
       const before = steps.slice(0, step);
       const atSource = timesAt(size, before, fault, src);

@@ -104,6 +104,7 @@ describe('the fastest algorithm of the catalog', () => {
           .filter(
             (kind) =>
               !kind.candidates &&
+              !kind.delegateFor &&
               kind.requires(
                 builtinCatalog.find('topology', name)!.shape(topology.args as never),
                 withDefaults(kind, {}) as never,
