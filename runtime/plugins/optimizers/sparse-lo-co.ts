@@ -95,6 +95,8 @@ optimizer writtenSparseLoCo(
   check: ({ inner, bits }) => [...checkRule('inner', inner), ...checkBits(bits)],
   facts: ({ share, chunk, bits, decay, ...values }) => ({
     ...diloco.facts(ofDiloco(values)),
+    // The settings that DiLoCo leaves unused are not parameters here.
+    unusedSettings: [],
     compression: {
       compressor: { descriptor: topK, values: { share, chunk, bits, domain: 'coordinates' }, label: topK.name },
       feedback: 'omitted',
