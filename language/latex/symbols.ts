@@ -9,6 +9,8 @@ const CONVENTIONS: ReadonlyMap<string, readonly string[]> = new Map([
   ['workers', ['n', 'N']],
   ['worker', ['i', 'w']],
   ['dimension', ['d', 'D']],
+  ['smoothness', ['L']],
+  ['rmsSmoothness', ['Lrms']],
   ['gradient', ['g', 'G']],
   ['other worker', ['j', 'l', 'r']],
   ['objective function', ['f', 'F']],

@@ -121,6 +121,7 @@ const GROUPS: Readonly<Record<string, readonly Case[]>> = {
     ['train p with o until gap < 1e-3', 'train p with o until (gap < 1e-3)'],
     ['train p with o until a and b within 10 steps', 'train p with o until (a and b) within 10 steps'],
     ['train p with o across w(4) for 1 steps', 'train p with o across w(4) for 1 steps'],
+    ['train p with o for 2 * k epochs', 'train p with o for (2 * k) epochs'],
     ['train p with o on net for 1 steps', 'train p with o on net for 1 steps'],
     ['train p with o across w on net using a for 1 steps', 'train p with o across w on net using a for 1 steps'],
   ]),

@@ -90,7 +90,7 @@ function printStatement(node: ast.Statement): string {
   }
   if (ast.isTrain(node)) {
     const where = optional('across', node.workers) + optional('on', node.topology) + optional('using', node.algorithm);
-    const count = node.count ? ` for ${print(node.count)} steps` : '';
+    const count = node.count ? ` for ${print(node.count)} ${node.inEpochs ? 'epochs' : 'steps'}` : '';
     const limit = node.limit ? ` within ${print(node.limit)} steps` : '';
     return `train ${print(node.problem)} with ${print(node.optimizer)}${where}${count}${optional('until', node.until)}${limit}`;
   }

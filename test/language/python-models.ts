@@ -17,6 +17,7 @@ const SMALL: TorchModel = {
 
 const CHANGES: Readonly<Record<string, Partial<TorchModel>>> = {
   'memory:/large.py': { parameters: [['weight', 31_000, 1000]] },
+  'memory:/users.py': { clientSizes: [400, 600] },
   'memory:/clash.py': { metrics: ['steps'] },
 };
 

@@ -12,6 +12,10 @@ describe('the issues of a PyTorch model', () => {
                             ^^^^^^^^^^^^ python/model \`steps\`, which is already a metric
       problem d = fromTorch("./large.py", vectors: host)
                             ^^^^^^^^^^^^ warning python/large 31 million weights
+      problem e = fromTorch("./users.py")
+                            ^^^^^^^^^^^^ warning python/data add \`split: byClient\`
+      problem f = fromTorch("./small.py", widht: 3)
+                                          ^^^^^^^^ python/model no parameter \`widht\`
     `));
 
   it('tell the memory on the device, or what keeps the vectors on the host', () =>
