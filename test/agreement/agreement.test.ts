@@ -15,7 +15,7 @@ import { bySize, itLong } from '../size.ts';
 import { choicesOf } from './random.ts';
 import { trySeed } from './try-program.ts';
 
-const PROGRAMS = bySize({ complete: 200, reduced: 10 });
+const PROGRAMS = bySize({ complete: 200, reduced: 12 });
 
 describe('check and run agree', () => {
   const ran: Experiment[] = [];
