@@ -144,6 +144,8 @@ export interface GradientSource {
    * aggregated.
    */
   unfinished?(): number;
+  /** Whether a worker has compressed a vector alone, although its compressor has `compressAll`. */
+  hasCompressedAlone?(): boolean;
   /**
    * For methods whose workers send iterates instead of gradients. Absent if these arrive unchanged and are averaged.
    */

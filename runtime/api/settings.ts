@@ -88,7 +88,7 @@ export const SETTINGS = [
       code: 'overlap/no-workload',
       severity: 'error',
       message: '`overlap` needs a workload, found none',
-      hint: 'name a workload after `allreduce`, or remove this line',
+      hint: 'name a workload after `allreduce`, give a `train` line `on` and `using`, or remove this line',
       when: 'an experiment has an `overlap` line but no workload.',
       why: 'Overlap hides the gradients of network layers behind computation; a message of a given size has no layers.',
       fix: 'Name a workload after `allreduce`, or remove the line.',

@@ -19,6 +19,10 @@ for the next gradient (warm start); initially it is normal, and columns that bec
 result approximates the mean gradient. With error feedback, each worker remembers how its own gradient differs from this result. A worker
 compresses its gradient alone, with its own Q, if the gradients are not averaged: with an \`aggregator\` other than \`mean\`, an attack
 that changes gradients, a \`barrier\` other than \`synchronous\`, and optimizers that combine gradients themselves, such as \`bgmd\`.
+It also does so with \`participation\` or \`feedback: changes\`, in an \`average\` with weights or groups, and if a body calls the compressor.
+A mean is then still timed as two all-reduces, which is optimistic.
+
+**In a body**, each call that sends draws its own initial Q, so the losses differ from a built-in method's as they would with another Q.
 
 **Biased**: needs error feedback, so that later gradients include the error.
 

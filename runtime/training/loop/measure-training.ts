@@ -6,6 +6,7 @@
 import { ownMetricsBeside } from '../../api/own-metrics.ts';
 import { PAYLOAD_METRICS, type TrainingResult } from '../../api/training.ts';
 import { createStream } from '../../base/random/random-stream.ts';
+import { sentBy } from '../clock/sent-by.ts';
 import { boundsOf, isMeasured } from '../methods/measured-figures.ts';
 import { withObjectiveMetrics, withoutDisprovedMinimum } from '../objective/objective-metrics.ts';
 import { notesOnUnequalWorkers } from '../objective/unequal-workers.ts';
@@ -60,8 +61,18 @@ export function measureTraining(
     ...(ownMetrics && { ofOwn: ofOwn.map((metric) => ({ ...metric, fold: 'last' as const })) }),
     known: Object.fromEntries(Object.entries(bounds).map(([name, bound]) => [name, orNull(bound)])),
   });
+  if (sumsSeparateMessages(parts, started)) notes.push(COMPRESSED_ALONE);
   return notes.length > 0 ? withoutDisprovedMinimum({ ...result, notes }) : result;
 }
+
+function sumsSeparateMessages(parts: TrainingParts, { gradients, nWorkers }: Training): boolean {
+  if (nWorkers < 2 || !parts.traffic?.collectives || !gradients.hasCompressedAlone?.()) return false;
+  const { talks, reducesToo } = parts.optimizer.descriptor.facts(parts.optimizer.values);
+  return (talks !== 'neighbours' || reducesToo === true) && !sentBy(parts)[0].isGathered;
+}
+
+const COMPRESSED_ALONE =
+  'each worker compresses its vector alone, but averages are timed as if the workers compressed together and could sum their messages';
 
 const NO_EPOCHS = '`epochs` has no value: the problem has no data set of known size';
 

@@ -96,6 +96,7 @@ describe('a setting without an effect', () => {
   it('can be a line, or belong to the optimizer or the algorithm', async () => {
     const served = `sgd(0.1) across workers(8, gradient: resnet50, barrier: asynchronous) ${ON}`;
     assert.equal(await unusedIn(served, 'overlap layer\nfidelity flow'), 'overlap,fidelity');
+    assert.equal(await unusedIn(served.replace('sgd', 'deMo'), 'overlap layer'), 'overlap');
     assert.equal(await unusedIn(`diloco(sgd(0.1), sgd(1), keep: 0) ${ON}(colocated: true)`), 'keep,colocated');
   });
 

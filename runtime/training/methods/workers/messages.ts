@@ -39,7 +39,8 @@ export interface TeamMessages extends Messages {
   combine(rows: Float64Array, out: Float64Array, workers?: ArrayLike<number>): void;
 }
 
-export function createMessages(parts: MessageParts, dimension: number): TeamMessages {
+/** `onAlone` is called when a worker compresses alone, although its compressor has `compressAll`. */
+export function createMessages(parts: MessageParts, dimension: number, onAlone?: () => void): TeamMessages {
   const {
     nWorkers,
     nCorrupted,
@@ -65,6 +66,7 @@ export function createMessages(parts: MessageParts, dimension: number): TeamMess
   );
 
   function send(worker: number, vector: Float64Array): void {
+    if (compressors[worker].compressAll) onAlone?.();
     if (errorFeedback && sendsChanges) {
       const known = memories[worker];
       addScaled(vector, vector, -1, known);

@@ -36,7 +36,11 @@ export function teamSource(problem: Problem, parts: TeamParts, stream: Streams):
   /** Number of aggregated gradients so far. */
   const calls = new Float64Array(1);
   const history = delayBound > 0 ? createHistory(dimension, delayBound) : undefined;
-  const messages = createMessages(parts, dimension);
+  let hasCompressedAlone = false;
+  const onAlone = (): void => {
+    hasCompressedAlone = true;
+  };
+  const messages = createMessages(parts, dimension, onAlone);
   let rows: Float64Array | undefined;
   /** The workers whose gradients are used in this step; all if absent. Others are too late. */
   let inTime: ArrayLike<number> | undefined;
@@ -116,8 +120,9 @@ export function teamSource(problem: Problem, parts: TeamParts, stream: Streams):
     ...(history && { origin }),
     seconds: () => null,
     unfinished: () => aggregator.unfinished?.() ?? 0,
+    hasCompressedAlone: () => hasCompressedAlone,
     ...(!parts.isPlain && {
-      messages: { ...messages, ofFragment: (part) => createMessages(parts.ofFragment(part), part.dimension) },
+      messages: { ...messages, ofFragment: (part) => createMessages(parts.ofFragment(part), part.dimension, onAlone) },
     }),
   };
 }
