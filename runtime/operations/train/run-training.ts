@@ -67,6 +67,7 @@ export function runTraining(
       trace: trace ?? undefined,
       course: spec.course,
       particles,
+      withoutPreviews: [spec.problem, spec.optimizer].some((kind) => hasPluginMetrics(kind, catalog)),
       ownMetrics: spec.ownMetrics,
       optionalMetrics: spec.optionalMetrics,
       field: field ?? undefined,
@@ -103,6 +104,13 @@ export function runTraining(
 
 const isVolatile = ({ problem }: TrainingParts): boolean =>
   problem.descriptor.facts(problem.values).isVolatile === true;
+
+/** A plugin's `measure` may draw random numbers, so the steps at which it is called must not depend on real time. */
+function hasPluginMetrics({ category, kind, body }: KindValue, catalog: Catalog): boolean {
+  return (
+    !body && catalog.isBuiltIn?.(category, kind) === false && Boolean(catalog.find(category, kind)?.metrics?.length)
+  );
+}
 
 const NO_MESSAGES = 'the workers never communicated: each trained its own model';
 

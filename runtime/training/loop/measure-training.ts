@@ -17,7 +17,7 @@ import { type Stop, type TrainOptions, train } from './train.ts';
 export interface MeasureOptions
   extends Pick<
     TrainOptions,
-    'watches' | 'trace' | 'course' | 'particles' | 'field' | 'measures' | 'onFailure' | 'onEnd'
+    'watches' | 'trace' | 'course' | 'particles' | 'field' | 'measures' | 'onFailure' | 'onEnd' | 'withoutPreviews'
   > {
   /** Changes the run before its first step, to observe it. */
   readonly around?: (training: Training) => Training;

@@ -55,6 +55,8 @@ export interface Watch {
 }
 
 export interface TrainOptions {
+  /** Whether live curves show only recorded steps, because measuring may have side effects. */
+  readonly withoutPreviews?: boolean;
   /** Metrics of the problem, in its order. */
   readonly ofProblem: readonly ProblemMetric[];
   /** Metrics of the method, in its order. */
@@ -179,6 +181,7 @@ function runSteps(training: Training, stop: Stop, options: TrainOptions, progres
   }
 
   function preview(step: number): Course {
+    if (options.withoutPreviews) return { steps: [], values: {} };
     const device = currentDevice();
     if (!device) return measurePreview(step);
     return device.unrecorded(() => measurePreview(step)) ?? { steps: [], values: {} };

@@ -13,7 +13,7 @@ import { readResults } from '../../../runtime/host/read-results.ts';
 import { createRunReader } from '../../../runtime/host/run-reader.ts';
 import { runExperiment } from '../../../runtime/operations/run-experiment.ts';
 import { searchInThread } from '../../../runtime/operations/search/search-in-thread.ts';
-import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
+import { builtinCatalog, createCatalog } from '../../../runtime/plugins/catalog.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
 import { onStepProgress } from '../../../runtime/training/loop/step-progress.ts';
 import { analyze } from '../../language/marks.ts';
@@ -34,11 +34,15 @@ async function planOf(lines: string): Promise<Experiment | undefined> {
   return (await analyze(`${HEAVY}\nexperiment e {\n${lines}\n}`)).planned?.plan.experiments[0];
 }
 
-const recordsOf = (experiment: Experiment): Iterable<RunRecord> =>
-  (experiment.search ? searchInThread : runExperiment)(experiment, builtinCatalog);
+const recordsOf = (experiment: Experiment, catalog = builtinCatalog): Iterable<RunRecord> =>
+  (experiment.search ? searchInThread : runExperiment)(experiment, catalog);
 
 /** Runs as an editor does, on a machine on which every step takes a second and a preview no time. */
-function watch(experiment: Experiment, stops: (run: UnfinishedRecord) => boolean = () => false) {
+function watch(
+  experiment: Experiment,
+  stops: (run: UnfinishedRecord) => boolean = () => false,
+  catalog = builtinCatalog,
+) {
   const seen: UnfinishedRecord[] = [];
   const records: RunRecord[] = [];
   const stopped = new Set<string>();
@@ -61,7 +65,7 @@ function watch(experiment: Experiment, stops: (run: UnfinishedRecord) => boolean
     },
   });
   try {
-    for (const record of recordsOf(experiment)) {
+    for (const record of recordsOf(experiment, catalog)) {
       nReadings = 0;
       records.push(record);
       reader.read(encodeRecord(record), false);
@@ -76,6 +80,20 @@ const seriesOf = ({ charts }: ExperimentReport, index = 0) =>
   (charts.at(index) as SeriesChartModel).series.filter(({ role, points }) => !role && points.length > 0);
 
 describe('a training that is watched', () => {
+  it('has the same records with a plugin whose metrics have side effects', async () => {
+    const quadratic = builtinCatalog.find('problem', 'quadratic')!;
+    const counting: typeof quadratic = {
+      ...quadratic,
+      build(values, setting) {
+        let nCalls = 0;
+        return { ...quadratic.build(values, setting), measure: () => ({ loss: 1 / ++nCalls }) };
+      },
+    };
+    const catalog = createCatalog(builtinCatalog.kinds.map((kind) => (kind === quadratic ? counting : kind)));
+    const experiment = (await planOf('train quadratic([1]) with sgd(0.01) for 500 steps'))!;
+    assert.deepEqual(watch(experiment, undefined, catalog).records, [...recordsOf(experiment, catalog)]);
+  });
+
   it('has the same records as without a watcher, with any optimizer and problem', async () => {
     const examplesOf = (category: string): string[] =>
       builtinCatalog.kinds.filter((kind) => kind.category === category).map(({ examples }) => examples[0]);
