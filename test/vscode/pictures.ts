@@ -3,23 +3,27 @@
  * It needs ffmpeg.
  */
 import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
+import { examplesOf } from '../../scripts/site/examples-of-page.ts';
 import { startCodeServer } from './harness/code-server.ts';
 import { createWorkbench } from './harness/drive-workbench.ts';
 import { startBrowser, workbenchUrl } from './harness/workbench.ts';
 import { createWorkspace } from './harness/workspace.ts';
 
+/** They show the first two experiments of the README. */
 const PICTURES = [
-  { file: 'multitree.syncline', picture: 'docs/images/multitree.png' },
-  { file: 'time-to-loss.syncline', picture: 'docs/images/time-to-loss.png' },
+  { file: 'butterfly.syncline', picture: 'docs/images/editor.png' },
+  { file: 'local-sgd.syncline', picture: 'docs/images/time-to-loss.png' },
 ];
 
 const server = await startCodeServer({ vsix: path.resolve('dist/syncline.vsix') });
 const browser = await startBrowser();
 try {
-  for (const { file, picture } of PICTURES) {
-    const workspace = createWorkspace(file);
-    const page = await browser.newPage({ viewport: { width: 1500, height: 900 }, deviceScaleFactor: 1.2 });
+  for (const [i, { file, picture }] of PICTURES.entries()) {
+    const workspace = createWorkspace();
+    writeFileSync(path.join(workspace.folder, file), examplesOf(readFileSync('README.md', 'utf8'))[i].text);
+    const page = await browser.newPage({ viewport: { width: 1700, height: 820 }, deviceScaleFactor: 1.1 });
     page.setDefaultTimeout(60_000);
     const workbench = createWorkbench(page);
     await page.goto(workbenchUrl(server, { folder: workspace.folder }));
@@ -30,6 +34,7 @@ try {
     await panel.locator('.badge[data-state="done"]').waitFor();
     if (await page.locator('.part.sidebar').isVisible()) await page.keyboard.press('Control+B');
     await workbench.focusTab(file);
+    await workbench.command('View: Toggle Word Wrap');
     await page.waitForTimeout(1500);
     await page.screenshot({ path: picture });
     await page.close();
