@@ -11,6 +11,8 @@ export interface Notation {
   /** Whether each worker has its own value. */
   isLocal(name: ast.NameReference): boolean;
   isVector(node: ast.Expression): boolean;
+  /** Whether the box multiplies matrices, so that a plain exponent would be read as a matrix power. */
+  readonly hasMatmul: boolean;
   isBuiltIn(name: ast.NameReference): boolean;
 }
 
@@ -45,7 +47,11 @@ export function formula(node: ast.Expression, notation: Notation): string {
   if (ast.isGroup(node)) return parenthesized(node.items.map(of).join(', '));
   if (ast.isUnary(node))
     return node.operator === '-' ? `-${of(node.value)}` : `\\lnot ${operand(node.value, notation)}`;
-  if (ast.isPower(node)) return `{${operand(node.left, notation)}}^{${of(ungrouped(node.right))}}`;
+  if (ast.isPower(node)) {
+    const isElementwise = notation.hasMatmul && notation.isVector(node.left);
+    const exponent = isElementwise ? `\\odot ${operand(node.right, notation)}` : of(ungrouped(node.right));
+    return `{${operand(node.left, notation)}}^{${exponent}}`;
+  }
   if (ast.isArithmetic(node) || ast.isComparison(node) || ast.isLogical(node)) return binaryFormula(node, notation);
   if (ast.isCall(node)) return callFormula(node, notation);
   if (ast.isIndex(node)) return `${of(node.target)}[${node.axes.map(({ value }) => of(value)).join(', ')}]`;

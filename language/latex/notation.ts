@@ -59,6 +59,7 @@ export function createNotation(
     worker: symbol('worker'),
     hasWorkers: locals !== undefined,
     isVector,
+    hasMatmul: nodes.some((node) => ast.isArithmetic(node) && node.operator === '@'),
     isBuiltIn: (name) => ['given', 'givenFunction', 'function'].includes(resolveName(name, catalog)?.is ?? ''),
     isLocal(name) {
       const found = resolveName(name, catalog);

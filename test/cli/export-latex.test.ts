@@ -59,6 +59,11 @@ describe('syncline export --format latex', () => {
     );
   });
 
+  it('does not print an elementwise power as a matrix power', async () => {
+    const lines = await boxOf('optimizer o(lr: real) { x = x - lr ^ 2 * ((x @ transpose(x)) ^ 2 @ gradient) }');
+    assert.ok(lines.join().includes(tex`{\eta}^{2} \, ({(x \, {x}^{\top})}^{\odot 2}`), lines.join('\n'));
+  });
+
   it('names the bodies for an unknown name, and prints nothing for a file with errors', async () => {
     assert.match((await boxOf(EF21, 'adam')).join(' '), /`adam` has no body; there are `feedback`/);
     assert.match((await boxOf('optimizer o { x = x - }')).join(' '), /error/);
