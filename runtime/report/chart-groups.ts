@@ -128,7 +128,19 @@ export function distinguishingAxes(
   const told = new Set(
     [...bySeries, ...placed, ...(facet ? [facet.axis] : [])].flatMap((axis) => [axis, ...along(axis)]),
   );
-  return { series, otherAxes: grid.axes.filter(({ name }) => read.has(name) && !told.has(name)) };
+  const otherAxes = grid.axes.filter(({ name }) => read.has(name) && !told.has(name));
+  if (chart.kind !== 'table') return { series, otherAxes };
+  // The trials of a search form one tuple, in which values repeat. Two trials must not share a cell.
+  const shown = [...placed, ...otherAxes.map(({ name }) => name)];
+  for (const name of read) {
+    if (countCombinations(grid, [...shown, name]) > countCombinations(grid, shown)) shown.push(name);
+  }
+  return { series, otherAxes: grid.axes.filter(({ name }) => shown.includes(name) && !placed.includes(name)) };
+}
+
+function countCombinations(grid: Results['grid'], axes: readonly string[]): number {
+  const keyOf = grid.keyBy(axes);
+  return new Set(Array.from({ length: grid.nPoints }, (_, point) => keyOf(point))).size;
 }
 
 /**
@@ -139,5 +151,7 @@ function nameOf(grid: Results['grid'], point: number, series: readonly Axis[], o
   const value = (axis: Axis) => printAxisValue(axisValueAt(grid, point, axis.name), shownUnit(axis));
   const named = (axis: Axis) => `${axis.name} = ${value(axis)}`;
   const saysEnough = ({ name, unit }: Axis) => unit !== '' || typeof axisValueAt(grid, point, name) === 'string';
-  return [...series.map((axis) => (saysEnough(axis) ? value(axis) : named(axis))), ...otherAxes.map(named)].join(', ');
+  // A searched setting that a trial does not use is NaN.
+  const used = otherAxes.filter(({ name }) => !Number.isNaN(grid.valueAt(point, name)));
+  return [...series.map((axis) => (saysEnough(axis) ? value(axis) : named(axis))), ...used.map(named)].join(', ');
 }

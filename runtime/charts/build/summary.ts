@@ -24,11 +24,17 @@ export interface SummaryOptions {
   readonly digits: number;
 }
 
-/** Rows and columns are in the order of their first entry. */
+/** Numbers ascend, because a search tries them in any order. Texts keep the order of their first entry. */
+function orderedHeadings(values: readonly (number | string)[]): (number | string)[] {
+  const distinct = [...new Set(values)];
+  const numbers = distinct.filter((value) => typeof value === 'number');
+  return numbers.length === distinct.length ? numbers.sort((a, b) => a - b) : distinct;
+}
+
 export function summaryModel(entries: readonly SummaryEntry[], options: SummaryOptions): HeatmapModel {
   const { title, row, column = { label: '', unit: '' }, value, best, digits } = options;
-  const rows = [...new Set(entries.map((entry) => entry.row))];
-  const columns = [...new Set(entries.map((entry) => entry.column))];
+  const rows = orderedHeadings(entries.map((entry) => entry.row));
+  const columns = orderedHeadings(entries.map((entry) => entry.column));
   const byPlace = new Map(entries.map((entry) => [JSON.stringify([entry.row, entry.column]), entry]));
   const cellsOf = (part: 'mean' | 'std') =>
     rows.map((r) => columns.map((c) => byPlace.get(JSON.stringify([r, c]))?.[part] ?? null));

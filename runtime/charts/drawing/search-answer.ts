@@ -38,8 +38,9 @@ function answerOfSearch(
   const [first] = best;
   const equals =
     goals.length > 1 && best.length > 1 ? `; no point beats one of these ${best.length} in both goals` : '';
+  const settings = first ? describe(first.axes) : '';
   const found = first
-    ? `${figuresOf(first, goals)} at ${describe(first.axes)}${aboutSeeds(first, goals)}${equals}${aboutEnds(atEnds)}`
+    ? `${figuresOf(first, goals)}${settings && ` at ${settings}`}${aboutSeeds(first, goals)}${equals}${aboutEnds(atEnds)}`
     : nTried === 0
       ? 'no run has ended yet'
       : screening

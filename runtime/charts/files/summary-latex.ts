@@ -27,7 +27,9 @@ function summaryLatex(model: HeatmapModel, summary: TableSummary, label: string)
     isBest ? `\\textbf{\\boldmath ${latexLabel(text)}}` : latexLabel(text);
   const [head, ...body] = table.rows.map((row) => `    ${row.map(cell).join(' & ')} \\\\`);
   const float = columnWidths(table).reduce((a, b) => a + b) > ONE_COLUMN ? 'table*' : 'table';
-  const caption = [model.title.replace(/[^.!?]$/u, '$&.'), table.note].map(latexLabel).join(' ').trim();
+  // The note already names the quantity.
+  const title = model.title === model.value.label ? '' : model.title;
+  const caption = [title.replace(/[^.!?]$/u, '$&.'), table.note].map(latexLabel).join(' ').trim();
   const lines = [
     '% Needs \\usepackage{booktabs}.',
     `\\begin{${float}}[t]`,

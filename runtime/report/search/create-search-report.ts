@@ -66,7 +66,7 @@ export function shownIn(chart: Chart, experiment: Experiment, records: readonly 
   return showsAllTrials(chart, experiment) ? all : best;
 }
 
-function showsAllTrials({ args }: Chart, { axes, columns }: Experiment): boolean {
+function showsAllTrials({ kind, args }: Chart, { axes, columns }: Experiment): boolean {
   if (args.trials?.is === 'value' && args.trials.value === 'all') return true;
   const searched = new Set(
     axes.filter((group) => group.searched).flatMap((group) => group.axes.map(({ name }) => name)),
@@ -81,6 +81,8 @@ function showsAllTrials({ args }: Chart, { axes, columns }: Experiment): boolean
   };
   return Object.values(args).some((arg) => {
     if (arg.is === 'axis') return reads(arg.name);
+    // A table with `value: lr` lists the chosen learning rates.
+    if (kind === 'table') return false;
     const figures = arg.is === 'figure' ? [arg.figure] : arg.is === 'figures' ? arg.figures : [];
     return figures.some(({ expr }) => [...namesIn(expr)].some(reads));
   });
