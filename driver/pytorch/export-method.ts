@@ -97,6 +97,9 @@ export function exportMethod(spec: TrainSpec, origin: string, sources: ExportSou
       'random vectors with more than 10,000 elements come from the generator of PyTorch, and differ from those of the simulation',
     );
   }
+  if (modules.includes('power_sgd') && stated.has('compressor') && words.some((word) => word.sends)) {
+    module.note('`powerSgd` may start from other random factors than in the simulation, which changes the weights');
+  }
   const nWorkers = countWorkers(spec, catalog);
   const notes = [...module.notes];
   const usage = usageText({

@@ -141,6 +141,15 @@ def setup() -> Setup:
     assert.doesNotMatch(python, /class TopK|def mix|def nextNormal|^import copy/m);
   });
 
+  it('says that PowerSGD starts from other factors in a method that sends its own messages', async () => {
+    const text = 'optimizer mine(lr: positive) { x = x - lr * average(gradientAt(x)) }';
+    const notesOf = async (method: string): Promise<string> =>
+      (await exported(`${method} across workers(4, compressor: powerSgd, errorFeedback: true)`, text)).notes.join();
+    assert.match(await notesOf('mine(0.1)'), /other random factors/);
+    assert.match(await notesOf('scaffold(0.1, period: 3)'), /other random factors/);
+    assert.doesNotMatch(await notesOf('sgd(0.1)'), /other random factors/);
+  });
+
   it('says what differs from the simulation', async () => {
     const text = 'compressor half { result = v / 2 bits = dimension }';
     const line =
