@@ -222,7 +222,7 @@ An editor starts this command and talks to it on standard input and output. A la
   stopOnEntry  whether to stop at the first statement
 
 Examples:
-  $ syncline dap     # the adapter command in your editor's debug configuration`;
+  $ syncline dap --plugin ./mine.ts     # an editor's adapter command, here with a plugin`;
 
 const MCP = `
 Your MCP client starts this command. Most clients need this configuration:

@@ -1,11 +1,13 @@
 /** Every method that the manual writes out has a claim that holds, and that fails if the method does nothing. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
+import { readImported, readImportedBytes } from '../driver/read-imported.ts';
+import { createAnalyzer } from '../language/analyze.ts';
 import { builtinCatalog } from '../runtime/plugins/catalog.ts';
-import { examplesOf, partsOf } from '../scripts/site/examples-of-page.ts';
+import { examplesOf, FOLDER_OF_EXAMPLES, partsOf } from '../scripts/site/examples-of-page.ts';
 import { pagesIn, piecesOf, synclineOf } from '../scripts/site/markdown.ts';
 import { assertClaims } from './examples/assert-claims.ts';
-import { analyze } from './language/marks.ts';
 import { itLong } from './size.ts';
 
 /** The first and last statement that take away the effect of a body. */
@@ -26,8 +28,10 @@ const USES: Readonly<Record<string, string>> = {
   'export-to-pytorch.md rounds': 'rounds(sgd(0.1), period: 10) across workers(4)',
 };
 
+const analyze = createAnalyzer(builtinCatalog, readImported, readImportedBytes);
+
 async function plannedFile(text: string) {
-  const { planned, issues } = await analyze(text);
+  const { planned, issues } = await analyze(text, pathToFileURL(`${FOLDER_OF_EXAMPLES}/page.syncline`).href);
   return planned ?? assert.fail(issues.map(({ message }) => message).join('\n'));
 }
 

@@ -39,10 +39,10 @@ describe('a plugin with the name of a built-in kind', () => {
   it('is loaded for the run and counts as its input, for every reusable name', () => {
     for (const kind of REUSABLE) {
       const { category, name } = kind;
-      const own = { ...kind } as AnyDescriptor;
+      const own = { ...kind, check: () => [] } as AnyDescriptor;
       const { catalog } = catalogWith(builtinCatalog, [{ key: 0, kinds: [own] }]);
       const plan = { experiments: [{ run: { op: 'kind', category, kind: name } }] } as unknown as ExperimentPlan;
-      assert.equal(catalog.find(category, name), own);
+      assert.equal(catalog.find(category, name)?.check, own.check);
       assert.equal(catalog.isBuiltIn?.(category, name), false, name);
       assert.equal(usesPlugins(plan, catalog), true, name);
       assert.equal(usesPlugins(plan, builtinCatalog), false, name);
