@@ -66,9 +66,12 @@ function barProgress(
   let note = '';
   let running = '';
   let shownAt = 0;
+  let hasEnded = false;
   let timer: ReturnType<typeof setInterval> | undefined;
 
   function show(): void {
+    // Cancelled runs are recorded after the end, and a restarted spinner would keep the process alive.
+    if (hasEnded) return;
     shownAt = performance.now();
     timeLeft.note(shownAt, { ...runs });
     const bar = '█'
@@ -107,6 +110,7 @@ function barProgress(
       show();
     },
     end() {
+      hasEnded = true;
       clearInterval(timer);
       spinner.stop();
     },

@@ -57,6 +57,16 @@ describe('progress in a terminal', () => {
     assert.match(shown, /^. long █{5}░{15} 0\/1 points/);
   });
 
+  it('does not return for the records of cancelled runs, which arrive after its end', () => {
+    const terminal = new Terminal();
+    const progress = showProgress('long', terminal);
+    progress.end();
+    progress.record(record('unfinished'));
+    const shown = terminal.text;
+    progress.end();
+    assert.equal(shown, '');
+  });
+
   it('stays below the whole lines that plugins print', () => {
     const terminal = new Terminal();
     const progress = showProgress('rings', terminal);
