@@ -65,7 +65,10 @@ htsim in \`docs/evidence/fabrics.md\`.`,
     const links = buildNetwork(shapeOf(shape, ranks), interfaces, (link) => {
       for (let i = 0; i < from.length; i++) link(numberOf[from[i]], numberOf[to[i]], bandwidth[i], latency[i]);
     });
-    const built = { ...links, placement: { whole, ranks } };
+    // In a placement of a placement, the idle ranks of both are idle.
+    const inner = whole.placement;
+    const placement = inner ? { whole: inner.whole, ranks: ranks.map((rank) => inner.ranks[rank]) } : { whole, ranks };
+    const built = { ...links, placement };
     if (!shape.reduces) return built;
     const canReduce = (vertex: number) => (vertex < shape.nRanks ? 0 : (reducers?.[vertex - shape.nRanks] ?? 1));
     return { ...built, reducers: Uint8Array.from(vertices.subarray(ranks.length), canReduce) };

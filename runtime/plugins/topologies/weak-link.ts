@@ -62,9 +62,10 @@ With \`noticed: false\`, or if it becomes slow \`after\` the start, they keep th
               add(whole.from[link], whole.to[link], whole.bandwidth[link], whole.latency[link]);
             }
           });
+    const built = { ...changed, ...(whole.placement && { placement: whole.placement }) };
     return noticed
-      ? { ...changed, order: 'arbitrary' }
-      : { ...changed, ...(speed > 0 && { rated: whole.rated ?? whole.bandwidth }) };
+      ? { ...built, order: 'arbitrary' }
+      : { ...built, ...(speed > 0 && { rated: whole.rated ?? whole.bandwidth }) };
   },
 });
 

@@ -19,6 +19,8 @@ describe('placed jobs', () => {
     [`h100(4), ${ROUND_ROBIN}`, 'h100(2)', 'nccl', 'alltoall'],
     ['h100(4), [8 + r for r in 0 ..< 16]', 'h100(2)', 'nccl'],
     ['h100(2), [12, 13, 14, 15]', 'h100(1, gpus: 4)', 'nccl'],
+    ['placed(mi300x(1), [4, 5, 6]), [0, 2]', 'mi300x(1, gpus: 2)', 'nccl'],
+    ['placed(h100(2), [0, 8, 1, 9, 2]), [0, 1, 2, 3]', 'h100(2, gpus: 2)', 'nccl'],
     ['h100(2), [3, 11]', 'h100(2, gpus: 1)', 'nccl'],
     [`${TORUS}, [r for r in 0 ..< 16]`, TORUS, 'ring2d'],
     [`${TORUS}, [r for r in 0 ..< 16]`, TORUS, 'multitree'],
@@ -44,6 +46,13 @@ describe('placed jobs', () => {
     const spec = await specOf('alltoall 1 GiB on placed(h100(2), [0, 1, 9, 10]) using direct');
     // Rail 1 is the only one that both nodes own, and carries four quarters.
     assert.ok(resultOf(spec).time >= 2 ** 30 / 50e9);
+  });
+
+  it('avoid a broken cable only through their own GPUs', async () => {
+    const broken = 'weakLink(placed(mi300x(1), [0, 1, 2]), 0, 1, 0)';
+    const time = await timeOfLine(`allreduce 1 GB on ${broken} using treePacking`);
+    // Rank 0 has one cable left, which must carry its whole buffer.
+    assert.ok(time >= (await timeOfLine('sendrecv 1 GB on mi300x(1, gpus: 2) using direct')), `${time}`);
   });
 
   it('say where the model does not hold', async () => {
