@@ -21,7 +21,12 @@ class BackwardHook:
     def __init__(self, optimizer: MethodOptimizer) -> None:
         self._optimizer = weakref.ref(optimizer)
         self._isDue = False
+        self._backwardPass = -1
         self.isPaused = False
+
+    def replacesDdp(self) -> bool:
+        optimizer = self._optimizer()
+        return optimizer is not None and not optimizer.ddp.isActive and not self.isPaused
 
     def attach(self, params: Iterable[Tensor]) -> None:
         """Replaces the hooks of earlier optimizers, which each rank may free at a different time."""
@@ -42,6 +47,9 @@ class BackwardHook:
         if optimizer is None or p.grad is None:
             return
         optimizer.worker.gradients.areAveraged = False
+        if self._backwardPass != torch._C._current_graph_task_id():
+            self._backwardPass = torch._C._current_graph_task_id()
+            optimizer.worker.gradients.renewIfKept()
         if not optimizer.ddp.isActive:
             optimizer.worker.gradients.adopt(p)
         self._isDue = not self.isPaused and not optimizer.ddp.isPaused
@@ -74,7 +82,10 @@ class BackwardHook:
             with torch.no_grad():
                 worker.include(optimizer.parameters())
                 worker.gradients.collect(worker.gradients.buffer)
-                worker.gradients.average(worker.state.step)
+                if optimizer.ddp.isActive:
+                    worker.gradients.average(worker.state.step)
+                else:
+                    worker.gradients.checkedAverage(worker.state.step)
                 worker.gradients.writeBack()
         worker.gradients.areAveraged = True
         optimizer.ddp.averagesAll = False

@@ -65,6 +65,7 @@ class MethodOptimizer(torch.optim.Optimizer):
         self.worker: Worker = Worker(settings, weights, ranks, module, local_samples)
         self.ddp: DdpWatcher = DdpWatcher(ranks, self.worker.isSynchronous)
         self._hook = BackwardHook(self)
+        self.worker.averagesInBackward = self._hook.replacesDdp
         self._loaded: LoadedWeights | None = None
         self._consolidated: dict[str, Any] = {}
         self._register(params + ([*module.parameters(), *module.buffers()] if module is not None else []))

@@ -41,6 +41,10 @@ class Ranks:
         elif self.count > 1:
             self._pending[id(v)] = dist.all_reduce(v, group=self.group, async_op=True)
 
+    def allReduceMax(self, v: Tensor) -> None:
+        with self.timer():
+            dist.all_reduce(v, op=dist.ReduceOp.MAX, group=self.group)
+
     def finish(self, v: Tensor | None = None) -> None:
         """Waits for the all-reduce of a tensor, or for all of them."""
         for key in [key for key in self._pending if v is None or key == id(v)]:

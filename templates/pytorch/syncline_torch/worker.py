@@ -33,6 +33,7 @@ class Worker:
         self.model = model
         self.isReplicated = isinstance(setup.method, Rule) and setup.compressor is None  # all ranks have one state
         self.isSynchronous = self.isReplicated and setup.aggregator is None  # it only uses the mean gradient
+        self.averagesInBackward: Callable[[], bool] = lambda: False  # without DDP, and outside of `no_sync`
         self.layer: int | None = None  # in `eachLayer`, the index of the model's layer
         self._samples = localSamples
         self.use(weights)
@@ -112,6 +113,8 @@ class Worker:
         """The first gradient of a step is returned in a buffer that the next step overwrites."""
         if self._closure or point is not self.x or self.x._version != self._version or (fresh and self._nGradients):
             self._evaluate(point, fresh, backward=True)
+        if self.isSynchronous:
+            self.gradients.renewIfKept()
         gradient = torch.empty_like(self.x) if self._nGradients else self.gradients.buffer
         self._nGradients += 1
         self.gradients.collect(gradient)
@@ -125,7 +128,9 @@ class Worker:
         gradient = self.gradientAt(self.x)
         if not self.isSynchronous:
             return self.average(gradient, site)
-        if not self.gradients.areAveraged:
+        if self.averagesInBackward():
+            self.gradients.finishAveraging(self.state.step)
+        elif not self.gradients.areAveraged:
             self.gradients.average(self.state.step)
         return gradient
 

@@ -20,7 +20,7 @@ def test_clipping_sees_the_mean() -> None:
     assert_close(train(*ours("limited")), expected)
 
 
-def test_accumulation_with_one_all_reduce_per_step() -> None:
+def test_accumulation_sends_the_gradients_once_per_step() -> None:
     def run(model: Any, optimizer: Any, context: Any) -> Tensor:
         for step in range(4):
             with context():
@@ -34,14 +34,64 @@ def test_accumulation_with_one_all_reduce_per_step() -> None:
     model.forward = lambda x: checkpoint(model[1:], model[0](x), use_reentrant=True)
     with mock.patch.object(dist, "all_reduce", wraps=dist.all_reduce) as all_reduce:
         assert_close(run(model, optimizer, optimizer.no_sync), expected)
-    assert all_reduce.call_count == 4
+    operations = [call.kwargs.get("op", dist.ReduceOp.SUM) for call in all_reduce.call_args_list]
+    assert operations == [dist.ReduceOp.MAX, dist.ReduceOp.SUM, dist.ReduceOp.MAX] * 4  # MAX compares the ranks
 
 
 def test_unequal_numbers_of_backward_passes_stop_all_ranks() -> None:
     model, optimizer = ours()
     if dist.get_rank() == 0:
         loss(model, 0).backward()
-    raises(RuntimeError, "no_sync", train, model, optimizer)
+    raises(RuntimeError, "number of backward passes.*no_sync", train, model, optimizer, [0])
+    assert torch.equal(weights(model), weights(network()))
+
+
+def test_a_rank_without_a_batch_contributes_zero() -> None:
+    reference = theirs()
+    model, optimizer = ours()
+    (loss(reference[0], 0) * dist.get_rank()).backward()
+    reference[1].step()
+    if dist.get_rank():
+        loss(model, 0).backward()
+    optimizer.step()
+    assert_close(weights(model), weights(reference[0]))
+
+
+def test_different_changes_of_the_mean_gradient_stop_all_ranks() -> None:
+    for divide in (Tensor.div_, Tensor.div):
+        model, optimizer = ours()
+        loss(model, 0).backward()
+        model[0].bias.grad = divide(model[0].bias.grad, 1 + dist.get_rank())
+        raises(RuntimeError, "different ways.*no_sync", optimizer.step)
+
+
+def test_no_sync_keeps_gradients_local_until_the_step() -> None:
+    model, optimizer = ours("heavy")
+    passes = 1 + dist.get_rank()
+    for step in range(11):
+        optimizer.zero_grad()
+        with optimizer.no_sync():
+            for _ in range(passes):
+                loss(model, step).backward()
+        dist.barrier()
+        for p in model.parameters():
+            p.grad /= passes
+        optimizer.step()
+    assert_close(weights(model), train(*ours("heavy")))
+
+
+def test_a_gradient_kept_beyond_zero_grad_is_not_overwritten() -> None:
+    model, optimizer = ours()
+    with mock.patch.object(optimizer.worker.gradients, "_allocate") as allocate:
+        train(model, optimizer, clip=1)
+    allocate.assert_not_called()
+    for keep in (lambda gradient: gradient, Tensor.detach, Tensor.flatten):
+        loss(model, 0).backward()
+        kept = keep(model[0].weight.grad)
+        expected = kept.clone()
+        optimizer.zero_grad()
+        train(model, optimizer, [1])
+        assert torch.equal(kept, expected)
 
 
 def scaled(model: Any, optimizer: Any, clips: bool) -> tuple[Tensor, list[float]]:
