@@ -66,8 +66,7 @@ describe('vectors on a device', () => {
     'all.syncline': FILE,
   });
   let result: Awaited<ReturnType<typeof run>>;
-  before(async function () {
-    this.timeout(900_000);
+  before(async () => {
     result = await run('all.syncline', '--jobs', '1');
     assert.ok(result.lines.length > 0, result.stderr);
   });

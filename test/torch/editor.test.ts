@@ -20,8 +20,7 @@ describe('a PyTorch model in the editor', () => {
   const { folder, write } = trustedFolder({ 'model.py': MODEL, 'helper.py': 'NAME = "own"\n', 'a.syncline': TEXT });
   const uriOf = (name: string): string => pathToFileURL(path.join(folder, name)).href;
 
-  it('is checked while Python loads, and again when a module that it imports changes', async function () {
-    this.timeout(300_000);
+  it('is checked while Python loads, and again when a module that it imports changes', async () => {
     const server = startServer(['--stdio']);
     const uri = uriOf('a.syncline');
     const finds = async (code: string): Promise<Diagnostic[]> => {

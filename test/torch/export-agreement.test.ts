@@ -110,8 +110,7 @@ describe('an exported method on four processes', () => {
   const simulated: Simulated[] = [];
   let ranks: Readonly<Record<'cpu' | 'device', readonly (readonly OfRank[])[]>>;
 
-  before(async function () {
-    this.timeout(1_500_000);
+  before(async () => {
     rmSync(FOLDER, { recursive: true, force: true });
     mkdirSync(FOLDER, { recursive: true });
     writeFileSync(path.join(FOLDER, 'model.py'), model);

@@ -51,8 +51,7 @@ describe('an interrupted sweep of a PyTorch model', () => {
     return stderr;
   }
 
-  it('runs no finished point twice, and reuses nothing after the model has changed', async function () {
-    this.timeout(900_000);
+  it('runs no finished point twice, and reuses nothing after the model has changed', async () => {
     for (const delay of fc.sample(fc.noBias(fc.nat(450)), { numRuns: N_KILLS, seed: 1 }))
       await run('killed', 'SIGKILL', delay);
     assert.match(await run('killed'), /sweep: reused \d+ finished runs? of the interrupted command/);

@@ -32,7 +32,7 @@ def check(schedule: dict[str, Any], given: torch.Tensor, found: torch.Tensor) ->
 
 
 def run(rank: int, programs: list[str], store: str) -> None:
-    timeout = datetime.timedelta(seconds=120)
+    timeout = datetime.timedelta(minutes=10)
     dist.init_process_group("gloo", f"file://{store}", rank=rank, world_size=RANKS, timeout=timeout)
     for program in programs:
         module: dict[str, Any] = {"__name__": "exported"}

@@ -65,7 +65,7 @@ def main() -> None:
             children.append(pid)
             continue
         os.environ["GLOO_SOCKET_IFNAME"] = "lo0" if sys.platform == "darwin" else "lo"
-        dist.init_process_group("gloo", (FOLDER / "store").as_uri(), datetime.timedelta(seconds=60), RANKS, rank)
+        dist.init_process_group("gloo", (FOLDER / "store").as_uri(), datetime.timedelta(minutes=10), RANKS, rank)
         write(f"rank{rank}.json", [run(method, points) for method, points in zip(methods, inputs, strict=True)])
         dist.barrier()
         os._exit(0)

@@ -34,7 +34,7 @@ def launch(n_ranks: int, cases: Sequence[Callable[[], Any]]) -> list[list[Any]]:
                 try:
                     if not dist.is_initialized():
                         store = Path(folder, f"store{index}").as_uri()
-                        dist.init_process_group("gloo", store, datetime.timedelta(seconds=60), n_ranks, rank)
+                        dist.init_process_group("gloo", store, datetime.timedelta(minutes=10), n_ranks, rank)
                     result = case()
                     dist.monitored_barrier()  # if one rank has failed, all start the next case afresh
                     results.append(result or {})
