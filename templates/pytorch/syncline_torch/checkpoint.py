@@ -124,7 +124,7 @@ class LoadedWeights:
             self._weights.x.copy_(self._own)
             self._weights.write()
 
-    @torch.compiler.disable
+    @torch._disable_dynamo
     def release(self, *_: object) -> None:
         if self._handles:
             while self._handles:

@@ -98,7 +98,7 @@ class MethodOptimizer(torch.optim.Optimizer):
         finally:
             self._hook.isPaused = before
 
-    @torch.compiler.disable
+    @torch._disable_dynamo  # as in `torch.optim`; `torch.compiler.disable` would import the compiler with this module
     @torch.no_grad()
     def step(
         self,

@@ -93,7 +93,7 @@ def ddpWatchers() -> weakref.WeakSet[DdpWatcher]:
     return weakref.WeakSet()
 
 
-@torch.compiler.disable
+@torch._disable_dynamo
 def beforeDdpForward(ddp: nn.Module, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
     for watcher in ddpWatchers():
         watcher.beforeForward(ddp)
