@@ -160,6 +160,10 @@ export const otherEntry = (list: Locator): Promise<string | undefined> =>
 /** Checks that the open point has the value of its row in `column`, unless it is unfinished, and returns its heading. */
 export async function checkPoint(host: PanelHost, after: string, column: string): Promise<string> {
   const point = host.panel.locator('.point');
+  // On a busy machine, a short run without stored curves is too slow to be replayed unasked.
+  const question = point.getByText('These results have no curves of this point');
+  await point.locator(PLOTS).or(question).first().waitFor();
+  if (await question.isVisible()) await point.getByRole('button', { name: 'Start the replay' }).click();
   await point.locator(PLOTS).first().waitFor();
   const place = (await point.locator('h2').first().textContent()) ?? '';
   if (await point.getByText('Unfinished:').count()) {
