@@ -6,8 +6,8 @@
 
 /** Powers of two within [min, max]. If there are more than `nMost`, only every k-th one. */
 export function powerOfTwoTicks(min: number, max: number, nMost: number): number[] {
-  const first = Math.ceil(Math.log2(min) - ROUNDING);
-  const last = Math.floor(Math.log2(max) + ROUNDING);
+  const first = Math.ceil(Math.log2(positiveFinite(min)) - ROUNDING);
+  const last = Math.floor(Math.log2(positiveFinite(max)) + ROUNDING);
   const stride = Math.max(1, Math.ceil((last - first + 1) / Math.max(1, nMost)));
   return range(first, last, stride).map((exponent) => 2 ** exponent);
 }
@@ -16,10 +16,11 @@ export function powerOfTwoTicks(min: number, max: number, nMost: number): number
  * 1, 2 and 5 times powers of ten within [min, max]. If there are too many, only powers of ten, or every k-th of them.
  */
 export function powerOfTenTicks(min: number, max: number, nMost: number): number[] {
-  const first = Math.floor(Math.log10(min) - ROUNDING);
-  const last = Math.ceil(Math.log10(max) + ROUNDING);
+  const first = Math.floor(Math.log10(positiveFinite(min)) - ROUNDING);
+  const last = Math.ceil(Math.log10(positiveFinite(max)) + ROUNDING);
   const decades = range(first, last, 1);
-  const within = (value: number) => value >= min * (1 - ROUNDING) && value <= max * (1 + ROUNDING);
+  const within = (value: number) =>
+    value === positiveFinite(value) && value >= min * (1 - ROUNDING) && value <= max * (1 + ROUNDING);
   const fine = decades.flatMap((e) => [1, 2, 5].map((m) => power(m, e))).filter(within);
   if (fine.length <= nMost) return fine;
   const coarse = decades.map((e) => power(1, e)).filter(within);
@@ -42,6 +43,9 @@ export function linearTicks(min: number, max: number, nMost: number): number[] {
   }
   return [];
 }
+
+/** The rounded end of an axis is 0 for a loss that underflows, and infinite for one that overflows. */
+const positiveFinite = (value: number): number => Math.min(Math.max(value, Number.MIN_VALUE), Number.MAX_VALUE);
 
 /** Relative tolerance for rounding errors of values such as `log2(2 ** 29)`. */
 const ROUNDING = 1e-9;

@@ -57,3 +57,12 @@ describe('ticks of a linear colour bar', () => {
     assert.deepEqual(linearTicks(1234, 5678, 5), [2000, 3000, 4000, 5000]);
   });
 });
+
+describe('ticks of a logarithmic axis whose ends were rounded to 0 and infinity', () => {
+  it('are a few positive, finite numbers', () => {
+    for (const ticksOf of [powerOfTenTicks, powerOfTwoTicks]) {
+      const ticks = ticksOf(0, Number.POSITIVE_INFINITY, 5);
+      assert.equal(ticks.filter((tick) => tick > 0 && Number.isFinite(tick)).length, 5);
+    }
+  });
+});
