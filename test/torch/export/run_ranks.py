@@ -45,8 +45,8 @@ def count_bytes() -> None:
 
         setattr(dist, name, call)
 
-    counted("all_reduce", lambda v: 2 * (RANKS - 1) / RANKS * v.nbytes)
-    counted("all_gather", lambda _, v: (RANKS - 1) * v.nbytes)
+    counted("all_reduce", lambda v, *_: 2 * (RANKS - 1) / RANKS * v.nbytes)
+    counted("all_gather", lambda _parts, v, *_: (RANKS - 1) * v.nbytes)
     counted("batch_isend_irecv", lambda calls: sum(one.tensor.nbytes for one in calls if one.op is dist.isend))
 
 
