@@ -105,6 +105,12 @@ const DIVIDED_STEPS: ByOperation<Experiment['run'], DividedStep | undefined, [Sc
     return 'finding' in found ? undefined : found;
   },
   train: (run, scope, catalog) => {
+    if (run.workers?.op === 'kind') {
+      // Only sites have a memory table, and validating other workers at every point would delay the hover.
+      const site = catalog.find('workers', run.workers.kind)?.site;
+      const topology = site && run.workers.args[site.topology];
+      if (!topology || topology.op === 'literal') return undefined;
+    }
     const workers = run.workers && validKindAt('workers', run.workers, scope, catalog);
     const found = workers && stepOfSite(workers, catalog);
     return found && 'memory' in found ? found : undefined;
