@@ -118,8 +118,7 @@ describe('compatibility with version 0.2.0: commands', () => {
       JSON.parse(before('schedule.trace')),
       JSON.parse(await printed(0, ...schedule, 'trace', '--size', '1 MiB')),
     );
-    const tags = (xml: string): string[] => xml.match(/<\w+|\w+(?==")/g) ?? [];
-    hasAll(tags(before('schedule.msccl')), tags(await printed(0, ...schedule, 'msccl')));
+    assert.equal(await printed(0, ...schedule, 'msccl'), before('schedule.msccl'));
     const marks = (text: string): string[] => text.match(/::\w+|\b\w+(?==)/g) ?? [];
     hasAll(
       marks(before('check.github')),

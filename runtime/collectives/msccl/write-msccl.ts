@@ -261,12 +261,14 @@ function xmlOf(
   const lines = [
     `<algo name="${plain}" proto="Simple" nchannels="${nChannels}" nchunksperloop="${nChunks}" ngpus="${nRanks}" coll="${word}" inplace="${Number(!isExchange)}" outofplace="${Number(isExchange)}" minBytes="0" maxBytes="${NO_END}">`,
   ];
+  // The sends of a single thread block are ordered already.
+  const hasOrder = ranks.some((blocks) => blocks.filter(({ send }) => send >= 0).length > 1);
   ranks.forEach((blocks, rank) => {
     const pairs = isExchange ? pairPlaces(schedule, rank) : undefined;
     const placeOf = (chunk: number): Place => (pairs && chunk >= 0 ? pairs.placeOf(chunk) : { buffer, offset: chunk });
     const body = blocks.flatMap(({ id, send, receive, channel, instructions }) => [
       `    <tb id="${id}" send="${send}" recv="${receive}" chan="${channel}">`,
-      ...instructions.map((one) => lineOf(one, placeOf(one.chunk))),
+      ...instructions.map((one) => lineOf(hasOrder ? one : { ...one, order: undefined }, placeOf(one.chunk))),
       '    </tb>',
     ]);
     const sizeOf = (one: string): number => (isExchange || one === buffer ? nChunks : 0);

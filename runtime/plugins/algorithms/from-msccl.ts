@@ -22,7 +22,7 @@ on the program.
 **Needs** as many ranks as the file has GPUs. Programs in which a GPU has two partial sums of a chunk and sends both cannot be
 simulated.
 
-\`syncline schedule ALGORITHM --on TOPOLOGY --format msccl\` writes such a file from any algorithm. Its sends have an additional attribute
+\`syncline schedule ALGORITHM --on TOPOLOGY --format msccl\` writes such a file from any algorithm. Concurrent sends have an additional attribute
 \`order\`, which MSCCL ignores, so that they are read back in the same order. The time can differ if the schedule has explicit routes or barriers,
 which are not stored, or messages of shards that are not adjacent in the buffer, which are split.
 
