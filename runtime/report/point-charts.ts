@@ -65,6 +65,8 @@ const differ = (values: Values): boolean => values.some((value) => value !== nul
 
 /** Whether a logarithmic scale is better for these values. */
 function spansDecades(values: Values): boolean {
+  // A metric that starts at 0, such as the consensus error, can have a rounding error there.
+  if (Math.abs(values[0] ?? 1) < 1e-20 * Math.abs(values[1] ?? 0)) return false;
   const known = values.filter((value): value is number => value !== null && value !== 0);
   const least = known.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
   return least > 0 && known.some((value) => value > 30 * least);
