@@ -7,6 +7,7 @@
 import type { Schedule, TransferSink } from '../../api/schedule.ts';
 import { FileError } from '../../base/files/file-error.ts';
 import { type Move, type Outcome, OWN } from './execute.ts';
+import { type ImportedTransfer, joinParts } from './join-parts.ts';
 import { errorAt, type Program } from './program.ts';
 
 /** A value that a rank has of a chunk, while moves read it. */
@@ -71,7 +72,9 @@ export function scheduleOf(program: Program, { moves, results }: Outcome): Sched
     if (step.order) order.before(start, message, Math.min(step.order.step, nMessages));
   const steps = order.solve();
   if (!steps) throw new FileError(1, 'the partial sums of this algorithm cannot be arranged into a sequence of steps');
-  return emitterOf(nRanks, nChunks, moves, isCopy, steps);
+  const transfers = transfersByStep(moves, isCopy, steps);
+  // The number of a chunk of an all-to-all is its source and destination, so it must stay.
+  return emitterOf(nRanks, nChunks, collective === 'allToAll' ? transfers : joinParts(transfers, nChunks));
 }
 
 /** The successive values of each rank and chunk: growing sums while they contain its own contribution, then received values. */
@@ -164,23 +167,8 @@ function createOrder(nMessages: number) {
   };
 }
 
-interface Transfer {
-  readonly index: number;
-  readonly copies: boolean;
-  readonly chunk: number;
-  readonly src: number;
-  readonly dst: number;
-  count: number;
-}
-
-function emitterOf(
-  nRanks: number,
-  nChunks: number,
-  moves: readonly Move[],
-  isCopy: Uint8Array,
-  steps: Int32Array,
-): Schedule {
-  const byStep: Transfer[][] = [];
+function transfersByStep(moves: readonly Move[], isCopy: Uint8Array, steps: Int32Array): ImportedTransfer[][] {
+  const byStep: ImportedTransfer[][] = [];
   moves.forEach(({ message, chunk, src, dst, step: { order } }, i) => {
     byStep[steps[message]] ??= [];
     const step = byStep[steps[message]];
@@ -188,16 +176,21 @@ function emitterOf(
     const copies = isCopy[i] === 1;
     const goesOn = i > 0 && moves[i - 1].message === message && last?.copies === copies;
     if (last && goesOn && last.chunk + last.count === chunk) last.count++;
-    else step.push({ index: order?.index ?? 0, copies, chunk, src, dst, count: 1 });
+    else step.push({ order, copies, chunk, src, dst, count: 1 });
   });
-  const full = byStep.filter((step) => step !== undefined).map((step) => step.sort((a, b) => a.index - b.index));
+  return byStep
+    .filter((step) => step !== undefined)
+    .map((step) => step.sort((a, b) => (a.order?.index ?? 0) - (b.order?.index ?? 0)));
+}
+
+function emitterOf(nRanks: number, nChunks: number, steps: readonly (readonly ImportedTransfer[])[]): Schedule {
   return {
     nRanks,
     nChunks,
-    nSteps: full.length,
-    stepsPerPhase: full.length / 2,
+    nSteps: steps.length,
+    stepsPerPhase: steps.length / 2,
     emit: (step: number, out: TransferSink): void => {
-      for (const { copies, chunk, src, dst, count } of full[step]) {
+      for (const { copies, chunk, src, dst, count } of steps[step]) {
         if (copies) out.copy(chunk, src, dst, count);
         else out.reduce(chunk, src, dst, count);
       }

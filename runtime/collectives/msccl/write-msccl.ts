@@ -7,8 +7,8 @@
 import { type Collective, infoOf } from '../../api/collective.ts';
 import type { Schedule } from '../../api/schedule.ts';
 import { inPairs, pairPlaces } from './in-pairs.ts';
-import { inPartsOfRanks } from './in-parts-of-ranks.ts';
 import type { Place } from './program.ts';
+import { shardOffsets } from './shard-offsets.ts';
 
 /** Limits of RCCL, the lowest of the three. Messages with more chunks are split. */
 const MOST = { steps: 64, blocks: 64, blocksPerChannel: 32, channels: 32, elements: 4096, count: 71 } as const;
@@ -27,7 +27,7 @@ interface Message {
 
 interface Instruction {
   readonly type: 's' | 'r' | 'rrc' | 'cpy' | 'nop';
-  /** For a send: `step-index` in the schedule. MSCCL ignores it, and leaves the order of thread blocks open. */
+  /** For a send: `step-index` of its transfer in the schedule. MSCCL ignores it, and leaves the order of thread blocks open. */
   order?: string;
   readonly chunk: number;
   readonly count: number;
@@ -60,9 +60,10 @@ export function writeMsccl(given: Schedule, name: string, collective?: Collectiv
   if (collective && !isGathered && !isExchange && holders?.last !== 'part')
     return { refusal: 'only all-reduces, all-gathers, reduce-scatters and all-to-alls can be written' };
   if (given.nSteps === 0) return { refusal: 'a single rank sends nothing' };
-  const schedule = isExchange ? inPairs(given) : collective ? inPartsOfRanks(given, isGathered) : given;
+  const schedule = isExchange ? inPairs(given) : given;
   if (!schedule) return { refusal: 'the format has no all-to-all with `imbalance`' };
-  const steps = Array.from({ length: schedule.nSteps }, (_, step) => messagesOf(schedule, step));
+  const offsets = collective && !isExchange ? shardOffsets(schedule, isGathered) : undefined;
+  const steps = Array.from({ length: schedule.nSteps }, (_, step) => messagesOf(schedule, step, offsets));
   let refusal = '';
   // Each part of the steps uses its own channels, so that the thread blocks are short enough.
   for (let nParts = 1; nParts <= Math.min(MOST.channels, steps.length); nParts++) {
@@ -109,18 +110,16 @@ function channelsFor(steps: readonly (readonly Message[])[], nParts: number) {
   return { nChannels, channelOf };
 }
 
-function messagesOf(schedule: Schedule, step: number): readonly Message[] {
+/** A transfer is split where its chunks are not adjacent in the buffer. `offsets` is absent if they are numbered like it. */
+function messagesOf(schedule: Schedule, step: number, offsets: Int32Array | undefined): readonly Message[] {
+  const offsetOf = (chunk: number): number => offsets?.[chunk] ?? chunk;
   const messages: Message[] = [];
   const add = (copies: boolean, chunk: number, src: number, dst: number, count: number): void => {
-    for (let done = 0; done < count; done += MOST.count) {
-      messages.push({
-        order: `${step}-${messages.length}`,
-        copies,
-        chunk: chunk + done,
-        src,
-        dst,
-        count: Math.min(MOST.count, count - done),
-      });
+    const order = `${step}-${messages.length}`;
+    for (let first = chunk, end = chunk + 1; first < chunk + count; end++) {
+      if (end < chunk + count && end - first < MOST.count && offsetOf(end) === offsetOf(end - 1) + 1) continue;
+      messages.push({ order, copies, chunk: offsetOf(first), src, dst, count: end - first });
+      first = end;
     }
   };
   schedule.emit(step, {
@@ -261,8 +260,7 @@ function xmlOf(
   const lines = [
     `<algo name="${plain}" proto="Simple" nchannels="${nChannels}" nchunksperloop="${nChunks}" ngpus="${nRanks}" coll="${word}" inplace="${Number(!isExchange)}" outofplace="${Number(isExchange)}" minBytes="0" maxBytes="${NO_END}">`,
   ];
-  // The sends of a single thread block are ordered already.
-  const hasOrder = ranks.some((blocks) => blocks.filter(({ send }) => send >= 0).length > 1);
+  const hasOrder = ranks.some(needsOrder);
   ranks.forEach((blocks, rank) => {
     const pairs = isExchange ? pairPlaces(schedule, rank) : undefined;
     const placeOf = (chunk: number): Place => (pairs && chunk >= 0 ? pairs.placeOf(chunk) : { buffer, offset: chunk });
@@ -276,6 +274,13 @@ function xmlOf(
     lines.push(`  <gpu id="${rank}" ${sizes}>`, ...body, '  </gpu>');
   });
   return [...lines, '</algo>', ''].join('\n');
+}
+
+/** The sends of a single thread block are ordered already, but the parts of a split transfer must still be recognized. */
+function needsOrder(blocks: readonly Block[]): boolean {
+  const sending = blocks.filter(({ send }) => send >= 0);
+  const orders = sending.flatMap(({ instructions }) => instructions.flatMap(({ order }) => order ?? []));
+  return sending.length > 1 || new Set(orders).size < orders.length;
 }
 
 function lineOf({ type, count, wait, index, isWaitedFor, order }: Instruction, { buffer, offset }: Place): string {

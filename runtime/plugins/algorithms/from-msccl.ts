@@ -22,9 +22,9 @@ on the program.
 **Needs** as many ranks as the file has GPUs. Programs in which a GPU has two partial sums of a chunk and sends both cannot be
 simulated.
 
-\`syncline schedule ALGORITHM --on TOPOLOGY --format msccl\` writes such a file from any algorithm. Concurrent sends have an additional attribute
-\`order\`, which MSCCL ignores, so that they are read back in the same order. The time can differ if the schedule has explicit routes or barriers,
-which are not stored, or messages of shards that are not adjacent in the buffer, which are split.
+\`syncline schedule ALGORITHM --on TOPOLOGY --format msccl\` writes such a file from any algorithm. Concurrent sends, and the parts of a message whose
+shards are not adjacent in the buffer, have an additional attribute \`order\`, which MSCCL ignores, so that the same messages are read back in the same
+order. The time can differ if the schedule has explicit routes or barriers, which are not stored.
 
 **Validated**: all 47 all-reduces of RCCL and of Azure's MSCCL executor are read and verified; their ring takes as long as \`ring\`.
 So are ten all-gathers and all-to-alls of RCCL. Built-in algorithms that are written to XML and read again send the same chunks.`,

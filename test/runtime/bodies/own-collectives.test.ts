@@ -133,12 +133,11 @@ describe('a written collective', () => {
   });
 });
 
-// Not for the halves of `hierarchical`: their messages have shards that are apart in NCCL's buffer, and are split.
 describe('an MSCCL export, read again, takes the same time', () => {
   for (const [word, algorithms] of Object.entries({
-    allreduce: ['ring', 'direct', 'bruck'],
-    allgather: ['sparbit', 'ring', 'direct', 'bruck'],
-    reducescatter: ['aroundRing', 'ring', 'direct', 'bruck'],
+    allreduce: ['ring', 'direct', 'bruck', 'hierarchical'],
+    allgather: ['sparbit', 'ring', 'direct', 'bruck', 'hierarchical'],
+    reducescatter: ['aroundRing', 'ring', 'direct', 'bruck', 'hierarchical'],
     alltoall: ['byBits', 'twoLevel', 'direct', 'bruck', 'hierarchical'],
   })) {
     for (const [nth, name] of algorithms.entries()) {
