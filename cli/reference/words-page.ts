@@ -1,4 +1,4 @@
-/** The tables of all words of methods on their page, from the records of the words. */
+/** The tables of all functions and variables of method bodies in `docs/reference/methods.md`. */
 import { usageOf } from '../../language/semantics/methods/word-types.ts';
 import { MEETING_WORDS, ORIGIN_WORDS } from '../../runtime/bodies/methods/words/asynchrony.ts';
 import { FOLD_WORDS } from '../../runtime/bodies/methods/words/folds.ts';
@@ -9,21 +9,23 @@ import { ENERGY_WORDS, GRID_WORDS } from '../../runtime/bodies/methods/words/ora
 import { RANDOM_WORDS } from '../../runtime/bodies/methods/words/random.ts';
 import { SAMPLE_WORDS } from '../../runtime/bodies/methods/words/samples.ts';
 import { SVD_WORDS } from '../../runtime/bodies/methods/words/singular-values.ts';
+import { SMOOTHNESS_WORDS } from '../../runtime/bodies/methods/words/smoothness.ts';
 import { TRAINING_WORDS } from '../../runtime/bodies/methods/words/training.ts';
 import { VECTOR_WORDS } from '../../runtime/bodies/methods/words/vectors.ts';
 import type { Word } from '../../runtime/bodies/methods/words/word.ts';
 
-const HEADING = '## All words\n';
+const HEADING = '## All functions and variables\n';
 
 const GROUPS: Readonly<Record<string, readonly Word[]>> = {
   'a worker': TRAINING_WORDS,
   messages: MESSAGE_WORDS,
   'asynchronous methods': [...ORIGIN_WORDS, ...MEETING_WORDS],
-  folds: FOLD_WORDS,
+  reductions: FOLD_WORDS,
   'vectors and layers': VECTOR_WORDS,
   matrices: [...MATRIX_WORDS, ...SVD_WORDS, ORBIT],
   'random numbers': RANDOM_WORDS,
   'data sets': SAMPLE_WORDS,
+  'smoothness constants': SMOOTHNESS_WORDS,
   'energy-based models': ENERGY_WORDS,
   'kernel methods on a grid': GRID_WORDS,
 };
