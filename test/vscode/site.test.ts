@@ -131,7 +131,7 @@ describe('the site', () => {
   });
 
   it('shows the chart of an example, and opens its text in the playground', async () => {
-    const page = await open('getting-started');
+    const page = await open('tutorial/first-experiment');
     const chart = page.locator('.result img').first();
     await chart.scrollIntoViewIfNeeded();
     await chart.evaluate((image: HTMLImageElement) => image.decode());
