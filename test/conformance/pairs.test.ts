@@ -1,6 +1,7 @@
 /**
  * Methods with pairs of features: a seeded sample, whose size `SYNCLINE_PAIR_SAMPLES` changes. `SYNCLINE_PAIRS=N` runs
  * every method with every feature, and every pair with N families of methods. Both write out/pairs.json.
+ * `SYNCLINE_PAIR_FILTER` is a regular expression that selects cases by their titles, such as `sgd(LR) + fault + nccl`.
  */
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
@@ -12,7 +13,7 @@ import { LISTED_FAMILIES, OTHER_FAMILIES } from './pairs/methods.ts';
 import { type Violation, violationsOf } from './pairs/oracles.ts';
 import { experimentOf, outcomeOf, outcomes, titleOf } from './pairs/outcomes.ts';
 
-const { SYNCLINE_PAIRS, SYNCLINE_PAIR_SAMPLES } = process.env;
+const { SYNCLINE_PAIRS, SYNCLINE_PAIR_SAMPLES, SYNCLINE_PAIR_FILTER = '' } = process.env;
 
 async function* combinations(): AsyncGenerator<readonly [family: readonly string[], features: readonly Feature[]]> {
   const random = seededStream('pairs');
@@ -49,8 +50,10 @@ describe('pairs of training features', () => {
     if (isRequested) this.timeout(0);
     const violations: Violation[] = [];
     for await (const [family, features] of combinations()) {
-      for (const [k, method] of family.entries())
+      for (const [k, method] of family.entries()) {
+        if (!titleOf({ method, features }).match(SYNCLINE_PAIR_FILTER)) continue;
         violations.push(...(await violationsOf({ method, features }, family[k - 1])));
+      }
     }
     const unexplained = violations.filter((violation) => !reasonOf(violation));
     const nRefused = [...outcomes.values()].filter(({ isRefused }) => isRefused).length;
