@@ -72,7 +72,7 @@ export function planJob(
         faults: [],
       });
       if (!routed.ok) return routed;
-      result = collective.run(candidate, limit * seeds.length - sum, routed.value);
+      result = collective.trial(candidate, limit * seeds.length - sum, routed.value);
       if (!result.ok) return result;
       sum += result.metrics.time ?? 0;
     }
@@ -83,7 +83,7 @@ export function planJob(
     if (!found.ok || collective.engine.hasLibraryCosts) return 0;
     const busiest = (seed: number): number =>
       linkShares(routedWith(found.value.job, seed)).reduce(
-        (most, share, link) => Math.max(most, share / cables.bandwidth[link]),
+        (most, share, link) => Math.max(most, share / (cables.rated ?? cables.bandwidth)[link]),
         0,
       );
     return (collective.size * seeds.reduce((sum, seed) => sum + busiest(seed), 0)) / seeds.length;

@@ -16,6 +16,7 @@ import { networkOfGroup, unfitGroups } from '../../collectives/schedule/in-group
 import { measureAllReduce } from '../../engines/all-reduce.ts';
 import type { SizedJob } from '../../engines/fabric/job-state.ts';
 import { type Arranged, arranged } from '../../networks/arrange/arrange.ts';
+import { asRated } from '../../networks/arrange/nominal-speeds.ts';
 import type { Fabric } from '../../networks/routing/fabric-of.ts';
 import { kindContent } from '../content-id.ts';
 import { failed, type PointResult } from '../point-result.ts';
@@ -55,6 +56,8 @@ export interface PreparedCollective {
   runnableOf(candidate: CandidateInForm): Prepared<CountedSchedule>;
   /** `instead` replaces the schedule of the candidate by the same one on a fabric. */
   run(candidate: CandidateInForm, limit?: number, instead?: CountedSchedule): PointResult;
+  /** The same at the rated speeds of the links, which are all that an algorithm knows when it selects a candidate. */
+  trial: PreparedCollective['run'];
   traced(candidate: CandidateInForm, instead?: CountedSchedule): Prepared<TracedRun>;
   /** Runs the candidates. `trials` replaces how they are timed and bounded. */
   fastest(trials?: Pick<Trials<CandidateInForm>, 'run' | 'leastOf'>): Fastest<CandidateInForm>;
@@ -112,15 +115,19 @@ export function createCollectives(catalog: Catalog, { isTimeOnly }: CollectiveOp
     // Groups and lists consist of ranks with given numbers.
     const byLinks = groups || spec.messages ? undefined : byLinksOf(catalog, algorithm, collective);
     const named = descriptorIn('algorithm', algorithm, catalog);
-    const job = jobNetwork(network.value, named, spec);
+    const { madeBy } = infoOf(collective ?? 'allReduce');
+    const isChosen =
+      named?.candidates !== undefined &&
+      !(madeBy && named[madeBy]) &&
+      (!spec.messages || named.hasLibraryCosts === true);
+    const planned = isChosen ? asRated(network.value) : network.value;
+    const hasUnnoticedLinks = planned !== network.value;
+    const job = jobNetwork(planned, named, spec);
     const forms = formsOf(job.network, byLinks);
     /** In each form, the part of the network that the ranks of one group use. */
     const parts = forms.map((form) => (groups ? networkOfGroup(form, groups) : arranged(form).network));
     const listed = spec.messages && prepareMessages(catalog, spec.messages, named, arranged(job.network));
     if (listed && !listed.ok) return listed;
-    const { madeBy } = infoOf(collective ?? 'allReduce');
-    const isChosen =
-      named?.candidates !== undefined && !(madeBy && named[madeBy]) && (!listed || named.hasLibraryCosts === true);
     const payload =
       listed?.value.size ?? (nRanks / parts[0].shape.nRanks) * bytesOfChunks(size, collective, imbalance, parts[0]);
     const speedup = speedupOf(catalog, spec);
@@ -138,7 +145,7 @@ export function createCollectives(catalog: Catalog, { isTimeOnly }: CollectiveOp
       const kind = forMessage(candidate.algorithm, size, parts[form], catalog, collective);
       const found = request({
         written: forms[form],
-        networkKey: `${topologyKey} ${job.key} ${byLinks} ${form}`,
+        networkKey: `${topologyKey} ${job.key} ${byLinks} ${form} ${hasUnnoticedLinks}`,
         algorithm: kind,
         keepsNumbers: arranged(forms[form]).vertices !== undefined && (groups !== undefined || !ordersRanks(kind)),
         collective,
@@ -148,7 +155,9 @@ export function createCollectives(catalog: Catalog, { isTimeOnly }: CollectiveOp
       requested.set(candidate, found);
       return found;
     };
-    const orderOf: PreparedCollective['orderOf'] = ({ form = 0 }) => inPlacedNumbers(arranged(forms[form]), job);
+    const ratedOrderOf = ({ form = 0 }: CandidateInForm): Arranged => inPlacedNumbers(arranged(forms[form]), job);
+    const orderOf: PreparedCollective['orderOf'] = (candidate) =>
+      hasUnnoticedLinks ? atSpeedsOf(network.value, ratedOrderOf(candidate)) : ratedOrderOf(candidate);
     const runnableOf = (candidate: CandidateInForm, instead?: CountedSchedule): Prepared<CountedSchedule> =>
       instead ? { ok: true, value: instead } : scheduleOf(candidate).runnable();
     const { descriptor, values } = ofEngine.value;
@@ -156,11 +165,19 @@ export function createCollectives(catalog: Catalog, { isTimeOnly }: CollectiveOp
     const exchange = madeBy === 'exchange' && named?.collectiveOf ? runnableOf(only) : undefined;
     const most = payload * ((exchange?.ok && exchange.value.schedule.bufferFactor) || 1);
 
+    const actualPart = (): Network =>
+      groups ? networkOfGroup(atSpeedsOf(network.value, job).network, groups) : orderOf(only).network;
+
     /** A search for chunks meets schedules again that have run to their end. */
     const finished = new WeakMap<RunnableSchedule, EngineRun>();
-    const run: PreparedCollective['run'] = (candidate, limit = Number.POSITIVE_INFINITY, instead = undefined) => {
+    const runAt = (
+      isRated: boolean,
+      candidate: CandidateInForm,
+      limit = Number.POSITIVE_INFINITY,
+      instead?: CountedSchedule,
+    ): PointResult => {
       const { protocol } = candidate;
-      const inOrder = orderOf(candidate).network;
+      const inOrder = (isRated ? ratedOrderOf(candidate) : orderOf(candidate)).network;
       const startup = protocol?.startup ?? 0;
       const runnable = runnableOf(candidate, instead);
       if (!runnable.ok) return runnable;
@@ -168,15 +185,15 @@ export function createCollectives(catalog: Catalog, { isTimeOnly }: CollectiveOp
       const simulate = (on: Network, within?: number): EngineRun =>
         descriptor.simulate(on, runnable.value, most, values, within);
       const own = protocol?.run?.(inOrder, runnable.value, most, { simulate, isRequested: !descriptor.isDefault });
-      const known = protocol ? own : finished.get(runnable.value);
+      const known = protocol || !isRated ? own : finished.get(runnable.value);
       const found = known ?? simulate(protocol ? protocol.on(inOrder) : inOrder, limit - startup);
-      if (!protocol && found.time <= limit) finished.set(runnable.value, found);
+      if (!protocol && isRated && found.time <= limit) finished.set(runnable.value, found);
       const timed = own ?? { ...found, time: found.time + startup };
       const metrics =
         listed?.value.measure(timed, speedup) ??
         (isTimeOnly && !isChosen
           ? { time: timed.time }
-          : measureAllReduce(parts[0], schedule, size, timed, collective, imbalance, speedup));
+          : measureAllReduce(isRated ? parts[0] : actualPart(), schedule, size, timed, collective, imbalance, speedup));
       const ofDefault = fabric ? descriptor.choose?.({ nRanks: 1, nTransfers: () => 0 }) : ofFormulas;
       const notes = [...job.notes, ...(candidate.notes ?? []), ...(found.notes ?? [])];
       const ran = {
@@ -186,6 +203,8 @@ export function createCollectives(catalog: Catalog, { isTimeOnly }: CollectiveOp
       };
       return { ok: true, metrics: { ...metrics, ...found.metrics }, ...ran };
     };
+    const trial: PreparedCollective['trial'] = (...args) => runAt(true, ...args);
+    const run: PreparedCollective['run'] = (...args) => runAt(!hasUnnoticedLinks, ...args);
     const traced: PreparedCollective['traced'] = (candidate, instead) => {
       const runnable = runnableOf(candidate, instead);
       if (!runnable.ok) return runnable;
@@ -202,6 +221,7 @@ export function createCollectives(catalog: Catalog, { isTimeOnly }: CollectiveOp
       orderOf,
       runnableOf,
       run,
+      trial,
       traced,
     };
     if (!isChosen) {
@@ -230,11 +250,22 @@ export function createCollectives(catalog: Catalog, { isTimeOnly }: CollectiveOp
       const runnable = runnableOf(candidate);
       return runnable.ok ? runnable.value.nTransfers : 0;
     };
-    const fastest: PreparedCollective['fastest'] = (trials) =>
-      fastestCandidate(candidates, { run, leastOf, roughLeastOf, nTransfersOf, ...trials });
+    const fastest: PreparedCollective['fastest'] = (trials) => {
+      const found = fastestCandidate(candidates, { run: trial, leastOf, roughLeastOf, nTransfersOf, ...trials });
+      if (!hasUnnoticedLinks || !found.candidate || !found.result.ok) return found;
+      const result = run(found.candidate);
+      return { ...found, result: result.ok ? { ...result, chosen: found.result.chosen } : result };
+    };
     return { ok: true, value: { ...prepared, candidates, fastest } };
   };
   return { networkOf, prepare };
+}
+
+/** An order that was found at the rated speeds of `actual`, with the speeds that its links really have. */
+function atSpeedsOf(actual: Network, order: Arranged): Arranged {
+  const { network, links } = order;
+  const bandwidth = network.bandwidth.map((_, link) => actual.bandwidth[links?.[link] ?? link]);
+  return { ...order, network: { ...network, bandwidth, rated: network.rated ?? network.bandwidth } };
 }
 
 /** Passes the message size to algorithms that depend on it. */

@@ -16,7 +16,7 @@ numbered from 0, switches after the last rank.
 **after** Until this time, training runs have the full bandwidth. A single all-reduce starts at 0 s, and uses the network as it is at that time.
 
 **Algorithms** \`nccl\`, \`best\` and the rings know about the slow cable, as they would in a hand-written topology with the same links, and may avoid it.
-With \`noticed: false\`, or if it becomes slow \`after\` the start, they keep the order of the ranks that a topology such as \`torus\` gives them.
+With \`noticed: false\`, or if it becomes slow \`after\` the start, they keep the algorithm and the order of the ranks that they have on the healthy network.
 
 **Several weak links** are nested calls of \`weakLink\`. The time \`after\` of the outer one applies to all.
 
@@ -54,9 +54,10 @@ With \`noticed: false\`, or if it becomes slow \`after\` the start, they keep th
     const whole = builtOf(network);
     if (after > 0) return whole;
     const weak = new Set(linksBetween(whole, from, to));
+    const slowed = (rates: Float64Array) => rates.map((rate, link) => (weak.has(link) ? rate * speed : rate));
     const changed =
       speed > 0
-        ? { ...whole, bandwidth: whole.bandwidth.map((rate, link) => (weak.has(link) ? rate * speed : rate)) }
+        ? { ...whole, bandwidth: slowed(whole.bandwidth), ...(whole.rated && { rated: slowed(whole.rated) }) }
         : buildNetwork(withoutCable(whole.shape, weak.size), whole.interfaces, (add) => {
             for (const link of otherLinks(whole, from, to)) {
               add(whole.from[link], whole.to[link], whole.bandwidth[link], whole.latency[link]);

@@ -34,6 +34,23 @@ describe('weakLink', () => {
     assert(Math.abs((await timeOf(true)) / (await timeOf(false)) - 1) < 0.1);
   });
 
+  it('does not change what `nccl` and `best` select if it is not noticed', async () => {
+    const cable = 'leafSpine(2, 4, 2, bandwidth: 1 GB/s, latency: 0 s), 0, 8, speed: 5%';
+    for (const algorithm of ['nccl', 'best']) {
+      const timeOn = async (network: string) =>
+        (await runText(`allreduce 1 MB on ${network} using ${algorithm}`))[0].time!;
+      const unnoticed = await timeOn(`weakLink(${cable}, noticed: false)`);
+      assert(Math.abs(unnoticed / (await timeOn(`linkFault(${cable})`)) - 1) < 1e-9, algorithm);
+      assert((await timeOn(`weakLink(${cable})`)) < 0.9 * unnoticed, algorithm);
+    }
+  });
+
+  it('is noticed around another weak link that is not', async () => {
+    const inner = 'weakLink(torus(4, 4, bandwidth: 1 GB/s), from: 10, to: 11, speed: 99%, noticed: false)';
+    const whole = await reduced('torus(4, 4, bandwidth: 1 GB/s)');
+    for (const to of [1, 3, 4, 12]) assert((await reduced(`weakLink(${inner}, from: 0, to: ${to})`)) < 1.02 * whole);
+  });
+
   it('routes messages around a broken cable', async () => {
     // Cables carry data in both directions, so messages on the long path meet no others.
     const whole = await reduced('ring(4, bandwidth: 1 GB/s)');

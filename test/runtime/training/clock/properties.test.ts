@@ -18,7 +18,7 @@ const network = fc.constantFrom(
   { text: 'switched(8, bandwidth: 1 GB/s, latency: 3 ms)', switchOf: () => 8 },
   { text: 'leafSpine(2, 4, 2, bandwidth: 1 GB/s, latency: 3 ms)', switchOf: (rank: number) => 8 + (rank >> 2) },
 );
-const using = fc.constantFrom('ring', 'halvingDoubling', 'parameterServer');
+const using = fc.constantFrom('ring', 'halvingDoubling', 'parameterServer', 'nccl');
 const lineOf = (...methods: string[]) =>
   fc
     .tuple(fc.constantFrom(...methods), using)
