@@ -35,8 +35,12 @@ export const EXCEPTIONS: Readonly<Record<string, (violation: Violation) => boole
     ignored(one)?.name === 'server' && has(one, 'async', 'ssp'),
   'the method overlaps communication and computation, so the longer one hides the other': (one) =>
     /writtenFlow|writtenLate|delay: 1/.test(one.method) && /slower|changesTime/.test(`${ignored(one)?.effect}`),
-  'a run of twelve meetings can end before any of its workers fails': (one) =>
-    ignored(one)?.name === 'fails' && /adPsgd|writtenPair/.test(one.method),
+  'a run of twelve meetings or arrivals can end before any of its workers fails': (one) =>
+    ignored(one)?.name === 'fails' && (/adPsgd|writtenPair/.test(one.method) || has(one, 'async', 'ssp')),
+  'the attackers miss the first deadline, and then all others because they must download the mean': (one) =>
+    ignored(one)?.text.includes('attack') === true && /Deadline/.test(one.method) && uses(one, 'computeTime'),
+  'two workers with wrong labels turn no majority vote in four rounds': (one) =>
+    ignored(one)?.name === 'labelFlip' && /scaffold/i.test(one.method) && uses(one, 'majority'),
   'other times select other senders, or fewer': (one) => one.oracle === 'faster' && followsClock(one),
   '`until` charges a final average of the workers': (one) =>
     one.oracle === 'not neutral' &&

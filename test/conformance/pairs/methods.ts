@@ -25,9 +25,15 @@ export const LISTED_FAMILIES: readonly (readonly string[])[] = [
 
 const isListed = (name: string): boolean => LISTED_FAMILIES.flat().some((method) => method.startsWith(`${name}(`));
 
+/** The first examples of these hardly move in twelve steps, or use no gradient but the first. */
+const FASTER_CALLS: Readonly<Record<string, string>> = {
+  lion: 'lion(LR)',
+  asyncMomentum: 'asyncMomentum(LR, momentum: 0.5, delay: 2)',
+};
+
 /** All other built-in optimizers. The checker refuses those that cannot train the problem. */
 export const OTHER_FAMILIES: readonly (readonly string[])[] = builtinCatalog.kinds
   .filter(({ category, name }) => category === 'optimizer' && !isListed(name))
-  .map(({ examples }) => [examples[0]]);
+  .map(({ name, examples }) => [FASTER_CALLS[name] ?? examples[0]]);
 
-export const onlyGossips = (method: string): boolean => /gossip|adPsgd|writtenPair|writtenPush/i.test(method);
+export const onlyGossips = (method: string): boolean => /gossip|adPsgd|dadam|writtenPair|writtenPush/i.test(method);
