@@ -18,15 +18,13 @@ export interface Reservations {
   transfers(transfers: readonly Transfer[], readyOf: (transfer: Transfer) => number): readonly Flight[];
 }
 
-interface Interval {
-  readonly from: number;
-  readonly to: number;
-}
+/** Disjoint intervals in ascending order, each as its start and its end. */
+type Intervals = number[];
 
-/** The index of the first interval that ends at `time` or later. Most calls concern the last ones. */
-function firstUntil(intervals: readonly Interval[], time: number): number {
+/** The index of the start of the first interval that ends at `time` or later. Most calls concern the last ones. */
+function firstUntil(intervals: Readonly<Intervals>, time: number): number {
   let index = intervals.length;
-  while (index > 0 && intervals[index - 1].to >= time) index--;
+  while (index > 0 && intervals[index - 1] >= time) index -= 2;
   return index;
 }
 
@@ -36,8 +34,15 @@ const messagesOf = (worker: number): number => -2 - 2 * worker;
 
 /** `delay`: see `ChannelParts`. */
 export function createReservations(delay: () => number): Reservations {
-  /** Disjoint intervals in ascending order. */
-  const occupied = new Map<number, Interval[]>();
+  const ofLinks: Intervals[] = [];
+  const ofWorkers: Intervals[] = [];
+
+  function intervalsOf(resource: number): Intervals {
+    const lists = resource < 0 ? ofWorkers : ofLinks;
+    const index = resource < 0 ? -1 - resource : resource;
+    while (lists.length <= index) lists.push([]);
+    return lists[index];
+  }
 
   function firstFree(resources: readonly number[], ready: number, durationFrom: (start: number) => number): number {
     let start = ready;
@@ -46,10 +51,9 @@ export function createReservations(delay: () => number): Reservations {
       const duration = durationFrom(start);
       if (duration <= 0) break;
       for (const resource of resources) {
-        const known = occupied.get(resource) ?? [];
-        for (let i = firstUntil(known, start); i < known.length; i++) {
-          const { from, to } = known[i];
-          if (from < before + duration - SLACK && to > start + SLACK) start = to;
+        const known = intervalsOf(resource);
+        for (let i = firstUntil(known, start); i < known.length; i += 2) {
+          if (known[i] < before + duration - SLACK && known[i + 1] > start + SLACK) start = known[i + 1];
         }
       }
     }
@@ -57,15 +61,20 @@ export function createReservations(delay: () => number): Reservations {
   }
 
   function occupy(resources: readonly number[], start: number, end: number): void {
-    for (const resource of end > start ? resources : []) {
-      const known = occupied.get(resource) ?? [];
-      if (known.length === 0) occupied.set(resource, known);
+    if (end <= start) return;
+    for (const resource of resources) {
+      const known = intervalsOf(resource);
       const first = firstUntil(known, start);
       let last = first;
-      while (last < known.length && known[last].from <= end) last++;
-      const from = Math.min(start, known[first]?.from ?? start);
-      known.splice(first, last - first, { from, to: last > first ? Math.max(end, known[last - 1].to) : end });
-      if (known.length > MOST_INTERVALS) known.splice(0, 2, { from: known[0].from, to: known[1].to });
+      while (last < known.length && known[last] <= end) last += 2;
+      if (first === known.length) known.push(start, end);
+      else if (last === first) known.splice(first, 0, start, end);
+      else {
+        known[first] = Math.min(start, known[first]);
+        known[first + 1] = Math.max(end, known[last - 1]);
+        if (last > first + 2) known.splice(first + 2, last - first - 2);
+      }
+      if (known.length > 2 * MOST_INTERVALS) known.splice(1, 2);
     }
   }
 

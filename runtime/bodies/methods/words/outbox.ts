@@ -1,5 +1,5 @@
 /** The values that all workers hand to one call that sends, with the compression and attacks of the workers. */
-import { newVector } from '../../../api/device/vectors.ts';
+import { isOnDevice, newVector } from '../../../api/device/vectors.ts';
 import type { Route, SentMessage } from '../../../api/sending.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { rowViews } from '../../../training/methods/workers/plain-source.ts';
@@ -24,6 +24,8 @@ type Args = Parameters<CallOfAll>[0];
 
 /** Ways of one call whose buffers are kept. A mask can select another number of components in every step. */
 const MOST_WAYS = 8;
+/** A loop copies vectors up to this length faster than `set`. */
+const MAX_LOOPED = 16;
 
 /**
  * The call of a word that sends its first argument. `prepare` is called once for each way in which it is sent: a value
@@ -69,7 +71,9 @@ export function sendingCall<Result>(
       if (!haveSameShape(value, first)) {
         throw new EvaluationError(`workers must send equal shapes, found ${shapeText(first)} and ${shapeText(value)}`);
       }
-      way.outbox.views[worker].set(value.data);
+      const view = way.outbox.views[worker];
+      if (view.length > MAX_LOOPED || isOnDevice(view)) view.set(value.data);
+      else for (let i = 0; i < view.length; i++) view[i] = value.data[i];
     }
     return way.call(argsOf);
   };
