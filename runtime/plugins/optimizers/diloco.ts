@@ -126,9 +126,10 @@ optimizer streamingSteps(
   writtenDifferences: [
     {
       in: 'time',
-      settings: ['overlap', 'jitter'],
       arguments: ['fragments'],
-      doc: 'With `overlap` or unequal compute times, fragments take slightly different times in the text.',
+      doc:
+        'If `gradient` states a size and the fragments of the problem are unequal, the text divides that size as the' +
+        ' problem is divided, and the built-in version equally.',
     },
     NEEDS_SYNCHRONOUS_WORKERS,
     PASSES_ONE_GRADIENT,

@@ -82,15 +82,7 @@ optimizer writtenSparseLoCo(
     x      = common
   }
 }`,
-  writtenDifferences: [
-    {
-      in: 'time',
-      settings: ['timeToFailure'],
-      doc: 'Only in the text can a worker fail while it compresses.',
-    },
-    NEEDS_SYNCHRONOUS_WORKERS,
-    PASSES_ONE_GRADIENT,
-  ],
+  writtenDifferences: [NEEDS_SYNCHRONOUS_WORKERS, PASSES_ONE_GRADIENT],
   metrics: [],
   check: ({ inner, bits }) => [...checkRule('inner', inner), ...checkBits(bits)],
   facts: ({ share, chunk, bits, decay, ...values }) => ({

@@ -29,7 +29,7 @@ export function createAllReduces(shared: ChannelParts, pace: Pace, declared: Dec
   const { now } = ledger;
   const updateTicks = ticksOf(pace.afterReduction ?? 0);
   // These all-reduces do not queue behind the calls of a body, and blocking ones not behind delayed ones.
-  const parts = { ...shared, deferred: undefined, busy: new Float64Array(1) };
+  const parts = { ...shared, busy: new Float64Array(1) };
   const ofFragments = fragments.map((sending) =>
     createCollectives(parts, { sending, isGather, gatheredAfter, compression: pace.beforeReduction }),
   );

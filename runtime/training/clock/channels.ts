@@ -38,6 +38,8 @@ export interface ChannelParts {
   /** Receives sentences for the results. */
   readonly notes: Set<string>;
   step(): number;
+  /** A worker computes for `ticks`, during which it can fail. */
+  work(worker: number, ticks: number, name: string): void;
   /** Ticks by which checkpoints and rollbacks have delayed all workers. The ledger does not include them. */
   delay(): number;
   /** Called when all workers have got a common result. */
@@ -56,7 +58,7 @@ export interface Carried {
   readonly isMasked?: boolean;
   /** s, in which a worker compresses the message. */
   readonly compression?: (step: number) => number;
-  /** Compression in every step counts as a part of the gradient: workers can fail during it, and messages overlap it. */
+  /** Compression in every step counts as a part of the gradient, so messages overlap it. */
   readonly isInEveryStep?: boolean;
 }
 

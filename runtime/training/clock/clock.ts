@@ -97,7 +97,8 @@ export function createClock(parts: ClockParts): RunClock {
   const rollsBack = failures?.checkpoints !== undefined && !isAsynchronous;
   const mayInterrupt = (): boolean => nDropped > 0 || ofChannels.dataflow !== undefined;
   const drawn = failures && !rollsBack ? createDowntime(failures, nWorkers, mayInterrupt) : undefined;
-  const deferred = drawn && defers ? deferDowntime(drawn, ledger) : undefined;
+  const compressesAfterGradient = pace.beforeReduction !== undefined && !isAsynchronous && nDropped === 0;
+  const deferred = drawn && (defers || compressesAfterGradient) ? deferDowntime(drawn, ledger) : undefined;
   const downtime: Downtime | undefined = deferred ?? drawn;
   const changes = traffic.changes?.map(ticksOf) ?? [];
   const journal = rollsBack && changes.length > 0 ? createJournal(ledger, changes, notes) : undefined;
@@ -122,6 +123,7 @@ export function createClock(parts: ClockParts): RunClock {
     notes,
     busy: new Float64Array(1),
     step: () => step,
+    work,
     delay: () => recovery?.delay() ?? 0,
     onReduced: () => {
       reduced = true;

@@ -69,9 +69,8 @@ export function createCollectives(parts: ChannelParts, carried: Carried): Collec
     if (ticks === 0) return;
     dataflow?.wait(senders);
     for (const worker of senders) {
-      ledger.compute(worker, ticks, 0, 'compression');
+      parts.work(worker, ticks, 'compression');
       compressed[worker] += ticks;
-      if (isInEveryStep) deferred?.during(worker, ticks);
     }
     dataflow?.computed(senders);
   }

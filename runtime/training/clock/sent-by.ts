@@ -81,6 +81,18 @@ export function declaredMessages(parts: Parameters<typeof sentBy>[0], nWorkers: 
   };
 }
 
+/** Names the approximation of `sentBy` for unequal fragments, if it applies. */
+export function noteOnFragments(
+  { problem, optimizer }: Parameters<typeof sentBy>[0],
+  sent: readonly Sending[],
+): string | undefined {
+  if (sent.length === 1 || sent.some(({ size }) => size !== sent[0].size)) return undefined;
+  const fragments = optimizer.descriptor.facts(optimizer.values).fragments?.(problem.descriptor.facts(problem.values));
+  // Equal parts differ by rounding.
+  if (!fragments?.some(({ dimension }) => Math.abs(dimension - fragments[0].dimension) > 1)) return undefined;
+  return 'the fragments have different numbers of weights, but each is timed as an equal part of the model';
+}
+
 export const inAllStages = ({ later, ...first }: Sending, change: (sending: Sending) => Sending): Sending => ({
   ...change(first),
   ...(later && { later: later.map((stage) => ({ ...stage, sending: change(stage.sending) })) }),

@@ -15,8 +15,14 @@ export function sentIn(message: SentMessage, problem: ProblemFacts, workers: Wor
   return withReply(sending, reply, BYTES_PER_NUMBER * message.count);
 }
 
+/** Whether the problem is timed as a model of another size. */
+export function hasStatedSize(problem: ProblemFacts, workers: Workers | undefined): boolean {
+  const dense = BYTES_PER_NUMBER * problem.dimension;
+  return (sendingWith(undefined, problem, workers).model ?? dense) !== dense;
+}
+
 function sizeOf(
-  { count, layers, isNumber, compressor }: SentMessage,
+  { count, layers, isNumber, isMasked, compressor }: SentMessage,
   problem: ProblemFacts,
   workers?: Workers,
 ): Sending {
@@ -28,8 +34,10 @@ function sizeOf(
   if (own.model === undefined || own.model !== whole.model) return own;
   // A part has the same share of a stated size as of the problem.
   const share = count / problem.dimension;
-  return inAllStages(own, ({ workload: _, size, model = size, ...rest }) => ({
+  return inAllStages(own, ({ workload, size, model = size, ...rest }) => ({
     ...rest,
+    // A mask shrinks the buckets of `overlap` as a compressor does. A single layer has no buckets.
+    ...(isMasked && workload && { workload }),
     size: share * size,
     model: share * model,
   }));

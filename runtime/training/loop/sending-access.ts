@@ -9,7 +9,7 @@ import type { SendingAccess } from '../../api/sending.ts';
 import { createStream } from '../../base/random/random-stream.ts';
 import type { RunClock } from '../clock/clock.ts';
 import type { RunDataflow } from '../clock/dataflow.ts';
-import { sentIn } from '../clock/sent-in-message.ts';
+import { hasStatedSize, sentIn } from '../clock/sent-in-message.ts';
 import type { TrainingParts } from './start-training.ts';
 
 export interface SendingParts extends Pick<TrainingParts, 'workers' | 'traffic' | 'notes'> {
@@ -23,6 +23,8 @@ export interface SendingParts extends Pick<TrainingParts, 'workers' | 'traffic' 
 const AVERAGING: OptimizerFacts = { effectiveStep: null, talks: 'everyone' };
 
 const COMPRESSED_ONCE = 'the `compressor` of the workers has no effect on messages that the optimizer has compressed';
+const PROPORTIONAL_PARTS =
+  'the components that `only` selects are timed as the same fraction of `gradient` as they are of the problem';
 
 export function createSendingAccess({
   workers,
@@ -48,6 +50,7 @@ export function createSendingAccess({
       if (compressor && messages?.send) notes?.add(COMPRESSED_ONCE);
       if (!clock.isRunning && !workers) return { messages };
       const sending = sentIn(message, facts, workers);
+      if (message.isMasked && traffic?.collectives && hasStatedSize(facts, workers)) notes?.add(PROPORTIONAL_PARTS);
       const ofWhole = isNumber || compressor ? undefined : pace?.beforeReduction;
       const channel = clock.channel({
         sending,

@@ -22,7 +22,7 @@ import type { Traffic } from '../../api/traffic.ts';
 import { createStream, createTemporaryStreams, workerPurpose } from '../../base/random/random-stream.ts';
 import { createClock, type RunClock } from '../clock/clock.ts';
 import type { Tracer } from '../clock/ledger.ts';
-import { declaredMessages } from '../clock/sent-by.ts';
+import { declaredMessages, noteOnFragments } from '../clock/sent-by.ts';
 import { readsLoss, readsOrigin } from '../methods/check-fit.ts';
 import type { SharesGradients } from '../methods/expected-gradients.ts';
 import { layersOf, prefixState } from '../methods/gradient-method.ts';
@@ -138,6 +138,8 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
     : withLoss;
   const pace = parts.workers?.descriptor.pace?.(parts.workers.values, stream, facts, parts.siteStep, optimizerFacts);
   const declared = declaredMessages(parts, nWorkers);
+  const fragmentNote = parts.traffic?.collectives && noteOnFragments(parts, declared.fragments);
+  if (fragmentNote) parts.notes?.add(fragmentNote);
   const clock = createClock({
     nWorkers,
     dimension: facts.dimension,

@@ -56,8 +56,9 @@ export const OTHER_INTERFACE = ['feedbackAlignment', 'labelNoise', 'manifoldNetw
 export const NETWORK =
   'network([dense(4, 3, biases: true), activation(tanh), dense(3, 3, biases: true)], data: iris, batch: 8)';
 
-/** For the optimizers that cannot train `NETWORK`. */
+/** For the optimizers that cannot train `NETWORK`, and for DiLoCo, whose times agree if its fragments are equal. */
 export const PROBLEMS: Readonly<Record<string, string>> = {
+  diloco: 'network([dense(4, 3, biases: false), activation(tanh), dense(3, 3, biases: true)], data: iris, batch: 8)',
   optimizedFeatures: 'randomFeatures(16, flips: 0.1, unlabelled: 30)',
   normDependent: 'teacherStudent(students: 3, features: 3)',
   continuizedNesterov: 'quadratic([1, 3, 8], noise: 0.1)',
@@ -100,6 +101,7 @@ export const SETTINGS: readonly Setting[] = [
     `${UNEVEN}, barrier: boundedStaleness(2)`,
     `${UNEVEN}, barrier: backupWorkers(1)`,
     `${TIMED}, timeToFailure: 200 ms, restart: 20 ms`,
+    `${SPARSE}, compressionTime: 50 ms, timeToFailure: 100 ms, restart: 20 ms`,
     `${TIMED}, timeToFailure: 500 ms, checkpointEvery: 50 ms, checkpointTime: 5 ms`,
     'accelerator: throughput(1 MFLOP/s)',
     'gradient: transformer(1, 64, heads: 2), site: h100(nodes: 1), division: parallel(zero: 1)',

@@ -99,6 +99,27 @@ describe('compression of workers with local steps', () => {
     for (const rule of ['localSgd(0.1, period: 4)', 'diloco(sgd(0.1), sgd(1), period: 4, fragments: 2)'])
       assertClose((await metricsOf(`train quadratic([1, 2]) with ${rule} across ${team} for 8 steps`)).wallClock, 2.08);
   });
+
+  it('can be interrupted by a failure', async () => {
+    const team =
+      'workers(1, computeTime: 1 ms, compressor: qsgd(7), compressionTime: 1 s, timeToFailure: 1 s, restart: 1 s)';
+    const line = `train quadratic([1, 2]) with localSgd(0.1, period: 1) across ${team} for 1000 steps`;
+    // The number of failures has a Poisson distribution with a mean of 1,001, so 130 is four standard deviations.
+    const { wallClock } = await metricsOf(line);
+    assert.ok(Math.abs(wallClock - 2002) < 130, String(wallClock));
+  });
+});
+
+describe('unequal fragments of a stated size', () => {
+  it('are timed as equal parts, which the results say', async () => {
+    const notesWith = async (gradient: string) => {
+      const line = `train network([dense(4, 8), dense(8, 3)], data: iris) with diloco(sgd(0.1), sgd(1), period: 2, fragments: 2)
+        across workers(2, gradient: ${gradient}) on switched(2, bandwidth: 1 GB/s) using ring for 2 steps`;
+      return String((await recordOf(line)).notes);
+    };
+    assert.match(await notesWith('1 GB'), /timed as an equal part/);
+    assert.doesNotMatch(await notesWith('0 B'), /timed as an equal part/);
+  });
 });
 
 describe('matrix products of an update', () => {
