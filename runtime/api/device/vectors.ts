@@ -99,6 +99,17 @@ export function shareMemory(vector: unknown, target: unknown): void {
   if (vector instanceof Handle && target instanceof Handle) aliases.set(vector.storage, target);
 }
 
+const sums = new WeakSet<Float64Array>();
+
+/** The same device vector, for `Problem.gradient` to add its result to instead of overwriting it. */
+export function asSum(vector: Float64Array): Float64Array {
+  const view = vector.subarray();
+  sums.add(view);
+  return view;
+}
+
+export const isSum = (vector: Float64Array): boolean => sums.has(vector);
+
 /** Elements per request, which keeps its text far below the longest string. */
 const MAX_READ = 2 ** 20;
 

@@ -121,13 +121,16 @@ class Run:
         batches = self.batches.draw(worker, seed, self.device)
         return [float(label) for batch, _ in batches for label in labels_in(batch).flatten().tolist()]
 
+    def backward(self, loss: torch.Tensor) -> None:
+        loss.backward()
+
     def gradient(self, worker: int, seed: int, labels: Sequence[float] | None = None) -> float:
         self.load(self.buffers.get(worker, {}))
         batches = self.draw(worker, seed, labels)
         self.model.train().zero_grad(set_to_none=True)
         begin = self.now()
         if len(batches) == 1:
-            self.source.loss(self.model, batches[0][0]).backward()
+            self.backward(self.source.loss(self.model, batches[0][0]))
         else:
             self.source.loss.accumulate(self.model, batches)
         seconds = self.now() - begin

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import contextlib
+import functools
 import hashlib
 import json
 from collections.abc import Iterable
@@ -27,21 +29,46 @@ class DeviceModel(Run):
         self.seconds: list[float] = []
         self.n_timed = 0
         self.results: list[Tensor] = []
+        # The indices of the results that already hold a part of their sum.
+        self.started: set[int] = set()
+
+    def add_result(self, index: int, tensor: Tensor) -> None:
+        view = self.results[index]
+        write = view.add_ if index in self.started else view.copy_
+        write(tensor.detach().to_dense())
+        self.started.add(index)
 
     def store(self, tensors: Iterable[Any]) -> None:
-        for view, tensor in zip(self.results, tensors):
-            if tensor is None:
+        for index, (view, tensor) in enumerate(zip(self.results, tensors)):
+            if tensor is not None:
+                self.add_result(index, tensor)
+            elif index not in self.started:
                 view.zero_()
-            else:
-                view.copy_(tensor.detach().to_dense())
+
+    def move_gradient(self, index: int, parameter: Tensor) -> None:
+        if parameter.grad is not None:
+            self.add_result(index, parameter.grad)
+            parameter.grad = None
+
+    def backward(self, loss: Tensor) -> None:
+        """Moves each gradient to the results as soon as it is complete, which saves one copy of the weights."""
+        with contextlib.ExitStack() as hooks:
+            for index, parameter in enumerate(self.parameters):
+                if parameter.requires_grad:
+                    move = functools.partial(self.move_gradient, index)
+                    hooks.enter_context(parameter.register_post_accumulate_grad_hook(move))
+            loss.backward()
 
     def now(self) -> float:
         return super().now() if self.n_timed < TIMED_GRADIENTS else 0.0
 
-    def call(self, name: str, options: dict[str, Any], x: Tensor | None, out: Tensor | None, is_probe: bool) -> Any:
+    def call(
+        self, name: str, options: dict[str, Any], x: Tensor | None, out: Tensor | None, adds: bool, is_probe: bool
+    ) -> Any:
         """Without `x`, the parameters keep their values. A probe leaves the buffers of the workers unchanged."""
         self.views = [] if x is None else self.split(x)
         self.results = [] if out is None else self.split(out)
+        self.started = set(range(len(self.results)) if adds else [])
         before = dict(self.buffers), dict(self.last_seeds)
         answer = getattr(self, name)(**options)
         self.model.zero_grad(set_to_none=True)

@@ -1,6 +1,6 @@
 /** The calls of a PyTorch model in a run whose vectors stay on its device. */
 import type { Device } from '../../../api/device/device.ts';
-import { isOnDevice, toHost, withScratch } from '../../../api/device/vectors.ts';
+import { isOnDevice, isSum, toHost, withScratch } from '../../../api/device/vectors.ts';
 import { callTorch, type TorchCalls } from '../../../api/torch.ts';
 
 export function openDevice(device: Device, uri: string, run: TorchCalls['open'][0]): void {
@@ -33,7 +33,7 @@ export function callOnDevice(device: Device, call: ModelCall): unknown {
     });
   }
   const options = Object.fromEntries(Object.entries(request).map(([key, value]) => [snakeCase(key), value]));
-  const args = [snakeCase(name), options, x, out, isProbe];
+  const args = [snakeCase(name), options, x, out, out !== undefined && isSum(out), isProbe];
   // A run needs no answer to these two, so a whole step is one request.
   return name === 'start' || name === 'gradient' ? device.enqueue('model', ...args) : device.ask('model', ...args);
 }

@@ -1,6 +1,6 @@
 /** Gradients of one worker, or the mean of several, without delays, compression or attacks. */
-import { addScaled, assign } from '../../../api/device/formulas.ts';
-import { isOnDevice, newVector, release } from '../../../api/device/vectors.ts';
+import { assign } from '../../../api/device/formulas.ts';
+import { asSum, isOnDevice, newVector } from '../../../api/device/vectors.ts';
 import type { GradientSource } from '../../../api/method.ts';
 import type { Problem } from '../../../api/problem.ts';
 import type { RandomStream } from '../../../api/random.ts';
@@ -53,7 +53,7 @@ export function plainSource(problem: Problem, nWorkers: number, stream: Streams)
   };
 }
 
-/** The mean gradient of the workers, which needs the memory of only one of their gradients. */
+/** The mean gradient of the workers, without other memory than `out`. `own` must pass its vector on to the problem. */
 export function averageOnDevice(
   own: GradientSource['own'],
   nWorkers: number,
@@ -62,12 +62,7 @@ export function averageOnDevice(
 ): void {
   own(0, x, out);
   if (nWorkers === 1) return;
-  for (let worker = 1; worker < nWorkers; worker++) {
-    const gradient = newVector(out.length);
-    own(worker, x, gradient);
-    addScaled(out, out, 1, gradient);
-    release(gradient);
-  }
+  for (let worker = 1; worker < nWorkers; worker++) own(worker, x, asSum(out));
   assign(out)`${out} / ${nWorkers}`;
 }
 
