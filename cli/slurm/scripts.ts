@@ -35,7 +35,8 @@ export function arrayScript(
     job,
     'task.%A_%a.log',
     [`--array=${formatRanges(tasks)}${limit}`, `--cpus-per-task=${cpus}`],
-    [...command.map(quoted), `--shard "$SLURM_ARRAY_TASK_ID/${count}"`, '--jobs "${SLURM_CPUS_PER_TASK:-1}"'],
+    // Slurm ends a job with its script. A shell would end at SIGTERM, before the run has written its checkpoint.
+    ['exec', ...command.map(quoted), `--shard "$SLURM_ARRAY_TASK_ID/${count}"`, '--jobs "${SLURM_CPUS_PER_TASK:-1}"'],
   );
 }
 

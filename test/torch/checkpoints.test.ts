@@ -1,9 +1,19 @@
 /** Interrupted runs on a device, and the weights that a run saves. */
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { text } from 'node:stream/consumers';
+import { pathToFileURL } from 'node:url';
+import { readImported, readImportedBytes } from '../../driver/read-imported.ts';
+import { modelsOf } from '../../driver/with-torch.ts';
+import { createAnalyzer } from '../../language/analyze.ts';
+import { streamRun } from '../../runtime/host/stream-run.ts';
+import { createTorchHost } from '../../runtime/host/torch/torch-host.ts';
+import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
+import { bundle } from '../bundles.ts';
+import { until } from '../vscode/harness/until.ts';
 import { trustedFolder } from './run-model.ts';
 
 const FILE = `experiment long {
@@ -35,17 +45,62 @@ describe('a run on a device', () => {
     assert.equal(whole.code, 0, whole.stderr);
   });
 
-  it('continues after SIGTERM and after a kill during a write, with the same result', async () => {
-    write('plan', 'signal');
-    const child = start('run', 'long.syncline', 'long');
-    let stderr = '';
-    child.stdout.resume();
-    child.stderr.on('data', (text) => {
-      stderr += text;
-      if (stderr.includes('<waiting>') && !child.killed) child.kill('SIGTERM');
+  /** As Slurm does: SIGTERM for all processes of the job, and SIGKILL for those that outlive its script. */
+  async function endSlurmTask(): Promise<string> {
+    const submit = start('submit', 'long.syncline', 'long', '--slurm', '--tasks', '1', '--dry-run');
+    const [script] = (await text(submit.stdout)).split('\n\n');
+    const task = spawn('sh', ['-c', script], { env: { ...env, SLURM_ARRAY_TASK_ID: '0' }, detached: true });
+    const group = -Number(task.pid);
+    const closed = once(task, 'close');
+    let output = '';
+    task.stdout.resume();
+    task.stderr.on('data', (piece) => {
+      output += piece;
+      if (String(piece).includes('<waiting>')) process.kill(group, 'SIGTERM');
     });
-    assert.equal((await once(child, 'close'))[0], 143, stderr);
-    assert.match(stderr, /saved the checkpoint/);
+    const [code] = await once(task, 'exit');
+    try {
+      process.kill(group, 'SIGKILL');
+    } catch {
+      // No process is left.
+    }
+    await closed;
+    assert.equal(code, 143, output);
+    return output;
+  }
+
+  /** As `client/node-platform.ts` does: the runner is killed, and then its Python is closed. */
+  async function cancelInEditor(): Promise<string> {
+    const cancel = new AbortController();
+    let output = '';
+    const onOutput = (piece: string): void => {
+      output += piece;
+      if (output.includes('<waiting>')) cancel.abort();
+    };
+    const runnerPath = bundle('runner.cjs');
+    const torch = createTorchHost({ bundles: path.dirname(runnerPath), howToTrust: () => undefined, onOutput });
+    process.env.SYNCLINE_CHECKPOINTS = path.join(folder, 'cache', 'checkpoints');
+    try {
+      const uri = pathToFileURL(path.join(folder, 'long.syncline')).href;
+      const analyze = createAnalyzer(builtinCatalog, readImported, readImportedBytes);
+      const { planned } = await analyze(FILE, uri, undefined, modelsOf({ torch }));
+      assert.ok(planned);
+      const request = { plan: planned.plan, experiment: 'long', torch: await torch.link() };
+      await assert.rejects(streamRun(request, { runnerPath, execArgv: [], onText() {}, signal: cancel.signal }));
+    } finally {
+      torch.close();
+      delete process.env.SYNCLINE_CHECKPOINTS;
+    }
+    await until('Python has saved the checkpoint', () => output.includes('saved the checkpoint'));
+    return output;
+  }
+
+  it('continues after the end of a Slurm job, Cancel, and a kill during a write, with the same result', async () => {
+    write('plan', 'signal');
+    const ended = await endSlurmTask();
+    assert.match(ended, /saved the checkpoint/);
+    const cancelled = await cancelInEditor();
+    assert.match(cancelled, /continuing from the checkpoint/);
     assert.equal(checkpoints().length, 1);
 
     write('plan', 'kill while writing');
@@ -58,7 +113,10 @@ describe('a run on a device', () => {
     env.SYNCLINE_CHECKPOINT_SECONDS = '';
     const resumed = await run('long.syncline', 'long');
     assert.deepEqual(resumed.summaries('long'), whole.summaries('long'));
-    assert.ok(countGradients(resumed.stderr) < 120 - countGradients(stderr), 'both interrupted runs have counted');
+    assert.ok(
+      countGradients(resumed.stderr) < 120 - countGradients(ended + cancelled),
+      'all interrupted runs have counted',
+    );
     assert.deepEqual(checkpoints(), []);
   });
 
