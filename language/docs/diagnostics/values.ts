@@ -195,6 +195,13 @@ export const VALUE_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     fix: 'Freeze parameters, use fewer workers, or train a smaller model with `gradient:` of `workers` for the real message size.',
   },
   {
+    code: 'python/no-checkpoints',
+    severity: 'hint',
+    when: 'a run of a PyTorch model may take ten minutes or more, and `vectors: auto` keeps its vectors on the host.',
+    why: 'Only runs on a device write checkpoints. After an interruption, this one starts again at step 0.',
+    fix: 'Add `vectors: device`, which also works on the CPU, or accept this with `vectors: host`.',
+  },
+  {
     code: 'syntax/limit',
     severity: 'error',
     when: 'brackets are nested more than 40 deep, unary operators, conditions or blocks more than 200 deep, more than 4,000 tokens follow each other without a comma, or a name or string has more than 10,000 characters.',

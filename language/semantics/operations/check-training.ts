@@ -6,9 +6,11 @@
 
 import type { BoundKind, Catalog, Category, KindsByCategory } from '../../../runtime/api/descriptor.ts';
 import type { Expr } from '../../../runtime/api/expr.ts';
+import { expressionsOf } from '../../../runtime/api/operations.ts';
 import type { Column, Train } from '../../../runtime/api/plan.ts';
 import type { WorkersDescriptor } from '../../../runtime/api/team.ts';
-import { isKindValue } from '../../../runtime/base/expr/evaluate.ts';
+import { usesTorch } from '../../../runtime/api/torch.ts';
+import { EvaluationError, isKindValue } from '../../../runtime/base/expr/evaluate.ts';
 import { UNUSED_COMPRESSION_CODE } from '../../../runtime/training/methods/check-compression.ts';
 import { fitFindings, wholeStepOnly } from '../../../runtime/training/methods/check-fit.ts';
 import { stepOfSite } from '../../../runtime/workloads/pretraining/divided-step.ts';
@@ -16,11 +18,13 @@ import type { AdvisedFinding } from '../../../runtime/workloads/pretraining/unfi
 import * as ast from '../../generated/ast.ts';
 import { namesRead } from '../check-experiment.ts';
 import type { Context } from '../context.ts';
+import { trainingSeconds } from '../estimates/estimate-training.ts';
 import { EPOCH_COUNT } from '../expectation.ts';
 import { settingIn } from '../lines/setting-in.ts';
 import { checkAmount, MOST_STEPS, STEPS } from '../values/check-amount.ts';
 import { createContentCache } from '../values/content-cache.ts';
-import { combinations, type Pick, picksOf, type Varied, valueAt } from '../values/picks.ts';
+import { combinations, type Pick, picksOf, scopeOf, type Varied, valueAt } from '../values/picks.ts';
+import { checkCheckpoints } from './check-checkpoints.ts';
 import { checkEngine } from './check-networks.ts';
 import { unusedSettingsCheck } from './check-unused.ts';
 import {
@@ -84,7 +88,41 @@ export function checkTraining(
     return found.some(isError) ? found : [...found, ...unusedAt(pick)];
   };
   reportFindings(varied, context, picks, findingsAt, hasManyProblems ? FEW_MODELS : undefined);
+  if (!usesTorch([run.problem, varied.map(({ group }) => group), columns])) return;
+  // The length of a run can depend on further axes.
+  const timedPicks = picksOf(varied, namesRead(expressionsOf(run), columns));
+  const checkpointsAt = (pick: Pick) => checkpointFindings(kindsAt(pick), run, pick, columns, context);
+  reportFindings(varied, context, timedPicks, checkpointsAt, FEW_MODELS);
 }
+
+function checkpointFindings(
+  parts: ReadonlyMap<Part, CheckedKind> | undefined,
+  run: Train,
+  pick: Pick,
+  columns: readonly Column[],
+  context: Context,
+): readonly Placed[] {
+  if (!parts || [...parts.values()].some(({ findings }) => findings.some(isError))) return [];
+  const estimateSeconds = (): number | undefined => {
+    try {
+      return trainingSeconds(run, null, scopeOf(pick.values, columns), context.catalog, new Map());
+    } catch (error) {
+      if (error instanceof EvaluationError) return undefined;
+      throw error;
+    }
+  };
+  const bound = {
+    problem: boundPart(parts, 'problem')!,
+    optimizer: boundPart(parts, 'optimizer')!,
+    workers: boundPart(parts, 'workers'),
+  };
+  return checkCheckpoints(bound, estimateSeconds).map((finding) =>
+    placed(finding, parts.get('problem')!, pick, context),
+  );
+}
+
+const boundPart = <C extends Part>(parts: ReadonlyMap<Part, CheckedKind>, part: C) =>
+  parts.get(part)?.bound as BoundKind<KindsByCategory[C]> | undefined;
 
 /** Refuses kinds such as `overlap fsdp`: workers of a training run keep all parameters. */
 function checkOverlap(
@@ -122,15 +160,14 @@ type PartFindings = readonly { readonly part: Part; readonly finding: AdvisedFin
 const knownFits = createContentCache<PartFindings>();
 
 function findingsTogether(parts: ReadonlyMap<Part, CheckedKind>, asked: Asked, catalog: Catalog): PartFindings {
-  const boundPart = <C extends Part>(part: C) => parts.get(part)?.bound as BoundKind<KindsByCategory[C]> | undefined;
-  const topology = boundPart('topology');
-  const workers = boundPart('workers');
-  const algorithm = boundPart('algorithm');
+  const topology = boundPart(parts, 'topology');
+  const workers = boundPart(parts, 'workers');
+  const algorithm = boundPart(parts, 'algorithm');
   const shape = topology?.descriptor.shape(topology.values);
   const unfit = shape && algorithm ? algorithm.descriptor.requires(shape, algorithm.values) : [];
   const findings = fitFindings({
-    problem: boundPart('problem')!,
-    optimizer: boundPart('optimizer')!,
+    problem: boundPart(parts, 'problem')!,
+    optimizer: boundPart(parts, 'optimizer')!,
     workers,
     shape,
     reduces: algorithm !== undefined,

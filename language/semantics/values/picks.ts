@@ -113,7 +113,7 @@ function print(value: Value, unit: string): string {
   return typeof value === 'number' ? formatQuantity(value, unit) : printValue(value);
 }
 
-function scopeOf(values: Readonly<Record<string, Value>>, columns: readonly Column[]): Scope {
+export function scopeOf(values: Readonly<Record<string, Value>>, columns: readonly Column[]): Scope {
   const scope: Scope = {
     lookup: (name) => {
       if (Object.hasOwn(values, name)) return values[name];

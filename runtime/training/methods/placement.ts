@@ -2,7 +2,7 @@
 import type { BoundKind, Category } from '../../api/descriptor.ts';
 import type { TrainedParts } from './check-fit.ts';
 
-type Parts = Pick<TrainedParts, 'problem' | 'optimizer' | 'workers'>;
+export type PlacedParts = Pick<TrainedParts, 'problem' | 'optimizer' | 'workers'>;
 
 export interface Placement {
   readonly isOnDevice: boolean;
@@ -13,11 +13,16 @@ export interface Placement {
 export const usesVectors = (category: Category): boolean =>
   ['problem', 'optimizer', 'workers', 'compressor', 'aggregator', 'attack'].includes(category);
 
-export function placementOf({ problem, optimizer, workers }: Parts): Placement {
-  if (!problem.descriptor.facts(problem.values).device?.isWanted) return { isOnDevice: false };
-  const hostOnly = hostOnlyIn([problem, optimizer, workers]);
+export function placementOf(parts: PlacedParts): Placement {
+  const { descriptor, values } = parts.problem;
+  if (!descriptor.facts(values).device?.isWanted) return { isOnDevice: false };
+  const hostOnly = hostOnlyPart(parts);
   return { isOnDevice: hostOnly === undefined, hostOnly };
 }
+
+/** Names the first part of a run that only works on the host. */
+export const hostOnlyPart = ({ problem, optimizer, workers }: PlacedParts): string | undefined =>
+  hostOnlyIn([problem, optimizer, workers]);
 
 function hostOnlyIn(value: unknown): string | undefined {
   if (Array.isArray(value)) return value.map(hostOnlyIn).find(Boolean);
@@ -28,7 +33,7 @@ function hostOnlyIn(value: unknown): string | undefined {
 }
 
 /** For the notes of a result. The default path of a model on the CPU has none. */
-export function describePlacement(parts: Parts): readonly string[] {
+export function describePlacement(parts: PlacedParts): readonly string[] {
   const { device } = parts.problem.descriptor.facts(parts.problem.values);
   if (!device || (!device.isWanted && device.name === 'cpu' && parts.problem.values.vectors !== 'host')) return [];
   const { isOnDevice, hostOnly } = placementOf(parts);

@@ -26,4 +26,20 @@ describe('the issues of a PyTorch model', () => {
       experiment b { train large with scaffold(0.1) across workers(2) for 1 steps }
                            ^^^^^ warning python/host-vectors \`scaffold\` does not run on a device
     `));
+
+  it('tell that a long run on the host has no checkpoints', () =>
+    expectIssues(`
+      problem small = fromTorch("./small.py")
+      experiment a { train small with sgd(0.1) for n steps
+                 ^ warning experiment/too-many-runs
+                           ^^^^^ info python/no-checkpoints add \`vectors: device\`
+        vary n = [1000, 1000000] }
+      experiment b { train small with scaffold(0.1) across workers(2) for 500000 steps }
+                 ^ warning experiment/too-many-runs
+                           ^^^^^ info python/no-checkpoints write \`scaffold\` as a body
+      experiment c { train fromTorch("./small.py", vectors: place) with sgd(0.1) for 1000000 steps
+                 ^ warning experiment/too-many-runs
+        vary place = [host, device] }
+      experiment d { train small with sgd(0.1) for 1000 steps }
+    `));
 });
