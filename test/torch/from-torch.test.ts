@@ -1,6 +1,5 @@
 /** `fromTorch` with a real PyTorch. Starting Python takes seconds, so each command runs many experiments. */
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -35,14 +34,16 @@ def metrics(model, batch):
     return {"top2": (model(batch[0]).topk(2).indices == batch[1][:, None]).any(1).double().mean()}
 `;
 
-/** Data-parallel SGD by hand: two replicas with their own buffers. */
-const BY_HAND = `import copy, json, sys, torch, small
-start, seeds = json.loads(sys.argv[1])
+const STREAMS = [0, 1].map((worker) => createStream(0, 0, workerPurpose('sample', worker)));
+const SEEDS = Array.from({ length: 12 }, () => STREAMS.map((stream) => stream.integer(2 ** 31)));
+
+/** Data-parallel SGD by hand: two replicas with their own buffers. It runs when the command imports it as a model. */
+const BY_HAND = `import copy, json, torch, small
 train, test = small.data()
-torch.manual_seed(start)
+torch.manual_seed(${createStream(0, 0, 'start').integer(2 ** 31)})
 models = [small.model()]
 models.append(copy.deepcopy(models[0]))
-for step in seeds:
+for step in ${JSON.stringify(SEEDS)}:
     gradients = []
     for model, seed in zip(models, step):
         torch.manual_seed(seed)
@@ -53,7 +54,8 @@ for a, b in zip(*(model[1].buffers() for model in models)): a.copy_((a + b) / 2)
 model = models[0].eval()
 accuracy = (model(test[:][0]).argmax(1) == test[:][1]).double().mean().item()
 weights = torch.nn.utils.parameters_to_vector(model.parameters()).tolist()
-print(json.dumps([weights, small.loss(model, test[:]).item(), accuracy, small.metrics(model, test[:])["top2"].item()]))
+print("by hand", json.dumps([weights, small.loss(model, test[:]).item(), accuracy, small.metrics(model, test[:])["top2"].item()]))
+from small import model, data, loss
 `;
 
 /** A language model with tied, frozen and unused parameters, whose batches are dictionaries. */
@@ -138,12 +140,14 @@ describe('fromTorch', () => {
     'faulty.py': FAULTY,
     'by_hand.py': BY_HAND,
     'many.syncline': MANY,
-    'again.syncline': `${EXACT}\n${KEPT}`,
+    'again.syncline': `${EXACT}\n${KEPT}\nproblem byHand = fromTorch("./by_hand.py")`,
   });
   let many: Awaited<ReturnType<typeof run>>;
+  let again: typeof many;
   before(async () => {
     many = await run('many.syncline', '--jobs', '2');
     assert.equal(many.code, 0, many.stderr + many.lines.filter((line) => line.includes('"failure"')).join('\n'));
+    again = await run('again.syncline');
   });
 
   it('runs the example of the guide', () => {
@@ -152,11 +156,8 @@ describe('fromTorch', () => {
   });
 
   it('gives the weights and metrics of a plain PyTorch loop, with batch norm and dropout', () => {
-    const streams = [0, 1].map((worker) => createStream(0, 0, workerPurpose('sample', worker)));
-    const seeds = Array.from({ length: 12 }, () => streams.map((stream) => stream.integer(2 ** 31)));
-    const given = JSON.stringify([createStream(0, 0, 'start').integer(2 ** 31), seeds]);
-    const printed = execFileSync(String(process.env.SYNCLINE_PYTHON), ['by_hand.py', given], { cwd: folder });
-    const expected = (JSON.parse(String(printed).split('\n')[1]) as (number | number[])[]).flat();
+    const [, printed] = /^by hand (.*)$/m.exec(again.stderr) ?? assert.fail(again.stderr);
+    const expected = (JSON.parse(printed) as (number | number[])[]).flat();
     const [{ particles, metrics }] = many.summaries('exact');
     const found = [...(particles?.rows[0] ?? []), metrics.testLoss, metrics.testAccuracy, metrics.testTop2];
     assert.equal(found.length, expected.length);
@@ -195,21 +196,15 @@ describe('fromTorch', () => {
     assert.ok(Number(metrics.ownLoss) < Number(metrics.loss) && Number(metrics.ownTestAccuracy) > 0.5);
   });
 
-  it('gives the same bytes again, and caches only with a version, until an imported module changes', async () => {
-    const again = await run('again.syncline');
+  it('gives the same bytes again, and caches only with a version', () => {
     assert.deepEqual(
       again.lines,
       many.lines.filter((line) => /"experiment":"(exact|kept)"/.test(line)),
     );
     assert.deepEqual(again.stderr.match(/^\w+(?=: median time)/gm), ['exact']);
-    write('net.py', NET.replace('ReLU', 'Tanh'));
-    const [changed] = (await run('again.syncline', 'kept')).summaries('kept');
-    assert.notEqual(changed.metrics.loss, again.summaries('kept')[0].metrics.loss);
   });
 
-  it('fails only the point with an exception, too little memory, a crash or a missing device', async () => {
-    write('typo.py', 'import torch\n\ndef model(:\n');
-    write('lacking.py', 'def model(): pass\ndef data(): pass\n');
+  describe('after its files have changed', () => {
     const problem = (name: string): string =>
       experiment(name, `fromTorch("./${name}.py") with sgd(lr: 0.1) for 1 steps`);
     const faults = experiment(
@@ -217,16 +212,29 @@ describe('fromTorch', () => {
       'fromTorch("./faulty.py", batch: size, device: place) with sgd(lr: 0.1) for 2 steps',
       'vary (size, place) = [(5, "cpu"), (6, "cpu"), (7, "cpu"), (8, "cpu"), (8, "cuda:99")]',
     );
-    write('faults.syncline', [problem('typo'), problem('lacking'), faults].join('\n'));
-    const { code, stderr, summaries, failures } = await run('faults.syncline');
-    const at = (line: number, file = 'faulty.py'): string => `(at ${path.join(folder, file)}:${line})`;
-    const [raised, memory, crash, device] = failures('faults').map(({ message }) => message);
-    assert.equal(raised, `ValueError: five is wrong ${at(6)}`);
-    assert.ok(memory.endsWith(`${at(7)}; use a smaller \`batch\` or a smaller model`), memory);
-    assert.equal(crash, `Python crashed (signal SIGSEGV) ${at(8)}`);
-    assert.match(device, /^PyTorch cannot use the device `cuda:99`: .*; use `device: "cpu"`/);
-    assert.deepEqual([code, summaries('faults').map(({ point }) => point)], [1, [3]]);
-    assert.ok(stderr.includes(at(3, 'typo.py')) && stderr.includes('the file has no function `loss`'), stderr);
+    let changed: typeof many;
+    before(async () => {
+      write('net.py', NET.replace('ReLU', 'Tanh'));
+      write('typo.py', 'import torch\n\ndef model(:\n');
+      write('lacking.py', 'def model(): pass\ndef data(): pass\n');
+      write('changed.syncline', [KEPT, problem('typo'), problem('lacking'), faults].join('\n'));
+      changed = await run('changed.syncline');
+    });
+
+    it('does not use the cached results of an imported module', () =>
+      assert.notEqual(changed.summaries('kept')[0].metrics.loss, again.summaries('kept')[0].metrics.loss));
+
+    it('fails only the point with an exception, too little memory, a crash or a missing device', () => {
+      const { code, stderr, summaries, failures } = changed;
+      const at = (line: number, file = 'faulty.py'): string => `(at ${path.join(folder, file)}:${line})`;
+      const [raised, memory, crash, device] = failures('faults').map(({ message }) => message);
+      assert.equal(raised, `ValueError: five is wrong ${at(6)}`);
+      assert.ok(memory.endsWith(`${at(7)}; use a smaller \`batch\` or a smaller model`), memory);
+      assert.equal(crash, `Python crashed (signal SIGSEGV) ${at(8)}`);
+      assert.match(device, /^PyTorch cannot use the device `cuda:99`: .*; use `device: "cpu"`/);
+      assert.deepEqual([code, summaries('faults').map(({ point }) => point)], [1, [3]]);
+      assert.ok(stderr.includes(at(3, 'typo.py')) && stderr.includes('the file has no function `loss`'), stderr);
+    });
   });
 
   for (const signal of ['SIGINT', 'SIGKILL'] as const) {
