@@ -94,6 +94,8 @@ class FabricRun {
   private readonly changes: number[];
   private settleBy = NEVER;
   private nChanged = 0;
+  /** Whether a fault is active. */
+  private isSlowed = false;
 
   constructor(network: Network, jobs: readonly SizedJob[], options: FabricOptions) {
     const none = new Int32Array(0);
@@ -144,13 +146,23 @@ class FabricRun {
       for (let nth = 0; nth < lanes.length; nth++) {
         const lane = lanes[nth];
         const sending = this.begin(job, t, nth, lane, bytes);
+        const { perByte, perByteOfFirst } = this.isSlowed ? this.slowedPace(lane) : lane;
         // Messages that are shorter than the latency leave one after the other too, although their rates are not known yet.
-        const sent = Math.max(now, job.sentBy[lane.links[0]]) + bytes * lane.perByteOfFirst;
+        const sent = Math.max(now, job.sentBy[lane.links[0]]) + bytes * perByteOfFirst;
         job.sentBy[lane.links[0]] = sent;
-        this.progress.expectToLeave(sending.slot, Math.max(now + bytes * lane.perByte, sent));
+        this.progress.expectToLeave(sending.slot, Math.max(now + bytes * perByte, sent));
         this.schedule(sending);
       }
     }
+  }
+
+  /** The times per byte of a lane under the active faults. A broken link stalls a flow when its first byte is due. */
+  private slowedPace({ links, shares }: Lane): Pick<Lane, 'perByte' | 'perByteOfFirst'> {
+    const { capacity, network } = this;
+    const perByteOn = (i: number): number => (shares?.[i] ?? 1) / (capacity[links[i]] || network.bandwidth[links[i]]);
+    let perByte = 0;
+    for (let i = 0; i < links.length; i++) perByte = Math.max(perByte, perByteOn(i));
+    return { perByte, perByteOfFirst: perByteOn(0) };
   }
 
   private begin(job: JobState, transfer: number, nth: number, lane: Lane, toGo: number): Sending {
@@ -244,6 +256,7 @@ class FabricRun {
     const { network, capacity, rates, progress } = this;
     this.countBusyTime();
     const active = this.options.faults.filter(({ after, until }) => after <= time && time < until);
+    this.isSlowed = active.length > 0;
     speedsUnder(network, active).forEach((speed, link) => {
       if (capacity[link] === network.bandwidth[link] * speed) return;
       capacity[link] = network.bandwidth[link] * speed;
