@@ -45,6 +45,16 @@ describe('weakLink', () => {
     }
   });
 
+  it('equals a permanent `linkFault` if it is not noticed, also for messages shorter than the latency', async () => {
+    const cable = 'switched(4, bandwidth: 1 GB/s, latency: 1 ms), 0, 4, speed: 5%';
+    for (const size of ['40 kB', '400 kB', '4 MB']) {
+      const timeOn = async (network: string) =>
+        (await runText(`allreduce ${size} on ${network} using ring\nfidelity flow`))[0].time!;
+      const ratio = (await timeOn(`linkFault(${cable})`)) / (await timeOn(`weakLink(${cable}, noticed: false)`));
+      assert(Math.abs(ratio - 1) < 1e-9, `${size}: ${ratio}`);
+    }
+  });
+
   it('is noticed around another weak link that is not', async () => {
     const inner = 'weakLink(torus(4, 4, bandwidth: 1 GB/s), from: 10, to: 11, speed: 99%, noticed: false)';
     const whole = await reduced('torus(4, 4, bandwidth: 1 GB/s)');
