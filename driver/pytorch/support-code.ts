@@ -16,7 +16,8 @@ export interface SupportCode {
   readonly publicNames: readonly string[];
   /** All global names, which a translated definition must not replace. */
   readonly names: readonly string[];
-  link(code: string): LinkedMethod;
+  /** A synchronous method is an update rule that uses nothing but the mean gradient. */
+  link(code: string, isSynchronous: boolean): LinkedMethod;
 }
 
 /** What translated code can use besides the support package. */
@@ -27,7 +28,13 @@ const LIBRARIES: readonly Import[] = [
   { module: 'torch', names: ['Tensor'] },
 ];
 
-const OPTIMIZER = 'class Optimizer(MethodOptimizer):\n    setup = staticmethod(setup)';
+const optimizerClass = (isSynchronous: boolean): string =>
+  [
+    'class Optimizer(MethodOptimizer):',
+    '    setup = staticmethod(setup)',
+    `    workerClass = ${isSynchronous ? 'SynchronousWorker' : 'GeneralWorker'}`,
+  ].join('\n');
+
 const HEADING = '# Support code: the optimizer, and the built-in functions of Syncline on torch.distributed.';
 
 const boundBy = ({ module, names }: Import): readonly string[] =>
@@ -63,8 +70,9 @@ export function readSupportCode(files: PythonTemplates['support']): SupportCode 
     return [...ordered];
   }
 
-  function link(code: string): LinkedMethod {
-    const used = namesIn(`${code}\n${OPTIMIZER}`);
+  function link(code: string, isSynchronous: boolean): LinkedMethod {
+    const optimizer = optimizerClass(isSynchronous);
+    const used = namesIn(`${code}\n${optimizer}`);
     const isUsed = (one: Import): boolean => boundBy(one).some((name) => used.has(name));
     const libraries = LIBRARIES.filter(isUsed);
     const modules = neededFor(exported.filter(isUsed));
@@ -73,8 +81,8 @@ export function readSupportCode(files: PythonTemplates['support']): SupportCode 
     const copies = modules.map((name) => section(`${SUPPORT_PACKAGE}/${name}.py`, sources[name]));
     return {
       modules,
-      selfContained: [importBlock([...libraries, ...ofModules]), code, HEADING, ...copies, OPTIMIZER].join('\n\n\n'),
-      methodOnly: [importBlock([...libraries, ofPackage]), code, OPTIMIZER].join('\n\n\n'),
+      selfContained: [importBlock([...libraries, ...ofModules]), code, HEADING, ...copies, optimizer].join('\n\n\n'),
+      methodOnly: [importBlock([...libraries, ofPackage]), code, optimizer].join('\n\n\n'),
     };
   }
 

@@ -55,7 +55,7 @@ class RunLog:
         if not self.recent:
             return
         own = torch.tensor(self.recent, dtype=torch.float32, device=self.ranks.device)
-        seconds, waits = torch.stack(self.ranks.everyone.send(own)).cpu().double().unbind(-1)
+        seconds, waits = torch.stack(self.ranks.allGather(own)).cpu().double().unbind(-1)
         times = self.state["times"]
         times["wallClock"] += float(seconds.sum(1).max())
         times["computeTime"] += float((seconds - waits).sum(1).mean())

@@ -1,12 +1,14 @@
 """The support code of methods that Syncline exports. These are the names that an exported method can use."""
 
 # ruff: noqa: F401
+from .aggregation import Aggregator
 from .aggregators import WeightedAggregator, centeredClipping, coordinateMedian, majorityVote, weiszfeld
 from .arrays import argmaxOf, argminOf, largest, medianOf, oneHot, reshape, sortedElements, withElement
 from .compressed import Compressor
 from .compressors import CompressorBody, Piecewise, Uncompressed
 from .elementwise import ElementwiseRule
-from .kinds import Aggregator, Method, Rule, Schedule, Setup
+from .general import GeneralWorker
+from .kinds import Method, Rule, Setup
 from .layout import require
 from .linalg import eigen, eigenvectors, matrixPower, orthonormal, pinv, polar
 from .messages import agreed, gather, mix, push, receive
@@ -36,6 +38,8 @@ from .scalars import (
     sqrt,
     tanh,
 )
+from .schedule import Schedule
 from .sparsifiers import TopK
 from .state import State
+from .synchronous import SynchronousWorker
 from .worker import Worker

@@ -5,8 +5,8 @@ from __future__ import annotations
 import torch
 from torch import Tensor
 
+from .aggregation import Aggregator
 from .arrays import medianOf
-from .kinds import Aggregator
 from .state import State
 from .worker import Worker
 

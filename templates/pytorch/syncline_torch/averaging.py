@@ -13,7 +13,8 @@ from torch import Tensor
 from .compressed import Compressed
 from .feedback import compressMessage, exchange, needsCompression, sendsChanges, withError
 from .layout import padded, require, upload
-from .ranks import Ranks, Route
+from .ranks import Ranks
+from .routes import Route, gatherNumbers
 from .state import State, withPrefix
 
 
@@ -25,9 +26,9 @@ def averageAt(
     require(ranks.count % size == 0, f"`among` must divide the {ranks.count} workers, found {size}")
     members = [k for k in range(ranks.count) if k // size == ranks.rank // size]
     if group is not None:
-        keys = ranks.gatherNumbers(group)
+        keys = gatherNumbers(ranks, group)
         members = [k for k in members if keys[k] == keys[ranks.rank]]
-    given = [1.0] * ranks.count if weight is None else ranks.gatherNumbers(weight)
+    given = [1.0] * ranks.count if weight is None else gatherNumbers(ranks, weight)
     require(not any(one < 0 for one in given), "`weight` must be at least 0")
     weights = {k: given[k] for k in members if given[k] != 0}
     mask = None if only is None else site.worker.tensor(only).expand(value.shape).flatten() != 0

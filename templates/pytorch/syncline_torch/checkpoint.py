@@ -7,12 +7,11 @@ stored whole, under a key that names the rank.
 
 from __future__ import annotations
 
-import warnings
 from collections.abc import Sequence
 from typing import Any
 
 import torch
-from torch import Tensor, nn
+from torch import Tensor
 
 from .layout import require
 from .state import State
@@ -59,7 +58,6 @@ def packStates(worker: Worker, params: Sequence[Tensor], byRank: dict[str, Any])
 
 
 def findSavedWorker(worker: Worker, stateDict: dict[str, Any]) -> dict[str, Any]:
-    """Raises on all ranks if one of them does not find its state."""
     key = checkpointKey(worker)
     saved = stateDict.get("worker")  # the format of Syncline 0.4
     if saved and "rank" in saved and (saved["rank"], saved["ranks"]) != (worker.rank, worker.count):
@@ -70,20 +68,21 @@ def findSavedWorker(worker: Worker, stateDict: dict[str, Any]) -> dict[str, Any]
     for entry in entries.values():
         if entry.get(key) and entry[key][0]["state"]["step"] == int(entry["step"]):
             saved = entry[key][0]
-    step = saved["state"]["step"] if saved else -1
-    # `broadcast_from_rank0` sends only the values that a new optimizer has too.
-    isPartial = saved and "count" in saved and saved["count"] != countValues(saved) - 1
-    steps = [int(one) for one in worker.ranks.gatherNumbers(-2 if isPartial else step)]
-    require(-2 not in steps, "a rank got an incomplete state; load it on each rank, without `broadcast_from_rank0`")
-    if saved is None or -1 in steps:
+    if saved is None:
         advice = "load one that this method has saved, and freeze the same parameters first"
         require(not worker.isReplicated, f"the state_dict has no state of this method; {advice}")
         raise ValueError(
-            f"rank {steps.index(-1)} of {worker.count} needs its own state_dict, from a run with as many ranks; save "
+            f"rank {worker.rank} of {worker.count} needs its own state_dict, from a run with as many ranks; save "
             "one file per rank, or call `optimizer.consolidate_state_dict()` on all ranks before rank 0 saves"
         )
-    require(len(set(steps)) == 1, f"the ranks have loaded different steps, {steps}; load the files of one checkpoint")
+    # `broadcast_from_rank0` sends only the values that a new optimizer has too.
+    isComplete = "count" not in saved or saved["count"] == countValues(saved) - 1
+    require(isComplete, "this rank got an incomplete state; load it on each rank, without `broadcast_from_rank0`")
     return saved
+
+
+def isConsolidated(stateDict: dict[str, Any]) -> bool:
+    return len({key for entry in stateDict["state"].values() for key in entry if key.startswith("rank ")}) > 1
 
 
 def loadWorker(worker: Worker, params: Sequence[Tensor], saved: dict[str, Any]) -> None:
@@ -101,33 +100,3 @@ def loadWorker(worker: Worker, params: Sequence[Tensor], saved: dict[str, Any]) 
     worker.state._load(saved["state"])
     streams = saved.get("streams", {})
     worker.streams = {name: [int(text[:16], 16), int(text[16:], 16)] for name, text in streams.items()}
-
-
-class LoadedWeights:
-    """Protects the weights that a rank has loaded with its optimizer, until the next forward pass.
-
-    The checkpoint of a model has only one rank's weights, and `set_state_dict` loads it after the optimizer.
-    """
-
-    def __init__(self, worker: Worker) -> None:
-        self._weights = worker.weights
-        self._own = worker.x.clone()
-        self._handles = [nn.modules.module.register_module_forward_pre_hook(self.release)]
-        if worker.model is not None:
-            self._handles.append(worker.model.register_load_state_dict_post_hook(self.restore))
-
-    def restore(self, *_: object) -> None:
-        self._weights.read()
-        if not torch.equal(self._weights.x, self._own):
-            message = "this rank keeps the weights from its optimizer's state_dict, instead of the ones loaded later"
-            warnings.warn(message, stacklevel=1)
-            self._weights.x.copy_(self._own)
-            self._weights.write()
-
-    @torch._disable_dynamo
-    def release(self, *_: object) -> None:
-        if self._handles:
-            while self._handles:
-                self._handles.pop().remove()
-            self.restore()
-            del self._own

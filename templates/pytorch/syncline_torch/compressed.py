@@ -9,7 +9,7 @@ import torch
 from torch import Tensor
 
 from .layout import Layer, sizeOf
-from .ranks import Route
+from .routes import Route
 
 if TYPE_CHECKING:
     from .state import State

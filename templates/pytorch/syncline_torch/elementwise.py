@@ -23,7 +23,11 @@ class ElementwiseRule(Rule):
     """
 
     CHUNK = 2**17
-    MAX_GPU_CHUNKS = 8
+
+    @classmethod
+    def longChunk(cls, size: int) -> int:
+        """The length of chunks on a GPU: about an eighth of the model."""
+        return max(1, size // 8 // cls.CHUNK) * cls.CHUNK
 
     def _ranges(self, state: State, size: int) -> Iterator[tuple[int, int, int, dict[str, Any]]]:
         """Consecutive layers that are updated alike: their start, end, missed steps and arguments."""
@@ -44,7 +48,7 @@ class ElementwiseRule(Rule):
                 yield layers[0].offset, sizeOf(layers), lag, {**self.args, **own}
 
     def _apply(self, state: State, x: Tensor, gradient: Tensor) -> None:
-        length = self.CHUNK if x.is_cpu else max(self.CHUNK, -(-len(x) // self.MAX_GPU_CHUNKS))
+        length = self.CHUNK if x.is_cpu else self.longChunk(len(x))
         variables = vars(state)
         existing = {name: state._recall(name) for name in [*variables, *state._outgrown]}
         whole = dict(existing)

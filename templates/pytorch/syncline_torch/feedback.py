@@ -6,7 +6,7 @@ from torch import Tensor
 
 from .compressed import Compressed, deliver
 from .kinds import Setup
-from .ranks import Route
+from .routes import Route
 from .state import State
 
 

@@ -7,7 +7,6 @@ from typing import Any, NamedTuple
 
 from torch import Tensor
 
-from .compressed import Compressor
 from .layout import unchanged
 from .state import State
 
@@ -17,11 +16,11 @@ class Setup(NamedTuple):
 
     method: Method | Rule
     lr: Sequence[str] = ()  # the path to the argument that LR schedulers set
-    compressor: Compressor | None = None
+    compressor: Any = None  # a `Compressor`
     errorFeedback: bool = False
     feedbackDecay: float = 1
     feedback: str = "omitted"
-    aggregator: Aggregator | None = None
+    aggregator: Any = None  # an `Aggregator`
     neighbors: Sequence[Sequence[int]] = ()  # for each rank, the ranks that it receives from in `mix`
     incoming: Sequence[Sequence[int]] = ()  # the same for `push`
     oneWay: bool = False
@@ -60,9 +59,8 @@ class Rule(Kind):
     def update(self, state: State, x: Tensor, gradient: Tensor) -> None:
         """Changes `x` in place."""
         state._enter(x)
-        gradients = state.worker.gradients
         state.workers = state.worker.count
-        state._skipped |= gradients.unused if gradient is gradients.buffer else state.worker.weights.frozen
+        state._skipped |= state.worker.skippedLayers(gradient)
         state._prefix += "inner " if state._own and not state._prefix else "outer "
         flat = x.contiguous().view(-1, 1)
         self._apply(state, flat, gradient.as_subclass(Tensor).reshape(-1, 1))
@@ -72,25 +70,3 @@ class Rule(Kind):
     def _apply(self, state: State, x: Tensor, gradient: Tensor) -> None:
         with unchanged(state.layers[index].of(x) for index in state._skipped if state._isWhole()):
             self._run(state, x, gradient)
-
-
-class Schedule(Kind):
-    def __call__(self, state: State, step: float) -> Any:
-        """A schedule also advances for layers that have missed steps."""
-        lag = state._lag
-        state._lag = 0
-        result = self.body(state, state.worker, step + lag, **self.args)
-        state._lag = lag
-        return result
-
-
-class Aggregator(Kind):
-    takesWeights = False
-
-    def __call__(self, state: State, vectors: Tensor, weights: Tensor | None = None) -> Tensor:
-        """`weights` has a number for each vector, with the mean 1."""
-        state._enter(vectors)
-        state.workers = len(vectors)
-        state._purpose = state._purpose or "aggregator"
-        inputs = [vectors.reshape(len(vectors), -1, 1), *([weights] if self.takesWeights else [])]
-        return self._run(state, *inputs).as_subclass(Tensor).reshape(vectors.shape[1:])

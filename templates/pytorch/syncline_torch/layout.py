@@ -33,6 +33,11 @@ def mapTensors(value: Any, change: Callable[[Tensor], Tensor]) -> Any:
     return change(value) if isinstance(value, Tensor) else value
 
 
+def isCompressed(value: Any) -> bool:
+    """Whether it is a `Compressed` vector, a class that only some exports have."""
+    return hasattr(value, "parts")
+
+
 def upload(values: Any, dtype: torch.dtype, device: torch.device) -> Tensor:
     """Copies numbers to a device without waiting for it. On MPS, such a copy could outlive its source."""
     return torch.tensor(values, dtype=dtype, device="cpu").to(device, non_blocking=device.type != "mps")

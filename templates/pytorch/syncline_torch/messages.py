@@ -12,14 +12,15 @@ from torch import Tensor
 from .compressed import Compressed
 from .feedback import exchange
 from .layout import require
-from .ranks import Route
+from .routes import Route, gatherNumbers
 from .state import State
 from .worker import Worker
 
 
 def gather(worker: Worker, v: Any, site: State | None = None) -> Tensor:
     """The values of all ranks, along a new first dimension. A number becomes a 1 x 1 matrix."""
-    rows = torch.stack(exchange(site or State(worker), worker.tensor(v), worker.ranks.everyone))
+    everyone = Route(worker.ranks, range(worker.count), range(worker.count), isAllGather=True)
+    rows = torch.stack(exchange(site or State(worker), worker.tensor(v), everyone))
     return rows if rows.dim() > 1 else rows[:, None, None]
 
 
@@ -55,7 +56,7 @@ def push(worker: Worker, v: Any, site: State | None = None) -> Tensor:
 
 def receive(worker: Worker, v: Any, site: State | None = None, *, source: Any) -> Tensor:
     """The value of rank `source`. The ranks first tell each other whom they wait for."""
-    wanted = worker.ranks.gatherNumbers(source)
+    wanted = gatherNumbers(worker.ranks, source)
     require(all(k in range(worker.count) for k in wanted), f"`from` must be a worker in 0 .. {worker.count - 1}")
     targets = [k for k in range(worker.count) if wanted[k] == worker.rank]
     route = Route(worker.ranks, targets, [int(wanted[worker.rank])])
@@ -67,5 +68,5 @@ def agreed(worker: Worker, v: Tensor) -> Tensor:
     parts = v.parts if isinstance(v, Compressed) else []
     form = [(one.offset, type(one.compressor).__name__, len(one.payload[0]), one.factor is None) for one in parts]
     code = 1 + int(hashlib.sha256(repr(form).encode()).hexdigest()[:8], 16) if isinstance(v, Compressed) else 0
-    codes = set(worker.ranks.gatherNumbers(code))
+    codes = set(gatherNumbers(worker.ranks, code))
     return v.as_subclass(Tensor) if 0 in codes else v if len(codes) == 1 else Compressed.of(v, [])

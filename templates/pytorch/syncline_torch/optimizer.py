@@ -11,8 +11,7 @@ import torch
 import torch.distributed as dist
 from torch import Tensor, nn
 
-from .backward import BackwardHook
-from .checkpoint import LoadedWeights, checkpointKey, findSavedWorker, loadWorker, packStates, saveWorker
+from .checkpoint import checkpointKey, findSavedWorker, isConsolidated, loadWorker, packStates, saveWorker
 from .kinds import Setup
 from .layout import mapTensors, upload
 from .param_groups import GROUP_OPTIONS, GroupOptions
@@ -20,7 +19,7 @@ from .ranks import Ranks
 from .state import State
 from .weights import Weights
 from .worker import Worker
-from .wrappers import DdpWatcher, refuseSharding
+from .wrappers import refuseSharding
 
 
 class MethodOptimizer(torch.optim.Optimizer):
@@ -38,6 +37,7 @@ class MethodOptimizer(torch.optim.Optimizer):
     """
 
     setup: Callable[[], Setup]
+    workerClass: type[Worker]
 
     def __init__(
         self,
@@ -62,11 +62,7 @@ class MethodOptimizer(torch.optim.Optimizer):
         refuseSharding(params)
         weights = Weights([p for p in params if p.requires_grad and p.numel()])
         ranks = Ranks(process_group, weights.x.device)
-        self.worker: Worker = Worker(settings, weights, ranks, module, local_samples)
-        self.ddp: DdpWatcher = DdpWatcher(ranks, self.worker.isSynchronous)
-        self._hook = BackwardHook(self)
-        self.worker.averagesInBackward = self._hook.replacesDdp
-        self._loaded: LoadedWeights | None = None
+        self.worker: Worker = self.workerClass(settings, weights, ranks, module, local_samples)
         self._consolidated: dict[str, Any] = {}
         self._register(params + ([*module.parameters(), *module.buffers()] if module is not None else []))
         self._publishState()
@@ -85,18 +81,11 @@ class MethodOptimizer(torch.optim.Optimizer):
         if self.worker.setup.broadcast:
             for tensor in dict.fromkeys(tensors):
                 self.worker.ranks.broadcast(tensor)
-        self.ddp.params = self.parameters()
-        self._hook.attach(self.ddp.params)
+        self.worker.watch(self.parameters())
 
-    @contextlib.contextmanager
-    def no_sync(self) -> Iterator[None]:
-        """Backward passes in this block only accumulate gradients, as in DDP."""
-        before = self._hook.isPaused
-        self._hook.isPaused = True
-        try:
-            yield
-        finally:
-            self._hook.isPaused = before
+    def zero_grad(self, set_to_none: bool = True) -> None:
+        super().zero_grad(set_to_none)
+        self.worker.forgetGradients()
 
     @torch._disable_dynamo  # as in `torch.optim`; `torch.compiler.disable` would import the compiler with this module
     @torch.no_grad()
@@ -116,32 +105,35 @@ class MethodOptimizer(torch.optim.Optimizer):
             raise TypeError("`batches` must be an iterator, such as iter(loader)")
         worker = self.worker
         params = self.parameters()
-        if worker.state.step == 0 or self._loaded:
+        if worker.state.step == 0 or worker.loaded:
             refuseSharding(params, mayBeReplaced=closure is None and all(p.grad is None for p in params))
-        if self._overflowed(grad_scaler):
-            return None
+        worker.isUnscaled = grad_scaler is not None or hasattr(self, "found_inf")
+        try:
+            return None if worker.isUnscaled and self._overflowed(grad_scaler) else self._run(closure, batches)
+        finally:
+            worker.forgetGradients()
+            worker.ddp.averagesAll = False
+
+    def _run(self, closure: Callable[..., Tensor] | None, batches: Iterator[Any] | None) -> Tensor | None:
+        worker = self.worker
         self._releaseLoaded()
-        self._hook.attach(params)
-        worker.include(params)
+        worker.include(self.parameters())
         self._options.apply(self.param_groups, worker)
         if not self.state:  # the user has cleared it
             worker.state = State(worker)
         self.state.clear()
         self._consolidated = {}
+        isAutocast = closure is None and torch._C._is_any_autocast_enabled()
         try:
-            with contextlib.ExitStack() as contexts:
-                if batches is not None and not self.ddp.isActive:
-                    contexts.enter_context(self.no_sync())
-                if closure is None and torch._C._is_any_autocast_enabled():
-                    contexts.enter_context(torch.autocast(worker.x.device.type, enabled=False))
+            with torch.autocast(worker.x.device.type, enabled=False) if isAutocast else contextlib.nullcontext():
                 return worker.run(closure, batches)
         finally:
             self._publishState()
 
     @property
     def _step_supports_amp_scaling(self) -> bool:
-        """Makes `GradScaler` call `step` even after an overflow, unless all ranks have seen the same gradients."""
-        return self.worker.count > 1 and not self.worker.gradients.areAveraged
+        """Makes `GradScaler` call `step` even after an overflow, unless DDP has given all ranks the same gradients."""
+        return self.worker.count > 1 and not self.worker.ddp.averagesAll
 
     def _overflowed(self, scaler: torch.amp.GradScaler | None) -> bool:
         """Unscales the gradients, and returns whether they have overflowed on any rank."""
@@ -151,13 +143,11 @@ class MethodOptimizer(torch.optim.Optimizer):
             # Changing the scaler's own flag keeps the scale equal on all ranks.
             device = self.worker.x.device
             found = scaler._found_inf_per_device(self).setdefault(device, upload(0, torch.float32, device))
-        elif hasattr(self, "found_inf"):  # the protocol of fused optimizers, which Accelerate leads to
+        else:  # the protocol of fused optimizers, which Accelerate leads to
             found = self.worker.tensor(self.found_inf)
             for p in self.parameters():
                 if p.grad is not None and self.grad_scale is not None:
                     p.grad.div_(self.grad_scale)
-        else:
-            return False
         self.worker.ranks.allReduce(found)
         return bool(found)
 
@@ -173,9 +163,9 @@ class MethodOptimizer(torch.optim.Optimizer):
         self.state.update(zip(worker.weights.params, entries))
 
     def _releaseLoaded(self) -> None:
-        if self._loaded:
-            self._loaded.release()
-        self._loaded = None
+        if self.worker.loaded:
+            self.worker.loaded.release()
+        self.worker.loaded = None
 
     def consolidate_state_dict(self, to: int = 0) -> None:
         """Call it on all ranks. Until the next step, `state_dict()` of rank `to` then serves all of them."""
@@ -188,13 +178,13 @@ class MethodOptimizer(torch.optim.Optimizer):
         """The state of this rank. If ranks can differ, it includes the rank's weights."""
         params = self.parameters()
         refuseSharding(params)
-        if self._loaded:
-            self._loaded.release()
+        if self.worker.loaded:
+            self.worker.loaded.release()
         byRank = {**self._consolidated, checkpointKey(self.worker): saveWorker(self.worker, params)}
         return {**super().state_dict(), "state": packStates(self.worker, params, byRank)}
 
     def load_state_dict(self, state_dict: dict[str, Any]) -> None:
-        """Call it on all ranks."""
+        """It does not communicate."""
         worker = self.worker
         saved = findSavedWorker(worker, state_dict)
         groups = [{**self.defaults, **group} for group in state_dict["param_groups"]]
@@ -207,5 +197,4 @@ class MethodOptimizer(torch.optim.Optimizer):
             loadWorker(worker, self.parameters(), saved)
         finally:
             self._publishState()
-        if not worker.isReplicated and worker.count > 1 and worker.state.step > 0:
-            self._loaded = LoadedWeights(worker)
+        worker.afterLoading(isConsolidated(state_dict))

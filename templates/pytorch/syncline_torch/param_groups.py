@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 import torch
 from torch import Tensor
 
-from .compressed import Compressed
+from .layout import isCompressed
 
 if TYPE_CHECKING:
     from .kinds import Setup
@@ -93,7 +93,7 @@ class PerLayer:
         if worker.layer is None and not (isinstance(other, Tensor) and other.dim()):
             others = other.values if isinstance(other, PerLayer) else [other] * len(self.values)
             return PerLayer.of(self.name, list(map(operation, self.values, others)), worker)
-        if worker.layer is None and other.shape[-2:] == worker.x.shape and not isinstance(other, Compressed):
+        if worker.layer is None and other.shape[-2:] == worker.x.shape and not isCompressed(other):
             parts = other.split([layer.rows * layer.columns for layer in worker.layers], dim=-2)
             return torch.cat(list(map(operation, self.values, parts)), dim=-2)
         return operation(self.current(), other)

@@ -8,8 +8,7 @@ from typing import TYPE_CHECKING, Any
 import torch
 from torch import Tensor
 
-from .compressed import Compressed
-from .layout import Layer, mapTensors, padded, sizeOf
+from .layout import Layer, isCompressed, mapTensors, padded, sizeOf
 
 if TYPE_CHECKING:
     from .worker import Worker
@@ -102,12 +101,12 @@ class State:
         part = self.view(whole)
         part.copy_(value)
         if part is whole:
-            return Compressed.of(whole, value.parts) if isinstance(value, Compressed) else whole.as_subclass(Tensor)
+            return self.worker.withParts(whole, value.parts) if isCompressed(value) else whole.as_subclass(Tensor)
         offset = self.layers[self.index].offset
         kept = [one for one in getattr(whole, "parts", []) if one.offset + sizeOf(one.layers) <= offset]
         added = [one._replace(offset=offset) for one in getattr(value, "parts", [])]
-        if isinstance(value, Compressed) or (self.index > 0 and isinstance(whole, Compressed)):
-            return Compressed.of(whole, kept + added)
+        if isCompressed(value) or (self.index > 0 and isCompressed(whole)):
+            return self.worker.withParts(whole, kept + added)
         return whole.as_subclass(Tensor)
 
     def _enter(self, v: Tensor) -> None:
@@ -148,7 +147,7 @@ class State:
         return {
             "step": self.step,
             "variables": mapTensors(variables, lambda v: v.as_subclass(Tensor)),
-            "compressed": [name for name, value in variables.items() if isinstance(value, Compressed)],
+            "compressed": [name for name, value in variables.items() if isCompressed(value)],
             "outgrown": list(self._outgrown),
             "lags": dict(self._lags),
             "sites": {name: site._save() for name, site in self._sites.items()},
@@ -162,7 +161,7 @@ class State:
         for name, value in saved.get("variables", {}).items():
             value = mapTensors(value, lambda v: v.to(x if v.is_floating_point() else x.device, copy=True))
             variables = self._outgrown if name in saved.get("outgrown", []) else vars(self)
-            variables[name] = Compressed.of(value, []) if name in saved.get("compressed", []) else value
+            variables[name] = self.worker.withParts(value, []) if name in saved.get("compressed", []) else value
         for name, site in saved.get("sites", {}).items():
             self.at(name)._load(site)
 

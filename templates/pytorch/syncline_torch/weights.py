@@ -32,6 +32,20 @@ class Weights:
         """Views of a flat vector with the shapes of the parameters."""
         return list(torch._utils._unflatten_dense_tensors(v.view(-1), self.params))
 
+    def withoutGradient(self) -> frozenset[int]:
+        return self.frozen.union(index for index, p in enumerate(self.params) if p.grad is None)
+
+    def copyGradients(self, into: Tensor, start: int = 0) -> Tensor:
+        """Fills a vector with the range of the flat gradient that begins at `start`."""
+        flat = into.view(-1)
+        for p, (offset, _, _) in zip(self.params, self.layers):
+            first, last = max(offset, start), min(offset + p.numel(), start + len(flat))
+            if first < last and (p.grad is None or not p.requires_grad):
+                flat[first - start : last - start] = 0
+            elif first < last:
+                flat[first - start : last - start] = p.grad.to_dense().reshape(-1)[first - offset : last - offset]
+        return into
+
     def read(self) -> None:
         """Takes over changes of the parameters, such as loaded weights."""
         self.frozen = frozenset(index for index, p in enumerate(self.params) if not p.requires_grad)

@@ -9,17 +9,18 @@ from typing import Any
 import torch
 from torch import Tensor, nn
 
-from .averaging import averageAt
-from .gradients import Gradients
 from .kinds import Rule, Setup
 from .layout import Layer, require, unchanged, upload
 from .ranks import Ranks
 from .state import State
 from .weights import Weights
+from .wrappers import DdpWatcher
 
 
 class Worker:
-    """Vectors are matrices with one column."""
+    """Vectors are matrices with one column. A subclass defines the step, in `_update`."""
+
+    isSynchronous = False  # whether the method uses nothing but the mean gradient
 
     def __init__(
         self, setup: Setup, weights: Weights, ranks: Ranks, model: nn.Module | None, localSamples: int | None
@@ -32,8 +33,9 @@ class Worker:
         self.count: int = ranks.count
         self.model = model
         self.isReplicated = isinstance(setup.method, Rule) and setup.compressor is None  # all ranks have one state
-        self.isSynchronous = self.isReplicated and setup.aggregator is None  # it only uses the mean gradient
-        self.averagesInBackward: Callable[[], bool] = lambda: False  # without DDP, and outside of `no_sync`
+        self.isUnscaled = False  # whether `GradScaler` has changed the gradients
+        self.ddp: DdpWatcher = DdpWatcher(ranks, self.isSynchronous)
+        self.loaded: Any = None  # `LoadedWeights`, until the step after a checkpoint was loaded
         self.layer: int | None = None  # in `eachLayer`, the index of the model's layer
         self._samples = localSamples
         self.use(weights)
@@ -44,8 +46,17 @@ class Worker:
         self.weights: Weights = weights
         self.x: Tensor = weights.x
         self.layers: list[Layer] = weights.layers
-        self.gradients: Gradients = Gradients(weights, self.ranks)
         self._difference: Tensor | None = None
+
+    def watch(self, params: list[Tensor]) -> None:
+        """Receives all parameters of the optimizer, also frozen ones."""
+        self.ddp.params = params
+
+    def forgetGradients(self) -> None:
+        """Called when the gradients were used or discarded."""
+
+    def afterLoading(self, isConsolidated: bool) -> None:
+        """Called after `load_state_dict`."""
 
     def include(self, params: Sequence[Tensor]) -> None:
         """Appends the parameters that have become trainable. Until then they cost no memory and no messages."""
@@ -66,21 +77,20 @@ class Worker:
         self._version = self.x._version
         self._batch: Batch | None = None
         self._firstLoss: Tensor | None = None
-        self._nGradients = 0
-        method = self.setup.method
-        if isinstance(method, Rule):
-            gradient = self.meanGradient(self.state.at("gradient"))
-            state = self.state.shared("rule")
-            state._skipped = self.gradients.unused
-            method._apply(state, self.x, gradient)
-            self.state.step += 1
-        else:
-            with unchanged(self.layers[index].of(self.x) for index in self.weights.frozen):
-                method._run(self.state, self.x)
+        self._update()
         self.weights.write()
-        self.gradients.areAveraged = False
         self._batch = self._closure = self._batches = None
         return self._firstLoss
+
+    def _update(self) -> None:
+        raise NotImplementedError
+
+    def _applyRule(self, gradient: Tensor, unused: frozenset[int]) -> None:
+        assert isinstance(self.setup.method, Rule)
+        state = self.state.shared("rule")
+        state._skipped = unused
+        self.setup.method._apply(state, self.x, gradient)
+        self.state.step += 1
 
     def _evaluate(self, point: Tensor, fresh: bool, backward: bool) -> Tensor:
         """The loss at a point. A repeated batch has the same dropout, and updates the model's buffers only once."""
@@ -109,34 +119,6 @@ class Worker:
         self._firstLoss = loss if self._firstLoss is None else self._firstLoss
         return loss
 
-    def gradientAt(self, point: Tensor, fresh: bool = False) -> Tensor:
-        """The first gradient of a step is returned in a buffer that the next step overwrites."""
-        if self._closure or point is not self.x or self.x._version != self._version or (fresh and self._nGradients):
-            self._evaluate(point, fresh, backward=True)
-        if self.isSynchronous:
-            self.gradients.renewIfKept()
-        gradient = torch.empty_like(self.x) if self._nGradients else self.gradients.buffer
-        self._nGradients += 1
-        self.gradients.collect(gradient)
-        if self.setup.maxNorm is not None:
-            gradient.div_((torch.linalg.vector_norm(gradient) / self.setup.maxNorm).clamp(min=1))
-        if self._batches is not None:  # as in the simulation, an unused parameter has the gradient zero
-            self.gradients.unused = self.weights.frozen
-        return gradient
-
-    def meanGradient(self, site: State) -> Tensor:
-        gradient = self.gradientAt(self.x)
-        if not self.isSynchronous:
-            return self.average(gradient, site)
-        if self.averagesInBackward():
-            self.gradients.finishAveraging(self.state.step)
-        elif not self.gradients.areAveraged:
-            self.gradients.average(self.state.step)
-        return gradient
-
-    def lossAt(self, point: Tensor, fresh: bool = False) -> Tensor:
-        return self.ranks.meanInNode(self._evaluate(point, fresh, backward=False))
-
     def measureLoss(self) -> None:
         """Sets `loss` to the mean loss of the ranks' batches, before the step."""
         own = self._batch.lossAtStart if self._batch else None
@@ -156,11 +138,19 @@ class Worker:
         """Whose gradient an update rule has; 0 for the mean."""
         return self.rank if state._own else 0
 
-    def average(self, v: Any, site: State | None = None, **options: Any) -> Tensor:
+    def average(self, v: Any) -> Tensor:
         """The mean over the ranks. Like `dist.all_reduce`, it may overwrite a vector that it is given."""
-        if v is self.gradients.buffer:  # other ranks may have used more layers
-            self.gradients.unused = self.weights.frozen
-        return averageAt(site or State(self), self.tensor(v), **options)
+        total = v if v.dim() else v.clone()
+        self.ranks.allReduce(total)
+        return total.div_(self.count)
+
+    def skippedLayers(self, gradient: Tensor) -> frozenset[int]:
+        """The layers that an update rule leaves out for this gradient."""
+        return self.weights.frozen
+
+    def withParts(self, v: Tensor, parts: list[Any]) -> Tensor:
+        """`v` with its compressed form, if the method can send that."""
+        return v.as_subclass(Tensor)
 
     def tensor(self, value: Any) -> Tensor:
         """A number or a mask with the dtype and device of the weights."""

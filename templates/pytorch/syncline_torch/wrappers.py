@@ -43,10 +43,8 @@ class DdpWatcher:
         self.ranks = ranks
         self.isSynchronous = isSynchronous
         self.params: list[Tensor] = []
-        # What DDP does in the next backward pass.
         self.isActive = False
-        self.isPaused = False
-        self.averagesAll = False
+        self.averagesAll = False  # whether DDP gives all ranks the same gradients in the next backward pass
         if dist.is_available() and dist.is_initialized():
             ddpWatchers().add(self)
 
@@ -58,9 +56,9 @@ class DdpWatcher:
         own = set(self.ranks.globalRanks)
         averaged = set(dist.get_process_group_ranks(ddp.process_group))
         self.isActive = True
-        self.isPaused = not ddp.require_backward_grad_sync
         reduced = wrapped.intersection(map(id, ddp._syncline_trainable))  # DDP ignores what is unfrozen later
-        self.averagesAll = own <= averaged and trained <= reduced
+        coversAll = own <= averaged and trained <= reduced
+        self.averagesAll = self.isSynchronous and ddp.require_backward_grad_sync and coversAll
         self.ranks.node = ddp.process_group if len(own & averaged) == 1 else None
         if self.isSynchronous or self.ranks.node is not None:
             return
@@ -70,7 +68,7 @@ class DdpWatcher:
                 "workers of the method; remove it, or give DDP the ranks of one node and the optimizer one rank of "
                 "each node as `process_group`"
             )
-        if not self.isPaused:
+        if ddp.require_backward_grad_sync:
             warnings.warn("the method communicates itself, so the all-reduce of DDP is switched off", stacklevel=1)
         ddp.require_backward_grad_sync = False
         ddp.require_forward_param_sync = False

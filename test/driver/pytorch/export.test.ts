@@ -138,7 +138,9 @@ def setup() -> Setup:
   it('has only the support code that the method needs', async () => {
     const { python } = await exported('sgd(lr: 0.1) across workers(4, compressor: signs, errorFeedback: true)');
     assert.match(python, /^class Signs/m);
-    assert.doesNotMatch(python, /class TopK|def mix|def nextNormal|^import copy/m);
+    assert.doesNotMatch(python, /class TopK|def mix|def nextNormal|class GradientEdits|^import copy/m);
+    const synchronous = await exported('sgd(lr: 0.1) across workers(4)');
+    assert.doesNotMatch(synchronous.python, /class Compressed|class Route|def averageAt|class LoadedWeights/);
   });
 
   it('says that PowerSGD starts from other factors in a method that sends its own messages', async () => {

@@ -17,12 +17,21 @@ import torch
 import torch.distributed as dist
 
 
+def take_turns() -> None:
+    """The ranks mostly wait for each other, and gloo spins if a thread is preempted while it holds a lock."""
+    if sys.platform == "linux":
+        os.sched_setscheduler(0, os.SCHED_BATCH, os.sched_param(0))
+        cores = sorted(os.sched_getaffinity(0))
+        os.sched_setaffinity(0, {cores[os.getpid() % len(cores)]})
+
+
 def launch(n_ranks: int, cases: Sequence[Callable[[], Any]]) -> list[list[Any]]:
     """For each rank, the result of each case, or its `error`."""
     torch.set_num_threads(1)
     torch.optim.SGD([torch.zeros(1)]).zero_grad()  # imports what optimizers need
     os.environ["GLOO_SOCKET_IFNAME"] = "lo0" if sys.platform == "darwin" else "lo"
-    gc.freeze()
+    take_turns()
+    gc.freeze()  # the first optimizer searches all tracked objects for DDP
     with tempfile.TemporaryDirectory() as folder:
         children = []
         for rank in range(n_ranks):

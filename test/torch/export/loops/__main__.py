@@ -7,7 +7,7 @@ from pathlib import Path
 
 from launch import run_tests
 
-warnings.filterwarnings("ignore", "this rank keeps|the method communicates|find_unused_parameters")
+warnings.filterwarnings("ignore", "this rank keeps|this rank's weights|the method communicates|find_unused_parameters")
 errors = {}
 # The mock device comes last, because PyTorch treats it as the machine's accelerator once it is imported.
 for name in ("parameters", "backward_passes", "checkpoints", "on_device"):

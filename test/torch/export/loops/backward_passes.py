@@ -3,6 +3,9 @@
 from __future__ import annotations
 
 import contextlib
+import unittest
+import warnings
+from collections.abc import Callable, Iterator
 from typing import Any
 from unittest import mock
 
@@ -10,40 +13,132 @@ import torch
 import torch.distributed as dist
 from torch import Tensor
 from torch.distributed.fsdp import fully_shard
+from torch.nn.utils import clip_grad_norm_
 from torch.utils.checkpoint import checkpoint
-from training import DDP, assert_close, assert_replicated, exported, loss, network, ours, raises, theirs, train, weights
+from training import (
+    DDP,
+    assert_close,
+    assert_replicated,
+    averaging,
+    exported,
+    loss,
+    network,
+    ours,
+    raises,
+    theirs,
+    train,
+    weights,
+)
 
 
-def test_clipping_sees_the_mean() -> None:
+@contextlib.contextmanager
+def warnings_as_errors() -> Iterator[None]:
+    with warnings.catch_warnings():
+        warnings.filterwarnings("error", "the gradients were changed")
+        yield
+
+
+def edited(model: Any, optimizer: Any, edit: Callable[[Any], Any]) -> Tensor:
+    for step in range(5):
+        optimizer.zero_grad()
+        loss(model, step).backward()
+        edit(model)
+        optimizer.step()
+    return weights(model)
+
+
+def clip_by_layer(model: Any) -> None:
+    params = list(model.parameters())
+    clip_grad_norm_(params[:2], 0.1, norm_type=torch.inf)
+    clip_grad_norm_(params[4], 0.2, norm_type=1, foreach=False)
+
+
+def test_clipping_applies_to_the_mean() -> None:
     expected = train(*theirs(), clip=1)
-    assert_close(train(*ours(), clip=1), expected)
-    assert_close(train(*ours("limited")), expected)
+    with warnings_as_errors():
+        assert_close(train(*ours(), clip=1), expected)
+        assert_close(train(*ours("limited")), expected)
+        model = DDP(network())
+        expected = edited(model, torch.optim.SGD(model.parameters(), 0.01, 0.9), clip_by_layer)
+        assert_close(edited(*ours("heavy"), clip_by_layer), expected)
 
 
 def test_accumulation_sends_the_gradients_once_per_step() -> None:
-    def run(model: Any, optimizer: Any, context: Any) -> Tensor:
+    def run(model: Any, optimizer: Any) -> Tensor:
         for step in range(4):
-            with context():
-                loss(model, 100 + step).backward()
+            loss(model, 100 + step).backward()
             train(model, optimizer, [step], clip=1)
         return weights(model)
 
-    expected = run(*theirs(), contextlib.nullcontext)
-    assert_close(run(*ours(), contextlib.nullcontext), expected)
+    def count_sums(model: Any, optimizer: Any) -> int:
+        with mock.patch.object(dist, "all_reduce", wraps=dist.all_reduce) as all_reduce, warnings_as_errors():
+            assert_close(run(model, optimizer), expected)
+        return sum(call.args[1] == dist.ReduceOp.SUM for call in all_reduce.call_args_list)
+
+    expected = run(*theirs())
     model, optimizer = ours()
     model.forward = lambda x: checkpoint(model[1:], model[0](x), use_reentrant=True)
-    with mock.patch.object(dist, "all_reduce", wraps=dist.all_reduce) as all_reduce:
-        assert_close(run(model, optimizer, optimizer.no_sync), expected)
-    operations = [call.kwargs.get("op", dist.ReduceOp.SUM) for call in all_reduce.call_args_list]
-    assert operations == [dist.ReduceOp.MAX, dist.ReduceOp.SUM, dist.ReduceOp.MAX] * 4  # MAX compares the ranks
-
-
-def test_unequal_numbers_of_backward_passes_stop_all_ranks() -> None:
+    assert count_sums(model, optimizer) == 4
     model, optimizer = ours()
-    if dist.get_rank() == 0:
-        loss(model, 0).backward()
-    raises(RuntimeError, "number of backward passes.*no_sync", train, model, optimizer, [0])
-    assert torch.equal(weights(model), weights(network()))
+    assert count_sums(DDP(model), optimizer) == 0
+
+
+def averaged_in_step() -> tuple[Any, Any]:
+    """What the exports of Syncline 0.4 did: `step()` averages whatever gradients the ranks have."""
+    model = network()
+    return model, averaging(torch.optim.SGD(model.parameters(), 0.01, 0.9))
+
+
+def test_ranks_can_differ_in_backward_passes_before_a_collective() -> None:
+    def edit(model: Any) -> None:
+        for _ in range(2 * dist.get_rank()):
+            loss(model, 100).backward()
+        dist.barrier()
+
+    with warnings_as_errors():
+        assert_close(edited(*ours("heavy"), edit), edited(*averaged_in_step(), edit))
+
+
+def test_other_changes_apply_to_the_own_gradient_with_a_warning() -> None:
+    rank = dist.get_rank()
+
+    def clip(model: Any, limit: float = 0.1) -> None:
+        clip_grad_norm_(model.parameters(), limit)
+
+    foreign = torch.zeros(1, requires_grad=True)
+    foreign.grad = torch.ones(1)
+    edits = [
+        lambda model: model[0].bias.grad.div_(2 + rank),
+        lambda model: setattr(model[0].bias, "grad", model[0].bias.grad * rank),
+        lambda model: torch.nn.utils.clip_grad_value_(model.parameters(), 0.01),
+        lambda model: clip(model, 0.1 + 0.1 * rank),
+        lambda model: clip(model) if rank else model[0].bias.grad.zero_(),
+        lambda model: (clip(model), model[0].bias.grad.data.add_(rank)),
+        lambda model: (clip(model), loss(model, 100).backward(), clip(model)),
+        lambda model: (foreign.grad.fill_(1), clip_grad_norm_([*model.parameters(), foreign], 0.1)),
+    ]
+    for edit in edits:
+        with unittest.TestCase().assertWarnsRegex(UserWarning, "own gradient.*DistributedDataParallel"):
+            found = edited(*ours("heavy"), edit)
+        assert_close(found, edited(*averaged_in_step(), edit))
+
+
+def test_one_rank_can_read_its_gradient_norm() -> None:
+    def edit(model: Any) -> None:
+        if dist.get_rank() == 0:
+            clip_grad_norm_(model.parameters(), torch.inf)
+
+    with warnings_as_errors():
+        assert_close(edited(*ours("heavy"), edit), train(*ours("heavy"), range(5)))
+
+
+def test_gradients_that_differ_after_ddp_are_averaged_again() -> None:
+    def edit(model: Any) -> None:
+        for p in model.parameters():
+            p.grad *= 3 - 4 * dist.get_rank()
+
+    model, optimizer = ours("heavy")
+    assert_close(edited(DDP(model), optimizer, edit), train(*ours("heavy"), range(5)))
 
 
 def test_a_rank_without_a_batch_contributes_zero() -> None:
@@ -57,41 +152,12 @@ def test_a_rank_without_a_batch_contributes_zero() -> None:
     assert_close(weights(model), weights(reference[0]))
 
 
-def test_different_changes_of_the_mean_gradient_stop_all_ranks() -> None:
-    for divide in (Tensor.div_, Tensor.div):
-        model, optimizer = ours()
-        loss(model, 0).backward()
-        model[0].bias.grad = divide(model[0].bias.grad, 1 + dist.get_rank())
-        raises(RuntimeError, "different ways.*no_sync", optimizer.step)
-
-
-def test_no_sync_keeps_gradients_local_until_the_step() -> None:
-    model, optimizer = ours("heavy")
-    passes = 1 + dist.get_rank()
-    for step in range(11):
-        optimizer.zero_grad()
-        with optimizer.no_sync():
-            for _ in range(passes):
-                loss(model, step).backward()
-        dist.barrier()
-        for p in model.parameters():
-            p.grad /= passes
-        optimizer.step()
-    assert_close(weights(model), train(*ours("heavy")))
-
-
-def test_a_gradient_kept_beyond_zero_grad_is_not_overwritten() -> None:
+def test_a_step_leaves_the_gradients_unchanged() -> None:
     model, optimizer = ours()
-    with mock.patch.object(optimizer.worker.gradients, "_allocate") as allocate:
-        train(model, optimizer, clip=1)
-    allocate.assert_not_called()
-    for keep in (lambda gradient: gradient, Tensor.detach, Tensor.flatten):
-        loss(model, 0).backward()
-        kept = keep(model[0].weight.grad)
-        expected = kept.clone()
-        optimizer.zero_grad()
-        train(model, optimizer, [1])
-        assert torch.equal(kept, expected)
+    loss(model, 0).backward()
+    expected = model[0].weight.grad.clone()
+    optimizer.step()
+    assert torch.equal(model[0].weight.grad, expected)
 
 
 def scaled(model: Any, optimizer: Any, clips: bool) -> tuple[Tensor, list[float]]:
@@ -103,7 +169,7 @@ def scaled(model: Any, optimizer: Any, clips: bool) -> tuple[Tensor, list[float]
         scaler.scale(loss(model, step) * (1e38 if step % 5 == 2 and dist.get_rank() else 1)).backward()
         if clips:
             scaler.unscale_(optimizer)
-            torch.nn.utils.clip_grad_norm_(model.parameters(), 1)
+            clip_grad_norm_(model.parameters(), 1)
         scaler.step(optimizer)
         scaler.update()
         scales.append(scaler.get_scale())
@@ -115,7 +181,8 @@ def test_grad_scaler_skips_the_same_steps() -> None:
     for clips in (False, True):
         for name in ("plain", "rounds", "lowRank"):
             expected = train(*ours(name), taken, clip=int(clips))
-            found, scales = scaled(*ours(name), clips)
+            with warnings_as_errors():
+                found, scales = scaled(*ours(name), clips)
             assert_close(found, expected)
             assert scales == scaled(*theirs(), clips)[1]
             model, optimizer = ours(name)

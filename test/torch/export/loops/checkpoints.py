@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import copy
+import unittest
 from pathlib import Path
 from typing import Any
 
@@ -15,7 +16,7 @@ from torch.distributed.checkpoint.state_dict import (
     set_optimizer_state_dict,
     set_state_dict,
 )
-from training import assert_close, exported, network, ours, raises, theirs, train, weights
+from training import assert_close, exported, network, ours, raises, raises_on_rank_1, theirs, train, weights
 
 METHODS = ("plain", "rounds", "twoBits", "orthogonal", "lowRank")
 
@@ -62,13 +63,17 @@ def test_a_consolidated_state_dict_from_rank_0() -> None:
 
     full = StateDictOptions(full_state_dict=True)
     broadcast = StateDictOptions(full_state_dict=True, broadcast_from_rank0=True)
-    raises(ValueError, "consolidate", set_state_dict, *ours("rounds"), **of_rank_0(stopped("rounds")))
+    unconsolidated, resumed = of_rank_0(stopped("rounds")), ours("rounds")
+    with raises_on_rank_1("consolidate"):
+        set_state_dict(*resumed, **unconsolidated)
     for name in ("plain", "rounds"):
         first = stopped(name)
         first[1].consolidate_state_dict()
         saved = of_rank_0(first)
         own = {} if dist.get_rank() else saved["optim_state_dict"]
-        raises(ValueError, "without `broadcast", set_optimizer_state_dict, *ours(name), own, options=broadcast)
+        resumed = ours(name)
+        with raises_on_rank_1("without `broadcast"):
+            set_optimizer_state_dict(*resumed, own, options=broadcast)
         resumed = ours(name)
         set_state_dict(*resumed, **saved)
         assert_resumes(name, *resumed)
@@ -90,6 +95,29 @@ def test_bfloat16_with_a_layer_unfrozen_in_the_middle_of_a_round() -> None:
             target.load_state_dict(copy.deepcopy(source.state_dict()))
         resumed[0].requires_grad_(True)
         assert torch.equal(train(*resumed), train(*first))
+
+
+def test_ranks_can_load_alone_or_at_different_moments() -> None:
+    for name in ("plain", "rounds"):
+        first, resumed = stopped(name), ours(name)
+        for rank in (0, 1):
+            if dist.get_rank() == rank:
+                for target, source in zip(resumed, first):
+                    target.load_state_dict(copy.deepcopy(source.state_dict()))
+            dist.barrier()
+        if dist.get_rank() == 0:
+            first[1].load_state_dict(first[1].state_dict())
+        assert_resumes(name, *first)
+        assert_resumes(name, *resumed)
+
+
+def test_weights_loaded_after_the_optimizer_are_kept_with_a_warning() -> None:
+    model, optimizer = ours("rounds")
+    optimizer.load_state_dict(stopped("rounds")[1].state_dict())
+    with unittest.TestCase().assertWarnsRegex(UserWarning, "were replaced"):
+        model.load_state_dict(network().state_dict())
+    model(torch.ones(8))
+    assert torch.equal(weights(model), weights(network()))
 
 
 def test_the_state_of_another_optimizer_is_refused() -> None:

@@ -13,6 +13,7 @@ from training import (
     DilocoByHand,
     assert_close,
     assert_replicated,
+    averaging,
     exported,
     loss,
     network,
@@ -82,14 +83,7 @@ def test_options_without_effect_are_refused() -> None:
 
 def averaged_adamw(params: Any, lr: float) -> Any:
     """DDP does not follow layers that are frozen or unfrozen."""
-
-    def average(optimizer: Any, *_: object) -> None:
-        for p in (p for group in optimizer.param_groups for p in group["params"] if p.grad is not None):
-            dist.all_reduce(p.grad.div_(2))
-
-    optimizer = torch.optim.AdamW(params, lr)
-    optimizer.register_step_pre_hook(average)
-    return optimizer
+    return averaging(torch.optim.AdamW(params, lr))
 
 
 def toggled(create: Any, at_first: bool) -> Tensor:

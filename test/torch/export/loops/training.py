@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import importlib
 import unittest
 from collections.abc import Callable, Iterable
@@ -13,6 +14,10 @@ from torch import Tensor, nn
 from torch.nn.parallel import DistributedDataParallel as DDP
 
 raises = unittest.TestCase().assertRaisesRegex
+
+
+def raises_on_rank_1(message: str) -> Any:
+    return raises(ValueError, message) if dist.get_rank() else contextlib.nullcontext()
 
 
 def exported(name: str) -> Any:
@@ -63,6 +68,17 @@ def ours(name: str = "plain") -> tuple[Any, Any]:
 def theirs() -> tuple[Any, Any]:
     model = DDP(network())
     return model, torch.optim.AdamW(model.parameters(), 0.01)
+
+
+def averaging(optimizer: torch.optim.Optimizer) -> torch.optim.Optimizer:
+    """Makes `step()` average the gradients over the two ranks."""
+
+    def average(*_: object) -> None:
+        for p in (p for group in optimizer.param_groups for p in group["params"] if p.grad is not None):
+            dist.all_reduce(p.grad.div_(2))
+
+    optimizer.register_step_pre_hook(average)
+    return optimizer
 
 
 class DilocoByHand(torch.optim.AdamW):
