@@ -58,7 +58,7 @@ export {
   writeMean,
   writeTrimmedMean,
 } from '../api/device/formulas.ts';
-export { isOnDevice, newVector, release, toHost, withScratch } from '../api/device/vectors.ts';
+export { isOnDevice, isSum, newVector, release, toHost, withScratch } from '../api/device/vectors.ts';
 export type { RunSize } from '../api/engine.ts';
 export { defineEngine, type EngineDescriptor, type EngineRun, type RunnableSchedule } from '../api/engine.ts';
 export type { ExportContext } from '../api/exporter.ts';

@@ -108,6 +108,7 @@ export function asSum(vector: Float64Array): Float64Array {
   return view;
 }
 
+/** Whether `Problem.gradient` must add its result to this device vector instead of overwriting it. */
 export const isSum = (vector: Float64Array): boolean => sums.has(vector);
 
 /** Elements per request, which keeps its text far below the longest string. */
