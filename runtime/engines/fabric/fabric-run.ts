@@ -13,9 +13,11 @@ export interface Surroundings {
   readonly faults: readonly LinkFault[];
   /** Absent if the experiment has no other jobs; empty for the run without them. */
   readonly neighbors?: readonly SizedJob[];
+  /** See `FabricOptions`. */
+  readonly isExact?: boolean;
 }
 
-export function fabricRun(job: RoutedJob, { cables, faults, neighbors }: Surroundings): FabricRun {
+export function fabricRun(job: RoutedJob, { cables, faults, neighbors, isExact }: Surroundings): FabricRun {
   const { links } = job.placement;
   const inJob = links && inverse(links);
   const ownLinks = links?.subarray(0, job.placement.network.from.length);
@@ -27,10 +29,10 @@ export function fabricRun(job: RoutedJob, { cables, faults, neighbors }: Surroun
   const simulate = (own: RoutedJob, ...[network, size, options]: Parameters<FabricRun['simulate']>): EngineRun => {
     const shared = { ...cables, bandwidth: toFabric(network, 'bandwidth'), latency: toFabric(network, 'latency') };
     const jobs = [{ job: own, size }, ...(neighbors ?? [])];
-    const { time, linkBusy } = simulateFabric(shared, jobs, { ...options, faults });
+    const { time, linkBusy } = simulateFabric(shared, jobs, { ...options, faults, isExact });
     const replay = (report: OnHold): void => {
       const onHold: OnHold = (link, ...rest) => report(inJob?.[link] ?? link, ...rest);
-      simulateFabric(shared, jobs, { ...options, faults, onHold });
+      simulateFabric(shared, jobs, { ...options, faults, isExact, onHold });
     };
     return { time, linkBusy: toJob(linkBusy), ...(options.isTraced && { trace: { network, time, replay } }) };
   };

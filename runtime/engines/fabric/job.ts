@@ -11,6 +11,8 @@ export interface Placement {
   readonly vertices?: Int32Array;
   /** Ends with the links of the fabric that `network` does not have, which the job must not use. */
   readonly links?: Int32Array;
+  /** Whether messages without a routing take the paths of `network`, whose ties can break differently from the fabric's. */
+  readonly keepsPaths?: boolean;
 }
 
 /** With the vertices and links of the fabric. */

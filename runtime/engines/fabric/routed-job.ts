@@ -6,7 +6,8 @@ import { checkFlowCount } from '../../collectives/schedule/fabric-limits.ts';
 import { TooLargeError } from '../../collectives/schedule/size-limit.ts';
 import { inverse } from '../../networks/arrange/arrange.ts';
 import { degradedRouter, fabricRouter, type Routing, speedsUnder } from '../../networks/routing/fabric-router.ts';
-import type { Job } from './job.ts';
+import { createRouter } from '../../networks/routing/routing.ts';
+import type { Job, Placement } from './job.ts';
 
 /** A flow in the arrays that the simulation reads. */
 export interface PackedFlow extends Flow {
@@ -36,7 +37,7 @@ export function routeJob(job: Job, nth: number, network: Network, routing: Routi
       routing,
       speeds.map((speed, link) => (foreign.has(link) ? 0 : speed)),
     );
-  const usual = fabricRouter(network, routing);
+  const usual = job.placement.keepsPaths && !routing ? plannedRouter(job.placement) : fabricRouter(network, routing);
   const onOwnLinks = foreign.size > 0 ? routerAt(speedsUnder(network, [])) : undefined;
   const flowsOf: FlowsOf = (src, dst, connection) => {
     const found = usual(src, dst, connection);
@@ -62,6 +63,16 @@ export function routeJob(job: Job, nth: number, network: Network, routing: Routi
     });
   };
   return { ...job, flows, flowsAt };
+}
+
+/** The paths of the network for which a job was planned, with the numbers of the fabric. */
+function plannedRouter({ network, vertices, links }: Placement): FlowsOf {
+  const route = createRouter(network);
+  const inJob = vertices && inverse(vertices);
+  return (src, dst) => {
+    const path = route(inJob?.[src] ?? src, inJob?.[dst] ?? dst);
+    return [{ links: links ? path.map((link) => links[link]) : path }];
+  };
 }
 
 const packed = ({ links, shares }: Flow): PackedFlow => ({

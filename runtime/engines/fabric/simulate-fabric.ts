@@ -26,6 +26,8 @@ const [FEW_FLOWS, FLOWS_PER_CHANGE] = [64, 8];
 
 export interface FabricOptions extends FlowOptions {
   readonly faults: readonly LinkFault[];
+  /** Whether new rates are never delayed, as in `simulateFlow`. */
+  readonly isExact?: boolean;
   /** Receives the flows of the first job. */
   readonly onHold?: OnHold;
 }
@@ -239,7 +241,7 @@ class FabricRun {
 
   private expectRates(within: number): void {
     this.nChanged++;
-    this.settleBy = Math.min(this.settleBy, this.now + within);
+    this.settleBy = Math.min(this.settleBy, this.options.isExact ? this.now : this.now + within);
   }
 
   private settle(): void {

@@ -50,13 +50,15 @@ export function planJob(
   const collective = prepared.value;
   const fabric = fabricOf(topology);
   const cables = fabric.vertices ? fabric.cables.descriptor.build(fabric.cables.values) : collective.network;
+  // An algorithm on all cables takes the same paths as without faults and other jobs.
+  const keepsPaths = !fabric.vertices && !spec.messages;
 
   const asJob = (candidate: CandidateInForm): Prepared<CandidateJob> => {
     const runnable = collective.runnableOf(candidate);
     if (!runnable.ok) return runnable;
     const { network, vertices, links } = collective.orderOf(candidate);
     const inFabric = vertices?.map((vertex) => fabric.vertices?.[vertex] ?? vertex) ?? fabric.vertices;
-    const job = jobOf(runnable.value, { network, vertices: inFabric, links }, routing !== undefined);
+    const job = jobOf(runnable.value, { network, vertices: inFabric, links, keepsPaths }, routing !== undefined);
     return { ok: true, value: { collective, candidate, runnable: runnable.value, job } };
   };
   const seeds = routing?.descriptor.isRandom ? TRIAL_SEEDS : [0];
@@ -126,7 +128,9 @@ export function scheduleOnFabric(
   const unfit = unfitEngine(engine, { routing, splits, hasFaults, hasNeighbors }, catalog);
   if (unfit) return failed(unfit);
   // Fixed paths run like those of the network itself, in the engine that would be chosen for these.
-  const isFixed = !(splits || hasFaults || hasNeighbors || routing?.descriptor.isRandom || runnable.exactChunks);
-  if (engine.simulatesFabrics && !isFixed) return { ok: true, value: { ...runnable, fabric: fabricRun(job, around) } };
+  const isFixed = !(splits || hasNeighbors || routing?.descriptor.isRandom || runnable.exactChunks);
+  if (engine.simulatesFabrics && (hasFaults || !isFixed)) {
+    return { ok: true, value: { ...runnable, fabric: fabricRun(job, { ...around, isExact: isFixed }) } };
+  }
   return { ok: true, value: runnableOf(withPaths(runnable.schedule, job), job.placement.network) };
 }

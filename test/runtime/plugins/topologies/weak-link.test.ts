@@ -55,6 +55,24 @@ describe('weakLink', () => {
     }
   });
 
+  it('equals a permanent `linkFault` if `best` views the network as another grid, whose paths differ', async () => {
+    const torus = 'torus(2, 4, bandwidth: 1 GB/s, latency: 5 us)';
+    const cable = `${torus}, 0, 1, speed: 10%`;
+    const timeOn = async (network: string) => (await runText(`alltoall 64 MB on ${network} using best`))[0].time!;
+    const permanent = (await timeOn(`linkFault(${cable})`)) / (await timeOn(`weakLink(${cable}, noticed: false)`));
+    assert(Math.abs(permanent - 1) < 1e-9, String(permanent));
+    const afterTheEnd = (await timeOn(`linkFault(${cable}, after: 1 h)`)) / (await timeOn(torus));
+    assert(Math.abs(afterTheEnd - 1) < 1e-9, String(afterTheEnd));
+  });
+
+  it('equals a permanent `linkFault` if hundreds of flows share a link', async () => {
+    const cable = 'switched(6, bandwidth: 80 Gbps, latency: 1 us), 0, 6, speed: 10%';
+    const timeOn = async (network: string) =>
+      (await runText(`allreduce 10 kB on ${network} using treePacking(chunks: 128)`))[0].time!;
+    const ratio = (await timeOn(`linkFault(${cable})`)) / (await timeOn(`weakLink(${cable}, noticed: false)`));
+    assert(Math.abs(ratio - 1) < 1e-9, String(ratio));
+  });
+
   it('is noticed around another weak link that is not', async () => {
     const inner = 'weakLink(torus(4, 4, bandwidth: 1 GB/s), from: 10, to: 11, speed: 99%, noticed: false)';
     const whole = await reduced('torus(4, 4, bandwidth: 1 GB/s)');
