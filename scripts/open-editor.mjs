@@ -6,6 +6,8 @@ import { findVsCode, launchCommand } from './find-vscode.mjs';
 import { installFolder } from './install-folder.mjs';
 
 const EXAMPLE = 'examples/getting-started.syncline';
+const NEEDS_SETUP =
+  'Two folders show errors until they are set up: papers/ needs `npm run papers:data`, and full-size/ needs PyTorch.';
 
 function node(args, output = 'inherit') {
   const { status } = spawnSync(process.execPath, args, { stdio: ['ignore', output, 'inherit'] });
@@ -29,7 +31,7 @@ function openVsCode() {
   const isOpen = spawnSync(...launchCommand(program, args)).status === 0;
   console.log(
     isOpen
-      ? `Opened ${EXAMPLE} in VS Code. Trust the folder, and click Run above the experiment.`
+      ? `Opened ${EXAMPLE} in VS Code. Trust the folder, and click Run above the experiment.\n${NEEDS_SETUP}`
       : `${program} did not start. Using the playground instead.`,
   );
   return isOpen;
