@@ -19,6 +19,10 @@ from .weights import Weights
 from .worker import Worker
 
 
+class MissingState(ValueError):
+    """This rank lacks its part of a checkpoint that another rank of the run can load."""
+
+
 def checkpointKey(worker: Worker) -> str:
     return "all ranks" if worker.isReplicated else f"rank {worker.rank} of {worker.count}"
 
@@ -71,13 +75,14 @@ def findSavedWorker(worker: Worker, stateDict: dict[str, Any]) -> dict[str, Any]
     if saved is None:
         advice = "load one that this method has saved, and freeze the same parameters first"
         require(not worker.isReplicated, f"the state_dict has no state of this method; {advice}")
-        raise ValueError(
-            f"rank {worker.rank} of {worker.count} needs its own state_dict, from a run with as many ranks; save "
+        isOfOtherRank = any(name.endswith(f" of {worker.count}") for entry in entries.values() for name in entry)
+        raise (MissingState if isOfOtherRank and worker.count > 1 else ValueError)(
+            f"each rank needs its own state_dict, from a run with as many ranks ({worker.count}); save "
             "one file per rank, or call `optimizer.consolidate_state_dict()` on all ranks before rank 0 saves"
         )
     # `broadcast_from_rank0` sends only the values that a new optimizer has too.
-    isComplete = "count" not in saved or saved["count"] == countValues(saved) - 1
-    require(isComplete, "this rank got an incomplete state; load it on each rank, without `broadcast_from_rank0`")
+    if "count" in saved and saved["count"] != countValues(saved) - 1:
+        raise MissingState("the state is incomplete; load it on each rank, without `broadcast_from_rank0`")
     return saved
 
 

@@ -24,6 +24,9 @@ class GeneralWorker(Worker):
         self._unused: frozenset[int] = frozenset()  # the layers for which `_gradient` has no gradient
 
     def _update(self) -> None:
+        proceeds, _, _ = self.agreement.reach(self.state.step, self.x[:0, 0])
+        if not proceeds:
+            return
         self._nGradients = 0
         method = self.setup.method
         if isinstance(method, Rule):

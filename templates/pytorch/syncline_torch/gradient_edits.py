@@ -4,33 +4,32 @@ from __future__ import annotations
 
 import functools
 import weakref
-from collections.abc import Iterable, Sequence
-from typing import Any, NamedTuple
+from collections.abc import Iterable
+from typing import Any
 
 import torch
 from torch import Tensor, nn
 
 
-class Clip(NamedTuple):
-    """A call of `clip_grad_norm_`, with the norms of this rank's gradient before and after it."""
+class Clip:
+    """A call of `clip_grad_norm_`. The optimizers of its parameters share this record."""
 
-    params: list[Tensor]
-    maxNorm: float
-    normType: float
-    before: Tensor
-    after: Tensor
+    def __init__(self, params: list[Tensor], maxNorm: float, normType: float, ownNorm: Tensor) -> None:
+        self.params = params
+        self.maxNorm = maxNorm
+        self.normType = normType
+        self.ownFactor = self.factor(ownNorm)  # what it has multiplied this rank's gradient with
+        self.meanFactor: Tensor | None = None  # the same for the mean, once an optimizer has computed it
+        self.normsAfter: dict[GradientEdits, Tensor] = {}  # of each optimizer's part
 
     def factor(self, norm: Tensor) -> Tensor:
         return (self.maxNorm / (norm + 1e-6)).clamp(max=1)
 
 
-def gradientNorm(params: Iterable[Tensor], normType: float) -> Tensor:
-    return nn.utils.get_total_norm([p.grad for p in params if p.grad is not None], normType)
-
-
 class GradientEdits:
-    def __init__(self) -> None:
-        self._params: set[Tensor] = set()
+    def __init__(self, ranks: list[int]) -> None:
+        self.ranks = ranks
+        self.params: set[Tensor] = set()
         self.clear()
         clipWatchers().add(self)
 
@@ -43,8 +42,8 @@ class GradientEdits:
     def watch(self, params: Iterable[Tensor]) -> None:
         hook = functools.partial(GradientEdits._afterBackward, weakref.proxy(self))
         for p in params:
-            if p not in self._params and p.is_floating_point():
-                self._params.add(p)
+            if p not in self.params and p.is_floating_point():
+                self.params.add(p)
                 isTrained = p.requires_grad
                 handle = p.requires_grad_(True).register_post_accumulate_grad_hook(hook)
                 p.requires_grad_(isTrained)
@@ -65,18 +64,31 @@ class GradientEdits:
     def beforeClip(self) -> None:
         self._wasChanged = self.hasOtherChanges()
 
-    def afterClip(self, params: Sequence[Tensor], maxNorm: float, normType: float, before: Tensor) -> None:
-        if not self._params.isdisjoint(params):
-            self._stamps.update({p: (id(p.grad), p.grad._version) for p in params if p.grad is not None})
-            if maxNorm < torch.inf:  # otherwise the loop only reads the norm
-                self.clips.append(Clip(list(params), maxNorm, normType, before, gradientNorm(params, normType)))
+    def afterClip(self, clip: Clip) -> None:
+        if not self.params.isdisjoint(clip.params):
+            self._stamps.update({p: (id(p.grad), p.grad._version) for p in clip.params if p.grad is not None})
+            if clip.maxNorm < torch.inf:  # otherwise the loop only reads the norm
+                self.clips.append(clip)
+                clip.normsAfter[self] = self.normOfPart(clip)
+
+    def sharing(self, clip: Clip) -> tuple[list[GradientEdits], list[Tensor]]:
+        """The other optimizers on the same ranks and their parameters, while the norm of the mean is unknown."""
+        others = [p for p in clip.params if p not in self.params and p.requires_grad and clip.meanFactor is None]
+        partners = [one for one in clip.normsAfter if one.ranks == self.ranks and not one.params.isdisjoint(others)]
+        return partners, [p for p in others if any(p in one.params for one in partners)]
+
+    def normOfPart(self, clip: Clip) -> Tensor:
+        gradients = [p.grad for p in clip.params if p in self.params and p.grad is not None]
+        return nn.utils.get_total_norm(gradients, clip.normType)
 
 
-@functools.cache
 def clipWatchers() -> weakref.WeakSet[GradientEdits]:
     """The first call wraps the two halves of `clip_grad_norm_`, so that it does not matter how a loop imports it."""
-    watchers: weakref.WeakSet[GradientEdits] = weakref.WeakSet()
     module = nn.utils.clip_grad
+    if hasattr(module, "_syncline_watchers"):  # all exported files share them, because one call can clip for several
+        return module._syncline_watchers
+    watchers: weakref.WeakSet[GradientEdits] = weakref.WeakSet()
+    module._syncline_watchers = watchers
     if not hasattr(module, "_clip_grads_with_norm_"):  # before PyTorch 2.6, it counts as any other change
         return watchers
     measure, scale = module._get_total_norm, module._clip_grads_with_norm_
@@ -92,8 +104,10 @@ def clipWatchers() -> weakref.WeakSet[GradientEdits]:
         for watcher in watchers:
             watcher.beforeClip()
         scale(parameters, max_norm, total_norm, *args, **options)
-        for watcher in watchers if hasattr(total_norm, "_syncline_norm_type") else ():
-            watcher.afterClip(parameters, float(max_norm), total_norm._syncline_norm_type, total_norm.clone())
+        if hasattr(total_norm, "_syncline_norm_type"):
+            clip = Clip(list(parameters), float(max_norm), total_norm._syncline_norm_type, total_norm)
+            for watcher in watchers:
+                watcher.afterClip(clip)
 
     module._get_total_norm, module._clip_grads_with_norm_ = measureAndTag, scaleAndRecord
     return watchers

@@ -11,7 +11,15 @@ import torch
 import torch.distributed as dist
 from torch import Tensor, nn
 
-from .checkpoint import checkpointKey, findSavedWorker, isConsolidated, loadWorker, packStates, saveWorker
+from .checkpoint import (
+    MissingState,
+    checkpointKey,
+    findSavedWorker,
+    isConsolidated,
+    loadWorker,
+    packStates,
+    saveWorker,
+)
 from .kinds import Setup
 from .layout import mapTensors, upload
 from .param_groups import GROUP_OPTIONS, GroupOptions
@@ -107,9 +115,9 @@ class MethodOptimizer(torch.optim.Optimizer):
         params = self.parameters()
         if worker.state.step == 0 or worker.loaded:
             refuseSharding(params, mayBeReplaced=closure is None and all(p.grad is None for p in params))
-        worker.isUnscaled = grad_scaler is not None or hasattr(self, "found_inf")
+        worker.agreement.overflow = self._unscale(grad_scaler)
         try:
-            return None if worker.isUnscaled and self._overflowed(grad_scaler) else self._run(closure, batches)
+            return self._run(closure, batches)
         finally:
             worker.forgetGradients()
             worker.ddp.averagesAll = False
@@ -135,21 +143,19 @@ class MethodOptimizer(torch.optim.Optimizer):
         """Makes `GradScaler` call `step` even after an overflow, unless DDP has given all ranks the same gradients."""
         return self.worker.count > 1 and not self.worker.ddp.averagesAll
 
-    def _overflowed(self, scaler: torch.amp.GradScaler | None) -> bool:
-        """Unscales the gradients, and returns whether they have overflowed on any rank."""
+    def _unscale(self, scaler: torch.amp.GradScaler | None) -> Tensor | None:
+        """Returns the scaler's own flag for an overflow, or `None` without a scaler."""
         if scaler is not None:
             if not scaler._found_inf_per_device(self):
                 scaler.unscale_(self)
-            # Changing the scaler's own flag keeps the scale equal on all ranks.
             device = self.worker.x.device
-            found = scaler._found_inf_per_device(self).setdefault(device, upload(0, torch.float32, device))
-        else:  # the protocol of fused optimizers, which Accelerate leads to
-            found = self.worker.tensor(self.found_inf)
-            for p in self.parameters():
-                if p.grad is not None and self.grad_scale is not None:
-                    p.grad.div_(self.grad_scale)
-        self.worker.ranks.allReduce(found)
-        return bool(found)
+            return scaler._found_inf_per_device(self).setdefault(device, upload(0, torch.float32, device))
+        if not hasattr(self, "found_inf"):
+            return None
+        for p in self.parameters():  # the protocol of fused optimizers, which Accelerate leads to
+            if p.grad is not None and self.grad_scale is not None:
+                p.grad.div_(self.grad_scale)
+        return self.worker.tensor(self.found_inf)
 
     def _publishState(self) -> None:
         """Shows each parameter's part of the state vectors in `self.state`, as views."""
@@ -184,7 +190,20 @@ class MethodOptimizer(torch.optim.Optimizer):
         return {**super().state_dict(), "state": packStates(self.worker, params, byRank)}
 
     def load_state_dict(self, state_dict: dict[str, Any]) -> None:
-        """It does not communicate."""
+        """It does not communicate. If this rank lacks its part of a checkpoint, the next step raises on all ranks."""
+        agreement = self.worker.agreement
+        agreement.loadError, agreement.lacksState = "", False
+        try:
+            self._load(state_dict)
+        except Exception as error:
+            agreement.loadError = f"rank {self.worker.rank} could not load its checkpoint: {error}"
+            agreement.lacksState = isinstance(error, MissingState)
+            if not (agreement.lacksState and agreement.isDue):
+                raise
+            # An error on this rank alone would leave the others waiting.
+            warnings.warn(f"the next step will fail, because {agreement.loadError}", stacklevel=2)
+
+    def _load(self, state_dict: dict[str, Any]) -> None:
         worker = self.worker
         saved = findSavedWorker(worker, state_dict)
         groups = [{**self.defaults, **group} for group in state_dict["param_groups"]]

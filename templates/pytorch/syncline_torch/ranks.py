@@ -69,6 +69,11 @@ class Ranks:
         dist.broadcast(sent.view(-1).view(torch.uint8), self.globalRanks[0], group=self.group)
         stored.copy_(sent)
 
+    def allGatherObjects(self, own: Any) -> list[Any]:
+        gathered = [own] * self.count
+        dist.all_gather_object(gathered, own, self.group)
+        return gathered
+
     def gatherObjects(self, own: Any, to: int) -> list[Any]:
         """Returns an empty list on all ranks but `to`."""
         gathered = [own] * self.count if self.rank == to else None

@@ -10,7 +10,7 @@ import torch
 from torch import Tensor, nn
 
 from .elementwise import ElementwiseRule
-from .gradient_edits import GradientEdits, gradientNorm
+from .gradient_edits import GradientEdits
 from .layout import require, upload
 from .worker import Worker
 
@@ -29,7 +29,7 @@ class SynchronousWorker(Worker):
         super().__init__(*args)
         isPlain = self.isReplicated and self.setup.aggregator is None
         require(isPlain, "this export has no support code for the method in `setup`; export it again")
-        self._edits = GradientEdits() if self.count > 1 else None
+        self._edits = GradientEdits(self.ranks.globalRanks) if self.count > 1 else None
         self._buffer = self.x[:0]
 
     def watch(self, params: list[Tensor]) -> None:
@@ -50,27 +50,19 @@ class SynchronousWorker(Worker):
         if edits is None:
             self._applyRule(self._mean(areEqual=True), unused)
             return
-        unused, clipAlike, areEqual = self._compareRanks(unused, edits)
+        isUsed = upload([index not in unused for index in range(len(self.layers))], self.x.dtype, self.x.device)
+        own = torch.cat([torch.stack([self._clipCode(edits), *self._fingerprint()]), isUsed])
+        proceeds, lowest, highest = self.agreement.reach(self.state.step, own)
+        if not proceeds:
+            return
+        clipAlike = bool(lowest[0] == highest[0] > 0)
+        areEqual = torch.equal(lowest[1:3], highest[1:3])
+        unused = frozenset(index for index, flag in enumerate(highest[3:].tolist()) if not flag)
         hasOwnClip = edits.isAccumulatedAfterClip or (edits.clips and not clipAlike)
-        hasOwnChange = not self.ddp.isActive and not self.isUnscaled and edits.hasOtherChanges()
+        hasOwnChange = not self.ddp.isActive and self.agreement.overflow is None and edits.hasOtherChanges()
         if (hasOwnClip or hasOwnChange) and not areEqual:
             warnings.warn(OWN_GRADIENT_CHANGED, stacklevel=1)
         self._applyRule(self._clippedMean(edits) if clipAlike and not areEqual else self._mean(areEqual), unused)
-        self.ranks.finish()
-
-    def _compareRanks(self, unused: frozenset[int], edits: GradientEdits) -> tuple[frozenset[int], bool, bool]:
-        """The layers that no rank has used, whether all have clipped alike, and whether their gradients are equal."""
-        isUsed = upload([index not in unused for index in range(len(self.layers))], self.x.dtype, self.x.device)
-        compared = torch.stack([self._clipCode(edits), *self._fingerprint()])
-        message = torch.cat([isUsed, compared, -compared])
-        self.ranks.allReduce(message, wait=False, op="MAX")
-        if not (unused or edits.clips or self.ddp.averagesAll):
-            return unused, False, False  # this rank knows the answers without waiting
-        self.ranks.finish()
-        used, highest, negatedLowest = message.cpu().split([len(isUsed), len(compared), len(compared)])
-        sameCode, *sameFingerprint = (highest == -negatedLowest).tolist()
-        unused = frozenset(index for index, flag in enumerate(used.tolist()) if not flag)
-        return unused, sameCode and bool(highest[0]), all(sameFingerprint)
 
     def _fingerprint(self) -> list[Tensor]:
         """Equal on all ranks if DDP has averaged the gradients, and the loop has kept them equal."""
@@ -82,16 +74,24 @@ class SynchronousWorker(Worker):
 
     def _clipCode(self, edits: GradientEdits) -> Tensor:
         """A positive hash of the calls of `clip_grad_norm_`, or 0 if they cannot be repeated on the mean."""
-        indices = {p: index for index, p in enumerate(self.weights.params)}
-        hasOtherLayers = any(p not in indices and p.grad is not None for clip in edits.clips for p in clip.params)
-        if not edits.clips or hasOtherLayers or edits.isAccumulatedAfterClip:
+        if not edits.clips or edits.isAccumulatedAfterClip:
             return self.tensor(0)
-        calls = [(one.maxNorm, one.normType, *(indices.get(p, -1) for p in one.params)) for one in edits.clips]
-        code = self.tensor(1 + hash(tuple(calls)) % 2**23)
+        indices = {p: index for index, p in enumerate(self.weights.params)}
+        calls = []
+        isRepeatable = self.tensor(1)
         for clip in edits.clips:
-            isUnchanged = gradientNorm(clip.params, clip.normType) == clip.after
-            code *= self.tensor(isUnchanged & (clip.factor(clip.before) > 0))
-        return code
+            partners, others = edits.sharing(clip)
+            isKnown = clip.meanFactor is not None
+            averaged = edits.params.union(others)
+            hasUnaveraged = any(p.grad is not None and p not in averaged for p in clip.params)
+            if not isKnown and (hasUnaveraged or any(one.clips != [clip] for one in partners)):
+                return self.tensor(0)
+            layers = tuple(indices.get(p, -1) for p in clip.params)
+            calls.append((clip.maxNorm, clip.normType, isKnown, len(others), layers))
+            isRepeatable *= self.tensor(clip.ownFactor > 0)
+            for one in [edits, *partners]:
+                isRepeatable *= self.tensor(one.normOfPart(clip) == clip.normsAfter[one])
+        return isRepeatable * (1 + hash(tuple(calls)) % 2**23)
 
     def _gathered(self, start: int, end: int) -> Tensor:
         """A range of this rank's gradient, in a buffer that the next call overwrites."""
@@ -114,11 +114,19 @@ class SynchronousWorker(Worker):
         views = dict(zip(self.weights.params, self.weights.split(gradient)))
         clipped = [(clip, [views[p] for p in clip.params if p in views]) for clip in edits.clips]
         for clip, parts in clipped:
-            scaleAll(parts, 1 / self.tensor(clip.factor(clip.before)))
+            scaleAll(parts, 1 / self.tensor(clip.ownFactor))
         self.average(gradient)
         for clip, parts in clipped:
-            scaleAll(parts, clip.factor(nn.utils.get_total_norm(parts, clip.normType)))
+            if clip.meanFactor is None:
+                _, others = edits.sharing(clip)
+                ofOthers = [self.average(self._flatGradient(others).div_(clip.ownFactor))] if others else []
+                clip.meanFactor = clip.factor(nn.utils.get_total_norm(parts + ofOthers, clip.normType))
+            scaleAll(parts, self.tensor(clip.meanFactor))
         return gradient
+
+    def _flatGradient(self, params: list[Tensor]) -> Tensor:
+        gradients = [torch.zeros_like(p) if p.grad is None else p.grad.to_dense() for p in params]
+        return torch.cat([self.tensor(one).flatten() for one in gradients])
 
 
 def scaleAll(tensors: Sequence[Tensor], factor: Tensor) -> None:

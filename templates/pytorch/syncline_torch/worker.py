@@ -9,6 +9,7 @@ from typing import Any
 import torch
 from torch import Tensor, nn
 
+from .agreement import Agreement
 from .kinds import Rule, Setup
 from .layout import Layer, require, unchanged, upload
 from .ranks import Ranks
@@ -33,7 +34,7 @@ class Worker:
         self.count: int = ranks.count
         self.model = model
         self.isReplicated = isinstance(setup.method, Rule) and setup.compressor is None  # all ranks have one state
-        self.isUnscaled = False  # whether `GradScaler` has changed the gradients
+        self.agreement: Agreement = Agreement(ranks, self.isSynchronous)
         self.ddp: DdpWatcher = DdpWatcher(ranks, self.isSynchronous)
         self.loaded: Any = None  # `LoadedWeights`, until the step after a checkpoint was loaded
         self.layer: int | None = None  # in `eachLayer`, the index of the model's layer

@@ -12,7 +12,7 @@ import torch
 import torch.distributed as dist
 from accelerate import Accelerator
 from launch import run_tests
-from training import DilocoByHand, exported, raises_on_rank_1, weights
+from training import DilocoByHand, exported, raises, weights
 from transformers import LlamaConfig, LlamaForCausalLM, Trainer, TrainerCallback, TrainingArguments
 
 GUIDE = (Path(__file__).parents[3] / "docs/guides/export-to-pytorch.md").read_text()
@@ -68,9 +68,7 @@ def test_trainer_equals_a_plain_loop_also_after_resuming() -> None:
     assert_is_diloco(whole)
     assert torch.equal(run(TRAINER, checkpoint="run/checkpoint-6", **given), whole)
     run(TRAINER.replace("[Consolidate()]", "[]"), checkpoint=None, **given)
-    optimizer = exported("rounds")(llama())
-    with raises_on_rank_1("consolidate_state_dict"):
-        optimizer.load_state_dict(torch.load("run/checkpoint-6/optimizer.pt"))
+    raises(ValueError, "consolidate_state_dict", run, TRAINER, checkpoint="run/checkpoint-6", **given)
 
 
 def test_safetensors_saves_and_loads_the_model() -> None:

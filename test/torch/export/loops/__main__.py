@@ -7,7 +7,8 @@ from pathlib import Path
 
 from launch import run_tests
 
-warnings.filterwarnings("ignore", "this rank keeps|this rank's weights|the method communicates|find_unused_parameters")
+for expected in ("this rank", "the next step will fail", "the method communicates", "find_unused_parameters"):
+    warnings.filterwarnings("ignore", expected)
 errors = {}
 # The mock device comes last, because PyTorch treats it as the machine's accelerator once it is imported.
 for name in ("parameters", "backward_passes", "checkpoints", "on_device"):

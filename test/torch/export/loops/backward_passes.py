@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import contextlib
-import unittest
+import functools
 import warnings
 from collections.abc import Callable, Iterator
 from typing import Any
@@ -27,6 +27,7 @@ from training import (
     raises,
     theirs,
     train,
+    warns,
     weights,
 )
 
@@ -61,6 +62,27 @@ def test_clipping_applies_to_the_mean() -> None:
         model = DDP(network())
         expected = edited(model, torch.optim.SGD(model.parameters(), 0.01, 0.9), clip_by_layer)
         assert_close(edited(*ours("heavy"), clip_by_layer), expected)
+
+
+def test_one_clip_across_two_optimizers_applies_to_the_mean() -> None:
+    def run(model: Any, optimizers: list[Any]) -> Tensor:
+        for step in range(6):
+            loss(model, step).backward()
+            clip_grad_norm_(model.parameters(), 0.5)
+            for optimizer in optimizers:
+                optimizer.step()
+                optimizer.zero_grad()
+        return weights(model)
+
+    def split(model: Any, for_matrices: Any, for_vectors: Any) -> list[Any]:
+        matrices = [p for p in model.parameters() if p.dim() > 1]
+        return [for_matrices(matrices, 0.01), for_vectors([p for p in model.parameters() if p.dim() == 1], 0.01)]
+
+    heavy = functools.partial(torch.optim.SGD, momentum=0.9)
+    reference, model = DDP(network()), network()
+    expected = run(reference, split(reference, heavy, torch.optim.AdamW))
+    with warnings_as_errors():
+        assert_close(run(model, split(model, exported("heavy"), exported("plain"))), expected)
 
 
 def test_accumulation_sends_the_gradients_once_per_step() -> None:
@@ -118,7 +140,7 @@ def test_other_changes_apply_to_the_own_gradient_with_a_warning() -> None:
         lambda model: (foreign.grad.fill_(1), clip_grad_norm_([*model.parameters(), foreign], 0.1)),
     ]
     for edit in edits:
-        with unittest.TestCase().assertWarnsRegex(UserWarning, "own gradient.*DistributedDataParallel"):
+        with warns(UserWarning, "own gradient.*DistributedDataParallel"):
             found = edited(*ours("heavy"), edit)
         assert_close(found, edited(*averaged_in_step(), edit))
 
@@ -188,6 +210,43 @@ def test_grad_scaler_skips_the_same_steps() -> None:
             model, optimizer = ours(name)
             optimizer.step = lambda step=optimizer.step: step()  # hides the signature, as Accelerate does
             assert_close(scaled(model, optimizer, clips)[0], expected)
+
+
+def test_ranks_with_and_without_grad_scaler_skip_the_same_steps() -> None:
+    """Rank 0 overflows in steps 2 and 7. Rank 1 bypasses its scaler in some steps."""
+
+    def run(model: Any, optimizer: Any, bypassed: range) -> Tensor:
+        scaler = torch.amp.GradScaler("cpu")
+        for step in range(11):
+            if dist.get_rank() and step in bypassed:
+                train(model, optimizer, [step])
+                continue
+            scaler.scale(loss(model, step) * (1e38 if step % 5 == 2 and not dist.get_rank() else 1)).backward()
+            scaler.step(optimizer)
+            scaler.update()
+            optimizer.zero_grad()
+        return weights(model)
+
+    for name in ("plain", "rounds", "lowRank"):
+        expected = train(*ours(name), [step for step in range(11) if step % 5 != 2])
+        for bypassed in (range(11), range(5, 9)):
+            assert_close(run(*ours(name), bypassed), expected)
+
+
+def test_grad_scaler_can_start_after_the_first_step() -> None:
+    found, expected = ours("rounds"), ours("rounds")
+    train(*found, [0])
+    with warns(UserWarning, "in the same step"):
+        scaled(*found, clips=False)
+    assert_close(weights(found[0]), train(*expected, [0, *(step for step in range(11) if step % 5 != 2)]))
+
+
+def test_diloco_sends_nothing_between_its_first_step_and_its_outer_steps() -> None:
+    run = ours("rounds")
+    train(*run, [0])
+    with mock.patch.object(dist, "all_reduce", wraps=dist.all_reduce) as all_reduce:
+        train(*run, range(1, 11))
+    assert all_reduce.call_count == 2
 
 
 def test_grad_scaler_with_float16() -> None:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import copy
-import unittest
 from pathlib import Path
 from typing import Any
 
@@ -16,7 +15,19 @@ from torch.distributed.checkpoint.state_dict import (
     set_optimizer_state_dict,
     set_state_dict,
 )
-from training import assert_close, exported, network, ours, raises, raises_on_rank_1, theirs, train, weights
+from training import (
+    assert_close,
+    exported,
+    from_rank_0,
+    network,
+    on_rank_1,
+    ours,
+    raises,
+    theirs,
+    train,
+    warns,
+    weights,
+)
 
 METHODS = ("plain", "rounds", "twoBits", "orthogonal", "lowRank")
 
@@ -57,23 +68,21 @@ def test_get_and_set_state_dict() -> None:
 
 def test_a_consolidated_state_dict_from_rank_0() -> None:
     def of_rank_0(run: Any) -> Any:
-        sent = [get_state_dict(*run, options=full)]
-        dist.broadcast_object_list(sent)
-        return dict(zip(("model_state_dict", "optim_state_dict"), sent[0]))
+        return dict(zip(("model_state_dict", "optim_state_dict"), from_rank_0(get_state_dict(*run, options=full))))
 
     full = StateDictOptions(full_state_dict=True)
     broadcast = StateDictOptions(full_state_dict=True, broadcast_from_rank0=True)
     unconsolidated, resumed = of_rank_0(stopped("rounds")), ours("rounds")
-    with raises_on_rank_1("consolidate"):
-        set_state_dict(*resumed, **unconsolidated)
+    set_state_dict(*resumed, **unconsolidated)
+    raises(ValueError, "rank 1 .*consolidate", train, *resumed)
     for name in ("plain", "rounds"):
         first = stopped(name)
         first[1].consolidate_state_dict()
         saved = of_rank_0(first)
         own = {} if dist.get_rank() else saved["optim_state_dict"]
         resumed = ours(name)
-        with raises_on_rank_1("without `broadcast"):
-            set_optimizer_state_dict(*resumed, own, options=broadcast)
+        set_optimizer_state_dict(*resumed, own, options=broadcast)
+        raises(ValueError, "rank 1 .*without `broadcast", train, *resumed)
         resumed = ours(name)
         set_state_dict(*resumed, **saved)
         assert_resumes(name, *resumed)
@@ -111,10 +120,51 @@ def test_ranks_can_load_alone_or_at_different_moments() -> None:
         assert_resumes(name, *resumed)
 
 
+def test_all_ranks_stop_until_each_has_loaded_its_own_state() -> None:
+    own = stopped("rounds")[1].state_dict()
+    model, optimizer = ours("rounds")
+    with on_rank_1(warns(UserWarning, "next step will fail.*consolidate_state_dict")):
+        optimizer.load_state_dict(from_rank_0(own))
+    for _ in range(2):
+        raises(ValueError, "rank 1 .*consolidate_state_dict", optimizer.step)
+    if dist.get_rank():
+        optimizer.load_state_dict(own)
+    assert_resumes("rounds", model, optimizer)
+
+
+def test_all_ranks_stop_if_one_has_caught_an_error_of_loading() -> None:
+    foreign = theirs()[1].state_dict()
+    for name in ("plain", "rounds"):
+        own = stopped(name)[1].state_dict()
+        model, optimizer = ours(name)
+        with on_rank_1(raises(ValueError, "state_dict")):
+            optimizer.load_state_dict(foreign if dist.get_rank() else own)
+        raises(ValueError, "rank 1 could not load", optimizer.step)
+        model, optimizer = ours(name)
+        raises(ValueError, "state_dict", optimizer.load_state_dict, foreign)
+        assert torch.equal(train(model, optimizer), train(*ours(name)))  # no rank has loaded, so they start afresh
+
+
+def test_a_rank_that_lacks_its_state_later_takes_no_step() -> None:
+    _, optimizer = stopped("rounds")
+    saved = from_rank_0(optimizer.state_dict())
+    for call in (lambda: optimizer.load_state_dict(saved), optimizer.step):
+        with on_rank_1(raises(ValueError, "consolidate_state_dict")):
+            call()
+
+
+def test_ranks_at_different_steps_get_a_warning() -> None:
+    saved = stopped("plain")[1].state_dict()
+    model, optimizer = ours()
+    if dist.get_rank():
+        optimizer.load_state_dict(saved)
+    warns(UserWarning, "different steps", train, model, optimizer, [0])
+
+
 def test_weights_loaded_after_the_optimizer_are_kept_with_a_warning() -> None:
     model, optimizer = ours("rounds")
     optimizer.load_state_dict(stopped("rounds")[1].state_dict())
-    with unittest.TestCase().assertWarnsRegex(UserWarning, "were replaced"):
+    with warns(UserWarning, "were replaced"):
         model.load_state_dict(network().state_dict())
     model(torch.ones(8))
     assert torch.equal(weights(model), weights(network()))

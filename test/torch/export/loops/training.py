@@ -14,10 +14,17 @@ from torch import Tensor, nn
 from torch.nn.parallel import DistributedDataParallel as DDP
 
 raises = unittest.TestCase().assertRaisesRegex
+warns = unittest.TestCase().assertWarnsRegex
 
 
-def raises_on_rank_1(message: str) -> Any:
-    return raises(ValueError, message) if dist.get_rank() else contextlib.nullcontext()
+def on_rank_1(context: Any) -> Any:
+    return context if dist.get_rank() else contextlib.nullcontext()
+
+
+def from_rank_0(value: Any) -> Any:
+    sent = [value]
+    dist.broadcast_object_list(sent)
+    return sent[0]
 
 
 def exported(name: str) -> Any:
