@@ -92,7 +92,10 @@ export function exportMethod(spec: TrainSpec, origin: string, sources: ExportSou
   const setup = ['def setup() -> Setup:', ...indented(bracketed('return Setup(', all, ')', 0))];
   const code = [...module.definitions, setup].map((lines) => lines.join('\n')).join('\n\n\n');
   const isSynchronous = module.translated(method)?.wrapper !== 'Method' && !module.altersMessages;
-  const { modules, selfContained, methodOnly } = support.link(code, isSynchronous);
+  const isElementwise = [...module.bodies.values()].every(({ wrapper }) =>
+    ['ElementwiseRule', 'Schedule'].includes(wrapper),
+  );
+  const { modules, selfContained, methodOnly } = support.link(code, { isSynchronous, isElementwise });
   if (modules.includes('streams')) {
     module.note(
       'random vectors with more than 10,000 elements come from the generator of PyTorch, and differ from those of the simulation',

@@ -11,13 +11,19 @@ export interface LinkedMethod {
   readonly methodOnly: string;
 }
 
+export interface MethodTraits {
+  /** Whether it is an update rule that uses nothing but the mean gradient. */
+  readonly isSynchronous: boolean;
+  /** Whether all its bodies are elementwise rules or schedules. */
+  readonly isElementwise: boolean;
+}
+
 export interface SupportCode {
   /** The names that translated code can use, which its variables must not hide. */
   readonly publicNames: readonly string[];
   /** All global names, which a translated definition must not replace. */
   readonly names: readonly string[];
-  /** A synchronous method is an update rule that uses nothing but the mean gradient. */
-  link(code: string, isSynchronous: boolean): LinkedMethod;
+  link(code: string, traits: MethodTraits): LinkedMethod;
 }
 
 /** What translated code can use besides the support package. */
@@ -28,12 +34,18 @@ const LIBRARIES: readonly Import[] = [
   { module: 'torch', names: ['Tensor'] },
 ];
 
-const optimizerClass = (isSynchronous: boolean): string =>
-  [
-    'class Optimizer(MethodOptimizer):',
-    '    setup = staticmethod(setup)',
-    `    workerClass = ${isSynchronous ? 'SynchronousWorker' : 'GeneralWorker'}`,
-  ].join('\n');
+/** The members of `Worker` that translated code can use. All others need `VectorWorker`. */
+const ELEMENTWISE_MEMBERS = ['rank', 'tensor', 'where', 'zeros'];
+
+function optimizerClass(code: string, { isSynchronous, isElementwise }: MethodTraits): string {
+  const optimizer = (worker: string): string =>
+    ['class Optimizer(MethodOptimizer):', '    setup = staticmethod(setup)', `    workerClass = ${worker}`].join('\n');
+  if (!isSynchronous) return optimizer('GeneralWorker');
+  const members = code.match(/(?<=\bworker\.)\w+/g) ?? [];
+  if (isElementwise && members.every((name) => ELEMENTWISE_MEMBERS.includes(name)))
+    return optimizer('SynchronousWorker');
+  return `class RuleWorker(SynchronousWorker, VectorWorker):\n    pass\n\n\n${optimizer('RuleWorker')}`;
+}
 
 const HEADING = '# Support code: the optimizer, and the built-in functions of Syncline on torch.distributed.';
 
@@ -55,7 +67,7 @@ const globalsOf = ({ imports, code }: PythonSource): readonly string[] => [
 export function readSupportCode(files: PythonTemplates['support']): SupportCode {
   const sources = Object.fromEntries(Object.entries(files).map(([name, text]) => [name, parseSource(text)]));
   const exported = sources.__init__.imports;
-  const publicNames = ['setup', 'Optimizer', ...[...exported, ...LIBRARIES].flatMap(boundBy)];
+  const publicNames = ['setup', 'Optimizer', 'RuleWorker', ...[...exported, ...LIBRARIES].flatMap(boundBy)];
 
   /** Each module follows the ones that it imports. */
   function neededFor(imports: readonly Import[]): string[] {
@@ -70,8 +82,8 @@ export function readSupportCode(files: PythonTemplates['support']): SupportCode 
     return [...ordered];
   }
 
-  function link(code: string, isSynchronous: boolean): LinkedMethod {
-    const optimizer = optimizerClass(isSynchronous);
+  function link(code: string, traits: MethodTraits): LinkedMethod {
+    const optimizer = optimizerClass(code, traits);
     const used = namesIn(`${code}\n${optimizer}`);
     const isUsed = (one: Import): boolean => boundBy(one).some((name) => used.has(name));
     const libraries = LIBRARIES.filter(isUsed);

@@ -42,4 +42,5 @@ from .schedule import Schedule
 from .sparsifiers import TopK
 from .state import State
 from .synchronous import SynchronousWorker
+from .vector_worker import VectorWorker
 from .worker import Worker

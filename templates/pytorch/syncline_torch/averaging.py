@@ -12,6 +12,7 @@ from torch import Tensor
 
 from .compressed import Compressed
 from .feedback import compressMessage, exchange, needsCompression, sendsChanges, withError
+from .layered_state import LayeredState
 from .layout import padded, require, upload
 from .ranks import Ranks
 from .routes import Route, gatherNumbers
@@ -82,7 +83,7 @@ def reduceAmong(
     weight = weights.get(worker.rank, 0)
     own = site
     if not weight:  # a rank that does not send only needs the sizes of the messages
-        own = State(worker)
+        own = LayeredState(worker)
         own._purpose = "unused"
     sent = compressMessage(own, v)
     parts = sent.parts if isinstance(sent, Compressed) else []

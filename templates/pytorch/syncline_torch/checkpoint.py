@@ -14,7 +14,6 @@ import torch
 from torch import Tensor
 
 from .layout import require
-from .state import State
 from .weights import Weights
 from .worker import Worker
 
@@ -101,7 +100,7 @@ def loadWorker(worker: Worker, params: Sequence[Tensor], saved: dict[str, Any]) 
         worker.weights.read()
         worker.x.copy_(saved["x"])
         worker.weights.write()
-    worker.state = State(worker)
+    worker.state = worker.stateClass(worker)
     worker.state._load(saved["state"])
     streams = saved.get("streams", {})
     worker.streams = {name: [int(text[:16], 16), int(text[16:], 16)] for name, text in streams.items()}

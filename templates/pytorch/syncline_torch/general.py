@@ -10,14 +10,15 @@ from torch import Tensor
 from .averaging import averageAt
 from .compressed import Compressed
 from .kinds import Rule
+from .layered_state import LayeredState
 from .layout import unchanged
 from .loaded_weights import LoadedWeights
 from .state import State
+from .vector_worker import VectorWorker
 from .weights import Weights
-from .worker import Worker
 
 
-class GeneralWorker(Worker):
+class GeneralWorker(VectorWorker):
     def use(self, weights: Weights) -> None:
         super().use(weights)
         self._gradient = torch.empty_like(self.x)
@@ -57,7 +58,7 @@ class GeneralWorker(Worker):
     def average(self, v: Any, site: State | None = None, **options: Any) -> Tensor:
         if v is self._gradient:  # other ranks may have used more layers
             self._unused = self.weights.frozen
-        return averageAt(site or State(self), self.tensor(v), **options)
+        return averageAt(site or LayeredState(self), self.tensor(v), **options)
 
     def skippedLayers(self, gradient: Tensor) -> frozenset[int]:
         return self._unused if gradient is self._gradient else self.weights.frozen

@@ -11,6 +11,7 @@ from torch import Tensor
 
 from .compressed import Compressed
 from .feedback import exchange
+from .layered_state import LayeredState
 from .layout import require
 from .routes import Route, gatherNumbers
 from .state import State
@@ -20,7 +21,7 @@ from .worker import Worker
 def gather(worker: Worker, v: Any, site: State | None = None) -> Tensor:
     """The values of all ranks, along a new first dimension. A number becomes a 1 x 1 matrix."""
     everyone = Route(worker.ranks, range(worker.count), range(worker.count), isAllGather=True)
-    rows = torch.stack(exchange(site or State(worker), worker.tensor(v), everyone))
+    rows = torch.stack(exchange(site or LayeredState(worker), worker.tensor(v), everyone))
     return rows if rows.dim() > 1 else rows[:, None, None]
 
 
@@ -33,7 +34,7 @@ def exchangeWithNeighbors(site: State, v: Tensor, graph: Sequence[Sequence[int]]
 
 def mix(worker: Worker, v: Any, site: State | None = None) -> Tensor:
     """The mean with the neighbors, with Metropolis weights."""
-    site, value, graph = site or State(worker), worker.tensor(v), worker.setup.neighbors
+    site, value, graph = site or LayeredState(worker), worker.tensor(v), worker.setup.neighbors
     sent, *others = exchangeWithNeighbors(site, value, graph)
     if worker.setup.aggregator is not None and value.dim() > 0:
         return value + worker.setup.aggregator(site.at("aggregator"), torch.stack([sent, *others]) - sent)
@@ -47,7 +48,7 @@ def mix(worker: Worker, v: Any, site: State | None = None) -> Tensor:
 def push(worker: Worker, v: Any, site: State | None = None) -> Tensor:
     """Push-sum: each rank divides its value among itself and the ranks that its links lead to."""
     value, graph = worker.tensor(v), worker.setup.incoming or worker.setup.neighbors
-    received = exchangeWithNeighbors(site or State(worker), value, graph)
+    received = exchangeWithNeighbors(site or LayeredState(worker), value, graph)
     result = value - received[0]
     for k, one in zip([worker.rank, *graph[worker.rank]], received):
         result += one / (1 + sum(k in sources for sources in graph))
@@ -60,7 +61,7 @@ def receive(worker: Worker, v: Any, site: State | None = None, *, source: Any) -
     require(all(k in range(worker.count) for k in wanted), f"`from` must be a worker in 0 .. {worker.count - 1}")
     targets = [k for k in range(worker.count) if wanted[k] == worker.rank]
     route = Route(worker.ranks, targets, [int(wanted[worker.rank])])
-    return exchange(site or State(worker), worker.tensor(v), route)[0]
+    return exchange(site or LayeredState(worker), worker.tensor(v), route)[0]
 
 
 def agreed(worker: Worker, v: Tensor) -> Tensor:

@@ -24,7 +24,6 @@ from .kinds import Setup
 from .layout import mapTensors, upload
 from .param_groups import GROUP_OPTIONS, GroupOptions
 from .ranks import Ranks
-from .state import State
 from .weights import Weights
 from .worker import Worker
 from .wrappers import refuseSharding
@@ -128,7 +127,7 @@ class MethodOptimizer(torch.optim.Optimizer):
         worker.include(self.parameters())
         self._options.apply(self.param_groups, worker)
         if not self.state:  # the user has cleared it
-            worker.state = State(worker)
+            worker.state = worker.stateClass(worker)
         self.state.clear()
         self._consolidated = {}
         isAutocast = closure is None and torch._C._is_any_autocast_enabled()

@@ -2,14 +2,7 @@
 
 from __future__ import annotations
 
-import operator
-from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
-
-import torch
-from torch import Tensor
-
-from .layout import isCompressed
 
 if TYPE_CHECKING:
     from .kinds import Setup
@@ -61,24 +54,20 @@ class GroupOptions:
             byParameter.update(dict.fromkeys(map(id, group["params"]), self._argumentsOf(group)))
         byLayer = [byParameter[id(p)] for p in worker.weights.params]
         for name in byLayer[0]:
-            self.arguments[name] = PerLayer.of(name, [own[name] for own in byLayer], worker)
-
-
-def layerwise(operation: Callable[[Any, Any], Any], isReflected: bool = False) -> Callable[[PerLayer, Any], Any]:
-    return lambda self, other: self.combine((lambda a, b: operation(b, a)) if isReflected else operation, other)
+            self.arguments[name] = worker.perLayerClass.of(name, [own[name] for own in byLayer], worker)
 
 
 class PerLayer:
-    """An argument that differs between parameter groups. Arithmetic with a vector uses the value of each layer."""
+    """An argument that differs between parameter groups."""
 
     def __init__(self, name: str, values: list[Any], worker: Worker) -> None:
         self.name = name
         self.values = values
         self.worker = worker
 
-    @staticmethod
-    def of(name: str, values: list[Any], worker: Worker) -> Any:
-        return values[0] if len(set(values)) == 1 else PerLayer(name, values, worker)
+    @classmethod
+    def of(cls, name: str, values: list[Any], worker: Worker) -> Any:
+        return values[0] if len(set(values)) == 1 else cls(name, values, worker)
 
     def current(self) -> Any:
         if self.worker.layer is None:
@@ -87,31 +76,3 @@ class PerLayer:
                 "give all parameter groups the same value, or use it inside `for each layer`"
             )
         return self.values[self.worker.layer]
-
-    def combine(self, operation: Callable[[Any, Any], Any], other: Any) -> Any:
-        worker = self.worker
-        if worker.layer is None and not (isinstance(other, Tensor) and other.dim()):
-            others = other.values if isinstance(other, PerLayer) else [other] * len(self.values)
-            return PerLayer.of(self.name, list(map(operation, self.values, others)), worker)
-        if worker.layer is None and other.shape[-2:] == worker.x.shape and not isCompressed(other):
-            parts = other.split([layer.rows * layer.columns for layer in worker.layers], dim=-2)
-            return torch.cat(list(map(operation, self.values, parts)), dim=-2)
-        return operation(self.current(), other)
-
-    def __bool__(self) -> bool:
-        return all(self.values) or bool(self.current())
-
-    def __float__(self) -> float:
-        return float(self.current())
-
-    def __neg__(self) -> Any:
-        return self.combine(operator.mul, -1)
-
-    __add__ = __radd__ = layerwise(operator.add)
-    __mul__ = __rmul__ = layerwise(operator.mul)
-    __sub__, __rsub__ = layerwise(operator.sub), layerwise(operator.sub, True)
-    __truediv__, __rtruediv__ = layerwise(operator.truediv), layerwise(operator.truediv, True)
-    __pow__, __rpow__ = layerwise(operator.pow), layerwise(operator.pow, True)
-    __lt__, __le__ = layerwise(operator.lt), layerwise(operator.le)
-    __gt__, __ge__ = layerwise(operator.gt), layerwise(operator.ge)
-    __eq__, __ne__ = layerwise(operator.eq), layerwise(operator.ne)  # type: ignore[assignment]

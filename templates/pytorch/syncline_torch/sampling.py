@@ -8,7 +8,7 @@ from typing import Any
 import torch
 from torch import Tensor
 
-from .layout import mapTensors, require
+from .layout import mapTensors, require, upload
 from .state import State
 from .streams import Stream
 
@@ -34,9 +34,10 @@ def normal(state: State, shape: Sequence[int], shared: bool = False, fixed: bool
 
 
 def permutation(state: State, count: int, shared: bool = False, fixed: bool = False) -> Tensor:
-    isExact = count <= 2 / torch.finfo(state.worker.x.dtype).eps
+    x = state.worker.x
+    isExact = count <= 2 / torch.finfo(x.dtype).eps
     require(isExact, f"float32 cannot hold a permutation of {count} indices; draw one for each layer, or use `uniform`")
-    return drawWith(state, shared, fixed, lambda stream: state.worker.vector(stream.shuffled(count)))
+    return drawWith(state, shared, fixed, lambda stream: upload(stream.shuffled(count), x.dtype, x.device)[:, None])
 
 
 def categorical(state: State, weights: Tensor, count: int, shared: bool = False, fixed: bool = False) -> Tensor:

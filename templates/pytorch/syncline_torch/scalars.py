@@ -15,7 +15,6 @@ import torch
 from torch import Tensor
 
 from .layout import mapTensors
-from .param_groups import PerLayer
 
 
 def ieee(ofNumbers: Callable[..., Any], ofTensors: Callable[..., Tensor]) -> Callable[..., Any]:
@@ -45,7 +44,7 @@ plainPower = ieee(math.pow, operator.pow)
 
 def power(base: Any, exponent: Any) -> Any:
     """Unlike in C, 1 and -1 to an infinite or undefined power are NaN."""
-    if isinstance(base, PerLayer):
+    if hasattr(base, "combine"):  # a `PerLayerNumber`, a class that only some exports have
         return base.combine(power, exponent)
     if isinstance(base, Tensor) and isinstance(exponent, float) and abs(exponent) == 0.5:
         base = base.masked_fill(base == -math.inf, math.inf)  # PyTorch would take its square root, which is NaN

@@ -43,7 +43,7 @@ class SynchronousWorker(Worker):
 
     def _update(self) -> None:
         if self._closure:
-            self._evaluate(self.x, fresh=False, backward=True)
+            self._computeGradient()
         # With batches, an unused parameter has the gradient zero, as in the simulation.
         unused = self.weights.withoutGradient() if self._batches is None else self.weights.frozen
         edits = self._edits

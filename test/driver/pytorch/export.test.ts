@@ -141,6 +141,12 @@ def setup() -> Setup:
     assert.doesNotMatch(python, /class TopK|def mix|def nextNormal|class GradientEdits|^import copy/m);
     const synchronous = await exported('sgd(lr: 0.1) across workers(4)');
     assert.doesNotMatch(synchronous.python, /class Compressed|class Route|def averageAt|class LoadedWeights/);
+    const notElementwise = /class VectorWorker|class LayeredState|class PerLayerNumber/;
+    assert.doesNotMatch(
+      (await exported('adamw(lr: 0.1, schedule: cosine(10)) across workers(4)')).python,
+      notElementwise,
+    );
+    assert.match((await exported('muon(lr: 0.1) across workers(4)')).python, notElementwise);
   });
 
   it('says that PowerSGD starts from other factors in a method that sends its own messages', async () => {
