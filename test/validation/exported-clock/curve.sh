@@ -19,8 +19,7 @@ END
 syncline() { XDG_CONFIG_HOME=$folder node "$root/dist/cli.cjs" "$@"; }
 syncline trust .
 syncline export sites.syncline --write method.py --script train.py --force
-syncline run sites.syncline --format jsonl >simulated.jsonl &
-pids+=($!)
+syncline run sites.syncline --format jsonl >simulated.jsonl
 for rank in 0 1 2 3; do
   GLOO_SOCKET_IFNAME=eth0 OMP_NUM_THREADS=1 ip netns exec "$prefix-$rank" timeout 600 "${SYNCLINE_PYTHON:-python3}" -m torch.distributed.run \
     --nnodes 4 --node-rank "$rank" --master-addr 10.77.0.1 --local-addr "10.77.0.$((rank + 1))" train.py --replay --points 10 &
