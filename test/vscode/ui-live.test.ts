@@ -34,6 +34,12 @@ const SIZES = `experiment sizes {
   chart heatmap(x: size, y: alg, value: time)
 }
 `;
+const CONSENSUS = `experiment consensus {
+  train quadratic(4, 1, noise: 1, start: random) with gossipSgd(lr: 0.05) on ring(6, bandwidth: 1 GB/s) for 10 steps
+  measure trace
+  chart line(x: step, y: consensusError, yScale: log)
+}
+`;
 const HEATMAP = `experiment map {
   train quadratic(8, 1) with momentum(lr: lr, momentum: mu) for 30 steps
   vary lr = [0.02, 0.2]
@@ -164,6 +170,13 @@ for (const [where, start] of [
       for (const key of ['End', 'Backspace', '2']) await host.page.keyboard.press(key);
       await host.panel.locator('.sentence', { hasText: /^42 points/ }).waitFor();
       await host.panel.getByRole('switch', { name: 'Live' }).uncheck();
+    });
+
+    it('draws a logarithmic axis that starts at a rounding error', async () => {
+      await host.run(CONSENSUS);
+      await chart().locator('.axis-title.above', { hasText: 'consensusError' }).waitFor();
+      await hasEnded();
+      await checkViews(host, 'the run', chart());
     });
 
     it('keeps the tools of a heatmap off the title of its colour bar', async () => {

@@ -39,6 +39,8 @@ export function numericScale(
     },
     afterBuildTicks: (scale) => {
       if (!format.ticks) return;
+      // chart.js starts the axis at its first tick, which it can round to 0 for values such as 1e-32.
+      if (scale.min <= 0) scale.min = scale.ticks.find(({ value }) => value > 0)?.value ?? scale.min;
       // The scale has no size yet, but the chart has.
       const ticksFor = (room: number): readonly number[] =>
         format.ticks!(scale.min, scale.max, Math.floor(Math.max(scale.chart[side] * 0.85, room) / room));
