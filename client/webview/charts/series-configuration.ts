@@ -62,12 +62,14 @@ function scalesOf(model: SeriesChartModel, theme: Theme) {
   const { fromZero, room = 0 } = FORMS[model.kind];
   // Contours fill the plot.
   const margin = model.contours ? 0 : room;
+  // Otherwise, the first sample of a training would get an axis from step -1 to 1.
+  const isAtStart = model.kind === 'line' && xs.every((value) => value === 0);
   const labels = new Map(groups?.map((group) => [String(group), labelOf(group)]));
   return {
     x: groups
       ? categoryScale(theme, [...labels.keys()], (key) => labels.get(key)!)
       : {
-          ...numericScale(model.x, x, theme, 'width'),
+          ...numericScale(model.x, x, theme, 'width', isAtStart),
           ...rangeOf(xs, x, model.x.scale, margin),
           ...zoomOf(model.x, x),
         },
