@@ -34,11 +34,15 @@ interface Sample {
 export function createLiveCurve(source: CurveSource, clock: { now(): number }, started: number): LiveCurve {
   const previews: Sample[] = [];
   let dueAt: number | undefined;
+  /** The time before the first step includes a measurement. For PyTorch, it is often far below the estimate. */
+  let firstDueAt = Number.POSITIVE_INFINITY;
   return (step) => {
     const { trace, course } = source.recorded();
     if (trace) return { trace: thinnedTrace(trace) };
     const now = clock.now();
-    const isFirstDue = step >= TIME_PER_PREVIEW * source.measureCost || (!course && now - started >= FIRST_PREVIEW);
+    if (step === 0 && course) firstDueAt = now + TIME_PER_PREVIEW * (now - started);
+    const isFirstDue =
+      step >= TIME_PER_PREVIEW * source.measureCost || (course ? now >= firstDueAt : now - started >= FIRST_PREVIEW);
     if ((dueAt === undefined ? isFirstDue : now >= dueAt) && course?.steps.at(-1) !== step) {
       previews.push(...samplesOf(source.preview(step)));
       dueAt = now + TIME_PER_PREVIEW * (clock.now() - now);
