@@ -31,6 +31,8 @@ export function createTimeLeft(started: number): TimeLeft {
     },
     noteUnderway(now, underway) {
       mayEndEarly = underway.mayEndEarly;
+      // The time before the first step, such as the start of Python, says nothing about the pace.
+      if (underway.runs === 0 && notes.at(-1)?.done === 0) notes = [{ at: now, done: 0 }];
       reach(now, runs.done + underway.runs);
     },
     words(now) {

@@ -32,6 +32,14 @@ describe('time left', () => {
     }
   });
 
+  it('does not count the time before the first step', () => {
+    const left = createTimeLeft(0);
+    left.note(0, { done: 0, total: 3 });
+    left.noteUnderway(7000, { runs: 0, mayEndEarly: false });
+    left.noteUnderway(12_000, { runs: 5 / 80, mayEndEarly: false });
+    assert.equal(left.words(12_000), 'about 4 min left');
+  });
+
   it('is undefined for a finished run', () => {
     const left = createTimeLeft(0);
     left.note(5000, { done: 4, total: 4 });
