@@ -74,7 +74,8 @@ export function historyChart(
       points: [0, last].map((x) => ({ x, y })),
     })),
   ];
-  const detail = isFinal ? ', final values only' : results.nRepeats > 1 ? ', with the first seed' : '';
+  const seed = points.every(({ runs }) => runs[0].repeat === 0) ? 'first seed' : 'first finished seed';
+  const detail = isFinal ? ', final values only' : results.nRepeats > 1 ? `, with the ${seed}` : '';
   return {
     kind: 'line',
     title: `${metric} over ${timed ? 'time' : 'steps'}${detail}`,
