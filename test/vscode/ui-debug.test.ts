@@ -2,8 +2,9 @@
 import { writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import type { FrameLocator, Page } from 'playwright-core';
-import type { Workbench } from './harness/drive-workbench.ts';
+import { comesUp, type Workbench } from './harness/drive-workbench.ts';
 import { beginScenario } from './harness/scenario.ts';
+import { until } from './harness/until.ts';
 
 const TRAINING = `
 experiment tracked {
@@ -124,8 +125,13 @@ describe('debugging in the user interface', () => {
     await page.keyboard.press('F5');
     await frame('step 1').waitFor();
     await inline(/gradientAt.*g:\snorm/);
-    await page.locator('.debug-variables .monaco-list-row', { hasText: /^\s*g\b/ }).click();
-    await page.locator('.debug-variables .monaco-list-row', { hasText: 'maximum' }).waitFor();
+    // The variables are refreshed some time after the stop, which collapses a row that was expanded before.
+    const variables = page.locator('.debug-variables .monaco-list-row');
+    await until('`g` is expanded', async (nTries) => {
+      const gradient = variables.filter({ hasText: /^\s*g\b/ });
+      if ((await gradient.getAttribute('aria-expanded')) !== 'true') await gradient.click();
+      return comesUp(variables.filter({ hasText: 'maximum' }), nTries);
+    });
     await workbench.shoot('debug-3-breakpoint');
     await page.locator('.debug-toolbar .codicon-debug-reverse-continue').click();
     await frame('step 0').waitFor();
