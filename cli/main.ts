@@ -69,6 +69,7 @@ export function commandLine(folder: string): void {
   };
 
   runCli(process.argv.slice(2), createEnvironment(caller, folder)).then((code) => {
-    process.exitCode = code === 130 ? stopped : code;
+    // Ctrl-C during a run in this process interrupts it without calling the listeners.
+    process.exitCode = code === 130 ? (stopped ?? code) : code;
   });
 }

@@ -6,6 +6,13 @@ import { bundle } from '../bundles.ts';
 import { inFolder } from './call-cli.ts';
 import { RINGS } from './sample-files.ts';
 
+/** Short enough to run in the process of the command with one job. */
+const SHORT_TRAININGS = `problem net = network(dense(49, 32), activation, dense(32, 10))
+experiment short {
+  train net with adam(lr) across workers(2) for 500 steps
+  vary lr = 0.001 .. 0.008 by 0.001
+}`;
+
 /** The real process. */
 function start(args: readonly string[]) {
   const child = spawn(process.execPath, [bundle('cli.cjs'), ...args]);
@@ -62,6 +69,18 @@ describe('the process of the command line', () => {
           assert.equal(expectations[0].passed, null);
         },
       ));
+  }
+
+  if (process.platform !== 'win32') {
+    it('exits with 130 after Ctrl-C during a training in its own process', () =>
+      inFolder({ 'short.syncline': SHORT_TRAININGS }, async ({ path: folder }) => {
+        const file = path.join(folder, 'short.syncline');
+        const { child, texts, closed } = start(['run', file, '--jobs', '1', '--fresh', '--format', 'jsonl']);
+        child.stdout.on('data', () => {
+          if (!child.killed && texts.stdout.includes('"summary"')) child.kill('SIGINT');
+        });
+        assert.deepEqual(await closed, [130, null], texts.stderr);
+      }));
   }
 
   it('ends at once if it is interrupted before a run', () =>
