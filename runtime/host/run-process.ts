@@ -27,11 +27,16 @@ export interface ProcessOptions {
   readonly onOutput?: (text: string) => void;
 }
 
-/** Starts the process of a run. Its records arrive in `answersOf(child)`. */
-export function startProcess({ runnerPath, execArgv, onOutput = () => {} }: ProcessOptions): ChildProcess {
+/** V8 takes the threads that wait for Python to be idle, and would compact their small heaps several times. */
+const TORCH_FLAGS = ['--no-memory-reducer'];
+
+/** Starts the process of a run, given its first request. Its records arrive in `answersOf(child)`. */
+export function startProcess(options: ProcessOptions, { torch }: RunRequest): ChildProcess {
+  const { runnerPath, execArgv, onOutput = () => {} } = options;
   const child = fork(runnerPath, [...FORKED.args, String(PROGRESS_PIPE)], {
     stdio: [...FORKED.stdio, 'pipe'],
-    ...(execArgv && { execArgv: [...execArgv] }),
+    // Inherited options are left to `fork`, which removes the code of `node -e` from them.
+    ...(execArgv && { execArgv: [...execArgv, ...(torch ? TORCH_FLAGS : [])] }),
   });
   answersOf(child)?.setEncoding('utf8');
   child.stdout?.setEncoding('utf8').on('data', onOutput);

@@ -53,8 +53,8 @@ export async function startRun(request: RunRequest, options: StartRunOptions): P
 /** The process is started by the first run and reused, because starting it takes longer than many runs. */
 export function createRunner({ isBackground = false, ...options }: RunnerOptions): Runner {
   let kept: ChildProcess | undefined;
-  const start = (): ChildProcess => {
-    const child = startProcess(options);
+  const start = (request: RunRequest): ChildProcess => {
+    const child = startProcess(options, request);
     const forget = (): void => {
       if (kept === child) kept = undefined;
     };
@@ -63,7 +63,7 @@ export function createRunner({ isBackground = false, ...options }: RunnerOptions
   return {
     run: (request, calls) => {
       if (calls.signal?.aborted) return Promise.resolve('cancelled');
-      if (!kept || kept.killed) kept = start();
+      if (!kept || kept.killed) kept = start(request);
       const child = kept;
       if (!isBackground) return follow(child, request, calls);
       keepAlive(child, true);

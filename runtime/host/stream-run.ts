@@ -28,7 +28,7 @@ export function streamRun(
 ): Promise<void> {
   return new Promise((resolve, reject) => {
     if (signal.aborted) return reject(new RunCrash('the run was cancelled before it began'));
-    const child = startProcess(options);
+    const child = startProcess(options, request);
     if (child.pid !== undefined) lowerPriority(child.pid);
     const stderr = createStderrTail();
     let problem: string | undefined;
