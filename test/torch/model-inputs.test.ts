@@ -40,13 +40,14 @@ const MODELS = {
   stream:
     'class Counter(IterableDataset):\n  def __iter__(self): return ((torch.tensor(float(k)),) for k in range(10))\ndef data(): return Counter()',
   padded: TOKENS,
+  renormalized: TOKENS.replace('freeze=False', 'freeze=False, max_norm=1'),
   masked: MASKED,
   counted: `${MASKED}\ndef loss_weight(batch): return (batch[1] >= 0).sum()`,
   autoencoder: `${LABELLED}\ndef loss(model, batch): return F.mse_loss(model(batch[0]), batch[0])`,
   hinge: `${LABELLED}\ndef loss(model, batch): return F.multi_margin_loss(model(batch[0]), batch[1])`,
 };
 const EXPERIMENTS = `
-${['samplers', 'weighted', 'keys', 'listed', 'masked', 'autoencoder', 'hinge'].map((name) => `experiment ${name} { train fromTorch("./${name}.py") with sgd(1) for 9 steps }`).join('\n')}
+${['samplers', 'weighted', 'keys', 'listed', 'masked', 'renormalized', 'autoencoder', 'hinge'].map((name) => `experiment ${name} { train fromTorch("./${name}.py") with sgd(1) for 9 steps }`).join('\n')}
 experiment padded {
   train fromTorch(path, batch: size) with sgd(1e-15) for 1 steps
   vary path = ["./padded.py", "./counted.py"]
@@ -99,6 +100,10 @@ describe('the inputs of `fromTorch`', () => {
     for (const said of [/`WeightedRandomSampler`/, /does not use `extra`/, /second data set in the list/])
       assert.match(result.stderr, said);
     assert.equal(result.stderr.match(/`loss` depends on the batch size/g)?.length, 1, result.stderr);
+  });
+
+  it('get a warning if the forward pass changes a parameter', () => {
+    assert.equal(result.stderr.match(/the forward pass changes `weight`/g)?.length, 1, result.stderr);
   });
 
   it('average the loss over the tokens without padding, for any batch size', () => {

@@ -216,7 +216,7 @@ export const EXPERIMENT_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   },
   {
     code: 'allow/unneeded',
-    severity: 'hint',
+    severity: 'info',
     when: 'an `// allow` comment names a code that is not reported on its line.',
     why: 'The comment would hide a future warning.',
     fix: 'A quick fix removes it.',

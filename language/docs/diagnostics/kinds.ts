@@ -153,7 +153,7 @@ export const KIND_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   },
   {
     code: 'topology/nodes',
-    severity: 'hint',
+    severity: 'info',
     when: 'the number of ranks per node is ambiguous from the links of a network, and the algorithm uses the most likely one.',
     why: 'A node is a group of ranks with faster links among themselves. The message names the node size that was chosen.',
     fix: 'Set `group` to use another size.',
@@ -167,7 +167,7 @@ export const KIND_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   },
   {
     code: 'algorithm/idle',
-    severity: 'hint',
+    severity: 'info',
     when: 'an algorithm does not use all NICs of a node.',
     why: 'Libraries such as NCCL run one ring or tree per NIC; a single ring or tree is limited to the bandwidth of one NIC.',
     fix: 'A quick fix adds `channels`; `nccl` chooses the number itself.',

@@ -169,13 +169,13 @@ export const VALUE_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'python/data',
     severity: 'warning',
-    when: 'a part of what `data()` returns is ambiguous or not used, test samples are also training samples, or a reported value depends on the batch size.',
-    why: 'Syncline draws the batches itself and averages over them, so its results could differ from your own loop.',
+    when: 'a part of what `data()` returns is ambiguous or not used, test samples are also training samples, a reported value depends on the batch size, or the forward pass changes a parameter.',
+    why: 'Syncline draws the batches, averages over them and keeps the weights itself, so its results could differ from your own loop.',
     fix: 'Change the Python file as the hint says.',
   },
   {
     code: 'python/device-memory',
-    severity: 'hint',
+    severity: 'info',
     when: 'a run keeps 1 GB or more on the device of its PyTorch model.',
     why: 'The weights and optimizer states of all workers share one device. The estimate counts two states per optimizer.',
     fix: 'If the device has less, use fewer workers, or a smaller `batch` with `accumulation`.',
@@ -196,7 +196,7 @@ export const VALUE_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   },
   {
     code: 'python/no-checkpoints',
-    severity: 'hint',
+    severity: 'info',
     when: 'a run of a PyTorch model may take ten minutes or more, and `vectors: auto` keeps its vectors on the host.',
     why: 'Only runs on a device write checkpoints. After an interruption, this one starts again at step 0.',
     fix: 'Add `vectors: device`, which also works on the CPU, or accept this with `vectors: host`.',

@@ -178,8 +178,9 @@ class Source:
             found = "complex parameters" if parameters else "no parameter that requires a gradient"
             raise UsageError(f"the model has {found}", "Syncline trains real parameters", "model")
         data = self.data
+        norms = norms_of(parameters)
         evaluated = self.evaluate_examples(model, 0)
-        warnings = [*data.warnings, *self.check_means(model, evaluated)]
+        warnings = [*data.warnings, *check_unchanged(parameters, norms), *self.check_means(model, evaluated)]
         with torch.no_grad():
             metrics = list(self.loss.metrics(model, self.example(model, 2)))
             scores, multiplications, activation_bytes = self.probe(model)
@@ -271,6 +272,19 @@ class Source:
             for name in names
             if again.get(name) == whole[name]
         ]
+
+
+def norms_of(parameters: Mapping[str, Any]) -> dict[str, float]:
+    return {name: float(torch.linalg.vector_norm(p.detach())) for name, p in parameters.items()}
+
+
+def check_unchanged(parameters: Mapping[str, Any], before: Mapping[str, float]) -> list[tuple[str, str]]:
+    """Warns if the forward pass has changed a parameter, as `max_norm` of an embedding and weight clipping do."""
+    changed = [name for name, norm in norms_of(parameters).items() if abs(norm - before[name]) > 0]
+    if not changed:
+        return []
+    message = f"the forward pass changes `{changed[0]}`, and Syncline discards this change after each batch"
+    return [(message, "use a parametrization, or constrain the weights in the optimizer")]
 
 
 def beside(model: Any, batch: Any) -> Any:
