@@ -8,6 +8,8 @@ import { installFolder } from './install-folder.mjs';
 const EXAMPLE = 'examples/getting-started.syncline';
 const NEEDS_SETUP =
   'Two folders show errors until they are set up: papers/ needs `npm run papers:data`, and full-size/ needs PyTorch.';
+const USAGE = `Usage: npm run editor [-- --browser]
+Opens an example in VS Code, or serves the playground. SYNCLINE_VSCODE names the command of VS Code.`;
 
 function node(args, output = 'inherit') {
   const { status } = spawnSync(process.execPath, args, { stdio: ['ignore', output, 'inherit'] });
@@ -37,6 +39,11 @@ function openVsCode() {
   return isOpen;
 }
 
+const otherFlag = process.argv.slice(2).find((flag) => flag !== '--browser');
+if (otherFlag) {
+  console.log(USAGE);
+  process.exit(otherFlag === '--help' ? 0 : 2);
+}
 console.log('Building Syncline ...');
 installFolder();
 if (process.argv.includes('--browser') || !openVsCode())
