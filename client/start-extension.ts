@@ -27,6 +27,7 @@ import { createAskOfPoint } from './panel/ask-of-point.ts';
 import { registerPointDetails } from './panel/point-details.ts';
 import { restorePanels } from './panel/restore-panels.ts';
 import type { Drawn } from './panel/results-panel.ts';
+import { revealPlace } from './panel/reveal-place.ts';
 import type { Platform } from './platform.ts';
 import { createPluginSources } from './plugins/plugin-sources.ts';
 import { revealLine } from './reveal-line.ts';
@@ -151,7 +152,7 @@ function onRequest(
   else if (request.type === 'savePoint') call('syncline.savePoint', { axes: request.axes, format: request.format });
   else if (request.type === 'debugPoint')
     void vscode.commands.executeCommand(DEBUG_COMMAND, source ?? uri, experiment, request.axes);
-  else if (request.type === 'openPlugin') void revealLine(vscode.Uri.file(request.path), request.line);
+  else if (request.type === 'openPlugin') void revealPlace(request, { uri, source, view });
   else if (request.type === 'writeChart')
     void writeChoice(client, source ?? uri, experiment, writtenChoice(view().report, request.chart, request.choice));
   else if (request.type === 'writeBest') {

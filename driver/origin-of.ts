@@ -1,9 +1,8 @@
 /** The origin that is stored with results, so that they can be reproduced. */
+import { existsSync, realpathSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { ExperimentPlan } from '../runtime/api/plan.ts';
 import type { Origin } from '../runtime/api/run.ts';
-import { withFileAddresses } from '../runtime/base/files/file-addresses.ts';
 import type { Environment } from './environment.ts';
 import type { SweepOptions } from './sweep-options.ts';
 
@@ -13,10 +12,9 @@ export function originOf(file: string, { set = [], quick }: SweepOptions, { vers
   return { syncline: version, file: relative, ...(values.length > 0 && { set: values }), ...(quick && { quick }) };
 }
 
-/** The plan to store: it names models and data by their paths from the file that was run. */
-export function storedPlan(plan: ExperimentPlan, { file }: Origin, { cwd }: Environment): ExperimentPlan {
-  const folder = pathToFileURL(path.dirname(path.resolve(cwd, file))).pathname;
-  return withFileAddresses(plan, (address) =>
-    address.startsWith('file:') ? path.posix.relative(folder, new URL(address).pathname) : address,
-  );
+/** The URL of the file that was run; if its folder is reached through a link, also the URL that Node and Python report. */
+export function urlsOf({ file }: Origin, { cwd }: Environment): readonly string[] {
+  const { dir, base } = path.parse(path.resolve(cwd, file));
+  const folders = new Set([dir, existsSync(dir) ? realpathSync(dir) : dir]);
+  return [...folders].map((folder) => pathToFileURL(path.join(folder, base)).href);
 }

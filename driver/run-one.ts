@@ -6,6 +6,7 @@ import type { ExperimentReport, Underway } from '../runtime/api/report.ts';
 import type { Origin, RunRecord } from '../runtime/api/run.ts';
 import { usesTorch } from '../runtime/api/torch.ts';
 import { asCancelled } from '../runtime/api/unfinished.ts';
+import { withRelativeAddresses, withRelativePaths } from '../runtime/base/files/relative-paths.ts';
 import { inOrderOfRuns } from '../runtime/base/records/in-order.ts';
 import { usesPlugins } from '../runtime/host/plugins/uses-plugins.ts';
 import { createRunTracker } from '../runtime/host/run-tracker.ts';
@@ -17,7 +18,7 @@ import { createBestSoFar } from '../runtime/report/search/best-so-far.ts';
 import { describeRunning } from '../runtime/report/unfinished/latest-values.ts';
 import { count } from './count.ts';
 import type { Environment } from './environment.ts';
-import { storedPlan } from './origin-of.ts';
+import { urlsOf } from './origin-of.ts';
 import type { PreparedRun, SkippedClaim } from './prepare-runs.ts';
 import { showProgress } from './progress.ts';
 import { judgeFewerSeeds } from './quick/fewer-seeds.ts';
@@ -71,11 +72,12 @@ export async function runOne(
   const { origin, shard } = options;
   const place = file.experiments.findIndex(({ name }) => name === experiment.name);
   const part = shard && { shard: { ...shard, place, skipped, ...(allSeeds !== undefined && { allSeeds }) } };
+  const urls = origin ? urlsOf(origin, environment) : [];
   const keep = (found: RunRecord): void => {
     const record =
       origin && found.type === 'header'
-        ? { ...found, origin, plan: storedPlan(plan, origin, environment), claimPlaces, ...part }
-        : withLineOfFault(found, places.bodies);
+        ? { ...found, origin, plan: withRelativeAddresses(plan, urls[0]), claimPlaces, ...part }
+        : withRelativePaths(withLineOfFault(found, places.bodies), urls);
     records.push(record);
     progress.record(record);
     options.onRecord?.(record);

@@ -33,9 +33,11 @@ export async function withResume(
   const hidden = folder && !cache && path.join(folder, `.resume-${sha256(JSON.stringify(command)).slice(0, 8)}`);
   const store = hidden ? { folder: hidden, limit: DEFAULT_LIMIT } : cache;
   if (!store || (!folder && !usesTorch(experiments))) return run(environment);
+  // The hidden folder moves with the project, so its results must not depend on where the project is.
+  const place = folder && hidden ? [path.relative(folder, cwd)] : [cwd, folder];
   const resumed = resumable(
     store,
-    [cwd, folder, command],
+    [...place, command],
     folder !== undefined && (await isInterrupted(folder, experiments)),
   );
   const forget = (): void =>

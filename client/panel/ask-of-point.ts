@@ -4,6 +4,7 @@ import { PLAN_VERSION } from '../../runtime/api/plan.ts';
 import { linesOfBodies, type PointQuestion, type SlowReplay } from '../../runtime/api/point-details.ts';
 import { usesTorch } from '../../runtime/api/torch.ts';
 import { withFileAddresses } from '../../runtime/base/files/file-addresses.ts';
+import { findAbove } from '../history/find-above.ts';
 import { headerIn } from '../history/plan-in-records.ts';
 import type { SynclineLanguage } from '../language-client.ts';
 import type { PlannedRun, Platform, PointAnswer } from '../platform.ts';
@@ -38,9 +39,8 @@ export function createAskOfPoint(
     const past = run === undefined ? undefined : await runs.history.find(run);
     const records = await (past ? runs.history.readRecords(past.id) : currentText(uri));
     const { plan: written, origin } = headerIn(records ?? '', experiment) ?? {};
-    const ranFrom = past ? undefined : ((await findAbove(uri, origin?.file ?? '')) ?? uri);
-    const stored =
-      ranFrom && written ? withFileAddresses(written, (address) => new URL(address, String(ranFrom)).href) : written;
+    const ranFrom = past ? (source ?? uri) : ((await findAbove(uri, origin?.file ?? '')) ?? uri);
+    const stored = written && withFileAddresses(written, (address) => new URL(address, String(ranFrom)).href);
     // Early versions stored the text of a run, but no plan that this version reads.
     const plan =
       stored?.version === PLAN_VERSION ? stored : past && (await planOf(runTextUri(past.id, file))).planned?.plan;
@@ -71,15 +71,4 @@ export function createAskOfPoint(
     const { bodies, ...run } = ran;
     return platform.askOfPoint(run, { ...question, lines: linesOfBodies(bodies) }, token);
   };
-}
-
-/** Results name their file by its path from the working directory, which is usually a folder above them. */
-async function findAbove(results: vscode.Uri, file: string): Promise<vscode.Uri | undefined> {
-  const folder = vscode.Uri.joinPath(results, '..');
-  if (folder.path === results.path) return undefined;
-  const candidate = vscode.Uri.joinPath(folder, file);
-  return vscode.workspace.fs.stat(candidate).then(
-    () => candidate,
-    () => findAbove(folder, file),
-  );
 }

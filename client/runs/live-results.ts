@@ -5,6 +5,8 @@
  */
 
 import type * as vscode from 'vscode';
+import type { Experiment } from '../../runtime/api/plan.ts';
+import { withRelativeAddresses } from '../../runtime/base/files/relative-paths.ts';
 import { hasSamePoints } from '../../runtime/report/same-points.ts';
 import type { NumberSteps } from '../edits/step-number.ts';
 import { isQuickRun } from '../history/past-run.ts';
@@ -81,7 +83,8 @@ export function createLiveResults(
     const experiment = planned.plan.experiments[index];
     const text = experiment && (await runs.history.readRecords(run));
     const ran = text === undefined ? undefined : planIn(text, results.experiment)?.experiments[0];
-    if (!ran || !text || hasOtherCode || !hasSamePoints(ran, experiment)) {
+    const asStored = (one: Experiment): Experiment => withRelativeAddresses(one, String(edited.uri));
+    if (!ran || !text || hasOtherCode || !hasSamePoints(asStored(ran), asStored(experiment))) {
       const followsEdit = steps.isStepped(edited.uri) || runs.isLive(results);
       const isReplaced = ran && followsEdit && (await runLive(runs, results, edited));
       return isReplaced ? undefined : runs.judge(results, { isOld: true });

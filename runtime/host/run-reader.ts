@@ -8,6 +8,7 @@ import { type BodyPlaces, type Experiment, type ExperimentPlan, PLAN_VERSION, ty
 import type { ExperimentReport, RunsDone } from '../api/report.ts';
 import type { Origin, RunRecord } from '../api/run.ts';
 import { asCancelled, type UnfinishedRecord } from '../api/unfinished.ts';
+import { withRelativeAddresses, withRelativePaths } from '../base/files/relative-paths.ts';
 import { createRecordReader } from '../base/records/decode.ts';
 import { encodeRecord } from '../base/records/encode.ts';
 import { inOrderOfRuns } from '../base/records/in-order.ts';
@@ -29,6 +30,8 @@ export interface Judging {
 export interface RunReaderOptions extends Judging {
   /** Stored in the results. */
   readonly origin: Origin;
+  /** URL of the file that is run. The results name other files by their paths from its folder. */
+  readonly url?: string;
   /** For the lines of failures in bodies. */
   readonly bodies?: readonly BodyPlaces[] | undefined;
   /** File for the records, in the format of `syncline run --format jsonl`. */
@@ -75,7 +78,7 @@ export type KeepText = (text: string, isWhole: boolean) => void;
  * throws, the error is reported once, and nothing more is stored.
  */
 export function createRunReader(
-  { experiment, claimPlaces, origin, allSeeds, bodies }: RunReaderOptions,
+  { experiment, claimPlaces, origin, url = '', allSeeds, bodies }: RunReaderOptions,
   write?: KeepText,
 ): RunReader {
   const reader = createRecordReader();
@@ -88,7 +91,7 @@ export function createRunReader(
   let nDone = 0;
   let runs: { readonly total: number; readonly seeds?: number } | undefined;
   let notStored: string | undefined;
-  const plan: ExperimentPlan = { version: PLAN_VERSION, experiments: [experiment] };
+  const plan = withRelativeAddresses<ExperimentPlan>({ version: PLAN_VERSION, experiments: [experiment] }, url);
 
   const keep = (found: readonly RunRecord[]): void => {
     if (!write || notStored !== undefined || found.length === 0) return;
@@ -107,7 +110,9 @@ export function createRunReader(
         .push(text)
         .flatMap(tracker.accept)
         .map((record) =>
-          record.type === 'header' ? { ...record, origin, plan, claimPlaces } : withLineOfFault(record, bodies),
+          record.type === 'header'
+            ? { ...record, origin, plan, claimPlaces }
+            : withRelativePaths(withLineOfFault(record, bodies), [url]),
         );
       isBehind ||= found.length > 0 || (running?.runs.length ?? 0) > 0;
       if (running?.isOver) {

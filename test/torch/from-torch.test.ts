@@ -226,14 +226,15 @@ describe('fromTorch', () => {
 
     it('fails only the point with an exception, too little memory, a crash or a missing device', () => {
       const { code, stderr, summaries, failures } = changed;
-      const at = (line: number, file = 'faulty.py'): string => `(at ${path.join(folder, file)}:${line})`;
+      const at = (line: number): string => `(at ./faulty.py:${line})`;
+      const typo = `(at ${path.join(folder, 'typo.py')}:3)`;
       const [raised, memory, crash, device] = failures('faults').map(({ message }) => message);
       assert.equal(raised, `ValueError: five is wrong ${at(6)}`);
       assert.ok(memory.endsWith(`${at(7)}; use a smaller \`batch\` or a smaller model`), memory);
       assert.equal(crash, `Python crashed (signal SIGSEGV) ${at(8)}`);
       assert.match(device, /^PyTorch cannot use the device `cuda:99`: .*; use `device: "cpu"`/);
       assert.deepEqual([code, summaries('faults').map(({ point }) => point)], [1, [3]]);
-      assert.ok(stderr.includes(at(3, 'typo.py')) && stderr.includes('the file has no function `loss`'), stderr);
+      assert.ok(stderr.includes(typo) && stderr.includes('the file has no function `loss`'), stderr);
     });
   });
 
