@@ -3,6 +3,7 @@
  * again, but usually changes one kind, so the results for the other kinds and points are still known.
  */
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
+import type { KindValue } from '../../../runtime/api/expr.ts';
 import { createLruCache, type LruCache } from '../../../runtime/base/numbers/lru-cache.ts';
 import { keyOf } from './key-of.ts';
 
@@ -33,9 +34,19 @@ const contents = new WeakMap<object, string>();
 /** The key of one input, computed once for each object. */
 export function contentOf(input: Input): string {
   if (typeof input !== 'object' || input === null) return String(input);
-  const content = contents.get(input) ?? keyOf(input, withoutBodies);
+  const content = contents.get(input) ?? newContentOf(input);
   contents.set(input, content);
   return content;
+}
+
+/** Points often build new kinds around the same large argument, such as a workload, whose key is then reused. */
+function newContentOf(input: object): string {
+  if (!('category' in input && 'args' in input)) return keyOf(input, withoutBodies);
+  const { args, ...rest } = input as KindValue;
+  const parts = Object.entries(args).map(
+    ([name, value]) => `${name}:${typeof value === 'object' ? contentOf(value) : keyOf(value, withoutBodies)}`,
+  );
+  return `${keyOf(rest, withoutBodies)}(${parts.join()})`;
 }
 
 /** A body stays the same object until its declaration is affected by an edit. JSON has no infinite numbers. */

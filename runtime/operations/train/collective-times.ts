@@ -58,8 +58,11 @@ export function collectiveTimes(parts: CollectiveParts, message: CollectiveMessa
 
   function reductionsOf(place: (cabling: Cabling) => Placement): readonly Reduction[] {
     const placementOn = memoized(place);
-    return buckets.map((bucket) => {
-      const { time, bytes, isComposite } = simulate(placementOn(first), bucket, []);
+    let healthy: MeasuredReduction;
+    return buckets.map((bucket, i) => {
+      // Consecutive layers usually have the same size, and the key of a simulation is slow to build.
+      if (i === 0 || !isSameMessage(bucket, buckets[i - 1])) healthy = simulate(placementOn(first), bucket, []);
+      const { time, bytes, isComposite } = healthy;
       if (history.isHealthy) return { time, bytes, left: bucket.left };
       /** As if the phase lasted forever. */
       const timeIn = memoized((phase: number): number => {
@@ -142,6 +145,8 @@ export function collectiveTimes(parts: CollectiveParts, message: CollectiveMessa
       }),
   };
 }
+
+const isSameMessage = (one: Bucket, other: Bucket): boolean => one.size === other.size && one.sending === other.sending;
 
 function memoized<Key, Result>(compute: (key: Key) => Result): (key: Key) => Result {
   const known = new Map<Key, Result>();
