@@ -29,5 +29,4 @@ export const OPEN_GOALS: Readonly<Record<string, number>> = {
   'gradients of 784-1000-640-10, batch 128, single': 1.7,
   'step of dense 784-1000-640-10, batch 128': 1.6,
   'fromTorch with DiLoCo, period 2': 1.02,
-  'Adam on the device, GB': 1.07,
 };

@@ -7,7 +7,7 @@ import { analyze } from '../language/marks.ts';
 import { judge } from './goals.ts';
 
 const GOAL = 1.05;
-const N_REPEATS = 3;
+const N_REPEATS = 9;
 const TRAININGS = {
   'watching a network':
     'network(dense(49, 128), activation, dense(128, 10)) with adam(0.001) across workers(4) for 400 steps',
