@@ -23,7 +23,7 @@ try {
   for (const [i, { file, picture }] of PICTURES.entries()) {
     const workspace = createWorkspace();
     writeFileSync(path.join(workspace.folder, file), examplesOf(readFileSync('README.md', 'utf8'))[i].text);
-    const page = await browser.newPage({ viewport: { width: 1700, height: 820 }, deviceScaleFactor: 1.1 });
+    const page = await browser.newPage({ viewport: { width: 1860, height: 860 }, deviceScaleFactor: 1 });
     page.setDefaultTimeout(60_000);
     const workbench = createWorkbench(page);
     await page.goto(workbenchUrl(server, { folder: workspace.folder }));
@@ -35,6 +35,8 @@ try {
     if (await page.locator('.part.sidebar').isVisible()) await page.keyboard.press('Control+B');
     await workbench.focusTab(file);
     await workbench.command('View: Toggle Word Wrap');
+    // Away from all buttons, whose tooltips would be in the picture.
+    await page.mouse.move(400, 780);
     await page.waitForTimeout(1500);
     await page.screenshot({ path: picture });
     await page.close();
