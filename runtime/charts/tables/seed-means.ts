@@ -17,9 +17,7 @@ export const intervalIn = (row: Row, name: string): number | undefined =>
 export const hasSeeds = ({ progress, axes }: ExperimentReport): boolean =>
   (progress.seeds ?? 1) > 1 && axes.at(-1)?.name === 'seed';
 
-/** The report with a row per point. A cell is empty if a seed has no value, as in claims and charts. */
-export function seedMeans(report: ExperimentReport): ExperimentReport {
-  if (!hasSeeds(report)) return report;
+function rowsByPoint(report: ExperimentReport): readonly (readonly Row[])[] {
   const axes = report.axes.slice(0, -1);
   const points: Row[][] = [];
   for (const row of report.rows) {
@@ -27,7 +25,14 @@ export function seedMeans(report: ExperimentReport): ExperimentReport {
     if (last && axes.every(({ name }) => last[0][name] === row[name])) last.push(row);
     else points.push([row]);
   }
-  const rows = points.map((runs) => {
+  return points;
+}
+
+/** The report with a row per point. A cell is empty if a seed has no value, as in claims and charts. */
+export function seedMeans(report: ExperimentReport): ExperimentReport {
+  if (!hasSeeds(report)) return report;
+  const axes = report.axes.slice(0, -1);
+  const rows = rowsByPoint(report).map((runs) => {
     const row: Record<string, Cell> = { ...runs[0] };
     for (const { name } of report.metrics) {
       const cells = runs.map((run) => run[name]);
@@ -42,8 +47,13 @@ export function seedMeans(report: ExperimentReport): ExperimentReport {
 }
 
 /** What a table of `seedMeans` shows; empty for a report with one seed. */
-export const seedsNote = (report: ExperimentReport): string =>
-  hasSeeds(report) ? `means of ${report.progress.seeds} seeds ± their 95 % confidence interval` : '';
+export function seedsNote(report: ExperimentReport): string {
+  if (!hasSeeds(report)) return '';
+  const { seeds = 1 } = report.progress;
+  const fewest = rowsByPoint(report).reduce((least, runs) => Math.min(least, runs.length), seeds);
+  const missing = fewest < seeds ? `, but some points have a result for only ${fewest}` : '';
+  return `means of ${seeds} seeds ± their 95 % confidence interval${missing}`;
+}
 
 /** `31.2 s`, or with an interval `31.2 ± 0.8 s`. */
 export function cellText(row: Row, column: ReportColumn): string {

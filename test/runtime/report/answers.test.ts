@@ -9,7 +9,7 @@ import { answerOf } from '../../../runtime/charts/drawing/answer.ts';
 import { stackedBars, stacksOf } from '../../../runtime/charts/drawing/stacked-bars.ts';
 import { cutAxis } from '../../../runtime/charts/drawing/timeline-rows.ts';
 import { measure } from '../../../runtime/charts/files/text-width.ts';
-import { cellText, seedMeans } from '../../../runtime/charts/tables/seed-means.ts';
+import { cellText, seedMeans, seedsNote } from '../../../runtime/charts/tables/seed-means.ts';
 import { tableColumns } from '../../../runtime/charts/tables/table-columns.ts';
 import { runExperiment } from '../../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
@@ -35,6 +35,17 @@ const namesOf = (columns: readonly { readonly name: string }[]) => columns.map((
 
 /** The loss is x^2 / 2, and each step multiplies x by 1 - rate. */
 const descent = (stop: string) => `train quadratic([1]) with sgd(lr: rate) across workers(2, computeTime: 1 s) ${stop}`;
+
+describe('the note of a table with seeds', () => {
+  it('says if a mean lacks a seed', async () => {
+    const { experiment, records } = await runOf(descent('for 3 steps'), 'vary rate = [0.1, 0.2]', 'repeat 3');
+    const lost = records.filter((record) => record.type === 'summary')[1];
+    const rest = records.filter((record) => record !== lost);
+    const whole = 'means of 3 seeds ± their 95 % confidence interval';
+    assert.equal(seedsNote(createReport(experiment, records)), whole);
+    assert.equal(seedsNote(createReport(experiment, rest)), `${whole}, but some points have a result for only 2`);
+  });
+});
 
 describe('the answer of a training', () => {
   it('says that no run has arrived, also in the status bar, and draws the target', async () => {
