@@ -41,6 +41,11 @@ const FILE = [
   'optimizer broken { x = x - log(gradient) }',
   ...inBothPlaces(['broken'], 'Broken'),
   experiment(['sgd(0.1)', 'aggregator: krum(0)'], 'uncovered', PLACES.device, 'for 1 steps'),
+  `experiment chunked {
+    train ${problem('vectors: place, width: 600')} with adam(0.001)
+      across workers(3, aggregator: trimmedMean(1)) for 3 steps
+    vary place = [host, device]
+  }`,
   ...RANDOM.map(
     ([value], k) => `optimizer draw${k} { x = ${value} }
     experiment random${k} { train ${problem(`${PLACES.device}, width: 100`)} with draw${k} for 1 steps\nmeasure particles }`,
@@ -103,6 +108,12 @@ describe('vectors on a device', () => {
   it('reach a loss in the same step', () => {
     assertSameRun('Until');
     assert.ok(Number(summaryOf('deviceUntil').metrics.steps) < 30);
+  });
+
+  it('give the results of the host on the CPU, which processes 366,603 weights in several chunks', () => {
+    const [host, device] = result.summaries('chunked');
+    assert.ok(device.notes?.includes('vectors: on the device `cpu`, in float64'), `${device.notes}`);
+    assertNear(device.metrics, host.metrics, 'metrics');
   });
 
   it('show the statement and the operands of a NaN', () => {

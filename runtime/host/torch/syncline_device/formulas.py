@@ -12,7 +12,7 @@ import torch
 from torch import Tensor
 
 # Elements that are processed at once: on a CPU, intermediate results stay in the cache; on a GPU, they stay small.
-CPU_CHUNK = 2**16
+CPU_CHUNK = 2**18
 GPU_CHUNK = 2**24
 # PyTorch refuses an `alpha` beyond the range of float32.
 MAX_FACTOR = 1e30
@@ -38,6 +38,8 @@ ARITHMETIC: dict[str, Callable[..., Tensor]] = {
 FUNCTIONS: dict[str, Callable[..., Tensor]] = {
     **{name: getattr(torch, name) for name in "abs floor ceil sqrt log2 log exp sin cos tanh square".split()},
     "negated": torch.neg,
+    # MKL's `sqrt` is seven times slower if elements are 0, as the moments of unused weights are. This rounds twice more.
+    "fast sqrt": lambda a: a.rsqrt().reciprocal_() if a.is_cpu else a.sqrt(),
     "^": lambda a, b: torch.pow(a, b).masked_fill((a.abs() == 1) & ~b.isfinite(), math.nan),
     "sign": lambda a: torch.where(a.isnan(), a, a.sign()),
     "round": lambda a: a.floor() + (a - a.floor() >= 0.5),
@@ -84,6 +86,11 @@ def is_scaled(tree: Tree) -> bool:
     return is_call(tree, "*") and isinstance(tree[1], float) and abs(tree[1]) < MAX_FACTOR
 
 
+def is_root_plus_number(tree: Tree) -> bool:
+    """The divisor of Adam, AdaGrad and RMSProp."""
+    return is_call(tree, "+") and is_call(tree[1], "sqrt") and isinstance(tree[2], float)
+
+
 def bind(tree: Tree, operands: Sequence[Any]) -> Tree:
     """Inserts the numbers, and fuses the patterns for which PyTorch has one kernel."""
     if isinstance(tree, int):
@@ -92,6 +99,9 @@ def bind(tree: Tree, operands: Sequence[Any]) -> Tree:
     args = [bind(arg, operands) for arg in tree[1:]]
     if name == "if" and isinstance(args[0], float) and not isinstance(chosen := args[1 if args[0] else 2], float):
         return chosen
+    if name == "/" and is_root_plus_number(args[1]):
+        _, (_, radicand), epsilon = args[1]
+        return name, args[0], ("+", ("fast sqrt", radicand), epsilon)
     if name in ("+", "-") and not isinstance(args[0], float):
         first, term = args
         sign = 1 if name == "+" else -1
@@ -116,7 +126,7 @@ def evaluate(tree: Tree, chunk: dict[int, Tensor], out: Tensor | None = None) ->
 
 
 def chunks_of(*vectors: Tensor) -> Iterator[tuple[Tensor, ...]]:
-    size = CPU_CHUNK * torch.get_num_threads() if vectors[0].is_cpu else GPU_CHUNK
+    size = min(CPU_CHUNK * torch.get_num_threads(), GPU_CHUNK) if vectors[0].is_cpu else GPU_CHUNK
     return iter([vectors]) if len(vectors[0]) <= size else zip(*(vector.split(size) for vector in vectors))
 
 
