@@ -18,7 +18,7 @@ from torch import nn
 
 WORKERS = 4
 PERIOD = 2
-STEPS = 7
+STEPS = 15
 resnet = runpy.run_path(str(Path(__file__).with_name("torch-resnet.py")))
 data = resnet["data"]
 counts = {"gradients": 0}

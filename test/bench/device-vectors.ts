@@ -2,10 +2,11 @@
  * ResNet-18 with `vectors: device` beside a loop with `torch.optim`, in processor time and peak memory of all processes:
  * `node --import tsx test/bench/device-vectors.ts`, on Linux after a build. `SYNCLINE_PYTHON` names a Python with PyTorch.
  */
-import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { execFile, spawnSync } from 'node:child_process';
+import { copyFileSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { promisify } from 'node:util';
 import { createTrustStore, trustFile } from '../../runtime/host/plugins/trust-store.ts';
 import { diloco } from '../../runtime/plugins/optimizers/diloco.ts';
 import { judge } from './goals.ts';
@@ -19,8 +20,9 @@ interface Usage {
 const PYTHON = process.env.SYNCLINE_PYTHON ?? 'python3';
 /** s per step */
 const NODE_GOAL = 0.02;
-/** The second and third rounds. */
-const MEASURED_STEPS = 4;
+/** As in `device-vectors.py`. The first round allocates the state, and the last step only starts a report. */
+const STEPS = 15;
+const MEASURED_STEPS = STEPS - 3;
 const ROUNDS = '(adam(1e-4), momentum(0.7, nesterov: true), period: 2)';
 /** The goals are multiples of the peer. */
 const ROWS = [
@@ -29,7 +31,7 @@ const ROWS = [
   { name: 'DiLoCo as a body', method: `outerSteps${ROUNDS}`, peer: 'diloco', memory: 2 },
 ];
 
-function compare(folder: string): void {
+async function compare(folder: string): Promise<void> {
   const env = {
     ...process.env,
     OMP_NUM_THREADS: '1',
@@ -40,30 +42,36 @@ function compare(folder: string): void {
   for (const name of ['device-vectors.py', 'torch-resnet.py'])
     copyFileSync(`test/bench/${name}`, path.join(folder, name));
 
-  function measure(command: string, ...args: string[]): Usage {
-    const { stderr } = spawnSync(command, args, { cwd: folder, env, encoding: 'utf8' });
-    const [, first, , last] = [...stderr.matchAll(/usage (\{.*\})/g)].map(([, json]) => JSON.parse(json) as Usage);
+  /** A shared machine changes its speed by 40 % within a minute, so both programs run at the same time on one core. */
+  async function measure(...command: string[]): Promise<Usage> {
+    const { stderr } = await promisify(execFile)('taskset', ['-c', firstCore(), ...command], { cwd: folder, env });
+    const totals = [...stderr.matchAll(/usage (\{.*\})/g)].map(([, json]) => JSON.parse(json) as Usage);
+    const first = totals[1];
+    const last = totals[(STEPS - 1) / 2];
     if (!last) throw new Error(stderr);
     const perStep = (key: keyof Usage): number => (last[key] - first[key]) / MEASURED_STEPS;
     return { seconds: perStep('seconds'), node: perStep('node'), bytes: last.bytes };
   }
 
-  const peers: Record<string, Usage> = {};
   console.log(row('ResNet-18, batch 32, 4 workers', 'Syncline', 'torch.optim', 'goal'));
   for (const { name, method, peer, time, memory } of ROWS) {
     const experiment = `experiment e {
-      train fromTorch("./device-vectors.py", measured: 2, vectors: device) with ${method} across workers(4) for 7 steps
-      measure trace(every: 7)
+      train fromTorch("./device-vectors.py", measured: 2, vectors: device) with ${method} across workers(4) for ${STEPS} steps
+      measure trace(every: ${STEPS})
     }`;
     writeFileSync(path.join(folder, 'e.syncline'), `${diloco.written}\n${experiment}`);
-    peers[peer] ??= measure(PYTHON, 'device-vectors.py', peer);
-    const { seconds, bytes } = peers[peer];
-    const own = measure(process.execPath, path.resolve('dist/cli.cjs'), 'run', 'e.syncline');
+    const [own, { seconds, bytes }] = await Promise.all([
+      measure(process.execPath, path.resolve('dist/cli.cjs'), 'run', 'e.syncline'),
+      measure(PYTHON, 'device-vectors.py', peer),
+    ]);
     report(`${name} on the device, s of Node per step`, own.node, undefined, NODE_GOAL);
     report(`${name} on the device, s per step`, own.seconds, seconds, time && time * seconds);
     report(`${name} on the device, GB`, own.bytes / 1e9, bytes / 1e9, (memory * bytes) / 1e9);
   }
 }
+
+const firstCore = (): string =>
+  /Cpus_allowed_list:\s*(\d+)/.exec(readFileSync('/proc/self/status', 'utf8'))?.[1] ?? '0';
 
 const row = (name: string, ...cells: string[]): string =>
   name.padEnd(52) + cells.map((cell) => cell.padStart(12)).join('');
@@ -76,7 +84,7 @@ function report(name: string, own: number, peer: number | undefined, goal: numbe
 if (process.platform === 'linux' && spawnSync(PYTHON, ['-c', 'import torch']).status === 0) {
   const folder = realpathSync(mkdtempSync(path.join(tmpdir(), 'syncline-bench-')));
   try {
-    compare(folder);
+    await compare(folder);
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
