@@ -80,7 +80,7 @@ def loss(model, batch):
     return nn.functional.cross_entropy(model(batch["tokens"])["logits"].flatten(0, 1), batch["labels"].flatten())
 `;
 
-const FAULTY = `import ctypes, os, time, torch
+const FAULTY = `import ctypes, itertools, os, time, torch
 def model(): return torch.nn.Linear(2, 1)
 def data(): return torch.ones(4, 2), torch.ones(4, 1)
 def loss(model, batch):
@@ -88,8 +88,10 @@ def loss(model, batch):
     if size == 5: raise ValueError("five is wrong")
     if size == 6: torch.empty(2 ** 60, dtype=torch.uint8)
     if size == 7: ctypes.string_at(0)
+    if size == 10 and next(calls) % 6 == 5: raise ValueError("each sixth gradient is wrong")
     if size == 9: print("waiting in", os.getpid()); time.sleep(600)
     return (model(batch[0]) - batch[1]).square().mean()
+calls = itertools.count()
 `;
 
 const experiment = (name: string, line: string, ...lines: string[]): string =>
@@ -212,12 +214,18 @@ describe('fromTorch', () => {
       'fromTorch("./faulty.py", batch: size, device: place) with sgd(lr: 0.1) for 2 steps',
       'vary (size, place) = [(5, "cpu"), (6, "cpu"), (7, "cpu"), (8, "cpu"), (8, "cuda:99")]',
     );
+    const late = experiment(
+      'late',
+      'fromTorch("./faulty.py", batch: size, vectors: place) with sgd(lr: 0.1) for 8 steps',
+      'vary (size, place) = [(10, host), (8, host), (10, device)]',
+      'measure trace(every: 2)',
+    );
     let changed: typeof many;
     before(async () => {
       write('net.py', NET.replace('ReLU', 'Tanh'));
       write('typo.py', 'import torch\n\ndef model(:\n');
       write('lacking.py', 'def model(): pass\ndef data(): pass\n');
-      write('changed.syncline', [KEPT, problem('typo'), problem('lacking'), faults].join('\n'));
+      write('changed.syncline', [KEPT, problem('typo'), problem('lacking'), faults, late].join('\n'));
       changed = await run('changed.syncline');
     });
 
@@ -235,6 +243,18 @@ describe('fromTorch', () => {
       assert.match(device, /^PyTorch cannot use the device `cuda:99`: .*; use `device: "cpu"`/);
       assert.deepEqual([code, summaries('faults').map(({ point }) => point)], [1, [3]]);
       assert.ok(stderr.includes(typo) && stderr.includes('the file has no function `loss`'), stderr);
+    });
+
+    it('keeps the curve of a run up to its exception', () => {
+      const healthy = changed.summaries('late')[0].trace?.values.loss ?? [];
+      assert.equal(changed.failures('late').length, 2);
+      for (const { message, trace } of changed.failures('late')) {
+        assert.match(message, /each sixth gradient is wrong/);
+        assert.deepEqual(trace?.steps, [0, 2, 4]);
+        // All samples are equal, so the size of the batch does not change the loss.
+        for (const [i, loss] of trace.values.loss.entries())
+          assert.ok(Math.abs(Number(loss) - Number(healthy[i])) < 1e-5);
+      }
     });
   });
 

@@ -1,6 +1,7 @@
 /**
  * Runs a training that may have bodies. If one of them fails or gives NaN, the run is repeated up to there while its
  * last steps are followed. This gives the statement, worker and operands, and costs other runs nothing.
+ * A run that fails for any reason keeps its curve.
  */
 
 import type { Body } from '../../api/body.ts';
@@ -15,6 +16,7 @@ import { currentMonitor, type Follower } from '../../bodies/watch/monitor.ts';
 import { createTracer } from '../../bodies/watch/tracer.ts';
 import type { MeasureOptions } from '../../training/loop/measure-training.ts';
 import type { TrainingParts } from '../../training/loop/start-training.ts';
+import { RunStopped } from '../../training/loop/step-progress.ts';
 import type { Stop } from '../../training/loop/train.ts';
 import { placementOf } from '../../training/methods/placement.ts';
 import { failureOf, type RunFailure } from '../point-result.ts';
@@ -41,7 +43,14 @@ export function trainBodies(
   const { follower } = currentMonitor();
   const { isOnDevice } = placementOf(parts);
   const canReplay =
-    !isOnDevice || parts.problem.descriptor.facts(parts.problem.values).dimension <= MAX_REPLAYED_ON_DEVICE;
+    bodies.size > 0 &&
+    (!isOnDevice || parts.problem.descriptor.facts(parts.problem.values).dimension <= MAX_REPLAYED_ON_DEVICE);
+
+  /** Returns the curves of the latest run. */
+  let recorded: (() => KeptOfRun) | undefined;
+  const onStart: MeasureOptions['onStart'] = (read) => {
+    recorded = read;
+  };
 
   /** Runs that repeat a point for the debugger, a timeline or a fault write neither checkpoints nor weights. */
   function run(end: Stop, given: MeasureOptions, observer: Follower | undefined): ReturnType<typeof monitorTraining> {
@@ -50,31 +59,27 @@ export function trainBodies(
     const onEnd: MeasureOptions['onEnd'] = (problem, x) => {
       if (!isRepeat) saved = problem.saveWeights?.(x, spec.id);
     };
-    const train = () => monitorTraining(parts, end, { ...given, onEnd }, { names, follower: observer });
+    const train = () => monitorTraining(parts, end, { ...given, onStart, onEnd }, { names, follower: observer });
     const result = isOnDevice ? runOnDevice(catalog, isRepeat ? undefined : spec.id, train) : train();
     return saved ? { ...result, notes: [...(result.notes ?? []), saved] } : result;
   }
 
-  if (bodies.size === 0 || follower || !canReplay) return run(stop, options, follower);
-
   /** Follows the steps from `from`, and ends before step `to`. */
-  function replay(from: number, to: number): { readonly fault?: BodyFault; readonly kept: KeptOfRun } {
+  function findFault(from: number, to: number): BodyFault | undefined {
     const tracer = createTracer({ wants: (_, step) => (step?.number ?? 0) >= from });
-    let kept: KeptOfRun = {};
-    const onFailure: MeasureOptions['onFailure'] = (failed) => {
-      kept = failed.kept;
-    };
     try {
-      run({ steps: to }, { ...options, watches: [], onFailure }, tracer);
+      run({ steps: to }, { ...options, watches: [] }, tracer);
     } catch (error) {
       if (!(error instanceof BodyError)) throw error;
     }
     const cause = tracer.cause();
-    if (!cause) return { kept };
+    if (!cause) return undefined;
     const { body, mark } = cause.moment.snapshot;
     const kind = bodies.get(body) ?? '';
-    return { kept, fault: { category: body.category, kind, statement: mark.at, message: describeFault(cause) } };
+    return { category: body.category, kind, statement: mark.at, message: describeFault(cause) };
   }
+
+  if (follower) return run(stop, options, follower);
 
   let failed: { readonly from: number; readonly to: number } | undefined;
   const onFailure: MeasureOptions['onFailure'] = (steps) => {
@@ -83,12 +88,18 @@ export function trainBodies(
   try {
     const result = run(stop, { ...options, onFailure }, undefined);
     const steps = result.metrics.steps ?? 0;
-    const fault = result.isNotFinite && replay(steps - SEARCHED_STEPS, steps).fault;
+    const fault = canReplay && result.isNotFinite && findFault(steps - SEARCHED_STEPS, steps);
     return fault ? { ...result, divergence: fault.message, fault } : result;
   } catch (error) {
-    if (!(error instanceof BodyError) || !failed) throw error;
-    const { fault, kept } = replay(failed.from, failed.to);
-    const failure = failureOf(error.cause instanceof TooFewSendersError ? error.cause : error);
-    return { failure: { ...failure, ...(fault && { message: fault.message }), kept: { ...kept, fault } } };
+    if (canReplay && error instanceof BodyError && failed) {
+      const fault = findFault(failed.from, failed.to);
+      const failure = failureOf(error.cause instanceof TooFewSendersError ? error.cause : error);
+      return { failure: { ...failure, ...(fault && { message: fault.message }), kept: { ...recorded?.(), fault } } };
+    }
+    const curves = recorded?.();
+    const nSamples = (curves?.trace ?? curves?.course)?.steps.length ?? 0;
+    // A stopped run keeps its live curve, which has more samples.
+    if (nSamples < 2 || error instanceof RunStopped) throw error;
+    return { failure: { ...failureOf(error), kept: curves } };
   }
 }

@@ -17,7 +17,16 @@ import { type Stop, type TrainOptions, train } from './train.ts';
 export interface MeasureOptions
   extends Pick<
     TrainOptions,
-    'watches' | 'trace' | 'course' | 'particles' | 'field' | 'measures' | 'onFailure' | 'onEnd' | 'withoutPreviews'
+    | 'watches'
+    | 'trace'
+    | 'course'
+    | 'particles'
+    | 'field'
+    | 'measures'
+    | 'onStart'
+    | 'onFailure'
+    | 'onEnd'
+    | 'withoutPreviews'
   > {
   /** Changes the run before its first step, to observe it. */
   readonly around?: (training: Training) => Training;

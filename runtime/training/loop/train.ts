@@ -79,8 +79,10 @@ export interface TrainOptions {
   readonly measures?: BodyMeasures;
   /** Called with the final mean iterate of a run that has not diverged. */
   readonly onEnd?: (problem: Training['problem'], x: Float64Array) => void;
-  /** Called if one of the steps from `from` to `to - 1` throws, with what was recorded before. */
-  readonly onFailure?: (failed: { readonly from: number; readonly to: number; readonly kept: KeptOfRun }) => void;
+  /** Called before the first measurement, with a function that returns the curves so far, also after a failure. */
+  readonly onStart?: (recorded: () => KeptOfRun) => void;
+  /** Called if one of the steps from `from` to `to - 1` throws. */
+  readonly onFailure?: (failed: { readonly from: number; readonly to: number }) => void;
 }
 
 export function train(training: Training, stop: Stop, options: TrainOptions): TrainingResult {
@@ -136,6 +138,7 @@ function runSteps(training: Training, stop: Stop, options: TrainOptions, progres
   const reached = new Map<string, number>();
   const { pruner } = stop;
   let prunedAt = pruner?.after(0) ?? stop.steps;
+  options.onStart?.(source.recorded);
 
   for (let step = 0; ; ) {
     const { hasDiverged } = stepper;
@@ -166,7 +169,7 @@ function runSteps(training: Training, stop: Stop, options: TrainOptions, progres
     try {
       step = progress ? advanceReporting(progress, from, to) : stepper.advance(from, to);
     } catch (error) {
-      options.onFailure?.({ from, to, kept: source.recorded() });
+      options.onFailure?.({ from, to });
       throw error;
     }
   }
