@@ -88,6 +88,8 @@ describe('a project of several files in the user interface', () => {
   });
 
   it('a comparison of the two runs shows the line of the import', async () => {
+    // After the palette, the panel would take the focus back, which closes the list.
+    await workbench.focusTab('final.syncline');
     await workbench.command('Syncline: Compare Runs');
     const rows = page.locator('.quick-input-list .monaco-list-row');
     for (const words of ['Which run', 'With which']) {
