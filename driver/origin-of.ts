@@ -1,8 +1,8 @@
 /** The origin that is stored with results, so that they can be reproduced. */
-import { existsSync, realpathSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Origin } from '../runtime/api/run.ts';
+import { urlSpellings } from '../runtime/host/url-spellings.ts';
 import type { Environment } from './environment.ts';
 import type { SweepOptions } from './sweep-options.ts';
 
@@ -12,9 +12,6 @@ export function originOf(file: string, { set = [], quick }: SweepOptions, { vers
   return { syncline: version, file: relative, ...(values.length > 0 && { set: values }), ...(quick && { quick }) };
 }
 
-/** The URL of the file that was run; if its folder is reached through a link, also the URL that Node and Python report. */
-export function urlsOf({ file }: Origin, { cwd }: Environment): readonly string[] {
-  const { dir, base } = path.parse(path.resolve(cwd, file));
-  const folders = new Set([dir, existsSync(dir) ? realpathSync(dir) : dir]);
-  return [...folders].map((folder) => pathToFileURL(path.join(folder, base)).href);
-}
+/** The spellings of the URL of the file that was run. */
+export const urlsOf = ({ file }: Origin, { cwd }: Environment): readonly string[] =>
+  urlSpellings(pathToFileURL(path.resolve(cwd, file)).href);

@@ -6,13 +6,12 @@ import type { ExperimentReport, Underway } from '../runtime/api/report.ts';
 import type { Origin, RunRecord } from '../runtime/api/run.ts';
 import { usesTorch } from '../runtime/api/torch.ts';
 import { asCancelled } from '../runtime/api/unfinished.ts';
-import { withRelativeAddresses, withRelativePaths } from '../runtime/base/files/relative-paths.ts';
 import { inOrderOfRuns } from '../runtime/base/records/in-order.ts';
 import { usesPlugins } from '../runtime/host/plugins/uses-plugins.ts';
 import { createRunTracker } from '../runtime/host/run-tracker.ts';
 import type { Shard } from '../runtime/host/shards/division.ts';
 import { RunCrash, type Runner } from '../runtime/host/start-run.ts';
-import { withLineOfFault } from '../runtime/report/body-faults.ts';
+import { asStored } from '../runtime/host/stored-records.ts';
 import { createReport } from '../runtime/report/create-report.ts';
 import { createBestSoFar } from '../runtime/report/search/best-so-far.ts';
 import { describeRunning } from '../runtime/report/unfinished/latest-values.ts';
@@ -73,11 +72,10 @@ export async function runOne(
   const place = file.experiments.findIndex(({ name }) => name === experiment.name);
   const part = shard && { shard: { ...shard, place, skipped, ...(allSeeds !== undefined && { allSeeds }) } };
   const urls = origin ? urlsOf(origin, environment) : [];
+  const source = { origin, plan, claimPlaces, bodies: places.bodies, urls };
   const keep = (found: RunRecord): void => {
-    const record =
-      origin && found.type === 'header'
-        ? { ...found, origin, plan: withRelativeAddresses(plan, urls[0]), claimPlaces, ...part }
-        : withRelativePaths(withLineOfFault(found, places.bodies), urls);
+    const stored = asStored(found, source);
+    const record = origin && stored.type === 'header' ? { ...stored, ...part } : stored;
     records.push(record);
     progress.record(record);
     options.onRecord?.(record);

@@ -92,7 +92,7 @@ export function startRun(request: RunRequest, services: RunServices): StartedRun
       claimPlaces: planned.places.experiments[index].claims,
       bodies: planned.places.bodies,
       origin: { syncline: services.version, file, ...(quick && { quick: true }) },
-      url: String(uri),
+      urls: [String(uri)],
       ...(quick?.allSeeds !== undefined && { allSeeds: quick.allSeeds }),
       store: history.recordsOf(id),
     }),

@@ -8,6 +8,7 @@ import { readAsJudged } from './read-results.ts';
 import { createRedrawer } from './redraw.ts';
 import { orProblem, type ReadText, type StoredAnswer } from './report-answer.ts';
 import { createRunReader, type Judging, type RunReaderOptions } from './run-reader.ts';
+import { urlSpellings } from './url-spellings.ts';
 
 /** Used instead of `RunReaderOptions` for stored results. */
 export interface StoredText {
@@ -26,7 +27,8 @@ else if ('stored' in given) {
   const { text, name, judging } = given.stored;
   parentPort?.postMessage(orProblem((): StoredAnswer => ({ results: readAsJudged(text, name, judging) })));
 } else {
-  const reader = createRunReader(given, given.store === undefined ? undefined : keepRecords(given.store));
+  const options = { ...given, urls: given.urls?.flatMap(urlSpellings) };
+  const reader = createRunReader(options, given.store === undefined ? undefined : keepRecords(given.store));
   answerEach(({ text, wantsReport, running }: ReadText) => reader.read(text, wantsReport, running));
 }
 

@@ -8,15 +8,14 @@ import { type BodyPlaces, type Experiment, type ExperimentPlan, PLAN_VERSION, ty
 import type { ExperimentReport, RunsDone } from '../api/report.ts';
 import type { Origin, RunRecord } from '../api/run.ts';
 import { asCancelled, type UnfinishedRecord } from '../api/unfinished.ts';
-import { withRelativeAddresses, withRelativePaths } from '../base/files/relative-paths.ts';
 import { createRecordReader } from '../base/records/decode.ts';
 import { encodeRecord } from '../base/records/encode.ts';
 import { inOrderOfRuns } from '../base/records/in-order.ts';
-import { withLineOfFault } from '../report/body-faults.ts';
 import { createReport } from '../report/create-report.ts';
 import { type Difference, differenceOf } from '../report/difference.ts';
 import { piecesOf } from '../report/pieces-of-difference.ts';
 import { createRunTracker } from './run-tracker.ts';
+import { asStored } from './stored-records.ts';
 
 /** How records are drawn and judged. */
 export interface Judging {
@@ -30,8 +29,8 @@ export interface Judging {
 export interface RunReaderOptions extends Judging {
   /** Stored in the results. */
   readonly origin: Origin;
-  /** URL of the file that is run. The results name other files by their paths from its folder. */
-  readonly url?: string;
+  /** See `RunSource`. */
+  readonly urls?: readonly string[];
   /** For the lines of failures in bodies. */
   readonly bodies?: readonly BodyPlaces[] | undefined;
   /** File for the records, in the format of `syncline run --format jsonl`. */
@@ -78,7 +77,7 @@ export type KeepText = (text: string, isWhole: boolean) => void;
  * throws, the error is reported once, and nothing more is stored.
  */
 export function createRunReader(
-  { experiment, claimPlaces, origin, url = '', allSeeds, bodies }: RunReaderOptions,
+  { experiment, claimPlaces, origin, urls = [], allSeeds, bodies }: RunReaderOptions,
   write?: KeepText,
 ): RunReader {
   const reader = createRecordReader();
@@ -91,7 +90,8 @@ export function createRunReader(
   let nDone = 0;
   let runs: { readonly total: number; readonly seeds?: number } | undefined;
   let notStored: string | undefined;
-  const plan = withRelativeAddresses<ExperimentPlan>({ version: PLAN_VERSION, experiments: [experiment] }, url);
+  const plan: ExperimentPlan = { version: PLAN_VERSION, experiments: [experiment] };
+  const source = { origin, plan, claimPlaces, bodies, urls };
 
   const keep = (found: readonly RunRecord[]): void => {
     if (!write || notStored !== undefined || found.length === 0) return;
@@ -109,11 +109,7 @@ export function createRunReader(
       const found = reader
         .push(text)
         .flatMap(tracker.accept)
-        .map((record) =>
-          record.type === 'header'
-            ? { ...record, origin, plan, claimPlaces }
-            : withRelativePaths(withLineOfFault(record, bodies), [url]),
-        );
+        .map((record) => asStored(record, source));
       isBehind ||= found.length > 0 || (running?.runs.length ?? 0) > 0;
       if (running?.isOver) {
         if ((found.at(-1) ?? records.at(-1))?.type !== 'end') found.push(...asCancelled(tracker.current()));
