@@ -96,9 +96,10 @@ export interface TorchBatch {
 
 /** By name: the request and its answer. All but the first three concern the run that was opened last. */
 export interface TorchCalls {
+  /** `identity` is a hash of the code and of a sample of the data and initial weights. */
   describe: [
     request: { readonly arguments?: TorchArguments },
-    answer: { readonly model: TorchModel; readonly sources: readonly string[] },
+    answer: { readonly model: TorchModel; readonly sources: readonly string[]; readonly identity: string },
   ];
   /** The label of each sample. */
   labels: [{ readonly isTest: boolean; readonly arguments: TorchArguments }, readonly number[]];

@@ -14,7 +14,9 @@ const N_STEPS = 10;
 const FIRST_BATCH = 11;
 const MODEL = `import time, torch
 def model(): return torch.nn.Linear(2, 1)
-def data(): return torch.linspace(0, 1, 400).reshape(200, 2), torch.ones(200, 1)
+def data(name="default"):
+    top = float(open(f"{name}.txt").read())
+    return torch.linspace(0, top, 400).reshape(200, 2), torch.ones(200, 1)
 def loss(model, batch):
     if model.training:
         print(f"gradient {len(batch[0])};", flush=True)
@@ -22,12 +24,17 @@ def loss(model, batch):
     return (model(batch[0]) - batch[1]).square().mean()
 `;
 const TEXT = `experiment sweep {
-  train fromTorch("./model.py", batch: size) with sgd(lr: 0.1) for ${N_STEPS} steps
+  train fromTorch("./model.py", batch: size, name: "given") with sgd(lr: 0.1) for ${N_STEPS} steps
   vary size = ${FIRST_BATCH} .. ${FIRST_BATCH + N_POINTS - 1} by 1
 }`;
 
 describe('an interrupted sweep of a PyTorch model', () => {
-  const { folder, start, write } = trustedFolder({ 'model.py': MODEL, 'a.syncline': TEXT });
+  const { folder, start, write } = trustedFolder({
+    'model.py': MODEL,
+    'a.syncline': TEXT,
+    'default.txt': '1',
+    'given.txt': '1',
+  });
   const read = (name: string): string =>
     existsSync(path.join(folder, name)) ? readFileSync(path.join(folder, name), 'utf8') : '';
   const finishedIn = (out: string): string[] =>
@@ -66,5 +73,14 @@ describe('an interrupted sweep of a PyTorch model', () => {
       assert.equal(read(`killed/${name}`), read(`changed/${name}`));
       assert.doesNotMatch(read(`killed/${name}`), /syncline-torch|file:/);
     }
+  });
+
+  it('reuses nothing after a data file has changed', async () => {
+    await run('data', 'SIGINT', 150);
+    assert.match(read('data/sweep.jsonl'), /"type":"summary"/);
+    write('given.txt', '2');
+    const stderr = await run('data');
+    assert.match(stderr, /sweep: reused nothing/);
+    assert.ok(stderr.includes(`gradient ${FIRST_BATCH};`));
   });
 });

@@ -14,6 +14,7 @@ import { sha256 } from '../sha256.ts';
 import { encodeEntry } from './entry.ts';
 import { readPoints } from './read-points.ts';
 import type { Resume } from './store-request.ts';
+import { torchIdentity } from './torch-identity.ts';
 
 /** The part of the store that a run reads and writes. */
 export interface StoreOfRun {
@@ -48,18 +49,22 @@ export function createPointStore(
     runPoint(spec) {
       const family = familyOf(spec);
       const id = plugins === '' ? spec.id : idWithLabels(spec);
-      const ofCommand = `${resume?.key}-${family}`;
+      const findInterrupted = (key: string): unknown => {
+        const own = resume?.isContinued ? familyOfCommand(resume, family, spec) : undefined;
+        return own && stored.find(own, key);
+      };
       let isReplaced = fresh;
       const find = (key: string): PointResult | undefined => {
         if (fresh) return undefined;
-        const entry = stored.find(family, key) ?? (resume?.isContinued ? stored.find(ofCommand, key) : undefined);
+        const entry = stored.find(family, key) ?? findInterrupted(key);
         const found = entry as PointResult | undefined;
         if (!found || !lacksCourse(found, spec)) return found && resume?.isContinued ? asReused(found) : found;
         isReplaced = true;
         return undefined;
       };
       const save = (key: string, result: PointResult): void => {
-        const own = result.ok && result.isVolatile ? ofCommand : family;
+        const own = result.ok && result.isVolatile ? resume && familyOfCommand(resume, family, spec) : family;
+        if (!own) return;
         const entry = encodeEntry(key, result, isReplaced ? stored.editionOf(own, key) + 1 : 0);
         if (entry) keep({ family: own, entry });
       };
@@ -77,6 +82,13 @@ export function createPointStore(
       return result;
     },
   };
+}
+
+/** The family of results that are kept until their command ends. It changes with the data of a PyTorch model. */
+function familyOfCommand({ key }: Resume, family: string, spec: RunSpec): string | undefined {
+  const identity = isOperation('train', spec) ? torchIdentity(spec.problem) : '';
+  if (identity === undefined) return undefined;
+  return `${key}-${identity === '' ? family : sha256(`${family} ${identity}`).slice(0, 16)}`;
 }
 
 const asReused = (result: PointResult): PointResult =>

@@ -11,17 +11,19 @@ import os
 import random
 import sys
 import types
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 import torch
-from syncline_data import Data, UsageError, argument_names, arguments_for, seed_all, to_device
+from syncline_data import Data, UsageError, argument_names, arguments_for, seed_all, tensors_in, to_device
 from syncline_loss import Loss, labels_in, scores_in
 
 # The number of samples whose labels tell classes from real numbers.
 PROBED_LABELS = 64
 # The number of samples on which the loss is evaluated with two batch sizes.
 PROBED_SAMPLES = 5
+# The number of elements of each tensor by which an interrupted run recognizes its data and initial weights.
+COMPARED_ELEMENTS = 16
 HERE = os.path.dirname(os.path.abspath(__file__))
 
 
@@ -150,10 +152,10 @@ class Source:
             self.labels[is_test] = [float(label) for label in listed]
         return self.labels[is_test]
 
-    def describe_labels(self, scores: Any) -> dict[str, Any]:
-        """`scores` is the output of the model for one sample, if it is known."""
+    def describe_labels(self, samples: Sequence[Any], scores: Any) -> dict[str, Any]:
+        """`samples` are batches of size 1. `scores` is the output of the model for one sample, if it is known."""
         train = self.data.train
-        probed = [labels_in(batch) for batch, _ in train.fixed_batches(1, self.spaced(PROBED_LABELS))]
+        probed = [labels_in(batch) for batch in samples]
         per_sample = max(0 if labels is None else labels.numel() for labels in probed)
         first = probed[0]
         if first is None:
@@ -185,7 +187,8 @@ class Source:
             metrics = list(self.loss.metrics(model, self.example(model, 2)))
             scores, multiplications, activation_bytes = self.probe(model)
         is_classifier = "accuracy" in evaluated or (scores is not None and scores.dim() > 2)
-        labels = self.describe_labels(scores if is_classifier else None)
+        samples = [batch for batch, _ in data.train.fixed_batches(1, self.spaced(PROBED_LABELS))]
+        labels = self.describe_labels(samples, scores if is_classifier else None)
         sources = sorted({self.file.path, *local_modules(self.file.folder).values()})
         digest = hashlib.sha256(torch.__version__.encode())
         for path in sources:
@@ -214,7 +217,11 @@ class Source:
             "clientTestSizes": data.client_test_sizes,
             "warnings": warnings,
         }
-        return {"model": {**described, **{key: value for key, value in optional.items() if value}}, "sources": sources}
+        return {
+            "model": {**described, **{key: value for key, value in optional.items() if value}},
+            "sources": sources,
+            "identity": identity_of(digest.hexdigest(), filter(is_plain, [*tensors_in(samples), *model.parameters()])),
+        }
 
     def probe(self, model: Any) -> tuple[Any, int, int]:
         """The output, the multiplications and the bytes of the activations of one sample."""
@@ -272,6 +279,20 @@ class Source:
             for name in names
             if again.get(name) == whole[name]
         ]
+
+
+def identity_of(code: str, tensors: Iterable[torch.Tensor]) -> str:
+    """A hash of the code, and of a sample of the data and the initial weights, which can come from other files."""
+    values = (tensor.detach().to_dense().flatten() for tensor in tensors)
+    samples = [one[:: max(1, len(one) // COMPARED_ELEMENTS)].tolist() for one in values]
+    return hashlib.sha256(json.dumps([code, samples], default=str).encode()).hexdigest()
+
+
+def is_plain(tensor: torch.Tensor) -> bool:
+    """Whether the elements of a tensor can be read without converting it."""
+    if type(tensor) not in (torch.Tensor, torch.nn.Parameter):
+        return False
+    return tensor.layout == torch.strided and not (tensor.is_nested or tensor.is_quantized or tensor.is_meta)
 
 
 def norms_of(parameters: Mapping[str, Any]) -> dict[str, float]:

@@ -4,19 +4,17 @@ from __future__ import annotations
 
 import contextlib
 import functools
-import hashlib
-import json
 from collections.abc import Iterable
 from typing import Any
 
 from syncline_data import seed_all, tensors_in
 from syncline_run import Run
-from syncline_source import Source, vector_type
+from syncline_source import Source, identity_of, vector_type
 from torch import Tensor
 
 # Timing a gradient makes the host wait for a GPU, so only the first ones are timed.
 TIMED_GRADIENTS = 20
-# Samples, and elements of each tensor, by which a checkpoint recognizes its data and initial weights.
+# The number of samples by which a checkpoint recognizes its data.
 COMPARED = 16
 
 
@@ -83,14 +81,11 @@ class DeviceModel(Run):
         return None
 
     def identity(self) -> str:
-        """A hash of the code, and of a sample of the data and the initial weights, which can come from other files."""
+        """Stored in checkpoints, so a change of its definition invalidates them."""
         source = self.source
         code = source.file.describe(source.arguments)["model"]["hash"]
         seed_all(0)
-        tensors = [*tensors_in(source.example(self.model, COMPARED)), *self.model.parameters()]
-        values = [tensor.detach().to_dense().flatten() for tensor in tensors]
-        samples = [one[:: max(1, len(one) // COMPARED)].tolist() for one in values]
-        return hashlib.sha256(json.dumps([code, samples], default=str).encode()).hexdigest()
+        return identity_of(code, [*tensors_in(source.example(self.model, COMPARED)), *self.model.parameters()])
 
     def state_dict(self) -> dict[str, Any]:
         return {"buffers": self.buffers, "last_seeds": self.last_seeds, "draws": self.batches.history}

@@ -22,10 +22,13 @@ const takes = ({ arguments: names = [] }: TorchFile, name: string): boolean =>
 const isPlain = (value: unknown): boolean => (Array.isArray(value) ? value.every(isPlain) : typeof value !== 'object');
 
 /** All values that are not among `params` are for Python. */
+export const pythonArguments = (values: object, params: Params): TorchArguments =>
+  Object.fromEntries(Object.entries(values).filter(([name]) => !Object.hasOwn(params, name)));
+
 export function describedModel(values: { readonly file: string }, params: Params): DescribedModel {
   const checked = torchFileIn(values.file);
-  const entries = Object.entries(values).filter(([name]) => !Object.hasOwn(params, name));
-  const given = Object.fromEntries(entries);
+  const given = pythonArguments(values, params);
+  const entries = Object.entries(given);
   const canAsk = isTorchConnected() && entries.every(([name, value]) => takes(checked, name) && isPlain(value));
   if (entries.length === 0 || !canAsk) return { ...checked, given, isApproximate: entries.length > 0 };
   const { model } = callTorch(checked.uri, 'describe', { arguments: given });
