@@ -38,7 +38,7 @@ ARITHMETIC: dict[str, Callable[..., Tensor]] = {
 FUNCTIONS: dict[str, Callable[..., Tensor]] = {
     **{name: getattr(torch, name) for name in "abs floor ceil sqrt log2 log exp sin cos tanh square".split()},
     "negated": torch.neg,
-    # MKL's `sqrt` is seven times slower if elements are 0, as the moments of unused weights are. This rounds twice more.
+    # MKL's `sqrt` is seven times slower if elements are 0, like the moments of unused weights. This rounds twice more.
     "fast sqrt": lambda a: a.rsqrt().reciprocal_() if a.is_cpu else a.sqrt(),
     "^": lambda a, b: torch.pow(a, b).masked_fill((a.abs() == 1) & ~b.isfinite(), math.nan),
     "sign": lambda a: torch.where(a.isnan(), a, a.sign()),
