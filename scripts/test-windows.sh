@@ -9,6 +9,7 @@ home=${SYNCLINE_WINE:-${XDG_CACHE_HOME:-$HOME/.cache}/syncline-wine}
 # A space in the path finds missing quotes.
 copy="$home/my checkout"
 wine=/usr/lib/wine/wine64
+wineserver=/usr/lib/wine/wineserver64
 export WINEPREFIX=$home/prefix WINEDEBUG=-all WINEDLLOVERRIDES='mscoree=;mshtml='
 # Scripts of npm call `node` by name. Drive Z: is the root of Linux.
 export WINEPATH="Z:${home//\//\\}\\node"
@@ -39,12 +40,40 @@ if [ ! node_modules/.package-lock.json -nt package-lock.json ]; then
   npm ci --ignore-scripts --no-audit --no-fund --loglevel=error --os=win32 --cpu=x64
 fi
 
+# Ends the Windows processes of our prefix. If wineserver has crashed, they would wait for it forever.
+stop_wine() {
+  $wineserver --kill || true
+  for environment in $(grep -lsxzF "WINEPREFIX=$WINEPREFIX" /proc/[0-9]*/task/*/environ); do
+    local process=${environment%/environ}
+    if [ "$process/exe" -ef $wine ]; then kill -KILL "${process##*/}" 2>/dev/null || true; fi
+  done
+}
+trap stop_wine EXIT
+
+# The wineserver of Wine 8 sometimes crashes in a long run. Only then does the run start again; failed tests do not.
 # Node under Wine cannot use a pipe or a terminal of Linux, so its output goes through a file.
 node_for_windows() {
-  : >"$home/output.txt"
-  $wine "$home/node/node.exe" "$@" </dev/null >>"$home/output.txt" 2>&1 &
-  tail --lines=+1 --follow --pid=$! "$home/output.txt"
-  wait $!
+  local attempt node watcher printer status
+  for attempt in 1 2 3; do
+    stop_wine
+    $wineserver --persistent
+    $wineserver --wait &
+    watcher=$!
+    : >"$home/output.txt"
+    $wine "$home/node/node.exe" "$@" </dev/null >>"$home/output.txt" 2>&1 &
+    node=$!
+    tail --lines=+1 --follow --pid=$node "$home/output.txt" &
+    printer=$!
+    status=0
+    wait -n $node $watcher || status=$?
+    if $wineserver --kill=0; then
+      wait $printer
+      return $status
+    fi
+    kill $printer 2>/dev/null || true
+    echo "wineserver crashed in attempt $attempt of 3, so this attempt has no result." >&2
+  done
+  return 1
 }
 
 if [ $# -eq 0 ]; then
