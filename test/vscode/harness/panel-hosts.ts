@@ -27,7 +27,8 @@ export async function inVsCode(): Promise<PanelHost> {
       nRuns++;
       if (isNew) [shown, file] = [name, `${name}${nRuns}.syncline`];
       writeFileSync(path.join(workspace.folder, file), `${text}// run${nRuns}\n`);
-      if (isNew) await page.locator('.explorer-folders-view .monaco-list-row', { hasText: file }).dblclick();
+      // Quick Open searches the disk. The Explorer misses files that are written just after a reload.
+      if (isNew) await workbench.openFile(file);
       await lines.filter({ hasText: `run${nRuns}` }).waitFor();
       await page.locator('.codelens-decoration a', { hasText: /Run/ }).first().click();
     },
