@@ -71,8 +71,9 @@ function createRankCheck(network: Network): (rank: number, word: string, at: num
   return (rank, word, at) => {
     if (Number.isInteger(rank) && rank >= 0 && takesPart(rank)) return;
     if (Number.isInteger(rank) && rank >= nRanks && rank < nRanks + nSwitches) {
-      const message = `expected a switch that can reduce after \`${word}\`, found a switch that only forwards`;
-      const hint = 'write `inNetworkReduction: true` in the topology, or `switch name reduces` in its body';
+      const message = `expected a rank in 0 .. ${nRanks - 1} after \`${word}\`, found ${rank}, a switch that only forwards`;
+      const hint =
+        'if this switch should reduce, write `inNetworkReduction: true` in the topology, or `switch name reduces` in its body';
       throw new BodyError('algorithm/incorrect', at, message, hint);
     }
     throw new BodyError(

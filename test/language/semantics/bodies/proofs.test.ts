@@ -84,6 +84,17 @@ experiment e {
                             ^^^^^^^^^^^^^^^^^^^^^^^^ algorithm/incorrect expected a rank in 0 .. 3 after \`to\`, found 4`),
     ));
 
+  it('names the valid ranks if the number after the last rank is a switch', () =>
+    expectIssues(`
+      algorithm shifted {
+        step { for r in 0 ..< n { reduce 0 from r to r + 1 } }
+                                  ^^^^^^^^^^^^^^^^^^^^^^^^ algorithm/incorrect expected a rank in 0 .. 3 after \`to\`, found 4, a switch that only forwards
+      }
+      experiment e {
+        allreduce 1 MiB on switched(4, bandwidth: 1 GB/s) using shifted
+      }
+    `));
+
   it('marks a copy that is not the only write', () =>
     expectIssues(
       used(`
