@@ -259,6 +259,8 @@ export interface OptimizerFacts {
   readonly reducesToo?: boolean;
   /** Whether it reports each message to the clock through `Setting.sending`. */
   readonly sendsItself?: boolean;
+  /** For `everyone`: whether the workers never send a message, so that no run ends with an average. */
+  readonly sendsNothing?: boolean;
   /** With `sendsItself`: whether an average may include only some of the workers. */
   readonly hasSubgroups?: boolean;
   /** With `sendsItself`: what its calls ask of the workers' aggregator in vain, such as weights. */

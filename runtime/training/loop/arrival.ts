@@ -1,7 +1,7 @@
 /**
  * Decides when a run has reached the condition of `until`. A loss counts when a worker has the model that reaches it. Where each worker has
- * its own iterate, metrics are those of their mean, which no worker has before the next average. Neighbours never have it, so that there the
- * iterate of a worker has to meet the condition too, as after an average of a part of the model.
+ * its own iterate, metrics are those of their mean, which no worker has before the next average. Neighbours and workers that send nothing never
+ * have it, so there the iterate of a worker has to meet the condition too, as after an average of a part of the model.
  */
 import { rowsOf, total } from '../../api/device/formulas.ts';
 import { isOnDevice, newVector } from '../../api/device/vectors.ts';

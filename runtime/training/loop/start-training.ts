@@ -81,10 +81,10 @@ export interface Training {
   readonly epochs?: EpochCounter;
   readonly stream: Setting['stream'];
   /**
-   * How workers with iterates of their own exchange them: with `neighbours`, or by an average over `everyone`. Absent if they have one iterate
-   * in common, or if the run has no simulated time.
+   * How workers with iterates of their own exchange them: with `neighbours`, by an average over `everyone`, or `never`. Absent if they have
+   * one iterate in common, or if the run has no simulated time.
    */
-  readonly exchanges?: 'neighbours' | 'everyone';
+  readonly exchanges?: 'neighbours' | 'everyone' | 'never';
   /** Called before each step, if what the workers send changes during the run. */
   readonly begin?: (step: number) => void;
   /** Called after each step to advance the clock. Absent if the run has no simulated time. */
@@ -230,8 +230,9 @@ function withStepEnd(keepsTime: Training['keepTime'], { isRunning, endStep }: Ru
 }
 
 /** The metrics of a consensus problem are those of all iterates together. */
-function exchangesOf({ talks }: OptimizerFacts, { role }: ProblemFacts): Training['exchanges'] {
-  return role !== 'consensus' && (talks === 'neighbours' || talks === 'everyone') ? talks : undefined;
+function exchangesOf({ talks, sendsNothing }: OptimizerFacts, { role }: ProblemFacts): Training['exchanges'] {
+  if (role === 'consensus' || (talks !== 'neighbours' && talks !== 'everyone')) return undefined;
+  return talks === 'everyone' && sendsNothing ? 'never' : talks;
 }
 
 function mapValues<T, U>(record: Readonly<Record<string, T>>, change: (value: T) => U): Record<string, U> {

@@ -85,6 +85,28 @@ describe('metrics of the own models of workers', () => {
     assert.equal(rows[0].worstOwnTestAccuracy, 1);
     assert.ok(Number(rows[0].consensusError) > 1);
   });
+
+  const aloneUntil = async (split: string) => {
+    const { rows } = await report(`${ALONE}
+      experiment e {
+        train softmaxRegression(iris, split: ${split}) with alone(0.5) across workers(3, computeTime: 1 s, gradient: 1 GB)
+          on switched(3, bandwidth: 1 GB/s) using ring until loss <= 0.6 within 50 steps
+      }`);
+    return rows[0];
+  };
+
+  it('workers that never communicate reach a loss with their own models, and send nothing', async () => {
+    const { steps, wallClock, bytesSent } = await aloneUntil('blocks');
+    assert.ok(Number(steps) < 50);
+    assert.equal(wallClock, steps);
+    assert.equal(bytesSent, 0);
+  });
+
+  it('workers that never communicate do not reach a loss that only the mean of their models has', async () => {
+    const { loss, steps, wallClock, elapsedTime, bytesSent, consensusError } = await aloneUntil('sorted');
+    assert.ok(Number(loss) < 0.6 && Number(consensusError) > 1);
+    assert.deepEqual([steps, wallClock, elapsedTime, bytesSent], [50, null, 50, 0]);
+  });
 });
 
 describe('splits with unequal workers', () => {

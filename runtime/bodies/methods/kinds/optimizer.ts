@@ -102,6 +102,7 @@ function factsOf(checked: CheckedBody, values: Values, kindOf: KindOf): Optimize
     };
   }
   const hasNeighbours = sends('neighbours') || words.some((word) => word.readsGraph);
+  const sendsNothing = !words.some((word) => word.sends);
   const aggregates = words.some((word) => word.aggregates);
   const [[, rule] = []] = calledWith(checked, values, 'aggregator');
   const breakdown = (n: number) =>
@@ -112,6 +113,7 @@ function factsOf(checked: CheckedBody, values: Values, kindOf: KindOf): Optimize
     talks: hasNeighbours ? 'neighbours' : 'everyone',
     reducesToo: hasNeighbours && (sends('average') || sends('gather')),
     sendsItself: true,
+    sendsNothing,
     hasSubgroups: hasSubgroups(program),
     checkSenders: (problem, team) =>
       checkAverages(
@@ -122,9 +124,7 @@ function factsOf(checked: CheckedBody, values: Values, kindOf: KindOf): Optimize
     ...(words.some((word) => word.isBidirectional) && { mixes: true }),
     reductions: 0,
     exchanges: 0,
-    applies: words.some((word) => word.sends)
-      ? ['attack', 'compressor', ...(aggregates ? ['aggregator' as const] : [])]
-      : [],
+    applies: sendsNothing ? [] : ['attack', 'compressor', ...(aggregates ? ['aggregator' as const] : [])],
     // Without a named rule, nothing is known of how many corrupted workers the body tolerates.
     ...(!aggregates && { aggregation: (n) => ({ label: rule?.label ?? 'the body', breakdown: breakdown(n) ?? 1 }) }),
   };
