@@ -8,6 +8,7 @@ export const ALLREDUCE_METRICS = [
   {
     name: 'time',
     unit: 's',
+    better: 'lower',
     combine: 'sum',
     doc: 'Time from the common start until the last rank holds the full result. For a workload, the sum over its all-reduces: the total communication time, overlapped or not.',
   },
@@ -23,11 +24,12 @@ export const ALLREDUCE_METRICS = [
       'not apply. Zero for one rank. Other collectives have bounds of their own, based on the data that ' +
       'each rank must send and receive and that must cross the bisection.',
   },
-  { name: 'efficiency', unit: '', combine: 'perTime', doc: '`timeLowerBound / time`: 1 is optimal.' },
+  { name: 'efficiency', unit: '', better: 'higher', combine: 'perTime', doc: '`timeLowerBound / time`: 1 is optimal.' },
   {
     name: 'algBandwidth',
     knownAs: ['algbw (nccl-tests)'],
     unit: 'B/s',
+    better: 'higher',
     combine: 'perTime',
     doc: 'Algorithm bandwidth (algbw in nccl-tests): message size divided by time.',
   },
@@ -35,6 +37,7 @@ export const ALLREDUCE_METRICS = [
     name: 'busBandwidth',
     knownAs: ['busbw (nccl-tests)'],
     unit: 'B/s',
+    better: 'higher',
     combine: 'perTime',
     doc: 'Bus bandwidth (busbw in nccl-tests), the algorithm bandwidth times 2(n-1)/n: what each rank sends per second if it sends no byte twice. For an all-gather, a reduce-scatter and an all-to-all, the factor is (n-1)/n; for a broadcast, a reduce and a send and receive it is 1.',
   },
@@ -71,18 +74,21 @@ export const STEP_METRICS = [
   {
     name: 'computeTime',
     unit: 's',
+    better: 'lower',
     doc: 'Time of the forward pass, the backward pass and the parameter update in one step on the accelerator.',
   },
   {
     name: 'exposedTime',
     aliases: ['exposedCommunication'],
     unit: 's',
+    better: 'lower',
     doc: 'Exposed communication: time during which a rank waits for communication instead of computing, mostly after the backward pass.',
   },
   {
     name: 'stepTime',
     knownAs: ['iteration time'],
     unit: 's',
+    better: 'lower',
     doc: 'Time of one training step: `computeTime + exposedTime`.',
   },
 ] as const satisfies readonly MetricInfo[];
@@ -93,6 +99,7 @@ export type StepMetric = (typeof STEP_METRICS)[number]['name'];
 export const SLOWDOWN_METRIC = {
   name: 'slowdown',
   unit: '',
+  better: 'lower',
   doc: 'Time of the first job while the other jobs run, divided by its time alone with the same hashes and link faults.',
 } as const satisfies MetricInfo;
 

@@ -16,15 +16,24 @@ export const OWN_METRICS: readonly OwnMetric[] = [
     of: 'loss',
     over: 'mean',
     unit: '',
+    better: 'lower',
     doc: "The loss of each worker's own `x` on its own training data, averaged over the workers. `loss`, in contrast, evaluates the mean of their models on all data.",
   },
-  { name: 'worstOwnLoss', of: 'loss', over: 'highest', unit: '', doc: 'The highest `ownLoss` of any worker.' },
+  {
+    name: 'worstOwnLoss',
+    of: 'loss',
+    over: 'highest',
+    unit: '',
+    better: 'lower',
+    doc: 'The highest `ownLoss` of any worker.',
+  },
   {
     name: 'ownAccuracy',
     knownAs: ['personalized accuracy'],
     of: 'accuracy',
     over: 'mean',
     unit: '',
+    better: 'higher',
     doc: "The accuracy of each worker's own `x` on its own training data, averaged over the workers.",
   },
   {
@@ -32,6 +41,7 @@ export const OWN_METRICS: readonly OwnMetric[] = [
     of: 'accuracy',
     over: 'lowest',
     unit: '',
+    better: 'higher',
     doc: 'The lowest `ownAccuracy` of any worker.',
   },
   {
@@ -39,6 +49,7 @@ export const OWN_METRICS: readonly OwnMetric[] = [
     of: 'testAccuracy',
     over: 'mean',
     unit: '',
+    better: 'higher',
     doc: "The accuracy of each worker's own `x` on test data, averaged over the workers. With `split: byClient`, these are the client's test samples. Otherwise each class is weighted by its share of the worker's training samples.",
   },
   {
@@ -46,6 +57,7 @@ export const OWN_METRICS: readonly OwnMetric[] = [
     of: 'testAccuracy',
     over: 'lowest',
     unit: '',
+    better: 'higher',
     doc: 'The lowest `ownTestAccuracy` of any worker.',
   },
 ];

@@ -260,60 +260,69 @@ export interface PipelineCourse {
 
 /** Metrics of a `pretrain` line, in the order of the table columns. */
 export const PRETRAIN_METRICS = [
-  { name: 'stepTime', knownAs: ['iteration time'], unit: 's', doc: 'Time of a training step.' },
+  { name: 'stepTime', knownAs: ['iteration time'], unit: 's', better: 'lower', doc: 'Time of a training step.' },
   {
     name: 'tokensPerSecond',
     knownAs: ['training throughput', 'tps (torchtitan)'],
     unit: '',
+    better: 'higher',
     doc: 'Throughput in tokens per second, summed over all ranks.',
   },
   {
     name: 'utilization',
     knownAs: ['MFU', 'model FLOPs utilization'],
     unit: '',
+    better: 'higher',
     doc: 'Model FLOPs utilization (MFU): the FLOP/s that the model needs, excluding recomputation, divided by the peak FLOP/s of all ranks.',
   },
   {
     name: 'memory',
     knownAs: ['peak memory', 'max_memory_allocated (PyTorch)'],
     unit: 'B',
+    better: 'lower',
     doc: 'Peak tensor memory on the rank that needs the most, including `workspaceMemory`.',
   },
-  { name: 'computeTime', unit: 's', doc: 'Compute time per step on the busiest pipeline stage.' },
+  { name: 'computeTime', unit: 's', better: 'lower', doc: 'Compute time per step on the busiest pipeline stage.' },
   {
     name: 'bubbleTime',
     knownAs: ['pipeline bubble'],
     unit: 's',
+    better: 'lower',
     doc: 'Pipeline bubble: time per step that the busiest stage waits for other stages.',
   },
   {
     name: 'tensorTime',
     knownAs: ['exposed TP communication'],
     unit: 's',
+    better: 'lower',
     doc: 'Exposed tensor-parallel communication per step, on the busiest stage.',
   },
   {
     name: 'contextTime',
     knownAs: ['exposed CP communication'],
     unit: 's',
+    better: 'lower',
     doc: 'Exposed context-parallel communication per step, on the busiest stage.',
   },
   {
     name: 'expertTime',
     knownAs: ['exposed EP communication'],
     unit: 's',
+    better: 'lower',
     doc: 'Exposed expert-parallel all-to-all time per step, on the busiest stage.',
   },
   {
     name: 'pipelineTime',
     knownAs: ['exposed PP communication'],
     unit: 's',
+    better: 'lower',
     doc: 'Time per step that the busiest stage spends on pipeline sends.',
   },
   {
     name: 'gradientTime',
     knownAs: ['exposed DP communication'],
     unit: 's',
+    better: 'lower',
     doc: 'Exposed data-parallel communication per step: time that the busiest stage waits for gradients, sharded weights, offloading or other sites.',
   },
   { name: 'weightMemory', knownAs: ['parameter memory'], unit: 'B', doc: 'Part of `memory` for weights.' },
@@ -347,34 +356,39 @@ export const TOKEN_METRICS = [
     name: 'days',
     knownAs: ['time to train'],
     unit: '',
+    better: 'lower',
     doc: 'Duration of the whole training run in days. It includes failures only if the parallel layout sets a failure rate.',
   },
   {
     name: 'dollars',
     aliases: ['cost'],
     unit: '',
+    better: 'lower',
     doc: 'Cost of all GPUs for the whole run, in dollars, at the hourly `price` of the accelerator.',
   },
   {
     name: 'kilowattHours',
     knownAs: ['energy', 'kWh'],
     unit: '',
+    better: 'lower',
     doc: 'Energy of all GPUs for the whole run, at the maximum power of their nodes.',
   },
   {
     name: 'daysLow',
     unit: '',
+    better: 'lower',
     doc:
       'Lower end of the range of `days`, based on the error bound that held for four out ' +
       'of five measured step times, and on `tokensLow` if it has a value.',
   },
-  { name: 'daysHigh', unit: '', doc: 'Upper end of the range of `days`.' },
-  { name: 'dollarsLow', aliases: ['costLow'], unit: '', doc: '`dollars` for `daysLow`.' },
-  { name: 'dollarsHigh', aliases: ['costHigh'], unit: '', doc: '`dollars` for `daysHigh`.' },
+  { name: 'daysHigh', unit: '', better: 'lower', doc: 'Upper end of the range of `days`.' },
+  { name: 'dollarsLow', aliases: ['costLow'], unit: '', better: 'lower', doc: '`dollars` for `daysLow`.' },
+  { name: 'dollarsHigh', aliases: ['costHigh'], unit: '', better: 'lower', doc: '`dollars` for `daysHigh`.' },
   {
     name: 'usefulShare',
     knownAs: ['goodput', 'effective training time'],
     unit: '',
+    better: 'higher',
     doc: 'Fraction of `days` that is not lost to failures and checkpoints; no value without failures.',
   },
   {
@@ -386,7 +400,7 @@ export const TOKEN_METRICS = [
 ] as const satisfies readonly MetricInfo[];
 
 const withEnds = (name: string, doc: string): readonly MetricInfo[] => [
-  { name, unit: '', doc },
+  { name, unit: '', better: 'lower', doc },
   { name: `${name}Low`, unit: '', doc: `Lower end of the range of \`${name}\`.` },
   { name: `${name}High`, unit: '', doc: `Upper end of the range of \`${name}\`.` },
 ];

@@ -100,10 +100,17 @@ export type AxisValue = number | string | boolean;
 /** By name. `null` for metrics without a value, such as the bandwidth of a run that takes no time. */
 export type Metrics = Readonly<Record<string, number | null>>;
 
+/** Which values of a metric are better. */
+export type Direction = 'lower' | 'higher';
+
 export interface MetricInfo extends OtherNames, Aliased {
   readonly name: string;
   readonly unit: string;
   readonly doc: string;
+  /** Absent if neither direction is better, or if it is not known. */
+  readonly better?: Direction;
+  /** The metric grows with every step of a training run, so a run that ends early has a low value without being better. */
+  readonly isCumulative?: true;
   /**
    * How the metric of a training step is computed from the metrics of its all-reduces. `sum` is the default. `perTime`
    * is the mean weighted by the time of each all-reduce, for rates and ratios. `first` is the value of the first one,

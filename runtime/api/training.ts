@@ -11,28 +11,36 @@ export const TRAINING_METRICS = [
     name: 'steps',
     knownAs: ['iterations'],
     unit: '',
+    better: 'lower',
+    isCumulative: true,
     doc: 'Number of steps that were run: fewer than requested if the `until` condition was met or the run diverged.',
   },
   {
     name: 'diverged',
     unit: '',
+    better: 'lower',
     doc: '1 if a component of an iterate became infinite, NaN or larger than 1e8; the run then stops, and its problem has no metrics. 0 otherwise.',
   },
   {
     name: 'flowTime',
     unit: '',
+    better: 'lower',
+    isCumulative: true,
     doc: 'Elapsed time of the differential equation that the optimizer approximates: the sum of effective steps, or the clock of a method in continuous time.',
   },
   {
     name: 'consensusError',
     knownAs: ['consensus distance'],
     unit: '',
+    better: 'lower',
     doc: 'Sum over the workers of the squared distance of their iterates from the mean iterate; 0 if all workers share one iterate.',
   },
   {
     name: 'wallClock',
     knownAs: ['time to target', 'time to accuracy'],
     unit: 's',
+    better: 'lower',
+    isCumulative: true,
     doc:
       'Simulated time until the last worker is done: computing, communicating and waiting for others. ' +
       'With `until`, the time until its condition is met. No value if the run diverges or ends ' +
@@ -46,33 +54,44 @@ export const TIME_METRICS = [
   {
     name: 'elapsedTime',
     unit: 's',
+    better: 'lower',
+    isCumulative: true,
     doc: 'Simulated time until the end of the run, whether or not it has reached the condition of `until`.',
   },
   {
     name: 'computeTime',
     unit: 's',
+    better: 'lower',
+    isCumulative: true,
     doc: 'Simulated compute time of a worker, averaged over the workers.',
   },
   {
     name: 'communicationTime',
     unit: 's',
+    better: 'lower',
+    isCumulative: true,
     doc: 'Simulated time during which messages of a worker are in transit, overlapped with computation or not; averaged over the workers.',
   },
   {
     name: 'exposedCommunication',
     aliases: ['exposedTime'],
     unit: 's',
+    better: 'lower',
+    isCumulative: true,
     doc: 'The part of `communicationTime` that does not overlap with computation.',
   },
   {
     name: 'idleShare',
     unit: '',
-    doc: 'Fraction of the total worker time that is spent waiting for slower workers (stragglers).',
+    better: 'lower',
+    doc: 'Fraction of the total worker time that is spent on neither computation nor communication: waiting for stragglers, failures and checkpoints.',
   },
   {
     name: 'bytesSent',
     knownAs: ['communication volume'],
     unit: 'B',
+    better: 'lower',
+    isCumulative: true,
     doc: 'Bytes that all workers together have sent.',
   },
 ] as const satisfies readonly MetricInfo[];
@@ -83,13 +102,25 @@ export const PAYLOAD_METRICS = [
     name: 'bytesUploaded',
     knownAs: ['uplink', 'communicated bits'],
     unit: 'B',
+    better: 'lower',
+    isCumulative: true,
     doc: 'Bytes that a worker has sent after compression, averaged over the workers. Unlike `bytesSent`, it counts each message once, whatever algorithm carries it, and needs no network.',
   },
   {
     name: 'bytesDownloaded',
     knownAs: ['downlink'],
     unit: 'B',
+    better: 'lower',
+    isCumulative: true,
     doc: 'Bytes that a worker has received, averaged over the workers: the mean of each round in which it sends or computes, the models from its server, and the messages of other workers. It needs no network.',
+  },
+  {
+    name: 'communicationRounds',
+    knownAs: ['rounds'],
+    unit: '',
+    better: 'lower',
+    isCumulative: true,
+    doc: 'Number of collectives, gossip exchanges, pairwise meetings and asynchronous updates. Different calls in one step of a body share a round, unless a gradient is computed between them. It needs no network.',
   },
 ] as const satisfies readonly MetricInfo[];
 
@@ -98,14 +129,17 @@ export const TEAM_METRICS = [
   {
     name: 'staleness',
     unit: '',
+    better: 'lower',
     doc: 'Mean gradient staleness in steps; 0 in synchronous training.',
   },
-  { name: 'medianStaleness', unit: '', doc: 'Median gradient staleness, in steps.' },
-  { name: 'staleness95', unit: '', doc: '95th percentile of gradient staleness, in steps.' },
+  { name: 'medianStaleness', unit: '', better: 'lower', doc: 'Median gradient staleness, in steps.' },
+  { name: 'staleness95', unit: '', better: 'lower', doc: '95th percentile of gradient staleness, in steps.' },
   {
     name: 'cost',
     aliases: ['dollars'],
     unit: '',
+    better: 'lower',
+    isCumulative: true,
     doc: 'Cost of all workers for the duration of `wallClock`, in the currency of their `price`. No value without a price or a `wallClock`.',
   },
 ] as const satisfies readonly MetricInfo[];

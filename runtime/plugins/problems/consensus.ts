@@ -47,6 +47,7 @@ ring.
     {
       name: 'relativeError',
       unit: '',
+      better: 'lower',
       fold: 'last',
       doc: 'Sum over the workers of the squared distance to the mean of the initial values, relative to this sum at the start. No value if all workers start with the same values.',
     },
@@ -59,6 +60,7 @@ ring.
     {
       name: 'worstError',
       unit: '',
+      better: 'lower',
       fold: 'last',
       doc: 'Largest Euclidean distance of a worker to the mean of the initial values.',
     },

@@ -70,12 +70,14 @@ means over true samples and over particles, as in the paper.
     {
       name: 'loss',
       unit: '',
+      better: 'lower',
       fold: 'last',
       doc: 'Cross-entropy of the model on the grid, in nats: the divergence plus the entropy of the density on the grid.',
     },
     {
       name: 'divergence',
       unit: '',
+      better: 'lower',
       fold: 'last',
       doc: 'Kullback-Leibler divergence from the target density to the model, in nats; 0 for a perfect model.',
     },

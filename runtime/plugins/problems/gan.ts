@@ -90,6 +90,7 @@ classes of generated samples over its maximum, where a sample is assigned to the
     {
       name: 'distance',
       unit: '',
+      better: 'lower',
       fold: 'last',
       doc: 'Energy distance between generated and real samples.',
     },

@@ -83,12 +83,14 @@ the sampler too.
     {
       name: 'separation',
       unit: '',
+      better: 'higher',
       fold: 'last',
       doc: 'Fraction of the pairs of an image of `data` and one of `others` in which the first has less energy: the area under the ROC curve, 0.5 for guessing.',
     },
     {
       name: 'turnedSeparation',
       unit: '',
+      better: 'higher',
       fold: 'last',
       doc: 'The area under the ROC curve for separating `data` from `others` by energy, with all images rotated by 90, 180 or 270 degrees.',
     },

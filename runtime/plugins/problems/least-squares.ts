@@ -57,16 +57,24 @@ and \`E A H^-1 A <= k H\`, where A is the mean of \`a a^T\` over a batch.
     'leastSquares(gaussianRegression(noise: 0.1), batch: 8)',
   ],
   metrics: [
-    { name: 'loss', unit: '', fold: 'last', doc: 'Half the mean squared residual over all training samples.' },
+    {
+      name: 'loss',
+      unit: '',
+      better: 'lower',
+      fold: 'last',
+      doc: 'Half the mean squared residual over all training samples.',
+    },
     {
       name: 'distance',
       unit: '',
+      better: 'lower',
       fold: 'last',
       doc: 'Euclidean distance to the optimum of the mean over all samples. No value where it is not known.',
     },
     {
       name: 'testLoss',
       unit: '',
+      better: 'lower',
       fold: 'last',
       doc: 'Half the mean squared residual over the test samples.',
     },

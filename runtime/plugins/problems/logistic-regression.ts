@@ -56,18 +56,21 @@ separated: the loss goes to zero as the weights grow.
     {
       name: 'loss',
       unit: '',
+      better: 'lower',
       fold: 'last',
       doc: 'Mean logistic loss over all training samples, plus the regularization.',
     },
     {
       name: 'accuracy',
       unit: '',
+      better: 'higher',
       fold: 'last',
       doc: 'Fraction of the training samples that are classified correctly.',
     },
     {
       name: 'testAccuracy',
       unit: '',
+      better: 'higher',
       fold: 'last',
       doc: 'Fraction of the test samples that are classified correctly.',
     },

@@ -79,6 +79,7 @@ sqrt(batch)\`.
     {
       name: 'meanError',
       unit: '',
+      better: 'lower',
       fold: 'last',
       doc: 'Euclidean distance between the mean that the generator has learnt and the mean of all data.',
     },
@@ -86,12 +87,14 @@ sqrt(batch)\`.
     {
       name: 'distance',
       unit: '',
+      better: 'lower',
       fold: 'last',
       doc: 'Euclidean distance of the mean iterate to the equilibrium, both players together.',
     },
     {
       name: 'rowDistance',
       unit: '',
+      better: 'lower',
       fold: 'last',
       doc: 'Root mean square, over the workers, of the distance of their iterates to the equilibrium.',
     },

@@ -75,9 +75,21 @@ with the factor \`max |1 - lr hi|\` per step.
     'quadratic(dimension: 100, condition: 1000)',
   ],
   metrics: [
-    { name: 'loss', unit: '', fold: 'last', doc: 'Expected loss, half the sum of hi xi^2, without noise.' },
-    { name: 'distance', unit: '', fold: 'last', doc: 'Euclidean distance to the minimum.' },
-    { name: 'gradientNorm', unit: '', fold: 'last', doc: 'Euclidean norm of the expected gradient, without noise.' },
+    {
+      name: 'loss',
+      unit: '',
+      better: 'lower',
+      fold: 'last',
+      doc: 'Expected loss, half the sum of hi xi^2, without noise.',
+    },
+    { name: 'distance', unit: '', better: 'lower', fold: 'last', doc: 'Euclidean distance to the minimum.' },
+    {
+      name: 'gradientNorm',
+      unit: '',
+      better: 'lower',
+      fold: 'last',
+      doc: 'Euclidean norm of the expected gradient, without noise.',
+    },
   ],
   check: ({ curvatures, dimension, condition }) => checkShape(curvatures, dimension, condition),
   facts: ({ curvatures, dimension, condition, noise }) => {

@@ -114,16 +114,24 @@ samples still have the density q.
     'randomFeatures(32, period: 32, gap: 3, flips: 0.1, unlabelled: 100)',
   ],
   metrics: [
-    { name: 'loss', unit: '', fold: 'last', doc: 'Expected loss of a sample, including wrong labels and noise.' },
+    {
+      name: 'loss',
+      unit: '',
+      better: 'lower',
+      fold: 'last',
+      doc: 'Expected loss of a sample, including wrong labels and noise.',
+    },
     {
       name: 'error',
       unit: '',
+      better: 'lower',
       fold: 'last',
       doc: 'Fraction of the samples where the function has the wrong sign; times 1 - 2 flips, it is the excess error above the label noise. No value in a regression.',
     },
     {
       name: 'rmse',
       unit: '',
+      better: 'lower',
       fold: 'last',
       doc: 'Root mean squared error of the function. No value in a classification.',
     },

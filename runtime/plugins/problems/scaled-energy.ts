@@ -45,12 +45,14 @@ same mean under the model, also summed over the grid; with \`ebm\`, a sampler es
     {
       name: 'loss',
       unit: '',
+      better: 'lower',
       fold: 'last',
       doc: 'Cross-entropy of the model on the grid, in nats: the divergence plus the entropy of the density on the grid.',
     },
     {
       name: 'divergence',
       unit: '',
+      better: 'lower',
       fold: 'last',
       doc: 'Kullback-Leibler divergence from the density to the model, in nats; 0 at theta = 1.',
     },

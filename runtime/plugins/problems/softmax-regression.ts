@@ -66,6 +66,7 @@ difference of the rows.`,
     {
       name: 'loss',
       unit: '',
+      better: 'lower',
       fold: 'last',
       doc: 'Mean cross-entropy over all training samples, plus the regularization.',
     },

@@ -113,11 +113,24 @@ four features.
     'teacherStudent(students: 4, teachers: 1, features: 2, lambda: 0, samples: 20, batch: 4)',
   ],
   metrics: [
-    { name: 'loss', unit: '', fold: 'last', doc: 'The objective with the penalty: expected, or over the samples.' },
-    { name: 'error', unit: '', fold: 'last', doc: 'Half the expected squared difference between student and teacher.' },
+    {
+      name: 'loss',
+      unit: '',
+      better: 'lower',
+      fold: 'last',
+      doc: 'The objective with the penalty: expected, or over the samples.',
+    },
+    {
+      name: 'error',
+      unit: '',
+      better: 'lower',
+      fold: 'last',
+      doc: 'Half the expected squared difference between student and teacher.',
+    },
     {
       name: 'massError',
       unit: '',
+      better: 'lower',
       fold: 'last',
       doc: 'Largest difference in mass between a neuron of the teacher and the neurons of the student that are nearest to it.',
     },

@@ -80,6 +80,7 @@ const descriptor = v.looseObject({
         calledElsewhere: v.optional(texts),
         aliases: v.optional(texts),
         combine: v.optional(v.picklist(['sum', 'perTime', 'first'])),
+        better: v.optional(v.picklist(['lower', 'higher'])),
       }),
     ),
   ),

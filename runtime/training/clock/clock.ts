@@ -7,6 +7,7 @@ import type { Clock, MatmulClock, Pace } from '../../api/clock.ts';
 import type { Graph } from '../../api/graph.ts';
 import type { Channel } from '../../api/sending.ts';
 import type { Traffic } from '../../api/traffic.ts';
+import type { TEAM_METRICS } from '../../api/training.ts';
 import { prefixState } from '../methods/gradient-method.ts';
 import { createAllReduces } from './all-reduces.ts';
 import { type Carried, type ChannelParts, createChannel, neighboursOf } from './channels.ts';
@@ -14,7 +15,7 @@ import { createDataflow, type RunDataflow } from './dataflow.ts';
 import { createDowntime, createRecovery, type Downtime, deferDowntime } from './failures.ts';
 import { createFreeRunning } from './free-running.ts';
 import { createJournal } from './journal.ts';
-import { createLedger, type Ledger, type Tracer } from './ledger.ts';
+import { createLedger, type Ledger, type TimeMetrics, type Tracer } from './ledger.ts';
 import { createMatmulClock } from './matmul-clock.ts';
 import { type DeclaredMessages, sendingAt } from './payload.ts';
 import { createRace } from './race.ts';
@@ -68,12 +69,11 @@ export interface RunClock extends Clock {
   endStep?(): void;
   /** s, total compute time, mean over the workers. */
   computed(): number;
-  /**
-   * Writes `wallClock`, the `TIME_METRICS` and the `TEAM_METRICS`, in this order, to `out` from index `at` on. Without simulated time,
-   * writes only `wallClock`.
-   */
-  measure(out: Float64Array, at: number): void;
+  /** The metrics by the names of their records. Only meaningful with simulated time. */
+  measure(): ClockMetrics;
 }
+
+export type ClockMetrics = TimeMetrics & Record<'wallClock' | (typeof TEAM_METRICS)[number]['name'], number>;
 
 export function createClock(parts: ClockParts): RunClock {
   const { nWorkers, declared, pace = {}, traffic = {}, graph, defers, tracer, notes = new Set() } = parts;
@@ -294,16 +294,15 @@ export function createClock(parts: ClockParts): RunClock {
       },
     }),
     computed: () => secondsOf(ledger.computed()),
-    measure(out, at) {
-      if (!isRunning) {
-        out[at] = Number.NaN;
-        return;
-      }
-      ledger.measure(out, at, recovery?.delay());
-      out[at + 7] = staleness.mean();
-      out[at + 8] = staleness.quantile(0.5);
-      out[at + 9] = staleness.quantile(0.95);
-      out[at + 10] = price === undefined ? Number.NaN : price * out[at];
+    measure() {
+      const times = ledger.measure(recovery?.delay());
+      return Object.assign(times, {
+        wallClock: times.elapsedTime,
+        staleness: staleness.mean(),
+        medianStaleness: staleness.quantile(0.5),
+        staleness95: staleness.quantile(0.95),
+        cost: price === undefined ? Number.NaN : price * times.elapsedTime,
+      });
     },
   };
 }

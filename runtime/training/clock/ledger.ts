@@ -3,6 +3,7 @@
 import type { State } from '../../api/method.ts';
 import type { Dependency } from '../../api/sending.ts';
 import type { Transfer } from '../../api/traffic.ts';
+import type { TIME_METRICS } from '../../api/training.ts';
 import { KEPT, LISTS } from '../../base/vector/reserved.ts';
 import { arenaOf, residentArrays } from '../../base/vector/resident.ts';
 import { secondsOf } from './ticks.ts';
@@ -28,6 +29,8 @@ export interface Flight {
   readonly start: number;
   readonly duration: number;
 }
+
+export type TimeMetrics = Record<(typeof TIME_METRICS)[number]['name'], number>;
 
 export interface Ledger {
   readonly state: State;
@@ -76,8 +79,8 @@ export interface Ledger {
   computed(): number;
   /** Ticks, time at which the last worker has finished. */
   latest(): number;
-  /** Writes the wall clock and the `TIME_METRICS` to `out` from index `at` on. `delay`: ticks by which all workers are late. */
-  measure(out: Float64Array, at: number, delay?: number): void;
+  /** `delay`: ticks by which all workers are late. */
+  measure(delay?: number): TimeMetrics;
 }
 
 const [COMPUTING, SENDING, EXPOSED, BYTES] = [0, 1, 2, 3];
@@ -202,20 +205,21 @@ export function createLedger(nWorkers: number, tracer?: Tracer): Ledger {
     sent: () => totals[BYTES],
     computed: () => totals[COMPUTING] / nWorkers,
     latest,
-    measure(out, at, delay = 0) {
+    measure(delay = 0) {
       const wall = latest() + delay;
       const exposed = expected.reduce(
         (sum, { at: end, sending }, worker) => sum + Math.min(sending, Math.max(0, end - now[worker])),
         totals[EXPOSED],
       );
       const used = totals[COMPUTING] + exposed;
-      out[at] = secondsOf(wall);
-      out[at + 1] = secondsOf(wall);
-      out[at + 2] = secondsOf(totals[COMPUTING] / nWorkers);
-      out[at + 3] = secondsOf(totals[SENDING] / nWorkers);
-      out[at + 4] = secondsOf(exposed / nWorkers);
-      out[at + 5] = wall === 0 ? 0 : Math.max(0, 1 - used / (nWorkers * wall));
-      out[at + 6] = totals[BYTES];
+      return {
+        elapsedTime: secondsOf(wall),
+        computeTime: secondsOf(totals[COMPUTING] / nWorkers),
+        communicationTime: secondsOf(totals[SENDING] / nWorkers),
+        exposedCommunication: secondsOf(exposed / nWorkers),
+        idleShare: wall === 0 ? 0 : Math.max(0, 1 - used / (nWorkers * wall)),
+        bytesSent: totals[BYTES],
+      };
     },
   };
 }

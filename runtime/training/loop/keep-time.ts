@@ -2,10 +2,13 @@
  * Reports each step to the clock according to the facts of the optimizer: which workers wait for each other, and how often. So most methods
  * need no code for simulated time.
  */
+
 import type { GradientSource, OptimizerFacts } from '../../api/method.ts';
 import type { ProblemFacts } from '../../api/problem.ts';
+import type { PAYLOAD_METRICS } from '../../api/training.ts';
 import type { RunClock } from '../clock/clock.ts';
 import { type DeclaredMessages, declaredPayload } from '../clock/payload.ts';
+import type { CountingClock } from './count-rounds.ts';
 
 export interface Timed {
   readonly ofOptimizer: OptimizerFacts;
@@ -24,17 +27,20 @@ const reductionCounter =
   (step: number): number =>
     Math.floor(step * reductions + ROUNDING);
 
-/** Writes the `PAYLOAD_METRICS` after a number of steps to `out`, from index `at` on. */
-export type PayloadMeter = (nSteps: number, out: Float64Array, at: number) => void;
+/** Returns the `PAYLOAD_METRICS` after a number of steps. */
+export type PayloadMeter = (nSteps: number) => Record<(typeof PAYLOAD_METRICS)[number]['name'], number>;
 
 /** A run without simulated time does not report its steps, so that it can use the fast loops of its method. */
-export function payloadMeter(clock: RunClock, facts: OptimizerFacts, declared: DeclaredMessages): PayloadMeter {
+export function payloadMeter(clock: CountingClock, facts: OptimizerFacts, declared: DeclaredMessages): PayloadMeter {
   const { payload, now } = clock.ledger;
   const reducedUntil = reductionCounter(facts);
-  return (nSteps, out, at) => {
+  return (nSteps) => {
     const unreported = clock.isRunning ? undefined : declaredPayload(declared, reducedUntil, nSteps);
-    out[at] = (payload[0] + (unreported?.uploaded ?? 0)) / now.length;
-    out[at + 1] = (payload[1] + (unreported?.downloaded ?? 0)) / now.length;
+    return {
+      bytesUploaded: (payload[0] + (unreported?.uploaded ?? 0)) / now.length,
+      bytesDownloaded: (payload[1] + (unreported?.downloaded ?? 0)) / now.length,
+      communicationRounds: clock.rounds() + (unreported ? reducedUntil(nSteps) : 0),
+    };
   };
 }
 

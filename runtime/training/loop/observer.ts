@@ -16,9 +16,10 @@ export const MOST_SEEN = 256;
 const CONSENSUS_ERROR: ProblemMetric = { name: 'consensusError', unit: '', doc: '', fold: 'last' };
 const FLOW_TIME: ProblemMetric = { name: 'flowTime', unit: '', doc: '', fold: 'last' };
 export const EPOCHS: ProblemMetric = { name: 'epochs', unit: '', doc: '', fold: 'last' };
-const WALL_CLOCK: ProblemMetric = { name: 'wallClock', unit: 's', doc: '', fold: 'last' };
+const WALL_CLOCK = { name: 'wallClock', unit: 's', doc: '', fold: 'last' } as const satisfies ProblemMetric;
 /** Metrics of runs with simulated time. */
 const OF_CLOCK = [...TIME_METRICS, ...TEAM_METRICS].map((metric) => ({ ...metric, fold: 'last' as const }));
+const TIMED = [WALL_CLOCK, ...OF_CLOCK];
 const OF_PAYLOAD = PAYLOAD_METRICS.map((metric) => ({ ...metric, fold: 'last' as const }));
 const COST = OF_CLOCK.find(({ name }) => name === 'cost')!;
 
@@ -106,9 +107,11 @@ export function createObserver(
       writeMeasured(optimizerRun.measure?.(valuesOfMethod), ofMethod, valuesOfMethod);
       values[spread] = nRows === 1 ? 0 : squaredSpread(rows, nRows, mean);
       values[flow] = standing.flowTime;
-      clock.measure(values, wall);
+      if (clock.isRunning) writeByName(clock.measure(), TIMED, values, wall);
+      else values[wall] = Number.NaN;
       if (hasEpochs) values[values.length - 1] = training.epochs?.read() ?? Number.NaN;
-      training.measurePayload?.(step, values, wall + ofClock.length);
+      if (training.measurePayload)
+        writeByName(training.measurePayload(step), OF_PAYLOAD, values, wall + ofClock.length);
       if (!isPreview) folds.add();
     },
     foldLargest(step) {
@@ -136,6 +139,16 @@ export function createObserver(
       return record;
     },
   };
+}
+
+/** Writes the values of `metrics`, in their order, to `out` from index `at` on. */
+function writeByName<Name extends string>(
+  measured: Readonly<Record<Name, number>>,
+  metrics: readonly { readonly name: Name }[],
+  out: Float64Array,
+  at: number,
+): void {
+  for (let i = 0; i < metrics.length; i++) out[at + i] = measured[metrics[i].name];
 }
 
 /** Renames a metric of the clock if the problem or the method has one with the same name. */

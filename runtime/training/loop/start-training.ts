@@ -30,6 +30,7 @@ import { plainSource } from '../methods/workers/plain-source.ts';
 import { rememberGradient } from '../methods/workers/remember-gradient.ts';
 import { withTemporaryStreams } from '../methods/workers/temporary-streams.ts';
 import { countEpochs, type EpochCounter } from './count-epochs.ts';
+import { countRounds } from './count-rounds.ts';
 import { type FlowTime, flowTimeOf } from './flow-time.ts';
 import { keepTime, type PayloadMeter, payloadMeter } from './keep-time.ts';
 import { createSendingAccess } from './sending-access.ts';
@@ -140,7 +141,7 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
   const declared = declaredMessages(parts, nWorkers);
   const fragmentNote = parts.traffic?.collectives && noteOnFragments(parts, declared.fragments);
   if (fragmentNote) parts.notes?.add(fragmentNote);
-  const clock = createClock({
+  const plainClock = createClock({
     nWorkers,
     dimension: facts.dimension,
     countsPayload: parts.countsPayload,
@@ -152,6 +153,8 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
     graph,
     defers: optimizerFacts.sendsItself && !optimizerFacts.meets,
   });
+  const countingClock = parts.countsPayload ? countRounds(plainClock) : undefined;
+  const clock = countingClock ?? plainClock;
   let source: GradientSource | undefined;
   const collect = (gradient: Problem['gradient']): GradientSource => {
     const seen = { ...problem, gradient };
@@ -209,7 +212,7 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
         : undefined,
     ...((ofWorkers?.changes || optimizerFacts.sendsItself || optimizerFacts.reply) && { begin: clock.begin }),
     keepTime: withStepEnd(keepsTime, clock),
-    measurePayload: parts.countsPayload ? payloadMeter(clock, optimizerFacts, declared) : undefined,
+    measurePayload: countingClock && payloadMeter(countingClock, optimizerFacts, declared),
     save: () => ({
       vectors: mapValues(state, (vector) => Array.from(vector)),
       streams: Object.fromEntries([...streams].map(([name, one]) => [name, one.save()])),

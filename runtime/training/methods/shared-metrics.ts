@@ -6,12 +6,14 @@ export const ACCURACY_METRICS = [
   {
     name: 'accuracy',
     unit: '',
+    better: 'higher',
     fold: 'last',
     doc: 'Fraction of the training samples that are classified correctly.',
   },
   {
     name: 'testAccuracy',
     unit: '',
+    better: 'higher',
     fold: 'last',
     doc: 'Fraction of the test samples that are classified correctly.',
   },
@@ -19,9 +21,15 @@ export const ACCURACY_METRICS = [
 
 /** For networks, with classes or real labels. */
 export const NETWORK_METRICS = [
-  { name: 'loss', unit: '', fold: 'last', doc: 'Mean loss over the training samples.' },
+  { name: 'loss', unit: '', better: 'lower', fold: 'last', doc: 'Mean loss over the training samples.' },
   ...ACCURACY_METRICS,
-  { name: 'testLoss', unit: '', fold: 'last', doc: 'Mean loss over the test samples. No value if there are none.' },
+  {
+    name: 'testLoss',
+    unit: '',
+    better: 'lower',
+    fold: 'last',
+    doc: 'Mean loss over the test samples. No value if there are none.',
+  },
 ] as const satisfies readonly ProblemMetric[];
 
 /** The metrics of densities whose samples are known. */

@@ -40,12 +40,14 @@ export const WRITTEN_PROBLEM_METRICS: readonly ProblemMetric[] = [
   {
     name: 'loss',
     unit: '',
+    better: 'lower',
     fold: 'last',
     doc: `The loss of the body, as the mean over the workers: on all samples of a data set, and over the same ${MEASURED_DRAWS} draws of other random numbers per worker (about ${MAX_TOTAL_DRAWS} in all with many workers).`,
   },
   {
     name: 'gradientNorm',
     unit: '',
+    better: 'lower',
     fold: 'last',
     doc: 'The norm of the gradient of this mean. It is 0 at a minimum, and at the equilibrium of a game.',
   },

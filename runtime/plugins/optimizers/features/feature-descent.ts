@@ -32,6 +32,7 @@ export const FEATURE_METRICS: readonly ProblemMetric[] = [
   {
     name: 'kernelError',
     unit: '',
+    better: 'lower',
     fold: 'last',
     doc: 'Spectral norm of the difference between the true kernel and the kernel of the sampled features, on the scale of the covariance plus epsilon.',
   },
