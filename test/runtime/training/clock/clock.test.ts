@@ -154,5 +154,7 @@ describe('the clock of a run', () => {
     const clock = clockOf(2);
     clock.computeAll();
     clock.reduce();
+    assert.equal(clock.isRunning, false);
+    assert.equal(figuresOf(clock).wallClock, 0);
   });
 });
