@@ -4,29 +4,37 @@ import { GIVEN_NAMES } from '../../runtime/bodies/methods/given-names.ts';
 import { WORDS } from '../../runtime/bodies/methods/words/words.ts';
 import { NETWORK_FUNCTIONS, NETWORK_NAMES } from '../../runtime/bodies/network-names.ts';
 import { OF_CHARTS } from '../semantics/bodies/given-names.ts';
+import { type Signature, signatureOfWord } from '../semantics/functions/signatures.ts';
 import { orList } from '../semantics/issues.ts';
-import { usageOf } from '../semantics/methods/word-types.ts';
-import { fence } from './describe.ts';
+import { describeFunction, fence } from './describe.ts';
 import type { Entry } from './reference-entries.ts';
 
 const inBodies = (categories: readonly string[]): string => `Available in the body of ${orList(categories)}.`;
 
-/** `usage` is the name of a variable, or a call. */
-function entry(name: string, usage: string, doc: string, of: string, where: string): Entry {
-  const category = usage === name ? 'variable' : 'function';
-  return { category, name, summary: doc, of, markdown: `${fence(usage)}\n\n**${category}** — ${doc}\n\n${where}` };
+function variableEntry({ name, doc }: Pick<Signature, 'name' | 'doc'>, of: string, where: string): Entry {
+  return {
+    category: 'variable',
+    name,
+    summary: doc,
+    of,
+    markdown: `${fence(name)}\n\n**variable** — ${doc}\n\n${where}`,
+  };
+}
+
+function functionEntry(signature: Signature, of: string, where: string): Entry {
+  const { name, doc } = signature;
+  return { category: 'function', name, summary: doc, of, markdown: `${describeFunction(signature)}\n\n${where}` };
 }
 
 export const bodyEntries = (): Entry[] => [
-  ...WORDS.filter(({ shown }) => !shown).map(({ name, params, isName, doc, in: bodies = METHOD_CATEGORIES }) =>
-    entry(name, isName ? name : usageOf(name, params), doc, 'methods', inBodies(bodies)),
-  ),
+  ...WORDS.filter(({ shown }) => !shown).map((word) => {
+    const where = inBodies(word.in ?? METHOD_CATEGORIES);
+    return word.isName ? variableEntry(word, 'methods', where) : functionEntry(signatureOfWord(word), 'methods', where);
+  }),
   ...Object.entries(GIVEN_NAMES).flatMap(([category, names]) =>
-    names.map(({ name, doc }) => entry(name, name, doc, `${category}s`, inBodies([category]))),
+    names.map((given) => variableEntry(given, `${category}s`, inBodies([category]))),
   ),
-  ...NETWORK_NAMES.map(({ name, doc }) => entry(name, name, doc, 'algorithms', inBodies(['algorithm']))),
-  ...NETWORK_FUNCTIONS.map(({ name, parameters, doc }) =>
-    entry(name, `${name}(${parameters.join(', ')})`, doc, 'algorithms', inBodies(['algorithm'])),
-  ),
-  ...OF_CHARTS.names.map(({ name, doc }) => entry(name, name, doc, 'charts', 'Available in a `chart` line.')),
+  ...NETWORK_NAMES.map((given) => variableEntry(given, 'algorithms', inBodies(['algorithm']))),
+  ...NETWORK_FUNCTIONS.map((fn) => functionEntry(fn, 'algorithms', inBodies(['algorithm']))),
+  ...OF_CHARTS.names.map((given) => variableEntry(given, 'charts', 'Available in a `chart` line.')),
 ];

@@ -6,12 +6,14 @@ import { type OtherNames, partsOfKnownName } from '../../runtime/api/other-names
 import type { MetricInfo } from '../../runtime/api/run.ts';
 import type { StatementKind } from '../../runtime/api/statement-kinds.ts';
 import { describeRange } from '../../runtime/base/expr/check-param.ts';
-import type { FoldInfo } from '../../runtime/base/expr/folds.ts';
-import type { FunctionInfo } from '../../runtime/base/expr/functions.ts';
+import { type FoldInfo, paramsOfFold } from '../../runtime/base/expr/folds.ts';
+import { asKindParam, type FunctionParam } from '../../runtime/base/expr/function-param.ts';
 import { baseUnitOf, nameOfDimension } from '../../runtime/base/units/dimension.ts';
 import { formatNumber, formatQuantity, otherSpellings } from '../../runtime/base/units/format.ts';
 import { parseQuantity } from '../../runtime/base/units/quantity.ts';
 import { argumentFor, headsOf } from '../../runtime/bodies/written-heads.ts';
+import { usageOf } from '../semantics/functions/param-types.ts';
+import type { Signature } from '../semantics/functions/signatures.ts';
 import type { KeywordDoc } from './keyword-doc.ts';
 import { exampleOf } from './keywords.ts';
 import { paramsBySubject } from './params-by-subject.ts';
@@ -97,11 +99,11 @@ function describeParams(kind: AnyDescriptor): string {
 }
 
 /** Meaning, type, range and default of a parameter. */
-export function describeParam(name: string, param: Param): string {
+export function describeParam(name: string, param: Param, type = typeName(param)): string {
   const range = describeRange(param);
   const unit = UNIT_OF[param.kind];
   const facts = [
-    param.list ? `list of ${typeName(param)}` : typeName(param),
+    param.list ? `list of ${type}` : type,
     range,
     param.optional
       ? ''
@@ -139,8 +141,20 @@ export function describeMetric(metric: MetricInfo): string {
   return `${fence(`${name}${unit ? ` [${unit}]` : ''}`)}\n\n**metric** — ${doc} ${describeKnownNames(metric)}`.trimEnd();
 }
 
-export function describeFunction({ name, parameters, doc }: Pick<FunctionInfo, 'name' | 'parameters' | 'doc'>): string {
-  return `${fence(`${name}(${parameters.join(', ')})`)}\n\n**function** — ${doc}`;
+export function describeFunction({ name, params, doc }: Signature, category = 'function'): string {
+  const rows = params.map((param) => `- ${describeFunctionParam(param)}`);
+  return `${fence(usageOf(name, params))}\n\n**${category}** — ${doc}\n\n${rows.join('\n')}`;
+}
+
+const FUNCTION_TYPE_NAMES: Partial<Record<FunctionParam['takes'], string>> = {
+  value: 'vector or number',
+  numbers: 'list of numbers',
+};
+
+/** Meaning, type, range and default of a parameter of a built-in function. */
+export function describeFunctionParam(param: FunctionParam): string {
+  const type = FUNCTION_TYPE_NAMES[param.takes] ?? param.takes;
+  return describeParam(param.name, asKindParam(param) ?? { ...param, kind: 'real' }, type);
 }
 
 export const describeTypeName = ({ name, doc }: { readonly name: string; readonly doc: string }): string =>
@@ -158,10 +172,7 @@ export function describeStatementKind(kind: StatementKind, keyword: string): str
   return [head, example, params.join('\n')].filter((part) => part !== '').join('\n\n');
 }
 
-export function foldUsage({ name, parameters, over }: FoldInfo): string {
-  if (over === 'steps') return `${name}(condition)`;
-  return `${name}(${['value', ...parameters, over === 'axis' ? 'over: axis' : 'over: axis?'].join(', ')})`;
-}
+export const foldUsage = (fold: FoldInfo): string => usageOf(fold.name, paramsOfFold(fold));
 
 const FOLDED: Readonly<Record<FoldInfo['over'], string>> = {
   both: 'Aggregates over the repeats of a point, or with `over:` over an axis.',
@@ -170,8 +181,8 @@ const FOLDED: Readonly<Record<FoldInfo['over'], string>> = {
 };
 
 export function describeFold(fold: FoldInfo): string {
-  const what = FOLDED[fold.over];
-  return `${fence(foldUsage(fold))}\n\n**fold** — ${fold.doc} ${what}`;
+  const doc = `${fold.doc} ${FOLDED[fold.over]}`;
+  return describeFunction({ name: fold.name, params: paramsOfFold(fold), doc }, 'fold');
 }
 
 /** A quantity in base units and in other common units. */

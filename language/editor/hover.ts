@@ -13,10 +13,13 @@ import { keywordDoc } from '../docs/keywords.ts';
 import { elaborated } from '../document-analysis.ts';
 import * as ast from '../generated/ast.ts';
 import { isLocal } from '../semantics/bodies/body-locals.ts';
+import { parameterOf } from '../semantics/bodies/parameter-of.ts';
 import { partAt } from '../semantics/bodies/part-names.ts';
 import { constantOf, sourceText } from '../semantics/context.ts';
 import { expectedOfAxis, paramAt, statementKindOf } from '../semantics/expectation.ts';
+import { functionParamAt, signaturesOfCall } from '../semantics/functions/signatures.ts';
 import { printValue } from '../semantics/issues.ts';
+import { methodAround } from '../semantics/methods/method-around.ts';
 import { docOf } from '../semantics/names/doc-comment.ts';
 import { resolveName } from '../semantics/names/resolve.ts';
 import { describeType, unitOfType } from '../semantics/types.ts';
@@ -69,8 +72,8 @@ function hoverText(
 ): string | undefined {
   if (ast.isQuantity(node)) return docs.describeQuantity(node.text);
   if (ast.isText(node)) return describeDataAt(node, catalog);
-  if (ast.isNameReference(node)) return hoverName(document, node, catalog);
-  if (ast.isArgument(node) && property === 'name') return hoverArgument(node, catalog);
+  if (ast.isNameReference(node)) return hoverChoice(node, catalog) ?? hoverName(document, node, catalog);
+  if (ast.isArgument(node) && property === 'name') return hoverArgument(document, node, catalog);
   if (ast.isAxisArgument(node) && property === 'axis') {
     return node.axis?.ref && describeAxis(document, node.axis?.ref, catalog);
   }
@@ -115,7 +118,7 @@ function hoverName(document: LangiumDocument, node: ast.NameReference, catalog: 
     case 'given':
       return describeGiven(meaning.given);
     case 'givenFunction':
-      return docs.describeFunction(meaning.given);
+      return describeCalled(node, catalog);
     case 'ownFunction':
       return describeFn(meaning.declaration);
     case 'choice':
@@ -125,13 +128,34 @@ function hoverName(document: LangiumDocument, node: ast.NameReference, catalog: 
     case 'kind':
       return [describeDataAt(node, catalog), docs.describeKind(meaning.descriptor)].filter(Boolean).join('\n\n');
     case 'function':
-      return docs.describeFunction(meaning.fn);
+      return describeCalled(node, catalog) ?? docs.describeFunction(meaning.fn);
     case 'fold':
-      return docs.describeFold(meaning.fold);
+      return methodAround(node) ? describeCalled(node, catalog) : docs.describeFold(meaning.fold);
   }
 }
 
-function hoverArgument(node: ast.Argument, catalog: Catalog): string | undefined {
+/** All forms of the built-in function that a name calls. */
+function describeCalled({ $container: call }: ast.NameReference, catalog: Catalog): string | undefined {
+  const signatures = ast.isCall(call) ? signaturesOfCall(call, catalog) : [];
+  return signatures.map((signature) => docs.describeFunction(signature)).join('\n\n') || undefined;
+}
+
+/** `rows` in `sum(a, over: rows)` is not the variable `rows`. */
+function hoverChoice(node: ast.NameReference, catalog: Catalog): string | undefined {
+  const param = ast.isArgument(node.$container) ? functionParamAt(node.$container, catalog) : undefined;
+  const choice = Object.entries(param?.choices ?? {}).find(([word]) => word === sourceText(node));
+  return choice && `**${choice[0]}** — ${choice[1]}`;
+}
+
+function hoverArgument(document: LangiumDocument, node: ast.Argument, catalog: Catalog): string | undefined {
+  const param = functionParamAt(node, catalog);
+  if (param) return docs.describeFunctionParam(param);
+  const call = node.$container;
+  if (ast.isCall(call) && ast.isNameReference(call.callee)) {
+    const callee = resolveName(call.callee, catalog);
+    const declared = callee?.is === 'ownFunction' && parameterOf(callee.declaration, call, node);
+    if (declared) return describeLocal(declared, elaborated(document, catalog));
+  }
   const match = paramAt(node, catalog);
   return match && docs.describeParam(match.name, match.param);
 }

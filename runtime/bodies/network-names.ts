@@ -2,8 +2,10 @@
  * Names and functions for the properties of the network that bodies of algorithms can use, with their texts for hover
  * and completion. Checker, editor and runs use this table.
  */
+
 import type { Network } from '../api/network.ts';
 import { EvaluationError } from '../base/expr/evaluate.ts';
+import type { FunctionParam } from '../base/expr/function-param.ts';
 import { arranged, inverse } from '../networks/arrange/arrange.ts';
 
 export interface NetworkName {
@@ -36,18 +38,18 @@ export const NETWORK_NAMES: readonly NetworkName[] = [
 
 export interface NetworkFunction {
   readonly name: string;
-  readonly parameters: readonly string[];
-  readonly takes: readonly ('number' | 'numbers')[];
+  readonly params: readonly FunctionParam[];
   readonly gives: 'number' | 'numbers' | 'boolean';
   readonly doc: string;
   on(network: Network): (...args: never[]) => unknown;
 }
 
+const RANK: FunctionParam = { name: 'rank', takes: 'count', doc: 'A rank of the network, below `n`.' };
+
 export const NETWORK_FUNCTIONS: readonly NetworkFunction[] = [
   {
     name: 'neighbors',
-    parameters: ['rank'],
-    takes: ['number'],
+    params: [RANK],
     gives: 'numbers',
     doc: 'The ranks that a rank has links to, in link order; parallel links are listed separately.',
     on: (network) => {
@@ -64,8 +66,7 @@ export const NETWORK_FUNCTIONS: readonly NetworkFunction[] = [
   },
   {
     name: 'switchesOf',
-    parameters: ['rank'],
-    takes: ['number'],
+    params: [RANK],
     gives: 'numbers',
     doc: 'The switches with in-network reduction that a rank has a link to, in link order. `reduce` and `copy` accept them in place of ranks.',
     on: ({ to, outStart, outLinks, shape, reducers }) => {
@@ -80,8 +81,7 @@ export const NETWORK_FUNCTIONS: readonly NetworkFunction[] = [
   },
   {
     name: 'nodeOf',
-    parameters: ['rank'],
-    takes: ['number'],
+    params: [RANK],
     gives: 'numbers',
     doc: 'The ranks in the same node as a rank, in ascending order; only the rank itself if the network has no nodes.',
     on: (network) => {
@@ -96,8 +96,7 @@ export const NETWORK_FUNCTIONS: readonly NetworkFunction[] = [
   },
   {
     name: 'coordinates',
-    parameters: ['rank'],
-    takes: ['number'],
+    params: [RANK],
     gives: 'numbers',
     doc: 'The grid coordinates of a rank, slowest dimension first; `[rank]` if there is no grid.',
     on: (network) => {
@@ -116,8 +115,7 @@ export const NETWORK_FUNCTIONS: readonly NetworkFunction[] = [
   },
   {
     name: 'rankAt',
-    parameters: ['coordinates'],
-    takes: ['numbers'],
+    params: [{ name: 'coordinates', takes: 'numbers', doc: 'One integer for each item of `dims`, slowest first.' }],
     gives: 'number',
     doc: 'The rank at the given grid coordinates; coordinates beyond a side wrap around.',
     on: (network) => {

@@ -1,4 +1,5 @@
 /** Completion inside bodies: statements, local names, types, and nodes after a dot. */
+
 import type { AstNode } from 'langium';
 import { CompletionItemKind } from 'vscode-languageserver';
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
@@ -10,6 +11,7 @@ import { type GivenFunction, type GivenName, givenAt } from '../../semantics/bod
 import { partsBefore } from '../../semantics/bodies/part-names.ts';
 import { TYPE_INFOS } from '../../semantics/bodies/type-names.ts';
 import { sourceText } from '../../semantics/context.ts';
+import { usageOf } from '../../semantics/functions/param-types.ts';
 import { docOf } from '../../semantics/names/doc-comment.ts';
 import { describeType } from '../../semantics/types.ts';
 import { WHAT_LOCAL } from '../describe-local.ts';
@@ -54,11 +56,11 @@ export const givenOffer = ({ name, doc, type }: GivenName): Offer => ({
   documentation: doc,
 });
 
-export const givenFunctionOffer = ({ name, doc, parameters }: GivenFunction): Offer => ({
+export const givenFunctionOffer = ({ name, doc, params }: GivenFunction): Offer => ({
   label: name,
   kind: CompletionItemKind.Function,
   rank: 2,
-  detail: `${name}(${parameters.join(', ')})`,
+  detail: usageOf(name, params),
   documentation: doc,
   snippet: `${name}($0)`,
 });

@@ -12,6 +12,7 @@ import type { KeywordDoc } from '../../docs/keyword-doc.ts';
 import * as ast from '../../generated/ast.ts';
 import { sourceText } from '../../semantics/context.ts';
 import { expectedOfAxis } from '../../semantics/expectation.ts';
+import { usageOf } from '../../semantics/functions/param-types.ts';
 import { docOf } from '../../semantics/names/doc-comment.ts';
 import { describeType } from '../../semantics/types.ts';
 
@@ -121,7 +122,7 @@ export const functionOffer = (fn: (typeof FUNCTIONS)[number]): Offer => ({
   label: fn.name,
   kind: CompletionItemKind.Function,
   rank: 5,
-  detail: `${fn.name}(${fn.parameters.join(', ')})`,
+  detail: usageOf(fn.name, fn.params),
   documentation: docs.describeFunction(fn),
   snippet: `${fn.name}($0)`,
 });

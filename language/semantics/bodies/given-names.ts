@@ -6,8 +6,8 @@ import type { Word } from '../../../runtime/bodies/methods/words/word.ts';
 import { ALSO_FUNCTIONS, WORDS } from '../../../runtime/bodies/methods/words/words.ts';
 import { NETWORK_FUNCTIONS, NETWORK_NAMES } from '../../../runtime/bodies/network-names.ts';
 import * as ast from '../../generated/ast.ts';
+import type { Signature } from '../functions/signatures.ts';
 import { type MethodPlace, methodAround } from '../methods/method-around.ts';
-import { parameterText, TAKEN_TYPES } from '../methods/word-types.ts';
 import { declarationsNamed } from '../names/declaration-index.ts';
 import { isOlderFunction } from '../names/older-functions.ts';
 import { NUMBERS, PURE_NUMBER, type Type, VECTOR } from '../types.ts';
@@ -24,11 +24,7 @@ export interface GivenName {
   readonly word?: Word;
 }
 
-export interface GivenFunction {
-  readonly name: string;
-  readonly parameters: readonly string[];
-  readonly doc: string;
-  readonly takes: readonly Type[];
+export interface GivenFunction extends Signature {
   readonly gives: Type;
   /** Present for a word of methods. */
   readonly word?: Word;
@@ -43,11 +39,10 @@ const NOTHING: Given = { names: [], functions: [] };
 
 const OF_ALGORITHMS: Given = {
   names: NETWORK_NAMES.map(({ name, doc, type }) => ({ name, doc, type: GIVEN_TYPES[type], isSet: false })),
-  functions: NETWORK_FUNCTIONS.map(({ name, parameters, doc, takes, gives }) => ({
+  functions: NETWORK_FUNCTIONS.map(({ name, params, doc, gives }) => ({
     name,
-    parameters,
+    params,
     doc,
-    takes: takes.map((type) => GIVEN_TYPES[type]),
     gives: GIVEN_TYPES[gives],
   })),
 };
@@ -70,9 +65,8 @@ function ofMethod(place: MethodPlace): Given {
       .filter(({ isName }) => !isName)
       .map((word) => ({
         name: word.name,
-        parameters: word.params.map(parameterText),
+        params: word.params,
         doc: word.doc,
-        takes: word.params.map(({ takes }) => TAKEN_TYPES[takes]),
         gives: typeOf(word),
         word,
       })),

@@ -1,13 +1,14 @@
 /** Elaborates calls of the words of methods, and calls of optimizers, compressors, aggregators and schedules. */
 import { type AstNode, AstUtils } from 'langium';
 import type { Expr } from '../../../runtime/api/expr.ts';
-import { FOLD_AXES, FOLD_NAMES, foldOver } from '../../../runtime/bodies/methods/words/folds.ts';
+import { FOLD_NAMES, foldOver, OVER_PARAM } from '../../../runtime/bodies/methods/words/folds.ts';
 import { callOf } from '../../../runtime/bodies/methods/words/kind-calls.ts';
 import type { Word, WordParam } from '../../../runtime/bodies/methods/words/word.ts';
 import { wordNamed } from '../../../runtime/bodies/methods/words/words.ts';
 import * as ast from '../../generated/ast.ts';
 import { BROKEN, type Context, type Elaborated, sourceText } from '../context.ts';
 import { calleeName, descriptorOfCall } from '../expectation.ts';
+import { typeOfFunctionParam, usageOf } from '../functions/param-types.ts';
 import { orList, simpleError, unknownName } from '../issues.ts';
 import { resolveName } from '../names/resolve.ts';
 import { describeType, kindType, PURE_NUMBER, type Type, VECTOR } from '../types.ts';
@@ -16,7 +17,6 @@ import { conform, elaborate, isDefined, isPureNumber, literal } from '../values/
 import { calledValue, isCallable } from './called-value.ts';
 import { asNumber, asVector, isVectorList, meanOfList } from './conversions.ts';
 import { methodAround } from './method-around.ts';
-import { TAKEN_TYPES, usageOf } from './word-types.ts';
 
 const nodes = new WeakMap<Expr, AstNode>();
 
@@ -51,7 +51,7 @@ function elaborateFoldOver(node: ast.Call, name: string, over: ast.Argument, con
   const word = wordNamed(foldOver(name, sourceText(over.value)));
   const others = node.args.filter((argument) => argument !== over);
   if (word) return elaborateWord(node, word, word.params, others, context);
-  const message = `\`over\` takes ${orList(FOLD_AXES)}, found \`${sourceText(over.value)}\``;
+  const message = `\`over\` takes ${orList(Object.keys(OVER_PARAM.choices))}, found \`${sourceText(over.value)}\``;
   context.report({ ...simpleError('name/unknown', message), spot: { node: over.value ?? over } });
   return BROKEN;
 }
@@ -124,10 +124,10 @@ function conformed(
   context: Context,
 ): Elaborated {
   if (param.isGathered && isVectorList(found.type)) return found;
-  const takesNumber = param.takes === 'value' || param.takes === 'number';
+  const type = typeOfFunctionParam(param);
+  const takesNumber = param.takes === 'value' || isPureNumber(type);
   const value = takesNumber ? asNumber(found) : param.takes === 'vector' ? asVector(found) : found;
   if (param.takes === 'value' && isPureNumber(value.type)) return value;
-  const type: Type = TAKEN_TYPES[param.takes];
   return conform(node, value, { type, what: `\`${param.name}\` of \`${name}\`` }, context);
 }
 

@@ -1,11 +1,13 @@
 /** Elaborates folds: `std(error)` over the repeats of a point, `max(time, over: size)` over an axis. */
+
 import { AstUtils } from 'langium';
 import type { Expr } from '../../../runtime/api/expr.ts';
-import { FOLDS, type FoldInfo } from '../../../runtime/base/expr/folds.ts';
+import { FOLDS, type FoldInfo, paramsOfFold } from '../../../runtime/base/expr/folds.ts';
 import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
 import * as ast from '../../generated/ast.ts';
 import { BROKEN, type Context, type Elaborated, sourceText } from '../context.ts';
 import { axesOf, calleeName } from '../expectation.ts';
+import { usageOf } from '../functions/param-types.ts';
 import { simpleError } from '../issues.ts';
 import { namedAxis } from '../lines/named-axis.ts';
 import { BOOLEAN, describeType, isNumber, PURE_NUMBER, UNKNOWN } from '../types.ts';
@@ -29,16 +31,20 @@ export function elaborateFold(node: ast.Call, fold: FoldInfo, context: Context):
   if (fold.over === 'steps') return elaborateFirstStep(node, fold, context);
   const over = node.args.find((argument) => argument.name === 'over');
   const [figure, ...rest] = node.args.filter((argument) => argument !== over);
-  const expected = 1 + fold.parameters.length;
-  if (!figure || rest.length !== fold.parameters.length || [figure, ...rest].some((argument) => argument.name)) {
-    const usage = ['value', ...fold.parameters, ...(fold.over === 'axis' ? ['over: axis'] : [])].join(', ');
+  const { extraParams = [] } = fold;
+  const expected = 1 + extraParams.length;
+  if (!figure || rest.length !== extraParams.length || [figure, ...rest].some((argument) => argument.name)) {
+    const usage = usageOf(
+      fold.name,
+      paramsOfFold(fold).filter(({ optional }) => !optional),
+    );
     const message = `\`${fold.name}\` takes ${expected} ${expected === 1 ? 'value' : 'values'}, found ${node.args.length - (over ? 1 : 0)}`;
-    context.report({ ...simpleError('argument/count', message, `\`${fold.name}(${usage})\``), spot: { node } });
+    context.report({ ...simpleError('argument/count', message, `\`${usage}\``), spot: { node } });
     return BROKEN;
   }
   const target = elaborate(figure.value, context);
   const args = rest.map((argument, index) =>
-    elaborateAs(argument.value, { type: PURE_NUMBER, what: `\`${fold.parameters[index]}\`` }, context),
+    elaborateAs(argument.value, { type: PURE_NUMBER, what: `\`${extraParams[index].name}\`` }, context),
   );
   const axis = over ? namedAxis(over, context) : undefined;
   if (over && !axis) return BROKEN;

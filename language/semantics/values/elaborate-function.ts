@@ -8,6 +8,7 @@ import type * as ast from '../../generated/ast.ts';
 import { elaborateFnCall } from '../bodies/elaborate-fn.ts';
 import type { GivenFunction } from '../bodies/given-names.ts';
 import { BROKEN, type Context, type Elaborated, sourceText } from '../context.ts';
+import { typeOfFunctionParam, usageOf } from '../functions/param-types.ts';
 import { simpleError } from '../issues.ts';
 import { elaborateFn, imported } from '../names/elaborate-name.ts';
 import { BOOLEAN, describeType, fits, isNumber, numberOf, PURE_NUMBER, type Type, UNKNOWN, VECTOR } from '../types.ts';
@@ -22,16 +23,16 @@ export function elaborateOwnFunction(node: ast.Call, declaration: ast.FnDeclarat
 
 /** Functions predefined in bodies of a category, such as `neighbors(r)`. */
 export function elaborateGivenFunction(node: ast.Call, fn: GivenFunction, context: Context): Elaborated {
-  const { name, takes, parameters } = fn;
+  const { name, params } = fn;
   const args = node.args.map((argument, i) => {
-    const type = takes[i] ?? UNKNOWN;
-    return elaborateAs(argument.value, { type, what: `\`${parameters[i] ?? 'argument'}\` of \`${name}\`` }, context)
+    const type = params[i] ? typeOfFunctionParam(params[i]) : UNKNOWN;
+    return elaborateAs(argument.value, { type, what: `\`${params[i]?.name ?? 'argument'}\` of \`${name}\`` }, context)
       .expr;
   });
-  if (args.length !== takes.length) {
-    const message = `\`${name}\` takes ${takes.length} ${takes.length === 1 ? 'argument' : 'arguments'}, found ${args.length}`;
+  if (args.length !== params.length) {
+    const message = `\`${name}\` takes ${params.length} ${params.length === 1 ? 'argument' : 'arguments'}, found ${args.length}`;
     context.report({
-      ...simpleError('argument/count', message, `\`${name}(${parameters.join(', ')})\``),
+      ...simpleError('argument/count', message, `\`${usageOf(name, params)}\``),
       spot: { node },
     });
     return { type: fn.gives, expr: undefined };
@@ -41,13 +42,15 @@ export function elaborateGivenFunction(node: ast.Call, fn: GivenFunction, contex
 
 export function elaborateFunction(node: ast.Call, fn: FunctionInfo, context: Context): Elaborated {
   const args = node.args.map((argument) => ({ node: argument.value, ...elaborate(argument.value, context) }));
-  if (args.length < fn.minArgs || args.length > fn.maxArgs) {
-    const needed = fn.minArgs === fn.maxArgs ? `${fn.minArgs}` : `at least ${fn.minArgs}`;
-    const message = `\`${fn.name}\` takes ${needed} ${fn.minArgs === 1 ? 'argument' : 'arguments'}, found ${args.length}`;
+  const count = fn.params.length;
+  const isVariadic = fn.params.some((param) => param.isVariadic);
+  if (isVariadic ? args.length < count : args.length !== count) {
+    const needed = isVariadic ? `at least ${count}` : `${count}`;
+    const message = `\`${fn.name}\` takes ${needed} ${count === 1 ? 'argument' : 'arguments'}, found ${args.length}`;
     const isFold = args.length === 1 && FOLDS.some(({ name }) => name === fn.name);
     const overAxis = isFold ? `, or over an axis \`${fn.name}(${sourceText(args[0].node)}, over: …)\`` : '';
     context.report({
-      ...simpleError('argument/count', message, `\`${fn.name}(${fn.parameters.join(', ')})\`${overAxis}`),
+      ...simpleError('argument/count', message, `\`${usageOf(fn.name, fn.params)}\`${overAxis}`),
       spot: { node },
     });
     return BROKEN;

@@ -2,7 +2,9 @@
  * Functions that fold many values into one, over the repeats of a point (`std(error)`) or over an axis
  * (`max(gap, over: momentum)`). Evaluation, type checks, completion and hover use this table.
  */
+
 import { linearRegression, max, mean, median, min, quantile, sampleStandardDeviation } from 'simple-statistics';
+import type { FunctionParam } from './function-param.ts';
 import { intervalOfMean } from './intervals.ts';
 
 export interface FoldInfo {
@@ -13,8 +15,8 @@ export interface FoldInfo {
    * run: these are evaluated during the run, and the result is a metric.
    */
   readonly over: 'axis' | 'both' | 'steps';
-  /** Names of further arguments, which are all plain numbers. */
-  readonly parameters: readonly string[];
+  /** The parameters after the folded value, which are all plain numbers. */
+  readonly extraParams?: readonly FunctionParam[];
   /** Dimension of the result. `same`: that of the folded values. `axis`: that of the axis. `number`: a plain number. */
   readonly gives: 'same' | 'axis' | 'number';
   /** Whether the axis values must be numbers. */
@@ -28,7 +30,6 @@ export const FOLDS: readonly FoldInfo[] = [
     name: 'mean',
     doc: 'The mean. A metric without a function is already the mean over the repeats.',
     over: 'both',
-    parameters: [],
     gives: 'same',
     apply: (values) => mean([...values]),
   },
@@ -36,7 +37,6 @@ export const FOLDS: readonly FoldInfo[] = [
     name: 'median',
     doc: 'The median.',
     over: 'both',
-    parameters: [],
     gives: 'same',
     apply: (values) => median([...values]),
   },
@@ -44,7 +44,6 @@ export const FOLDS: readonly FoldInfo[] = [
     name: 'std',
     doc: 'The sample standard deviation (n - 1); 0 for a single value.',
     over: 'both',
-    parameters: [],
     gives: 'same',
     apply: (values) => (values.length < 2 ? 0 : sampleStandardDeviation([...values])),
   },
@@ -52,7 +51,6 @@ export const FOLDS: readonly FoldInfo[] = [
     name: 'ci95',
     doc: "Half the width of the 95 % confidence interval of the mean (Student's t): `mean(error) + ci95(error)` is its upper end. No value for a single run.",
     over: 'both',
-    parameters: [],
     gives: 'same',
     apply: intervalOfMean,
   },
@@ -60,7 +58,7 @@ export const FOLDS: readonly FoldInfo[] = [
     name: 'quantile',
     doc: 'The value that a fraction q of all values does not exceed: `quantile(error, 0.9)`.',
     over: 'both',
-    parameters: ['q'],
+    extraParams: [{ name: 'q', takes: 'fraction', doc: 'The fraction of the values: 0.5 gives the median.' }],
     gives: 'same',
     apply: (values, _places, [q]) => quantile([...values], q),
   },
@@ -68,7 +66,6 @@ export const FOLDS: readonly FoldInfo[] = [
     name: 'min',
     doc: 'The smallest value over an axis: `min(error, over: lr)`. For a loss or an error, diverged points are left out.',
     over: 'axis',
-    parameters: [],
     gives: 'same',
     apply: (values) => min([...values]),
   },
@@ -76,7 +73,6 @@ export const FOLDS: readonly FoldInfo[] = [
     name: 'max',
     doc: 'The largest value over an axis: `max(time, over: size)`. For an accuracy, diverged points are left out.',
     over: 'axis',
-    parameters: [],
     gives: 'same',
     apply: (values) => max([...values]),
   },
@@ -84,7 +80,6 @@ export const FOLDS: readonly FoldInfo[] = [
     name: 'argmin',
     doc: 'The value of the axis at which the metric is smallest: `argmin(error, over: momentum)`. Points without a value are left out if a run diverged or missed its target.',
     over: 'axis',
-    parameters: [],
     gives: 'axis',
     apply: (values, places) => places[values.indexOf(min([...values]))],
   },
@@ -92,7 +87,6 @@ export const FOLDS: readonly FoldInfo[] = [
     name: 'argmax',
     doc: 'The value of the axis at which the metric is largest. It leaves out the same points as `argmin`.',
     over: 'axis',
-    parameters: [],
     gives: 'axis',
     apply: (values, places) => places[values.indexOf(max([...values]))],
   },
@@ -100,7 +94,6 @@ export const FOLDS: readonly FoldInfo[] = [
     name: 'slope',
     doc: 'The exponent of a power law: the least-squares slope of log(metric) against log(axis). Both must be positive.',
     over: 'axis',
-    parameters: [],
     gives: 'number',
     needsPlaces: true,
     apply: (values, places) => {
@@ -112,8 +105,21 @@ export const FOLDS: readonly FoldInfo[] = [
     name: 'stepsTo',
     doc: 'The first step at which a condition holds; the start is step 0: `stepsTo(loss <= 1e-3)`. No value if it never holds.',
     over: 'steps',
-    parameters: [],
     gives: 'number',
     apply: () => Number.NaN,
   },
 ];
+
+/** All parameters of a fold. */
+export function paramsOfFold({ over, extraParams = [], needsPlaces, gives }: FoldInfo): readonly FunctionParam[] {
+  if (over === 'steps')
+    return [{ name: 'condition', takes: 'boolean', doc: 'A condition on the metrics of one step.' }];
+  const optional = over === 'both';
+  const axis = `The ${needsPlaces || gives === 'axis' ? 'numeric ' : ''}axis to aggregate over.`;
+  const doc = optional ? `${axis} Without it, the repeats of a point are aggregated.` : axis;
+  return [
+    { name: 'value', takes: 'quantity', doc: 'A metric, a column, or an expression of them.' },
+    ...extraParams,
+    { name: 'over', takes: 'axis', isNamedOnly: true, optional, doc },
+  ];
+}

@@ -1,14 +1,14 @@
 /** Functions in expressions. Evaluation, differentiation, type checks, completion and hover use this table. */
+
 import type { Value } from '../../api/expr.ts';
+import type { FunctionParam } from './function-param.ts';
 import { sameValue } from './same-value.ts';
 
 type PartialDerivative = (result: number, ...args: number[]) => number;
 
 export interface FunctionInfo {
   readonly name: string;
-  readonly minArgs: number;
-  readonly maxArgs: number;
-  readonly parameters: readonly string[];
+  readonly params: readonly FunctionParam[];
   readonly doc: string;
   /**
    * The rule for dimensions. `same` needs equal dimensions and keeps them, `number` needs plain numbers, `root` halves
@@ -30,6 +30,12 @@ export interface FunctionInfo {
   readonly ofList?: (list: readonly Value[], ...rest: Value[]) => Value;
 }
 
+const NON_NEGATIVE: Partial<FunctionParam> = { min: 0 };
+const ANGLE: Partial<FunctionParam> = {
+  doc: 'The angle in radians. For a vector, the function applies to each component.',
+};
+const LIST: FunctionParam = { name: 'list', takes: 'list', doc: 'A list of any values.' };
+
 export const FUNCTIONS: readonly FunctionInfo[] = [
   { ...extreme('min', 'The smallest of its arguments.', Math.min), isUpperBounded: true },
   extreme('max', 'The largest of its arguments.', Math.max),
@@ -37,19 +43,33 @@ export const FUNCTIONS: readonly FunctionInfo[] = [
   unary('floor', 'number', 'The largest integer that is at most x.', Math.floor, 0),
   unary('ceil', 'number', 'The smallest integer that is at least x.', Math.ceil, 0),
   unary('round', 'number', 'The nearest integer; halves are rounded up.', Math.round, 0),
-  unary('sqrt', 'root', 'The square root; the square root of B^2 is B.', Math.sqrt, (y) => 1 / (2 * y), 3),
-  unary('log2', 'number', 'The logarithm to base 2.', Math.log2, (_, x) => 1 / (Math.LN2 * x), 20),
-  unary('log', 'number', 'The natural logarithm.', Math.log, (_, x) => 1 / x, 20),
+  unary(
+    'sqrt',
+    'root',
+    'The square root; the square root of B^2 is B.',
+    Math.sqrt,
+    (y) => 1 / (2 * y),
+    3,
+    NON_NEGATIVE,
+  ),
+  unary('log2', 'number', 'The logarithm to base 2.', Math.log2, (_, x) => 1 / (Math.LN2 * x), 20, NON_NEGATIVE),
+  unary('log', 'number', 'The natural logarithm.', Math.log, (_, x) => 1 / x, 20, NON_NEGATIVE),
   unary('exp', 'number', 'The exponential function: e to the power of x.', Math.exp, (y) => y, 20),
-  unary('sin', 'number', 'The sine of x, in radians.', Math.sin, (_, x) => Math.cos(x), 15),
-  unary('cos', 'number', 'The cosine of x, in radians.', Math.cos, (_, x) => -Math.sin(x), 15),
+  unary('sin', 'number', 'The sine of x, in radians.', Math.sin, (_, x) => Math.cos(x), 15, ANGLE),
+  unary('cos', 'number', 'The cosine of x, in radians.', Math.cos, (_, x) => -Math.sin(x), 15, ANGLE),
   unary('tanh', 'number', 'The hyperbolic tangent of x, between -1 and 1.', Math.tanh, (y) => 1 - y * y, 30),
   unary('sign', 'number', '-1, 0 or 1: the sign of x.', Math.sign, 0, 5),
   {
     name: 'clip',
-    parameters: ['x', 'low', 'high'],
-    minArgs: 3,
-    maxArgs: 3,
+    params: [
+      {
+        name: 'x',
+        takes: 'quantity',
+        doc: 'The number to clamp. For a vector, the function applies to each component.',
+      },
+      { name: 'low', takes: 'quantity', doc: 'The lower bound, with the dimension of `x`.' },
+      { name: 'high', takes: 'quantity', doc: 'The upper bound; at least `low`.' },
+    ],
     dimensions: 'same',
     doc: 'x, clamped to the range from `low` to `high`.',
     apply: (x, low, high) => Math.min(Math.max(x, low), high),
@@ -57,10 +77,20 @@ export const FUNCTIONS: readonly FunctionInfo[] = [
     time: 6,
     isUpperBounded: true,
   },
-  ofList('length', ['list'], 'count', 'The number of items of a list.', (list) => list.length),
-  ofList('sum', ['list'], 'item', 'The sum of the items of a list; 0 for an empty list.', sumOf),
-  ofList('contains', ['list', 'item'], 'contains', 'Whether a list contains an item.', (list, item) =>
-    list.some((one) => sameValue(one, item)),
+  ofList('length', [LIST], 'count', 'The number of items of a list.', (list) => list.length),
+  ofList(
+    'sum',
+    [{ ...LIST, doc: 'A list of numbers with the same dimension, or of vectors.' }],
+    'item',
+    'The sum of the items of a list; 0 for an empty list.',
+    sumOf,
+  ),
+  ofList(
+    'contains',
+    [LIST, { name: 'item', takes: 'any', doc: 'The value to look for, with the type of the items.' }],
+    'contains',
+    'Whether a list contains an item.',
+    (list, item) => list.some((one) => sameValue(one, item)),
   ),
 ];
 
@@ -75,23 +105,12 @@ function sumOf(list: readonly Value[]): number {
 
 function ofList(
   name: string,
-  parameters: readonly string[],
+  params: readonly FunctionParam[],
   dimensions: FunctionInfo['dimensions'],
   doc: string,
   apply: (list: readonly Value[], ...rest: Value[]) => Value,
 ): FunctionInfo {
-  const count = parameters.length;
-  return {
-    name,
-    parameters,
-    dimensions,
-    doc,
-    ofList: apply,
-    apply: Number,
-    derivative: 0,
-    minArgs: count,
-    maxArgs: count,
-  };
+  return { name, params, dimensions, doc, ofList: apply, apply: Number, derivative: 0 };
 }
 
 /** `slope` is not wrapped, so that generated loops can inline it. */
@@ -102,21 +121,29 @@ function unary(
   apply: (x: number) => number,
   slope: 0 | ((result: number, x: number) => number),
   time?: number,
+  argument?: Partial<FunctionParam>,
 ): FunctionInfo {
   const derivative = slope && ((): PartialDerivative => slope);
-  return { name, parameters: ['x'], dimensions, doc, apply, derivative, time, minArgs: 1, maxArgs: 1 };
+  const x: FunctionParam = {
+    name: 'x',
+    takes: dimensions === 'number' ? 'real' : 'quantity',
+    doc: 'A number. For a vector, the function applies to each component.',
+    ...argument,
+  };
+  return { name, params: [x], dimensions, doc, apply, derivative, time };
 }
 
 function extreme(name: string, doc: string, apply: FunctionInfo['apply']): FunctionInfo {
-  const counts = { minArgs: 2, maxArgs: Number.POSITIVE_INFINITY };
   return {
     name,
-    parameters: ['a', 'b', '...'],
+    params: [
+      { name: 'a', takes: 'quantity', doc: 'The first value. Vectors are compared component by component.' },
+      { name: 'b', takes: 'quantity', isVariadic: true, doc: 'One or more further values with the same dimension.' },
+    ],
     dimensions: 'same',
     doc,
     apply,
     derivative: ofSelection,
     time: 4,
-    ...counts,
   };
 }

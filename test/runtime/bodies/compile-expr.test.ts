@@ -77,7 +77,9 @@ function expressions(depth: number, names: readonly string[], isOwn = false): { 
       simpleNumber,
       n.map((value): Expr => ({ op: 'unary', operator: '-', value })),
       binary(['+', '-', '*', '/', '^', 'mod', 'div', 'xor'], n, n),
-      fc.constantFrom(...NUMBER_FUNCTIONS).chain((fn) => call(fn.name, ...Array.from({ length: fn.minArgs }, () => n))),
+      fc
+        .constantFrom(...NUMBER_FUNCTIONS)
+        .chain((fn) => call(fn.name, ...Array.from({ length: fn.params.length }, () => n))),
       call('max', n, n, n),
       choice(b, n),
       item,

@@ -14,7 +14,7 @@ import {
 } from '../tensor.ts';
 import { layersOfShape } from './kind-calls.ts';
 import { trainingOf } from './training.ts';
-import type { Host, Meeting, Word } from './word.ts';
+import { type Host, type Meeting, SENT_PARAM, type Word } from './word.ts';
 
 const NAME: Pick<Word, 'params' | 'gives' | 'isName' | 'in' | 'place'> = {
   params: [],
@@ -88,7 +88,7 @@ const PARTNER: Word = {
   name: 'partner',
   isPairwise: true,
   doc: 'The value that the other worker has in a pairwise exchange (a meeting): one message each way, with the compressor and attack of the workers. A body that calls it has no common steps; it runs on two neighbors whenever they meet.',
-  params: [{ name: 'v', takes: 'value' }],
+  params: [SENT_PARAM],
   gives: 'same',
   in: ['optimizer'],
   keepsState: true,

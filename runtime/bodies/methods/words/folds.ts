@@ -16,7 +16,16 @@ import {
   shapeText,
   type Tensor,
 } from '../tensor.ts';
-import { type Outline, shapeOf, sized, sortingTime, VECTOR_PARAM, type Word } from './word.ts';
+import {
+  type Outline,
+  shapeOf,
+  sized,
+  sortingTime,
+  VECTOR_PARAM,
+  WORKER_PARAM,
+  type Word,
+  type WordParam,
+} from './word.ts';
 
 interface Fold {
   readonly name: string;
@@ -71,7 +80,27 @@ const FOLDS: readonly Fold[] = [
 ];
 
 export const FOLD_NAMES: readonly string[] = FOLDS.map(({ name }) => name);
-export const FOLD_AXES = ['workers', 'rows', 'columns'] as const;
+
+/** It selects the primitive, and so is no argument in plans. */
+export const OVER_PARAM = {
+  name: 'over',
+  takes: 'choice',
+  isNamedOnly: true,
+  optional: true,
+  doc: 'What is combined. Without it, all components are combined into one number.',
+  choices: {
+    workers: 'the gathered values of the workers, for each component',
+    rows: 'the rows of a matrix, into one row',
+    columns: 'the columns of a matrix, into one column',
+  },
+} as const satisfies WordParam;
+
+const GATHERED: WordParam = {
+  name: 'all',
+  takes: 'value',
+  isGathered: true,
+  doc: 'The values of all workers, as `gather` returns them, or a list of vectors.',
+};
 
 /** The name of the word for `sum(v, over: workers)`. */
 export const foldOver = (name: string, axis: string): string => `${name} over ${axis}`;
@@ -80,7 +109,7 @@ const ofComponents = ({ name, what, of, derivative, sorts, divisor }: Fold): Wor
   name,
   ...(divisor && { isLinear: true }),
   doc: `The ${what} of the components of a vector. With \`over: workers\`, \`rows\` or \`columns\`, only these are combined.`,
-  params: [{ name: 'a', takes: 'vector' }],
+  params: [{ name: 'a', takes: 'vector', doc: 'A vector or a matrix; gathered values for `over: workers`.' }],
   gives: 'number',
   time: (_, call) => (sorts ? sortingTime(call, call.size) : 2 * call.size),
   start: () => (v: Tensor) => of(v.data),
@@ -99,7 +128,7 @@ const overWorkers = ({ name, what, of, sorts, divisor }: Fold): Word => ({
   name: foldOver(name, 'workers'),
   shown: `${name}(…, over: workers)`,
   doc: `The ${what} of the gathered values of the workers, for each component.`,
-  params: [{ name: 'all', takes: 'value', isGathered: true }],
+  params: [GATHERED],
   gives: 'same',
   time: (_, call) =>
     sorts ? 200 * call.size + sortingTime(call, call.count) : call.count * (10 + call.size * (divisor ? 2 : 5)),
@@ -207,7 +236,10 @@ export const FOLD_WORDS: readonly Word[] = [
   {
     name: 'dot',
     doc: 'The sum of a_i b_i over all components.',
-    params: ['a', 'b'].map((name) => ({ name, takes: 'vector' })),
+    params: [
+      { name: 'a', takes: 'vector', doc: 'A vector or a matrix.' },
+      { name: 'b', takes: 'vector', doc: 'A vector or a matrix with as many components as `a`.' },
+    ],
     gives: 'number',
     start: () => (a: Tensor, b: Tensor) => {
       if (a.data.length === b.data.length) return dot(a.data, b.data);
@@ -229,7 +261,7 @@ export const FOLD_WORDS: readonly Word[] = [
   {
     name: 'sorted',
     doc: 'Gathered values in ascending order, for each component: `ofWorker(sorted(all), 0)` is the smallest.',
-    params: [{ name: 'all', takes: 'value', isGathered: true }],
+    params: [GATHERED],
     gives: 'same',
     givesGathered: true,
     time: (_, call) => 100 * call.size + sortingTime(call, call.count),
@@ -253,10 +285,7 @@ export const FOLD_WORDS: readonly Word[] = [
   {
     name: 'ofWorker',
     doc: 'The value of one worker among gathered values. It sends nothing.',
-    params: [
-      { name: 'all', takes: 'value', isGathered: true },
-      { name: 'worker', takes: 'number' },
-    ],
+    params: [GATHERED, WORKER_PARAM],
     gives: 'same',
     time: (_, { size }) => size,
     start() {

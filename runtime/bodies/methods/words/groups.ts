@@ -27,8 +27,8 @@ export const ORBIT: Word = {
   name: 'orbit',
   doc: 'The images of points under all elements of a group such as `cyclic(4)`. Points are columns; the images of each point follow one another, starting with the point itself.',
   params: [
-    { name: 'group', takes: 'group' },
-    { name: 'points', takes: 'vector' },
+    { name: 'group', takes: 'group', doc: 'The symmetry group, such as `cyclic(4)`.' },
+    { name: 'points', takes: 'vector', doc: 'A matrix with a point in each column.' },
   ],
   gives: 'vector',
   shape: ([group, points]: [Group?, Outline?]) => group && points && shapeOfOrbit(group, points),

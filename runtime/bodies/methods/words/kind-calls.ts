@@ -38,7 +38,7 @@ import {
 /** The name of the word that calls a kind of this category. Its first argument is the kind. */
 export const callOf = (category: Category): string => `call ${category}`;
 
-const KIND: WordParam = { name: 'kind', takes: 'number' };
+const KIND: WordParam = { name: 'kind', takes: 'any', doc: 'The kind that is called.' };
 
 /** The layers of the model for a vector of its length, otherwise the one matrix. */
 export const layersOfShape = (
@@ -142,7 +142,11 @@ export const KIND_CALLS: readonly Word[] = [
     calls: 'optimizer',
     shown: 'an optimizer',
     doc: 'The point after one step of this optimizer from `point`, with this gradient. Its `step` counts the calls.',
-    params: [KIND, { name: 'point', takes: 'vector' }, { name: 'gradient', takes: 'vector' }],
+    params: [
+      KIND,
+      { name: 'point', takes: 'vector', doc: 'The weights before the step.' },
+      { name: 'gradient', takes: 'vector', doc: 'The gradient for the step, with the shape of `point`.' },
+    ],
     gives: 'vector',
     shape: ([, v]: [BoundKind?, Outline?]) => shapeOf(v),
     time([kind, v]: [Optimizer?, Outline?], call) {
@@ -181,7 +185,7 @@ export const KIND_CALLS: readonly Word[] = [
     calls: 'compressor',
     shown: 'a compressor',
     doc: 'The vector as its receivers decode it. A message of this value has its compressed size.',
-    params: [KIND, { name: 'v', takes: 'vector' }],
+    params: [KIND, { name: 'v', takes: 'vector', doc: 'The vector to compress.' }],
     gives: 'vector',
     shape: ([kind, v]: [BoundKind<CompressorDescriptor>?, Outline?]) =>
       v && { rows: v.rows, columns: v.columns, sentAs: kind },
@@ -212,7 +216,10 @@ export const KIND_CALLS: readonly Word[] = [
     calls: 'aggregator',
     shown: 'an aggregator',
     doc: 'The result of this aggregator for gathered vectors, or for a list of vectors.',
-    params: [KIND, { name: 'all', takes: 'vector', isGathered: true }],
+    params: [
+      KIND,
+      { name: 'all', takes: 'vector', isGathered: true, doc: 'Gathered vectors, or a list of vectors of equal shape.' },
+    ],
     gives: 'vector',
     shape: ([, v]: [BoundKind?, Outline?]) => shapeOf(v),
     time([kind, v]: [BoundKind<AggregatorDescriptor>?, Outline?], call) {
@@ -259,7 +266,7 @@ export const KIND_CALLS: readonly Word[] = [
     calls: 'schedule',
     shown: 'a schedule',
     doc: 'The factor of this schedule in a step.',
-    params: [KIND, { name: 'step', takes: 'number' }],
+    params: [KIND, { name: 'step', takes: 'real', doc: 'The step, counted from 0.' }],
     gives: 'number',
     start() {
       const built = kept(({ descriptor, values }: BoundKind<ScheduleDescriptor>) => descriptor.build(values));

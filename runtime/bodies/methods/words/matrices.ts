@@ -6,7 +6,7 @@ import { writeLeadingEigenvectors } from '../../../base/vector/leading-eigenvect
 import { createWorkspace } from '../../../base/vector/workspace.ts';
 import { copyInto, createTensor, reshape, type Shape, shapeText, type Tensor } from '../tensor.ts';
 import { writing } from './vectors.ts';
-import { type Outline, perComponent, sized, VECTOR_PARAM, type Word } from './word.ts';
+import { MATRIX_PARAM, type Outline, perComponent, sized, type Word, type WordParam } from './word.ts';
 
 /** A word takes a matrix of another shape. */
 export class MatrixError extends EvaluationError {}
@@ -36,7 +36,10 @@ export const PRODUCT: Word = {
   shown: '@',
   acceleratorWork: 'matmul',
   doc: 'Matrix multiplication. It has the same precedence as `*`.',
-  params: ['a', 'b'].map((name) => ({ name, takes: 'vector' })),
+  params: [
+    { name: 'a', takes: 'vector', doc: 'The left matrix.' },
+    { name: 'b', takes: 'vector', doc: 'The right matrix, with as many rows as `a` has columns.' },
+  ],
   gives: 'vector',
   shape: ([a, b]: [Outline?, Outline?]) => {
     if (a && b) checkProduct(a, b);
@@ -164,12 +167,14 @@ function solved(a: Matrix, b: Matrix): Matrix {
 const solvingTime = ([a, b]: [Outline?, Outline?]): number =>
   a ? 3000 + a.rows ** 2 * (30 + 1.5 * a.rows + 8 * (b?.columns ?? 1)) : 0;
 
+const SYMMETRIC: WordParam = { ...MATRIX_PARAM, doc: 'A symmetric matrix.' };
+
 export const MATRIX_WORDS: readonly Word[] = [
   PRODUCT,
   {
     name: 'transpose',
     doc: 'The transposed matrix.',
-    params: [VECTOR_PARAM],
+    params: [MATRIX_PARAM],
     gives: 'vector',
     shape: ([v]: [Outline?]) => sized(v?.columns, v?.rows),
     time: perComponent(4),
@@ -186,7 +191,7 @@ export const MATRIX_WORDS: readonly Word[] = [
     name: 'orthonormal',
     acceleratorWork: 'decomposition',
     doc: 'Orthonormal columns that span the columns of a matrix, by Gram-Schmidt. A column that depends on earlier ones is 0.',
-    params: [VECTOR_PARAM],
+    params: [MATRIX_PARAM],
     gives: 'vector',
     time: ([v]: [Outline?], { size }) => size * (10 + 6 * (v?.columns ?? 1)),
     start() {
@@ -202,7 +207,10 @@ export const MATRIX_WORDS: readonly Word[] = [
     name: 'solve',
     acceleratorWork: 'decomposition',
     doc: 'The solution `w` of `a @ w = b` for an invertible matrix `a`, by LU decomposition. `b` can have several columns.',
-    params: ['a', 'b'].map((name) => ({ name, takes: 'vector' })),
+    params: [
+      { name: 'a', takes: 'vector', doc: 'An invertible square matrix.' },
+      { name: 'b', takes: 'vector', doc: 'The right-hand sides, with as many rows as `a`.' },
+    ],
     gives: 'vector',
     shape: ([a, b]: [Outline?, Outline?]) => {
       if (a) checkSystem(a, b);
@@ -223,7 +231,10 @@ export const MATRIX_WORDS: readonly Word[] = [
     name: 'matrixPower',
     acceleratorWork: 'decomposition',
     doc: 'A power of a symmetric matrix, computed from its eigenvalues; eigenvalues of 0 stay 0. The exponent -1 gives the inverse.',
-    params: [VECTOR_PARAM, { name: 'exponent', takes: 'number' }],
+    params: [
+      SYMMETRIC,
+      { name: 'exponent', takes: 'real', doc: 'The exponent of the eigenvalues: -0.5 gives the inverse square root.' },
+    ],
     gives: 'vector',
     shape: ([v]: [Outline?]) => sized(sideOf('matrixPower', v), v?.columns),
     time: decompositionTime(1.4),
@@ -233,7 +244,7 @@ export const MATRIX_WORDS: readonly Word[] = [
     name: 'eigenvalues',
     acceleratorWork: 'decomposition',
     doc: 'The eigenvalues of a symmetric matrix, the largest first.',
-    params: [VECTOR_PARAM],
+    params: [SYMMETRIC],
     gives: 'vector',
     shape: ([v]: [Outline?]) => sized(sideOf('eigenvalues', v), 1),
     time: decompositionTime(1),
@@ -245,7 +256,10 @@ export const MATRIX_WORDS: readonly Word[] = [
     name: 'eigenvectors',
     acceleratorWork: 'decomposition',
     doc: 'The eigenvectors of a symmetric matrix as columns, in the order of `eigenvalues`: at most `count`, or all for 0. In each column, the component with the largest absolute value is positive (the first one, if several are equal within 1e-6). The eigenvectors of `g @ transpose(g)` are the left singular vectors of `g`.',
-    params: [VECTOR_PARAM, { name: 'count', takes: 'number', default: 0 }],
+    params: [
+      SYMMETRIC,
+      { name: 'count', takes: 'count', default: 0, doc: 'The number of leading eigenvectors; 0 stands for all.' },
+    ],
     gives: 'vector',
     shape: ([v, count]: [Outline?, number?]) => {
       const side = sideOf('eigenvectors', v);
@@ -260,7 +274,7 @@ export const MATRIX_WORDS: readonly Word[] = [
   {
     name: 'diagonal',
     doc: 'The diagonal of a square matrix, as a vector. Its `sum` is the trace.',
-    params: [VECTOR_PARAM],
+    params: [{ ...MATRIX_PARAM, doc: 'A square matrix.' }],
     gives: 'vector',
     shape: ([v]: [Outline?]) => sized(sideOf('diagonal', v), 1),
     start: writing((out, _host, v: Tensor) => {

@@ -9,9 +9,8 @@ import { checkAmong, startAverage } from './average.ts';
 import { itemOf } from './folds.ts';
 import { type Outbox, sendingCall } from './outbox.ts';
 import { trainingOf } from './training.ts';
-import type { Host, Word, WordParam } from './word.ts';
+import { type Host, SENT_PARAM, type Word } from './word.ts';
 
-const VALUE: WordParam = { name: 'v', takes: 'value' };
 const SENDS: Pick<Word, 'gives' | 'in' | 'keepsState' | 'time' | 'memory'> = {
   gives: 'same',
   in: ['optimizer'],
@@ -24,15 +23,42 @@ const SENDS: Pick<Word, 'gives' | 'in' | 'keepsState' | 'time' | 'memory'> = {
 export const AVERAGE: Word = {
   ...SENDS,
   name: 'average',
-  doc: "The mean over the workers, by an all-reduce, with their compressor, attack and aggregator. `among: 8` averages in groups of 8 consecutive workers, and `group: key` among the workers with the same key. `weight` is this worker's weight; with 0 it sends nothing, and downloads the mean if it later computes with it. An aggregator without a weighted form treats all senders equally. With `delay: 1` no worker waits, and the call returns the mean of its previous call, or 0 at first. `only: mask` sends and averages the components at which a common mask is not 0, and leaves the others unchanged. `deadline: 2 s` excludes the workers that arrive more than 2 s after the first; 0 s waits for all.",
+  doc: 'The mean over the workers, by an all-reduce, with their compressor, attack and aggregator.',
   params: [
-    VALUE,
-    { name: 'among', takes: 'number', default: 0 },
-    { name: 'weight', takes: 'number', default: 1 },
-    { name: 'delay', takes: 'number', default: 0 },
-    { name: 'group', takes: 'number', default: 0 },
-    { name: 'only', takes: 'value', default: 1, isCommon: true },
-    { name: 'deadline', takes: 'time', default: 0 },
+    SENT_PARAM,
+    {
+      name: 'among',
+      takes: 'count',
+      default: 0,
+      doc: 'Averages in groups of this many consecutive workers. It must divide `workers`; 0 stands for all.',
+    },
+    {
+      name: 'weight',
+      takes: 'real',
+      default: 1,
+      min: 0,
+      doc: "This worker's weight. With 0 it sends nothing, and downloads the mean if it later computes with it. An aggregator without a weighted form treats all senders equally.",
+    },
+    {
+      name: 'delay',
+      takes: 'count',
+      default: 0,
+      doc: 'With 1, no worker waits, and the call returns the mean of its previous call, or 0 at first. Larger values return older means.',
+    },
+    { name: 'group', takes: 'real', default: 0, doc: 'A key: the mean is among the workers with the same key.' },
+    {
+      name: 'only',
+      takes: 'value',
+      default: 1,
+      isCommon: true,
+      doc: 'A mask that is the same on all workers. Only the components at which it is not 0 are sent and averaged; the others stay unchanged.',
+    },
+    {
+      name: 'deadline',
+      takes: 'time',
+      default: 0,
+      doc: 'Excludes the workers that arrive more than this time after the first; 0 s waits for all.',
+    },
   ],
   sends: 'average',
   aggregates: true,
@@ -110,7 +136,7 @@ export const MESSAGE_WORDS: readonly Word[] = [
     aggregates: true,
     isBidirectional: true,
     doc: 'The weighted mean of this worker and its neighbours on the network, W v, with Metropolis weights. It sends a message over every link. On one-way links, use `push`.',
-    params: [VALUE],
+    params: [SENT_PARAM],
     sends: 'neighbours',
     place: () => 'own',
     startAll(site) {
@@ -137,7 +163,7 @@ export const MESSAGE_WORDS: readonly Word[] = [
     name: 'push',
     recipients: 'along each link',
     doc: 'Divides the value equally among this worker and the workers that its links lead to, and returns the sum of the shares that arrive: P v with a column-stochastic P, as in push-sum. It sends a message along every link.',
-    params: [VALUE],
+    params: [SENT_PARAM],
     sends: 'neighbours',
     place: () => 'own',
     startAll(site) {
@@ -178,7 +204,7 @@ export const MESSAGE_WORDS: readonly Word[] = [
     name: 'receive',
     isPointToPoint: true,
     doc: 'The value that the worker `from` has. Each worker gets one message, over the path between the two, or none from itself.',
-    params: [VALUE, { name: 'from', takes: 'number' }],
+    params: [SENT_PARAM, { name: 'from', takes: 'count', doc: 'The index of the sender, below `workers`.' }],
     sends: 'neighbours',
     place: () => 'own',
     startAll: (site) =>
@@ -200,7 +226,7 @@ export const MESSAGE_WORDS: readonly Word[] = [
     ...SENDS,
     name: 'gather',
     doc: 'The values of all workers, by an all-gather, with their compressor and attack. Arithmetic applies to each of them, and `over: workers` or an aggregator combines them.',
-    params: [VALUE],
+    params: [SENT_PARAM],
     sends: 'gather',
     givesGathered: true,
     place: () => 'common',

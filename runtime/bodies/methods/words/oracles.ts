@@ -32,7 +32,7 @@ const rowsIn = ({ data, rows, columns }: Tensor): Float64Array[] =>
 const drawing = (name: string, doc: string, purpose: string, draw: 'draw' | 'startPoint'): Word => ({
   name,
   doc,
-  params: [{ name: 'count', takes: 'number' }],
+  params: [{ name: 'count', takes: 'count', min: 1, doc: 'The number of points.' }],
   gives: 'vector',
   shape: ([count]: [number?], { problem }) => sized(problem?.models?.dimension, count),
   time: (_, { size }) => 60 * size,
@@ -61,7 +61,10 @@ const derivative = (
 ): Word => ({
   name,
   doc,
-  params: ['weights', 'points'].map((param) => ({ name: param, takes: 'vector' })),
+  params: [
+    { name: 'weights', takes: 'vector', doc: 'All weights of the model, such as `x`.' },
+    { name: 'points', takes: 'vector', doc: 'A matrix with a point in each column.' },
+  ],
   gives: 'vector',
   shape: ([weights, points]: [Outline?, Outline?], around) => {
     checkWholeModel(name, weights, around.dimension);

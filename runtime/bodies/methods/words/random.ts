@@ -8,12 +8,14 @@ import { givenShape, SHAPE_PARAMS, shaped } from './vectors.ts';
 import { type Outline, type Site, sized, type Word, type WordParam } from './word.ts';
 
 const OPTIONS: readonly WordParam[] = [
-  { name: 'shared', takes: 'boolean', default: false },
-  { name: 'fixed', takes: 'boolean', default: false },
+  {
+    name: 'shared',
+    takes: 'boolean',
+    default: false,
+    doc: 'Whether all workers draw the same values, without communication.',
+  },
+  { name: 'fixed', takes: 'boolean', default: false, doc: 'Whether the values are drawn only once.' },
 ];
-
-const SHARED =
-  'With `shared: true`, all workers draw the same values, without communication. With `fixed: true`, it is drawn once.';
 
 /** The shared stream is that of the random times of built-in methods, so that a body can have the same times. */
 const streamOf = ({ host, worker }: Site, isShared: boolean, isFixed: boolean): RandomStream =>
@@ -31,7 +33,7 @@ const COMMON: Pick<Word, 'place' | 'isRandom' | 'keepsState' | 'in'> = {
 const ofComponents = (name: 'normal' | 'uniform', what: string): Word => ({
   ...COMMON,
   name,
-  doc: `A vector of ${what}: with the shape of \`x\`, or with the given rows and columns. ${SHARED}`,
+  doc: `A vector of ${what}: with the shape of \`x\`, or with the given rows and columns.`,
   params: [...SHAPE_PARAMS, ...OPTIONS],
   gives: 'vector',
   shape: givenShape,
@@ -59,8 +61,8 @@ export const RANDOM_WORDS: readonly Word[] = [
   {
     ...COMMON,
     name: 'permutation',
-    doc: `A vector of the numbers from 0 to \`count - 1\` in a random order. ${SHARED}`,
-    params: [{ name: 'count', takes: 'number' }, ...OPTIONS],
+    doc: 'A vector of the numbers from 0 to `count - 1` in a random order.',
+    params: [{ name: 'count', takes: 'count', min: 1, doc: 'The length of the permutation.' }, ...OPTIONS],
     gives: 'vector',
     shape: ([count]: [number?]) => sized(count, 1),
     time: ([, , isFixed]: unknown[], { size }) => (isFixed ? 0 : 20 * size),
@@ -82,8 +84,12 @@ export const RANDOM_WORDS: readonly Word[] = [
   {
     ...COMMON,
     name: 'categorical',
-    doc: `A vector of \`count\` indices, drawn with replacement and with probabilities proportional to \`weights\`. ${SHARED}`,
-    params: [{ name: 'weights', takes: 'vector' }, { name: 'count', takes: 'number', default: 1 }, ...OPTIONS],
+    doc: 'A vector of `count` indices, drawn with replacement and with probabilities proportional to `weights`.',
+    params: [
+      { name: 'weights', takes: 'vector', doc: 'Finite, non-negative weights that are not all 0.' },
+      { name: 'count', takes: 'count', default: 1, min: 1, doc: 'The number of draws.' },
+      ...OPTIONS,
+    ],
     gives: 'vector',
     shape: ([, count]: [Outline?, number?]) => sized(count, 1),
     time: ([, , , isFixed]: unknown[], { size }) => (isFixed ? 0 : 30 * size),
@@ -104,7 +110,7 @@ export const RANDOM_WORDS: readonly Word[] = [
   {
     ...COMMON,
     name: 'random',
-    doc: `One uniform number from 0 to 1. ${SHARED}`,
+    doc: 'One uniform number from 0 to 1.',
     params: OPTIONS,
     gives: 'number',
     range: () => 1,

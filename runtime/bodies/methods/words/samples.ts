@@ -14,8 +14,8 @@ export type Data = BoundKind<DatasetDescriptor>;
 /** The samples of the current gradient, or all of them for the metric. */
 export type Batch = SelectedSamples;
 
-const DATA: WordParam = { name: 'data', takes: 'dataset' };
-const BATCH: WordParam = { name: 'batch', takes: 'number', default: 1 };
+const DATA: WordParam = { name: 'data', takes: 'dataset', doc: 'The data set, such as `digits`.' };
+const BATCH: WordParam = { name: 'batch', takes: 'count', default: 1, doc: 'The number of samples; 0 stands for all.' };
 
 const READERS: Word['in'] = ['optimizer', 'problem'];
 
@@ -91,8 +91,8 @@ export const SAMPLE_WORDS: readonly Word[] = [
     name: 'oneHot',
     doc: 'One-hot encoding: a matrix with one row per label, with 1 in the column of its class.',
     params: [
-      { name: 'labels', takes: 'vector' },
-      { name: 'classes', takes: 'number' },
+      { name: 'labels', takes: 'vector', doc: 'Class indices, from 0 and below `classes`.' },
+      { name: 'classes', takes: 'count', min: 1, doc: 'The number of classes.' },
     ],
     gives: 'vector',
     shape: ([labels, classes]: [Outline?, number?]) => sized(labels && labels.rows * labels.columns, classes),

@@ -3,7 +3,7 @@ import { Matrix, SingularValueDecomposition } from 'ml-matrix';
 import { reshape, type Tensor } from '../tensor.ts';
 import { addMatrix, matrixOf } from './matrices.ts';
 import { writing } from './vectors.ts';
-import { type Outline, sized, VECTOR_PARAM, type Word } from './word.ts';
+import { MATRIX_PARAM, type Outline, sized, type Word } from './word.ts';
 
 /** Fraction of the largest singular value below which one is rounding error. */
 const NEGLIGIBLE = 1e-12;
@@ -57,7 +57,7 @@ export const SVD_WORDS: readonly Word[] = [
     name: 'polar',
     acceleratorWork: 'decomposition',
     doc: 'The orthogonal factor `U @ transpose(V)` of the singular value decomposition, which Muon approximates. Singular values below 1e-12 times the largest one are dropped.',
-    params: [VECTOR_PARAM],
+    params: [MATRIX_PARAM],
     gives: 'vector',
     time,
     start: writing((out, _host, v: Tensor) => write(reshape(out, v.rows, v.columns), decomposed(v, 0, 0), false)),
@@ -67,7 +67,10 @@ export const SVD_WORDS: readonly Word[] = [
     name: 'pinv',
     acceleratorWork: 'decomposition',
     doc: 'The pseudoinverse: `pinv(a) @ b` is the least-squares solution of `a @ w = b`. Singular values up to `cutoff`, or below 1e-12 times the largest one, are dropped.',
-    params: [VECTOR_PARAM, { name: 'cutoff', takes: 'number', default: 0 }],
+    params: [
+      MATRIX_PARAM,
+      { name: 'cutoff', takes: 'real', default: 0, min: 0, doc: 'The largest singular value that is treated as 0.' },
+    ],
     gives: 'vector',
     shape: ([v]: [Outline?]) => sized(v?.columns, v?.rows),
     time,

@@ -4,7 +4,7 @@ import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { dataSmoothness } from '../../../training/objective/smoothness.ts';
 import { itemOf } from './folds.ts';
 import { trainingOf } from './training.ts';
-import type { Word } from './word.ts';
+import { WORKER_PARAM, type Word } from './word.ts';
 
 function ofLoss({ problem, facts }: Setting, worker?: number): number {
   const value = problem.smoothness?.(worker) ?? (worker === undefined || !problem.local ? facts.smoothness : undefined);
@@ -40,7 +40,7 @@ function constantWords(
       ...common,
       name: `${name}Of`,
       doc: `The \`${name}\` on the samples of one worker. It sends nothing.`,
-      params: [{ name: 'worker', takes: 'number' }],
+      params: [WORKER_PARAM],
     },
   ];
 }

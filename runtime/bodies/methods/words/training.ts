@@ -23,8 +23,13 @@ export const GRADIENT_AT: Word = {
   evaluates: 'gradient',
   doc: "This worker's gradient at a point. It takes one `computeTime`. Calls in one step use the same batch, unless they have `fresh: true`.",
   params: [
-    { name: 'point', takes: 'vector' },
-    { name: 'fresh', takes: 'boolean', default: false },
+    { name: 'point', takes: 'vector', doc: 'All weights of the model, such as `x`.' },
+    {
+      name: 'fresh',
+      takes: 'boolean',
+      default: false,
+      doc: 'Whether to draw a new batch instead of reusing the batch of this step.',
+    },
   ],
   gives: 'vector',
   shape: ([at]: [Outline?], { dimension }) => {

@@ -17,10 +17,9 @@ import {
   type WordParam,
 } from './word.ts';
 
-/** 0 stands for the shape of `x`. */
 export const SHAPE_PARAMS: readonly WordParam[] = [
-  { name: 'rows', takes: 'number', default: 0 },
-  { name: 'columns', takes: 'number', default: 1 },
+  { name: 'rows', takes: 'count', default: 0, doc: 'The number of rows; 0 stands for the shape of `x`.' },
+  { name: 'columns', takes: 'count', default: 1, min: 1, doc: 'The number of columns, if `rows` is given.' },
 ];
 
 export const shaped = (out: Tensor, { part }: Host, rows: number, columns: number): Float64Array =>
@@ -170,7 +169,7 @@ export const VECTOR_WORDS: readonly Word[] = [
   {
     name: 'identity',
     doc: 'The identity matrix with the given number of rows.',
-    params: [{ name: 'rows', takes: 'number' }],
+    params: [{ name: 'rows', takes: 'count', min: 1, doc: 'The number of rows and columns.' }],
     gives: 'vector',
     shape: ([rows]: [number?]) => sized(rows, rows),
     start: writing((out, _host, rows: number) => {
@@ -182,7 +181,7 @@ export const VECTOR_WORDS: readonly Word[] = [
     name: 'vector',
     joinsItems: 'stack',
     doc: 'The vector with the numbers of a list: `vector([1, 4])`.',
-    params: [{ name: 'list', takes: 'numbers' }],
+    params: [{ name: 'list', takes: 'numbers', doc: 'The components.' }],
     gives: 'vector',
     shape: ([list]: [number[]?]) => sized(list?.length, 1),
     start: writing((out, _host, list: readonly number[]) => reshape(out, list.length, 1).set(list)),
@@ -190,7 +189,15 @@ export const VECTOR_WORDS: readonly Word[] = [
   {
     name: 'largest',
     doc: 'A top-k mask: 1 for the given fraction of components with the largest absolute values, and 0 elsewhere.',
-    params: [VECTOR_PARAM, { name: 'share', takes: 'number' }],
+    params: [
+      VECTOR_PARAM,
+      {
+        name: 'share',
+        takes: 'fraction',
+        rangeHint: 'to keep k components, write `largest(v, k / length(v))`',
+        doc: 'The fraction of the components to keep, such as `1%`.',
+      },
+    ],
     gives: 'vector',
     time: perComponent(25),
     start() {
@@ -224,7 +231,11 @@ export const VECTOR_WORDS: readonly Word[] = [
   {
     name: 'reshape',
     doc: 'The components, row after row, as a matrix of this shape. Missing ones are 0, and extra ones are dropped: `reshape(v, 3)` has the first three.',
-    params: [VECTOR_PARAM, { name: 'rows', takes: 'number' }, { name: 'columns', takes: 'number', default: 1 }],
+    params: [
+      VECTOR_PARAM,
+      { name: 'rows', takes: 'count', min: 1, doc: 'The number of rows of the result.' },
+      { name: 'columns', takes: 'count', default: 1, min: 1, doc: 'The number of columns of the result.' },
+    ],
     gives: 'vector',
     shape: ([, rows, columns]: [Outline?, number?, number?]) => sized(rows, columns),
     start: writing((out, _host, { data }: Tensor, rows: number, columns: number) =>
@@ -240,7 +251,10 @@ export const VECTOR_WORDS: readonly Word[] = [
     name: 'hstack',
     concatenates: true,
     doc: 'The columns of `a`, followed by those of `b`. Both must have the same number of rows.',
-    params: ['a', 'b'].map((name) => ({ name, takes: 'vector' })),
+    params: [
+      { name: 'a', takes: 'vector', doc: 'The left columns.' },
+      { name: 'b', takes: 'vector', doc: 'The right columns, with as many rows as `a`.' },
+    ],
     gives: 'vector',
     shape: ([a, b]: [Outline?, Outline?]) => a && b && stackedShape(a, b),
     time: perComponent(2),
@@ -262,7 +276,7 @@ export const VECTOR_WORDS: readonly Word[] = [
   {
     name: 'stopGradient',
     doc: 'The same value, which automatic differentiation treats as a constant, like `detach` in PyTorch. `v + stopGradient(sign(v) - v)` is a straight-through estimator.',
-    params: [{ name: 'v', takes: 'value' }],
+    params: [{ name: 'v', takes: 'value', doc: 'The value through which no gradient flows.' }],
     gives: 'same',
     in: ['problem'],
     start: () => (v: Tensor | number) => v,

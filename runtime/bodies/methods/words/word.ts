@@ -7,14 +7,11 @@ import type { Setting } from '../../../api/method.ts';
 import type { OracleName } from '../../../api/oracles.ts';
 import type { GradientOrigin, Layer, ProblemFacts } from '../../../api/problem.ts';
 import type { RandomStream } from '../../../api/random.ts';
+import type { FunctionParam } from '../../../base/expr/function-param.ts';
 import type { Shape, Tensor } from '../tensor.ts';
 import type { Batch, Data } from './samples.ts';
 
-export interface WordParam {
-  readonly name: string;
-  /** `value`: a vector or a number. `numbers`: a list of them. */
-  readonly takes: 'vector' | 'value' | 'number' | 'numbers' | 'boolean' | 'time' | 'dataset' | 'group';
-  readonly default?: number | boolean;
+export interface WordParam extends FunctionParam {
   /** Whether it takes the values of all workers at once. Otherwise the word is applied to each gathered value. */
   readonly isGathered?: true;
   /** Whether all workers must pass the same value. */
@@ -253,4 +250,11 @@ export const perComponent =
 export const sortingTime = ({ size, count }: CallSize, length: number): number =>
   8 * size * count * Math.log2(length + 1);
 
-export const VECTOR_PARAM: WordParam = { name: 'v', takes: 'vector' };
+export const VECTOR_PARAM: WordParam = { name: 'v', takes: 'vector', doc: 'A vector or a matrix.' };
+export const MATRIX_PARAM: WordParam = { ...VECTOR_PARAM, doc: 'A matrix; a vector is a single column.' };
+export const SENT_PARAM: WordParam = { name: 'v', takes: 'value', doc: 'The vector or number that this worker sends.' };
+export const WORKER_PARAM: WordParam = {
+  name: 'worker',
+  takes: 'count',
+  doc: 'The index of a worker, below `workers`.',
+};

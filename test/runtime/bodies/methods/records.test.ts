@@ -22,7 +22,9 @@ describe('derivatives equal finite differences', () => {
     [-0.8, 1.7, 3.1],
   ];
   const counts = [
-    ...FUNCTIONS.filter(({ ofList }) => !ofList).map(({ name, maxArgs }) => [name, Math.min(maxArgs, 3)] as const),
+    ...FUNCTIONS.filter(({ ofList }) => !ofList).map(
+      ({ name, params }) => [name, params.at(-1)?.isVariadic ? 3 : params.length] as const,
+    ),
     ...['+', '-', '*', '/', '^', 'mod', 'div', '<'].map((name) => [name, 2] as const),
     ...['square', 'negated'].map((name) => [name, 1] as const),
   ];

@@ -78,11 +78,11 @@ export function randomBody(random: RandomStream): RandomBody {
       return infix(name, name === '^' ? withPositiveZero(a) : a, ['/', 'div'].includes(name) ? withPositiveZero(b) : b);
     }
     if (choice < 9) {
-      const { name, minArgs } = pick(
+      const { name, params } = pick(
         random,
         ELEMENTWISE.filter((one) => isAllowed(one.name)),
       );
-      const args = argumentsOf(name, minArgs);
+      const args = argumentsOf(name, params.length);
       return applied(name, `${name}(${args.map(({ text }) => text).join(', ')})`, args);
     }
     if (choice === 9) {
