@@ -5,6 +5,7 @@
 import { AstUtils, DocumentState, type LangiumDocument, type LangiumSharedCoreServices, type URI } from 'langium';
 import type { AnyDescriptor, Catalog, Param } from '../runtime/api/descriptor.ts';
 import { TextError } from '../runtime/base/text/decode-text.mjs';
+import { isActive } from './active-documents.ts';
 import type { Catalogs } from './catalogs.ts';
 import { createDataReader, type FileValue, type ReadFile, readModel } from './data-reader.ts';
 import * as ast from './generated/ast.ts';
@@ -32,18 +33,26 @@ export function fileTextsOf(document: LangiumDocument): FileTexts | undefined {
 }
 
 export function readDataFiles(shared: LangiumSharedCoreServices, catalogs: Catalogs): void {
-  const { DocumentBuilder, FileSystemProvider } = shared.workspace;
+  const { DocumentBuilder, FileSystemProvider, LangiumDocuments } = shared.workspace;
   const isEditor = (shared as { readonly lsp?: { readonly Connection?: unknown } }).lsp?.Connection !== undefined;
   const readSlowly = createSlowReader(shared);
   const read = createDataReader(FileSystemProvider);
+  const withoutModels = new WeakSet<LangiumDocument>();
   DocumentBuilder.onBuildPhase(DocumentState.Linked, async (documents) => {
-    for (const document of documents) {
+    // A document becomes active without a build of its own when an open one imports it.
+    const activated = LangiumDocuments.all.filter((one) => withoutModels.has(one) && isActive(shared, one.uri));
+    for (const document of new Set([...documents, ...activated])) {
+      withoutModels.delete(document);
       const texts = new Map<string, FileValue>();
       const before = readBefore.get(document);
       const now = new Map<string, ReadFile>();
       for (const { uri, param } of pathsOfData(document, catalogs(document))) {
         const address = uri.toString();
         if (texts.has(address)) continue;
+        if (param?.isTorch && !isActive(shared, document.uri)) {
+          withoutModels.add(document);
+          continue;
+        }
         const earlier = before?.get(address);
         const readNow = (): Promise<ReadFile> =>
           param?.isTorch

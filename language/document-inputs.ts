@@ -5,27 +5,13 @@ import { type LangiumDocument, type LangiumDocuments, type URI, UriUtils } from 
 import type { Catalog } from '../runtime/api/descriptor.ts';
 import type { RunInput } from '../runtime/api/run-input.ts';
 import { type FileTexts, fileTextsOf, pathsOfData } from './data-files.ts';
-import type { Model } from './generated/ast.ts';
-import { importedUri } from './semantics/names/imported-uri.ts';
+import { withImports } from './with-imports.ts';
 
 /** Longer data files are recorded by their hash, because every stored run has a copy. */
 const MOST_CHARACTERS = 100_000;
 
 /** By the files of a document, which stay the same object until one changes, and by address. */
 const hashes = new WeakMap<FileTexts, Map<string, string>>();
-
-/** The document, followed by all that it imports, directly or not. */
-export function withImports(main: LangiumDocument, documents: LangiumDocuments): readonly LangiumDocument[] {
-  const found = new Set([main]);
-  for (const document of found) {
-    for (const entry of (document.parseResult.value as Model).imports) {
-      const uri = importedUri(entry, entry.file?.$refText);
-      const imported = uri && documents.getDocument(uri);
-      if (imported) found.add(imported);
-    }
-  }
-  return [...found];
-}
 
 /** Imports first. Files that are missing or unreadable are left out. */
 export function documentInputs(main: LangiumDocument, documents: LangiumDocuments, catalog: Catalog): RunInput[] {

@@ -2,6 +2,7 @@
 import { DocumentState, type URI } from 'langium';
 import type { Catalog } from '../runtime/api/descriptor.ts';
 import type { PlannedFile, StoppedExperiment } from '../runtime/api/plan.ts';
+import { activate } from './active-documents.ts';
 import { type Analysis, analysisOf } from './analyze.ts';
 import { type Catalogs, toCatalogs } from './catalogs.ts';
 import type { SynclineServices } from './module.ts';
@@ -38,6 +39,7 @@ export async function analyzeOpened(
   const catalogs = toCatalogs(given);
   const { WorkspaceManager, WorkspaceLock, LangiumDocuments, DocumentBuilder } = shared.workspace;
   await WorkspaceManager.ready;
+  await activate(shared, uri);
   for (;;) {
     await slowReads();
     // Before the lock is taken, because the build of a newer text needs it too.

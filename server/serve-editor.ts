@@ -3,6 +3,7 @@ import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { createConnection, ProposedFeatures } from 'vscode-languageserver/node';
+import { trackActiveDocuments } from '../language/active-documents.ts';
 import { type Catalogs, rebuildAll } from '../language/catalogs.ts';
 import { useModels } from '../language/data-reader.ts';
 import { faultLog, type LogFault } from '../language/guarded-lock.ts';
@@ -85,6 +86,7 @@ export function serveEditor(args: readonly string[]): void {
     nWorkers: Math.max(1, availableParallelism() - 1),
   });
   const { shared } = server.services;
+  trackActiveDocuments(shared);
   shared.workspace.DocumentBuilder.onUpdate(createIdleCollector());
   shared.lsp.LanguageServer.onInitialize(({ workspaceFolders, rootUri, initializationOptions }) => {
     folders = workspaceFolders?.map(({ uri }) => uri) ?? (rootUri ? [rootUri] : []);

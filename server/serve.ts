@@ -4,6 +4,7 @@ import { DocumentState, type FileSystemProvider, type Module, URI } from 'langiu
 import type { LangiumSharedServices, PartialLangiumSharedServices } from 'langium/lsp';
 import { startLanguageServer } from 'langium/lsp';
 import type { Connection } from 'vscode-languageserver';
+import { activate } from '../language/active-documents.ts';
 import type { Delegate } from '../language/background/portable-work.ts';
 import type { Catalogs } from '../language/catalogs.ts';
 import { fileAccessOf } from '../language/data-reader.ts';
@@ -72,6 +73,8 @@ export function prepareServer(host: ServerHost): { readonly services: SynclineSe
   connection.onRequest(INPUTS_REQUEST, async ({ uri }: { uri: string }) => {
     flush();
     await shared.workspace.WorkspaceManager.ready;
+    // The editor shows a run of this file, and compares its models with the current ones.
+    await activate(shared, URI.parse(uri));
     const { LangiumDocuments, DocumentBuilder } = shared.workspace;
     if (LangiumDocuments.hasDocument(URI.parse(uri)))
       await DocumentBuilder.waitUntil(DocumentState.Validated, URI.parse(uri));

@@ -7,7 +7,7 @@ import type { LangiumSharedServices } from 'langium/lsp';
 import { type ClientCapabilities, CodeLensRefreshRequest, type Connection } from 'vscode-languageserver';
 import type { Catalogs } from '../language/catalogs.ts';
 import { fileTextsOf } from '../language/data-files.ts';
-import { withImports } from '../language/document-inputs.ts';
+import { withImports } from '../language/with-imports.ts';
 
 /** Has the `uris` of documents. Only sent for those whose inputs the editor has asked for. */
 export const INPUTS_NOTIFICATION = 'syncline/inputsChanged';

@@ -10,7 +10,7 @@ import { DocumentState, type LangiumDocument, type URI, UriUtils } from 'langium
 import type { LangiumSharedServices } from 'langium/lsp';
 import { FileChangeType, type FileEvent } from 'vscode-languageserver';
 import { fileTextsOf } from '../language/data-files.ts';
-import { withImports } from '../language/document-inputs.ts';
+import { withImports } from '../language/with-imports.ts';
 import { filePath } from './file-path.ts';
 
 /** ms. */

@@ -1,6 +1,7 @@
 """The convolutional network of the BGMD paper (1,163,978 weights) on Fashion-MNIST."""
 
 import torch
+from download import load
 from torch import Tensor, nn
 from torch.utils.data import TensorDataset
 
@@ -24,9 +25,7 @@ def model() -> nn.Module:
 
 
 def data() -> tuple[TensorDataset, TensorDataset]:
-    from torchvision.datasets import FashionMNIST
-
-    train, test = (FashionMNIST("data", train=is_train, download=True) for is_train in (True, False))
+    train, test = (load("FashionMNIST", train=is_train) for is_train in (True, False))
     std, mean = torch.std_mean(train.data.float())
 
     def normalized(images: Tensor, labels: Tensor) -> TensorDataset:

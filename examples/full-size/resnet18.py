@@ -1,5 +1,6 @@
 """ResNet-18 with group normalization (11,173,962 weights) on CIFAR-10, without data augmentation."""
 
+from download import load
 from torch import Tensor, nn
 from torch.utils.data import Dataset
 
@@ -34,12 +35,12 @@ def model() -> nn.Module:
 
 
 def data() -> tuple[Dataset, Dataset]:
-    from torchvision import datasets, transforms
+    from torchvision import transforms
 
     normalize = transforms.Compose([transforms.ToTensor(), transforms.Normalize(MEAN, STD)])
     return (
-        datasets.CIFAR10("data", train=True, transform=normalize, download=True),
-        datasets.CIFAR10("data", train=False, transform=normalize, download=True),
+        load("CIFAR10", train=True, transform=normalize),
+        load("CIFAR10", train=False, transform=normalize),
     )
 
 

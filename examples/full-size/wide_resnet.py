@@ -1,5 +1,6 @@
 """WideResNet-28-10 (Zagoruyko and Komodakis, 2016; 36,536,884 weights) on CIFAR-100, with random crops and flips."""
 
+from download import load
 from torch import Tensor, nn
 from torch.utils.data import Dataset
 
@@ -42,13 +43,13 @@ def model() -> nn.Module:
 
 
 def data() -> tuple[Dataset, Dataset]:
-    from torchvision import datasets, transforms
+    from torchvision import transforms
 
     normalize = [transforms.ToTensor(), transforms.Normalize((0.507, 0.487, 0.441), (0.267, 0.256, 0.276))]
     augment = [transforms.RandomCrop(32, padding=4, padding_mode="reflect"), transforms.RandomHorizontalFlip()]
     return (
-        datasets.CIFAR100("data", train=True, transform=transforms.Compose(augment + normalize), download=True),
-        datasets.CIFAR100("data", train=False, transform=transforms.Compose(normalize), download=True),
+        load("CIFAR100", train=True, transform=transforms.Compose(augment + normalize)),
+        load("CIFAR100", train=False, transform=transforms.Compose(normalize)),
     )
 
 

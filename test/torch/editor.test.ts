@@ -1,5 +1,6 @@
 /** The language server with a real PyTorch. */
 import assert from 'node:assert/strict';
+import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Diagnostic } from 'vscode-languageserver';
@@ -50,6 +51,69 @@ describe('a PyTorch model in the editor', () => {
       const [{ message, relatedInformation: [{ location }] = [] }] = await finds('python/model');
       assert.match(String(message), /^ZeroDivisionError/);
       assert.deepEqual([location.uri, location.range.start.line], [uriOf('model.py'), 1]);
+    } finally {
+      server.child.kill();
+      await server.closed;
+    }
+  });
+});
+
+describe('a folder with PyTorch models in the editor', () => {
+  const marking = (name: string): string => `open("${name}.marker", "w").close()\nraise ValueError("${name} ran")\n`;
+  const training = (problem: string): string =>
+    `experiment a {\n  train ${problem} with sgd(lr: rate) for 2 steps\n  expect own > 0\n}\n`;
+  const RATE = 'let rate = 0.1\n';
+  const IMPORTS_RATE = 'import "./rate.syncline"\n';
+  const OPENED = `import "./library.syncline"\n${RATE}${training('shared')}`;
+  const { folder } = trustedFolder({
+    ...Object.fromEntries(['closed', 'imported', 'run'].map((name) => [`${name}.py`, marking(name)])),
+    'rate.syncline': RATE,
+    'closed.syncline': IMPORTS_RATE + training('fromTorch("./closed.py")'),
+    'run.syncline': IMPORTS_RATE + training('fromTorch("./run.py")'),
+    'library.syncline': 'problem shared = fromTorch("./imported.py")\n',
+    'opened.syncline': OPENED,
+  });
+  const uriOf = (name: string): string => pathToFileURL(path.join(folder, name)).href;
+
+  it('runs only the Python of files that are open, imported by an open file, or run', async () => {
+    const server = startServer(['--stdio']);
+    const open = (name: string, text: string): void =>
+      server.notify('textDocument/didOpen', {
+        textDocument: { uri: uriOf(name), languageId: 'syncline', version: 1, text },
+      });
+    // A plan waits for all Python processes that have started.
+    const markersAfterPlanOf = async (name: string): Promise<string[]> => {
+      await server.request('syncline/plan', { uri: uriOf(name) });
+      return readdirSync(folder)
+        .filter((file) => file.endsWith('.marker'))
+        .sort();
+    };
+    try {
+      const workspaceFolders = [{ uri: uriOf(''), name: 'folder' }];
+      await server.request('initialize', {
+        capabilities: {},
+        workspaceFolders,
+        initializationOptions: { trusted: true },
+      });
+      server.notify('initialized', {});
+      open('rate.syncline', RATE);
+      const isClosed = ({ uri }: { uri: string }): boolean => uri === uriOf('closed.syncline');
+      const published: { diagnostics: Diagnostic[] } = await server.notification(
+        'textDocument/publishDiagnostics',
+        isClosed,
+      );
+      assert.deepEqual(published.diagnostics, []);
+      // A rename checks all files that it changes.
+      const rename = {
+        textDocument: { uri: uriOf('rate.syncline') },
+        position: { line: 0, character: 5 },
+        newName: 'eta',
+      };
+      assert.match(JSON.stringify(await server.request('textDocument/rename', rename)), /closed\.syncline/);
+      assert.deepEqual(await markersAfterPlanOf('rate.syncline'), []);
+      open('opened.syncline', OPENED);
+      assert.deepEqual(await markersAfterPlanOf('rate.syncline'), ['imported.marker']);
+      assert.deepEqual(await markersAfterPlanOf('run.syncline'), ['imported.marker', 'run.marker']);
     } finally {
       server.child.kill();
       await server.closed;

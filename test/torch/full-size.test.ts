@@ -36,6 +36,7 @@ function combinedFile(): string {
 describe('the full-size experiments', () => {
   const { run } = trustedFolder({
     'all.syncline': combinedFile(),
+    'download.py': read('download.py'),
     'fashion_cnn.py': withGeneratedData('fashion_cnn.py', '1, 28, 28'),
     // These networks accept any image size.
     'wide_resnet.py': withGeneratedData('wide_resnet.py', '3, 8, 8'),
@@ -63,4 +64,21 @@ describe('the full-size experiments', () => {
       assert.notEqual(metrics.loss, start);
     });
   }
+});
+
+describe('a full-size experiment without its data', () => {
+  const { run } = trustedFolder({
+    ...Object.fromEntries(['bgmd.syncline', 'fashion_cnn.py', 'download.py'].map((name) => [name, read(name)])),
+    'torchvision.py': `class datasets:
+    def FashionMNIST(root, train=True, transform=None, download=False):
+        assert not download, "started a download"
+        raise RuntimeError("Dataset not found")
+`,
+  });
+
+  it('names the command that downloads them', async () => {
+    const { code, stderr } = await run('bgmd.syncline', 'noise');
+    assert.notEqual(code, 0);
+    assert.match(stderr, /run `python download.py FashionMNIST`/);
+  });
 });

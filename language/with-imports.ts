@@ -1,0 +1,17 @@
+/** Follows the imports of a document by their paths, which works before it is linked. */
+import type { LangiumDocument, LangiumDocuments } from 'langium';
+import type { Model } from './generated/ast.ts';
+import { importedUri } from './semantics/names/imported-uri.ts';
+
+/** The document, followed by all that it imports, directly or not. */
+export function withImports(main: LangiumDocument, documents: LangiumDocuments): readonly LangiumDocument[] {
+  const found = new Set([main]);
+  for (const document of found) {
+    for (const entry of (document.parseResult.value as Model).imports) {
+      const uri = importedUri(entry, entry.file?.$refText);
+      const imported = uri && documents.getDocument(uri);
+      if (imported) found.add(imported);
+    }
+  }
+  return [...found];
+}
