@@ -1,8 +1,12 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import type { SummaryRecord } from '../../runtime/api/run.ts';
+import { bundle } from '../bundles.ts';
+import { linesOf } from '../released/compare.ts';
+import { trustedFolder } from './run-model.ts';
 
 const RELEASE = 'test/released/e4844ecf';
 
@@ -23,5 +27,38 @@ describe('a checkpoint of a method that e4844ecf exported', () => {
     } finally {
       rmSync(folder, { recursive: true, force: true });
     }
+  });
+});
+
+describe('the checkpoints of version 0.5.0', () => {
+  const { folder, env, run } = trustedFolder({});
+  const read = (name: string): string => readFileSync(path.join(folder, name), 'utf8');
+  const execute = (program: string, args: readonly string[]): string =>
+    execFileSync(program, args, { cwd: folder, env, encoding: 'utf8', stdio: 'pipe' });
+  const python = (...args: string[]): string => execute(String(process.env.SYNCLINE_PYTHON), args);
+  before(() => cpSync('test/released/57547a43', folder, { recursive: true }));
+
+  it('a run on a device continues, with the same version of PyTorch', async function () {
+    const version = python('-c', 'from importlib.metadata import version; print(version("torch"))').trim();
+    if (version !== JSON.parse(read('results/offered.json')).torch) this.skip();
+    env.SYNCLINE_CHECKPOINTS = path.join(folder, 'results/checkpoints');
+    const { summaries, stderr } = await run('torch/model.syncline', 'device');
+    assert.ok(Math.abs(Number(summaries('device')[0]?.metrics.loss) - (1 + 0.99 ** 80) / 2) < 1e-9, stderr);
+    assert.ok(Number(read('torch/gradients.txt')) < 160, 'the run started again');
+  });
+
+  it('an exported script continues its curve', () => {
+    const files = ['--package', '--write', 'torch/method.py', '--script', 'torch/train.py'];
+    execute(process.execPath, [bundle('cli.cjs'), 'export', 'torch/model.syncline', 'exported', ...files]);
+    const options = ['--device', 'cpu', '--every', '3', '--points', '2', '--replay', '--steps', '9'];
+    python('torch/train.py', ...options, '--checkpoint', 'results/ranks', '--results', 'longer.jsonl');
+    const [stored, longer] = ['results/real.jsonl', 'longer.jsonl'].map((name) =>
+      (linesOf(read(name)) as SummaryRecord[]).find(({ type }) => type === 'summary'),
+    );
+    assert.ok(Math.abs(Number(longer?.metrics.loss) - (1 + 4 * 0.81 ** 9) / 2) < 1e-9);
+    // Measured times do not repeat, so the stored ones show that the run has continued.
+    const times = stored?.course?.values.wallClock;
+    assert.ok(times);
+    assert.deepEqual(longer?.course?.values.wallClock.slice(0, times.length), times);
   });
 });
