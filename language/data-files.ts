@@ -32,6 +32,11 @@ export function fileTextsOf(document: LangiumDocument): FileTexts | undefined {
   return known.get(document);
 }
 
+/** Lets a copy of a document see the files that were read for the original. */
+export function shareFileTexts(original: LangiumDocument, copy: LangiumDocument): void {
+  known.set(copy, known.get(original) ?? NONE);
+}
+
 export function readDataFiles(shared: LangiumSharedCoreServices, catalogs: Catalogs): void {
   const { DocumentBuilder, FileSystemProvider, LangiumDocuments } = shared.workspace;
   const isEditor = (shared as { readonly lsp?: { readonly Connection?: unknown } }).lsp?.Connection !== undefined;

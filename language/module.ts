@@ -113,7 +113,7 @@ function editorModule(
     lsp: {
       CompletionProvider: (services) => new SynclineCompletionProvider(services, catalogs, client),
       HoverProvider: () => new SynclineHoverProvider(catalogs, client),
-      SignatureHelp: (services) => new SynclineSignatureHelpProvider(() => services.parser.LangiumParser, catalogs),
+      SignatureHelp: (services) => new SynclineSignatureHelpProvider(services.parser, catalogs),
       SemanticTokenProvider: (services) => new SynclineSemanticTokenProvider(services, catalogs),
       CodeActionProvider: ({ shared }) => {
         const create = () => createSynclineServices(filesOf(shared), catalogs, {}, inBackground);

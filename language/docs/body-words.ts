@@ -27,6 +27,7 @@ export const BODY_WORDS: readonly BodyWord[] = [
   },
   {
     word: 'link',
+    isUsual: true,
     category: 'topology',
     summary: 'Connects two nodes: `<->` in both directions, `->` in one.',
     example: 'link gpu[0] <-> leaf[0] (bandwidth: 25 GB/s, latency: 300 ns)',
@@ -72,6 +73,7 @@ export const BODY_WORDS: readonly BodyWord[] = [
   },
   {
     word: 'step',
+    isUsual: true,
     category: 'algorithm',
     inStep: false,
     summary: 'Transfers that start together and read the values from before the step.',
@@ -106,6 +108,7 @@ export const BODY_WORDS: readonly BodyWord[] = [
   },
   {
     word: 'state',
+    isUsual: true,
     category: ['optimizer', 'compressor', 'aggregator', 'attack', 'problem'],
     summary:
       'Declares a vector that persists between steps, with its initial value; with a type, a scalar. In a problem, it declares weights; those marked with `maximizes` make the problem a game.',
@@ -114,6 +117,7 @@ export const BODY_WORDS: readonly BodyWord[] = [
   },
   {
     word: 'for',
+    isUsual: true,
     summary: 'Repeats the lines in braces for every value; several names are nested loops.',
     example: 'for r in 0 ..< n { … }\nfor r in neighbors(0), c in [1, 2] { … }',
     snippet: 'for ${1:i} in ${2:0 ..< n} {\n  $0\n}',
@@ -127,12 +131,14 @@ export const BODY_WORDS: readonly BodyWord[] = [
   },
   {
     word: 'if',
+    isUsual: true,
     summary: 'Runs the lines in braces if the condition holds; as a value `if a then b else c`.',
     example: 'if r > 0 { … } else { … }',
     snippet: 'if ${1:condition} {\n  $0\n}',
   },
   {
     word: 'let',
+    isUsual: true,
     summary: 'Declares a variable of the body; later lines can change it without `let`.',
     example: 'let half = n div 2\nhalf = half div 2',
     snippet: 'let ${1:name} = $0',

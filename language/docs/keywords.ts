@@ -318,6 +318,13 @@ export function keywordDoc(word: string, isInBody = false): KeywordDoc | undefin
   return [...ofBody, ...ALL].find((doc) => doc.word === word);
 }
 
+/** A word within a line. One that usually begins a line, as the collective after `for` does, has no snippet here. */
+export function innerKeywordDoc(word: string): KeywordDoc | undefined {
+  const inner = [...INNER_WORDS, ...BODY_INNER_WORDS].find((doc) => doc.word === word);
+  const other = keywordDoc(word);
+  return inner ?? (other && { ...other, snippet: undefined });
+}
+
 /** Replaces placeholders such as `$topology` by the first example of the catalog. */
 export function exampleOf({ example }: KeywordDoc, catalog: Catalog): string {
   const first = (category: Category) => catalog.kinds.find((kind) => kind.category === category)?.examples[0] ?? '';

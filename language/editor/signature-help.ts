@@ -1,6 +1,6 @@
 /** Signature help: all parameters of a call, with the current one marked. */
 
-import type { LangiumDocument, LangiumParser } from 'langium';
+import type { AstNode, LangiumDocument } from 'langium';
 import type { SignatureHelpProvider } from 'langium/lsp';
 import type { SignatureHelp, SignatureHelpOptions, SignatureHelpParams } from 'vscode-languageserver';
 import type { AnyDescriptor, Catalog } from '../../runtime/api/descriptor.ts';
@@ -18,25 +18,43 @@ import {
   type StatementOfKind,
   statementKindOf,
 } from '../semantics/expectation.ts';
+import { parameterText } from '../semantics/functions/param-types.ts';
+import { paramIn, type Signature, signaturesOfCall } from '../semantics/functions/signatures.ts';
 import { docOf } from '../semantics/names/doc-comment.ts';
 import { resolveName } from '../semantics/names/resolve.ts';
-import { argumentAt } from './completion/probe.ts';
+import { advance } from '../syntax/parser-state.ts';
+import { cursorSyntax, type ParserServices, PLACEHOLDER } from './cursor-syntax.ts';
 
 export class SynclineSignatureHelpProvider implements SignatureHelpProvider {
-  readonly signatureHelpOptions: SignatureHelpOptions = { triggerCharacters: ['('], retriggerCharacters: [',', ':'] };
-  private readonly parser: () => LangiumParser;
+  readonly signatureHelpOptions: SignatureHelpOptions = {
+    triggerCharacters: ['(', ','],
+    retriggerCharacters: [':', ')'],
+  };
+  private readonly parser: ParserServices;
   private readonly catalogs: Catalogs;
 
-  constructor(parser: () => LangiumParser, catalogs: Catalogs) {
+  constructor(parser: ParserServices, catalogs: Catalogs) {
     this.parser = parser;
     this.catalogs = catalogs;
   }
 
   provideSignatureHelp(document: LangiumDocument, { position }: SignatureHelpParams): SignatureHelp | undefined {
-    const { textDocument } = document;
-    const argument = argumentAt(this.parser(), document, textDocument.offsetAt(position));
-    return argument && signatureFor(argument, this.catalogs(document));
+    const innermost = nodeAtCursor(this.parser, document, document.textDocument.offsetAt(position));
+    for (let node = innermost; node; node = node.$container) {
+      const help = ast.isArgument(node) && signatureFor(node, this.catalogs(document));
+      if (help) return help;
+    }
+    return undefined;
   }
+}
+
+/** The node of the word at the cursor, of a placeholder if a value is missing there, or else of the token before it. */
+function nodeAtCursor(parser: ParserServices, document: LangiumDocument, offset: number): AstNode | undefined {
+  const rest = document.textDocument.getText().slice(offset);
+  const end = offset + (/^[ \t]*\w+/.exec(rest)?.[0].length ?? 0);
+  const syntax = cursorSyntax(parser, document, end);
+  const lacksValue = syntax && advance(syntax.state, 'ID', 'continues') !== undefined;
+  return syntax?.parseWith(lacksValue ? ` ${PLACEHOLDER}` : '', end)?.astNode;
 }
 
 function signatureFor(argument: ast.Argument, catalog: Catalog): SignatureHelp | undefined {
@@ -44,8 +62,27 @@ function signatureFor(argument: ast.Argument, catalog: Catalog): SignatureHelp |
   if (!ast.isCall(owner)) return statementSignature(owner, argument, catalog);
   const meaning = ast.isNameReference(owner.callee) ? resolveName(owner.callee, catalog) : undefined;
   if (meaning?.is === 'ownFunction') return fnSignature(meaning.declaration, owner, argument);
+  const signatures = signaturesOfCall(owner, catalog);
+  if (signatures.length > 0) return functionSignatures(signatures, argument);
   const descriptor = descriptorOfCall(owner, catalog);
   return descriptor && kindSignature(descriptor, owner, argument);
+}
+
+function functionSignatures(forms: readonly Signature[], argument: ast.Argument): SignatureHelp {
+  const helps = forms.map((form) => {
+    const { name, doc, params } = form;
+    const parameters = params.map((param) => ({
+      label: parameterText(param),
+      documentation: { kind: 'markdown' as const, value: docs.describeFunctionParam(param) },
+    }));
+    const active = paramIn(form, argument) ?? params.find(({ isNamedOnly }) => isNamedOnly && !argument.name);
+    const label = `${name}(${parameters.map((parameter) => parameter.label).join(', ')})`;
+    return oneSignature(label, doc, parameters, active ? params.indexOf(active) : -1);
+  });
+  return {
+    ...helps[0],
+    signatures: helps.map(({ signatures, activeParameter }) => ({ ...signatures[0], activeParameter })),
+  };
 }
 
 function fnSignature(declaration: ast.FnDeclaration, call: ast.Call, argument: ast.Argument): SignatureHelp {
@@ -113,7 +150,7 @@ function subjectSignatures(descriptor: AnyDescriptor, active: string | undefined
 
 /** The parameter that an unfinished name begins: `band` in `torus(8, 8, band`. */
 function halfTypedName({ name, value }: ast.Argument, params: readonly string[]): string | undefined {
-  if (name !== undefined || !ast.isNameReference(value)) return undefined;
+  if (name !== undefined || !ast.isNameReference(value) || value.target.ref) return undefined;
   return params.find((param) => param.startsWith(value.target.$refText));
 }
 

@@ -1,12 +1,12 @@
 /** Completion inside bodies: statements, local names, types, and nodes after a dot. */
 
-import type { AstNode } from 'langium';
+import { type AstNode, AstUtils } from 'langium';
 import { CompletionItemKind } from 'vscode-languageserver';
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import { BODY_WORDS } from '../../docs/body-words.ts';
 import * as docs from '../../docs/describe.ts';
 import * as ast from '../../generated/ast.ts';
-import { type Local, localsAround } from '../../semantics/bodies/body-locals.ts';
+import { bodyAround, type Local, localsAround } from '../../semantics/bodies/body-locals.ts';
 import { type GivenFunction, type GivenName, givenAt } from '../../semantics/bodies/given-names.ts';
 import { partsBefore } from '../../semantics/bodies/part-names.ts';
 import { TYPE_INFOS } from '../../semantics/bodies/type-names.ts';
@@ -15,26 +15,30 @@ import { usageOf } from '../../semantics/functions/param-types.ts';
 import { docOf } from '../../semantics/names/doc-comment.ts';
 import { describeType } from '../../semantics/types.ts';
 import { WHAT_LOCAL } from '../describe-local.ts';
-import type { BodyPlace } from './body-place.ts';
-import { keywordOffer, type Offer } from './offer.ts';
+import { keywordOffer, type Offer, RANK } from './offer.ts';
 
 /** Statements that are valid at the place, and variables that an assignment can begin with. */
-export function bodyStatementOffers(
-  { category, isInStep }: BodyPlace,
-  node: AstNode | undefined,
-  catalog: Catalog,
-): Offer[] {
+export function bodyStatementOffers(node: AstNode, catalog: Catalog): Offer[] {
+  const category = bodyAround(node)?.category;
+  const isInStep = AstUtils.hasContainerOfType(node, ast.isStep);
   const words = BODY_WORDS.filter(
     (word) =>
-      (!word.category || [word.category].flat().includes(category)) &&
+      (!word.category || [word.category].flat().some((one) => one === category)) &&
       (word.inStep === undefined || word.inStep === isInStep),
   );
-  const settable = node ? localsAround(node).filter((one) => ast.isLetDeclaration(one) || ast.isState(one)) : [];
-  const given = node ? givenAt(node).names.filter(({ isSet }) => isSet) : [];
+  const locals = localsAround(node).filter((one) => ast.isLetDeclaration(one) || ast.isState(one));
+  const given = givenAt(node).names.filter(({ isSet }) => isSet);
+  const assignment = (offer: Offer, rank: number, order: number): Offer => ({
+    ...offer,
+    snippet: `${offer.label} = $0`,
+    rank,
+    order,
+  });
   return [
-    ...words.map((word) => keywordOffer(word, catalog)),
-    ...settable.map((local) => ({ ...localOffer(local), snippet: `${local.name} = $0`, rank: 1 })),
-    ...given.map((name) => ({ ...givenOffer(name), snippet: `${name.name} = $0`, rank: 1 })),
+    // A body must assign its results and states, but rarely assigns a `let` again.
+    ...words.map((word, order) => ({ ...keywordOffer(word, catalog), rank: word.isUsual ? 0 : 2, order })),
+    ...given.map((name, order) => assignment(givenOffer(name), 1, order)),
+    ...locals.map((local, order) => assignment(localOffer(local), ast.isState(local) ? 1 : 3, order)),
   ];
 }
 
@@ -48,10 +52,11 @@ export function localOffer(local: Local): Offer {
   };
 }
 
-export const givenOffer = ({ name, doc, type }: GivenName): Offer => ({
+export const givenOffer = ({ name, doc, type, word }: GivenName): Offer => ({
   label: name,
   kind: CompletionItemKind.Constant,
-  rank: 1,
+  rank: word ? RANK.function : RANK.declared,
+  type,
   detail: describeType(type),
   documentation: doc,
 });
@@ -59,9 +64,9 @@ export const givenOffer = ({ name, doc, type }: GivenName): Offer => ({
 export const givenFunctionOffer = ({ name, doc, params }: GivenFunction): Offer => ({
   label: name,
   kind: CompletionItemKind.Function,
-  rank: 2,
+  rank: RANK.function,
   detail: usageOf(name, params),
-  documentation: doc,
+  documentation: () => docs.describeFunction({ name, doc, params }),
   snippet: `${name}($0)`,
 });
 
@@ -84,8 +89,9 @@ export function isLinkEnd(node: AstNode): boolean {
 }
 
 export function typeOffers(isOfFunction: boolean): Offer[] {
-  return TYPE_INFOS.filter(({ name }) => isOfFunction || name !== 'vector').map(({ name, doc }) => ({
+  return TYPE_INFOS.filter(({ name }) => isOfFunction || name !== 'vector').map(({ name, doc }, order) => ({
     label: name,
+    order,
     kind: CompletionItemKind.TypeParameter,
     rank: 0,
     detail: doc,

@@ -14,7 +14,20 @@ import { sourceText } from '../../semantics/context.ts';
 import { expectedOfAxis } from '../../semantics/expectation.ts';
 import { usageOf } from '../../semantics/functions/param-types.ts';
 import { docOf } from '../../semantics/names/doc-comment.ts';
-import { describeType } from '../../semantics/types.ts';
+import { describeType, numberOf, type Type } from '../../semantics/types.ts';
+import { dimensionOfUnit } from '../../semantics/values/unit-dimension.ts';
+
+/** The groups of a list, in their order. */
+export const RANK = {
+  local: 0,
+  declared: 1,
+  metric: 2,
+  kind: 3,
+  usualFunction: 4,
+  operator: 5,
+  function: 6,
+  unlikely: 7,
+} as const;
 
 export interface Offer {
   readonly label: string;
@@ -23,6 +36,8 @@ export interface Offer {
   readonly rank: number;
   /** Place among the items of its rank. Those without one follow in the order of the alphabet. */
   readonly order?: number;
+  /** The type of its value, if it is known. */
+  readonly type?: Type;
   readonly detail?: string;
   /** A function for a long text, because editors show that of one item only. */
   readonly documentation?: string | (() => string);
@@ -55,7 +70,7 @@ export function kindOffer(kind: AnyDescriptor, catalog: Catalog): Offer {
   return {
     label: kind.name,
     kind: CompletionItemKind.Class,
-    rank: 3,
+    rank: RANK.kind,
     order: catalog.usualPlace?.(kind),
     detail: kind.summary,
     documentation: () => docs.describeKind(kind),
@@ -112,27 +127,28 @@ export const metricOffer = (metric: MetricInfo, order?: number): Offer => ({
   order,
   label: metric.name,
   kind: CompletionItemKind.Field,
-  rank: 2,
+  rank: RANK.metric,
+  type: numberOf(dimensionOfUnit(metric.unit)),
   detail: metric.unit ? `metric [${metric.unit}]` : 'metric',
-  documentation: docs.describeMetric(metric),
+  documentation: () => docs.describeMetric(metric),
   filter: filterOf(metric.name, metric),
 });
 
 export const functionOffer = (fn: (typeof FUNCTIONS)[number]): Offer => ({
   label: fn.name,
   kind: CompletionItemKind.Function,
-  rank: 5,
+  rank: RANK.function,
   detail: usageOf(fn.name, fn.params),
-  documentation: docs.describeFunction(fn),
+  documentation: () => docs.describeFunction(fn),
   snippet: `${fn.name}($0)`,
 });
 
 export const foldOffer = (fold: FoldInfo): Offer => ({
   label: fold.name,
   kind: CompletionItemKind.Function,
-  rank: 5,
+  rank: RANK.function,
   detail: docs.foldUsage(fold),
-  documentation: docs.describeFold(fold),
+  documentation: () => docs.describeFold(fold),
   snippet: fold.over === 'axis' ? `${fold.name}($1, over: $0)` : `${fold.name}($0)`,
 });
 
@@ -189,16 +205,5 @@ export function keywordOffer(word: KeywordDoc, catalog: Catalog): Offer {
     detail: word.summary,
     documentation: () => docs.describeKeyword(word, catalog),
     snippet: word.snippet ?? `${word.word} `,
-  };
-}
-
-/** A keyword after a number; the item also contains the typed number. */
-export function afterNumber(offer: Offer, typed: string): Offer {
-  return {
-    ...offer,
-    rank: 7,
-    ...(offer.rank === 0 && offer.kind === CompletionItemKind.Keyword && { order: 0 }),
-    snippet: `${typed}${offer.snippet ?? offer.label}`,
-    filter: `${typed}${offer.label}`,
   };
 }

@@ -8,12 +8,13 @@ import { referredName } from '../../semantics/names/referred-name.ts';
 import { isCallee, resolveName } from '../../semantics/names/resolve.ts';
 import { localsOf, reachableDeclarations } from '../../semantics/names/scope-provider.ts';
 import { describeType } from '../../semantics/types.ts';
+import { MISSING_NAME } from '../../syntax/recover.ts';
 import type { Offer } from './offer.ts';
 
 /** In the order of their first use. */
 export function openNameOffers(axis: ast.Axis, catalog: Catalog): Offer[] {
   const line = axis.$container;
-  const isAlone = line.axes.length === 1 && !/^\w+\s*\(|=/.test(line.$cstNode?.text.split('\n')[0] ?? '');
+  const isAlone = line.axes.length === 1 && line.values?.$cstNode?.text === MISSING_NAME;
   return AstUtils.streamAllContents(line.$container)
     .filter(ast.isNameReference)
     .filter((use) => AstUtils.getContainerOfType(use, ast.isVary) !== line && isOpen(use, catalog))
@@ -37,5 +38,5 @@ function isOpen(use: ast.NameReference, catalog: Catalog): boolean {
   if (isCallee(use)) return false;
   const name = referredName(use);
   const declared = [...localsOf(use), ...reachableDeclarations(use, catalog)];
-  return !declared.some((one) => one.name === name) && resolveName(use, catalog) === undefined;
+  return name !== MISSING_NAME && !declared.some((one) => one.name === name) && resolveName(use, catalog) === undefined;
 }

@@ -4,40 +4,39 @@ import { AstUtils } from 'langium';
 import { CompletionItemKind } from 'vscode-languageserver';
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import { SETTINGS } from '../../../runtime/api/settings.ts';
-import { isRequired } from '../../../runtime/api/statement-kinds.ts';
 import { baseUnitOf } from '../../../runtime/base/units/dimension.ts';
 import { UNITS } from '../../../runtime/base/units/unit-table.ts';
 import * as docs from '../../docs/describe.ts';
 import type { KeywordDoc } from '../../docs/keyword-doc.ts';
-import { DECLARATION_WORDS, keywordDoc, STATEMENT_WORDS } from '../../docs/keywords.ts';
-import { paramsBySubject } from '../../docs/params-by-subject.ts';
+import { DECLARATION_WORDS, STATEMENT_WORDS } from '../../docs/keywords.ts';
 import * as ast from '../../generated/ast.ts';
-import { axesOf, expectationAt, paramAt, statementKindsOf, takerOf } from '../../semantics/expectation.ts';
+import { bodyAround } from '../../semantics/bodies/body-locals.ts';
+import { axesOf, expectationAt, statementKindsOf } from '../../semantics/expectation.ts';
 import { isCallee } from '../../semantics/names/resolve.ts';
 import { exportsOf } from '../../semantics/names/visible-declarations.ts';
 import { isCollectiveWord } from '../../semantics/operations/collective-words.ts';
 import { fitsRun, runFormOf } from '../../semantics/operations/run-form.ts';
 import { bodyStatementOffers, memberOffers, typeOffers } from './body-offers.ts';
+import { keywordOffers } from './keyword-offers.ts';
 import {
-  afterNumber,
   axisOffer,
   declarationOffer,
-  filterOf,
   fnOffer,
   keywordOffer,
   letOffer,
   type Offer,
+  RANK,
   statementKindOffer,
 } from './offer.ts';
 import { openNameOffers } from './open-names.ts';
 import { onOwnNetwork, outlineOffers } from './outlines.ts';
+import { parameterOffers, takesValue } from './parameter-offers.ts';
 import type { CursorPlace } from './probe.ts';
 import { valueOffers } from './value-offers.ts';
+import { wantedType } from './wanted-type.ts';
 
 export function offersAt(place: CursorPlace, model: ast.Model, catalog: Catalog): Offer[] {
   switch (place.is) {
-    case 'nothing':
-      return [];
     case 'declaration':
       return [...beginnings(DECLARATION_WORDS, model, catalog), ...outlineOffers(model)];
     case 'statement': {
@@ -45,13 +44,13 @@ export function offersAt(place: CursorPlace, model: ast.Model, catalog: Catalog)
       return beginnings(wordsOfLines(statements, catalog), model, catalog);
     }
     case 'bodyStatement':
-      return bodyStatementOffers(place.body, place.node, catalog);
+      return bodyStatementOffers(place.node, catalog);
     case 'typeName':
       return typeOffers(place.isOfFunction);
     case 'member':
       return memberOffers(place.node);
     case 'continuation':
-      return place.words.flatMap((word) => keywordDoc(word) ?? []).map((word) => keywordOffer(word, catalog));
+      return keywordOffers(place, catalog);
     case 'statementKind':
       return statementKindsOf(place.statement, catalog).map((kind) => statementKindOffer(kind, catalog));
     case 'axisName':
@@ -73,13 +72,7 @@ export function offersAt(place: CursorPlace, model: ast.Model, catalog: Catalog)
     case 'argumentName':
       return parameterOffers(place.argument, catalog, false);
     case 'unit':
-      return [
-        ...namesWithNumber(place.number, place.node, catalog),
-        ...unitOffers(place.number, place.node, catalog),
-        ...place.words
-          .flatMap((word) => keywordDoc(word) ?? [])
-          .map((word) => afterNumber(keywordOffer(word, catalog), place.typed)),
-      ];
+      return [...namesWithNumber(place.number, place.node, catalog), ...unitOffers(place.number, place.node, catalog)];
     case 'expression':
       return expressionOffers(place.node, catalog);
   }
@@ -118,7 +111,7 @@ function expressionOffers(node: ast.NameReference, catalog: Catalog): Offer[] {
   if (ast.isRange(node.$container) && node.$containerProperty === 'by') {
     return [...factorOffers(node.$container), ...valueOffers(node, expected, catalog)];
   }
-  if (argument && parameters.length > 0 && isPositionOfNothing(argument, catalog)) return parameters;
+  if (argument && parameters.length > 0 && !takesValue(argument, catalog)) return parameters;
   return [...valueOffers(node, expected, catalog), ...parameters];
 }
 
@@ -140,35 +133,10 @@ function calleeOffers(node: ast.NameReference, call: ast.Call, catalog: Catalog)
   return offers.filter(({ kind }) => kinds.some((k) => k === kind)).map((offer) => ({ ...offer, snippet: undefined }));
 }
 
-function isPositionOfNothing(argument: ast.Argument, catalog: Catalog): boolean {
-  return takerOf(argument.$container, catalog) !== undefined && paramAt(argument, catalog) === undefined;
-}
-
-/** Parameters without an argument. */
-function parameterOffers(argument: ast.Argument, catalog: Catalog, withColon: boolean): Offer[] {
-  const owner = argument.$container;
-  const given = new Set(owner.args.filter((arg) => arg !== argument).map((arg) => paramAt(arg, catalog)?.name));
-  const taker = takerOf(owner, catalog);
-  return (taker ? paramsBySubject(taker) : [])
-    .flatMap(({ subject, params }) => params.map(([name, param]) => ({ subject, name, param })))
-    .filter(({ name }) => !given.has(name))
-    .map(({ subject, name, param }, order) => ({
-      label: name,
-      documentation: docs.describeParam(name, param),
-      filter: filterOf(name, param),
-      kind: CompletionItemKind.Property,
-      rank: isRequired(param) ? 1 : 2,
-      order,
-      detail: isRequired(param) ? 'required parameter' : (subject ?? 'parameter'),
-      snippet: withColon ? `${name}: $0` : name,
-      continues: withColon,
-    }));
-}
-
 /** Kinds whose name has the number: `7b` finds `llama2_7b`. */
-function namesWithNumber(number: string, node: ast.Expression | undefined, catalog: Catalog): Offer[] {
-  const expected = ast.isNameReference(node) ? expectationAt(node, catalog) : undefined;
-  if (!ast.isNameReference(node) || expected?.type?.is !== 'kind') return [];
+function namesWithNumber(number: string, node: ast.NameReference, catalog: Catalog): Offer[] {
+  const expected = expectationAt(node, catalog);
+  if (expected?.type?.is !== 'kind') return [];
   return valueOffers(node, expected, catalog)
     .filter(({ label }) => label.includes(number))
     .map((offer) => ({
@@ -179,19 +147,23 @@ function namesWithNumber(number: string, node: ast.Expression | undefined, catal
 }
 
 /** Units after a number: of the expected dimension, or all if it is unknown. */
-function unitOffers(number: string, node: ast.Expression | undefined, catalog: Catalog): Offer[] {
-  const expected = node && expectationAt(node, catalog);
-  const type = expected?.type;
+function unitOffers(number: string, node: ast.NameReference, catalog: Catalog): Offer[] {
+  const expected = expectationAt(node, catalog);
+  const type = wantedType(node, catalog);
   const wanted = type?.is === 'number' ? baseUnitOf(type.dimension) : undefined;
   if (type?.is === 'kind' && !expected?.otherwise) return [];
-  if (wanted === '' || (wanted === undefined && AstUtils.getContainerOfType(node, ast.isExpect))) return [];
+  const category = bodyAround(node)?.category;
+  const isDimensionless = ast.isExpect(node.$container) || (category !== undefined && category !== 'topology');
+  if (wanted === '' || (wanted === undefined && isDimensionless)) return [];
   const units = UNITS.filter((unit) => wanted === undefined || baseUnitOf(unit.dimension) === wanted);
   const usual = expected?.param?.suggestions?.map((text) => text.replace(/^[\d._]+\s*/, '')) ?? [];
+  const written = new Set(AstUtils.findRootNode(node).$cstNode?.text.match(/(?<=\d ?)[A-Za-zµ/]+/g));
   return units.map((unit) => ({
     label: `${number} ${unit.symbol}`,
     kind: CompletionItemKind.Unit,
-    rank: usual.includes(unit.symbol) ? 0 : 1,
+    rank: wanted === undefined ? RANK.function : RANK.local,
+    order: usual.includes(unit.symbol) ? 0 : written.has(unit.symbol) ? 1 : 2,
     detail: unit.name,
-    documentation: docs.describeQuantity(`${number} ${unit.symbol}`),
+    documentation: () => docs.describeQuantity(`${number} ${unit.symbol}`) ?? '',
   }));
 }

@@ -1,25 +1,19 @@
 /**
- * Finds the place of the cursor. The declaration around it is parsed again with a placeholder at the cursor, so that
- * unfinished lines have a syntax tree, and the time does not depend on the length of the file.
+ * Finds what can be written at the cursor. The grammar says which tokens can follow, and a syntax tree with a
+ * placeholder at the cursor says what a name would mean there.
  */
-import { type AstNode, AstUtils, CstUtils, type LangiumDocument, type LangiumParser } from 'langium';
-import { LINE_WORDS } from '../../../runtime/api/reserved-words.ts';
-import { SETTINGS } from '../../../runtime/api/settings.ts';
+import { type AstNode, AstUtils, type CstNode, type LangiumDocument } from 'langium';
 import * as ast from '../../generated/ast.ts';
 import { bodyAround } from '../../semantics/bodies/body-locals.ts';
 import type { StatementOfKind } from '../../semantics/expectation.ts';
-import { referredName } from '../../semantics/names/referred-name.ts';
-import { isCollectiveWord } from '../../semantics/operations/collective-words.ts';
-import { STATEMENTS } from '../../syntax/first-words.ts';
-import { type BodyPlace, bodyPlaceOf, bodyWordsAfter } from './body-place.ts';
-
-const PLACEHOLDER = 'cursor__here';
+import { advance, type NextToken } from '../../syntax/parser-state.ts';
+import { type CursorSyntax, cursorSyntax, type ParserServices, PLACEHOLDER } from '../cursor-syntax.ts';
 
 export type CursorPlace =
   | { readonly is: 'declaration' }
   | { readonly is: 'statement'; readonly experiment: ast.Experiment | undefined }
-  /** The beginning of a line in a body; `node` is the placeholder, if the text could be parsed. */
-  | { readonly is: 'bodyStatement'; readonly body: BodyPlace; readonly node: AstNode | undefined }
+  /** The beginning of a line in a body; `node` is the placeholder. */
+  | { readonly is: 'bodyStatement'; readonly node: AstNode }
   | { readonly is: 'typeName'; readonly isOfFunction: boolean }
   /** After the dot of a part: `s[0].` */
   | { readonly is: 'member'; readonly node: ast.Member }
@@ -30,284 +24,101 @@ export type CursorPlace =
   | { readonly is: 'newAxis'; readonly axis: ast.Axis }
   | { readonly is: 'importedName'; readonly entry: ast.Import }
   | { readonly is: 'statementKind'; readonly statement: StatementOfKind }
-  /** After a complete expression; `words` are the keywords that can follow. */
-  | { readonly is: 'continuation'; readonly words: readonly string[] }
-  /** After a number; `typed` is the number with its blanks, `words` are keywords that can follow instead of a unit. */
-  | {
-      readonly is: 'unit';
-      readonly number: string;
-      readonly typed: string;
-      readonly node: ast.Expression | undefined;
-      readonly words: readonly string[];
-    }
-  | { readonly is: 'nothing' };
+  /** After a number; `node` stands for the quantity. */
+  | { readonly is: 'unit'; readonly number: string; readonly node: ast.NameReference }
+  | Continuation;
+
+/** The keywords that continue the current statement. */
+export interface Continuation {
+  readonly is: 'continuation';
+  readonly next: readonly NextToken[];
+  /** The node of the token before the cursor, or of the placeholder where a value begins. */
+  readonly node: AstNode;
+  /** Whether a new statement can begin here too. */
+  readonly isOnNewLine?: boolean;
+  /** The number before the cursor with its blanks, which the completion replaces too. */
+  readonly typed?: string;
+}
 
 export interface Probe {
-  readonly place: CursorPlace;
+  readonly places: readonly CursorPlace[];
   /** Offsets of the text that the completion replaces. */
   readonly start: number;
   readonly end: number;
 }
 
-export function probe(parser: LangiumParser, document: LangiumDocument, offset: number): Probe {
+const NUMBER_AND_UNIT = /(?<!\w|\w\.)(\d[\d_]*(?:\.[\d_]+)?(?:[eE][+-]?\d+)?)([ \t]*)([A-Za-zµμ%][A-Za-z/]*)?$/;
+
+export function probe(parser: ParserServices, document: LangiumDocument, offset: number): Probe {
   const text = document.textDocument.getText();
-  if (isInsideCommentOrText(text, offset)) return { place: { is: 'nothing' }, start: offset, end: offset };
-  const before = text.slice(0, offset);
-  const number = /(?<![\w.])([0-9][0-9_]*(?:\.[0-9_]+)?)([ \t]*)([A-Za-zµμ%][A-Za-z/]*)?$/.exec(before);
-  const word = /[A-Za-z_]\w*$/.exec(before)?.[0] ?? '';
-  const start = offset - (number ? number[0].length : word.length);
-  const tail = number ? /^[A-Za-z/]*/ : /^\w*/;
-  const end = offset + (tail.exec(text.slice(offset))?.[0].length ?? 0);
-  if (number) return { place: unitPlace(parser, document, start, offset, end, number), start, end };
-  return { place: placeAt(parser, document, start, end), start, end };
+  const line = lineBefore(text, offset);
+  const number = NUMBER_AND_UNIT.exec(line);
+  const start = offset - ((number ?? /[A-Za-z_]\w*$/.exec(line))?.[0].length ?? 0);
+  const end = offset + ((number ? /^[A-Za-z/]*/ : /^\w*/).exec(text.slice(offset))?.[0].length ?? 0);
+  const syntax = cursorSyntax(parser, document, start);
+  if (!syntax) return { places: [], start, end };
+  return { places: number ? placesAfterNumber(syntax, end, number) : placesOfWord(syntax, end), start, end };
 }
 
-function placeAt(parser: LangiumParser, document: LangiumDocument, start: number, end: number): CursorPlace {
-  const text = document.textDocument.getText();
-  const line = lineBefore(text, start);
-  const depth = braceDepth(text.slice(0, start));
-  const isFirst = line.trim() === '';
-  const last = lastToken(text.slice(0, start));
-  // A newer word can also be a name, so that only the first one of a line needs a value.
-  const wantsValue = wantsMore(last) || (!isFirst && STATEMENTS.includes(line.trim()));
-  const isImported = /^\s*import\s*\{[^}]*$/.test(line);
-  if (isFirst && depth === 0 && !wantsMore(last)) return { is: 'declaration' };
-  const body = bodyPlaceOf(stripComments(text.slice(sliceStart(text, start), start)));
-  const found = parseWithPlaceholder(parser, document, start, end);
-  if (isImported) return found?.place ?? { is: 'nothing' };
-  if (body && (/^[{}]$/.test(last) || (isFirst && !wantsMore(last)))) {
-    return { is: 'bodyStatement', body, node: found?.node };
+function placesOfWord({ state, previous, isFirstOnLine, parseWith }: CursorSyntax, end: number): CursorPlace[] {
+  const next = state.next.filter(({ begins }) => !begins);
+  if (advance(state, 'ID', 'continues')) {
+    const leaf = parseWith(PLACEHOLDER, end);
+    if (leaf?.text !== PLACEHOLDER) return [];
+    const place = placeOfName(leaf.astNode);
+    const isName = place !== undefined && place.is !== 'expression';
+    return isName ? [place] : [...(place ? [place] : []), { is: 'continuation', next, node: leaf.astNode }];
   }
-  if (isFirst && depth > 0 && !wantsMore(last)) {
-    return { is: 'statement', experiment: found?.model.declarations.find(ast.isExperiment) };
-  }
-  // After a complete expression the parser accepts the placeholder in several ways, so the words of the line decide.
-  if (!wantsValue) return { is: 'continuation', words: wordsAfter(statementBefore(text, start)) };
-  return found?.place ?? { is: 'nothing' };
+  const mayBegin = isFirstOnLine || previous?.type === '{' || previous?.type === '}';
+  const begins = mayBegin ? state.next.find((token) => token.begins)?.begins : undefined;
+  const leaf = parseWith(begins === 'BodyStatement' ? PLACEHOLDER : '', end);
+  const places: CursorPlace[] = leaf ? [{ is: 'continuation', next, node: leaf.astNode, isOnNewLine: !!begins }] : [];
+  if (begins === 'Import' || begins === 'Declaration') return [{ is: 'declaration' }];
+  if (begins === 'BodyStatement' && leaf) places.unshift({ is: 'bodyStatement', node: leaf.astNode });
+  // A user may leave a line unfinished, and begin the next one.
+  else if (begins === 'Statement' || (isFirstOnLine && experimentOf(leaf)))
+    places.push({ is: 'statement', experiment: experimentOf(leaf) });
+  return places;
 }
 
-function unitPlace(
-  parser: LangiumParser,
-  document: LangiumDocument,
-  start: number,
-  offset: number,
+const experimentOf = (leaf: CstNode | undefined): ast.Experiment | undefined =>
+  AstUtils.getContainerOfType(leaf?.astNode, ast.isExperiment);
+
+function placesAfterNumber(
+  { state, parseWith }: CursorSyntax,
   end: number,
-  [, number, blank]: RegExpExecArray,
-): CursorPlace {
-  const text = document.textDocument.getText();
-  const found = parseWithPlaceholder(parser, document, start, end);
-  const node = found?.place?.is === 'expression' ? found.place.node : undefined;
-  const words = blank === '' ? [] : wordsAfter(statementBefore(text, offset));
-  return { is: 'unit', number, typed: `${number}${blank}`, node, words };
+  [, number, blanks, word = '']: RegExpExecArray,
+): CursorPlace[] {
+  const after = advance(state, 'INT');
+  const node = after && parseWith(PLACEHOLDER, end)?.astNode;
+  if (!after || !ast.isNameReference(node)) return [];
+  // After a complete keyword, Enter must begin a new line instead of accepting an item.
+  const next = blanks && !advance(after, word, 'continues') ? after.next.filter(({ begins }) => !begins) : [];
+  return [
+    { is: 'unit', number, node },
+    { is: 'continuation', next, node, typed: number + blanks },
+  ];
 }
 
-interface Parsed {
-  readonly model: ast.Model;
-  /** The node that contains the placeholder. */
-  readonly node: AstNode | undefined;
-  readonly place: CursorPlace | undefined;
-}
-
-function parseWithPlaceholder(
-  parser: LangiumParser,
-  document: LangiumDocument,
-  start: number,
-  end: number,
-): Parsed | undefined {
-  const text = document.textDocument.getText();
-  const from = sliceStart(text, start);
-  const slice = `${text.slice(from, start)}${PLACEHOLDER}${text.slice(end, sliceEnd(text, end))}`;
-  const model = parseSlice(parser, slice, document);
-  const leaf = model.$cstNode && CstUtils.findLeafNodeAtOffset(model.$cstNode, start - from);
-  const node = leaf?.text === PLACEHOLDER ? leaf.astNode : undefined;
-  return { model, node, place: node && placeOfNode(node) };
-}
-
-/** Parses a part of a file; names in it can refer to the whole file. */
-function parseSlice(parser: LangiumParser, slice: string, document: LangiumDocument): ast.Model {
-  const model = parser.parse<ast.Model>(slice).value;
-  (model as { $document?: LangiumDocument }).$document = document;
-  return model;
-}
-
-function placeOfNode(node: AstNode): CursorPlace | undefined {
-  // Brackets contain an axis after a figure, and an index in a body.
+/** `undefined` for a name that the text declares. */
+function placeOfName(node: AstNode): CursorPlace | undefined {
   if (ast.isNameReference(node)) {
-    const isAxis = ast.isAxisArgument(node.$container) && node.$container.axis === undefined && !bodyAround(node);
+    // Brackets contain an axis after a metric, and an index elsewhere.
+    const isInBrackets = ast.isAxisArgument(node.$container) && node.$container.axis === undefined;
+    const isAxis = isInBrackets && !bodyAround(node) && AstUtils.hasContainerOfType(node, ast.isExperiment);
     return isAxis ? { is: 'axisName', node } : { is: 'expression', node };
   }
-  if (ast.isTypeName(node)) {
-    return { is: 'typeName', isOfFunction: AstUtils.getContainerOfType(node, ast.isFnDeclaration) !== undefined };
-  }
-  if (ast.isMember(node) && referredName(node) === PLACEHOLDER) return { is: 'member', node };
+  if (ast.isTypeName(node))
+    return { is: 'typeName', isOfFunction: AstUtils.hasContainerOfType(node, ast.isFnDeclaration) };
+  if (ast.isMember(node)) return { is: 'member', node };
   if (ast.isAxis(node)) return { is: 'newAxis', axis: node };
   if (ast.isImportedName(node)) return { is: 'importedName', entry: node.$container };
-  if (ast.isArgument(node) && node.name === PLACEHOLDER) return { is: 'argumentName', argument: node };
+  if (ast.isArgument(node)) return { is: 'argumentName', argument: node };
   if (ast.isAxisArgument(node)) return { is: 'axisName', node };
-  if ((ast.isChart(node) || ast.isMeasure(node)) && node.kind === PLACEHOLDER)
-    return { is: 'statementKind', statement: node };
-  return { is: 'nothing' };
-}
-
-/** Keywords that can follow a complete expression, by the first word of the line. */
-function wordsAfter({ statement, body, isInExperiment, hasSeeds }: LineBefore): readonly string[] {
-  const words: readonly string[] = statement.match(/[A-Za-z_]\w*|\.\.<?|=/g) ?? [];
-  const has = (word: string) => words.includes(word, 1);
-  const first = words[0] ?? '';
-  const inBody = isInExperiment ? undefined : bodyWordsAfter(first, has, body?.category);
-  if (inBody) return inBody;
-  if (isCollectiveWord(first)) return has('using') ? [] : has('on') ? ['using'] : ['on'];
-  if (SETTINGS.some(({ word }) => word === first)) return [];
-  switch (first) {
-    case 'train':
-      return wordsOfTraining(has);
-    case 'pretrain':
-      if (!has('with')) return ['with'];
-      if (!has('on')) return ['on'];
-      if (has('until') || has('at')) return [];
-      if (has('for')) return has('tokens') ? ['at'] : ['tokens'];
-      return has('using') ? ['for', 'until'] : ['for', 'using', 'until'];
-    case 'calibrate':
-      if (words[1] === 'loss') return has('using') ? [] : has('to') ? ['using'] : ['to'];
-      return has('to') ? [] : has('on') ? ['to'] : has('with') ? ['on'] : ['with'];
-    case 'expect':
-      if (has('where')) return ['and', 'or'];
-      if (has('within') || has('significantly')) return ['where'];
-      return [...(statement.includes('==') ? ['within'] : hasSeeds ? ['significantly'] : []), 'where', 'and', 'or'];
-    case 'search':
-      if (!has('..') && !has('..<')) return [];
-      return has('log') || has('by') ? [] : has('in') ? ['log'] : ['log', 'by', 'in'];
-    case 'minimize':
-    case 'maximize':
-      if (has('with')) return has('halving') ? [] : ['halving'];
-      return has('within') ? (has('runs') ? ['with'] : ['runs']) : ['within'];
-    case 'vary':
-      if (!has('..') && !has('..<')) return [];
-      return has('in') ? ['log'] : has('by') ? [] : ['by', 'in'];
-    case 'chart':
-    case 'measure':
-    case 'import':
-      return [];
-    default:
-      return has('=') ? ['and', 'or', 'mod', 'div', 'xor'] : [];
-  }
-}
-
-function wordsOfTraining(has: (word: string) => boolean): readonly string[] {
-  if (!has('with')) return ['with'];
-  const network = has('on') ? (has('using') ? [] : ['using']) : has('across') ? ['on'] : ['across', 'on'];
-  if (has('for')) return has('steps') || has('epochs') ? [] : ['steps', 'epochs'];
-  if (has('within')) return has('steps') ? [] : ['steps'];
-  return has('until') ? ['within', 'and', 'or'] : [...network, 'for', 'until'];
-}
-
-/** Whether a token must be followed by an expression, also on the next line. */
-function wantsMore(last: string): boolean {
-  return /^(?:[-+*/^(,:=<>[.]|\.\.<?|<?->|<=|>=|==|!=|and|or|not|mod|div|xor|if|then|else|from|to|reduce|copy|link|use|chunks|interfaces|require|state|on|using|where|by|in|expect|allreduce|let|vary|seed|chart|measure|fidelity|overlap|repeat|train|pretrain|calibrate|with|across|for|until|within|over)$/.test(
-    last,
-  );
-}
-
-function lastToken(before: string): string {
-  return /(?:[A-Za-z_]\w*|\.\.<?|<?->|[<>=!]=|\S)\s*$/.exec(stripComments(before))?.[0].trim() ?? '';
+  if (ast.isChart(node) || ast.isMeasure(node)) return { is: 'statementKind', statement: node };
+  return undefined;
 }
 
 export function lineBefore(text: string, offset: number): string {
   return text.slice(text.lastIndexOf('\n', offset - 1) + 1, offset);
-}
-
-interface LineBefore {
-  readonly statement: string;
-  readonly body: BodyPlace | undefined;
-  readonly isInExperiment: boolean;
-  /** Whether a `repeat` line comes before. */
-  readonly hasSeeds: boolean;
-}
-
-/** Words that begin a line everywhere, and those that can also be names, which begin one only where it starts. */
-const RESERVED = [...LINE_WORDS.filter((word) => word !== 'else'), 'workers', 'interfaces', 'chunks', 'step', 'for'];
-const FREE = ['grid', 'while', ...STATEMENTS.filter((word) => !LINE_WORDS.includes(word))];
-const STARTS = new RegExp(
-  `(?<=^|[\\s{])(?:${RESERVED.join('|')})\\b|(?<=(?:^|[\\n{])[ \\t]*)(?:${FREE.join('|')})\\b`,
-  'g',
-);
-
-/** The text since the last keyword that begins a statement. */
-function statementBefore(text: string, offset: number): LineBefore {
-  const before = stripComments(text.slice(sliceStart(text, offset), offset));
-  const starts = [...before.matchAll(STARTS)];
-  // `for` begins a loop in a body, but gives the number of steps in a `train` line.
-  const isWithin = (i: number) => starts[i][0] === 'for' && starts[i - 1]?.[0] === 'train';
-  const statement = before.slice(starts.findLast((_, i) => !isWithin(i))?.index ?? 0);
-  return {
-    statement,
-    body: bodyPlaceOf(before),
-    isInExperiment: before.startsWith('experiment'),
-    hasSeeds: starts.some(([word]) => word === 'repeat'),
-  };
-}
-
-const DECLARATION_START =
-  /^(?:topology|algorithm|workload|problem|optimizer|workers|compressor|aggregator|(?:attack|schedule)(?= +\w+ *[({=])|experiment)\b/gm;
-
-/** Outside of braces they begin a declaration, inside of them a line. */
-const LINE_START = /^(?:let|fn)\b/gm;
-
-function sliceStart(text: string, offset: number): number {
-  const before = text.slice(0, offset);
-  const start = lastMatch(DECLARATION_START, before) ?? 0;
-  const line = lastMatch(LINE_START, before) ?? 0;
-  return line > start && braceDepth(text.slice(start, line)) === 0 ? line : start;
-}
-
-function sliceEnd(text: string, offset: number): number {
-  const isInside = braceDepth(text.slice(sliceStart(text, offset), offset)) > 0;
-  const ends = (isInside ? [DECLARATION_START] : [DECLARATION_START, LINE_START]).map((start) => {
-    const next = new RegExp(start.source, 'm').exec(text.slice(offset + 1));
-    return next ? offset + 1 + next.index : text.length;
-  });
-  return Math.min(...ends);
-}
-
-const lastMatch = (form: RegExp, text: string): number | undefined => [...text.matchAll(form)].at(-1)?.index;
-
-function braceDepth(before: string): number {
-  let depth = 0;
-  for (const character of stripComments(before)) {
-    if (character === '{') depth++;
-    else if (character === '}') depth = Math.max(0, depth - 1);
-  }
-  return depth;
-}
-
-function stripComments(text: string): string {
-  return text.replace(/\/\*[\s\S]*?(?:\*\/|$)|\/\/[^\n]*|"[^"\\\n]*(?:\\.[^"\\\n]*)*"/g, (match) =>
-    match[0] === '"' ? '""' : ' ',
-  );
-}
-
-function isInsideCommentOrText(text: string, offset: number): boolean {
-  const before = text.slice(0, offset);
-  const line = lineBefore(text, offset);
-  const comment = before.lastIndexOf('/*');
-  if (comment >= 0 && before.indexOf('*/', comment + 2) < 0) return true;
-  const code = line.replace(/"[^"\\]*(?:\\.[^"\\]*)*"/g, '""');
-  return code.includes('//') || (code.match(/"/g)?.length ?? 0) % 2 === 1;
-}
-
-/** The argument around the cursor, for signature help. */
-export function argumentAt(parser: LangiumParser, document: LangiumDocument, offset: number): ast.Argument | undefined {
-  const text = document.textDocument.getText();
-  if (isInsideCommentOrText(text, offset)) return undefined;
-  const from = sliceStart(text, offset);
-  const before = text.slice(from, offset);
-  const word = /\w*$/.exec(before)?.[0].length ?? 0;
-  // The placeholder is only needed where no value is written yet.
-  const isEmpty = /[(,:]\s*$/.test(before);
-  const slice = `${before}${isEmpty ? PLACEHOLDER : ''}${text.slice(offset, sliceEnd(text, offset))}`;
-  const root = parseSlice(parser, slice, document).$cstNode;
-  if (!root) return undefined;
-  const position = isEmpty ? before.length : Math.max(0, before.length - Math.max(1, word));
-  const leaf = CstUtils.findLeafNodeAtOffset(root, position) ?? CstUtils.findLeafNodeBeforeOffset(root, position);
-  return leaf && AstUtils.getContainerOfType(leaf.astNode, ast.isArgument);
 }

@@ -1,5 +1,5 @@
 /** Completion for the language server: finds the place of the cursor and adds text ranges to the items. */
-import type { LangiumDocument, LangiumParser } from 'langium';
+import type { LangiumDocument } from 'langium';
 import type { CompletionProvider, LangiumServices, LangiumSharedServices } from 'langium/lsp';
 import {
   type CompletionItem,
@@ -10,7 +10,9 @@ import {
 } from 'vscode-languageserver';
 import type { Catalogs } from '../../catalogs.ts';
 import type * as ast from '../../generated/ast.ts';
+import { MISSING_NAME } from '../../syntax/recover.ts';
 import type { AskClient } from '../client-abilities.ts';
+import type { ParserServices } from '../cursor-syntax.ts';
 import { importPathAt, importPaths } from './import-paths.ts';
 import type { Offer } from './offer.ts';
 import { offersAt } from './place-offers.ts';
@@ -20,7 +22,8 @@ import { lineBefore, probe } from './probe.ts';
 const PATH_CHARACTERS: readonly string[] = ['"', '/'];
 
 /** The end of a line after which a space opens completion, because a name or value must follow. */
-const BEFORE_VALUE = /(?:[,=:]|\b(?:using|on|with|across|overlap|fidelity|chart|measure|vary|search|pretrain|train)) $/;
+const BEFORE_VALUE =
+  /(?:[,=:]|\b(?:using|on|with|across|overlap|fidelity|chart|measure|vary|search|pretrain|train|until|where)) $/;
 
 /** The end of a line after which users type the name of an axis that they have not declared yet. */
 const BEFORE_AXIS = /\b(?:using|on|with|across|overlap|fidelity|routes|pretrain|train) +$/;
@@ -28,7 +31,7 @@ const BEFORE_AXIS = /\b(?:using|on|with|across|overlap|fidelity|routes|pretrain|
 export class SynclineCompletionProvider implements CompletionProvider {
   readonly completionOptions = { triggerCharacters: [':', '(', '[', ',', ' ', ...PATH_CHARACTERS] };
   private readonly shared: LangiumSharedServices;
-  private readonly parser: () => LangiumParser;
+  private readonly parser: ParserServices;
   private readonly catalogs: Catalogs;
   private readonly client: AskClient;
   /** The offers of the newest list by label, whose documentation the editor can ask for. */
@@ -36,7 +39,7 @@ export class SynclineCompletionProvider implements CompletionProvider {
 
   constructor({ shared, parser }: LangiumServices, catalogs: Catalogs, client: AskClient) {
     this.shared = shared;
-    this.parser = () => parser.LangiumParser;
+    this.parser = parser;
     this.catalogs = catalogs;
     this.client = client;
     shared.lsp.Connection?.onCompletionResolve((item) => {
@@ -60,9 +63,10 @@ export class SynclineCompletionProvider implements CompletionProvider {
 
   private offersAt(document: LangiumDocument, { position, context }: CompletionParams): CompletionList {
     const { textDocument } = document;
-    const { place, start, end } = probe(this.parser(), document, textDocument.offsetAt(position));
+    const { places, start, end } = probe(this.parser, document, textDocument.offsetAt(position));
     const range = { start: textDocument.positionAt(start), end: textDocument.positionAt(end) };
-    const offers = offersAt(place, document.parseResult.value as ast.Model, this.catalogs(document));
+    const model = document.parseResult.value as ast.Model;
+    const offers = places.flatMap((place) => offersAt(place, model, this.catalogs(document)));
     // VS Code freezes a complete list from Ctrl+Space when nothing matches any more, and Enter then accepts its item.
     const mayBeNewAxis = !context?.triggerCharacter && BEFORE_AXIS.test(lineBefore(textDocument.getText(), start));
     // After a digit, units are offered instead, so the editor must ask again.
@@ -105,7 +109,7 @@ function itemOf(offer: Offer, range: Range): CompletionItem {
     detail: offer.detail,
     // Beside the label of every item, while `detail` is only shown for the selected one.
     labelDetails: { description: beside(offer.label, offer.detail) },
-    sortText: `${offer.rank}${String(offer.order ?? LAST).padStart(3, '0')}${offer.label}`,
+    sortText: `${offer.rank}${String(Math.min(offer.order ?? LAST, LAST)).padStart(3, '0')}${offer.label}`,
     filterText: offer.filter ?? offer.label,
     insertTextFormat: offer.snippet ? InsertTextFormat.Snippet : InsertTextFormat.PlainText,
     textEdit: { range, newText: offer.snippet ?? offer.label },
@@ -119,5 +123,5 @@ function itemOf(offer: Offer, range: Range): CompletionItem {
  */
 function withoutTwins(offers: readonly Offer[]): Offer[] {
   const seen = new Set<string>();
-  return offers.filter(({ label }) => label && !seen.has(label) && seen.add(label));
+  return offers.filter(({ label }) => label && label !== MISSING_NAME && !seen.has(label) && seen.add(label));
 }

@@ -1,19 +1,26 @@
 /** Completion items for values: names that fit the place, usual values, and values of an axis. */
 
-import { AstUtils } from 'langium';
+import { type AstNode, AstUtils } from 'langium';
 import { CompletionItemKind } from 'vscode-languageserver';
+import { CATEGORY_NAMES } from '../../../runtime/api/categories.ts';
 import type { Catalog, Category } from '../../../runtime/api/descriptor.ts';
 import { FOLDS } from '../../../runtime/base/expr/folds.ts';
 import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
 import * as ast from '../../generated/ast.ts';
-import { isLocal, type Local } from '../../semantics/bodies/body-locals.ts';
+import { isLocal } from '../../semantics/bodies/body-locals.ts';
+import { kindNamed } from '../../semantics/bodies/declared-kinds.ts';
 import { givenAt } from '../../semantics/bodies/given-names.ts';
 import { sourceText } from '../../semantics/context.ts';
-import { axesOf, type Expectation, expectedOfAxis } from '../../semantics/expectation.ts';
-import { localsOf, reachableDeclarations } from '../../semantics/names/scope-provider.ts';
+import { axesOf, calleeName, type Expectation } from '../../semantics/expectation.ts';
+import { typeOfFunctionParam } from '../../semantics/functions/param-types.ts';
+import { functionParamAt } from '../../semantics/functions/signatures.ts';
+import { isCallable } from '../../semantics/methods/called-value.ts';
+import { methodAround } from '../../semantics/methods/method-around.ts';
+import { referredName } from '../../semantics/names/referred-name.ts';
+import { localsOf } from '../../semantics/names/scope-provider.ts';
 import { visibleDeclarations } from '../../semantics/names/visible-declarations.ts';
 import { metricsAt } from '../../semantics/operations/metrics-of.ts';
-import type { Type } from '../../semantics/types.ts';
+import { fits, type Type } from '../../semantics/types.ts';
 import { givenFunctionOffer, givenOffer, isLinkEnd, localFitsPlace, localOffer } from './body-offers.ts';
 import { kindsThatFit } from './kinds-that-fit.ts';
 import {
@@ -27,58 +34,105 @@ import {
   letOffer,
   metricOffer,
   type Offer,
+  RANK,
   suggestionsOf,
   wordOffer,
 } from './offer.ts';
+import { rankValues } from './rank-values.ts';
+import { likelyType } from './wanted-type.ts';
 
 export function valueOffers(node: ast.NameReference, expected: Expectation | undefined, catalog: Catalog): Offer[] {
-  const type = expected?.type;
+  const parent = node.$container;
+  const param = ast.isArgument(parent) ? functionParamAt(parent, catalog) : undefined;
+  if (param?.choices) return choiceOffers(param.choices);
   const axes = axesOf(AstUtils.getContainerOfType(node, ast.isExperiment));
   if (expected?.axisName) return axes.map((axis) => axisOffer(axis, catalog));
-  if (ast.isAxisArgument(node.$container) && node.$container.axis)
-    return gridOffers(node.$container.axis?.$refText, axes);
-  const locals = readableLocals(node);
-  if (isLinkEnd(node))
-    return locals
-      .filter((local) => isLocal(local) && localFitsPlace(local, node))
-      .map((local) => localOffer(local as Local));
-  const fitting = locals.filter(
-    (local) => localFits(local, type, catalog) && !(isLocal(local) && !localFitsPlace(local, node)),
-  );
-  const offers = fitting.flatMap((local): Offer[] => {
-    if (ast.isAxis(local)) return [axisOffer(local, catalog)];
-    if (isLocal(local)) return [localOffer(local)];
-    return ast.isLetDeclaration(local) ? [letOffer(local)] : [];
+  if (ast.isAxisArgument(parent) && parent.axis) return gridOffers(parent.axis.$refText, axes);
+  const locals = readableLocals(node).filter((local) => !isLocal(local) || localFitsPlace(local, node));
+  if (isLinkEnd(node)) return locals.filter(isLocal).map(localOffer);
+  const type = param && !expected ? typeOfFunctionParam(param) : expected?.type;
+  const offers = [
+    ...comparedValues(node, axes),
+    ...localOffers(locals, type, catalog),
+    ...(expected?.otherwise?.is === 'kind' ? kindOffers(node, expected.otherwise.category, catalog) : []),
+    ...(type?.is === 'choice' ? choiceOffers(type.words) : []),
+    ...(type?.is === 'boolean' && (expected?.param || param) ? ['true', 'false'].map(wordOffer) : []),
+    ...(expected?.param && !isLaterItem(node) ? suggestionsOf(expected.param) : []),
+    ...(type?.is === 'kind' ? kindOffers(node, type.category, catalog) : []),
+    ...constantOffers(node, type, catalog),
+    ...(type?.is !== 'kind' && type?.is !== 'choice' ? formulaOffers(node, catalog) : []),
+    ...(!type || type.is === 'unknown' || type.is === 'vector' ? otherKindOffers(node, catalog) : []),
+  ];
+  return rankValues(offers, node, catalog);
+}
+
+/** The variables of a body come nearest first. */
+function localOffers(locals: readonly ast.Named[], wanted: Type | undefined, catalog: Catalog): Offer[] {
+  return locals.flatMap((local, order): Offer[] => {
+    const type = likelyType(local, catalog);
+    if (!mayBe(type, wanted, local)) return [];
+    if (ast.isAxis(local)) return [{ ...axisOffer(local, catalog), type }];
+    if (!isLocal(local)) return ast.isLetDeclaration(local) ? [{ ...letOffer(local), type }] : [];
+    const isCalled = type.is === 'kind' && wanted?.is !== 'kind' && isCallable(type.category);
+    return [{ ...localOffer(local), order, ...(isCalled ? { snippet: `${local.name}($0)` } : { type }) }];
   });
-  const isKind = type?.is === 'kind' || (!type && isValueOfAxis(node));
-  const isFigure = type?.is !== 'kind' && type?.is !== 'choice';
-  const own = AstUtils.getContainerOfType(node, isNamedDeclaration);
-  for (const declaration of reachableDeclarations(node, catalog)) {
-    if (ast.isLetDeclaration(declaration)) {
-      if (isFigure && own?.name !== declaration.name) offers.push(letOffer(declaration));
-    } else if (ast.isKindDeclaration(declaration) && isKind && !isSame(own, declaration))
-      offers.push(declarationOffer(declaration));
-  }
-  if (expected?.otherwise?.is === 'kind') offers.push(...kindOffers(node, expected.otherwise.category, catalog));
-  if (type?.is === 'choice') offers.push(...choiceOffers(type.words));
-  if (type?.is === 'boolean' && expected?.param) offers.push(...['true', 'false'].map(wordOffer));
-  if (expected?.param?.suggestions && !isLaterItem(node)) offers.push(...suggestionsOf(expected.param));
-  if (isKind) {
-    const category = type?.is === 'kind' ? type.category : undefined;
-    const fits = kindsThatFit(node);
-    offers.push(
-      ...catalog.kinds
-        .filter((kind) => (!category || kind.category === category) && fits(kind))
-        .map((kind) => kindOffer(kind, catalog)),
+}
+
+/** A kind or a choice cannot be computed from values of other types, nor the reverse, except by a comparison or call. */
+function mayBe(type: Type, wanted: Type | undefined, named: ast.Named): boolean {
+  const isSymbolic = (one: Type): boolean => one.is === 'kind' || one.is === 'choice';
+  if (!wanted || wanted.is === 'boolean') return true;
+  if (isSymbolic(wanted))
+    return (
+      fits(type, wanted) && (type.is !== 'unknown' || !ast.isLetDeclaration(named) || !ast.isArithmetic(named.value))
     );
-  }
-  if (isFigure && readsResults(node)) offers.push(...metricsAt(node, catalog).map(metricOffer));
-  if (isFigure) offers.push(...visibleDeclarations(node).filter(ast.isFnDeclaration).map(fnOffer));
+  return !ast.isAxis(named) || !isSymbolic(type) || fits(type, wanted);
+}
+
+function constantOffers(node: ast.NameReference, wanted: Type | undefined, catalog: Catalog): Offer[] {
+  const own = AstUtils.getContainerOfType(node, isNamedDeclaration);
+  return visibleDeclarations(node)
+    .filter(ast.isLetDeclaration)
+    .filter(({ name }) => name !== own?.name)
+    .flatMap((constant) => {
+      const type = likelyType(constant, catalog);
+      return mayBe(type, wanted, constant) ? [{ ...letOffer(constant), type }] : [];
+    });
+}
+
+/** Metrics, predefined names and functions. */
+function formulaOffers(node: ast.NameReference, catalog: Catalog): Offer[] {
   const given = givenAt(node);
-  if (isFigure) offers.push(...given.names.map(givenOffer), ...given.functions.map(givenFunctionOffer));
-  if (isFigure) offers.push(...FUNCTIONS.map(functionOffer));
-  if (isFigure && readsResults(node)) offers.push(...FOLDS.map(foldOffer));
-  return offers;
+  const part = AstUtils.getContainerOfType(node, ast.isForEach)?.part;
+  const names = given.names.filter(({ word }) => !word?.within || word.within === part || methodAround(node) === 'fn');
+  const isResult = readsResults(node);
+  const isStopCondition = AstUtils.hasContainerOfType(node, (one) => one.$containerProperty === 'until');
+  return [
+    ...(isResult || isStopCondition ? metricsAt(node, catalog).map(metricOffer) : []),
+    ...visibleDeclarations(node).filter(ast.isFnDeclaration).map(fnOffer),
+    ...names.map(givenOffer),
+    ...given.functions.map(givenFunctionOffer),
+    ...FUNCTIONS.map(functionOffer),
+    ...(isResult ? FOLDS.map(foldOffer) : []),
+  ];
+}
+
+/** Kinds where no category is expected: as the value of an axis, a constant or a function, and those that a method calls. */
+function otherKindOffers(node: ast.NameReference, catalog: Catalog): Offer[] {
+  if (isValueOfAxis(node)) return kindOffers(node, undefined, catalog);
+  const parent = node.$container;
+  const isDefinition = (ast.isLetDeclaration(parent) || ast.isFnDeclaration(parent)) && ast.isModel(parent.$container);
+  const categories = methodAround(node) ? CATEGORY_NAMES.filter(isCallable) : isDefinition ? [undefined] : [];
+  return categories
+    .flatMap((category) => kindOffers(node, category, catalog))
+    .map((offer) => ({ ...offer, rank: offer.rank === RANK.kind ? RANK.unlikely : RANK.function }));
+}
+
+/** In `where alg == |`, the values of the axis. */
+function comparedValues(node: AstNode, axes: readonly ast.Axis[]): Offer[] {
+  const comparison = node.$container;
+  if (!ast.isComparison(comparison) || !ast.isNameReference(comparison.left)) return [];
+  return gridOffers(referredName(comparison.left), axes).map((offer, order) => ({ ...offer, order }));
 }
 
 /** Whether an axis takes this value, which may be a kind. The end, step and count of a range are numbers. */
@@ -87,14 +141,21 @@ function isValueOfAxis(node: ast.NameReference): boolean {
   return !ast.isRange(node.$container) || node.$containerProperty === 'start';
 }
 
-/** Declared and built-in kinds of a category. */
-function kindOffers(node: ast.NameReference, category: Category, catalog: Catalog): Offer[] {
-  const declared = visibleDeclarations(node).filter(
-    (declaration): declaration is ast.KindDeclaration =>
-      ast.isKindDeclaration(declaration) && declaration.category === category,
-  );
-  const kinds = catalog.kinds.filter((kind) => kind.category === category);
-  return [...declared.map(declarationOffer), ...kinds.map((kind) => kindOffer(kind, catalog))];
+/** Declared and built-in kinds of a category, or of all, and the functions that may return one. */
+function kindOffers(node: ast.NameReference, category: Category | undefined, catalog: Catalog): Offer[] {
+  const own = AstUtils.getContainerOfType(node, isNamedDeclaration);
+  const isOfCategory = (kind: { readonly category: Category }): boolean => !category || kind.category === category;
+  const declarations = visibleDeclarations(node);
+  const declared = declarations.filter(ast.isKindDeclaration).filter((one) => isOfCategory(one) && !isSame(own, one));
+  const functions = declarations
+    .filter(ast.isFnDeclaration)
+    .filter(({ value }) => ast.isCall(value) && kindNamed(node, calleeName(value) ?? '', category, catalog));
+  const kinds = catalog.kinds.filter(isOfCategory).filter(kindsThatFit(node));
+  return [
+    ...declared.map(declarationOffer),
+    ...functions.map(fnOffer),
+    ...kinds.map((kind) => kindOffer(kind, catalog)),
+  ];
 }
 
 /** Compares by name, because the declaration around the cursor was parsed separately. */
@@ -102,7 +163,6 @@ function isSame(own: ast.KindDeclaration | ast.LetDeclaration | undefined, decla
   return ast.isKindDeclaration(own) && own.name === declaration.name && own.category === declaration.category;
 }
 
-/** In `time[alg: |]`, the values from the `vary` line of the axis. */
 /** In a `vary` or `search` line, the arguments of listed items are offered the axes of other lines. */
 function readableLocals(node: ast.NameReference): readonly ast.Named[] {
   const line = AstUtils.getContainerOfType(node, ast.isVary);
@@ -111,10 +171,13 @@ function readableLocals(node: ast.NameReference): readonly ast.Named[] {
   return isArgument ? localsOf(node).filter((local) => ast.isAxis(local) && local.$container !== line) : [];
 }
 
+/** In `time[alg: |]`, the values from the `vary` line of the axis. */
 function gridOffers(name: string, axes: readonly ast.Axis[]): Offer[] {
-  const range = axes.find((axis) => axis.name === name)?.$container.values;
-  if (!range?.start) return [];
-  const values = ast.isList(range.start) ? range.start.items : [range.start, ...(range.end ? [range.end] : [])];
+  const axis = axes.find((one) => one.name === name);
+  const range = axis?.$container.values;
+  if (!axis || !range?.start) return [];
+  const items = ast.isList(range.start) ? range.start.items : [range.start, ...(range.end ? [range.end] : [])];
+  const values = items.flatMap((item) => (ast.isGroup(item) ? (item.items[axis.$containerIndex ?? 0] ?? []) : item));
   return values.map((value) => ({
     label: sourceText(value),
     kind: CompletionItemKind.Value,
@@ -133,19 +196,12 @@ function isLaterItem(node: ast.NameReference): boolean {
   return argument.$container.args.indexOf(argument) > 0;
 }
 
-function localFits(local: ast.Named, type: Type | undefined, catalog: Catalog): boolean {
-  if (!ast.isAxis(local)) return type?.is !== 'kind' && type?.is !== 'choice';
-  const own = expectedOfAxis(local, catalog)?.type;
-  if (!type || !own) return true;
-  if (own.is === 'kind' && type.is === 'kind') return own.category === type.category;
-  return own.is === type.is;
-}
-
 function readsResults(node: ast.NameReference): boolean {
   const statement = AstUtils.getContainerOfType(node, ast.isStatement);
   return (
     ast.isExpect(statement) ||
     ast.isChart(statement) ||
+    ast.isGoal(statement) ||
     (ast.isLetDeclaration(statement) && ast.isExperiment(statement.$container))
   );
 }

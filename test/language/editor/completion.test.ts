@@ -214,8 +214,8 @@ describe('completion', () => {
       assert.deepEqual(await labels(sentence(`${word} size on pod |`)), ['using'], word);
     }
     assert.deepEqual(await labels(experiment('  vary n = 1 .. 8 |')), ['by', 'in']);
-    assert.deepEqual(await labels(experiment('  expect speedup >= 2 |')), ['and', 'or', 'where']);
-    assert.deepEqual(await labels(experiment('  expect speedup == 2 |')), ['and', 'or', 'where', 'within']);
+    assert.deepEqual(await labels(experiment('  expect speedup >= 2 |')), ['where', 'and', 'or']);
+    assert.deepEqual(await labels(experiment('  expect speedup == 2 |')), ['where', 'within', 'and', 'or']);
     assert.deepEqual(await labels(experiment('  expect speedup == 2 within 1% |')), ['where']);
     assert.ok((await labels(experiment('  repeat 5\n  expect speedup >= 2 |'))).includes('significantly'));
   });
@@ -227,7 +227,7 @@ describe('completion', () => {
     assert.deepEqual(await labels(experiment('  fidelity how\n  vary how = [|]')), kinds('engine'));
     assert.deepEqual(await labels('topology x = to|\nexperiment y { }'), kinds('topology'));
     const list = `${FILE}experiment e {\n  allreduce big on pod using alg\n  vary alg = [ring, |\n}`;
-    assert.deepEqual(await labels(list), ['mine', ...kinds('algorithm')]);
+    assert.deepEqual(await labels(list), ['mine', ...kinds('algorithm').filter((name) => name !== 'ring'), 'ring']);
   });
 
   it('offers kinds for a name with arguments, and keeps the arguments', async () => {
