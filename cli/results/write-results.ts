@@ -84,7 +84,15 @@ export async function writeExported(
   { cwd, stderr }: Environment,
 ): Promise<void> {
   if (exporter.extension === 'json') return;
-  const name = path.join(out, `${outcome.report.experiment}.${exporter.extension}`);
-  await writeAtomically(path.resolve(cwd, name), exportText(exporter, [outcome], context));
-  stderr.write(`${outcome.report.experiment}: wrote ${name}\n`);
+  const { report } = outcome;
+  const write = async (suffix: string, charts: typeof report.charts): Promise<void> => {
+    const name = path.join(out, `${report.experiment}${suffix}.${exporter.extension}`);
+    await writeAtomically(
+      path.resolve(cwd, name),
+      exportText(exporter, [{ ...outcome, report: { ...report, charts } }], context),
+    );
+    stderr.write(`${report.experiment}: wrote ${name}\n`);
+  };
+  await write('', report.charts);
+  if (exporter.hasFilePerChart) for (const [i, chart] of report.charts.entries()) await write(`-${i + 1}`, [chart]);
 }

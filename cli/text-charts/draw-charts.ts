@@ -10,7 +10,7 @@ import { answerBelow } from '../../runtime/charts/drawing/answer.ts';
 import { withinLimits } from '../../runtime/charts/drawing/axis-limits.ts';
 import { FORMS } from '../../runtime/charts/drawing/chart-forms.ts';
 import { chartNote } from '../../runtime/charts/drawing/chart-note.ts';
-import { facetsOf } from '../../runtime/charts/drawing/facets.ts';
+import { facetsOf, heatmapsOf } from '../../runtime/charts/drawing/facets.ts';
 import { labelledSeries, withChosen } from '../../runtime/charts/drawing/series-looks.ts';
 import { unicodeText } from '../../runtime/charts/drawing/text-spans.ts';
 import { wrappedText } from '../../runtime/charts/drawing/wrapped-text.ts';
@@ -54,16 +54,23 @@ export const drawChartAlone = (chart: ChartModel, { colors, width }: TextOptions
   linesOf(chart, width, createPaint(colors)).join('\n');
 
 function linesOf(chart: ChartModel, width: number, paint: Paint): readonly string[] {
+  // Bars mark the places that were not reached themselves.
+  const isBars = chart.kind !== 'heatmap' && FORMS[chart.kind].isGrouped;
+  const note = chartNote(isBars ? { ...chart, unreached: undefined } : chart);
+  return [
+    ...plotLines(chart, width, paint),
+    ...wrappedText(plainText(note), width - 2, stringWidth).map((line) => `  ${line}`),
+  ];
+}
+
+function plotLines(chart: ChartModel, width: number, paint: Paint): readonly string[] {
+  if (chart.facets) {
+    const plots = chart.kind === 'heatmap' ? heatmapsOf(chart) : facetsOf(chart);
+    return plots.flatMap((plot) => ['', `  ${plainText(unicodeText(plot.title))}`, ...linesOf(plot, width, paint)]);
+  }
   if (chart.kind === 'heatmap')
     return chart.summary ? drawSummary(summaryTable(chart, chart.summary)) : drawField(named(chart), width);
-  if (chart.facets) {
-    return facetsOf(chart).flatMap((plot) => [
-      '',
-      `  ${plainText(unicodeText(plot.title))}`,
-      ...linesOf(plot, width, paint),
-    ]);
-  }
-  if (chart.note !== undefined) return [`  ${plainText(chart.note)}`];
+  if (chart.note !== undefined) return [];
   const field = fieldOf(chart);
   if (field && chart.series.length === 0) return drawField(named(field), width);
   if (chart.series.every(({ points }) => points.length === 0)) return ['  no point has a value'];
@@ -76,8 +83,7 @@ function linesOf(chart: ChartModel, width: number, paint: Paint): readonly strin
   const labelOf = (name: string): string => series[chart.series.findIndex((one) => one.name === name)]?.name ?? name;
   const late = chart.unreached?.map((one) => ({ ...one, series: labelOf(one.series) }));
   if (FORMS[chart.kind].isGrouped) return drawBars({ ...chart, series, unreached: late }, width, paint);
-  const note = chartNote(chart);
-  return [...drawSeries(withinLimits({ ...chart, series }), width, paint), ...(note ? [`  ${plainText(note)}`] : [])];
+  return drawSeries(withinLimits({ ...chart, series }), width, paint);
 }
 
 const named = <F extends Parameters<typeof drawField>[0]>(field: F): F => ({

@@ -4,7 +4,7 @@ import { plainText } from '../../driver/plain-text.ts';
 import { unicodeText } from '../../runtime/charts/drawing/text-spans.ts';
 import type { SummaryTable } from '../../runtime/charts/tables/summary-table.ts';
 
-export function drawSummary({ rows, note }: SummaryTable): readonly string[] {
+export function drawSummary({ rows, groupStarts, note }: SummaryTable): readonly string[] {
   const texts = rows.map((row) =>
     row.map(({ text, isBest }) => `${plainText(unicodeText(text))} ${isBest ? '*' : ' '}`),
   );
@@ -13,7 +13,6 @@ export function drawSummary({ rows, note }: SummaryTable): readonly string[] {
     const blanks = ' '.repeat(widths[c] - stringWidth(text));
     return c === 0 ? text + blanks : blanks + text;
   };
-  return [...texts.map((row) => row.map(padded).join('  ').trimEnd()), plainText(unicodeText(note))].map(
-    (line) => `  ${line}`,
-  );
+  const lines = texts.flatMap((row, r) => [...(groupStarts.includes(r) ? [''] : []), row.map(padded).join('  ')]);
+  return [...lines, plainText(unicodeText(note))].map((line) => `  ${line}`.trimEnd());
 }

@@ -66,13 +66,15 @@ export function startRunSession({ experiment, file, start, reader, onChange }: R
   let running: readonly UnfinishedRecord[] = [];
   let hasProgress = false;
   let stop: ((key: string) => void) | undefined;
+  let hasLastReport = false;
   let nReused: number | undefined;
 
   const view = (): ResultsView => {
     const left = state === 'running' ? timeLeft.words(performance.now()) : undefined;
     return {
       ...{ experiment, file, state, problem, earlier: false },
-      report: report && runs ? { ...report, progress: runs } : report,
+      // The count of runs is newer than the report while more arrive. For a search, its total is only the budget.
+      report: report && runs && !hasLastReport ? { ...report, progress: runs } : report,
       ...(left !== undefined && { left }),
       ...(nReused !== undefined && { note: `reused ${nReused} from the interrupted run` }),
     };
@@ -127,6 +129,7 @@ export function startRunSession({ experiment, file, start, reader, onChange }: R
         runs = news.runs;
         timeLeft.note(now, withoutStopped(runs, report));
       }
+      hasLastReport = isLast;
       if (isLast) return;
       if (state === 'running') onChange(view());
       if (!isOver) await pause(CHANGE_INTERVAL);

@@ -73,6 +73,11 @@ function isComparable(chart: SeriesChartModel, then: SeriesChartModel): boolean 
   const needsLinear = then.y.scale === 'linear' && then.series.some(({ points }) => points.some(({ y }) => y <= 0));
   if (chart.unfinished === 'all' || (chart.y.scale === 'log' && needsLinear)) return false;
   const axesOf = ({ x, y, facets }: SeriesChartModel) =>
-    JSON.stringify([{ ...x, limits: undefined }, y.label, y.unit, facets?.plots.map(({ value }) => value)]);
+    JSON.stringify([
+      { ...x, limits: undefined, better: undefined },
+      y.label,
+      y.unit,
+      facets?.plots.map(({ value }) => value),
+    ]);
   return axesOf(chart) === axesOf(then);
 }

@@ -175,6 +175,7 @@ export function describeStatementKind(kind: StatementKind, keyword: string): str
 export const foldUsage = (fold: FoldInfo): string => usageOf(fold.name, paramsOfFold(fold));
 
 const FOLDED: Readonly<Record<FoldInfo['over'], string>> = {
+  nothing: 'It aggregates nothing.',
   both: 'Aggregates over the repeats of a point, or with `over:` over an axis.',
   axis: 'Aggregates over an axis.',
   steps: 'Evaluated at every step of a run.',

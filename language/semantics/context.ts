@@ -1,9 +1,11 @@
 /** The state that elaboration passes along: catalog, phase, issue reporting, and results that are already known. */
+
 import type { AstNode } from 'langium';
 import type { Body } from '../../runtime/api/body.ts';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 import type { Expr, Value } from '../../runtime/api/expr.ts';
 import type { Issue } from '../../runtime/api/issue.ts';
+import type { WatchSpec } from '../../runtime/api/run.ts';
 import { EMPTY_SCOPE, EvaluationError, evaluate } from '../../runtime/base/expr/evaluate.ts';
 import { namesIn } from '../../runtime/base/expr/walk.ts';
 import type * as ast from '../generated/ast.ts';
@@ -82,8 +84,8 @@ export interface Context {
   readonly axisValues: Map<string, readonly Value[]>;
   /** The items of the axes whose grid values are labels; absent outside of experiments. */
   readonly labelledAxes?: Map<ast.Axis, readonly LabelledItem[]>;
-  /** Conditions whose first step the experiment reads, by the name of that figure. */
-  readonly watches: Map<string, Expr>;
+  /** The metrics that runs compute from their steps, by name. */
+  readonly watches: Map<string, WatchSpec & { readonly unit: string }>;
 }
 
 /** The value of an expression that reads no axis and no result. */

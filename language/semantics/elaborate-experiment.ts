@@ -1,4 +1,5 @@
 /** Checks an experiment and elaborates it into its plan: operation, axes, columns, charts and claims. */
+
 import { operationOf } from '../../runtime/api/operations.ts';
 import type { AllReduce, AxisGroup, Column, Experiment, Train, WorkloadStep } from '../../runtime/api/plan.ts';
 import type { Pretrain } from '../../runtime/api/pretraining.ts';
@@ -34,6 +35,7 @@ import { withFabric } from './operations/elaborate-fabric.ts';
 import { checkCalibrationIsUsed, elaboratePretraining } from './operations/elaborate-pretraining.ts';
 import { elaborateTraining } from './operations/elaborate-training.ts';
 import { recordedMetrics } from './operations/recorded-metrics.ts';
+import { traitsOfPlan } from './operations/traits-of-plan.ts';
 import { unitOfType } from './types.ts';
 import { checkOptional } from './values/check-amount.ts';
 import { isDefined } from './values/elaborate-expression.ts';
@@ -96,7 +98,7 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
   if (seed === undefined || repeat === undefined || !measured || search === undefined) return undefined;
   if (search) checkBudget(node, search, groups, repeat, context);
   const title = node.title ?? node.name;
-  const watches = [...context.watches].map(([name, condition]) => ({ name, condition }));
+  const watches = [...context.watches.values()];
   const { metrics, ...requested } = recordedMetrics(node, { run, axes: groups }, context.catalog);
   return {
     name: node.name,
@@ -105,11 +107,12 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
     seed,
     repeat,
     run,
-    metrics: [...metrics.map(({ name, unit }) => ({ name, unit })), ...watches.map(({ name }) => ({ name, unit: '' }))],
+    metrics: [...metrics, ...watches].map(({ name, unit }) => ({ name, unit })),
+    traits: traitsOfPlan(metrics, { columns, measures, ...(search && { search }) }),
     ...(measures.length > 0 && { measures }),
     ...requested,
     ...measured,
-    watches,
+    watches: watches.map(({ unit: _, ...watch }) => watch),
     axes: groups,
     ...(search && { search }),
     columns,

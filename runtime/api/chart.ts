@@ -5,7 +5,7 @@
  */
 import type { Descriptor, Params, PlainValue, ValuesOf } from './descriptor.ts';
 import type { ChartModel, SeriesForm } from './report.ts';
-import type { AxisValue, Field } from './run.ts';
+import type { AxisValue, Direction, Field } from './run.ts';
 
 /** Value of a parameter of the kind `figure`. It is a plotted expression, whose numbers are in the samples. */
 export interface FigureInfo {
@@ -13,6 +13,8 @@ export interface FigureInfo {
   readonly label: string;
   /** Base unit. */
   readonly unit: string;
+  /** Absent if it is not known. */
+  readonly better?: Direction;
 }
 
 /** Value of a parameter of the kind `axis`. */
@@ -29,6 +31,8 @@ export interface Sample {
   readonly spread?: Readonly<Record<string, Spread>>;
   /** `true` if an expression has no value because the run has not reached the condition of `until`. */
   readonly isUnreached?: true;
+  /** How the runs ended, if that is why a value is missing: `3 of 10 reached the target`. */
+  readonly outcome?: string;
 }
 
 /** Statistics of a value over the runs of one point. */
@@ -37,6 +41,8 @@ export interface Spread {
   readonly isOfLaw?: true;
   /** `true` if they are the range of the workers of one run. */
   readonly isOfWorkers?: true;
+  /** `true` if `mean` is a function of several means, such as a speedup. `std` and `ci95` are then jackknife estimates. */
+  readonly isOfMeans?: true;
   readonly mean: number;
   /** Standard deviation of the sample (n - 1). */
   readonly std: number;
@@ -55,6 +61,8 @@ export interface SampleGroup {
   readonly name: string;
   /** In the order of the grid or of the steps. */
   readonly samples: readonly Sample[];
+  /** `true` for a curve that ends early, because a run diverged, failed or was stopped. */
+  readonly endsEarly?: true;
   /** The settings that a search has chosen for the only point of the group, as text. */
   readonly chosen?: Readonly<Record<string, string>>;
 }

@@ -16,6 +16,8 @@ export interface ExporterDescriptor<P extends Params = Params> extends Descripto
   readonly isJoinable?: boolean;
   /** Whether the output draws the charts. *Save* in the panel then passes them as they are on the screen. */
   readonly drawsCharts?: boolean;
+  /** Whether `--out` also gets a file for each chart, which is written from a report that has only this chart. */
+  readonly hasFilePerChart?: boolean;
   /** Whether the format has anything to say about a report; *Save* lists only those that do. Always, if absent. */
   appliesTo?(report: ExperimentReport): boolean;
   /**

@@ -2,8 +2,10 @@
  * Expressions as plain JSON, after name resolution and unit conversion: numbers are in base units (s, B, B/s). Checker
  * and runs use the same evaluator.
  */
+
 import type { Body } from './body.ts';
 import type { Category, ParamValue } from './descriptor.ts';
+import type { Direction } from './run.ts';
 
 export type Expr =
   | { readonly op: 'literal'; readonly value: number | string | boolean }
@@ -41,7 +43,14 @@ export type Expr =
     }
   | { readonly op: 'if'; readonly condition: Expr; readonly whenTrue: Expr; readonly whenFalse: Expr }
   /** A call of a function that the file defines. `body` reads only the names in `params`. */
-  | { readonly op: 'apply'; readonly params: readonly string[]; readonly args: readonly Expr[]; readonly body: Expr }
+  | {
+      readonly op: 'apply';
+      readonly params: readonly string[];
+      readonly args: readonly Expr[];
+      readonly body: Expr;
+      /** Present for `lowerIsBetter` and `higherIsBetter`, which return their argument. */
+      readonly better?: Direction;
+    }
   /**
    * `max(gap, over: momentum)`: a function of all values that the target has along an axis. With `over: null` it takes
    * the values of the repeats of a point: `std(error)`. The functions are in `runtime/base/expr/folds.ts`.
@@ -51,6 +60,8 @@ export type Expr =
       readonly fn: string;
       readonly target: Expr;
       readonly over: string | null;
+      /** Set by reports if the fold selects the best value, which a diverged run cannot have. */
+      readonly selectsBest?: true;
       readonly args: readonly Expr[];
     };
 

@@ -5,7 +5,7 @@
 import type { Kept } from './chart.ts';
 import type { Descriptor, Params, ValuesOf } from './descriptor.ts';
 import type { Operation } from './operations.ts';
-import type { AxisValue, Field, Metrics, Particles } from './run.ts';
+import type { AxisValue, Direction, Field, Metrics, Particles } from './run.ts';
 import type { Trace } from './training.ts';
 
 /** A successful run, as plain JSON. */
@@ -27,6 +27,7 @@ export interface MetricDescriptor<P extends Params = Params> extends Descriptor<
   readonly category: 'metric';
   /** Base unit of the metric: `s`, `B`, `B/s`, or empty for none. */
   readonly unit: string;
+  readonly better?: Direction;
   /** Data that runs must keep for this metric; none if absent. */
   needs?(values: ValuesOf<P>): readonly Kept[];
   /** Returns `null` if the metric has no value for this run. Pure. */

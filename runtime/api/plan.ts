@@ -2,12 +2,14 @@
  * The plan of a checked file: plain, versioned JSON in base units with all defaults. Axes are not expanded, and source
  * positions are kept separately (`PlanPlaces`), so that an experiment has the same plan wherever it is in a file.
  */
+
 import type { Collective } from './collective.ts';
 import type { PlainValue } from './descriptor.ts';
 import type { Expr } from './expr.ts';
 import type { MeasuredRow } from './measurement.ts';
 import type { Pretrain } from './pretraining.ts';
 import type { ReportColumn } from './report.ts';
+import type { MetricInfo, WatchSpec } from './run.ts';
 import type { OptionalSettings } from './settings.ts';
 
 export const PLAN_VERSION = 4;
@@ -30,6 +32,8 @@ export interface Experiment {
   readonly run: AllReduce | WorkloadStep | Pretrain | Train;
   /** Metrics that the operation measures, in order. Expressions may read them. */
   readonly metrics: readonly { readonly name: string; readonly unit: string }[];
+  /** From the records of the metrics and from the goals, by the name of a metric or column. Absent up to version 0.5.0. */
+  readonly traits?: Readonly<Record<string, MetricTraits>>;
   /** The names of the metrics that `measure` lines of bodies define; absent if there are none. */
   readonly measures?: readonly string[];
   /** Whether runs measure `OWN_METRICS`: if the experiment reads one, or if its workers keep their own models. */
@@ -42,10 +46,7 @@ export interface Experiment {
   readonly particles: boolean;
   /** `measure field(points: n)`: each run keeps the field of its problem on a grid of n by n points. */
   readonly field: { readonly points: number } | null;
-  /**
-   * `stepsTo(error <= 1e-3)`: conditions for which a run reports the first step that meets them, as the metric `name`.
-   */
-  readonly watches: readonly { readonly name: string; readonly condition: Expr }[];
+  readonly watches: readonly WatchSpec[];
   /** `measure tailMean(of: "loss")`: further metrics, computed from the results of each run. */
   readonly derived: readonly DerivedMetric[];
   /** One group per `vary` line, in order. The last one varies fastest. */
@@ -62,6 +63,8 @@ export interface Experiment {
   readonly charts: readonly Chart[];
   readonly claims: readonly Claim[];
 }
+
+export type MetricTraits = Pick<MetricInfo, 'better' | 'isCumulative'>;
 
 /** A metric of the category `metric`. It is named after its kind. */
 export interface DerivedMetric {

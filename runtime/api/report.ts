@@ -3,7 +3,7 @@
  * of the chart library.
  */
 import type { Collective } from './collective.ts';
-import type { AxisValue, BodyFault, Origin, Screening } from './run.ts';
+import type { AxisValue, BodyFault, Direction, Origin, Screening } from './run.ts';
 import type { UnfinishedRecord, UnfinishedRun } from './unfinished.ts';
 
 export type Cell = AxisValue | null;
@@ -54,6 +54,10 @@ export interface ExperimentReport {
    * columns by name.
    */
   readonly rows: readonly Readonly<Record<string, Cell>>[];
+  /** Which values of the metrics and columns are better, where that is known. */
+  readonly directions?: Readonly<Record<string, Direction>>;
+  /** The statistics that do not follow from the rows; absent if there are none. */
+  readonly statistics?: readonly PointStatistics[];
   readonly failures: readonly PointFailure[];
   /** The statements of bodies at which runs have failed or computed NaN, each once; absent if there are none. */
   readonly faults?: readonly BodyFault[];
@@ -69,6 +73,26 @@ export interface ExperimentReport {
   readonly unfinished?: readonly UnfinishedRun[];
   /** For printed and stored reports: the format, and what is needed to reproduce the results. */
   readonly origin?: Origin & { readonly format: 1; readonly seed: number };
+}
+
+/** The column that says how each run has ended. Reports have it if a training run is incomplete. */
+export const OUTCOME = 'outcome';
+
+export interface PointStatistics {
+  /** Without the seed. */
+  readonly axes: Readonly<Record<string, AxisValue>>;
+  /** Present if runs are incomplete: `3 of 10 reached the target`. */
+  readonly outcome?: string;
+  /** Columns that combine several points, and `null` for those that have no value because runs are incomplete. */
+  readonly columns: Readonly<Record<string, ColumnStatistics | null>>;
+}
+
+/** `std` and `ci95` are 0 if the seeds do not differ. See `Spread`. */
+export interface ColumnStatistics {
+  readonly mean: number;
+  readonly std: number;
+  readonly ci95: number;
+  readonly isOfMeans?: true;
 }
 
 export interface ComparedAlgorithms {
@@ -127,6 +151,8 @@ export interface FoundPoint {
     readonly intervals?: readonly number[];
     /** The values for which the point was chosen. */
     readonly inSearch: readonly number[];
+    /** Present if runs are incomplete: `3 of 10 reached the target`. */
+    readonly outcome?: string;
   };
 }
 
@@ -207,8 +233,13 @@ export type SeriesForm = (typeof SERIES_FORMS)[number];
 /** The x axis of the progress of searches, whose lines answer different questions. */
 export const SEARCH_RUNS = 'runs of the search';
 
+interface IncompleteRuns {
+  /** Names the points whose runs missed their target, diverged, failed or were stopped, in a sentence. */
+  readonly incomplete?: string;
+}
+
 /** Points over two axes, drawn as lines, bars or single points. */
-export interface SeriesChartModel {
+export interface SeriesChartModel extends IncompleteRuns {
   readonly kind: SeriesForm;
   readonly title: string;
   readonly x: ChartModelAxis;
@@ -269,7 +300,7 @@ export interface ContourModel {
 }
 
 /** Coloured cells; columns and rows are the values of two axes in their own order. */
-export interface HeatmapModel {
+export interface HeatmapModel extends IncompleteRuns {
   readonly kind: 'heatmap';
   readonly title: string;
   readonly x: ChartModelAxis & { readonly values: readonly (number | string)[] };
@@ -277,6 +308,11 @@ export interface HeatmapModel {
   readonly value: ChartModelAxis;
   /** `cells[row][column]`: rows follow y; `null` if there is no value. */
   readonly cells: readonly (readonly (number | null)[])[];
+  /** Present for a grid of heatmaps with one colour scale. `cells` are then those of the first. */
+  readonly facets?: {
+    readonly axis: string;
+    readonly plots: readonly (Pick<Facet, 'title' | 'value'> & Pick<HeatmapModel, 'cells'>)[];
+  };
   /** Present if the cells are written as a summary table instead of coloured. */
   readonly summary?: TableSummary;
   /** `true` for a summary table that no `chart` line has asked for. */
@@ -292,13 +328,26 @@ export interface TableSummary {
   readonly best: 'lowest' | 'highest' | 'none';
   /** Significant digits of the means. */
   readonly digits: number;
+  /** For cells without a value: how their runs ended. */
+  readonly outcomes?: readonly (readonly (string | null)[])[];
+  /** The group of each row, such as `alpha = 0.1`. Rows are compared only within their group. */
+  readonly groups?: readonly string[];
+  /** See `Spread`. */
+  readonly isOfMeans?: true;
   readonly nSeeds?: number;
+  /** Further quantities, with the same rows and columns. */
+  readonly others?: readonly TableQuantity[];
+}
+
+export interface TableQuantity extends Pick<HeatmapModel, 'value' | 'cells'> {
+  readonly summary: Omit<TableSummary, 'others'>;
 }
 
 export interface ChartModelAxis {
   readonly label: string;
   readonly unit: string;
   readonly scale: 'linear' | 'log';
+  readonly better?: Direction;
   readonly shownAs?: ShownUnit;
   /** The text at the axis, if it is not the label. */
   readonly title?: string;
@@ -319,6 +368,8 @@ export interface ChartSeries {
   readonly points: readonly ChartPoint[];
   /** The settings that tuning has chosen for this series, as text: `{ lr: '0.1' }`. */
   readonly chosen?: Readonly<Record<string, string>>;
+  /** `true` for a curve that ends early, because a run diverged, failed or was stopped. */
+  readonly endsEarly?: true;
   /** The index of its plot in `facets`. */
   readonly facet?: number;
   /** In the panel only: hidden with the legend. It has no points, but keeps its index, which decides the colours. */

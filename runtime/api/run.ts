@@ -70,11 +70,22 @@ export interface TrainSpec extends AnySpec {
   readonly optionalMetrics?: readonly string[];
   readonly field: { readonly points: number } | null;
   /** Axis values are already inserted into the conditions. */
-  readonly watches: readonly { readonly name: string; readonly condition: Expr }[];
+  readonly watches: readonly WatchSpec[];
   /** Whether the run keeps its history (`Course`). It changes no metric, and is not part of the id. */
   readonly course?: true;
   /** For a trial of a search. Not part of the id, because a run that is not stopped has the same results without it. */
   readonly limit?: RunLimit;
+}
+
+export const STEP_FOLDS = ['min', 'max', 'argmin', 'argmax'] as const;
+export type StepFold = (typeof STEP_FOLDS)[number];
+
+/** A metric `name` that a run computes from its steps: the first step that meets the condition of `stepsTo`. */
+export interface WatchSpec {
+  readonly name: string;
+  readonly condition: Expr;
+  /** For `max(accuracy, over: step)`. `condition` is then the number that is folded. */
+  readonly fold?: StepFold;
 }
 
 /** A run is stopped when its goal exceeds `most`: at any step, or at the step of one of the `rungs`. */
@@ -101,7 +112,8 @@ export type AxisValue = number | string | boolean;
 export type Metrics = Readonly<Record<string, number | null>>;
 
 /** Which values of a metric are better. */
-export type Direction = 'lower' | 'higher';
+export const DIRECTIONS = ['lower', 'higher'] as const;
+export type Direction = (typeof DIRECTIONS)[number];
 
 export interface MetricInfo extends OtherNames, Aliased {
   readonly name: string;

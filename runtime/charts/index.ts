@@ -1,6 +1,7 @@
 /** `syncline/plugin/charts`: series, axes and files of charts. */
 export {
   BAND_PARAM,
+  COLOUR_PARAMS,
   FACET_PARAM,
   FIGURE_PARAMS,
   OVERLAY_PARAM,

@@ -10,8 +10,9 @@ import { COLLECTIVE_NAMES } from '../api/collective.ts';
 import { PARAM_KINDS } from '../api/descriptor.ts';
 import type { Expr } from '../api/expr.ts';
 import { type Experiment, type ExperimentPlan, PLAN_VERSION } from '../api/plan.ts';
+import { STEP_FOLDS } from '../api/run.ts';
 import { OPTIONAL_SETTINGS } from '../api/settings.ts';
-import { columnSchema } from '../base/records/chart-schema.ts';
+import { better, columnSchema } from '../base/records/chart-schema.ts';
 import { valuesByName } from '../base/records/values-by-name.ts';
 
 const text = v.string();
@@ -61,8 +62,15 @@ const expr: v.GenericSchema<unknown, Expr> = v.lazy(() =>
       v.object({ op: v.literal('span'), from: expr, to: expr, by: v.nullable(expr), inclusive: v.boolean() }),
       v.object({ op: v.literal('comprehension'), item: expr, bindings, filter: v.nullable(expr) }),
       v.object({ op: v.literal('if'), condition: expr, whenTrue: expr, whenFalse: expr }),
-      v.object({ op: v.literal('apply'), params: v.array(text), args: v.array(expr), body: expr }),
-      v.object({ op: v.literal('fold'), fn: text, target: expr, over: v.nullable(text), args: v.array(expr) }),
+      v.object({ op: v.literal('apply'), params: v.array(text), args: v.array(expr), body: expr, better }),
+      v.object({
+        op: v.literal('fold'),
+        selectsBest: v.exactOptional(v.literal(true)),
+        fn: text,
+        target: expr,
+        over: v.nullable(text),
+        args: v.array(expr),
+      }),
     ]),
   ),
 );
@@ -265,6 +273,7 @@ const experiment = v.object({
   repeat: count,
   run,
   metrics: v.array(v.object({ name: text, unit: text })),
+  traits: v.exactOptional(valuesByName(v.object({ better, isCumulative: v.exactOptional(v.literal(true)) }))),
   measures: v.exactOptional(v.array(text)),
   optionalMetrics: v.exactOptional(v.array(v.string())),
   ownMetrics: v.exactOptional(v.literal(true)),
@@ -272,7 +281,7 @@ const experiment = v.object({
   particles: v.boolean(),
   field: v.nullable(v.object({ points: count })),
   derived: v.array(v.object({ name: text, unit: text, kind: expr })),
-  watches: v.array(v.object({ name: text, condition: expr })),
+  watches: v.array(v.object({ name: text, condition: expr, fold: v.exactOptional(v.picklist(STEP_FOLDS)) })),
   axes,
   allAxes: v.optional(axes),
   search: v.exactOptional(search),

@@ -89,7 +89,7 @@ const SPECS: ByOperation<Experiment['run'], SpecContent, [AtPoint, Experiment, N
       ...(ownMetrics && { ownMetrics }),
       ...(optionalMetrics && { optionalMetrics }),
       field,
-      watches: watches.map(({ name, condition }) => ({ name, condition: bindCondition(condition, scope, names) })),
+      watches: watches.map((watch) => ({ ...watch, condition: bindCondition(watch.condition, scope, names) })),
     };
   },
 };

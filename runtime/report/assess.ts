@@ -2,6 +2,7 @@
  * Evaluates a condition at a point with more detail than a boolean: the margin by which it holds, and the measured
  * value on the left of the comparison that decides.
  */
+
 import type { Expr, Value } from '../api/expr.ts';
 import type { Column } from '../api/plan.ts';
 import type { SeedDifference } from '../api/report.ts';
@@ -10,6 +11,7 @@ import { type Missing, NoValue, type PointScope } from '../base/expr/point-scope
 import { sameValue } from '../base/expr/same-value.ts';
 import { namesIn } from '../base/expr/walk.ts';
 import type { DifferenceAt } from './seed-noise.ts';
+import { oppositeOf, provenSides } from './statistics/bounds.ts';
 
 export type Assessment =
   | {
@@ -30,6 +32,8 @@ export type Assessment =
       readonly isWithinNoise?: boolean;
       /** Present if the condition holds at the likely values of a plan, but not at this end of their ranges. */
       readonly atEnds?: Assessment;
+      /** Present if a side is only a bound, because this value is missing. */
+      readonly bounded?: Missing;
     }
   | {
       /** A value is missing, so the condition is undecided. */
@@ -57,10 +61,29 @@ export function assess(
   try {
     return assessKnown(condition, scope, columns, differenceAt);
   } catch (error) {
-    if (error instanceof NoValue) return undecided(error.missing);
+    if (error instanceof NoValue)
+      return byBounds(condition, scope, error.missing, differenceAt) ?? undecided(error.missing);
     if (error instanceof EvaluationError) return undecided(error.message);
     throw error;
   }
+}
+
+/** A comparison that has the same verdict whatever an incomplete run would have measured. */
+function byBounds(
+  condition: Expr,
+  scope: PointScope,
+  missing: Missing,
+  differenceAt: DifferenceAt | undefined,
+): Known | undefined {
+  const opposite = missing.isLost && oppositeOf(condition);
+  const sides = opposite && (provenSides(condition, scope) ?? provenSides(opposite, scope));
+  if (!sides || condition.op !== 'binary' || !isComparison(condition.operator)) return undefined;
+  const found = compareSides(condition.operator, ...sides, condition.unit ?? '');
+  const isShown = Number.isFinite(sides[1]) && namesIn(condition.right).size > 0;
+  // The recorded costs are lower bounds for each seed, so their noise is the noise of the bound.
+  const difference = differenceAt?.(condition, scope.index);
+  const noise = difference && sides.every(Number.isFinite) && { difference, isWithinNoise: difference.isWithinNoise };
+  return { ...found, ...(isShown && { against: sides[1] }), ...noise, bounded: missing };
 }
 
 function undecided(missing: Missing | string): Assessment {
@@ -88,7 +111,7 @@ function assessKnown(
     }
     if (isComparison(operator)) {
       const missing = scope.firstMissing(right, left);
-      if (missing) return undecided(missing);
+      if (missing) return byBounds(condition, scope, missing, differenceAt) ?? undecided(missing);
       const limit = evaluate(right, scope);
       const found = compareSides(operator, evaluate(left, scope), limit, condition.unit ?? '');
       const isShown = typeof limit === 'number' && Number.isFinite(limit) && namesIn(right).size > 0;

@@ -9,7 +9,7 @@ import { printAxisValue } from '../base/expr/axis-values.ts';
 import { shownUnit } from '../base/units/format.ts';
 import { freeAxes } from './free-axes.ts';
 import { axisValueAt, type Results } from './results.ts';
-import { cellOf } from './rows.ts';
+import { createEstimator } from './statistics/estimates.ts';
 
 /** Chart parameters: the axis that colours distinguish, and the position of a mark. */
 const SERIES = 'series';
@@ -75,15 +75,16 @@ function hiddenAxis(
   figures: readonly Figure[],
   results: Results,
 ): Axis | undefined {
-  const { grid, scopeAt, isComplete } = results;
+  const { grid, isComplete } = results;
+  const { centreOf } = createEstimator(results);
   for (const { points } of groups) {
     const firstAt = new Map<Cell, number>();
     for (const point of points.filter((one) => isComplete(one))) {
-      const position = cellOf(x.expr, scopeAt(point));
+      const position = centreOf(x.expr, point).value;
       const first = firstAt.get(position);
       if (first === undefined) firstAt.set(position, point);
       if (first === undefined || position === null) continue;
-      if (figures.every(({ expr }) => cellOf(expr, scopeAt(first)) === cellOf(expr, scopeAt(point)))) continue;
+      if (figures.every(({ expr }) => centreOf(expr, first).value === centreOf(expr, point).value)) continue;
       return grid.axes
         .filter(({ name }) => axisValueAt(grid, first, name) !== axisValueAt(grid, point, name))
         .sort((a, b) => grid.valuesOf(a.name).length - grid.valuesOf(b.name).length)[0];

@@ -3,22 +3,21 @@
  * each particle if one reads `particle`. Points with unfinished or failed runs have no samples.
  */
 
-import { max, mean, min } from 'simple-statistics';
-import type { Sample, Spread } from '../api/chart.ts';
+import type { Sample } from '../api/chart.ts';
 import type { Expr, Value } from '../api/expr.ts';
 import type { Experiment, Figure } from '../api/plan.ts';
 import type { Cell } from '../api/report.ts';
 import type { SummaryRecord } from '../api/run.ts';
 import { CLOCKS, type Course, rangeNames } from '../api/training.ts';
-import { evaluate, type Scope } from '../base/expr/evaluate.ts';
-import { FOLDS } from '../base/expr/folds.ts';
-import { NoValue } from '../base/expr/point-scope.ts';
+import type { Scope } from '../base/expr/evaluate.ts';
 import { namesIn, partsOf } from '../base/expr/walk.ts';
 import { PROGRESS_METRICS } from '../charts/drawing/progress-metrics.ts';
 import { PLACE } from './chart-groups.ts';
 import { isRanged } from './ends-of-ranges.ts';
-import { axisValueAt, type Results } from './results.ts';
+import { axisValueAt, type FigureOf, type Results } from './results.ts';
 import { cellOf } from './rows.ts';
+import { createEstimator, type Estimate, type Estimator } from './statistics/estimates.ts';
+import { withoutRaw } from './statistics/quantities.ts';
 
 /** Names that only charts have: the number of a step, and the coordinates of a particle. */
 export const STEP = 'step';
@@ -60,28 +59,32 @@ export function sampledOver(
   return trace && (read.has(STEP) || growing.some((name) => placed.has(name))) ? 'steps' : 'points';
 }
 
-/** The samples of one group, in order. */
+/** The samples of one group, in order. `pointsRead` receives the points whose runs they show. */
 export function samplesOf(
   points: readonly number[],
   asked: Asked,
   over: SampledOver,
   results: Results,
-  { columns }: Experiment,
+  pointsRead: Set<number>,
 ): Sample[] {
   // Checked first, because most points of a long run are unfinished.
   const finished = points.filter((point) => results.isComplete(point));
   if (over === 'points') {
-    const scopeAt = results.chartScopes();
-    return finished.map((point) => sampleAt(point, asked, results, scopeAt));
+    const estimator = createEstimator(results, { pointsRead });
+    return finished.map((point) => sampleAt(point, asked, results, estimator));
   }
   // The points of a group differ only in axes that no figure reads, so one is enough.
   const [point] = points;
   if (finished[0] !== point) return [];
-  if (over === 'particles') return particlesAt(point, asked, results);
+  if (over === 'particles') {
+    pointsRead.add(point);
+    return particlesAt(point, asked, results);
+  }
   // Some of them may have diverged early.
   const curves = finished.map((one) => ({ point: one, steps: commonSteps(one, results) }));
   const longest = curves.reduce((a, b) => (b.steps.length > a.steps.length ? b : a));
-  return traceSamples(longest.point, longest.steps, withSelectedX(asked, columns), results);
+  if (longest.steps.length === 0) pointsRead.add(longest.point);
+  return traceSamples(longest.point, longest.steps, withSelectedX(asked, results.columns), results, pointsRead);
 }
 
 /** The curve of `loss[lr: tuned]` takes its times or bytes from the selected point too. */
@@ -97,21 +100,22 @@ function withSelectedX(asked: Asked, columns: Experiment['columns']): Asked {
   return { ...asked, figures: { ...asked.figures, [PLACE]: { ...x, expr: selected(y.expr) } } };
 }
 
-function sampleAt(point: number, asked: Asked, results: Results, scopeAt: Results['scopeAt']): Sample {
-  const values = valuesIn(scopeAt(point), point, asked, results);
-  if (
-    Object.entries(asked.figures).some(
-      ([param, { expr }]) => values[param] === null && isUnreached(expr, scopeAt(point)),
-    )
-  )
-    return { values, isUnreached: true };
-  const repeats = results.repeatsOf(point);
+function sampleAt(point: number, asked: Asked, results: Results, estimator: Estimator): Sample {
+  const gaps: Estimate[] = [];
+  const values = valuesAt(point, asked, results, (expr) => {
+    const estimate = estimator.centreOf(expr, point);
+    if (estimate.missing) gaps.push(estimate);
+    return estimate.value;
+  });
+  const outcome = gaps.find((gap) => gap.outcome)?.outcome;
+  const isUnreached = gaps.some(({ missing }) => missing?.isUnreached);
+  if (outcome || isUnreached) return { values, ...(isUnreached && { isUnreached }), ...(outcome && { outcome }) };
   const ranges = rangesAt(point, asked, results);
   if (ranges) return { values, spread: ranges };
-  if (repeats.length < 2 || asked.spread.length === 0) return { values };
+  if (results.nRepeats < 2) return { values };
   const spread = asked.spread.flatMap((param) => {
-    const heights = repeats.map((repeat) => cellOf(asked.figures[param].expr, scopeAt(point, repeat)));
-    return heights.every((height) => typeof height === 'number') ? [[param, spreadOf(heights)] as const] : [];
+    const found = typeof values[param] === 'number' && estimator.spreadOf(asked.figures[param].expr, point);
+    return found ? [[param, found] as const] : [];
   });
   return spread.length > 0 ? { values, spread: Object.fromEntries(spread) } : { values };
 }
@@ -131,41 +135,16 @@ function rangesAt(point: number, { figures, spread }: Asked, { finished, nRepeat
   return ranges.length > 0 ? Object.fromEntries(ranges) : undefined;
 }
 
-/** Whether an expression has no value because a run has not reached the condition of `until`. */
-function isUnreached(expr: Expr, scope: Scope): boolean {
-  try {
-    evaluate(expr, scope);
-    return false;
-  } catch (error) {
-    return error instanceof NoValue && error.missing.isUnreached === true;
-  }
-}
-
-function valuesIn(
-  scope: Scope,
+function valuesAt(
   point: number,
   { figures, axes, empty }: Asked,
   { grid }: Results,
+  cellAt: (expr: Expr) => Cell,
 ): Record<string, Cell> {
   const values = { ...empty };
-  for (const param of Object.keys(figures)) values[param] = cellOf(figures[param].expr, scope);
+  for (const param of Object.keys(figures)) values[param] = cellAt(figures[param].expr);
   for (const param of Object.keys(axes)) values[param] = axisValueAt(grid, point, axes[param]);
   return values;
-}
-
-const foldNamed = (name: string) => FOLDS.find((fold) => fold.name === name)!;
-const STD = foldNamed('std');
-const CI95 = foldNamed('ci95');
-
-function spreadOf(heights: readonly number[]): Spread {
-  const values = [...heights];
-  return {
-    mean: mean(values),
-    std: STD.apply(values, [], []),
-    ci95: CI95.apply(values, [], []),
-    min: min(values),
-    max: max(values),
-  };
 }
 
 const curveOf = (run: Results['finished'][number]): Course | undefined =>
@@ -185,15 +164,21 @@ function commonSteps(point: number, { repeatsOf, finished, nRepeats }: Results):
 }
 
 /** Missing values are gaps. */
-function traceSamples(point: number, steps: readonly number[], asked: Asked, results: Results): Sample[] {
+function traceSamples(
+  point: number,
+  steps: readonly number[],
+  asked: Asked,
+  results: Results,
+  pointsRead: Set<number>,
+): Sample[] {
   const first = results.finished[point * results.nRepeats + results.repeatsOf(point)[0]];
   let current = 0;
-  const scopeAt = results.chartScopes((record, metric) =>
-    metric === STEP ? current : figureAt(record, metric, current),
-  );
+  const metricOf: FigureOf = (record, metric) =>
+    metric === STEP ? current : figureAt(record, withoutRaw(metric), current);
+  const estimator = createEstimator(results, { metricOf, pointsRead });
   return steps.map((step, k) => {
     current = step;
-    const sample = sampleAt(point, asked, results, scopeAt);
+    const sample = sampleAt(point, asked, results, estimator);
     const spread = sample.spread ?? (first?.type === 'summary' ? rangesOfWorkers(first, asked, k) : undefined);
     return spread ? { ...sample, spread } : sample;
   });
@@ -222,8 +207,10 @@ function figureAt(record: SummaryRecord, metric: string, step: number): number |
 function particlesAt(point: number, asked: Asked, results: Results): Sample[] {
   const run = results.finished[point * results.nRepeats];
   if (run?.type !== 'summary' || !run.particles) return [];
-  const scope = results.scopeAt(point, 0);
-  return run.particles.rows.map((row) => ({ values: valuesIn(withParticle(scope, row), point, asked, results) }));
+  const scope = results.rawScopeAt(point, 0);
+  return run.particles.rows.map((row) => ({
+    values: valuesAt(point, asked, results, (expr) => cellOf(expr, withParticle(scope, row))),
+  }));
 }
 
 function withParticle(scope: Scope, row: readonly number[]): Scope {

@@ -1,12 +1,21 @@
 /** Builds charts as data: evaluates the figures of a chart and passes them to its kind, which arranges them. */
 
-import type { AxisInfo, ChartData, ChartDescriptor, ChartValue, ListedFigure, SampleGroup } from '../api/chart.ts';
+import type {
+  AxisInfo,
+  ChartData,
+  ChartDescriptor,
+  ChartValue,
+  FigureInfo,
+  ListedFigure,
+  SampleGroup,
+} from '../api/chart.ts';
 import type { MeasuredRow } from '../api/measurement.ts';
 import type { Chart, ChartArg, Experiment, Figure } from '../api/plan.ts';
-import type { ChartModel, SeriesChartModel } from '../api/report.ts';
+import type { ChartModel, ChartModelAxis, HeatmapModel, SeriesChartModel } from '../api/report.ts';
 import type { ChartRecord } from '../api/run.ts';
 import { toAxisValue } from '../base/expr/axis-values.ts';
 import { chartPlace } from '../charts/build/series.ts';
+import { joinTables } from '../charts/build/summary.ts';
 import { joinFacets } from '../charts/drawing/facets.ts';
 import { valueHeadings } from '../charts/drawing/short-labels.ts';
 import { COLUMN_WIDTHS } from '../charts/files/figure-size.ts';
@@ -14,31 +23,67 @@ import { CHART_KINDS } from '../plugins/chart-kinds.ts';
 import { distinguishingAxes, type Group, groupsOf, PLACE } from './chart-groups.ts';
 import { type Asked, askedFor, type SampledOver, sampledOver, samplesOf } from './chart-samples.ts';
 import { withNote } from './empty-note.ts';
+import { incompleteRuns } from './incomplete-runs.ts';
 import { labelMixedPositions } from './label-mixed-positions.ts';
 import { measuredGroups } from './measured.ts';
 import { axisValueAt, type Results } from './results.ts';
+import { endsEarly } from './statistics/outcomes.ts';
 import { withUnreached } from './unreached-marks.ts';
 
 /** `place` is the index of the chart in the experiment. */
 export function createChart(chart: Chart, place: number, results: Results, experiment: Experiment): ChartModel {
   const kind = builtInKind(chart);
   if (!kind) return fromOutside(chart, results.charts.get(place));
+  const pointsRead = new Set<number>();
+  const { value, valueTitle: _, ...untitled } = chart.args;
+  const siblings = value?.is === 'figures' ? value.figures : [];
+  const dataOf: DataOf = (own, shown) => chartData(own, kind, shown, experiment, { pointsRead, siblings });
+  const model =
+    siblings.length > 0
+      ? joinTables(
+          siblings.map((figure, i) =>
+            modelOf(
+              { ...chart, args: { ...(i === 0 ? chart.args : untitled), value: { is: 'figure', figure } } },
+              kind,
+              results,
+              dataOf,
+            ),
+          ),
+        )
+      : modelOf(chart, kind, results, dataOf);
+  const incomplete = incompleteRuns(pointsRead, results, model);
+  return asFigure({ ...model, ...incomplete }, chartValues(chart, results));
+}
+
+type DataOf = (chart: Chart, results: Results) => ChartData;
+
+function modelOf(chart: Chart, kind: ChartDescriptor, results: Results, dataOf: DataOf): ChartModel {
   const { facet, ...args } = chart.args;
   const values = chartValues(chart, results);
-  const dataOf = (own: Results): ChartData => chartData({ ...chart, args }, kind, own, experiment);
-  if (facet?.is !== 'axis') return asFigure(plotOf(kind, values, dataOf(results), results), values);
-  const facets = facetsOver(facet.name, results).map((one) => ({ ...one, data: dataOf(one.results) }));
+  if (facet?.is !== 'axis') return plotOf(kind, values, dataOf(chart, results), results);
+  const facets = facetsOver(facet.name, results).map((one) => ({
+    ...one,
+    data: dataOf({ ...chart, args }, one.results),
+  }));
   // Automatic scales are the same in all plots.
-  const { x, y } = kind.build(values as never, {
+  const whole = kind.build(values as never, {
     ...facets[0].data,
     groups: facets.flatMap(({ data }) => data.groups),
   });
-  const scaled = { ...values, xScale: x.scale, yScale: y.scale };
+  if (whole.kind === 'heatmap') {
+    const plots = facets.map(({ title, value, data }) => ({
+      title,
+      value,
+      cells: (kind.build(values as never, data) as HeatmapModel).cells,
+    }));
+    return { ...whole, facets: { axis: facet.name, plots } };
+  }
+  const scaled = { ...values, xScale: whole.x.scale, yScale: whole.y.scale };
   const plots = facets.map(({ value, title, data }) => ({
     value,
     model: plotOf(kind, scaled, { ...data, title }, results) as SeriesChartModel,
   }));
-  return asFigure(joinFacets(chart.title, facet.name, plots), values);
+  return joinFacets(chart.title, facet.name, plots);
 }
 
 /** The plots of a grid over an axis, each with the results that it shows. */
@@ -62,8 +107,8 @@ function plotOf(kind: ChartDescriptor, values: Values, data: ChartData, results:
     return model.summary && hasAllSeeds ? { ...model, summary: { ...model.summary, nSeeds: results.nRepeats } } : model;
   }
   const series = model.series.map((one, i) => {
-    const chosen = one.role === undefined && data.groups[i]?.chosen;
-    return chosen ? { ...one, chosen } : one;
+    const { chosen, endsEarly }: Partial<SampleGroup> = (one.role === undefined && data.groups[i]) || {};
+    return { ...one, ...(chosen && { chosen }), ...(endsEarly && { endsEarly }) };
   });
   return { ...model, series };
 }
@@ -72,16 +117,23 @@ function plotOf(kind: ChartDescriptor, values: Values, data: ChartData, results:
 function asFigure(model: ChartModel, values: Values): ChartModel {
   const { columns, centimeters } = values;
   const width = centimeters ?? (typeof columns === 'number' ? COLUMN_WIDTHS[columns - 1] : undefined);
-  const axisOf = (name: 'x' | 'y') => {
+  const axisOf = (name: 'x' | 'y' | 'value', axis: ChartModelAxis) => {
     const { [`${name}Title`]: title, [`${name}Min`]: min, [`${name}Max`]: max } = values;
     const limits = { ...(typeof min === 'number' && { min }), ...(typeof max === 'number' && { max }) };
     return {
-      ...model[name],
+      ...axis,
       ...(Object.keys(limits).length > 0 && { limits }),
       ...(typeof title === 'string' && { title }),
     };
   };
-  return { ...model, x: axisOf('x'), y: axisOf('y'), ...(typeof width === 'number' && { width }) } as ChartModel;
+  const colours = model.kind === 'heatmap' && !model.summary && { value: axisOf('value', model.value) };
+  return {
+    ...model,
+    x: axisOf('x', model.x),
+    y: axisOf('y', model.y),
+    ...colours,
+    ...(typeof width === 'number' && { width }),
+  } as ChartModel;
 }
 
 /** Charts of plugin kinds are built once, at the end of the run, and read from its records. */
@@ -113,16 +165,16 @@ export function chartValues({ args }: Chart, results: Results): Readonly<Record<
   );
 }
 
-function argumentValue(arg: ChartArg, { grid }: Results): ChartValue | readonly ChartValue[] | undefined {
+function argumentValue(arg: ChartArg, results: Results): ChartValue | readonly ChartValue[] | undefined {
   switch (arg.is) {
     case 'value':
       return arg.value;
     case 'figure':
-      return infoOf(arg.figure);
+      return infoOf(arg.figure, results);
     case 'figures':
-      return arg.figures.map(infoOf);
+      return arg.figures.map((figure) => infoOf(figure, results));
     case 'axis': {
-      const values = grid.valuesOf(arg.name).map((value) => {
+      const values = results.grid.valuesOf(arg.name).map((value) => {
         const cell = toAxisValue(value);
         return typeof cell === 'boolean' ? String(cell) : cell;
       });
@@ -133,7 +185,17 @@ function argumentValue(arg: ChartArg, { grid }: Results): ChartValue | readonly 
   }
 }
 
-const infoOf = ({ label, unit }: Figure) => ({ label, unit });
+function infoOf({ expr, label, unit }: Figure, { quantities }: Results): FigureInfo {
+  const better = quantities.directionOf(expr);
+  return { label, unit, ...(better && { better }) };
+}
+
+interface SharedByParts {
+  /** Receives the points whose runs the chart shows. */
+  readonly pointsRead: Set<number>;
+  /** All quantities of a table, which together decide its rows. */
+  readonly siblings: readonly Figure[];
+}
 
 /** The evaluated figures of a chart. */
 export function chartData(
@@ -141,6 +203,7 @@ export function chartData(
   { params }: ChartDescriptor,
   results: Results,
   experiment: Experiment,
+  { pointsRead, siblings }: SharedByParts = { pointsRead: new Set(), siblings: [] },
 ): ChartData {
   const entries = Object.entries(chart.args);
   const figures = Object.fromEntries(
@@ -153,7 +216,7 @@ export function chartData(
     Object.keys(figures).filter((param) => params[param]?.spread),
   );
   const over = sampledOver(figures, experiment, chart.kind);
-  const context: Sampling = { chart, over, results, experiment };
+  const context: Sampling = { chart, over, results, experiment, pointsRead };
   const unitOfAxis = (figure: Figure | undefined): string =>
     experiment.axes.flatMap(({ axes: both }) => both).find(({ name }) => name === figure?.label)?.unit ?? '';
   const amounts = Object.entries(figures).flatMap(([param, figure]) => (param === PLACE ? [] : [figure]));
@@ -162,7 +225,11 @@ export function chartData(
     .filter((row) => isInFacet(row, results));
   return {
     title: chart.title,
-    groups: labelMixedPositions(sampled(groups(amounts, context), asked, context), PLACE, unitOfAxis(figures[PLACE])),
+    groups: labelMixedPositions(
+      sampled(groups([...amounts, ...siblings], context), asked, context),
+      PLACE,
+      unitOfAxis(figures[PLACE]),
+    ),
     lists: Object.fromEntries(
       entries.flatMap(([param, arg]) =>
         arg.is === 'figures' ? [[param, arg.figures.map((figure) => listed(param, figure, asked, context))]] : [],
@@ -190,16 +257,22 @@ interface Sampling {
   readonly over: SampledOver;
   readonly results: Results;
   readonly experiment: Experiment;
+  readonly pointsRead: Set<number>;
 }
 
 function groups(figures: readonly Figure[], { chart, over, results, experiment }: Sampling): readonly Group[] {
   return groupsOf(chart, figures, results, experiment.columns, over === 'points');
 }
 
-function sampled(found: readonly Group[], asked: Asked, { over, results, experiment }: Sampling): SampleGroup[] {
+function sampled(found: readonly Group[], asked: Asked, { over, results, pointsRead }: Sampling): SampleGroup[] {
   return found.map(({ name, points }) => {
     const chosen = points.length === 1 && results.chosenAt?.(points[0]);
-    return { name, samples: samplesOf(points, asked, over, results, experiment), ...(chosen && { chosen }) };
+    const read = new Set<number>();
+    const samples = samplesOf(points, asked, over, results, read);
+    for (const point of read) pointsRead.add(point);
+    const isCut =
+      over === 'steps' && read.size > 0 && [...read].every((point) => results.outcomesAt(point).some(endsEarly));
+    return { name, samples, ...(chosen && { chosen }), ...(isCut && { endsEarly: true }) };
   });
 }
 
@@ -215,7 +288,10 @@ function listed(param: string, figure: Figure, { figures }: Asked, context: Samp
     ...context.chart,
     args: Object.fromEntries(Object.entries(context.chart.args).filter(([, arg]) => arg.is !== 'axis')),
   };
-  return { ...infoOf(figure), groups: sampled(groups([figure], { ...own, chart: withoutSeries }), asked, own) };
+  return {
+    ...infoOf(figure, context.results),
+    groups: sampled(groups([figure], { ...own, chart: withoutSeries }), asked, own),
+  };
 }
 
 /** From the first run that has it; all runs of one problem have the same field. */

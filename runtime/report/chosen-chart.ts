@@ -30,7 +30,7 @@ export interface WrittenChart {
 export const DESCRIBING: Readonly<Partial<Record<keyof ChartChoice, readonly string[]>>> = {
   x: ['title', 'xReference', 'xTitle', 'over', 'xMin', 'xMax'],
   y: ['title', 'reference', 'yTitle', 'over', 'yMin', 'yMax'],
-  value: ['title'],
+  value: ['title', 'valueTitle', 'valueMin', 'valueMax'],
 };
 
 export function drawChosen(chart: WrittenChart, choice: ChartChoice, view: View): ChartModel {

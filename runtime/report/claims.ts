@@ -3,28 +3,33 @@
  * ignored, so that `speedup[alg: multitree] >= 3` is checked once per size, not again for each algorithm.
  */
 
+import type { Expr } from '../api/expr.ts';
 import type { Claim, Column, Place } from '../api/plan.ts';
 import type { ClaimResult } from '../api/report.ts';
 import type { AxisValue } from '../api/run.ts';
-import { evaluate } from '../base/expr/evaluate.ts';
-import type { PointScope } from '../base/expr/point-scope.ts';
+import type { Missing, PointScope } from '../base/expr/point-scope.ts';
+import { namesIn } from '../base/expr/walk.ts';
 import { formatQuantity } from '../base/units/format.ts';
 import { type Assessment, assess, type Known, worse } from './assess.ts';
 import { assessAtEnds, hasRanges } from './ends-of-ranges.ts';
 import { freeAxes } from './free-axes.ts';
 import { axisValueAt, type Results } from './results.ts';
 import { createDifferences, describeDifference } from './seed-noise.ts';
+import { valueOrMissing } from './statistics/bounds.ts';
+import { noteOnAveraging, noteOnDirection } from './statistics/claim-notes.ts';
+import { describeOutcomes } from './statistics/outcomes.ts';
 
 /** `place` is the position of the claim in the source. */
-export function judge(claim: Claim, results: Results, columns: readonly Column[], place?: Place): ClaimResult {
+export function judge(written: Claim, results: Results, columns: readonly Column[], place?: Place): ClaimResult {
+  const claim = resolvedClaim(written, results);
+  const points: number[] = [];
   const free = freeAxes(claim.condition, results.grid, columns);
   const stated = { text: claim.text, line: place ? place.startLine + 1 : 0 };
   let worst: Verdict | undefined;
   let nPoints = 0;
-  let of = 0;
   let nWithinNoise = 0;
   for (const verdict of verdicts(claim, results, columns, free)) {
-    of++;
+    points.push(verdict.point);
     if (fails(verdict)) nPoints++;
     if (verdict.assessment.known && verdict.assessment.isWithinNoise) nWithinNoise++;
     if (!worst || worse(worst.assessment, verdict.assessment) !== worst.assessment) worst = verdict;
@@ -34,25 +39,34 @@ export function judge(claim: Claim, results: Results, columns: readonly Column[]
     return { ...stated, passed: false, measured: null, unit: '', detail };
   }
   const { assessment, point } = worst;
+  const of = points.length;
   const failing = fails(worst) && { failing: { nPoints, of, worst: axesAt(point, free, results) } };
   if (!assessment.known) {
     const { reason, missing } = assessment;
-    const detail = results.explain(missing);
+    const detail = [results.explain(missing), ...aboutIncomplete(missing, claim, results)].join('; ');
     return { ...stated, passed: reason === 'pending' ? null : false, measured: null, unit: '', detail, ...failing };
   }
   const { holds, measured, unit, difference } = assessment;
   const where = results.describePoint(point, free);
   const detail = besideMeasured(assessment, where ? `at ${where}` : 'at the only point');
   const noise = aboutNoise(assessment, nWithinNoise, of);
+  const bound = assessment.bounded && `this is a bound (${results.explain(assessment.bounded)})`;
+  const averaging = noteOnAveraging(written.equation ?? written.condition, [point, ...points], results);
   const isUntested = claim.isSignificant && results.nRepeats < 2;
   return {
     ...stated,
     passed: holds,
     measured,
     unit,
-    detail: [detail, ...aboutRanges(assessment), ...(isUntested ? ['one seed cannot show significance'] : noise)].join(
-      '; ',
-    ),
+    detail: [
+      detail,
+      ...aboutRanges(assessment),
+      ...(isUntested ? ['one seed cannot show significance'] : noise),
+      bound,
+      averaging,
+    ]
+      .filter(Boolean)
+      .join('; '),
     ...failing,
     ...(difference && difference.interval > 0 && { difference }),
     ...(nWithinNoise > 0 && { nWithinNoise }),
@@ -60,10 +74,37 @@ export function judge(claim: Claim, results: Results, columns: readonly Column[]
   };
 }
 
+function resolvedClaim(claim: Claim, { quantities }: Results): Claim {
+  const { resolve, runsRead, withRawCosts } = quantities;
+  const condition = resolve(claim.condition);
+  const equation = claim.equation && resolve(claim.equation);
+  const where = claim.where && resolve(claim.where);
+  return {
+    ...claim,
+    condition: equation && runsRead(equation) === 'one' ? withRawCosts(condition) : condition,
+    where,
+    equation,
+  };
+}
+
+/** `steps < 50 where diverged > 0` says when a run diverged, so it reads the recorded steps. */
+function conditionOfDiverged({ condition, where }: Claim, { quantities }: Results): Expr | undefined {
+  const whole: Expr = { op: 'list', items: where ? [condition, where] : [condition] };
+  return namesIn(whole).has('diverged') && quantities.runsRead(whole) === 'one'
+    ? quantities.withRawCosts(condition)
+    : undefined;
+}
+
+function aboutIncomplete(missing: Missing | string, { condition }: Claim, results: Results): readonly string[] {
+  if (typeof missing === 'string' || !missing.isLost) return [];
+  const outcomes = results.nRepeats > 1 ? describeOutcomes(results.outcomesAt(missing.point)) : undefined;
+  return [outcomes, noteOnDirection(condition, results)].filter((note) => note !== undefined);
+}
+
 function sidesOf({ equation }: Claim, scope: PointScope): Pick<ClaimResult, 'sides'> {
   if (equation?.op !== 'binary') return {};
-  const left = Number(evaluate(equation.left, scope));
-  const right = Number(evaluate(equation.right, scope));
+  const left = Number(valueOrMissing(equation.left, scope));
+  const right = Number(valueOrMissing(equation.right, scope));
   return Number.isFinite(left) && Number.isFinite(right) ? { sides: { left, right, unit: equation.unit ?? '' } } : {};
 }
 
@@ -137,6 +178,7 @@ function verdicts(
   const idleKeyOf = grid.keyBy(idle);
   const keyOf = grid.keyBy([...free]);
   const found = new Map<number, Verdict>();
+  const ofDiverged = conditionOfDiverged(claim, results);
   const isRanged = hasRanges(results);
   const differenceAt = results.nRepeats > 1 ? createDifferences(results, columns) : undefined;
 
@@ -154,7 +196,11 @@ function verdicts(
       if (!isSettled) found.set(key, { point, assessment: admitted, isAdmitted: false });
       continue;
     }
-    const plain = assess(condition, scopeAt(point), columns, differenceAt);
+    const ofCosts = assess(condition, scopeAt(point), columns, differenceAt);
+    const plain =
+      ofDiverged && haveAllDiverged(ofCosts, results)
+        ? assess(ofDiverged, scopeAt(point), columns, differenceAt)
+        : ofCosts;
     const likely = claim.isSignificant ? significant(plain, results.nRepeats) : plain;
     const assessment =
       isRanged && likely.known && likely.holds
@@ -163,6 +209,11 @@ function verdicts(
     found.set(key, { point, assessment, isAdmitted: true });
   }
   return found.values();
+}
+
+function haveAllDiverged(assessment: Assessment, results: Results): boolean {
+  if (assessment.known || typeof assessment.missing === 'string' || !assessment.missing.isCensored) return false;
+  return results.outcomesAt(assessment.missing.point).every((outcome) => outcome === 'diverged');
 }
 
 const isPending = (assessment: Assessment): boolean => !assessment.known && assessment.reason === 'pending';

@@ -1,10 +1,8 @@
 /**
  * Converts the records of a run to a report. It is computed from all records each time, also while more arrive.
  *
- * For a point with several repeats, a metric is the mean of its runs unless an expression folds them otherwise; rows
- * have the values of one run each. If a run failed or has no value (a diverged run may have no error), means and folds
- * over it have no value either: claims that need them fail and name the run, and charts leave out the mark. While seeds
- * are missing, charts show the mean of those that have finished.
+ * Rows have the values of one run each; `statistics/` combines the seeds of a point. While seeds are missing, charts
+ * show the mean of those that have finished.
  */
 
 import type { Experiment, Place } from '../api/plan.ts';
@@ -15,8 +13,9 @@ import { createChart } from './charts.ts';
 import { judge } from './claims.ts';
 import { comparedAlgorithms } from './compared-algorithms.ts';
 import { collectResults, type Results, resultsSoFar } from './results.ts';
-import { chosenColumn, figuresOf, rowsOfResults, SEED, showsSeed } from './rows.ts';
+import { chosenColumn, figuresOf, outcomeColumn, rowsOfResults, SEED, showsSeed } from './rows.ts';
 import { createSearchReport } from './search/create-search-report.ts';
+import { statisticsOfReport } from './statistics/of-report.ts';
 import { withUnfinished } from './unfinished/with-unfinished.ts';
 import { withAnswer, withSearchAnswer } from './with-answer.ts';
 
@@ -66,10 +65,11 @@ function plainReport(
     experiment: experiment.name,
     title: experiment.title,
     axes: [...results.grid.axes, ...(hasSeed ? [{ name: SEED, unit: '' }] : [])],
-    metrics: [...chosenColumn(results, experiment), ...figuresOf(experiment)],
+    metrics: [...chosenColumn(results, experiment), ...figuresOf(experiment), ...outcomeColumn(results, experiment)],
     engines: enginesOf(results),
     ...(notes.length > 0 && { notes }),
     rows: rowsOfResults(results, experiment),
+    ...statisticsOfReport(drawn, figuresOf(experiment)),
     failures: failuresOf(results, hasSeed),
     ...(faults.length > 0 && { faults }),
     expectations: experiment.claims.map((claim, i) => judge(claim, results, columns, claimPlaces[i])),

@@ -1,27 +1,19 @@
-/** Says why a run with `until` has no time to its condition: `not reached: 0.478 after 3,000 steps`. */
+/** Says why a run with `until` has no cost of reaching its target: `not reached: 0.478 after 3,000 steps`. */
 
-import { stopConditionOf } from '../api/operations.ts';
+import type { Expr } from '../api/expr.ts';
 import type { Experiment } from '../api/plan.ts';
 import type { SummaryRecord } from '../api/run.ts';
 import type { PointScope } from '../base/expr/point-scope.ts';
 import { formatQuantity } from '../base/units/format.ts';
 import { assess } from './assess.ts';
 
-/**
- * Whether a run has ended without meeting its condition. Records of earlier versions have a time nevertheless, and keep
- * it.
- */
-export const hasNotArrived = ({ metrics }: SummaryRecord): boolean =>
-  metrics.wallClock === null && typeof metrics.elapsedTime === 'number';
-
-/** `undefined` if the run has arrived, or had no condition to meet. `scope` is that of this run. */
+/** `scope` is the scope of this run. */
 export function notReached(
   record: SummaryRecord,
-  { run, columns }: Pick<Experiment, 'run' | 'columns'>,
+  condition: Expr,
+  columns: Experiment['columns'],
   scope: PointScope,
-): string | undefined {
-  const condition = stopConditionOf(run);
-  if (!condition || !hasNotArrived(record)) return undefined;
+): string {
   const { steps, diverged } = record.metrics;
   const after = `after ${(steps ?? 0).toLocaleString('en')} steps`;
   if (record.isStopped) return `not reached: the search has stopped the run ${after}`;

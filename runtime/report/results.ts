@@ -3,7 +3,7 @@
  * only through them.
  */
 
-import { mean } from 'simple-statistics';
+import { isOperation, stopConditionOf } from '../api/operations.ts';
 import type { Experiment } from '../api/plan.ts';
 import type { AxisValue, ChartRecord, FailureRecord, RunRecord, SummaryRecord } from '../api/run.ts';
 import { printAxisValue, toAxisValue } from '../base/expr/axis-values.ts';
@@ -17,11 +17,11 @@ import {
   type ScopeAt,
 } from '../base/expr/point-scope.ts';
 import { shownUnit } from '../base/units/format.ts';
-import { goalOf } from '../charts/drawing/metric-goal.ts';
 import { notReached } from './not-reached.ts';
-
-/** Metrics that a run has only if it reaches the condition of `until`. */
-const OF_END = new Set(['wallClock', 'cost']);
+import { valueOrMissing } from './statistics/bounds.ts';
+import { createMean, type MetricOfRun, meansWithout, withCachedMeans } from './statistics/means.ts';
+import { awaitsDivergence, isIncomplete, type Outcome, outcomeOfRun } from './statistics/outcomes.ts';
+import { createQuantities, type Quantities, withoutRaw } from './statistics/quantities.ts';
 
 export interface Results {
   readonly grid: ExperimentGrid;
@@ -37,16 +37,24 @@ export interface Results {
   isComplete(point: number): boolean;
   /** The repeats over which means and folds go. */
   readonly repeatsOf: RepeatsOf;
+  readonly columns: Experiment['columns'];
+  readonly quantities: Quantities;
+  outcomeOf(record: SummaryRecord | FailureRecord): Outcome;
+  /** Of the runs of a point that have ended; none unless they are trainings. */
+  outcomesAt(point: number): readonly Outcome[];
+  /** Metrics are means over the seeds. The costs of incomplete runs have no value. */
   readonly scopeAt: ScopeAt;
+  /** Scopes with the recorded costs of all runs. */
+  readonly rawScopeAt: ScopeAt;
+  /** The same as the condition of `until` has seen them: `wallClock` is the time that had passed. */
+  readonly scopeAtEnd: ScopeAt;
   /** Scopes in which means and folds leave out one repeat. */
   scopesWithout(repeat: number): ScopeAt;
   /** Scopes with other metric values, such as those at one step. */
   scopesWith(metricOf: FigureOf): ScopeAt;
-  /**
-   * The same for charts, in which `loss[lr: tuned]` is one point at all steps and for all seeds: the final means select
-   * it.
-   */
-  chartScopes(metricOf?: FigureOf): ScopeAt;
+  /** Reads the metrics of single runs as `scopeAt` does, or else with other values. */
+  readerOf(metricOf?: FigureOf): MetricOfRun;
+  meansOf(read: MetricOfRun): MetricAt;
   /** `size = 16 MiB, alg = multitree`; `axes` selects some. */
   describePoint(point: number, axes?: ReadonlySet<string>): string;
   /** For the best trials of searches: the settings that were chosen at a point, as text. */
@@ -57,7 +65,7 @@ export interface Results {
   explain(missing: Missing | string): string;
 }
 
-type Why = Pick<Missing, 'message' | 'isUnreached' | 'lost'>;
+type Why = Omit<Missing, 'reason' | 'point' | 'repeat'>;
 
 /** A metric of a successful run; `null` or `undefined` if it has no value. */
 export type FigureOf = (record: SummaryRecord, metric: string) => number | null | undefined;
@@ -113,20 +121,62 @@ export function collectResults(experiment: Experiment, records: readonly RunReco
     return parts.length > 0 ? ` at ${parts.join(', ')}` : '';
   };
 
+  const until = stopConditionOf(experiment.run);
+  const isTraining = isOperation('train', experiment.run);
+  const outcomes = new Map<RunRecord, Outcome>();
+  const outcomeOf: Results['outcomeOf'] = (record) => {
+    const outcome =
+      outcomes.get(record) ??
+      outcomeOfRun(
+        record,
+        until,
+        (condition) => valueOrMissing(condition, scopeAtEnd(record.point, record.repeat)) === 1,
+      );
+    outcomes.set(record, outcome);
+    return outcome;
+  };
+  const outcomesAt: Results['outcomesAt'] = (point) =>
+    isTraining
+      ? finished
+          .slice(point * nRepeats, (point + 1) * nRepeats)
+          .filter(hasEnded)
+          .map(outcomeOf)
+      : [];
+  const quantities = createQuantities(experiment, (name) =>
+    finished.every(
+      (run) =>
+        run?.type !== 'summary' ||
+        !(Number(valueOrMissing({ op: 'name', name }, rawScopeAt(run.point, run.repeat))) < 0),
+    ),
+  );
+  const lacksCost = (record: SummaryRecord, metric: string): boolean =>
+    isTraining &&
+    isIncomplete(outcomeOf(record)) &&
+    quantities.isCost(metric) &&
+    !(record.metrics.diverged && awaitsDivergence(until));
+  const finalMetric: FigureOf = (record, metric) => (lacksCost(record, metric) ? null : rawMetric(record, metric));
+
   const noValue = ({ metrics }: SummaryRecord, metric: string): Why => ({
-    message: `\`${metric}\` has no value${metrics.diverged ? ', because the run diverged' : ''}`,
-    ...(metrics.diverged && { lost: { metric, best: bestFoldOf(metric) } }),
-    ...(experiment.watches.some(({ name }) => name === metric) && { lost: { metric } }),
+    message: `\`${withoutRaw(metric)}\` has no value${metrics.diverged ? ', because the run diverged' : ''}`,
+    ...((metrics.diverged || experiment.watches.some(({ name, fold }) => name === metric && !fold)) && {
+      isLost: true,
+    }),
   });
-  /** Scopes for the condition of `until`, which has seen the time that had passed. */
-  const scopeAtEnd = (): ScopeAt =>
-    scopesWith(({ metrics }, metric) => metrics[metric === 'wallClock' ? 'elapsedTime' : metric], noValue);
   const explained = (record: SummaryRecord, metric: string): Why => {
-    const message = OF_END.has(metric) && notReached(record, experiment, scopeAtEnd()(record.point, record.repeat));
-    return message ? { message, isUnreached: true, lost: { metric } } : noValue(record, metric);
+    if ('code' in record || !lacksCost(record, withoutRaw(metric))) return noValue(record, metric);
+    const isCensored = typeof record.metrics[metric] === 'number';
+    const lost = { isLost: true, ...(isCensored && { isCensored }) } as const;
+    if (!until) return { ...noValue(record, metric), ...lost };
+    const message = notReached(record, until, columns, scopeAtEnd(record.point, record.repeat));
+    return {
+      message,
+      isUnreached: true,
+      ...lost,
+      ...(isCensored && record.metrics.diverged && { isUnreachable: true }),
+    };
   };
   const readerOf =
-    (figureOf: FigureOf, whyNone = explained) =>
+    (figureOf = finalMetric, whyNone = explained) =>
     (point: number, metric: string, repeat: number): number | Missing => {
       const record = finished[point * nRepeats + repeat];
       if (record?.type === 'summary') {
@@ -138,17 +188,20 @@ export function collectResults(experiment: Experiment, records: readonly RunReco
       return { reason: 'failed', point, message: record.message, repeat };
     };
   const isFinished = nFinished === finished.length;
-  const scopesWith = (figureOf: FigureOf, whyNone = explained, selectAt?: ScopeAt): ScopeAt => {
-    const metricAt = createMean(readerOf(figureOf, whyNone), nRepeats, mayLackRepeats);
-    return createPointScopes(grid, columns, metricAt, repeatsOf, isFinished, selectAt);
-  };
-  const metricAt = createMean(readerOf(finalMetric), nRepeats, mayLackRepeats);
-  const meanWithout = createMeanWithout(metricAt, nRepeats);
+  const meansOf: Results['meansOf'] = (read) => createMean(read, nRepeats, mayLackRepeats);
+  const scopesWith = (figureOf: FigureOf, whyNone = explained): ScopeAt =>
+    createPointScopes(grid, columns, meansOf(readerOf(figureOf, whyNone)), repeatsOf, isFinished);
+  const means = withCachedMeans(meansOf(readerOf()));
   const scopeAt = scopesWith(finalMetric);
+  const rawScopeAt = scopesWith(rawMetric, noValue);
+  const scopeAtEnd = scopesWith(
+    ({ metrics }, metric) => metrics[metric] ?? (metric === 'wallClock' ? metrics.elapsedTime : null),
+    noValue,
+  );
   const without: ScopeAt[] = [];
   const scopesWithout = (left: number): ScopeAt => {
     const others: RepeatsOf = (point) => repeatsOf(point).filter((repeat) => repeat !== left);
-    without[left] ??= createPointScopes(grid, columns, meanWithout(left), others, isFinished);
+    without[left] ??= createPointScopes(grid, columns, meansWithout(left, means, nRepeats), others, isFinished);
     return without[left];
   };
 
@@ -166,7 +219,14 @@ export function collectResults(experiment: Experiment, records: readonly RunReco
       return true;
     },
     scopeAt,
-    chartScopes: (figureOf = finalMetric) => scopesWith(figureOf, explained, scopeAt),
+    rawScopeAt,
+    scopeAtEnd,
+    columns,
+    quantities,
+    outcomeOf,
+    outcomesAt,
+    readerOf,
+    meansOf,
     scopesWithout,
     scopesWith: (figureOf) => scopesWith(figureOf),
     describePoint,
@@ -175,50 +235,11 @@ export function collectResults(experiment: Experiment, records: readonly RunReco
   };
 }
 
-/**
- * The metric of a point is the mean over its repeats; it has no value if one of them failed or lacks the metric, even
- * while others are pending.
- */
-function createMean(
-  ofRun: (point: number, metric: string, repeat: number) => number | Missing,
-  nRepeats: number,
-  mayLackRepeats: boolean,
-): MetricAt {
-  return (point, metric, repeat) => {
-    if (repeat !== undefined) return ofRun(point, metric, repeat);
-    if (nRepeats === 1) return ofRun(point, metric, 0);
-    const values: number[] = [];
-    let pending: Missing | undefined;
-    for (let r = 0; r < nRepeats; r++) {
-      const value = ofRun(point, metric, r);
-      if (typeof value === 'number') values.push(value);
-      else if (value.reason === 'pending') pending ??= value;
-      else return value;
-    }
-    return pending && !(mayLackRepeats && values.length > 0) ? pending : mean(values);
-  };
-}
+const rawMetric: FigureOf = ({ metrics }, metric) => metrics[withoutRaw(metric)];
 
-function bestFoldOf(metric: string): 'min' | 'max' | undefined {
-  const goal = goalOf({ label: metric, unit: '' });
-  return goal && (goal === 'low' ? 'min' : 'max');
-}
-
-const finalMetric: FigureOf = ({ metrics }, metric) => metrics[metric];
-
-/** The mean without one repeat follows from the mean of all, which is computed once. */
-function createMeanWithout(metricAt: MetricAt, nRepeats: number): (left: number) => MetricAt {
-  const means = new Map<string, number | Missing>();
-  return (left) => (point, metric, repeat) => {
-    if (repeat !== undefined) return metricAt(point, metric, repeat);
-    const key = `${point} ${metric}`;
-    const ofAll = means.get(key) ?? metricAt(point, metric, undefined);
-    means.set(key, ofAll);
-    const own = metricAt(point, metric, left);
-    if (typeof ofAll !== 'number') return ofAll;
-    return typeof own === 'number' ? ofAll + (ofAll - own) / (nRepeats - 1) : own;
-  };
-}
+/** Charts draw a running training as a failure without a code. */
+const hasEnded = (run: Results['finished'][number]): run is SummaryRecord | FailureRecord =>
+  run !== undefined && !('code' in run && run.code === '');
 
 const MISSING: Readonly<Record<NoValueReason, (where: string, message: string) => string>> = {
   pending: (where) => `the run${where} has not finished`,

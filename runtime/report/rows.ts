@@ -1,12 +1,14 @@
 /** The result table: one row per finished run, with axes, metrics and columns by name. */
 
 import type { Expr } from '../api/expr.ts';
-import { operationOf } from '../api/operations.ts';
+import { isOperation, operationOf } from '../api/operations.ts';
 import type { Experiment } from '../api/plan.ts';
-import type { Cell } from '../api/report.ts';
+import { type Cell, OUTCOME, type ReportColumn } from '../api/report.ts';
 import { toAxisValue } from '../base/expr/axis-values.ts';
 import { EvaluationError, evaluate, type Scope } from '../base/expr/evaluate.ts';
 import type { Results } from './results.ts';
+import { isIncomplete } from './statistics/outcomes.ts';
+import { readsOtherRuns } from './statistics/quantities.ts';
 import { takenNames, visibleMetrics } from './visible-metrics.ts';
 
 export type Row = Readonly<Record<string, Cell>>;
@@ -32,6 +34,14 @@ export function chosenColumn(
   return hasChosen && !takenNames(experiment).has(CHOSEN) ? [{ name: CHOSEN, unit: '' }] : [];
 }
 
+/** The last column, if a training run is incomplete. */
+export function outcomeColumn(results: Results, experiment: Experiment): ReportColumn[] {
+  const isTaken = takenNames(experiment).has(OUTCOME) || experiment.metrics.some(({ name }) => name === OUTCOME);
+  const isNeeded =
+    isOperation('train', experiment.run) && results.finished.some((run) => run && isIncomplete(results.outcomeOf(run)));
+  return isNeeded && !isTaken ? [{ name: OUTCOME, unit: '' }] : [];
+}
+
 /** Metrics and columns; metrics are hidden by axes and columns of the same name. */
 export function figuresOf(experiment: Experiment): { readonly name: string; readonly unit: string }[] {
   return [...visibleMetrics(experiment), ...experiment.columns].map(({ name, unit }) => ({ name, unit }));
@@ -43,12 +53,19 @@ export function rowsOfResults(results: Results, experiment: Experiment): Row[] {
   const metrics = visibleMetrics(experiment).map(({ name }) => name);
   const axes = results.grid.axes.map(({ name }) => name);
   const chosen = chosenColumn(results, experiment).map(({ name }) => name);
+  const outcome = outcomeColumn(results, experiment).map(({ name }) => name);
+  // A row has the raw values of its own run, but no speedup over a run that ended early.
+  const columns = experiment.columns.map(({ name, expr }) => {
+    const resolved = results.quantities.resolve(expr);
+    return { name, expr: resolved, scopeAt: readsOtherRuns(resolved) ? results.scopeAt : results.rawScopeAt };
+  });
   const names = [
     ...axes,
     ...(hasSeed ? [SEED] : []),
     ...chosen,
     ...metrics,
     ...experiment.columns.map(({ name }) => name),
+    ...outcome,
   ];
   // Rows are copies of an empty one: adding a dozen keys one by one takes twenty times as long.
   const empty: Row = Object.fromEntries(names.map((name) => [name, null]));
@@ -60,8 +77,8 @@ export function rowsOfResults(results: Results, experiment: Experiment): Row[] {
     if (hasSeed) row[SEED] = results.seed + record.repeat;
     for (const name of chosen) row[name] = record.chosen ?? null;
     for (const name of metrics) row[name] = record.metrics[name] ?? null;
-    const scope = results.scopeAt(record.point, record.repeat);
-    for (const { name, expr } of experiment.columns) row[name] = cellOf(expr, scope);
+    for (const { name, expr, scopeAt } of columns) row[name] = cellOf(expr, scopeAt(record.point, record.repeat));
+    for (const name of outcome) row[name] = results.outcomeOf(record);
     rows.push(row);
   }
   return rows;

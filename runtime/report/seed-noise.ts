@@ -2,13 +2,15 @@
  * The difference between the sides of a comparison over seeds, with its interval. Runs with the same seed are paired,
  * so that the noise which they share does not count.
  */
+
 import type { Expr } from '../api/expr.ts';
 import type { Column } from '../api/plan.ts';
 import type { SeedDifference } from '../api/report.ts';
-import { EvaluationError, evaluate, type Scope } from '../base/expr/evaluate.ts';
+import type { Scope } from '../base/expr/evaluate.ts';
 import { foldWithoutInterval, intervalByJackknife } from '../base/expr/intervals.ts';
 import { formatQuantity } from '../base/units/format.ts';
 import type { Results } from './results.ts';
+import { boundsOf } from './statistics/bounds.ts';
 
 export type Comparison = Extract<Expr, { op: 'binary' }>;
 
@@ -20,18 +22,19 @@ export function createDifferences(results: Results, columns: readonly Column[]):
     const seeds = results.repeatsOf(point);
     if (seeds.length < 2 || foldWithoutInterval(comparison, columns)) return undefined;
     const differenceIn = (scope: Scope): number =>
-      Number(evaluate(comparison.left, scope)) - Number(evaluate(comparison.right, scope));
-    try {
-      const value = differenceIn(results.scopeAt(point));
-      const interval = intervalByJackknife(seeds.map((repeat) => differenceIn(results.scopesWithout(repeat)(point))));
-      if (!Number.isFinite(value) || !Number.isFinite(interval)) return undefined;
-      return { value, interval, nSeeds: seeds.length, isWithinNoise: interval > 0 && Math.abs(value) <= interval };
-    } catch (error) {
-      if (error instanceof EvaluationError) return undefined;
-      throw error;
-    }
+      valueOrBound(comparison.left, scope) - valueOrBound(comparison.right, scope);
+    const value = differenceIn(results.scopeAt(point));
+    const interval = intervalByJackknife(seeds.map((repeat) => differenceIn(results.scopesWithout(repeat)(point))));
+    if (!Number.isFinite(value) || !Number.isFinite(interval)) return undefined;
+    return { value, interval, nSeeds: seeds.length, isWithinNoise: interval > 0 && Math.abs(value) <= interval };
   };
 }
+
+/** A side that reads an incomplete run is represented by the bound that its recorded values give. */
+const valueOrBound = (side: Expr, scope: Scope): number => {
+  const ends = boundsOf(side, scope).filter(Number.isFinite);
+  return ends.at(-1) ?? Number.NaN;
+};
 
 /** `difference -0.00061 ± 0.00092 over 10 seeds`; if one side is a constant, `± 40 s over 10 seeds`. */
 export function describeDifference(

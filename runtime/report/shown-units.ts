@@ -37,5 +37,13 @@ export function withShownUnits<M extends ChartModel>(model: M, experiment: Exper
     return shownAs ? { ...others, shownAs, ...(title !== undefined && { title }) } : axis;
   };
   const colours = model.kind === 'heatmap' && { value: shown(model.value) };
-  return { ...model, x: shown(model.x), y: shown(model.y), ...colours };
+  const summary = model.kind === 'heatmap' ? model.summary : undefined;
+  const others = summary?.others?.map((other) => ({ ...other, value: shown(other.value) }));
+  return {
+    ...model,
+    x: shown(model.x),
+    y: shown(model.y),
+    ...colours,
+    ...(others && { summary: { ...summary, others } }),
+  };
 }

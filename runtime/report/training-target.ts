@@ -11,6 +11,7 @@ import { PROGRESS_METRICS } from '../charts/drawing/progress-metrics.ts';
 import type { FinishedPoint } from './finished-points.ts';
 import type { Results } from './results.ts';
 import { cellOf } from './rows.ts';
+import { traitsOf } from './statistics/traits.ts';
 import { visibleMetrics } from './visible-metrics.ts';
 
 export interface Target {
@@ -39,8 +40,12 @@ export function targetOf(experiment: Experiment): Target {
     return { metric: 'gradientNorm', unit: '', best: 'low' };
   }
   const { name = '', unit = '' } =
-    metrics.find((metric) => goalOf({ label: metric.name, unit: '' })) ?? metrics[0] ?? {};
-  return { metric: name, unit, best: goalOf({ label: name, unit }) };
+    metrics.find((metric, i) =>
+      goalOf({ ...(i === 0 && traitsOf(metric.name, experiment)), label: metric.name, unit: '' }),
+    ) ??
+    metrics[0] ??
+    {};
+  return { metric: name, unit, best: goalOf({ ...traitsOf(name, experiment), label: name, unit }) };
 }
 
 /** The metric that the first chart shows, if its `y` reads exactly one. */
@@ -51,7 +56,11 @@ export function drawnTarget(experiment: Experiment): Target | undefined {
     figures.some(({ expr }) => namesIn(expr).has(name)),
   );
   if (!drawn || others.length > 0 || BUDGETS.includes(drawn.name)) return undefined;
-  return { metric: drawn.name, unit: drawn.unit, best: goalOf({ label: drawn.name, unit: drawn.unit }) };
+  return {
+    metric: drawn.name,
+    unit: drawn.unit,
+    best: goalOf({ ...traitsOf(drawn.name, experiment), label: drawn.name, unit: drawn.unit }),
+  };
 }
 
 /** A comparison, read from both sides. */

@@ -7,8 +7,8 @@ import { isOperation, type Operation, operationOf } from '../api/operations.ts';
 import type { Experiment } from '../api/plan.ts';
 import type { Answer, ChartModel, ExperimentReport, HeatmapModel } from '../api/report.ts';
 import type { RunRecord } from '../api/run.ts';
-import { answerOf } from '../charts/drawing/answer.ts';
-import { answersOfSearches } from '../charts/drawing/search-answer.ts';
+import { answerOf, rankedQuantity } from '../charts/drawing/answer.ts';
+import { answersOfSearches, isPartial } from '../charts/drawing/search-answer.ts';
 import { isSummary } from '../charts/tables/summary-table.ts';
 import { COLLECTIVE, STEP, type Timed, timeAnswer } from './answers/collective-answer.ts';
 import { withFabric } from './answers/fabric-answer.ts';
@@ -113,9 +113,17 @@ function withTuning(report: ExperimentReport, experiment: Experiment, tuning: Tu
   const table = tunedTable(tuning);
   const written = report.charts.slice(0, experiment.charts.length);
   const own = written.length === 0 ? tunedCharts(tuning) : written.some(isSummary) ? [] : [table];
-  const answer = tunedAnswer(tuning, table) ?? bestOf(report);
+  // The verdict is the one of the table that readers see.
+  const shown = written.filter(isSummary).find((one) => comparesSame(one, table));
+  const answer = tunedAnswer(tuning, shown ?? table) ?? bestOf(report);
   return completed(report, experiment, answer, [...written, ...own, ...report.charts.slice(written.length)]);
 }
+
+const comparesSame = (a: HeatmapModel, b: HeatmapModel): boolean =>
+  a.x.label === b.x.label &&
+  String(a.y.values) === String(b.y.values) &&
+  a.summary?.best === b.summary?.best &&
+  rankedQuantity(a.value.label) === rankedQuantity(b.value.label);
 
 /** Some learning rates are expected to diverge, so only a method without any result is a warning. */
 function tunedAnswer({ best, atEnds }: Tuning, table: HeatmapModel, diverged?: string): Answer | undefined {
@@ -136,11 +144,13 @@ function tunedAnswer({ best, atEnds }: Tuning, table: HeatmapModel, diverged?: s
 function bestOf(report: ExperimentReport): Answer {
   const { searches = [] } = report;
   const values = searches.map(({ best, goals }) =>
-    best.length === 0 ? Number.POSITIVE_INFINITY : (goals[0].direction === 'minimize' ? 1 : -1) * best[0].values[0],
+    best.length === 0 || isPartial(best[0])
+      ? Number.POSITIVE_INFINITY
+      : (goals[0].direction === 'minimize' ? 1 : -1) * best[0].values[0],
   );
   const first = values.indexOf(Math.min(...values));
   const [{ best }] = answersOfSearches({ ...report, searches: [searches[first]] });
-  if (searches[first].best.length === 0) return { text: `There is no best point: ${best}.`, isWarning: true };
+  if (values[first] === Number.POSITIVE_INFINITY) return { text: `There is no best point: ${best}.`, isWarning: true };
   const nTied = values.filter((value) => value === values[first]).length - 1;
   const tied = nTied > 0 ? ` (tied with ${counted(nTied, 'other')})` : '';
   return { text: `Best${searches.length > 1 ? ` of ${searches.length} searches${tied}, at` : ':'} ${best}.` };

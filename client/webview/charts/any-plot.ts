@@ -16,9 +16,11 @@ import { createSummaryPlot } from './summary-plot.ts';
 
 type CreatePlot = (listener: PlotListener) => PlotView<ChartModel>;
 
+const createGrid: CreatePlot = (listener) => createFacetPlot(listener, { createPlot, titlesOf });
+
 function creatorOf(model: ChartModel): CreatePlot {
+  if (model.facets) return createGrid;
   if (model.kind === 'heatmap') return model.summary ? createSummaryPlot : createHeatmapPlot;
-  if (model.facets) return createFacetPlot;
   return model.isStacked ? createStackedPlot : createSeriesPlot;
 }
 
@@ -44,10 +46,11 @@ export function createPlot(listener: PlotListener): Required<PlotView<ChartModel
 }
 
 export function titlesOf(model: ChartModel): Titles {
+  // Stacked bars and the plots of a grid draw their own titles.
+  if (model.facets || (model.kind !== 'heatmap' && model.isStacked)) return { up: '', along: '' };
   if (model.kind === 'heatmap') {
     if (model.summary) return { up: summaryTable(model, model.summary).note, along: '' };
     return { up: axisTitle(model.y), along: axisTitle(model.x), colour: colourScale(model).title };
   }
-  // Stacked bars and the plots of a grid draw their own titles.
-  return model.isStacked || model.facets ? { up: '', along: '' } : drawnAxes(withinLimits(model)).titles;
+  return drawnAxes(withinLimits(model)).titles;
 }

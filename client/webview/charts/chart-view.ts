@@ -177,7 +177,7 @@ export function createChartView(actions?: ChartActions, settings: ChartSettings 
     if (series) legend.show(series, theme, hidden);
     levels.show(series ?? {}, theme);
     titles.show(titlesOf(shown));
-    note.textContent = problem ?? (shown.kind === 'heatmap' ? '' : chartNote(shown));
+    note.textContent = problem ?? chartNote(shown);
     note.hidden = note.textContent === '';
     body.classList.toggle('is-empty', series?.note !== undefined);
     body.classList.toggle('is-plane', series?.isPlane === true);

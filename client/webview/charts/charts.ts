@@ -2,6 +2,7 @@
 
 import type { ChartChoice } from '../../../runtime/api/chart.ts';
 import type { ChartModel, ExperimentReport } from '../../../runtime/api/report.ts';
+import { heatmapsOf } from '../../../runtime/charts/drawing/facets.ts';
 import type { ChartSettings, EarlierChart, ResultsView } from '../../messages.ts';
 import { createEarlierRun, withEarlier } from '../earlier-run.ts';
 import { element } from '../element.ts';
@@ -116,7 +117,11 @@ export function createCharts({
 }
 
 function hasValues(model: ChartModel): boolean {
-  if (model.kind === 'heatmap') return model.cells.some((row) => row.some((cell) => cell !== null));
+  if (model.kind === 'heatmap')
+    return (
+      model.incomplete !== undefined ||
+      heatmapsOf(model).some(({ cells }) => cells.flat().some((cell) => cell !== null))
+    );
   if (model.note !== undefined) return true;
   return model.series.some((series) => series.points.length > 0) || (model.contours?.levels.length ?? 0) > 0;
 }

@@ -1,32 +1,35 @@
 /** A grid of plots, one per value of an axis. A zoom applies to all of them. */
-import type { SeriesChartModel } from '../../../runtime/api/report.ts';
-import { withinLimits } from '../../../runtime/charts/drawing/axis-limits.ts';
+import type { ChartModel } from '../../../runtime/api/report.ts';
 import { chartNote } from '../../../runtime/charts/drawing/chart-note.ts';
-import { drawnAxes } from '../../../runtime/charts/drawing/drawn-axes.ts';
-import { facetColumns, facetsOf } from '../../../runtime/charts/drawing/facets.ts';
-import { facetGrid } from '../../../runtime/charts/files/chart-drawing.ts';
+import { facetColumns, facetsOf, heatmapsOf } from '../../../runtime/charts/drawing/facets.ts';
+import { facetGrid, heatmapGrid } from '../../../runtime/charts/files/chart-drawing.ts';
 import { element } from '../element.ts';
 import type { Mark } from '../table/row-of-point.ts';
-import { createAxisTitles } from './axis-titles.ts';
+import { createAxisTitles, type Titles } from './axis-titles.ts';
 import { figureTheme } from './figure-image.ts';
 import { labelNode } from './label-node.ts';
 import { paintShapes } from './paint-shapes.ts';
 import type { PlotListener, PlotView } from './plot-view.ts';
-import { createSeriesPlot } from './series-plot.ts';
 
 const MAX_COLUMNS = 3;
 
-export function createFacetPlot({ onZoom, onPick }: PlotListener): PlotView<SeriesChartModel> {
-  const root = element('div', { class: 'facets' });
-  const views: PlotView<SeriesChartModel>[] = [];
-  let current: SeriesChartModel | undefined;
+/** How a single plot of any form is shown. */
+interface SinglePlots {
+  createPlot(listener: PlotListener): PlotView<ChartModel>;
+  titlesOf(model: ChartModel): Titles;
+}
 
-  function add(index: number): PlotView<SeriesChartModel> {
+export function createFacetPlot({ onZoom, onPick }: PlotListener, single: SinglePlots): PlotView<ChartModel> {
+  const root = element('div', { class: 'facets' });
+  const views: PlotView<ChartModel>[] = [];
+  let current: ChartModel | undefined;
+
+  function add(index: number): PlotView<ChartModel> {
     const pick = (mark: Mark): void => {
       const facets = current?.facets;
       if (facets) onPick?.({ ...mark, at: { ...mark.at, [facets.axis]: facets.plots[index].value } });
     };
-    const view = createTitledPlot({ onZoom, ...(onPick && { onPick: pick }) });
+    const view = createTitledPlot({ onZoom, ...(onPick && { onPick: pick }) }, single);
     root.append(view.element);
     return view;
   }
@@ -35,12 +38,12 @@ export function createFacetPlot({ onZoom, onPick }: PlotListener): PlotView<Seri
     element: root,
     show(model) {
       current = model;
-      const plots = facetsOf(model);
+      const plots = model.kind === 'heatmap' ? heatmapsOf(model) : facetsOf(model);
       root.style.setProperty('--columns', String(facetColumns(plots.length, MAX_COLUMNS)));
       for (const view of views.splice(plots.length)) view.dispose();
       // All are added first, so that each is drawn at its final size.
       while (views.length < plots.length) views.push(add(views.length));
-      for (const [index, plot] of plots.entries()) views[index].show(withinLimits(plot));
+      for (const [index, plot] of plots.entries()) views[index].show(plot);
     },
     highlight(name) {
       for (const view of views) view.highlight?.(name);
@@ -48,7 +51,8 @@ export function createFacetPlot({ onZoom, onPick }: PlotListener): PlotView<Seri
     picture() {
       const width = root.clientWidth;
       if (!current || width === 0) return undefined;
-      const { shapes, bottom } = facetGrid(current, 0, width);
+      const { shapes, bottom } =
+        current.kind === 'heatmap' ? heatmapGrid(current, 0, width) : facetGrid(current, 0, width);
       return { width, height: bottom, paint: (context) => paintShapes(context, shapes, figureTheme()) };
     },
     dispose() {
@@ -57,8 +61,8 @@ export function createFacetPlot({ onZoom, onPick }: PlotListener): PlotView<Seri
   };
 }
 
-function createTitledPlot(listener: PlotListener): PlotView<SeriesChartModel> {
-  const plot = createSeriesPlot(listener);
+function createTitledPlot(listener: PlotListener, { createPlot, titlesOf }: SinglePlots): PlotView<ChartModel> {
+  const plot = createPlot(listener);
   const heading = element('h3');
   const titles = createAxisTitles();
   const note = element('p', { class: 'detail' });
@@ -68,7 +72,7 @@ function createTitledPlot(listener: PlotListener): PlotView<SeriesChartModel> {
     element: root,
     show(model) {
       heading.replaceChildren(labelNode(model.title));
-      titles.show(drawnAxes(model).titles);
+      titles.show(titlesOf(model));
       note.textContent = chartNote(model);
       note.hidden = note.textContent === '';
       plot.show(model);

@@ -7,7 +7,7 @@ import type { HeatmapModel } from '../../../runtime/api/report.ts';
 import { colourScale } from '../../../runtime/charts/drawing/colour-scale.ts';
 import { type CellPlace, cellText, nextCell } from '../../../runtime/charts/drawing/heatmap-cell.ts';
 import { type HeatmapLayout, heatmapLayout } from '../../../runtime/charts/drawing/heatmap-layout.ts';
-import { heatmapShapes, NO_VALUE } from '../../../runtime/charts/drawing/heatmap-shapes.ts';
+import { barLabelsOf, colourBar, heatmapShapes } from '../../../runtime/charts/drawing/heatmap-shapes.ts';
 import type { Shape } from '../../../runtime/charts/drawing/shape.ts';
 import { element } from '../element.ts';
 import { readTheme, type Theme } from '../theme.ts';
@@ -151,15 +151,14 @@ function layOut(model: HeatmapModel, width: number, theme: Theme): Drawn {
   const context = document.createElement('canvas').getContext('2d')!;
   context.font = `${theme.fontSize - 1}px ${theme.fontFamily}`;
   const measure = (text: string) => context.measureText(text).width;
-  // The height does not depend on the ticks, so their width is measured for the largest number of them.
-  const labels = scale.ticks(10).map(({ label }) => label);
   const layout = heatmapLayout(model, {
     width,
     fontSize: theme.fontSize,
-    barLabels: scale.hasGaps ? [...labels, NO_VALUE] : labels,
+    barLabels: barLabelsOf(scale),
     measure,
   });
-  return { model, layout, shapes: heatmapShapes(model, layout, scale, { fontSize: theme.fontSize, measure }) };
+  const text = { fontSize: theme.fontSize, measure };
+  return { model, layout, shapes: [...heatmapShapes(model, layout, scale, text), ...colourBar(layout, scale, text)] };
 }
 
 function describe({ x, y, value }: HeatmapModel): string {

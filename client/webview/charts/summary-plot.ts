@@ -16,8 +16,13 @@ export function createSummaryPlot(): PlotView<HeatmapModel> {
     show(model) {
       table = model.summary && summaryTable(model, model.summary);
       if (!table) return;
+      const { groupStarts } = table;
       const [head, ...body] = table.rows.map((row, r) =>
-        element('tr', {}, ...row.map((cell, c) => cellOf(cell, r, c))),
+        element(
+          'tr',
+          { class: groupStarts.includes(r) ? 'group-start' : undefined },
+          ...row.map((cell, c) => cellOf(cell, r, c)),
+        ),
       );
       root.setAttribute('aria-label', model.title || 'Summary');
       root.replaceChildren(

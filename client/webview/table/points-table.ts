@@ -28,7 +28,7 @@ export function createPointsTable(): PointsTable {
   function draw(): void {
     if (!root.open || model === undefined || drawn === model) return;
     drawn = model;
-    table.replaceChildren(...(model.kind === 'heatmap' ? cellsOf(model) : pointsOf(model)));
+    table.replaceChildren(...(model.kind === 'heatmap' && !model.facets ? cellsOf(model) : pointsOf(model)));
   }
   root.addEventListener('toggle', draw);
 
@@ -57,10 +57,10 @@ const tableOf = (caption: string, head: readonly HTMLElement[], rows: readonly H
   element('tbody', {}, ...rows.map((cells) => element('tr', {}, ...cells))),
 ];
 
-function pointsOf(model: SeriesChartModel): HTMLElement[] {
+function pointsOf(model: ChartModel): HTMLElement[] {
   const { columns, rows } = chartTable(model);
   return tableOf(
-    captionOf(model, rows.length),
+    captionOf(model.kind === 'heatmap' ? {} : model, rows.length),
     columns.map(({ label }) => element('th', { scope: 'col' }, label)),
     rows
       .slice(0, MOST_ROWS)
@@ -72,7 +72,7 @@ function pointsOf(model: SeriesChartModel): HTMLElement[] {
   );
 }
 
-function captionOf({ contours, verticals = [] }: SeriesChartModel, nPoints: number): string {
+function captionOf({ contours, verticals = [] }: Partial<SeriesChartModel>, nPoints: number): string {
   const count = nPoints > MOST_ROWS ? `The first ${MOST_ROWS} of ${nPoints} points.` : `${nPoints} points.`;
   const levels = contours?.levels.map(({ level }) => readableCell(level, contours.value.unit)) ?? [];
   const below = contours ? ` Contours of ${contours.value.label} at ${levels.join(', ')}.` : '';

@@ -1,7 +1,7 @@
-/** Checks `xMin`, `xMax`, `yMin` and `yMax` of a chart, and replaces them by their values. */
+/** Checks the limits of a chart, such as `xMin`, and replaces them by their values. */
 import type { ChartDescriptor } from '../../../runtime/api/chart.ts';
 import type { ChartArg, Figure } from '../../../runtime/api/plan.ts';
-import { Y_LIMIT_PARAMS } from '../../../runtime/charts/build/params.ts';
+import { COLOUR_PARAMS, Y_LIMIT_PARAMS } from '../../../runtime/charts/build/params.ts';
 import type * as ast from '../../generated/ast.ts';
 import { type Context, constantOf } from '../context.ts';
 import { outOfRange } from '../issues.ts';
@@ -16,13 +16,13 @@ export function withLimits(
   context: Context,
 ): Args | undefined {
   // A plugin may have parameters of its own with these names.
-  if (kind.params.yMin !== Y_LIMIT_PARAMS.yMin) return args;
+  if (kind.params.yMin !== Y_LIMIT_PARAMS.yMin && kind.params.valueMin !== COLOUR_PARAMS.valueMin) return args;
   const checked = { ...args };
-  for (const name of ['xMin', 'xMax', 'yMin', 'yMax']) {
+  for (const name of ['xMin', 'xMax', 'yMin', 'yMax', 'valueMin', 'valueMax']) {
     const limit = args[name];
     const node = nodes.get(name)?.value;
     if (limit?.is !== 'figure' || !node) continue;
-    const problem = problemOf(limit.figure, name[0], checked);
+    const problem = problemOf(limit.figure, name.replace(/Min|Max/, ''), checked);
     if (problem) {
       context.report({
         ...outOfRange(`\`${name}\` of the chart`, `${problem}, found \`${limit.figure.label}\``),
@@ -38,7 +38,7 @@ export function withLimits(
 /** In `args`, the lower limit is a value once it has been checked. */
 function problemOf({ expr, unit }: Figure, axis: string, args: Args): string | undefined {
   const value = constantOf(expr);
-  const { [axis]: drawn, [`${axis}Scale`]: scale, [`${axis}Min`]: min } = args;
+  const { [axis]: drawn, [`${axis}Scale`]: scale = args.scale, [`${axis}Min`]: min } = args;
   if (typeof value !== 'number' || !Number.isFinite(value)) return 'must be a finite constant';
   if (drawn?.is === 'figure' && drawn.figure.unit !== unit && value !== 0) {
     return `must have the unit of \`${drawn.figure.label}\` (${drawn.figure.unit || 'none'})`;

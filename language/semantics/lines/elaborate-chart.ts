@@ -5,7 +5,7 @@ import type { Param, PlainValue } from '../../../runtime/api/descriptor.ts';
 import type { Chart, ChartArg, Figure } from '../../../runtime/api/plan.ts';
 import { toAxisValue } from '../../../runtime/base/expr/axis-values.ts';
 import { checkParamValue } from '../../../runtime/base/expr/check-param.ts';
-import { FACET_PARAM } from '../../../runtime/charts/build/params.ts';
+import { COLOUR_PARAMS, FACET_PARAM } from '../../../runtime/charts/build/params.ts';
 import * as ast from '../../generated/ast.ts';
 import { type Context, constantOf } from '../context.ts';
 import { findAxis } from '../expectation.ts';
@@ -44,7 +44,10 @@ export function elaborateChart(
   if (!keepsWhatIsRead(node, kind, args, experiment, context)) isWhole = false;
   const title = wordOf(found.args.get(TITLE), context);
   const limited = withLimits(kind, args, found.args, context);
-  if (kind.params.facet === FACET_PARAM.facet && !hasFewFacets(args.facet, found.args.get('facet'), context))
+  if (
+    [FACET_PARAM, COLOUR_PARAMS].some(({ facet }) => facet === kind.params.facet) &&
+    !hasFewFacets(args.facet, found.args.get('facet'), context)
+  )
     isWhole = false;
   return isWhole && limited ? { kind: kind.name, title, args: limited } : undefined;
 }
@@ -80,7 +83,8 @@ function elaborated(argument: ast.Argument, name: string, param: Param, context:
   if (param.kind !== 'figure') return constant(argument, name, param, context);
   const isLabels = param.takesLabels && ast.isNameReference(value) && findAxis(value, referredName(value));
   const numbers = param.isAmount && !isLabels ? `\`${name}\` of the chart` : undefined;
-  if (!param.list) {
+  const isSeveral = param.takesSeveral && ast.isList(value) && value.items.length > 0;
+  if (!param.list && !isSeveral) {
     const one = figureIn(value, numbers, context);
     return one && { is: 'figure', figure: one };
   }

@@ -1,8 +1,10 @@
 /** `measure NAME = EXPRESSION` in a body, and the metrics that these lines give to an experiment. */
+
 import { type AstNode, AstUtils } from 'langium';
 import { isMethodCategory, type OptimizerStatement } from '../../../runtime/api/body.ts';
-import type { MetricInfo } from '../../../runtime/api/run.ts';
+import type { Direction, MetricInfo } from '../../../runtime/api/run.ts';
 import { CLOCKS } from '../../../runtime/api/training.ts';
+import { FOLDS } from '../../../runtime/base/expr/folds.ts';
 import * as ast from '../../generated/ast.ts';
 import { nodesIn } from '../../syntax/walk-tree.ts';
 import { localsAround } from '../bodies/body-locals.ts';
@@ -19,7 +21,8 @@ import { asNumber } from './conversions.ts';
 const TAKEN = new Set<string>([...CLOCKS, 'steps', 'diverged', 'step', 'seed']);
 
 export function elaborateBodyMeasure(node: ast.BodyMeasure, context: Context): OptimizerStatement | undefined {
-  const { name, value } = node;
+  const { name } = node;
+  const { value } = statedIn(node);
   const found = asNumber(elaborate(value, context));
   if (TAKEN.has(name)) {
     const issue = simpleError(
@@ -39,6 +42,15 @@ export function elaborateBodyMeasure(node: ast.BodyMeasure, context: Context): O
   }
   const { expr } = conform(value, found, { type: PURE_NUMBER, what: `\`measure ${name}\`` }, context);
   return expr && { do: 'measure', name, value: expr };
+}
+
+/** Splits `lowerIsBetter(value)`, unless the file gives that name another meaning. */
+function statedIn({ value }: ast.BodyMeasure): { readonly value: ast.Expression; readonly better?: Direction } {
+  if (!ast.isCall(value) || !ast.isNameReference(value.callee) || value.args.length !== 1) return { value };
+  const name = referredName(value.callee);
+  const better = FOLDS.find((fold) => fold.name === name)?.better;
+  const isBuiltIn = better && declarationsNamed(value, name).length + localsAround(value, name).length === 0;
+  return isBuiltIn ? { value: value.args[0].value, better } : { value };
 }
 
 interface Contents {
@@ -88,6 +100,7 @@ export const measuresOf = (train: ast.Train): readonly ast.BodyMeasure[] =>
 export const metricOfMeasure = (node: ast.BodyMeasure): MetricInfo => ({
   name: node.name,
   unit: '',
+  better: statedIn(node).better,
   doc: docOf(node) || `\`${sourceText(node.value)}\`, as the mean over the workers.`,
 });
 

@@ -97,7 +97,7 @@ export function optionalMetricsOf(experiment: ast.Experiment, catalog: Catalog):
 function derivedIn(experiment: ast.Experiment, catalog: Catalog): readonly MetricInfo[] {
   return experiment.statements.filter(ast.isMeasure).flatMap(({ kind }) => {
     const metric = kind === undefined ? undefined : catalog.find('metric', kind);
-    return metric ? [{ name: metric.name, unit: metric.unit, doc: metric.summary }] : [];
+    return metric ? [{ name: metric.name, unit: metric.unit, better: metric.better, doc: metric.summary }] : [];
   });
 }
 

@@ -2,15 +2,18 @@
 
 import { AstUtils } from 'langium';
 import type { Expr } from '../../../runtime/api/expr.ts';
+import { STEP_FOLDS } from '../../../runtime/api/run.ts';
 import { FOLDS, type FoldInfo, paramsOfFold } from '../../../runtime/base/expr/folds.ts';
 import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
+import { withDirection } from '../../../runtime/base/expr/with-direction.ts';
 import * as ast from '../../generated/ast.ts';
 import { BROKEN, type Context, type Elaborated, sourceText } from '../context.ts';
-import { axesOf, calleeName } from '../expectation.ts';
+import { axesOf, calleeName, findAxis } from '../expectation.ts';
 import { usageOf } from '../functions/param-types.ts';
 import { simpleError } from '../issues.ts';
 import { namedAxis } from '../lines/named-axis.ts';
-import { BOOLEAN, describeType, isNumber, PURE_NUMBER, UNKNOWN } from '../types.ts';
+import { referredName } from '../names/referred-name.ts';
+import { BOOLEAN, describeType, isNumber, PURE_NUMBER, UNKNOWN, unitOfType } from '../types.ts';
 import { canonicalText } from './canonical-text.ts';
 import { elaborate, elaborateAs, isDefined } from './elaborate-expression.ts';
 
@@ -29,7 +32,7 @@ export function elaborateFold(node: ast.Call, fold: FoldInfo, context: Context):
     return BROKEN;
   }
   if (fold.over === 'steps') return elaborateFirstStep(node, fold, context);
-  const over = node.args.find((argument) => argument.name === 'over');
+  const over = node.args.find((argument) => argument.name === 'over' && fold.over !== 'nothing');
   const [figure, ...rest] = node.args.filter((argument) => argument !== over);
   const { extraParams = [] } = fold;
   const expected = 1 + extraParams.length;
@@ -42,6 +45,7 @@ export function elaborateFold(node: ast.Call, fold: FoldInfo, context: Context):
     context.report({ ...simpleError('argument/count', message, `\`${usage}\``), spot: { node } });
     return BROKEN;
   }
+  if (over && isStepOfRun(over)) return elaborateOverSteps(node, fold, figure, context);
   const target = elaborate(figure.value, context);
   const args = rest.map((argument, index) =>
     elaborateAs(argument.value, { type: PURE_NUMBER, what: `\`${extraParams[index].name}\`` }, context),
@@ -78,8 +82,38 @@ function elaborateFirstStep(node: ast.Call, fold: FoldInfo, context: Context): E
   const { expr } = elaborateAs(argument.value, expected, { ...context, phase: 'step' });
   if (!expr) return BROKEN;
   const name = canonicalText(node);
-  context.watches.set(name, expr);
+  context.watches.set(name, { name, condition: expr, unit: '' });
   return { type: PURE_NUMBER, expr: { op: 'name', name } };
+}
+
+/** An axis named `step` takes precedence. */
+function isStepOfRun({ value }: ast.Argument): boolean {
+  if (!ast.isNameReference(value) || referredName(value) !== 'step' || findAxis(value, 'step')) return false;
+  return AstUtils.getContainerOfType(value, ast.isExperiment)?.statements.some(ast.isTrain) ?? false;
+}
+
+/** `max(testAccuracy, over: step)` is a metric that each run records. */
+function elaborateOverSteps(node: ast.Call, info: FoldInfo, figure: ast.Argument, context: Context): Elaborated {
+  const fold = STEP_FOLDS.find((name) => name === info.name);
+  if (!fold) {
+    const message = `\`${info.name}\` cannot aggregate over the steps of a run`;
+    const hint = `use ${STEP_FOLDS.map((name) => `\`${name}\``).join(', ')}, or \`measure tailMean\``;
+    context.report({ ...simpleError('type/mismatch', message, hint), spot: { node } });
+    return BROKEN;
+  }
+  const target = elaborate(figure.value, { ...context, phase: 'step' });
+  if (!foldsNumbers(info, figure, target, context) || !target.expr) return BROKEN;
+  const name = canonicalText(node);
+  const type = info.gives === 'axis' ? PURE_NUMBER : target.type;
+  context.watches.set(name, { name, condition: target.expr, fold, unit: unitOfType(type) });
+  return { type, expr: { op: 'name', name } };
+}
+
+function foldsNumbers(fold: FoldInfo, figure: ast.Argument, { type }: Elaborated, context: Context): boolean {
+  if (type.is === 'unknown' || isNumber(type)) return true;
+  const message = `\`${fold.name}\` ${fold.better ? 'takes' : 'aggregates'} numbers, found ${describeType(type)}`;
+  context.report({ ...simpleError('type/mismatch', message), spot: { node: figure.value } });
+  return false;
 }
 
 function result(
@@ -91,11 +125,8 @@ function result(
   axis: ast.Axis | undefined,
   context: Context,
 ): Elaborated {
-  if (target.type.is !== 'unknown' && !isNumber(target.type)) {
-    const message = `\`${fold.name}\` aggregates numbers, found ${describeType(target.type)}`;
-    context.report({ ...simpleError('type/mismatch', message), spot: { node: figure.value } });
-    return BROKEN;
-  }
+  if (!foldsNumbers(fold, figure, target, context)) return BROKEN;
+  if (fold.better) return { type: target.type, expr: target.expr && withDirection(target.expr, fold.better) };
   const axisType = (axis && context.axisTypes.get(axis)) ?? UNKNOWN;
   if (fold.gives === 'axis' && axisType.is !== 'number' && axisType.is !== 'unknown') {
     const message = `\`${fold.name}\` returns a value of the axis, but the values of \`${axis?.name}\` are not numbers`;

@@ -35,8 +35,8 @@ export class EvaluationError extends Error {
   /** Code of the failure if the error ends a run. */
   readonly code: string = 'run/expression';
 
-  /** Whether a fold for the best value of `target` leaves out the point with this error. */
-  isSkippedBy(_fold: string, _target: Expr): boolean {
+  /** Whether a fold leaves out the point with this error. */
+  isSkippedBy(_fold: FoldExpr): boolean {
     return false;
   }
 }
@@ -105,16 +105,17 @@ export function valuesOf(exprs: Readonly<Record<string, Expr>>, scope: Scope): R
   return Object.fromEntries(Object.entries(exprs).map(([name, expr]) => [name, evaluate(expr, scope)]));
 }
 
-type FoldExpr = Extract<Expr, { op: 'fold' }>;
+export type FoldExpr = Extract<Expr, { op: 'fold' }>;
 
-function evaluateFold({ fn, target, over, args }: FoldExpr, scope: Scope): number {
+function evaluateFold(expr: FoldExpr, scope: Scope): number {
+  const { fn, over, args } = expr;
   const fold = FOLDS.find(({ name }) => name === fn);
   if (!fold) throw new EvaluationError(`there is no aggregate function \`${fn}\``);
   if (over === null && fold.over !== 'both')
     throw new EvaluationError(`\`${fn}\` needs an axis to aggregate over, found none`);
   const members = scope.members?.(over);
   if (!members) throw new EvaluationError(`\`${fn}\` aggregates results of the run, which are not available here`);
-  const valued = valuesOfMembers(members, fn, target);
+  const valued = valuesOfMembers(members, expr);
   const values = valued.map(({ value }) => value);
   if (values.some(Number.isNaN)) throw new EvaluationError(`\`${fn}\` needs numbers, found one that is undefined`);
   const places = fold.gives === 'axis' || fold.needsPlaces ? valued.map(({ place }) => numericPlace(place, fn)) : [];
@@ -131,13 +132,13 @@ function evaluateFold({ fn, target, over, args }: FoldExpr, scope: Scope): numbe
  * If one member has no value, the fold has none: the mean over the successful runs would be a different metric. The
  * exception is a search for the best value, which a diverged run cannot have.
  */
-function valuesOfMembers(members: readonly FoldMember[], fn: string, target: Expr): { value: number; place: Value }[] {
+export function valuesOfMembers(members: readonly FoldMember[], fold: FoldExpr): { value: number; place: Value }[] {
   let skipped: EvaluationError | undefined;
   const valued = members.flatMap(({ scope, place }) => {
     try {
-      return [{ value: asNumber(evaluate(target, scope), fn), place }];
+      return [{ value: asNumber(evaluate(fold.target, scope), fold.fn), place }];
     } catch (error) {
-      if (!(error instanceof EvaluationError && error.isSkippedBy(fn, target))) throw error;
+      if (!(error instanceof EvaluationError && error.isSkippedBy(fold))) throw error;
       skipped ??= error;
       return [];
     }

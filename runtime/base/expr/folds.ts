@@ -4,6 +4,7 @@
  */
 
 import { linearRegression, max, mean, median, min, quantile, sampleStandardDeviation } from 'simple-statistics';
+import { DIRECTIONS, type Direction } from '../../api/run.ts';
 import type { FunctionParam } from './function-param.ts';
 import { intervalOfMean } from './intervals.ts';
 
@@ -14,7 +15,9 @@ export interface FoldInfo {
    * What the function can fold. Without `over:` it folds the repeats. `steps` is for conditions over the steps of a
    * run: these are evaluated during the run, and the result is a metric.
    */
-  readonly over: 'axis' | 'both' | 'steps';
+  readonly over: 'axis' | 'both' | 'steps' | 'nothing';
+  /** For a function that folds nothing: the direction that it states. */
+  readonly better?: Direction;
   /** The parameters after the folded value, which are all plain numbers. */
   readonly extraParams?: readonly FunctionParam[];
   /** Dimension of the result. `same`: that of the folded values. `axis`: that of the axis. `number`: a plain number. */
@@ -64,31 +67,31 @@ export const FOLDS: readonly FoldInfo[] = [
   },
   {
     name: 'min',
-    doc: 'The smallest value over an axis: `min(error, over: lr)`. For a loss or an error, diverged points are left out.',
+    doc: 'The smallest value over an axis: `min(error, over: lr)`. If lower is better, points that diverged or missed their target are left out. `over: step` gives the smallest value during a run, at the steps of `measure trace` and the last one, or else at every step.',
     over: 'axis',
     gives: 'same',
     apply: (values) => min([...values]),
   },
   {
     name: 'max',
-    doc: 'The largest value over an axis: `max(time, over: size)`. For an accuracy, diverged points are left out.',
+    doc: 'The largest value over an axis: `max(time, over: size)`. If higher is better, points that diverged are left out. `max(testAccuracy, over: step)` is the best value during a run, at the same steps as for `min`.',
     over: 'axis',
     gives: 'same',
     apply: (values) => max([...values]),
   },
   {
     name: 'argmin',
-    doc: 'The value of the axis at which the metric is smallest: `argmin(error, over: momentum)`. Points without a value are left out if a run diverged or missed its target.',
+    doc: 'The value of the axis at which the metric is smallest: `argmin(error, over: momentum)`. Points without a value are left out if a run diverged or missed its target. Of tied values of the axis, it is the smallest.',
     over: 'axis',
     gives: 'axis',
-    apply: (values, places) => places[values.indexOf(min([...values]))],
+    apply: (values, places) => placeOf(min([...values]), values, places),
   },
   {
     name: 'argmax',
     doc: 'The value of the axis at which the metric is largest. It leaves out the same points as `argmin`.',
     over: 'axis',
     gives: 'axis',
-    apply: (values, places) => places[values.indexOf(max([...values]))],
+    apply: (values, places) => placeOf(max([...values]), values, places),
   },
   {
     name: 'slope',
@@ -108,12 +111,27 @@ export const FOLDS: readonly FoldInfo[] = [
     gives: 'number',
     apply: () => Number.NaN,
   },
+  ...DIRECTIONS.map(
+    (better): FoldInfo => ({
+      name: `${better}IsBetter`,
+      doc: `The value itself, marked so that ${better} values win in tables, sentences and \`${better === 'lower' ? 'min' : 'max'}\` over an axis: \`let score = ${better}IsBetter(a - b)\`. It can also enclose the value of a \`measure\` line in a body.`,
+      over: 'nothing',
+      better,
+      gives: 'same',
+      apply: ([value]) => value,
+    }),
+  ),
 ];
+
+/** The order of the axis decides no tie. */
+const placeOf = (value: number, values: readonly number[], places: readonly number[]): number =>
+  min(places.filter((_, i) => values[i] === value));
 
 /** All parameters of a fold. */
 export function paramsOfFold({ over, extraParams = [], needsPlaces, gives }: FoldInfo): readonly FunctionParam[] {
   if (over === 'steps')
     return [{ name: 'condition', takes: 'boolean', doc: 'A condition on the metrics of one step.' }];
+  if (over === 'nothing') return [{ name: 'value', takes: 'quantity', doc: 'A metric, or an expression of metrics.' }];
   const optional = over === 'both';
   const axis = `The ${needsPlaces || gives === 'axis' ? 'numeric ' : ''}axis to aggregate over.`;
   const doc = optional ? `${axis} Without it, the repeats of a point are aggregated.` : axis;

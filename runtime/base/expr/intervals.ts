@@ -1,9 +1,18 @@
 /** 95 % confidence intervals over seeds, by Student's t: of a mean, and of any figure that is computed from means. */
-import { sampleStandardDeviation } from 'simple-statistics';
+
+import { max, mean, min, sampleStandardDeviation } from 'simple-statistics';
+import type { Spread } from '../../api/chart.ts';
 import type { Expr } from '../../api/expr.ts';
 import type { Column } from '../../api/plan.ts';
 import { studentQuantile } from './student-quantile.ts';
 import { partsOf } from './walk.ts';
+
+/** The statistics of one value per seed. Equal values have no deviation. */
+export function spreadOf(values: number[]): Spread {
+  const range = { min: min(values), max: max(values) };
+  if (range.min === range.max) return { mean: range.min, std: 0, ci95: 0, ...range };
+  return { mean: mean(values), std: sampleStandardDeviation(values), ci95: intervalOfMean(values), ...range };
+}
 
 /** Half the width of the interval of the mean. NaN for a single value. */
 export function intervalOfMean(values: readonly number[]): number {

@@ -4,7 +4,7 @@
  */
 import type { Expr, Value } from '../../api/expr.ts';
 import type { Column } from '../../api/plan.ts';
-import { EvaluationError, evaluate, type FoldMember, type Scope, valuesOf } from './evaluate.ts';
+import { EvaluationError, evaluate, type FoldExpr, type FoldMember, type Scope, valuesOf } from './evaluate.ts';
 import type { ExperimentGrid } from './grid.ts';
 
 /**
@@ -23,8 +23,12 @@ export interface Missing {
   readonly repeat?: number;
   /** `true` if the run has ended before it reached the condition of `until`. */
   readonly isUnreached?: true;
-  /** Present if the run has diverged or missed a condition: the metric, and the fold that gives its best value. */
-  readonly lost?: { readonly metric: string; readonly best?: 'min' | 'max' };
+  /** `true` if the run has diverged or missed a condition, so that it cannot have the best value. */
+  readonly isLost?: true;
+  /** `true` if the metric is a cost of an incomplete run, whose recorded value is only a lower bound. */
+  readonly isCensored?: true;
+  /** `true` if more steps would not have reached the condition of `until`, because the run has diverged. */
+  readonly isUnreachable?: true;
 }
 
 /** Of V8; other engines ignore it. */
@@ -43,13 +47,8 @@ export class NoValue extends EvaluationError {
   }
 
   /** `max(loss, over: lr)` keeps the error, so that a claim about the worst run cannot pass without a diverged one. */
-  override isSkippedBy(fold: string, target: Expr): boolean {
-    const { lost } = this.missing;
-    if (!lost) return false;
-    if (fold === 'argmin' || fold === 'argmax') return true;
-    let read = target;
-    while (read.op === 'at' || (read.op === 'fold' && ['mean', fold].includes(read.fn))) read = read.target;
-    return fold === lost.best && read.op === 'name' && read.name === lost.metric;
+  override isSkippedBy({ fn, selectsBest }: FoldExpr): boolean {
+    return this.missing.isLost === true && (selectsBest || fn === 'argmin' || fn === 'argmax');
   }
 }
 

@@ -57,6 +57,26 @@ export function withParts(expr: Expr, replace: (part: Expr) => Expr): Expr | und
   }
 }
 
+/** The same for all expressions that can read results. Others are returned unchanged. */
+export function mapParts(expr: Expr, replace: (part: Expr) => Expr): Expr {
+  switch (expr.op) {
+    case 'at': {
+      const axes = Object.entries(expr.axes).map(([axis, value]) => [axis, replace(value)]);
+      return { ...expr, target: replace(expr.target), axes: Object.fromEntries(axes) };
+    }
+    case 'fold':
+      return { ...expr, target: replace(expr.target), args: expr.args.map(replace) };
+    case 'index':
+      return { ...expr, target: replace(expr.target), indices: expr.indices.map(replace) };
+    case 'list':
+      return { ...expr, items: expr.items.map(replace) };
+    case 'comprehension':
+      return { ...expr, item: replace(expr.item), filter: expr.filter && replace(expr.filter) };
+    default:
+      return withParts(expr, replace) ?? expr;
+  }
+}
+
 /** All names that an expression reads: axes, columns and metrics. */
 export function namesIn(expr: Expr, names: Set<string> = new Set()): Set<string> {
   if (expr.op === 'name') names.add(expr.name);

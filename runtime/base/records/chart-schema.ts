@@ -2,8 +2,10 @@
  * Schema for chart models from files of records, from plugins, and from panels of an earlier session. Numbers must be
  * finite, because others cannot be drawn.
  */
+
 import * as v from 'valibot';
 import { type ChartModel, SERIES_FORMS, SHOWN_UNITS } from '../../api/report.ts';
+import { DIRECTIONS } from '../../api/run.ts';
 
 const list = <S extends v.GenericSchema>(item: S) => v.pipe(v.array(item), v.readonly());
 const figure = v.pipe(v.number(), v.finite());
@@ -13,7 +15,10 @@ const place = v.union([figure, v.string()]);
 const shownAs = v.exactOptional(v.picklist(SHOWN_UNITS));
 export const columnSchema = v.object({ name: v.string(), unit: v.string(), shownAs });
 
-const scaled = { label: v.string(), unit: v.string(), scale: v.picklist(['linear', 'log']) };
+export const better = v.exactOptional(v.picklist(DIRECTIONS));
+const incomplete = v.exactOptional(v.string());
+
+const scaled = { label: v.string(), unit: v.string(), scale: v.picklist(['linear', 'log']), better };
 const limits = v.exactOptional(v.object({ min: v.exactOptional(figure), max: v.exactOptional(figure) }));
 const shown = { limits, shownAs, title: v.exactOptional(v.string()) };
 const axis = { ...scaled, ...shown };
@@ -32,6 +37,7 @@ const series = v.object({
   role: v.optional(v.picklist(['reference', 'measured'])),
   points: list(point),
   chosen: v.exactOptional(v.record(v.string(), v.string())),
+  endsEarly: v.exactOptional(v.literal(true)),
   facet: v.exactOptional(index),
 });
 const pair = v.pipe(v.tuple([figure, figure]), v.readonly());
@@ -62,6 +68,7 @@ const seriesChart = v.object({
   isStacked: v.exactOptional(v.literal(true)),
   timeline: v.exactOptional(v.object({ cuts: pairs, remarks: list(v.string()) })),
   facets: v.exactOptional(v.object({ axis: v.string(), plots: list(facet) })),
+  incomplete,
   isDefault: v.exactOptional(v.literal(true)),
   unfinished: v.exactOptional(v.picklist(['some', 'all'])),
   width,
@@ -71,8 +78,12 @@ const summary = v.object({
   deviations: cells,
   best: v.picklist(['lowest', 'highest', 'none']),
   digits: v.pipe(index, v.minValue(1), v.maxValue(10)),
+  outcomes: v.exactOptional(list(list(v.nullable(v.string())))),
+  groups: v.exactOptional(list(v.string())),
+  isOfMeans: v.exactOptional(v.literal(true)),
   nSeeds: v.exactOptional(index),
 });
+const others = v.exactOptional(list(v.object({ value: v.object(axis), cells, summary })));
 const heatmap = v.object({
   kind: v.literal('heatmap'),
   title: v.string(),
@@ -80,7 +91,11 @@ const heatmap = v.object({
   y: gridAxis,
   value: v.object(axis),
   cells,
-  summary: v.exactOptional(summary),
+  facets: v.exactOptional(
+    v.object({ axis: v.string(), plots: list(v.object({ title: v.string(), value: place, cells })) }),
+  ),
+  summary: v.exactOptional(v.object({ ...summary.entries, others })),
+  incomplete,
   isDefault: v.exactOptional(v.literal(true)),
   width,
 });

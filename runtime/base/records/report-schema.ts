@@ -6,6 +6,7 @@
 import * as v from 'valibot';
 import { COLLECTIVES, type Collective } from '../../api/collective.ts';
 import type { ExperimentReport } from '../../api/report.ts';
+import { DIRECTIONS } from '../../api/run.ts';
 import { UNFINISHED_STATES } from '../../api/unfinished.ts';
 import { chartSchema, columnSchema } from './chart-schema.ts';
 import { valuesByName } from './values-by-name.ts';
@@ -47,7 +48,13 @@ const claim = v.object({
 });
 
 const numbers = list(v.number());
-const fresh = v.object({ nSeeds: count, nValid: count, intervals: v.exactOptional(numbers), inSearch: numbers });
+const fresh = v.object({
+  nSeeds: count,
+  nValid: count,
+  intervals: v.exactOptional(numbers),
+  inSearch: numbers,
+  outcome: v.exactOptional(v.string()),
+});
 const shares = list(v.object({ axes: list(v.string()), share: v.number() }));
 
 export const screeningSchema = v.object({
@@ -95,6 +102,18 @@ const unfinished = v.object({
   latest: valuesByName(v.nullable(v.number())),
 });
 
+const columnStatistics = v.object({
+  mean: v.number(),
+  std: v.number(),
+  ci95: v.number(),
+  isOfMeans: v.exactOptional(v.literal(true)),
+});
+const pointStatistics = v.object({
+  axes: axisValues,
+  outcome: v.exactOptional(v.string()),
+  columns: valuesByName(v.nullable(columnStatistics)),
+});
+
 export const reportSchema = v.object({
   experiment: v.string(),
   title: v.string(),
@@ -105,6 +124,8 @@ export const reportSchema = v.object({
   engines: v.optional(list(v.object({ name: v.string(), nRuns: count })), []),
   notes: v.optional(list(v.string())),
   rows: list(valuesByName(cell)),
+  directions: v.exactOptional(valuesByName(v.picklist(DIRECTIONS))),
+  statistics: v.exactOptional(list(pointStatistics)),
   failures: list(failure),
   faults: v.exactOptional(list(faultSchema)),
   expectations: list(claim),

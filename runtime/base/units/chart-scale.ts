@@ -1,7 +1,7 @@
 /** Converts values to positions on an axis, for charts that are not drawn by a browser. */
 import type { ChartModelAxis } from '../../api/report.ts';
 import { axisFormat } from './axis-format.ts';
-import { linearTicks } from './ticks.ts';
+import { roundTicks } from './ticks.ts';
 
 export interface Tick {
   readonly label: string;
@@ -50,9 +50,10 @@ export function chartScale(
       if (ends.length === 0) return [];
       if (!(min < max)) return [{ label: format.tick(back(min) / format.factor), share: 0.5 }];
       const [from, to] = [back(min) / format.factor, back(max) / format.factor];
-      const found = (format.ticks ?? linearTicks)(from, to, nMost);
-      const drawn = found.length > 1 ? found : [from, to];
-      return drawn.map((tick) => ({ label: format.tick(tick), share: share(tick * format.factor) }));
+      return roundTicks(from, to, nMost, format.ticks).map((tick) => ({
+        label: format.tick(tick),
+        share: share(tick * format.factor),
+      }));
     },
   };
 }

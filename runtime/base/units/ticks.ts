@@ -4,6 +4,23 @@
  * for the colour scales of heatmaps, which chart.js does not draw. It selects the ticks of linear axes itself.
  */
 
+/** At least two round ticks. If `preferred` has too few, they come from a finer series, of which every k-th one is kept. */
+export function roundTicks(min: number, max: number, nMost: number, preferred = linearTicks): number[] {
+  const found = preferred(min, max, nMost);
+  if (found.length > 1) return found;
+  for (const ticksOf of [preferred, linearTicks]) {
+    for (let nAllowed = nMost; nAllowed <= nMost + EXTRA_TICKS; nAllowed++) {
+      const finer = ticksOf(min, max, nAllowed);
+      const stride = Math.ceil(finer.length / Math.max(2, nMost));
+      if (finer.length > 1) return finer.filter((_, i) => i % stride === 0);
+    }
+  }
+  return [min, max];
+}
+
+/** A range with one power of ten has at most five ticks at 1, 2 and 5. */
+const EXTRA_TICKS = 5;
+
 /** Powers of two within [min, max]. If there are more than `nMost`, only every k-th one. */
 export function powerOfTwoTicks(min: number, max: number, nMost: number): number[] {
   const first = Math.ceil(Math.log2(positiveFinite(min)) - ROUNDING);
@@ -39,6 +56,8 @@ export function linearTicks(min: number, max: number, nMost: number): number[] {
     const last = Math.floor(max / step + ROUNDING);
     // Division for steps below 1, because 3 * 0.1 is not the floating-point number nearest to 0.3.
     const at = (i: number) => (step < 1 ? i / Math.round(1 / step) : i * step);
+    // Beyond this, adding 1 to a multiple no longer changes it.
+    if (!Number.isSafeInteger(first) || !Number.isSafeInteger(last)) return [];
     if (last - first < nMost) return range(first, last, 1).map(at);
   }
   return [];

@@ -146,3 +146,20 @@ export const Y_LIMIT_PARAMS = {
   yMin: limitParam('lower', 'y'),
   yMax: limitParam('upper', 'y'),
 } as const satisfies Params;
+
+const colourLimitParam = (end: string) =>
+  ({
+    ...limitParam(end, 'value'),
+    doc: `The ${end} end of the colour scale: a constant with the unit of \`value\`. Values beyond it get its colour.`,
+  }) as const;
+
+/** For heatmaps. `runtime/report/charts.ts` applies them to built-in kinds. */
+export const COLOUR_PARAMS = {
+  facet: {
+    ...FACET_PARAM.facet,
+    doc: 'Draws a grid with one heatmap per value of this axis, all on one colour scale.',
+  },
+  valueTitle: { kind: 'text', optional: true, doc: 'Text at the colour bar, instead of `value`. The unit is added.' },
+  valueMin: colourLimitParam('lower'),
+  valueMax: colourLimitParam('upper'),
+} as const satisfies Params;

@@ -39,10 +39,11 @@ export const placesIn = (groups: readonly SampleGroup[]): readonly Cell[] =>
 
 export type Band = 'ci95' | 'std' | 'range' | 'none';
 
-export const chartAxis = ({ label, unit }: FigureInfo | AxisInfo, scale: Scale): ChartModelAxis => ({
+export const chartAxis = ({ label, unit, better }: FigureInfo | AxisInfo, scale: Scale): ChartModelAxis => ({
   label,
   unit,
   scale,
+  ...(better && { better }),
 });
 
 /** Whether a value can be drawn. Logarithmic scales omit 0 and negative values; the table still has them. */

@@ -1,9 +1,11 @@
 /** Arranges samples as a summary table, for a `chart table` line or from the rows of a report. */
-import { mean, sampleStandardDeviation } from 'simple-statistics';
+
 import type { FigureInfo } from '../../api/chart.ts';
-import type { ExperimentReport, HeatmapModel, ReportColumn, TableSummary } from '../../api/report.ts';
+import type { ChartModel, ExperimentReport, HeatmapModel, ReportColumn, TableSummary } from '../../api/report.ts';
+import { incompleteText } from '../drawing/incomplete-text.ts';
 import { goalOf } from '../drawing/metric-goal.ts';
-import { cellText } from '../tables/seed-means.ts';
+import { cellText, pointsOfReport, type Row } from '../tables/seed-means.ts';
+import { isSummary } from '../tables/summary-table.ts';
 import { tableColumns } from '../tables/table-columns.ts';
 import { chartAxis, chartPlace } from './series.ts';
 
@@ -13,6 +15,11 @@ export interface SummaryEntry {
   readonly mean: number | null;
   /** `null` if the seeds do not differ. */
   readonly std: number | null;
+  /** How the runs ended, if that is why there is no mean. */
+  readonly outcome?: string;
+  /** Rows are compared within their group. The name of the row ends with it. */
+  readonly group?: string;
+  readonly isOfMeans?: boolean;
 }
 
 export interface SummaryOptions {
@@ -33,10 +40,17 @@ function orderedHeadings(values: readonly (number | string)[]): (number | string
 
 export function summaryModel(entries: readonly SummaryEntry[], options: SummaryOptions): HeatmapModel {
   const { title, row, column = { label: '', unit: '' }, value, best, digits } = options;
-  const rows = orderedHeadings(entries.map((entry) => entry.row));
+  const groupOf = new Map(entries.map((entry) => [entry.row, entry.group ?? '']));
+  const headings = orderedHeadings([...groupOf.keys()]);
+  const groups = [...new Set(groupOf.values())].map((group) =>
+    headings.filter((heading) => groupOf.get(heading) === group),
+  );
+  // Settings that only one row has, such as the trials of a search, form no groups.
+  const isGrouped = groups.length > 1 && groups.every((group) => group.length > 1);
+  const rows = isGrouped ? groups.flat() : headings;
   const columns = orderedHeadings(entries.map((entry) => entry.column));
   const byPlace = new Map(entries.map((entry) => [JSON.stringify([entry.row, entry.column]), entry]));
-  const cellsOf = (part: 'mean' | 'std') =>
+  const cellsOf = <Part extends 'mean' | 'std' | 'outcome'>(part: Part) =>
     rows.map((r) => columns.map((c) => byPlace.get(JSON.stringify([r, c]))?.[part] ?? null));
   const goal = goalOf(value) ?? (COSTS.test(value.label) ? 'low' : undefined);
   return {
@@ -46,10 +60,25 @@ export function summaryModel(entries: readonly SummaryEntry[], options: SummaryO
     y: { ...chartAxis(row, 'linear'), values: rows },
     value: chartAxis(value, 'linear'),
     cells: cellsOf('mean'),
-    summary: { deviations: cellsOf('std'), best: best !== 'auto' ? best : goal ? `${goal}est` : 'none', digits },
+    summary: {
+      deviations: cellsOf('std'),
+      best: best !== 'auto' ? best : goal ? `${goal}est` : 'none',
+      digits,
+      ...(entries.some(({ outcome }) => outcome) && { outcomes: cellsOf('outcome') }),
+      ...(isGrouped && { groups: rows.map((heading) => groupOf.get(heading) ?? '') }),
+      ...(entries.some(({ isOfMeans, std }) => isOfMeans && std) && { isOfMeans: true }),
+    },
   };
 }
 
+/** One table with the quantities of several. They must have the same rows and columns. */
+export function joinTables(tables: readonly ChartModel[]): HeatmapModel {
+  const [first, ...rest] = tables.filter(isSummary);
+  const others = rest.map(({ value, cells, summary }) => ({ value, cells, summary }));
+  return others.length > 0 ? { ...first, summary: { ...first.summary, others } } : first;
+}
+
+/** Like the names in `goalOf`, a fallback for quantities without a direction. */
 const COSTS = /^(steps|stepsTo\(.*\)|epochs|bytes\w+|gradientNorm( \^ 2)?)$/;
 
 /**
@@ -70,29 +99,41 @@ export function summaryOfRows(report: ExperimentReport): HeatmapModel {
   const column =
     axes.find(({ name }) => name === chart?.facets?.axis) ?? [...texts, ...axes].find((axis) => axis !== compared);
   const others = axes.filter((axis) => axis !== column);
-  const seeds = new Map<string, { readonly place: Pick<SummaryEntry, 'row' | 'column'>; readonly values: unknown[] }>();
-  // A failed run has no row, and leaves its cell without a value.
-  for (const run of [...report.rows, ...report.failures.map((failure) => failure.axes)]) {
-    const names = others.map((axis) => `${hasNumbers(axis) ? `${axis.name} = ` : ''}${cellText(run, axis)}`);
-    const place = {
-      row: names.join(', ') || report.experiment,
+  const nameOf = (run: Row, some: readonly ReportColumn[]): string =>
+    some.map((axis) => `${hasNumbers(axis) ? `${axis.name} = ` : ''}${cellText(run, axis)}`).join(', ');
+  const points = pointsOfReport(report);
+  const entries = points.map(({ runs: [run], outcome, statisticsOf }): SummaryEntry => {
+    const found = statisticsOf(metric.name);
+    return {
+      row: nameOf(run, others) || report.experiment,
       column: (column && chartPlace(run[column.name])) ?? '',
+      group: report.searches
+        ? ''
+        : nameOf(
+            run,
+            others.filter((axis) => axis !== compared),
+          ),
+      mean: found?.mean ?? null,
+      std: found?.std || null,
+      isOfMeans: found?.isOfMeans,
+      outcome: found ? undefined : outcome,
     };
-    const cell = seeds.get(JSON.stringify(place)) ?? { place, values: [] };
-    cell.values.push(run[metric.name]);
-    seeds.set(JSON.stringify(place), cell);
-  }
-  const entries = [...seeds.values()].map(({ place, values }): SummaryEntry => {
-    if (!values.every((value) => typeof value === 'number')) return { ...place, mean: null, std: null };
-    return { ...place, mean: mean(values), std: new Set(values).size > 1 ? sampleStandardDeviation(values) : null };
   });
+  const incomplete = points.flatMap(({ runs: [run], outcome }) =>
+    outcome ? [{ name: nameOf(run, axes), outcome }] : [],
+  );
   const model = summaryModel(entries, {
     title: report.title,
     row: { label: others.map(({ name }) => name).join(', '), unit: '' },
     column: column && { label: column.name, unit: column.unit },
-    value: { label: metric.name, unit: metric.unit },
+    value: { label: metric.name, unit: metric.unit, better: report.directions?.[metric.name] },
     best: 'auto',
     digits: 3,
   });
-  return { ...model, x: { ...model.x, shownAs: column?.shownAs }, value: { ...model.value, shownAs: metric.shownAs } };
+  return {
+    ...model,
+    ...incompleteText(incomplete, model),
+    x: { ...model.x, shownAs: column?.shownAs },
+    value: { ...model.value, shownAs: metric.shownAs },
+  };
 }

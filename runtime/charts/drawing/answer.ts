@@ -29,6 +29,7 @@ import { shortLabels, valueHeadings } from './short-labels.ts';
 /** Absent if there is nothing to compare, or if neither low nor high values are better. */
 export function answerOf(chart: ChartModel): string | undefined {
   if (chart.kind !== 'heatmap' && chart.unfinished) return undefined;
+  if (chart.kind === 'heatmap' && chart.facets) return undefined;
   if (chart.kind === 'heatmap')
     return chart.summary ? bestRow(chart, chart.summary) : (byLabels(chart) ?? bestCell(chart));
   const goal = chart.x.label === SEARCH_RUNS ? undefined : goalOf(chart.y);
@@ -47,7 +48,8 @@ export function answerOf(chart: ChartModel): string | undefined {
   return bestSeries(compared.series, compared.x, goal, bestWords(chart.y, goal));
 }
 
-const hasResults = ({ role, points }: ChartSeries): boolean => role === undefined && points.length > 0;
+const hasResults = ({ role, points, endsEarly }: ChartSeries): boolean =>
+  role === undefined && !endsEarly && points.length > 0;
 
 const comparedSeries = ({ series }: SeriesChartModel): readonly ChartSeries[] =>
   labelledSeries(series).filter(hasResults);
@@ -57,7 +59,10 @@ function bestInFacets(chart: SeriesChartModel, label: string, goal: Goal): strin
   const plots = facetsOf(chart);
   const series = (plots[0]?.series ?? []).map((one, i) => ({
     ...one,
-    points: plots.flatMap((plot) => plot.series[i].points.slice(-1).map((point) => ({ ...point, x: plot.title }))),
+    endsEarly: undefined,
+    points: plots
+      .filter((plot) => !plot.series[i].endsEarly)
+      .flatMap((plot) => plot.series[i].points.slice(-1).map((point) => ({ ...point, x: plot.title }))),
   }));
   const words = `ends with the ${goal}est ${chart.y.label}`;
   return bestSeries(comparedSeries({ ...chart, series }), { label, unit: '', scale: 'linear' }, goal, words);
@@ -86,9 +91,19 @@ function transposed(chart: SeriesChartModel): Pick<SeriesChartModel, 'series' | 
 export function answerBelow(chart: ChartModel, above = ''): string | undefined {
   const own = answerOf(chart);
   const isOfArrival = (text: string): boolean => text.includes(levelText(chart.y.label, ''));
-  return own === undefined || above.includes(own.slice(1)) || (isOfArrival(own) && isOfArrival(above))
-    ? undefined
-    : own;
+  if (own === undefined || above.includes(own.slice(1)) || (isOfArrival(own) && isOfArrival(above))) return undefined;
+  const contest = contestOf(own);
+  return contest !== undefined && contest === contestOf(above) ? undefined : own;
+}
+
+/** `suboptimality` is `loss` minus a constant, so both rank methods alike. */
+export const rankedQuantity = (label: string): string => (label === 'suboptimality' ? 'loss' : label);
+
+/** The quantity and the axis over which a sentence counts wins. Charts with other bands or samples could count others. */
+function contestOf(sentence: string): string | undefined {
+  const [, quantity, axis] =
+    /the (?:low|high)est (.+?) at (?:every|any|\d+ of \d+ (?:compared )?values of) (\w+)/.exec(sentence) ?? [];
+  return quantity && `${rankedQuantity(quantity)} ${axis}`;
 }
 
 /** `localSgd is fastest: 31 s; sgd needs 2.8 times as long`. */
@@ -119,7 +134,7 @@ function comparison(axis: ChartModelAxis, best: number, next: number): string {
 /** Compares the rows of a summary table, with the 95 % confidence intervals of their means. */
 function bestRow(
   { x, y, value, cells, title }: HeatmapModel,
-  { best, deviations, nSeeds = 2 }: TableSummary,
+  { best, deviations, groups, nSeeds = 2 }: TableSummary,
 ): string | undefined {
   if (best === 'none' || cells.filter((row) => row.some((cell) => cell !== null)).length < 2) return undefined;
   const goal = best === 'lowest' ? 'low' : 'high';
@@ -131,13 +146,35 @@ function bestRow(
       return mean === null ? [] : [{ x: x.values[c], y: mean, low: mean - half, high: mean + half }];
     }),
   }));
-  if (x.values.length > 1) {
-    // A bold mean can be within the noise.
-    const words = bestWords(value, goal).replace(/^is /, 'is clearly ').replace(/^has /, 'clearly has ');
-    return bestSeries(series, x, goal, words) ?? `No ${y.label} is clearly best at any ${x.label}.`;
-  }
+  // A bold mean can be within the noise.
+  const words = bestWords(value, goal).replace(/^is /, 'is clearly ').replace(/^has /, 'clearly has ');
+  const winner = (rows: readonly ChartSeries[], along: ChartModelAxis): string =>
+    bestSeries(rows, along, goal, words) ?? `No ${y.label} ${words} at any ${along.label}.`;
+  if (groups)
+    return winner(acrossGroups(series, y.values, groups), { label: 'setting', unit: '', scale: 'linear' }).replace(
+      'values of setting',
+      'settings',
+    );
+  if (x.values.length > 1) return winner(series, x);
   const points = series.flatMap((row) => row.points.map((point) => ({ ...point, x: row.name })));
   return bestGroup({ kind: 'bar', title, x: y, y: value, series: [{ name: '', points }] }, points, goal);
+}
+
+/** Joins the rows that differ only in their group, with which their names end. */
+function acrossGroups(
+  rows: readonly ChartSeries[],
+  names: readonly (number | string)[],
+  groups: readonly string[],
+): readonly ChartSeries[] {
+  const joined = new Map<string, ChartPoint[]>();
+  for (const [r, { points }] of rows.entries()) {
+    const name = String(names[r]).slice(0, -`, ${groups[r]}`.length);
+    joined.set(name, [
+      ...(joined.get(name) ?? []),
+      ...points.map((point) => ({ ...point, x: `${point.x}, ${groups[r]}` })),
+    ]);
+  }
+  return [...joined].map(([name, points]) => ({ name, points }));
 }
 
 /** If one axis has labels, they are compared at each value of the other, as the lines of a chart are. */

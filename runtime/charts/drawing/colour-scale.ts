@@ -1,7 +1,7 @@
 /** Maps the values of a heatmap to fractions of the colour ramp, and creates the ticks of its colour bar. */
 import type { HeatmapModel } from '../../api/report.ts';
 import { axisFormat } from '../../base/units/axis-format.ts';
-import { linearTicks } from '../../base/units/ticks.ts';
+import { roundTicks } from '../../base/units/ticks.ts';
 
 export interface ColourScale {
   /** `loss`, `time [ms]`: with the unit of the ticks. */
@@ -19,10 +19,14 @@ export interface ColourScale {
   readonly hasGaps: boolean;
 }
 
-export function colourScale({ value, cells }: Pick<HeatmapModel, 'value' | 'cells'>): ColourScale {
+export function colourScale(model: Pick<HeatmapModel, 'value' | 'cells' | 'facets'>): ColourScale {
+  const { value } = model;
+  const cells = model.facets?.plots.flatMap((plot) => plot.cells) ?? model.cells;
   const isLog = value.scale === 'log';
   const isOn = (cell: number | null): cell is number => cell !== null && Number.isFinite(cell) && (!isLog || cell > 0);
-  const values = cells.flat().filter(isOn);
+  const [lower, upper] = [value.limits?.min ?? null, value.limits?.max ?? null];
+  const limited = (cell: number): number => Math.min(Math.max(cell, lower ?? cell), upper ?? Number.POSITIVE_INFINITY);
+  const values = [...cells.flat(), lower, upper].filter(isOn).map(limited);
   const min = values.reduce((least, cell) => Math.min(least, cell), Number.POSITIVE_INFINITY);
   const max = values.reduce((most, cell) => Math.max(most, cell), Number.NEGATIVE_INFINITY);
   const format = axisFormat(value, values);
@@ -33,13 +37,11 @@ export function colourScale({ value, cells }: Pick<HeatmapModel, 'value' | 'cell
     title: format.title,
     ...(values.length > 0 && { range: [min, max] }),
     hasGaps: cells.some((row) => row.some((cell) => !isOn(cell))),
-    share: (cell) => (isOn(cell) ? shareOf(cell) : undefined),
+    share: (cell) => (isOn(cell) ? shareOf(limited(cell)) : undefined),
     ticks(nMost) {
       if (values.length === 0) return [];
       const [from, to] = [min / format.factor, max / format.factor];
-      const inside = min < max ? (format.ticks ?? linearTicks)(from, to, nMost) : [];
-      // Without at least two round numbers, the ticks are at the ends.
-      const drawn = inside.length >= 2 ? inside : [...new Set([from, to])];
+      const drawn = min < max ? roundTicks(from, to, nMost, format.ticks) : [from];
       return drawn.map((tick) => ({ share: shareOf(tick * format.factor), label: format.tick(tick) }));
     },
   };

@@ -1,5 +1,7 @@
 /** Joins the plots of a grid into one chart, and splits it again for drawing. */
-import type { ChartSeries, Facet, SeriesChartModel } from '../../api/report.ts';
+
+import type { ChartSeries, Facet, HeatmapModel, SeriesChartModel } from '../../api/report.ts';
+import { colourScale } from './colour-scale.ts';
 
 /** `plots` have the same form and axes. */
 export function joinFacets(
@@ -28,7 +30,7 @@ function acrossFacets(series: readonly ChartSeries[]): readonly (readonly ChartS
 
 /** The plots of a grid, or the chart itself. Every plot has every series, so that their colours agree. */
 export function facetsOf(model: SeriesChartModel): readonly SeriesChartModel[] {
-  const { facets, ...shared } = model;
+  const { facets, incomplete: _incomplete, ...shared } = model;
   if (!facets) return [model];
   const groups = acrossFacets(model.series);
   const seriesIn = (facet: number): ChartSeries[] =>
@@ -39,6 +41,15 @@ export function facetsOf(model: SeriesChartModel): readonly SeriesChartModel[] {
       return like < 0 ? own : { ...own, like };
     });
   return facets.plots.map(({ value: _, ...own }, facet) => ({ ...shared, ...own, series: seriesIn(facet) }));
+}
+
+/** The heatmaps of a grid, or the chart itself. All have the limits of the common colour scale. */
+export function heatmapsOf(model: HeatmapModel): readonly HeatmapModel[] {
+  const { facets, incomplete: _incomplete, ...shared } = model;
+  if (!facets) return [model];
+  const { range } = colourScale(model);
+  const value = { ...model.value, ...(range && { limits: { min: range[0], max: range[1] } }) };
+  return facets.plots.map(({ title, cells }) => ({ ...shared, title, value, cells }));
 }
 
 /** A plot with the legend of the whole grid. Chosen settings that differ are listed in the order of the plots. */

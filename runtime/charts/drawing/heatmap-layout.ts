@@ -32,8 +32,8 @@ export interface HeatmapLayout {
 export interface LayoutOptions {
   readonly width: number;
   readonly fontSize: number;
-  /** Labels of the colour bar, to measure their width. */
-  readonly barLabels: readonly string[];
+  /** Labels of the colour bar, to measure their width. Without them, no room is left for a bar. */
+  readonly barLabels?: readonly string[];
   /** Width of a text in px. */
   measure(text: string): number;
 }
@@ -51,7 +51,7 @@ export function heatmapLayout({ x, y }: Pick<HeatmapModel, 'x' | 'y'>, options: 
   const widest = (labels: readonly string[]) => labels.reduce((most, label) => Math.max(most, measure(label)), 0);
 
   const left = Math.ceil(widest(yLabels) + TICK_GAP + 6);
-  const right = Math.ceil(BAR.gap + BAR.width + TICK_GAP + widest(options.barLabels) + 6);
+  const right = options.barLabels ? barRoom(options.barLabels, measure) : 0;
   const plotWidth = Math.max(40, width - left - right);
   const nColumns = Math.max(1, x.values.length);
   const nRows = Math.max(1, y.values.length);
@@ -85,7 +85,7 @@ export function heatmapLayout({ x, y }: Pick<HeatmapModel, 'x' | 'y'>, options: 
       label,
       at: middle(cell(index, 0).y, cell(index, 0).height),
     })),
-    nBarTicks: Math.max(2, Math.floor(plot.height / 44)),
+    nBarTicks: Math.max(3, Math.floor(plot.height / 44)),
     cell,
     upwards,
     cellAt(pointX, pointY) {
@@ -95,6 +95,10 @@ export function heatmapLayout({ x, y }: Pick<HeatmapModel, 'x' | 'y'>, options: 
     },
   };
 }
+
+/** px that the colour bar and its labels need beside the plot. */
+export const barRoom = (labels: readonly string[], measure: LayoutOptions['measure']): number =>
+  Math.ceil(BAR.gap + BAR.width + TICK_GAP + Math.max(0, ...labels.map((label) => measure(label))) + 6);
 
 /** `room` is the number of cells that a label covers. */
 function everyNth(labels: readonly string[], room: number): { label: string; index: number }[] {

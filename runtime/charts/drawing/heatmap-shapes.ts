@@ -9,7 +9,14 @@ import { cellText } from './heatmap-cell.ts';
 import type { HeatmapLayout, Tick } from './heatmap-layout.ts';
 import { type Point, type Rectangle, rectangle, type Shape } from './shape.ts';
 
-export const NO_VALUE = 'no value';
+const NO_VALUE = 'no value';
+const MAX_BAR_TICKS = 10;
+
+/** All labels that the colour bar can have. Their number depends on the layout, which needs their width. */
+export function barLabelsOf(scale: ColourScale): readonly string[] {
+  const ticks = Array.from({ length: MAX_BAR_TICKS }, (_, i) => scale.ticks(i + 1)).flat();
+  return [...ticks.map(({ label }) => label), ...(scale.hasGaps ? [NO_VALUE] : [])];
+}
 
 export interface TextSize {
   /** Height of a text in px. */
@@ -27,7 +34,7 @@ export function heatmapShapes(
   scale: ColourScale,
   text: TextSize,
 ): readonly Shape[] {
-  return [...cellShapes(model, layout, scale, text), ...axisShapes(layout), ...colourBar(layout, scale, text)];
+  return [...cellShapes(model, layout, scale, text), ...axisShapes(layout)];
 }
 
 function cellShapes(
@@ -85,7 +92,7 @@ function axisShapes({ plot, xTicks, yTicks }: HeatmapLayout): readonly Shape[] {
   ];
 }
 
-function colourBar(
+export function colourBar(
   { bar, height, nBarTicks }: HeatmapLayout,
   scale: ColourScale,
   { fontSize }: TextSize,

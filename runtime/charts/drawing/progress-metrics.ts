@@ -1,10 +1,9 @@
 /** The metrics that grow during a training, and can therefore be the x axis of its curves. */
-import { CLOCKS } from '../../api/training.ts';
+import { CLOCKS, PAYLOAD_METRICS } from '../../api/training.ts';
 
 export const PROGRESS_METRICS: readonly string[] = [
   ...CLOCKS,
   'epochs',
   'bytesSent',
-  'bytesUploaded',
-  'bytesDownloaded',
+  ...PAYLOAD_METRICS.map(({ name }) => name),
 ];

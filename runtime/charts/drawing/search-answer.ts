@@ -47,7 +47,7 @@ function answerOfSearch(
         ? 'no point has a result'
         : 'no run has reached its condition';
   // The next points have no fresh seeds, so that only the values in the search can be compared.
-  const isOfSearch = best.some(({ fresh }) => fresh) && !best.every(({ fresh }) => fresh?.nValid);
+  const isOfSearch = best.some(({ fresh }) => fresh) && best.some((point) => !point.fresh || isPartial(point));
   const names = goals.map(({ label }) => (isOfSearch ? `${label} in the search` : label));
   const counts = [
     `${nTried} ${nTried === 1 ? 'point' : 'points'} tried`,
@@ -73,8 +73,12 @@ function answerOfSearch(
   };
 }
 
+/** Whether some fresh seeds have no result. The mean of the others would favour the point, so it is never shown. */
+export const isPartial = ({ fresh }: Pick<FoundPoint, 'fresh'>): boolean =>
+  fresh !== undefined && fresh.nValid < fresh.nSeeds;
+
 function figuresOf({ values, fresh }: FoundPoint, goals: SearchResult['goals']): string {
-  if (fresh?.nValid === 0) return 'no result';
+  if (isPartial({ fresh })) return 'no result';
   const spread = (unit: string, interval = 0): string =>
     interval > 0 ? ` ± ${formatQuantity(interval, unit, 2)}` : '';
   return goals
@@ -88,10 +92,12 @@ function figuresOf({ values, fresh }: FoundPoint, goals: SearchResult['goals']):
 function aboutSeeds({ fresh }: FoundPoint, goals: SearchResult['goals']): string {
   if (!fresh) return '';
   const { nSeeds, nValid, inSearch } = fresh;
-  const seeds = `${nSeeds} fresh seeds`;
-  const part = nValid === nSeeds ? seeds : `${nValid} of ${seeds}, the others have no result`;
+  const part =
+    nValid === nSeeds
+      ? `mean of ${nSeeds} fresh seeds`
+      : `with fresh seeds, ${fresh.outcome ?? `${nValid} of ${nSeeds} have a result`}`;
   const chosenFor = goals.map(({ unit }, i) => formatQuantity(inSearch[i], unit)).join(' and ');
-  return ` (${nValid === 0 ? `with ${seeds}` : `mean of ${part}`}; ${chosenFor} in the search)`;
+  return ` (${part}; ${chosenFor} in the search)`;
 }
 
 /** `; mu is at the upper end of its range, so a wider range may do better` */

@@ -23,14 +23,18 @@ export function zoomed(model: ChartModel, zoom: Zoom | undefined): ChartModel {
 }
 
 function zoomedHeatmap(model: HeatmapModel, { places, rows }: Zoom): HeatmapModel {
-  const { x, y, cells } = model;
+  const { x, y, cells, facets } = model;
   const isColumn = (_: unknown, i: number): boolean => places?.includes(x.values[i]) ?? true;
   const isRow = (_: unknown, i: number): boolean => rows?.includes(y.values[i]) ?? true;
+  const visible = (all: HeatmapModel['cells']) => all.filter(isRow).map((row) => row.filter(isColumn));
   return {
     ...model,
     x: { ...x, values: x.values.filter(isColumn) },
     y: { ...y, values: y.values.filter(isRow) },
-    cells: cells.filter(isRow).map((row) => row.filter(isColumn)),
+    cells: visible(cells),
+    ...(facets && {
+      facets: { ...facets, plots: facets.plots.map((plot) => ({ ...plot, cells: visible(plot.cells) })) },
+    }),
   };
 }
 

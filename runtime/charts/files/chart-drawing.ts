@@ -6,9 +6,9 @@ import { chartNote } from '../drawing/chart-note.ts';
 import { clipped } from '../drawing/clip-shapes.ts';
 import { colourScale } from '../drawing/colour-scale.ts';
 import { drawnAxes } from '../drawing/drawn-axes.ts';
-import { facetColumns, facetsOf } from '../drawing/facets.ts';
-import { heatmapLayout } from '../drawing/heatmap-layout.ts';
-import { heatmapShapes, NO_VALUE } from '../drawing/heatmap-shapes.ts';
+import { facetColumns, facetsOf, heatmapsOf } from '../drawing/facets.ts';
+import { barRoom, heatmapLayout } from '../drawing/heatmap-layout.ts';
+import { barLabelsOf, colourBar, heatmapShapes } from '../drawing/heatmap-shapes.ts';
 import { layersAbove, layersBelow } from '../drawing/layers.ts';
 import { figureLegend, SAMPLE } from '../drawing/legend.ts';
 import { marksOf } from '../drawing/marks.ts';
@@ -67,13 +67,18 @@ function tableWithNote({ shapes, height }: Drawing, text: string, top: number, w
 }
 
 function plotsOf(chart: ChartModel, top: number, width: number, height: number): Part {
-  if (chart.kind === 'heatmap') return heatmap(chart, top, width);
+  if (chart.kind === 'heatmap') return withNote(heatmapGrid(chart, top, width), chart, width);
   if (chart.isStacked) return stacked(chart, top, width);
   const key = legend(chart, top, width);
   const plots = chart.facets
-    ? facetGrid(chart, key.bottom, width)
+    ? withNote(facetGrid(chart, key.bottom, width), chart, width)
     : series(withinLimits(chart), key.bottom, width, height);
   return { shapes: [...key.shapes, ...plots.shapes], bottom: plots.bottom };
+}
+
+function withNote({ shapes, bottom }: Part, chart: ChartModel, width: number): Part {
+  const note = texts(chartNote(chart), bottom, width);
+  return { shapes: [...shapes, ...note.shapes], bottom: note.bottom };
 }
 
 /** px of a plot in a grid: its least width, and the gap beside it. Its height is a share of its width. */
@@ -117,11 +122,8 @@ function series(chart: SeriesChartModel, top: number, width: number, height: num
     { align: 'middle' },
     area.x + area.width / 2,
   );
-  const note = texts(chartNote(chart), along.bottom, width);
-  return {
-    shapes: [...up.shapes, ...axes(ticks, area, labels), ...marks, ...along.shapes, ...note.shapes],
-    bottom: note.bottom,
-  };
+  const shapes = [...up.shapes, ...axes(ticks, area, labels), ...marks, ...along.shapes];
+  return withNote({ shapes, bottom: along.bottom }, chart, width);
 }
 
 function stacked(chart: SeriesChartModel, top: number, width: number): Part {
@@ -130,18 +132,41 @@ function stacked(chart: SeriesChartModel, top: number, width: number): Part {
   return { shapes: [...key.shapes, ...moved(shapes, 0, key.bottom)], bottom: key.bottom + height };
 }
 
-function heatmap(chart: HeatmapModel, top: number, width: number): Part {
+/** Least px of a heatmap in a grid: for its labels, and for each column. */
+const HEATMAP = { labels: 50, column: 24, max: 260 } as const;
+
+/** One heatmap or a grid of them, with one colour bar beside the first row. */
+export function heatmapGrid(chart: HeatmapModel, top: number, width: number): Part {
   const scale = colourScale(chart);
-  const up = texts(axisTitle(chart.y), top, 0.6 * width);
-  const colours = texts(scale.title, top, 0.4 * width, { align: 'end' }, width);
-  const labels = scale.ticks(10).map(({ label }) => label);
-  const barLabels = scale.hasGaps ? [...labels, NO_VALUE] : labels;
-  const layout = heatmapLayout(chart, { width, fontSize: FONT, barLabels, measure });
-  const from = Math.max(up.bottom, colours.bottom) + 4;
-  const cells = moved(heatmapShapes(chart, layout, scale, { fontSize: FONT, measure }), 0, from);
-  const middle = layout.plot.x + layout.plot.width / 2;
-  const along = texts(axisTitle(chart.x), from + layout.height, layout.plot.width, { align: 'middle' }, middle);
-  return { shapes: [...up.shapes, ...colours.shapes, ...cells, ...along.shapes], bottom: along.bottom };
+  const plots = heatmapsOf(chart);
+  const text = { fontSize: FONT, measure };
+  const room = width - barRoom(barLabelsOf(scale), measure);
+  const labels = Math.max(HEATMAP.labels, heatmapLayout(chart, { ...text, width }).plot.x);
+  const nColumns = facetColumns(
+    plots.length,
+    room / (labels + Math.min(HEATMAP.max, HEATMAP.column * chart.x.values.length)),
+  );
+  const layout = heatmapLayout(chart, { ...text, width: (room - (nColumns - 1) * FACET.gap) / nColumns });
+  const centred = (label: string, y: number, more?: Partial<Label>): Part =>
+    texts(label, y, layout.plot.width, { align: 'middle', ...more }, layout.plot.x + layout.plot.width / 2);
+  const parts = [
+    texts(axisTitle(chart.y), top, 0.5 * width),
+    texts(scale.title, top, 0.5 * width, { align: 'end' }, width),
+  ];
+  const bottom = (): number => Math.max(...parts.map((part) => part.bottom));
+  for (let first = 0; first < plots.length; first += nColumns) {
+    const row = plots.slice(first, first + nColumns);
+    const heads = row.map(({ title }) => centred(chart.facets ? title : '', bottom() + 4, { isBold: true }));
+    const from = Math.max(...heads.map((head) => head.bottom));
+    row.forEach((plot, column) => {
+      const bar = first === 0 && column === nColumns - 1 ? colourBar(layout, scale, text) : [];
+      const cells = moved([...heatmapShapes(plot, layout, scale, text), ...bar], 0, from);
+      const along = centred(axisTitle(chart.x), from + layout.height);
+      const shapes = [...heads[column].shapes, ...cells, ...along.shapes];
+      parts.push({ shapes: moved(shapes, column * (layout.width + FACET.gap), 0), bottom: along.bottom });
+    });
+  }
+  return { shapes: parts.flatMap((part) => part.shapes), bottom: bottom() };
 }
 
 /** Above the plot, so that it covers no series. Entries wrap, and none is left out. */

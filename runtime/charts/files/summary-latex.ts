@@ -25,7 +25,10 @@ function summaryLatex(model: HeatmapModel, summary: TableSummary, label: string)
   const table = summaryTable(model, summary);
   const cell = ({ text, isBest }: SummaryCell): string =>
     isBest ? `\\textbf{\\boldmath ${latexLabel(text)}}` : latexLabel(text);
-  const [head, ...body] = table.rows.map((row) => `    ${row.map(cell).join(' & ')} \\\\`);
+  const [head, ...body] = table.rows.flatMap((row, r) => [
+    ...(table.groupStarts.includes(r) ? ['    \\midrule'] : []),
+    `    ${row.map(cell).join(' & ')} \\\\`,
+  ]);
   const float = columnWidths(table).reduce((a, b) => a + b) > ONE_COLUMN ? 'table*' : 'table';
   // The note already names the quantity.
   const title = model.title === model.value.label ? '' : model.title;

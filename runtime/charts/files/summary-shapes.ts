@@ -1,4 +1,4 @@
-/** Draws a summary table with three horizontal rules, as papers print it. */
+/** Draws a summary table with horizontal rules, as papers print it. */
 import { type Drawing, type Shape, segment } from '../drawing/shape.ts';
 import type { SummaryTable } from '../tables/summary-table.ts';
 import { measure } from './text-width.ts';
@@ -26,6 +26,8 @@ export function summaryShapes(table: SummaryTable): Drawing {
     );
   });
   const height = table.rows.length * ROW;
-  const rules = [0, ROW, height].map((y) => segment([0, y], [width, y], { ink: 'text', width: y === ROW ? 0.6 : 1.2 }));
+  const rules = [0, ROW, ...table.groupStarts.map((row) => row * ROW), height].map((y) =>
+    segment([0, y], [width, y], { ink: 'text', width: y > 0 && y < height ? 0.6 : 1.2 }),
+  );
   return { width, height, shapes: [...rules, ...texts] };
 }

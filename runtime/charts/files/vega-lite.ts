@@ -14,7 +14,8 @@ import type {
 import { axisTitle } from '../../base/units/axis-format.ts';
 import { withinLimits } from '../drawing/axis-limits.ts';
 import { FORMS } from '../drawing/chart-forms.ts';
-import { facetColumns, facetsOf, legendPlot } from '../drawing/facets.ts';
+import { colourScale } from '../drawing/colour-scale.ts';
+import { facetColumns, facetsOf, heatmapsOf, legendPlot } from '../drawing/facets.ts';
 import { withChosen } from '../drawing/series-looks.ts';
 import { unicodeText } from '../drawing/text-spans.ts';
 import { cutAxis } from '../drawing/timeline-rows.ts';
@@ -58,7 +59,17 @@ function firstFigure({ experiment, axes, metrics }: ExperimentReport): Specifica
 }
 
 function viewOf(chart: ChartModel): Specification {
-  const title = chart.title ? { title: unicodeText(chart.title) } : {};
+  const text = unicodeText(chart.title);
+  const title = chart.incomplete
+    ? { title: { text: text || ' ', subtitle: unicodeText(chart.incomplete) } }
+    : text
+      ? { title: text }
+      : {};
+  if (chart.kind === 'heatmap' && chart.facets)
+    return {
+      ...title,
+      ...gridOf(heatmapsOf(chart).map((plot) => ({ title: unicodeText(plot.title), view: fieldView(plot) }))),
+    };
   if (chart.kind === 'heatmap') {
     return {
       ...title,
@@ -71,8 +82,11 @@ function viewOf(chart: ChartModel): Specification {
     return { title: unicodeText(plot.title), view: seriesView(withinLimits(drawable({ ...plot, series }))) };
   });
   if (!chart.facets) return { ...title, ...SIZE, ...plots[0].view };
+  return { ...title, ...gridOf(plots) };
+}
+
+function gridOf(plots: readonly { readonly title: string; readonly view: Specification }[]): Specification {
   return {
-    ...title,
     columns: facetColumns(plots.length, 3),
     concat: plots.map((plot) => ({ title: plot.title, ...FACET_SIZE, ...plot.view })),
     resolve: { scale: { color: 'shared' } },
@@ -104,12 +118,19 @@ function drawable(chart: SeriesChartModel): SeriesChartModel {
 
 const titleOf = (axis: ChartModelAxis): string => `${unicodeText(axisTitle(axis))}${axis.unit && ` [${axis.unit}]`}`;
 
-/** Formats numbers with SI prefixes, such as 4M, because the data are in base units. */
+/** Sizes and bandwidths get SI prefixes, such as 4M, because the data are in base units. 0.85 stays 0.85. */
 function quantity(field: string, axis: ChartModelAxis, more: Specification = {}): Specification {
   const log = axis.scale === 'log' && { type: 'log', ...(axis.unit === 'B' && { base: 2 }) };
   const zoom = axis.range && { domain: axis.range, nice: false, zero: false };
   const scale = (log || zoom) && { scale: { ...log, ...zoom } };
-  return { field, type: 'quantitative', title: titleOf(axis), axis: { format: '~s' }, ...scale, ...more };
+  return {
+    field,
+    type: 'quantitative',
+    title: titleOf(axis),
+    axis: { format: axis.unit.startsWith('B') ? '~s' : '.6~g' },
+    ...scale,
+    ...more,
+  };
 }
 
 const place = (field: string, axis: ChartModelAxis): Specification => ({
@@ -123,7 +144,12 @@ function fieldView({ x, y, value, cells }: HeatmapModel): Specification {
   const values = cells.flatMap((row, r) =>
     row.flatMap((cell, c) => (cell === null ? [] : [{ x: x.values[c], y: y.values[r], value: cell }])),
   );
-  const scale = { scheme: 'viridis', ...(value.scale === 'log' && { type: 'log' }) };
+  const domain = value.limits && colourScale({ value, cells }).range;
+  const scale = {
+    scheme: 'viridis',
+    ...(value.scale === 'log' && { type: 'log' }),
+    ...(domain && { domain, clamp: true }),
+  };
   const isUp = y.values.every((at) => typeof at === 'number');
   return {
     data: { values },

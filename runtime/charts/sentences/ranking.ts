@@ -1,4 +1,4 @@
-/** Ranks the points that a sentence compares. Points within 1 %, or with overlapping bands, are tied. */
+/** Ranks the points that a sentence compares. Points are tied if their bands overlap, or without bands, within 1 %. */
 import type { ChartModelAxis, ChartPoint } from '../../api/report.ts';
 import type { Goal } from '../drawing/metric-goal.ts';
 import { unicodeText } from '../drawing/text-spans.ts';
@@ -13,8 +13,13 @@ const EQUAL = 0.01;
 export const areEqual = (a: number, b: number): boolean =>
   Math.abs(a - b) <= EQUAL * Math.max(Math.abs(a), Math.abs(b));
 
+const hasBand = ({ low, high }: ChartPoint): boolean => low !== high;
+
+/** Overlap does not depend on a constant in the metric, such as the minimum of a loss. */
 const areTied = (a: ChartPoint, b: ChartPoint): boolean =>
-  areEqual(a.y, b.y) || ((a.low ?? a.y) <= (b.high ?? b.y) && (b.low ?? b.y) <= (a.high ?? a.y));
+  hasBand(a) || hasBand(b)
+    ? (a.low ?? a.y) <= (b.high ?? b.y) && (b.low ?? b.y) <= (a.high ?? a.y)
+    : areEqual(a.y, b.y);
 
 /** Best first. */
 export const ranked = (all: readonly Named[], goal: Goal): readonly Named[] =>

@@ -1,5 +1,7 @@
 /** The points of a chart as a table, for its CSV file and for the table below it in the panel. */
-import type { Cell, ChartModel, ChartModelAxis, ChartPoint } from '../../api/report.ts';
+
+import type { Cell, ChartModel, ChartModelAxis, ChartPoint, HeatmapModel } from '../../api/report.ts';
+import { quantitiesOf } from './summary-table.ts';
 
 export interface ChartTable {
   /** The column with the names of the series has no axis. */
@@ -14,13 +16,7 @@ const isInside = (value: number | string, { range }: ChartModelAxis): boolean =>
 
 export function chartTable(chart: ChartModel): ChartTable {
   const position = [columnOf(chart.x), columnOf(chart.y)];
-  if (chart.kind === 'heatmap') {
-    const rows = chart.cells.flatMap((row, r) => row.map((cell, c) => [chart.x.values[c], chart.y.values[r], cell]));
-    const columns = [...position, columnOf(chart.value)];
-    const deviations = chart.summary?.deviations.flat();
-    if (!deviations) return { columns, rows };
-    return { columns: [...columns, columnOf(chart.value, 'std')], rows: rows.map((row, i) => [...row, deviations[i]]) };
-  }
+  if (chart.kind === 'heatmap') return cellTable(chart);
   const { series, contours, facets, y } = chart;
   if (series.length === 0 && contours?.heights)
     return { columns: [...position, columnOf(contours.value)], rows: contours.heights };
@@ -47,4 +43,29 @@ export function chartTable(chart: ChartModel): ChartTable {
         ]),
     ),
   };
+}
+
+/** A row for each cell. */
+function cellTable(chart: HeatmapModel): ChartTable {
+  const { x, y, value, facets, summary } = chart;
+  const position = [columnOf(x), columnOf(y)];
+  const rowsOf = (grids: readonly (readonly (readonly Cell[])[])[]): Cell[][] =>
+    y.values.flatMap((row, r) =>
+      x.values.map((column, c) => [column, row, ...grids.map((grid) => grid[r]?.[c] ?? null)]),
+    );
+  if (facets) {
+    const rows = facets.plots.flatMap((plot) => rowsOf([plot.cells]).map((row) => [plot.value, ...row]));
+    return { columns: [{ label: facets.axis }, ...position, columnOf(value)], rows };
+  }
+  if (!summary) return { columns: [...position, columnOf(value)], rows: rowsOf([chart.cells]) };
+  const parts = quantitiesOf(chart, summary).flatMap((one) => {
+    const { deviations, outcomes } = one.summary;
+    const prefix = summary.others ? `${one.value.label} ` : '';
+    return [
+      { column: columnOf(one.value), grid: one.cells },
+      { column: columnOf(one.value, `${prefix}std`), grid: deviations },
+      ...(outcomes ? [{ column: { label: `${prefix}outcome` }, grid: outcomes }] : []),
+    ];
+  });
+  return { columns: [...position, ...parts.map(({ column }) => column)], rows: rowsOf(parts.map(({ grid }) => grid)) };
 }

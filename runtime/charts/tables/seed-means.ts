@@ -1,11 +1,16 @@
 /** Joins the rows of the seeds of each point, for tables that people read: a mean and its 95 % confidence interval. */
-import { mean } from 'simple-statistics';
-import type { Cell, ExperimentReport, ReportColumn } from '../../api/report.ts';
-import { intervalOfMean } from '../../base/expr/intervals.ts';
+import {
+  type Cell,
+  type ColumnStatistics,
+  type ExperimentReport,
+  OUTCOME,
+  type ReportColumn,
+} from '../../api/report.ts';
+import { spreadOf } from '../../base/expr/intervals.ts';
 import { bestUnit, formatNumber, formatQuantity, shownUnit } from '../../base/units/format.ts';
 import { readableCell } from '../drawing/format-cell.ts';
 
-type Row = ExperimentReport['rows'][number];
+export type Row = ExperimentReport['rows'][number];
 
 /** No name of a column has this form. */
 const intervalKey = (name: string): string => `±${name}`;
@@ -17,30 +22,53 @@ export const intervalIn = (row: Row, name: string): number | undefined =>
 export const hasSeeds = ({ progress, axes }: ExperimentReport): boolean =>
   (progress.seeds ?? 1) > 1 && axes.at(-1)?.name === 'seed';
 
-function rowsByPoint(report: ExperimentReport): readonly (readonly Row[])[] {
-  const axes = report.axes.slice(0, -1);
-  const points: Row[][] = [];
-  for (const row of report.rows) {
-    const last = points.at(-1);
-    if (last && axes.every(({ name }) => last[0][name] === row[name])) last.push(row);
-    else points.push([row]);
-  }
-  return points;
+export interface ReportPoint {
+  /** Its rows, followed by the axis values of its failed runs. */
+  readonly runs: readonly Row[];
+  readonly nRows: number;
+  readonly outcome: string | undefined;
+  /** `null` if a seed has no value, as in claims and charts. */
+  statisticsOf(column: string): ColumnStatistics | null;
 }
+
+export function pointsOfReport({ axes, rows, failures, statistics = [] }: ExperimentReport): readonly ReportPoint[] {
+  const keyOf = (run: Row): string => JSON.stringify(axes.map(({ name }) => (name === 'seed' ? null : run[name])));
+  const stored = new Map(statistics.map((point) => [keyOf(point.axes), point]));
+  const points = new Map<string, { readonly runs: Row[]; nRows: number }>();
+  for (const [i, run] of [...rows, ...failures.map((failure) => failure.axes)].entries()) {
+    const key = keyOf(run);
+    const point = points.get(key) ?? { runs: [], nRows: 0 };
+    point.runs.push(run);
+    if (i < rows.length) point.nRows++;
+    points.set(key, point);
+  }
+  return [...points].map(([key, { runs, nRows }]) => {
+    const { outcome, columns = {} } = stored.get(key) ?? {};
+    const statisticsOf = (name: string): ColumnStatistics | null => {
+      if (Object.hasOwn(columns, name)) return columns[name];
+      const cells = runs.map((run) => run[name]);
+      return cells.every((cell) => typeof cell === 'number') ? spreadOf(cells) : null;
+    };
+    return { runs, nRows, outcome, statisticsOf };
+  });
+}
+
+const pointsWithRows = (report: ExperimentReport): readonly ReportPoint[] =>
+  pointsOfReport(report).filter(({ nRows }) => nRows > 0);
 
 /** The report with a row per point. A cell is empty if a seed has no value, as in claims and charts. */
 export function seedMeans(report: ExperimentReport): ExperimentReport {
   if (!hasSeeds(report)) return report;
   const axes = report.axes.slice(0, -1);
-  const rows = rowsByPoint(report).map((runs) => {
+  const rows = pointsWithRows(report).map(({ runs, outcome, statisticsOf }) => {
     const row: Record<string, Cell> = { ...runs[0] };
     for (const { name } of report.metrics) {
-      const cells = runs.map((run) => run[name]);
-      if (cells.every((cell) => cell === cells[0])) continue;
-      const areNumbers = cells.every((cell) => typeof cell === 'number');
-      row[name] = areNumbers ? mean(cells) : null;
-      if (areNumbers) row[intervalKey(name)] = intervalOfMean(cells);
+      const found = statisticsOf(name);
+      const isSameText = typeof row[name] !== 'number' && runs.every((run) => run[name] === row[name]);
+      row[name] = found?.mean ?? (isSameText ? row[name] : null);
+      if (found?.ci95) row[intervalKey(name)] = found.ci95;
     }
+    if (outcome && typeof runs[0][OUTCOME] === 'string') row[OUTCOME] = outcome;
     return row;
   });
   return { ...report, axes, rows };
@@ -50,7 +78,7 @@ export function seedMeans(report: ExperimentReport): ExperimentReport {
 export function seedsNote(report: ExperimentReport): string {
   if (!hasSeeds(report)) return '';
   const { seeds = 1 } = report.progress;
-  const fewest = rowsByPoint(report).reduce((least, runs) => Math.min(least, runs.length), seeds);
+  const fewest = pointsWithRows(report).reduce((least, { nRows }) => Math.min(least, nRows), seeds);
   const missing = fewest < seeds ? `, but some points have a result for only ${fewest}` : '';
   return `means of ${seeds} seeds ± their 95 % confidence interval${missing}`;
 }

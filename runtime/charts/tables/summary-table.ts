@@ -1,5 +1,5 @@
 /** The texts of a summary table: mean ± standard deviation, with the best of each column marked. All formats use them. */
-import type { ChartModel, HeatmapModel, TableSummary } from '../../api/report.ts';
+import type { ChartModel, HeatmapModel, TableQuantity, TableSummary } from '../../api/report.ts';
 import { axisFormat, axisTitle } from '../../base/units/axis-format.ts';
 import { valueHeadings } from '../drawing/short-labels.ts';
 import { powerOfTen } from '../drawing/text-spans.ts';
@@ -12,6 +12,8 @@ export interface SummaryCell {
 export interface SummaryTable {
   /** The first row and the first column are headings. */
   readonly rows: readonly (readonly SummaryCell[])[];
+  /** The indices of the rows that begin another group. */
+  readonly groupStarts: readonly number[];
   /** Says what the numbers are. */
   readonly note: string;
 }
@@ -20,39 +22,88 @@ const NO_VALUE = '–';
 /** Digits that a mean may get in addition, so that its deviation is not printed as 0. */
 const EXTRA_DIGITS = 2;
 
-export function summaryTable({ x, y, value, cells }: HeatmapModel, summary: TableSummary): SummaryTable {
+export function summaryTable(model: HeatmapModel, summary: TableSummary): SummaryTable {
+  const { x, y } = model;
+  const { groups = [] } = summary;
+  const quantities = quantitiesOf(model, summary).map((quantity) => printedQuantity(quantity, x.values.length));
+  const columns = valueHeadings(x, x.values).flatMap((heading, c) =>
+    quantities.map(({ title, columns: cells }) => {
+      const text = x.label === '' ? title : quantities.length > 1 ? `${heading}: ${title}` : heading;
+      return [{ text }, ...cells[c]];
+    }),
+  );
+  const rows = [axisTitle(y), ...valueHeadings(y, y.values)].map((text, r) => [
+    { text },
+    ...columns.map((column) => column[r]),
+  ]);
+  const notes = [
+    ...noteOnValues(quantities, summary),
+    noteOnBest(quantities, summary),
+    columns.flat().some(({ text }) => text === NO_VALUE) && 'A dash means that a run has no value.',
+    model.incomplete,
+  ];
+  const groupStarts = groups.flatMap((group, r) => (r > 0 && group !== groups[r - 1] ? [r + 1] : []));
+  return { rows, groupStarts, note: notes.filter(Boolean).join(' ') };
+}
+
+export const quantitiesOf = ({ value, cells }: HeatmapModel, summary: TableSummary): readonly TableQuantity[] => [
+  { value, cells, summary },
+  ...(summary.others ?? []),
+];
+
+interface PrintedQuantity extends Pick<TableQuantity, 'summary'> {
+  /** With the unit. */
+  readonly title: string;
+  readonly columns: readonly (readonly SummaryCell[])[];
+}
+
+function printedQuantity({ value, cells, summary }: TableQuantity, nColumns: number): PrintedQuantity {
   const { title, factor } = axisFormat(
     { ...value, scale: 'linear' },
     cells.flat().filter((cell) => cell !== null),
   );
-  const columns = x.values.map((_, c) => {
-    const entries = cells.map((row, r) => {
+  const columns = Array.from({ length: nColumns }, (_, c) => {
+    const entries = cells.map((row, r): Entry | string => {
       const mean = row[c] ?? null;
-      return mean === null ? undefined : { mean: mean / factor, std: (summary.deviations[r]?.[c] ?? 0) / factor };
+      if (mean === null) return summary.outcomes?.[r]?.[c] ?? NO_VALUE;
+      return { mean: mean / factor, std: (summary.deviations[r]?.[c] ?? 0) / factor, group: summary.groups?.[r] };
     });
     return columnCells(entries, summary);
   });
-  const head = [axisTitle(y), ...(x.label === '' ? [title] : valueHeadings(x, x.values))].map((text) => ({ text }));
-  const body = valueHeadings(y, y.values).map((text, r) => [{ text }, ...columns.map((column) => column[r])]);
-  const seeds = summary.nSeeds ? `${summary.nSeeds} seeds` : 'the seeds';
-  const notes = [
-    summary.deviations.flat().some(Boolean) ? `${title}: mean ± standard deviation over ${seeds}.` : `${title}.`,
-    columns.flat().some(({ isBest }) => isBest) && `Best: the ${summary.best} value of each column.`,
-    cells.flat().includes(null) && 'A dash means that a run has no value.',
-  ];
-  return { rows: [head, ...body], note: notes.filter(Boolean).join(' ') };
+  return { title, columns, summary };
+}
+
+function noteOnValues(quantities: readonly PrintedQuantity[], { nSeeds }: TableSummary): readonly string[] {
+  const meaningOf = ({ summary }: PrintedQuantity): string => {
+    if (!summary.deviations.flat().some(Boolean)) return '';
+    return `: ${summary.isOfMeans ? 'computed from means ± jackknife' : 'mean ±'} standard deviation over ${nSeeds ?? 'the'} seeds`;
+  };
+  return [...new Set(quantities.map(meaningOf))].map((meaning) => {
+    const titles = quantities.filter((quantity) => meaningOf(quantity) === meaning).map(({ title }) => title);
+    return `${titles.join(', ')}${meaning}.`;
+  });
+}
+
+function noteOnBest(quantities: readonly PrintedQuantity[], { groups }: TableSummary): string {
+  const bests = quantities
+    .filter(({ columns }) => columns.flat().some(({ isBest }) => isBest))
+    .map(({ title, summary }) => `the ${summary.best} ${quantities.length > 1 ? title : 'value'}`);
+  return bests.length > 0
+    ? `Best: ${bests.join(', ')} of each column${groups ? ', within each group of rows' : ''}.`
+    : '';
 }
 
 interface Entry {
   readonly mean: number;
   readonly std: number;
+  readonly group: string | undefined;
 }
 
 const exponentOf = (value: number): number => Number(value.toExponential(9).split('e')[1]);
 
 /** A column has one notation and one number of decimals. Means that are printed alike are equally good. */
-function columnCells(entries: readonly (Entry | undefined)[], { digits, best }: TableSummary): readonly SummaryCell[] {
-  const known = entries.filter((entry) => entry !== undefined);
+function columnCells(entries: readonly (Entry | string)[], { digits, best }: TableSummary): readonly SummaryCell[] {
+  const known = entries.filter((entry) => typeof entry !== 'string');
   const isScientific = known.some(({ mean }) => exponentOf(mean) < -3 || exponentOf(mean) >= 6);
   const powerOf = (mean: number): number => (isScientific ? exponentOf(mean) : 0);
   const needed = known.map(({ mean, std }) => {
@@ -63,14 +114,18 @@ function columnCells(entries: readonly (Entry | undefined)[], { digits, best }: 
   const decimals = Math.max(0, ...needed);
   const print = (value: number, mean: number): string => (value / 10 ** powerOf(mean)).toFixed(decimals);
   const printed = ({ mean }: Entry): number => Number(`${print(mean, mean)}e${powerOf(mean)}`);
-  const winner = (best === 'lowest' ? Math.min : Math.max)(...known.map(printed));
+  const winners = new Map<Entry['group'], number>();
+  for (const entry of known) {
+    const value = printed(entry);
+    winners.set(entry.group, (best === 'lowest' ? Math.min : Math.max)(value, winners.get(entry.group) ?? value));
+  }
   return entries.map((entry) => {
-    if (!entry) return { text: NO_VALUE };
+    if (typeof entry === 'string') return { text: entry };
     const { mean, std } = entry;
     const numbers = `${print(mean, mean).replace('-', '−')}${std > 0 ? ` ± ${print(std, mean)}` : ''}`;
     const text =
       isScientific && mean !== 0 ? `${std > 0 ? `(${numbers})` : numbers}×${powerOfTen(powerOf(mean))}` : numbers;
-    return { text, isBest: best !== 'none' && entries.length > 1 && printed(entry) === winner };
+    return { text, isBest: best !== 'none' && entries.length > 1 && printed(entry) === winners.get(entry.group) };
   });
 }
 

@@ -3,7 +3,7 @@
  * programs have all columns in the order of the report.
  */
 
-import type { ChartModel, ExperimentReport, ReportColumn } from '../../api/report.ts';
+import { type ChartModel, type ExperimentReport, OUTCOME, type ReportColumn } from '../../api/report.ts';
 import { seedMeans, seedsNote } from './seed-means.ts';
 
 export interface TableColumns {
@@ -26,6 +26,7 @@ export function tableColumns(report: ExperimentReport, lets: readonly string[] =
     ...(report.asked ?? mentionedIn(report, lets)),
     ...(rows.some(({ diverged }) => Boolean(diverged)) ? ['diverged'] : []),
     'chosen',
+    OUTCOME,
   ];
   const asked = [...new Set(names)].flatMap((name) => metrics.find((metric) => metric.name === name) ?? []);
   const others = metrics.filter((metric) => !asked.includes(metric));

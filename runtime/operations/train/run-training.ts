@@ -4,7 +4,7 @@
  */
 
 import type { Catalog } from '../../api/descriptor.ts';
-import type { Expr, KindValue } from '../../api/expr.ts';
+import type { Expr, KindValue, Value } from '../../api/expr.ts';
 import type { Metrics, TrainSpec } from '../../api/run.ts';
 import { usesTorch } from '../../api/torch.ts';
 import { asBoolean, EMPTY_SCOPE, EvaluationError, evaluate } from '../../base/expr/evaluate.ts';
@@ -71,7 +71,12 @@ export function runTraining(
       ownMetrics: spec.ownMetrics,
       optionalMetrics: spec.optionalMetrics,
       field: field ?? undefined,
-      watches: watches.map(({ name, condition }) => ({ name, condition: createCondition(condition, name) })),
+      watches: watches.flatMap(({ name, condition, fold }) =>
+        fold ? [] : { name, condition: createCondition(condition, name) },
+      ),
+      extremes: watches.flatMap(({ name, condition, fold }) =>
+        fold ? { name, fold, read: createReader(condition, name) } : [],
+      ),
     },
     catalog,
   );
@@ -119,6 +124,12 @@ const NO_MESSAGES = 'the workers never communicated: each trained its own model'
  * in messages.
  */
 export function createCondition(condition: Expr, what: string): (metrics: Metrics) => boolean {
+  const read = createReader(condition, what);
+  return (metrics) => asBoolean(read(metrics) ?? false, what);
+}
+
+/** Evaluates an expression of the metrics at a step; `undefined` if one of them has no value. */
+function createReader(expr: Expr, what: string): (metrics: Metrics) => Value | undefined {
   let figures: Metrics = {};
   const scope = {
     ...EMPTY_SCOPE,
@@ -133,9 +144,9 @@ export function createCondition(condition: Expr, what: string): (metrics: Metric
   return (metrics) => {
     figures = metrics;
     try {
-      return asBoolean(evaluate(condition, scope), what);
+      return evaluate(expr, scope);
     } catch (error) {
-      if (error === NO_FIGURE) return false;
+      if (error === NO_FIGURE) return undefined;
       throw error;
     }
   };

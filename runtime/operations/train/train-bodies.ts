@@ -68,7 +68,7 @@ export function trainBodies(
   function findFault(from: number, to: number): BodyFault | undefined {
     const tracer = createTracer({ wants: (_, step) => (step?.number ?? 0) >= from });
     try {
-      run({ steps: to }, { ...options, watches: [] }, tracer);
+      run({ steps: to }, { ...options, watches: [], extremes: [] }, tracer);
     } catch (error) {
       if (!(error instanceof BodyError)) throw error;
     }

@@ -1,13 +1,13 @@
 /** Heatmaps over two axes. */
 import { defineChart } from '../../api/chart.ts';
-import { chartAxis, FIGURE_PARAMS, scaleParam, TITLE_PARAM } from '../../charts/index.ts';
+import { COLOUR_PARAMS, chartAxis, FIGURE_PARAMS, scaleParam, TITLE_PARAM } from '../../charts/index.ts';
 import { cellsOf } from './shared/cells.ts';
 
 export const heatmap = defineChart({
   name: 'heatmap',
   summary: 'A coloured cell per pair of values of two axes.',
   doc: `Rows and columns are the values of the axes in the order of the grid. Pairs that are not on the grid, failed or diverged are empty. If
-the value depends on further axes, these are fixed at their first value, which the title names.`,
+the value depends on further axes, these are fixed at their first value, which the title names unless it is empty.`,
   cites: [],
   params: {
     x: { kind: 'axis', doc: 'The horizontal axis.' },
@@ -16,6 +16,7 @@ the value depends on further axes, these are fixed at their first value, which t
     scale: scaleParam('the colours'),
     ...TITLE_PARAM,
     ...FIGURE_PARAMS,
+    ...COLOUR_PARAMS,
   },
   examples: ['heatmap(x: size, y: alg, value: efficiency)'],
   build: ({ x, y, value, scale }, data) => {

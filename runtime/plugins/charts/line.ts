@@ -32,15 +32,15 @@ export const lineChart = defineChart({
 line. With \`measure trace\`, a line over steps, epochs, time or bytes shows the runs of one point of the grid, at the mean
 of their x values. \`y: loss[lr: tuned]\` is the curve of one point, which the final values select.
 
-**Repeats** The line shows y for the means of the metrics. The band is around the mean of y, which differs if y is not linear in its
-metrics. If one of the runs failed or has no value, the point is omitted.
+**Repeats** y is computed for each seed and then averaged, and the band is its spread. An expression of several points, such as a
+speedup, is computed from their means. If one of the runs failed or has no value, the point is omitted.
 
 **Reference lines** are expressions of axes, columns, metrics and \`step\`, computed at the points of the chart.`,
   cites: [],
   params: {
     x: {
       kind: 'figure',
-      doc: 'The horizontal quantity, usually an axis. With `measure trace`, the names `step`, `epochs`, `flowTime`, `wallClock`, `bytesSent`, `bytesUploaded` and `bytesDownloaded` draw a curve for each run.',
+      doc: 'The horizontal quantity, usually an axis. With `measure trace`, the names `step`, `epochs`, `flowTime`, `wallClock`, `bytesSent`, `bytesUploaded`, `bytesDownloaded` and `communicationRounds` draw a curve for each run.',
     },
     y: {
       kind: 'figure',

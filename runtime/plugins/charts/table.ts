@@ -7,19 +7,26 @@ export const table = defineChart({
   since: '0.5.0',
   summary: 'A table of means and standard deviations over the seeds, with the best value of each column in bold.',
   doc: `\`--format latex\` writes it for \`booktabs\`. After a search, the cells are the best trials, measured with fresh seeds. If the value
-depends on further axes, each of their values has its own row. A cell is empty if one of its runs failed or has no value.
+depends on further axes, each of their values has its own group of rows. An expression is computed for each seed and then averaged. A cell
+without a value says how its runs ended, such as "3 of 10 reached the target".
 
 Means that are printed alike are all bold. Bold does not say that a difference is significant; \`expect ... significantly\` tests that.`,
   cites: [],
   params: {
     row: { kind: 'axis', doc: 'The axis whose values are compared, such as the method.' },
-    value: { kind: 'figure', isAmount: true, spread: true, doc: 'The quantity in the cells.' },
+    value: {
+      kind: 'figure',
+      isAmount: true,
+      spread: true,
+      takesSeveral: true,
+      doc: 'The quantity in the cells, or several as `[loss, testAccuracy]`.',
+    },
     column: { kind: 'axis', optional: true, doc: 'The axis with a column per value, such as the data set.' },
     best: {
       kind: 'choice',
       default: 'auto',
       choices: {
-        auto: 'The lowest loss, error, time or cost, and the highest accuracy or bandwidth. None for other quantities.',
+        auto: 'By the direction of the quantity: see `lowerIsBetter`. Without one, by names such as `valError`.',
         lowest: 'The lowest mean of each column.',
         highest: 'The highest mean of each column.',
         none: 'No value is printed in bold.',
@@ -34,12 +41,25 @@ Means that are printed alike are all bold. Bold does not say that a difference i
       doc: 'Significant digits of the means. Up to two are added to show a small deviation.',
     },
     ...TITLE_PARAM,
-    valueTitle: { kind: 'text', optional: true, doc: 'The name of the quantity in the caption, instead of `value`.' },
+    valueTitle: {
+      kind: 'text',
+      optional: true,
+      doc: 'The name of the (first) quantity in the caption, instead of `value`.',
+    },
+    compare: {
+      kind: 'choice',
+      optional: true,
+      choices: {
+        groups: 'Rows with the same values of all further axes. This is the default.',
+        all: 'All rows of a column.',
+      },
+      doc: 'The rows among which the best value is bold.',
+    },
   },
   examples: ['table(row: alg, column: size, value: time)'],
-  build: ({ row, column, value, best, digits, valueTitle }, { title, groups }) => {
+  build: ({ row, column, value, best, digits, valueTitle, compare }, { title, groups }) => {
     const entries = groups.flatMap(({ name, samples }) =>
-      samples.map(({ values, spread }) => {
+      samples.map(({ values, spread, outcome }) => {
         const place = chartPlace(values.row) ?? '';
         return {
           order: row.values.indexOf(place),
@@ -47,6 +67,9 @@ Means that are printed alike are all bold. Bold does not say that a difference i
           column: chartPlace(values.column) ?? '',
           mean: typeof values.value === 'number' ? values.value : null,
           std: spread?.value && spread.value.min < spread.value.max ? spread.value.std : null,
+          isOfMeans: spread?.value?.isOfMeans,
+          outcome,
+          group: compare === 'all' ? '' : name,
         };
       }),
     );

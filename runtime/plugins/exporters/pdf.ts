@@ -7,13 +7,15 @@ export const pdf = defineExporter({
   name: 'pdf',
   summary: 'The charts as vector drawings, one per page, for papers.',
   doc: `A page is as large as its chart. With \`columns\` or \`centimeters\` in the \`chart\` line, it has this width and text of 8 pt. In LaTeX,
-the option \`page\` of \`includegraphics\` selects a chart. Its fonts are embedded, and have Latin, Greek and Cyrillic letters and mathematical signs. Other
+the option \`page\` of \`includegraphics\` selects a chart. With \`--out\`, each chart also gets a file \`EXPERIMENT-1.pdf\`, numbered in the order of the
+\`chart\` lines. Its fonts are embedded, and have Latin, Greek and Cyrillic letters and mathematical signs. Other
 characters are written as their code point. A summary table gets a page only if a \`chart table\` line asks for it.`,
   cites: [],
   params: {},
   examples: ['pdf'],
   extension: 'pdf',
   drawsCharts: true,
+  hasFilePerChart: true,
   appliesTo: ({ charts }) => charts.length > 0,
   write: (_, report) => pagesOf([report]),
   writeAll: (_, reports) => pagesOf(reports),
@@ -31,8 +33,7 @@ const emptyChart = ({ title, experiment }: ExperimentReport): ChartModel => ({
 });
 
 function pagesOf(reports: readonly ExperimentReport[]): string {
-  const charts = reports
-    .flatMap((report) => report.charts)
-    .filter((chart) => chart.kind !== 'heatmap' || !chart.isDefault);
+  const all = reports.flatMap((report) => report.charts);
+  const charts = all.filter((chart) => all.length === 1 || chart.kind !== 'heatmap' || !chart.isDefault);
   return chartsPdf(charts.length > 0 ? charts : reports.map(emptyChart));
 }

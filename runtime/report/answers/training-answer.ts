@@ -1,13 +1,13 @@
 /** The answer of a training: which runs reached their target and who was first, which diverged, or how they ended. */
 
-import { sampleStandardDeviation } from 'simple-statistics';
 import type { Experiment } from '../../api/plan.ts';
 import type { Answer } from '../../api/report.ts';
+import { spreadOf } from '../../base/expr/intervals.ts';
 import { withCommas } from '../../base/units/format.ts';
 import { levelText } from '../../charts/sentences/best-curve.ts';
-import { hasArrived } from '../arrivals.ts';
 import { type FinishedPoint, labelsOf, meanOf, type RankedPoint, ranked } from '../finished-points.ts';
 import type { Results } from '../results.ts';
+import { isIncomplete } from '../statistics/outcomes.ts';
 import { drawnTarget, hasCondition, isTimed, limitsOf, type Target, targetOf } from '../training-target.ts';
 import { risenLoss } from './risen-loss.ts';
 import { counted, EQUAL, longerThan, quoted, rounded } from './words.ts';
@@ -59,17 +59,17 @@ export function divergence({ points, results }: Pick<Training, 'points' | 'resul
 }
 
 function arrivals(training: Training): Answer {
-  const { experiment, results, points, target } = training;
-  const arrived = points.map(({ runs }) => runs.filter((run) => hasArrived(run, experiment, results)).length);
-  const [nArrived, nRuns] = [arrived.reduce((a, b) => a + b), nRunsOf(points)];
+  const { results, points, target } = training;
+  const nArrived = results.finished.filter((run) => run && results.outcomeOf(run) === 'reached').length;
+  const nRuns = results.nFinished;
   const limits = limitsOf(target, points, results);
   const goal = limits.length === 1 ? valueOfMetric(target, limits[0]) : 'the condition of `until`';
   const count = `${nArrived} of ${counted(nRuns, 'run')} reached ${goal}`;
   const clock = isTimed(points) ? 'wallClock' : 'steps';
-  const times = ranked(
-    points.filter(({ runs }, i) => arrived[i] === runs.length),
-    (point) => meanOf(point, clock),
-  );
+  const times = rankedBy(clock, 'low', {
+    ...training,
+    points: points.filter(({ point }) => !results.outcomesAt(point).some(isIncomplete)),
+  });
   const [first, next] = times;
   if (!first) return { text: `${count}${nArrived === 0 ? nearest(training) : ''}.`, isWarning: true };
   const time = clock === 'steps' ? counted(Math.round(first.value), 'step') : rounded(first.value, 's');
@@ -91,20 +91,31 @@ function arrivals(training: Training): Answer {
 const tiedNames = (first: string, second: string, nTied: number): string =>
   nTied > 2 ? `${first}, ${second} and ${nTied - 2} more` : `${first} and ${second}`;
 
-/** Whether two means are less than two standard errors of their difference apart. */
+/** The points that have a value of the metric in tables, best first. */
+function rankedBy(
+  metric: string,
+  goal: Target['best'],
+  { points, results }: Pick<Training, 'points' | 'results'>,
+): readonly RankedPoint[] {
+  const meanAt = results.meansOf(results.readerOf());
+  const valueAt = ({ point }: FinishedPoint): number | undefined => {
+    const mean = meanAt(point, metric, undefined);
+    return typeof mean === 'number' ? mean : undefined;
+  };
+  return ranked(points, valueAt, goal);
+}
+
+/** Whether the 95 % confidence intervals of two means overlap, as in the sentences of charts. */
 function isWithinNoise(one: RankedPoint, other: RankedPoint, metric: string): boolean {
-  if (one.runs.length < 2 || other.runs.length < 2) return false;
-  const errors = [one, other].map(
-    ({ runs }) => sampleStandardDeviation(runs.map(({ metrics }) => metrics[metric] ?? 0)) / Math.sqrt(runs.length),
-  );
-  return Math.abs(one.value - other.value) < 2 * Math.hypot(...errors);
+  const [a, b] = [one, other].map(({ runs }) => spreadOf(runs.map(({ metrics }) => metrics[metric] ?? 0)).ci95);
+  return Math.abs(one.value - other.value) <= a + b;
 }
 
 /** `a loss of 0.5`, `an accuracy of 0.9`. */
 const valueOfMetric = ({ metric, unit }: Target, value: number): string => levelText(metric, rounded(value, unit));
 
 function nearest({ points, target, results }: Training): string {
-  const [best] = target.limit ? ranked(points, (point) => meanOf(point, target.metric), target.best) : [];
+  const [best] = target.limit ? rankedBy(target.metric, target.best, { points, results }) : [];
   if (!best) return '';
   const value = rounded(best.value, target.unit);
   const after = `after ${counted(Math.round(meanOf(best, 'steps') ?? 0), 'step')}`;
@@ -114,7 +125,7 @@ function nearest({ points, target, results }: Training): string {
 
 function lastValues({ points, target, results }: Training): string | undefined {
   const { metric, unit, best: goal } = target;
-  const all = ranked(points, (point) => meanOf(point, metric), goal);
+  const all = rankedBy(metric, goal, { points, results });
   const [best, next] = all;
   if (!best) return undefined;
   const value = rounded(best.value, unit);

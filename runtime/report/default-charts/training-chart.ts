@@ -1,13 +1,14 @@
 /** The default chart of a training: its loss over time or steps, with the target of `until` as a line. */
+
 import type { Experiment, Figure } from '../../api/plan.ts';
 import type { ChartModel, ChartSeries, SeriesChartModel } from '../../api/report.ts';
 import type { SummaryRecord } from '../../api/run.ts';
 import { formatQuantity } from '../../base/units/format.ts';
 import { scaleFor } from '../../charts/build/series.ts';
-import { hasArrived } from '../arrivals.ts';
 import type { FinishedPoint } from '../finished-points.ts';
+import { incompleteRuns } from '../incomplete-runs.ts';
 import type { Results } from '../results.ts';
-import { cellOf } from '../rows.ts';
+import { createEstimator } from '../statistics/estimates.ts';
 import { hasCondition, isTimed, limitsOf, targetOf } from '../training-target.ts';
 import { drawsCourses } from './draws-courses.ts';
 import { chartOverAxes } from './over-axes.ts';
@@ -48,11 +49,12 @@ export function historyChart(
   const isTarget = metric === target.metric;
   const histories = points.map(({ runs }) => lineOf(runs[0], metric, timed));
   const isFinal = histories.every((line) => line.length === 0);
+  const { centreOf } = createEstimator(results);
   const lines = isFinal
-    ? points.map(({ point, runs }) => numbers([{ x: endOf(runs[0], timed), y: cellOf(expr, results.scopeAt(point)) }]))
+    ? points.map(({ point, runs }) => numbers([{ x: endOf(runs[0], timed), y: centreOf(expr, point).value }]))
     : histories;
   const ends = lines.flatMap((line, i) =>
-    hasCondition(experiment) && hasArrived(points[i].runs[0], experiment, results) ? (line.at(-1)?.x ?? []) : [],
+    hasCondition(experiment) && results.outcomeOf(points[i].runs[0]) === 'reached' ? (line.at(-1)?.x ?? []) : [],
   );
   const right = (!isFinal && BEYOND_ARRIVAL * Math.max(0, ...ends)) || Number.POSITIVE_INFINITY;
   const start = Math.max(...lines.map((line) => line[0]?.y ?? 0));
@@ -87,6 +89,7 @@ export function historyChart(
     },
     y: { label: metric, unit, scale: yScale, ...(leavesTop && { limits: { max: highest } }) },
     series,
+    ...incompleteRuns(Array(results.grid.nPoints).keys(), results),
     isDefault: true,
   };
 }

@@ -1,11 +1,13 @@
 /**
  * The answer of a search from its runs with fresh seeds. Searches that were stored without them keep their own values.
  */
+
 import { mean } from 'simple-statistics';
 import type { Experiment } from '../../api/plan.ts';
 import type { FoundPoint } from '../../api/report.ts';
 import { intervalOfMean } from '../../base/expr/intervals.ts';
-import { judgeTrial } from './judge-trial.ts';
+import { describeOutcomes } from '../statistics/outcomes.ts';
+import { judgeTrial, resultsOfTrial } from './judge-trial.ts';
 import { isValid, type RankedTrial } from './rank-trials.ts';
 import { goalValue } from './search-charts.ts';
 import type { TriedPoint } from './trials.ts';
@@ -18,9 +20,10 @@ export function valuesOfPoint(experiment: Experiment, trial: RankedTrial, nSeeds
   const valid = trial.fresh.map((record) => ({ outcome: judgeTrial(experiment, record) })).filter(isValid);
   const ofGoals = goals.map((goal, i) => valid.map((run) => goalValue(goal, run, i)));
   const intervals = valid.length > 1 && ofGoals.map(intervalOfMean);
+  const outcome = describeOutcomes(trial.fresh.flatMap((record) => resultsOfTrial(experiment, record).outcomesAt(0)));
   return {
     values: valid.length > 0 ? ofGoals.map((values) => mean(values)) : inSearch,
-    fresh: { nSeeds, nValid: valid.length, ...(intervals && { intervals }), inSearch },
+    fresh: { nSeeds, nValid: valid.length, ...(intervals && { intervals }), inSearch, ...(outcome && { outcome }) },
   };
 }
 

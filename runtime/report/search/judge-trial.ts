@@ -6,8 +6,8 @@ import { asNumber, EvaluationError, evaluate } from '../../base/expr/evaluate.ts
 import { groupAt } from '../../base/expr/row-at.ts';
 import type { Outcome } from '../../search/scores.ts';
 import { type Assessment, assess } from '../assess.ts';
-import { hasNotArrived } from '../not-reached.ts';
-import { collectResults } from '../results.ts';
+import { collectResults, type Results } from '../results.ts';
+import { awaitsDivergence } from '../statistics/outcomes.ts';
 import type { TrialRecord } from './trials.ts';
 
 /** Of a run that missed its condition by an unknown amount, such as one that diverged. */
@@ -18,29 +18,31 @@ export function judgeTrial(experiment: Experiment, record: TrialRecord): Outcome
   const { run, columns, search } = experiment;
   const goals = search?.goals ?? [];
   if (record.type === 'failure') return { values: goals.map(() => Number.POSITIVE_INFINITY), missedBy: FAR };
-  const { search: _, ...plain } = experiment;
-  const alone = { ...plain, repeat: 1, axes: experiment.axes.map((group) => groupAt(group, record.axes)) };
-  const results = collectResults(alone, [{ ...record, point: 0, repeat: 0 }]);
-  // A run that has not arrived has no time to its condition, but it has passed some.
-  const scope = hasNotArrived(record)
-    ? results.scopesWith(({ metrics }, metric) => metrics[metric === 'wallClock' ? 'elapsedTime' : metric])(0)
-    : results.scopeAt(0);
+  const results = resultsOfTrial(experiment, record);
+  // The costs so far still guide the search among trials that miss the target.
+  const scope = results.scopeAtEnd(0);
   const until = stopConditionOf(run);
   const reached = until && assess(until, scope, columns);
-  // Without workers there is no clock, and only the condition tells.
-  const hasClock = typeof record.metrics.wallClock === 'number';
-  const isMissed = hasNotArrived(record) || (!hasClock && reached?.known && !reached.holds);
+  const [ending] = results.outcomesAt(0);
+  const isLost = ending === 'diverged' && !awaitsDivergence(until);
+  const isMissed = ending === 'missed' || (isLost && typeof record.metrics.elapsedTime === 'number');
   const values = goals.map(({ expr, direction }) => {
     const value = valueIn(() => asNumber(evaluate(expr, scope), direction));
     return direction === 'minimize' ? value : -value;
   });
-  // The few steps until a run diverged are no result, unless its condition asks for that.
-  const isLost = !isMissed && record.metrics.diverged && !reached?.known;
-  const finite = values.map((value) => (Number.isFinite(value) && !isLost ? value : Number.POSITIVE_INFINITY));
+  const finite = values.map((value) =>
+    Number.isFinite(value) && (isMissed || !isLost) ? value : Number.POSITIVE_INFINITY,
+  );
   const outcome = { values: finite, ...(record.atRungs && { atRungs: record.atRungs }) };
   if (!isMissed && !record.isStopped) return outcome;
   // The value of a run that halving has stopped already tells how far behind it was.
   return { ...outcome, missedBy: reached ? distanceTo(reached) : record.isStopped ? NEAR : FAR };
+}
+
+/** One run as the results of an experiment with one point. */
+export function resultsOfTrial({ search: _, ...experiment }: Experiment, record: TrialRecord): Results {
+  const alone = { ...experiment, repeat: 1, axes: experiment.axes.map((group) => groupAt(group, record.axes)) };
+  return collectResults(alone, [{ ...record, point: 0, repeat: 0 }]);
 }
 
 /** `margin` is relative to the larger side; the distance is relative to the goal. */

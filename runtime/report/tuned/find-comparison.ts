@@ -1,14 +1,16 @@
 /** Recognizes a tuned comparison: a training that varies its optimizer, and searches or varies the learning rate. */
+
 import type { Expr, Value } from '../../api/expr.ts';
 import { expressionsOf, isOperation } from '../../api/operations.ts';
 import type { AxisGroup, Experiment } from '../../api/plan.ts';
 import type { ReportColumn } from '../../api/report.ts';
 import { rowsOf } from '../../base/expr/axis-values.ts';
 import { beforeRun } from '../../base/expr/before-run.ts';
-import { EvaluationError, evaluate, isKindValue } from '../../base/expr/evaluate.ts';
+import { EvaluationError, evaluate } from '../../base/expr/evaluate.ts';
 import { exprOfValue } from '../../base/expr/expr-of-value.ts';
 import { countPoints } from '../../base/expr/grid.ts';
 import { namesIn } from '../../base/expr/walk.ts';
+import { learningRatesIn } from './learning-rates.ts';
 
 export interface Comparison {
   readonly method: ReportColumn;
@@ -22,7 +24,6 @@ export interface Comparison {
 
 /** Larger experiments get the default charts of a sweep. */
 const LIMITS = { points: 2000, lines: 16, facets: 12 } as const;
-const LEARNING_RATE = /^(lr|rate|learningRate|stepSize|gamma|eta)$/i;
 
 export function comparisonOf(experiment: Experiment): Comparison | undefined {
   const { run, axes, search } = experiment;
@@ -39,7 +40,11 @@ export function comparisonOf(experiment: Experiment): Comparison | undefined {
     rowsOf(line).length > 1 &&
     line.axes.every(({ name }) => ofOptimizer.has(name) && !elsewhere.has(name));
   const settings = axes.filter((line) => (search ? line.searched : isSetting(line)));
-  const rate = settings.find((line) => changesRate(line, run.optimizer, experiment)) ?? (search && settings[0]);
+  const rate =
+    settings.find((line) =>
+      rowsOf(methods).some((row) => changesRate(line, run.optimizer, withOnly(methods, row, experiment))),
+    ) ??
+    (search && settings[0]);
   const [facets, ...others] = axes.filter(
     (line) => line !== methods && !settings.includes(line) && rowsOf(line).length > 1,
   );
@@ -76,27 +81,26 @@ function namesRead(exprs: readonly Expr[], { columns }: Experiment): ReadonlySet
   return names;
 }
 
+const listing = ({ axes }: AxisGroup, rows: ReturnType<typeof rowsOf>): AxisGroup => ({
+  axes,
+  values: { form: 'list', rows: rows.map((row) => row.map(exprOfValue)) },
+});
+
+const withOnly = (line: AxisGroup, row: readonly Value[], experiment: Experiment): Experiment => ({
+  ...experiment,
+  axes: experiment.axes.map((one) => (one === line ? listing(line, [row]) : one)),
+});
+
 /** Compares the optimizer at two values of the line, with the first value of all other lines. */
 function changesRate(line: AxisGroup, optimizer: Expr, { axes, columns }: Experiment): boolean {
   if (!isNumeric(line) || rowsOf(line).length < 2) return false;
-  if (LEARNING_RATE.test(line.axes[0].name)) return true;
-  const shortened = axes.map((one): AxisGroup => {
-    const rows = rowsOf(one).slice(0, one === line ? 2 : 1);
-    return { axes: one.axes, values: { form: 'list', rows: rows.map((row) => row.map(exprOfValue)) } };
-  });
+  const shortened = axes.map((one) => listing(one, rowsOf(one).slice(0, one === line ? 2 : 1)));
   const { scopeAt } = beforeRun({ axes: shortened, columns });
   try {
-    const ratesAt = (point: number): string => JSON.stringify(ratesIn(evaluate(optimizer, scopeAt(point))));
+    const ratesAt = (point: number): string => JSON.stringify(learningRatesIn(evaluate(optimizer, scopeAt(point))));
     return ratesAt(0) !== ratesAt(1);
   } catch (error) {
     if (error instanceof EvaluationError) return false;
     throw error;
   }
-}
-
-function ratesIn(value: Value): readonly unknown[] {
-  if (!isKindValue(value)) return [];
-  return Object.entries(value.args).flatMap(([name, arg]) =>
-    LEARNING_RATE.test(name) ? [arg] : ratesIn(arg as Value),
-  );
 }

@@ -1,4 +1,5 @@
 /** The default charts of a tuned comparison: the best curve of each method, its sensitivity, and the summary table. */
+
 import type { Chart, ChartArg } from '../../api/plan.ts';
 import type { ChartModel, ChartPoint, HeatmapModel, ReportColumn, SeriesChartModel } from '../../api/report.ts';
 import type { RunRecord } from '../../api/run.ts';
@@ -11,11 +12,12 @@ import { createChart, facetsOver } from '../charts.ts';
 import { figure, value } from '../default-charts/over-axes.ts';
 import { BEYOND_START } from '../default-charts/training-chart.ts';
 import { finishedPoints } from '../finished-points.ts';
+import { incompleteRuns } from '../incomplete-runs.ts';
 import type { Results } from '../results.ts';
-import { judgeTrial } from '../search/judge-trial.ts';
 import { isValid, type RankedTrial } from '../search/rank-trials.ts';
 import { goalValue } from '../search/search-charts.ts';
-import { resultsOfView } from '../search/views.ts';
+import { resultsOfView, viewOfAll } from '../search/views.ts';
+import type { MetricOfRun } from '../statistics/means.ts';
 import { isTimed, targetOf } from '../training-target.ts';
 import type { Tuning } from './tuning.ts';
 
@@ -108,12 +110,14 @@ function sensitivity(tuning: Tuning, curves: SeriesChartModel | undefined): Seri
   });
   const title = `Sensitivity of each ${method.name} to ${name}`;
   const results = resultsOfView(best);
-  if (!facet) return { ...plotOf(title, results), isDefault: true };
+  const trials = viewOfAll(tuning.experiment, ranked);
+  const incomplete = incompleteRuns(ranked.flat().keys(), resultsOfView(trials));
+  if (!facet) return { ...plotOf(title, results), ...incomplete, isDefault: true };
   const plots = facetsOver(facet.name, results).map((one) => ({
     value: one.value,
     model: plotOf(one.title, one.results),
   }));
-  return { ...joinFacets(title, facet.name, plots), isDefault: true };
+  return { ...joinFacets(title, facet.name, plots), ...incomplete, isDefault: true };
 }
 
 export function tunedTable({ best, method, facet, goal, isFresh }: Tuning): HeatmapModel {
@@ -130,13 +134,15 @@ export function tunedTable({ best, method, facet, goal, isFresh }: Tuning): Heat
       ? ', chosen with the same seeds'
       : '';
   const chart: Chart = { kind: 'table', title: `Each ${method.name} at its best settings${seeds}`, args };
-  // The steps of a run that diverged or missed its target are no result.
-  const search = { ...best.experiment, search: { goals: [goal], budget: { runs: 1 } } };
-  const records = best.records.map((run) =>
-    run.type === 'summary' && !isValid({ outcome: judgeTrial(search, run) }) ? { ...run, metrics: {} } : run,
-  );
+  const results = resultsOfView(best);
+  const read = results.readerOf();
+  // An incomplete trial is no result of the search, even if its goal is not a cost.
+  const readComplete: MetricOfRun = (point, metric, repeat) => {
+    const steps = read(point, 'steps', repeat);
+    return typeof steps === 'number' ? read(point, metric, repeat) : steps;
+  };
   return {
-    ...(createChart(chart, 0, resultsOfView({ ...best, records }), best.experiment) as HeatmapModel),
+    ...(createChart(chart, 0, { ...results, readerOf: () => readComplete }, best.experiment) as HeatmapModel),
     isDefault: true,
   };
 }

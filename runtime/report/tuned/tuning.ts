@@ -14,6 +14,7 @@ import { hasCondition, isTimed, targetOf } from '../training-target.ts';
 import { type Comparison, comparisonOf } from './find-comparison.ts';
 
 export interface Tuning extends Comparison {
+  readonly experiment: Experiment;
   readonly goal: Goal;
   /** By point of `best`. */
   readonly ranked: readonly (readonly RankedTrial[])[];
@@ -33,6 +34,7 @@ export function tuningOf(experiment: Experiment, records: readonly RunRecord[]):
   const isFresh = best.records.some((record) => 'isFresh' in record);
   return {
     ...comparison,
+    experiment,
     goal: experiment.search.goals[0],
     ranked,
     best,
@@ -60,16 +62,25 @@ function tuningOfGrid(comparison: Comparison, experiment: Experiment, results: R
     if (records.length > 0) own.push({ point, axes: records[0].axes, records, fresh: [] });
     trials.set(keyOf(point), own);
   }
-  const ranked = [...trials.values()].map((own) => rankedTrials(search, own));
+  const ranked = [...trials.values()].map((own) => rankedTrials(search, bySettings(own, comparison)));
   const firsts = ranked.map((own) => own[0] && withUsedSettings(own[0], own));
   return {
     ...comparison,
+    experiment,
     goal,
     ranked,
     best: viewOfBest({ ...experiment, axes }, firsts),
     isFresh: false,
     atEnds: settingsAtEnds(search, firsts),
   };
+}
+
+/** Numbers the trials by their settings, so that the order of the grid decides no tie. */
+function bySettings(trials: readonly TriedPoint[], { settings }: Comparison): readonly TriedPoint[] {
+  const names = settings.flatMap((line) => line.axes.map(({ name }) => name));
+  return trials
+    .toSorted((a, b) => names.map((name) => Number(a.axes[name]) - Number(b.axes[name])).find(Boolean) ?? 0)
+    .map((trial, point) => ({ ...trial, point }));
 }
 
 function settingsAtEnds(search: Experiment, firsts: readonly (TriedPoint | undefined)[]): readonly string[] {

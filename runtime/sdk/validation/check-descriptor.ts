@@ -2,9 +2,11 @@
  * Checks that an export of a plugin is a valid descriptor: its structure, names, ranges and functions. TypeScript
  * checks the same, but plugins can be written in JavaScript or for another version.
  */
+
 import * as v from 'valibot';
 import { CATEGORIES, CATEGORY_NAMES } from '../../api/categories.ts';
 import type { AnyDescriptor, Category, Param, ParamKind } from '../../api/descriptor.ts';
+import { DIRECTIONS } from '../../api/run.ts';
 import { checkParamValue } from '../../base/expr/check-param.ts';
 import { describeFound, describeIssue } from './describe-found.ts';
 import { PluginFault } from './plugin-fault.ts';
@@ -80,7 +82,7 @@ const descriptor = v.looseObject({
         calledElsewhere: v.optional(texts),
         aliases: v.optional(texts),
         combine: v.optional(v.picklist(['sum', 'perTime', 'first'])),
-        better: v.optional(v.picklist(['lower', 'higher'])),
+        better: v.optional(v.picklist(DIRECTIONS)),
       }),
     ),
   ),

@@ -18,6 +18,7 @@ export interface MeasureOptions
   extends Pick<
     TrainOptions,
     | 'watches'
+    | 'extremes'
     | 'trace'
     | 'course'
     | 'particles'

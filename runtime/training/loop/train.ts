@@ -14,6 +14,7 @@ import { createArrival } from './arrival.ts';
 import { addGetters, type BodyMeasures, columnsOf, valuesWith, withoutEmptyRanges } from './body-measures.ts';
 import { hasFinishedEpochs } from './count-epochs.ts';
 import { createCourseRecorder } from './course-recorder.ts';
+import { type Extreme, trackExtreme } from './extremes.ts';
 import { particlesIn, sampleField } from './keep.ts';
 import type { CurveSource } from './live-curve.ts';
 import { firstStride, runLengthOf } from './long-run.ts';
@@ -66,6 +67,8 @@ export interface TrainOptions {
   /** Whether the run has the metric `epochs`. */
   readonly hasEpochs?: boolean;
   readonly watches?: readonly Watch[];
+  /** They see the steps of the trace and the last step; without a trace, every step. */
+  readonly extremes?: readonly Extreme[];
   /** Steps between recorded metrics; none are recorded if absent. */
   readonly trace?: { readonly every: number };
   /** Whether the metrics of the problem are recorded at some dozen steps, as in every long run without a trace. */
@@ -118,7 +121,8 @@ function runSteps(training: Training, stop: Stop, options: TrainOptions, progres
   const arrival =
     stop.until &&
     createArrival(keepsModels ? { ...training, exchanges: undefined } : training, stop, options.ofProblem);
-  const looksAlways = arrival !== undefined || observer.needs === 'all';
+  const extremes = (options.extremes ?? []).map(trackExtreme);
+  const looksAlways = arrival !== undefined || (extremes.length > 0 && !trace) || observer.needs === 'all';
   const ofBodies = measures ? columnsOf(measures) : [];
   const columns = [...observer.metrics, ...ofBodies];
   const traced = trace && createRecorder(columns, trace.every);
@@ -152,6 +156,7 @@ function runSteps(training: Training, stop: Stop, options: TrainOptions, progres
       observer.measure(step);
       if (isTraced) recorder?.add(step, measures ? valuesWith(observer.values, measures) : observer.values);
       if (isWatched && !hasDiverged) watch(step);
+      if (isTraced || !trace) addToExtremes(step);
     } else if (observer.needs === 'largest') observer.foldLargest(step);
 
     const hasArrived = arrival ? arrival.isReached(step, figures(step), observer.mean) : isLast && !hasDiverged;
@@ -212,14 +217,20 @@ function runSteps(training: Training, stop: Stop, options: TrainOptions, progres
     for (const { name, condition } of watches) if (!reached.has(name) && condition(found)) reached.set(name, step);
   }
 
+  function addToExtremes(step: number): void {
+    if (!stepper.hasDiverged) for (const extreme of extremes) extreme.add(step, figures(step));
+  }
+
   function figures(step: number): Record<string, number | null> {
     const record = observer.figures(step, stepper.hasDiverged);
     for (const { name } of watches) record[name] = reached.get(name) ?? null;
+    for (const { name, value } of extremes) record[name] = value();
     if (measures) addGetters(record, measures);
     return record;
   }
 
   function resultOf(step: number, hasArrived: boolean): TrainingResult {
+    addToExtremes(step);
     const metrics = { ...figures(step) };
     // A run that has not reached its end has no time to it. Means and claims over such runs have no value either.
     if (!hasArrived) for (const name of observer.toTheEnd) metrics[name] = null;

@@ -54,7 +54,7 @@ describe('the answer of a training', () => {
     const text = `0 of 2 runs reached a loss of 1e-12; the nearest has ${loss} after 5 steps, with \`rate = 0.5\`.`;
     assert.deepEqual(report.answer, { text, isWarning: true });
     assert.deepEqual(namesOf(chartsOf(report)[0].series), ['rate = 0.1', 'rate = 0.5', 'target 1e-12']);
-    assert.deepEqual(namesOf(tableColumns(report).asked), ['wallClock', 'steps', 'loss']);
+    assert.deepEqual(namesOf(tableColumns(report).asked), ['wallClock', 'steps', 'loss', 'outcome']);
     const view = { experiment: 'e', file: '', state: 'done', problem: null, earlier: false, report } as const;
     assert.equal(statusOf([view], 0).text, '$(warning) e: 0 of 2 runs reached a loss of 1e-12');
   });
@@ -298,7 +298,13 @@ describe('tables of several seeds', () => {
       name,
       unit: name === 'time' ? 's' : '',
     }));
-    const report = { axes: [n, seed], metrics: [time, loss], rows, progress: { done: 3, total: 3, seeds: 3 } };
+    const report = {
+      axes: [n, seed],
+      metrics: [time, loss],
+      rows,
+      failures: [],
+      progress: { done: 3, total: 3, seeds: 3 },
+    };
     const [row, ...others] = seedMeans(report as unknown as ExperimentReport).rows;
     // 4.303 / sqrt(3)
     assert.deepEqual([cellText(row, time), row.loss, others], ['2 ± 2.5 s', null, []]);

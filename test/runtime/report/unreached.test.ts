@@ -32,14 +32,15 @@ describe('charts of runs that have not reached their condition', () => {
     ]);
     assert.match(text(bars), /lr = 0\.001 – not reached\n/);
     assert.equal(chartSvg(bars, { isAlone: true }).split('>\u2715<').length, 3);
-    assert.match(text(lines), /\n {2}not reached: lr = 0\.001 at 1 s, 2 s\n/);
-    assert.match(chartSvg(lines, { isAlone: true }), />not reached: lr = 0\.001 at 1 s, 2 s</);
-    assert.match(text(points), /\n {2}not reached: lr = 0\.001\n/);
+    const named = /Incomplete runs: lr = 0\.001, time = 1 s \(missed the target\); lr = 0\.001/;
+    for (const drawn of [text(lines), chartSvg(lines, { isAlone: true }), text(points)]) assert.match(drawn, named);
+    // Stored charts of earlier versions have only the places.
+    assert.match(text({ ...lines, incomplete: undefined }), /\n {2}not reached: lr = 0\.001 at 1 s, 2 s\n/);
   });
 
   it('say so if no run has', async () => {
     const [chart] = await chartsOf('chart bar(x: time, y: wallClock[lr: 1e-3])');
-    assert.equal(text(chart).trim().split('\n').at(-1), '  not reached: no run has met the condition of `until`');
+    assert.match(text(chart), /\n {2}not reached: no run has met the condition of `until`\. Incomplete runs/);
   });
 
   it('do not mark runs that have', async () => {

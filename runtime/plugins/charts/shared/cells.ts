@@ -25,7 +25,7 @@ export function cellsOf(x: AxisInfo, y: AxisInfo, { title, groups }: ChartData, 
     // Points that only differ in axes that the figure does not read are equal.
     cells[row][column] ??= value;
   }
-  return { title: first?.name ? `${title} (${first.name})` : title, cells };
+  return { title: title && first?.name ? `${title} (${first.name})` : title, cells };
 }
 
 const label = (value: unknown): number | string => (typeof value === 'number' ? value : String(value));

@@ -52,11 +52,11 @@ describe('colour scale', () => {
     );
   });
 
-  it('labels its ends if there is no round number between them', () => {
+  it('has round ticks in a narrow logarithmic range', () => {
     const scale = colourScale({ value: log, cells: [[0.0301, 0.0304]] });
     assert.deepEqual(
       scale.ticks(4).map(({ label }) => label),
-      ['0.0301', '0.0304'],
+      ['0.0301', '0.0302', '0.0303', '0.0304'],
     );
   });
 

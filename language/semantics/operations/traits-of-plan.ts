@@ -1,0 +1,23 @@
+/** Copies to the plan what reports need from the records of its metrics. A goal states the direction of a name that has none. */
+import type { Experiment, MetricTraits } from '../../../runtime/api/plan.ts';
+import type { MetricInfo } from '../../../runtime/api/run.ts';
+import { NETWORK_METRICS } from '../../../runtime/training/methods/shared-metrics.ts';
+
+export function traitsOfPlan(
+  metrics: readonly MetricInfo[],
+  { columns, measures, search }: Pick<Experiment, 'columns' | 'measures' | 'search'>,
+): Readonly<Record<string, MetricTraits>> {
+  const traits = new Map<string, MetricTraits>();
+  for (const { name, better: stated, isCumulative } of metrics) {
+    if (columns.some((column) => column.name === name)) continue;
+    // `loss` and `accuracy` mean the same in every problem, including those of plugins.
+    const shared = measures?.includes(name) ? undefined : NETWORK_METRICS.find((metric) => metric.name === name);
+    const better = stated ?? shared?.better;
+    if (better || isCumulative) traits.set(name, { ...(better && { better }), ...(isCumulative && { isCumulative }) });
+  }
+  for (const { expr, direction } of search?.goals ?? []) {
+    if (expr.op !== 'name') continue;
+    traits.set(expr.name, { better: direction === 'minimize' ? 'lower' : 'higher', ...traits.get(expr.name) });
+  }
+  return Object.fromEntries(traits);
+}

@@ -1,0 +1,195 @@
+/**
+ * The centre and the spread of an expression over the seeds, for all tables and charts. An expression of one run is
+ * computed for each seed and then averaged. One that combines several points is a function of such means.
+ */
+import type { Spread } from '../../api/chart.ts';
+import type { Expr } from '../../api/expr.ts';
+import type { Cell } from '../../api/report.ts';
+import { toAxisValue } from '../../base/expr/axis-values.ts';
+import { EvaluationError, evaluate, type Scope, valuesOf, valuesOfMembers } from '../../base/expr/evaluate.ts';
+import { exprOfValue } from '../../base/expr/expr-of-value.ts';
+import { foldWithoutInterval, spreadOf } from '../../base/expr/intervals.ts';
+import { OPERATORS } from '../../base/expr/operators.ts';
+import { createPointScopes, type MetricAt, type Missing, NoValue, type ScopeAt } from '../../base/expr/point-scope.ts';
+import { mapParts, namesIn, withParts } from '../../base/expr/walk.ts';
+import type { FigureOf, Results } from '../results.ts';
+import { boundsOf, valueOrMissing } from './bounds.ts';
+import { type MetricOfRun, meansWithout, withCachedMeans } from './means.ts';
+import { describeOutcomes } from './outcomes.ts';
+import { variablesOf } from './quantities.ts';
+
+export interface Estimate {
+  /** `null` if a value is missing or not finite. */
+  readonly value: Cell;
+  readonly missing?: Missing;
+  /** How the runs of the missing value have ended, unless they are those of a baseline. */
+  readonly outcome?: string;
+}
+
+export interface Estimator {
+  centreOf(expr: Expr, point: number): Estimate;
+  /** For an expression whose centre is a number. `undefined` for a single seed, and for statistics such as `median`. */
+  spreadOf(expr: Expr, point: number): Spread | undefined;
+}
+
+export interface EstimatorOptions {
+  /** Other metric values, such as those at one step. The final means still select the point of `loss[lr: tuned]`. */
+  readonly metricOf?: FigureOf;
+  /** Receives the points whose runs are read. */
+  readonly pointsRead?: Set<number>;
+}
+
+export function createEstimator(results: Results, { metricOf, pointsRead }: EstimatorOptions = {}): Estimator {
+  const { grid, columns, repeatsOf } = results;
+  const { formulaOf, ofOneRun } = createFormulas(results);
+  const scopesOf = (metricAt: MetricAt): ScopeAt =>
+    createPointScopes(grid, columns, metricAt, repeatsOf, true, (point) => selectAt(point));
+
+  function meansOf(read: MetricOfRun, points?: Set<number>): MetricAt {
+    const metricAt = results.meansOf((point, name, repeat) => {
+      const expr = ofOneRun.get(name);
+      if (expr) return valueOfRun(expr, runScopeAt(point, repeat));
+      if (name !== 'step') points?.add(point);
+      return read(point, name, repeat);
+    });
+    const runScopeAt = scopesOf(metricAt);
+    return metricAt;
+  }
+  const selectAt = scopesOf(withCachedMeans(meansOf(results.readerOf())));
+  const metricAt = meansOf(results.readerOf(metricOf), pointsRead);
+  const scopeAt = scopesOf(metricAt);
+
+  function valuesBySeed(formula: Expr, point: number, scopeOf: (repeat: number) => Scope): number[] | undefined {
+    const values = repeatsOf(point).map((repeat) => valueOrMissing(formula, scopeOf(repeat)));
+    return values.every((value): value is number => Number.isFinite(value)) ? values : undefined;
+  }
+
+  /** For a sum or difference of means, it equals the spread of the sums or differences of paired seeds. */
+  function jackknife(formula: Expr, point: number, ofSeeds: readonly number[] | undefined): Spread | undefined {
+    const nSeeds = repeatsOf(point).length;
+    const means = withCachedMeans(metricAt);
+    const without = valuesBySeed(formula, point, (left) => scopesOf(meansWithout(left, means, nSeeds))(point));
+    if (!without) return undefined;
+    const mean = Number(evaluate(formula, scopeAt(point)));
+    const { std, ci95 } = spreadOf(without.map((value) => (nSeeds - 1) * value));
+    const { min, max } = spreadOf(std === 0 ? [mean] : [mean, ...(ofSeeds ?? []), ...without]);
+    return { mean, std, ci95, min, max, isOfMeans: true };
+  }
+
+  return {
+    centreOf(expr, point) {
+      const formula = formulaOf(expr);
+      try {
+        const value = toAxisValue(evaluate(formula, scopeAt(point)));
+        return { value: typeof value === 'number' && !Number.isFinite(value) ? null : value };
+      } catch (error) {
+        if (!(error instanceof EvaluationError)) throw error;
+        if (!(error instanceof NoValue)) return { value: null };
+        const { missing } = error;
+        const isOwn = missing.point === point || (missing.point >= 0 && isMean(formula));
+        return {
+          value: null,
+          missing,
+          outcome: isOwn ? describeOutcomes(results.outcomesAt(missing.point)) : undefined,
+        };
+      }
+    },
+    spreadOf(expr, point) {
+      if (repeatsOf(point).length < 2) return undefined;
+      const formula = withSelectedPoints(formulaOf(expr), scopeAt(point));
+      if (!isMean(formula) && foldWithoutInterval(formula, [])) return undefined;
+      const ofSeeds = valuesBySeed(formula, point, (repeat) => scopeAt(point, repeat));
+      return isMean(formula) ? ofSeeds && spreadOf(ofSeeds) : jackknife(formula, point, ofSeeds);
+    },
+  };
+}
+
+/** `if steps < 100 then 1 else 0` is 0 for a run that missed its target after 100 steps. */
+function valueOfRun(expr: Expr, scope: Scope): number | Missing {
+  const value = valueOrMissing(expr, scope) ?? Number.NaN;
+  if (typeof value === 'number' || !value.isCensored) return value;
+  const [low, high] = boundsOf(expr, scope);
+  return low === high ? low : value;
+}
+
+/** In a formula, each expression of one run is replaced by a name from `ofOneRun`, which is averaged like a metric. */
+function createFormulas({ quantities, grid }: Results) {
+  const ofOneRun = new Map<string, Expr>();
+  const formulas = new Map<Expr, Expr>();
+
+  function named(expr: Expr): Expr {
+    const name = `#${ofOneRun.size}`;
+    ofOneRun.set(name, expr);
+    return { op: 'name', name };
+  }
+
+  /** `bound` are the variables of the comprehensions around it. */
+  function overMeans(expr: Expr, bound: readonly string[]): Expr {
+    if (expr.op === 'name') return expr;
+    if (expr.op === 'apply' && expr.better) return overMeans(expr.args[0], bound);
+    const isClosed = !bound.some((name) => namesIn(expr).has(name));
+    if (expr.op === 'fold' && expr.over === null)
+      return expr.fn === 'mean' && isClosed ? named(inRun(expr.target, bound)) : inRun(expr, bound);
+    if (expr.op !== 'at' && isClosed && isNumeric(expr) && quantities.runsRead(expr) === 'one')
+      return named(inRun(expr, bound));
+    return mapParts(expr, (part) => overMeans(part, [...bound, ...variablesOf(expr)]));
+  }
+
+  /** Within a run, only the selection of another point reads means. */
+  const inRun = (expr: Expr, bound: readonly string[]): Expr =>
+    mapParts(expr, (part) =>
+      expr.op === 'at' && part !== expr.target ? overMeans(part, bound) : inRun(part, [...bound, ...variablesOf(expr)]),
+    );
+
+  function isNumeric(expr: Expr): boolean {
+    switch (expr.op) {
+      case 'literal':
+        return typeof expr.value === 'number';
+      case 'name':
+        return typeof (grid.valueAt(0, expr.name) ?? 0) === 'number';
+      case 'unary':
+        return isNumeric(expr.value);
+      case 'binary':
+        return !['and', 'or', 'xor'].includes(expr.operator) && !OPERATORS[expr.operator]?.isComparison;
+      case 'if':
+        return isNumeric(expr.whenTrue);
+      case 'apply':
+        return isNumeric(expr.body);
+      case 'at':
+        return isNumeric(expr.target);
+      default:
+        return 'fn' in expr && expr.fn !== 'contains';
+    }
+  }
+
+  function formulaOf(expr: Expr): Expr {
+    if (!formulas.has(expr)) formulas.set(expr, overMeans(quantities.resolve(expr), []));
+    return formulas.get(expr) as Expr;
+  }
+
+  return { ofOneRun, formulaOf };
+}
+
+/** Whether a formula is the mean of one point. */
+const isMean = (formula: Expr): boolean => formula.op === 'name' || (formula.op === 'at' && isMean(formula.target));
+
+/** Replaces `min(loss, over: lr)` by the point that the means select, because its spread is that point's. */
+function withSelectedPoints(formula: Expr, scope: Scope): Expr {
+  const at = (target: Expr, axes: ReturnType<typeof valuesOf>): Expr => ({
+    op: 'at',
+    target: withSelectedPoints(target, scope.at(axes)),
+    axes: Object.fromEntries(Object.entries(axes).map(([axis, value]) => [axis, exprOfValue(value)])),
+  });
+  if (formula.op === 'at') return at(formula.target, valuesOf(formula.axes, scope.selecting?.() ?? scope));
+  if (formula.op === 'if')
+    return withSelectedPoints(evaluate(formula.condition, scope) ? formula.whenTrue : formula.whenFalse, scope);
+  if (formula.op === 'binary' && ['and', 'or'].includes(formula.operator)) return formula;
+  if (formula.op !== 'fold' || formula.over === null || !['min', 'max'].includes(formula.fn))
+    return withParts(formula, (part) => withSelectedPoints(part, scope)) ?? formula;
+  const extreme = evaluate(formula, scope);
+  // The order of the axis does not decide a tie.
+  const { place } = valuesOfMembers(scope.members?.(formula.over) ?? [], formula)
+    .filter(({ value }) => value === extreme)
+    .reduce((a, b) => (toAxisValue(b.place) < toAxisValue(a.place) ? b : a));
+  return at(formula.target, { [formula.over]: place });
+}
