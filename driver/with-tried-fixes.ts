@@ -22,6 +22,7 @@ export async function withTriedFixes(loaded: LoadedFile, environment: Environmen
     const edited = fixes.map((fix) => ({
       fix,
       isCertain: fix.isCertain,
+      isLikely: fix.isLikely,
       edits: [{ range, newText: fix.replacement }],
     }));
     const working =

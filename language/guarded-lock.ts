@@ -2,8 +2,10 @@
  * Keeps the language server alive after an error of its own: Langium runs every build and every request under this
  * lock. The error is written to the log of the editor, once, and the request has no result.
  */
+
 import { DefaultWorkspaceLock, isOperationCancelled, type LangiumSharedCoreServices, ReadPriority } from 'langium';
 import type { LangiumSharedServices } from 'langium/lsp';
+import { ResponseError } from 'vscode-languageserver';
 
 /** Services with or without an editor. */
 export type MaybeEditor = LangiumSharedCoreServices & Partial<Pick<LangiumSharedServices, 'lsp'>>;
@@ -56,7 +58,8 @@ export class GuardedLock extends DefaultWorkspaceLock {
     try {
       return await action();
     } catch (error) {
-      if (isOperationCancelled(error) || !this.log(what, error)) throw error;
+      // A `ResponseError` is the answer to a request, such as the reason for refusing a rename.
+      if (isOperationCancelled(error) || error instanceof ResponseError || !this.log(what, error)) throw error;
       return undefined;
     }
   }

@@ -114,7 +114,7 @@ export function plainModule(
     },
     references: {
       NameProvider: () => new SynclineNameProvider(),
-      References: (services) => new SynclineReferences(services),
+      References: (services) => new SynclineReferences(services, catalogs),
       ScopeProvider: (services) => new SynclineScopeProvider(services, catalogs),
       ScopeComputation: (services) => new NoSymbols(services),
       Linker: (services) => new IncrementalLinker(services, catalogs),

@@ -30,7 +30,7 @@ export function removeImplied(marked: Marked): QuickFix[] {
   if (!ast.isArgument(node) || node.name === undefined || !ast.isCall(node.$container)) return [];
   const descriptor = descriptorOfCall(node.$container, catalog);
   const isImplied = descriptor && impliedHint(descriptor, node.name);
-  return isImplied ? removeArgument(marked).map((fix) => ({ ...fix, isCertain: true })) : [];
+  return isImplied ? removeArgument(marked).map((fix) => ({ ...fix, isLikely: true })) : [];
 }
 
 /** Adds usual values for parameters without a default. */

@@ -1,13 +1,26 @@
 /** Quick fixes that declare an unknown name with a usual value: above the declaration that uses it, or as an axis. */
+
 import { type AstNode, AstUtils } from 'langium';
+import { TextEdit } from 'vscode-languageserver';
+import { isMethodCategory } from '../../runtime/api/body.ts';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 import { baseUnitOf } from '../../runtime/base/units/dimension.ts';
 import * as ast from '../generated/ast.ts';
+import { bodyAround } from '../semantics/bodies/body-locals.ts';
+import { isAssigned } from '../semantics/bodies/undeclared-variable.ts';
 import { sourceText } from '../semantics/context.ts';
 import { type Expectation, expectationAt, isOperation } from '../semantics/expectation.ts';
 import { referredName } from '../semantics/names/referred-name.ts';
 import { isCallee } from '../semantics/names/resolve.ts';
-import { insertAbove, insertLineAfter, type Marked, type QuickFix, replaceNode } from './code-actions-edits.ts';
+import { nodesIn } from '../syntax/walk-tree.ts';
+import {
+  insertAbove,
+  insertLineAbove,
+  insertLineAfter,
+  type Marked,
+  type QuickFix,
+  replaceNode,
+} from './code-actions-edits.ts';
 import { USUAL_NAMES } from './free-name.ts';
 
 const KEYWORDS = ['let', 'topology', 'algorithm', 'workload', 'problem', 'optimizer', 'workers'];
@@ -50,6 +63,32 @@ export function declareName({ node, document, catalog }: Marked): QuickFix[] {
   const values = keyword === 'let' ? [value, ...others].slice(0, 3) : [value];
   const axis = `vary ${name} = [${values.join(', ')}]`;
   return [...declared, { title: `Add \`${axis}\``, edits: insertLineAfter(operation, axis, document) }];
+}
+
+/** Inserts a line at the start of the body around a node. */
+function insertFirstLine(line: string, { node, document }: Marked): QuickFix[] {
+  const block = bodyAround(node)?.body;
+  const start = block?.statements[0]?.$cstNode?.range.start;
+  if (!start) return [];
+  const isOneLine = start.line === block.$cstNode?.range.start.line;
+  const edits = isOneLine ? [TextEdit.insert(start, `${line}  `)] : insertLineAbove(start.line, line, document);
+  return [{ title: `Add \`${line}\``, edits, isLikely: true }];
+}
+
+/** For `m = 0.9 * m + gradient` without a declaration of `m`. */
+export function declareState(marked: Marked): QuickFix[] {
+  const { node } = marked;
+  if (!ast.isNameReference(node) || !isAssigned(node) || !isMethodCategory(bodyAround(node)?.category)) return [];
+  const name = referredName(node);
+  const uses = nodesIn(node.$container).filter((one) => ast.isNameReference(one) && referredName(one) === name);
+  return uses.length > 1 ? insertFirstLine(`state ${name} = 0`, marked) : [];
+}
+
+/** For a transfer of a computed chunk in an algorithm without a `chunks` line. */
+export function declareChunks(marked: Marked): QuickFix[] {
+  const body = bodyAround(marked.node);
+  const isNeeded = body && !nodesIn(body).some(ast.isChunks) && marked.hint?.includes('`chunks n`');
+  return isNeeded ? insertFirstLine('chunks n', marked) : [];
 }
 
 /** The top-level declaration; a `let` of an experiment is a declaration inside of another. */

@@ -1,16 +1,15 @@
 /** Text edits that add, replace and remove nodes, including their commas and lines. */
+
 import { type AstNode, AstUtils, type LangiumDocument, type TextDocument } from 'langium';
 import { Range, TextEdit } from 'vscode-languageserver';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
+import type { TriedFix } from '../fixes/working-fixes.ts';
 import { sourceText } from '../semantics/context.ts';
 import { spanOf } from '../semantics/span.ts';
 import { commentedStart } from './commented-start.ts';
 
-export interface QuickFix {
+export interface QuickFix extends TriedFix {
   readonly title: string;
-  readonly edits: readonly TextEdit[];
-  /** `true` if no other fix is plausible. */
-  readonly isCertain?: boolean;
 }
 
 /** The place of a diagnostic. */
@@ -18,6 +17,7 @@ export interface Marked {
   /** The smallest node under the first marked character. */
   readonly node: AstNode;
   readonly range: Range;
+  readonly hint?: string;
   readonly document: LangiumDocument;
   readonly catalog: Catalog;
 }

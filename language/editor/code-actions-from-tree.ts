@@ -2,6 +2,7 @@
  * Quick fixes that need the syntax tree: remove a line, add an argument, turn a list into an axis. The table maps
  * diagnostic codes to them. Fixes that only replace the marked text are part of the diagnostic.
  */
+
 import { type AstNode, AstUtils, CstUtils, GrammarUtils, type LangiumDocument } from 'langium';
 import { type Diagnostic, type Range, TextEdit } from 'vscode-languageserver';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
@@ -10,8 +11,9 @@ import { SETTING_DIAGNOSTICS } from '../docs/diagnostics/settings.ts';
 import * as ast from '../generated/ast.ts';
 import { sourceText } from '../semantics/context.ts';
 import { descriptorOfCall, isOperation, type Operation, paramOfArgument } from '../semantics/expectation.ts';
+import type { DiagnosticData } from '../validator.ts';
 import { addArguments, removeArgument, removeImplied } from './code-actions-arguments.ts';
-import { declareName, varyNamedPart } from './code-actions-declare.ts';
+import { declareChunks, declareName, declareState, varyNamedPart } from './code-actions-declare.ts';
 import {
   insertAfter,
   insertLineAfter,
@@ -29,6 +31,7 @@ type QuickFixesOf = (marked: Marked) => readonly QuickFix[];
 const QUICK_FIXES: Readonly<Record<string, QuickFixesOf>> = {
   // A second line such as `fidelity`, or one that the run does not use.
   ...Object.fromEntries(SETTING_DIAGNOSTICS.map(({ code }) => [code, removeStatement])),
+  'algorithm/incorrect': declareChunks,
   'argument/duplicate': removeArgument,
   'argument/too-many': removeArgument,
   'argument/missing': addArguments,
@@ -41,7 +44,8 @@ const QUICK_FIXES: Readonly<Record<string, QuickFixesOf>> = {
   'experiment/unused-axis': removeUnusedAxis,
   'measure/no-training': removeStatement,
   'name/duplicate': renameDeclaration,
-  'name/unknown': (marked) => [varyNamedPart, declareName, removeImplied].flatMap((fixesOf) => fixesOf(marked)),
+  'name/unknown': (marked) =>
+    [varyNamedPart, declareName, declareState, removeImplied].flatMap((fixesOf) => fixesOf(marked)),
   'search/goals': removeStatement,
   'search/nothing': searchInstead,
   'train/no-end': addEnd,
@@ -52,7 +56,7 @@ const QUICK_FIXES: Readonly<Record<string, QuickFixesOf>> = {
 };
 
 export function quickFixesFor(
-  { code, range }: Diagnostic,
+  { code, range, data }: Diagnostic,
   document: LangiumDocument,
   catalog: Catalog,
 ): readonly QuickFix[] {
@@ -60,7 +64,9 @@ export function quickFixesFor(
   const quickFixesOf: QuickFixesOf | undefined = QUICK_FIXES[String(code)];
   if (!root || !quickFixesOf) return [];
   const leaf = CstUtils.findLeafNodeAtOffset(root, document.textDocument.offsetAt(range.start));
-  return leaf ? quickFixesOf({ node: leaf.astNode, range, document, catalog }) : [];
+  return leaf
+    ? quickFixesOf({ node: leaf.astNode, range, hint: (data as DiagnosticData | undefined)?.hint, document, catalog })
+    : [];
 }
 
 /** Adds the value to the list of its axis. */

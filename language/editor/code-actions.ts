@@ -89,7 +89,7 @@ export class SynclineCodeActionProvider implements CodeActionProvider {
           title,
           kind: CodeActionKind.QuickFix,
           diagnostics: [diagnostic],
-          isPreferred: index === 0 && fixes.length > 0,
+          isPreferred: index === 0 && fixes[0]?.isCertain === true,
           ...editing(document, edits),
         })),
       ];
@@ -129,9 +129,8 @@ const fixesOf = ({ data }: Diagnostic): readonly Fix[] => ((data ?? {}) as Parti
 
 function carriedFixes(diagnostic: Diagnostic): QuickFix[] {
   const { range } = diagnostic;
-  return fixesOf(diagnostic).map(({ title, replacement, isCertain }) => ({
-    title,
-    isCertain,
+  return fixesOf(diagnostic).map(({ replacement, ...fix }) => ({
+    ...fix,
     edits: [TextEdit.replace(range, replacement)],
   }));
 }

@@ -2,6 +2,7 @@
  * Go to definition: from names to their declarations, from import paths to files, and from kinds, parameters, metrics,
  * functions and keywords to their reference pages, if the editor can show them. Kinds of plugins lead to their source.
  */
+
 import { AstUtils, type LangiumDocument } from 'langium';
 import { DefaultDefinitionProvider, type LangiumServices } from 'langium/lsp';
 import { type DefinitionParams, type Location, LocationLink, Range } from 'vscode-languageserver';
@@ -11,6 +12,7 @@ import { keywordDoc } from '../docs/keywords.ts';
 import * as ast from '../generated/ast.ts';
 import { paramAt, statementKindOf, takerOf } from '../semantics/expectation.ts';
 import { importedUri } from '../semantics/names/imported-uri.ts';
+import { measuresReadBy } from '../semantics/names/measure-references.ts';
 import { resolveName } from '../semantics/names/resolve.ts';
 import type { AskClient } from './client-abilities.ts';
 import { type Spot, spotAtCursor } from './node-at.ts';
@@ -30,13 +32,25 @@ export class SynclineDefinitionProvider extends DefaultDefinitionProvider {
     document: LangiumDocument,
     params: DefinitionParams,
   ): Promise<LocationLink[] | undefined> {
+    const spot = spotAtCursor(document, params.position);
+    const catalog = this.catalogs(document);
+    const measures = ast.isNameReference(spot?.node) ? measuresReadBy(spot.node, catalog) : [];
+    if (measures.length > 0) {
+      return measures.map((measure) => {
+        const name = this.nameProvider.getNameNode(measure)?.range ?? START;
+        return LocationLink.create(
+          String(AstUtils.getDocument(measure).uri),
+          measure.$cstNode?.range ?? name,
+          name,
+          spot?.leaf.range,
+        );
+      });
+    }
     const declared = await super.getDefinition(document, params);
     if (declared?.length) return declared;
-    const spot = spotAtCursor(document, params.position);
     if (!spot) return undefined;
     const file = ast.isImport(spot.node) && spot.property === 'file' ? importedFile(spot.node) : undefined;
     if (file) return [LocationLink.create(file, START, START, spot.leaf.range)];
-    const catalog = this.catalogs(document);
     const place = pagePlaceOf(spot, catalog);
     const source = place && sourceOf(place, catalog);
     if (source) return [LocationLink.create(source.uri, source.range, source.range, spot.leaf.range)];

@@ -3,6 +3,7 @@
  * and every reference is compared. This finds all ways in which one declaration can hide another, without a rule for
  * each.
  */
+
 import { type AstNode, AstUtils, type LangiumDocument, type LangiumDocuments, TextDocument, URI } from 'langium';
 import type { TextEdit } from 'vscode-languageserver';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
@@ -13,6 +14,7 @@ import type { SynclineServices } from '../module.ts';
 import { isDeclared } from '../semantics/bodies/declared-kinds.ts';
 import { code } from '../semantics/issues.ts';
 import { lineOf } from '../semantics/lines/line-of.ts';
+import { measuresReadBy } from '../semantics/names/measure-references.ts';
 import { referredName } from '../semantics/names/referred-name.ts';
 import { resolveName } from '../semantics/names/resolve.ts';
 import { importedTrees, wordFor } from '../semantics/names/visible-declarations.ts';
@@ -117,6 +119,8 @@ function meaningOf(node: AstNode, catalog: Catalog): Meaning | undefined {
   if (!ast.isNameReference(node)) return undefined;
   const meaning = resolveName(node, catalog);
   if (!meaning) return of('', 'nothing');
+  const measures = measuresReadBy(node, catalog);
+  if (measures.length > 0) return of(measures.map(keyOf).join(), 'the measured value');
   switch (meaning.is) {
     case 'axis':
       return declared(meaning.axis);

@@ -1,11 +1,31 @@
 /**
  * Renames a name in all files that use it. Invalid names, and names that would change the meaning of a reference, are
- * refused.
+ * refused with the reason.
  */
-import type { LangiumDocument, LangiumDocuments, LangiumParser } from 'langium';
+
+import {
+  type AstNode,
+  AstUtils,
+  type LangiumDocument,
+  type LangiumDocuments,
+  type LangiumParser,
+  UriUtils,
+} from 'langium';
 import { DefaultRenameProvider, type LangiumServices } from 'langium/lsp';
-import { LSPErrorCodes, type RenameParams, ResponseError, type WorkspaceEdit } from 'vscode-languageserver';
-import type * as ast from '../generated/ast.ts';
+import {
+  LSPErrorCodes,
+  type Position,
+  type Range,
+  type RenameParams,
+  ResponseError,
+  type TextDocumentPositionParams,
+  type WorkspaceEdit,
+} from 'vscode-languageserver';
+import * as ast from '../generated/ast.ts';
+import { code } from '../semantics/issues.ts';
+import { itemsOfAxis } from '../semantics/lines/axis-items.ts';
+import { lineOf } from '../semantics/lines/line-of.ts';
+import { spotAtCursor } from './node-at.ts';
 import type { TryRename } from './rename-trial.ts';
 
 export class SynclineRenameProvider extends DefaultRenameProvider {
@@ -21,7 +41,16 @@ export class SynclineRenameProvider extends DefaultRenameProvider {
     this.attempt = attempt;
   }
 
+  override async prepareRename(
+    document: LangiumDocument,
+    params: TextDocumentPositionParams,
+  ): Promise<Range | undefined> {
+    this.checkRenamable(document, params.position);
+    return super.prepareRename(document, params);
+  }
+
   override async rename(document: LangiumDocument, params: RenameParams): Promise<WorkspaceEdit | undefined> {
+    this.checkRenamable(document, params.position);
     if (!isName(this.parser(), params.newName)) {
       const message = `\`${params.newName}\` is not a valid name: expected letters, digits and \`_\`, and not a keyword that starts a line`;
       throw new ResponseError(LSPErrorCodes.RequestFailed, message);
@@ -31,6 +60,43 @@ export class SynclineRenameProvider extends DefaultRenameProvider {
     if (change) throw new ResponseError(LSPErrorCodes.RequestFailed, `\`${params.newName}\` is taken: ${change}`);
     return edit;
   }
+
+  /** Throws the reason why the word at a position cannot get any other name. */
+  private checkRenamable(document: LangiumDocument, position: Position): void {
+    const spot = spotAtCursor(document, position);
+    if (!spot || !/^[a-z_]\w*$/i.test(spot.leaf.text)) return;
+    const refusal = (reason: string) =>
+      new ResponseError(LSPErrorCodes.RequestFailed, `${code(spot.leaf.text)} cannot be renamed: ${reason}`);
+    const [target] = this.references.findDeclarations(spot.leaf);
+    const argument = ast.isParameter(target) ? this.argumentThroughAxis(target) : spot.node;
+    const axis = argument && axisCalledWith(argument);
+    if (axis) {
+      const place = `line ${lineOf(argument)} of ${code(UriUtils.basename(AstUtils.getDocument(argument).uri))}`;
+      throw refusal(
+        `${place} passes it by name to every value of the axis ${code(axis.name)}; pass it by position there first`,
+      );
+    }
+    if (!target) throw refusal('it is built in, or not declared in this file or its imports');
+  }
+
+  /** The `lr: 0.1` of `method(lr: 0.1)`, if the kind with this parameter is a value of the axis `method`. */
+  private argumentThroughAxis({ name, $container: kind }: ast.Parameter): ast.Argument | undefined {
+    return this.documents()
+      .all.flatMap(({ parseResult }) => AstUtils.streamAst(parseResult.value))
+      .filter(ast.isArgument)
+      .find((argument) => {
+        const axis = argument.name === name ? axisCalledWith(argument) : undefined;
+        return (
+          axis !== undefined && itemsOfAxis(axis).some((item) => ast.isNameReference(item) && item.target?.ref === kind)
+        );
+      });
+  }
+}
+
+function axisCalledWith(argument: AstNode): ast.Axis | undefined {
+  const callee = ast.isArgument(argument) && ast.isCall(argument.$container) ? argument.$container.callee : undefined;
+  const declared = ast.isNameReference(callee) ? callee.target?.ref : undefined;
+  return ast.isAxis(declared) ? declared : undefined;
 }
 
 /** Whether the text is a valid name, decided by parsing `let NAME = 1`. */

@@ -1,13 +1,14 @@
 /** Tries quick fixes before they are offered: the changed text is checked, and compared with the unchanged one. */
+
 import { TextDocument } from 'langium';
 import type { Range, TextEdit } from 'vscode-languageserver';
+import type { Fix } from '../../runtime/api/issue.ts';
 import type { Place } from '../../runtime/api/plan.ts';
 import type { PlacedIssue } from '../analyze.ts';
 import { isTypoOf } from '../semantics/names/nearest.ts';
 
-export interface TriedFix {
+export interface TriedFix extends Pick<Fix, 'isCertain' | 'isLikely'> {
   readonly edits: readonly TextEdit[];
-  readonly isCertain?: boolean;
 }
 
 export type IssuesOf = (text: string) => Promise<readonly PlacedIssue[]>;
@@ -17,7 +18,7 @@ interface Located {
   readonly code: string;
   readonly message: string;
   readonly start: number;
-  readonly hasCertainFix: boolean;
+  readonly hasLikelyFix: boolean;
 }
 
 /** Errors that show a wrong replacement if they are in its text. */
@@ -25,7 +26,7 @@ const OF_WRONG_TEXT = /^(syntax|name\/|type\/mismatch)/;
 
 /**
  * The fixes after which the issue is gone and the text has no new error. An error can hide others, as `tours(8, 8)`
- * hides that a bandwidth is missing; only a fix that is beyond doubt may bring those to light.
+ * hides that a bandwidth is missing; only a fix that is certain or likely may bring those to light.
  */
 export async function workingFixes<F extends TriedFix>(
   text: string,
@@ -40,7 +41,7 @@ export async function workingFixes<F extends TriedFix>(
     (await issuesOf(of.getText())).filter(matters).map(({ code, message, place, fixes }) => ({
       code,
       message,
-      hasCertainFix: fixes?.[0]?.isCertain === true,
+      hasLikelyFix: Boolean(fixes?.[0]?.isCertain || fixes?.[0]?.isLikely),
       start: of.offsetAt(rangeOf(place).start),
     }));
   const target = document.offsetAt(issue.range.start);
@@ -57,12 +58,12 @@ export async function workingFixes<F extends TriedFix>(
       );
       return same < 0 || left.splice(same, 1).length === 0;
     });
-    const isCaused = ({ code, start, hasCertainFix }: Located): boolean =>
+    const isCaused = ({ code, start, hasLikelyFix }: Located): boolean =>
       code.endsWith('/duplicate') ||
-      (code === 'syntax' && !hasCertainFix) ||
+      (code === 'syntax' && !hasLikelyFix) ||
       (isWritten(start) && (code === issue.code || OF_WRONG_TEXT.test(code)));
     const isTypo = issue.code === 'name/unknown' && isSureTypoOf(document.getText(issue.range), fix.edits[0].newText);
-    const isSure = fix.isCertain || (rank === 0 && fix.edits.length === 1 && isTypo);
+    const isSure = fix.isCertain || fix.isLikely || (rank === 0 && fix.edits.length === 1 && isTypo);
     if (added.length === 0 || (isSure && !added.some(isCaused))) working.push(fix);
   }
   return working;

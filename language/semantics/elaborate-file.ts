@@ -1,4 +1,5 @@
 /** Elaborates a file, each declaration once. There is a plan only if no error was found. */
+
 import { type AstNode, type CstNode, GrammarUtils, UriUtils } from 'langium';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 import {
@@ -21,6 +22,7 @@ import { checkImports } from './names/check-imports.ts';
 import { elaborateImportable } from './names/elaborate-name.ts';
 import { wholeModel, wordFor } from './names/visible-declarations.ts';
 import { ownFault } from './own-fault.ts';
+import { withoutFollowUps } from './without-follow-ups.ts';
 
 /** An experiment that has a plan. It may still have errors; see `unaffected-experiments.ts`. */
 export interface ElaboratedExperiment {
@@ -125,7 +127,7 @@ export function* elaborateFile(
   for (const [declaration, part] of parts) memory.remember(declaration as ast.Declaration, part);
 
   const all = model.declarations.map((declaration) => known.get(declaration) ?? parts.get(declaration));
-  const issues = withoutEchoes([...general, ...all.flatMap((found) => found?.issues ?? [])]);
+  const issues = withoutEchoes([...general, ...all.flatMap((found) => withoutFollowUps(found?.issues ?? [], catalog))]);
   const experiments = model.declarations.flatMap((node, i) => {
     const plan = all[i]?.plan;
     return plan && ast.isExperiment(node) ? [{ node, plan }] : [];

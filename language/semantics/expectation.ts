@@ -18,6 +18,8 @@ import { parameterOf } from './bodies/parameter-of.ts';
 import { calledAxis } from './lines/axis-items.ts';
 import { calledValue } from './methods/called-value.ts';
 import { declarationsNamed } from './names/declaration-index.ts';
+import { intendedKind } from './names/intended-kind.ts';
+import { isTypoOf, nearest } from './names/nearest.ts';
 import { referredName } from './names/referred-name.ts';
 import { metricNamed, reducesWorkload } from './operations/metrics-of.ts';
 import { BOOLEAN, kindType, numberOf, PURE_NUMBER, SIZE, scalarType, type Type, typeOfParam } from './types.ts';
@@ -232,7 +234,8 @@ function metricType(node: AstNode, name: string, catalog: Catalog): Type | undef
 function expectedInArgument(argument: ast.Argument, catalog: Catalog, seen: Seen): Expectation | undefined {
   const owner = argument.$container;
   if (!ast.isCall(owner)) {
-    const match = paramAt(argument, catalog);
+    const kind = statementKindOf(owner, catalog);
+    const match = kind && (paramOfArgument(kind, owner, argument) ?? misspeltParam(kind, argument));
     return match && expectedOfStatementParam(match, owner);
   }
   const fn = declarationsNamed(owner, calleeName(owner) ?? '').find(ast.isFnDeclaration);
@@ -240,14 +243,21 @@ function expectedInArgument(argument: ast.Argument, catalog: Catalog, seen: Seen
     const parameter = parameterOf(fn, owner, argument);
     return parameter && { ...expectedOfParameter(parameter), what: `\`${parameter.name}\` of \`${fn.name}\`` };
   }
-  const descriptor = descriptorOfCall(owner, catalog, seen);
+  const descriptor = descriptorOfCall(owner, catalog, seen) ?? intendedKindOfCall(owner, catalog, seen);
   if (!descriptor && isFirstStep(owner)) return { type: BOOLEAN, what: `\`${calleeName(owner)}\`` };
   if (!descriptor && argument.name === 'over') return { type: { is: 'unknown' }, what: '`over`', axisName: true };
-  const match = descriptor && paramOfArgument(descriptor, owner, argument);
+  const match = descriptor && (paramOfArgument(descriptor, owner, argument) ?? misspeltParam(descriptor, argument));
   if (!match) return undefined;
   const { name, param, item: type } = match;
   const what = `\`${name}\` of \`${descriptor.name}\``;
   return { type, what, param, owner: descriptor, ...(param.or && { otherwise: kindType(param.or) }) };
+}
+
+/** The value of a misspelt parameter is read as a value of the intended one, so that it gives no second error. */
+function misspeltParam({ params }: StatementKind, argument: ast.Argument): ParamMatch | undefined {
+  const [name] = nearest(argument.name ?? '', Object.keys(params), 1);
+  if (!argument.name || !isTypoOf(argument.name, name)) return undefined;
+  return { name, param: params[name], item: typeAt(params[name], argument), isItem: false };
 }
 
 function expectedOfStatementParam({ name, param }: ParamMatch, owner: StatementOfKind): Expectation | undefined {
@@ -367,6 +377,12 @@ export function descriptorOfCall(call: ast.Call, catalog: Catalog, seen: Seen = 
   // The first kind of a called axis stands for all in completion and hover.
   const first = calledAxis(call, catalog)?.kinds[0];
   return kindNamed(call, first ? referredName(first) : name, category, catalog);
+}
+
+/** For a call without a descriptor, in the place of a kind. */
+export function intendedKindOfCall(call: ast.Call, catalog: Catalog, seen: Seen = NO_AXES): AnyDescriptor | undefined {
+  const expected = expectedIn(call, catalog, seen)?.type;
+  return expected?.is === 'kind' ? intendedKind(call, expected.category, catalog) : undefined;
 }
 
 export interface ParamMatch {

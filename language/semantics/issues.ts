@@ -9,7 +9,7 @@ import { baseUnitOf } from '../../runtime/base/units/dimension.ts';
 import { formatQuantity } from '../../runtime/base/units/format.ts';
 import { UNITS } from '../../runtime/base/units/unit-table.ts';
 import { unseenIn } from '../syntax/invisible.ts';
-import { hasSameLetters, nearest, sameNames } from './names/nearest.ts';
+import { isCertainTypoOf, nearest, sameNames } from './names/nearest.ts';
 import { describeType, type Type } from './types.ts';
 
 /**
@@ -27,12 +27,17 @@ export function unknownName(
   const isMeant = meant.length > 0 && sameNames(name, all).length === 0;
   const others = all.filter((candidate) => candidate !== name);
   const near = missing !== undefined ? [] : isMeant ? meant : nearest(name, others);
+  const certain = near.filter((one) => isCertainTypoOf(name, one));
   return {
     code: 'name/unknown',
     severity: 'error',
     message: `there is no ${what} \`${name}\``,
     hint: missing ?? hintFor(near, all),
-    fixes: near.map((one) => (hasSameLetters(name, one) ? replaceSafelyBy(one) : replaceBy(one))),
+    fixes: near.map((one) =>
+      certain.includes(one) || (isMeant && near.length === 1)
+        ? replaceLikelyBy(one, certain.length === 1)
+        : replaceBy(one),
+    ),
   };
 }
 
@@ -84,7 +89,7 @@ const isInBaseUnits = (value: number, base: string): boolean =>
 
 const USUAL_UNITS: Readonly<Record<string, readonly string[]>> = {
   B: ['MiB', 'KiB', 'GB', 'B'],
-  s: ['ns', 'µs', 'ms', 's'],
+  s: ['ms', 's', 'µs', 'ns'],
   'B/s': ['GB/s', 'Gbps', 'GiB/s', 'B/s'],
 };
 
@@ -134,6 +139,10 @@ export const replaceBy = (text: string): Fix => ({ title: `Replace by \`${text}\
 
 /** A replacement that is certainly right; editors may apply it without asking. */
 export const replaceSafelyBy = (text: string): Fix => ({ ...replaceBy(text), isCertain: true });
+
+/** A replacement that is probably meant. Editors apply it without asking only if `isCertain`. */
+export const replaceLikelyBy = (text: string, isCertain = false): Fix =>
+  isCertain ? replaceSafelyBy(text) : { ...replaceBy(text), isLikely: true };
 
 export const code = (text: string): string => `\`${text}\``;
 

@@ -115,6 +115,8 @@ export interface Param extends OtherNames, Aliased {
    * their ids.
    */
   readonly isAdded?: boolean;
+  /** For `fraction`: the count parameter of which it is a part, so that a quick fix can convert a count. */
+  readonly fractionOf?: string;
   /** Minimum length of a list. */
   readonly minItems?: number;
   /** Values that completion offers, as a user would write them: `16 GB/s`. */

@@ -21,8 +21,10 @@ export interface Fix {
   readonly title: string;
   /** Replaces the text that the issue marks. */
   readonly replacement: string;
-  /** `true` if no other fix is plausible, so that it can be applied without asking. */
+  /** `true` if no other fix is plausible and the meaning stays the same, so that it can be applied without asking. */
   readonly isCertain?: boolean;
+  /** `true` if it is probably meant, so that it is offered even if it uncovers other errors. */
+  readonly isLikely?: boolean;
 }
 
 /**

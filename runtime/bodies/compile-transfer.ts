@@ -36,7 +36,8 @@ export function compileTransfer(
     if (!(Number.isInteger(first) && first >= 0 && first + count <= nChunks)) {
       const wrong = Number.isInteger(first) && first >= 0 ? first + count - 1 : first;
       const message = `expected a chunk in 0 .. ${nChunks - 1}, found chunk ${wrong}`;
-      throw new BodyError('algorithm/incorrect', at, message);
+      const hint = nChunks === 1 ? 'the message is one chunk; to split it, begin the body with `chunks n`' : undefined;
+      throw new BodyError('algorithm/incorrect', at, message, hint);
     }
     if (written.length >= MOST_TRANSFERS) {
       const message = `expected at most ${MOST_TRANSFERS.toLocaleString('en')} transfers, found more`;

@@ -58,7 +58,9 @@ export async function requestAll(editor: MemoryEditor, offset: number): Promise<
   for (const hint of hints ?? []) assertInside({ start: hint.position, end: hint.position }, `the hint ${hint.label}`);
   await request('textDocument/codeLens');
   await request('textDocument/documentLink');
-  await request('textDocument/prepareRename', { position });
+  await request('textDocument/prepareRename', { position }).catch((error) =>
+    assert.match(error.message, /cannot be renamed: /),
+  );
   const diagnostics = editor.diagnostics();
   const actions = await request<CodeAction[] | null>('textDocument/codeAction', {
     range: here,

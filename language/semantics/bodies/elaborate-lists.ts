@@ -73,8 +73,12 @@ function elaborateSequence(node: ast.Span | undefined, what: string, context: Co
     if (found.type.is === 'list' || found.type.is === 'unknown') return found;
     const message = `${what} takes a range or a list, found ${describeType(found.type)}`;
     const text = sourceText(node.start);
+    const isLayers = found.expr?.op === 'call' && found.expr.fn === 'layers';
+    const hint = isLayers
+      ? 'write `for each layer { … }`, in which `x` and the other vectors are the matrices of that layer'
+      : `such as \`0 ..< ${text}\``;
     context.report({
-      ...simpleError('type/mismatch', message, `such as \`0 ..< ${text}\``),
+      ...simpleError('type/mismatch', message, hint),
       spot: { node: node.start },
     });
     return BROKEN;

@@ -1,15 +1,15 @@
 /** The left side of `=` in a body: a variable, an item of a list, a state, or a name that the body has to set. */
+
 import type { Expr } from '../../../runtime/api/expr.ts';
 import * as ast from '../../generated/ast.ts';
 import { type Context, sourceText } from '../context.ts';
-import { simpleError, unknownName } from '../issues.ts';
+import { simpleError } from '../issues.ts';
 import { referredName } from '../names/referred-name.ts';
 import { resolveName } from '../names/resolve.ts';
 import { describeType, PURE_NUMBER, type Type, UNKNOWN } from '../types.ts';
 import { elaborateInPlace, isDefined } from '../values/elaborate-expression.ts';
-import { bodyAround, localsAround } from './body-locals.ts';
-import { givenAt } from './given-names.ts';
 import { indicesOf, isItem } from './items.ts';
+import { undeclaredVariable } from './undeclared-variable.ts';
 
 export interface Target {
   readonly name: string;
@@ -23,6 +23,8 @@ export function elaborateTarget(node: ast.Expression | undefined, context: Conte
     const indices = indicesOf(node).map((index) => elaborateInPlace(index, context).expr);
     if (!list || !indices.every(isDefined)) return undefined;
     let { type } = list;
+    // Its declaration has an error.
+    if (type.is === 'unknown' && list.indices.length === 0) return { ...list, indices };
     const isComponent = type.is === 'vector' && list.indices.length === 0 && indices.length <= 2;
     if (isComponent) return { name: list.name, indices, type: PURE_NUMBER };
     for (const _ of indices) {
@@ -45,7 +47,8 @@ export function elaborateTarget(node: ast.Expression | undefined, context: Conte
   if (meaning?.is === 'local' && (ast.isLetDeclaration(meaning.local) || ast.isState(meaning.local))) {
     return { name, indices: [], type: context.locals.get(meaning.local) ?? UNKNOWN };
   }
-  if (meaning) {
+  // A variable can have the name of a built-in kind or function.
+  if (meaning && meaning.is !== 'kind' && meaning.is !== 'function') {
     refuse(
       node,
       `\`${name}\` cannot be assigned; a body can only assign variables that it declares with \`let\` or \`state\``,
@@ -54,19 +57,7 @@ export function elaborateTarget(node: ast.Expression | undefined, context: Conte
     return undefined;
   }
   if (name === '') return undefined;
-  const candidates = localsAround(node).filter((local) => ast.isLetDeclaration(local) || ast.isState(local));
-  const given = givenAt(node).names.filter(({ isSet }) => isSet);
-  const issue = unknownName(
-    'variable',
-    name,
-    [...candidates, ...given].map((one) => one.name),
-  );
-  const isKept = bodyAround(node)?.category === 'optimizer';
-  const declared = isKept
-    ? `let ${name} = …\`, or \`state ${name} = 0\` to keep it between steps`
-    : `let ${name} = …\``;
-  const near = issue.fixes?.length ? issue.hint : `declare it first: \`${declared}`;
-  context.report({ ...issue, hint: near, spot: { node } });
+  context.report({ ...undeclaredVariable(node), spot: { node } });
   return undefined;
 }
 

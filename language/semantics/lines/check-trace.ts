@@ -4,7 +4,7 @@ import type { Column, Train } from '../../../runtime/api/plan.ts';
 import * as ast from '../../generated/ast.ts';
 import { namesRead } from '../check-experiment.ts';
 import type { Context } from '../context.ts';
-import { replaceSafelyBy, simpleError } from '../issues.ts';
+import { replaceLikelyBy, simpleError } from '../issues.ts';
 import { picksOf, type Varied, valueAt } from '../values/picks.ts';
 
 /**
@@ -29,6 +29,6 @@ export function checkTrace(
   const finding = checkTraceLength(nSteps, every);
   if (!finding) return;
   const { code, message, hint, every: fitting } = finding;
-  const fix = replaceSafelyBy(`measure trace(every: ${fitting})`);
+  const fix = replaceLikelyBy(`measure trace(every: ${fitting})`);
   context.report({ ...simpleError(code, message, hint, [fix]), spot: { node: line } });
 }

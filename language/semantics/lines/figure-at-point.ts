@@ -4,21 +4,27 @@ import * as ast from '../../generated/ast.ts';
 import { indicesOf } from '../bodies/items.ts';
 import { type Context, type SpottedIssue, sourceText } from '../context.ts';
 import { axesOf, calleeName } from '../expectation.ts';
-import { replaceSafelyBy, simpleError } from '../issues.ts';
+import { replaceLikelyBy, replaceSafelyBy, simpleError } from '../issues.ts';
 import { metricNamed } from '../operations/metrics-of.ts';
 import { canonicalText } from '../values/canonical-text.ts';
 
 /** `time[ring]`, where `ring` is a value of one axis. */
 export function withoutAxis(node: ast.Index): SpottedIssue | undefined {
   const axes = axesOf(AstUtils.getContainerOfType(node, ast.isExperiment));
+  const axesWith = (value: ast.Expression) =>
+    axes.filter(({ $container: { values } }) => listed(values)?.includes(canonicalText(value)));
+  const isUnique = indicesOf(node).every((value) => axesWith(value).length === 1);
   const named = indicesOf(node).map((value) => {
-    const axis = axes.find(({ $container: { values } }) => listed(values)?.includes(canonicalText(value)));
+    const axis = axesWith(value).at(0);
     return axis && `${axis.name}: ${sourceText(value)}`;
   });
   if (!named.every((one) => one !== undefined)) return undefined;
   const text = `${sourceText(node.target)}[${named.join(', ')}]`;
   const message = `a value in square brackets needs the name of its axis, found \`${sourceText(node)}\``;
-  return { ...simpleError('argument/unnamed', message, `write \`${text}\``, [replaceSafelyBy(text)]), spot: { node } };
+  return {
+    ...simpleError('argument/unnamed', message, `write \`${text}\``, [replaceLikelyBy(text, isUnique)]),
+    spot: { node },
+  };
 }
 
 /** Returns `undefined` for an axis that is still being typed. */

@@ -3,7 +3,7 @@
 import { AstUtils } from 'langium';
 import { nounOf } from '../../../runtime/api/categories.ts';
 import type { Expr, KindExpr } from '../../../runtime/api/expr.ts';
-import { isCalled } from '../../../runtime/api/other-names.ts';
+import { isCalled, knownNamesOf, type OtherNames } from '../../../runtime/api/other-names.ts';
 import { EMPTY_SCOPE, EvaluationError, evaluate, isKindValue } from '../../../runtime/base/expr/evaluate.ts';
 import { exprOfKind } from '../../../runtime/base/expr/expr-of-value.ts';
 import { sameValue } from '../../../runtime/base/expr/same-value.ts';
@@ -19,12 +19,14 @@ import { axisAt, labelAt } from '../lines/labelled-axis.ts';
 import { hintToMeasure } from '../methods/elaborate-body-measure.ts';
 import { elaborateWordName } from '../methods/elaborate-word.ts';
 import { unknownWord } from '../methods/unknown-word.ts';
+import { metricOfOtherLines } from '../operations/metric-of-other-lines.ts';
 import { mayBeMetricOfModel, metricsAt, metricsOf } from '../operations/metrics-of.ts';
 import { describeType, kindType, numberOf, UNKNOWN } from '../types.ts';
 import { defaultKind, kindWithDefaults } from '../values/elaborate-call.ts';
 import { elaborate, elaborateInPlace, literal } from '../values/elaborate-expression.ts';
 import { unitBehindSlash } from '../values/unit-behind-slash.ts';
 import { dimensionOfUnit } from '../values/unit-dimension.ts';
+import { unknownBoolean } from './boolean-spellings.ts';
 import { brokenImport } from './broken-import.ts';
 import { MOST_NESTED, usedInOrder } from './deep-declarations.ts';
 import { definedByItself, openSince } from './defined-by-itself.ts';
@@ -69,6 +71,12 @@ export function elaborateName(node: ast.NameReference, context: Context): Elabor
       return BROKEN;
     }
     case 'kind': {
+      // `throughput` is an accelerator, and also what users call a metric.
+      const isMetric =
+        (context.phase === 'result' || context.phase === 'step') &&
+        expectationAt(node, context.catalog)?.type.is !== 'kind';
+      if (isMetric && metricsAt(node, context.catalog).some((metric) => mayBeCalled(metric, name)))
+        return unknown(node, context);
       const type = kindType(meaning.descriptor.category);
       // Where a figure is expected, the kind itself is the error; its missing arguments are not reported as well.
       if (isFigurePlace(node)) return { type, expr: undefined };
@@ -351,11 +359,15 @@ const FIGURES_MEANT = new Map([
   ['fits', ['freeMemory >= 0 B']],
 ]);
 
+/** Also by the noun of a known name: `throughput` for `training throughput`. */
+const mayBeCalled = (metric: OtherNames, name: string): boolean =>
+  isCalled(metric, name) || knownNamesOf(metric).some((known) => known.replace(/^\S+ /, '') === name);
+
 function figuresMeant(node: ast.NameReference, { catalog }: Context): readonly string[] {
   const name = referredName(node);
   const metrics = metricsAt(node, catalog).map((metric) => metric.name);
   const figures = [
-    ...metricsAt(node, catalog).flatMap((metric) => (isCalled(metric, name) ? metric.name : [])),
+    ...metricsAt(node, catalog).flatMap((metric) => (mayBeCalled(metric, name) ? metric.name : [])),
     ...(FIGURES_MEANT.get(name) ?? []).filter((text) => metrics.includes(text.split(' ')[0])),
   ];
   const isOpen = figures.length === 0 && !expectationAt(node, catalog)?.param && mayBeKind(node);
@@ -370,6 +382,14 @@ function unknown(node: ast.NameReference, context: Context): Elaborated {
     context.report(unit);
     return BROKEN;
   }
+  const expected = expectationAt(node, context.catalog);
+  const candidates = namesFor(node, context);
+  const isTypo = isTypoOf(name, nearest(name, candidates, 1)[0]);
+  const ofBoolean = unknownBoolean(name, isTypo && name.length > 3 ? undefined : expected);
+  if (ofBoolean && expected?.type.is !== 'choice') {
+    context.report({ ...ofBoolean, spot: { node } });
+    return BROKEN;
+  }
   const swapped = sizeBehindTopology(node, context) ?? hiddenMetric(node, context) ?? unknownWord(node, context);
   if (swapped) {
     context.report(swapped);
@@ -381,10 +401,13 @@ function unknown(node: ast.NameReference, context: Context): Elaborated {
     context.report({ ...simpleError('name/unknown', message, toMeasure), spot: { node } });
     return BROKEN;
   }
-  const expected = expectationAt(node, context.catalog);
   const isWord = expected?.type.is === 'kind' || expected?.type.is === 'choice';
   if (!isWord && mayBeMetricOfModel(node, context.catalog)) return BROKEN;
-  const candidates = namesFor(node, context);
+  const ofOtherLines = isWord || figuresMeant(node, context).length > 0 ? undefined : metricOfOtherLines(node, context);
+  if (ofOtherLines) {
+    context.report(ofOtherLines);
+    return BROKEN;
+  }
   if (expected?.type.is === 'choice') {
     const words = Object.keys(expected.type.words);
     // A different letter case is certainly the same word.
@@ -395,16 +418,6 @@ function unknown(node: ast.NameReference, context: Context): Elaborated {
       `${expected.what} has no option \`${name}\``,
       same ? `write \`${same}\`` : `expected ${orList(words)}`,
       same ? [replaceSafelyBy(same)] : [...new Set([...near, ...words])].map(replaceBy),
-    );
-    context.report({ ...issue, spot: { node } });
-    return BROKEN;
-  }
-  if (expected?.param?.kind === 'boolean') {
-    const issue = simpleError(
-      'name/unknown',
-      `there is no name \`${name}\``,
-      `${expected.what} is \`true\` or \`false\``,
-      /^(true|false)$/i.test(name) ? [replaceSafelyBy(name.toLowerCase())] : [replaceBy('true'), replaceBy('false')],
     );
     context.report({ ...issue, spot: { node } });
     return BROKEN;

@@ -1,80 +1,34 @@
-/** Functions of Python, NumPy, PyTorch and spreadsheets that the language has under another name or as an operator. */
+/** Translates calls, attributes and names of Python, NumPy and PyTorch by the table of `python-spellings.ts`. */
+
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
-import { FOLDS } from '../../../runtime/base/expr/folds.ts';
-import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
+import type { Issue } from '../../../runtime/api/issue.ts';
 import * as ast from '../../generated/ast.ts';
-import { givenAt } from '../bodies/given-names.ts';
 import { type SpottedIssue, sourceText } from '../context.ts';
 import { calleeName, expectationAt } from '../expectation.ts';
-import { orList, replaceSafelyBy, simpleError } from '../issues.ts';
+import { signaturesNamed } from '../functions/signatures.ts';
+import { code, orList, replaceLikelyBy, simpleError } from '../issues.ts';
 import { methodAround } from '../methods/method-around.ts';
 import { kindsSpelled } from '../values/kinds-called.ts';
+import { SPELLINGS, type Spelling } from './python-spellings.ts';
 import { referredName } from './referred-name.ts';
 
-type Spelling = (args: readonly string[]) => string | undefined;
+interface Translation {
+  readonly text: string;
+  readonly isCertain: boolean;
+  readonly caveat?: string;
+}
 
-const call =
-  (name: string): Spelling =>
-  (args) =>
-    `${name}(${args.join(', ')})`;
+interface Argument {
+  readonly name?: string;
+  readonly value: ast.Expression;
+}
 
-/** By lower-case name. A function of the language is found under its own name. */
-const MEANT: Readonly<Record<string, Spelling>> = {
-  len: call('length'),
-  avg: call('mean'),
-  average: call('mean'),
-  stdev: call('std'),
-  ln: call('log'),
-  int: call('floor'),
-  pow: ([base, exponent]) => exponent && `${operand(base)} ^ ${operand(exponent)}`,
-  exp2: ([exponent]) => `2 ^ ${operand(exponent)}`,
-  log10: ([value]) => `log(${value}) / log(10)`,
-  /** A claim is about every point. */
-  all: ([condition]) => condition,
-  range: ([first, end, step]) => {
-    if (end === undefined) return `0 ..< ${operand(first)}`;
-    return `${operand(first)} ..< ${operand(end)}${step ? ` by ${operand(step)}` : ''}`;
-  },
-  maximum: call('max'),
-  minimum: call('min'),
-  absolute: call('abs'),
-  fabs: call('abs'),
-  clamp: call('clip'),
-  vector_norm: call('norm'),
-  inner: call('dot'),
-  vdot: call('dot'),
-  eye: call('identity'),
-  array: call('vector'),
-  tensor: call('vector'),
-  power: ([base, exponent]) => exponent && `${operand(base)} ^ ${operand(exponent)}`,
-  square: ([value]) => `${operand(value)} ^ 2`,
-  rsqrt: ([value]) => `1 / sqrt(${value})`,
-  log1p: ([value]) => `log(1 + ${value})`,
-  relu: ([value]) => `max(${value}, 0)`,
-  sigmoid: ([value]) => `1 / (1 + exp(-${operand(value)}))`,
-  matmul: ([a, b]) => b && `${operand(a)} @ ${operand(b)}`,
-  outer: ([a, b]) => b && `${operand(a)} @ transpose(${b})`,
-  inv: ([matrix]) => `matrixPower(${matrix}, -1)`,
-  where: ([condition, a, b]) => b && `if ${condition} then ${a} else ${b}`,
-  zeros_like: ([value]) => `0 * ${operand(value)}`,
-  ones_like: ([value]) => `0 * ${operand(value)} + 1`,
-  randn_like: ([value]) => `normal(rowsOf(${value}), columnsOf(${value}))`,
-  rand_like: ([value]) => `uniform(rowsOf(${value}), columnsOf(${value}))`,
-  randn: call('normal'),
-  rand: call('uniform'),
-  numel: call('length'),
-  t: call('transpose'),
-  /** `torch.distributed` adds the values of the workers. */
-  all_reduce: ([value]) => `workers * average(${value})`,
-  all_gather: (args) => `gather(${args.at(-1)})`,
-  /** Values are never shared or traced. */
-  ...Object.fromEntries(
-    ['clone', 'copy', 'detach', 'item'].map((name): [string, Spelling] => [name, ([value]) => value]),
-  ),
-};
+/** Keyword arguments that the table has under another name. */
+const KEYWORDS = new Map(Object.entries({ axis: 'dim', a_min: 'min', a_max: 'max', mean: 'loc', std: 'scale' }));
 
 /** `np`, `torch.nn.functional`, `jnp.linalg` */
-const MODULE = /^(?:math|Math|np|numpy|jnp|jax|optax|torch|dist|nn|F|optim|tf|keras|scipy|statistics)(?:\.\w+)*$/;
+const MODULE =
+  /^(?:math|Math|np|numpy|jnp|jax|optax|torch|dist|nn|F|optim|tf|keras|scipy|statistics|random|lax)(?:\.\w+)*$/;
 
 /** Whether it is a module and not a variable of that name. */
 function isModule(node: ast.Expression): boolean {
@@ -82,39 +36,121 @@ function isModule(node: ast.Expression): boolean {
   return ast.isNameReference(node) && !node.target?.ref && MODULE.test(referredName(node));
 }
 
-/** `meant` in brackets, if it is an operand and has operators itself. */
-function issueFor(node: ast.Expression, message: string, meant: string): SpottedIssue {
-  const isOperand = ast.isArithmetic(node.$container) || ast.isPower(node.$container) || ast.isUnary(node.$container);
-  const text = isOperand ? operand(meant) : meant;
-  return { ...simpleError('name/unknown', message, `write \`${text}\``, [replaceSafelyBy(text)]), spot: { node } };
+function spellingsAt(node: ast.Expression, name: string): readonly Spelling[] {
+  const place = methodAround(node) ?? 'outside';
+  return SPELLINGS.filter((one) => one.names.includes(name.toLowerCase()) && (one.in?.includes(place) ?? true));
 }
 
-/** The call in the language, if it has an equivalent. Calls among its arguments are translated too. */
-function translated(node: ast.Call): string | undefined {
+const calledName = (node: ast.Call): string =>
+  ast.isMember(node.callee) ? referredName(node.callee) : (calleeName(node) ?? '');
+
+/** The arguments by parameter; `undefined` unless they are exactly those of the entry. */
+function bind({ params }: Spelling, args: readonly Argument[]): ReadonlyMap<string, ast.Expression> | undefined {
+  if (args.length !== params.length) return undefined;
+  const bound = new Map(
+    args.map(({ name, value }, i) => [name ? (KEYWORDS.get(name) ?? name) : params[i].name, value]),
+  );
+  const fits = params.every(({ name, value }) => bound.get(name) && (!value || value === sourceText(bound.get(name))));
+  return fits ? bound : undefined;
+}
+
+function translate(
+  node: ast.Expression,
+  name: string,
+  form: Spelling['form'],
+  args: readonly Argument[],
+): readonly Translation[] {
+  const matches = spellingsAt(node, name).flatMap((spelling) => {
+    const bound = spelling.form === form && !spelling.isHintOnly && bind(spelling, args);
+    return bound ? [{ spelling, bound, key: JSON.stringify(spelling.params) }] : [];
+  });
+  const offered = matches.filter(({ key }) => key === matches[0].key);
+  return offered.map(({ spelling, bound }) => {
+    const translation = substitute(spelling, bound);
+    return { ...translation, isCertain: translation.isCertain && offered.length === 1 };
+  });
+}
+
+/** Calls of Python among the arguments are translated too. */
+function substitute(spelling: Spelling, bound: ReadonlyMap<string, ast.Expression>): Translation {
+  const args = new Map([...bound].map(([name, value]) => [name, translateArgument(value)]));
+  const template = spelling.text;
+  const text = template.replace(/\$(\w+)/g, (placeholder, name: string, at: number) => {
+    const argument = args.get(name)?.text ?? '';
+    const startsItem = /(^|\(|, |if |then |else )$/.test(template.slice(0, at));
+    const endsItem = /^($|[),]| then| else)/.test(template.slice(at + placeholder.length));
+    return startsItem && endsItem ? argument : operand(argument);
+  });
+  // A call that is written twice draws, sends or computes twice.
+  const repeatsCall = [...args].some(
+    ([name, { text }]) => template.split(`$${name}`).length > 2 && /[\w)]\(|@/.test(text),
+  );
+  const caveat = spelling.caveat ?? [...args.values()].find((argument) => argument.caveat)?.caveat;
+  const isExact = !caveat && !spelling.isGuess && !repeatsCall;
+  return { text, caveat, isCertain: isExact && [...args.values()].every(({ isCertain }) => isCertain) };
+}
+
+function translateArgument(value: ast.Expression): Translation {
+  const [translation] = ast.isCall(value) && ast.isMember(value.callee) ? translateCall(value) : [];
+  return translation ?? { text: sourceText(value), isCertain: true };
+}
+
+function translateCall(node: ast.Call): readonly Translation[] {
   const { callee } = node;
-  const isMember = ast.isMember(callee);
-  const name = isMember ? referredName(callee) : (calleeName(node) ?? '');
-  const textOf = (value: ast.Expression): string =>
-    (ast.isCall(value) && ast.isMember(value.callee) && translated(value)) || sourceText(value);
-  const args = [
-    ...(isMember && !isModule(callee.target) ? [textOf(callee.target)] : []),
-    ...node.args.map((argument) => (argument.name === undefined ? textOf(argument.value) : sourceText(argument))),
-  ];
+  const name = calledName(node);
+  const object = ast.isMember(callee) && !isModule(callee.target) ? [{ value: callee.target }] : [];
+  const args: Argument[] = [...object, ...node.args];
+  // `a.where(condition, b)` is `where(condition, a, b)`.
+  if (name === 'where' && object.length > 0) args.unshift(...args.splice(1, 1));
   const lower = name.toLowerCase();
-  // These come first: `np.average` is a mean, and not the all-reduce.
-  if (Object.hasOwn(MEANT, lower)) return args.length > 0 ? MEANT[lower](args) : undefined;
-  const isOwn = [...FUNCTIONS, ...FOLDS, ...givenAt(node).functions].some((one) => one.name === lower);
-  return isOwn && (isMember || lower !== name) ? call(lower)(args) : undefined;
+  // A function of the language with the same name may have other parameters, or another meaning.
+  const mayBeOwn = ast.isMember(callee) ? spellingsAt(node, name).length === 0 : lower !== name;
+  if (!mayBeOwn || signaturesNamed(node, lower).length === 0) return translate(node, name, 'call', args);
+  const texts = args.map(({ name, value }) => `${name ? `${name}: ` : ''}${translateArgument(value).text}`);
+  return [{ text: `${lower}(${texts.join(', ')})`, isCertain: false }];
+}
+
+type Advice = Pick<Issue, 'hint' | 'fixes'>;
+
+function adviceFor(node: ast.Expression, translations: readonly Translation[]): Advice | undefined {
+  if (translations.length === 0) return undefined;
+  const fixes = translations.map(({ text, isCertain }) => replaceLikelyBy(inPlaceOf(node, text), isCertain));
+  const [{ caveat }] = translations;
+  return { hint: `write ${orList(fixes.map(({ replacement }) => replacement))}${caveat ? `; ${caveat}` : ''}`, fixes };
+}
+
+/** In brackets, if the operators around the node could bind more tightly than those of the text. */
+function inPlaceOf({ $container: parent }: ast.Expression, text: string): string {
+  const isTight = [ast.isArithmetic, ast.isPower, ast.isUnary, ast.isIndex, ast.isMember].some((is) => is(parent));
+  const isLoose = ast.isComparison(parent) || ast.isLogical(parent);
+  return isTight || (isLoose && /\b(if|and|or|not)\b|[<>=]/.test(text)) ? operand(text) : text;
+}
+
+/** The hint and the fixes for a call, if its arguments are read as in Python. */
+export const adviceForCall = (node: ast.Call): Advice | undefined => adviceFor(node, translateCall(node));
+
+/** For arguments that fit no entry of the name. */
+function relatedHint(node: ast.Expression, name: string): string | undefined {
+  const text = spellingsAt(node, name).find(({ form }) => form === 'call')?.text;
+  return text && text !== '$v' ? `write ${code(text.replaceAll('$', ''))}` : undefined;
 }
 
 /** The issue for a call such as `len(sides)`, `np.linalg.norm(g)` or `g.norm()`. */
 export function functionOfPython(node: ast.Call): SpottedIssue | undefined {
   const { callee } = node;
-  const meant = translated(node);
-  const message = `there is no function \`${sourceText(callee)}\``;
-  if (meant !== undefined) return issueFor(node, message, meant);
-  const hint = 'functions have no module and are not methods, as in `norm(v)`; `syncline list function` shows them';
-  return ast.isMember(callee) ? { ...simpleError('name/unknown', message, hint), spot: { node: callee } } : undefined;
+  const issue = simpleError('name/unknown', `there is no function \`${sourceText(callee)}\``);
+  const advice = adviceForCall(node);
+  if (advice) return { ...issue, ...advice, spot: { node } };
+  const general = 'functions have no module and are not methods, as in `norm(v)`; `syncline list function` shows them';
+  const hint = relatedHint(node, calledName(node)) ?? (ast.isMember(callee) ? general : undefined);
+  return hint ? { ...issue, hint, spot: { node: callee } } : undefined;
+}
+
+/** The hint and the fixes for `world_size` or `grad` in a method. */
+export function adviceForName(node: ast.NameReference): Advice | undefined {
+  const name = referredName(node);
+  const advice = adviceFor(node, translate(node, name, 'name', []));
+  return advice && { ...advice, hint: `declare it, or ${advice.hint}` };
 }
 
 /** `torch.optim.AdamW(lr: 0.1)` */
@@ -128,20 +164,28 @@ export function kindOfModule(node: ast.Call, catalog: Catalog): SpottedIssue | u
     'name/unknown',
     `there is no kind \`${sourceText(callee)}\``,
     `write ${orList(meant)}`,
-    meant.map(replaceSafelyBy),
+    // Defaults differ between libraries.
+    meant.map((kind) => replaceLikelyBy(kind)),
   );
   return { ...issue, spot: { node: callee } };
 }
 
 /** `np.pi`, `g.T` */
 export function attributeOfPython(node: ast.Member): SpottedIssue | undefined {
-  const [name, target] = [referredName(node), sourceText(node.target)];
-  const meanings = isModule(node.target)
-    ? { pi: String(Math.PI), e: 'exp(1)' }
-    : methodAround(node) && { t: `transpose(${target})`, size: `length(${target})`, data: target, grad: 'gradient' };
-  const meant = new Map(Object.entries(meanings || {})).get(name.toLowerCase());
-  return meant ? issueFor(node, `there is no name \`${sourceText(node)}\``, meant) : undefined;
+  const name = referredName(node);
+  const translations = isModule(node.target)
+    ? translate(node, name, 'constant', [])
+    : methodAround(node) && translate(node, name, 'attribute', [{ value: node.target }]);
+  const advice = adviceFor(node, translations ?? []);
+  return (
+    advice && { ...simpleError('name/unknown', `there is no name \`${sourceText(node)}\``), ...advice, spot: { node } }
+  );
 }
 
-/** In brackets, unless it is one word or number. */
-const operand = (text: string): string => (/^[\w.]+(?:\((?:[^()]|\([^()]*\))*\))?$/.test(text) ? text : `(${text})`);
+/** In brackets, unless it is one word, number, call or item. */
+function operand(text: string): string {
+  let outside = text;
+  const innermost = /[([][^()[\]]*[)\]]/;
+  while (innermost.test(outside)) outside = outside.replace(innermost, '_');
+  return /^[\w.]+$/.test(outside) ? text : `(${text})`;
+}

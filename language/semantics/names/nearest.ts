@@ -13,9 +13,19 @@ export function nearest(name: string, candidates: Iterable<string>, most = 3): s
   return all
     .map((candidate) => ({ candidate, far: distanceTo(lower, candidate.toLowerCase()) }))
     .filter(({ far }) => far <= limit)
-    .map((near) => ({ ...near, alike: start(near.candidate.toLowerCase()), edits: distance(name, near.candidate) }))
+    .map((near) => ({
+      ...near,
+      isSwap: Number(isSwapOf(name, near.candidate)),
+      alike: start(near.candidate.toLowerCase()),
+      edits: distance(name, near.candidate),
+    }))
     .sort(
-      (a, b) => a.far - b.far || b.alike - a.alike || a.edits - b.edits || a.candidate.localeCompare(b.candidate, 'en'),
+      (a, b) =>
+        a.far - b.far ||
+        b.isSwap - a.isSwap ||
+        b.alike - a.alike ||
+        a.edits - b.edits ||
+        a.candidate.localeCompare(b.candidate, 'en'),
     )
     .slice(0, most)
     .map(({ candidate }) => candidate);
@@ -32,10 +42,14 @@ export function isTypoOf(name: string, candidate: string | undefined): boolean {
   return candidate !== undefined && distanceTo(name.toLowerCase(), candidate.toLowerCase()) <= 1;
 }
 
-/** Whether only the order or the case of letters differs: `tours`, `Torus`. */
-export function hasSameLetters(name: string, candidate: string): boolean {
-  const letters = (text: string): string => [...plainName(text)].sort().join('');
-  return letters(name) === letters(candidate);
+/**
+ * Whether only the case differs, or two letters are swapped: `Torus`, `tours`. Short names and digits are excluded,
+ * because `X` and `x`, or `beta12` and `beta21`, can be different variables.
+ */
+export function isCertainTypoOf(name: string, candidate: string): boolean {
+  const [written, meant] = [name, candidate].map(plainName);
+  if (written === meant) return written.length >= 3;
+  return written.length >= 4 && isSwapOf(written, meant) && name.replace(/\D/g, '') === candidate.replace(/\D/g, '');
 }
 
 /** Edit distance, at most 1 for a correct prefix, and at most 2 for an abbreviation. */

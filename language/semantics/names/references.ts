@@ -1,7 +1,8 @@
 /**
  * References that the grammar does not express: the name of an argument refers to the parameter of the called function
- * or kind. Used for definitions, references, highlights and renaming.
+ * or kind, and a metric to its `measure` lines. Used for definitions, references, highlights and renaming.
  */
+
 import {
   type AstNode,
   AstUtils,
@@ -11,25 +12,32 @@ import {
   type FindReferencesOptions,
   GrammarUtils,
   type LangiumCoreServices,
-  type LangiumDocument,
   type ReferenceDescription,
   type Stream,
   stream,
   UriUtils,
 } from 'langium';
+import type { Catalogs } from '../../catalogs.ts';
 import * as ast from '../../generated/ast.ts';
 import { parameterOf } from '../bodies/parameter-of.ts';
+import { measuresReadBy, sameMetricAs } from './measure-references.ts';
+import { referredName } from './referred-name.ts';
 
 export class SynclineReferences extends DefaultReferences {
   private readonly services: LangiumCoreServices;
+  private readonly catalogs: Catalogs;
 
-  constructor(services: LangiumCoreServices) {
+  constructor(services: LangiumCoreServices, catalogs: Catalogs) {
     super(services);
     this.services = services;
+    this.catalogs = catalogs;
   }
 
   override findDeclarations(source: CstNode): AstNode[] {
     const { astNode } = source;
+    const measures = this.measuresAt(astNode);
+    // The references of one line include those of the others.
+    if (measures.length > 0) return [measures[0]];
     const isName = ast.isArgument(astNode) && GrammarUtils.findAssignment(source)?.feature === 'name';
     if (!isName) return super.findDeclarations(source);
     const parameter = declaredParameter(astNode);
@@ -37,29 +45,49 @@ export class SynclineReferences extends DefaultReferences {
   }
 
   override findReferences(target: AstNode, options: FindReferencesOptions): Stream<ReferenceDescription> {
+    if (ast.isBodyMeasure(target)) return this.referencesToMeasure(target, options);
     const found = super.findReferences(target, options);
     if (!ast.isParameter(target)) return found;
-    const documents = this.services.shared.workspace.LangiumDocuments.all.filter(
-      ({ uri }) => !options.documentUri || UriUtils.equals(uri, options.documentUri),
-    );
-    return stream(
-      found,
-      documents.flatMap((document) => this.argumentsFor(target, document)),
-    );
+    const isUse = (node: AstNode): boolean =>
+      ast.isArgument(node) && node.name === target.name && declaredParameter(node) === target;
+    return stream(found, this.referencesWhere(target, options, isUse));
   }
 
-  private argumentsFor(target: ast.Parameter, { parseResult, uri }: LangiumDocument): ReferenceDescription[] {
+  private measuresAt(node: AstNode): ast.BodyMeasure[] {
+    return ast.isNameReference(node) ? measuresReadBy(node, this.catalogs(AstUtils.getDocument(node))) : [];
+  }
+
+  private referencesToMeasure(target: ast.BodyMeasure, options: FindReferencesOptions): Stream<ReferenceDescription> {
+    const models = this.services.shared.workspace.LangiumDocuments.all.map(({ parseResult }) => parseResult.value);
+    const same = sameMetricAs(target, models.filter(ast.isModel).toArray());
+    return this.referencesWhere(target, options, (node) => {
+      if (ast.isBodyMeasure(node)) return options.includeDeclaration === true && same.has(node);
+      return (
+        ast.isNameReference(node) &&
+        referredName(node) === target.name &&
+        this.measuresAt(node).some((one) => same.has(one))
+      );
+    });
+  }
+
+  private referencesWhere(
+    target: AstNode,
+    { documentUri }: FindReferencesOptions,
+    isUse: (node: AstNode) => boolean,
+  ): Stream<ReferenceDescription> {
     const { AstNodeLocator } = this.services.workspace;
     const targetUri = AstUtils.getDocument(target).uri;
-    return AstUtils.streamAst(parseResult.value)
-      .filter((node) => ast.isArgument(node) && node.name === target.name && declaredParameter(node) === target)
+    return this.services.shared.workspace.LangiumDocuments.all
+      .filter(({ uri }) => !documentUri || UriUtils.equals(uri, documentUri))
+      .flatMap(({ parseResult }) => AstUtils.streamAst(parseResult.value).filter(isUse))
       .flatMap((node): ReferenceDescription[] => {
-        const segment = CstUtils.toDocumentSegment(GrammarUtils.findNodeForProperty(node.$cstNode, 'name'));
+        const { uri } = AstUtils.getDocument(node);
+        const name = GrammarUtils.findNodeForProperty(node.$cstNode, ast.isNameReference(node) ? 'target' : 'name');
+        const segment = CstUtils.toDocumentSegment(name);
         const [sourcePath, targetPath] = [node, target].map((one) => AstNodeLocator.getAstNodePath(one));
         const local = UriUtils.equals(uri, targetUri);
         return segment ? [{ sourceUri: uri, sourcePath, targetUri, targetPath, segment, local }] : [];
-      })
-      .toArray();
+      });
   }
 }
 

@@ -21,8 +21,13 @@ const readsResults = ({ phase }: Context): boolean => phase === 'result' || phas
 export function namesFor(node: ast.NameReference, context: Context): string[] {
   const { catalog } = context;
   const expected = expectationAt(node, catalog)?.type;
-  const isOfAxis = AstUtils.getContainerOfType(node, ast.isVary) !== undefined;
-  const locals = localsOf(node).filter((local) => suits(local, expected, catalog) && !(isOfAxis && ast.isAxis(local)));
+  const vary = AstUtils.getContainerOfType(node, ast.isVary);
+  // Only the arguments of an item can read other axes.
+  const isReadable = (axis: ast.Axis): boolean =>
+    !vary || (axis.$container !== vary && AstUtils.getContainerOfType(node, ast.isArgument) !== undefined);
+  const locals = localsOf(node).filter(
+    (local) => suits(local, expected, catalog) && (!ast.isAxis(local) || isReadable(local)),
+  );
   const declared = reachableDeclarations(node, catalog).filter(
     (one) => !ast.isKindDeclaration(one) || expected !== undefined || mayBeKind(node),
   );

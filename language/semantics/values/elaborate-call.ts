@@ -12,7 +12,7 @@ import type {
   PlainValue,
 } from '../../../runtime/api/descriptor.ts';
 import type { Expr, KindExpr } from '../../../runtime/api/expr.ts';
-import type { Finding, Issue } from '../../../runtime/api/issue.ts';
+import type { Finding } from '../../../runtime/api/issue.ts';
 import { checkSize } from '../../../runtime/api/limits.ts';
 import { checkParamValue } from '../../../runtime/base/expr/check-param.ts';
 import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
@@ -26,14 +26,30 @@ import { type DeclaredKind, declaredKind, isDeclared, isOfDeclared, kindNamed } 
 import { elaborateBody } from '../bodies/elaborate-body.ts';
 import { elaborateDefault } from '../bodies/elaborate-parameter.ts';
 import { spotInBody } from '../bodies/spot-in-body.ts';
-import { BROKEN, type Context, constantOf, type Elaborated, type Spot, sourceText } from '../context.ts';
-import { calleeName, categoryFor, descriptorOfCall, expectationAt, paramOfArgument } from '../expectation.ts';
-import { outOfRange, replaceBy, replaceSafelyBy, simpleError, unknownName } from '../issues.ts';
+import {
+  BROKEN,
+  type Context,
+  constantOf,
+  type Elaborated,
+  type Spot,
+  type SpottedIssue,
+  sourceText,
+} from '../context.ts';
+import {
+  calleeName,
+  categoryFor,
+  descriptorOfCall,
+  expectationAt,
+  intendedKindOfCall,
+  paramOfArgument,
+} from '../expectation.ts';
+import { outOfRange, replaceLikelyBy, replaceSafelyBy, simpleError, unknownName } from '../issues.ts';
 import { type CalledAxis, calledAxis } from '../lines/axis-items.ts';
 import { figureAsFunction } from '../lines/figure-at-point.ts';
 import { selectedBy } from '../lines/labelled-axis.ts';
 import { hintToMeasure } from '../methods/elaborate-body-measure.ts';
 import { elaborateMethodCall } from '../methods/elaborate-word.ts';
+import { methodAround } from '../methods/method-around.ts';
 import { unknownWord } from '../methods/unknown-word.ts';
 import { brokenImport } from '../names/broken-import.ts';
 import { functionOfPython, kindOfModule } from '../names/functions-elsewhere.ts';
@@ -41,6 +57,7 @@ import { resolveName } from '../names/resolve.ts';
 import { calleesFor, mayBeKind } from '../names/suggest-names.ts';
 import { wholeModel } from '../names/visible-declarations.ts';
 import { describeType, fits, isNumber, kindType, type Type, typeOfParam } from '../types.ts';
+import { calledChoice } from './called-choice.ts';
 import { canonicalText } from './canonical-text.ts';
 import { createContentCache, numberOf } from './content-cache.ts';
 import { startsWithDeclaredName } from './dashed-name.ts';
@@ -51,7 +68,7 @@ import { kindsCalled } from './kinds-called.ts';
 import { unknownParameter } from './other-parameters.ts';
 import { explainFlags } from './program-flags.ts';
 import { ranksForNodes } from './ranks-for-nodes.ts';
-import { checkCountAsShare } from './share-or-count.ts';
+import { adviceForFraction, checkCountAsShare } from './share-or-count.ts';
 import { withWholeNumbers } from './split-number.ts';
 import { withArguments } from './with-argument.ts';
 
@@ -65,6 +82,11 @@ function elaborateAnyCall(node: ast.Call, context: Context): Elaborated {
   const own = ast.isNameReference(node.callee) ? resolveName(node.callee, context.catalog) : undefined;
   if (own?.is === 'ownFunction') return elaborateOwnFunction(node, own.declaration, context);
   if (own?.is === 'givenFunction') return elaborateGivenFunction(node, own.given, context);
+  const choice = calledChoice(node, context.catalog);
+  if (choice) {
+    context.report(choice);
+    return BROKEN;
+  }
   const called = calledAxis(node, context.catalog);
   if (called) return elaborateAxisCall(node, called, context);
   const descriptor = descriptorOfCall(node, context.catalog);
@@ -76,7 +98,6 @@ function elaborateAnyCall(node: ast.Call, context: Context): Elaborated {
   const name = calleeName(node);
   const fn = FUNCTIONS.find((f) => f.name === name);
   if (fn) return elaborateFunction(node, fn, context);
-  // The arguments of an unknown call are not checked.
   const other =
     unknownWord(node, context) ??
     kindOfModule(node, context.catalog) ??
@@ -107,7 +128,23 @@ function elaborateAnyCall(node: ast.Call, context: Context): Elaborated {
     const message = other && wanted ? `expected ${wanted}, found the ${nounOf(other)} \`${name}\`` : issue.message;
     context.report({ ...issue, message, spot: { node: node.callee } });
   }
+  checkArgumentsOfUnknown(node, other, context);
   return BROKEN;
+}
+
+/** An unknown name must not hide the mistakes in its arguments. */
+function checkArgumentsOfUnknown(node: ast.Call, issue: SpottedIssue | undefined, context: Context): void {
+  // A fix of the whole call also rewrites its arguments.
+  if (issue?.spot.node === node) return;
+  const intended = intendedKindOfCall(node, context.catalog);
+  if (intended) {
+    elaborateArguments(node, intended, context);
+    return;
+  }
+  // Without the parameters, a name could be an option or a kind.
+  for (const { name, value } of node.args) {
+    if (ast.isQuantity(value) || ast.isArithmetic(value) || (methodAround(node) && !name)) elaborate(value, context);
+  }
 }
 
 /** `method(lr: 0.1)`: the call of each kind on the axis with these arguments. Stops at the first kind with an error. */
@@ -154,6 +191,12 @@ export function defaultKind(declaration: ast.KindDeclaration, context: Context):
 }
 
 function elaborateKind(node: ast.Call, descriptor: AnyDescriptor, context: Context): KindExpr | undefined {
+  const found = elaborateArguments(node, descriptor, context);
+  return found && wholeKind(descriptor, canonicalText(node), found.given, found.spots, { node: node.callee }, context);
+}
+
+/** The values and places by parameter; `undefined` if an argument belongs to none. */
+function elaborateArguments(node: ast.Call, descriptor: AnyDescriptor, context: Context) {
   const given = new Map<string, Expr | 'broken'>();
   const spots = new Map<string, Spot>();
   for (const argument of node.args) {
@@ -164,17 +207,21 @@ function elaborateKind(node: ast.Call, descriptor: AnyDescriptor, context: Conte
     const match = paramOfArgument(descriptor, node, argument);
     if (!match) {
       reportUnknownParam(descriptor, argument, context);
-      if (!ast.isGroup(argument.value) || argument.value.items.length === 1) elaborate(argument.value, context);
+      const isTuple = ast.isGroup(argument.value) && argument.value.items.length > 1;
+      const mayBeOption = ast.isNameReference(argument.value) && !expectationAt(argument.value, context.catalog);
+      if (!isTuple && !mayBeOption) elaborate(argument.value, context);
       continue;
     }
     const { name, param, item, isItem } = match;
     const what = `\`${name}\` of \`${descriptor.name}\``;
     const found = isItem ? elaborate(argument.value, context) : undefined;
-    const meant = found && unnamedParam(descriptor, node, found.type);
+    const [meant, ...others] = found ? unnamedParams(descriptor, node, found.type) : [];
     if (meant) {
       const text = `${meant}: ${sourceText(argument)}`;
       const message = `${what} takes ${describeType(item)}, found \`${sourceText(argument)}\``;
-      const issue = simpleError('argument/unnamed', message, `name it: \`${text}\``, [replaceSafelyBy(text)]);
+      const issue = simpleError('argument/unnamed', message, `name it: \`${text}\``, [
+        replaceLikelyBy(text, others.length === 0),
+      ]);
       context.report({ ...issue, spot: { node: argument } });
       given.set(meant, 'broken');
       continue;
@@ -200,13 +247,13 @@ function elaborateKind(node: ast.Call, descriptor: AnyDescriptor, context: Conte
     const good =
       value.expr &&
       !checkCountAsShare(descriptor, param, argument, context) &&
-      checkRange(what, single, value.expr, { node: argument.value }, context);
+      checkRange({ ...expected, param: single }, value.expr, argument, context);
     if (!value.expr || !good || before === 'broken') given.set(name, 'broken');
     else given.set(name, isItem ? appended(before, value.expr) : value.expr);
   }
   // A parameter with a misspelt name is not reported as missing as well.
   if (node.args.some((argument) => !paramOfArgument(descriptor, node, argument))) return undefined;
-  return wholeKind(descriptor, canonicalText(node), given, spots, { node: node.callee }, context);
+  return { given, spots };
 }
 
 /** `--sequence-parallel` is parsed as arithmetic on unknown names. */
@@ -229,12 +276,12 @@ function wholeKind(
   return kind && checkAcross(descriptor, kind, spots, usedAt, context) ? kind : undefined;
 }
 
-/** The parameter meant by a quantity that stands among the items of a list of counts. */
-function unnamedParam(descriptor: AnyDescriptor, node: ast.Call, type: Type): string | undefined {
-  if (!isNumber(type) || sameDimension(type.dimension, NUMBER)) return undefined;
+/** The parameters that fit a quantity which stands among the items of a list of counts. */
+function unnamedParams(descriptor: AnyDescriptor, node: ast.Call, type: Type): readonly string[] {
+  if (!isNumber(type) || sameDimension(type.dimension, NUMBER)) return [];
   const named = new Set(node.args.map((arg) => arg.name));
   const params = Object.entries(descriptor.params).filter(([name]) => !named.has(name));
-  return params.find(([, param]) => fits(type, typeOfParam(param)))?.[0];
+  return params.filter(([, param]) => fits(type, typeOfParam(param))).map(([name]) => name);
 }
 
 function isPositional(spot: Spot | undefined): boolean {
@@ -344,18 +391,18 @@ function kindOfDefaults(descriptor: AnyDescriptor, catalog: Catalog): KindExpr {
 }
 
 /** Checks constants; values that depend on an axis are checked for each of its values. */
-function checkRange(what: string, param: Param, expr: Expr, spot: Spot, context: Context): boolean {
+function checkRange(
+  { what, param, owner }: { readonly what: string; readonly param: Param; readonly owner: AnyDescriptor },
+  expr: Expr,
+  argument: ast.Argument,
+  context: Context,
+): boolean {
   const value = constantOf(expr);
   const problem = value === undefined ? undefined : checkParamValue(param, value);
-  if (problem) context.report({ ...outOfRange(what, problem), ...asShare(param, value), spot });
-  return !problem;
-}
-
-/** Explains `efficiency: 40`, where a share is expected. */
-function asShare({ kind }: Param, value: unknown): Pick<Issue, 'hint' | 'fixes'> | undefined {
-  if (kind !== 'fraction' || typeof value !== 'number' || value <= 1 || value > 100) return undefined;
-  const share = `${value}%`;
-  return { hint: `a fraction is written \`${share}\` or \`${value / 100}\``, fixes: [replaceBy(share)] };
+  if (!problem) return true;
+  const advice = adviceForFraction(owner, param, argument, value);
+  context.report({ ...outOfRange(what, problem), ...advice, spot: { node: argument.value } });
+  return false;
 }
 
 function checkAcross(

@@ -1,10 +1,10 @@
 /** Kinds that have another name elsewhere: NCCL's `tree` is `doubleBinaryTree`. */
 
 import type { AnyDescriptor, Catalog, Category } from '../../../runtime/api/descriptor.ts';
-import type { Issue } from '../../../runtime/api/issue.ts';
+import type { Fix, Issue } from '../../../runtime/api/issue.ts';
 import { hasName, isCalled } from '../../../runtime/api/other-names.ts';
 import { modelNamed } from '../../../runtime/workloads/import/model-named.ts';
-import { code, orList, replaceBy, replaceSafelyBy, simpleError } from '../issues.ts';
+import { code, orList, replaceBy, replaceLikelyBy, simpleError } from '../issues.ts';
 import { plainName } from '../names/nearest.ts';
 
 export function kindsCalled(name: string, category: Category | undefined, catalog: Catalog): readonly string[] {
@@ -21,6 +21,10 @@ export function kindsSpelled(text: string, category: Category | undefined, catal
   return [...new Set(same.length > 0 ? same.map(({ name }) => name) : kindsCalled(text, category, catalog))];
 }
 
+/** Only another spelling of the same name is certain; other names can mean a related kind, or another version. */
+export const replaceByKinds = (written: string, kinds: readonly string[]): Fix[] =>
+  kinds.map((kind) => (kinds.length === 1 ? replaceLikelyBy(kind, hasName([kind], written)) : replaceBy(kind)));
+
 /** What to write for a language model that the catalog does not have. */
 export const OTHER_MODEL =
   '`syncline list workload` shows the built-in models; `syncline import config.json` writes any other as `transformer(…)`';
@@ -36,7 +40,7 @@ export function dashedKindAt(
   const kinds = kindsSpelled(written, category, catalog);
   if (kinds.length === 0 && category !== 'workload') return undefined;
   const hint = kinds.length > 0 ? `write ${orList(kinds)}` : OTHER_MODEL;
-  const fixes = kinds.map(kinds.length === 1 ? replaceSafelyBy : replaceBy);
+  const fixes = replaceByKinds(written, kinds);
   return {
     written,
     issue: simpleError('name/unknown', `there is no ${category ?? 'name'} ${code(written)}`, hint, fixes),

@@ -13,10 +13,10 @@ import { findUnit } from '../../../runtime/base/units/unit-table.ts';
 import * as ast from '../../generated/ast.ts';
 import { sourceText } from '../context.ts';
 import type { Expectation } from '../expectation.ts';
-import { missingUnit, orList, replaceBy, replaceSafelyBy, wrongType } from '../issues.ts';
+import { missingUnit, orList, replaceBy, replaceLikelyBy, replaceSafelyBy, wrongType } from '../issues.ts';
 import { vectorHint } from '../methods/vector-hints.ts';
 import { fits, isNumber, numberOf, PURE_NUMBER, type Type } from '../types.ts';
-import { kindsSpelled, OTHER_MODEL } from './kinds-called.ts';
+import { kindsSpelled, OTHER_MODEL, replaceByKinds } from './kinds-called.ts';
 import { unitsNearby } from './units-nearby.ts';
 
 export function mismatch(
@@ -26,7 +26,13 @@ export function mismatch(
   catalog: Catalog,
 ): Issue {
   if (ast.isNumberLiteral(node) && isNumber(type)) {
-    return missingUnit(what, type, node.value, unitsNearby(node, type.dimension), param?.suggestions);
+    return missingUnit(
+      what,
+      type,
+      node.value,
+      unitsNearby(node, type.dimension, param?.suggestions),
+      param?.suggestions,
+    );
   }
   const issue = wrongType(what, type, found, param?.suggestions?.[0]);
   const ofVector = vectorHint(node, type, found, owner);
@@ -47,7 +53,7 @@ export function mismatch(
   const category = type.is === 'kind' ? type.category : param?.or;
   if (ast.isText(node) && category) {
     const meant = kindsSpelled(node.value ?? '', category, catalog);
-    const fixes = meant.map(meant.length === 1 ? replaceSafelyBy : replaceBy);
+    const fixes = replaceByKinds(node.value ?? '', meant);
     if (meant.length > 0) return { ...issue, hint: `write ${orList(meant)}, without quotes`, fixes };
     if (type.is === 'kind') {
       const hint =
@@ -58,7 +64,7 @@ export function mismatch(
   const billions = ast.isQuantity(node) && fits(PURE_NUMBER, type) ? /^([\d_.]+)\s*B$/.exec(node.text)?.[1] : undefined;
   if (billions !== undefined) {
     const hint = `\`B\` means bytes; ${billions} billion is written \`${billions}e9\``;
-    return { ...issue, hint, fixes: [replaceSafelyBy(`${billions}e9`)] };
+    return { ...issue, hint, fixes: [replaceLikelyBy(`${billions}e9`, node.$containerProperty === 'tokens')] };
   }
   if (ast.isQuantity(node) && node.text.endsWith('%') && isNumber(type)) {
     return {

@@ -4,7 +4,7 @@
  */
 
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
-import { NUMBER, sameDimension } from '../../../runtime/base/units/dimension.ts';
+import { BYTES, NUMBER, sameDimension } from '../../../runtime/base/units/dimension.ts';
 import { parseNumber } from '../../../runtime/base/units/quantity.ts';
 import { type MeantUnit, unitsMeantBy } from '../../../runtime/base/units/unit-spellings.ts';
 import { findUnit } from '../../../runtime/base/units/unit-table.ts';
@@ -13,9 +13,10 @@ import { INVISIBLE, withoutInvisible } from '../../syntax/invisible.ts';
 import { isOddNumber, plainNumber } from '../../syntax/odd-number.ts';
 import type { SpottedIssue } from '../context.ts';
 import { expectationAt } from '../expectation.ts';
-import { code, orList, replaceBy, replaceSafelyBy, simpleError } from '../issues.ts';
+import { code, orList, replaceBy, replaceLikelyBy, simpleError } from '../issues.ts';
 import { describeType, type Type } from '../types.ts';
 import { batchInTokens } from './batch-in-tokens.ts';
+import { unitsNearby } from './units-nearby.ts';
 
 /** Number, separator, unit. */
 const PARTS = new RegExp(
@@ -32,7 +33,7 @@ export function oddQuantity(node: ast.Quantity | ast.NumberLiteral, catalog: Cat
   if (exact && !isOdd) return undefined;
   const place = expectationAt(node, catalog);
   const plain = isOdd ? plainNumber(number) : number;
-  const { texts, units } = meanings({ plain, blanks, word }, place?.type);
+  const { texts, units } = meanings({ plain, blanks, word }, place?.type, unitsNearby(node, BYTES)[0]);
   if (isOdd) {
     const hint = texts.length > 0 ? `write ${orList(texts)}` : undefined;
     return { ...simpleError('number/form', formOf(number), hint, texts.map(replaceBy)), spot: { node } };
@@ -48,7 +49,8 @@ export function oddQuantity(node: ast.Quantity | ast.NumberLiteral, catalog: Cat
   const isWordOnly = texts.length === units.length && units.every(({ times }) => times === 1);
   const shown = isWordOnly ? units.map(({ unit }) => unit.symbol) : texts;
   const spot = isWordOnly ? { node, from: text.length - word.length } : { node };
-  const fixes = shown.map(shown.length === 1 ? replaceSafelyBy : replaceBy);
+  // A small `b` is written for bits and for bytes.
+  const fixes = shown.map((one) => (shown.length === 1 ? replaceLikelyBy(one, !/bs?$/.test(word)) : replaceBy(one)));
   return { ...simpleError('unit/unknown', message, `did you mean ${orList(shown)}?`, fixes), spot };
 }
 
@@ -59,10 +61,14 @@ interface Written {
   readonly word: string;
 }
 
-/** Possible quantities, most likely first. `units` has those with a unit. */
-function meanings({ plain, blanks, word }: Written, type: Type | undefined) {
+/** Possible quantities, most likely first. `units` has those with a unit. A size is binary if the `nearby` one is. */
+function meanings({ plain, blanks, word }: Written, type: Type | undefined, nearby?: string) {
   const exact = findUnit(word);
-  const units: readonly MeantUnit[] = exact ? [{ unit: exact, times: 1 }] : unitsFor(word, type);
+  const differs = ({ unit }: MeantUnit): number =>
+    Number(nearby !== undefined && unit.symbol.includes('i') !== nearby.includes('i'));
+  const units: readonly MeantUnit[] = exact
+    ? [{ unit: exact, times: 1 }]
+    : unitsFor(word, type).toSorted((a, b) => differs(a) - differs(b));
   const gap = blanks === '' || withoutInvisible(blanks) !== blanks ? ' ' : blanks;
   const texts = units.map(({ unit, times }) => `${timesNumber(plain, times)}${gap}${unit.symbol}`);
   const isCount = !exact && type?.is === 'number' && sameDimension(type.dimension, NUMBER);

@@ -1,11 +1,11 @@
 /** Explains an argument that a kind does not have, by what other software calls so. */
 
 import type { AnyDescriptor, Catalog, Category } from '../../../runtime/api/descriptor.ts';
-import { hasName, isCalled } from '../../../runtime/api/other-names.ts';
+import { hasName, isCalled, knownNamesOf } from '../../../runtime/api/other-names.ts';
 import { isRequired } from '../../../runtime/api/statement-kinds.ts';
 import * as ast from '../../generated/ast.ts';
 import { type SpottedIssue, sourceText } from '../context.ts';
-import { code, replaceSafelyBy, simpleError, unknownName } from '../issues.ts';
+import { code, replaceLikelyBy, replaceSafelyBy, simpleError, unknownName } from '../issues.ts';
 import { impliedHint, kindsCalled } from './kinds-called.ts';
 
 /** The parameters that have this name in any spelling, or are called so elsewhere. */
@@ -84,7 +84,9 @@ export function unknownParameter(
   const meant = paramsCalled(name, kind);
   if (meant.length > 0) {
     const issue = issueWith(undefined, meant);
-    return { ...issue, ...(meant.length === 1 && { fixes: [replaceSafelyBy(meant[0])] }), spot };
+    // `calledElsewhere` also has related subjects.
+    const isSame = hasName([meant[0], ...knownNamesOf(kind.params[meant[0]])], name);
+    return { ...issue, ...(meant.length === 1 && { fixes: [replaceLikelyBy(meant[0], isSame)] }), spot };
   }
   const numbered = numberedArguments(argument, kind);
   if (numbered)
@@ -112,7 +114,7 @@ export function unknownParameter(
     const text = written(call.args, wider);
     const { message } = issueWith();
     return {
-      ...simpleError('name/unknown', message, `write ${code(text)}`, [replaceSafelyBy(text)]),
+      ...simpleError('name/unknown', message, `write ${code(text)}`, [replaceLikelyBy(text)]),
       spot: { node: call },
     };
   }

@@ -2,7 +2,7 @@
 import type { AnyDescriptor, Catalog } from '../../../runtime/api/descriptor.ts';
 import type { Issue } from '../../../runtime/api/issue.ts';
 import type { Arguments } from '../../../runtime/api/program.ts';
-import { code, replaceSafelyBy, simpleError } from '../issues.ts';
+import { code, replaceLikelyBy, simpleError } from '../issues.ts';
 import { impliedHint } from './kinds-called.ts';
 import { paramsCalled, whereElse } from './other-parameters.ts';
 
@@ -31,7 +31,7 @@ export function explainFlags(text: string, kind: AnyDescriptor | undefined, cata
   }
   const args = [...new Set(found.flat())].join(', ');
   if (!kind) return simpleError('name/unknown', message, `write ${code(`${taker.name}(${args})`)}; ${IMPORT}`);
-  return simpleError('name/unknown', message, `write ${code(args)}`, [replaceSafelyBy(args)]);
+  return simpleError('name/unknown', message, `write ${code(args)}`, [replaceLikelyBy(args)]);
 }
 
 function argumentsFor(

@@ -8,7 +8,7 @@ import { unitsMeantBy } from '../../../runtime/base/units/unit-spellings.ts';
 import { findUnit } from '../../../runtime/base/units/unit-table.ts';
 import * as ast from '../../generated/ast.ts';
 import { type SpottedIssue, sourceText } from '../context.ts';
-import { code, replaceSafelyBy, simpleError } from '../issues.ts';
+import { code, replaceLikelyBy, simpleError } from '../issues.ts';
 import { referredName } from '../names/referred-name.ts';
 import { spanOf } from '../span.ts';
 
@@ -26,7 +26,7 @@ export function unitBehindSlash(node: ast.NameReference): SpottedIssue | undefin
   const isWhole = time.factor === 1 && perSecond !== undefined;
   const meant = isWhole ? perSecond.symbol : `${unit.symbol} / (1 ${time.symbol})`;
   const hint = isWhole ? `did you mean ${code(meant)}?` : `write ${code(meant)}`;
-  const issue = simpleError('unit/unknown', `${code(written)} is not a unit`, hint, [replaceSafelyBy(meant)]);
+  const issue = simpleError('unit/unknown', `${code(written)} is not a unit`, hint, [replaceLikelyBy(meant, isWhole)]);
   return { ...issue, spot: { node: parent, from: from.end - unit.symbol.length - start.start } };
 }
 

@@ -10,6 +10,7 @@ include a run without compression.
 **Validated** a run with it equals a run without a \`compressor\`.`,
   cites: [],
   params: {},
+  calledElsewhere: ['none', 'null', 'off', 'identity', 'dense'],
   examples: ['uncompressed'],
   unbiased: () => true,
   bits: (_values, dimension) => 32 * dimension,

@@ -103,7 +103,9 @@ without compression. The times of the slowest of n workers, of backup workers, o
     },
     corrupted: {
       knownAs: ['Byzantine workers'],
+      calledElsewhere: ['byzantine'],
       kind: 'fraction',
+      fractionOf: 'count',
       doc: 'Fraction of the workers that are corrupted, rounded down to whole workers. They are the first ones, as stragglers are by default; `attack` says what they send.',
       default: 0,
       suggestions: ['20%', '40%'],

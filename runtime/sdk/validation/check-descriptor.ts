@@ -53,6 +53,7 @@ const param = v.looseObject({
   optional: v.optional(v.boolean()),
   minItems: v.optional(v.number()),
   suggestions: v.optional(texts),
+  fractionOf: v.optional(v.string()),
   isUsual: v.optional(v.boolean()),
   calledElsewhere: v.optional(texts),
   knownAs: v.optional(texts),

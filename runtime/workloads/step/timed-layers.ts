@@ -10,11 +10,12 @@ export const PRECISION_PARAM = {
   doc: 'Data type in which gradients are reduced.',
   choices: {
     fp32: 'Single precision: 4 B per value.',
-    fp16: 'Half precision or bfloat16: 2 B per value.',
+    fp16: 'Half precision: 2 B per value.',
+    bf16: 'bfloat16: 2 B per value.',
   },
 } as const satisfies Params[string];
 
-const BYTES = { fp32: 4, fp16: 2 } as const;
+const BYTES = { fp32: 4, fp16: 2, bf16: 2 } as const;
 
 export interface Timing {
   readonly accelerator: BoundKind<AcceleratorDescriptor>;

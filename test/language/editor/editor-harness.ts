@@ -82,7 +82,7 @@ export async function signature(marked: string): Promise<SignatureHelp | undefin
   );
 }
 
-/** The text after the preferred quick fix of its first error. */
+/** The text after the first quick fix of its first error. */
 export async function applyFix(text: string): Promise<string> {
   const document = await documentOf(text);
   const uri = document.uri.toString();
@@ -93,10 +93,8 @@ export async function applyFix(text: string): Promise<string> {
     range,
     context: { diagnostics },
   });
-  const preferred = actions?.find(
-    (action): action is CodeAction => 'isPreferred' in action && action.isPreferred === true,
-  );
-  return TextDocument.applyEdits(document.textDocument, preferred?.edit?.changes?.[uri] ?? []);
+  const first = actions?.find((action): action is CodeAction => 'edit' in action && action.kind === 'quickfix');
+  return TextDocument.applyEdits(document.textDocument, first?.edit?.changes?.[uri] ?? []);
 }
 
 /** `text:type` of each semantic token. */

@@ -213,9 +213,13 @@ describe('what cannot be renamed', () => {
     for (const piece of ['= torus', '(8, 8, bandwidth', 'time[alg: mine] / time', 'vary', 'chart line', 'series']) {
       const { document, position, uri } = await atCursor(at(piece));
       const params = { textDocument: { uri }, position };
-      assert.equal(await services.lsp.RenameProvider?.prepareRename(document, params), undefined, piece);
-      const edit = await services.lsp.RenameProvider?.rename(document, { ...params, newName: 'other' });
-      assert.equal(edit, undefined, piece);
+      const provider = services.lsp.RenameProvider;
+      await assert.rejects(async () => provider?.prepareRename(document, params), /is built in/, piece);
+      await assert.rejects(
+        async () => provider?.rename(document, { ...params, newName: 'other' }),
+        /is built in/,
+        piece,
+      );
     }
   });
 });

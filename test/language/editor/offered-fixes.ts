@@ -7,21 +7,24 @@ interface Offered {
   readonly title: string;
   readonly diagnostic: Diagnostic;
   readonly after: string;
+  readonly isPreferred: boolean;
 }
 
 /** Without the comments that allow a warning. */
-export async function offeredFor(text: string): Promise<readonly Offered[]> {
+export async function offeredFor(text: string, kind = 'quickfix'): Promise<readonly Offered[]> {
   const document = await documentOf(text);
   const uri = String(document.uri);
   const { diagnostics = [] } = document;
   if (diagnostics.length === 0) return [];
-  const params = { textDocument: { uri }, range: diagnostics[0].range, context: { diagnostics, only: ['quickfix'] } };
+  const params = { textDocument: { uri }, range: diagnostics[0].range, context: { diagnostics, only: [kind] } };
   const actions = (await services.lsp.CodeActionProvider?.getCodeActions(document, params)) as CodeAction[];
   return actions
     .filter(({ title }) => !title.startsWith('Allow'))
-    .flatMap(({ title, diagnostics: [diagnostic] = [], edit: changed }) => {
+    .flatMap(({ title, diagnostics: [diagnostic] = [], edit: changed, isPreferred = false }) => {
       const edits = changed?.changes?.[uri];
-      return edits ? [{ title, diagnostic, after: TextDocument.applyEdits(document.textDocument, edits) }] : [];
+      return edits
+        ? [{ title, diagnostic, isPreferred, after: TextDocument.applyEdits(document.textDocument, edits) }]
+        : [];
     });
 }
 

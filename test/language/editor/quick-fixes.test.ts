@@ -247,12 +247,12 @@ describe('quick fixes from the tree', () => {
     );
   });
 
-  it('only the first one of a diagnostic is preferred', async () => {
+  it('a guess is not preferred', async () => {
     const offered = await offeredFor(experiment(SENTENCE, 'vary size = 1 MiB .. 4 MiB'));
     assert.deepEqual(
       offered.map(({ title, isPreferred }) => [title, isPreferred]),
       [
-        ['Add `by *2`', true],
+        ['Add `by *2`', false],
         ['Add `in 5`', false],
       ],
     );

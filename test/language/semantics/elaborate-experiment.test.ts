@@ -96,7 +96,7 @@ describe('columns and claims', () => {
         expect time < 1 s where busBandwidth
                                 ^^^^^^^^^^^^ type/mismatch \`where\` takes a condition, found a bandwidth
         expect time < 5
-                      ^ unit/missing write \`5 ns\`
+                      ^ unit/missing write \`5 ms\`
         expect efficiency > 50% and not (time > 1 GB/s)
                                                 ^^^^^^ unit/mismatch
       }

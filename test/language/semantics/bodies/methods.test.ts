@@ -72,13 +72,13 @@ describe('the body of a method', () => {
         state t = 0
         x = averag(x) + allReduce(x)
             ^^^^^^ name/unknown
-                        ^^^^^^^^^ name/unknown
+                        ^^^^^^^^^^^^ name/unknown
         if t > 3 { x = x * rows }
            ^^^^^ type/mismatch
                            ^^^^ body/place
       }
     `);
-    const expected = [/`average`/, /`average\(v\)`/, /`state t: real = 0`/, /inside `for each layer`/];
+    const expected = [/`average`/, /`average\(x\)`/, /`state t: real = 0`/, /inside `for each layer`/];
     for (const [i, issue] of issues.entries()) assert.match(fullText(issue), expected[i]);
   });
 

@@ -41,7 +41,6 @@ describe('arguments of a kind', () => {
                                                     ^^ unit/missing \`bandwidth\` of \`torus\` takes a bandwidth with its unit
       topology d = torus(4, 8, bandwidth: [1 us, 2 us])
                                            ^^^^ unit/mismatch
-                                                 ^^^^ unit/mismatch
       topology e = torus(4, 8, bandwidth: [50 GB/s, 0 GB/s])
                                           ^^^^^^^^^^^^^^^^^ value/range \`bandwidth\` of \`torus\` must be above 0 B/s, found 0 B/s
       topology f = ring(8, bandwidth: [50 GB/s, 75 GB/s])

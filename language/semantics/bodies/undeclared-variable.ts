@@ -1,0 +1,63 @@
+/** The issue for an assignment to a name that the body has not declared, as in Python. */
+import { type AstNode, AstUtils } from 'langium';
+import { isMethodCategory } from '../../../runtime/api/body.ts';
+import type { Issue } from '../../../runtime/api/issue.ts';
+import * as ast from '../../generated/ast.ts';
+import { nodesIn } from '../../syntax/walk-tree.ts';
+import { code, replaceLikelyBy, unknownName } from '../issues.ts';
+import { referredName } from '../names/referred-name.ts';
+import { bodyAround, localsAround } from './body-locals.ts';
+import { givenAt } from './given-names.ts';
+
+export function undeclaredVariable(node: ast.NameReference): Issue {
+  const name = referredName(node);
+  const locals = localsAround(node).filter((local) => ast.isLetDeclaration(local) || ast.isState(local));
+  const given = givenAt(node).names.filter(({ isSet }) => isSet);
+  const issue = unknownName(
+    'variable',
+    name,
+    [...locals, ...given].map((one) => one.name),
+  );
+  const body = bodyAround(node);
+  const references = body ? nodesIn(body).filter(ast.isNameReference) : [];
+  const uses = references.filter((one) => one !== node && !one.target?.ref && referredName(one) === name);
+  // A name that is used again is no typo.
+  if (issue.fixes?.length && uses.length === 0) return issue;
+  const keywords =
+    !body || !isMethodCategory(body.category)
+      ? ['let']
+      : isState(node, uses, body)
+        ? ['state', 'let']
+        : ['let', 'state'];
+  const purpose = body?.category === 'problem' ? 'for weights' : 'to keep it between steps';
+  const orState = keywords.length > 1 ? `, or ${code(`state ${name} = 0`)} ${purpose}` : '';
+  const end = node.$container.$cstNode?.end ?? 0;
+  const isFirstUse = isAssigned(node) && uses.every(({ $cstNode }) => ($cstNode?.offset ?? 0) >= end);
+  const fixes = keywords.map((keyword) => ({
+    ...replaceLikelyBy(`${keyword} ${name}`),
+    title: `Declare ${code(name)} with ${code(keyword)}`,
+  }));
+  return { ...issue, hint: `declare it first: ${code(`let ${name} = …`)}${orState}`, fixes: isFirstUse ? fixes : [] };
+}
+
+export const isAssigned = (node: AstNode): boolean =>
+  ast.isAssignment(node.$container) && node.$container.target === node;
+
+/** Whether `state` is more likely than `let`. */
+function isState(node: ast.NameReference, uses: readonly ast.NameReference[], body: ast.KindDeclaration): boolean {
+  const isComputed = nodesIn(node.$container)
+    .filter(ast.isNameReference)
+    .some((one) => {
+      const declared = one.target?.ref;
+      const isVariable = ast.isState(declared) || (ast.isLetDeclaration(declared) && bodyAround(declared));
+      return isVariable || /^(gradient|gradientAt|step|random|features|labels)$/.test(referredName(one));
+    });
+  if (body.category === 'problem') return !isComputed;
+  const updates = uses
+    .filter((use) => isAssigned(ast.isIndex(use.$container) ? use.$container : use))
+    .map((use) => AstUtils.getContainerOfType(use, ast.isAssignment));
+  // A value that is assigned last can only be meant for the next step.
+  return (
+    updates.length > 0 && (!isComputed || updates.includes(AstUtils.getContainerOfType(uses.at(-1), ast.isAssignment)))
+  );
+}

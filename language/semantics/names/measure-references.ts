@@ -1,0 +1,31 @@
+/** Connects the `measure` lines of bodies with the names in experiments that read their metrics. */
+import { type AstNode, AstUtils } from 'langium';
+import type { Catalog } from '../../../runtime/api/descriptor.ts';
+import * as ast from '../../generated/ast.ts';
+import { nodesIn } from '../../syntax/walk-tree.ts';
+import { bodyAround } from '../bodies/body-locals.ts';
+import { measuresOf } from '../methods/elaborate-body-measure.ts';
+import { referredName } from './referred-name.ts';
+import { resolveName } from './resolve.ts';
+
+function measuresNamed(node: AstNode, name: string): ast.BodyMeasure[] {
+  const train = AstUtils.getContainerOfType(node, ast.isExperiment)?.statements.find(ast.isTrain);
+  return train ? measuresOf(train).filter((measure) => measure.name === name) : [];
+}
+
+/** The lines that record the metric which a name reads; several if the experiment compares bodies. */
+export const measuresReadBy = (node: ast.NameReference, catalog: Catalog): ast.BodyMeasure[] =>
+  resolveName(node, catalog)?.is === 'metric' ? measuresNamed(node, referredName(node)) : [];
+
+/** The lines that must keep the same name as this one, because they share a column in some experiment. */
+export function sameMetricAs(measure: ast.BodyMeasure, models: readonly ast.Model[]): ReadonlySet<ast.BodyMeasure> {
+  const experiments = models.flatMap(({ declarations }) => declarations.filter(ast.isExperiment));
+  const columns = experiments.map((experiment) => measuresNamed(experiment, measure.name));
+  const inBody = nodesIn(bodyAround(measure) ?? measure).filter(ast.isBodyMeasure);
+  const same = new Set([measure, ...inBody.filter(({ name }) => name === measure.name)]);
+  // The set grows while it is read.
+  for (const one of same) {
+    for (const other of columns.filter((column) => column.includes(one)).flat()) same.add(other);
+  }
+  return same;
+}

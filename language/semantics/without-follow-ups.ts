@@ -1,0 +1,87 @@
+/** One mistake gives one message: drops the issues of a declaration that only follow from another one. */
+
+import { type AstNode, AstUtils } from 'langium';
+import type { Catalog } from '../../runtime/api/descriptor.ts';
+import type { MetricInfo } from '../../runtime/api/run.ts';
+import { groupBy } from '../../runtime/base/group-by.ts';
+import * as ast from '../generated/ast.ts';
+import { nodesIn } from '../syntax/walk-tree.ts';
+import { isAssigned } from './bodies/undeclared-variable.ts';
+import type { SpottedIssue } from './context.ts';
+import { expectationAt } from './expectation.ts';
+import { referredName } from './names/referred-name.ts';
+import { isCallee } from './names/resolve.ts';
+import { visibleDeclarations } from './names/visible-declarations.ts';
+import { METRIC_GROUPS } from './operations/metric-groups.ts';
+
+/** What names and lines of an experiment mean depends on the line that it runs. */
+const NEED_OPERATION =
+  /^(name\/unknown|argument\/missing|type\/mismatch|measure\/no-training|overlap\/no-workload|repeat\/not-random)$/;
+
+export function withoutFollowUps(issues: readonly SpottedIssue[], catalog: Catalog): readonly SpottedIssue[] {
+  if (issues.length < 2) return issues;
+  if (issues.some(({ code }) => code === 'experiment/empty'))
+    return issues.filter(({ code }) => !NEED_OPERATION.test(code));
+  const hasUnknownKind = issues.some((issue) => isUnknownKind(issue, catalog));
+  return mergeRepeated(hasUnknownKind ? issues.filter((issue) => !mayBeMetricOfKind(issue, catalog)) : issues);
+}
+
+function isUnknownKind({ code, spot: { node } }: SpottedIssue, catalog: Catalog): boolean {
+  if (code !== 'name/unknown' || !ast.isNameReference(node)) return false;
+  const expected = expectationAt(isCallee(node) ? (node.$container as ast.Call) : node, catalog);
+  const type = expected?.otherwise ?? expected?.type;
+  return type?.is === 'kind' && AstUtils.getContainerOfType(node, readsResults) === undefined;
+}
+
+const readsResults = (node: AstNode): node is AstNode =>
+  ast.isExpect(node) ||
+  ast.isChart(node) ||
+  ast.isGoal(node) ||
+  ast.isLetDeclaration(node) ||
+  node.$containerProperty === 'until';
+
+function mayBeMetricOfKind({ code, spot: { node } }: SpottedIssue, catalog: Catalog): boolean {
+  if (code !== 'name/unknown' || !ast.isNameReference(node) || !AstUtils.getContainerOfType(node, readsResults))
+    return false;
+  const measures = visibleDeclarations(node).filter(ast.isKindDeclaration).flatMap(nodesIn).filter(ast.isBodyMeasure);
+  const metrics = [...catalog.kinds, ...Object.values(METRIC_GROUPS)].flatMap(
+    ({ metrics = [] }): readonly MetricInfo[] => metrics,
+  );
+  return [...metrics, ...measures].some(({ name }) => name === referredName(node));
+}
+
+/** Keeps the issue at the first assignment, or else at the first place; the others become its related places. */
+function mergeRepeated(issues: readonly SpottedIssue[]): readonly SpottedIssue[] {
+  const byMistake = groupBy(
+    issues.toSorted((a, b) => offsetOf(a.spot.node) - offsetOf(b.spot.node)),
+    mistakeOf,
+  );
+  return issues.flatMap((issue) => {
+    const same = byMistake.get(mistakeOf(issue)) ?? [];
+    if (same.length < 2) return [issue];
+    if (issue !== (same.find(({ spot }) => isAssigned(spot.node)) ?? same[0])) return [];
+    const related = same
+      .filter((other) => other !== issue)
+      .map(({ spot: { node } }) => ({ node, message: 'also here' }));
+    return [{ ...issue, related }];
+  });
+}
+
+const offsetOf = (node: AstNode): number => node.$cstNode?.offset ?? 0;
+
+/**
+ * A key that is equal for all uses of an undeclared name, and for all items of a list with the same wrong type. A name
+ * with a certain fix is reported everywhere, so that **Fix all** corrects every use.
+ */
+function mistakeOf(issue: SpottedIssue): string | SpottedIssue {
+  const {
+    code,
+    message,
+    spot: { node },
+    fixes = [],
+  } = issue;
+  const isName = ast.isNameReference(node) || ast.isAxisArgument(node);
+  if (code === 'name/unknown' && isName && !fixes[0]?.isCertain) return referredName(node);
+  const list = node.$container;
+  return code.endsWith('/mismatch') && fixes.length === 0 && ast.isList(list) ? `${offsetOf(list)} ${message}` : issue;
+}
