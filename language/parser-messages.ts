@@ -3,20 +3,11 @@
  * adds hints.
  */
 import { LangiumParserErrorMessageProvider } from 'langium';
-import { BODY_WORDS } from './docs/body-words.ts';
-import { DECLARATION_WORDS, STATEMENT_WORDS } from './docs/keywords.ts';
-import { orList } from './semantics/issues.ts';
-import { isCollectiveWord } from './semantics/operations/collective-words.ts';
 import type { Token, TokenType } from './syntax/token.ts';
 
-const words = (all: readonly { readonly word: string }[]): string => orList(all.map(({ word }) => word));
-
-const DECLARATION = `a declaration (${words(DECLARATION_WORDS.filter(({ word }) => word !== 'import'))})`;
-/** One collective stands for all. */
-const STATEMENT = `a line of an experiment (${words(STATEMENT_WORDS.filter(({ word }) => word === 'allreduce' || !isCollectiveWord(word)))}) or its closing \`}\``;
-
-const BODY_LINE = `a line of a body (${words(BODY_WORDS)}) or its closing \`}\``;
-
+const DECLARATION = 'a declaration, such as `experiment`, `topology` or `optimizer`';
+const STATEMENT = 'a line of an experiment, such as `vary`, `chart` or `expect`';
+const BODY_LINE = 'a statement, such as an assignment, `let` or `for`';
 const TEXT = 'a text in quotes';
 
 /** What the parser can expect apart from a single token. */
@@ -84,6 +75,9 @@ export function wantedBy(message: string): Wanted | undefined {
   const phrase = phraseIn(message);
   return Object.entries(PHRASES).find(([, text]) => text === phrase)?.[0] ?? /^`([^`]+)`$/.exec(phrase)?.[1];
 }
+
+/** The same message of the parser for a line that goes on after a complete statement. */
+export const beyondEndOfLine = (found: Token): string => expectedFound('the end of the line', found);
 
 /** The same message of the parser for a line that ends too early. */
 export const atEndOfLine = (message: string): string => sentence(phraseIn(message), 'the end of the line');

@@ -6,7 +6,7 @@ import type { AstNode, LangiumDocument } from 'langium';
 import type { Place, PlannedFile, StoppedExperiment } from '../runtime/api/plan.ts';
 import * as ast from './generated/ast.ts';
 import { type ElaboratedFile, plannedFile, sourceRange } from './semantics/elaborate-file.ts';
-import { createErrorOf } from './semantics/unaffected-experiments.ts';
+import { createErrorOf, unaffectedExperiments } from './semantics/unaffected-experiments.ts';
 
 export interface PartialPlan {
   readonly planned: PlannedFile;
@@ -50,7 +50,8 @@ export function partialPlan(
     return { error, nodes: before && !meant ? [named ?? before] : [], names };
   });
   const errorOf = createErrorOf(placed);
-  const sound = file.experiments.filter(({ node }) => !errorOf(node));
+  // The reported errors are those of the repaired text, which may lack errors of the text as it was parsed.
+  const sound = unaffectedExperiments(file).filter(({ node }) => !errorOf(node));
   const stopped = model.declarations
     .filter(ast.isExperiment)
     .filter((node) => node.name !== undefined && !sound.some((one) => one.node === node))

@@ -48,7 +48,7 @@ export function createErrorOf<E>(errors: readonly PlacedError<E>[]): ErrorOf<E> 
   };
 }
 
-function topLevelOf(node: AstNode): AstNode {
+export function topLevelOf(node: AstNode): AstNode {
   return node.$container && !ast.isModel(node.$container) ? topLevelOf(node.$container) : node;
 }
 

@@ -3,13 +3,15 @@
  * text.
  */
 import type { Fix } from '../../runtime/api/issue.ts';
-import { code, replaceBy, replaceSafelyBy, simpleError } from '../semantics/issues.ts';
+import { code, replaceBy, replaceLikelyBy, replaceSafelyBy, simpleError } from '../semantics/issues.ts';
 import { ANY_INVISIBLE, codePoint, namesOfInvisible } from './invisible.ts';
 import type { SyntaxIssue } from './syntax-spot.ts';
 
 interface Habit {
   readonly hint: string;
   readonly replacement?: string;
+  /** Whether the sign has another meaning or precedence in some languages. */
+  readonly isAmbiguous?: boolean;
 }
 
 const HABITS: Readonly<Record<string, Habit>> = {
@@ -18,10 +20,10 @@ const HABITS: Readonly<Record<string, Habit>> = {
   '±': { hint: 'write `within`', replacement: 'within' },
   '?': { hint: 'a choice is written `if a > b then a else b`' },
   '&&': { hint: 'write `and`', replacement: 'and' },
-  '&': { hint: 'write `and`', replacement: 'and' },
+  '&': { isAmbiguous: true, hint: 'write `and`', replacement: 'and' },
   '||': { hint: 'write `or`', replacement: 'or' },
-  '|': { hint: 'write `or`', replacement: 'or' },
-  '!': { hint: 'write `not`', replacement: 'not ' },
+  '|': { isAmbiguous: true, hint: 'write `or`', replacement: 'or' },
+  '!': { isAmbiguous: true, hint: 'write `not`', replacement: 'not ' },
   ';': { hint: 'items are separated by commas, and lines need no separator' },
   '#': { hint: 'a comment begins with `//`', replacement: '//' },
   '…': { hint: 'a range is written with two dots: `1 .. 8`', replacement: '..' },
@@ -51,7 +53,12 @@ export function explainCharacter(text: string, offset: number, length: number): 
   const key = HABITS[found] ? found : found.charAt(0);
   const habit = HABITS[key] ?? pointHabit(text, offset);
   const fixes: Fix[] = habit?.replacement
-    ? [{ ...replaceSafelyBy(habit.replacement.trim()), replacement: habit.replacement }]
+    ? [
+        {
+          ...(habit.isAmbiguous ? replaceLikelyBy : replaceSafelyBy)(habit.replacement.trim()),
+          replacement: habit.replacement,
+        },
+      ]
     : [];
   if (found.startsWith('"'))
     return simpleError('syntax', 'this text has no closing quotation mark', habit?.hint, fixes);
@@ -65,7 +72,7 @@ export function explainCharacter(text: string, offset: number, length: number): 
 function withoutSemicolon(text: string, offset: number): Fix {
   const line = text.slice(text.lastIndexOf('\n', offset) + 1, offset);
   const isItem = (line.match(/[([]/g)?.length ?? 0) > (line.match(/[)\]]/g)?.length ?? 0);
-  return isItem ? replaceSafelyBy(',') : { title: 'Remove it', replacement: '', isCertain: true };
+  return isItem ? replaceLikelyBy(',') : { title: 'Remove it', replacement: '', isCertain: true };
 }
 
 function invisible(found: string): SyntaxIssue | undefined {

@@ -5,8 +5,8 @@
 
 import { BODY_WORDS } from '../docs/body-words.ts';
 import { freeName } from '../editor/free-name.ts';
-import { atEndOfLine, type Wanted } from '../parser-messages.ts';
-import { code, orList, replaceBy, replaceSafelyBy, simpleError } from '../semantics/issues.ts';
+import { atEndOfLine, beyondEndOfLine, type Wanted } from '../parser-messages.ts';
+import { code, orList, replaceBy, replaceLikelyBy, replaceSafelyBy, simpleError } from '../semantics/issues.ts';
 import { nearest } from '../semantics/names/nearest.ts';
 import { explainCharacter } from './explain-character.ts';
 import { DECLARATIONS, STATEMENTS } from './first-words.ts';
@@ -44,21 +44,28 @@ import {
   stepsInOtherWords,
   switchForSwitched,
 } from './other-words.ts';
+import { elif, floorDivision, slice, variedSeed } from './python-habits.ts';
 import type { SyntaxIssue, SyntaxSpot } from './syntax-spot.ts';
 import { isNumber, lineBefore, type Token } from './token.ts';
 
 export function explainParserError(spot: SyntaxSpot): SyntaxIssue {
   for (const habit of HABITS) {
     const issue = habit(spot);
-    if (issue) return atItsPlace({ isBehindPrevious: isMissingAtTheEnd(spot), ...issue }, spot);
+    if (issue)
+      return atItsPlace({ isBehindPrevious: isMissingAtTheEnd(spot), isGuess: GUESSES.has(habit), ...issue }, spot);
   }
-  return atItsPlace({ ...simpleError('syntax', spot.message), isBehindPrevious: isMissingAtTheEnd(spot) }, spot);
+  return atItsPlace(
+    { ...simpleError('syntax', spot.message), isGuess: true, isBehindPrevious: isMissingAtTheEnd(spot) },
+    spot,
+  );
 }
 
 /** Where a line is unfinished, the mark is at its end, and the word on the next line is not what was found there. */
-function atItsPlace(issue: SyntaxIssue, { found, message }: SyntaxSpot): SyntaxIssue {
-  if (!issue.isBehindPrevious || !found || issue.message !== message) return issue;
-  return { ...issue, message: atEndOfLine(message) };
+function atItsPlace(issue: SyntaxIssue, { found, message, previous, wanted }: SyntaxSpot): SyntaxIssue {
+  if (!found || issue.message !== message) return issue;
+  if (issue.isBehindPrevious) return { ...issue, message: atEndOfLine(message) };
+  const isAfterStatement = isStartOfLine(wanted) && isOnOneLine(previous, found) && previous?.image !== '{';
+  return isAfterStatement ? { ...issue, message: beyondEndOfLine(found) } : issue;
 }
 
 /**
@@ -101,6 +108,10 @@ const WORD_OPERATORS = [
 type Habit = (spot: SyntaxSpot) => SyntaxIssue | undefined;
 
 const HABITS: readonly Habit[] = [
+  slice,
+  floorDivision,
+  elif,
+  variedSeed,
   flagsOfProgram,
   nameWithDashes,
   loopOfPython,
@@ -154,6 +165,34 @@ const HABITS: readonly Habit[] = [
   keywordInOtherWords,
   misspeltKeyword,
 ];
+
+/** Recognizers whose pattern can also come from a single missing or wrong token. */
+const GUESSES: ReadonlySet<Habit> = new Set([
+  missingValue,
+  strayPoint,
+  unitThatIsNone,
+  equalsForColon,
+  colonForEquals,
+  commaOutside,
+  chainedComparison,
+  squareBrackets,
+  missingComma,
+  missingType,
+  missingName,
+  keywordAsName,
+  orderOfOperation,
+  rangeInWords,
+  statementOutside,
+  missingBrace,
+  misspeltKeyword,
+  stateWithoutStart,
+  plainLine,
+  missingQuotes,
+  lineOfYaml,
+  operatorInOtherWords,
+  curlyList,
+  loopInBrackets,
+]);
 
 /** `line(x: size, y: )` */
 function missingValue({ found, previous, wanted }: SyntaxSpot): SyntaxIssue | undefined {
@@ -216,12 +255,18 @@ function dimensionsWithX({ found, previous, text }: SyntaxSpot): SyntaxIssue | u
   return { ...issue, length: rest.length };
 }
 
-function equalsForColon({ found, wanted, previous }: SyntaxSpot): SyntaxIssue | undefined {
-  if (found?.image !== '=' || !isClosing(wanted)) return undefined;
+function equalsForColon({ found, wanted, previous, text }: SyntaxSpot): SyntaxIssue | undefined {
+  if (found?.image !== '=' || !isClosing(wanted) || beginsAssignment(text, found)) return undefined;
   const name = previous?.image ?? 'name';
   return simpleError('syntax', 'expected `:` between a name and its value, found `=`', `write \`${name}: …\``, [
     replaceSafelyBy(':'),
   ]);
+}
+
+/** Whether a line is an assignment below an unfinished call, and not one of its arguments. */
+function beginsAssignment(text: string, equals: Token): boolean {
+  const [above = '', line] = text.slice(0, equals.startOffset).split('\n').slice(-2);
+  return /^\s*\w+\s*$/.test(line ?? '') && line.search(/\S/) <= above.search(/\S/) && /\([^)]*$/.test(above);
 }
 
 function colonForEquals({ found, message, wanted, text }: SyntaxSpot): SyntaxIssue | undefined {
@@ -375,7 +420,9 @@ function operatorInOtherWords({ found, previous }: SyntaxSpot): SyntaxIssue | un
   const meant = /^(if|when)$/.test(lower) ? 'where' : lower;
   if (meant === found.image || !WORD_OPERATORS.includes(meant)) return undefined;
   const message = `expected an operator or the end of the line, found \`${found.image}\``;
-  return simpleError('syntax', message, `write \`${meant}\``, [replaceSafelyBy(meant)]);
+  return simpleError('syntax', message, `write \`${meant}\``, [
+    (meant === lower ? replaceSafelyBy : replaceLikelyBy)(meant),
+  ]);
 }
 
 function misspeltKeyword({ found, message, wanted, previous, rule }: SyntaxSpot): SyntaxIssue | undefined {

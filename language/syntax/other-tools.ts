@@ -1,15 +1,18 @@
 /** Recognizers of lines that are written as in Python, YAML or the command line of a training program. */
 
-import { code, orList, replaceBy, replaceSafelyBy, simpleError } from '../semantics/issues.ts';
+import { code, orList, replaceBy, replaceLikelyBy, replaceSafelyBy, simpleError } from '../semantics/issues.ts';
 import { dashedKindAt } from '../semantics/values/kinds-called.ts';
 import { explainFlags, FLAGS } from '../semantics/values/program-flags.ts';
 import { DECLARATIONS, STATEMENTS } from './first-words.ts';
 import type { SyntaxIssue, SyntaxSpot } from './syntax-spot.ts';
 import { lineAround, lineBefore } from './token.ts';
 
+const LOOSER_THAN_SUM = /[<>=]|\b(?:if|and|or|not|xor)\b/;
+
 /** `x -= lr * g` */
 export function changeInPlace({ found, rule, text }: SyntaxSpot): SyntaxIssue | undefined {
   if (rule !== 'Assignment' || !found || !/^[-+*/^]$/.test(found.image)) return undefined;
+  if (text[found.startOffset + 1] !== '=') return undefined;
   const target = /\w+(?:\[[^\]]*\])*(?=\s*$)/.exec(lineBefore(text, found))?.[0] ?? 'x';
   const sign = found.image;
   const message = `there is no ${code(`${sign}=`)}`;
@@ -18,7 +21,7 @@ export function changeInPlace({ found, rule, text }: SyntaxSpot): SyntaxIssue | 
   if (written === undefined) return simpleError('syntax', message, `write ${code(`${target} = ${target} ${sign} …`)}`);
   let outside = value;
   while (/[([][^()[\]]*[)\]]/.test(outside)) outside = outside.replace(/[([][^()[\]]*[)\]]/g, '_');
-  const looser = /[-+]/.test(sign) ? (sign === '-' ? /[-+]|\bif\b/ : /\bif\b/) : /[^\w.]/;
+  const looser = /[-+]/.test(sign) ? new RegExp(`${LOOSER_THAN_SUM.source}${sign === '-' ? '|[-+]' : ''}`) : /[^\w.]/;
   const replacement = `= ${target} ${sign} ${looser.test(outside) ? `(${value})` : value}`;
   const fix = { ...replaceSafelyBy(replacement), title: `Write ${code(`${target} ${replacement}`)}` };
   return {
@@ -43,11 +46,18 @@ export function assignmentWithoutLet({ found, wanted, text, catalog }: SyntaxSpo
   if (name !== found.image || lineBefore(text, found).trim() !== '') return undefined;
   const categories = catalog.kinds.filter((kind) => kind.name === first).map(({ category }) => category);
   const ofKind = wanted === 'declaration' ? categories.filter((category) => DECLARATIONS.includes(category)) : [];
-  const words = ofKind.length > 0 ? ofKind : [wanted === 'statement' && first === '[' ? 'vary' : 'let'];
+  const isSweep = wanted === 'statement' && (first === '[' || lineAround(text, found).line.includes('..'));
+  const words = ofKind.length > 0 ? ofKind : [isSweep ? sweepWord(text, found.startOffset) : 'let'];
   const message = `a declaration begins with a keyword, found ${code(`${name} =`)}`;
-  const fixes = words.map((word) => (words.length === 1 ? replaceSafelyBy : replaceBy)(`${word} ${name}`));
+  const fixes = words.map((word) =>
+    (words.length === 1 && !isSweep ? replaceSafelyBy : replaceLikelyBy)(`${word} ${name}`),
+  );
   return simpleError('syntax', message, `write ${orList(words.map((word) => `${word} ${name} = …`))}`, fixes);
 }
+
+/** A logarithmic range without a count is searched. */
+const sweepWord = (text: string, offset: number): string =>
+  /^(?!.*\bin\b).*\slog\s*(?:\n|$)/.test(text.slice(offset)) ? 'search' : 'vary';
 
 /** `for n in [1, 2, 4]:`, in an experiment, around one, or in a body. */
 export function loopOfPython({ found, wanted, text }: SyntaxSpot): SyntaxIssue | undefined {

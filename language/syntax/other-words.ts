@@ -174,17 +174,23 @@ export function choiceAfterValue({ found, text }: SyntaxSpot): SyntaxIssue | und
   const line = /^.*/.exec(text.slice(start))?.[0] ?? '';
   const [, before, condition, otherwise] =
     /^(.*?)\s+if\s+(.+?)\s+else\s+([^,)}]+?)\s*(?:[,)}]|\/\/|$)/.exec(line) ?? [];
-  if (before === undefined) return undefined;
+  if (before === undefined || /\bthen\b|[{}]/.test(condition) || /(?:[=(,:]|\belse|^)$/.test(before.trim()))
+    return undefined;
   // The value begins behind the last sign before it that is outside of brackets.
   const value = /(?:^|[=,:(])\s*((?:[^=,:()]|\([^()]*\))+)$/.exec(before)?.[1];
-  const hint = `write \`if ${condition} then ${value ?? 'a'} else ${otherwise}\``;
-  return simpleError('syntax', `the condition comes first, found ${code(found.image)}`, hint);
+  const meant = `if ${condition} then ${value ?? 'a'} else ${otherwise}`;
+  const issue = simpleError('syntax', `the condition comes first, found ${code(found.image)}`, `write ${code(meant)}`);
+  if (value === undefined || /[([]/.test(otherwise)) return issue;
+  const end = line.indexOf(otherwise, line.indexOf(' else', before.length) + 5) + otherwise.length;
+  return { ...issue, fixes: [replaceBy(meant)], span: [start + before.length - value.length, start + end] };
 }
 
 /** `[1, 2,]` */
 export function lastComma({ found, previous }: SyntaxSpot): SyntaxIssue | undefined {
   if (previous?.image !== ',' || !/^[\])]$/.test(found?.image ?? '')) return undefined;
-  return simpleError('syntax', `expected a value after the comma, found ${code(found!.image)}`, 'remove the comma');
+  const message = `expected a value after the comma, found ${code(found!.image)}`;
+  const fix = { title: 'Remove the comma', replacement: '', isLikely: true };
+  return { ...simpleError('syntax', message, 'remove the comma', [fix]), isBehindPrevious: true };
 }
 
 /** `vary n = {1, 2}` */

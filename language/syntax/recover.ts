@@ -52,7 +52,7 @@ function beginLine(state: ParserState, tokens: readonly SourceToken[], index: nu
   const end = nextLine(tokens, index);
   const reach = direct ? reachOf(direct, tokens, index + 1, end) : index;
   if (direct && reach === end) return { types: [], state: direct };
-  const fresh = insertionBefore(state, type, 'begins');
+  const fresh = insertionBefore(state, type, 'begins', tokens[index].indent > (tokens[index - 1]?.indent ?? 0));
   if (fresh && reachOf(fresh.state, tokens, index + 1, end) > reach) return fresh;
   return continueLine(state, tokens, index);
 }
@@ -71,10 +71,11 @@ function continueLine(state: ParserState, tokens: readonly SourceToken[], index:
   return insertionBefore(state, token.type, 'continues');
 }
 
-/** Only a new declaration closes a block. */
-function insertionBefore(from: ParserState, type: string, role: Role): Insertion | undefined {
+/** Only a new declaration closes a block, and only an indented line is inside of a block without its `{`. */
+function insertionBefore(from: ParserState, type: string, role: Role, mayOpen = true): Insertion | undefined {
   for (const { types, state } of completions(from)) {
     if (role !== 'begins' && types.at(-1) === '}') return undefined;
+    if (!mayOpen && types.at(-1) === '{') continue;
     const next = advance(state, type, role);
     if (next) return { types, state: next };
   }

@@ -29,7 +29,7 @@ export function sectionsOf({ value, parserErrors, lexerErrors }: ParseResult, te
   };
   for (const piece of piecesOf(value)) {
     const section = until(piece.$cstNode?.offset ?? start);
-    if (section.hasError && !isSurelyTopLevel(piece)) continue;
+    if (section.hasError && !isSurelyTopLevel(piece, text.slice(start, section.end))) continue;
     if (section.end > start) sections.push(section);
     start = section.end;
     node = piece;
@@ -38,7 +38,7 @@ export function sectionsOf({ value, parserErrors, lexerErrors }: ParseResult, te
 }
 
 /** After an error, the parser also takes `let`, `workers(8)` and `schedule dataflow` inside of braces for declarations. */
-function isSurelyTopLevel(piece: AstNode): boolean {
+function isSurelyTopLevel(piece: AstNode, before: string): boolean {
   if (ast.isKindDeclaration(piece)) return piece.name !== undefined && (piece.value ?? piece.body) !== undefined;
-  return !ast.isLetDeclaration(piece);
+  return !ast.isLetDeclaration(piece) || (before.endsWith('\n') && !before.includes('{'));
 }

@@ -23,6 +23,8 @@ export interface SyntaxSpot {
 }
 
 export interface SyntaxIssue extends Issue {
+  /** `true` if the cause is not recognized with certainty, so that repairs of single tokens are tried too. */
+  readonly isGuess?: boolean;
   /** How many characters are wrong, where it is more than the token found. */
   readonly length?: number;
   /** The offsets of the wrong text, where it begins before the token found. */

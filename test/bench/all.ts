@@ -12,6 +12,7 @@ import { onThisMachine } from './reference.ts';
 const FILES = [
   'language-server.ts',
   'keystrokes.ts',
+  'authoring.ts',
   'server-start.ts',
   'vscode.ts',
   'commands.ts',

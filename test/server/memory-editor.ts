@@ -11,7 +11,7 @@ import { prepareServer } from '../../server/serve.ts';
 import { bundle } from '../bundles.ts';
 
 export interface MemoryEditor {
-  open(text: string): Promise<void>;
+  open(text: string, uri?: string): Promise<void>;
   /** Replaces a range of offsets, as a key press does. */
   edit(start: number, end: number, text: string): Promise<void>;
   /** Tells of changes on the disk. */
@@ -53,10 +53,14 @@ export async function startMemoryEditor(
 }
 
 /** `options` are those of Node. */
-export async function startProcessEditor(options: readonly string[], env: NodeJS.ProcessEnv): Promise<MemoryEditor> {
+export async function startProcessEditor(
+  options: readonly string[],
+  env: NodeJS.ProcessEnv,
+  capabilities: object = CAPABILITIES,
+): Promise<MemoryEditor> {
   const args = [...options, bundle('server.cjs'), '--stdio'];
   const child = spawn(process.execPath, args, { stdio: ['pipe', 'pipe', 'inherit'], env: { ...process.env, ...env } });
-  const editor = await connected(child.stdout, child.stdin, CAPABILITIES, new Set());
+  const editor = await connected(child.stdout, child.stdin, capabilities, new Set());
   return {
     ...editor,
     close: () => {
@@ -97,9 +101,9 @@ async function connected(
   // As the server counts lines, for which a lone \r is a line break too.
   const positionAt = (offset: number) => TextDocument.create(uri, 'syncline', version, text).positionAt(offset);
   return {
-    async open(opened) {
+    async open(opened, address = `file:///memory/${nFiles++}.syncline`) {
       if (uri !== '') await client.sendNotification('textDocument/didClose', { textDocument: { uri } });
-      uri = `file:///memory/${nFiles++}.syncline`;
+      uri = address;
       [text, version, found] = [opened, 1, []];
       await client.sendNotification('textDocument/didOpen', {
         textDocument: { uri, languageId: 'syncline', version, text },

@@ -66,7 +66,7 @@ function distanceTo(name: string, candidate: string): number {
 }
 
 /** `rign` for `ring` */
-function isSwapOf(name: string, candidate: string): boolean {
+export function isSwapOf(name: string, candidate: string): boolean {
   const at = [...name].findIndex((letter, i) => letter !== candidate[i]);
   return at >= 0 && name.slice(0, at) + name.charAt(at + 1) + name[at] + name.slice(at + 2) === candidate;
 }

@@ -17,6 +17,8 @@ describe('signature help', () => {
     assert.equal(await active('topology p = torus(8, 8, bandwidth: 16 GB/s, lat|)'), 'latency');
     assert.equal(await active('topology p = ring(8, 16 GB/s|)'), 'bandwidth');
     assert.equal(await active('experiment e {\n  chart line(x: size, y: |)\n}'), 'y');
+    assert.equal(await active('optimizer o = adam(0.1, |beta1: 0.9)'), 'beta1');
+    assert.equal(await active('optimizer o {\n  x = average(sqrt(x), delay: 1 + |\n}'), 'delay');
   });
 
   it('shows types and defaults', async () => {

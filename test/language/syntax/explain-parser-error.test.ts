@@ -13,9 +13,9 @@ describe('syntax errors in a declaration', () => {
     expectFixed(
       `
       topology pod = torus(8 8, bandwidth: 16 GB/s)
-                             ^ syntax expected \`,\` or \`)\`, found \`8\`
+                           ^ syntax expected \`,\` between \`8\` and \`8\`
       `,
-      'topology pod = torus(8 , 8, bandwidth: 16 GB/s)',
+      'topology pod = torus(8, 8, bandwidth: 16 GB/s)',
     ));
 
   it('dimensions with an x between them', () =>
@@ -64,7 +64,7 @@ describe('syntax errors in a declaration', () => {
       let seed = 3
           ^^^^ syntax expected a name, found the keyword \`seed\`; choose another word
       topologi pod = ring(8, bandwidth: 16 GB/s)
-      ^^^^^^^^ syntax found \`topologi\`; did you mean \`topology\`?
+      ^^^^^^^^ syntax \`topologi\` is not a keyword here; did you mean \`topology\`?
     `));
 
   it('a declaration without keyword', () =>
@@ -101,7 +101,7 @@ describe('syntax errors in a declaration', () => {
   it('an operator without its right side', () =>
     expectIssues(`
       let a = 1 + * 2
-                  ^ syntax expected an expression, found \`*\`
+                  ^ syntax unexpected \`*\` after \`+\`
       let b = (1 + 2
                    ^ syntax expected \`)\`, found the end of the line
       let c = 1 +
@@ -121,7 +121,7 @@ describe('syntax errors in an experiment', () => {
     expectIssues(`
       experiment e {
         allreduce 1 MiB on ring(4, bandwidth: 1 GB/s) using ring
-                                                               ^ syntax expected \`}\` before the next \`experiment\`; close the experiment
+                                                               ^ syntax the block of \`experiment\` in line 1 is not closed
 
       experiment f {
         allreduce 1 MiB on ring(4, bandwidth: 1 GB/s) using ring
@@ -186,6 +186,7 @@ describe('syntax errors in an experiment', () => {
              ^^^^^^^^^ syntax expected a name, found the keyword \`algorithm\`; choose another word, such as \`alg\`
         vary size = [1 MiB]
         expect tim < 1 s
+               ^^^ name/unknown
       }
       experiment g {
         allreduce 1 MiB on pod using ring
@@ -271,7 +272,7 @@ describe('syntax errors in a line', () => {
     expectFixed(
       inExperiment(`
         expect time < 1 s AND size > 1 B
-                          ^^^ syntax expected an operator or the end of the line, found \`AND\`; write \`and\`
+                          ^^^ syntax \`AND\` is not a keyword here; did you mean \`and\`?
       `),
       inExperiment('        expect time < 1 s and size > 1 B'),
     ));
@@ -319,6 +320,7 @@ describe('syntax errors in a line', () => {
         let a =
               ^ syntax expected an expression, found the end of the line
         expect tim < 1 s
+               ^^^ name/unknown
       }
     `));
 });

@@ -10,7 +10,7 @@ describe('syntax errors in a body', () => {
         let k =
               ^ syntax expected an expression, found the end of the line
         link gpu[0] <-> nv (bandwidth 3 GB/s)
-                                      ^^^^^^ syntax expected \`,\` or \`)\`, found \`3 GB/s\`
+                            ^^^^^^^^^ syntax expected \`:\` between \`bandwidth\` and \`3 GB/s\`
       }
       algorithm own {
         step { reduce 0 from to 1 }
@@ -23,7 +23,7 @@ describe('syntax errors in a body', () => {
       algorithm own {
         chunks n
         stp { reduce 0 from 0 to 1 }
-            ^ syntax expected \`=\`, found \`{\`; did you mean \`step\` instead of \`stp\`?
+        ^^^ syntax did you mean \`step\`?
       }
     `));
 
@@ -91,7 +91,7 @@ describe('syntax errors in a body', () => {
   it('a missing type, a missing bracket', () =>
     expectIssues(`
       optimizer own(lr positive = 0.1) {
-                       ^^^^^^^^ syntax expected \`:\`, found \`positive\`
+                    ^^ syntax expected \`:\` between \`lr\` and \`positive\`
         x = x - 0.1 * gradient
       }
     `));

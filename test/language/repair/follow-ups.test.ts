@@ -11,6 +11,7 @@ describe('consequences of a syntax error are not reported', () => {
       ^^^^^^^^^ syntax did you mean \`experiment\`?
         allreduce size on pod using alg
         vary size = [1 MiB]
+        vary alg = [ring, direct]
         let faster = time[alg: ring] / time
         expect faster > 1
       }
@@ -22,8 +23,10 @@ describe('consequences of a syntax error are not reported', () => {
       ^^^^^^^ syntax did you mean \`topology\`?
 
       experment sizes {
+      ^^^^^^^^^ syntax did you mean \`experiment\`?
         allreduce size on pod using alg
         vary size = [1 MiB]
+        vary alg = [ring, direct]
         let faster = time[alg: ring] / time
         expect faster > 1
       }
@@ -51,7 +54,7 @@ describe('consequences of a syntax error are not reported', () => {
       experiment sizes {
         allreduce 1 MiB on pod using alg
         vary alg = [ring multitree]
-                         ^^^^^^^^^ syntax expected \`,\` or \`]\`, found \`multitree\`
+                    ^^^^ syntax expected \`,\` between \`ring\` and \`multitree\`
         expect time[alg: multitree] > 0 s
       }
     `));

@@ -1,0 +1,89 @@
+/** Chooses among the repairs of a syntax error the one with which the text checks best. */
+import type { SpottedIssue } from '../semantics/context.ts';
+import { spanOfSpot } from '../semantics/span.ts';
+import { applyEdits, type Edit } from '../syntax/source-tokens.ts';
+import type { MarkedIssue } from '../syntax/syntax-errors.ts';
+import { describeChange } from './describe-change.ts';
+import { LOSSY_COST, TYPO_COST } from './token-changes.ts';
+import { type Trial, type TrialContext, trialOf } from './trial.ts';
+import { type BrokenText, viableChanges } from './viable-changes.ts';
+
+export interface Repair {
+  readonly error: MarkedIssue;
+  readonly edit: Edit;
+  /** Of the repaired text. */
+  readonly trial: Trial;
+}
+
+/** Texts that are checked for one error. */
+const MAX_TRIALS = 10;
+/** In the unit of the costs of changes. */
+const ISSUE_COSTS = { error: 2, warning: 0.4, info: 0 } as const;
+
+/** `explained` is the error as the parser found it. `undefined` if no change of one token helps. */
+export function* bestRepair(
+  context: TrialContext,
+  broken: BrokenText,
+  explained: MarkedIssue,
+): Generator<void, Repair | undefined, void> {
+  const own = repairBy(context, broken, explained);
+  if (!explained.issue.isGuess) return own;
+  const changes = viableChanges(broken).filter(({ cost }) => cost < LOSSY_COST || !explained.issue.hint);
+  const candidates = changes.slice(0, MAX_TRIALS).map((change) => ({ change, error: describeChange(change, broken) }));
+  let best: (Repair & { readonly score: number; readonly cost: number }) | undefined;
+  for (const { change, error } of candidates) {
+    if (best && best.score <= change.cost) break;
+    yield;
+    const repair = repairBy(context, broken, error);
+    if (!repair) continue;
+    const issues = yield* repair.trial.check();
+    const nCaused = issues.filter((issue) => issue.severity === 'error' && touches(issue, repair.edit)).length;
+    // A closing bracket or a misspelt keyword is right even if the values beside it are not.
+    if (nCaused > 0 && change.cost > TYPO_COST && !/^[)\]{}]$/.test(change.text)) continue;
+    const score = issues.reduce((sum, { severity }) => sum + ISSUE_COSTS[severity], change.cost + nCaused);
+    if (!best || score < best.score) best = { ...repair, score, cost: change.cost };
+  }
+  if (!best) return own;
+  if (own && own.trial.unread <= best.trial.unread) {
+    const issues = yield* own.trial.check();
+    if (issues.reduce((sum, { severity }) => sum + ISSUE_COSTS[severity], 1.1) < best.score) return own;
+  }
+  const { error, cost } = best;
+  const rivals = candidates.filter((one) => one.error !== error && one.change.cost < cost + 1);
+  const [fix] = error.issue.fixes ?? [];
+  const others = rivals.filter(
+    (one) => one.error.start === error.start && one.error.end === error.end && one.change.cost === cost,
+  );
+  const fixes = [
+    { ...fix, ...(cost === TYPO_COST && rivals.length === 0 && { isCertain: true }) },
+    ...others
+      .slice(0, 2)
+      .flatMap((one) => one.error.issue.fixes ?? [])
+      .map(({ title, replacement }) => ({ title, replacement })),
+  ];
+  return {
+    ...best,
+    error: { ...error, issue: { ...error.issue, hint: error.issue.hint ?? hintFor(error, explained), fixes } },
+  };
+}
+
+/** The hint of the parser's error, if the repair is the token that the parser expected. */
+function hintFor({ issue }: MarkedIssue, explained: MarkedIssue): string | undefined {
+  const expected = /^expected `[^`]+`/.exec(issue.message)?.[0];
+  return expected && explained.issue.message.startsWith(expected) ? explained.issue.hint : undefined;
+}
+
+/** Applies the first fix of an error. `undefined` if the parser does not get past it. */
+function repairBy(context: TrialContext, { text }: BrokenText, error: MarkedIssue): Repair | undefined {
+  const [fix] = error.issue.fixes ?? [];
+  if (!fix) return undefined;
+  const edit = { start: error.start, end: error.end, text: fix.replacement };
+  const trial = trialOf(context, applyEdits(text, [edit]));
+  return trial.unread <= text.length - error.end ? { error, edit, trial } : undefined;
+}
+
+/** Whether an issue marks what an edit has written, or the token next to it. */
+function touches({ spot }: SpottedIssue, edit: Edit): boolean {
+  const { start, end } = spanOfSpot(spot);
+  return start <= edit.start + edit.text.length + 1 && end >= edit.start - 1;
+}

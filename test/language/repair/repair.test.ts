@@ -1,0 +1,97 @@
+import assert from 'node:assert/strict';
+import { errorsIn, offeredFor } from '../editor/offered-fixes.ts';
+import { analyze, expectIssues } from '../marks.ts';
+
+const VALID = `optimizer own(lr: positive = 0.1, beta: fraction = 0.9) {
+  state v = 0
+  let g = gradientAt(x)
+  for k in 0 ..< 2 {
+    v = beta * v + (1 - beta) * g // momentum
+  }
+  if step div 2 == 0 { v = 0.5 * v }
+  else if step > 9 { v = 0.1 * v }
+  x = average(x - lr * v)
+}
+experiment e {
+  train quadratic([1, 4]) with own(lr: rate) across workers(4) for 10 steps
+  vary rate = 0.1 .. 0.4 by *2
+  repeat 3
+  expect loss[rate: 0.1] < 10
+}
+`;
+
+const MISTAKES = [
+  ['lr: positive', 'lr positive'],
+  ['0.1, beta', '0.1 beta'],
+  ['0.9) {', '0.9)'],
+  ['state v', 'stat v'],
+  ['gradientAt(x)', 'gradientAt(x'],
+  ['gradientAt(x)', 'gradientAt(x))'],
+  ['gradientAt(x)', 'gradientAt(x]'],
+  ['gradientAt(x)', 'gradientAtx)'],
+  ['k in 0', 'k 0'],
+  ['beta * v', 'beta v'],
+  ['+ (1', '+ 1'],
+  [') * g', ') g'],
+  ['momentum\n  }', 'momentum'],
+  ['step div 2', 'step // 2'],
+  ['else if', 'elif'],
+  ['v)\n}', 'v)'],
+  ['[1, 4]', '[1, 4'],
+  ['[1, 4]', '[1,, 4]'],
+  [' with own', ' own'],
+  [' with own', ' using own'],
+  ['across', 'accross'],
+  ['10 steps', '10'],
+  ['vary rate', 'rate'],
+  ['repeat 3', 'vary seed = range(3)'],
+  ['expect loss', 'loss'],
+  ['[rate: 0.1]', '[rate 0.1]'],
+];
+
+describe('the repair of a syntax error', () => {
+  for (const [right, wrong] of MISTAKES) {
+    it(`${JSON.stringify(wrong)} gives one message, whose first fix restores the text`, async () => {
+      for (const lineBreak of ['\n', '\r\n']) {
+        const text = VALID.replace(right, wrong).replaceAll('\n', lineBreak);
+        const errors = await errorsIn(text);
+        assert.equal(errors.length, 1, errors.join('\n'));
+        assert.equal((await offeredFor(text))[0]?.after, VALID.replaceAll('\n', lineBreak), errors[0]);
+      }
+    });
+  }
+
+  it('never lets the broken or the repaired text run', async () => {
+    for (const [right, wrong] of MISTAKES) {
+      const { planned, partial } = await analyze(VALID.replace(right, wrong));
+      assert.deepEqual((planned ?? partial?.planned)?.plan.experiments ?? [], [], wrong);
+    }
+  });
+
+  it('leaves a guessed operator or bracket out of Fix all', async () => {
+    for (const text of [VALID.replace('beta * v', 'beta v'), VALID.replace('- beta)', '- beta')])
+      assert.deepEqual(await offeredFor(text, 'source.fixAll'), []);
+  });
+
+  it('does not hide the other mistakes of the declaration', () =>
+    expectIssues(`
+      optimizer own(lr: positive beta: fraction) {
+                        ^^^^^^^^ syntax
+        let g = gradeintAt(x)
+                ^^^^^^^^^^ name/unknown
+        let h = beta g + sqr(g)
+                     ^ syntax expected \`*\` between \`beta\` and \`g\`
+                         ^^^ name/unknown
+        let open =
+                 ^ syntax
+        x = x - lr * h * open * betta
+                                ^^^^^ name/unknown
+      }
+    `));
+
+  it('writes a slice as a comprehension', async () => {
+    const problem = (items: string): string => `problem p {\n  state w = zeros(4)\n  loss = sum(${items} ^ 2)\n}\n`;
+    assert.equal((await offeredFor(problem('w[1:]')))[0].after, problem('vector([w[i] for i in 1 ..< length(w)])'));
+    assert.equal((await offeredFor(problem('w[:-1]')))[0].after, problem('vector([w[i] for i in 0 ..< length(w) - 1])'));
+  });
+});
