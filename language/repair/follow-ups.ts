@@ -7,7 +7,7 @@ import { DECLARATIONS } from '../syntax/first-words.ts';
 import type { Section } from '../syntax/sections.ts';
 
 /** Codes of issues that hold whatever other lines say. */
-export const LOCAL_CODES = /^(unit|number|value|file|import)\/|^argument\/duplicate/;
+export const LOCAL_CODES = /^(unit|number|value|file|import)\/|^argument\/duplicate|\/fault$/;
 
 export function followUpFilter(
   document: TextDocument,

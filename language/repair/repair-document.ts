@@ -125,8 +125,13 @@ function skippingEdits({ text, document, unread }: Trial, { tokens }: BrokenText
 
 /** After `let a =`, the parser takes the target of the next assignment for the value, and finds the error a line too late. */
 function unfinishedLine(text: string, { start, text: inserted }: Edit, found: MarkedIssue): MarkedIssue | undefined {
-  if (!inserted.trimStart().startsWith(MISSING_NAME) || !text.slice(start, found.start).includes('\n')) return undefined;
-  return { issue: simpleError('syntax', 'expected an expression, found the end of the line'), start: start - 1, end: start };
+  if (!inserted.trimStart().startsWith(MISSING_NAME) || !text.slice(start, found.start).includes('\n'))
+    return undefined;
+  return {
+    issue: simpleError('syntax', 'expected an expression, found the end of the line'),
+    start: start - 1,
+    end: start,
+  };
 }
 
 const isOfOneToken = ({ code }: SpottedIssue): boolean => code === 'unit/unknown' || code === 'number/form';

@@ -92,6 +92,9 @@ describe('the repair of a syntax error', () => {
   it('writes a slice as a comprehension', async () => {
     const problem = (items: string): string => `problem p {\n  state w = zeros(4)\n  loss = sum(${items} ^ 2)\n}\n`;
     assert.equal((await offeredFor(problem('w[1:]')))[0].after, problem('vector([w[i] for i in 1 ..< length(w)])'));
-    assert.equal((await offeredFor(problem('w[:-1]')))[0].after, problem('vector([w[i] for i in 0 ..< length(w) - 1])'));
+    assert.equal(
+      (await offeredFor(problem('w[:-1]')))[0].after,
+      problem('vector([w[i] for i in 0 ..< length(w) - 1])'),
+    );
   });
 });
