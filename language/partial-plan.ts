@@ -41,6 +41,8 @@ export function partialPlan(
   const placed = errors.map((error, i) => {
     const { startLine: line, startCharacter: character } = error.place;
     const offset = textDocument.offsetAt({ line, character });
+    const cause = file.issues.find(({ stops, message }) => stops && error.message.startsWith(message))?.stops;
+    if (cause) return { error, nodes: [cause] };
     const before = pieces.findLast((piece) => startOf(piece) <= offset);
     const isInside = offset < (before?.$cstNode?.end ?? 0);
     const meant = isInside ? null : MEANT_AS_DECLARATION.exec(headAbove(text, offset, before?.$cstNode?.end ?? 0));

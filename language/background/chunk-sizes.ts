@@ -4,6 +4,7 @@
  */
 
 import { formatQuantity } from '../../runtime/base/units/format.ts';
+import { descriptorIn } from '../../runtime/bodies/kind-of-value.ts';
 import type * as ast from '../generated/ast.ts';
 import type { SpottedIssue } from '../semantics/context.ts';
 import { warning } from '../semantics/issues.ts';
@@ -19,7 +20,9 @@ const LARGE = 2 ** 20;
 export const checkChunkSizes: BackgroundCheck = function* ({ experiments }, catalog) {
   for (const { node, plan } of experiments) {
     const operation = node.statements.find(isMeasuredCollective);
-    const pairs = (yield* pairsOf(plan, catalog)).filter(({ least }) => least < LARGE);
+    // A library adapts its chunks to the message, and its model covers the smallest sizes.
+    const isLibrary = ({ algorithm }: Pair) => descriptorIn('algorithm', algorithm, catalog)?.hasLibraryCosts;
+    const pairs = (yield* pairsOf(plan, catalog)).filter((pair) => pair.least < LARGE && !isLibrary(pair));
     if (!operation || pairs.length === 0) continue;
     yield portable({
       key: contentKey('chunks', ...pairs.flatMap(({ topology, algorithm, least }) => [topology, algorithm, least])),

@@ -2,6 +2,7 @@
 
 import { withArticle } from '../../runtime/api/categories.ts';
 import type { AnyDescriptor, Catalog, Citation, Param, ParamKind, PlainValue } from '../../runtime/api/descriptor.ts';
+import { METRIC_NEEDS } from '../../runtime/api/metric-needs.ts';
 import { type OtherNames, partsOfKnownName } from '../../runtime/api/other-names.ts';
 import type { MetricInfo } from '../../runtime/api/run.ts';
 import type { StatementKind } from '../../runtime/api/statement-kinds.ts';
@@ -137,7 +138,11 @@ function describeCitation({ authors, title, venue, year }: Citation): string {
 }
 
 export function describeMetric(metric: MetricInfo): string {
-  const { name, unit, doc } = metric;
+  const { name, unit, needs = [] } = metric;
+  const needed = Object.entries(METRIC_NEEDS).flatMap(([need, { what }]) =>
+    needs.includes(need as never) ? [what] : [],
+  );
+  const doc = needed.length > 0 ? `${metric.doc} Needs ${needed.join(' and ')}.` : metric.doc;
   return `${fence(`${name}${unit ? ` [${unit}]` : ''}`)}\n\n**metric** — ${doc} ${describeKnownNames(metric)}`.trimEnd();
 }
 

@@ -35,6 +35,8 @@ export interface SpottedIssue extends Issue {
   readonly spot: Spot;
   /** Other places that are involved, also in other files. */
   readonly related?: readonly { readonly node: AstNode; readonly message: string }[];
+  /** For an error in a body that only this experiment causes. Others that use the body still run. */
+  readonly stops?: AstNode;
   /** The exception behind an internal error, for the log. */
   readonly cause?: unknown;
 }

@@ -85,7 +85,7 @@ export function unaffectedExperiments(file: ElaboratedFile): readonly Elaborated
   const before = known.get(file);
   if (before) return before;
   const errors = file.issues.filter(({ severity }) => severity === 'error');
-  const errorOf = createErrorOf(errors.map((error) => ({ error, nodes: [error.spot.node] })));
+  const errorOf = createErrorOf(errors.map((error) => ({ error, nodes: [error.stops ?? error.spot.node] })));
   const found = file.experiments.filter(({ node }) => !errorOf(node));
   known.set(file, found);
   return found;

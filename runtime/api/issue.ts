@@ -39,6 +39,10 @@ export interface Finding {
   readonly hint?: string;
   /** Index of the statement that causes the problem, in a body written in the language. */
   readonly statement?: number;
+  /** The setting is a usual baseline, so that it is only reported if every point of a sweep has such a finding. */
+  readonly isBaseline?: boolean;
+  /** For an unstable step size: its ratio to the largest stable one, which a schedule can lower. */
+  readonly stepRatio?: number;
   /** Name of the parameter that causes the problem. */
   readonly param?: string;
   /** An argument that solves the problem, such as `fold: true`. The editor offers to add it. */

@@ -204,6 +204,8 @@ export interface OptimizerFacts {
    * equation of it.
    */
   readonly effectiveStep: number | null;
+  /** Whether its runs have a `flowTime` although there is no `effectiveStep`. */
+  readonly hasFlowTime?: boolean;
   /** Roles of problems that the optimizer can solve; `minimum` and `eigenvector` if absent. */
   readonly accepts?: readonly Role[];
   /** Oracles that it needs from the problem in addition to gradients. */

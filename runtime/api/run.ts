@@ -1,6 +1,8 @@
 /** Points of an experiment, and the records that a run writes about them. */
+
 import type { Collective, ListedMessage, RankGroups } from './collective.ts';
 import type { Expr, KindValue } from './expr.ts';
+import type { MetricNeed } from './metric-needs.ts';
 import type { Aliased, OtherNames } from './other-names.ts';
 import type { ExperimentPlan, Place } from './plan.ts';
 import type { PretrainSpec } from './pretraining.ts';
@@ -123,6 +125,8 @@ export interface MetricInfo extends OtherNames, Aliased {
   readonly better?: Direction;
   /** The metric grows with every step of a training run, so a run that ends early has a low value without being better. */
   readonly isCumulative?: true;
+  /** For training runs. The checker warns if an experiment reads the metric and lacks one of these. */
+  readonly needs?: readonly MetricNeed[];
   /**
    * How the metric of a training step is computed from the metrics of its all-reduces. `sum` is the default. `perTime`
    * is the mean weighted by the time of each all-reduce, for rates and ratios. `first` is the value of the first one,

@@ -253,6 +253,10 @@ export interface TeamFacts {
   /** The `work` of the compressors, the attack and the aggregator in a step; none if absent. */
   readonly aggregationWork?: (dimension: number, layers?: readonly Layer[]) => number;
   readonly unusedSettings?: (run: RunContext) => readonly UnusedSetting[];
+  /** Whether a run has simulated time even without a network; unknown if absent. */
+  readonly takesTime?: (problem: ProblemFacts) => boolean;
+  /** `false` if the workers certainly cost nothing. */
+  readonly hasPrice?: boolean;
   /** What the times of a run do not include, in sentences for its results. */
   readonly notes?: readonly string[];
   /** Whether the matrix multiplications in the update of an optimizer take time on this problem; `false` if absent. */

@@ -24,6 +24,7 @@ export const TRAINING_METRICS = [
   {
     name: 'flowTime',
     unit: '',
+    needs: ['flow'],
     better: 'lower',
     isCumulative: true,
     doc: 'Elapsed time of the differential equation that the optimizer approximates: the sum of effective steps, or the clock of a method in continuous time.',
@@ -39,6 +40,7 @@ export const TRAINING_METRICS = [
     name: 'wallClock',
     knownAs: ['time to target', 'time to accuracy'],
     unit: 's',
+    needs: ['clock'],
     better: 'lower',
     isCumulative: true,
     doc:
@@ -54,6 +56,7 @@ export const TIME_METRICS = [
   {
     name: 'elapsedTime',
     unit: 's',
+    needs: ['clock'],
     better: 'lower',
     isCumulative: true,
     doc: 'Simulated time until the end of the run, whether or not it has reached the condition of `until`.',
@@ -61,6 +64,7 @@ export const TIME_METRICS = [
   {
     name: 'computeTime',
     unit: 's',
+    needs: ['clock'],
     better: 'lower',
     isCumulative: true,
     doc: 'Simulated compute time of a worker, averaged over the workers.',
@@ -68,6 +72,7 @@ export const TIME_METRICS = [
   {
     name: 'communicationTime',
     unit: 's',
+    needs: ['topology'],
     better: 'lower',
     isCumulative: true,
     doc: 'Simulated time during which messages of a worker are in transit, overlapped with computation or not; averaged over the workers.',
@@ -76,6 +81,7 @@ export const TIME_METRICS = [
     name: 'exposedCommunication',
     aliases: ['exposedTime'],
     unit: 's',
+    needs: ['topology'],
     better: 'lower',
     isCumulative: true,
     doc: 'The part of `communicationTime` that does not overlap with computation.',
@@ -83,6 +89,7 @@ export const TIME_METRICS = [
   {
     name: 'idleShare',
     unit: '',
+    needs: ['clock'],
     better: 'lower',
     doc: 'Fraction of the total worker time that is spent on neither computation nor communication: waiting for stragglers, failures and checkpoints.',
   },
@@ -90,6 +97,7 @@ export const TIME_METRICS = [
     name: 'bytesSent',
     knownAs: ['communication volume'],
     unit: 'B',
+    needs: ['topology'],
     better: 'lower',
     isCumulative: true,
     doc: 'Bytes that all workers together have sent.',
@@ -129,15 +137,23 @@ export const TEAM_METRICS = [
   {
     name: 'staleness',
     unit: '',
+    needs: ['clock'],
     better: 'lower',
     doc: 'Mean gradient staleness in steps; 0 in synchronous training.',
   },
-  { name: 'medianStaleness', unit: '', better: 'lower', doc: 'Median gradient staleness, in steps.' },
-  { name: 'staleness95', unit: '', better: 'lower', doc: '95th percentile of gradient staleness, in steps.' },
+  { name: 'medianStaleness', unit: '', needs: ['clock'], better: 'lower', doc: 'Median gradient staleness, in steps.' },
+  {
+    name: 'staleness95',
+    unit: '',
+    needs: ['clock'],
+    better: 'lower',
+    doc: '95th percentile of gradient staleness, in steps.',
+  },
   {
     name: 'cost',
     aliases: ['dollars'],
     unit: '',
+    needs: ['price', 'clock'],
     better: 'lower',
     isCumulative: true,
     doc: 'Cost of all workers for the duration of `wallClock`, in the currency of their `price`. No value without a price or a `wallClock`.',

@@ -11,12 +11,18 @@ type Named = Pick<KindValue | KindExpr, 'category' | 'kind' | 'body'>;
 
 const made = new WeakMap<Catalog, WeakMap<Body, AnyDescriptor>>();
 
+const bodies = new WeakMap<AnyDescriptor, Body>();
+
+/** `undefined` for a kind of the catalog. */
+export const bodyOfDescriptor = (descriptor: AnyDescriptor): Body | undefined => bodies.get(descriptor);
+
 export function descriptorOf({ category, kind, body }: Named, catalog: Catalog): AnyDescriptor | undefined {
   if (!body) return catalog.find(category, kind);
   const ofCatalog = made.get(catalog) ?? new WeakMap<Body, AnyDescriptor>();
   made.set(catalog, ofCatalog);
   const descriptor = ofCatalog.get(body) ?? bodyDescriptor(kind, body, catalog);
   ofCatalog.set(body, descriptor);
+  bodies.set(descriptor, body);
   return descriptor;
 }
 

@@ -239,8 +239,15 @@ export const BODY_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     code: 'method/shape',
     severity: 'error',
     when: "a line of an optimizer does not work with the problem's layer shapes or with the number of workers.",
-    why: 'The checker traces the shapes of vectors and matrices through the first two steps. The message names the line.',
+    why: 'The checker traces the shapes of vectors and matrices through the first two steps. Other experiments that use the optimizer still run.',
     fix: 'Transpose a matrix, or put the line into `for each layer`.',
+  },
+  {
+    code: 'method/fails',
+    severity: 'warning',
+    when: 'a shape, an index or a count in a body does not fit the problem, the workers or a later step.',
+    why: 'The checker traces every body of a run without its vectors: the first 16 steps, those around each integer of the body and its arguments, and the last one, on the first and the last worker, at up to 64 points. Values that depend on data are not known.',
+    fix: 'Correct the marked line. The message names the experiment, and a step that fails.',
   },
   {
     code: 'method/too-large',

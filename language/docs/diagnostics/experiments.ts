@@ -152,6 +152,20 @@ export const EXPERIMENT_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     fix: 'Remove the line, or choose a problem in the plane.',
   },
   {
+    code: 'metric/no-value',
+    severity: 'warning',
+    when: 'an experiment reads a metric or a fold for which its runs lack something, such as `wallClock` without times or `std` with one seed.',
+    why: 'The result would have no value, or a meaningless 0. A chart or a column may have gaps; a claim or `until` needs the metric at every point that it reads.',
+    fix: 'Add what the hint names, or limit the claim with `where`.',
+  },
+  {
+    code: 'chart/log-scale',
+    severity: 'warning',
+    when: 'a logarithmic axis of a chart shows an axis of the sweep with a value that is not positive.',
+    why: 'The chart omits those points.',
+    fix: 'Use a linear scale, or only positive values.',
+  },
+  {
     code: 'expect/vacuous',
     severity: 'warning',
     when: 'no point of the grid satisfies the `where` condition of a claim, judging by the axis values.',

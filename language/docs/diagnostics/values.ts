@@ -216,6 +216,20 @@ export const VALUE_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     fix: 'Report it with the marked lines. In VS Code, the output `Syncline` has the details.',
   },
   {
+    code: 'argument/range',
+    severity: 'warning',
+    when: 'an argument of a built-in function, an index, or the divisor of `mod` or `div` is outside its range.',
+    why: 'The run fails, or computes something else than it seems: `largest(g, 5)` keeps everything, and `normal(0, sigma)` ignores `sigma`. Values from parameters and axes are checked at each point.',
+    fix: 'Use a value inside the range that the hover of the function lists.',
+  },
+  {
+    code: 'argument/ignored-name',
+    severity: 'warning',
+    when: 'the name of an argument matches no free parameter of a function such as `clip` or `max`.',
+    why: 'The arguments then count by position: `max(v, dim: 0)` is `max(v, 0)`.',
+    fix: 'Use the names of the parameters, or none.',
+  },
+  {
     code: 'value/range',
     severity: 'error',
     when: 'a value is outside the range of its parameter; if the value depends on an axis, the message names the point.',

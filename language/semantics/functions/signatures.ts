@@ -5,7 +5,7 @@
 import type { AstNode } from 'langium';
 import type { Catalog, Category } from '../../../runtime/api/descriptor.ts';
 import { FOLDS, type FoldInfo, paramsOfFold } from '../../../runtime/base/expr/folds.ts';
-import type { FunctionParam } from '../../../runtime/base/expr/function-param.ts';
+import type { FunctionParam, Signature } from '../../../runtime/base/expr/function-param.ts';
 import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
 import { FOLD_NAMES, OVER_PARAM } from '../../../runtime/bodies/methods/words/folds.ts';
 import { callOf } from '../../../runtime/bodies/methods/words/kind-calls.ts';
@@ -18,11 +18,7 @@ import { calleeName, descriptorOfCall } from '../expectation.ts';
 import { methodAround } from '../methods/method-around.ts';
 import { resolveName } from '../names/resolve.ts';
 
-export interface Signature {
-  readonly name: string;
-  readonly doc: string;
-  readonly params: readonly FunctionParam[];
-}
+export type { Signature };
 
 export const signatureOfFold = (fold: FoldInfo): Signature => ({
   name: fold.name,

@@ -1,4 +1,5 @@
 /** Elaborates calls of the words of methods, and calls of optimizers, compressors, aggregators and schedules. */
+
 import { type AstNode, AstUtils } from 'langium';
 import type { Expr } from '../../../runtime/api/expr.ts';
 import { FOLD_NAMES, foldOver, OVER_PARAM } from '../../../runtime/bodies/methods/words/folds.ts';
@@ -8,8 +9,12 @@ import { wordNamed } from '../../../runtime/bodies/methods/words/words.ts';
 import * as ast from '../../generated/ast.ts';
 import { BROKEN, type Context, type Elaborated, sourceText } from '../context.ts';
 import { calleeName, descriptorOfCall } from '../expectation.ts';
+import { checkConstantArguments } from '../functions/check-constant-arguments.ts';
 import { typeOfFunctionParam, usageOf } from '../functions/param-types.ts';
-import { orList, simpleError, unknownName } from '../issues.ts';
+import { signatureOfWord } from '../functions/signatures.ts';
+import { orList, replaceBy, simpleError, unknownName } from '../issues.ts';
+import { adviceForCall } from '../names/functions-elsewhere.ts';
+import { nearest } from '../names/nearest.ts';
 import { resolveName } from '../names/resolve.ts';
 import { describeType, kindType, PURE_NUMBER, type Type, VECTOR } from '../types.ts';
 import { kindWithDefaults } from '../values/elaborate-call.ts';
@@ -42,17 +47,32 @@ export function elaborateMethodCall(node: ast.Call, context: Context): Elaborate
   const name = calleeName(node) ?? '';
   const over = args.find((argument) => argument.name === 'over');
   if (over && FOLD_NAMES.includes(name)) return elaborateFoldOver(node, name, over, context);
+  if (FOLD_NAMES.includes(name) && reportsOtherAxis(node, name, context)) return BROKEN;
   const isOfOne = (name === 'max' || name === 'min') && args.length === 1;
   const word = isOfOne ? wordNamed(name) : meaning?.is === 'givenFunction' ? meaning.given.word : undefined;
   return word && elaborateWord(node, word, word.params, args, context);
+}
+
+/** `sum(a, axis: 0)`, or a misspelt `over`. `max(v, dim: 0)` is valid, with a warning, as `max(v, 0)`. */
+function reportsOtherAxis(node: ast.Call, name: string, context: Context): boolean {
+  const argument = node.args.at(1);
+  if (!argument?.name) return false;
+  const issue = unknownName(`parameter of \`${name}\` called`, argument.name, [OVER_PARAM.name]);
+  const advice = name === 'max' || name === 'min' ? undefined : adviceForCall(node);
+  if (advice) context.report({ ...issue, ...advice, spot: { node } });
+  else if (issue.fixes?.length) context.report({ ...issue, spot: { node: argument, property: 'name' } });
+  else return false;
+  return true;
 }
 
 function elaborateFoldOver(node: ast.Call, name: string, over: ast.Argument, context: Context): Elaborated {
   const word = wordNamed(foldOver(name, sourceText(over.value)));
   const others = node.args.filter((argument) => argument !== over);
   if (word) return elaborateWord(node, word, word.params, others, context);
-  const message = `\`over\` takes ${orList(Object.keys(OVER_PARAM.choices))}, found \`${sourceText(over.value)}\``;
-  context.report({ ...simpleError('name/unknown', message), spot: { node: over.value ?? over } });
+  const axes = Object.keys(OVER_PARAM.choices);
+  const fixes = nearest(sourceText(over.value), axes).map(replaceBy);
+  const message = `\`over\` takes ${orList(axes)}, found \`${sourceText(over.value)}\``;
+  context.report({ ...simpleError('name/unknown', message, undefined, fixes), spot: { node: over.value ?? over } });
   return BROKEN;
 }
 
@@ -83,7 +103,7 @@ function elaborateWord(
   let isWhole = true;
   for (const [position, argument] of args.entries()) {
     const place = argument.name === undefined ? position : params.findIndex((param) => param.name === argument.name);
-    const value = elaborate(argument.value, context);
+    const value = place < 0 ? BROKEN : elaborate(argument.value, context);
     const mean = word.name === 'mean' && args.length === 1 && place === 0 ? meanOfList(value) : undefined;
     if (word.name === 'vector' && args.length === 1 && isVectorList(value.type)) return value;
     if (mean) return mean;
@@ -96,7 +116,7 @@ function elaborateWord(
       const message = `\`${params[place].name}\` of \`${name}\` is given twice`;
       context.report({ ...simpleError('argument/duplicate', message), spot: { node: argument } });
     } else if (argument.name !== undefined) {
-      const names = params.map((param) => param.name);
+      const names = signatureOfWord({ ...word, params }).params.map((param) => param.name);
       const issue = unknownName(`parameter of \`${name}\` called`, argument.name, names);
       context.report({ ...issue, spot: { node: argument, property: 'name' } });
     }
@@ -113,7 +133,9 @@ function elaborateWord(
   const same = isVectorList(first) && !word.givesGathered ? VECTOR : first;
   const type = word.gives === 'same' ? same : word.gives === 'vector' ? VECTOR : PURE_NUMBER;
   const exprs = Array.from(given, (value, i) => (value ? value.expr : literal(params[i].default ?? 0)));
-  return { type, expr: isWhole && exprs.every(isDefined) ? called(node, word, exprs) : undefined };
+  if (!isWhole || !exprs.every(isDefined)) return { type, expr: undefined };
+  checkConstantArguments(node, { ...word, params }, exprs, context);
+  return { type, expr: called(node, word, exprs) };
 }
 
 function conformed(

@@ -91,6 +91,7 @@ function substitute(spelling: Spelling, bound: ReadonlyMap<string, ast.Expressio
 }
 
 function translateArgument(value: ast.Expression): Translation {
+  if (ast.isGroup(value) && value.items.length === 1) return translateArgument(value.items[0]);
   const [translation] = ast.isCall(value) && ast.isMember(value.callee) ? translateCall(value) : [];
   return translation ?? { text: sourceText(value), isCertain: true };
 }

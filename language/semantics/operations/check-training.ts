@@ -12,7 +12,8 @@ import type { WorkersDescriptor } from '../../../runtime/api/team.ts';
 import { usesTorch } from '../../../runtime/api/torch.ts';
 import { EvaluationError, isKindValue } from '../../../runtime/base/expr/evaluate.ts';
 import { UNUSED_COMPRESSION_CODE } from '../../../runtime/training/methods/check-compression.ts';
-import { fitFindings, wholeStepOnly } from '../../../runtime/training/methods/check-fit.ts';
+import { fitFindings, type TrainedParts, wholeStepOnly } from '../../../runtime/training/methods/check-fit.ts';
+import { isStabilizedBySchedule } from '../../../runtime/training/methods/scheduled-stability.ts';
 import { stepOfSite } from '../../../runtime/workloads/pretraining/divided-step.ts';
 import type { AdvisedFinding } from '../../../runtime/workloads/pretraining/unfit-memory.ts';
 import * as ast from '../../generated/ast.ts';
@@ -23,7 +24,8 @@ import { EPOCH_COUNT } from '../expectation.ts';
 import { settingIn } from '../lines/setting-in.ts';
 import { checkAmount, MOST_STEPS, STEPS } from '../values/check-amount.ts';
 import { createContentCache } from '../values/content-cache.ts';
-import { combinations, type Pick, picksOf, scopeOf, type Varied, valueAt } from '../values/picks.ts';
+import { combinations, oncePerValues, type Pick, picksOf, scopeOf, type Varied, valueAt } from '../values/picks.ts';
+import { checkBodies } from './check-bodies.ts';
 import { checkCheckpoints } from './check-checkpoints.ts';
 import { checkEngine } from './check-networks.ts';
 import { unusedSettingsCheck } from './check-unused.ts';
@@ -36,6 +38,7 @@ import {
   placed,
   reportFindings,
 } from './findings-at-points.ts';
+import { stepLimitAt, type TrainingPoints } from './training-points.ts';
 
 /** The parts of the operation that are kinds. */
 const PARTS = ['problem', 'optimizer', 'workers', 'topology', 'algorithm'] as const satisfies readonly Category[];
@@ -48,7 +51,7 @@ export function checkTraining(
   varied: readonly Varied[],
   columns: readonly Column[],
   context: Context,
-): void {
+): TrainingPoints {
   const { stop } = run;
   if (stop.form === 'steps' && operation.count)
     checkAmount({ node: operation.count, expr: stop.count }, STEPS, varied, columns, context);
@@ -82,17 +85,31 @@ export function checkTraining(
   };
   const picks = [...picksOf(varied, names)];
   const unusedAt = unusedSettingsCheck(operation, picks, kindsAt, context);
-  const findingsAt = (pick: Pick): readonly Placed[] => {
+  const fitAt = oncePerValues(names, (pick) => {
     const parts = kindsAt(pick);
-    const found = parts ? partFindings(parts, pick, { keepsField, overlaps }, context) : [];
-    return found.some(isError) ? found : [...found, ...unusedAt(pick)];
+    return parts && { parts, found: partFindings(parts, pick, { keepsField, overlaps }, context) };
+  });
+  const findingsAt = (pick: Pick): readonly Placed[] => {
+    const { parts, found = [] } = fitAt(pick) ?? {};
+    if (!parts || found.some(isError)) return found;
+    const isHarmless = ({ finding: { stepRatio } }: Placed): boolean =>
+      stepRatio !== undefined &&
+      isStabilizedBySchedule(boundPart(parts, 'optimizer')!, stepRatio, stepLimitAt(run, pick, columns));
+    return [...found.filter((one) => !isHarmless(one)), ...unusedAt(pick)];
   };
   reportFindings(varied, context, picks, findingsAt, hasManyProblems ? FEW_MODELS : undefined);
-  if (!usesTorch([run.problem, varied.map(({ group }) => group), columns])) return;
+  const at = oncePerValues(names, (pick) => {
+    const fit = fitAt(pick);
+    return fit && !fit.found.some(isError) ? { kinds: fit.parts, parts: trainedParts(fit.parts) } : undefined;
+  });
+  const points = { operation, run, varied, columns, names, at };
+  checkBodies(points, context);
+  if (!usesTorch([run.problem, varied.map(({ group }) => group), columns])) return points;
   // The length of a run can depend on further axes.
   const timedPicks = picksOf(varied, namesRead(expressionsOf(run), columns));
   const checkpointsAt = (pick: Pick) => checkpointFindings(kindsAt(pick), run, pick, columns, context);
   reportFindings(varied, context, timedPicks, checkpointsAt, FEW_MODELS);
+  return points;
 }
 
 function checkpointFindings(
@@ -111,12 +128,7 @@ function checkpointFindings(
       throw error;
     }
   };
-  const bound = {
-    problem: boundPart(parts, 'problem')!,
-    optimizer: boundPart(parts, 'optimizer')!,
-    workers: boundPart(parts, 'workers'),
-  };
-  return checkCheckpoints(bound, estimateSeconds).map((finding) =>
+  return checkCheckpoints(trainedParts(parts), estimateSeconds).map((finding) =>
     placed(finding, parts.get('problem')!, pick, context),
   );
 }
@@ -159,21 +171,23 @@ type PartFindings = readonly { readonly part: Part; readonly finding: AdvisedFin
 
 const knownFits = createContentCache<PartFindings>();
 
-function findingsTogether(parts: ReadonlyMap<Part, CheckedKind>, asked: Asked, catalog: Catalog): PartFindings {
+function trainedParts(parts: ReadonlyMap<Part, CheckedKind>): TrainedParts {
   const topology = boundPart(parts, 'topology');
-  const workers = boundPart(parts, 'workers');
-  const algorithm = boundPart(parts, 'algorithm');
-  const shape = topology?.descriptor.shape(topology.values);
-  const unfit = shape && algorithm ? algorithm.descriptor.requires(shape, algorithm.values) : [];
-  const findings = fitFindings({
+  return {
     problem: boundPart(parts, 'problem')!,
     optimizer: boundPart(parts, 'optimizer')!,
-    workers,
-    shape,
-    reduces: algorithm !== undefined,
-    algorithm,
-    ...asked,
-  });
+    workers: boundPart(parts, 'workers'),
+    shape: topology?.descriptor.shape(topology.values),
+    reduces: parts.has('algorithm'),
+    algorithm: boundPart(parts, 'algorithm'),
+  };
+}
+
+function findingsTogether(parts: ReadonlyMap<Part, CheckedKind>, asked: Asked, catalog: Catalog): PartFindings {
+  const trained = trainedParts(parts);
+  const { workers, shape, algorithm } = trained;
+  const unfit = shape && algorithm ? algorithm.descriptor.requires(shape, algorithm.values) : [];
+  const findings = fitFindings({ ...trained, ...asked });
   return [
     ...siteFindings(workers, catalog).map((finding) => ({ part: 'workers' as const, finding })),
     ...unfit.map((finding) => ({ part: 'algorithm' as const, finding })),

@@ -59,6 +59,8 @@ export interface Placed {
   readonly axis?: string;
   /** The statement of a body that is marked instead of the node. */
   readonly inBody?: Spot;
+  /** Whether that statement may be right in other experiments. */
+  readonly isOfExperiment?: boolean;
 }
 
 /** A finding that occurs at several points. */
@@ -74,7 +76,7 @@ function worstByPlace(found: readonly Placed[]): ReadonlyMap<string, Placed> {
   const ranked = [...found.filter(isError), ...found.filter((placed) => !isError(placed))];
   const worst = new Map<string, Placed>();
   for (const placed of ranked) {
-    const key = `${placed.finding.code}@${offsetInDeclaration(placed.node)}`;
+    const key = `${placed.finding.code}@${offsetInDeclaration(placed.node)} ${placed.isOfExperiment && placed.finding.statement}`;
     if (!worst.has(key)) worst.set(key, placed);
   }
   return worst;
@@ -95,8 +97,13 @@ export function reportFindings(
   mostAtOnce = FEW_PICKS,
 ): void {
   const all = [...picks];
-  const steps = () => issuesAtPicks(varied, all, findingsAt, context.catalog);
-  if (all.length > mostAtOnce) context.defer(steps);
+  const isDeferred = all.length > mostAtOnce;
+  // A plan only knows the place of an error from the background, which in a body would stop all its experiments.
+  const inExperiment = (one: Placed): Placed =>
+    one.isOfExperiment && isError(one) ? { finding: one.finding, node: one.node } : one;
+  const placedAt = isDeferred ? (pick: Pick) => findingsAt(pick).map(inExperiment) : findingsAt;
+  const steps = () => issuesAtPicks(varied, all, placedAt, context.catalog);
+  if (isDeferred) context.defer(steps);
   else for (const issue of finished(steps())) context.report(issue);
 }
 
@@ -107,29 +114,46 @@ function* issuesAtPicks(
   catalog: Catalog,
 ): Generator<void, readonly SpottedIssue[], void> {
   const said = new Map<string, Repeated>();
+  let hasOnlyBaselines = true;
   for (const pick of picks) {
     yield;
-    for (const [place, placed] of worstByPlace(findingsAt(pick))) {
+    const findings = findingsAt(pick);
+    hasOnlyBaselines &&= findings.some(({ finding }) => finding.isBaseline);
+    for (const [place, placed] of worstByPlace(findings)) {
       // Errors and warnings are counted separately.
-      const key = `${place} ${isError(placed)}`;
+      const key = `${place} ${isError(placed)} ${placed.finding.isBaseline}`;
       const before = said.get(key);
       if (before) before.nOthers++;
       else if (said.size < MOST_PLACES) said.set(key, { ...placed, pick, nOthers: 0 });
     }
   }
   const issues: SpottedIssue[] = [];
-  for (const { finding: found, node, axis, inBody, pick, nOthers } of said.values()) {
+  for (const { finding: found, node, axis, inBody, isOfExperiment, pick, nOthers } of said.values()) {
+    if (found.isBaseline && !hasOnlyBaselines) continue;
     if (found.advise) yield;
     const finding = { ...found, ...found.advise?.() };
     const point = describePick(pick, varied, axis);
     const others = nOthers === 0 ? '' : `, and at ${nOthers} more ${nOthers === 1 ? 'point' : 'points'}`;
-    const message = point === '' ? finding.message : `${finding.message} (at ${point}${others})`;
+    const experiment = isOfExperiment ? AstUtils.getContainerOfType(node, ast.isExperiment) : undefined;
+    const where = [experiment && `in \`${experiment.name}\``, point && `at ${point}${others}`]
+      .filter(Boolean)
+      .join(', ');
+    const message = where === '' ? finding.message : `${finding.message} (${where})`;
+    const cause = experiment && { stops: experiment, related: [{ node, message: 'used here' }] };
     const fixes = withArguments(node, finding, catalog);
     const severity = finding.severity ?? 'error';
-    issues.push({ ...simpleError(finding.code, message, finding.hint, fixes), severity, spot: inBody ?? { node } });
+    issues.push({
+      ...simpleError(finding.code, message, finding.hint, fixes),
+      severity,
+      ...cause,
+      spot: inBody ? headOf(inBody) : { node },
+    });
   }
   return issues;
 }
+
+/** Of an `if`, only the condition is marked. */
+const headOf = (spot: Spot): Spot => (ast.isIf(spot.node) ? { node: spot.node.condition } : spot);
 
 /** A kind at one point, and what is wrong with it alone. */
 export interface CheckedKind extends KindPart {
@@ -216,14 +240,19 @@ function rangeFindings(descriptor: AnyDescriptor, at: KindPart, catalog: Catalog
 
 /**
  * Places a finding at the item of the `vary` list that causes it, otherwise at the argument, otherwise at the part of
- * the operation. A statement that exceeds a limit is marked itself.
+ * the operation. A statement that exceeds a limit, or whose shapes or values do not fit, is marked itself.
  */
 export function placed(finding: AdvisedFinding, at: Part | KindPart, pick: Pick, context: Context): Placed {
   const { node: part, expr } = at;
+  const isOfExperiment =
+    finding.code === 'method/shape' ||
+    (finding.code === 'body/value' && 'value' in at && at.value.category === 'problem');
   const isOfStatement =
-    'value' in at && !finding.param && [...LIMIT_CODES, UNUSED_COMPRESSION_CODE].includes(finding.code);
+    'value' in at &&
+    !finding.param &&
+    (isOfExperiment || [...LIMIT_CODES, UNUSED_COMPRESSION_CODE].includes(finding.code));
   const inBody = isOfStatement && finding.statement !== undefined && spotInBody(at.value, finding.statement, context);
-  if (inBody) return { finding, node: part, inBody };
+  if (inBody) return { finding, node: part, inBody, isOfExperiment };
   const item = expr.op === 'name' ? pick.nodes[expr.name] : undefined;
   const axis = expr.op === 'name' && item ? expr.name : undefined;
   const argument = argumentOf(item ?? part, finding, pick, context);

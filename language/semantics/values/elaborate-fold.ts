@@ -9,8 +9,10 @@ import { withDirection } from '../../../runtime/base/expr/with-direction.ts';
 import * as ast from '../../generated/ast.ts';
 import { BROKEN, type Context, type Elaborated, sourceText } from '../context.ts';
 import { axesOf, calleeName, findAxis } from '../expectation.ts';
+import { checkConstantArguments } from '../functions/check-constant-arguments.ts';
 import { usageOf } from '../functions/param-types.ts';
-import { simpleError } from '../issues.ts';
+import { signatureOfFold } from '../functions/signatures.ts';
+import { simpleError, unknownName } from '../issues.ts';
 import { namedAxis } from '../lines/named-axis.ts';
 import { referredName } from '../names/referred-name.ts';
 import { BOOLEAN, describeType, isNumber, PURE_NUMBER, UNKNOWN, unitOfType } from '../types.ts';
@@ -33,10 +35,21 @@ export function elaborateFold(node: ast.Call, fold: FoldInfo, context: Context):
   }
   if (fold.over === 'steps') return elaborateFirstStep(node, fold, context);
   const over = node.args.find((argument) => argument.name === 'over' && fold.over !== 'nothing');
+  const names = paramsOfFold(fold).map(({ name }) => name);
+  const unknown = node.args.find(({ name }) => name !== undefined && !names.includes(name));
+  if (unknown?.name) {
+    const issue = unknownName(`parameter of \`${fold.name}\` called`, unknown.name, names);
+    context.report({ ...issue, spot: { node: unknown, property: 'name' } });
+    return BROKEN;
+  }
   const [figure, ...rest] = node.args.filter((argument) => argument !== over);
   const { extraParams = [] } = fold;
   const expected = 1 + extraParams.length;
-  if (!figure || rest.length !== extraParams.length || [figure, ...rest].some((argument) => argument.name)) {
+  if (
+    !figure ||
+    rest.length !== extraParams.length ||
+    [figure, ...rest].some(({ name }, i) => name && name !== names[i])
+  ) {
     const usage = usageOf(
       fold.name,
       paramsOfFold(fold).filter(({ optional }) => !optional),
@@ -49,6 +62,12 @@ export function elaborateFold(node: ast.Call, fold: FoldInfo, context: Context):
   const target = elaborate(figure.value, context);
   const args = rest.map((argument, index) =>
     elaborateAs(argument.value, { type: PURE_NUMBER, what: `\`${extraParams[index].name}\`` }, context),
+  );
+  checkConstantArguments(
+    node,
+    signatureOfFold(fold),
+    [target, ...args].map(({ expr }) => expr),
+    context,
   );
   const axis = over ? namedAxis(over, context) : undefined;
   if (over && !axis) return BROKEN;
@@ -67,7 +86,7 @@ export function elaborateFold(node: ast.Call, fold: FoldInfo, context: Context):
  */
 function elaborateFirstStep(node: ast.Call, fold: FoldInfo, context: Context): Elaborated {
   const [argument, ...others] = node.args;
-  if (!argument || others.length > 0 || argument.name) {
+  if (!argument || others.length > 0 || (argument.name && argument.name !== paramsOfFold(fold)[0].name)) {
     const message = `\`${fold.name}\` takes one condition, found ${node.args.length} arguments`;
     const hint = `\`${fold.name}(figure <= value)\``;
     context.report({ ...simpleError('argument/count', message, hint), spot: { node } });

@@ -8,6 +8,8 @@ import type * as ast from '../../generated/ast.ts';
 import { elaborateFnCall } from '../bodies/elaborate-fn.ts';
 import type { GivenFunction } from '../bodies/given-names.ts';
 import { BROKEN, type Context, type Elaborated, sourceText } from '../context.ts';
+import { checkConstantArguments } from '../functions/check-constant-arguments.ts';
+import { orderedArguments } from '../functions/ordered-arguments.ts';
 import { typeOfFunctionParam, usageOf } from '../functions/param-types.ts';
 import { simpleError } from '../issues.ts';
 import { elaborateFn, imported } from '../names/elaborate-name.ts';
@@ -24,7 +26,7 @@ export function elaborateOwnFunction(node: ast.Call, declaration: ast.FnDeclarat
 /** Functions predefined in bodies of a category, such as `neighbors(r)`. */
 export function elaborateGivenFunction(node: ast.Call, fn: GivenFunction, context: Context): Elaborated {
   const { name, params } = fn;
-  const args = node.args.map((argument, i) => {
+  const args = orderedArguments(node, fn, context).map((argument, i) => {
     const type = params[i] ? typeOfFunctionParam(params[i]) : UNKNOWN;
     return elaborateAs(argument.value, { type, what: `\`${params[i]?.name ?? 'argument'}\` of \`${name}\`` }, context)
       .expr;
@@ -37,11 +39,15 @@ export function elaborateGivenFunction(node: ast.Call, fn: GivenFunction, contex
     });
     return { type: fn.gives, expr: undefined };
   }
+  checkConstantArguments(node, fn, args, context);
   return { type: fn.gives, expr: args.every(isDefined) ? { op: 'call', fn: name, args } : undefined };
 }
 
 export function elaborateFunction(node: ast.Call, fn: FunctionInfo, context: Context): Elaborated {
-  const args = node.args.map((argument) => ({ node: argument.value, ...elaborate(argument.value, context) }));
+  const args = orderedArguments(node, fn, context).map((argument) => ({
+    node: argument.value,
+    ...elaborate(argument.value, context),
+  }));
   const count = fn.params.length;
   const isVariadic = fn.params.some((param) => param.isVariadic);
   if (isVariadic ? args.length < count : args.length !== count) {
@@ -57,6 +63,12 @@ export function elaborateFunction(node: ast.Call, fn: FunctionInfo, context: Con
   }
   if (args.some(({ type }) => type.is === 'unknown')) return BROKEN;
   if (fn.ofList) return elaborateListFunction(fn, args, context);
+  checkConstantArguments(
+    node,
+    fn,
+    args.map(({ expr }) => expr),
+    context,
+  );
   const first = args[0].type;
   if (args.some(({ type }) => type.is === 'vector')) {
     const wrong = args.find(({ type }) => type.is !== 'vector' && !isPureNumber(type));

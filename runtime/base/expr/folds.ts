@@ -22,6 +22,8 @@ export interface FoldInfo {
   readonly extraParams?: readonly FunctionParam[];
   /** Dimension of the result. `same`: that of the folded values. `axis`: that of the axis. `number`: a plain number. */
   readonly gives: 'same' | 'axis' | 'number';
+  /** Whether it says nothing about a single value. */
+  readonly needsSeveral?: true;
   /** Whether the axis values must be numbers. */
   readonly needsPlaces?: boolean;
   /** `values[i]` belongs to `places[i]`, an axis value or the index of a repeat. Never empty. */
@@ -45,6 +47,7 @@ export const FOLDS: readonly FoldInfo[] = [
   },
   {
     name: 'std',
+    needsSeveral: true,
     doc: 'The sample standard deviation (n - 1); 0 for a single value.',
     over: 'both',
     gives: 'same',
@@ -52,6 +55,7 @@ export const FOLDS: readonly FoldInfo[] = [
   },
   {
     name: 'ci95',
+    needsSeveral: true,
     doc: "Half the width of the 95 % confidence interval of the mean (Student's t): `mean(error) + ci95(error)` is its upper end. No value for a single run.",
     over: 'both',
     gives: 'same',
@@ -95,6 +99,7 @@ export const FOLDS: readonly FoldInfo[] = [
   },
   {
     name: 'slope',
+    needsSeveral: true,
     doc: 'The exponent of a power law: the least-squares slope of log(metric) against log(axis). Both must be positive.',
     over: 'axis',
     gives: 'number',

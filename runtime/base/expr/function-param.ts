@@ -1,5 +1,7 @@
 /** A parameter of a built-in function. Checks, completion, signature help, hover and the reference derive from it. */
+
 import type { Param } from '../../api/descriptor.ts';
+import type { Finding } from '../../api/issue.ts';
 
 /** The types that parameters of kinds have too, with the same ranges. */
 const SCALAR_TYPES = ['count', 'real', 'fraction', 'time', 'boolean', 'choice', 'axis'] as const;
@@ -24,6 +26,14 @@ export interface FunctionParam extends Pick<Param, 'doc' | 'min' | 'max' | 'choi
   readonly isVariadic?: true;
   /** What to write instead of a value outside the range. */
   readonly rangeHint?: string;
+}
+
+export interface Signature {
+  readonly name: string;
+  readonly doc: string;
+  readonly params: readonly FunctionParam[];
+  /** Finds arguments that contradict each other. Those that are not known before the run are `undefined`. */
+  readonly checkTogether?: (args: never) => Pick<Finding, 'message' | 'hint' | 'param'> | undefined;
 }
 
 /** The equivalent parameter of a kind, for its range; `undefined` if kinds have no such type. */

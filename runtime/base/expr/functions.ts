@@ -1,15 +1,12 @@
 /** Functions in expressions. Evaluation, differentiation, type checks, completion and hover use this table. */
 
 import type { Value } from '../../api/expr.ts';
-import type { FunctionParam } from './function-param.ts';
+import type { FunctionParam, Signature } from './function-param.ts';
 import { sameValue } from './same-value.ts';
 
 type PartialDerivative = (result: number, ...args: number[]) => number;
 
-export interface FunctionInfo {
-  readonly name: string;
-  readonly params: readonly FunctionParam[];
-  readonly doc: string;
+export interface FunctionInfo extends Signature {
   /**
    * The rule for dimensions. `same` needs equal dimensions and keeps them, `number` needs plain numbers, `root` halves
    * the exponents. For functions of a list, it is the type of the result: an `item`, a `count`, or a condition
@@ -72,6 +69,11 @@ export const FUNCTIONS: readonly FunctionInfo[] = [
     ],
     dimensions: 'same',
     doc: 'x, clamped to the range from `low` to `high`.',
+    checkTogether([, low, high]: unknown[]) {
+      if (typeof low !== 'number' || typeof high !== 'number' || !(low > high)) return undefined;
+      const message = `\`low\` of \`clip\` must be at most \`high\`, found ${low} and ${high}`;
+      return { message, hint: 'the result is always `high`; write `clip(x, low, high)`', param: 'low' };
+    },
     apply: (x, low, high) => Math.min(Math.max(x, low), high),
     derivative: ofSelection,
     time: 6,

@@ -53,6 +53,7 @@ optimizer writtenAdPsgd(lr: positive) {
     ...factsOfRule(lr),
     // A step applies the gradient of a single worker, and the number of workers is only known in the run.
     effectiveStep: null,
+    hasFlowTime: typeof lr === 'number',
     talks: 'neighbours',
     exchanges: 0,
     meets: true,

@@ -99,7 +99,7 @@ optimizer randomTimes(smoothness: positive, strongConvexity: positive) {
       doc: 'Part of the guarantee on the loss in the strongly convex regime that comes from noise at the solution, sigma^2 / sqrt(mu L). No value in other regimes.',
     },
   ],
-  facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),
+  facts: () => ({ effectiveStep: null, hasFlowTime: true, accepts: ['minimum'] }),
   bounds: (problem, values) => {
     const { regime } = values;
     const gains = gainsOf(constantsOf(problem, values), regime);

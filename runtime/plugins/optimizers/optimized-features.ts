@@ -141,6 +141,7 @@ optimizer leverageFeatures(features: count, epsilon: positive = 0.001, regulariz
   metrics: FEATURE_METRICS,
   facts: () => ({
     effectiveStep: null,
+    hasFlowTime: true,
     accepts: ['minimum'],
     needs: ['grid'],
     // The error of the kernel multiplies matrices of all points of the grid by some dozen vectors.

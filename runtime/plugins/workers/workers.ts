@@ -21,7 +21,7 @@ import { checkTime } from './workers/check-time.ts';
 import { compressionTimesOf, messagesOf, NO_COMPRESSOR, notesOnCompression } from './workers/compression.ts';
 import { paceOf } from './workers/pace.ts';
 import { workloadOf } from './workers/sending.ts';
-import { unusedSettings } from './workers/unused-settings.ts';
+import { unusedSettings, workOf } from './workers/unused-settings.ts';
 import { updateTimer } from './workers/update-time.ts';
 
 export const workers = defineWorkers({
@@ -366,6 +366,8 @@ without compression. The times of the slowest of n workers, of backup workers, o
         );
       },
       unusedSettings: (run): readonly UnusedSetting[] => unusedSettings({ ...values, nCorrupted }, workers.params, run),
+      takesTime: (problem) => rule.waitsFor === 'nobody' || workOf(values, problem).takesTime,
+      hasPrice: values.price > 0 || values.site !== undefined,
       notes: notesOnCompression(values),
       timesUpdates: (problem) => updateTimer(values, problem) !== undefined,
       changes: values.compressor.descriptor.stages !== undefined,
@@ -493,6 +495,7 @@ function checkCorruption(values: Corruption): readonly Finding[] {
         severity: 'warning',
         message: `an attack needs at least one corrupted worker, found ${found}`,
         hint: `\`corrupted\` is rounded down; write \`corrupted: ${Math.ceil(100 / count)}%\` or more`,
+        isBaseline: corrupted === 0,
         param: 'corrupted',
       },
     ];
@@ -504,6 +507,7 @@ function checkCorruption(values: Corruption): readonly Finding[] {
         severity: 'warning',
         message: `corrupted workers have no effect without an attack, found ${nCorrupted} of them`,
         hint: 'add an `attack`',
+        isBaseline: true,
         param: 'corrupted',
       },
     ];

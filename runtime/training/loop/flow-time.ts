@@ -24,7 +24,7 @@ export function flowTimeOf({ effectiveStep }: Pick<OptimizerFacts, 'effectiveSte
 }
 
 /** The schedule of the first optimizer among the parameters, which makes the steps, as in `diloco(sgd(...), ...)`; otherwise the own one. */
-function scheduleOf(values: Values): BoundKind<ScheduleDescriptor> | undefined {
+export function scheduleOf(values: Values): BoundKind<ScheduleDescriptor> | undefined {
   const inner = Object.values(values).find((value) => isBound(value, 'optimizer'));
   if (inner) return scheduleOf((inner as BoundKind).values);
   // A schedule under another name can change something else, such as a period.

@@ -6,6 +6,7 @@ export const ACCURACY_METRICS = [
   {
     name: 'accuracy',
     unit: '',
+    needs: ['classes'],
     better: 'higher',
     fold: 'last',
     doc: 'Fraction of the training samples that are classified correctly.',
@@ -13,6 +14,7 @@ export const ACCURACY_METRICS = [
   {
     name: 'testAccuracy',
     unit: '',
+    needs: ['classes'],
     better: 'higher',
     fold: 'last',
     doc: 'Fraction of the test samples that are classified correctly.',

@@ -35,10 +35,11 @@ ${experiment('allreduce 1 MB on ring(4, bandwidth: 16 GB/s) using mine')}`;
 type Case = readonly [place: (text: string) => string, wrong: string, right: string];
 
 const CERTAIN: readonly Case[] = [
-  [loss, '(sign(x) - x).detach()', 'stopGradient((sign(x) - x))'],
+  [loss, '(sign(x) - x).detach()', 'stopGradient(sign(x) - x)'],
   [loss, 'x.data', 'stopGradient(x)'],
   [loss, 'norm(x).item()', 'stopGradient(norm(x))'],
-  [value, 'g.detach()', 'g'],
+  [value, '(g + x).detach()', '(g + x)'],
+  [value, 'np.square((g + x))', '((g + x) ^ 2)'],
   [value, 'all_reduce(g) / workers', '(workers * average(g)) / workers'],
   [value, 'clamp(g, max: 1, min: -1)', 'clip(g, -1, 1)'],
   [value, 'g.clamp(max: 1)', 'min(g, 1)'],

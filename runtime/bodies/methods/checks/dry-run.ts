@@ -3,9 +3,11 @@
  * step. It tells before a run which messages and products there are, how large a compressed vector is, and what
  * cannot work.
  */
+
 import type { BoundKind } from '../../../api/descriptor.ts';
 import type { Expr } from '../../../api/expr.ts';
 import type { Layer } from '../../../api/problem.ts';
+import type { KnownValue } from '../../../base/expr/check-arguments.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { type Compiled, compile, createSlots, slotOf } from '../../compile-expr.ts';
 import { BodyError, createInterpreter, type Frame, spend } from '../../interpreter.ts';
@@ -14,9 +16,10 @@ import { variablesIn } from '../reads.ts';
 import { shapeOfLayer } from '../run/compile-each.ts';
 import { isMultiple } from '../run/compile-set.ts';
 import type { KindOf, Values } from '../run/machine.ts';
-import { commonShape, haveSameShape, type Shape, shapeText } from '../tensor.ts';
+import { commonShape, haveSameShape, shapeText } from '../tensor.ts';
 import type { Around, Part } from '../words/word.ts';
 import { type Outline, outlineOfCall } from '../words/word.ts';
+import { appendedTo, hasUnknownItems, mapShapes, outlineOfListCall, withItemSet } from './known-lists.ts';
 
 export interface DrySetting {
   readonly program: Program;
@@ -30,28 +33,41 @@ export interface DrySetting {
   readonly problem?: Around['problem'];
   /** `isCertain` is false under a condition that is not known. Unknown arguments are `undefined`. */
   readonly onCall?: (call: InstructionOf<'call'>, args: readonly unknown[], isCertain: boolean) => void;
+  /** The shape of `x`, if it is not a vector of `dimension` components. */
+  readonly part?: Part;
+  /** With it, the run also follows lists and the shape of `result`. */
+  readonly inspector?: Inspector;
+}
+
+export interface Inspector {
+  /** Called before each instruction. It can throw an `EvaluationError`, as if the instruction had failed. */
+  visit(instruction: Instruction, known: KnownValue, isCertain: boolean): void;
+  /** Called for an instruction that fails under a condition that is not known. */
+  mayFail(instruction: Instruction, error: EvaluationError): void;
 }
 
 export interface DryRun {
   /**
    * `undefined` stands for any step, in which the numbers in states are unknown too.
+   * The states in `unknownStates` are unknown in this step, as after steps that were skipped.
    * @throws BodyError for what is certain to fail, or with the code `body/endless` if the budget is spent.
    */
-  step(step: number | undefined): void;
+  step(step: number | undefined, unknownStates?: ReadonlySet<Variable>): void;
   /** The number in a predefined variable, if it is known. */
   input(name: string): unknown;
 }
 
 /** `most`: instructions in all steps together. */
 export function createDryRun(setting: DrySetting, most = 200_000): DryRun {
-  const { program, kindOf, values, dimension, layers, nWorkers, worker, problem, onCall } = setting;
+  const { program, kindOf, values, dimension, layers, nWorkers, worker, problem, onCall, inspector } = setting;
   const { variables, inputs } = program;
   const slots = createSlots();
   const interpreter = createInterpreter(most);
   const slot = ({ name }: Variable): number => slotOf(slots, name);
   const frame: Frame = [];
   let isAnyStep = false;
-  let part: Part = { index: 0, rows: dimension, columns: 1 };
+  let forgotten: ReadonlySet<Variable> | undefined;
+  let part: Part = setting.part ?? { index: 0, rows: dimension, columns: 1 };
   const compiled = new Map<Expr, { readonly reads: readonly Variable[]; compute?: Compiled }>();
   /** The states of each layer. */
   const kept = new Map<Instruction, unknown[][]>();
@@ -71,18 +87,31 @@ export function createDryRun(setting: DrySetting, most = 200_000): DryRun {
   function plainValue(expr: Expr): unknown {
     const entry = entryOf(expr);
     if (entry.reads.some((one) => one.form !== 'plain' || frame[slot(one)] === undefined)) return undefined;
+    if (inspector && entry.reads.some((one) => hasUnknownItems(frame[slot(one)]))) return undefined;
     entry.compute ??= compile(expr, slots, { interpreter, functions: {}, kindOf });
     return entry.compute(frame);
   }
 
+  function known(expr: Expr): unknown {
+    const variable = expr.op === 'name' && variables.get(expr.name);
+    if (variable) return frame[slot(variable)];
+    try {
+      return plainValue(expr);
+    } catch (error) {
+      if (error instanceof EvaluationError) return undefined;
+      throw error;
+    }
+  }
+
   function outlineOf({ target, value, declares }: InstructionOf<'set'>): Outline | undefined {
     const before = frame[slot(target)] as Outline | undefined;
+    const isFixed = target === inputs.get('x') || (inspector !== undefined && target === inputs.get('result'));
     const vectors = entryOf(value).reads.filter(({ form }) => form === 'vector');
     if (vectors.length === 0) return declares ? part : before && { rows: before.rows, columns: before.columns };
     const operands = vectors.map((one) => frame[slot(one)] as Outline | undefined);
-    if (!operands.every((one) => one !== undefined)) return target === inputs.get('x') ? before : undefined;
+    if (!operands.every((one) => one !== undefined)) return isFixed ? before : undefined;
     const { rows, columns } = commonShape(operands);
-    if (target === inputs.get('x') && before && !haveSameShape(before, { rows, columns })) {
+    if (isFixed && before && !haveSameShape(before, { rows, columns })) {
       throw new EvaluationError(`expected ${shapeText(before)}, found ${shapeText({ rows, columns })}`);
     }
     const hasVector = (expr: Expr): boolean => entryOf(expr).reads.some(({ form }) => form === 'vector');
@@ -105,13 +134,19 @@ export function createDryRun(setting: DrySetting, most = 200_000): DryRun {
   }
 
   function runEach(each: InstructionOf<'each'>, isCertain: boolean): void {
-    const [whole, outer] = [part, each.outer.map((one) => frame[slot(one)] as Shape | undefined)];
+    const [whole, outer] = [part, each.outer.map((one) => frame[slot(one)])];
+    // What a layer assigns to a vector of another length can have any shape afterwards.
+    const assigned = inspector ? allIn(each.body).flatMap(variablesSetBy) : [];
+    for (const [k, one] of each.outer.entries()) {
+      if (assigned.includes(one))
+        outer[k] = mapShapes(outer[k], (shape) => (haveSameShape(shape, whole) ? shape : undefined));
+    }
     const states = kept.get(each) ?? layers.map(() => []);
     kept.set(each, states);
     for (const [index, layer] of layers.entries()) {
       part = shapeOfLayer(layer, index);
       for (const [k, one] of each.outer.entries()) {
-        frame[slot(one)] = outer[k] && haveSameShape(outer[k], whole) ? part : outer[k];
+        frame[slot(one)] = mapShapes(outer[k], (shape) => (haveSameShape(shape, whole) ? part : shape));
       }
       for (const [k, one] of each.states.entries()) frame[slot(one)] = states[index][k];
       run(each.body, isCertain);
@@ -121,7 +156,25 @@ export function createDryRun(setting: DrySetting, most = 200_000): DryRun {
     for (const [k, one] of each.outer.entries()) frame[slot(one)] = outer[k];
   }
 
+  /** Returns whether the instruction is one on lists. */
+  function runOnLists(one: Instruction): boolean {
+    if (!('target' in one)) return false;
+    const target = slot(one.target);
+    if (one.do === 'append') frame[target] = one.value ? appendedTo(frame[target], frame[slot(one.value)]) : [];
+    else if (one.do === 'setItem')
+      frame[target] = withItemSet(frame[target], one.indices.map(known), frame[slot(one.value)]);
+    else if (one.do === 'set' && one.target.form !== 'vector' && one.value.op === 'name')
+      frame[target] = known(one.value);
+    else if (one.do === 'call' && one.args.some(({ form }) => form === 'vectors')) {
+      const args = one.args.map((arg) => frame[slot(arg)]);
+      frame[target] = outlineOfListCall(one, args, { part, dimension, layers, nWorkers, worker, problem });
+    } else return false;
+    return true;
+  }
+
   function runOne(one: Instruction, isCertain: boolean): void {
+    inspector?.visit(one, known, isCertain);
+    if (inspector && runOnLists(one)) return;
     if (one.do === 'set') {
       frame[slot(one.target)] = one.target.form === 'vector' ? outlineOf(one) : plainValue(one.value);
     } else if (one.do === 'call') {
@@ -155,9 +208,13 @@ export function createDryRun(setting: DrySetting, most = 200_000): DryRun {
     } else if (one.do === 'once') {
       if (!frame[slot(one.begun)]) run(one.body, isCertain);
       frame[slot(one.begun)] = true;
-      if (isAnyStep && one.target.form === 'plain') frame[slot(one.target)] = undefined;
+      if ((isAnyStep && one.target.form === 'plain') || forgotten?.has(one.target)) frame[slot(one.target)] = undefined;
     } else if (one.do === 'each') {
       if (one.part === 'layer') runEach(one, isCertain);
+      else if (inspector) {
+        for (const variable of allIn(one.body).flatMap(variablesSetBy))
+          if (variable !== inputs.get('x')) frame[slot(variable)] = undefined;
+      }
     } else if (one.do === 'require') {
       if (isCertain && plainValue(one.condition) === false) throw new BodyError('body/require', one.at, one.message);
     } else if (one.do === 'append' && one.target.form === 'plain') {
@@ -177,23 +234,26 @@ export function createDryRun(setting: DrySetting, most = 200_000): DryRun {
       } catch (error) {
         if (!(error instanceof EvaluationError)) throw error;
         if (isCertain) throw new BodyError('method/shape', one.at, error.message, undefined, { cause: error });
+        inspector?.mayFail(one, error);
         if ('target' in one) frame[slot(one.target)] = undefined;
       }
     }
   }
 
   return {
-    step(step) {
+    step(step, unknownStates) {
+      forgotten = unknownStates;
       isAnyStep = step === undefined;
       setInput('step', step);
       setInput('bits', 0);
+      if (inputs.get('result')?.form === 'plain') setInput('result', 1);
       run(program.instructions, true);
     },
     input: (name) => frame[slot(inputs.get(name) as Variable)],
   };
 }
 
-const variablesSetBy = (one: Instruction): readonly Variable[] =>
+export const variablesSetBy = (one: Instruction): readonly Variable[] =>
   one.do === 'once' ? [one.target, one.begun] : 'target' in one ? [one.target] : [];
 
 /** Under an unknown condition, the other branch still needs the old list. */

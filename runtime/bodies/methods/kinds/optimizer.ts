@@ -95,6 +95,7 @@ function factsOf(checked: CheckedBody, values: Values, kindOf: KindOf): Optimize
       accepts: ROLES,
       talks: 'neighbours',
       meets: true,
+      hasFlowTime: !meetsAfterGradients(program),
       sendsItself: true,
       reductions: 0,
       exchanges: 0,
@@ -169,7 +170,8 @@ function checkOn(
 ): readonly Finding[] {
   const dry = createDryRun({
     ...{ program, kindOf, values, dimension: problem.dimension, layers: layersOf(problem), nWorkers, problem },
-    onCall: ({ word }, args) => word.check?.(args as never, nWorkers),
+    // Groups must fit in every step. `trace-body.ts` checks the other arguments.
+    onCall: ({ word }, args) => word.aggregates && word.check?.(args as never, nWorkers),
   });
   try {
     dry.step(0);

@@ -55,6 +55,12 @@ export const WRITTEN_PROBLEM_METRICS: readonly ProblemMetric[] = [
 
 type Functions = Pick<ProblemDescriptor, 'params' | 'metrics' | 'check' | 'facts' | 'build'>;
 
+/** Whether the loss reads samples of a data set. */
+export const drawsBatches = (body: Body): boolean =>
+  callsIn(checkedBody(body).program.instructions.filter((one) => one.do !== 'once')).some(({ word }) =>
+    word.params.some(({ name }) => name === 'batch'),
+  );
+
 export function problemFunctions(body: Body, kindOf: KindOf): Functions {
   const checked = checkedBody(body);
   const { instructions } = checked.program;
@@ -63,7 +69,7 @@ export function problemFunctions(body: Body, kindOf: KindOf): Functions {
   const differs = calls.some(
     ({ word, source }) => word.needsWorkers || (word.isRandom && constantsOf(word, source).shared !== true),
   );
-  const hasSamples = calls.some(({ word }) => word.params.some(({ name }) => name === 'batch'));
+  const hasSamples = drawsBatches(body);
   const maximizes = maximizingLayers(body);
   const known = new WeakMap<Values, readonly Layer[]>();
   const layersOf = (values: Values): readonly Layer[] => {

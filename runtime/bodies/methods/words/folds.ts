@@ -13,6 +13,7 @@ import {
   createTensor,
   isTensor,
   reshape,
+  type Shape,
   shapeText,
   type Tensor,
 } from '../tensor.ts';
@@ -242,9 +243,10 @@ export const FOLD_WORDS: readonly Word[] = [
     ],
     gives: 'number',
     start: () => (a: Tensor, b: Tensor) => {
-      if (a.data.length === b.data.length) return dot(a.data, b.data);
-      throw new EvaluationError(`\`dot\` takes equal shapes, found ${shapeText(a)} and ${shapeText(b)}`);
+      checkDot(a, b);
+      return dot(a.data, b.data);
     },
+    check: ([a, b]: [Outline?, Outline?]) => a && b && checkDot(a, b),
     ofPacked: ([a, b], results) => dotsOfPacked(a, b, results),
     back: ([by], args: Tensor[], into) => {
       for (const [k, sum] of into.entries()) {
@@ -287,6 +289,8 @@ export const FOLD_WORDS: readonly Word[] = [
     doc: 'The value of one worker among gathered values. It sends nothing.',
     params: [GATHERED, WORKER_PARAM],
     gives: 'same',
+    check: ([all, worker]: unknown[], nWorkers) =>
+      checkIndex(Array.isArray(all) ? all.length : nWorkers, worker, 'a worker'),
     time: (_, { size }) => size,
     start() {
       const out = createTensor();
@@ -302,6 +306,16 @@ export const FOLD_WORDS: readonly Word[] = [
 export function itemOf<T>(items: ArrayLike<T>, index: number, what = 'an index'): T {
   if (Number.isInteger(index) && index >= 0 && index < items.length) return items[index];
   throw new EvaluationError(`expected ${what} in 0 .. ${items.length - 1}, found ${index}`);
+}
+
+/** For the checker, which may know neither the length nor the index. */
+export function checkIndex(length: number | undefined, index: unknown, what?: string): void {
+  if (length !== undefined && typeof index === 'number') itemOf({ length }, index, what);
+}
+
+function checkDot(a: Shape, b: Shape): void {
+  if (a.rows * a.columns === b.rows * b.columns) return;
+  throw new EvaluationError(`\`dot\` takes equal shapes, found ${shapeText(a)} and ${shapeText(b)}`);
 }
 
 function dot(a: Float64Array, b: Float64Array): number {

@@ -73,7 +73,7 @@ function areEqual(a: unknown, b: unknown): boolean {
 }
 
 /** Arguments that a body computes were not known to the checker. */
-function checkValues({ descriptor, values, label }: BoundKind): void {
+export function checkValues({ descriptor, values, label }: BoundKind): void {
   for (const [name, value] of Object.entries(values)) {
     const problem = typeof value === 'number' && checkParamValue(descriptor.params[name], value);
     if (problem) throw new EvaluationError(`\`${name}\` of \`${label}\` ${problem}`);
@@ -124,6 +124,11 @@ function innerRun({ host, worker, isOwn }: Site, kind: Optimizer, x: Tensor, gra
   return run;
 }
 
+function checkGradient(x: Shape, gradient: Shape): void {
+  if (haveSameShape(x, gradient)) return;
+  throw new EvaluationError(`expected equal shapes, found ${shapeText(x)} and ${shapeText(gradient)}`);
+}
+
 /** The components that are not 0 for all workers, if these are some, and at most half. */
 function fewUsed(all: readonly Tensor[]): readonly number[] | undefined {
   const { length } = all[0].data;
@@ -140,6 +145,7 @@ export const KIND_CALLS: readonly Word[] = [
   {
     name: callOf('optimizer'),
     calls: 'optimizer',
+    check: ([, x, gradient]: (Outline | undefined)[]) => x && gradient && checkGradient(x, gradient),
     shown: 'an optimizer',
     doc: 'The point after one step of this optimizer from `point`, with this gradient. Its `step` counts the calls.',
     params: [
@@ -169,9 +175,7 @@ export const KIND_CALLS: readonly Word[] = [
         return { run, out: tensorOn(run.x, x.rows, x.columns) };
       });
       return (kind: Optimizer, x: Tensor, given: Tensor) => {
-        if (!haveSameShape(x, given)) {
-          throw new EvaluationError(`expected equal shapes, found ${shapeText(x)} and ${shapeText(given)}`);
-        }
+        checkGradient(x, given);
         gradient = given;
         const { run, out } = runOf(kind, x);
         run.x.set(x.data);

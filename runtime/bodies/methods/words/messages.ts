@@ -6,7 +6,7 @@ import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { type Mixing, metropolisMixing, mix } from '../../../training/methods/gossip/mixing.ts';
 import { markPacked } from '../packed.ts';
 import { checkAmong, startAverage } from './average.ts';
-import { itemOf } from './folds.ts';
+import { checkIndex, itemOf } from './folds.ts';
 import { type Outbox, sendingCall } from './outbox.ts';
 import { trainingOf } from './training.ts';
 import { type Host, SENT_PARAM, type Word } from './word.ts';
@@ -62,7 +62,7 @@ export const AVERAGE: Word = {
   ],
   sends: 'average',
   aggregates: true,
-  check: ([, among]: unknown[], nWorkers) => checkAmong(among, nWorkers),
+  check: ([, among]: unknown[], nWorkers) => nWorkers && checkAmong(among, nWorkers),
   place: ({ among, group, only }) => (among === 0 && group === 0 && only === 1 ? 'common' : 'own'),
   startAll: startAverage,
 };
@@ -203,6 +203,7 @@ export const MESSAGE_WORDS: readonly Word[] = [
     ...SENDS,
     name: 'receive',
     isPointToPoint: true,
+    check: ([, from]: unknown[], nWorkers) => checkIndex(nWorkers, from, 'a worker'),
     doc: 'The value that the worker `from` has. Each worker gets one message, over the path between the two, or none from itself.',
     params: [SENT_PARAM, { name: 'from', takes: 'count', doc: 'The index of the sender, below `workers`.' }],
     sends: 'neighbours',

@@ -4,7 +4,7 @@ import type { RandomStream } from '../../../api/random.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { cumulatedOf, drawIndex } from '../../../training/methods/data/draw-index.ts';
 import { createTensor, reshape, type Tensor } from '../tensor.ts';
-import { givenShape, SHAPE_PARAMS, shaped } from './vectors.ts';
+import { checkShapeArguments, givenShape, SHAPE_PARAMS, shaped } from './vectors.ts';
 import { type Outline, type Site, sized, type Word, type WordParam } from './word.ts';
 
 const OPTIONS: readonly WordParam[] = [
@@ -37,6 +37,7 @@ const ofComponents = (name: 'normal' | 'uniform', what: string): Word => ({
   params: [...SHAPE_PARAMS, ...OPTIONS],
   gives: 'vector',
   shape: givenShape,
+  checkTogether: checkShapeArguments,
   time: ([, , , isFixed]: unknown[], { size }) => (isFixed ? 0 : 10 * size),
   start(site) {
     const out = createTensor();

@@ -2,7 +2,7 @@
 import type { Setting } from '../../../api/method.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { dataSmoothness } from '../../../training/objective/smoothness.ts';
-import { itemOf } from './folds.ts';
+import { checkIndex, itemOf } from './folds.ts';
 import { trainingOf } from './training.ts';
 import { WORKER_PARAM, type Word } from './word.ts';
 
@@ -41,6 +41,7 @@ function constantWords(
       name: `${name}Of`,
       doc: `The \`${name}\` on the samples of one worker. It sends nothing.`,
       params: [WORKER_PARAM],
+      check: ([worker]: unknown[], nWorkers) => checkIndex(nWorkers, worker, 'a worker'),
     },
   ];
 }

@@ -3,7 +3,7 @@ import { isOnDevice, toHost } from '../../../api/device/vectors.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { countKept, topKIndices } from '../../../training/methods/largest.ts';
 import { copyInto, createTensor, reshape, type Shape, shapeText, type Tensor } from '../tensor.ts';
-import { itemOf } from './folds.ts';
+import { checkIndex, itemOf } from './folds.ts';
 import {
   type Host,
   type Outline,
@@ -21,6 +21,12 @@ export const SHAPE_PARAMS: readonly WordParam[] = [
   { name: 'rows', takes: 'count', default: 0, doc: 'The number of rows; 0 stands for the shape of `x`.' },
   { name: 'columns', takes: 'count', default: 1, min: 1, doc: 'The number of columns, if `rows` is given.' },
 ];
+
+/** The `checkTogether` of primitives with `SHAPE_PARAMS`. */
+export const checkShapeArguments: Word['checkTogether'] = ([rows, columns]: [number?, number?]) =>
+  rows === 0 && columns !== 1
+    ? { message: 'the arguments are `rows` and `columns`, and `columns` is ignored if `rows` is 0', param: 'columns' }
+    : undefined;
 
 export const shaped = (out: Tensor, { part }: Host, rows: number, columns: number): Float64Array =>
   rows === 0 ? reshape(out, part.rows, part.columns) : reshape(out, rows, columns);
@@ -49,6 +55,14 @@ function placeOf({ data, rows, columns }: Tensor, i: number, j?: number): number
   return j === undefined ? i : i * columns + j;
 }
 
+function checkElement(v: Outline | undefined, indices: readonly unknown[]): void {
+  if (indices.length === 1) checkIndex(v && v.rows * v.columns, indices[0]);
+  else {
+    checkIndex(v?.rows, indices[0], 'a row');
+    checkIndex(v?.columns, indices[1], 'a column');
+  }
+}
+
 function elementOf(v: Tensor, i: number, j?: number): number {
   const place = placeOf(v, i, j);
   return isOnDevice(v.data) ? toHost(v.data.subarray(place, place + 1))[0] : v.data[place];
@@ -58,6 +72,7 @@ function elementOf(v: Tensor, i: number, j?: number): number {
 export const COMPONENT: Word = {
   name: 'component',
   selectsElement: true,
+  check: ([v, ...indices]: [Outline?, ...unknown[]]) => checkElement(v, indices),
   shown: '[…]',
   doc: 'A component of a vector.',
   params: [VECTOR_PARAM],
@@ -80,6 +95,7 @@ export function setElement(v: Tensor, value: number, i: number, j?: number): voi
 export const WITH_COMPONENT: Word = {
   name: 'with component',
   replacesElement: true,
+  check: ([v, , ...indices]: [Outline?, ...unknown[]]) => checkElement(v, indices),
   shown: '[…] =',
   doc: 'A copy of a vector with one component replaced.',
   params: [VECTOR_PARAM],
@@ -98,6 +114,7 @@ export const WITH_COMPONENT: Word = {
 export const ITEM: Word = {
   name: 'item',
   selectsItem: true,
+  check: ([list, index]: [unknown[]?, number?]) => checkIndex(list?.length, index),
   shown: '[…]',
   doc: 'An item of a list of vectors.',
   params: [VECTOR_PARAM],
@@ -164,6 +181,7 @@ export const VECTOR_WORDS: readonly Word[] = [
     params: SHAPE_PARAMS,
     gives: 'vector',
     shape: givenShape,
+    checkTogether: checkShapeArguments,
     start: writing((out, host, rows: number, columns: number) => shaped(out, host, rows, columns).fill(0)),
   },
   {

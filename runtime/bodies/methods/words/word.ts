@@ -7,7 +7,7 @@ import type { Setting } from '../../../api/method.ts';
 import type { OracleName } from '../../../api/oracles.ts';
 import type { GradientOrigin, Layer, ProblemFacts } from '../../../api/problem.ts';
 import type { RandomStream } from '../../../api/random.ts';
-import type { FunctionParam } from '../../../base/expr/function-param.ts';
+import type { FunctionParam, Signature } from '../../../base/expr/function-param.ts';
 import type { Shape, Tensor } from '../tensor.ts';
 import type { Batch, Data } from './samples.ts';
 
@@ -113,12 +113,11 @@ export interface CallSize extends Pick<Host, 'nWorkers' | 'dimension' | 'layers'
 /** The unit of `stepWork` and `gradientWork`. */
 export const NANOSECONDS_PER_WORK = 10;
 
-export interface Word {
+export interface Word extends Signature {
   /** Its name in plans. */
   readonly name: string;
   /** How it is written, if not by its name. */
   readonly shown?: string;
-  readonly doc: string;
   readonly params: readonly WordParam[];
   /** `same`: a vector or a number, like the first argument. */
   readonly gives: 'vector' | 'number' | 'same';
@@ -184,7 +183,7 @@ export interface Word {
   /** Whether its result has the columns of all its arguments. */
   readonly concatenates?: true;
   /** For the checker: throws what a run would throw for these arguments, which are as for `shape`. */
-  readonly check?: (args: never, nWorkers: number) => void;
+  readonly check?: (args: never, nWorkers: number | undefined) => void;
   /** A matmul of its two arguments takes simulated time. The results name a decomposition as not timed. */
   readonly acceleratorWork?: 'matmul' | 'decomposition';
   /** Whether it takes the time of a gradient. */

@@ -4,6 +4,7 @@ import type { NetworkShape } from '../../../api/network.ts';
 
 export const edgeGossipFacts = (isAccelerated: boolean): OptimizerFacts => ({
   effectiveStep: null,
+  hasFlowTime: true,
   talks: 'neighbours',
   exchanges: 0,
   accepts: ['consensus'],

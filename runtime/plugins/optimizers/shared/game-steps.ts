@@ -52,6 +52,7 @@ export function checkGameStep(lr: number, bound: number | null, hint: string): r
     {
       ...shared,
       message,
+      stepRatio: lr / bound,
       hint: `this is the stability limit of the linearized method; try \`lr: ${formatBelow(bound / 2)}\``,
     },
   ];

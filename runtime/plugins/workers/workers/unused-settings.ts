@@ -27,15 +27,22 @@ export function unusedSettings(values: Settings, params: Params, run: RunContext
   return [...found.values()];
 }
 
+/** What takes simulated time on a worker. */
+export function workOf(values: Omit<Settings, 'nCorrupted'>, problem: RunContext['problem']) {
+  const { computeTime, gradient, accelerator } = values;
+  const timesLayers = gradient === 0 && problem.works !== undefined;
+  const computes = computeTime !== 0 || typeof gradient === 'object' || (timesLayers && accelerator !== undefined);
+  const takesTime = computes || compressionTimesOf(values).some(({ time }) => time > 0);
+  return { timesLayers, computes, takesTime };
+}
+
 function rulesOfTime(values: Settings, { problem, optimizer, hasNetwork, overlaps }: RunContext): readonly Rule[] {
-  const { count, barrier, computeTime, gradient, accelerator, stragglers, nCorrupted, checkpointEvery } = values;
+  const { count, barrier, computeTime, gradient, stragglers, nCorrupted, checkpointEvery } = values;
   const rule = barrier.descriptor.rule(barrier.values, count);
   const isAsynchronous = rule.waitsFor === 'nobody';
   const nDropped = rule.waitsFor === 'first' ? count - rule.count : 0;
-  const timesLayers = gradient === 0 && problem.works !== undefined;
-  const computes = computeTime !== 0 || typeof gradient === 'object' || (timesLayers && accelerator !== undefined);
-  const compresses = optimizer.compression ?? optimizer.compressorCalls;
-  const isBusy = computes || compresses !== undefined || compressionTimesOf(values).some(({ time }) => time > 0);
+  const { timesLayers, computes, takesTime } = workOf(values, problem);
+  const isBusy = takesTime || (optimizer.compression ?? optimizer.compressorCalls) !== undefined;
   const addTime = 'add a `computeTime`';
   return [
     {

@@ -121,13 +121,6 @@ describe('the body of a method', () => {
     for (const [body, line, expected] of cases) assert.match((await messagesOf(body, line)).join('\n'), expected);
   });
 
-  it('marks a shape that does not fit at the experiment that has this problem', () =>
-    expectIssues(`
-      optimizer m { x = x @ gradient }
-      experiment e { train quadratic([1, 2]) with m for 1 steps }
-                                                  ^ method/shape found 2 x 1 and 2 x 1
-    `));
-
   it('sets what its category needs', () =>
     expectIssues(`
       compressor a { result = v }

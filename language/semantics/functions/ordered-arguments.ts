@@ -1,0 +1,29 @@
+/** Matches the named arguments of a function without optional parameters, as in `clip(g, high: 1, low: -1)`. */
+import type * as ast from '../../generated/ast.ts';
+import type { Context } from '../context.ts';
+import { code, replaceBy, warning } from '../issues.ts';
+import { adviceForCall } from '../names/functions-elsewhere.ts';
+import { usageOf } from './param-types.ts';
+import { paramIn, type Signature } from './signatures.ts';
+
+/** In the order of the parameters. If the names do not match those, arguments count by position, with a warning. */
+export function orderedArguments(node: ast.Call, signature: Signature, context: Context): readonly ast.Argument[] {
+  const { args } = node;
+  const { name, params } = signature;
+  if (args.length !== params.length || args.every((argument) => argument.name === undefined)) return args;
+  const ordered = params.flatMap((param) => args.find((argument) => paramIn(signature, argument) === param) ?? []);
+  if (ordered.length === args.length) return ordered;
+  const position = args.findIndex((argument, i) => argument.name !== undefined && argument.name !== params[i].name);
+  const argument = args[position];
+  const message = `the name ${code(argument.name ?? '')} is ignored: this argument is ${code(params[position].name)} of ${code(name)}`;
+  const issue = warning('argument/ignored-name', message, code(usageOf(name, params)));
+  const advice = adviceForCall(node);
+  // The translation can change the result of a file that runs, so it is never certain.
+  const fixes = advice?.fixes?.map(({ replacement }) => replaceBy(replacement));
+  context.report(
+    advice
+      ? { ...issue, hint: advice.hint, fixes, spot: { node } }
+      : { ...issue, fixes: [replaceBy(params[position].name)], spot: { node: argument, property: 'name' } },
+  );
+  return args;
+}

@@ -1,0 +1,100 @@
+/** Why a training run will have no value for a metric, as far as the facts of its kinds tell. */
+import type { BoundKind } from '../../../runtime/api/descriptor.ts';
+import { METRIC_NEEDS, type MetricNeed } from '../../../runtime/api/metric-needs.ts';
+import type { MetricInfo } from '../../../runtime/api/run.ts';
+import { bodyOfDescriptor } from '../../../runtime/bodies/kind-of-value.ts';
+import { drawsBatches } from '../../../runtime/bodies/methods/kinds/problem.ts';
+import { bodiesIn, measureNames } from '../../../runtime/bodies/watch/measures-in.ts';
+import { type TrainedParts, workersOf } from '../../../runtime/training/methods/check-fit.ts';
+import { boundsOf } from '../../../runtime/training/methods/measured-figures.ts';
+import { code } from '../issues.ts';
+import { METRIC_GROUPS, type MetricGroup } from './metric-groups.ts';
+import type { TrainingPoint } from './training-points.ts';
+
+export interface MissingMetric {
+  readonly message: string;
+  readonly hint?: string;
+}
+
+const problemFacts = ({ problem }: TrainedParts) => problem.descriptor.facts(problem.values);
+const optimizerFacts = ({ optimizer }: TrainedParts) => optimizer.descriptor.facts(optimizer.values);
+
+function teamFacts(parts: TrainedParts) {
+  const workers = workersOf(parts);
+  return workers?.descriptor.facts(workers.values);
+}
+
+/** The runs of a plugin may provide more than its facts state. */
+const isPlugin = ({ descriptor }: BoundKind): boolean => descriptor.source !== undefined;
+
+/** Each is `true` only if the run certainly lacks it. */
+const LACKS: Readonly<Record<MetricNeed, (parts: TrainedParts) => boolean>> = {
+  clock(parts) {
+    if (parts.shape || !parts.workers) return !parts.shape;
+    return teamFacts(parts)?.takesTime?.(problemFacts(parts)) === false;
+  },
+  topology: ({ shape }) => !shape,
+  price: (parts) => teamFacts(parts)?.hasPrice === false,
+  flow(parts) {
+    const { effectiveStep, hasFlowTime } = optimizerFacts(parts);
+    return effectiveStep === null && !hasFlowTime && !isPlugin(parts.optimizer);
+  },
+  data(parts) {
+    const body = bodyOfDescriptor(parts.problem.descriptor);
+    if (body) return !drawsBatches(body);
+    const { batchesPerEpoch, isExternal } = problemFacts(parts);
+    return batchesPerEpoch === undefined && !isExternal && !isPlugin(parts.problem);
+  },
+  classes: (parts) => problemFacts(parts).nClasses === null,
+  convexity(parts) {
+    const { role, isConvex, optimum } = problemFacts(parts);
+    const isTested = bodyOfDescriptor(parts.problem.descriptor) !== undefined || isPlugin(parts.problem);
+    return role !== 'minimum' || !(isConvex || isTested || optimum !== undefined);
+  },
+};
+
+const OF_EVERY_TRAINING = Object.values<MetricGroup>(METRIC_GROUPS).flatMap(({ of, metrics }) =>
+  of === 'training' ? metrics : [],
+);
+
+export function unmetNeed(what: string, needs: readonly MetricNeed[], parts: TrainedParts): MissingMetric | undefined {
+  const need = needs.find((one) => LACKS[one]?.(parts));
+  return (
+    need && {
+      message: `${what} needs ${METRIC_NEEDS[need].what}, which this run does not have`,
+      hint: METRIC_NEEDS[need].hint,
+    }
+  );
+}
+
+/** The record of a metric that a kind or a `measure` line of the point has. */
+export function ownMetric(
+  name: string,
+  { kinds, parts }: TrainingPoint,
+): Pick<MetricInfo, 'name' | 'needs'> | undefined {
+  const bodies = [...kinds.values()].flatMap(({ value }) => [...bodiesIn(value).keys()]);
+  if (bodies.some((body) => measureNames(body).includes(name))) return { name };
+  const owners = [parts.problem, parts.optimizer, parts.workers];
+  return owners
+    .flatMap((kind): readonly MetricInfo[] => kind?.descriptor.metrics ?? [])
+    .find((metric) => metric.name === name);
+}
+
+/** `isOfKind`: whether a kind at some other point has the metric. */
+export function missingMetric(name: string, point: TrainingPoint, isOfKind: boolean): MissingMetric | undefined {
+  const { parts } = point;
+  const { problem, optimizer, shape } = parts;
+  const metric = ownMetric(name, point) ?? OF_EVERY_TRAINING.find((one) => one.name === name);
+  const isOfModel = () => problemFacts(parts).metrics?.some((one) => one.name === name);
+  const run = `${code(optimizer.label)} on ${code(problem.label)}`;
+  if (!metric) return isOfKind && !isOfModel() ? { message: `${run} has no metric ${code(name)}` } : undefined;
+  const unmet = unmetNeed(code(name), metric.needs ?? [], parts);
+  if (unmet) return isOfModel() ? undefined : unmet;
+  // Bounds on a network need its graph.
+  if (shape || isPlugin(optimizer) || !optimizer.descriptor.metrics.some((one) => one === metric && !('fold' in one)))
+    return undefined;
+  const team = teamFacts(parts);
+  const around = { nWorkers: team?.nWorkers ?? 1, shape: null, graph: null, barrier: team?.barrier };
+  const bound = boundsOf(optimizer.descriptor, problemFacts(parts), optimizer.values, around)[name];
+  return bound === null ? { message: `${code(name)} is not known for ${run}` } : undefined;
+}

@@ -1,0 +1,29 @@
+/** What the checks of a `train` line know about each of its points. */
+import type { Column, Train } from '../../../runtime/api/plan.ts';
+import type { TrainedParts } from '../../../runtime/training/methods/check-fit.ts';
+import type * as ast from '../../generated/ast.ts';
+import { type Pick, type Varied, valueAt } from '../values/picks.ts';
+import type { CheckedKind } from './findings-at-points.ts';
+
+export interface TrainingPoint {
+  readonly kinds: ReadonlyMap<string, CheckedKind>;
+  readonly parts: TrainedParts;
+}
+
+export interface TrainingPoints {
+  readonly operation: ast.Train;
+  readonly run: Train;
+  readonly varied: readonly Varied[];
+  readonly columns: readonly Column[];
+  /** The names on which the kinds of the line depend. */
+  readonly names: ReadonlySet<string>;
+  /** `undefined` if a kind is not known, or the point has an error. */
+  at(pick: Pick): TrainingPoint | undefined;
+}
+
+/** The number of steps after which a run ends at the latest, if the line states it. */
+export function stepLimitAt({ stop }: Train, pick: Pick, columns: readonly Column[]): number | undefined {
+  const limit = stop.form === 'until' ? stop.within : stop.form === 'steps' ? stop.count : null;
+  const value = limit && valueAt(limit, pick, columns);
+  return typeof value === 'number' ? value : undefined;
+}
