@@ -163,7 +163,7 @@ export type FromPanel =
   /** Write the chart options to the source. */
   | { readonly type: 'writeChart'; readonly chart: number; readonly choice: ChartChoice }
   /** Write the best values of the search with this index to the source. */
-  | { readonly type: 'writeBest'; readonly search: number }
+  | { readonly type: 'writeBest' }
   /** The charts as they are on the screen: with chosen axes, zoom, hidden series and the earlier run. */
   | { readonly type: 'charts'; readonly models: readonly ChartModel[] }
   /** A PNG in Base64; `null` if the chart does not exist. */

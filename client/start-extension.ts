@@ -1,6 +1,7 @@
 /** Starts the extension on either platform: language server, commands, runs and views. */
 
 import * as vscode from 'vscode';
+import { foundValuesOf } from '../runtime/api/write-request.ts';
 import { writtenChoice } from '../runtime/report/default-charts/chart-line.ts';
 import { API_VERSION, type SynclineApi } from './api.ts';
 import { registerCommands } from './commands.ts';
@@ -156,9 +157,9 @@ function onRequest(
   else if (request.type === 'writeChart')
     void writeChoice(client, source ?? uri, experiment, writtenChoice(view().report, request.chart, request.choice));
   else if (request.type === 'writeBest') {
-    const { searches = [], axes = [] } = view().report ?? {};
-    const values = searches[request.search]?.best[0]?.axes;
-    if (values) void writeChoice(client, source ?? uri, experiment, { found: { values, axes } });
+    const { report } = view();
+    const found = report && foundValuesOf(report);
+    if (found) void writeChoice(client, source ?? uri, experiment, { found });
   } else void revealLine(source ?? uri, request.line);
 }
 

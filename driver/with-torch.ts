@@ -41,8 +41,7 @@ export async function usingTorch<T>(
 }
 
 /** For `Analyze`. */
-export const modelsOf = ({ torch }: Pick<Environment, 'torch'>): DescribeModel | undefined =>
-  torch && (async (uri, document) => (await torch.describe(uri, document)).value);
+export const modelsOf = ({ torch }: Pick<Environment, 'torch'>): DescribeModel | undefined => torch?.describe;
 
 /** If all errors of a file are about its PyTorch models, the other experiments are planned; the errors remain. */
 export function withoutUnusableModels(loaded: LoadedFile): LoadedFile {

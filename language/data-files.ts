@@ -37,6 +37,9 @@ export function shareFileTexts(original: LangiumDocument, copy: LangiumDocument)
   known.set(copy, known.get(original) ?? NONE);
 }
 
+export const modulesOfModel = (document: LangiumDocument, address: string): ReadFile['modules'] =>
+  readBefore.get(document)?.get(address)?.modules;
+
 export function readDataFiles(shared: LangiumSharedCoreServices, catalogs: Catalogs): void {
   const { DocumentBuilder, FileSystemProvider, LangiumDocuments } = shared.workspace;
   const isEditor = (shared as { readonly lsp?: { readonly Connection?: unknown } }).lsp?.Connection !== undefined;

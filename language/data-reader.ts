@@ -31,6 +31,8 @@ export interface ReadFile {
   readonly source?: Source;
   readonly isFolder?: boolean;
   readonly large?: LargeFile;
+  /** For a PyTorch model: a hash of each of its source files, by URL. */
+  readonly modules?: Readonly<Record<string, string>>;
 }
 
 /** B of content from which a plan has only the hash. */
@@ -46,7 +48,10 @@ export type DataReader = (uri: string, form: FileForm, before?: ReadFile) => Pro
  * Runs a Python file, and returns the description of its PyTorch model. `document` is the URL of the file that names it.
  * @throws UnusableModel
  */
-export type DescribeModel = (uri: string, document: string) => Promise<string>;
+export type DescribeModel = (
+  uri: string,
+  document: string,
+) => Promise<{ readonly value: string } & Pick<ReadFile, 'modules'>>;
 
 const describers = new WeakMap<FileSystemProvider, DescribeModel>();
 
@@ -64,7 +69,8 @@ export async function readModel(provider: FileSystemProvider, uri: string, docum
     }
     // The provider decides whether the file exists and may be read.
     await provider.readBinary(URI.parse(uri));
-    return { value: await describe(uri, document), form: {} };
+    const { value, modules } = await describe(uri, document);
+    return { value, modules, form: {} };
   } catch (error) {
     return { value: readingError(error), form: {} };
   }

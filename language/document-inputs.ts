@@ -1,10 +1,10 @@
 /** The files that a document depends on: its imports, direct or not, and the data files that any of them names. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import { type LangiumDocument, type LangiumDocuments, type URI, UriUtils } from 'langium';
+import { type LangiumDocument, type LangiumDocuments, URI, UriUtils } from 'langium';
 import type { Catalog } from '../runtime/api/descriptor.ts';
 import type { RunInput } from '../runtime/api/run-input.ts';
-import { type FileTexts, fileTextsOf, pathsOfData } from './data-files.ts';
+import { type FileTexts, fileTextsOf, modulesOfModel, pathsOfData } from './data-files.ts';
 import { withImports } from './with-imports.ts';
 
 /** Longer data files are recorded by their hash, because every stored run has a copy. */
@@ -30,7 +30,16 @@ export function documentInputs(main: LangiumDocument, documents: LangiumDocument
       const isText =
         !param?.isBinary && !param?.isLarge && !param?.digest && !param?.isTorch && text.length <= MOST_CHARACTERS;
       const content = isText ? { text } : { hash: hashOf(texts, String(uri), text) };
-      inputs.set(String(uri), { path: pathOf(uri), role: 'data', ...content });
+      const modules = Object.entries(modulesOfModel(document, String(uri)) ?? {}).map(([url, hash]) => [
+        pathOf(URI.parse(url)),
+        hash,
+      ]);
+      inputs.set(String(uri), {
+        path: pathOf(uri),
+        role: 'data',
+        ...content,
+        ...(modules.length > 1 && { modules: Object.fromEntries(modules) }),
+      });
     }
   }
   return [...inputs.values()];

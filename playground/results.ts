@@ -13,7 +13,13 @@ import { throttle } from '../client/throttle.ts';
 import type { Experiment, PlannedFile } from '../runtime/api/plan.ts';
 import { linesOfBodies, type PointDetails, type PointQuestion } from '../runtime/api/point-details.ts';
 import type { ClaimResult } from '../runtime/api/report.ts';
-import { type OffsetEdit, WRITE_REQUEST, type WriteQuestion, type Written } from '../runtime/api/write-request.ts';
+import {
+  foundValuesOf,
+  type OffsetEdit,
+  WRITE_REQUEST,
+  type WriteQuestion,
+  type Written,
+} from '../runtime/api/write-request.ts';
 import { writtenChoice } from '../runtime/report/default-charts/chart-line.ts';
 import { showClaims } from './claim-marks.ts';
 import type { Editor } from './editor.ts';
@@ -126,9 +132,9 @@ export function createResults({
     } else if (message.type === 'writeChart' && editor.file() === file) {
       void write(name, writtenChoice(session.view().report, message.chart, message.choice));
     } else if (message.type === 'writeBest' && editor.file() === file) {
-      const { searches = [], axes = [] } = session.view().report ?? {};
-      const values = searches[message.search]?.best[0]?.axes;
-      if (values) void write(name, { found: { values, axes } });
+      const { report } = session.view();
+      const found = report && foundValuesOf(report);
+      if (found) void write(name, { found });
     } else if (message.type === 'saveData' || message.type === 'saveChart') {
       const chart = message.type === 'saveChart' ? message.chart : undefined;
       void save(chart);

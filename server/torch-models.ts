@@ -29,7 +29,7 @@ export interface TorchModels {
 }
 
 interface Known {
-  readonly value: Promise<string>;
+  readonly value: ReturnType<DescribeModel>;
   /** The model's file, and the modules that it imports once they are known. */
   sources: readonly string[];
   stamps: string;
@@ -46,12 +46,12 @@ export function createTorchModels({ pythonOf, isSelectedInEditor, ...options }: 
   let wasAsked = false;
 
   function begin(file: string, uri: string, document: string): Known {
-    const describe = async (): Promise<string> => {
+    const describe = async (): ReturnType<DescribeModel> => {
       const howToSelect = isSelectedInEditor() ? HOW_TO_SELECT_IN_EDITOR : undefined;
       known.host = createTorchHost({ ...options, howToSelect, python: await pythonOf(document) });
-      const { value, sources } = await known.host.describe(uri, document).finally(known.host.close);
+      const { sources, ...model } = await known.host.describe(uri, document).finally(known.host.close);
       if (known.stamps === stampsOf([file])) Object.assign(known, { sources, stamps: stampsOf(sources) });
-      return value;
+      return model;
     };
     const known: Known = { value: Promise.resolve().then(describe), sources: [file], stamps: stampsOf([file]) };
     known.value.catch(() => {

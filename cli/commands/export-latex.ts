@@ -1,4 +1,5 @@
 /** `syncline export --format latex`: the bodies of a file as algorithm boxes. */
+
 import { existsSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { LangiumDocument } from 'langium';
@@ -8,7 +9,9 @@ import { loadFile } from '../../driver/load-file.ts';
 import type { Analyze } from '../../language/analyze.ts';
 import { elaborated } from '../../language/document-analysis.ts';
 import { algorithmBox, printableBodies } from '../../language/latex/algorithm-box.ts';
-import { bodiesIn } from '../../runtime/bodies/watch/measures-in.ts';
+import { type ExperimentBoxes, experimentBoxes } from '../../language/latex/experiment-boxes.ts';
+import type { ElaboratedFile } from '../../language/semantics/elaborate-file.ts';
+import type { Catalog } from '../../runtime/api/descriptor.ts';
 import type { ExportOptions } from './export.ts';
 
 /** `name` is a body, or an experiment for the methods that it uses. Without it, all bodies are printed. @throws UsageError */
@@ -22,29 +25,20 @@ export async function exportToLatex(
   if (set?.length || point !== undefined || script !== undefined)
     throw new UsageError('`--set`, `--point` and `--script` do not apply to an algorithm box');
   if (write !== undefined) checkTarget(write, force, cwd);
-  let names: readonly string[] = [];
-  let boxes: readonly string[] = [];
-  function typeset(document: LangiumDocument): void {
-    if (document.diagnostics?.some(({ severity }) => severity === 1)) return;
-    const checked = elaborated(document, catalog);
-    const all = printableBodies(checked);
-    const experiment = checked.experiments.find(({ plan }) => plan.name === name)?.plan;
-    const used = experiment ? [...bodiesIn(experiment).values()] : [];
-    const named = all.filter((one) => name === undefined || one.name === name);
-    const chosen =
-      named.length > 0 ? named : all.filter((one) => one.category !== 'problem' && used.includes(one.name));
-    names = all.map((one) => `\`${one.name}\``);
-    boxes = chosen.map((one) => algorithmBox(one, checked, catalog));
-  }
-  const analyze: Analyze = (text, uri, _onBuilt, ...rest) => environment.analyze(text, uri, typeset, ...rest);
+  let checked: ElaboratedFile | undefined;
+  const keep = (document: LangiumDocument): void => {
+    checked = elaborated(document, catalog);
+  };
+  const analyze: Analyze = (text, uri, _onBuilt, ...rest) => environment.analyze(text, uri, keep, ...rest);
   const loaded = await loadFile(file, { ...environment, analyze });
   stderr.write(formatIssues(loaded, false));
-  if (loaded.issues.some(({ severity }) => severity === 'error')) return 1;
+  if (!checked || loaded.issues.some(({ severity }) => severity === 'error')) return 1;
+  const { boxes, notes } = await boxesNamed(name, checked, catalog);
+  for (const note of notes) stderr.write(`note: ${note}\n`);
   if (boxes.length === 0) {
+    const names = printableBodies(checked).map((one) => `\`${one.name}\``);
     const found = names.length > 0 ? `\`${name}\` has no body; there are ${names.join(', ')}` : 'the file has no body';
-    throw new UsageError(
-      `${found}; to print a built-in method, copy its text from \`syncline describe\` into the file`,
-    );
+    throw new UsageError(`${found}; to print a built-in method, name an experiment that runs it`);
   }
   if (write === undefined) stdout.write(boxes.join('\n'));
   else {
@@ -52,6 +46,13 @@ export async function exportToLatex(
     stderr.write(`written: ${write}\n`);
   }
   return 0;
+}
+
+async function boxesNamed(name: string | undefined, file: ElaboratedFile, catalog: Catalog): Promise<ExperimentBoxes> {
+  const named = printableBodies(file).filter((one) => name === undefined || one.name === name);
+  const experiment = file.experiments.find(({ plan }) => plan.name === name)?.plan;
+  if (experiment && named.length === 0) return experimentBoxes(experiment, file, catalog);
+  return { boxes: named.map((one) => algorithmBox(one, file, catalog)), notes: [] };
 }
 
 function checkTarget(file: string, force: boolean | undefined, cwd: string): void {

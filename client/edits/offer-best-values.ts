@@ -1,7 +1,9 @@
 /** Offers to write the best values of the last search, as a quick fix on its lines in the editor. */
+
 import * as vscode from 'vscode';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
 import type { AxisValue } from '../../runtime/api/run.ts';
+import { foundValuesOf } from '../../runtime/api/write-request.ts';
 import { formatQuantity } from '../../runtime/base/units/format.ts';
 import { LANGUAGE, type SynclineLanguage } from '../language-client.ts';
 import type { RunController } from '../runs/run-controller.ts';
@@ -18,23 +20,14 @@ export function offerBestValues(
     const actions: vscode.CodeAction[] = [];
     for (const { uri, experiment, view } of runs.results()) {
       const { report } = view();
-      if (!report?.searches || String(uri) !== String(document.uri)) continue;
-      for (const {
-        at,
-        best: [first],
-      } of report.searches) {
-        if (!first) continue;
-        const edits = await editsFor(language, document, experiment, {
-          found: { values: first.axes, axes: report.axes },
-        });
-        // All searches of an experiment edit the same lines.
-        if (!edits.some(({ range }) => hasLine(range, start.line))) break;
-        const where = print(at, report);
-        const title = `Write the best values${where && ` for ${where}`}: ${print(first.axes, report)}`;
-        const action = new vscode.CodeAction(title, vscode.CodeActionKind.QuickFix);
-        action.edit = workspaceEdit(document.uri, edits);
-        actions.push(action);
-      }
+      const found = report && String(uri) === String(document.uri) && foundValuesOf(report);
+      if (!found) continue;
+      const edits = await editsFor(language, document, experiment, { found });
+      if (!edits.some(({ range }) => hasLine(range, start.line))) continue;
+      const what = found.searches ? ` of all ${found.searches.length} searches` : `: ${print(found.values, report)}`;
+      const action = new vscode.CodeAction(`Write the best values${what}`, vscode.CodeActionKind.QuickFix);
+      action.edit = workspaceEdit(document.uri, edits);
+      actions.push(action);
     }
     return actions;
   }

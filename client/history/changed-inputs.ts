@@ -11,9 +11,14 @@ const isSame = (one: RunInput, other: RunInput): boolean =>
 
 /** The inputs of `before` that have other contents in `now`, or are missing there. */
 export function changedInputs(before: readonly RunInput[], now: readonly RunInput[]): readonly RunInput[] {
-  return before.filter((input) => {
+  return before.flatMap((input) => {
     const atPath = now.find(({ path }) => path === input.path);
-    return atPath ? !isSame(input, atPath) : !now.some((other) => isSame(input, other));
+    if (atPath ? isSame(input, atPath) : now.some((other) => isSame(input, other))) return [];
+    // The hash of a model also changes with the modules that it imports.
+    const modules = Object.entries(input.modules ?? {}).filter(
+      ([path, hash]) => (atPath?.modules?.[path] ?? hash) !== hash,
+    );
+    return modules.length > 0 ? modules.map(([path, hash]) => ({ path, role: input.role, hash })) : [input];
   });
 }
 

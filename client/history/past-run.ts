@@ -12,6 +12,7 @@ const input = v.object({
   role: v.picklist(['import', 'data', 'plugin']),
   text: v.optional(v.string()),
   hash: v.optional(v.string()),
+  modules: v.optional(v.record(v.string(), v.string())),
 }) satisfies v.GenericSchema<unknown, RunInput>;
 
 const schema = v.object({

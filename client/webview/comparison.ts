@@ -5,7 +5,7 @@
 import { readableCell } from '../../runtime/charts/drawing/format-cell.ts';
 import type { ResultsView } from '../messages.ts';
 import { element } from './element.ts';
-import { largestEffects, ratioText } from './largest-effects.ts';
+import { largestEffects, pairedRows, ratioText } from './largest-effects.ts';
 
 const MOST_LINES = 12;
 const MOST_EFFECTS = 10;
@@ -25,12 +25,16 @@ export function createComparison(): Comparison {
       if (!report || !before || before === drawn) return;
       drawn = before;
       const effects = largestEffects(before, report);
+      const nUnpaired = before.rows.length + report.rows.length - 2 * pairedRows(before, report).length;
       root.replaceChildren(
         element('h2', {}, 'Changed between the two runs'),
         ...linesOf(edits),
         ...(effects.length === 0
           ? [element('p', { class: 'detail' }, 'The metrics are the same at all points that both runs have.')]
           : tableOf(effects)),
+        ...(nUnpaired > 0
+          ? [element('p', { class: 'detail' }, `Rows that only one run has, and that are not compared: ${nUnpaired}.`)]
+          : []),
       );
     },
   };

@@ -11,23 +11,39 @@ export interface Effect {
   readonly after: number;
 }
 
-/** Compares the figures that charts draw, or all if there are no charts, at the points that both runs have. */
+/** Compares the figures that charts draw, or all if there are no charts, at the points of `pairedRows`. */
 export function largestEffects(before: ExperimentReport, after: ExperimentReport): readonly Effect[] {
-  const { axes, metrics, charts } = after;
+  const { metrics, charts } = after;
   const drawn = new Set(charts.map((chart) => (chart.kind === 'heatmap' ? chart.value.label : chart.y.label)));
   const wanted = metrics.filter(({ name }) => drawn.has(name));
   const figures = wanted.length > 0 ? wanted : metrics;
-  const rows = new Map(before.rows.map((row) => [placeOfRow(row, axes), row]));
-  const effects = after.rows.flatMap((row) => {
-    const place = placeOfRow(row, axes);
-    const then = rows.get(place);
+  const effects = pairedRows(before, after).flatMap(({ place, then, row }) => {
     return figures.flatMap(({ name, unit }): Effect[] => {
-      const [old, now] = [then?.[name], row[name]];
+      const [old, now] = [then[name], row[name]];
       if (typeof old !== 'number' || typeof now !== 'number' || old === now) return [];
       return [{ place, figure: name, unit, before: old, after: now }];
     });
   });
   return effects.sort((one, other) => sizeOf(other) - sizeOf(one));
+}
+
+/** Pairs rows with equal axis values. A value that has taken the position of another, such as `sgd(0.2)` after `sgd(0.1)`, counts as equal. */
+export function pairedRows(before: ExperimentReport, after: ExperimentReport) {
+  const { axes } = after;
+  const replacements = axes.map(({ name }) => {
+    const [old, now] = [before, after].map(({ rows }) => [...new Set(rows.map((row) => row[name]))]);
+    const isReplaced = (i: number): boolean =>
+      old.length === now.length && !old.includes(now[i]) && !now.includes(old[i]);
+    return new Map(now.map((value, i) => [value, isReplaced(i) ? old[i] : value]));
+  });
+  const rows = new Map(before.rows.map((row) => [placeOfRow(row, axes), row]));
+  return after.rows.flatMap((row) => {
+    const earlier = Object.fromEntries(axes.map(({ name }, i) => [name, replacements[i].get(row[name]) ?? null]));
+    const then = rows.get(placeOfRow(earlier, axes));
+    const changed = axes.filter(({ name }) => earlier[name] !== row[name] && earlier[name] !== null);
+    const place = `${placeOfRow(row, axes)}${changed.length > 0 ? ` (before: ${placeOfRow(earlier, changed)})` : ''}`;
+    return then ? [{ place, then, row }] : [];
+  });
 }
 
 /** How far the ratio is from 1, in both directions alike. */

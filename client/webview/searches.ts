@@ -16,6 +16,8 @@ export interface Searches {
 
 export function createSearches(post: (message: FromPanel) => void): Searches {
   const root = element('section', { class: 'card searches' });
+  const write = element('button', { type: 'button', class: 'action' }, 'Write these values to the file');
+  write.addEventListener('click', () => post({ type: 'writeBest' }));
   let drawn = '';
   return {
     element: root,
@@ -27,29 +29,22 @@ export function createSearches(post: (message: FromPanel) => void): Searches {
       if (next === drawn) return;
       drawn = next;
       const heading = element('h2', {}, isRunning ? 'Best so far' : 'Best');
-      root.replaceChildren(heading, ...answers.flatMap((answer, index) => partsOf(answer, index, isRunning, post)));
+      const canWrite = !isRunning && answers.some(({ rows }) => rows.length > 0);
+      root.replaceChildren(heading, ...answers.flatMap(partsOf), ...(canWrite ? [write] : []));
     },
   };
 }
 
-function partsOf(
-  { best, mattered, tried, columns, rows }: SearchAnswer,
-  search: number,
-  isRunning: boolean,
-  post: (message: FromPanel) => void,
-): readonly Node[] {
+function partsOf({ best, mattered, tried, columns, rows }: SearchAnswer): readonly Node[] {
   const head = columns.map(({ name }) => element('th', { scope: 'col' }, name));
   const lines = rows.map((row) =>
     element('tr', {}, ...columns.map((column) => element('td', {}, cellText(row, column)))),
   );
   const table = element('table', {}, element('thead', {}, element('tr', {}, ...head)), element('tbody', {}, ...lines));
   const next = element('div', { class: 'scroller', tabindex: 0, role: 'region', 'aria-label': 'Best points' }, table);
-  const write = element('button', { type: 'button', class: 'action' }, 'Write these values to the file');
-  write.addEventListener('click', () => post({ type: 'writeBest', search }));
   return [
     element('p', { class: 'answer' }, ...prose(best)),
     ...(rows.length > 1 ? [next] : []),
     element('p', { class: 'detail' }, mattered === undefined ? '' : `What mattered: ${mattered}. `, `${tried}.`),
-    ...(rows.length > 0 && !isRunning ? [write] : []),
   ];
 }

@@ -1,4 +1,5 @@
 /** Typesets a body as the algorithm box of a paper, for the LaTeX packages algorithm, algpseudocode and amsmath. */
+
 import { type AstNode, AstUtils } from 'langium';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 import { latexText } from '../../runtime/base/text/latex-text.ts';
@@ -7,6 +8,8 @@ import type { ElaboratedFile } from '../semantics/elaborate-file.ts';
 import { docOf } from '../semantics/names/doc-comment.ts';
 import { referredName } from '../semantics/names/referred-name.ts';
 import { resolveName } from '../semantics/names/resolve.ts';
+import { type Averaging, averagingLines, withAveraging } from './averaging.ts';
+import { meanFormula, ofOtherWorker } from './call-formula.ts';
 import { formula, iterationFormula, spanFormula } from './formula.ts';
 import { type BodyNotation, createNotation } from './notation.ts';
 import { escapeName } from './symbols.ts';
@@ -19,28 +22,55 @@ export const printableBodies = (file: ElaboratedFile): readonly ast.KindDeclarat
 
 const indented = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
 
-export function algorithmBox(declaration: ast.KindDeclaration, file: ElaboratedFile, catalog: Catalog): string {
+/** How an experiment uses a body. Texts are plain, not LaTeX. */
+export interface BodyUse {
+  readonly label: string;
+  /** The value of a parameter, unless it varies. */
+  textOf(param: string): string | undefined;
+  /** Whether another method calls it. */
+  readonly isCalled: boolean;
+  readonly averaging?: Averaging;
+  /** What affects the run, but is not in the box. */
+  readonly omitted: readonly string[];
+}
+
+export function algorithmBox(
+  declaration: ast.KindDeclaration,
+  file: ElaboratedFile,
+  catalog: Catalog,
+  use?: BodyUse,
+): string {
   const definitions = definitionsUsedBy(declaration, catalog);
-  const notation = createNotation(declaration, [declaration, ...definitions], file, catalog);
+  const { averaging, omitted = [] } = use ?? {};
+  const plain = createNotation(declaration, [declaration, ...definitions], file, catalog);
+  const notation = averaging ? withAveraging(plain, averaging) : plain;
   const isOptimizer = declaration.category === 'optimizer';
-  const parameters = declaration.parameters.map(({ name, type }) =>
-    catalog.kinds.some(({ category }) => category === type.name)
-      ? `${name === type.name ? '' : `${type.name} `}$\\operatorname{${escapeName(name)}}$`
-      : `$${notation.symbol(name)}$`,
-  );
+  const parameters = declaration.parameters.map((parameter) => {
+    const { name, type } = parameter;
+    const given = use?.textOf(name);
+    const value = use ? (given ? ` = \\text{${latexText(given)}}` : '') : defaultFormula(parameter, notation);
+    return catalog.kinds.some(({ category }) => category === type.name)
+      ? `${name === type.name ? '' : `${type.name} `}$\\operatorname{${escapeName(name)}}${value}$`
+      : `$${notation.symbol(name)}${value}$`;
+  });
   const inputs = isOptimizer ? ['initial weights $x$', ...parameters] : parameters;
   const statements = declaration.body?.statements ?? [];
   const lines = [
     ...(inputs.length > 0 ? [`\\Require ${inputs.join(', ')}`] : []),
     ...definitions.map((one) => `\\Statex \\textbf{define} $${definitionFormula(one, notation)}$`),
+    ...(averaging ? averagingLines(averaging, notation) : []),
     ...(isOptimizer ? trainingLoop(statements, notation) : statements.flatMap((one) => linesOf(one, notation))),
   ];
+  if (isOptimizer && use?.isCalled)
+    notation.legend.add('each call makes one iteration, from the point and with the gradient that it passes');
+  if (notation.legend.size > 0) lines.push(`\\Statex \\textbf{where} ${[...notation.legend].join('; ')}`);
+  if (omitted.length > 0) lines.push(`\\Statex \\textbf{not shown:} ${latexText(omitted.join('; '))}`);
   const caption = docOf(declaration).split(/(?<!\bal)\.(?:\s+(?=[A-Z`])|$)|\n\n/)[0] || declaration.name;
   return [
     '% \\usepackage{algorithm, algpseudocode, amsmath}',
     '\\begin{algorithm}',
     `  \\caption{${latexText(caption.replaceAll('`', ''))}}`,
-    `  \\label{alg:${declaration.name}}`,
+    `  \\label{alg:${use?.label ?? declaration.name}}`,
     ...indented(['\\begin{algorithmic}[1]\\raggedright', ...indented(lines), '\\end{algorithmic}']),
     '\\end{algorithm}\n',
   ].join('\n');
@@ -49,7 +79,7 @@ export function algorithmBox(declaration: ast.KindDeclaration, file: ElaboratedF
 type Definition = ast.FnDeclaration | ast.LetDeclaration;
 
 /** The names in a statement, without the `measure` lines, which are not a part of the method. */
-const referencesIn = (node: AstNode): readonly ast.NameReference[] =>
+export const referencesIn = (node: AstNode): readonly ast.NameReference[] =>
   [...AstUtils.streamAst(node)]
     .filter(ast.isNameReference)
     .filter((one) => !AstUtils.getContainerOfType(one, ast.isBodyMeasure));
@@ -62,16 +92,19 @@ function definitionsUsedBy({ body }: ast.KindDeclaration, catalog: Catalog): rea
       const named = resolveName(reference, catalog);
       if ((named?.is !== 'ownFunction' && named?.is !== 'let') || found.has(named.declaration)) continue;
       found.add(named.declaration);
-      visit(named.declaration.value);
+      visit(named.declaration);
     }
   }
   if (body) visit(body);
   return [...found];
 }
 
+const defaultFormula = ({ default: value }: ast.Parameter, notation: BodyNotation): string =>
+  value ? ` = ${formula(value, notation)}` : '';
+
 function definitionFormula(definition: Definition, notation: BodyNotation): string {
   const head = ast.isFnDeclaration(definition)
-    ? `\\operatorname{${escapeName(definition.name)}}(${definition.parameters.map(({ name }) => notation.symbol(name)).join(', ')})`
+    ? `\\operatorname{${escapeName(definition.name)}}(${definition.parameters.map((one) => notation.symbol(one.name) + defaultFormula(one, notation)).join(', ')})`
     : notation.symbol(definition.name);
   return `${head} = ${formula(definition.value, notation)}`;
 }
@@ -89,9 +122,11 @@ function trainingLoop(statements: readonly ast.BodyStatement[], notation: BodyNo
   if (printed.some((one) => reads(one, 'gradient'))) {
     const other = symbol('other worker');
     const local = `\\nabla ${symbol('objective function', other)}(${variable('x', other)}; ${symbol('random batch', other)})`;
-    const mean = `\\frac{1}{${symbol('workers')}} \\sum_{${other}} ${local}`;
+    const mean = meanFormula({ plain: local, asFactor: local }, ofOtherWorker(notation));
     const received = meets ? '\\text{its gradient on the sender, else } 0' : '\\text{the next stochastic gradient}';
-    step.unshift(`\\State $${variable('gradient')} \\gets ${hasWorkers && !meets ? mean : received}$`);
+    step.unshift(
+      `\\State $${variable('gradient')} \\gets ${(hasWorkers || notation.averaging) && !meets ? mean : received}$`,
+    );
   }
   const where = meets
     ? `, on both workers $${worker}$ of a pair`
@@ -109,7 +144,9 @@ function trainingLoop(statements: readonly ast.BodyStatement[], notation: BodyNo
 
 function assignment(node: ast.State | ast.LetDeclaration | ast.Assignment, notation: BodyNotation): string {
   const target = ast.isAssignment(node) ? formula(node.target, notation) : notation.variable(node);
-  return `$${target} \\gets ${formula(node.value, notation)}$`;
+  const value = formula(node.value, notation);
+  const isCondition = ast.isComparison(node.value) || ast.isLogical(node.value);
+  return `$${target} \\gets ${isCondition ? `\\mathbf{1}[${value}]` : value}$`;
 }
 
 function commentAfter({ $cstNode: source }: AstNode): string {

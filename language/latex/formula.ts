@@ -1,7 +1,9 @@
 /** Typesets an expression of a body as LaTeX mathematics. */
+
 import { latexText } from '../../runtime/base/text/latex-text.ts';
 import * as ast from '../generated/ast.ts';
 import { referredName } from '../semantics/names/referred-name.ts';
+import { callFormula } from './call-formula.ts';
 import { escapeName, type SymbolOf } from './symbols.ts';
 
 export interface Notation {
@@ -14,6 +16,12 @@ export interface Notation {
   /** Whether the box multiplies matrices, so that a plain exponent would be read as a matrix power. */
   readonly hasMatmul: boolean;
   isBuiltIn(name: ast.NameReference): boolean;
+  /** The arguments of a built-in function by the names of its parameters, in the order of these. */
+  argumentsOf(call: ast.Call): Readonly<Record<string, ast.Expression | undefined>>;
+  /** What the workers of an experiment do to the vectors that they average. */
+  readonly averaging?: { readonly isCompressed: boolean; readonly aggregator?: string };
+  /** Receives the explanations of symbols that readers may not know. */
+  readonly legend: Set<string>;
 }
 
 const OPERATORS: Readonly<Record<string, string>> = {
@@ -28,10 +36,10 @@ const OPERATORS: Readonly<Record<string, string>> = {
   xor: '\\oplus',
 };
 
-const parenthesized = (text: string): string =>
+export const parenthesized = (text: string): string =>
   /\\(frac|sum|begin)/.test(text) ? `\\left(${text}\\right)` : `(${text})`;
 
-const ungrouped = (node: ast.Expression): ast.Expression =>
+export const ungrouped = (node: ast.Expression): ast.Expression =>
   ast.isGroup(node) && node.items.length === 1 ? ungrouped(node.items[0]) : node;
 
 /** Parentheses of the source are kept, so the operators of the language keep their precedence. */
@@ -41,6 +49,8 @@ export function formula(node: ast.Expression, notation: Notation): string {
     const name = referredName(node);
     if (ast.isArgument(node.$container) && node.$container.name === 'over') return `\\mathrm{${escapeName(name)}}`;
     if (name === 'worker' && notation.isBuiltIn(node)) return notation.worker;
+    if (name === 'localSamples' && notation.isBuiltIn(node))
+      notation.legend.add(`$${notation.symbol(name, notation.symbol('worker'))}$ is the number of samples of a worker`);
     return notation.symbol(name, notation.isLocal(node) ? notation.worker : undefined);
   }
   if (ast.isNumberLiteral(node)) return numberFormula(node);
@@ -74,10 +84,10 @@ function numberFormula(node: ast.NumberLiteral): string {
 }
 
 /** In parentheses, unless an exponent or a negation clearly applies to all of it. */
-function operand(node: ast.Expression, notation: Notation): string {
+export function operand(node: ast.Expression, notation: Notation): string {
   const text = formula(node, notation);
   const isAtom = ast.isNameReference(node) || ast.isGroup(node) || ast.isIndex(node) || /^[\d.]+$/.test(text);
-  return isAtom || (ast.isCall(node) && !/^\\(frac|sum)|\\top}$/.test(text)) ? text : parenthesized(text);
+  return isAtom || (ast.isCall(node) && !/^\\(frac|sum)|\^\{[^(]*}$/.test(text)) ? text : parenthesized(text);
 }
 
 function binaryFormula(node: ast.Arithmetic | ast.Comparison | ast.Logical, notation: Notation): string {
@@ -102,69 +112,6 @@ function binaryFormula(node: ast.Arithmetic | ast.Comparison | ast.Logical, nota
   if (isElementwise(node)) return `${left} \\odot ${right}`;
   const needsDot = /^\{?(\d|\\(mathit|text|frac))/.test(right) || /\\mathit\{[^}]*\}(_\{[^}]*\})?$/.test(left);
   return `${left} ${needsDot ? '\\cdot' : '\\,'} ${right}`;
-}
-
-function callFormula(node: ast.Call, notation: Notation): string {
-  const { callee } = node;
-  const isPlain = ast.isNameReference(callee) && notation.isBuiltIn(callee) && node.args.every(({ name }) => !name);
-  const usual = isPlain && usualNotation(referredName(callee), node, notation);
-  if (usual) return usual;
-  const args = node.args.map(({ name, value }) =>
-    name ? `\\mathrm{${escapeName(name)}}{:}\\ ${formula(value, notation)}` : formula(value, notation),
-  );
-  const name = ast.isNameReference(callee)
-    ? `\\operatorname{${escapeName(referredName(callee))}}`
-    : formula(callee, notation);
-  return name + parenthesized(args.join(', '));
-}
-
-/** The notation of papers for a built-in function. Calls with further options are printed by name. */
-function usualNotation(name: string, node: ast.Call, notation: Notation): string | undefined {
-  const { symbol, worker } = notation;
-  const [first, second] = node.args.map(({ value }) => value);
-  const of = (part: ast.Expression): string => formula(part, notation);
-  if (name === 'dot' && second) return `\\langle ${of(first)}, ${of(second)} \\rangle`;
-  if (!first || second) return undefined;
-  const other = worker === symbol('worker') ? symbol('other worker') : `${worker}'`;
-  const loss = (): string =>
-    symbol('objective function', worker) + parenthesized(`${of(first)}; ${symbol('random batch', worker)}`);
-  const summed = (prefix: string): string => {
-    const text = `${prefix} ${operand(first, { ...notation, worker: other })}`;
-    return isFollowedByFactor(node) ? parenthesized(text) : text;
-  };
-  switch (name) {
-    case 'sqrt':
-      return `\\sqrt{${of(first)}}`;
-    case 'abs':
-      return `\\lvert ${of(first)} \\rvert`;
-    case 'norm':
-      return `\\lVert ${of(first)} \\rVert`;
-    case 'floor':
-      return `\\lfloor ${of(first)} \\rfloor`;
-    case 'ceil':
-      return `\\lceil ${of(first)} \\rceil`;
-    case 'transpose':
-      return `{${operand(first, notation)}}^{\\top}`;
-    case 'lossAt':
-      return loss();
-    case 'gradientAt':
-      return `\\nabla ${loss()}`;
-    case 'average':
-      return summed(`\\frac{1}{${symbol('workers')}} \\sum_{${other}}`);
-    case 'mix':
-      return summed(`\\sum_{${other}} ${symbol('mixing matrix', `${worker} ${other}`)}`);
-    default:
-      return undefined;
-  }
-}
-
-/** Such a factor would be read as a part of a sum's term. */
-function isFollowedByFactor(node: ast.Expression): boolean {
-  const parent = node.$container;
-  if (ast.isIndex(parent)) return true;
-  if (ast.isUnary(parent)) return isFollowedByFactor(parent);
-  if (!ast.isArithmetic(parent) || !['*', '@', 'mod'].includes(parent.operator)) return false;
-  return parent.left === node || isFollowedByFactor(parent);
 }
 
 export function spanFormula({ start, operator, end, by }: ast.Span, notation: Notation): string {

@@ -1,4 +1,5 @@
 /** What the checker knows of a body, as far as it decides the notation: which values are vectors, and which are local. */
+
 import { type AstNode, AstUtils } from 'langium';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 import { checkedBody } from '../../runtime/bodies/methods/checks/check-body.ts';
@@ -6,6 +7,7 @@ import { allIn } from '../../runtime/bodies/methods/program.ts';
 import * as ast from '../generated/ast.ts';
 import { sourceOfBody } from '../semantics/bodies/elaborate-body.ts';
 import type { ElaboratedFile } from '../semantics/elaborate-file.ts';
+import { paramIn, signaturesOfCall } from '../semantics/functions/signatures.ts';
 import { referredName } from '../semantics/names/referred-name.ts';
 import { resolveName } from '../semantics/names/resolve.ts';
 import type { Notation } from './formula.ts';
@@ -59,7 +61,16 @@ export function createNotation(
     worker: symbol('worker'),
     hasWorkers: locals !== undefined,
     isVector,
-    hasMatmul: nodes.some((node) => ast.isArithmetic(node) && node.operator === '@'),
+    legend: new Set(),
+    argumentsOf(call) {
+      const [signature] = signaturesOfCall(call, catalog);
+      const given = call.args.map((argument, i) => [
+        argument.name ?? (signature && paramIn(signature, argument)?.name) ?? `#${i}`,
+        argument.value,
+      ]);
+      return Object.fromEntries([...(signature?.params ?? []).map(({ name }) => [name, undefined]), ...given]);
+    },
+    hasMatmul: names.includes('matrixPower') || nodes.some((node) => ast.isArithmetic(node) && node.operator === '@'),
     isBuiltIn: (name) => ['given', 'givenFunction', 'function'].includes(resolveName(name, catalog)?.is ?? ''),
     isLocal(name) {
       const found = resolveName(name, catalog);

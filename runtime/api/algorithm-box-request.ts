@@ -3,7 +3,7 @@ export const ALGORITHM_BOX_REQUEST = 'syncline/algorithmBoxes';
 
 export interface AlgorithmBoxQuestion {
   readonly uri: string;
-  /** The line of the cursor, from 0. If it is in a body, only this body is returned. */
+  /** The line of the cursor, from 0. If it is in a body or an experiment, only its boxes are returned. */
   readonly line?: number;
 }
 

@@ -7,4 +7,6 @@ export interface RunInput {
   readonly text?: string;
   /** SHA-256, in hexadecimal, of what was read. */
   readonly hash?: string;
+  /** For a PyTorch model: a hash of its file and of each module that it imports, by path. */
+  readonly modules?: Readonly<Record<string, string>>;
 }

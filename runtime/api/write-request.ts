@@ -1,5 +1,7 @@
 /** The request `syncline/write`: the edits that write a choice of the results panel to the text of a file. */
+
 import type { ChartChoice, ChartLine } from './chart.ts';
+import type { ExperimentReport } from './report.ts';
 import type { AxisValue } from './run.ts';
 
 export const WRITE_REQUEST = 'syncline/write';
@@ -9,6 +11,15 @@ export interface FoundValues {
   /** Values that do not matter at this point are missing. */
   readonly values: Readonly<Record<string, AxisValue>>;
   readonly axes: readonly { readonly name: string; readonly unit: string }[];
+  /** With `vary` lines: the best point of each of their combinations. `values` is absent if no trial has a result. */
+  readonly searches?: readonly { readonly at: FoundValues['values']; readonly values?: FoundValues['values'] }[];
+}
+
+/** `undefined` if no search of the report has a best point. */
+export function foundValuesOf({ searches = [], axes }: ExperimentReport): FoundValues | undefined {
+  const all = searches.map(({ at, best: [first] }) => ({ at, ...(first && { values: first.axes }) }));
+  const values = all.find((search) => search.values)?.values;
+  return values && { values, axes, ...(all.length > 1 && { searches: all }) };
 }
 
 export interface WrittenChoice {

@@ -11,7 +11,7 @@ import { type Missing, NoValue, type PointScope } from '../base/expr/point-scope
 import { sameValue } from '../base/expr/same-value.ts';
 import { namesIn } from '../base/expr/walk.ts';
 import type { DifferenceAt } from './seed-noise.ts';
-import { oppositeOf, provenSides } from './statistics/bounds.ts';
+import { decidingSides } from './statistics/bounds.ts';
 
 export type Assessment =
   | {
@@ -75,9 +75,9 @@ function byBounds(
   missing: Missing,
   differenceAt: DifferenceAt | undefined,
 ): Known | undefined {
-  const opposite = missing.isLost && oppositeOf(condition);
-  const sides = opposite && (provenSides(condition, scope) ?? provenSides(opposite, scope));
-  if (!sides || condition.op !== 'binary' || !isComparison(condition.operator)) return undefined;
+  if (!missing.isLost || condition.op !== 'binary' || !isComparison(condition.operator)) return undefined;
+  const sides = decidingSides(condition, scope);
+  if (!sides) return undefined;
   const found = compareSides(condition.operator, ...sides, condition.unit ?? '');
   const isShown = Number.isFinite(sides[1]) && namesIn(condition.right).size > 0;
   // The recorded costs are lower bounds for each seed, so their noise is the noise of the bound.

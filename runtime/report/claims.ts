@@ -189,7 +189,8 @@ function verdicts(
     // A combination can repeat if `where` reads more axes than the condition.
     if (before?.isAdmitted) continue;
     const admitted = where ? assess(where, scopeAt(point), columns) : undefined;
-    if (admitted?.known && !admitted.holds) continue;
+    // `where steps < 100` selects runs by their cost, which an incomplete run does not have.
+    if (admitted && (admitted.known ? !admitted.holds : censoredIn(admitted))) continue;
     if (admitted && !admitted.known) {
       // A pending point takes precedence over a missing one, because it may still admit the combination.
       const isSettled = before && (admitted.reason === 'missing' || isPending(before.assessment));
@@ -212,8 +213,14 @@ function verdicts(
 }
 
 function haveAllDiverged(assessment: Assessment, results: Results): boolean {
-  if (assessment.known || typeof assessment.missing === 'string' || !assessment.missing.isCensored) return false;
-  return results.outcomesAt(assessment.missing.point).every((outcome) => outcome === 'diverged');
+  const censored = censoredIn(assessment);
+  return censored !== undefined && results.outcomesAt(censored.point).every((outcome) => outcome === 'diverged');
 }
+
+/** The cost of an incomplete run, if that is why a condition is undecided. */
+const censoredIn = (assessment: Assessment): Missing | undefined =>
+  !assessment.known && typeof assessment.missing === 'object' && assessment.missing.isCensored
+    ? assessment.missing
+    : undefined;
 
 const isPending = (assessment: Assessment): boolean => !assessment.known && assessment.reason === 'pending';

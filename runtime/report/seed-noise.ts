@@ -10,9 +10,7 @@ import type { Scope } from '../base/expr/evaluate.ts';
 import { foldWithoutInterval, intervalByJackknife } from '../base/expr/intervals.ts';
 import { formatQuantity } from '../base/units/format.ts';
 import type { Results } from './results.ts';
-import { boundsOf } from './statistics/bounds.ts';
-
-export type Comparison = Extract<Expr, { op: 'binary' }>;
+import { boundsOf, type Comparison } from './statistics/bounds.ts';
 
 /** `undefined` without several seeds, and for figures that have no interval. */
 export type DifferenceAt = (comparison: Comparison, point: number) => SeedDifference | undefined;

@@ -48,6 +48,13 @@ export function targetOf(experiment: Experiment): Target {
   return { metric: name, unit, best: goalOf({ ...traitsOf(name, experiment), label: name, unit }) };
 }
 
+/** The metric that a search optimizes, unless it is a cost of reaching the target. */
+export function searchedTarget(experiment: Experiment): Target | undefined {
+  const [goal] = experiment.search?.goals ?? [];
+  const metric = visibleMetrics(experiment).find(({ name }) => name === goal?.label && !BUDGETS.includes(name));
+  return metric && { metric: metric.name, unit: metric.unit, best: goal.direction === 'minimize' ? 'low' : 'high' };
+}
+
 /** The metric that the first chart shows, if its `y` reads exactly one. */
 export function drawnTarget(experiment: Experiment): Target | undefined {
   const y = experiment.charts[0]?.args.y;

@@ -39,8 +39,60 @@ describe('syncline export --format latex', () => {
       tex`\State $x \gets x - \eta \, h$`,
       tex`\EndFor`,
     ]);
-    assert.deepEqual(await boxOf(EF21, 'e'), lines);
+    const values = tex`\Require initial weights $x$, $\eta = \text{0.1}$, compressor $\operatorname{compress} = \text{topK(share = 0.5)}$`;
+    assert.deepEqual(await boxOf(EF21, 'e'), lines.with(5, values));
   });
+
+  async function assertBoxHas(body: string, line: string, ...parts: string[]): Promise<void> {
+    const text = `fn cut(v: vector, c: real = 0.5) = min(v, c)\noptimizer o(lr: real) { ${body} }\nexperiment e { train quadratic([1, 2]) with ${line} for 2 steps }`;
+    const box = (await boxOf(text, 'e')).join('\n');
+    for (const part of parts) assert.ok(box.includes(part), `${part} is not in\n${box}`);
+    assert.doesNotMatch(box, /gradientAt|operatorname\{average/);
+  }
+
+  it('prints the compressor, error feedback and aggregator that ran', async () => {
+    const robust = 'o(0.1) across workers(4, aggregator: median, compressor: topK(50%), errorFeedback: true)';
+    const median = tex`\operatorname{median}_{j}(\mathcal{C}_{j}(\nabla f_{j}(x; \xi_{j})))`;
+    const feedback = tex`$\mathcal{C}_{i}(v) = \operatorname{topK}(v + e_{i})$, then $e_{i} \gets v + e_{i} - \mathcal{C}_{i}(v)$`;
+    await assertBoxHas('x = x - lr * gradient', robust, median, feedback);
+    await assertBoxHas(
+      'x = x - average(worker) * lr * average(gradientAt(x))',
+      robust,
+      median,
+      tex`\frac{1}{n} \sum_{j} j`,
+    );
+  });
+
+  it('prints wrappers, and names what it leaves out', async () => {
+    await assertBoxHas(
+      'x = x - lr * gradient',
+      'ef21(o(0.1), topK(50%)) across workers(4)',
+      '{alg:ef21}',
+      '{alg:o}',
+      tex`\operatorname{rule} = \text{o(lr = 0.1)}`,
+    );
+    await assertBoxHas(
+      'x = mix(x) - lr * gradientAt(x)',
+      'o(0.1) across workers(4, compressor: signs) on ring(4, bandwidth: 1 GB/s)',
+      'not shown:',
+      'compressor = signs',
+    );
+    await assertBoxHas(
+      'x = x - lr * gradient',
+      'o(0.1) across workers(4, corrupted: 25%, attack: signFlip)',
+      'not shown:',
+      'attack = signFlip',
+    );
+  });
+
+  it('prints accents, options and defaults as mathematics', () =>
+    assertBoxHas(
+      'let xHat = x - lr * gradientAt(x, fresh: true)\nx = cut(average(xHat, weight: localSamples))',
+      'o(0.1) across workers(2)',
+      tex`\hat{x}_{i} \gets x - \eta \, \nabla f_{i}(x; \xi_{i}')`,
+      tex`\frac{\sum_{j} m_{j} \, \hat{x}_{j}}{\sum_{j} m_{j}}`,
+      tex`\operatorname{cut}(v, c = 0.5)`,
+    ));
 
   it('keeps the meaning of formulas', async () => {
     const formulas = {

@@ -162,7 +162,7 @@ describe('the check of a PyTorch model', () => {
   };
   const analyze = createAnalyzer(builtinCatalog, undefined, async () => Buffer.of());
   async function issuesOf(text: string, model: Partial<TorchModel> = {}): Promise<string> {
-    const describe = async (uri: string) => torchValue({ ...RESNET, ...model }, uri);
+    const describe = async (uri: string) => ({ value: torchValue({ ...RESNET, ...model }, uri) });
     const { issues } = await analyze(text, 'file:///a.syncline', undefined, describe);
     return issues.map(({ code, message }) => `${code}: ${message}`).join('\n');
   }

@@ -19,6 +19,17 @@ describe('the inputs of a run', () => {
     assert.equal(changedInputs([net(4, 'a'), net(8, 'b')], [net(8, 'a'), net(4, 'b')]).length, 2);
   });
 
+  it('name the module of a model that has changed', () => {
+    const model = (hash: string): RunInput => ({
+      path: 'model.py',
+      role: 'data',
+      hash,
+      modules: { 'model.py': 'same', 'layers.py': hash },
+    });
+    assert.deepEqual(changedInputs([model('a')], [model('b')]), [{ path: 'layers.py', role: 'data', hash: 'a' }]);
+    assert.deepEqual(changedInputs([{ ...model('a'), modules: undefined }], [model('a')]), []);
+  });
+
   it('are compared line by line, after the file itself', () => {
     const before = { text, inputs: [net(4), images('a')] };
     assert.deepEqual(editsBetween(before, { text: `${text}let b = 2`, inputs: [net(8), images('b')] }), [

@@ -57,7 +57,9 @@ describe('examples of kinds', () => {
         const files = filesWith(category, example);
         assert.ok(files.length > 0, category);
         for (const text of files) {
-          const { issues, planned } = await analyze(text, 'file:///example.syncline', undefined, exampleModel);
+          const { issues, planned } = await analyze(text, 'file:///example.syncline', undefined, async (uri) => ({
+            value: await exampleModel(uri),
+          }));
           const mistakes = issues.filter(({ severity }) => severity === 'error' || isDeclared(category));
           if (mistakes.length === 0 && planned) found.length = 0;
           else found.push(mistakes);

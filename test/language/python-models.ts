@@ -24,5 +24,5 @@ const CHANGES: Readonly<Record<string, Partial<TorchModel>>> = {
 export const describeModel: DescribeModel = async (uri) => {
   if (uri === 'memory:/untrusted.py') throw new UnusableModel('python/untrusted', 'not trusted', 'trust the folder');
   if (uri === 'memory:/unavailable.py') throw new UnusableModel('python/unavailable', 'no Python', 'install it');
-  return torchValue({ ...SMALL, ...CHANGES[uri] }, uri);
+  return { value: torchValue({ ...SMALL, ...CHANGES[uri] }, uri) };
 };

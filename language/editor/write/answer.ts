@@ -1,10 +1,12 @@
 /** Answers the request `syncline/write` from the syntax tree of its text. */
+
 import type { LangiumParser } from 'langium';
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import type { OffsetEdit, WriteQuestion } from '../../../runtime/api/write-request.ts';
 import * as ast from '../../generated/ast.ts';
 import { bestValuesEdits } from './best-values.ts';
 import { chartEdit, newChartEdit } from './chart-line.ts';
+import { valuesBySearchEdits } from './values-by-search.ts';
 
 export function answerWrite(
   { text, experiment: name, written }: Omit<WriteQuestion, 'uri'>,
@@ -20,7 +22,12 @@ export function answerWrite(
   const isBroken =
     parserErrors.some(({ token: { startOffset: at } }) => at >= offset && at < end) || text[end - 1] !== '}';
   if (isBroken) return [];
-  if ('found' in written) return bestValuesEdits(text, experiment, written.found);
+  if ('found' in written) {
+    const { found } = written;
+    return found.searches
+      ? valuesBySearchEdits(text, experiment, found.searches, found.axes)
+      : bestValuesEdits(text, experiment, found);
+  }
   const chart = experiment.statements.filter(ast.isChart)[written.chart];
   const { choice, line, traceEvery } = written;
   const edit = chart

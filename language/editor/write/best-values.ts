@@ -21,22 +21,9 @@ export function bestValuesEdits(
   { statements }: ast.Experiment,
   { values, axes }: FoundValues,
 ): readonly OffsetEdit[] {
-  const print = (name: string): string => {
-    const value = values[name];
-    const unit = axes.find((axis) => axis.name === name)?.unit ?? '';
-    if (typeof value === 'number') return formatQuantity(value, unit, DIGITS);
-    if (quoted.has(String(value))) return JSON.stringify(value);
-    return String(value).replace(IN_LABEL, (word) => (typeof values[word] === 'number' ? print(word) : word));
-  };
-  const isOfSearch = (line: ast.Statement): boolean => ast.isGoal(line) || (ast.isVary(line) && line.searched);
   const lines = statements.filter(isOfSearch);
-  // Results do not tell a text from the label of a kind.
-  const quoted = new Set(
-    nodesIn(lines)
-      .filter(ast.isText)
-      .filter(isChoice)
-      .map(({ value }) => value),
-  );
+  const printIn = valuePrinter(lines, axes);
+  const print = (name: string): string => printIn(values, name);
   const readElsewhere = new Set(nodesIn(statements.filter((line) => !isOfSearch(line))).flatMap(namesAt));
   const labels = Object.values(values).filter((value) => typeof value === 'string');
   const inLabels = new Set(labels.flatMap((label) => label.match(IN_LABEL) ?? []));
@@ -56,6 +43,27 @@ export function bestValuesEdits(
   return edits.some((edit) => edit.text !== '') ? edits : [];
 }
 
+export const isOfSearch = (line: ast.Statement): boolean => ast.isGoal(line) || (ast.isVary(line) && line.searched);
+
+/** Returns the function that writes the value of an axis of these lines as source text. */
+export function valuePrinter(lines: readonly ast.Statement[], axes: FoundValues['axes']) {
+  // Results do not tell a text from the label of a kind.
+  const quoted = new Set(
+    nodesIn(lines)
+      .filter(ast.isText)
+      .filter(isChoice)
+      .map(({ value }) => value),
+  );
+  const print = (values: FoundValues['values'], name: string): string => {
+    const value = values[name];
+    const unit = axes.find((axis) => axis.name === name)?.unit ?? '';
+    if (typeof value === 'number') return formatQuantity(value, unit, DIGITS);
+    if (quoted.has(String(value))) return JSON.stringify(value);
+    return String(value).replace(IN_LABEL, (word) => (typeof values[word] === 'number' ? print(values, word) : word));
+  };
+  return print;
+}
+
 /** The line with all its values, or with the start of a continuous range. */
 function asVaried(line: ast.Vary): OffsetEdit {
   const { offset: start, end, text } = line.$cstNode!;
@@ -64,18 +72,19 @@ function asVaried(line: ast.Vary): OffsetEdit {
   return { start, end, text: text.replace('search', 'vary') };
 }
 
-const nodesIn = (lines: readonly AstNode[]): AstNode[] => lines.flatMap((line) => AstUtils.streamAst(line).toArray());
+export const nodesIn = (lines: readonly AstNode[]): AstNode[] =>
+  lines.flatMap((line) => AstUtils.streamAst(line).toArray());
 
 /** Whether a value stands in the list of a `search` line itself, and is not an argument. */
 const isChoice = (node: AstNode): boolean => !AstUtils.hasContainerOfType(node, ast.isArgument);
 
-function namesAt(node: AstNode): readonly string[] {
+export function namesAt(node: AstNode): readonly string[] {
   if (ast.isNameReference(node)) return [node.target.$refText];
   return ast.isAxisArgument(node) && node.axis ? [node.axis.$refText] : [];
 }
 
 /** Removes the indentation, a comment behind it and the line break too, if no other statement shares the line. */
-function removal(text: string, { offset: start, end }: CstNode): OffsetEdit {
+export function removal(text: string, { offset: start, end }: CstNode): OffsetEdit {
   const from = text.lastIndexOf('\n', start - 1) + 1;
   const rest = /^[ \t]*(?:\/\/[^\n]*|\r)?\n/.exec(text.slice(end));
   const isAlone = text.slice(from, start).trim() === '' && rest;

@@ -28,8 +28,8 @@ export interface LoweredProbe {
   readonly result: Variable;
 }
 
-/** `names` are the variables of the body in scope. Other names that the expression reads are numbers. */
-export function lowerProbe(expr: Expr, names: Names, at: number): LoweredProbe {
+/** `names` are the variables of the body in scope. Other names that the expression reads are numbers; those in `local` differ between workers. */
+export function lowerProbe(expr: Expr, names: Names, at: number, local: readonly string[] = []): LoweredProbe {
   const builder = createBuilder();
   builder.at = at;
   const inputs = new Map<string, Variable>();
@@ -42,7 +42,13 @@ export function lowerProbe(expr: Expr, names: Names, at: number): LoweredProbe {
   const [instructions, result] = builder.block(() => {
     const scope = [...namesIn(expr)].map((name): [string, Variable] => {
       if (name !== 'gradient' || names.has(name)) {
-        return [name, input(name, names.get(name) ?? { form: 'plain', isGathered: false, isOwn: name === 'worker' })];
+        return [
+          name,
+          input(
+            name,
+            names.get(name) ?? { form: 'plain', isGathered: false, isOwn: name === 'worker' || local.includes(name) },
+          ),
+        ];
       }
       const x = input(FIRST_ITERATE, { form: 'vector', isGathered: false, isOwn: true });
       return [name, builder.stored(lowerMeanGradient(read(x), builder))];

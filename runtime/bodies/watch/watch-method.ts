@@ -6,7 +6,7 @@ import type { InstructionOf, Variable } from '../methods/program.ts';
 import type { Machine } from '../methods/run/machine.ts';
 import { isTensor, tensorOn } from '../methods/tensor.ts';
 import type { Host, Training } from '../methods/words/word.ts';
-import { hasMeasures } from './measures-in.ts';
+import { hasMeasures, measureNames } from './measures-in.ts';
 import { type ByWorker, currentMonitor, type RunningBody, type Snapshot, type TrainingStep } from './monitor.ts';
 import { createProbe, FIRST_ITERATE, lowerProbe } from './probe.ts';
 
@@ -74,10 +74,15 @@ export function watchMethod({ body }: Pick<CheckedBody, 'body'>, machine: Machin
     return variable.isOwn ? frames.map((frame) => copy(frame[slot])) : [copy(frames[first][slot])];
   }
 
+  /** For the debugger: the `measure` lines that have run. Snapshots keep the map, so it is replaced, not changed. */
+  let measured: ReadonlyMap<string, { readonly step: TrainingStep; readonly taken: Snapshot; readonly value: Expr }> =
+    new Map();
+
   function probeOf(expr: Expr, instruction: MarkInstruction) {
     const known = probes.get(expr) ?? new Map();
     const probe: ReturnType<typeof createProbe> =
-      known.get(instruction) ?? createProbe(lowerProbe(expr, instruction.names, instruction.at), kindOf);
+      known.get(instruction) ??
+      createProbe(lowerProbe(expr, instruction.names, instruction.at, hasWorkers ? measureNames(body) : []), kindOf);
     probes.set(expr, known.set(instruction, probe));
     return probe;
   }
@@ -87,6 +92,7 @@ export function watchMethod({ body }: Pick<CheckedBody, 'body'>, machine: Machin
     reached: readonly number[],
     step: TrainingStep,
     values: Snapshot['values'],
+    measures?: typeof measured,
   ): Snapshot {
     const [{ part, step: call }, isAlone] = [host, alone !== undefined];
     const workers = hasWorkers ? reached : alone;
@@ -101,6 +107,8 @@ export function watchMethod({ body }: Pick<CheckedBody, 'body'>, machine: Machin
       if (name === FIRST_ITERATE) return step.iterates().map((x) => tensorOn(x));
       if (values.has(name)) return values.get(name);
       if (name === 'worker') return [...Array(step.nWorkers).keys()];
+      const line = measures?.get(name);
+      if (line?.step === step) return line.taken.evaluate(line.value).map((value) => value ?? Number.NaN);
       const number = name === 'step' ? step.number : step.metric?.(name);
       return number === undefined ? undefined : [number];
     };
@@ -123,10 +131,14 @@ export function watchMethod({ body }: Pick<CheckedBody, 'body'>, machine: Machin
       const { step } = training;
       if (!step) return;
       const { mark, names, measure } = instruction;
+      const measuredBefore = measured;
       if (measure) {
         const values = new Map<string, ByWorker>();
         for (const [name, variable] of measure.reads) values.set(name, copyOf(variable, workers));
-        training.measured(measure.name, measure.value, snapshot(instruction, workers, step, values));
+        const taken = snapshot(instruction, workers, step, values);
+        training.measured(measure.name, measure.value, taken);
+        if (follower?.readsMetrics)
+          measured = new Map(measured).set(measure.name, { step, taken, value: measure.value });
       }
       follower?.reach(
         mark,
@@ -137,7 +149,7 @@ export function watchMethod({ body }: Pick<CheckedBody, 'body'>, machine: Machin
           for (const [name, variable] of names) {
             values.set(name, (name !== same?.mark.writes && same?.values.get(name)) || copyOf(variable, workers));
           }
-          return snapshot(instruction, workers, step, values);
+          return snapshot(instruction, workers, step, values, measuredBefore);
         },
         step,
       );

@@ -3,9 +3,9 @@
  * Runs are in other processes and threads, and ask through a local socket, so that PyTorch and the data load only once.
  */
 
-import { randomUUID } from 'node:crypto';
+import { createHash, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { createServer, type Server, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -37,6 +37,8 @@ export interface DescribedModel {
   readonly value: string;
   /** The paths of the file and of the modules that it imports from its folder. */
   readonly sources: readonly string[];
+  /** A hash of each of these, by its URL. */
+  readonly modules: Readonly<Record<string, string>>;
 }
 
 export interface TorchHost {
@@ -149,7 +151,7 @@ export function createTorchHost(options: TorchHostOptions): TorchHost {
         name: 'describe',
         request: {},
       })) as TorchCalls['describe'][1];
-      return { value: torchValue(model, pathToFileURL(file).href), sources };
+      return { value: torchValue(model, pathToFileURL(file).href), sources, modules: hashesOf(sources) };
     },
     link: () => {
       link ??= listen();
@@ -196,3 +198,10 @@ function errorOf({ message, hint, line, isMissing }: PythonFailure, file: string
   const place = line === undefined ? '' : atPlace({ url: pathToFileURL(file).href, line });
   return new UnusableModel('python/model', `${message}${place}`, hint);
 }
+
+const hashesOf = (files: readonly string[]): DescribedModel['modules'] =>
+  Object.fromEntries(
+    files
+      .filter((file) => existsSync(file))
+      .map((file) => [pathToFileURL(file).href, createHash('sha256').update(readFileSync(file)).digest('hex')]),
+  );

@@ -2,23 +2,30 @@
  * Decides comparisons that read incomplete runs, by interval arithmetic. A run that missed its target after 200 steps
  * needs at least 200, and a minimum is at most the smallest value that is known.
  */
-import type { Expr } from '../../api/expr.ts';
-import { EvaluationError, evaluate, type FoldExpr, type Scope, valuesOf } from '../../base/expr/evaluate.ts';
+import type { BinaryOperator, Expr } from '../../api/expr.ts';
+import {
+  arithmetic,
+  EvaluationError,
+  evaluate,
+  type FoldExpr,
+  type Scope,
+  valuesOf,
+} from '../../base/expr/evaluate.ts';
 import { FOLDS } from '../../base/expr/folds.ts';
 import { FUNCTIONS } from '../../base/expr/functions.ts';
 import { type Missing, NoValue } from '../../base/expr/point-scope.ts';
 import { MONOTONIC } from './directions.ts';
 import { RAW } from './quantities.ts';
 
+export type Comparison = Extract<Expr, { op: 'binary' }>;
 type Bounds = readonly [low: number, high: number];
+type Sides = readonly [left: number, right: number];
 
 const INFINITY = Number.POSITIVE_INFINITY;
 const ANY: Bounds = [-INFINITY, INFINITY];
 
 /** The values of both sides of `<`, `<=`, `>` or `>=` that are least favourable to it, if it holds even for them. */
-export function provenSides(comparison: Expr, scope: Scope): readonly [left: number, right: number] | undefined {
-  if (comparison.op !== 'binary' || !/^[<>]/.test(comparison.operator)) return undefined;
-  const { operator, left, right } = comparison;
+function provenSides({ operator, left, right }: Comparison, scope: Scope): Sides | undefined {
   const isLess = operator.startsWith('<');
   const [smaller, larger] = isLess ? [left, right] : [right, left];
   const [, high] = boundsOf(smaller, scope);
@@ -30,12 +37,21 @@ export function provenSides(comparison: Expr, scope: Scope): readonly [left: num
   return isLess ? [high, low] : [low, high];
 }
 
-const OPPOSITES = { '<': '>=', '<=': '>', '>': '<=', '>=': '<' } as const;
+/** For each comparison, the two inequalities of which either decides it. */
+const DECIDING: Readonly<Partial<Record<BinaryOperator, readonly BinaryOperator[]>>> = {
+  '<': ['<', '>='],
+  '>=': ['<', '>='],
+  '>': ['>', '<='],
+  '<=': ['>', '<='],
+  '==': ['<', '>'],
+  '!=': ['<', '>'],
+};
 
-/** The comparison that holds if this one does not; `undefined` for other expressions. */
-export function oppositeOf(expr: Expr): Expr | undefined {
-  if (expr.op !== 'binary' || !(expr.operator in OPPOSITES)) return undefined;
-  return { ...expr, operator: OPPOSITES[expr.operator as keyof typeof OPPOSITES] };
+/** Values of both sides with which a comparison has the verdict that it has for all possible values, if there is one. */
+export function decidingSides(comparison: Comparison, scope: Scope): Sides | undefined {
+  return DECIDING[comparison.operator]
+    ?.map((operator) => provenSides({ ...comparison, operator }, scope))
+    .find(Boolean);
 }
 
 const isPlainMetric = (expr: Expr): boolean =>
@@ -90,10 +106,9 @@ export function boundsOf(expr: Expr, scope: Scope): Bounds {
 }
 
 function boundsOfBranch({ condition, whenTrue, whenFalse }: Extract<Expr, { op: 'if' }>, scope: Scope): Bounds {
-  const value = valueOrMissing(condition, scope);
-  if (value === 1 || provenSides(condition, scope)) return boundsOf(whenTrue, scope);
-  const opposite = oppositeOf(condition);
-  return value === 0 || (opposite && provenSides(opposite, scope)) ? boundsOf(whenFalse, scope) : ANY;
+  const sides = condition.op === 'binary' && decidingSides(condition, scope);
+  const holds = sides ? Number(arithmetic(condition.operator, ...sides)) : valueOrMissing(condition, scope);
+  return typeof holds === 'number' ? boundsOf(holds ? whenTrue : whenFalse, scope) : ANY;
 }
 
 function boundsOfFold({ fn, target, over, args }: FoldExpr, scope: Scope): Bounds {

@@ -13,7 +13,12 @@ const RATE_PARAMETER = /^(lr|rate|learningRate|stepSize|gamma|eta)$|Lr$/;
 /** Also those of inner optimizers. */
 export function learningRatesIn(value: Value): readonly unknown[] {
   if (!isKindValue(value)) return [];
-  const used = value.body ? rateParameters(value.body, Object.keys(value.args)) : [];
+  const used = value.body
+    ? rateParameters(
+        value.body,
+        Object.keys(value.args).filter((name) => typeof value.args[name] === 'number'),
+      )
+    : [];
   const isRate = (name: string): boolean => (used.length > 0 ? used.includes(name) : RATE_PARAMETER.test(name));
   return Object.entries(value.args).flatMap(([name, arg]) => (isRate(name) ? [arg] : learningRatesIn(arg as Value)));
 }
@@ -43,7 +48,8 @@ function rateParameters(body: Body, parameters: readonly string[]): readonly str
       return own.flatMap(({ value }) => factorsOf(value, [...seen, term.name]));
     }
     if (term.op === 'if') return [term.whenTrue, term.whenFalse].flatMap(of);
-    if (term.op !== 'binary') return isGradient(term) ? [] : partsOf(term).slice(0, 1).flatMap(of);
+    if (term.op === 'unary' || isMean(term)) return of(partsOf(term)[0]);
+    if (term.op !== 'binary') return term.op === 'call' && term.fn === 'min' ? term.args.flatMap(of) : [];
     return term.operator === '*' ? partsOf(term).flatMap(of) : term.operator === '/' ? of(term.left) : [];
   }
 
@@ -84,6 +90,8 @@ function closure(
   return found;
 }
 
+const isMean = (expr: Expr): boolean => expr.op === 'call' && ['average', 'mix'].includes(expr.fn);
+
 const isGradient = (expr: Expr): boolean => expr.op === 'call' && expr.fn === 'gradientAt';
 
 const hasGradient = (expr: Expr, gradients: ReadonlySet<string>): boolean =>
@@ -92,7 +100,7 @@ const hasGradient = (expr: Expr, gradients: ReadonlySet<string>): boolean =>
 /** A point in the space of the weights, such as `mix(x)` or `(1 - decay) * x`. */
 function isWeights(expr: Expr, weights: ReadonlySet<string>): boolean {
   if (expr.op === 'name') return weights.has(expr.name);
-  if (expr.op === 'call' && !['average', 'mix'].includes(expr.fn)) return false;
+  if (expr.op === 'call' && !isMean(expr)) return false;
   const [first, second] = partsOf(expr).map((part) => isWeights(part, weights));
   if (expr.op !== 'binary') return first === true;
   return expr.operator === '*'

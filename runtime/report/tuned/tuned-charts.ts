@@ -14,6 +14,7 @@ import { BEYOND_START } from '../default-charts/training-chart.ts';
 import { finishedPoints } from '../finished-points.ts';
 import { incompleteRuns } from '../incomplete-runs.ts';
 import type { Results } from '../results.ts';
+import { judgeTrial } from '../search/judge-trial.ts';
 import { isValid, type RankedTrial } from '../search/rank-trials.ts';
 import { goalValue } from '../search/search-charts.ts';
 import { resultsOfView, viewOfAll } from '../search/views.ts';
@@ -135,11 +136,13 @@ export function tunedTable({ best, method, facet, goal, isFresh }: Tuning): Heat
       : '';
   const chart: Chart = { kind: 'table', title: `Each ${method.name} at its best settings${seeds}`, args };
   const results = resultsOfView(best);
+  const search = { ...best.experiment, search: { goals: [goal], budget: { runs: 1 } } };
   const read = results.readerOf();
   // An incomplete trial is no result of the search, even if its goal is not a cost.
   const readComplete: MetricOfRun = (point, metric, repeat) => {
-    const steps = read(point, 'steps', repeat);
-    return typeof steps === 'number' ? read(point, metric, repeat) : steps;
+    const run = results.finished[point * results.nRepeats + repeat];
+    const isResult = !run || isValid({ outcome: judgeTrial(search, run) });
+    return isResult ? read(point, metric, repeat) : { reason: 'undefined', point, message: 'the trial has no result' };
   };
   return {
     ...(createChart(chart, 0, { ...results, readerOf: () => readComplete }, best.experiment) as HeatmapModel),

@@ -3,14 +3,15 @@ import type { Experiment } from '../../api/plan.ts';
 import type { Metrics } from '../../api/run.ts';
 import type { UnfinishedRecord } from '../../api/unfinished.ts';
 import { formatQuantity } from '../../base/units/format.ts';
-import { drawnTarget, targetOf } from '../training-target.ts';
+import { drawnTarget, searchedTarget, targetOf } from '../training-target.ts';
 
 const MAX_METRICS = 4;
 
-/** The target of the experiment comes first, then what the file draws and measures. */
+/** The goal of a search or the target of the experiment comes first, then what the file draws and measures. */
 export function latestValues({ trace, course }: UnfinishedRecord, experiment: Experiment): Metrics {
   const { values = {} } = trace ?? course ?? {};
   const wanted = [
+    searchedTarget(experiment)?.metric ?? '',
     targetOf(experiment).metric,
     drawnTarget(experiment)?.metric ?? 'loss',
     'testAccuracy',

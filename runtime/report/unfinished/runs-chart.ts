@@ -4,7 +4,7 @@ import type { ChartPoint, ChartSeries, SeriesChartModel } from '../../api/report
 import type { RunRecord, SummaryRecord } from '../../api/run.ts';
 import type { UnfinishedRecord } from '../../api/unfinished.ts';
 import { scaleFor } from '../../charts/build/series.ts';
-import { type Target, targetOf } from '../training-target.ts';
+import { searchedTarget, type Target, targetOf } from '../training-target.ts';
 import { latestValues } from './latest-values.ts';
 
 /** The best finished run is drawn too, to show whether a run is hopeless. */
@@ -14,16 +14,11 @@ export function runsChart(
   runs: readonly UnfinishedRecord[],
   nameOf: (run: UnfinishedRecord) => string,
 ): SeriesChartModel {
-  const target = targetOf(experiment);
+  const target = searchedTarget(experiment) ?? targetOf(experiment);
   const [metric = target.metric] = runs.flatMap((run) => Object.keys(latestValues(run, experiment)));
   const best = bestRun(records, target);
   const series: ChartSeries[] = runs.map((run) => ({ name: nameOf(run), points: pointsOf(run, metric) }));
-  if (best)
-    series.push({
-      name: `finished run with the best ${target.metric}`,
-      role: 'reference',
-      points: pointsOf(best, metric),
-    });
+  if (best) series.push(referenceOf(best, metric, target));
   const unit = experiment.metrics.find(({ name }) => name === metric)?.unit ?? '';
   return {
     kind: 'line',
@@ -36,12 +31,21 @@ export function runsChart(
   };
 }
 
+/** A short trial keeps no curve, so its final value is drawn as a level. */
+function referenceOf(best: SummaryRecord, metric: string, target: Target): ChartSeries {
+  const name = `finished run with the best ${target.metric}`;
+  const points = pointsOf(best, metric);
+  const { [metric]: y, steps } = best.metrics;
+  if (points.length > 0 || typeof y !== 'number') return { name, role: 'reference', points };
+  return { name: `${name}, final value`, role: 'reference', points: [0, steps ?? 0].map((x) => ({ x, y })) };
+}
+
 function bestRun(records: readonly RunRecord[], { metric, best }: Target): SummaryRecord | undefined {
   if (!best) return undefined;
   const cost = ({ metrics }: SummaryRecord): number => (best === 'low' ? 1 : -1) * (metrics[metric] ?? Number.NaN);
   return records
     .filter((record) => record.type === 'summary')
-    .filter((run) => (run.trace ?? run.course) && !run.isStopped && !Number.isNaN(cost(run)))
+    .filter((run) => !run.isStopped && !run.isFresh && !Number.isNaN(cost(run)))
     .sort((a, b) => cost(a) - cost(b))[0];
 }
 

@@ -12,10 +12,14 @@ export function countRounds(clock: RunClock): CountingClock {
   const used = new Set<Channel | RunClock>();
   const endRound = (): void => used.clear();
 
-  function count(channel: Channel | RunClock): void {
-    if (used.has(channel)) endRound();
+  function join(channel: Channel | RunClock): void {
     if (used.size === 0) rounds[0]++;
     used.add(channel);
+  }
+  /** A call that is repeated, as in several gossip steps, begins another round. */
+  function count(channel: Channel | RunClock): void {
+    if (used.has(channel)) endRound();
+    join(channel);
   }
   function countedExchanges(channel: Channel | RunClock) {
     const countOne = (): void => count(channel);
@@ -38,9 +42,13 @@ export function countRounds(clock: RunClock): CountingClock {
     begin: preceded(clock.begin, endRound),
     compute: preceded(clock.compute, endRound),
     computeAll: preceded(clock.computeAll, endRound),
-    // Each step of asynchronous workers reports one reduction too.
-    reduce: preceded(clock.reduce, () => count(clock)),
-    send: preceded(clock.send, () => count(clock)),
+    // All declared all-reduces use these two, and so does each step of asynchronous workers.
+    reduce: preceded(clock.reduce, () => join(clock)),
+    send: preceded(clock.send, () => join(clock)),
+    endStep() {
+      clock.endStep?.();
+      endRound();
+    },
     meetAt: preceded(clock.meetAt, (_ends, _edges, from, to) => {
       rounds[0] += to - from;
     }),

@@ -39,7 +39,7 @@ export function payloadMeter(clock: CountingClock, facts: OptimizerFacts, declar
     return {
       bytesUploaded: (payload[0] + (unreported?.uploaded ?? 0)) / now.length,
       bytesDownloaded: (payload[1] + (unreported?.downloaded ?? 0)) / now.length,
-      communicationRounds: clock.rounds() + (unreported ? reducedUntil(nSteps) : 0),
+      communicationRounds: clock.rounds() + (unreported ? Math.min(nSteps, reducedUntil(nSteps)) : 0),
     };
   };
 }

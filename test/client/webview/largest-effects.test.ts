@@ -24,6 +24,12 @@ describe('the figures that differ between two runs', () => {
     assert.deepEqual(told(before, after), ['n = 2: time 0.25 ×', 'n = 1: time 1.1 ×']);
   });
 
+  it('include those of a value that has replaced another', () => {
+    const before = report([1, 2], charts);
+    const after = { ...before, rows: [before.rows[0], { n: 7, time: 1 }] };
+    assert.deepEqual(told(before, after), ['n = 7 (before: n = 2): time 0.5 ×']);
+  });
+
   it('are all without a chart, at the points that both runs have', () => {
     assert.deepEqual(told(report([1, 0]), report([1, 2, 3])), ['n = 2: time –', 'n = 2: steps –']);
     assert.deepEqual(told(report([1, 2]), report([1, 2])), []);

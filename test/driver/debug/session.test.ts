@@ -103,6 +103,14 @@ describe('syncline dap', () => {
     assert.match(await client.move('next'), /^step, worker 4, .*measure damping/);
   });
 
+  itLong('shows the value that a `measure` line has just computed', async () => {
+    client = startAdapter(
+      `${SETUP}optimizer o {\nmeasure m = 10 * step + worker\nx = x - 0.1 * average(gradientAt(x))\n}\n${train('o')}`,
+    );
+    await client.start([{ at: 'x = x', condition: 'step == 3 and worker == 2' }]);
+    assert.equal(await client.evaluate('m'), '32');
+  });
+
   itLong('goes back beyond the moments that it has kept', async () => {
     client = startAdapter(SETUP + TRACKING + train('tracking(lr: 0.001)', 1000));
     await client.start([{ at: 'last = g', condition: 'step == 5 or step == 900' }]);

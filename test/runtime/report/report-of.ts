@@ -9,7 +9,9 @@ import { createReport } from '../../../runtime/report/create-report.ts';
 import { anyExperimentOf } from '../../language/experiment-of.ts';
 
 export async function runOf(...lines: readonly string[]) {
-  const experiment = await anyExperimentOf(`experiment e {\n${lines.join('\n')}\n}`);
+  const isDeclaration = (line: string): boolean => /^(optimizer|fn) /.test(line);
+  const own = lines.filter((line) => !isDeclaration(line));
+  const experiment = await anyExperimentOf([...lines.filter(isDeclaration), 'experiment e {', ...own, '}'].join('\n'));
   return { experiment, records: [...(experiment.search ? searchInThread : runExperiment)(experiment, builtinCatalog)] };
 }
 

@@ -1,5 +1,8 @@
 /** `gradientNorm`, `suboptimality`, `epochs` and smoothness constants, against closed forms. */
+
 import assert from 'node:assert/strict';
+import type { Dataset } from '../../../runtime/api/oracles.ts';
+import { dataSmoothness } from '../../../runtime/training/objective/smoothness.ts';
 import { itLong } from '../../size.ts';
 import { assertNear, type Trained, trainEach } from '../bodies/methods/run-file.ts';
 
@@ -134,6 +137,12 @@ describe('smoothness constants', () => {
     const sum = 'smoothness + 10 * smoothnessOf(2) + 100 * dataSmoothnessOf(1)';
     const expected = await constant(`logisticRegression(${DATA}, split: blocks, regularization: 0.1)`, sum);
     assertNear(await constant(`logistic(${DATA}, split: blocks)`, sum), expected, sum, 1e-9);
+  });
+
+  it('differ between workers with equally many samples', () => {
+    const data = { nSamples: 2, nFeatures: 1, features: Float64Array.of(2, 3) } as unknown as Dataset;
+    for (const [row, expected] of [4, 9].entries())
+      assertNear(dataSmoothness({ data, rows: Int32Array.of(row) }), expected, `row ${row}`);
   });
 
   it('are refused if the curvature is not largest at 0', async () => {

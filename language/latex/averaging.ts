@@ -1,0 +1,43 @@
+/** The compressor, error feedback and aggregator of the workers, as they appear in an algorithm box. */
+import { latexText } from '../../runtime/base/text/latex-text.ts';
+import type { Notation } from './formula.ts';
+import { escapeName } from './symbols.ts';
+
+/** Kinds are given as text, such as `topK(share: 0.1)`. */
+export interface Averaging {
+  readonly compressor?: string;
+  /** `decay` is absent if the whole error is added. */
+  readonly feedback?: { readonly sendsChanges: boolean; readonly decay?: string };
+  readonly aggregator?: string;
+}
+
+const nameOf = (kind: string): string => escapeName(kind.split('(')[0]);
+
+export const withAveraging = <N extends Notation>(notation: N, { compressor, aggregator }: Averaging): N => ({
+  ...notation,
+  averaging: { isCompressed: compressor !== undefined, ...(aggregator && { aggregator: nameOf(aggregator) }) },
+});
+
+export function averagingLines(
+  { compressor, feedback, aggregator }: Averaging,
+  { symbol, worker }: Notation,
+): readonly string[] {
+  const kinds = Object.entries({ compressor, aggregator }).flatMap(([role, kind]) =>
+    kind ? [`${role} ${latexText(kind)}`] : [],
+  );
+  const head = `\\Statex \\textbf{with} ${kinds.join(', ')}`;
+  if (!compressor) return [head];
+  const v = symbol('sent vector');
+  const memory = symbol('compression error', worker);
+  const sent = `\\mathcal{C}_{${worker}}(${v})`;
+  const compressed = (text: string): string => `\\operatorname{${nameOf(compressor)}}(${text})`;
+  if (!feedback) return [head, `\\Statex \\textbf{define} $${sent} = ${compressed(v)}$`];
+  const corrected = `${v} + ${feedback.decay ? `\\text{${latexText(feedback.decay)}} \\, ` : ''}${memory}`;
+  const [value, next] = feedback.sendsChanges
+    ? [`${memory} + ${compressed(`${v} - ${memory}`)}`, sent]
+    : [compressed(corrected), `${corrected} - ${sent}`];
+  return [
+    head,
+    `\\Statex \\textbf{define} $${sent} = ${value}$, then $${memory} \\gets ${next}$ (error feedback; each average has its own $${memory}$, initially 0)`,
+  ];
+}

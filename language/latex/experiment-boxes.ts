@@ -1,0 +1,160 @@
+/**
+ * The algorithm boxes of an experiment: each method that it runs, with its wrappers and with what the workers do to its
+ * messages. Built-in optimizers are printed from their texts. Whatever a box cannot show, it names.
+ */
+
+import type { AnyDescriptor, Catalog } from '../../runtime/api/descriptor.ts';
+import type { Experiment } from '../../runtime/api/plan.ts';
+import { bodiesIn } from '../../runtime/bodies/watch/measures-in.ts';
+import { argumentFor } from '../../runtime/bodies/written-heads.ts';
+import { createAnalyzer } from '../analyze.ts';
+import { elaborated } from '../document-analysis.ts';
+import type * as ast from '../generated/ast.ts';
+import type { ElaboratedFile } from '../semantics/elaborate-file.ts';
+import { resolveName } from '../semantics/names/resolve.ts';
+import { algorithmBox, type BodyUse, printableBodies, referencesIn } from './algorithm-box.ts';
+import type { Averaging } from './averaging.ts';
+import { givenArguments, kindText, methodsOf, type UsedKind } from './methods-of-experiment.ts';
+
+export interface ExperimentBoxes {
+  readonly boxes: readonly string[];
+  /** What they leave out, in sentences. */
+  readonly notes: readonly string[];
+}
+
+interface Source {
+  readonly declaration: ast.KindDeclaration;
+  readonly file: ElaboratedFile;
+}
+
+const AVERAGING_SETTINGS = ['compressor', 'errorFeedback', 'feedback', 'feedbackDecay', 'aggregator'];
+
+export async function experimentBoxes(
+  experiment: Experiment,
+  file: ElaboratedFile,
+  catalog: Catalog,
+): Promise<ExperimentBoxes> {
+  const analyze = createAnalyzer(catalog);
+  const declared = printableBodies(file);
+  /** By their text under the plain label, so that methods share the boxes of equal parts. */
+  const boxes = new Map<string, { readonly name: string; readonly latex: string }>();
+  const notes = new Set<string>();
+
+  async function sourceOf(used: UsedKind): Promise<Source | undefined> {
+    const { kind, category, body } = used;
+    const own = body && declared.find((one) => one.name === kind && one.category === category);
+    if (own) return { declaration: own, file };
+    const written = category === 'optimizer' && catalog.find(category, kind)?.written;
+    let source: Source | undefined;
+    if (!written) return undefined;
+    await analyze(written, `memory:/${kind}.syncline`, (document) => {
+      const text = elaborated(document, catalog);
+      const [declaration] = printableBodies(text)
+        .filter((one) => one.category === category)
+        .sort((a, b) => uncovered(used, a).length - uncovered(used, b).length);
+      source = declaration && { declaration, file: text };
+    });
+    return source;
+  }
+
+  function print({ declaration, file: text }: Source, use: BodyUse): void {
+    const key = algorithmBox(declaration, text, catalog, use);
+    if (boxes.has(key)) return;
+    const nEarlier = [...boxes.values()].filter(({ name }) => name === use.label).length;
+    const label = nEarlier > 0 ? `${use.label}-${nEarlier + 1}` : use.label;
+    boxes.set(key, { name: use.label, latex: algorithmBox(declaration, text, catalog, { ...use, label }) });
+    if (use.omitted.length > 0) notes.add(`the box \`alg:${label}\` does not show: ${use.omitted.join('; ')}`);
+  }
+
+  /** `workers` are given for the outermost optimizer. `around` is what the optimizers around this one could not show. */
+  async function add(kind: UsedKind, workers?: UsedKind, around?: readonly string[]): Promise<void> {
+    const source = await sourceOf(kind);
+    const descriptor = kind.body ? undefined : catalog.find(kind.category, kind.kind);
+    const differences = differencesOf(descriptor, kind, workers);
+    const averaging =
+      source && workers && differences.length === 0 && onlyAverages(source, catalog) ? averagingOf(workers) : undefined;
+    const ofWorkers = workers ? omittedSettings(workers, averaging, catalog) : [];
+    const unprinted =
+      !source && kind.category === 'optimizer'
+        ? [`the optimizer ${kindText(kind)}, which has no text`, ...ofWorkers]
+        : [];
+    if (unprinted.length > 0) notes.add(`no box shows: ${unprinted.join('; ')}`);
+    for (const { in: what, settings, arguments: args, doc } of writtenDifferencesOf(descriptor)) {
+      if (what === 'weights' && !settings && !args)
+        notes.add(`the box of \`${kind.kind}\` is printed from its text: ${doc}`);
+    }
+    if (source) {
+      const textOf = (param: string): string | undefined => kind.args.get(kind.body ? param : argumentFor(param))?.text;
+      const omitted = [...(around ?? []), ...uncovered(kind, source.declaration), ...ofWorkers, ...differences];
+      print(source, { label: kind.kind, textOf, averaging, omitted, isCalled: around !== undefined });
+    }
+    for (const inner of [...kind.args.values(), ...(workers?.args.values() ?? [])])
+      if (inner.kind) await add(inner.kind, undefined, unprinted);
+  }
+
+  for (const { optimizer, workers } of methodsOf(experiment, catalog)) await add(optimizer, workers);
+  // Collective algorithms, and kinds that only a body names.
+  const printed = [...boxes.values()];
+  const used = [...bodiesIn(experiment).values()].filter((name) => !printed.some((box) => box.name === name));
+  const others = declared.filter(({ category, name }) => category !== 'problem' && used.includes(name));
+  return {
+    boxes: [...printed.map(({ latex }) => latex), ...others.map((one) => algorithmBox(one, file, catalog))],
+    notes: [...notes],
+  };
+}
+
+/** The arguments of a built-in kind for which its text has no parameter. */
+const uncovered = (kind: UsedKind, { parameters }: ast.KindDeclaration): readonly string[] =>
+  kind.body ? [] : givenArguments(kind, (argument) => !parameters.some(({ name }) => argumentFor(name) === argument));
+
+const writtenDifferencesOf = (descriptor: AnyDescriptor | undefined) =>
+  descriptor?.category === 'optimizer' ? (descriptor.writtenDifferences ?? []) : [];
+
+/** Where the text of a built-in optimizer computes other weights than the run does. */
+function differencesOf(
+  descriptor: AnyDescriptor | undefined,
+  kind: UsedKind,
+  workers: UsedKind | undefined,
+): readonly string[] {
+  const isGiven = (of: UsedKind | undefined) => (name: string) => of?.args.get(name)?.isDefault === false;
+  return writtenDifferencesOf(descriptor)
+    .filter(
+      (one) => one.in === 'weights' && (one.settings?.some(isGiven(workers)) || one.arguments?.every(isGiven(kind))),
+    )
+    .map(({ doc }) => doc.replaceAll('`', '').replace(/\.$/, ''));
+}
+
+/** Whether all messages of a body are averages of vectors that it does not compress itself. Other messages have rules of their own. */
+function onlyAverages({ declaration, file }: Source, catalog: Catalog): boolean {
+  const body = file.bodies.get(declaration);
+  const compresses =
+    declaration.parameters.some(({ type }) => type.name === 'compressor') ||
+    JSON.stringify(body).includes('"category":"compressor"');
+  return (
+    !compresses &&
+    referencesIn(declaration).every((reference) => {
+      const found = resolveName(reference, catalog);
+      return found?.is !== 'givenFunction' || (found.given.word?.sends ?? 'average') === 'average';
+    })
+  );
+}
+
+function averagingOf({ args }: UsedKind): Averaging | undefined {
+  const given = (name: string): string | undefined =>
+    args.get(name)?.isDefault === false ? (args.get(name)?.text ?? name) : undefined;
+  const compressor = given('compressor');
+  const aggregator = given('aggregator');
+  // Under another barrier, a step does not combine the vectors of all workers.
+  if (given('barrier') || !(compressor || aggregator)) return undefined;
+  const feedback = given('errorFeedback')
+    ? { sendsChanges: given('feedback') !== undefined, decay: given('feedbackDecay') }
+    : undefined;
+  return { compressor, aggregator, feedback };
+}
+
+function omittedSettings(workers: UsedKind, averaging: Averaging | undefined, catalog: Catalog): readonly string[] {
+  if (catalog.isBuiltIn?.(workers.category, workers.kind) === false)
+    return [`what the workers ${workers.kind} do to messages`];
+  const settings = givenArguments(workers, (name) => !(averaging && AVERAGING_SETTINGS.includes(name)));
+  return settings.length > 0 ? [`the workers' ${settings.join(', ')}`] : [];
+}

@@ -1,0 +1,113 @@
+/** The methods that the points of an experiment run. Points that differ only in numbers run the same method. */
+import type { Catalog } from '../../runtime/api/descriptor.ts';
+import type { KindValue, Value } from '../../runtime/api/expr.ts';
+import { isOperation } from '../../runtime/api/operations.ts';
+import type { Experiment } from '../../runtime/api/plan.ts';
+import { beforeRun, spreadPoints } from '../../runtime/base/expr/before-run.ts';
+import { EvaluationError, evaluate, isKindValue } from '../../runtime/base/expr/evaluate.ts';
+import { NOT_GIVEN } from '../../runtime/base/expr/not-given.ts';
+
+/** A kind over the points of one method. */
+export interface UsedKind extends Pick<KindValue, 'category' | 'kind' | 'body'> {
+  readonly args: ReadonlyMap<string, UsedArgument>;
+}
+
+export interface UsedArgument {
+  /** Absent if it differs between the points. */
+  readonly text?: string;
+  readonly isDefault: boolean;
+  readonly kind?: UsedKind;
+}
+
+export interface Method {
+  readonly optimizer: UsedKind;
+  /** Only with the settings that change the iterates. */
+  readonly workers?: UsedKind;
+}
+
+const MAX_POINTS = 20_000;
+const METHOD_SETTINGS = [
+  'compressor',
+  'errorFeedback',
+  'feedback',
+  'feedbackDecay',
+  'aggregator',
+  'attack',
+  'corrupted',
+  'delay',
+  'barrier',
+];
+
+export function methodsOf(experiment: Experiment, catalog: Catalog): readonly Method[] {
+  const { run, axes } = experiment;
+  if (!isOperation('train', run)) return [];
+  const { grid, scopeAt } = beforeRun(experiment);
+  const byShape = new Map<string, KindValue[][]>();
+  for (const point of spreadPoints(grid.nPoints, MAX_POINTS)) {
+    try {
+      const kinds = [run.optimizer, run.workers].flatMap((expr) =>
+        expr ? [withMethodSettings(evaluate(expr, scopeAt(point)) as KindValue)] : [],
+      );
+      const shape = JSON.stringify(shapeOf(kinds));
+      if (!byShape.has(shape)) byShape.set(shape, []);
+      byShape.get(shape)?.push(kinds);
+    } catch (error) {
+      // Such a point does not run.
+      if (!(error instanceof EvaluationError)) throw error;
+    }
+  }
+  // The grid has only examples of the numbers in searched kinds.
+  const hasExamples = axes.some(({ searched }) => searched?.form === 'values' && searched.choices);
+
+  function joined(values: readonly KindValue[]): UsedKind {
+    const [{ category, kind, body, args }] = values;
+    const params = body ? {} : (catalog.find(category, kind)?.params ?? {});
+    const entries = Object.keys(args).map((name): [string, UsedArgument] => {
+      const all = values.map((value) => value.args[name] as Value);
+      const inner = all.every(isKindValue) ? joined(all) : undefined;
+      const texts = new Set(inner ? [kindText(inner)] : all.map(valueText));
+      const [text] = texts;
+      const isDefault = texts.size === 1 && text === valueText(params[name]?.default ?? NOT_GIVEN);
+      const isKnown = texts.size === 1 && all[0] !== NOT_GIVEN && !(hasExamples && typeof all[0] === 'number');
+      return [name, { isDefault, kind: inner, ...(isKnown && { text }) }];
+    });
+    return { category, kind, body, args: new Map(entries) };
+  }
+  return [...byShape.values()].map((points) => {
+    const [optimizer, workers] = points[0].map((_, i) => joined(points.map((kinds) => kinds[i])));
+    return { optimizer, workers };
+  });
+}
+
+function withMethodSettings(value: KindValue): KindValue {
+  if (value.category !== 'workers') return value;
+  return {
+    ...value,
+    args: Object.fromEntries(Object.entries(value.args).filter(([name]) => METHOD_SETTINGS.includes(name))),
+  };
+}
+
+function shapeOf(value: Value): unknown {
+  if (isKindValue(value)) return [value.kind, Object.keys(value.args), shapeOf(Object.values(value.args) as Value[])];
+  return typeof value === 'object' ? value.map(shapeOf) : typeof value === 'number' ? 0 : value;
+}
+
+function valueText(value: Value): string {
+  if (isKindValue(value)) return value.label;
+  if (typeof value === 'object') return `[${value.map(valueText).join(', ')}]`;
+  return String(typeof value === 'number' ? Number(value.toPrecision(6)) : value);
+}
+
+/** The arguments that are not defaults: `share = 0.1`, or only the name if the value varies. */
+export const givenArguments = (
+  { args }: UsedKind,
+  isWanted: (name: string) => boolean = () => true,
+): readonly string[] =>
+  [...args]
+    .filter(([name, { isDefault }]) => !isDefault && isWanted(name))
+    .map(([name, { text }]) => (text === undefined ? name : `${name} = ${text}`));
+
+export function kindText(kind: UsedKind): string {
+  const given = givenArguments(kind);
+  return given.length > 0 ? `${kind.kind}(${given.join(', ')})` : kind.kind;
+}

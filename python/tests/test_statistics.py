@@ -1,0 +1,244 @@
+"""Recomputes the tables and charts of random studies with pandas, from the raw metrics of their runs.
+
+It only calls the command line. SYNCLINE_COMMAND names another one than the installed package's, such as
+`node /path/to/dist/cli.cjs`; SYNCLINE_STUDIES and SYNCLINE_SEED choose other studies.
+"""
+
+import json
+import os
+import random
+import re
+import shlex
+import subprocess
+import sys
+import unittest
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+import numpy as np
+import pandas as pd
+
+COMMAND = shlex.split(os.environ.get("SYNCLINE_COMMAND", "")) or [sys.executable, "-m", "syncline"]
+STUDENT = {1: 0.0, 2: 12.7062047, 3: 4.3026527, 4: 3.1824463, 5: 2.7764451}
+UNITS = {"": 1, "s": 1, "ms": 1e-3, "us": 1e-6, "µs": 1e-6, "B": 1, "KiB": 2**10, "MiB": 2**20}
+AXES = ["name", "h", "lr"]
+# The function that selects the winner, for each quantity of a table.
+BEST = {"loss": "min", "steps": "min", "elapsedTime": "min", "bytesUploaded": "min", "squared": "min"}
+BEST |= {"success": "max", "speedup": "max", "tuned": "min", "worst": "min"}
+
+
+def grid_study(name: str, draw: random.Random, target: float | None, band: str) -> str:
+    stop = f"until loss <= {target} within {draw.randint(15, 25)} steps" if target else "for 24 steps"
+    rates = draw.sample([0.02, 0.1, 0.2, 0.3, 5], 3)
+    tables = "\n".join(f"chart table(row: name, column: h, value: {value})" for value in BEST)
+    return f"""experiment {name} {{
+      train quadratic([1, h], noise: {draw.choice([0.5, 1])}) with momentum(lr, beta)
+        across workers(2, computeTime: {draw.choice(["30 us", "2 ms", "1 s"])}, jitter: 20%, gradient: 300 B) {stop}
+      vary (name, beta) = [("A", 0), ("B", 0.5), ("twin", 0.5)]
+      vary h = [2, 4]
+      vary lr = {rates}
+      repeat {draw.randint(1, 5)}
+      seed {draw.randint(0, 1000)}
+      measure trace(every: 4)
+      let squared = gradientNorm ^ 2
+      let success = if loss < 0.02 then 1 else 0
+      let speedup = elapsedTime[name: "A"] / elapsedTime
+      let tuned = min(elapsedTime, over: lr)
+      let worst = max(squared, over: lr)
+      {tables}
+      chart line(x: step, y: squared[h: 2, lr: {rates[0]}], series: name, band: {band})
+      chart line(x: lr, y: elapsedTime[h: 4], series: name, band: {band})
+      chart heatmap(x: h, y: name, value: squared, facet: lr)
+    }}
+    """
+
+
+def search_study(name: str, draw: random.Random) -> str:
+    return f"""experiment {name} {{
+      train quadratic([1, 3], noise: 0.5) with method for {draw.randint(20, 40)} steps
+      vary method = [sgd(lr), momentum(lr, 0.8)]
+      search lr = [0.01, 0.05, 0.2, 5]
+      seed {draw.randint(0, 1000)}
+      let score = 1 - gradientNorm ^ 2
+      maximize score
+    }}
+    """
+
+
+def over_seeds(runs: pd.DataFrame, keys: list[str], value: str) -> pd.DataFrame:
+    """A point has statistics only if all its seeds have a value."""
+    found = runs.groupby(keys)[value].agg(["mean", "std", "min", "max", "count", "size"]).fillna({"std": 0})
+    return found.where(found["count"] == found["size"])
+
+
+def expected_cells(runs: pd.DataFrame, value: str) -> pd.DataFrame:
+    if value in ("tuned", "worst"):
+        points = over_seeds(runs, AXES, "elapsedTime" if value == "tuned" else "squared").reset_index()
+        # A point without a value is never the best, and always the worst.
+        ordered = points.sort_values("mean", na_position="last")
+        return ordered.drop_duplicates(AXES[:2], keep="first" if value == "tuned" else "last").set_index(AXES[:2])
+    if value != "speedup":
+        return over_seeds(runs, AXES, value)
+
+    def ratio(some: pd.DataFrame) -> pd.Series:
+        means = over_seeds(some, AXES, "elapsedTime")["mean"]
+        return (means["A"] / means).reorder_levels(AXES)
+
+    seeds = runs.seed.unique()
+    without = pd.DataFrame({seed: ratio(runs[runs.seed != seed]) for seed in seeds if len(seeds) > 1})
+    return pd.DataFrame({"mean": ratio(runs), "std": (len(seeds) - 1) * without.std(axis=1) if len(seeds) > 1 else 0})
+
+
+Table = tuple[str, list[list[str]]]
+
+
+def terminal_tables(text: str) -> list[Table]:
+    """The note and the cells of each table. A winner ends with a star."""
+    found = re.findall(r"^  (?:name|method)  .*\n((?:.*\n)+?)  (.*\.)$", text, re.M)
+    digits = str.maketrans("⁻⁰¹²³⁴⁵⁶⁷⁸⁹−", "-0123456789-")
+    return [
+        (note, [re.split(r"\s{2,}", row.strip().translate(digits))[1:] for row in body.splitlines() if row])
+        for body, note in found
+    ]
+
+
+def latex_tables(text: str) -> list[Table]:
+    def plain(cell: str) -> str:
+        cell = cell.replace(r"\pm", "±").replace(r"\times", "×") + ("*" if "textbf" in cell else "")
+        return re.sub(r"\\[a-z]*|[{}$]", "", cell.replace(r"\mu", "µ")).strip()
+
+    found = re.findall(r"\\caption(.*?)\n.*?\\midrule\n(.*?)\\bottomrule", text, re.S)
+    return [
+        (plain(note), [[plain(cell) for cell in row.split("&")[1:]] for row in body.splitlines() if "&" in row])
+        for note, body in found
+    ]
+
+
+def parsed(cell: str, note: str) -> dict[str, object]:
+    """The numbers of a cell in base units, and the size of its last digit."""
+    found = re.fullmatch(r"\(?(-?\d+\.?(\d*))(?: ± ([\d.]+))?\)?(?:×10(-?\d+))? ?\*?", cell)
+    marks = {"text": cell, "bold": cell.endswith("*")}
+    if not found:
+        return {**marks, "shown": np.nan, "deviation": np.nan, "digit": np.nan}
+    scale = 10.0 ** int(found[4] or 0) * UNITS["".join(re.findall(r"\[(\w+)\]", note)[:1])]
+    numbers = {"shown": float(found[1]), "deviation": float(found[3] or 0), "digit": 10.0 ** -len(found[2])}
+    return {**marks, **{key: number * scale for key, number in numbers.items()}}
+
+
+class Statistics(unittest.TestCase):
+    def test_printed_numbers_follow_from_the_runs(self) -> None:
+        seed = os.environ.get("SYNCLINE_SEED", "1")
+        seed = str(random.randrange(2**31)) if seed == "random" else seed
+        draw = random.Random(seed)
+        count = int(os.environ.get("SYNCLINE_STUDIES", "6"))
+        grids = {f"grid{i}": ([0.005, None][i % 2], ["ci95", "std", "range"][i % 3]) for i in range(count)}
+        searches = [f"search{i}" for i in range(count // 3)]
+        texts = [grid_study(name, draw, *grids[name]) for name in grids] + [search_study(s, draw) for s in searches]
+        self.seen: set[str] = set()
+        with TemporaryDirectory() as folder:
+            Path(folder, "a.syncline").write_text("".join(texts))
+
+            def call(*args: str) -> str:
+                env = {**os.environ, "SYNCLINE_CACHE": "off", "NO_COLOR": "1"}
+                done = subprocess.run([*COMMAND, *args], cwd=folder, env=env, capture_output=True, encoding="utf8")
+                self.assertEqual(done.returncode, 0, done.stderr)
+                return done.stdout
+
+            call("run", "a.syncline", "--out", ".", "--format", "csv")
+            terminal = terminal_tables(call("run", "a.syncline"))
+            latex = latex_tables(call("run", "a.syncline", "--format", "latex"))
+            self.assertEqual([len(terminal), len(latex)], 2 * [len(grids) * len(BEST) + len(searches)])
+            self.printed = zip(terminal, latex)
+            for name in [*grids, *searches]:
+                runs = pd.read_csv(f"{folder}/{name}.csv").rename(columns=lambda head: head.split(" [")[0])
+                records = [json.loads(line) for line in Path(folder, f"{name}.jsonl").read_text().splitlines()]
+                report = json.loads(Path(folder, f"{name}.json").read_text())
+                self.where = f"{name} of SYNCLINE_SEED={seed}"
+                if name in grids:
+                    self.check_grid(runs, records, report["charts"], *grids[name])
+                else:
+                    self.check_search(runs, records, report)
+        self.assertEqual(self.seen, {"tie", "diverged", "partly reached"})
+
+    def assert_close(self, found: object, expected: object) -> None:
+        arrays = [np.array(values, dtype=float) for values in (found, expected)]
+        np.testing.assert_allclose(*arrays, rtol=1e-6, atol=1e-12, err_msg=self.where)
+
+    def check_table(self, chart: dict, cells: pd.DataFrame, best: str, groups: list) -> list[pd.DataFrame]:
+        """`cells` and `groups` are in reading order. Returns the cells with their texts in each format."""
+        self.assert_close(np.ravel(chart["cells"]), cells["mean"])
+        deviations = [value or 0 for row in chart["summary"]["deviations"] for value in row]
+        self.assert_close(deviations, cells["std"].where(cells["mean"].notna(), 0))
+        tables = []
+        for note, rows in next(self.printed):
+            table = cells.reset_index().join(pd.DataFrame([parsed(cell, note) for row in rows for cell in row]))
+            message = f"{self.where}: {note}\n{table.to_string()}"
+            self.assertEqual(list(table.shown.isna()), list(table["mean"].isna()), message)
+            for shown, exact in [("shown", "mean"), ("deviation", "std")]:
+                self.assertFalse(((table[shown] - table[exact]).abs() > 0.50001 * table.digit).any(), message)
+            # Three significant digits.
+            self.assertFalse(((table.shown - table["mean"]).abs() > 0.00501 * table["mean"].abs()).any(), message)
+            by_group = table.groupby(pd.Series(groups))
+            winners = np.isclose(table.shown, by_group.shown.transform(best), rtol=1e-12, atol=0)
+            self.assertEqual(list(table.bold), list(winners), message)
+            self.seen |= {"tie"} if by_group.bold.sum().max() > 1 else set()
+            tables.append(table)
+        return tables
+
+    def check_grid(self, runs: pd.DataFrame, records: list, charts: list, target: float | None, band: str) -> None:
+        runs["complete"] = runs.loss <= target if target else runs.diverged == 0
+        runs.loc[~runs.complete, ["steps", "elapsedTime", "bytesUploaded"]] = np.nan
+        runs["squared"] = runs.gradientNorm**2
+        runs["success"] = (runs.loss < 0.02).astype(float).where(runs.loss.notna())
+        *tables, curve, line, heatmap = charts
+        for chart, (value, best) in zip(tables, BEST.items()):
+            rows = [row.split(", lr = ") for row in chart["y"]["values"]]
+            keys = [(name, h, *map(float, lr)) for name, *lr in rows for h in chart["x"]["values"]]
+            expected = expected_cells(runs, value)
+            self.assertEqual(sorted(keys), sorted(expected.index))
+            for table in self.check_table(chart, expected.loc[keys], best, [key[1:] for key in keys]):
+                if value == "steps":
+                    self.check_outcomes(table, runs)
+
+        traces = pd.concat(
+            pd.DataFrame({**run["axes"], "step": run["trace"]["steps"], "y": run["trace"]["values"]["gradientNorm"]})
+            for run in records
+            if run["type"] == "summary" and (run["axes"]["h"], run["axes"]["lr"]) == (2, runs.lr[0])
+        )
+        steps = over_seeds(traces.assign(y=traces.y**2), ["name", "step"], "y")
+        self.check_lines(curve, steps[steps["size"] == runs.seed.nunique()], band)
+        self.check_lines(line, over_seeds(runs[runs.h == 4], ["name", "lr"], "elapsedTime").dropna(), band)
+        means = over_seeds(runs, ["lr", "name", "h"], "squared")["mean"]
+        for plot in heatmap["facets"]["plots"]:
+            self.assert_close(plot["cells"], means[float(plot["value"])].unstack())
+        self.assertEqual("incomplete" in heatmap, not runs.complete.all())
+
+    def check_outcomes(self, table: pd.DataFrame, runs: pd.DataFrame) -> None:
+        for cell in table[table["mean"].isna()].itertuples():
+            seeds = runs.groupby(AXES).get_group((cell.name, cell.h, cell.lr))
+            if seeds.diverged.all():
+                self.assertEqual(cell.text, f"{len(seeds)} of {len(seeds)} diverged".removeprefix("1 of 1 "))
+                self.seen.add("diverged")
+            else:
+                reached = f"{seeds.complete.sum()} of {len(seeds)} reached the target"
+                self.assertEqual(cell.text, reached if len(seeds) > 1 else "missed the target")
+                self.seen |= {"partly reached"} if seeds.complete.any() else set()
+
+    def check_lines(self, chart: dict, points: pd.DataFrame, band: str) -> None:
+        drawn = [(series["name"], point) for series in chart["series"] for point in series["points"]]
+        self.assertEqual([(name, point["x"]) for name, point in drawn], list(points.index), self.where)
+        half = points["std"] * (1 if band == "std" else points["size"].map(STUDENT) / np.sqrt(points["size"]))
+        ends = (points["min"], points["max"]) if band == "range" else (points["mean"] - half, points["mean"] + half)
+        for key, expected in zip(["y", "low", "high"], [points["mean"], *ends]):
+            self.assert_close([point.get(key, point["y"]) for _, point in drawn], expected)
+
+    def check_search(self, runs: pd.DataFrame, records: list, report: dict) -> None:
+        fresh = pd.DataFrame({**run["axes"], **run["metrics"]} for run in records if run.get("isFresh"))
+        table = next(chart for chart in report["charts"] if "summary" in chart)
+        cells = over_seeds(fresh.assign(score=1 - fresh.gradientNorm**2), ["method"], "score").loc[table["y"]["values"]]
+        self.check_table(table, cells, "max", [0] * len(cells))
+        for search in report["searches"]:
+            method, best = search["at"]["method"], search["best"][0]
+            self.assertEqual(best["axes"]["lr"], runs.lr[runs[runs.method == method].gradientNorm.idxmin()])
+            self.assert_close(best["values"], [cells["mean"][method]])
+            self.assert_close(best["fresh"]["intervals"], [2.2621572 * cells["std"][method] / np.sqrt(10)])
