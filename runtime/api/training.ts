@@ -128,7 +128,7 @@ export const PAYLOAD_METRICS = [
     unit: '',
     better: 'lower',
     isCumulative: true,
-    doc: 'Number of collectives, gossip exchanges, pairwise meetings and asynchronous updates. The all-reduces of one step share a round, and so do different calls in one step of a body, unless a gradient is computed between them. It needs no network.',
+    doc: 'Number of communication rounds. The averages and gathers of one step are one round, unless a gradient is computed between them. Each gossip exchange, pairwise meeting and asynchronous update is a round of its own. It needs no network.',
   },
 ] as const satisfies readonly MetricInfo[];
 

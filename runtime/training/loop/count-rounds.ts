@@ -8,21 +8,21 @@ export interface CountingClock extends RunClock {
 
 export function countRounds(clock: RunClock): CountingClock {
   const rounds = new Float64Array(1);
-  /** The channels that have sent in the current round. */
-  const used = new Set<Channel | RunClock>();
-  const endRound = (): void => used.clear();
+  /** Whether the next collective joins the round of the previous one. */
+  let isOpen = false;
 
-  function join(channel: Channel | RunClock): void {
-    if (used.size === 0) rounds[0]++;
-    used.add(channel);
+  function endRound(): void {
+    isOpen = false;
   }
-  /** A call that is repeated, as in several gossip steps, begins another round. */
-  function count(channel: Channel | RunClock): void {
-    if (used.has(channel)) endRound();
-    join(channel);
+  function countOne(): void {
+    rounds[0]++;
+  }
+  function countCollective(participants?: Participants): void {
+    if (isOpen || participants?.senders?.length === 0) return;
+    countOne();
+    isOpen = true;
   }
   function countedExchanges(channel: Channel | RunClock) {
-    const countOne = (): void => count(channel);
     return {
       exchange: preceded(channel.exchange, countOne),
       exchangeWith: preceded(channel.exchangeWith, countOne),
@@ -42,9 +42,9 @@ export function countRounds(clock: RunClock): CountingClock {
     begin: preceded(clock.begin, endRound),
     compute: preceded(clock.compute, endRound),
     computeAll: preceded(clock.computeAll, endRound),
-    // All declared all-reduces use these two, and so does each step of asynchronous workers.
-    reduce: preceded(clock.reduce, () => join(clock)),
-    send: preceded(clock.send, () => join(clock)),
+    // Each step of asynchronous workers reports one reduction too.
+    reduce: preceded(clock.reduce, countCollective),
+    send: preceded(clock.send, countCollective),
     endStep() {
       clock.endStep?.();
       endRound();
@@ -54,15 +54,12 @@ export function countRounds(clock: RunClock): CountingClock {
     }),
     channel(carried) {
       const channel = clock.channel(carried);
-      const countCollective = (participants?: Participants): void => {
-        if (participants?.senders?.length !== 0) count(channel);
-      };
       return {
         ...channel,
         ...countedExchanges(channel),
         reduce: preceded(channel.reduce, countCollective),
         send: preceded(channel.send, countCollective),
-        push: preceded(channel.push, () => count(channel)),
+        push: preceded(channel.push, countOne),
       };
     },
   };

@@ -56,6 +56,12 @@ describe('a whole experiment', () => {
       seed: 7,
       repeat: 1,
       metrics: ALLREDUCE_METRICS.map(({ name: metric, unit }) => ({ name: metric, unit })),
+      traits: {
+        time: { better: 'lower' },
+        efficiency: { better: 'higher' },
+        algBandwidth: { better: 'higher' },
+        busBandwidth: { better: 'higher' },
+      },
       trace: null,
       particles: false,
       field: null,
