@@ -6,10 +6,12 @@ import {
   Cancellation,
   DefaultDocumentValidator,
   type DiagnosticInfo,
+  delayNextTick,
   GrammarUtils,
   isOperationCancelled,
   type LangiumCoreServices,
   type LangiumDocument,
+  OperationCancelled,
   URI,
   type ValidateSingleNodeOptions,
   type ValidationAcceptor,
@@ -20,15 +22,15 @@ import { placeInMessage } from '../runtime/base/text/place-in-message.ts';
 import type { BackgroundChecks } from './background/background-checks.ts';
 import type { Catalogs } from './catalogs.ts';
 import { DIAGNOSTIC_CODES } from './docs/diagnostics/list.ts';
-import { elaboration } from './document-analysis.ts';
+import { elaborated, elaboration } from './document-analysis.ts';
 import type { AskClient } from './editor/client-abilities.ts';
 import { pageUri } from './editor/reference-pages.ts';
 import type { Model } from './generated/ast.ts';
-import type { LogFault } from './guarded-lock.ts';
+import type { LogFault, MaybeEditor } from './guarded-lock.ts';
 import { isDeleted } from './incremental/workspace.ts';
 import { readErrorOf } from './read-errors.ts';
 import { followUpFilter } from './repair/follow-ups.ts';
-import { repairDocument } from './repair/repair-document.ts';
+import { type Repaired, repairDocument } from './repair/repair-document.ts';
 import type { SpottedIssue } from './semantics/context.ts';
 import { withoutEchoes } from './semantics/elaborate-file.ts';
 import { finishedWithPauses } from './semantics/estimates/run-steps.ts';
@@ -112,6 +114,12 @@ function infoOf({ spot, code, message: text, hint, fixes, related = [] }: Spotte
   return { node: spot.node, range, code, data, relatedInformation };
 }
 
+// Node and browsers have this.
+declare function setTimeout(call: (value?: unknown) => void, ms: number): unknown;
+
+/** ms after a key within which an editor asks for completion. */
+const REPAIR_DELAY = 15;
+
 /** Later errors of a section may come from the parser's recovery. */
 function firstErrorsOf(sections: readonly Section[], errors: readonly MarkedIssue[]): MarkedIssue[] {
   const first = sections.map((section) => errors.find(({ start }) => start >= section.start));
@@ -124,6 +132,8 @@ export class SynclineDocumentValidator extends DefaultDocumentValidator {
   private readonly background: () => BackgroundChecks;
   private readonly client: AskClient;
   private readonly catalogs: Catalogs;
+  private readonly isInEditor: boolean;
+  private readonly repairs = new WeakMap<object, Repaired | undefined>();
 
   constructor(
     services: LangiumCoreServices,
@@ -133,6 +143,7 @@ export class SynclineDocumentValidator extends DefaultDocumentValidator {
   ) {
     super(services);
     this.parser = services.parser;
+    this.isInEditor = (services.shared as MaybeEditor).lsp?.Connection !== undefined;
     this.background = background;
     this.client = client;
     this.catalogs = catalogs;
@@ -186,10 +197,11 @@ export class SynclineDocumentValidator extends DefaultDocumentValidator {
       const offset = textDocument.offsetAt(range.start);
       return broken.some(({ start, end }) => start <= offset && offset < end);
     };
-    const repaired = await finishedWithPauses(
-      repairDocument({ original: document, parser: this.parser, catalog }, sections),
-      token,
-    );
+    // The background checks validate the same tree again.
+    const key = elaborated(document, catalog);
+    const search = repairDocument({ original: document, parser: this.parser, catalog }, sections);
+    const repaired = this.repairs.has(key) ? this.repairs.get(key) : await this.whenIdle(search, token);
+    this.repairs.set(key, repaired);
     const own = repaired
       ? [...repaired.errors, ...repaired.others.filter(isInBroken)]
       : firstErrorsOf(broken, syntaxErrors(document, this.parser.Lexer, catalog)).map(({ issue, start, end }) => ({
@@ -201,6 +213,18 @@ export class SynclineDocumentValidator extends DefaultDocumentValidator {
       ...own.map(({ issue, range }) => this.diagnosticOf(issue, range)),
       ...found.filter((diagnostic) => !isInBroken(diagnostic) && !isFollowUp(diagnostic)),
     ];
+  }
+
+  /** In an editor, the requests that come with a key are answered first, and later ones between two steps. */
+  private async whenIdle<T>(steps: Generator<void, T, void>, token: Cancellation.CancellationToken): Promise<T> {
+    if (!this.isInEditor) return finishedWithPauses(steps, token);
+    await new Promise((resolve) => setTimeout(resolve, REPAIR_DELAY));
+    for (;;) {
+      if (token.isCancellationRequested) throw OperationCancelled;
+      const { done, value } = steps.next();
+      if (done) return value;
+      await delayNextTick();
+    }
   }
 
   private diagnosticOf(issue: Issue, range: Range): Diagnostic {

@@ -46,7 +46,11 @@ export function createFixTrial(
       analyze ??= analyzerOf(create(), catalogs, read, PATIENCE);
       const found = tried.get(text) ?? analyze(text, document.uri.toString()).then(({ issues }) => issues);
       tried.set(text, found);
-      return found;
+      // The next build waits for this request, so a key that cancels it must not wait for the trial.
+      return new Promise((resolve, reject) => {
+        token?.onCancellationRequested(() => reject(OperationCancelled));
+        found.then(resolve, reject);
+      });
     };
     return workingFixes(textToTry(document, fixes), { code: String(code), range }, fixes, issuesOf);
   };

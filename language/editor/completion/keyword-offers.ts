@@ -31,7 +31,9 @@ export function keywordOffers(place: Continuation, catalog: Catalog): Offer[] {
         const offer = doc ? keywordOffer(doc, catalog) : nameOffer(word, 'keyword');
         const isRare = isOperator || (word === 'if' && rule === 'Expression');
         const rank = isRare ? RANK.operator : isOnNewLine ? RANK.declared : RANK.local;
-        return { ...offer, rank, order: doc?.isUsual ? 0 : undefined };
+        // Enter begins a new line only if the selected item would change nothing.
+        const mayEndLine = token.path.node.next[0].distance === 0;
+        return { ...offer, ...(mayEndLine && { snippet: undefined }), rank, order: doc?.isUsual ? 0 : undefined };
       });
   });
   if (typed === undefined) return offers;

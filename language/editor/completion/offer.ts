@@ -4,7 +4,7 @@ import { CompletionItemKind } from 'vscode-languageserver';
 import type { AnyDescriptor, Catalog, Param } from '../../../runtime/api/descriptor.ts';
 import { type Aliased, type OtherNames, otherNamesOf } from '../../../runtime/api/other-names.ts';
 import type { MetricInfo } from '../../../runtime/api/run.ts';
-import { isRequired, type StatementKind } from '../../../runtime/api/statement-kinds.ts';
+import { isRequired, MEASURE_KINDS, type StatementKind } from '../../../runtime/api/statement-kinds.ts';
 import type { FoldInfo } from '../../../runtime/base/expr/folds.ts';
 import type { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
 import * as docs from '../../docs/describe.ts';
@@ -61,7 +61,15 @@ export function filterOf(name: string, record: OtherNames & Aliased): string | u
   return others.length > 0 ? [name, ...[...new Set(others)].sort((a, b) => a.length - b.length)].join(' ') : undefined;
 }
 
+const kindOffers = new WeakMap<AnyDescriptor, Offer>();
+
 export function kindOffer(kind: AnyDescriptor, catalog: Catalog): Offer {
+  const offer = kindOffers.get(kind) ?? createKindOffer(kind, catalog);
+  kindOffers.set(kind, offer);
+  return offer;
+}
+
+function createKindOffer(kind: AnyDescriptor, catalog: Catalog): Offer {
   const written = Object.entries(kind.params).filter(([, param]) => isRequired(param) || param.isUsual);
   const stops = written.map(([name, param], index) => {
     const value = `\${${index + 1}:${param.suggestions?.[0] ?? name}}`;
@@ -161,7 +169,10 @@ export function statementKindOffer(kind: StatementKind, catalog: Catalog): Offer
     label: kind.name,
     kind: CompletionItemKind.Class,
     rank: 0,
-    order: 'category' in kind ? catalog.usualPlace?.(kind as AnyDescriptor) : undefined,
+    order:
+      'category' in kind
+        ? catalog.usualPlace?.(kind as AnyDescriptor)
+        : MEASURE_KINDS.findIndex(({ name }) => name === kind.name),
     detail: kind.summary,
     documentation:
       'category' in kind ? docs.describeKind(kind as AnyDescriptor) : docs.describeStatementKind(kind, 'measure'),

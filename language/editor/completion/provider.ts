@@ -111,7 +111,7 @@ function itemOf(offer: Offer, range: Range): CompletionItem {
     labelDetails: { description: beside(offer.label, offer.detail) },
     sortText: `${offer.rank}${String(Math.min(offer.order ?? LAST, LAST)).padStart(3, '0')}${offer.label}`,
     filterText: offer.filter ?? offer.label,
-    insertTextFormat: offer.snippet ? InsertTextFormat.Snippet : InsertTextFormat.PlainText,
+    insertTextFormat: offer.snippet?.includes('$') ? InsertTextFormat.Snippet : InsertTextFormat.PlainText,
     textEdit: { range, newText: offer.snippet ?? offer.label },
     command: offer.continues ? { title: 'Next', command: 'editor.action.triggerSuggest' } : undefined,
   };

@@ -14,10 +14,14 @@ export const USUAL_FUNCTIONS = [
   ...['sqrt', 'norm', 'sum', 'max', 'min', 'abs', 'exp', 'dot', 'zeros', 'normal', 'log2', 'length'],
 ];
 
+/** What papers report of a training. Other metrics follow in the order of the results. */
+const USUAL_METRICS = ['loss', 'testAccuracy', 'accuracy', 'wallClock', 'steps', 'consensusError', 'bytesSent'];
+
 export function rankValues(offers: readonly Offer[], node: ast.NameReference, catalog: Catalog): Offer[] {
   const isLikely = likelyAt(node, catalog);
   const distances = distancesOfNames(node);
   const listed = listedBeside(node);
+  const isTraining = AstUtils.getContainerOfType(node, ast.isExperiment)?.statements.some(ast.isTrain);
   return offers.map((offer) => {
     const { label, type, kind } = offer;
     const distance = distances.get(label);
@@ -26,6 +30,10 @@ export function rankValues(offers: readonly Offer[], node: ast.NameReference, ca
     if (isUnlikely) return { ...offer, rank: RANK.unlikely, order: offer.rank };
     if (kind === CompletionItemKind.Field && distance !== undefined)
       return { ...offer, rank: RANK.declared, order: distance };
+    if (kind === CompletionItemKind.Field && isTraining) {
+      const place = USUAL_METRICS.indexOf(label);
+      return { ...offer, order: place >= 0 ? place : USUAL_METRICS.length + (offer.order ?? 0) };
+    }
     if (offer.rank !== RANK.function) return offer;
     if (usual >= 0) return { ...offer, rank: RANK.usualFunction, order: usual };
     return distance === undefined ? offer : { ...offer, rank: RANK.usualFunction };

@@ -4,6 +4,7 @@ import { type AstNode, AstUtils } from 'langium';
 import { CompletionItemKind } from 'vscode-languageserver';
 import { CATEGORY_NAMES } from '../../../runtime/api/categories.ts';
 import type { Catalog, Category } from '../../../runtime/api/descriptor.ts';
+import { STEP_FOLDS } from '../../../runtime/api/run.ts';
 import { FOLDS } from '../../../runtime/base/expr/folds.ts';
 import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
 import * as ast from '../../generated/ast.ts';
@@ -46,7 +47,7 @@ export function valueOffers(node: ast.NameReference, expected: Expectation | und
   const param = ast.isArgument(parent) ? functionParamAt(parent, catalog) : undefined;
   if (param?.choices) return choiceOffers(param.choices);
   const axes = axesOf(AstUtils.getContainerOfType(node, ast.isExperiment));
-  if (expected?.axisName) return axes.map((axis) => axisOffer(axis, catalog));
+  if (expected?.axisName) return [...axes.map((axis) => axisOffer(axis, catalog)), ...stepOffers(node)];
   if (ast.isAxisArgument(parent) && parent.axis) return gridOffers(parent.axis.$refText, axes);
   const locals = readableLocals(node).filter((local) => !isLocal(local) || localFitsPlace(local, node));
   if (isLinkEnd(node)) return locals.filter(isLocal).map(localOffer);
@@ -64,6 +65,14 @@ export function valueOffers(node: ast.NameReference, expected: Expectation | und
     ...(!type || type.is === 'unknown' || type.is === 'vector' ? otherKindOffers(node, catalog) : []),
   ];
   return rankValues(offers, node, catalog);
+}
+
+/** `max(accuracy, over: step)` aggregates over the steps of a training. */
+function stepOffers(node: ast.NameReference): Offer[] {
+  const call = node.$container.$container;
+  const isTraining = AstUtils.getContainerOfType(node, ast.isExperiment)?.statements.some(ast.isTrain);
+  if (!isTraining || !ast.isCall(call) || !STEP_FOLDS.some((name) => name === calleeName(call))) return [];
+  return choiceOffers({ step: 'The steps of each run.' }).map((offer) => ({ ...offer, rank: RANK.declared }));
 }
 
 /** The variables of a body come nearest first. */
@@ -110,10 +119,12 @@ function formulaOffers(node: ast.NameReference, catalog: Catalog): Offer[] {
   return [
     ...(isResult || isStopCondition ? metricsAt(node, catalog).map(metricOffer) : []),
     ...visibleDeclarations(node).filter(ast.isFnDeclaration).map(fnOffer),
-    ...names.map(givenOffer),
+    ...names.map((name, order) => ({ ...givenOffer(name), order: name.word ? undefined : order })),
     ...given.functions.map(givenFunctionOffer),
     ...FUNCTIONS.map(functionOffer),
-    ...(isResult ? FOLDS.map(foldOffer) : []),
+    ...FOLDS.filter(({ over }) => isResult || (over === 'nothing' && ast.isBodyMeasure(node.$container))).map(
+      foldOffer,
+    ),
   ];
 }
 
@@ -123,8 +134,11 @@ function otherKindOffers(node: ast.NameReference, catalog: Catalog): Offer[] {
   const parent = node.$container;
   const isDefinition = (ast.isLetDeclaration(parent) || ast.isFnDeclaration(parent)) && ast.isModel(parent.$container);
   const categories = methodAround(node) ? CATEGORY_NAMES.filter(isCallable) : isDefinition ? [undefined] : [];
+  // A method mostly calls a kind as a whole value or argument; an operand gets the usual kinds only.
+  const isWholeValue = !ast.isExpression(parent);
   return categories
     .flatMap((category) => kindOffers(node, category, catalog))
+    .filter(({ rank, order }) => isWholeValue || rank !== RANK.kind || order !== undefined)
     .map((offer) => ({ ...offer, rank: offer.rank === RANK.kind ? RANK.unlikely : RANK.function }));
 }
 

@@ -7,10 +7,9 @@ import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import { parseQuantity } from '../../../runtime/base/units/quantity.ts';
 import * as ast from '../../generated/ast.ts';
 import { bodyAround } from '../../semantics/bodies/body-locals.ts';
+import { givenFunctionAt } from '../../semantics/bodies/given-names.ts';
 import { typeOfName } from '../../semantics/bodies/type-names.ts';
-import { type ElaboratedFile, elaborateFile } from '../../semantics/elaborate-file.ts';
-import { finished } from '../../semantics/estimates/run-steps.ts';
-import { expectationAt, expectedOfAxis } from '../../semantics/expectation.ts';
+import { calleeName, expectationAt, expectedOfAxis } from '../../semantics/expectation.ts';
 import { typeOfFunctionParam } from '../../semantics/functions/param-types.ts';
 import { functionParamAt } from '../../semantics/functions/signatures.ts';
 import { resolveName } from '../../semantics/names/resolve.ts';
@@ -75,10 +74,10 @@ export function likelyAt(node: ast.Expression, catalog: Catalog): (type: Type) =
   return isLikely;
 }
 
-/** Definitions that are followed; it also ends cycles. */
+/** Definitions and operands that are followed; it also ends cycles. */
 const MAX_DEPTH = 6;
 
-/** The type of a declaration or of a simple expression. */
+/** The type of a declaration or of a simple expression. Elaboration would be exact, but takes as long as the whole completion. */
 export function likelyType(node: AstNode | undefined, catalog: Catalog, depth = 0): Type {
   const of = (other: AstNode | undefined): Type => likelyType(other, catalog, depth + 1);
   if (!node || depth > MAX_DEPTH) return UNKNOWN;
@@ -89,12 +88,20 @@ export function likelyType(node: AstNode | undefined, catalog: Catalog, depth = 
   if (ast.isKindDeclaration(node)) return kindType(node.category);
   if (ast.isParameter(node)) return typeOfName(node.type);
   if (ast.isState(node)) return node.type ? typeOfName(node.type) : VECTOR;
-  if (ast.isLetDeclaration(node)) return ast.isBlock(node.$container) ? typeOfVariable(node, catalog) : of(node.value);
+  if (ast.isLetDeclaration(node)) return of(node.value);
+  if (ast.isBinding(node)) return node.$container.values?.operator ? PURE_NUMBER : UNKNOWN;
+  if (ast.isGroup(node) && node.items.length === 1) return of(node.items[0]);
+  if (ast.isConditional(node)) return of(node.whenTrue);
+  if (ast.isCall(node)) {
+    const given = givenFunctionAt(node, calleeName(node) ?? '');
+    return given?.word?.gives === 'same' ? of(node.args[0]?.value) : (given?.gives ?? UNKNOWN);
+  }
   if (ast.isAxis(node)) return expectedOfAxis(node, catalog)?.type ?? UNKNOWN;
   if (ast.isIndex(node) && node.axes[0]?.axis) return of(node.target);
   if (ast.isArithmetic(node)) {
     const left = of(node.left);
     const right = of(node.right);
+    if (left.is === 'vector' || right.is === 'vector') return VECTOR;
     if (left.is !== 'number' || right.is !== 'number') return UNKNOWN;
     if (['+', '-'].includes(node.operator) || fits(right, PURE_NUMBER)) return left;
     return node.operator === '/' && fits(left, right) ? PURE_NUMBER : UNKNOWN;
@@ -107,16 +114,4 @@ export function likelyType(node: AstNode | undefined, catalog: Catalog, depth = 
   const meaning = resolveName(node, catalog);
   if (meaning?.is === 'metric') return numberOf(dimensionOfUnit(meaning.metric.unit));
   return meaning?.is === 'given' ? meaning.given.type : of(node.target?.ref);
-}
-
-/** Characters of a declaration that is checked for the types of its variables while the user waits. */
-const MAX_CHECKED_LENGTH = 4000;
-const checked = new WeakMap<AstNode, ElaboratedFile>();
-
-function typeOfVariable(variable: ast.LetDeclaration, catalog: Catalog): Type {
-  const model = AstUtils.findRootNode(variable) as ast.Model;
-  if ((model.$cstNode?.length ?? 0) > MAX_CHECKED_LENGTH) return UNKNOWN;
-  const file = checked.get(model) ?? finished(elaborateFile(model, catalog));
-  checked.set(model, file);
-  return file.locals.get(variable) ?? UNKNOWN;
 }

@@ -38,6 +38,7 @@ const PLACES: readonly (readonly [string, string, string?])[] = [
   [experiment(`${TRAIN} across workers(4) on ring(4, interfaces: 1) |`), 'using'],
   [experiment(`${TRAIN} across workers(4) on ring(4) using ring\n  |`), 'overlap repeat'],
   [experiment(`${TRAIN}\n    |`), 'across on for chart'],
+  [experiment(`${TRAIN}\n  let best = min(loss, over: |)`), 'step'],
   [experiment(`${TRAIN} for 9 |`), 'steps epochs'],
   [experiment(`${PRETRAIN} for 1e12 |`), 'tokens'],
   [experiment(`${PRETRAIN} for 1e12 tokens\n  |`), 'at calibrate'],
