@@ -128,10 +128,18 @@ function organize(document: LangiumDocument): CodeAction[] {
 const fixesOf = ({ data }: Diagnostic): readonly Fix[] => ((data ?? {}) as Partial<DiagnosticData>).fixes ?? [];
 
 function carriedFixes(diagnostic: Diagnostic): QuickFix[] {
-  const { range } = diagnostic;
+  const { range, code, relatedInformation = [] } = diagnostic;
+  // An unknown name is reported once, and replaced at all its uses unless the fix declares it.
+  const length = range.end.character - range.start.character;
+  const otherUses = (code === 'name/unknown' ? relatedInformation : []).map(({ location }) => {
+    const { start } = location.range;
+    return { start, end: { ...start, character: start.character + length } };
+  });
   return fixesOf(diagnostic).map(({ replacement, ...fix }) => ({
     ...fix,
-    edits: [TextEdit.replace(range, replacement)],
+    edits: [range, ...(/^(let|state) /.test(replacement) ? [] : otherUses)].map((use) =>
+      TextEdit.replace(use, replacement),
+    ),
   }));
 }
 

@@ -60,10 +60,13 @@ export async function workingFixes<F extends TriedFix>(
     });
     const isCaused = ({ code, start, hasLikelyFix }: Located): boolean =>
       code.endsWith('/duplicate') ||
-      (code === 'syntax' && !hasLikelyFix) ||
+      (code === 'syntax' && !hasLikelyFix && !fix.isCertain) ||
       (isWritten(start) && (code === issue.code || OF_WRONG_TEXT.test(code)));
     const isTypo = issue.code === 'name/unknown' && isSureTypoOf(document.getText(issue.range), fix.edits[0].newText);
-    const isSure = fix.isCertain || fix.isLikely || (rank === 0 && fix.edits.length === 1 && isTypo);
+    const isSure =
+      fix.isCertain ||
+      fix.isLikely ||
+      (rank === 0 && new Set(fix.edits.map(({ newText }) => newText)).size === 1 && isTypo);
     if (added.length === 0 || (isSure && !added.some(isCaused))) working.push(fix);
   }
   return working;

@@ -5,6 +5,7 @@
 
 import { type AstNode, AstUtils } from 'langium';
 import type { AnyDescriptor, Catalog, Category, Param } from '../../runtime/api/descriptor.ts';
+import { isCalled } from '../../runtime/api/other-names.ts';
 import { settingNamed } from '../../runtime/api/settings.ts';
 import { LINK_KIND, MEASURE_KINDS, type StatementKind } from '../../runtime/api/statement-kinds.ts';
 import { FOLDS } from '../../runtime/base/expr/folds.ts';
@@ -19,7 +20,7 @@ import { calledAxis } from './lines/axis-items.ts';
 import { calledValue } from './methods/called-value.ts';
 import { declarationsNamed } from './names/declaration-index.ts';
 import { intendedKind } from './names/intended-kind.ts';
-import { isTypoOf, nearest } from './names/nearest.ts';
+import { isMisspelling } from './names/nearest.ts';
 import { referredName } from './names/referred-name.ts';
 import { metricNamed, reducesWorkload } from './operations/metrics-of.ts';
 import { BOOLEAN, kindType, numberOf, PURE_NUMBER, SIZE, scalarType, type Type, typeOfParam } from './types.ts';
@@ -255,8 +256,10 @@ function expectedInArgument(argument: ast.Argument, catalog: Catalog, seen: Seen
 
 /** The value of a misspelt parameter is read as a value of the intended one, so that it gives no second error. */
 function misspeltParam({ params }: StatementKind, argument: ast.Argument): ParamMatch | undefined {
-  const [name] = nearest(argument.name ?? '', Object.keys(params), 1);
-  if (!argument.name || !isTypoOf(argument.name, name)) return undefined;
+  const written = argument.name ?? '';
+  const names = Object.keys(params);
+  const name = names.find((one) => isCalled(params[one], written)) ?? names.find((one) => isMisspelling(written, one));
+  if (!written || !name) return undefined;
   return { name, param: params[name], item: typeAt(params[name], argument), isItem: false };
 }
 

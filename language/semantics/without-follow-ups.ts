@@ -13,21 +13,43 @@ import { referredName } from './names/referred-name.ts';
 import { isCallee } from './names/resolve.ts';
 import { visibleDeclarations } from './names/visible-declarations.ts';
 import { METRIC_GROUPS } from './operations/metric-groups.ts';
+import { mergeSwappedArguments } from './values/swapped-arguments.ts';
 
 /** What names and lines of an experiment mean depends on the line that it runs. */
 const NEED_OPERATION =
   /^(name\/unknown|argument\/missing|type\/mismatch|measure\/no-training|overlap\/no-workload|repeat\/not-random)$/;
 
+/** What these miss may be what an unknown name was meant to be. */
+const NEED_ALL_NAMES = /^(method\/incomplete|body\/no-effect|overlap\/no-workload|repeat\/not-random)$/;
+
 export function withoutFollowUps(issues: readonly SpottedIssue[], catalog: Catalog): readonly SpottedIssue[] {
   if (issues.length < 2) return issues;
   if (issues.some(({ code }) => code === 'experiment/empty'))
     return issues.filter(({ code }) => !NEED_OPERATION.test(code));
-  const hasUnknownKind = issues.some((issue) => isUnknownKind(issue, catalog));
-  return mergeRepeated(hasUnknownKind ? issues.filter((issue) => !mayBeMetricOfKind(issue, catalog)) : issues);
+  const unknown = issues.filter(({ code }) => code === 'name/unknown');
+  const hasUnknownKind = unknown.some((issue) => isUnknownKind(issue, catalog));
+  const meant = new Set(unknown.map(({ fixes }) => fixes?.[0]?.replacement));
+  const isFollowUp = (issue: SpottedIssue): boolean =>
+    (unknown.length > 0 && NEED_ALL_NAMES.test(issue.code)) ||
+    (hasUnknownKind && mayBeMetricOfKind(issue, catalog)) ||
+    isItemOfMisspeltAxis(issue, meant);
+  return mergeRepeated(mergeSwappedArguments(issues.filter((issue) => !isFollowUp(issue))));
 }
 
-function isUnknownKind({ code, spot: { node } }: SpottedIssue, catalog: Catalog): boolean {
-  if (code !== 'name/unknown' || !ast.isNameReference(node)) return false;
+/** The items of an axis get their type from the place that uses it. */
+function isItemOfMisspeltAxis(
+  { code, fixes, spot: { node } }: SpottedIssue,
+  meant: ReadonlySet<string | undefined>,
+): boolean {
+  const axes = AstUtils.getContainerOfType(node, ast.isVary)?.axes ?? [];
+  const isItem = ast.isList(node.$container) || ast.isGroup(node.$container);
+  return (
+    code === 'name/unknown' && isItem && axes.some(({ name }) => meant.has(name) && name !== fixes?.[0]?.replacement)
+  );
+}
+
+function isUnknownKind({ spot: { node } }: SpottedIssue, catalog: Catalog): boolean {
+  if (!ast.isNameReference(node)) return false;
   const expected = expectationAt(isCallee(node) ? (node.$container as ast.Call) : node, catalog);
   const type = expected?.otherwise ?? expected?.type;
   return type?.is === 'kind' && AstUtils.getContainerOfType(node, readsResults) === undefined;

@@ -3,7 +3,7 @@ export const METRIC_NEEDS = {
   clock: { what: 'simulated time', hint: 'add `across workers(4, computeTime: 10 ms)`, or a network with `on`' },
   topology: { what: 'a network', hint: 'add `on` and a topology; `bytesUploaded` needs none' },
   price: { what: 'a price', hint: 'give the workers a `price` per hour' },
-  flow: { what: 'an optimizer that follows a differential equation', hint: 'count steps instead' },
+  dynamics: { what: 'an optimizer that follows a differential equation', hint: 'count steps instead' },
   data: { what: 'a problem with a data set', hint: 'count steps instead' },
   classes: { what: 'labels that are classes', hint: 'read the loss instead' },
   convexity: { what: 'a convex problem, or a known minimum', hint: 'read `loss` or `gradientNorm` instead' },

@@ -24,7 +24,7 @@ export const TRAINING_METRICS = [
   {
     name: 'flowTime',
     unit: '',
-    needs: ['flow'],
+    needs: ['dynamics'],
     better: 'lower',
     isCumulative: true,
     doc: 'Elapsed time of the differential equation that the optimizer approximates: the sum of effective steps, or the clock of a method in continuous time.',

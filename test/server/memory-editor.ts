@@ -127,7 +127,8 @@ async function connected(
         });
         return await Promise.race([answer, late]);
       } catch (error) {
-        errors.push(`${method}: ${error}`);
+        // The reason for a refused rename is an answer.
+        if (!String(error).includes('cannot be renamed: ')) errors.push(`${method}: ${error}`);
         throw error;
       }
     },

@@ -122,6 +122,7 @@ export function elaborateComprehension(node: ast.List, context: Context): Elabor
 export function elaborateItem(node: ast.Index, context: Context): Elaborated {
   if (isKindName(node.target, context)) return inRoundBrackets(node, context);
   const target = elaborate(node.target, context);
+  if (indicesOf(node).some((index) => isLayerOfWrongLoop(index, context))) return BROKEN;
   let { type } = target;
   const nameless = type.is === 'number' && context.phase === 'result' ? withoutAxis(node) : undefined;
   if (nameless) {
@@ -144,8 +145,20 @@ export function elaborateItem(node: ast.Index, context: Context): Elaborated {
     }
     return elaborateInPlace(index, context).expr;
   });
-  if (!target.expr || type.is === 'unknown' || !indices.every(isDefined)) return { type, expr: undefined };
+  if (!target.expr || (type.is === 'unknown' && !hasUntypedItems(target.type)) || !indices.every(isDefined))
+    return { type, expr: undefined };
   return { type, expr: { op: 'index', target: target.expr, indices } };
+}
+
+/** True of a list that began as `[]`, whose items are valid although their type is not known. */
+const hasUntypedItems = (type: Type): boolean =>
+  type.is === 'unknown' || (type.is === 'list' && !type.items && hasUntypedItems(type.item));
+
+/** `for p in layers` has its own error, after which `x[p]` is not meant as a component. */
+function isLayerOfWrongLoop(index: ast.Expression, { catalog }: Context): boolean {
+  const loop = ast.isNameReference(index) ? index.target?.ref?.$container : undefined;
+  const values = ast.isIteration(loop) && !loop.values?.operator ? loop.values?.start : undefined;
+  return ast.isNameReference(values) && sourceText(values) === 'layers' && resolveName(values, catalog)?.is === 'given';
 }
 
 /** The type of an item. In a tuple of different types, only a constant index has one. */

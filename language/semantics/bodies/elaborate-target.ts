@@ -24,7 +24,7 @@ export function elaborateTarget(node: ast.Expression | undefined, context: Conte
     if (!list || !indices.every(isDefined)) return undefined;
     let { type } = list;
     // Its declaration has an error.
-    if (type.is === 'unknown' && list.indices.length === 0) return { ...list, indices };
+    if (type.is === 'unknown') return { ...list, indices: [...list.indices, ...indices] };
     const isComponent = type.is === 'vector' && list.indices.length === 0 && indices.length <= 2;
     if (isComponent) return { name: list.name, indices, type: PURE_NUMBER };
     for (const _ of indices) {

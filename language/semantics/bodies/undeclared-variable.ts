@@ -43,6 +43,13 @@ export function undeclaredVariable(node: ast.NameReference): Issue {
 export const isAssigned = (node: AstNode): boolean =>
   ast.isAssignment(node.$container) && node.$container.target === node;
 
+/** Whether the body around a name assigns it without declaring it. */
+export function isAssignedInBody(node: ast.NameReference): boolean {
+  const body = bodyAround(node);
+  const targets = body ? nodesIn(body).filter(isAssigned).filter(ast.isNameReference) : [];
+  return targets.some((one) => !one.target?.ref && referredName(one) === referredName(node));
+}
+
 /** Whether `state` is more likely than `let`. */
 function isState(node: ast.NameReference, uses: readonly ast.NameReference[], body: ast.KindDeclaration): boolean {
   const isComputed = nodesIn(node.$container)
@@ -52,7 +59,8 @@ function isState(node: ast.NameReference, uses: readonly ast.NameReference[], bo
       const isVariable = ast.isState(declared) || (ast.isLetDeclaration(declared) && bodyAround(declared));
       return isVariable || /^(gradient|gradientAt|step|random|features|labels)$/.test(referredName(one));
     });
-  if (body.category === 'problem') return !isComputed;
+  if (body.category === 'problem')
+    return !isComputed && !nodesIn(node.$container).some((one) => ast.isArgument(one) && one.name === 'fixed');
   const updates = uses
     .filter((use) => isAssigned(ast.isIndex(use.$container) ? use.$container : use))
     .map((use) => AstUtils.getContainerOfType(use, ast.isAssignment));

@@ -19,6 +19,7 @@ import { resolveName } from '../names/resolve.ts';
 import { describeType, kindType, PURE_NUMBER, type Type, VECTOR } from '../types.ts';
 import { kindWithDefaults } from '../values/elaborate-call.ts';
 import { conform, elaborate, isDefined, isPureNumber, literal } from '../values/elaborate-expression.ts';
+import { productAsCall } from '../values/missing-product.ts';
 import { calledValue, isCallable } from './called-value.ts';
 import { asNumber, asVector, isVectorList, meanOfList } from './conversions.ts';
 import { methodAround } from './method-around.ts';
@@ -81,7 +82,7 @@ function elaborateApplied(node: ast.Call, kind: Elaborated, context: Context): E
   const word = kind.type.is === 'kind' ? wordNamed(callOf(kind.type.category)) : undefined;
   if (!word) {
     const message = `\`${sourceText(node.callee)}\` cannot be called: it is ${describeType(kind.type)}`;
-    context.report({ ...simpleError('type/mismatch', message, 'multiplication is written with `*`'), spot: { node } });
+    context.report(productAsCall(node) ?? { ...simpleError('type/mismatch', message), spot: { node } });
     return BROKEN;
   }
   const { type, expr } = elaborateWord(node, word, word.params.slice(1), node.args, context);

@@ -12,6 +12,7 @@ import * as ast from '../../generated/ast.ts';
 import { declaredKind } from '../bodies/declared-kinds.ts';
 import { elaborateFnBody } from '../bodies/elaborate-fn.ts';
 import { valueOfLocal } from '../bodies/elaborate-lists.ts';
+import { isAssignedInBody } from '../bodies/undeclared-variable.ts';
 import { BROKEN, type Context, constantOf, type Elaborated, type SpottedIssue, sourceText } from '../context.ts';
 import { axesOf, expectationAt, isOperation } from '../expectation.ts';
 import { orList, printValue, replaceBy, replaceSafelyBy, simpleError, unknownName } from '../issues.ts';
@@ -39,6 +40,8 @@ import { visibleDeclarations, wholeModel, wordFor } from './visible-declarations
 export function elaborateName(node: ast.NameReference, context: Context): Elaborated {
   const name = referredName(node);
   const meaning = resolveName(node, context.catalog);
+  // An undeclared variable can have the name of a kind or a function, such as `gamma`.
+  if ((meaning?.is === 'kind' || meaning?.is === 'function') && isAssignedInBody(node)) return unknown(node, context);
   switch (meaning?.is) {
     case undefined:
       return unknown(node, context);
@@ -412,7 +415,10 @@ function unknown(node: ast.NameReference, context: Context): Elaborated {
     const words = Object.keys(expected.type.words);
     // A different letter case is certainly the same word.
     const same = words.find((word) => word.toLowerCase() === name.toLowerCase());
-    const near = nearest(name, words);
+    const near = nearest(name, [
+      ...words,
+      ...axesOf(AstUtils.getContainerOfType(node, ast.isExperiment)).flatMap((axis) => axis.name ?? []),
+    ]);
     const issue = simpleError(
       'name/unknown',
       `${expected.what} has no option \`${name}\``,

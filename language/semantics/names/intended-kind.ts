@@ -3,7 +3,7 @@ import type { AnyDescriptor, Catalog, Category } from '../../../runtime/api/desc
 import * as ast from '../../generated/ast.ts';
 import { kindNamed } from '../bodies/declared-kinds.ts';
 import { kindsSpelled } from '../values/kinds-called.ts';
-import { isTypoOf } from './nearest.ts';
+import { isMisspelling } from './nearest.ts';
 import { referredName } from './referred-name.ts';
 import { visibleDeclarations } from './visible-declarations.ts';
 
@@ -14,7 +14,7 @@ export function intendedKind(call: ast.Call, category: Category, catalog: Catalo
   const name = referredName(callee);
   const spelled = kindsSpelled(name, category, catalog);
   const similar = [...catalog.kinds, ...visibleDeclarations(call).filter(ast.isKindDeclaration)]
-    .filter((kind) => kind.category === category && isTypoOf(name, kind.name))
+    .filter((kind) => kind.category === category && isMisspelling(name, kind.name))
     .map((kind) => kind.name);
   const [meant, ...others] = new Set(spelled.length > 0 ? spelled : similar);
   return meant && others.length === 0 ? kindNamed(call, meant, category, catalog) : undefined;

@@ -42,6 +42,10 @@ export function isTypoOf(name: string, candidate: string | undefined): boolean {
   return candidate !== undefined && distanceTo(name.toLowerCase(), candidate.toLowerCase()) <= 1;
 }
 
+/** The same without beginnings, which can be words of their own: `compression` for `compressionTime`. */
+export const isMisspelling = (name: string, candidate: string | undefined): boolean =>
+  isTypoOf(name, candidate) && name.length + 1 >= (candidate?.length ?? 0);
+
 /**
  * Whether only the case differs, or two letters are swapped: `Torus`, `tours`. Short names and digits are excluded,
  * because `X` and `x`, or `beta12` and `beta21`, can be different variables.

@@ -1,11 +1,12 @@
 /** Elaborates `at batch B` and `until loss <= L` of a `pretrain` line, and `calibrate loss to RUNS [using LAW]`. */
 
 import type { Expr } from '../../../runtime/api/expr.ts';
+import type { Fix } from '../../../runtime/api/issue.ts';
 import type { SameLoss } from '../../../runtime/api/pretraining.ts';
 import * as ast from '../../generated/ast.ts';
 import type { Context } from '../context.ts';
 import { SAMPLE_COUNT, WANTED_LOSS } from '../expectation.ts';
-import { simpleError } from '../issues.ts';
+import { replaceBy, simpleError } from '../issues.ts';
 import type { Amount } from '../values/check-amount.ts';
 import { elaborateInPlace } from '../values/elaborate-expression.ts';
 
@@ -17,13 +18,19 @@ export function elaborateSameLoss(
 ): SameLoss<Expr, Expr> | undefined {
   const [line, second] = node.$container.statements.filter(ast.isCalibrateLoss);
   let isWrong = false;
-  const report = (at: ast.Pretrain | ast.CalibrateLoss, message: string, hint: string, property?: string): void => {
-    context.report({ ...simpleError('pretrain/loss', message, hint), spot: { node: at, property } });
+  const report = (
+    at: ast.Pretrain | ast.CalibrateLoss,
+    message: string,
+    hint: string,
+    property?: string,
+    fixes?: readonly Fix[],
+  ): void => {
+    context.report({ ...simpleError('pretrain/loss', message, hint, fixes), spot: { node: at, property } });
     isWrong = true;
   };
   const expectWord = (at: ast.Pretrain | ast.CalibrateLoss | undefined, word: string, hint: string): void => {
     if (at?.subject !== undefined && at.subject !== word)
-      report(at, `expected \`${word}\`, found \`${at.subject}\``, hint, 'subject');
+      report(at, `expected \`${word}\`, found \`${at.subject}\``, hint, 'subject', [replaceBy(word)]);
   };
   if (node.batch) expectWord(node, 'batch', 'write `at batch 512`, with the batch size in sequences');
   else expectWord(node, 'loss', 'a plan ends after a number of tokens, or at a target loss: `until loss <= 2.6`');

@@ -35,7 +35,7 @@ const LACKS: Readonly<Record<MetricNeed, (parts: TrainedParts) => boolean>> = {
   },
   topology: ({ shape }) => !shape,
   price: (parts) => teamFacts(parts)?.hasPrice === false,
-  flow(parts) {
+  dynamics(parts) {
     const { effectiveStep, hasFlowTime } = optimizerFacts(parts);
     return effectiveStep === null && !hasFlowTime && !isPlugin(parts.optimizer);
   },

@@ -65,6 +65,7 @@ import { conform, elaborate, elaborateAs, literal } from './elaborate-expression
 import { elaborateFold, foldOfCall } from './elaborate-fold.ts';
 import { elaborateFunction, elaborateGivenFunction, elaborateOwnFunction } from './elaborate-function.ts';
 import { kindsCalled } from './kinds-called.ts';
+import { productAsCall } from './missing-product.ts';
 import { unknownParameter } from './other-parameters.ts';
 import { explainFlags } from './program-flags.ts';
 import { ranksForNodes } from './ranks-for-nodes.ts';
@@ -98,7 +99,11 @@ function elaborateAnyCall(node: ast.Call, context: Context): Elaborated {
   const name = calleeName(node);
   const fn = FUNCTIONS.find((f) => f.name === name);
   if (fn) return elaborateFunction(node, fn, context);
+  // `gradient(x)` is a call in Python, but `gradient (x - 1)` is a product.
+  const isApart = /^\s/.test(sourceText(node).slice(sourceText(node.callee).length));
+  const isCall = !isApart && (functionOfPython(node) ?? figureAsFunction(node, context));
   const other =
+    (isCall ? undefined : productAsCall(node)) ??
     unknownWord(node, context) ??
     kindOfModule(node, context.catalog) ??
     functionOfPython(node) ??

@@ -41,6 +41,7 @@ import { dashedName } from './dashed-name.ts';
 import { elaborateCall } from './elaborate-call.ts';
 import { elaborateFilePath } from './elaborate-file-path.ts';
 import { mismatch } from './mismatch.ts';
+import { productAsQuantity } from './missing-product.ts';
 import { oddQuantity } from './odd-quantity.ts';
 import { warnOfSplitNumbers } from './split-number.ts';
 
@@ -114,7 +115,10 @@ export function conform(
   if (!node || fits(found.type, expected.type)) return found;
   if (expected.param?.or && fits(found.type, kindType(expected.param.or))) return found;
   if (expected.param?.per && fits(found.type, { is: 'list', item: expected.type })) return found;
-  context.report({ ...mismatch(node, expected, found.type, context.catalog), spot: { node } });
+  const types = { expected: expected.type, found: found.type };
+  context.report(
+    productAsQuantity(node) ?? { ...mismatch(node, expected, found.type, context.catalog), types, spot: { node } },
+  );
   return BROKEN;
 }
 
@@ -126,7 +130,7 @@ export function elaborateInPlace(node: ast.Expression | undefined, context: Cont
 
 /** Reports a number or unit in an unknown spelling. */
 function reportsOdd(node: ast.Quantity | ast.NumberLiteral, context: Context): boolean {
-  const issue = oddQuantity(node, context.catalog);
+  const issue = productAsQuantity(node) ?? oddQuantity(node, context.catalog);
   if (issue) context.report(issue);
   return issue !== undefined;
 }
@@ -225,6 +229,7 @@ function elaboratePower(node: ast.Power, context: Context): Elaborated {
     : conform(node.right, found, { type: PURE_NUMBER, what: 'an exponent' }, context);
   const expr = join('^', base, exponent);
   if (base.type.is === 'vector' || isByComponent) return { type: VECTOR, expr };
+  if (base.type.is === 'unknown') return { type: UNKNOWN, expr };
   if (!isNumber(base.type)) return numberNeeded(node.left, base.type, '^', context);
   if (sameDimension(base.type.dimension, { bytes: 0, seconds: 0, flops: 0 })) return { type: PURE_NUMBER, expr };
   const power = constantOf(exponent.expr);

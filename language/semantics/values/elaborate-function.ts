@@ -1,5 +1,6 @@
 /** Elaborates calls of functions: built-in, declared in the file, and predefined in bodies. */
 
+import type { Expr } from '../../../runtime/api/expr.ts';
 import { FOLDS } from '../../../runtime/base/expr/folds.ts';
 import type { FunctionInfo } from '../../../runtime/base/expr/functions.ts';
 import { NUMBER, powerOfDimension } from '../../../runtime/base/units/dimension.ts';
@@ -61,14 +62,12 @@ export function elaborateFunction(node: ast.Call, fn: FunctionInfo, context: Con
     });
     return BROKEN;
   }
-  if (args.some(({ type }) => type.is === 'unknown')) return BROKEN;
+  const exprs = args.map(({ expr }) => expr);
+  const expr: Expr | undefined = exprs.every(isDefined) ? { op: 'call', fn: fn.name, args: exprs } : undefined;
+  // The items of a list that began as `[]` have no known type, although there is no error.
+  if (args.some(({ type }) => type.is === 'unknown')) return { type: UNKNOWN, expr };
   if (fn.ofList) return elaborateListFunction(fn, args, context);
-  checkConstantArguments(
-    node,
-    fn,
-    args.map(({ expr }) => expr),
-    context,
-  );
+  checkConstantArguments(node, fn, exprs, context);
   const first = args[0].type;
   if (args.some(({ type }) => type.is === 'vector')) {
     const wrong = args.find(({ type }) => type.is !== 'vector' && !isPureNumber(type));
@@ -77,8 +76,7 @@ export function elaborateFunction(node: ast.Call, fn: FunctionInfo, context: Con
       context.report({ ...simpleError('type/mismatch', message), spot: { node: wrong.node } });
       return BROKEN;
     }
-    const exprs = args.map(({ expr }) => expr);
-    return { type: VECTOR, expr: exprs.every(isDefined) ? { op: 'call', fn: fn.name, args: exprs } : undefined };
+    return { type: VECTOR, expr };
   }
   for (const arg of args) {
     const expected: Type = fn.dimensions === 'number' ? PURE_NUMBER : fn.dimensions === 'same' ? first : arg.type;
@@ -89,12 +87,11 @@ export function elaborateFunction(node: ast.Call, fn: FunctionInfo, context: Con
     return BROKEN;
   }
   const dimension = isNumber(first) ? first.dimension : NUMBER;
-  const exprs = args.map(({ expr }) => expr);
   return {
     type: numberOf(
       fn.dimensions === 'root' ? powerOfDimension(dimension, 0.5) : fn.dimensions === 'number' ? NUMBER : dimension,
     ),
-    expr: exprs.every(isDefined) ? { op: 'call', fn: fn.name, args: exprs } : undefined,
+    expr,
   };
 }
 

@@ -117,6 +117,7 @@ without compression. The times of the slowest of n workers, of backup workers, o
       default: 'noAttack',
     },
     compressor: {
+      calledElsewhere: ['compression'],
       kind: 'kind',
       of: 'compressor',
       doc: 'How each worker compresses its gradient before it sends it.',

@@ -60,6 +60,21 @@ const LIKELY: readonly Case[] = [
   [value, 'g.sum(axis: 0)', 'sum(g, over: rows)'],
   [value, 'g / world_size', 'g / workers'],
   [value, 'G', 'g'],
+  [value, 'g / wrkers / sqrt(wrkers)', 'g / workers / sqrt(workers)'],
+  [value, 'g (g + 1)', 'g * (g + 1)'],
+  [value, '2 (g - 1)', '2 * (g - 1)'],
+  [value, '(g + 1) (g - 1)', '(g + 1) * (g - 1)'],
+  [value, 'norm(g) (g - 1)', 'norm(g) * (g - 1)'],
+  [(text) => `optimizer mine(lr: real, d: real) { x = x - ${text} }`, 'lr(gradient + d)', 'lr * (gradient + d)'],
+  [(text) => `fn twice(d: real) = ${text}`, '2 d', '2 * d'],
+  [workers, '10 ms, computeTime: 8', '8, computeTime: 10 ms'],
+  [
+    (text) => experiment(`allreduce 1 MB on ring(${text}) using ring\n vary n = [4, 8]`),
+    '16 GB/s, bandwidth: n',
+    'n, bandwidth: 16 GB/s',
+  ],
+  [(line) => body(`${line}\n  x = x - gamma * gradient`), 'gamma = 0.1', 'let gamma = 0.1'],
+  [(line) => `problem mine {\n  ${line}\n  loss = dot(w, w)\n}`, 'w = zeros(2)', 'state w = zeros(2)'],
   [fn, 'v.detach()', 'stopGradient(v)'],
   [nesterov, 'no', 'false'],
   [attacked, '20, corrupted: 5', '20, corrupted: 25%'],
@@ -97,7 +112,11 @@ for (const [isCertain, cases] of [
 
 describe('each mistake gives one message', () => {
   const CASES: readonly (readonly [what: string, text: string, ...messages: RegExp[]])[] = [
-    ['a loop over `layers`', body('for p in layers { x = x - p * gradient }'), /`for each layer/],
+    [
+      'a loop over `layers`',
+      body('for p in layers { x[p] = x[p] - gradient[p] / norm(gradient[p]) }'),
+      /`for each layer/,
+    ],
     ['`days` without tokens', plan('expect days < 9'), /`for N tokens`/],
     ['an unknown kind with a wrong parameter', train('AdamW(0.1, weight_decay: 0.1)'), /`adamw`/, /`weightDecay`/],
     [

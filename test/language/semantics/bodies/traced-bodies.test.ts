@@ -1,7 +1,9 @@
 /** A body is marked at the wrong line if, and only if, its run fails. */
+
 import assert from 'node:assert/strict';
 import { createExperimentRun } from '../../../../runtime/operations/experiment-run.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
+import { assertSameWeights, trainEach } from '../../../runtime/bodies/methods/run-file.ts';
 import { sample } from '../../../size.ts';
 import { analyze, expectIssues, fullText } from '../../marks.ts';
 
@@ -118,6 +120,12 @@ describe('the bodies of a training run', () => {
       partial?.stopped.map(({ name }) => name),
       ['wrong'],
     );
+  });
+
+  it('keep the statements that read a list which began empty', async () => {
+    const body = 'optimizer mine { let l = []  l = [-0.5]  for a in l { x = x + abs(a) * a ^ 2 * l[0] * gradient } }';
+    const [own, expected] = await trainEach(body, `train ${PLANE} with rule for 3 steps`, ['mine', 'sgd(0.0625)']);
+    assertSameWeights(own, expected);
   });
 
   it('accepts a value that is out of range only while it is unused', () =>

@@ -222,7 +222,7 @@ describe('the callee', () => {
   it('an expression that cannot be called', () =>
     expectIssues(`
       let a = (3)(4)
-              ^^^ type/mismatch \`(3)\` cannot be called
+              ^^^^^^ type/mismatch is missing after
       topology b = "torus"(8, bandwidth: 1 GB/s)
                    ^^^^^^^ type/mismatch write it without quotes: \`torus\`
       let c = nonsense(3)
