@@ -87,9 +87,9 @@ export function startExtension(context: vscode.ExtensionContext, platform: Platf
   void continueRuns(runs, platform).catch((error: Error) => console.error(error.message));
   const traffic = createRunTraffic(runs, ask);
   const values = createValueHover(runs, ask);
-  const onOpenPoint: typeof traffic.choose = (...point) => {
-    traffic.choose(...point);
-    values.choose(...point);
+  const onOpenPoint: typeof traffic.choose = (uri, experiment, axes, replay) => {
+    traffic.choose(uri, experiment, axes, replay);
+    values.choose(uri, experiment, axes);
   };
   context.subscriptions.push(traffic, values, registerPointDetails(runs, ask, onOpenPoint));
   const network = createNetworkView(context.extensionUri, language, traffic);

@@ -30,7 +30,8 @@ export function createCableTable(): CableTable {
 
 function tableOf(picture: NetworkPicture): Node[] {
   const nCables = picture.ends.length / 2;
-  const head = ['from', 'to', 'speed', 'latency', ...(picture.traffic ? [`${picture.traffic.algorithm} sends`] : [])];
+  const head = ['from', 'to', 'speed', 'latency'];
+  if (picture.traffic) head.push(picture.traffic.busiestLink ? 'busy time' : `${picture.traffic.algorithm} sends`);
   if (picture.traffic?.flows) head.push('flows');
   const rows = Array.from({ length: Math.min(nCables, MOST_ROWS) }, (_, cable) => {
     const { from, to, speed, latency, load, flows } = cableWords(picture, cable);

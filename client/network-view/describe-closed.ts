@@ -1,7 +1,7 @@
 /** Tooltips of a drawing with closed nodes. */
 import type { NetworkPicture } from '../../runtime/api/network-picture.ts';
 import type { ClosedNodes } from './closed-nodes.ts';
-import { cableWords, count, describeVertex, nameOf } from './describe.ts';
+import { cableWords, count, describeTraffic, describeVertex, nameOf } from './describe.ts';
 import type { Hit } from './scene.ts';
 
 /** `heldBy`: what a rank holds while steps are played. */
@@ -19,9 +19,7 @@ export function describeClosed(
     const { speed, latency, load } = cableWords(picture, hit.cable);
     const n = nCables[hit.cable];
     const each = n > 1 ? `${count(n, 'cable')}, each ` : '';
-    const sent = load
-      ? `\n${whole.traffic?.algorithm} sends ${load} times the message size over the busiest cable`
-      : '';
+    const sent = load && `\n${describeTraffic(whole, load)} over the busiest cable`;
     return `${from} – ${to}\n${each}${speed}, ${latency}${sent}`;
   }
   const own = members[hit.vertex];

@@ -36,23 +36,32 @@ export interface CableWords {
   readonly flows: string;
 }
 
+export const percent = (share: number): string => `${formatNumber(100 * share, 3)} %`;
+
 export function cableWords(picture: NetworkPicture, cable: number): CableWords {
   const { ends, speedOf, speeds, traffic } = picture;
   const [forward, back] = [traffic?.load[2 * cable] ?? 0, traffic?.load[2 * cable + 1] ?? 0];
   const counts = traffic?.flows?.counts;
+  const amount = (load: number): string => (traffic?.busiestLink ? percent(load) : formatNumber(load, 3));
   return {
     from: nameOf(picture, ends[2 * cable]),
     to: nameOf(picture, ends[2 * cable + 1]),
     speed: describeSpeed(picture, speedOf[cable]),
     latency: formatQuantity(speeds[speedOf[cable]].latency, 's'),
-    load: traffic ? `${formatNumber(forward, 3)} and ${formatNumber(back, 3)} back` : '',
+    load: traffic ? `${amount(forward)} and ${amount(back)} back` : '',
     flows: counts ? `${counts[2 * cable]} and ${counts[2 * cable + 1]} back` : '',
   };
 }
 
+/** `load`: see `CableWords`. */
+export const describeTraffic = ({ traffic }: NetworkPicture, load: string): string =>
+  traffic?.busiestLink
+    ? `${traffic.algorithm} has a busy time of ${load}`
+    : `${traffic?.algorithm} sends ${load} times the message size`;
+
 export function describeCable(picture: NetworkPicture, cable: number): string {
   const { from, to, speed, latency, load, flows } = cableWords(picture, cable);
-  const sent = load ? `\n${picture.traffic?.algorithm} sends ${load} times the message size` : '';
+  const sent = load && `\n${describeTraffic(picture, load)}`;
   return `${from} – ${to}\n${speed}, ${latency}${sent}${flows && `\nflows: ${flows}`}`;
 }
 

@@ -5,6 +5,7 @@ import { colourRamp } from '../../runtime/charts/drawing/colour-ramp.ts';
 import { element } from '../webview/element.ts';
 import { readTheme } from '../webview/theme.ts';
 import { collidingLoads } from './collisions.ts';
+import { percent } from './describe.ts';
 import { speedShares } from './speed-shares.ts';
 
 /** More speeds are named by the slowest and the fastest. */
@@ -58,11 +59,15 @@ export function createLoadKey(): LoadKey {
   };
 }
 
-/** `most`: bytes per byte of the message over the busiest cable. */
-export function describeLoad({ algorithm, run }: Traffic, most: number): string {
+/** `most`: the highest `load`. */
+export function describeLoad({ algorithm, run, busiestLink }: Traffic, most: number): string {
   if (!run)
     return `Data that ${algorithm} sends over a cable in one direction: up to ${formatNumber(most, 3)} times the message size`;
   const { experiment, point, engine, size, time } = run;
+  if (busiestLink) {
+    const total = `${algorithm} sent ${formatQuantity(size, 'B')} in ${formatQuantity(time, 's')}`;
+    return `Run of ${experiment}${point && ` at ${point}`}: ${total}. Cables were busy for up to ${percent(most)} of that time; the busiest link is ${busiestLink.name}`;
+  }
   const sent = `${algorithm} sent up to ${formatQuantity(most * size, 'B')} over a cable in one direction`;
   return `Run of ${experiment}${point && ` at ${point}`}: ${sent} in ${formatQuantity(time, 's')}, simulated with fidelity ${engine}`;
 }

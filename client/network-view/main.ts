@@ -148,7 +148,7 @@ function show(next: NetworkPicture): void {
   if (!staysOpen) player.show(undefined);
   else if (!next.sent) post({ type: 'play' });
   // The player knows neither placements nor routings.
-  steps.hidden = !next.traffic || next.traffic.flows !== undefined;
+  steps.hidden = !next.traffic || next.traffic.flows !== undefined || next.traffic.isDirect === true;
   picture = next;
   const words = describeNetwork(next);
   canvas.setAttribute('aria-label', `${next.title}: ${words}. Arrow keys move the view, plus and minus scale it.`);

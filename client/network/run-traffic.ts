@@ -5,7 +5,7 @@
 
 import * as vscode from 'vscode';
 import type { NetworkPicture, PointKinds } from '../../runtime/api/network-picture.ts';
-import type { PointTraffic } from '../../runtime/api/point-details.ts';
+import type { PointTraffic, Replay, SlowReplay } from '../../runtime/api/point-details.ts';
 import { formatQuantity } from '../../runtime/base/units/format.ts';
 import type { AskOfPoint, PlaceOfPoint } from '../panel/ask-of-point.ts';
 import type { Results } from '../runs/results.ts';
@@ -22,8 +22,8 @@ export interface RunTraffic extends vscode.Disposable {
   known(uri: string): readonly CountedPoint[];
   /** Counts the point of an experiment, or of the latest run of the file, unless it is known. */
   count(uri: string, experiment: string | undefined): void;
-  /** A point was opened in the results. */
-  choose(uri: vscode.Uri, experiment: string, axes: PlaceOfPoint): void;
+  /** A point was opened in the results. A long training only runs again after the user has confirmed its `replay`. */
+  choose(uri: vscode.Uri, experiment: string, axes: PlaceOfPoint, replay?: Replay): void;
   /** Fires with the URI of a file when a point was counted, and when another one is to be. */
   readonly onDidChange: vscode.Event<string>;
 }
@@ -37,7 +37,10 @@ interface Entry {
 export function createRunTraffic(runs: Pick<RunController, 'results' | 'onDidChange'>, ask: AskOfPoint): RunTraffic {
   const changed = new vscode.EventEmitter<string>();
   const entries = new Map<string, Entry>();
-  const chosen = new Map<string, { readonly run: string | undefined; readonly axes: PlaceOfPoint }>();
+  const chosen = new Map<
+    string,
+    { readonly run: string | undefined; readonly axes: PlaceOfPoint; readonly replay?: Replay }
+  >();
   const ended = new Set<string>();
 
   const resultsOf = (uri: string) =>
@@ -56,16 +59,19 @@ export function createRunTraffic(runs: Pick<RunController, 'results' | 'onDidCha
     const key = keyOf(results);
     const picked = chosen.get(key);
     const shown = report ? shownRuns(report, picked?.run === run ? picked?.axes : undefined) : [];
-    const of = JSON.stringify([run, shown]);
+    const replay = (picked?.run === run && picked?.replay) || 'ifQuick';
+    const of = JSON.stringify([run, shown, replay]);
     // A file that has changed since has other points.
     if (shown.length === 0 || isOld || entries.get(key)?.of === of) return;
     entries.set(key, { of });
     const { uri, experiment } = results;
     const counted: CountedRun[] = [];
     for (const { axes, label } of shown) {
-      const answer = await ask({ uri, experiment, axes, wantsTraffic: true });
+      const answer = await ask({ uri, experiment, axes, replay, wantsTraffic: true });
       if ('problem' in answer || entries.get(key)?.of !== of) return;
-      counted.push({ axes, label, found: JSON.parse(new TextDecoder().decode(answer.bytes)) as PointTraffic });
+      const found = JSON.parse(new TextDecoder().decode(answer.bytes)) as PointTraffic | SlowReplay;
+      if ('kind' in found) return;
+      counted.push({ axes, label, found });
     }
     entries.set(key, { of, counted: countedPoint(results, counted) });
     changed.fire(String(uri));
@@ -78,10 +84,10 @@ export function createRunTraffic(runs: Pick<RunController, 'results' | 'onDidCha
       const results = experiment === undefined ? all[0] : all.find((one) => one.experiment === experiment);
       if (results) void countPoint(results);
     },
-    choose(uri, experiment, axes) {
+    choose(uri, experiment, axes, replay) {
       const key = keyOf({ uri, experiment });
       const results = runs.results().find((one) => keyOf(one) === key);
-      chosen.set(key, { run: results?.view().run, axes });
+      chosen.set(key, { run: results?.view().run, axes, replay });
       changed.fire(String(uri));
     },
     onDidChange: changed.event,

@@ -12,7 +12,7 @@ export const DETAILS_COMMAND = '_syncline.lookAtPoint';
 export function registerPointDetails(
   runs: Pick<RunController, 'find' | 'history'>,
   ask: AskOfPoint,
-  onOpenPoint: (uri: vscode.Uri, experiment: string, axes: PlaceOfPoint) => void,
+  onOpenPoint: (uri: vscode.Uri, experiment: string, axes: PlaceOfPoint, replay?: Replay) => void,
 ): vscode.Disposable {
   return vscode.commands.registerCommand(
     DETAILS_COMMAND,
@@ -23,7 +23,7 @@ export function registerPointDetails(
       replay?: Replay,
       token?: vscode.CancellationToken,
     ): Promise<PointDetails> => {
-      onOpenPoint(uri, experiment, axes);
+      onOpenPoint(uri, experiment, axes, replay);
       const results = replay ? undefined : runs.find(uri, experiment);
       const records = results && (await recordsOf(results, runs.history));
       const stored = records && storedPoint(records, experiment, axes, results.running?.());

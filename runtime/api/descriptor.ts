@@ -406,6 +406,11 @@ export interface AlgorithmDescriptor<P extends Params = Params> extends Descript
    * machine next to its rank. `false` if absent.
    */
   sharesMachines?(values: ValuesOf<P>): boolean;
+  /**
+   * Present if clients send directly to the `servers`. In training, a deadline and backup workers then count arrivals
+   * there. Other rounds start when all clients are ready (`barrier`), or each uploads when it is ready (`eager`).
+   */
+  uploads?(values: ValuesOf<P>): 'barrier' | 'eager';
   /** `true` for the algorithm that gathers messages which cannot be summed, if the named one has no all-gather. */
   readonly gathersForOthers?: true;
   /** Requirements that the network does not meet; empty if the algorithm can run on it. */

@@ -2,8 +2,10 @@
  * Data for the network view of the editor: links as cables with their speeds, and the traffic of an algorithm. The
  * language server creates it; the view calculates the positions.
  */
+
 import type { KindValue } from './expr.ts';
 import type { Grid, Groups } from './network.ts';
+import type { BusiestLink } from './training.ts';
 
 export interface NetworkPicture {
   /** Name of the declaration, or the kind with its arguments. */
@@ -47,8 +49,12 @@ export interface CableSpeed {
 /** Traffic of an all-reduce on each cable, relative to the size of its message. */
 export interface Traffic {
   readonly algorithm: string;
-  /** Bytes per byte of the message, for each cable forward and back. */
+  /** For each cable forward and back: bytes per byte of the message, or the busy share of a training's time. */
   readonly load: readonly number[];
+  /** Present for a training. `algorithm` is then its optimizer. */
+  readonly busiestLink?: BusiestLink;
+  /** For a training without a collective, which has no steps to play. */
+  readonly isDirect?: true;
   /** The point of a run that it was counted for; absent if nothing has run. */
   readonly run?: TrafficRun;
   /** Present for a run with routes, placed ranks, link faults or a list of messages. */
@@ -76,7 +82,7 @@ export interface TrafficRun {
   /** `size = 1 MiB, alg = ring` */
   readonly point: string;
   readonly engine: string;
-  /** B */
+  /** B, of the message, or of all messages of a training. */
   readonly size: number;
   /** s */
   readonly time: number;
@@ -86,7 +92,8 @@ export interface TrafficRun {
 export interface PointKinds {
   readonly experiment: string;
   readonly topology: KindValue;
-  readonly algorithm: KindValue;
+  /** Absent for gossip. */
+  readonly algorithm?: KindValue;
 }
 
 export interface NetworkQuestion {

@@ -230,7 +230,7 @@ interface OfSearch {
 
 export interface SummaryRecord
   extends OfSearch,
-    Pick<KeptOfRun, 'batch' | 'pipeline' | 'isStopped' | 'atRungs' | 'fault' | 'isReused'> {
+    Pick<KeptOfRun, 'batch' | 'pipeline' | 'isStopped' | 'atRungs' | 'fault' | 'isReused' | 'busiestLink'> {
   readonly type: 'summary';
   readonly experiment: string;
   readonly point: number;

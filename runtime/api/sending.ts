@@ -6,7 +6,7 @@ import type { BoundKind } from './descriptor.ts';
 import type { Messages } from './method.ts';
 import type { Layer } from './problem.ts';
 import type { CompressorDescriptor } from './team.ts';
-import type { Transfers } from './traffic.ts';
+import type { Paths } from './traffic.ts';
 
 export interface SentMessage {
   readonly form: 'average' | 'gather' | 'neighbours';
@@ -56,8 +56,8 @@ export interface Channel {
   /** The same without waiting. Returns the function that waits for its end. */
   send(participants?: Participants): () => void;
   /**
-   * Called before `reduce` or `send`. Returns the senders that are ready at most `seconds` after the first of their
-   * group. The others stop computing then.
+   * Called before `reduce` or `send`. Returns the senders that are ready, or whose uploads reach their server, at most
+   * `seconds` after the first of their group. The others stop computing then.
    */
   inTime(participants: Participants, seconds: number): readonly number[];
   /** The same as the functions of `Clock`. */
@@ -81,8 +81,8 @@ export interface Dependency {
 
 /** A mean to which a worker has sent nothing, so that it has not received it either. */
 export interface MissedMean {
-  /** `order`: calls count in the order of their first use. `downloaded`: by worker, the last `round` that it has fetched. */
-  readonly call: { readonly order: number; readonly downloaded: Float64Array };
+  /** Calls are numbered in the order of their first use. */
+  readonly call: number;
   /** Counts the collectives of the call, from 1. */
   readonly round: number;
   /** The end of its collective. */
@@ -92,8 +92,10 @@ export interface MissedMean {
   readonly size: number;
   /** The ranks that each have a share of it, if the algorithm has servers. */
   readonly servers?: readonly number[];
-  readonly transfers: Transfers;
+  readonly paths: Paths;
   readonly isDelayed: boolean;
+  /** Whether a server with a deadline goes on without a worker whose download never arrives. */
+  readonly isCancellable: boolean;
 }
 
 /** Connects the values of a running body to the clock. */

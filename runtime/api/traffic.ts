@@ -1,30 +1,35 @@
 /**
- * The network of a training run, as its clock sees it. The clock asks for the time of each message when it is sent:
- * for the workers that take part, and from the moment at which it starts. All times are in s.
+ * The network of a training run, as its clock sees it: what each message and collective needs of each link. The clock
+ * decides how they share the links. All times are in s.
  */
 import type { Sending } from './team.ts';
 
 export interface Traffic {
-  /** The times after 0 at which the network changes, in ascending order; none if absent. */
+  /** The times after 0 at which the network changes, in ascending order. Each begins a new phase. */
   readonly changes?: readonly number[];
+  /** The ids in `Load.links` are below this number, and are the same in all phases. */
+  readonly nLinkIds?: number;
   /** Present if the run names an algorithm, and its workers are synchronous. */
   collectives?(message: CollectiveMessage): CollectiveTraffic;
-  /** Messages between any two workers. Present if the run names a network. */
-  direct?(sending: Sending): Transfers;
-  /** Tables of the same times for the edges of the graph. Present if paths are fixed and the network never changes. */
-  neighbours?(sending: Sending): NeighbourTraffic;
-  /** Present if asynchronous workers reach their servers over a network. */
-  server?(sending: Sending): ServerTraffic;
+  /** Present if the run names a network. Returns the same function for messages that reach the same bandwidth. */
+  direct?(sending: Sending): Paths;
+  /** Present if workers can send separate messages to servers. */
+  readonly servers?: ServerTraffic;
 }
 
-export interface Duration {
-  /** Only valid if `timeFrom` is absent. */
+/** What a transfer needs of the network. Times are infinite during an outage. */
+export interface Load {
+  /** Ids of links and of network interfaces, each at most once. */
+  readonly links: readonly number[];
+  /** For each of `links`: the time that it needs at its full speed. */
+  readonly busy: readonly number[];
+  /** The duration without other traffic. */
   readonly time: number;
-  /**
-   * Present on a network that changes: the duration from this moment of the run on.
-   * @throws an error with a message for the user if the data never arrive
-   */
-  readonly timeFrom?: (start: number) => number;
+}
+
+export interface Transfer {
+  /** As if the phase lasted forever. */
+  loadIn(phase: number): Load;
 }
 
 export interface CollectiveMessage {
@@ -42,40 +47,42 @@ export interface CollectiveTraffic {
   inGroups(groups: readonly (readonly number[])[], isRegular: boolean): readonly (readonly Reduction[])[];
 }
 
-export interface Reduction extends Duration {
+export interface Reduction extends Transfer {
   /** Bytes sent by all ranks together. */
   readonly bytes: number;
   /** Fraction of the compute time of a gradient that remains when it can begin; 0 if it follows the computation. */
   readonly left: number;
+  /** Present on a network with faults or changes. */
+  readonly changing?: {
+    /** Simulates it from this moment of the run on, across the changes; `undefined` if the engine cannot. */
+    loadFrom(start: number): Load | undefined;
+    /** The error for data that never arrive. */
+    disconnected(): Error;
+  };
 }
 
 export type Pair = readonly [from: number, to: number];
 
-/** Times messages of `size` B that share the links. */
-export type Transfers = (pairs: readonly Pair[], size: number) => readonly Transfer[];
+/** `separate`: this end is a machine beside its rank, with copies of its cables. */
+export type Paths = (from: number, to: number, separate?: 'from' | 'to') => Path;
 
-/** Its duration includes the latency of its path. */
-export interface Transfer extends Duration {
+/** The way of messages between two machines. It has no links if they are the same. */
+export interface Path extends Transfer {
   readonly from: number;
   readonly to: number;
+  loadIn(phase: number): Route;
+  /** The error for a message that never arrives. `between` names its ends, by default as two workers. */
+  disconnected(between?: string): Error;
+}
+
+/** The load of one byte, without latency. */
+export interface Route extends Load {
+  /** One for each of `links`. */
+  readonly hops: readonly Hop[];
   readonly latency: number;
-  /** The links of its path, and the NICs at its ends if ranks have few of them. NICs are numbered after the links. */
-  readonly links: readonly number[];
 }
 
-export interface NeighbourTraffic {
-  /** For each index of `Graph.neighbours`: the time of a message from that neighbour, while all workers send to all. */
-  readonly together: ArrayLike<number>;
-  /** The same for a message without other traffic. */
-  readonly alone: ArrayLike<number>;
-  /**
-   * Writes to `times` the time of the message to each worker, while every worker receives one from `senders[worker]`,
-   * or none if that is its own number. The two need not be neighbours.
-   */
-  readonly timeWith: (senders: Int32Array, times: Float64Array) => void;
-}
-
-/** A link on the route of a message. */
+/** A link or a network interface on the route of a message. */
 export interface Hop {
   readonly link: number;
   /** The fraction of the message that it carries. */
@@ -88,11 +95,25 @@ export interface Hop {
 }
 
 export interface ServerTraffic {
-  /** A link has the same number in all phases. */
-  readonly nLinks: number;
-  /** By worker, server and phase: the route to the server, and back. Each of `Traffic.changes` begins a new phase. */
-  readonly to: readonly (readonly (readonly (readonly Hop[])[])[])[];
-  readonly back: ServerTraffic['to'];
-  /** The error for a worker whose message never arrives. */
-  disconnected(worker: number): Error;
+  /** Each has an equal share of a message. */
+  readonly ranks: readonly number[];
+  /** Whether the servers of asynchronous workers run on the machines of their ranks. */
+  readonly isColocated: boolean;
+  /** Whether each client of every synchronous round uploads as soon as it is ready. */
+  readonly isEager: boolean;
+  /** The lines of the experiment that only affect collectives, and not separate uploads. */
+  readonly ignoredLines: readonly string[];
+  /** The servers of a group that averages on its own; `undefined` if the algorithm cannot run in it. */
+  ranksIn(group: readonly number[]): readonly number[] | undefined;
+  paths(sending: Sending): Paths;
+}
+
+/** How much a finished run has used its links. */
+export interface LinkUsage {
+  /** By id: its bytes divided by its bandwidth at their time. */
+  readonly busy: Float64Array;
+  /** The time of the run without checkpoints and repeated work, whose messages are not counted. */
+  readonly time: number;
+  /** The whole time of the run. */
+  readonly elapsed: number;
 }

@@ -2,8 +2,10 @@
  * Metrics and results of training runs. Problems, methods and workers have their own files (`problem.ts`, `method.ts`,
  * `team.ts`).
  */
+
 import type { PipelineCourse } from './pretraining.ts';
 import type { BodyFault, Field, MetricInfo, Particles } from './run.ts';
+import type { LinkUsage } from './traffic.ts';
 
 /** Metrics of every training run, in addition to the metrics of its problem, optimizer and workers. */
 export const TRAINING_METRICS = [
@@ -189,6 +191,7 @@ export const rangeNames = (metric: string): readonly [string, string] => [`${met
 /** Data that a run keeps on request. */
 export interface KeptOfRun {
   readonly fault?: BodyFault;
+  readonly busiestLink?: BusiestLink;
   readonly trace?: Trace;
   /** Absent if the run diverged. */
   readonly particles?: Particles;
@@ -207,7 +210,19 @@ export interface KeptOfRun {
   readonly atRungs?: readonly (number | null)[];
 }
 
+/** The link or network interface of a training whose bytes need the most time. */
+export interface BusiestLink {
+  /** `site[0] → site[1]` */
+  readonly name: string;
+  /** That time, divided by the time of the run. */
+  readonly utilization: number;
+  /** It has carried more than its bandwidth allows, so the times of the run are wrong. */
+  readonly isOverloaded?: true;
+}
+
 export interface TrainingResult extends KeptOfRun {
+  /** Present if the run has a network. */
+  readonly linkUsage?: LinkUsage;
   /** A sentence that says where the values of a diverged run first became infinite or NaN, if its method knows. */
   readonly divergence?: string;
   /** Why metrics have no value, or what they rely on. */

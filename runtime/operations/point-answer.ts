@@ -6,7 +6,7 @@
 import type { Catalog } from '../api/descriptor.ts';
 import { type ByOperation, byOperation, isOperation } from '../api/operations.ts';
 import type { Experiment } from '../api/plan.ts';
-import type { BodyValues, PointDetails, PointQuestion } from '../api/point-details.ts';
+import type { BodyValues, PointDetails, PointQuestion, PointTraffic } from '../api/point-details.ts';
 import type { RunSpec, TrainSpec } from '../api/run.ts';
 import { groupAt } from '../base/expr/row-at.ts';
 import { bodiesIn } from '../bodies/watch/measures-in.ts';
@@ -19,12 +19,14 @@ import { pointTimeline } from './collective/point-timeline.ts';
 import { pointTraffic } from './collective/point-traffic.ts';
 import { valueHistories } from './debug/value-histories.ts';
 import { createExpansion } from './expand.ts';
+import type { Prepared } from './prepare.ts';
 import { pretrainingTimeline } from './pretrain/pretraining-timeline.ts';
 import { createPointRunner } from './run-point.ts';
 import { stepTimeline } from './step/step-timeline.ts';
 import { trainingCharts } from './train/training-charts.ts';
 import { trainingTimelines } from './train/training-timelines.ts';
 import { trainingTrace } from './train/training-trace.ts';
+import { trainingTraffic } from './train/training-traffic.ts';
 
 /** There is no such point, or no such file for it. The message is for the user. */
 export class PointError extends Error {}
@@ -41,8 +43,7 @@ export function pointAnswer(
   const spec = specAt(experiment, axes);
   if (valuesOf !== undefined) return [`${JSON.stringify(bodyValues(experiment, axes, valuesOf, catalog))}\n`];
   if (wantsTraffic) {
-    if (!isOperation('allreduce', spec)) throw new PointError('only the traffic of one collective is counted');
-    const counted = pointTraffic(catalog, spec);
+    const counted = trafficOf(spec, catalog);
     if (!counted.ok) throw new PointError(counted.failure.message);
     return [`${JSON.stringify(counted.value)}\n`];
   }
@@ -65,6 +66,13 @@ export function pointAnswer(
   const written = found.ok ? pointFile(found.value, file, spec.collective) : found;
   if (!written.ok) throw new PointError(written.failure.message);
   return written.value;
+}
+
+function trafficOf(spec: RunSpec, catalog: Catalog): Prepared<PointTraffic> {
+  if (isOperation('allreduce', spec)) return pointTraffic(catalog, spec);
+  if (!isOperation('train', spec))
+    throw new PointError('only the traffic of one collective or of a training is counted');
+  return trainingTraffic(spec, (tracer) => createPointRunner(catalog, undefined, tracer)(spec));
 }
 
 function bodyValues(experiment: Experiment, asked: PointQuestion['axes'], kind: string, catalog: Catalog): BodyValues {

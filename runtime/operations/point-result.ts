@@ -22,6 +22,8 @@ export type PointResult =
       readonly kept?: KeptOfRun;
       /** For a single all-reduce: total B that all ranks have sent. */
       readonly sent?: number;
+      /** For the collectives of a training: returns `EngineRun.linkBusy` for the links of the topology. */
+      readonly linkBusy?: () => Float64Array;
       /** The cache must not keep it, because its inputs can change unnoticed. */
       readonly isVolatile?: true;
     }

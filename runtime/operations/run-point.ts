@@ -6,7 +6,6 @@
 import type { Catalog } from '../api/descriptor.ts';
 import { type ByOperation, byOperation } from '../api/operations.ts';
 import type { RunSpec } from '../api/run.ts';
-import type { Tracer } from '../training/clock/ledger.ts';
 import { withParts, withRouteNote } from './collective/part-runner.ts';
 import { noteOfPlan } from './collective/route-notes.ts';
 import { createAllReduceRunner } from './collective/run-all-reduce.ts';
@@ -14,7 +13,7 @@ import { failed, failureOf, type PointResult } from './point-result.ts';
 import { runPretraining } from './pretrain/run-pretraining.ts';
 import { runStep } from './step/run-step.ts';
 import { createTrainingPreparation } from './train/prepare-training.ts';
-import { type GradientThreads, runTraining } from './train/run-training.ts';
+import { type GradientThreads, runTraining, type TrainingTracer } from './train/run-training.ts';
 import { createSiteSteps } from './train/site-step.ts';
 import { createMessageRunner } from './train/unlisted-kinds.ts';
 
@@ -24,7 +23,7 @@ export type PointRunner = (spec: RunSpec) => PointResult;
  * The runner caches recent networks and schedules, so use the same one for several experiments. `threads` help to
  * compute gradients; all problems must then be built-in ones. `tracer` is told what the workers of a training run do.
  */
-export function createPointRunner(catalog: Catalog, threads?: GradientThreads, tracer?: Tracer): PointRunner {
+export function createPointRunner(catalog: Catalog, threads?: GradientThreads, tracer?: TrainingTracer): PointRunner {
   const runAllReduce = createAllReduceRunner(catalog);
   const prepare = createTrainingPreparation(catalog);
   const runMessages = createMessageRunner(catalog);

@@ -12,6 +12,7 @@ import { answersOfSearches, isPartial } from '../charts/drawing/search-answer.ts
 import { isSummary } from '../charts/tables/summary-table.ts';
 import { COLLECTIVE, STEP, type Timed, timeAnswer } from './answers/collective-answer.ts';
 import { withFabric } from './answers/fabric-answer.ts';
+import { withBusiestLink } from './answers/link-answer.ts';
 import { planAnswer } from './answers/plan-answer.ts';
 import { divergence, trainingAnswer } from './answers/training-answer.ts';
 import { counted, quoted } from './answers/words.ts';
@@ -78,7 +79,9 @@ export function withAnswer(
   const first = isDefault && isOperation('train', experiment.run) ? undefined : charts.at(0);
   const ofTuning = tuning && tunedAnswer(tuning, tunedTable(tuning), divergence({ points, results }));
   const found = ofTuning ?? summary.answer(experiment, results, points, first && answerOf(first));
-  const answer = isOperation('allreduce', experiment.run) ? withFabric(found, results, points) : found;
+  const answer = isOperation('allreduce', experiment.run)
+    ? withFabric(found, results, points)
+    : withBusiestLink(found, results, points);
   return completed(report, experiment, answer, charts);
 }
 

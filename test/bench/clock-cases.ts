@@ -20,11 +20,14 @@ const LOOP_CASES: readonly Case[] = (
   goal: { time },
   work: { count: steps, unit: 'steps' },
   prepare: () => {
+    const load = { links: [], busy: [], time: 0.001 };
     const parts = {
       problem: bound(builtinCatalog.find('problem', 'quadratic')!, { dimension: 10, curvatures: [1] }),
       optimizer: bound(builtinCatalog.find('optimizer', 'sgd')!, { lr: 0.0005 }),
       workers: bound(builtinCatalog.find('workers', 'workers')!, workers),
-      traffic: { collectives: () => ({ among: () => [{ time: 0.001, bytes: 1000, left: 0 }], inGroups: () => [] }) },
+      traffic: {
+        collectives: () => ({ among: () => [{ loadIn: () => load, bytes: 1000, left: 0 }], inGroups: () => [] }),
+      },
     };
     return () => {
       const { wallClock } = measureTraining(parts, { steps }, { seed: 1 }).metrics;
@@ -64,6 +67,17 @@ const ROUND_CASES: readonly Case[] = [
   },
 }));
 
+const PAIRS_CASE: Case = {
+  name: 'AD-PSGD on 1,000 workers of one switch',
+  goal: { time: 6 },
+  work: { count: 100_000, unit: 'exchanges' },
+  prepare: () => async () => {
+    const line = `train quadratic([1, 4]) with rule across workers(1000, computeTime: exponential(100 ms), gradient: 10 MB)
+      on switched(1000, bandwidth: 1 GB/s) for 100_000 steps`;
+    return (await trainEach('', line, ['adPsgd(0.01)']))[0].metrics.wallClock!;
+  },
+};
+
 const REFUSAL_CASES: readonly Case[] = [
   ['partner on 50,000 workers', 'pairs', 'workers(50000) on switched(50000, bandwidth: 1 GB/s)'],
   ['period 1e9 with backup workers', 'localSgd(0.1, period: 1e9)', 'workers(4, barrier: backupWorkers(1))'],
@@ -78,4 +92,4 @@ const REFUSAL_CASES: readonly Case[] = [
   },
 }));
 
-export const CLOCK_CASES: readonly Case[] = [...LOOP_CASES, ...ROUND_CASES, ...REFUSAL_CASES];
+export const CLOCK_CASES: readonly Case[] = [...LOOP_CASES, ...ROUND_CASES, PAIRS_CASE, ...REFUSAL_CASES];

@@ -17,6 +17,7 @@ import { scheduleStats } from './schedule-stats.ts';
 import type { Figure, Section } from './section.ts';
 import { shapedLinks } from './shaped-links.ts';
 import { simgrid } from './simgrid.ts';
+import { simgridTraining } from './simgrid-training.ts';
 import { stepTestSet } from './step-test-set.ts';
 import { training } from './training.ts';
 import { trainingMemory, trainingSteps, unseenSources } from './training-steps.ts';
@@ -44,6 +45,7 @@ export const SECTIONS: readonly Section<readonly Figure[] | Promise<readonly Fig
   collectives,
   optimizers,
   training,
+  simgridTraining,
   stepTestSet,
   trainingSteps,
   unseenSources,

@@ -37,4 +37,22 @@ describe('fabrics in the user interface', () => {
     await panel.getByText(`at seed = ${/\d+/.exec(worst)?.[0]}:`).waitFor();
     await workbench.shoot('fabric-network');
   });
+
+  it('colour the cables by the traffic of a training, and name the same bottleneck as its answer', async () => {
+    const { page, workbench, workspace } = scenario;
+    const { panel, run } = fabricPanels(page, workbench, workspace.folder);
+    await workbench.command('View: Close All Editors');
+    await run('pairs', [
+      'train quadratic([1, 2]) with adPsgd(0.01) across workers(16, computeTime: 10 ms, gradient: 1 GB)',
+      'on weakLink(pod, from: 5, to: 17, speed: 10%) for 800 steps',
+    ]);
+    const answer = (await panel.getByText('The busiest link is').textContent()) ?? '';
+    const [, link] = /The busiest link is (.*rank 5.*), busy/.exec(answer) ?? [];
+    assert.ok(link, answer);
+    await workbench.shoot('training-bottleneck');
+    await workbench.putCursorBehind('train', { line: 'train' });
+    await workbench.command('Syncline: Show Network');
+    await panel.getByText(`of that time; the busiest link is ${link}`).waitFor();
+    await workbench.shoot('training-network');
+  });
 });

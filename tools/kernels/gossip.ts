@@ -113,19 +113,3 @@ export function averagePairs(
     } while ((v += 8) < endOfV);
   }
 }
-
-/** The loop of `receiveBoth` in runtime/training/clock/ledger.ts. `totals` has the ticks of sending, the exposed ticks and the bytes. */
-export function receiveBoth(workers: usize, n: i32, now: usize, totals: usize, ticks: f64, bytes: f64): void {
-  const both = f64x2.splat(ticks), half = held(0.5);
-  let sending = load<f64>(totals), exposed = load<f64>(totals, 8), sent = load<f64>(totals, 16);
-  for (const end = workers + 8 * n; workers < end; workers += 8) {
-    const a = now + 8 * load<u32>(workers), b = now + 8 * load<u32>(workers, 4), busy = loadPair(a, b);
-    const ahead = f64x2.sub(f64x2.add(loadPair(b, a), both), busy), waited = f64x2.mul(f64x2.add(ahead, f64x2.abs(ahead)), half);
-    const until = f64x2.add(busy, waited), shorter = f64x2.pmin(both, waited);
-    store<f64>(a, f64x2.extract_lane(until, 0)); store<f64>(b, f64x2.extract_lane(until, 1));
-    sending = sending + ticks + ticks;
-    exposed = exposed + f64x2.extract_lane(shorter, 0) + f64x2.extract_lane(shorter, 1);
-    sent += 2 * bytes;
-  }
-  store<f64>(totals, sending); store<f64>(totals, exposed, 8); store<f64>(totals, sent, 16);
-}

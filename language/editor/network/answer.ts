@@ -93,6 +93,6 @@ export function chosen(
 
 /** A declared topology has no algorithm: any that ran on it counts. */
 function isOf(point: PointKinds, { topology, algorithm }: Shown): boolean {
-  const isSame = (one: KindValue, other: KindValue) => JSON.stringify(one) === JSON.stringify(other);
+  const isSame = (one: KindValue | undefined, other: KindValue) => JSON.stringify(one) === JSON.stringify(other);
   return isSame(point.topology, topology) && (!algorithm || isSame(point.algorithm, algorithm));
 }

@@ -75,6 +75,7 @@ export const recordSchema: v.GenericSchema<unknown, RunRecord> = v.variant('type
     engine: v.optional(text),
     chosen: v.optional(text),
     notes: v.optional(v.array(text)),
+    busiestLink: v.optional(v.object({ name: text, utilization: v.number(), isOverloaded: flag })),
     collisions: v.optional(
       v.object({ cost: v.optional(v.number()), nFlows: index, nPerStep: v.optional(index), from: text, to: text }),
     ),

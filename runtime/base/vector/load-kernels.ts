@@ -84,7 +84,6 @@ export interface Kernels {
   readonly uniformEdges: WithStatus;
   readonly edgeWorkers: OfLayer;
   readonly decayFactors: WithStatus;
-  readonly receiveBoth: OfLayer;
   readonly averagePairs: OfLayer;
   readonly fillWords: (state: number, out: number, n: number) => void;
   readonly mixRows: OfLayer;

@@ -33,14 +33,16 @@ export function participantsOf(
   const usual = servers.length > 0 && descriptor.params[param]?.list ? descriptor.params[param].default : undefined;
   const args = usual === undefined ? {} : { [param]: usual };
   const places = descriptor.servers?.({ ...values, ...args }, own.nRanks) ?? [];
-  const rest = Array.from({ length: shape.nRanks }, (_, rank) => rank).filter((rank) => !servers.includes(rank));
+  const ascending = servers.toSorted((a, b) => a - b);
+  const otherRank = (index: number): number =>
+    ascending.reduce((rank, server) => (server <= rank ? rank + 1 : rank), index);
   return {
     servers,
     nOthers,
     args,
     unfit: errorWith(args),
     ranksWith(others) {
-      const drawn = Array.from(others, (index) => rest[index]).reverse();
+      const drawn = Array.from(others, otherRank).reverse();
       return Array.from({ length: own.nRanks }, (_, place) => servers[places.indexOf(place)] ?? drawn.pop());
     },
   };

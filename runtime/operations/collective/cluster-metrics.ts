@@ -3,6 +3,7 @@ import type { Network } from '../../api/network.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
 import { clusterLowerBound } from '../../collectives/bounds/cluster-bound.ts';
 import { metricsOfRun, timeBoundOn } from '../../engines/all-reduce.ts';
+import { linkPlaces } from '../../nccl/model/link-places.ts';
 import type { PointResult } from '../point-result.ts';
 import type { RunOnCluster } from './on-cluster.ts';
 
@@ -35,4 +36,14 @@ export function resultOnCluster(
     ...(chosen && { chosen }),
     ...(notes && { notes }),
   };
+}
+
+/** s per link. Nodes and rails count as identical, so each link of a GPU is as busy as the busiest one of its kind. */
+export function linkBusyOnCluster({ mostBusy }: RunOnCluster, network: Network): Float64Array {
+  const { from, to, shape } = network;
+  const { isInside } = linkPlaces(network);
+  return network.bandwidth.map((_, link) => {
+    if (Math.min(from[link], to[link]) >= shape.nRanks) return 0;
+    return isInside[link] ? mostBusy.inside : mostBusy.card;
+  });
 }

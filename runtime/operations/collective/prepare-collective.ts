@@ -88,7 +88,7 @@ export interface Collectives {
 }
 
 export interface CollectiveOptions {
-  /** Whether results need no metric but `time`. A lower bound can take longer than the simulation. */
+  /** Whether results need only `time` and `linkBusy`. A lower bound can take longer than the simulation. */
   readonly isTimeOnly?: boolean;
 }
 
@@ -200,6 +200,7 @@ export function createCollectives(catalog: Catalog, { isTimeOnly }: CollectiveOp
         engine: found.engine ?? (own && descriptor.isDefault ? ofDefault : descriptor.name),
         sent: (nChunksSent * most) / Math.max(1, schedule.nChunks),
         ...(notes.length > 0 && { notes }),
+        ...(isTimeOnly && { linkBusy: inFileOrder(found.linkBusy, ratedOrderOf(candidate).links) }),
       };
       return { ok: true, metrics: { ...metrics, ...found.metrics }, ...ran };
     };
@@ -259,6 +260,16 @@ export function createCollectives(catalog: Catalog, { isTimeOnly }: CollectiveOp
     return { ok: true, value: { ...prepared, candidates, fastest } };
   };
   return { networkOf, prepare };
+}
+
+/** Returns a function, because most candidates lose. `links`: see `Arranged`. */
+function inFileOrder(busy: Float64Array, links: Arranged['links']): () => Float64Array {
+  return () => {
+    if (!links) return busy;
+    const inFile = new Float64Array(links.length);
+    for (let link = 0; link < busy.length; link++) inFile[links[link]] = busy[link];
+    return inFile;
+  };
 }
 
 /** An order that was found at the rated speeds of `actual`, with the speeds that its links really have. */

@@ -6,7 +6,7 @@ import { leavesNoChoice } from '../../collectives/schedule/fabric-limits.ts';
 import { networkOfGroup } from '../../collectives/schedule/in-groups.ts';
 import { failed, type PointResult } from '../point-result.ts';
 import { prepareKind } from '../prepare.ts';
-import { MOST_RANKS_FOR_CUTS, resultOnCluster } from './cluster-metrics.ts';
+import { linkBusyOnCluster, MOST_RANKS_FOR_CUTS, resultOnCluster } from './cluster-metrics.ts';
 import { jobNetwork } from './job-network.ts';
 import { engineOfFormulas, speedupOf } from './library-costs.ts';
 import { runOnCluster } from './on-cluster.ts';
@@ -32,7 +32,16 @@ export function createAllReduceRunner(catalog: Catalog, options?: CollectiveOpti
     const part = own && groups ? networkOfGroup(own, groups) : own;
     const nGroups = nRanks / (run.cluster.nodes * run.cluster.gpus);
     const result = resultOnCluster(run, spec, part, nGroups, speedupOf(catalog, spec));
-    return { ...result, engine: ofFormulas, ...(spread && run.cluster.nodes > 1 && { routes: FIXED_ROUTES }) };
+    const linkBusy = (): Float64Array => {
+      const network = collectives.networkOf(topology);
+      return network.ok ? linkBusyOnCluster(run, network.value) : new Float64Array(0);
+    };
+    return {
+      ...result,
+      ...(options?.isTimeOnly && { linkBusy }),
+      engine: ofFormulas,
+      ...(spread && run.cluster.nodes > 1 && { routes: FIXED_ROUTES }),
+    };
   };
 
   const isRoutedInVain = ({ routes, topology }: AllReduceSpec): boolean => {

@@ -3,42 +3,62 @@
  * are cached by placement and link faults, which is everything that a simulation reads.
  */
 import type { LinkFault } from '../../api/routing.ts';
-import type { CollectiveMessage, CollectiveTraffic, Reduction } from '../../api/traffic.ts';
+import type { CollectiveMessage, CollectiveTraffic, Load, Pair, Paths, Reduction } from '../../api/traffic.ts';
 import { createLruCache } from '../../base/numbers/lru-cache.ts';
 import { durationOver, phaseAt } from '../../training/clock/phases.ts';
 import { kindContent } from '../content-id.ts';
+import {
+  acrossFaults,
+  loadsOfGroups,
+  onOtherRanks,
+  onWholeNetwork,
+  withInterfaces,
+  withOtherReply,
+} from './collective-loads.ts';
+import { memoized } from './memoized.ts';
 import { type Cabling, faultsFrom, type NetworkHistory, renumberedFaults, required } from './network-history.ts';
-import { type Placement, type Placing, placeAll, placeGroups, placeRound } from './placements.ts';
+import {
+  type Placement,
+  type Placing,
+  placeAll,
+  placeGroups,
+  placeRound,
+  type StandIns,
+  standInsOf,
+} from './placements.ts';
 import { type Bucket, bucketsOf, type MeasuredReduction, type ReductionParts, timeBucket } from './reduction-times.ts';
 import { subnetworksOf } from './subnetwork.ts';
 import { withFaults } from './unlisted-kinds.ts';
 
 export interface CollectiveParts extends Placing, Pick<ReductionParts, 'overlap' | 'runAllReduce'> {
   readonly history: NetworkHistory;
+  readonly paths: Paths;
   /** Receive the algorithms that ran if these are not the named one, and sentences for the results. */
   readonly chosen: Set<string>;
   readonly notes: Set<string>;
 }
 
-/** Limits of the caches: characters in the keys of simulations, and sets of senders. */
-const MAX_KEY_LENGTHS = 2 ** 24;
+/** Limits of the caches: bytes in the keys and loads of simulations, and sets of senders or of 16 groups. */
+const MAX_CACHED_BYTES = 2 ** 24;
 const MAX_SENDER_SETS = 1000;
 
 const ROUNDING = 1e-9;
-const NEVER: MeasuredReduction = { time: Infinity, bytes: 0 };
+const NEVER: MeasuredReduction = { load: { links: [], busy: [], time: Infinity }, bytes: 0 };
 
-const INTERPOLATED =
-  'the network changed during a collective, whose time is interpolated between its times before and after the change';
 const SHARED_LINKS =
   'groups that use the same link each get an equal share of it, even while the others are not sending';
 
 export function collectiveTimes(parts: CollectiveParts, message: CollectiveMessage): CollectiveTraffic {
-  const { catalog, history, algorithm, runAllReduce, chosen, notes } = parts;
+  const { catalog, history, paths, algorithm, runAllReduce, chosen, notes } = parts;
   const { first, phases, changes } = history;
   const { nRanks } = first.network.shape;
+  const serversOf = (count: number) => algorithm.descriptor.servers?.(algorithm.values, count);
+  const servers = serversOf(nRanks);
   const buckets = bucketsOf(message, nRanks, parts.overlap);
-  const simulations = createLruCache<MeasuredReduction & { weight: number }>(MAX_KEY_LENGTHS, ({ weight }) => weight);
-  const bySenders = createLruCache<readonly (readonly Reduction[])[]>(MAX_SENDER_SETS, () => 1);
+  const simulations = createLruCache<MeasuredReduction & { weight: number }>(MAX_CACHED_BYTES, ({ weight }) => weight);
+  const bySenders = createLruCache<readonly (readonly Reduction[])[]>(MAX_SENDER_SETS, (groups) =>
+    Math.ceil(groups.length / 16),
+  );
 
   function simulate(placement: Placement, bucket: Bucket, faults: readonly LinkFault[]): MeasuredReduction {
     const { algorithm: used, groups, substitution, engine = parts.spec.engine } = placement;
@@ -52,47 +72,104 @@ export function collectiveTimes(parts: CollectiveParts, message: CollectiveMessa
       const ran = substitution ? used.label : measured.chosen;
       if (ran) chosen.add(ran);
       for (const note of substitution ? [substitution] : (measured.notes ?? [])) notes.add(note);
-      return { ...measured, weight: key.length };
+      return { ...measured, weight: key.length + 16 * measured.load.links.length };
     });
   }
 
-  function reductionsOf(place: (cabling: Cabling) => Placement): readonly Reduction[] {
-    const placementOn = memoized(place);
-    let healthy: MeasuredReduction;
+  /** The messages from the clients of a round to the servers. A server's own worker only sends as a client beside it. */
+  const uploadsOfRound = (senders: readonly number[]): readonly Pair[] =>
+    senders
+      .flatMap((from) => (servers ?? []).map((to): Pair => [from, to]))
+      .filter(([from, to]) => from !== to || senders.length < nRanks);
+  const uploadsOfGroup = (members: readonly number[]): readonly Pair[] =>
+    members
+      .flatMap((from) => (serversOf(members.length) ?? []).map((place): Pair => [from, members[place]]))
+      .filter(([from, to]) => from !== to);
+
+  function loadOf(
+    measured: MeasuredReduction,
+    cabling: Cabling,
+    placement: Placement,
+    uploads: () => readonly Pair[],
+  ): Load {
+    const load = onWholeNetwork(history, cabling, placement, measured.load);
+    if (!measured.reply) return load;
+    const reply = onWholeNetwork(history, cabling, placement, measured.reply);
+    return withOtherReply(cabling.network, paths, uploads(), load, reply);
+  }
+
+  /** Consecutive layers usually have the same size, and the key of a simulation is slow to build. */
+  function byBucket<T>(create: (bucket: Bucket, index: number) => T): readonly T[] {
+    let last: T;
     return buckets.map((bucket, i) => {
-      // Consecutive layers usually have the same size, and the key of a simulation is slow to build.
-      if (i === 0 || !isSameMessage(bucket, buckets[i - 1])) healthy = simulate(placementOn(first), bucket, []);
-      const { time, bytes, isComposite } = healthy;
-      if (history.isHealthy) return { time, bytes, left: bucket.left };
-      /** As if the phase lasted forever. */
-      const timeIn = memoized((phase: number): number => {
+      if (i === 0 || !isSameMessage(bucket, buckets[i - 1])) last = create(bucket, i);
+      return last;
+    });
+  }
+  const inBuckets = (create: (bucket: Bucket, index: number) => Omit<Reduction, 'left'>): readonly Reduction[] =>
+    byBucket(create).map(({ bytes, loadIn, changing }, i) => ({ bytes, loadIn, changing, left: buckets[i].left }));
+
+  function reductionsOf(place: (cabling: Cabling) => Placement, uploads: () => readonly Pair[]): readonly Reduction[] {
+    const placementOn = memoized(place);
+    return inBuckets((bucket) => {
+      const loadOn = (cabling: Cabling, faults: readonly LinkFault[]): Load =>
+        loadOf(simulate(placementOn(cabling), bucket, faults), cabling, placementOn(cabling), uploads);
+      const measured = simulate(placementOn(first), bucket, []);
+      const healthy = loadOf(measured, first, placementOn(first), uploads);
+      if (history.isHealthy) return constantReduction(measured.bytes, healthy);
+      const loadIn = memoized((phase: number): Load => {
         const { cabling, faults } = phases[phase];
-        const found = cabling ? simulate(placementOn(cabling), bucket, faults).time : Infinity;
+        const load = cabling ? loadOn(cabling, faults) : NEVER.load;
+        if (load.time === Infinity) return { ...healthy, time: Infinity };
         // Faults select another event loop, which rounds differently.
-        return Math.abs(found - time) <= ROUNDING * time ? time : found;
+        return Math.abs(load.time - healthy.time) <= ROUNDING * healthy.time ? { ...load, time: healthy.time } : load;
       });
-      const timeFrom = (start: number): number => {
-        const phase = phaseAt(changes, start);
-        let duration = durationOver(changes, start, timeIn);
-        if (duration !== timeIn(phase)) {
-          const { cabling } = phases[phase];
-          if (cabling && !isComposite && phases[phaseAt(changes, start + duration)].cabling === cabling) {
-            duration = simulate(placementOn(cabling), bucket, faultsFrom(history.faults, start)).time;
-          } else notes.add(INTERPOLATED);
-        }
-        if (duration === Infinity) throw history.disconnected('the workers of a collective');
-        return duration;
+      function loadFrom(start: number): Load | undefined {
+        const { cabling } = phases[phaseAt(changes, start)];
+        const end = start + durationOver(changes, start, (phase) => loadIn(phase).time);
+        if (!cabling || measured.reply || phases[phaseAt(changes, end)].cabling !== cabling) return undefined;
+        return acrossFaults(history, loadOn(cabling, faultsFrom(history.faults, start)), loadOn(cabling, []), start);
+      }
+      const disconnected = () => history.disconnected('the workers of a collective');
+      return { bytes: measured.bytes, loadIn, changing: { loadFrom, disconnected } };
+    });
+  }
+
+  /** `change` gets no phase for a load that lasts through several. */
+  function withLoads(
+    reductions: readonly Reduction[],
+    change: (load: Load, bucket: number, phase?: number) => Load,
+  ): readonly Reduction[] {
+    if (reductions.length === 0) return reductions;
+    return inBuckets((_, i) => {
+      const { bytes, loadIn, changing } = reductions[i];
+      if (!changing) return constantReduction(bytes, change(loadIn(0), i, 0));
+      const loadFrom = (start: number): Load | undefined => {
+        const load = changing.loadFrom(start);
+        return load && change(load, i);
       };
-      return { time, bytes, left: bucket.left, timeFrom };
+      return {
+        bytes,
+        loadIn: memoized((phase: number) => change(loadIn(phase), i, phase)),
+        changing: { ...changing, loadFrom },
+      };
     });
   }
 
   /** Each group is simulated on its own, with its shares of the links. */
-  function apart(groups: readonly (readonly number[])[]) {
+  function apart(groups: Groups) {
     const placementsOn = memoized((cabling: Cabling) => placeGroups(parts, cabling, groups, message.sending.size));
     const placements = placementsOn(first);
+    const uploadsOf = (group: number) => () => uploadsOfGroup(groups[group]);
     return {
-      times: placements.map((one, k) => (one ? reductionsOf((cabling) => placementsOn(cabling)[k] as Placement) : [])),
+      times: placements.map((one, k) =>
+        one ? reductionsOf((cabling) => placementsOn(cabling)[k] as Placement, uploadsOf(k)) : [],
+      ),
+      /** s, without faults. The group must have several members. */
+      healthyTime(group: number, bucket: Bucket): number {
+        const placement = placements[group] as Placement;
+        return loadOf(simulate(placement, bucket, []), first, placement, uploadsOf(group)).time;
+      },
       /** Must be called if the times are used. */
       noteSharing(): void {
         if (placements.some((one) => one?.sharesLinks)) notes.add(SHARED_LINKS);
@@ -101,57 +178,81 @@ export function collectiveTimes(parts: CollectiveParts, message: CollectiveMessa
   }
 
   /** One simulation of all groups gives the time of the slowest. Groups on faster or faulty links get their own. */
-  function together(groups: readonly (readonly number[])[]): readonly (readonly Reduction[])[] {
+  function together(groups: Groups): readonly (readonly Reduction[])[] {
     const placement = { ...placeAll(parts, first), groups: { size: groups[0].length } };
     const areAlike = first.isCluster || subnetworksOf(first.network).isUniform;
-    const joint = buckets.map((bucket) => simulate(placement, bucket, []));
-    const separate = areAlike && history.isHealthy ? undefined : apart(groups);
-    const slowest = buckets.map((_, i) => separate?.times.reduce((most, own) => Math.max(most, own[i].time), 0) ?? 0);
-    return groups.map((_, group) =>
-      buckets.map(({ left }, i) => {
-        const own = separate?.times[group][i];
-        const isFaster = own && !areAlike && own.time < Math.min(slowest[i], joint[i].time) * (1 - ROUNDING);
-        if (isFaster) separate.noteSharing();
-        const time = isFaster ? own.time : joint[i].time;
-        const timeFrom = (start: number): number => {
-          const found = own?.timeFrom?.(start) ?? time;
-          if (found === own?.time) return time;
-          separate?.noteSharing();
-          return found;
-        };
-        return { time, bytes: group === 0 ? joint[i].bytes : 0, left, ...(own?.timeFrom && { timeFrom }) };
-      }),
+    const joint = byBucket((bucket) => {
+      const measured = simulate(placement, bucket, []);
+      const load = loadOf(measured, first, placement, () => groups.flatMap(uploadsOfGroup));
+      return { bytes: measured.bytes, loads: loadsOfGroups(first.network, paths, groups, load) };
+    });
+    const bytesOf = (group: number, bucket: number): number => (group === 0 ? joint[bucket].bytes : 0);
+    if (areAlike && history.isHealthy) {
+      return groups.map((_, group) => inBuckets((_, i) => constantReduction(bytesOf(group, i), joint[i].loads[group])));
+    }
+    const { times, healthyTime, noteSharing } = apart(groups);
+    const ownTimes = byBucket((bucket) => groups.map((_, group) => healthyTime(group, bucket)));
+    const slowest = ownTimes.map((own) => own.reduce((a, b) => Math.max(a, b)));
+    return times.map((reductions, group) =>
+      withLoads(reductions, (own, i, phase) => {
+        const share = joint[i].loads[group];
+        const isFaster = !areAlike && ownTimes[i][group] < Math.min(slowest[i], share.time) * (1 - ROUNDING);
+        if (isFaster || own.time !== ownTimes[i][group]) {
+          noteSharing();
+          return own;
+        }
+        const isHealthy = phase !== undefined && phases[phase].cabling === first && phases[phase].faults.length === 0;
+        if (isHealthy) return share;
+        return own.busy.every((busy) => busy <= share.time * (1 + ROUNDING)) ? { ...own, time: share.time } : own;
+      }).map((reduction, i) => ({ ...reduction, bytes: bytesOf(group, i) })),
     );
   }
 
+  function separately(groups: Groups): readonly (readonly Reduction[])[] {
+    const { times, noteSharing } = apart(groups);
+    noteSharing();
+    return times;
+  }
+
   const isSymmetric = history.isHealthy && subnetworksOf(first.network).isSymmetric;
-  const keyOf = (senders: readonly number[]): string => (isSymmetric ? `${senders.length}` : senders.join());
-  const roundOf = (senders: readonly number[]) => reductionsOf((cabling) => placeRound(parts, cabling, senders));
-  const byCount: (readonly Reduction[])[] = [];
+  const roundOf = (senders: readonly number[]) =>
+    reductionsOf(
+      (cabling) => placeRound(parts, cabling, senders),
+      () => uploadsOfRound(senders),
+    );
+  /** On a symmetric network, by the number of senders. */
+  const roundsByCount: (readonly Reduction[])[] = [];
+  const groupOfSize = memoized((size: number) => separately([[...Array(size).keys()]])[0]);
+  const moved = (reductions: readonly Reduction[], standIns: StandIns) =>
+    withLoads(reductions, (load) => onOtherRanks(first.network, load, standIns));
+  const complete = (reductions: readonly Reduction[], ranks: readonly number[]) =>
+    first.network.interfaces > 0 ? withLoads(reductions, (load) => withInterfaces(history, load, ranks)) : reductions;
+
+  function among(senders: readonly number[], always: readonly number[]): readonly Reduction[] {
+    const count = senders.length;
+    if (!isSymmetric && count < nRanks) return bySenders.get(senders.join(), () => [roundOf(senders)])[0];
+    const standIns = count < nRanks && count + always.length <= nRanks ? standInsOf(always, senders) : undefined;
+    roundsByCount[count] ??= roundOf(standIns?.simulated.slice(always.length) ?? senders);
+    return standIns ? moved(roundsByCount[count], standIns) : roundsByCount[count];
+  }
+
+  function inGroups(groups: Groups, isRegular: boolean): readonly (readonly Reduction[])[] {
+    if (isRegular) return together(groups);
+    return isSymmetric ? groups.map((one) => moved(groupOfSize(one.length), standInsOf([], one))) : separately(groups);
+  }
 
   return {
-    servers: algorithm.descriptor.servers?.(algorithm.values, nRanks),
-    among(senders) {
-      if (!isSymmetric && senders.length < nRanks) return bySenders.get(senders.join(), () => [roundOf(senders)])[0];
-      byCount[senders.length] ??= roundOf(senders);
-      return byCount[senders.length];
-    },
+    servers,
+    among: (senders) => complete(among(senders, servers ?? []), senders.concat(servers ?? [])),
     inGroups: (groups, isRegular) =>
-      bySenders.get(isRegular ? `blocks ${groups.length}` : `groups ${groups.map(keyOf).join(';')}`, () => {
-        if (isRegular) return together(groups);
-        const { times, noteSharing } = apart(groups);
-        noteSharing();
-        return times;
-      }),
+      bySenders.get(isRegular ? `blocks ${groups.length}` : `groups ${groups.join(';')}`, () =>
+        inGroups(groups, isRegular).map((reductions, k) => complete(reductions, groups[k])),
+      ),
   };
 }
+
+type Groups = readonly (readonly number[])[];
+
+const constantReduction = (bytes: number, load: Load): Omit<Reduction, 'left'> => ({ bytes, loadIn: () => load });
 
 const isSameMessage = (one: Bucket, other: Bucket): boolean => one.size === other.size && one.sending === other.sending;
-
-function memoized<Key, Result>(compute: (key: Key) => Result): (key: Key) => Result {
-  const known = new Map<Key, Result>();
-  return (key) => {
-    if (!known.has(key)) known.set(key, compute(key));
-    return known.get(key) as Result;
-  };
-}

@@ -14,6 +14,7 @@ import { withAllSwitches } from '../collective/on-fabric.ts';
 import { seeded } from '../collective/plan-job.ts';
 import { failureOf, TrafficError } from '../point-result.ts';
 import { type Prepared, prepareKind, prepareNetwork } from '../prepare.ts';
+import { type LinkIds, linkIds } from './link-ids.ts';
 
 /** @throws TrafficError */
 export function required<T>(prepared: Prepared<T>): T {
@@ -39,6 +40,7 @@ export interface Phase {
 
 export interface NetworkHistory {
   readonly first: Cabling;
+  readonly ids: LinkIds;
   /** s. Phase k + 1 begins at `changes[k]`. */
   readonly changes: readonly number[];
   readonly phases: readonly Phase[];
@@ -97,6 +99,7 @@ export function networkHistory(
   }));
   return {
     first,
+    ids: linkIds(first.network, changed?.network),
     changes,
     phases,
     faults,

@@ -10,7 +10,6 @@ import { firstError } from '../prepare.ts';
 import type { Cabling } from './network-history.ts';
 import { substituteAlgorithm } from './reduction-times.ts';
 import { subnetworksOf } from './subnetwork.ts';
-import { countOf } from './transfer-times.ts';
 import { listedNetwork, ROUND_ENGINE, withRanks, withUnlistedKinds } from './unlisted-kinds.ts';
 
 /** Everything that the time of a collective depends on, apart from its message and the link faults. */
@@ -24,6 +23,25 @@ export interface Placement extends Pick<AllReduceSpec, 'topology' | 'algorithm' 
   readonly substitution?: string;
   /** Whether it shares links with other groups. */
   readonly sharesLinks?: boolean;
+  /** By link: among how many groups its bandwidth is divided; 1 if absent. */
+  readonly sharing?: readonly number[];
+  /** The link of the whole network for each link of `topology`, or -1; the same if absent. */
+  readonly linkOf?: readonly number[];
+  readonly standIns?: StandIns;
+}
+
+/** On a symmetric network, the first ranks are simulated in place of the actual ones. `~rank` is beside that server. */
+export interface StandIns {
+  readonly simulated: readonly number[];
+  readonly actual: readonly number[];
+}
+
+export function standInsOf(servers: readonly number[], senders: readonly number[]): StandIns {
+  const simulated = [...servers];
+  for (let rank = 0; simulated.length < servers.length + senders.length; rank++) {
+    if (!servers.includes(rank)) simulated.push(rank);
+  }
+  return { simulated, actual: servers.concat(senders.map((rank) => (servers.includes(rank) ? ~rank : rank))) };
 }
 
 export interface Placing {
@@ -49,7 +67,10 @@ export function placeRound(placing: Placing, cabling: Cabling, senders: readonly
   const parts = subnetworksOf(network);
   const isSymmetric = parts.isSymmetric && !hasFaults;
   const clients = senders.filter((rank) => !servers.includes(rank));
-  if (servers.length + (isSymmetric ? nOthers : clients.length) === shape.nRanks) return placeAll(placing, cabling);
+  const standIns = isSymmetric && nOthers === senders.length ? standInsOf(servers, senders) : undefined;
+  if (servers.length + (isSymmetric ? nOthers : clients.length) === shape.nRanks) {
+    return { ...placeAll(placing, cabling), standIns };
+  }
 
   const named = spec.algorithm;
   const algorithm = unfit ? substituteAlgorithm(catalog) : { ...named, args: { ...named.args, ...args } };
@@ -57,7 +78,7 @@ export function placeRound(placing: Placing, cabling: Cabling, senders: readonly
     unfit && `${named.label} cannot run among the ${nOthers} workers of a round, so ${algorithm.label} is used instead`;
   const anyRanks = ranksWith(Array(nOthers).keys());
   const common = { algorithm, substitution, nRanks: anyRanks.length };
-  if (isSymmetric) return { ...common, topology: withRanks(topology, anyRanks) };
+  if (isSymmetric) return { ...common, topology: withRanks(topology, anyRanks), standIns };
 
   const besideServers = senders.filter((rank) => servers.includes(rank)).map((rank) => ~rank);
   const queue = [...inOrder(bound, cabling, clients), ...besideServers].reverse();
@@ -65,9 +86,15 @@ export function placeRound(placing: Placing, cabling: Cabling, senders: readonly
   if (hasLayers(fabric) && besideServers.length === 0) {
     return { ...common, topology: withRanks(topology, ranks), numberOf: inverse(verticesOfRanks(shape, ranks)) };
   }
-  const { listed, numberOf } = parts.of(ranks);
+  const { listed, numberOf, linkOf } = parts.of(ranks);
   const engine = !parts.isUniform && catalog.find('engine', spec.engine.kind)?.isDefault ? ROUND_ENGINE : undefined;
-  return { ...common, engine, topology: listedNetwork(listed, topology, fabric.routing !== undefined), numberOf };
+  return {
+    ...common,
+    engine,
+    topology: listedNetwork(listed, topology, fabric.routing !== undefined),
+    numberOf,
+    linkOf,
+  };
 }
 
 /** A link that k groups use gives each 1/k of its bandwidth. A group of fewer than two senders has no placement. */
@@ -81,12 +108,15 @@ export function placeGroups(
   const { descriptor, values } = bound;
   const { isStar, isSymmetric } = subnetworksOf(network);
   const place = (senders: readonly number[], sharing?: readonly number[]): Placement => {
-    const ranks = isSymmetric && !hasFaults ? [...senders.keys()] : inOrder(bound, cabling, senders);
+    const standIns = isSymmetric && !hasFaults ? standInsOf([], senders) : undefined;
+    const ranks = standIns?.simulated ?? inOrder(bound, cabling, senders);
     const unfit = firstError(descriptor.requires(shapeOfRanks(network.shape, ranks.length), values));
     const algorithm = unfit ? substituteAlgorithm(catalog) : spec.algorithm;
     return {
       topology: withRanks(topology, ranks, sharing),
       algorithm,
+      sharing,
+      standIns,
       nRanks: ranks.length,
       numberOf: hasFaults ? inverse(verticesOfRanks(network.shape, ranks)) : undefined,
       substitution:
@@ -104,7 +134,8 @@ export function placeGroups(
       linksOf(withUnlistedKinds(catalog), { ...spec, topology: own, algorithm, sentence: 'allreduce', size }) ?? all
     );
   };
-  const users = countOf(active.flatMap(linksOfGroup));
+  const users = new Map<number, number>();
+  for (const link of active.flatMap(linksOfGroup)) users.set(link, (users.get(link) ?? 0) + 1);
   const sharesLinks = [...users.values()].some((count) => count > 1);
   // An algorithm that selects among others could move to the idle links, as could those of all other groups.
   const ofIdle = descriptor.candidates ? active.length : 1;

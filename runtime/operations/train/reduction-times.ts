@@ -7,7 +7,7 @@ import type { BoundKind, Catalog } from '../../api/descriptor.ts';
 import type { KindValue } from '../../api/expr.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
 import type { Sending } from '../../api/team.ts';
-import type { CollectiveMessage } from '../../api/traffic.ts';
+import type { CollectiveMessage, Load } from '../../api/traffic.ts';
 import type { Message, OverlapDescriptor } from '../../api/workload.ts';
 import { formatQuantity } from '../../base/units/format.ts';
 import { descriptorIn } from '../../bodies/kind-of-value.ts';
@@ -33,11 +33,11 @@ export interface Bucket {
 }
 
 export interface MeasuredReduction {
-  /** s */
-  readonly time: number;
+  /** On the links of the simulated topology. */
+  readonly load: Load;
+  /** Present if servers reply with another size: the load of an all-reduce of that size. */
+  readonly reply?: Load;
   readonly bytes: number;
-  /** Whether it combines the upload of one simulation with the reply of another. */
-  readonly isComposite?: boolean;
   /** The algorithm that ran, if the named one selects among several, or if another one ran in its place. */
   readonly chosen?: string;
   /** Why another algorithm ran, in sentences for the results. */
@@ -75,10 +75,14 @@ export function timeBucket(
   const nSenders = spec.groups?.size ?? nRanks;
   const notes = new Set<string>();
   const hasServers = descriptorIn('algorithm', spec.algorithm, catalog)?.servers !== undefined;
-  let isComposite = false;
-  const withReply = (bytes: number, reply: number): PointResult => {
-    isComposite = reply !== bytes;
-    return halves(run(bytes), run(reply));
+  let reply: Load | undefined;
+  const withReply = (bytes: number, replyBytes: number): PointResult => {
+    const up = run(bytes);
+    if (!up.ok || replyBytes === bytes) return up;
+    const back = run(replyBytes);
+    if (!back.ok) return back;
+    reply = loadOf(back);
+    return { ...up, sent: ((up.sent ?? 0) + (back.sent ?? 0)) / 2 };
   };
   const gather = (bytes: number): PointResult => {
     const own = run(nSenders * bytes, 'allGather');
@@ -105,24 +109,17 @@ export function timeBucket(
   }
   const found = collect(bucket.size);
   if (!found.ok) return found;
-  const { metrics, sent = 0, chosen } = found;
-  return { ok: true, value: { time: metrics.time ?? 0, bytes: sent, isComposite, chosen, notes: [...notes] } };
+  const { sent = 0, chosen } = found;
+  return { ok: true, value: { load: loadOf(found), reply, bytes: sent, chosen, notes: [...notes] } };
 }
 
 const lacksAllGather = (result: PointResult): boolean => !result.ok && result.failure.code === 'algorithm/collective';
 
-/**
- * Servers receive messages of one size, and return a result of another. Both halves of their all-reduce take equally
- * long.
- */
-function halves(to: PointResult, back: PointResult): PointResult {
-  if (!to.ok || !back.ok) return to.ok ? back : to;
-  const mean = (a = 0, b = 0): number => (a + b) / 2;
-  return {
-    ...to,
-    metrics: { time: mean(to.metrics.time ?? 0, back.metrics.time ?? 0) },
-    sent: mean(to.sent, back.sent),
-  };
+function loadOf({ metrics, linkBusy }: Extract<PointResult, { ok: true }>): Load {
+  const all = linkBusy?.() ?? [];
+  const links: number[] = [];
+  for (let link = 0; link < all.length; link++) if (all[link] > 0) links.push(link);
+  return { links, busy: links.map((link) => all[link]), time: metrics.time ?? 0 };
 }
 
 /** The algorithm that runs where the named one cannot. Communication libraries use a ring then. */

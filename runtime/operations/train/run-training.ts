@@ -7,6 +7,7 @@ import type { Catalog } from '../../api/descriptor.ts';
 import type { Expr, KindValue, Value } from '../../api/expr.ts';
 import type { Metrics, TrainSpec } from '../../api/run.ts';
 import { usesTorch } from '../../api/torch.ts';
+import type { LinkUsage } from '../../api/traffic.ts';
 import { asBoolean, EMPTY_SCOPE, EvaluationError, evaluate } from '../../base/expr/evaluate.ts';
 import { namesIn } from '../../base/expr/walk.ts';
 import type { Tracer } from '../../training/clock/ledger.ts';
@@ -16,6 +17,8 @@ import type { SharesGradients } from '../../training/methods/expected-gradients.
 import { describePlacement } from '../../training/methods/placement.ts';
 import { failed, type PointResult } from '../point-result.ts';
 import { createPruner } from './create-pruner.ts';
+import { busiestLinkOf, noteOnOverload } from './link-usage.ts';
+import type { NetworkHistory } from './network-history.ts';
 import type { createTrainingPreparation } from './prepare-training.ts';
 import type { SiteSteps } from './site-step.ts';
 import { createTraffic } from './traffic.ts';
@@ -25,6 +28,11 @@ import { notesOnComputation } from './untimed-work.ts';
 
 /** Returns the function with which other threads help to compute the gradients of a problem. */
 export type GradientThreads = (problem: KindValue) => SharesGradients;
+
+export interface TrainingTracer extends Tracer {
+  /** Called at the end of a run on a network. */
+  onLinkUsage?(usage: LinkUsage, history: NetworkHistory): void;
+}
 
 /**
  * The seed of the spec already includes the repeat, so the loop always runs repeat 0. A run with the seed of a row
@@ -37,7 +45,7 @@ export function runTraining(
   runAllReduce: MessageRunner,
   stepOfSite: SiteSteps,
   threads?: GradientThreads,
-  tracer?: Tracer,
+  tracer?: TrainingTracer,
 ): PointResult {
   const { stop, seed, trace, particles, field, watches } = spec;
   const { maxSteps, until } = stop;
@@ -81,10 +89,14 @@ export function runTraining(
     catalog,
   );
   if ('failure' in trained) return { ok: false, failure: trained.failure };
-  const { metrics, divergence, isNotFinite, notes: ofMeasures = [], ...kept } = trained;
+  const { metrics, divergence, isNotFinite, linkUsage, notes: ofMeasures = [], ...kept } = trained;
+  const { history } = traffic;
+  const busiestLink = linkUsage && history && busiestLinkOf(history, linkUsage);
+  if (linkUsage && history) tracer?.onLinkUsage?.(linkUsage, history);
   const chosen = [...traffic.chosen];
   const ofData = describeData(parts.problem).map((taken) => `data: ${taken}`);
   const notes = [
+    ...(busiestLink?.isOverloaded ? [noteOnOverload(busiestLink)] : []),
     ...(divergence ? [divergence] : []),
     ...ofMeasures,
     ...(spec.optimizer.body && network && network.shape.nRanks > 1 && metrics.bytesSent === 0 && metrics.steps
@@ -100,7 +112,7 @@ export function runTraining(
   return {
     ok: true,
     metrics,
-    kept,
+    kept: busiestLink ? { ...kept, busiestLink } : kept,
     ...(usesTorch(spec.problem) && isVolatile(parts) && { isVolatile: true }),
     ...(chosen.length > 0 && { chosen: chosen.join(', ') }),
     ...(notes.length > 0 && { notes }),

@@ -13,13 +13,19 @@ export interface Subnetworks {
   readonly isUniform: boolean;
   /** On a uniform star or complete graph, groups share no links, and only their size matters. */
   readonly isSymmetric: boolean;
+  /** Only for symmetric networks. */
+  linkBetween(tail: number, head: number): number;
   /** Orders ranks by the nominal speed of their first link, which does not depend on their numbers. */
   compareLinks(a: number, b: number): number;
   /**
    * `ranks` get the numbers from 0 on. `~rank` stands for a second machine beside that rank. `numberOf` has the new
-   * number of each vertex, or -1.
+   * number of each vertex, or -1. `linkOf` has the original of each link, or -1 at a second machine.
    */
-  of(ranks: readonly number[]): { readonly listed: ListedNetwork; readonly numberOf: Int32Array };
+  of(ranks: readonly number[]): {
+    readonly listed: ListedNetwork;
+    readonly numberOf: Int32Array;
+    readonly linkOf: readonly number[];
+  };
 }
 
 const known = new WeakMap<Network, Subnetworks>();
@@ -51,7 +57,18 @@ function createSubnetworks(network: Network): Subnetworks {
     return { out, into, peer: to[out] >= nRanks ? to[out] : rank };
   }
 
+  const placeOf = (tail: number, head: number): number =>
+    isStar ? (tail < nRanks ? tail : nRanks + head) : tail * nRanks + head;
+  let linkAt: Int32Array | undefined;
+
   return {
+    linkBetween(tail, head) {
+      if (!linkAt) {
+        linkAt = new Int32Array(nLinks + nRanks);
+        for (let link = 0; link < nLinks; link++) linkAt[placeOf(from[link], to[link])] = link;
+      }
+      return linkAt[placeOf(tail, head)];
+    },
     isStar,
     isUniform,
     isSymmetric: isUniform && (isStar || isComplete),
@@ -95,7 +112,8 @@ function createSubnetworks(network: Network): Subnetworks {
         ...(rated && { rated: kept.map(([, , link]) => rated[link]) }),
         ...(shape.reduces && { reducers: switches.map(canReduce) }),
       };
-      return { listed, numberOf };
+      const linkOf = kept.map(([tail, head, link]) => (vertices[tail] < 0 || vertices[head] < 0 ? -1 : link));
+      return { listed, numberOf, linkOf };
     },
   };
 }

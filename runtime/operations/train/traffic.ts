@@ -2,16 +2,18 @@
 import type { Catalog } from '../../api/descriptor.ts';
 import type { Network } from '../../api/network.ts';
 import type { TrainSpec } from '../../api/run.ts';
-import type { Traffic } from '../../api/traffic.ts';
+import type { ServerTraffic, Traffic } from '../../api/traffic.ts';
+import { shapeOfRanks } from '../../collectives/schedule/participants.ts';
+import { createRouter } from '../../networks/routing/routing.ts';
 import type { TrainingParts } from '../../training/loop/start-training.ts';
 import { wholeStepOnly } from '../../training/methods/check-fit.ts';
 import { TrafficError } from '../point-result.ts';
-import { prepareKind } from '../prepare.ts';
+import { firstError, prepareKind } from '../prepare.ts';
 import { collectiveTimes } from './collective-times.ts';
-import { exchangeTimes } from './exchange-times.ts';
-import { networkHistory, required } from './network-history.ts';
-import { pathsToServers } from './paths-to-servers.ts';
-import { EQUAL_SHARES, transferTimes } from './transfer-times.ts';
+import { memoized } from './memoized.ts';
+import { messagePaths } from './message-paths.ts';
+import { type NetworkHistory, networkHistory, required } from './network-history.ts';
+import { createDirectRouter } from './phase-routes.ts';
 import type { MessageRunner } from './unlisted-kinds.ts';
 
 /** Both sets are filled during the run. */
@@ -20,13 +22,15 @@ export interface RunTraffic extends Traffic {
   readonly chosen: Set<string>;
   /** Why another algorithm ran, and which approximations have affected the times. */
   readonly notes: Set<string>;
+  /** Present if the run names a network. */
+  readonly history?: NetworkHistory;
 }
 
 /** This function and those of its result throw `TrafficError`. */
 export function createTraffic(
   catalog: Catalog,
   spec: TrainSpec,
-  { workers, graph }: TrainingParts,
+  { workers }: TrainingParts,
   network: Network | undefined,
   runAllReduce: MessageRunner,
 ): RunTraffic {
@@ -39,24 +43,39 @@ export function createTraffic(
   if (spec.routes && !oneWay && nLinks === 2 * (nRanks + nSwitches - 1)) {
     notes.add('`routes` has no paths to choose from, because the network is a tree');
   }
-  const onUnequal = (): void => void notes.add(EQUAL_SHARES);
+  const directPaths = memoized((reached: number) => messagePaths(history, reached, createDirectRouter));
+  const routedPaths = memoized((reached: number) => messagePaths(history, reached, createRouter));
   const traffic: RunTraffic = {
     chosen,
     notes,
+    history,
     changes: history.changes,
-    direct: ({ reached = 1 }) => transferTimes(history, reached, onUnequal),
-    neighbours:
-      graph && history.isHealthy && !history.routing
-        ? ({ size, reached = 1 }) => {
-            const bandwidth = network.bandwidth.map((rate) => rate * reached);
-            return exchangeTimes({ ...network, bandwidth }, graph, size, onUnequal);
-          }
-        : undefined,
+    nLinkIds: history.ids.count,
+    direct: ({ reached = 1 }) => directPaths(reached),
   };
   if (!named || !engine) return traffic;
   const algorithm = required(prepareKind(catalog, 'algorithm', named));
+  const { descriptor, values, label } = algorithm;
+  const ranks = descriptor.servers?.(values, nRanks);
+  const uploads = descriptor.uploads?.(values);
+  const servers: ServerTraffic | undefined = ranks && {
+    ranks,
+    isColocated: descriptor.sharesMachines?.(values) ?? false,
+    isEager: uploads === 'eager',
+    ignoredLines: [
+      ...(spec.overlap ? ['overlap'] : []),
+      ...(catalog.find('engine', engine.kind)?.isDefault ? [] : ['fidelity']),
+    ],
+    ranksIn: (group) =>
+      firstError(descriptor.requires(shapeOfRanks(network.shape, group.length), values))
+        ? undefined
+        : descriptor.servers?.(values, group.length).map((place) => group[place]),
+    paths: ({ reached = 1 }) => routedPaths(reached),
+  };
   if (workers?.descriptor.facts(workers.values).isAsynchronous) {
-    return { ...traffic, server: ({ reached = 1 }) => pathsToServers(history, algorithm, reached) };
+    if (servers) return { ...traffic, servers };
+    const message = `asynchronous workers need a server, which \`${label}\` does not have: use \`parameterServer\``;
+    throw new TrafficError({ code: 'workers/server', message });
   }
   const overlap = spec.overlap && required(prepareKind(catalog, 'overlap', spec.overlap));
   if (overlap?.descriptor.plan) throw new TrafficError(wholeStepOnly(overlap.descriptor.name));
@@ -66,10 +85,11 @@ export function createTraffic(
     algorithm,
     overlap,
     history,
+    paths: routedPaths(1),
     hasFaults: history.faults.length > 0,
     runAllReduce,
     chosen,
     notes,
   };
-  return { ...traffic, collectives: (message) => collectiveTimes(parts, message) };
+  return { ...traffic, servers: uploads && servers, collectives: (message) => collectiveTimes(parts, message) };
 }

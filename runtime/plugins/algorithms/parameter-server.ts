@@ -13,6 +13,9 @@ the algorithm is \`direct\`.
 **Asynchronous workers** (\`barrier: asynchronous\`) send single gradients, and receive the model. Each server is then a separate machine next to its
 rank, with the same links. With \`colocated: true\` it runs on the machine of the rank, whose worker reaches it without a message.
 
+**Separate uploads** With \`eager: true\`, a \`deadline\` or \`backupWorkers\`, each client of a training uploads when it is ready. The last two count
+arrivals at the servers, so a slow link can make a client late.
+
 **Cost** with latency L and bandwidth B: \`2 (L + S / (p B))\` if each pair has its own link; on a single switch \`2 (2 L + (n - 1) S / (p
 B))\`, because the cable of a server carries a shard for every other rank. So a single server takes n - 1 times as long as one message.
 
@@ -51,6 +54,11 @@ same time.
       default: false,
       doc: 'Whether the servers of asynchronous workers run on the machines of their ranks. An all-reduce always uses ranks.',
     },
+    eager: {
+      kind: 'boolean',
+      optional: true,
+      doc: 'Whether each client of a synchronous training uploads as soon as it is ready. By default, uploads start when the last client is ready.',
+    },
   },
   examples: ['parameterServer', 'parameterServer(servers: 4)', 'parameterServer(2, at: [0, 1])'],
   check: ({ servers, at }) => {
@@ -61,6 +69,7 @@ same time.
   requires: needsRanksToServe,
   servers: ranksOf,
   sharesMachines: ({ colocated }) => colocated,
+  uploads: ({ eager }) => (eager ? 'eager' : 'barrier'),
   build: ({ shape: { nRanks } }, values) => {
     const { servers } = values;
     const ranks = ranksOf(values, nRanks);

@@ -12,7 +12,7 @@ of one worker, computed at the iterate that the worker had. The delay of the gra
 times, every delay is n - 1; with exponential ones, delays have a geometric distribution, which has the same effect as momentum 1 - 1/n
 with step size lr / n.
 
-**On a network** the server is defined by \`using parameterServer\`, and is a separate machine unless it is colocated. The server's link carries one message at a time, and gradients wait if it is too slow. Workers send compressed gradients, and receive the whole model.
+**On a network** the server is defined by \`using parameterServer\`, and is a separate machine unless it is colocated. Earlier messages have priority on the server's link, and gradients wait if it is too slow. Workers send compressed gradients, and receive the whole model.
 
 **Validated** against the mean staleness n - 1, its geometric distribution, and the equivalent momentum (averaged over many runs). With exponential times, throughput and response time match a closed queueing model.`,
   cites: [

@@ -116,7 +116,8 @@ optimizer acceleratedPairs(connectivity: positive, resistance: positive) {
       const decay = -2 * Math.sqrt(connectivity / (2 * resistance));
       const gain = 1 / Math.sqrt(2 * connectivity * resistance);
       const gossip = createAcceleratedGossip(startRows(setting), dimension, { decay, gain });
-      const { time, next, state, ends } = createEdgeClock(sharesOn(graph, values), graph.ends, stream('clock'));
+      const { ends } = graph;
+      const { time, next, state } = createEdgeClock(sharesOn(graph, values), ends, stream('clock'));
       function activateEdges(most: number): number {
         const events = next(most);
         if (nEdges > 0) {

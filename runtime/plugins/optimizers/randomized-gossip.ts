@@ -58,7 +58,8 @@ optimizer writtenRandomizedGossip {
       const { dimension } = problem;
       const { nEdges } = graph;
       const x = startRows(setting);
-      const { time, next, state, ends } = createEdgeClock(sharesOn(graph, values), graph.ends, stream('clock'));
+      const { ends } = graph;
+      const { time, next, state } = createEdgeClock(sharesOn(graph, values), ends, stream('clock'));
       function activateEdges(most: number): number {
         const { edges, workers, from, to } = next(most);
         if (nEdges === 0) return to - from;

@@ -23,7 +23,8 @@ export function withFabric(
 const factor = (value: number): string => value.toFixed(value < 1.5 ? 2 : 1);
 const costOf = ({ collisions }: SummaryRecord): number => collisions?.cost ?? 0;
 
-function withPoint(point: FinishedPoint, results: Results, points: readonly FinishedPoint[]): string {
+/** ` with …` and the label of a point, if there are several. */
+export function withPoint(point: FinishedPoint, results: Results, points: readonly FinishedPoint[]): string {
   return points.length > 1
     ? ` with ${quoted(labelsOf(points, results)[points.findIndex((one) => one.point === point.point)])}`
     : '';

@@ -2,9 +2,11 @@
 import type { Pace } from '../../api/clock.ts';
 import type { State } from '../../api/method.ts';
 import type { Participants } from '../../api/sending.ts';
+import { type Admission, type AdmissionRule, admitAllBut } from './admission.ts';
 import type { ChannelParts } from './channels.ts';
 import { createCollectives } from './collectives.ts';
-import type { DeclaredMessages } from './payload.ts';
+import { type DeclaredMessages, sendingAt } from './payload.ts';
+import { type Arrivals, createServerRounds } from './server-rounds.ts';
 import { ticksOf } from './ticks.ts';
 
 /** See `Clock`. */
@@ -14,6 +16,15 @@ export interface AllReduces {
   reduce(): void;
   send(): void;
   receive(): void;
+  /** Whether servers receive separate uploads from backup workers. */
+  readonly hasServers: boolean;
+  /** Ticks, when a backup worker that was late has the latest result. */
+  resultArrival(worker: number): number;
+  /**
+   * Decides which workers count in the next all-reduce: by their arrivals if servers receive separate uploads. `doneAt`:
+   * ticks, by worker, when it has computed.
+   */
+  admit(workers: readonly number[], doneAt: Float64Array, rule: AdmissionRule): Admission;
 }
 
 const SENT = 0;
@@ -23,15 +34,16 @@ const EVERYONE: Participants = {};
 const UNKNOWN_SENDERS =
   'the optimizer does not say which workers take part in a round, so the first ones are timed; it can call `clock.select`';
 
-export function createAllReduces(shared: ChannelParts, pace: Pace, declared: DeclaredMessages): AllReduces {
+export function createAllReduces(parts: ChannelParts, pace: Pace, declared: DeclaredMessages): AllReduces {
   const { fragments, nSenders, isGather, gatheredAfter } = declared;
-  const { ledger, downtime, nGradients, everyone } = shared;
+  const { ledger, downtime, nGradients, everyone } = parts;
   const { now } = ledger;
   const updateTicks = ticksOf(pace.afterReduction ?? 0);
-  // These all-reduces do not queue behind the calls of a body, and blocking ones not behind delayed ones.
-  const parts = { ...shared, busy: new Float64Array(1) };
+  const { servers } = parts.traffic;
+  const isUp = (worker: number, at: number): boolean => !downtime || downtime.downUntil[worker] <= at;
+  const serverRounds = servers && createServerRounds(parts, servers, isUp);
   const ofFragments = fragments.map((sending) =>
-    createCollectives(parts, { sending, isGather, gatheredAfter, compression: pace.beforeReduction }),
+    createCollectives(parts, { sending, isGather, gatheredAfter, compression: pace.beforeReduction }, serverRounds),
   );
   /** Ticks, by fragment: end and duration of the all-reduce that `send` has started. */
   const sent = new Float64Array(fragments.length);
@@ -42,6 +54,31 @@ export function createAllReduces(shared: ChannelParts, pace: Pace, declared: Dec
   const countsBefore = new Float64Array(isPartial ? now.length : 0);
   let selected: readonly number[] | undefined;
   let computing: readonly number[] = [];
+  /** The workers of the latest round with separate uploads, and those of them that count. */
+  let served: { readonly candidates: readonly number[]; readonly admitted: readonly number[] } | undefined;
+  /** Whether workers compute on while a result is on its way. */
+  let isDelayed = false;
+
+  const resultArrival = (worker: number): number => (isDelayed ? 0 : (serverRounds?.replyArrival(worker) ?? 0));
+
+  function admit(workers: readonly number[], doneAt: Float64Array, rule: AdmissionRule): Admission {
+    if (!serverRounds)
+      return rule(
+        workers,
+        workers.map((worker) => doneAt[worker]),
+      );
+    const message = { sending: sendingAt(fragments[turns[SENT]], parts.step()), gatheredAfter };
+    const compression = ticksOf(pace.beforeReduction?.(parts.step()) ?? 0);
+    const arrivals: Arrivals = {
+      readyAt: (worker) =>
+        Math.max(doneAt[worker] + compression, serverRounds.replyArrival(worker), parts.delayedUntil),
+      computedAt: (worker) =>
+        doneAt[worker] < Infinity ? doneAt[worker] - Math.max(0, resultArrival(worker) - now[worker]) : Infinity,
+    };
+    const [admission] = serverRounds.open(message, [workers], arrivals, rule) as readonly Admission[];
+    served = { candidates: workers, admitted: admission.workers };
+    return admission;
+  }
 
   function nextTurn(of: number): number {
     const turn = turns[of];
@@ -54,17 +91,26 @@ export function createAllReduces(shared: ChannelParts, pace: Pace, declared: Dec
     countsBefore.set(nGradients);
     if (found.length > 0) computing = found;
     if (computing.length === nSenders) return computing;
-    if (shared.traffic.collectives) shared.notes.add(UNKNOWN_SENDERS);
+    if (parts.traffic.collectives) parts.notes.add(UNKNOWN_SENDERS);
     return everyone.slice(0, nSenders);
   }
 
-  /** A backup worker that was too slow still takes part, because it needs the result. One that is down does not. */
+  /** A backup worker that was too slow still takes part in a collective, because it needs the result, unless it is down. */
   function participants(): Participants {
+    if (served) {
+      const { candidates, admitted } = served;
+      if (!serverRounds?.isOpen) {
+        // A further all-reduce of the same round has the same senders.
+        const doneAt = now.map((time, worker) => (admitted.includes(worker) ? time : Infinity));
+        admit(candidates, doneAt, admitAllBut(candidates.length - admitted.length));
+      }
+      return { senders: admitted };
+    }
     const senders = selected ?? (isPartial ? inferSenders() : undefined);
     if (!downtime) return senders ? { senders } : EVERYONE;
     const start = ledger.latest();
-    const isUp = (worker: number): boolean => downtime.downUntil[worker] <= start;
-    return { senders: everyone.every(isUp) ? senders : (senders ?? everyone).filter(isUp) };
+    const isUpNow = (worker: number): boolean => isUp(worker, start);
+    return { senders: everyone.every(isUpNow) ? senders : (senders ?? everyone).filter(isUpNow) };
   }
 
   /** Workers that do not take part wait meanwhile. */
@@ -79,6 +125,9 @@ export function createAllReduces(shared: ChannelParts, pace: Pace, declared: Dec
 
   return {
     state: { sent, durations, turns },
+    hasServers: serverRounds !== undefined,
+    resultArrival,
+    admit,
     select(workers) {
       // Caches and the journal keep the earlier list.
       const senders = new Array<number>(workers.length);
@@ -91,11 +140,10 @@ export function createAllReduces(shared: ChannelParts, pace: Pace, declared: Dec
       update(who.senders);
     },
     send() {
+      isDelayed = true;
+      const who = participants();
       const turn = nextTurn(SENT);
-      // A fragment waits until the network has carried the one before it.
-      parts.busy[0] = fragments.length > 1 ? (sent.at(turn - 1) as number) : 0;
-      const [collective] = ofFragments[turn].start(participants(), true);
-      parts.busy[0] = 0;
+      const [collective] = ofFragments[turn].start(who, true);
       sent[turn] = collective?.end ?? 0;
       durations[turn] = collective ? (collective.senders.length / now.length) * collective.total : 0;
     },

@@ -1,21 +1,25 @@
 /** The messages of one size on the clock: those of a call in a body, or those that a method reports through `Clock`. */
 import type { Graph } from '../../api/graph.ts';
-import type { Channel } from '../../api/sending.ts';
+import type { Channel, Dependency } from '../../api/sending.ts';
 import type { Sending } from '../../api/team.ts';
-import type { Pair, Traffic } from '../../api/traffic.ts';
+import type { Paths, Traffic } from '../../api/traffic.ts';
 import { createCollectives } from './collectives.ts';
 import { AVAILABLE, joined, type RunDataflow } from './dataflow.ts';
-import { createDirectMessages, lazyPairs, pairsFrom } from './direct-messages.ts';
 import type { DeferredDowntime, Downtime } from './failures.ts';
 import type { Journal } from './journal.ts';
 import type { Ledger } from './ledger.ts';
-import { createNeighbours, type Neighbours } from './neighbours.ts';
+import type { Edges, TabledExchange } from './links/exchange-table.ts';
+import { arrivalOf, type Flight, type Transport } from './links/transport.ts';
+import { createNeighbours, type Neighbours, type Pattern } from './neighbours.ts';
 import { byStage } from './payload.ts';
 
 /** What all channels of a clock share. */
 export interface ChannelParts {
   readonly ledger: Ledger;
   readonly traffic: Traffic;
+  readonly transport: Transport;
+  /** Channels with the same edges and paths share a table, because their messages queue behind each other. */
+  readonly exchangeTables: { readonly edges: Edges; readonly paths: Paths; ofSize(size: number): TabledExchange }[];
   readonly graph?: Graph | null;
   readonly everyone: readonly number[];
   /** Whether the run has simulated time. If not, channels only count bytes. */
@@ -26,8 +30,8 @@ export interface ChannelParts {
   readonly compressed: Float64Array;
   /** By worker. */
   readonly nGradients: Float64Array;
-  /** Ticks, the time until which delayed averages use the network. */
-  readonly busy: Float64Array;
+  /** Ticks, the end of the delayed averages. Collectives run in the order of their calls, whatever links they use. */
+  delayedUntil: number;
   /** Present with backup workers that can fail. */
   readonly downtime?: Downtime;
   readonly deferred?: DeferredDowntime;
@@ -40,8 +44,6 @@ export interface ChannelParts {
   step(): number;
   /** A worker computes for `ticks`, during which it can fail. */
   work(worker: number, ticks: number, name: string): void;
-  /** Ticks by which checkpoints and rollbacks have delayed all workers. The ledger does not include them. */
-  delay(): number;
   /** Called when all workers have got a common result. */
   onReduced(): void;
 }
@@ -62,77 +64,77 @@ export interface Carried {
   readonly isInEveryStep?: boolean;
 }
 
-/** Returns the blocking exchanges of the current step. For `before`, see `createNeighbours`. */
-export function neighboursOf(
-  parts: ChannelParts,
-  sending: Sending,
-  before: Float64Array,
-): () => Neighbours | undefined {
-  const { ledger, graph, traffic } = parts;
+/** Returns the point-to-point messages of the current step; `undefined` without a network. */
+export function neighboursOf(parts: ChannelParts, sending: Sending): () => Neighbours | undefined {
   return byStage(sending, parts.step, (stage) => {
-    if (!graph) return undefined;
-    const tables = traffic.neighbours?.(stage);
-    if (tables) return createNeighbours(ledger, graph, stage.size, tables, before);
-    return createDirectMessages(parts, stage)?.between(graph, before);
+    const paths = parts.traffic.direct?.(stage);
+    return paths && parts.graph ? createNeighbours(parts, paths, stage.size) : undefined;
   });
 }
 
 export function createChannel(parts: ChannelParts, carried: Carried): Channel {
   const { ledger, graph, deferred, dataflow, everyone } = parts;
   const { now } = ledger;
-  const links = graph ? lazyPairs(graph) : () => [];
-  const arcs = graph ? lazyPairs(graph.directed ?? graph) : () => [];
-  const neighbours = neighboursOf(parts, carried.sending, new Float64Array(now.length));
-  const direct = byStage(carried.sending, parts.step, (stage) => createDirectMessages(parts, stage));
+  const neighbours = neighboursOf(parts, carried.sending);
 
-  function prepare(senders: readonly number[]): void {
-    dataflow?.download(senders);
+  function neighboursNow(senders: readonly number[]): Neighbours | undefined {
+    dataflow?.prepare(senders);
     deferred?.settle();
     if (dataflow && deferred)
       for (const worker of senders) now[worker] = Math.max(now[worker], deferred.downUntil[worker]);
-  }
-
-  function neighboursNow(senders: readonly number[]): Neighbours | undefined {
-    prepare(senders);
     return neighbours();
   }
 
-  /** `keepsOwn`: whether the result of a receiver also depends on its own argument. */
-  function transfer(pairs: readonly Pair[], keepsOwn: boolean): void {
-    prepare(dataflow ? pairs.map(([from]) => from) : []);
-    if (!dataflow?.overlaps) {
-      direct()?.exchange(pairs, now);
-      return;
+  /** Returns what each receiver has to wait for. */
+  function inBackground(flights: readonly Flight[], { values }: RunDataflow): ReadonlyMap<number, Dependency> {
+    const last = new Map<number, Flight>();
+    for (const flight of flights) {
+      const other = last.get(flight.path.to);
+      if (!other || arrivalOf(flight) >= arrivalOf(other)) last.set(flight.path.to, flight);
     }
-    const transfers = direct()?.send(pairs) ?? [];
-    const { values, reservations, readyAt } = dataflow;
-    const flights = reservations.transfers(transfers, ({ from }) => readyAt(from));
-    parts.journal?.addFlights(flights, false);
-    const arriving = everyone.map(() => ({ at: 0, sending: 0, missed: AVAILABLE.missed, duration: 0 }));
-    for (const { transfer: message, start, duration } of flights) {
-      const at = start + duration;
-      if (at < arriving[message.to].at) continue;
-      Object.assign(arriving[message.to], { at, duration, sending: values[message.from].sending + duration });
-    }
-    for (const worker of new Set(transfers.map(({ to }) => to))) {
-      const { at, duration } = arriving[worker];
+    const results = new Map<number, Dependency>();
+    for (const [worker, flight] of last) {
+      const at = arrivalOf(flight);
+      const duration = flight.duration - (flight.begin - flight.start);
       ledger.communicate(duration, 0);
       ledger.tracer?.add(worker, 'sending', at - duration, at);
-      values[worker] = keepsOwn ? joined(values[worker], arriving[worker]) : arriving[worker];
+      results.set(worker, { at, sending: values[flight.path.from].sending + duration, missed: AVAILABLE.missed });
     }
+    return results;
   }
 
+  /** Along edges, the result of a receiver also depends on its own argument. */
+  function exchange(pattern: Pattern, senders?: readonly number[]): void {
+    if (!dataflow) {
+      neighboursNow([])?.exchange(pattern);
+      return;
+    }
+    const { values, overlaps, readyAt } = dataflow;
+    const isAlongEdges = !(pattern instanceof Int32Array);
+    const receivers = isAlongEdges ? everyone : everyone.filter((worker) => pattern[worker] !== worker);
+    const messages = neighboursNow(
+      senders ?? (isAlongEdges ? [...pattern.neighbours] : receivers.map((to) => pattern[to])),
+    );
+    const setResult = (worker: number, result: Dependency): void => {
+      values[worker] = isAlongEdges ? joined(values[worker], result) : result;
+    };
+    if (overlaps) {
+      const flights = messages?.send(pattern, everyone.map(readyAt)) ?? [];
+      for (const [worker, result] of inBackground(flights, dataflow)) setResult(worker, result);
+      return;
+    }
+    ledger.arrivals.fill(0);
+    messages?.exchange(pattern);
+    for (const worker of receivers) setResult(worker, { ...AVAILABLE, at: ledger.arrivals[worker] });
+  }
+
+  const edges: Edges = graph ?? { start: new Int32Array(now.length + 1), neighbours: new Int32Array(0) };
   return {
     ...createCollectives(parts, carried),
-    exchange: () => (dataflow?.overlaps ? transfer(links(), true) : neighboursNow(everyone)?.exchange(false)),
+    exchange: () => exchange(edges, dataflow?.overlaps ? undefined : everyone),
     meet: (a, b) => neighboursNow([])?.meet(a, b),
     visit: (worker, neighbour) => neighboursNow([])?.visit(worker, neighbour),
-    push: () => transfer(arcs(), true),
-    exchangeWith(senders) {
-      const pairs = dataflow ? pairsFrom(senders) : [];
-      if (dataflow?.overlaps) return transfer(pairs, false);
-      neighboursNow(pairs.map(([from]) => from))?.exchangeWith(senders, false);
-      if (dataflow) for (const [, to] of pairs) dataflow.values[to] = AVAILABLE;
-    },
+    push: () => exchange(graph?.directed ?? edges),
+    exchangeWith: (senders) => exchange(senders),
   };
 }

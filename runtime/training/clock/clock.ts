@@ -6,7 +6,7 @@
 import type { Clock, MatmulClock, Pace } from '../../api/clock.ts';
 import type { Graph } from '../../api/graph.ts';
 import type { Channel } from '../../api/sending.ts';
-import type { Traffic } from '../../api/traffic.ts';
+import type { LinkUsage, Traffic } from '../../api/traffic.ts';
 import type { TEAM_METRICS } from '../../api/training.ts';
 import { prefixState } from '../methods/gradient-method.ts';
 import { createAllReduces } from './all-reduces.ts';
@@ -16,7 +16,11 @@ import { createDowntime, createRecovery, type Downtime, deferDowntime } from './
 import { createFreeRunning } from './free-running.ts';
 import { createJournal } from './journal.ts';
 import { createLedger, type Ledger, type TimeMetrics, type Tracer } from './ledger.ts';
+import { minOf } from './links/exchange-table.ts';
+import { Occupancy, type OccupancyParts } from './links/occupancy.ts';
+import { createTransport } from './links/transport.ts';
 import { createMatmulClock } from './matmul-clock.ts';
+import type { Pattern } from './neighbours.ts';
 import { type DeclaredMessages, sendingAt } from './payload.ts';
 import { createRace } from './race.ts';
 import { createServer } from './server.ts';
@@ -71,6 +75,8 @@ export interface RunClock extends Clock {
   computed(): number;
   /** The metrics by the names of their records. Only meaningful with simulated time. */
   measure(): ClockMetrics;
+  /** For the end of a run; `undefined` without a network. */
+  linkUsage(): LinkUsage | undefined;
 }
 
 export type ClockMetrics = TimeMetrics & Record<'wallClock' | (typeof TEAM_METRICS)[number]['name'], number>;
@@ -86,8 +92,7 @@ export function createClock(parts: ClockParts): RunClock {
   const nFirst = barrier?.waitsFor === 'first' ? barrier.count : nWorkers;
   const nDropped = nWorkers - nFirst;
   const isRunning =
-    isAsynchronous ||
-    (gradient ?? pace.beforeReduction ?? traffic.collectives ?? traffic.neighbours ?? traffic.direct) !== undefined;
+    isAsynchronous || (gradient ?? pace.beforeReduction ?? traffic.collectives ?? traffic.direct) !== undefined;
   let step = 0;
   let rested = true;
   let reduced = false;
@@ -101,7 +106,11 @@ export function createClock(parts: ClockParts): RunClock {
   const deferred = drawn && (defers || compressesAfterGradient) ? deferDowntime(drawn, ledger) : undefined;
   const downtime: Downtime | undefined = deferred ?? drawn;
   const changes = traffic.changes?.map(ticksOf) ?? [];
-  const journal = rollsBack && changes.length > 0 ? createJournal(ledger, changes, notes) : undefined;
+  const { nLinkIds = 0 } = traffic;
+  const network: OccupancyParts = { nLinkIds, nWorkers, changes, notes, delay: () => recovery?.delay() ?? 0 };
+  const occupancy = new Occupancy(network);
+  const transport = createTransport(occupancy);
+  const journal = rollsBack && changes.length > 0 ? createJournal(ledger, network) : undefined;
   const recovery = failures && rollsBack ? createRecovery(failures, nWorkers, journal) : undefined;
 
   const last = new Float64Array(nWorkers);
@@ -110,6 +119,8 @@ export function createClock(parts: ClockParts): RunClock {
   const ofChannels: ChannelParts = {
     ledger,
     traffic,
+    transport,
+    exchangeTables: [],
     graph,
     everyone: Array.from(everyone),
     isRunning,
@@ -121,23 +132,39 @@ export function createClock(parts: ClockParts): RunClock {
     deferred,
     journal,
     notes,
-    busy: new Float64Array(1),
+    delayedUntil: 0,
     step: () => step,
     work,
-    delay: () => recovery?.delay() ?? 0,
     onReduced: () => {
       reduced = true;
     },
   };
   const allReduces = createAllReduces(ofChannels, pace, declared);
+  // With `overlap`, a collective starts during the last gradient.
+  if (!isAsynchronous)
+    occupancy.keepFrom(() =>
+      now.reduce((min, at, worker) => Math.min(min, at - last[worker] - compressed[worker]), Infinity),
+    );
+  let hasExchanged = false;
+  /** Ticks, by worker: the end of its last exchange, when early messages leave. */
   const before = new Float64Array(graph ? nWorkers : 0);
-  const neighbours = neighboursOf(ofChannels, declared.fragments[0], before);
+  const neighbours = neighboursOf(ofChannels, declared.fragments[0]);
   const sending = () => sendingAt(declared.fragments[0], step);
   const paceNow = gradient ? { ...pace, gradient: (worker: number) => gradient(worker, step) } : pace;
   const server = isAsynchronous
-    ? createServer({ nWorkers, pace: paceNow, ahead: barrier.ahead, traffic, sending, downtime, tracer, notes })
+    ? createServer({
+        nWorkers,
+        pace: paceNow,
+        ahead: barrier.ahead,
+        traffic,
+        transport,
+        sending,
+        downtime,
+        tracer,
+        notes,
+      })
     : undefined;
-  const race = nDropped > 0 ? createRace(ledger, nDropped, draw, downtime) : undefined;
+  const race = nDropped > 0 ? createRace(ledger, nDropped, draw, downtime, allReduces) : undefined;
   const matmuls = createMatmulClock({ channels: ofChannels, pace, dimension: parts.dimension ?? 0, server, work });
   const staleness = createStaleness(isRunning);
 
@@ -164,30 +191,17 @@ export function createClock(parts: ClockParts): RunClock {
     work(worker, draw(worker));
   }
   function computeAll(): Int32Array {
-    if (nFirst === nWorkers) {
-      for (let worker = 0; worker < nWorkers; worker++) compute(worker);
-      return everyone;
-    }
-    const done = now.map((from, worker) => {
-      const ticks = draw(worker);
-      return from + ticks + (downtime?.during(worker, ticks, from) ?? 0);
-    });
-    const first = everyone
-      .slice()
-      .sort((a, b) => done[a] - done[b] || a - b)
-      .subarray(0, nFirst)
-      .sort();
-    const end = first.reduce((most, worker) => Math.max(most, done[worker]), 0);
-    // Workers that are not among the first stop when these have finished.
-    for (let worker = 0; worker < nWorkers; worker++) {
-      const available = Math.max(0, end - now[worker]);
-      const unfinished = downtime?.interrupt(worker, end) ?? 0;
-      const lost = done[worker] - (now[worker] + last[worker]);
-      const ticks = Math.min(lost > 0 ? last[worker] - unfinished : last[worker], available);
-      ledger.compute(worker, ticks, Math.min(lost, available - ticks));
-    }
-    now.fill(end);
-    return first;
+    if (race) return race.step(ofChannels.everyone);
+    for (let worker = 0; worker < nWorkers; worker++) compute(worker);
+    return everyone;
+  }
+  function exchange(pattern: Pattern | null | undefined, early = false): void {
+    const messages = neighbours();
+    if (!messages || !pattern) return;
+    if (!hasExchanged) occupancy.keepFrom(() => minOf(before));
+    hasExchanged = true;
+    messages.exchange(pattern, early ? before : now);
+    before.set(now);
   }
 
   const free = createFreeRunning(ledger, (worker) => {
@@ -260,8 +274,8 @@ export function createClock(parts: ClockParts): RunClock {
       reduced = true;
       allReduces.receive();
     },
-    exchange: (early = false) => neighbours()?.exchange(early),
-    exchangeWith: (senders, early = false) => neighbours()?.exchangeWith(senders, early),
+    exchange: (early) => exchange(graph, early),
+    exchangeWith: exchange,
     meet: (a, b) => neighbours()?.meet(a, b),
     meetAt: (ends, edges, from, to) => neighbours()?.meetAt(ends, edges, from, to),
     visit: (worker, neighbour) => neighbours()?.visit(worker, neighbour),
@@ -294,6 +308,11 @@ export function createClock(parts: ClockParts): RunClock {
       },
     }),
     computed: () => secondsOf(ledger.computed()),
+    linkUsage() {
+      if (nLinkIds === 0) return undefined;
+      const end = ledger.latest();
+      return { busy: occupancy.busyUntil(end), time: secondsOf(end), elapsed: secondsOf(end + network.delay()) };
+    },
     measure() {
       const times = ledger.measure(recovery?.delay());
       return Object.assign(times, {

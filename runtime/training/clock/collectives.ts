@@ -1,22 +1,28 @@
 /** The all-reduces and all-gathers of one channel: blocking, delayed or overlapped, in groups, with a deadline. */
 import type { Channel, MissedMean, Participants } from '../../api/sending.ts';
 import type { Reduction } from '../../api/traffic.ts';
+import { type Admission, type AdmissionRule, admitAll, admitWithin } from './admission.ts';
 import type { Carried, ChannelParts } from './channels.ts';
 import { AVAILABLE, joined } from './dataflow.ts';
+import { type Block, bookReduction } from './links/book-reduction.ts';
 import { byStage, resultSize } from './payload.ts';
-import { ticksFrom } from './phases.ts';
-import { SLACK, ticksOf } from './ticks.ts';
+import { type Arrivals, createServerRounds, type ServerRounds } from './server-rounds.ts';
+import { ticksOf } from './ticks.ts';
 
 type Groups = readonly (readonly number[])[];
 
-/** The collective of one group. Times are in ticks. */
-interface Collective {
-  readonly members: readonly number[];
-  readonly senders: readonly number[];
+/** In ticks. */
+export interface Timing {
   readonly end: number;
   readonly total: number;
   /** The part of `total` after the last sender was ready. An `overlap` line hides the rest behind the gradient. */
   readonly exposed: number;
+}
+
+/** The collective of one group. */
+interface Collective extends Timing {
+  readonly members: readonly number[];
+  readonly senders: readonly number[];
   /** For the members that have not sent. */
   readonly missed: readonly MissedMean[];
 }
@@ -26,16 +32,23 @@ export interface Collectives extends Pick<Channel, 'reduce' | 'send' | 'inTime'>
   start(participants: Participants, isDelayed: boolean): readonly Collective[];
 }
 
-export function createCollectives(parts: ChannelParts, carried: Carried): Collectives {
+/** `serverRounds` is given if the caller opens the rounds itself. */
+export function createCollectives(
+  parts: ChannelParts,
+  carried: Carried,
+  serverRounds: ServerRounds | undefined = parts.traffic.servers && createServerRounds(parts, parts.traffic.servers),
+): Collectives {
   const { among, isMasked, isGather, gatheredAfter = 0, compression, isInEveryStep } = carried;
-  const { ledger, traffic, everyone, last, compressed, nGradients, busy, deferred, dataflow, journal, delay } = parts;
+  const { ledger, traffic, everyone, last, compressed, nGradients, deferred, dataflow, journal } = parts;
+  const { occupancy } = parts.transport;
   const { now, computing, abandoned } = ledger;
   const overlaps = dataflow?.overlaps === true;
   const name = carried.sending.isGathered ? 'all-gather' : 'all-reduce';
   const stageNow = byStage(carried.sending, parts.step, (sending) => ({
     sending,
+    gatheredAfter,
     times: traffic.collectives?.({ sending, gatheredAfter }),
-    transfers: dataflow && traffic.direct?.(sending),
+    paths: dataflow && traffic.direct?.(sending),
     /** The reductions if all workers send. */
     usual: undefined as readonly (readonly Reduction[])[] | undefined,
   }));
@@ -48,6 +61,10 @@ export function createCollectives(parts: ChannelParts, carried: Carried): Collec
   let round = 0;
   /** Workers that compute without sending. They download a delayed mean in the background, not when they need it. */
   let listening: readonly number[] = [];
+  /** The clients that the servers have not admitted to the current round; absent without their deadline. */
+  let lateClients: readonly number[] | undefined;
+  /** Ticks, the ends of the last two delayed means that have been returned. Their downloads start then. */
+  const returnedAt: number[] = [];
   /** Ticks, by worker: until when it waits for late workers. */
   const deadlines = new Float64Array(now.length);
   /** Those of the ledger at the previous call. */
@@ -64,8 +81,10 @@ export function createCollectives(parts: ChannelParts, carried: Carried): Collec
     return sends ? groups.map((members) => members.filter((worker) => sends.has(worker))) : groups;
   };
 
+  const compressionTicks = (): number => ticksOf(compression?.(parts.step()) ?? 0);
+
   function compress(senders: readonly number[]): void {
-    const ticks = ticksOf(compression?.(parts.step()) ?? 0);
+    const ticks = compressionTicks();
     if (ticks === 0) return;
     dataflow?.wait(senders);
     for (const worker of senders) {
@@ -103,19 +122,70 @@ export function createCollectives(parts: ChannelParts, carried: Carried): Collec
     return stage.usual;
   }
 
-  /** Reserves the network and writes the journal. Returns the start of the collective. */
-  function schedule(
-    { senders, members }: Pick<Collective, 'senders' | 'members'>,
+  /** The collective of one group, which starts when its last sender is ready. */
+  function runCollective(
+    members: readonly number[],
+    senders: readonly number[],
     reductions: readonly Reduction[],
-    ready: number,
-    computed: number,
+    readyTimes: ArrayLike<number>,
     isDelayed: boolean,
-  ): number {
-    const durationFrom = (at: number): number => reductionTicks(reductions, computed, at).exposed;
-    const begin = dataflow?.reservations.collective(senders, ready, (at) => durationFrom(at + delay())) ?? ready;
-    const isExact = !isDelayed && !overlaps && begin === now[latestOf(now, senders)];
-    journal?.add([{ senders, receivers: members, duration: durationFrom(begin + delay()), durationFrom }], isExact);
-    return begin;
+  ): Timing {
+    for (let i = 0; i < reductions.length; i++) ledger.send(reductions[i].bytes);
+    if (isDelayed && reductions.some(({ left }) => left > 0)) parts.notes.add(NOT_OVERLAPPED);
+    const slowest = latestOf(readyTimes, senders);
+    const followsGradient = !isDelayed && readyTimes[slowest] === now[slowest];
+    const computed = followsGradient ? last[slowest] + (isInEveryStep ? compressed[slowest] : 0) : 0;
+    const ready = Math.max(readyTimes[slowest], deadlines[slowest], parts.delayedUntil);
+    const isBlocking = !isDelayed && !overlaps;
+    const { tracer } = ledger;
+    const timing = timeReductions(reductions, computed, ready, (reduction, at) => {
+      const block = bookReduction(occupancy, reduction, at, overlaps ? senders : undefined);
+      tracer?.onReduction?.({ ...block, senders, start: at, bytes: reduction.bytes }, isBlocking);
+      return block;
+    });
+    journal?.add({
+      entries: [{ senders, receivers: members }],
+      start: ready,
+      isExact: isBlocking && ready === now[latestOf(now, senders)],
+      repeat: (on, [from]) => [
+        timeReductions(reductions, computed, from, (reduction, at) => bookReduction(on.occupancy, reduction, at)).end,
+      ],
+    });
+    if (tracer)
+      for (const worker of senders) tracer.add(worker, 'sending', timing.end - timing.total, timing.end, name);
+    return timing;
+  }
+
+  const uploadsAt = (worker: number): number => Math.max(readyAt(worker), parts.delayedUntil);
+
+  /** By group; `undefined` unless servers receive separate uploads in this round. */
+  function runServerRounds(groups: Groups, sending: Groups, isDelayed: boolean): readonly Timing[] | undefined {
+    if (serverRounds?.isOpen === false && traffic.servers?.isEager) {
+      serverRounds.open(stageNow(), sending, { readyAt: uploadsAt, computedAt: uploadsAt }, admitAll);
+    }
+    return serverRounds?.isOpen ? serverRounds.finish(uploadsAt, groups, !isDelayed && !overlaps) : undefined;
+  }
+
+  /** Opens a round whose deadline counts arrivals at the servers; `undefined` without servers. */
+  function admitAtServers(sending: Groups, rule: AdmissionRule): readonly Admission[] | undefined {
+    if (!serverRounds) return undefined;
+    const ticks = compressionTicks();
+    const waits = everyone.map((worker) => dataflow?.downloads.takeWait(worker) ?? 0);
+    const compressedAt = (worker: number) =>
+      ticks > 0 ? Math.max(readyAt(worker), now[worker]) + ticks : readyAt(worker);
+    const arrivals: Arrivals = {
+      readyAt: (worker) => (waits[worker] < Infinity ? Math.max(compressedAt(worker), parts.delayedUntil) : Infinity),
+      computedAt: (worker) => compressedAt(worker) - (waits[worker] < Infinity ? waits[worker] : 0),
+    };
+    return serverRounds.open(stageNow(), sending, arrivals, rule);
+  }
+
+  /** A late worker stops the computations that have delayed it. */
+  function stop(worker: number, deadline: number): void {
+    if (now[worker] <= deadline || readyAt(worker) !== now[worker]) return;
+    const computed = computing[worker] - computedBefore[worker] - (abandoned[worker] - abandonedBefore[worker]);
+    const unfinished = deferred?.interrupt(worker, deadline) ?? computed;
+    ledger.abandon(worker, deadline, Math.max(0, Math.min(computed, unfinished)));
   }
 
   function missedBy(
@@ -124,11 +194,14 @@ export function createCollectives(parts: ChannelParts, carried: Carried): Collec
     sending: Groups,
     isDelayed: boolean,
   ): readonly MissedMean[] {
-    const { sending: message, times, transfers } = stageNow();
-    if (!call || !times || !transfers) return AVAILABLE.missed;
+    const { sending: message, times, paths } = stageNow();
+    if (call === undefined || !times || !paths) return AVAILABLE.missed;
     const nSenders = sending.reduce((most, { length }) => Math.max(most, length), 0);
     const servers = sending.length === 1 ? times.servers : undefined;
-    return [{ call, round, at, senders, size: resultSize(message, nSenders), servers, transfers, isDelayed }];
+    const isCancellable = lateClients !== undefined;
+    return [
+      { call, round, at, senders, size: resultSize(message, nSenders), servers, paths, isDelayed, isCancellable },
+    ];
   }
 
   function start(participants: Participants, isDelayed: boolean): readonly Collective[] {
@@ -137,10 +210,11 @@ export function createCollectives(parts: ChannelParts, carried: Carried): Collec
     const sending = sendersOf(groups, participants.senders);
     if (parts.countsPayload) countPayload(groups, sending);
     if (!parts.isRunning) return [];
-    dataflow?.download(all);
+    dataflow?.prepare(all);
     if (compression) compress(all);
     deferred?.settle();
-    const byGroup = reductionsOf(sending, groups.length > 1);
+    const served = runServerRounds(groups, sending, isDelayed);
+    const byGroup = served ? undefined : reductionsOf(sending, groups.length > 1);
     const readyTimes = dataflow ? everyone.map(readyAt) : now;
     round++;
     const collectives: Collective[] = [];
@@ -148,22 +222,15 @@ export function createCollectives(parts: ChannelParts, carried: Carried): Collec
       const members = groups[group];
       const senders = sending[group];
       if (senders.length === 0) continue;
-      const reductions = byGroup?.[group] ?? NO_REDUCTIONS;
-      for (let i = 0; i < reductions.length; i++) ledger.send(reductions[i].bytes);
-      if (isDelayed && reductions.some(({ left }) => left > 0)) parts.notes.add(NOT_OVERLAPPED);
-      const slowest = latestOf(readyTimes, senders);
-      const followsGradient = !isDelayed && readyTimes[slowest] === now[slowest];
-      const computed = followsGradient ? last[slowest] + (isInEveryStep ? compressed[slowest] : 0) : 0;
-      const ready = Math.max(readyTimes[slowest], deadlines[slowest], busy[0]);
-      const begin =
-        dataflow || journal ? schedule({ senders, members }, reductions, ready, computed, isDelayed) : ready;
-      const { total, exposed } = reductionTicks(reductions, computed, begin + delay());
-      const end = begin + exposed;
-      if (ledger.tracer) for (const worker of senders) ledger.tracer.add(worker, 'sending', end - total, end, name);
+      const { end, total, exposed } =
+        served?.[group] ?? runCollective(members, senders, byGroup?.[group] ?? NO_REDUCTIONS, readyTimes, isDelayed);
       const missed = senders.length < members.length ? missedBy(senders, end, sending, isDelayed) : AVAILABLE.missed;
       collectives.push({ members, senders, end, total, exposed, missed });
     }
     if (dataflow) deadlines.fill(0);
+    lateClients = undefined;
+    if (isDelayed && !overlaps)
+      for (const { end } of collectives) parts.delayedUntil = Math.max(parts.delayedUntil, end);
     return collectives;
   }
 
@@ -176,7 +243,7 @@ export function createCollectives(parts: ChannelParts, carried: Carried): Collec
     if (!isMasked) values.fill(AVAILABLE);
     for (const { members, senders, end, total, missed } of collectives) {
       const sending = senders.reduce((most, worker) => Math.max(most, before[worker].sending), 0) + total;
-      const result = overlaps ? { at: end, sending, missed: AVAILABLE.missed } : AVAILABLE;
+      const result = { at: end, sending: overlaps ? sending : 0, missed: AVAILABLE.missed };
       const [ofOthers, sent] = [{ ...result, missed }, new Set(senders)];
       for (const worker of members) values[worker] = joined(values[worker], sent.has(worker) ? result : ofOthers);
     }
@@ -186,22 +253,25 @@ export function createCollectives(parts: ChannelParts, carried: Carried): Collec
     start,
     inTime({ senders = everyone, groups }, seconds) {
       if (!parts.isRunning) parts.notes.add('`deadline` has no effect, because the run has no simulated time');
-      dataflow?.download(senders);
+      if (senders.length === 0) return senders;
+      dataflow?.prepare(senders);
       deferred?.settle();
-      return sendersOf(groups, senders).flatMap((own) => {
-        const deadline = own.reduce((first, worker) => Math.min(first, readyAt(worker)), Infinity) + ticksOf(seconds);
-        const inTime = own.filter((worker) => readyAt(worker) <= deadline + SLACK);
-        if (inTime.length === own.length) return own;
-        for (const worker of own) {
-          if (readyAt(worker) <= deadline + SLACK) deadlines[worker] = deadline;
-          else if (readyAt(worker) === now[worker]) {
-            const computed = computing[worker] - computedBefore[worker] - (abandoned[worker] - abandonedBefore[worker]);
-            const unfinished = deferred?.interrupt(worker, deadline) ?? computed;
-            ledger.abandon(worker, deadline, Math.max(0, Math.min(computed, unfinished)));
+      const sending = sendersOf(groups, senders);
+      const rule = admitWithin(ticksOf(seconds));
+      const atServers = admitAtServers(sending, rule);
+      const admissions = atServers ?? sending.map((own) => rule(own, own.map(readyAt)));
+      const inTime = new Set(admissions.flatMap(({ workers }) => workers));
+      for (const [group, { close, isTimedOut }] of admissions.entries()) {
+        for (const worker of isTimedOut ? sending[group] : []) {
+          if (inTime.has(worker)) deadlines[worker] = close;
+          else {
+            stop(worker, close);
+            if (atServers) dataflow?.downloads.cancel(worker, close);
           }
         }
-        return inTime;
-      });
+      }
+      lateClients = atServers && senders.filter((worker) => !inTime.has(worker));
+      return [...inTime];
     },
     reduce(participants = {}) {
       const collectives = start(participants, false);
@@ -213,10 +283,14 @@ export function createCollectives(parts: ChannelParts, carried: Carried): Collec
       endCall();
     },
     send(participants = {}) {
-      const sent = new Set(participants.senders ?? everyone);
+      const sent = new Set([...(participants.senders ?? everyone), ...(lateClients ?? [])]);
       listening = everyone.filter((worker) => !sent.has(worker) && computing[worker] > computedBefore[worker]);
       const collectives = start(participants, true);
-      if (!overlaps) busy[0] = collectives.reduce((most, { end }) => Math.max(most, end), busy[0]);
+      const firstEnd = collectives.reduce((first, one) => Math.min(first, one.end), Infinity);
+      if (dataflow && returnedAt.length === 0) {
+        returnedAt.push(0, 0);
+        occupancy.keepFrom(() => returnedAt[0]);
+      }
       endCall();
       if (!isMasked) dataflow?.values.fill(AVAILABLE);
       return () => {
@@ -228,7 +302,8 @@ export function createCollectives(parts: ChannelParts, carried: Carried): Collec
           }
         }
         deliver(collectives);
-        if (!overlaps) dataflow?.download(listening);
+        if (dataflow && firstEnd < Infinity) returnedAt.splice(0, 2, returnedAt[1], firstEnd);
+        if (!overlaps) dataflow?.downloads.fetch(listening);
       };
     },
   };
@@ -249,17 +324,23 @@ function waitUntil(now: Float64Array, workers: readonly number[], end: number): 
 }
 
 /**
- * Duration of consecutive reductions, each of which starts when its gradients are ready. The gradient took `computed`
+ * Times consecutive reductions, each of which starts when its gradients are ready. The gradient took `computed`
  * and is complete at `ready`. All times are in ticks.
  */
-function reductionTicks(reductions: readonly Reduction[], computed: number, ready: number) {
+function timeReductions(
+  reductions: readonly Reduction[],
+  computed: number,
+  ready: number,
+  book: (reduction: Reduction, start: number) => Block,
+): Timing {
   let total = 0;
   let end = Number.NEGATIVE_INFINITY;
   for (let i = 0; i < reductions.length; i++) {
     const start = Math.max(end, -reductions[i].left * computed);
-    const ticks = ticksFrom(reductions[i], ready + start);
-    total += ticks;
-    end = start + ticks;
+    const { duration, queued } = book(reductions[i], ready + start);
+    total += duration - queued;
+    end = start + duration;
   }
-  return { total, exposed: Math.max(0, end) };
+  const exposed = Math.max(0, end);
+  return { end: ready + exposed, total, exposed: Math.min(exposed, total) };
 }

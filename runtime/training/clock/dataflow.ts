@@ -4,7 +4,9 @@
  */
 import type { Dataflow, Dependency, MissedMean } from '../../api/sending.ts';
 import type { ChannelParts } from './channels.ts';
-import { createReservations, type Reservations } from './reservations.ts';
+import { createDownloads, type Downloads } from './downloads.ts';
+import { minOf } from './links/exchange-table.ts';
+import { toleranceAt } from './ticks.ts';
 
 export const AVAILABLE: Dependency = { at: 0, sending: 0, missed: [] };
 
@@ -32,62 +34,33 @@ function latestOfEachCall(a: readonly MissedMean[], b: readonly MissedMean[]): r
 export interface RunDataflow extends Dataflow {
   /** Whether calls that send do not block. */
   readonly overlaps: boolean;
-  readonly reservations: Reservations;
+  readonly downloads: Downloads;
   newCall(): MissedMean['call'];
   /** Ticks, the time from which a worker can send the arguments of the current call. */
   readyAt(worker: number): number;
-  /** The workers download the means that they have missed: those on which their `values` depend. */
-  download(workers: readonly number[]): void;
+  /**
+   * The workers are about to send the arguments of the current call: they download the means that they have missed. If
+   * calls block, they also wait for messages that were still on their way when a deadline stopped them.
+   */
+  prepare(workers: readonly number[]): void;
   /** The workers wait until the arguments of the current call exist. */
   wait(workers: readonly number[]): void;
 }
 
-export function createDataflow({ ledger, deferred, journal, delay }: ChannelParts, overlaps: boolean): RunDataflow {
+export function createDataflow(parts: ChannelParts, overlaps: boolean): RunDataflow {
+  const { ledger, deferred, transport } = parts;
   const { now } = ledger;
   const values = Array.from(now, () => AVAILABLE);
-  const reservations = createReservations(delay);
   /** Ticks, when each worker began the step. No call of the step starts earlier. */
   const begun = new Float64Array(now.length);
+  const downloads = createDownloads(parts, values, overlaps ? begun : now);
   let nCalls = 0;
-
-  function download(workers: readonly number[]): void {
-    const needs = new Map<MissedMean['call'], Map<number, MissedMean>>();
-    for (const worker of workers) {
-      for (const mean of values[worker].missed) {
-        if (mean.call.downloaded[worker] >= mean.round) continue;
-        mean.call.downloaded[worker] = mean.round;
-        // A restart includes loading the current model.
-        if (deferred && deferred.downUntil[worker] > now[worker]) continue;
-        needs.set(mean.call, (needs.get(mean.call) ?? new Map()).set(worker, mean));
-      }
-    }
-    if (needs.size > 0) deferred?.settle();
-    for (const [, means] of [...needs].sort(([a], [b]) => a.order - b.order)) downloadTogether(means);
-  }
-
-  /** The senders of a mean take turns in serving it. Each of several parameter servers has its share. */
-  function downloadTogether(means: ReadonlyMap<number, MissedMean>): void {
-    const [first] = means.values();
-    const { servers } = first;
-    const pairs = [...means].flatMap(([to, { senders }], k) =>
-      (servers ?? [senders[k % senders.length]]).flatMap((from) => (from === to ? [] : [[from, to] as const])),
-    );
-    const size = first.size / (servers?.length ?? 1);
-    const transfers = first.transfers(pairs, size);
-    const flights = reservations.transfers(transfers, ({ to }) => {
-      const { at, isDelayed } = means.get(to) as MissedMean;
-      return Math.max(at, isDelayed ? 0 : overlaps ? begun[to] : now[to]);
-    });
-    journal?.addFlights(flights, false);
-    ledger.receiveLast(flights, 'download');
-    ledger.send(size * transfers.length);
-    if (ledger.onSent) for (const { from } of transfers) ledger.onSent(from, size);
-  }
+  if (overlaps) transport.occupancy.keepFrom(() => minOf(begun));
 
   function wait(workers: readonly number[]): void {
     for (const worker of workers) {
       const { at, sending } = values[worker];
-      if (at <= now[worker]) continue;
+      if (at <= now[worker] + (overlaps ? 0 : toleranceAt(at))) continue;
       ledger.communicate(0, Math.min(at - now[worker], sending));
       now[worker] = at;
     }
@@ -95,15 +68,18 @@ export function createDataflow({ ledger, deferred, journal, delay }: ChannelPart
 
   return {
     overlaps,
-    reservations,
+    downloads,
     values,
-    newCall: () => ({ order: nCalls++, downloaded: new Float64Array(now.length) }),
+    newCall: () => nCalls++,
     readyAt: (worker) =>
       Math.max(overlaps ? Math.max(begun[worker], values[worker].at) : now[worker], deferred?.downUntil[worker] ?? 0),
-    download,
+    prepare(workers) {
+      downloads.fetch(workers);
+      if (!overlaps) wait(workers);
+    },
     wait,
     use(workers) {
-      download(workers);
+      downloads.fetch(workers);
       wait(workers);
     },
     computed(workers) {

@@ -2,29 +2,35 @@
  * The computations and messages since the last checkpoint, on a network that changes. After a rollback they are
  * replayed, because repeated work meets the network as it is then. All times are in ticks.
  */
-import type { Flight, Ledger } from './ledger.ts';
-import { ticksFrom } from './phases.ts';
+import type { Ledger } from './ledger.ts';
+import { Occupancy, type OccupancyParts } from './links/occupancy.ts';
+import { arrivalOf, arriving, createTransport, type Flight, type Transport } from './links/transport.ts';
+import { snapped } from './ticks.ts';
 
-/** A message or collective. It starts when all its senders are ready. */
-export interface Entry {
-  readonly senders: readonly number[];
-  readonly receivers: readonly number[];
-  readonly duration: number;
-  durationFrom(start: number): number;
+export interface Call {
+  /** Its messages or collectives. Each starts when all its senders are ready. */
+  readonly entries: readonly { readonly senders: readonly number[]; readonly receivers: readonly number[] }[];
+  /** Of the first entry. */
+  readonly start: number;
+  /** Whether nothing but their senders decides when they start and block. */
+  readonly isExact: boolean;
+  /** Sends them again, and returns their ends. */
+  repeat(transport: Transport, starts: readonly number[]): readonly number[];
 }
 
 export interface Journal {
-  /** Records the messages of one call. `isExact`: whether nothing but their senders decides when they start and block. */
-  add(entries: readonly Entry[], isExact: boolean): void;
-  addFlights(flights: readonly Flight[], isExact: boolean): void;
+  add(call: Call): void;
+  /** The messages of one call, of `size` B each. */
+  addFlights(flights: readonly Flight[], size: number, isExact: boolean): void;
   /** The duration of the recorded work from `start` on. It first took `original`. */
   repeat(start: number, original: number): number;
   /** A checkpoint is complete at this time. */
   clear(at: number): void;
 }
 
-interface Call {
-  readonly entries: readonly Entry[];
+interface RecordedCall extends Call {
+  /** By how much the run was later than the ledger. */
+  readonly delay: number;
   /** For the senders and receivers of each entry in turn: their compute time since the start of the run. */
   readonly computed: readonly number[];
 }
@@ -38,26 +44,29 @@ const AS_BLOCKING =
 const TOO_LONG =
   'work that is repeated after a failure takes as long as it did at first, although the network changes, because too many messages lie between two checkpoints';
 
-export function createJournal(ledger: Ledger, changes: readonly number[], notes: Set<string>): Journal {
+export function createJournal(ledger: Ledger, network: OccupancyParts): Journal {
+  const { changes, notes } = network;
   const computedBy = (worker: number): number => ledger.computing[worker] - ledger.abandoned[worker];
   const atCheckpoint = new Float64Array(ledger.now.length);
-  let calls: Call[] = [];
+  let calls: RecordedCall[] = [];
   let weight = 0;
   let areExact = true;
   let nextChange = changes[0];
   /** After the last change, all repetitions of the same work take equally long. */
   let settled: { readonly original: number; readonly duration: number } | undefined;
 
-  function replay(durationOf: (entry: Entry, start: number) => number): number {
+  function replay(endsOf: (call: RecordedCall, starts: readonly number[]) => readonly number[]): number {
     /** By worker: its time since the start of the replay, minus its compute time since the start of the run. */
     const offsets = atCheckpoint.map((ticks) => -ticks);
-    for (const { entries, computed } of calls) {
+    for (const call of calls) {
+      const { entries, computed } = call;
       let i = 0;
-      const ends = entries.map((entry) => {
+      const starts = entries.map((entry) => {
         const start = entry.senders.reduce((latest, worker) => Math.max(latest, offsets[worker] + computed[i++]), 0);
         i += entry.receivers.length;
-        return start + durationOf(entry, start);
+        return start;
       });
+      const ends = endsOf(call, starts);
       i = 0;
       for (const [k, { senders, receivers }] of entries.entries()) {
         i += senders.length;
@@ -67,27 +76,38 @@ export function createJournal(ledger: Ledger, changes: readonly number[], notes:
     return offsets.reduce((latest, offset, worker) => Math.max(latest, offset + computedBy(worker)), 0);
   }
 
+  /** On links that are idle at first. `delayOf` returns by how much the run is later than the replay during a call. */
+  function replayOnNetwork(delayOf: (call: RecordedCall, start: number) => number, noted: Set<string>): number {
+    let delay = 0;
+    const transport = createTransport(new Occupancy({ ...network, notes: noted, delay: () => delay }));
+    return replay((call, starts) => {
+      delay = delayOf(call, starts[0]);
+      return call.repeat(transport, starts);
+    });
+  }
+
   const isRecording = (): boolean => nextChange < Infinity && weight <= MAX_WEIGHT;
 
-  function add(entries: readonly Entry[], isExact: boolean): void {
+  function add(call: Call): void {
     if (!isRecording()) return;
+    const { entries, isExact } = call;
     const computed = entries.flatMap(({ senders, receivers }) => [...senders, ...receivers].map(computedBy));
-    calls.push({ entries, computed });
+    calls.push({ ...call, computed, delay: network.delay() });
     weight += computed.length + ENTRY_WEIGHT * entries.length;
     areExact &&= isExact;
   }
 
   return {
     add,
-    addFlights(flights, isExact) {
-      if (!isRecording()) return;
-      const entryOf = ({ transfer, duration }: Flight): Entry => ({
-        senders: [transfer.from],
-        receivers: [transfer.to],
-        duration,
-        durationFrom: (start) => ticksFrom(transfer, start),
+    addFlights(flights, size, isExact) {
+      if (!isRecording() || flights.length === 0) return;
+      const paths = flights.map(({ path }) => path);
+      add({
+        entries: paths.map(({ from, to }) => ({ senders: [from], receivers: [to] })),
+        start: flights[0].start,
+        isExact,
+        repeat: (transport, starts) => arriving(transport.send(paths, size, starts)).map(arrivalOf),
       });
-      add(flights.map(entryOf), isExact);
     },
     repeat(start, original) {
       if (start + original <= nextChange) return original;
@@ -96,13 +116,17 @@ export function createJournal(ledger: Ledger, changes: readonly number[], notes:
         return original;
       }
       if (settled?.original === original) return settled.duration;
-      const before = replay(({ duration }) => duration);
-      const after = replay((entry, at) => entry.durationFrom(start + at));
+      const before = replayOnNetwork((call, at) => call.start + call.delay - at, new Set());
+      const after = snapped(
+        replayOnNetwork(() => start, notes),
+        before,
+        start,
+      );
       let duration = original;
       if (after !== before) {
         if (!areExact) notes.add(AS_BLOCKING);
         // Messages in the background take less time than in the replay, but never less than none.
-        const computing = replay(() => 0);
+        const computing = replay((_, starts) => starts);
         duration = areExact ? after : Math.max(computing, (original * after) / before);
       }
       if (start >= changes[changes.length - 1]) settled = { original, duration };

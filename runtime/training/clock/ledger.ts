@@ -2,10 +2,9 @@
 
 import type { State } from '../../api/method.ts';
 import type { Dependency } from '../../api/sending.ts';
-import type { Transfer } from '../../api/traffic.ts';
 import type { TIME_METRICS } from '../../api/training.ts';
-import { KEPT, LISTS } from '../../base/vector/reserved.ts';
-import { arenaOf, residentArrays } from '../../base/vector/resident.ts';
+import type { Block } from './links/book-reduction.ts';
+import { arrivalOf, type Flight } from './links/transport.ts';
 import { secondsOf } from './ticks.ts';
 
 export type Activity = 'computing' | 'sending' | 'waiting';
@@ -21,13 +20,21 @@ export interface Tracer {
   add(worker: number, activity: Activity, from: number, to: number, name?: string): void;
   /** A worker has stopped the computations that would have lasted beyond `at`. */
   cut(worker: number, at: number): void;
+  /**
+   * For audits. The flight changes if it is cancelled later. `isBlocking`: its receiver needs it for whatever it does
+   * next. With this function, no fast path for point-to-point messages is used.
+   */
+  onMessage?(flight: Flight, role: MessageRole, isBlocking: boolean): void;
+  onReduction?(reduction: TracedReduction, isBlocking: boolean): void;
 }
 
-/** A message that leaves at `start`. Times are in ticks. */
-export interface Flight {
-  readonly transfer: Transfer;
+/** A `reply` returns the result of a synchronous round, and a `download` fetches a model that exists already. */
+export type MessageRole = 'exchange' | 'upload' | 'reply' | 'download';
+
+export interface TracedReduction extends Block {
+  readonly senders: readonly number[];
   readonly start: number;
-  readonly duration: number;
+  readonly bytes: number;
 }
 
 export type TimeMetrics = Record<(typeof TIME_METRICS)[number]['name'], number>;
@@ -39,6 +46,8 @@ export interface Ledger {
   /** Ticks, by worker: all computations that it has begun, and the part of them that it has abandoned. */
   readonly computing: Float64Array;
   readonly abandoned: Float64Array;
+  /** Ticks, by worker: the arrival of the last message that it has received. */
+  readonly arrivals: Float64Array;
   readonly tracer?: Tracer;
   /** Adds a computation of `ticks`, and a delay of `late`. `name` is for the tracer, which does not see it for `null`. */
   compute(worker: number, ticks: number, late: number, name?: string | null): void;
@@ -46,28 +55,24 @@ export interface Ledger {
   abandon(worker: number, at: number, ticks: number): void;
   /** A worker waits for a message that arrives at `at` after a transfer of `duration`. Any longer wait counts as waiting for the sender. */
   receive(worker: number, at: number, duration: number, name?: string | null): void;
-  /** Each receiver waits for the last of its messages. */
+  /**
+   * The same for a message that is ready at `start`, and takes `duration` from `begin` on. Its wait for a link counts as
+   * communication while its receiver waits too.
+   */
+  receiveQueued(worker: number, start: number, begin: number, duration: number, name?: string): void;
+  /** Each receiver waits for the last of its messages, which must be consecutive. */
   receiveLast(flights: readonly Flight[], name?: string): void;
   /** The run is not over before these values exist, one for each worker. Replaces those of the previous call. */
   expect(values: readonly Dependency[]): void;
-  /**
-   * The two workers of each edge send to each other and wait for both messages, one edge after the other: those in `edges` from index
-   * `from` to `to - 1`. `ends` has two workers per edge.
-   */
-  receiveBoth(
-    ends: Int32Array,
-    edges: Float64Array,
-    from: number,
-    to: number,
-    message: { readonly ticks: number; readonly bytes: number },
-  ): void;
   /** Adds `ticks` of communication of one worker, of which it has waited for `exposed`. */
   communicate(ticks: number, exposed: number): void;
   /** Counts bytes on the network. */
   send(bytes: number): void;
+  /** Counts the bytes of messages, and reports them to the observers; see `Tracer.onMessage`. */
+  record(flights: readonly Flight[], role: MessageRole, isBlocking: boolean): void;
   /** Counts what workers upload and download, whatever carries it. */
   addPayload(uploaded: number, downloaded: number): void;
-  /** Does both, for messages between two workers. */
+  /** Counts messages between two workers, on the network and as payload. */
   sendDirect(bytes: number): void;
   /** B, uploaded and downloaded by all workers together. */
   readonly payload: Float64Array;
@@ -85,27 +90,12 @@ export interface Ledger {
 
 const [COMPUTING, SENDING, EXPOSED, BYTES] = [0, 1, 2, 3];
 
-/** Runs with fewer workers do not load the kernels for their clock. */
-const MIN_RESIDENT = 128;
-
-/** Equals `Math.max(0, x)` without a branch, because it is unpredictable which of two workers waits. */
-const positive = (x: number): number => (x + Math.abs(x)) / 2;
-
-/** Equals `Math.min(a, b)`. The branch is only needed if the difference is rounded, which that of integers is not. */
-function smaller(a: number, b: number): number {
-  const more = positive(a - b);
-  const rest = a - more;
-  return more * (rest - b) === 0 ? rest : b;
-}
-
 export function createLedger(nWorkers: number, tracer?: Tracer): Ledger {
-  // `totals` is for all workers: ticks by use, and bytes.
-  const { now, totals } =
-    nWorkers >= MIN_RESIDENT
-      ? residentArrays({ now: nWorkers, totals: 4 })
-      : { now: new Float64Array(nWorkers), totals: new Float64Array(4) };
-  const arena = arenaOf(now);
+  const now = new Float64Array(nWorkers);
+  /** For all workers: ticks by use, and bytes. */
+  const totals = new Float64Array(4);
   const [computing, abandoned] = [new Float64Array(nWorkers), new Float64Array(nWorkers)];
+  const arrivals = new Float64Array(nWorkers);
   const payload = new Float64Array(2);
   let expected: readonly Dependency[] = [];
 
@@ -128,14 +118,24 @@ export function createLedger(nWorkers: number, tracer?: Tracer): Ledger {
     const waited = Math.max(0, at - now[worker]);
     communicate(duration, Math.min(waited, duration));
     now[worker] += waited;
+    arrivals[worker] = at;
   }
-  return {
+  function receiveQueued(worker: number, start: number, begin: number, duration: number, name?: string): void {
+    const queued = begin > start ? Math.max(0, begin - Math.max(start, now[worker])) : 0;
+    if (tracer) {
+      tracer.add(worker, 'waiting', begin - queued, begin, `its ${name ?? 'message'} is queued behind others`);
+      tracer.add(worker, 'sending', begin, begin + duration, name);
+    }
+    receive(worker, begin + duration, queued + duration, null);
+  }
+  const ledger: Ledger = {
     state: { now, timeTotals: totals, payload },
     payload,
     addPayload,
     now,
     computing,
     abandoned,
+    arrivals,
     tracer,
     compute(worker, ticks, late, name) {
       if (tracer && name !== null) {
@@ -154,45 +154,26 @@ export function createLedger(nWorkers: number, tracer?: Tracer): Ledger {
       tracer?.cut(worker, at);
     },
     receive,
+    receiveQueued,
     receiveLast(flights, name) {
-      const last = new Map<number, readonly [at: number, duration: number]>();
-      for (const { transfer, start, duration } of flights) {
-        if (start + duration >= (last.get(transfer.to)?.[0] ?? 0)) last.set(transfer.to, [start + duration, duration]);
+      for (let k = 0; k < flights.length; ) {
+        let last = flights[k++];
+        for (; k < flights.length && flights[k].path.to === last.path.to; k++) {
+          if (arrivalOf(flights[k]) > arrivalOf(last)) last = flights[k];
+        }
+        const { path, start, begin, duration } = last;
+        receiveQueued(path.to, start, begin, duration - (begin - start), name);
       }
-      for (const [worker, [at, duration]] of last) receive(worker, at, duration, name);
     },
     expect(values) {
       expected = values;
     },
-    receiveBoth(ends, edges, from, to, { ticks, bytes }) {
-      addPayload(2 * bytes * (to - from), 2 * bytes * (to - from));
-      if (arena && arenaOf(edges) === arena && arenaOf(ends) === arena && 8 * (to - from) <= KEPT - LISTS) {
-        arena.kernels.edgeWorkers(edges.byteOffset + 8 * from, ends.byteOffset, LISTS, to - from);
-        arena.kernels.receiveBoth(LISTS, to - from, now.byteOffset, totals.byteOffset + 8 * SENDING, ticks, bytes);
-        return;
+    record(flights, role, isBlocking) {
+      for (const flight of flights) {
+        totals[BYTES] += flight.bytes;
+        ledger.onSent?.(flight.path.from, flight.bytes);
+        tracer?.onMessage?.(flight, role, isBlocking);
       }
-      // Local variables stay in registers.
-      const busy = now;
-      let sending = totals[SENDING];
-      let exposed = totals[EXPOSED];
-      let sent = totals[BYTES];
-      for (let k = from; k < to; k++) {
-        const edge = edges[k] | 0;
-        const a = ends[2 * edge];
-        const b = ends[2 * edge + 1];
-        const ofA = busy[a];
-        const ofB = busy[b];
-        const waitedA = positive(ofB + ticks - ofA);
-        const waitedB = positive(ofA + ticks - ofB);
-        busy[a] = ofA + waitedA;
-        busy[b] = ofB + waitedB;
-        sending = sending + ticks + ticks;
-        exposed = exposed + smaller(waitedA, ticks) + smaller(waitedB, ticks);
-        sent += 2 * bytes;
-      }
-      totals[SENDING] = sending;
-      totals[EXPOSED] = exposed;
-      totals[BYTES] = sent;
     },
     communicate,
     send(bytes) {
@@ -222,4 +203,5 @@ export function createLedger(nWorkers: number, tracer?: Tracer): Ledger {
       };
     },
   };
+  return ledger;
 }

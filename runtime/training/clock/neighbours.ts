@@ -1,146 +1,127 @@
-/** Blocking messages along the edges of a graph, from tables of their times on a network that never changes. */
+/** Messages of one size between two workers each: gossip along the edges of a graph, and pairwise exchanges. */
+import type { Path, Paths } from '../../api/traffic.ts';
+import type { ChannelParts } from './channels.ts';
+import { createExchangeTable, type Edges, type TabledExchange } from './links/exchange-table.ts';
+import { createMeetingTable, type TabledMeetings } from './links/meeting-table.ts';
+import { arrivalOf, arriving, type Flight, type Transport } from './links/transport.ts';
 
-import type { Graph } from '../../api/graph.ts';
-import type { NeighbourTraffic } from '../../api/traffic.ts';
-import type { Ledger } from './ledger.ts';
-import { ticksOf } from './ticks.ts';
-
+/** `departures` are ticks, by sender. For the last three functions, see `Clock`. */
 export interface Neighbours {
-  exchange(early: boolean): void;
-  exchangeWith(senders: Int32Array, early: boolean): void;
+  /** Messages for which nobody waits. */
+  send(pattern: Pattern, departures: ArrayLike<number>): readonly Flight[];
+  /** Every worker waits for the messages that it receives. By default, they leave now. */
+  exchange(pattern: Pattern, departures?: Float64Array): void;
   meet(a: number, b: number): void;
   meetAt(ends: Int32Array, edges: Float64Array, from: number, to: number): void;
   visit(worker: number, neighbour: number): void;
 }
 
-/** `before`: ticks, the time until which each worker was busy after the last exchange. It continues when the messages change. */
-export function createNeighbours(
-  ledger: Ledger,
-  graph: Graph,
-  size: number,
-  times: NeighbourTraffic,
-  before: Float64Array,
-): Neighbours {
-  const { nNodes, start, neighbours } = graph;
-  const { timeWith } = times;
-  /** Read at the first exchange. */
-  let together: Float64Array = new Float64Array(0);
-  const alone = inTicks(times.alone);
-  /** Time of a message while all workers send, if it is equal for all and every worker has a neighbour. */
-  let alike: number | undefined;
-  /** Time of a message without other traffic, if it is equal for all edges and both directions. The edge then need not be searched. */
-  const same = !graph.isOneWay && alone.every((ticks) => ticks === alone[0]) ? alone[0] : undefined;
-  /** Times of messages against the direction of a link, by receiver and sender. They take a detour. */
-  const detours = new Map<number, number>();
-  const timeOf = (node: number, other: number): number => {
-    if (same !== undefined) return same;
-    const edge = edgeIndex(graph, node, other);
-    return neighbours[edge] === other ? alone[edge] : timeOfDetour(node, other);
-  };
-  const timeOfDetour = (node: number, other: number): number => {
-    const known = detours.get(node * nNodes + other);
-    if (known !== undefined) return known;
-    const senders = Int32Array.from(durations, (_, worker) => (worker === node ? other : worker));
-    timeWith(senders, durations);
-    detours.set(node * nNodes + other, ticksOf(durations[node]));
-    return ticksOf(durations[node]);
-  };
+/** Messages along all edges, or the sender to each worker: its own number if it receives nothing. */
+export type Pattern = Edges | Int32Array;
+
+/** Each message of a call takes about 1 kB. */
+const MAX_MESSAGES = 2 ** 20;
+
+export function createNeighbours(parts: ChannelParts, paths: Paths, size: number): Neighbours {
+  const { ledger, transport, journal, exchangeTables } = parts;
   const { now } = ledger;
-  /** s, by worker, for `exchangeWith`. */
-  const durations = new Float64Array(nNodes);
-  function meet(a: number, b: number): void {
-    const ofA = now[a];
-    const ofB = now[b];
-    const toA = timeOf(a, b);
-    const toB = timeOf(b, a);
-    ledger.receive(a, ofB + toA, toA);
-    ledger.receive(b, ofA + toB, toB);
-    ledger.sendDirect(2 * size);
-    ledger.onSent?.(a, size);
-    ledger.onSent?.(b, size);
-  }
-  function exchangeOneByOne(): void {
-    for (let worker = 0; worker < nNodes; worker++) {
-      let last = 0;
-      let duration = 0;
-      for (let k = start[worker]; k < start[worker + 1]; k++) {
-        const arrival = before[neighbours[k]] + together[k];
-        if (arrival <= last) continue;
-        last = arrival;
-        duration = together[k];
-      }
-      ledger.receive(worker, last, duration);
+  const isConstant = transport.occupancy.changes.length === 0;
+  const usesTables = isConstant && !ledger.tracer?.onMessage;
+  const snapshot = new Float64Array(now.length);
+  let listed: { readonly edges: Edges; readonly paths: readonly Path[] } | undefined;
+  let tabled: { readonly edges: Edges; readonly exchange: TabledExchange } | undefined;
+  let meetings: TabledMeetings | undefined;
+
+  function pathsOf(pattern: Pattern): readonly Path[] {
+    const found: Path[] = [];
+    if (pattern instanceof Int32Array) {
+      for (let to = 0; to < pattern.length; to++) if (pattern[to] !== to) found.push(paths(pattern[to], to));
+      return found;
     }
+    if (listed?.edges === pattern) return listed.paths;
+    const { start, neighbours } = pattern;
+    if (!isConstant && neighbours.length > MAX_MESSAGES) throw tooMany(neighbours.length);
+    for (let to = 0; to < now.length; to++) {
+      for (let k = start[to]; k < start[to + 1]; k++) found.push(paths(neighbours[k], to));
+    }
+    listed = { edges: pattern, paths: found };
+    return found;
   }
+
+  function count(flights: readonly Flight[], isBlocking: boolean): void {
+    ledger.record(flights, 'exchange', isBlocking);
+    ledger.addPayload(size * flights.length, size * flights.length);
+  }
+
+  function send(pattern: Pattern, departures: ArrayLike<number>, isBlocking: boolean): readonly Flight[] {
+    const routed = pathsOf(pattern);
+    const starts = routed.map(({ from }) => departures[from]);
+    const flights = arriving(transport.send(routed, size, starts));
+    count(flights, isBlocking);
+    journal?.addFlights(flights, size, departures === now);
+    return flights;
+  }
+
+  function exchangeByTable(edges: Edges, departures: Float64Array): boolean {
+    if (tabled?.edges !== edges) {
+      let table = exchangeTables.find((one) => one.edges === edges && one.paths === paths);
+      if (!table) {
+        table = { edges, paths, ofSize: createExchangeTable(ledger, transport, edges, paths) };
+        exchangeTables.push(table);
+      }
+      tabled = { edges, exchange: table.ofSize(size) };
+    }
+    snapshot.set(departures);
+    if (!tabled.exchange(snapshot)) return false;
+    ledger.sendDirect(size * edges.neighbours.length);
+    if (ledger.onSent) for (const sender of edges.neighbours) ledger.onSent(sender, size);
+    return true;
+  }
+
+  function meet(a: number, b: number): void {
+    const toA = transport.sendOne(paths(b, a), size, now[b]);
+    const toB = transport.sendOne(paths(a, b), size, now[a]);
+    const flights = arriving([toA, toB]);
+    count(flights, true);
+    journal?.addFlights(flights, size, true);
+    ledger.receiveLast(flights);
+  }
+
+  function roundTrip(on: Transport, worker: number, neighbour: number, start: number): readonly Flight[] {
+    const request = on.sendOne(paths(worker, neighbour), size, start);
+    return arriving([request, on.sendOne(paths(neighbour, worker), size, arrivalOf(request))]);
+  }
+
   return {
-    exchange(early) {
-      if (together.length === 0) {
-        together = inTicks(times.together);
-        alike = together.every((ticks) => ticks === together[0]) && hasNeighbours(graph) ? together[0] : undefined;
-      }
-      if (!early) before.set(now);
-      // Messages that leave together and take equally long arrive together.
-      if (alike !== undefined && areEqual(before)) {
-        const arrival = before[0] + alike;
-        for (let worker = 0; worker < nNodes; worker++) ledger.receive(worker, arrival, alike);
-      } else exchangeOneByOne();
-      before.set(now);
-      ledger.sendDirect(size * neighbours.length);
-      if (ledger.onSent) for (const sender of neighbours) ledger.onSent(sender, size);
-    },
-    exchangeWith(senders, early) {
-      if (!early) before.set(now);
-      timeWith(senders, durations);
-      for (let worker = 0; worker < nNodes; worker++) {
-        const sender = senders[worker];
-        if (sender === worker) continue;
-        const duration = ticksOf(durations[worker]);
-        ledger.receive(worker, before[sender] + duration, duration);
-        ledger.sendDirect(size);
-        ledger.onSent?.(sender, size);
-      }
-      before.set(now);
+    send: (pattern, departures) => send(pattern, departures, false),
+    exchange(pattern, departures = now) {
+      if (usesTables && !(pattern instanceof Int32Array) && exchangeByTable(pattern, departures)) return;
+      ledger.receiveLast(send(pattern, departures, true));
     },
     meet,
     meetAt(ends, edges, from, to) {
-      if (same !== undefined && !ledger.tracer && !ledger.onSent)
-        ledger.receiveBoth(ends, edges, from, to, { ticks: same, bytes: size });
+      if (usesTables && !ledger.onSent) meetings ??= createMeetingTable(ledger, transport.occupancy, ends, paths, size);
+      if (meetings?.(ends, edges, from, to)) ledger.sendDirect(2 * size * (to - from));
       else for (let k = from; k < to; k++) meet(ends[2 * edges[k]], ends[2 * edges[k] + 1]);
     },
     visit(worker, neighbour) {
-      const duration = timeOf(worker, neighbour) + timeOf(neighbour, worker);
-      ledger.receive(worker, now[worker] + duration, duration);
-      ledger.sendDirect(2 * size);
-      ledger.onSent?.(worker, size);
-      ledger.onSent?.(neighbour, size);
+      const start = now[worker];
+      const [request, reply] = roundTrip(transport, worker, neighbour, start);
+      count([request], false);
+      count([reply], true);
+      journal?.add({
+        entries: [{ senders: [worker], receivers: [worker] }],
+        start,
+        isExact: true,
+        repeat: (on, [at]) => [arrivalOf(roundTrip(on, worker, neighbour, at)[1])],
+      });
+      const duration = request.duration + reply.duration;
+      ledger.receive(worker, start + duration, duration);
     },
   };
 }
 
-function inTicks(seconds: ArrayLike<number>): Float64Array {
-  const ticks = new Float64Array(seconds.length);
-  for (let i = 0; i < ticks.length; i++) ticks[i] = ticksOf(seconds[i]);
-  return ticks;
-}
-
-function hasNeighbours({ nNodes, start }: Graph): boolean {
-  for (let node = 0; node < nNodes; node++) if (start[node + 1] === start[node]) return false;
-  return true;
-}
-
-function areEqual(values: Float64Array): boolean {
-  for (let i = 1; i < values.length; i++) if (values[i] !== values[0]) return false;
-  return true;
-}
-
-/** The index of `other` among the neighbours of `node`, which are sorted. */
-function edgeIndex({ start, neighbours }: Graph, node: number, other: number): number {
-  let low = start[node];
-  let high = start[node + 1] - 1;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (neighbours[middle] < other) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+const tooMany = (count: number): Error =>
+  new Error(
+    `on a network that changes, every message is simulated: expected at most ${MAX_MESSAGES.toLocaleString('en')} per exchange, found ${count.toLocaleString('en')}`,
+  );

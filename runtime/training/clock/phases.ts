@@ -1,6 +1,4 @@
 /** Durations on a network that changes. Phase k + 1 begins at `changes[k]`. */
-import type { Duration, Hop } from '../../api/traffic.ts';
-import { secondsOf, ticksOf } from './ticks.ts';
 
 export function phaseAt(changes: readonly number[], time: number): number {
   let phase = 0;
@@ -29,18 +27,3 @@ export function durationOver(changes: readonly number[], start: number, timeIn: 
 
 /** So that work which ends exactly when an outage begins is not held up by its last digit. */
 const ROUNDING = 1e-13;
-
-/** `start` and the result are in ticks. */
-export const ticksFrom = ({ time, timeFrom }: Duration, start: number): number =>
-  ticksOf(timeFrom ? timeFrom(secondsOf(Math.max(0, start))) : time);
-
-/** s. Of parallel hops, the slowest counts. */
-export function latencyOf(hops: readonly Hop[]): number {
-  let before = 0;
-  let total = 0;
-  for (let i = 0; i < hops.length; i++) {
-    if (i > 0 && hops[i].depth !== hops[i - 1].depth) before = total;
-    total = Math.max(total, before + hops[i].latency);
-  }
-  return total;
-}

@@ -1,8 +1,10 @@
 /**
- * Rounds of local steps with backup workers. The times of a whole round are drawn at its start, so that it is known which
- * workers finish in time. The others stop when the last of these has finished.
+ * Steps, or rounds of local steps, with backup workers. The times of a whole round are drawn at its start, so that it is known which
+ * workers finish in time. The others stop when the last of these has arrived.
  */
 import type { State } from '../../api/method.ts';
+import { type Admission, admitAllBut } from './admission.ts';
+import type { AllReduces } from './all-reduces.ts';
 import type { Downtime } from './failures.ts';
 import type { Ledger } from './ledger.ts';
 
@@ -10,6 +12,8 @@ export interface Race {
   readonly state: State;
   /** See `Clock.race`. */
   begin(workers: Int32Array, nGradients: number): Int32Array;
+  /** See `Clock.computeAll`. */
+  step(everyone: readonly number[]): Int32Array;
   /** Adds the next equal share of its round to a worker's time. Returns `false` if the worker is not in a round. */
   advance(worker: number): boolean;
 }
@@ -28,31 +32,51 @@ export function createRace(
   nDropped: number,
   draw: (worker: number) => number,
   downtime: Downtime | undefined,
+  { admit, resultArrival, hasServers }: AllReduces,
 ): Race {
   const { now } = ledger;
   /** By worker, for the rest of its round: the gradients, their ticks, and the ticks lost to failures. */
   const [gradients, ticks, lost] = [0, 1, 2].map(() => new Float64Array(now.length));
+  const doneAt = new Float64Array(now.length);
+  const rule = admitAllBut(nDropped);
+
+  function begin(workers: readonly number[], nGradients: number): Admission {
+    if (workers.length * nGradients > MAX_DRAWS) throw tooLong(workers.length * nGradients);
+    for (const worker of workers) {
+      const start = Math.max(now[worker], resultArrival(worker));
+      gradients[worker] = nGradients;
+      ticks[worker] = 0;
+      for (let k = 0; k < nGradients; k++) ticks[worker] += draw(worker);
+      lost[worker] = downtime && start < Infinity ? downtime.during(worker, ticks[worker], start) : 0;
+      doneAt[worker] = start + ticks[worker] + lost[worker];
+    }
+    const admission = admit(workers, doneAt, rule);
+    const { close } = admission;
+    for (const worker of workers) {
+      const start = Math.min(resultArrival(worker), close);
+      if (start > now[worker]) ledger.receive(worker, start, start - now[worker], 'download from the server');
+      const unfinished = downtime?.interrupt(worker, close) ?? 0;
+      if (doneAt[worker] <= close) continue;
+      const available = Math.max(0, close - now[worker]);
+      ticks[worker] = Math.min(lost[worker] > 0 ? ticks[worker] - unfinished : ticks[worker], available);
+      lost[worker] = Math.min(lost[worker], available - ticks[worker]);
+    }
+    return admission;
+  }
+
   return {
     state: { gradients, ticks, lost },
-    begin(workers, nGradients) {
-      if (workers.length * nGradients > MAX_DRAWS) throw tooLong(workers.length * nGradients);
-      for (const worker of workers) {
-        gradients[worker] = nGradients;
-        ticks[worker] = 0;
-        for (let k = 0; k < nGradients; k++) ticks[worker] += draw(worker);
-        lost[worker] = downtime?.during(worker, ticks[worker], now[worker]) ?? 0;
+    begin: (workers, nGradients) => Int32Array.from(begin([...workers], nGradients).workers),
+    step(everyone) {
+      // An earlier gradient of the same step may have had no all-reduce.
+      if (hasServers) now.fill(ledger.latest());
+      const { workers, close } = begin(everyone, 1);
+      for (const worker of everyone) {
+        ledger.compute(worker, ticks[worker], lost[worker]);
+        now[worker] = hasServers ? Math.min(doneAt[worker], close) : close;
       }
-      const doneAt = (worker: number): number => now[worker] + ticks[worker] + lost[worker];
-      const order = workers.slice().sort((a, b) => doneAt(a) - doneAt(b) || a - b);
-      const nFirst = workers.length - nDropped;
-      const end = doneAt(order[nFirst - 1]);
-      for (const worker of order.subarray(nFirst)) {
-        const available = Math.max(0, end - now[worker]);
-        const done = ticks[worker] - (downtime?.interrupt(worker, end) ?? 0);
-        ticks[worker] = Math.min(lost[worker] > 0 ? done : ticks[worker], available);
-        lost[worker] = Math.min(lost[worker], available - ticks[worker]);
-      }
-      return order.subarray(0, nFirst).sort();
+      gradients.fill(0);
+      return Int32Array.from(workers);
     },
     advance(worker) {
       if (gradients[worker] === 0) return false;

@@ -5,13 +5,12 @@
 import type { Pace, ServedRounds } from '../../api/clock.ts';
 import type { State } from '../../api/method.ts';
 import type { Sending } from '../../api/team.ts';
-import type { Traffic } from '../../api/traffic.ts';
-import { prefixState } from '../methods/gradient-method.ts';
+import type { Path, Route, Traffic } from '../../api/traffic.ts';
 import { createEarliest } from './earliest.ts';
 import type { Downtime } from './failures.ts';
 import type { Tracer } from './ledger.ts';
-import { createLinkQueues } from './link-queues.ts';
-import { ticksOf } from './ticks.ts';
+import { arrivalOf, type Transport } from './links/transport.ts';
+import { ticksOf, toleranceAt } from './ticks.ts';
 
 export interface ServerParts {
   readonly nWorkers: number;
@@ -19,6 +18,7 @@ export interface ServerParts {
   /** A worker may begin a gradient if it is at most this many gradients ahead of the slowest worker. */
   readonly ahead: number;
   readonly traffic: Traffic;
+  readonly transport: Transport;
   /** What workers send in the current step. */
   readonly sending: () => Sending;
   readonly downtime?: Downtime;
@@ -61,7 +61,8 @@ export function createServer({
   nWorkers,
   pace,
   ahead,
-  traffic,
+  traffic: { servers },
+  transport,
   sending,
   downtime,
   tracer,
@@ -69,8 +70,10 @@ export function createServer({
 }: ServerParts): Server {
   const { gradient, update, beforeReduction } = pace;
   const events = createEarliest(nWorkers);
-  const routes = traffic.server?.(sending());
-  const queues = createLinkQueues(routes?.nLinks ?? 0, traffic.changes?.map(ticksOf) ?? []);
+  const pathOf = servers?.paths(sending());
+  /** By worker and server. */
+  const paths = { to: [] as (readonly Path[])[], back: [] as (readonly Path[])[] };
+  transport.occupancy.keepFrom(() => events.times[events.first()]);
   const doing = new Float64Array(nWorkers).fill(RECEIVES);
   const computing = new Float64Array(nWorkers);
   /** Ticks, by worker: see `extendRound`. */
@@ -88,26 +91,36 @@ export function createServer({
 
   /** Sends a message from a worker to the servers, or `back`. Each of several servers has an equal share of the message. */
   function send(direction: 'to' | 'back', worker: number, from: number): number {
-    if (!routes) return from;
-    const toServers = routes[direction][worker];
+    if (!servers || !pathOf) return from;
+    paths[direction][worker] ??= servers.ranks.map((rank) =>
+      direction === 'to'
+        ? pathOf(worker, rank, servers.isColocated ? undefined : 'to')
+        : pathOf(rank, worker, servers.isColocated ? undefined : 'from'),
+    );
+    const toServers = paths[direction][worker];
     const { size, model = size } = sending();
     const share = (direction === 'to' ? size : model) / toServers.length;
+    let first = Infinity;
     let last = from;
-    for (const route of toServers) {
-      last = Math.max(last, queues.send(route, from, share));
-      if (route[0].length > 0) served.sent += share;
+    for (const path of toServers) {
+      const flight = transport.sendOne(path, share, from);
+      const arrival = arrivalOf(flight);
+      const undisturbed = arrivalByHops(path.loadIn(0), share, flight.begin);
+      first = Math.min(first, flight.begin);
+      last = Math.max(last, Math.abs(arrival - undisturbed) <= toleranceAt(from) ? undisturbed : arrival);
+      served.sent += flight.bytes;
+      tracer?.onMessage?.(flight, direction === 'to' ? 'upload' : 'download', direction === 'back');
     }
     if (!Number.isFinite(last)) {
-      disconnected = routes.disconnected(worker);
+      disconnected = toServers[0].disconnected(`worker ${worker} and its server`);
       if (ahead < Infinity) throw disconnected;
       notes.add(`${disconnected.message}; the other workers continue`);
       return Infinity;
     }
     if (tracer) {
-      const alone = Math.max(0, ...toServers.map((route) => queues.alone(route, from, share)));
       const what = direction === 'to' ? 'upload to the server' : 'download from the server';
-      tracer.add(worker, 'waiting', from, last - alone, `queued behind other messages before the ${what}`);
-      tracer.add(worker, 'sending', last - alone, last, what);
+      tracer.add(worker, 'waiting', from, first, `queued behind other messages before the ${what}`);
+      tracer.add(worker, 'sending', first, last, what);
     }
     return last;
   }
@@ -146,7 +159,6 @@ export function createServer({
       server,
       ...events.state,
       owed,
-      ...prefixState('queues', queues.state),
     },
     extendUpdate(ticks) {
       server[FREE] += ticks;
@@ -204,4 +216,18 @@ export function createServer({
       }
     },
   };
+}
+
+/**
+ * The arrival of a message that nothing delays, summed hop by hop. Rounding decides the order of simultaneous gradients,
+ * so another order of the sum would change the losses of a seed.
+ */
+function arrivalByHops({ hops }: Route, size: number, begin: number): number {
+  let head = begin;
+  let tail = begin;
+  for (const { share, bandwidth, latency } of hops) {
+    head += ticksOf(latency);
+    tail = Math.max(tail + ticksOf(latency), head + ticksOf((size * share) / bandwidth));
+  }
+  return tail;
 }

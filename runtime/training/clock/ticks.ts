@@ -14,3 +14,10 @@ export function ticksOf(seconds: number): number {
 }
 
 export const secondsOf = (ticks: number): number => ticks / PER_SECOND;
+
+/** Ticks by which two computations of this moment can differ through rounding. */
+export const toleranceAt = (ticks: number): number => SLACK + 1e-13 * ticks;
+
+/** `expected` if a duration from `start` on equals it up to rounding, so that undisturbed transfers have exact times. */
+export const snapped = (duration: number, expected: number, start: number): number =>
+  Math.abs(duration - expected) <= toleranceAt(start) + 1e-9 * Math.min(duration, expected) ? expected : duration;

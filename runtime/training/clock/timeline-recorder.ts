@@ -79,7 +79,8 @@ export function createTimelineRecorder(): TimelineRecorder {
     add,
     cut(worker, at) {
       for (const span of run.recent) {
-        if (span.worker === worker && span.activity !== 'sending') span.to = Math.min(span.to, at + run.delay);
+        const isStopped = span.activity !== 'sending' || span.name === 'download';
+        if (span.worker === worker && isStopped) span.to = Math.min(span.to, at + run.delay);
       }
     },
     endStep(latest, delay) {

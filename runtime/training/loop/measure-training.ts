@@ -63,7 +63,7 @@ export function measureTraining(
   const around = { nWorkers, shape: parts.shape ?? null, graph };
   const bounds = boundsOf(optimizer.descriptor, facts, optimizer.values, around);
   const ofOwn = ownMetricsBeside([...problem.descriptor.metrics, ...optimizer.descriptor.metrics]);
-  const result = train(observed?.(training) ?? training, stop, {
+  const trained = train(observed?.(training) ?? training, stop, {
     ...options,
     hasEpochs,
     ofProblem: measured.metrics,
@@ -71,6 +71,8 @@ export function measureTraining(
     ...(ownMetrics && { ofOwn: ofOwn.map((metric) => ({ ...metric, fold: 'last' as const })) }),
     known: Object.fromEntries(Object.entries(bounds).map(([name, bound]) => [name, orNull(bound)])),
   });
+  const linkUsage = started.clock.linkUsage();
+  const result = linkUsage ? { ...trained, linkUsage } : trained;
   if (sumsSeparateMessages(parts, started)) notes.push(COMPRESSED_ALONE);
   return notes.length > 0 ? withoutDisprovedMinimum({ ...result, notes }) : result;
 }

@@ -50,5 +50,14 @@ export function unusedSettingsOf(
       hint: 'remove it, or add `barrier: asynchronous` to the workers',
     });
   }
+  if (algorithm && team?.isAsynchronous) {
+    found.push({
+      of: 'algorithm',
+      name: 'eager',
+      isSet: algorithm.values.eager === true && algorithm.descriptor.uploads !== undefined,
+      reason: 'asynchronous workers always upload as soon as they are ready',
+      hint: 'remove it',
+    });
+  }
   return found;
 }

@@ -4,7 +4,7 @@ import { EQUIVALENT, FEATURES, type Feature } from './features.ts';
 import { type Case, has, type Outcome, outcomeOf } from './outcomes.ts';
 
 export interface Violation extends Case {
-  readonly oracle: 'fails' | 'ignored' | 'not neutral' | 'faster' | 'below bound' | 'twins differ';
+  readonly oracle: 'fails' | 'ignored' | 'not neutral' | 'faster' | 'impossible' | 'twins differ';
   /** The feature that was added, or the method or feature that should be equal. */
   readonly subject: string;
   readonly detail: string;
@@ -43,20 +43,13 @@ function judgeEffect(one: Case, { name, effect }: Feature, before: Outcome, afte
   return oracles.map((oracle) => ({ ...one, oracle, subject: name, detail }));
 }
 
-/** The ports of the workers and of a server limit the bytes per second. The last messages may still be in flight. */
-function judgeBound(one: Case, { bytesSent, elapsedTime }: Metrics): readonly Violation[] {
-  const capacity = (has(one, 'ringNet') ? 18 : 10) * (has(one, 'slowNet') ? 0.5e9 : 1e9);
-  if (elapsedTime && Number(bytesSent) <= 1.15 * capacity * elapsedTime) return [];
-  return [{ ...one, oracle: 'below bound', subject: '', detail: `${bytesSent} B in ${elapsedTime} s` }];
-}
-
 /** `twin`: the same method, written in another way. */
 export async function violationsOf(one: Case, twin?: string): Promise<readonly Violation[]> {
   const outcome = await outcomeOf(one);
-  const { metrics, failure } = outcome;
+  const { metrics, failure, impossible = [] } = outcome;
   if (failure) return [{ ...one, oracle: 'fails', subject: '', detail: failure }];
   if (!metrics) return [];
-  const violations = [...judgeBound(one, metrics)];
+  const violations = impossible.map((detail): Violation => ({ ...one, oracle: 'impossible', subject: '', detail }));
   const equals = new Map<string, Case>(twin ? [[twin, { ...one, method: twin }]] : []);
   for (const feature of one.features) {
     const others = one.features.filter((other) => other !== feature);

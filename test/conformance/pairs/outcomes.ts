@@ -1,10 +1,12 @@
 /** Checks and runs a tiny training experiment for a method with some features. */
 import { readFileSync } from 'node:fs';
 import type { Metrics } from '../../../runtime/api/run.ts';
+import { createExpansion } from '../../../runtime/operations/expand.ts';
 import { runExperiment } from '../../../runtime/operations/run-experiment.ts';
 import { searchInThread } from '../../../runtime/operations/search/search-in-thread.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 import { analyze } from '../../language/marks.ts';
+import { auditRun } from '../../runtime/training/audit/audit-run.ts';
 import type { Feature } from './features.ts';
 import { onlyGossips } from './methods.ts';
 
@@ -20,6 +22,8 @@ export interface Outcome {
   readonly failure?: string;
   /** Absent if the run was refused, has failed, or is a search. */
   readonly metrics?: Metrics;
+  /** What the audit of its messages has found. */
+  readonly impossible?: readonly string[];
 }
 
 const DECLARATIONS = readFileSync('test/conformance/pairs/declarations.syncline', 'utf8')
@@ -67,6 +71,7 @@ async function run(one: Case): Promise<Outcome> {
     isRefused: false,
     messages: [...messages, ...(summary.notes ?? [])],
     metrics: experiment.search ? undefined : summary.metrics,
+    impossible: experiment.search ? [] : auditRun(createExpansion(experiment).specAt(0, 0)).violations,
   };
 }
 

@@ -57,7 +57,7 @@ export const AVERAGE: Word = {
       name: 'deadline',
       takes: 'time',
       default: 0,
-      doc: 'Excludes the workers that arrive more than this time after the first; 0 s waits for all.',
+      doc: 'Excludes the workers that arrive more than this time after the first; 0 s waits for all. With `parameterServer`, their uploads must arrive.',
     },
   ],
   sends: 'average',

@@ -14,8 +14,6 @@ export interface EdgeClock {
   readonly time: Float64Array;
   /** The time, and the events that were drawn in advance. */
   readonly state: State;
-  /** A copy of the two workers of each edge, with which `Clock.meetAt` is faster. */
-  readonly ends: Int32Array;
   /** Returns the next events: at least one, at most `most`. The returned object is reused. */
   next(most: number): Activations;
 }
@@ -115,7 +113,6 @@ export function createEdgeClock(shares: Float64Array, ends: Int32Array, random: 
   const events = { times, edges, workers, from: 0, to: 0 } satisfies Activations;
   return {
     time,
-    ends: pairs,
     state: { time, times, edges, nUsed },
     next(most) {
       if (nUsed[0] === EVENTS_AHEAD) {

@@ -6,12 +6,10 @@ import { addDiagonalProduct } from '../../../../runtime/base/vector/add-diagonal
 import { crossEntropyPlainRows } from '../../../../runtime/base/vector/cross-entropy-rows.ts';
 import { plainRowPair } from '../../../../runtime/base/vector/leading-eigenvectors.ts';
 import { memoryOfKernels } from '../../../../runtime/base/vector/load-kernels.ts';
-import { RESERVED } from '../../../../runtime/base/vector/reserved.ts';
-import { ARENA_SIZE, arenaOf, integersIn, residentArrays, viewOf } from '../../../../runtime/base/vector/resident.ts';
+import { arenaOf, integersIn, residentArrays, viewOf } from '../../../../runtime/base/vector/resident.ts';
 import { createSparseLinearGradient } from '../../../../runtime/base/vector/sparse-linear.ts';
 import { createWorkspace } from '../../../../runtime/base/vector/workspace.ts';
 import { createAffineMaps, writeScaled } from '../../../../runtime/plugins/problems/softmax-regression/affine-maps.ts';
-import { createLedger } from '../../../../runtime/training/clock/ledger.ts';
 import { staysBounded } from '../../../../runtime/training/methods/bounded.ts';
 import { meanOfColumns } from '../../../../runtime/training/methods/columns.ts';
 import { createAcceleratedGossip } from '../../../../runtime/training/methods/gossip/accelerated-gossip.ts';
@@ -131,21 +129,6 @@ describe('the kernels of training runs', () => {
       });
       assert.deepEqual(found, expected);
     }
-  });
-
-  it('time the messages on random edges', () => {
-    // This fills an arena, so that the following arrays share a new one.
-    residentArrays({ filler: (ARENA_SIZE - RESERVED) / 8 - 1 });
-    const ring = Int32Array.from({ length: 260 }, (_, i) => ((i + 1) >> 1) % 130);
-    const { ends, next } = createEdgeClock(new Float64Array(130).fill(1 / 130), ring, random);
-    const { edges } = next(EVENTS_AHEAD);
-    const [expected, found] = [ring, ends].map((workers) => {
-      const ledger = createLedger(130);
-      assert.equal(arenaOf(ledger.now), arenaOf(edges));
-      for (const ticks of [8000, 1234.567]) ledger.receiveBoth(workers, edges, 3, 250, { ticks, bytes: 8 });
-      return ledger.state;
-    });
-    assert.deepEqual(found, expected);
   });
 
   it('average the rows of workers', () => {

@@ -28,7 +28,7 @@ describe('traffic of a point', () => {
     const lines = `allreduce size on torus(4, 4, bandwidth: 16 GB/s, latency: 1 us) using best
   vary size = [1 KiB, 64 MiB]`;
     const [small, large] = [await trafficOf(lines, { size: 1024 }), await trafficOf(lines, { size: 2 ** 26 })];
-    assert.deepEqual([small.algorithm.kind, large.algorithm.kind], ['best', 'best']);
+    assert.deepEqual([small.algorithm?.kind, large.algorithm?.kind], ['best', 'best']);
     assert.deepEqual(
       [small.traffic.algorithm, large.traffic.algorithm],
       ['recursiveDoubling on 2 x 2 x 2 x 2', 'swing'],

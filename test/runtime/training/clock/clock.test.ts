@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Traffic } from '../../../../runtime/api/traffic.ts';
+import type { Paths, Traffic } from '../../../../runtime/api/traffic.ts';
 import { type ClockParts, createClock, type RunClock } from '../../../../runtime/training/clock/clock.ts';
 import { createGraph } from '../../../../runtime/training/methods/gossip/graph-of.ts';
 
@@ -13,8 +13,22 @@ const takes = (seconds: readonly number[], rest: Partial<ClockParts> = {}) =>
   clockOf(seconds.length, { pace: { gradient: (worker) => seconds[worker] }, ...rest });
 
 const reducing = (time: number): Traffic => ({
-  collectives: () => ({ among: () => [{ time, bytes: 100, left: 0 }], inGroups: () => [] }),
+  collectives: () => ({
+    among: () => [{ loadIn: () => ({ links: [], busy: [], time }), bytes: 100, left: 0 }],
+    inGroups: () => [],
+  }),
 });
+
+/** Each two of four workers have their own cable, on which a message of 8 B takes `time`. */
+function cabled(time: number): Traffic {
+  const paths: Paths = (from, to) => {
+    const link = 4 * from + to;
+    const hops = [{ link, share: 1, depth: 0, bandwidth: 8 / time, latency: 0 }];
+    const route = { links: [link], busy: [time / 8], time: time / 8, hops, latency: 0 };
+    return { from, to, loadIn: () => route, disconnected: () => new Error('disconnected') };
+  };
+  return { nLinkIds: 16, direct: () => paths };
+}
 
 describe('the clock of a run', () => {
   it('adds decimal times without rounding drift', () => {
@@ -58,9 +72,7 @@ describe('the clock of a run', () => {
       [1, 2],
       [2, 3],
     ]);
-    const second = new Array(6).fill(1);
-    const timeWith = (_senders: Int32Array, times: Float64Array) => void times.fill(1);
-    const traffic: Traffic = { neighbours: () => ({ together: second, alone: second, timeWith }) };
+    const traffic = cabled(1);
 
     it('a slow worker first delays its neighbours, then in each step workers that are one link farther away', () => {
       const clock = takes([5, 1, 1, 1], { traffic, graph });
@@ -125,13 +137,7 @@ describe('the clock of a run', () => {
 
     for (const unit of [1, 1e-12 / 3]) {
       it(`neighbours meet at the same times if edges are simulated one by one or together, in units of ${unit} s`, () => {
-        const alike = {
-          neighbours: () => ({
-            together: new Float64Array(6).fill(unit),
-            alone: new Float64Array(6).fill(unit),
-            timeWith,
-          }),
-        };
+        const alike = cabled(unit);
         const [one, all] = [0, 1].map(() => takes([3 * unit, 0, 7 * unit, 0.1 * unit], { traffic: alike, graph }));
         const edges = Float64Array.from({ length: 60 }, (_, k) => (k * k + (k >> 2)) % 3);
         for (const clock of [one, all]) clock.computeAll();

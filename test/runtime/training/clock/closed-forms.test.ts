@@ -59,9 +59,9 @@ describe('a message between two machines', () => {
     }));
 
   it('waits for the routing, and then takes a detour', () =>
-    // Half of it has arrived at 1.5 s. From 3.5 s on, it shares the links of its detour with one other message.
+    // Half of it has arrived at 1.5 s. From 3.5 s on, it has the links of its detour to itself.
     assertTimes(`gossipSgd(0.1) across ${FOUR}) on rule for 1 steps`, {
-      'linkFault(ring(4, bandwidth: 1 GB/s), from: 0, to: 1, after: 1.5 s, reroute: 2 s)': 4.5,
+      'linkFault(ring(4, bandwidth: 1 GB/s), from: 0, to: 1, after: 1.5 s, reroute: 2 s)': 4,
     }));
 
   it('follows the `routes` line', () =>

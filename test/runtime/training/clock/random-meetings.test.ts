@@ -1,6 +1,8 @@
-/** The clock of bodies that call `partner` against a plain replay of "Gossip between pairs" in docs/reference/timing.md. */
+/** The clock of bodies that call `partner` against a plain replay of pairwise exchanges in docs/reference/timing.md. */
 import fc from 'fast-check';
 import { assertNear, trainEach } from '../../bodies/methods/run-file.ts';
+import { referenceNetwork } from './reference-network.ts';
+import { referenceOccupancy } from './reference-occupancy.ts';
 
 const [WORKERS, STEPS, MEGABYTES] = [5, 24, 120];
 const [PARTNER, SENDER] = [1, 2];
@@ -19,9 +21,12 @@ const scenarios = fc.record({
 type Scenario = typeof scenarios extends fc.Arbitrary<infer T> ? T : never;
 
 /** In ms and MB; links carry 1 MB per ms in each direction. */
-function replay({ work, computeTime, slowdown, calls }: Scenario, meetings: readonly (readonly number[])[]) {
+function replay({ network, work, computeTime, slowdown, calls }: Scenario, meetings: readonly (readonly number[])[]) {
   const now = Array<number>(WORKERS).fill(0);
   const started = Array<number>(WORKERS).fill(0);
+  const { send } = referenceOccupancy(
+    referenceNetwork({ network: network === 'ring' ? 'ring' : 'switch', slowdowns: [] }, WORKERS),
+  );
   let sent = 0;
   for (const [sender, partner] of meetings) {
     const senderStep = started[sender]++;
@@ -29,12 +34,10 @@ function replay({ work, computeTime, slowdown, calls }: Scenario, meetings: read
     for (const { isHalved } of calls.filter(({ period }) => senderStep % period === 0)) {
       const size = isHalved ? MEGABYTES / 2 : MEGABYTES;
       sent += 2 * size;
-      if (work === 'between') now[sender] += 2 * size;
-      else
-        [now[sender], now[partner]] = [
-          Math.max(now[sender], now[partner] + size),
-          Math.max(now[partner], now[sender] + size),
-        ];
+      const [there] = send([[sender, partner]], size, [now[sender]]);
+      const [back] = send([[partner, sender]], size, [work === 'between' ? there : now[partner]]);
+      now[sender] = Math.max(now[sender], back);
+      if (work !== 'between') now[partner] = Math.max(now[partner], there);
     }
   }
   return { ms: Math.max(...now), MB: sent };

@@ -5,6 +5,7 @@
  */
 import { failingWorker, type ScriptedFailures, withRollbacks } from './reference-failures.ts';
 import { type Cables, EPSILON, type Message, referenceNetwork, ringFlows, serverFlows } from './reference-network.ts';
+import { type Block, referenceOccupancy } from './reference-occupancy.ts';
 
 export type Name = 'x' | 'a' | 'b';
 
@@ -57,19 +58,31 @@ interface Missed {
 }
 
 type Value = readonly (number | Missed)[];
-/** The duration from a start. */
-type Timer = (start: number) => number;
+
+/** A round with separate uploads. `machines` has the machine of each client. */
+interface ServerRound {
+  readonly server: number;
+  readonly machines: readonly number[];
+  readonly admitted: readonly number[];
+  readonly close: number;
+}
 
 export function simulate(scenario: Scenario) {
   const { network, algorithm, dataflow, computeTimes, size, steps, lines, failures, clients, backups } = scenario;
   const n = computeTimes.length;
   const workers = [...computeTimes.keys()];
-  const { linksOf, speedOf, integrate, flowTime } = referenceNetwork(scenario, n);
+  const cables = referenceNetwork(scenario, n);
+  const { linksOf, flowTime } = cables;
+  const occupancy = referenceOccupancy(cables);
   const machines = workers.map(() => failingWorker(failures));
   const now = workers.map(() => 0);
   const nothing = (): Value[] => workers.map(() => []);
   const values = { x: nothing(), a: nothing(), b: nothing() };
-  const bookings: { holds: readonly string[]; start: number; end: number }[] = [];
+  /** The last download of each line and worker. */
+  let downloads: { line: Line; message: Message; end: number; previous: number }[] = [];
+  /** Replies to late backup workers, and the round for which the server has chosen its clients. */
+  let lateReplies: { message: Message; end: number }[] = [];
+  let opened: ServerRound | undefined;
   /** By line: its delayed results, the workers that have computed since its last call, and the rounds that they have fetched. */
   const kept = new Map(
     lines.map((line) => [
@@ -88,43 +101,28 @@ export function simulate(scenario: Scenario) {
     now[worker] = at;
   }
 
-  /** Messages that leave together share their links equally. */
-  function durationsOf(messages: readonly Message[], each: number): Timer[] {
-    bytes += each * messages.length;
-    const load = (link: string) => messages.filter((message) => linksOf(message).includes(link)).length;
-    return messages.map(
-      (message) => (start) =>
-        integrate(
-          start,
-          (time) => each * Math.max(...linksOf(message).map((link) => load(link) / speedOf(link, time))),
-        ),
-    );
+  function send(messages: readonly Message[], each: number, ready: readonly number[]): number[] {
+    bytes += each * messages.filter(([from, to]) => from !== to).length;
+    return occupancy.send(messages, each, ready);
   }
 
-  function firstFree(needs: readonly string[], ready: number, duration: Timer): number {
-    const others = bookings.filter(({ holds, start, end }) => end > start && holds.some((one) => needs.includes(one)));
-    const isFree = (at: number, length = duration(at)) =>
-      length === 0 || others.every(({ start, end }) => end <= at + EPSILON || start >= at + length - EPSILON);
-    return [ready, ...others.map(({ end }) => end)].sort((a, b) => a - b).find((at) => at >= ready && isFree(at))!;
-  }
-
-  /** Returns when each message arrives, after it has waited for its links. */
-  function queued(messages: readonly Message[], each: number, ready: readonly number[]): number[] {
-    const durations = durationsOf(messages, each);
-    const booked = messages.map((message, k) => {
-      const start = firstFree([...linksOf(message), ...message.map((w) => `collective ${w}`)], ready[k], durations[k]);
-      return {
-        holds: [...linksOf(message), ...message.map((w) => `message ${w}`)],
-        start,
-        end: start + durations[k](start),
-      };
-    });
-    bookings.push(...booked);
-    return booked.map(({ end }) => end);
+  /** Before a blocking call sends a value. Only a worker that a deadline has stopped may not have it yet. */
+  function prepare(who: readonly number[], of: readonly Value[]): void {
+    download(who, of);
+    if (!dataflow) for (const worker of who) now[worker] = Math.max(now[worker], timeOf(of[worker]));
   }
 
   /** The workers fetch the newest missed mean of each line. Lines take their turn in the order of the text. */
   function download(who: readonly number[], of: readonly Value[]): void {
+    for (const {
+      line,
+      message: [, to],
+      end,
+    } of downloads) {
+      const rounds = of[to].flatMap((event) => (typeof event !== 'number' && event.line === line ? [event.round] : []));
+      const isNeeded = who.includes(to) && rounds.length > 0 && Math.max(...rounds) <= kept.get(line)!.fetched[to];
+      if (isNeeded) now[to] = Math.max(now[to], end);
+    }
     for (const line of lines) {
       const { fetched } = kept.get(line)!;
       const wanted = who.flatMap((to) => {
@@ -132,6 +130,8 @@ export function simulate(scenario: Scenario) {
         const [mean] = missed.sort((a, b) => b.round - a.round);
         return mean && mean.round > fetched[to] ? [{ to, mean }] : [];
       });
+      const before = [...fetched];
+      downloads = downloads.filter((one) => one.line !== line || !wanted.some(({ to }) => to === one.message[1]));
       for (const { to, mean } of wanted) fetched[to] = mean.round;
       const sent = wanted
         .filter(({ to }) => machines[to].downUntil <= now[to])
@@ -140,18 +140,17 @@ export function simulate(scenario: Scenario) {
       const asked = (to: number) => ((line as Average).delay ? 0 : dataflow ? begun[to] : now[to]);
       const ready = sent.map(({ to, mean }) => Math.max(mean.end, asked(to)));
       const messages = sent.map(({ from, to }): Message => [from, to]);
-      const ends = queued(messages, sent[0]?.mean.size ?? 0, ready);
+      const ends = send(messages, sent[0]?.mean.size ?? 0, ready);
+      downloads.push(...messages.map((message, k) => ({ line, message, end: ends[k], previous: before[message[1]] })));
       for (const [k, { to }] of sent.entries()) now[to] = Math.max(now[to], ends[k]);
     }
   }
 
   function exchange(messages: readonly Message[], of: readonly Value[], keepsOwn: boolean): Value[] {
-    download([...new Set(messages.map(([from]) => from))], of);
+    prepare([...new Set(messages.map(([from]) => from))], of);
     for (const [from] of messages) now[from] = Math.max(now[from], machines[from].downUntil);
     const ready = messages.map(([from]) => readyAt(of[from], from));
-    const ends = dataflow
-      ? queued(messages, size, ready)
-      : durationsOf(messages, size).map((ms, k) => ready[k] + ms(ready[k]));
+    const ends = send(messages, size, ready);
     return workers.map((worker) => {
       const arrivals = ends.filter((_, k) => messages[k][1] === worker);
       if (!dataflow) now[worker] = Math.max(now[worker], ...arrivals);
@@ -165,6 +164,58 @@ export function simulate(scenario: Scenario) {
     return [0, ...senders.map((worker) => worker || 0.5)];
   }
 
+  /** The clients of all groups upload when they are ready. `choose` gets the arrivals of a group. */
+  function openRounds(
+    groups: readonly (readonly number[])[],
+    each: number,
+    readyOf: (worker: number) => number,
+    choose: (arrivals: readonly number[]) => { close: number; counts: (client: number) => boolean },
+  ): ServerRound[] {
+    const uploads = groups.map((own) => {
+      if (groups.length > 1) return own.map((worker): Message => [worker, own[0]]);
+      return own.map((worker): Message => [worker || (withServer(own) === workers ? 0 : 0.5), 0]);
+    });
+    const ends = send(
+      uploads.flat(),
+      each,
+      groups.flat().map((worker) => Math.max(readyOf(worker), delayedUntil)),
+    );
+    return uploads.map((own, group) => {
+      const { close, counts } = choose(ends.splice(0, own.length));
+      for (const message of own) bytes -= occupancy.cancel(message, close);
+      return {
+        server: own[0]?.[1],
+        machines: own.map(([from]) => from),
+        admitted: groups[group].filter((_, k) => counts(k)),
+        close,
+      };
+    });
+  }
+
+  /** Returns when the admitted clients have the reply. Late backup workers get it too. */
+  function sendReplies({ server, machines: all, admitted, close }: ServerRound, each: number): number {
+    for (const { message } of lateReplies) bytes -= occupancy.cancel(message, close);
+    const counts = (machine: number): boolean => admitted.includes(Math.floor(machine));
+    const receivers = all.filter((to) => counts(to) || (backups && machines[Math.floor(to)].downUntil <= close));
+    const messages = receivers.map((to): Message => [server, to]);
+    const ends = send(
+      messages,
+      each,
+      messages.map(() => close),
+    );
+    lateReplies = messages.map((message, k) => ({ message, end: ends[k] })).filter((_, k) => !counts(receivers[k]));
+    return Math.max(...ends.filter((_, k) => counts(receivers[k])));
+  }
+
+  function cancelDownloads(worker: number, time: number): void {
+    const cancelled = downloads.filter(({ message, end }) => message[1] === worker && end > time + EPSILON);
+    for (const { line, message, previous } of cancelled) {
+      bytes -= occupancy.cancel(message, time);
+      kept.get(line)!.fetched[worker] = previous;
+    }
+    downloads = downloads.filter((one) => !cancelled.includes(one));
+  }
+
   function collective(line: Line, of: readonly Value[], step: number): Value[] {
     const { among = n, group = 1, silent, delay = 0, deadline, only, compressed, reply } = line as Average;
     const keyOf = (worker: number) => `${Math.floor(worker / among)} ${(worker + step) % group}`;
@@ -175,33 +226,59 @@ export function simulate(scenario: Scenario) {
     const whole = only ? size / 2 : size;
     const up = compressed ? whole / 2 : whole;
     const back = reply ? whole / 2 : up;
-    download(willing, of);
+    prepare(willing, of);
     const result = only && !delay ? [...of] : nothing();
     const [ends, senders] = [workers.map(() => 0), new Set<number>()];
     const hasServer = algorithm === 'parameterServer' && groups.length === 1;
-    const planned = groups.flatMap((members) => {
-      const ready = new Map(members.filter((w) => willing.includes(w)).map((w) => [w, readyAt(of[w], w)]));
-      const limit = Math.min(...ready.values()) + (deadline ?? Infinity);
-      const own = [...ready.keys()].filter((worker) => ready.get(worker)! <= limit + EPSILON);
-      for (const [worker, at] of ready) if (!own.includes(worker) && at === now[worker]) stop(worker, limit);
+    const candidates = groups.map((members) => members.filter((worker) => willing.includes(worker)));
+    const rounds =
+      algorithm === 'parameterServer' && deadline
+        ? openRounds(
+            candidates,
+            up,
+            (worker) => readyAt(of[worker], worker),
+            (arrivals) => {
+              const close = Math.min(Math.min(...arrivals) + deadline, Math.max(...arrivals));
+              return { close, counts: (k) => arrivals[k] <= close + EPSILON };
+            },
+          )
+        : opened && [opened];
+    const planned = groups.flatMap((members, index) => {
+      const round = rounds?.[index];
+      const ready = new Map(candidates[index].map((w) => [w, readyAt(of[w], w)]));
+      const limit = round?.close ?? Math.min(...ready.values()) + (deadline ?? Infinity);
+      const own = round?.admitted ?? [...ready.keys()].filter((worker) => ready.get(worker)! <= limit + EPSILON);
+      for (const [worker, at] of [...ready].filter(([one]) => !own.includes(one))) {
+        if (at === now[worker] && at > limit) stop(worker, limit);
+        if (round) cancelDownloads(worker, limit);
+      }
       if (own.length === 0) return [];
       const flows =
         algorithm === 'ring'
           ? ringFlows(own, up, line.call === 'gather')
           : serverFlows(hasServer ? withServer(own) : own, up, back);
       const links = new Set(flows.flatMap(({ message }) => linksOf(message)));
-      return [{ members, own, flows, links, ready: Math.min(limit, Math.max(...ready.values())) }];
+      return [{ members, own, round, flows, links, ready: Math.min(limit, Math.max(...ready.values())) }];
     });
     const users = (link: string): number => planned.filter(({ links }) => links.has(link)).length;
-    for (const { members, own, flows, ready } of planned) {
-      for (const flow of flows) bytes += flow.size;
+    function runBlock({ own, flows, ready }: (typeof planned)[number]): number {
+      const loads = new Map<string, number>();
+      for (const flow of flows) {
+        bytes += flow.size;
+        for (const link of linksOf(flow.message)) loads.set(link, (loads.get(link) ?? 0) + flow.size);
+      }
       const isInterpolated = algorithm === 'parameterServer' && up !== back;
-      const duration: Timer = (at) =>
-        isInterpolated ? integrate(at, (time) => flowTime(flows, time, users, true)) : flowTime(flows, at, users);
-      const needs = own.flatMap((worker) => [`collective ${worker}`, `message ${worker}`]);
-      const start = firstFree(needs, Math.max(ready, delayedUntil), duration);
-      const end = start + duration(start);
-      bookings.push({ holds: own.map((worker) => `collective ${worker}`), start, end });
+      const block: Block = {
+        loads,
+        streams: dataflow ? own.map((worker) => `stream ${worker}`) : [],
+        timeAt: (time) => flowTime(flows, time, users, true),
+        timeFrom: isInterpolated ? undefined : (start) => flowTime(flows, start, users),
+      };
+      return occupancy.run(block, Math.max(ready, delayedUntil));
+    }
+    for (const one of planned) {
+      const { members, own, round } = one;
+      const end = round ? sendReplies(round, back) : runBlock(one);
       const missed = { line, end, round: step, holders: hasServer ? [0] : own, size: back };
       for (const worker of members) {
         ends[worker] = end;
@@ -210,7 +287,9 @@ export function simulate(scenario: Scenario) {
       for (const worker of own) senders.add(worker);
     }
     const { queue, computed } = kept.get(line)!;
-    const listening = workers.filter((worker) => computed.has(worker) && !senders.has(worker));
+    const listening = workers.filter(
+      (worker) => computed.has(worker) && !(rounds ? willing.includes(worker) : senders.has(worker)),
+    );
     computed.clear();
     if (delay === 0) {
       if (!dataflow) for (const worker of workers) now[worker] = Math.max(now[worker], ends[worker]);
@@ -227,6 +306,12 @@ export function simulate(scenario: Scenario) {
     return arrived;
   }
 
+  function allButBackups(arrivals: readonly number[]) {
+    const order = [...arrivals.keys()].sort((a, b) => Math.round((arrivals[a] - arrivals[b]) / EPSILON));
+    const first = order.slice(0, -backups!);
+    return { close: arrivals[first.at(-1)!], counts: (client: number) => first.includes(client) };
+  }
+
   function run(line: Line, step: number): Value[] {
     const of = values[line.from];
     const from = (shifts: readonly number[]) =>
@@ -238,22 +323,29 @@ export function simulate(scenario: Scenario) {
         const computing = clients?.[step] ?? workers.slice(line.first);
         download(computing, of);
         for (const worker of computing) {
+          const reply = lateReplies.find(({ message }) => Math.floor(message[1]) === worker);
           now[worker] = machines[worker].compute(
-            Math.max(now[worker], dataflow ? timeOf(of[worker]) : 0),
+            Math.max(now[worker], timeOf(of[worker]), reply?.end ?? 0),
             computeTimes[worker],
           );
           for (const { computed } of kept.values()) computed.add(worker);
         }
         if (backups) {
-          const end = computing.map((worker) => now[worker]).sort((a, b) => b - a)[backups];
+          if (algorithm === 'parameterServer')
+            [opened] = openRounds([computing], size, (worker) => now[worker], allButBackups);
+          const end = opened?.close ?? computing.map((worker) => now[worker]).sort((a, b) => b - a)[backups];
           for (const worker of computing) if (now[worker] > end) stop(worker, end);
         }
-        return workers.map((worker) => (worker < line.first ? values[line.to][worker] : [now[worker]]));
+        return workers.map((worker) =>
+          worker < line.first
+            ? values[line.to][worker]
+            : [dataflow ? now[worker] : timeOf(of[worker]), ...of[worker].filter((event) => typeof event !== 'number')],
+        );
       }
       case 'mix':
       case 'push':
         // The senders of a mean serve its downloads in turn: here in the order of the workers, else of their messages.
-        if (line.call === 'mix' && !dataflow) download(workers, of);
+        if (line.call === 'mix' && !dataflow) prepare(workers, of);
         return exchange(from(network === 'ring' ? [1, n - 1] : workers.slice(1)), of, true);
       case 'receive':
         return exchange(from([line.shift]), of, false);
@@ -271,7 +363,8 @@ export function simulate(scenario: Scenario) {
     const ms = withRollbacks(failures, steps, (step, start, isRepeated) => {
       const before = bytes;
       now.fill(start);
-      bookings.length = 0;
+      occupancy.clear();
+      for (const value of Object.values(values)) value.fill([]);
       runStep(step);
       if (isRepeated) bytes = before;
       return Math.max(...now);

@@ -91,7 +91,7 @@ export function referenceNetwork({ network, slowdowns }: Cables, n: number) {
     return time - start;
   }
 
-  return { linksOf, speedOf, integrate, flowTime };
+  return { linksOf, speedOf, nextChange, integrate, ratesOf, flowTime };
 }
 
 /** The first rank is the server. */

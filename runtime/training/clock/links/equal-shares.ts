@@ -1,0 +1,76 @@
+/** The rates of messages if each link is divided equally among all messages of their call, whenever they are sent. */
+import type { Path } from '../../../api/traffic.ts';
+
+/** Fair rates take quadratic time. If more messages of one call share links, they get equal shares. */
+export const MAX_FAIRLY_SHARING = 256;
+
+export const EQUAL_SHARES = `more than ${MAX_FAIRLY_SHARING} messages of one call share links, so they get equal shares even if some do not use theirs; their times are upper bounds`;
+
+export interface EqualShares {
+  /** s per B, by message. */
+  readonly perByte: Float64Array;
+  /** Number of messages that have a link in common with another one. */
+  readonly nSharing: number;
+  /** By message: 1 if it is one of these. */
+  readonly isSharing: Uint8Array;
+  /** Whether the shares are the max-min fair rates if all messages leave together. */
+  readonly isFair: boolean;
+  /** Whether they are so for any departures, because each message is limited by a link that only its sender uses. */
+  readonly isAlwaysFair: boolean;
+}
+
+/** The messages of a call. They can be millions, so their paths need not exist at the same time. */
+export interface PathList {
+  readonly length: number;
+  at(index: number): Path | undefined;
+}
+
+const SEVERAL = -1;
+const ALMOST = 1 - 1e-12;
+
+/** Returns a function that reuses its tables, which have an entry for each link. */
+export function createEqualShares(nLinkIds: number): (paths: PathList, phase: number) => EqualShares {
+  /** The sum of the shares of its messages, their common sender, and the range of their s per B. */
+  const [loads, senders, fastest, slowest] = [0, 1, 2, 3].map(() => new Float64Array(nLinkIds));
+  return (paths, phase) => {
+    const used: number[] = [];
+    const hopsOf = (k: number) => (paths.at(k) as Path).loadIn(phase).hops;
+    for (let k = 0; k < paths.length; k++) {
+      const path = paths.at(k) as Path;
+      for (const { link, share } of path.loadIn(phase).hops) {
+        if (loads[link] === 0) {
+          used.push(link);
+          senders[link] = path.from;
+          fastest[link] = Infinity;
+          slowest[link] = 0;
+        } else if (senders[link] !== path.from) senders[link] = SEVERAL;
+        loads[link] += share;
+      }
+    }
+    const perByte = new Float64Array(paths.length);
+    const isSharing = new Uint8Array(paths.length);
+    let nSharing = 0;
+    for (let k = 0; k < paths.length; k++) {
+      const hops = hopsOf(k);
+      for (const { link, share, bandwidth } of hops) {
+        perByte[k] = Math.max(perByte[k], loads[link] / bandwidth);
+        if (loads[link] > share) isSharing[k] = 1;
+      }
+      for (const { link, bandwidth } of hops) {
+        fastest[link] = Math.min(fastest[link], loads[link] / bandwidth);
+        slowest[link] = Math.max(slowest[link], perByte[k]);
+      }
+      nSharing += isSharing[k];
+    }
+    let isFair = true;
+    let isAlwaysFair = true;
+    for (let k = 0; k < paths.length && isFair; k++) {
+      if (!isSharing[k]) continue;
+      const filled = hopsOf(k).filter(({ link }) => fastest[link] >= ALMOST * slowest[link]);
+      isFair = filled.length > 0;
+      isAlwaysFair &&= filled.some(({ link }) => senders[link] !== SEVERAL);
+    }
+    for (const link of used) loads[link] = 0;
+    return { perByte, nSharing, isSharing, isFair, isAlwaysFair };
+  };
+}

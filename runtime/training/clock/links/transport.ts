@@ -1,0 +1,171 @@
+/** Times point-to-point messages on the record of link occupancy. Times are in ticks. */
+import type { Path } from '../../../api/traffic.ts';
+import { durationOver } from '../phases.ts';
+import { secondsOf, snapped, ticksOf, toleranceAt } from '../ticks.ts';
+import { bookAtBottleneck } from './book-bottleneck.ts';
+import { bookFairly } from './book-fairly.ts';
+import { type Booking, bookTransfer } from './book-transfer.ts';
+import {
+  createEqualShares,
+  EQUAL_SHARES,
+  type EqualShares,
+  MAX_FAIRLY_SHARING,
+  type PathList,
+} from './equal-shares.ts';
+import type { Occupancy, Piece } from './occupancy.ts';
+
+export interface Flight {
+  readonly path: Path;
+  /** When it is ready, and when its first byte leaves. */
+  readonly start: number;
+  readonly begin: number;
+  /** From `start` until its last byte arrives, or until it is cancelled; infinite if neither happens. */
+  duration: number;
+  /** What it has put on the network. */
+  bytes: number;
+  isCancelled: boolean;
+  readonly booking: Booking;
+}
+
+export const arrivalOf = ({ start, duration }: Flight): number => start + duration;
+
+export const lastArrivalOf = (flights: readonly Flight[]): number =>
+  flights.reduce((last, flight) => Math.max(last, arrivalOf(flight)), 0);
+
+export const bytesOf = (flights: readonly Flight[]): number => flights.reduce((sum, { bytes }) => sum + bytes, 0);
+
+/** @throws an error with a message for the user if one of the messages never arrives */
+export function arriving(flights: readonly Flight[]): readonly Flight[] {
+  for (const { duration, path } of flights) if (duration === Infinity) throw path.disconnected();
+  return flights;
+}
+
+/** All messages of a call have `size` B. */
+export interface Transport {
+  readonly occupancy: Occupancy;
+  equalShares(paths: PathList, phase: number): EqualShares;
+  sendOne(path: Path, size: number, start: number): Flight;
+  /** The messages share their links fairly, or equally if they are too many. */
+  send(paths: readonly Path[], size: number, starts: readonly number[]): readonly Flight[];
+  /** The same for the uploads or replies of a round. If they are too many, earlier ones have priority. */
+  serve: Transport['send'];
+  /** Stops the messages that have not arrived at `time`. Returns the bytes that are not sent. */
+  cancel(flights: readonly Flight[], time: number): number;
+}
+
+const MAX_FAIRLY_SERVED = 1024;
+
+const IN_ORDER = `more than ${MAX_FAIRLY_SERVED.toLocaleString('en')} messages of one round share links, so they are served in the order in which they are ready`;
+
+export function createTransport(occupancy: Occupancy): Transport {
+  const changes = occupancy.changes.map(secondsOf);
+  const nLinkIds = occupancy.busy.length;
+  let sharesOf: Transport['equalShares'] | undefined;
+  /** By phase, for lists of paths that are sent repeatedly. */
+  let cached: { readonly paths: PathList; readonly shares: EqualShares[] } | undefined;
+  /** By sender and receiver: the end of their last message with an equal share. The next one follows it. */
+  const previousEnds = new Map<number, number>();
+
+  function equalShares(paths: PathList, phase: number): EqualShares {
+    sharesOf ??= createEqualShares(nLinkIds);
+    if (cached?.paths !== paths) cached = { paths, shares: [] };
+    cached.shares[phase] ??= sharesOf(paths, phase);
+    return cached.shares[phase];
+  }
+
+  /** `perByteIn`: its s per B in each phase if no other call disturbs it. */
+  function flightOf(
+    path: Path,
+    size: number,
+    start: number,
+    booking: Booking,
+    perByteIn: (phase: number) => number,
+  ): Flight {
+    const { end } = booking;
+    const begin = booking.begin > start + toleranceAt(start) ? booking.begin : start;
+    if (end === Infinity) {
+      return { path, start, begin, duration: Infinity, bytes: amountOf(booking.pieces), isCancelled: false, booking };
+    }
+    const { latency, links } = path.loadIn(occupancy.phaseAt(end));
+    const undisturbed =
+      changes.length === 0
+        ? size * perByteIn(0)
+        : durationOver(changes, secondsOf(start + occupancy.delay()), (phase) => size * perByteIn(phase));
+    const duration = snapped(end - start + ticksOf(latency), ticksOf(latency + undisturbed), start);
+    return { path, start, begin, duration, bytes: links.length > 0 ? size : 0, isCancelled: false, booking };
+  }
+
+  const sendOne: Transport['sendOne'] = (path, size, start) =>
+    flightOf(path, size, start, bookTransfer(occupancy, path, size, start), (phase) => path.loadIn(phase).time);
+
+  /** `undefined` if more than `limit` messages share links, and no fast path applies. */
+  function sendFairly(
+    paths: readonly Path[],
+    size: number,
+    starts: readonly number[],
+    limit: number,
+  ): readonly Flight[] | undefined {
+    const { isSharing, nSharing } = equalShares(paths, 0);
+    // After a change, other messages may have a link in common.
+    const includesAll = changes.length > 0 && paths.length <= limit;
+    if (size === 0 || (nSharing === 0 && !includesAll)) return paths.map((path, k) => sendOne(path, size, starts[k]));
+    const shares = (_: unknown, k: number): boolean => (includesAll ? paths[k].loadIn(0).time > 0 : isSharing[k] === 1);
+    const sharing = [occupancy, paths.filter(shares), size, starts.filter(shares)] as const;
+    const bookings = bookAtBottleneck(...sharing) ?? (nSharing <= limit ? bookFairly(...sharing) : undefined);
+    if (!bookings) return undefined;
+    let next = 0;
+    return paths.map((path, k) =>
+      shares(path, k)
+        ? flightOf(path, size, starts[k], bookings[next++], (phase) => equalShares(paths, phase).perByte[k])
+        : sendOne(path, size, starts[k]),
+    );
+  }
+
+  const sendEqually: Transport['send'] = (paths, size, starts) => {
+    const begins = paths.map(({ from, to }, k) => Math.max(starts[k], previousEnds.get(from * nLinkIds + to) ?? 0));
+    const leaveTogether = begins.every((begin) => begin === begins[0]);
+    return paths.map((path, k) => {
+      const perByteIn = (phase: number): number => {
+        const { perByte, isFair, isAlwaysFair } = equalShares(paths, phase);
+        if (!isAlwaysFair && !(isFair && leaveTogether)) occupancy.notes.add(EQUAL_SHARES);
+        return perByte[k];
+      };
+      const booking = bookTransfer(occupancy, path, size, begins[k], perByteIn);
+      previousEnds.set(path.from * nLinkIds + path.to, booking.end);
+      return flightOf(path, size, starts[k], booking, perByteIn);
+    });
+  };
+
+  const sendInOrder: Transport['send'] = (paths, size, starts) => {
+    occupancy.notes.add(IN_ORDER);
+    const flights = new Array<Flight>(paths.length);
+    const order = [...paths.keys()].sort((a, b) => starts[a] - starts[b] || a - b);
+    for (const k of order) flights[k] = sendOne(paths[k], size, starts[k]);
+    return flights;
+  };
+
+  return {
+    occupancy,
+    equalShares,
+    sendOne,
+    send: (...call) => sendFairly(...call, MAX_FAIRLY_SHARING) ?? sendEqually(...call),
+    serve: (...call) => sendFairly(...call, MAX_FAIRLY_SERVED) ?? sendInOrder(...call),
+    cancel(flights, time) {
+      let unsent = 0;
+      for (const flight of flights) {
+        if (arrivalOf(flight) <= time) continue;
+        const { path, start, bytes } = flight;
+        const { pieces } = flight.booking;
+        occupancy.cancel(pieces, time);
+        previousEnds.delete(path.from * nLinkIds + path.to);
+        flight.bytes = amountOf(pieces);
+        flight.duration = Math.max(0, time - start);
+        flight.isCancelled = true;
+        unsent += bytes - flight.bytes;
+      }
+      return unsent;
+    },
+  };
+}
+
+const amountOf = (pieces: readonly Piece[]): number => pieces.reduce((sum, { amount }) => sum + amount, 0);

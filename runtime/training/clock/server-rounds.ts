@@ -1,0 +1,242 @@
+/**
+ * Synchronous rounds in which parameter servers receive separate uploads. Each client uploads when it is ready. The
+ * servers close the round by the arrivals, cancel the late uploads, and reply. Times are in ticks.
+ */
+import type { CollectiveMessage, Path, ServerTraffic } from '../../api/traffic.ts';
+import type { Admission, AdmissionRule } from './admission.ts';
+import type { ChannelParts } from './channels.ts';
+import type { Timing } from './collectives.ts';
+import { arriving, bytesOf, type Flight, lastArrivalOf, type Transport } from './links/transport.ts';
+import { resultSize } from './payload.ts';
+import { toleranceAt } from './ticks.ts';
+
+type Groups = readonly (readonly number[])[];
+
+export interface Arrivals {
+  /** When a client can upload. */
+  readyAt(worker: number): number;
+  /** When it would be ready if no download had delayed it. */
+  computedAt(worker: number): number;
+}
+
+export interface ServerRounds {
+  /** Whether a round has been opened and not finished. */
+  readonly isOpen: boolean;
+  /**
+   * Starts the uploads of the clients of each group, and decides which of them count. Returns `undefined` and opens no
+   * round if some group cannot have servers.
+   */
+  open(
+    message: CollectiveMessage,
+    groups: Groups,
+    arrivals: Arrivals,
+    rule: AdmissionRule,
+  ): readonly Admission[] | undefined;
+  /**
+   * Sends the replies of each group. `readyAt`: when the admitted clients really were ready. `members`: the workers
+   * that wait for each group, at once if it `isBlocking`.
+   */
+  finish(readyAt: (worker: number) => number, members: Groups, isBlocking: boolean): readonly Timing[];
+  /** When a late client has the reply that was sent to it; 0 if there is none. */
+  replyArrival(worker: number): number;
+}
+
+interface Client {
+  readonly worker: number;
+  /** Whether it is a machine beside the server of its rank. */
+  readonly isSeparate: boolean;
+  ready: number;
+  /** One to each server. */
+  uploads: readonly Flight[];
+  isAdmitted: boolean;
+}
+
+interface Group {
+  readonly servers: readonly number[];
+  readonly clients: readonly Client[];
+  /** The servers wait at least until then. */
+  deadline: number;
+}
+
+const LATE_BY_LINK =
+  'a link made some clients late that had computed in time: the server counts their arrivals, so the network has changed which updates are used';
+
+const withoutEffect = (line: string): string =>
+  `\`${line}\` has no effect on rounds in which the server receives separate uploads`;
+
+/** `getsLateReply`: whether a late client is sent the reply too. Otherwise it downloads it when it needs it. */
+export function createServerRounds(
+  { ledger, transport, journal, notes, everyone }: ChannelParts,
+  traffic: ServerTraffic,
+  getsLateReply: (worker: number, at: number) => boolean = () => false,
+): ServerRounds {
+  let current: { readonly message: CollectiveMessage; readonly groups: readonly Group[] } | undefined;
+  const lateReplies = new Map<number, readonly Flight[]>();
+
+  const uploadSize = ({ sending, gatheredAfter = 0 }: CollectiveMessage): number =>
+    (sending.size + gatheredAfter / everyone.length) / traffic.ranks.length;
+  const sliceOf = (flights: readonly Flight[], client: number): readonly Flight[] =>
+    flights.slice(client * traffic.ranks.length, (client + 1) * traffic.ranks.length);
+
+  function groupOf(workers: readonly number[], isOnly: boolean, { readyAt }: Arrivals): Group | undefined {
+    const servers = isOnly || workers.length === 0 ? traffic.ranks : traffic.ranksIn(workers);
+    if (!servers) return undefined;
+    const nOthers = workers.filter((worker) => !servers.includes(worker)).length;
+    const isPartial = isOnly && servers.length + nOthers < everyone.length;
+    const clients = workers.map((worker): Client => {
+      const isSeparate = isPartial && servers.includes(worker);
+      return { worker, isSeparate, ready: readyAt(worker), uploads: [], isAdmitted: false };
+    });
+    return { servers, clients, deadline: 0 };
+  }
+
+  function upload(message: CollectiveMessage, groups: readonly Group[]): void {
+    const pathOf = traffic.paths(message.sending);
+    const paths: Path[] = [];
+    const starts: number[] = [];
+    for (const { servers, clients } of groups) {
+      for (const { worker, isSeparate, ready } of clients) {
+        for (const server of servers) {
+          paths.push(pathOf(worker, server, isSeparate ? 'from' : undefined));
+          starts.push(ready);
+        }
+      }
+    }
+    const flights = transport.serve(paths, uploadSize(message), starts);
+    for (const [k, client] of groups.flatMap(({ clients }) => clients).entries()) client.uploads = sliceOf(flights, k);
+  }
+
+  function withdraw(groups: readonly Group[]): void {
+    for (const { clients } of groups) for (const { uploads } of clients) transport.cancel(uploads, -Infinity);
+  }
+
+  function admit(group: Group, { computedAt }: Arrivals, rule: AdmissionRule): Admission {
+    const { clients } = group;
+    const workers = clients.map(({ worker }) => worker);
+    const admission = rule(
+      workers,
+      clients.map(({ uploads }) => lastArrivalOf(uploads)),
+    );
+    const admitted = new Set(admission.workers);
+    for (const client of clients) {
+      client.isAdmitted = admitted.has(client.worker);
+      if (client.isAdmitted) arriving(client.uploads);
+    }
+    if (rule(workers, workers.map(computedAt)).workers.some((worker) => !admitted.has(worker))) notes.add(LATE_BY_LINK);
+    if (admission.isTimedOut) group.deadline = admission.close;
+    return admission;
+  }
+
+  function trace(worker: number, flights: readonly Flight[], name: string): void {
+    ledger.tracer?.add(worker, 'sending', flights[0].start, lastArrivalOf(flights), name);
+  }
+
+  /** Returns when the last admitted upload has arrived, and when the servers reply. */
+  function close({ clients, deadline }: Group): { readonly arrived: number; readonly at: number } {
+    const arrived = lastArrivalOf(arriving(clients.flatMap(({ uploads, isAdmitted }) => (isAdmitted ? uploads : []))));
+    const at = Math.max(arrived, deadline);
+    for (const { worker, uploads, isAdmitted } of clients) {
+      if (!isAdmitted) {
+        transport.cancel(uploads, at);
+        ledger.addPayload(bytesOf(uploads), 0);
+      }
+      ledger.record(uploads, 'upload', false);
+      trace(worker, uploads, isAdmitted ? 'upload to the server' : 'late upload, cancelled');
+    }
+    // The next reply replaces them.
+    for (const replies of lateReplies.values()) {
+      const unsent = transport.cancel(replies, at);
+      ledger.send(-unsent);
+      ledger.addPayload(0, -unsent);
+    }
+    lateReplies.clear();
+    return { arrived, at };
+  }
+
+  function reply(
+    message: CollectiveMessage,
+    { servers, clients }: Group,
+    closed: ReturnType<typeof close>,
+    members: readonly number[],
+    isBlocking: boolean,
+  ): Timing {
+    const admitted = clients.filter(({ isAdmitted }) => isAdmitted);
+    const late = clients.filter(({ isAdmitted }) => !isAdmitted);
+    const receivers = [...admitted, ...late.filter(({ worker }) => getsLateReply(worker, closed.at))];
+    const pathOf = traffic.paths(message.sending);
+    const paths = receivers.flatMap(({ worker, isSeparate }) =>
+      servers.map((server) => pathOf(server, worker, isSeparate ? 'to' : undefined)),
+    );
+    const size = (resultSize(message.sending, admitted.length) + (message.gatheredAfter ?? 0)) / servers.length;
+    const sendAll = (on: Transport, start: number) =>
+      on.serve(
+        paths,
+        size,
+        paths.map(() => start),
+      );
+    const endOf = (all: readonly Flight[]): number =>
+      lastArrivalOf(arriving(all.slice(0, admitted.length * servers.length)));
+    const flights = sendAll(transport, closed.at);
+    const end = endOf(flights);
+    ledger.record(flights, 'reply', isBlocking);
+    for (const [k, { worker, isAdmitted }] of receivers.entries()) {
+      const own = sliceOf(flights, k);
+      if (isAdmitted) trace(worker, own, 'download from the server');
+      else {
+        lateReplies.set(worker, own);
+        ledger.addPayload(0, bytesOf(own));
+      }
+    }
+    if (journal && admitted.length > 0) {
+      const isExact = isBlocking && late.length === 0;
+      journal.addFlights(
+        admitted.flatMap(({ uploads }) => uploads),
+        uploadSize(message),
+        isExact,
+      );
+      const repeat = (on: Transport, [start]: readonly number[]): readonly number[] => {
+        const repeated = sendAll(on, start);
+        on.cancel(repeated, endOf(repeated));
+        return [endOf(repeated)];
+      };
+      journal.add({ entries: [{ senders: servers, receivers: members }], start: closed.at, isExact, repeat });
+    }
+    const lastReady = admitted.reduce((last, { ready }) => Math.max(last, ready), 0);
+    const total = closed.arrived - lastReady + (end - closed.at);
+    return { end, total, exposed: total };
+  }
+
+  return {
+    get isOpen() {
+      return current !== undefined;
+    },
+    open(message, candidates, arrivals, rule) {
+      if (current) withdraw(current.groups);
+      const groups = candidates.flatMap((workers) => groupOf(workers, candidates.length === 1, arrivals) ?? []);
+      current = groups.length === candidates.length ? { message, groups } : undefined;
+      if (!current) return undefined;
+      for (const line of traffic.ignoredLines) notes.add(withoutEffect(line));
+      upload(message, groups);
+      return groups.map((group) => admit(group, arrivals, rule));
+    },
+    finish(readyAt, members, isBlocking) {
+      if (!current) throw new Error('expected an open round');
+      const { message, groups } = current;
+      current = undefined;
+      // A failure, or work that was not known when the round was opened, can delay a client.
+      const moved = groups
+        .flatMap(({ clients }) => clients)
+        .filter(
+          ({ worker, ready, isAdmitted }) => isAdmitted && Math.abs(readyAt(worker) - ready) > toleranceAt(ready),
+        );
+      if (moved.length > 0) {
+        for (const client of moved) client.ready = readyAt(client.worker);
+        withdraw(groups);
+        upload(message, groups);
+      }
+      const closed = groups.map(close);
+      return groups.map((group, k) => reply(message, group, closed[k], members[k], isBlocking));
+    },
+    replyArrival: (worker) => lastArrivalOf(lateReplies.get(worker) ?? []),
+  };
+}

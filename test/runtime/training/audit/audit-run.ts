@@ -1,0 +1,160 @@
+/** Runs a training point, and hands its messages and the speeds of its links to the audit of `physics.ts`. */
+import type { Catalog } from '../../../../runtime/api/descriptor.ts';
+import type { RunSpec } from '../../../../runtime/api/run.ts';
+import type { Route } from '../../../../runtime/api/traffic.ts';
+import type { PointResult } from '../../../../runtime/operations/point-result.ts';
+import { createPointRunner } from '../../../../runtime/operations/run-point.ts';
+import type { NetworkHistory } from '../../../../runtime/operations/train/network-history.ts';
+import type { TrainingTracer } from '../../../../runtime/operations/train/run-training.ts';
+import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
+import type { MessageRole, TracedReduction } from '../../../../runtime/training/clock/ledger.ts';
+import type { Flight } from '../../../../runtime/training/clock/links/transport.ts';
+import { secondsOf } from '../../../../runtime/training/clock/ticks.ts';
+import { type AuditedNetwork, auditedNetwork } from './audited-network.ts';
+import { type AuditedLink, type AuditedMessage, type Use, violationsOfPhysics } from './physics.ts';
+
+/** Times are in ticks of the ledger; the run is later by `delay`. */
+export type RunEvent = { readonly step: number; readonly statement?: number; readonly delay: number } & Happening;
+
+type Happening =
+  | { readonly kind: 'message'; readonly flight: Flight; readonly role: MessageRole; readonly isBlocking: boolean }
+  | { readonly kind: 'reduction'; readonly reduction: TracedReduction; readonly isBlocking: boolean }
+  | { readonly kind: 'gradient' | 'stop'; readonly worker: number; readonly at: number };
+
+export interface Audit {
+  readonly result: PointResult;
+  readonly violations: readonly string[];
+  readonly nMessages: number;
+}
+
+export interface AuditOptions {
+  readonly catalog?: () => Catalog;
+  /** Further uses, from a test that knows which values depend on which messages. */
+  readonly usesIn?: (events: readonly RunEvent[]) => readonly Use[];
+}
+
+const TIME_METRICS = ['elapsedTime', 'communicationTime', 'exposedCommunication', 'bytesSent'];
+
+/** An observed run uses no fast path, so it is also compared with a usual one. */
+export function auditRun(spec: RunSpec, { catalog = () => builtinCatalog, usesIn }: AuditOptions = {}): Audit {
+  const { tracer, recorded } = createRecorder();
+  const result = createPointRunner(catalog(), undefined, tracer)(spec);
+  const { events, history } = recorded();
+  if (!result.ok || !history) return { result, violations: [], nMessages: 0 };
+  const network = auditedNetwork(history);
+  const messages = events.flatMap((event) => messageOf(event, network, history.changes.length > 0) ?? []);
+  const uses = [...blockingUses(events), ...(usesIn?.(events) ?? [])];
+  const violations = [...violationsOfPhysics({ messages, uses, bytesSent: result.metrics.bytesSent ?? 0 })];
+  const usual = createPointRunner(catalog())(spec);
+  for (const name of TIME_METRICS) {
+    const [found, expected] = [usual.ok ? usual.metrics[name] : undefined, result.metrics[name]].map(Number);
+    if (!(Math.abs(found - expected) <= 1e-8 * expected + 1e-11))
+      violations.push(`fast paths give ${name} ${found}, not ${expected}`);
+  }
+  const [found, expected] = [usual, result].map((one) => (one.ok && one.kept?.busiestLink?.utilization) || 0);
+  if (Math.abs(found - expected) > 1e-5 || found > 1) violations.push(`the busiest link has ${found} or ${expected}`);
+  return { result, violations, nMessages: messages.length };
+}
+
+function createRecorder() {
+  const events: RunEvent[] = [];
+  let history: NetworkHistory | undefined;
+  let locate: (() => number | undefined) | undefined;
+  let [step, delay, nRuns] = [0, 0, 0];
+  // A run that diverges is repeated to find the cause.
+  const add = (event: Happening) => nRuns === 1 && events.push({ ...event, step, delay, statement: locate?.() });
+  const tracer: TrainingTracer = {
+    start: () => nRuns++,
+    locate(statementNow) {
+      locate = statementNow;
+    },
+    endStep(_, total) {
+      step++;
+      delay = total;
+    },
+    add: (worker, activity, at, end, name) =>
+      activity === 'computing' && !name && end > at && add({ kind: 'gradient', worker, at }),
+    cut: (worker, at) => add({ kind: 'stop', worker, at }),
+    onMessage: (flight, role, isBlocking) => add({ kind: 'message', flight, role, isBlocking }),
+    onReduction: (reduction, isBlocking) => add({ kind: 'reduction', reduction, isBlocking }),
+    onLinkUsage(_, ofRun) {
+      history = ofRun;
+    },
+  };
+  return { tracer, recorded: () => ({ events, history }) };
+}
+
+/** The name of a message or a collective, and its arrival in s. */
+export function arrivalIn(event: RunEvent & { kind: 'message' | 'reduction' }): Use['message'] {
+  const { start, duration } = event.kind === 'message' ? event.flight : event.reduction;
+  const what =
+    event.kind === 'message' ? `${event.role} ${event.flight.path.from} → ${event.flight.path.to}` : 'collective';
+  return { name: `the ${what} of step ${event.step}`, arrived: secondsOf(start + duration) };
+}
+
+/** On a network that never changes, checkpoints and repeated work are cut out of the time. */
+function messageOf(event: RunEvent, network: AuditedNetwork, isChanging: boolean): AuditedMessage | undefined {
+  if (event.kind !== 'message' && event.kind !== 'reduction') return undefined;
+  const delay = isChanging ? event.delay : 0;
+  const timeOf = (ticks: number): number => secondsOf(ticks + delay);
+  const { start, duration, bytes } = event.kind === 'message' ? event.flight : event.reduction;
+  const { pieces } = event.kind === 'message' ? event.flight.booking : event.reduction;
+  const carried = new Map<AuditedLink, number>();
+  const add = (link: AuditedLink | undefined, part: number) =>
+    link && carried.set(link, (carried.get(link) ?? 0) + part);
+  const senders = event.kind === 'message' ? [event.flight.path.from] : event.reduction.senders;
+  const receivers = event.kind === 'message' ? [event.flight.path.to] : senders;
+  for (const { from, to, load, amount } of pieces) {
+    for (const [i, id] of load.links.entries()) {
+      const link = network.linkOf(id);
+      if (!link) continue;
+      const speed = link.meanBandwidth(timeOf(from), timeOf(to));
+      const part = amount * (event.kind === 'message' ? (load as Route).hops[i].share : load.busy[i] * speed);
+      add(link, part);
+      // The cable between a server and the worker beside it has the id of a link to a neighbour.
+      const isBeside = event.kind === 'message' && senders[0] === receivers[0];
+      for (const port of speed > 0 && !isBeside ? link.interfacesOf(senders, receivers) : []) add(port, part / speed);
+    }
+  }
+  const hasEnds = event.kind === 'message' && !event.flight.isCancelled && duration < Infinity;
+  return {
+    name: arrivalIn(event).name,
+    sent: timeOf(start),
+    arrived: timeOf(start + duration),
+    bytes,
+    carried,
+    epoch: delay,
+    ...(hasEnds && senders[0] !== receivers[0] && { ends: [`${senders[0]}`, `${receivers[0]}`] }),
+  };
+}
+
+/**
+ * The next gradient of a worker uses its blocking messages, unless a deadline has stopped it in between. The reply of a
+ * synchronous server uses the uploads that it has not cancelled.
+ */
+function blockingUses(events: readonly RunEvent[]): readonly Use[] {
+  const uses: Use[] = [];
+  const awaited = new Map<number, Use['message']>();
+  const uploaded = new Map<number, Use['message']>();
+  function keepLatest(map: typeof awaited, worker: number, message: Use['message']): void {
+    if (message.arrived > (map.get(worker)?.arrived ?? 0)) map.set(worker, message);
+  }
+  function use(map: typeof awaited, worker: number, ticks: number): void {
+    const message = map.get(worker);
+    if (message) uses.push({ worker, at: secondsOf(ticks), message });
+    map.delete(worker);
+  }
+  for (const event of events) {
+    if (event.kind === 'reduction') {
+      if (event.isBlocking) for (const worker of event.reduction.senders) keepLatest(awaited, worker, arrivalIn(event));
+    } else if (event.kind === 'message') {
+      const { path, start, isCancelled } = event.flight;
+      if (event.role === 'reply') use(uploaded, path.from, start);
+      if (isCancelled) continue;
+      if (event.role === 'upload') keepLatest(uploaded, path.to, arrivalIn(event));
+      if (event.isBlocking) keepLatest(awaited, path.to, arrivalIn(event));
+    } else if (event.kind === 'stop') awaited.delete(event.worker);
+    else use(awaited, event.worker, event.at);
+  }
+  return uses;
+}
