@@ -10,6 +10,7 @@ of the ranks, and results that Syncline compares with the simulation. See `--hel
 from __future__ import annotations
 
 import argparse
+import ast
 import contextlib
 import importlib.util
 import math
@@ -111,6 +112,33 @@ def read_checkpoint(file: Path, ranks: int, device: torch.device) -> dict[str, A
     return saved
 
 
+def settings_of(args: argparse.Namespace) -> dict[str, Any]:
+    """What a continued run must share with its checkpoint. Comments and the support code may differ."""
+    source = (HERE / METHOD).read_text(encoding="utf-8").split("\n# Support code")[0]
+    functions = [node for node in ast.parse(source).body if isinstance(node, ast.FunctionDef)]
+    statements = [line for one in functions for line in one.body[ast.get_docstring(one) is not None :]]
+    return {
+        "method": "\n".join(map(ast.unparse, statements)),
+        "--model": Path(args.model).name,
+        "--batch": args.batch,
+        "--seed": args.seed,
+        "--replay": args.replay,
+        "arguments of the model": ARGUMENTS,
+        "accumulation": ACCUMULATION,
+        "split": SPLIT,
+    }
+
+
+def refuse_other_run(saved: dict[str, Any], settings: dict[str, Any], optimizer: Any, folder: str) -> None:
+    """Checkpoints of Syncline 0.5 and earlier only know their learning rate."""
+    before = {**saved.get("settings", {}), "learning rate": saved["optimizer"]["param_groups"][0].get("lr")}
+    now = {**settings, "learning rate": optimizer.param_groups[0].get("lr")}
+    for name, value in before.items():
+        if value != now[name]:
+            found = "another method or other arguments" if name == "method" else f"{name} {value}, not {now[name]}"
+            sys.exit(f"cannot resume from {folder}: that run has {found}; name another folder in `--checkpoint`")
+
+
 def save(value: Any, file: Path, on_all_ranks: bool = False) -> None:
     file.parent.mkdir(parents=True, exist_ok=True)
     torch.save(value, file.with_suffix(".tmp"))
@@ -201,7 +229,9 @@ def train(args: argparse.Namespace, device: torch.device) -> None:
     file = args.checkpoint and Path(args.checkpoint, f"rank{rank}.pt")
     saved: dict[str, Any] = read_checkpoint(file, ranks, device) if file else {"step": 0}
     start = saved["step"]
+    settings = settings_of(args)
     if start > 0:
+        refuse_other_run(saved, settings, optimizer, args.checkpoint)
         model.load_state_dict(saved.pop("model"))
         optimizer.load_state_dict(saved.pop("optimizer"))
         optimizer._releaseLoaded()  # the evaluation below replaces the weights on purpose
@@ -218,7 +248,13 @@ def train(args: argparse.Namespace, device: torch.device) -> None:
                 print(f"step {step}: loss {float(value):.4g}", flush=True)
             if file:
                 log.gather_times()
-                progress = {"step": step, "ranks": ranks, "batches": batches.count, "log": log.state}
+                progress = {
+                    "step": step,
+                    "ranks": ranks,
+                    "batches": batches.count,
+                    "log": log.state,
+                    "settings": settings,
+                }
                 save({"model": model.state_dict(), "optimizer": optimizer.state_dict(), **progress}, file, True)
     if rank == 0:
         print(log.summary(), f"written: {args.weights}", f"written: {args.results}", sep="\n")

@@ -23,6 +23,7 @@ from .checkpoint import (
 from .kinds import Setup
 from .layout import mapTensors, upload
 from .param_groups import GROUP_OPTIONS, GroupOptions
+from .published_state import PublishedState
 from .ranks import Ranks
 from .weights import Weights
 from .worker import Worker
@@ -70,9 +71,10 @@ class MethodOptimizer(torch.optim.Optimizer):
         weights = Weights([p for p in params if p.requires_grad and p.numel()])
         ranks = Ranks(process_group, weights.x.device)
         self.worker: Worker = self.workerClass(settings, weights, ranks, module, local_samples)
+        self._published = PublishedState(self.worker)
         self._consolidated: dict[str, Any] = {}
         self._register(params + ([*module.parameters(), *module.buffers()] if module is not None else []))
-        self._publishState()
+        self._published.publish(self.state)
         warnings.filterwarnings("ignore", "GradScaler is going to stop passing itself", FutureWarning)
 
     def parameters(self) -> list[Tensor]:
@@ -105,7 +107,8 @@ class MethodOptimizer(torch.optim.Optimizer):
         """Runs one step. With a closure, it returns this rank's first loss of the step.
 
         `step()` uses the gradients of the last `backward()`.
-        `step(closure)` calls `closure()`, which computes the loss, calls `backward()` and returns the loss.
+        `step(closure)` calls `closure()`, which computes the loss, calls `backward()` and returns the loss. Its
+        gradients add to those computed since the last step.
         `step(loss_of, batches)` calls `loss_of(next(batches))`, which only returns the loss.
         """
         if batches is not None and not isinstance(batches, Iterator):
@@ -124,18 +127,16 @@ class MethodOptimizer(torch.optim.Optimizer):
     def _run(self, closure: Callable[..., Tensor] | None, batches: Iterator[Any] | None) -> Tensor | None:
         worker = self.worker
         self._releaseLoaded()
-        worker.include(self.parameters())
-        self._options.apply(self.param_groups, worker)
-        if not self.state:  # the user has cleared it
-            worker.state = worker.stateClass(worker)
-        self.state.clear()
+        self._published.withdraw(self.state)
         self._consolidated = {}
         isAutocast = closure is None and torch._C._is_any_autocast_enabled()
         try:
+            worker.include(self.parameters())
+            self._options.apply(self.param_groups, worker)
             with torch.autocast(worker.x.device.type, enabled=False) if isAutocast else contextlib.nullcontext():
                 return worker.run(closure, batches)
         finally:
-            self._publishState()
+            self._published.publish(self.state)
 
     @property
     def _step_supports_amp_scaling(self) -> bool:
@@ -156,16 +157,9 @@ class MethodOptimizer(torch.optim.Optimizer):
                 p.grad.div_(self.grad_scale)
         return self.worker.tensor(self.found_inf)
 
-    def _publishState(self) -> None:
-        """Shows each parameter's part of the state vectors in `self.state`, as views."""
-        worker = self.worker
-        entries = [{"step": worker.state.step} for _ in worker.layers]
-        for path, site in worker.state._modelSites():
-            for name, value in vars(site).items():
-                if isinstance(value, Tensor) and value.shape == worker.x.shape:
-                    for entry, view in zip(entries, worker.weights.split(value)):
-                        entry[path + name] = view
-        self.state.update(zip(worker.weights.params, entries))
+    def _applyStateEdits(self) -> None:
+        self._published.withdraw(self.state)
+        self._published.publish(self.state)
 
     def _releaseLoaded(self) -> None:
         if self.worker.loaded:
@@ -175,6 +169,7 @@ class MethodOptimizer(torch.optim.Optimizer):
     def consolidate_state_dict(self, to: int = 0) -> None:
         """Call it on all ranks. Until the next step, `state_dict()` of rank `to` then serves all of them."""
         worker = self.worker
+        self._applyStateEdits()
         if not worker.isReplicated:
             own = mapTensors(saveWorker(worker, self.parameters()), Tensor.cpu)
             self._consolidated = dict(worker.ranks.gatherObjects((checkpointKey(worker), own), to))
@@ -185,6 +180,7 @@ class MethodOptimizer(torch.optim.Optimizer):
         refuseSharding(params)
         if self.worker.loaded:
             self.worker.loaded.release()
+        self._applyStateEdits()
         byRank = {**self._consolidated, checkpointKey(self.worker): saveWorker(self.worker, params)}
         return {**super().state_dict(), "state": packStates(self.worker, params, byRank)}
 
@@ -210,9 +206,10 @@ class MethodOptimizer(torch.optim.Optimizer):
             groups[0]["params"] = list(range(len(self.parameters())))
         self._releaseLoaded()
         self._consolidated = {}
+        self.state.clear()
         try:
             super().load_state_dict({"state": {}, "param_groups": groups})
             loadWorker(worker, self.parameters(), saved)
         finally:
-            self._publishState()
+            self._published.publish(self.state)
         worker.afterLoading(isConsolidated(state_dict))

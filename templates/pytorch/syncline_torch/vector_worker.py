@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import warnings
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
@@ -26,7 +27,9 @@ class VectorWorker(Worker):
 
     def run(self, closure: Callable[..., Any] | None, batches: Iterator[Any] | None) -> Tensor | None:
         self._batch: Batch | None = None
+        self._accumulated: dict[Tensor, Tensor] = {}
         loss = super().run(closure, batches)
+        self._accumulated = {}
         self._batch = None
         return loss
 
@@ -40,6 +43,8 @@ class VectorWorker(Worker):
         if self._batch is None or (fresh and not self._batch.isUnused):
             self._batch = Batch(self._batches, self.x.device)
         batch, isAtStart = self._batch, point is self.x and self.x._version == self._version
+        if self._batches is None:
+            self._restoreAccumulated(isAtStart)
         batch.restoreRandomState()
         buffers = list(self.model.buffers()) if self.model and (batch.isCounted or not backward) else []
         with unchanged(buffers + ([] if point is self.x else [self.x])):
@@ -49,6 +54,18 @@ class VectorWorker(Worker):
         batch.isUnused, batch.isCounted = False, batch.isCounted or backward
         batch.lossAtStart = loss if isAtStart else batch.lossAtStart
         return loss
+
+    def _restoreAccumulated(self, isAtStart: bool) -> None:
+        """Gradients from before `step(closure)` count for each evaluation at the weights that they were computed at."""
+        params = self.weights.params
+        isFirst = self._firstLoss is None
+        if isFirst:
+            self._accumulated = {p: p.grad.clone() for p in params if p.grad is not None}
+        if self._accumulated and not isAtStart:
+            message = "this method evaluates the closure at other weights, without the gradients from before `step()`"
+            warnings.warn(f"{message}; accumulate all micro-batches inside the closure", stacklevel=1)
+        for p in [] if isFirst and isAtStart else params:
+            p.grad = self._accumulated[p].clone() if isAtStart and p in self._accumulated else None
 
     def measureLoss(self) -> None:
         """Sets `loss` to the mean loss of the ranks' batches, before the step."""

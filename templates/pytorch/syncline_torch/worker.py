@@ -15,6 +15,7 @@ from .layout import Layer, require, upload
 from .param_groups import PerLayer
 from .ranks import Ranks
 from .state import State
+from .used_gradients import UsedGradients
 from .weights import Weights
 from .wrappers import DdpWatcher
 
@@ -41,6 +42,7 @@ class Worker:
         self.ddp: DdpWatcher = DdpWatcher(ranks, self.isSynchronous)
         self.loaded: Any = None  # `LoadedWeights`, until the step after a checkpoint was loaded
         self.layer: int | None = None  # in `eachLayer`, the index of the model's layer
+        self._used = UsedGradients()
         self._samples = localSamples
         self.use(weights)
         self.state: State = self.stateClass(self)
@@ -53,7 +55,7 @@ class Worker:
 
     def watch(self, params: list[Tensor]) -> None:
         """Receives all parameters of the optimizer, also frozen ones."""
-        self.ddp.params = params
+        self.ddp.watch(params)
 
     def forgetGradients(self) -> None:
         """Called when the gradients were used or discarded."""
@@ -79,7 +81,10 @@ class Worker:
         self._batches = batches
         self._version = self.x._version
         self._firstLoss: Tensor | None = None
+        for p in self.weights.params if closure else []:
+            self._used.drop(p)
         self._update()
+        self._used.afterStep(self.weights.params, hasClosure=closure is not None and batches is None)
         self.weights.write()
         self._closure = self._batches = None
         return self._firstLoss
@@ -101,7 +106,7 @@ class Worker:
         """The loss at `x`. `batch` is empty for a closure without arguments."""
         assert self._closure is not None
         self.weights.write()
-        for p in self.weights.params:
+        for p in self.weights.params if batch else []:
             p.grad = None
         with torch.set_grad_enabled(backward or not batch):
             loss = self._closure(*batch)

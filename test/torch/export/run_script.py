@@ -6,6 +6,8 @@ import functools
 import importlib
 import os
 import sys
+from pathlib import Path
+from unittest import mock
 
 import torch
 from launch import launch
@@ -22,6 +24,14 @@ def train(name: str, *arguments: str) -> None:
 def replay_with_interruption(name: str) -> None:
     for steps in (["--steps", "3"], []):
         train(name, "--replay", "--checkpoint", f"saved-{name}", "--points", "2", *steps)
+    resume = ["--replay", "--checkpoint", f"saved-{name}"]
+    raises(SystemExit, "learning rate 0.05, not 0.2", train, name, *resume, "--lr", "0.2")
+    raises(SystemExit, "--batch 4, not 5", train, name, *resume, "--batch", "5")
+    script = importlib.import_module(name)
+    other = Path(f"other{torch.distributed.get_rank()}.py")
+    other.write_text(Path(script.METHOD).read_text().replace("period=4", "period=2"))
+    with mock.patch.object(script, "METHOD", other.name):
+        raises(SystemExit, "another method", train, name, *resume)
 
 
 def on_device() -> None:

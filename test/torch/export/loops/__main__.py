@@ -11,6 +11,6 @@ for expected in ("this rank", "the next step will fail", "the method communicate
     warnings.filterwarnings("ignore", expected)
 errors = {}
 # The mock device comes last, because PyTorch treats it as the machine's accelerator once it is imported.
-for name in ("parameters", "backward_passes", "checkpoints", "on_device"):
+for name in ("parameters", "backward_passes", "checkpoints", "other_code", "on_device"):
     errors.update(run_tests(2, vars(importlib.import_module(name))))
 Path("errors.json").write_text(json.dumps(errors))
