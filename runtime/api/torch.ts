@@ -22,6 +22,8 @@ export interface TorchModel {
   /** The names that `model()` and `data()` take; `**` stands for any name. */
   readonly arguments?: readonly string[];
   readonly warnings?: readonly (readonly [message: string, hint: string])[];
+  /** What only diagnostics read. It is no part of the id of a point, so that a new warning invalidates no checkpoint. */
+  readonly advice?: Pick<TorchModel, 'warnings'> & { readonly integerArguments?: readonly string[] };
   /** Absent if the samples have no labels. `nClasses` is `null` for real numbers. */
   readonly labels?: { readonly nClasses: number | null; readonly perSample: number };
   /** The keys that the file's function `metrics` returns. */
@@ -43,16 +45,17 @@ export const TORCH_MARK = '\0torch ';
 const DETAILS = '\0details ';
 
 /** The value of a parameter that `isTorch`. */
-export const torchValue = (model: TorchModel, uri: string): string =>
-  `${TORCH_MARK}${JSON.stringify(model)}${DETAILS}${uri}`;
+export const torchValue = ({ advice, ...model }: TorchModel, uri: string): string =>
+  `${TORCH_MARK}${JSON.stringify(model)}${advice ? DETAILS + JSON.stringify({ advice }) : ''}${DETAILS}${uri}`;
 
 export const isTorchValue = (value: unknown): value is string =>
   typeof value === 'string' && value.startsWith(TORCH_MARK);
 
 export function torchFileIn(value: string): TorchFile {
   if (!isTorchValue(value)) throw new Error('expected a PyTorch model that has been checked, found a plain text');
-  const [model, uri] = value.slice(TORCH_MARK.length).split(DETAILS);
-  return { ...(JSON.parse(model) as TorchModel), uri };
+  const [model, ...details] = value.slice(TORCH_MARK.length).split(DETAILS);
+  const uri = details.pop();
+  return { ...JSON.parse(model), ...JSON.parse(details[0] ?? '{}'), uri };
 }
 
 /** The first PyTorch model that a plan, or a part of one, names. */

@@ -11,8 +11,9 @@ import { exprOfValue } from '../../../runtime/base/expr/expr-of-value.ts';
 import { namesIn } from '../../../runtime/base/expr/walk.ts';
 import * as ast from '../../generated/ast.ts';
 import { type Context, constantOf, sourceText } from '../context.ts';
-import { expectedOfAxis, STEP_COUNT, STEP_LIMIT } from '../expectation.ts';
-import { replaceBy, simpleError } from '../issues.ts';
+import { descriptorOfCall, expectedOfAxis, STEP_COUNT, STEP_LIMIT } from '../expectation.ts';
+import { replaceBy, simpleError, warning } from '../issues.ts';
+import { modelsOfCall } from '../operations/model-metrics.ts';
 import { literal } from '../values/elaborate-expression.ts';
 
 type Between = Extract<Searched, { form: 'between' }>;
@@ -49,7 +50,27 @@ export function elaborateBetween(
   if (whole && !(Number.isInteger(from) && Number.isInteger(to))) {
     return wrong(`\`${axis.name}\` is an integer, so the bounds of its range must be integers`);
   }
+  const integer = !whole && /^[\d_]+$/.test(start + stop) ? integerArgumentOf(axis, context) : undefined;
+  if (integer) {
+    const meant = `${start} ${range.operator} ${stop} by 1`;
+    const message = `this search tries real numbers, but the default of \`${integer}\` in Python is an integer`;
+    const hint = `write \`${meant}\` for integers, or \`${start}.0\` if real numbers are meant`;
+    context.report({ ...warning('python/data', message, hint), fixes: [replaceBy(meant)], spot: { node: range } });
+  }
   return { form: 'between', from, to, log, whole };
+}
+
+/** The name of an argument of a PyTorch model that takes the axis, and has an integer as its default. */
+function integerArgumentOf(axis: ast.Axis, { catalog }: Context): string | undefined {
+  return AstUtils.streamAllContents(axis.$container.$container)
+    .filter(ast.isArgument)
+    .filter(({ value }) => ast.isNameReference(value) && value.target?.ref === axis)
+    .find(
+      ({ $container: call, name = '' }) =>
+        ast.isCall(call) &&
+        descriptorOfCall(call, catalog)?.otherArguments !== undefined &&
+        modelsOfCall(call).some(({ advice }) => advice?.integerArguments?.includes(name)),
+    )?.name;
 }
 
 /** Share of a range that `..<` leaves out before its end. */

@@ -2,7 +2,7 @@
 import { AstUtils } from 'langium';
 import type { AnyDescriptor } from '../../../runtime/api/descriptor.ts';
 import type { MetricInfo } from '../../../runtime/api/run.ts';
-import { isTorchValue, metricsOfModel, torchFileIn } from '../../../runtime/api/torch.ts';
+import { isTorchValue, metricsOfModel, type TorchModel, torchFileIn } from '../../../runtime/api/torch.ts';
 import { type FileTexts, fileTextsOf } from '../../data-files.ts';
 import * as ast from '../../generated/ast.ts';
 import { uriFrom } from '../names/imported-uri.ts';
@@ -11,6 +11,12 @@ export const takesModel = ({ params }: AnyDescriptor): boolean => Object.values(
 
 /** `undefined` while Python has not described the model of this call, or if it cannot. */
 export function metricsOfCall(call: ast.Call): readonly MetricInfo[] | undefined {
+  const models = modelsOfCall(call);
+  return models.length > 0 ? models.flatMap(metricsOfModel) : undefined;
+}
+
+/** The models that Python has described for this call. */
+export function modelsOfCall(call: ast.Call): readonly TorchModel[] {
   const texts: FileTexts = fileTextsOf(AstUtils.getDocument(call)) ?? new Map();
   const named = AstUtils.streamAllContents(call)
     .filter(ast.isText)
@@ -18,6 +24,5 @@ export function metricsOfCall(call: ast.Call): readonly MetricInfo[] | undefined
     .map((node) => texts.get(String(uriFrom(node, node.value))))
     .toArray();
   // A path from an axis or a constant can be any model of the file.
-  const models = (named.length > 0 ? named : [...texts.values()]).filter(isTorchValue);
-  return models.length > 0 ? models.flatMap((value) => metricsOfModel(torchFileIn(value))) : undefined;
+  return (named.length > 0 ? named : [...texts.values()]).filter(isTorchValue).map(torchFileIn);
 }

@@ -32,7 +32,7 @@ export const referenceText = ({ hash, form, uri }: FileReference): string => `${
 /** The part of a value that decides the results. */
 export function withoutDetails(value: string): string {
   const hasDetails = value.startsWith(START) || value.startsWith('arrays [') || value.startsWith(TORCH_MARK);
-  const at = hasDetails ? value.lastIndexOf(DETAILS) : -1;
+  const at = hasDetails ? value.indexOf(DETAILS) : -1;
   return at < 0 ? value : value.slice(0, at);
 }
 

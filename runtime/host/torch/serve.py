@@ -114,6 +114,8 @@ class Server:
             print("Traceback (most recent call last):\n", *shown, *ending, sep="", end="", file=sys.stderr)
         if isinstance(error, MemoryError) or "out of memory" in message or "can't allocate memory" in message:
             details["hint"] = "use a smaller `batch` or a smaller model"
+        elif "does not require grad" in message:
+            details["hint"] = "if `loss` computes a gradient itself, decorate it with `@torch.enable_grad()`"
         elif isinstance(error, ModuleNotFoundError):
             details["hint"] = f"install it for `{sys.executable}`"
         # After an error in a kernel, CUDA refuses all further calls of this process.

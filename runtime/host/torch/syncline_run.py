@@ -13,7 +13,9 @@ import torch
 from syncline_data import Batches, UsageError, seed_all, to_device
 from syncline_device.checkpoint import save_atomically
 from syncline_loss import labels_in, with_labels
+from syncline_probe import set_training, training_modes
 from syncline_source import Source, trained_parameters
+from syncline_state import ModelState
 
 
 def finite_or_none(value: float) -> float | None:
@@ -21,7 +23,7 @@ def finite_or_none(value: float) -> float | None:
 
 
 class Run:
-    """The model of one training run. Each worker has its own buffers, such as the statistics of batch norm."""
+    """The model of one training run. Each worker has its own state, such as the statistics of batch norm."""
 
     def __init__(
         self,
@@ -45,8 +47,9 @@ class Run:
         self.batches = Batches(source.data.train, batch, accumulation, workers, parts)
         self.model = source.create_model(seed, device)
         self.parameters = list(trained_parameters(self.model).values())
-        self.initial = {name: buffer.clone() for name, buffer in self.model.named_buffers()}
-        # By worker: the buffers that differ from the initial ones, and the seed of the batch that changed them last.
+        self.modes = training_modes(self.model, source.module)
+        self.state = ModelState(self.model, lambda: source.create_model(seed, None))
+        # By worker: the state that differs from the initial one, and the seed of the batch that changed it last.
         self.buffers: dict[int, dict[str, Any]] = {}
         self.last_seeds: dict[int, int] = {}
         self.sizes = [p.numel() for p in self.parameters]
@@ -72,23 +75,14 @@ class Run:
             for parameter, view in zip(self.parameters, self.views):
                 # Some accelerators have no float64.
                 parameter.copy_(view if self.device == "cpu" else view.to(parameter.dtype))
-            for name, buffer in self.model.named_buffers():
-                kept = buffers.get(name, self.initial.get(name))
-                if kept is not None and kept.shape == buffer.shape:
-                    buffer.copy_(kept)
+            self.state.load(buffers)
 
     def mean_buffers(self) -> dict[str, Any]:
         """Over the workers that have computed a gradient, weighted by their samples. Counters come from the first."""
         parts = self.batches.parts
         counts = [len(parts[worker]) if parts else 1 for worker in sorted(self.buffers)]
         weights = [count * len(counts) / sum(counts) for count in counts]
-        means = {}
-        for name, initial in self.initial.items():
-            if any(name in own for own in self.buffers.values()):
-                values = [self.buffers[worker].get(name, initial) for worker in sorted(self.buffers)]
-                weighted = [weight * value for weight, value in zip(weights, values)]
-                means[name] = torch.stack(weighted).mean(0) if initial.is_floating_point() else values[0]
-        return means
+        return self.state.mean([self.buffers[worker] for worker in sorted(self.buffers)], weights)
 
     def draw(self, worker: int, seed: int, labels: Sequence[float] | None = None) -> list[tuple[Any, int]]:
         batches = self.batches.draw(worker, seed, self.device)
@@ -127,7 +121,7 @@ class Run:
     def gradient(self, worker: int, seed: int, labels: Sequence[float] | None = None) -> float:
         self.load(self.buffers.get(worker, {}))
         batches = self.draw(worker, seed, labels)
-        self.model.train().zero_grad(set_to_none=True)
+        set_training(self.model, self.modes).zero_grad(set_to_none=True)
         begin = self.now()
         if len(batches) == 1:
             self.backward(self.source.loss(self.model, batches[0][0]))
@@ -138,18 +132,14 @@ class Run:
         # A second gradient on the same batch does not count it twice.
         if self.last_seeds.get(worker) != seed:
             self.last_seeds[worker] = seed
-            self.buffers[worker] = {
-                name: buffer.detach().clone()
-                for name, buffer in self.model.named_buffers()
-                if name in self.initial and buffer.shape == self.initial[name].shape
-                if not torch.equal(buffer, self.initial[name])
-            }
+            self.buffers[worker] = self.state.capture()
         return seconds
 
     def loss(self, worker: int, seed: int) -> float | None:
         self.load(self.buffers.get(worker, {}))
+        set_training(self.model, self.modes)
         with torch.no_grad():
-            return finite_or_none(self.source.loss.accumulate(self.model.train(), self.draw(worker, seed)))
+            return finite_or_none(self.source.loss.accumulate(self.model, self.draw(worker, seed)))
 
     def fixed_batches(self, is_test: bool, chosen: Sequence[int] | None, worker: int | None) -> Iterator[Any]:
         self.load(self.mean_buffers() if worker is None else self.buffers.get(worker, {}))

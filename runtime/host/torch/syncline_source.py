@@ -17,6 +17,8 @@ from typing import Any
 import torch
 from syncline_data import Data, UsageError, argument_names, arguments_for, seed_all, tensors_in, to_device
 from syncline_loss import Loss, labels_in, scores_in
+from syncline_probe import check_modes, check_shared_state, set_training
+from syncline_state import is_plain
 
 # The number of samples whose labels tell classes from real numbers.
 PROBED_LABELS = 64
@@ -24,6 +26,8 @@ PROBED_LABELS = 64
 PROBED_SAMPLES = 5
 # The number of elements of each tensor by which an interrupted run recognizes its data and initial weights.
 COMPARED_ELEMENTS = 16
+# The factor by which the weights grow for a forward pass in training mode.
+PROBED_SCALE = 16
 HERE = os.path.dirname(os.path.abspath(__file__))
 
 
@@ -137,8 +141,10 @@ class Source:
         if not isinstance(model, torch.nn.Module):
             raise UsageError(f"`model()` returned a `{type(model).__name__}`", "return a `torch.nn.Module`", "model")
         if any(map(torch.nn.parameter.is_lazy, model.parameters())):
+            modes = {module: module.training for module in model.modules()}
             with torch.no_grad():
                 self.loss(model.eval(), self.example(model, 1))
+            set_training(model, modes)
         return model.to(device) if device else model
 
     def all_labels(self, is_test: bool) -> list[float]:
@@ -174,8 +180,9 @@ class Source:
         return {"labels": {"nClasses": n_classes, "perSample": per_sample}}
 
     def describe(self) -> dict[str, Any]:
-        model = self.create_model(0, None).eval()
-        parameters = trained_parameters(model)
+        model = self.create_model(0, None)
+        mode_warnings = check_modes(model, self.module)
+        parameters = trained_parameters(model.eval())
         if not parameters or any(p.is_complex() for p in parameters.values()):
             found = "complex parameters" if parameters else "no parameter that requires a gradient"
             raise UsageError(f"the model has {found}", "Syncline trains real parameters", "model")
@@ -208,7 +215,13 @@ class Source:
         }
         width = vector_type(parameters.values()).itemsize
         implied_width = 8 if described["parameterBytes"] == 8 * sum(p.numel() for p in parameters.values()) else 4
+        identity = identity_of(digest.hexdigest(), filter(is_plain, [*tensors_in(samples), *model.parameters()]))
+        advice = {
+            "warnings": [one for one in [*mode_warnings, *self.check_training(model)] if one not in warnings],
+            "integerArguments": integer_arguments(self.module),
+        }
         optional = {
+            "advice": any(advice.values()) and advice,
             "bytesPerWeight": width != implied_width and width,
             "arguments": sorted({*argument_names(self.module.model), *argument_names(self.module.data)}),
             "isStream": data.train.is_stream,
@@ -220,8 +233,23 @@ class Source:
         return {
             "model": {**described, **{key: value for key, value in optional.items() if value}},
             "sources": sources,
-            "identity": identity_of(digest.hexdigest(), filter(is_plain, [*tensors_in(samples), *model.parameters()])),
+            "identity": identity,
         }
+
+    def check_training(self, model: Any) -> list[tuple[str, str]]:
+        """The weights are enlarged for this, because a constraint often has no effect on the initial ones."""
+        parameters = trained_parameters(model)
+        batch = self.example(model, 2)
+        # `model()` may return the same module, or the same tensors, again.
+        originals = [(tensor, tensor.data) for tensor in [*parameters.values(), *model.buffers()] if is_plain(tensor)]
+        for tensor, data in originals:
+            tensor.data = data * PROBED_SCALE if tensor.requires_grad else data.clone()
+        norms = norms_of(parameters)
+        shared = check_shared_state(model, self.module, lambda: self.loss(model.train(), batch))
+        constrained = check_unchanged(parameters, norms)
+        for tensor, data in originals:
+            tensor.data = data
+        return [*shared, *constrained]
 
     def probe(self, model: Any) -> tuple[Any, int, int]:
         """The output, the multiplications and the bytes of the activations of one sample."""
@@ -288,11 +316,13 @@ def identity_of(code: str, tensors: Iterable[torch.Tensor]) -> str:
     return hashlib.sha256(json.dumps([code, samples], default=str).encode()).hexdigest()
 
 
-def is_plain(tensor: torch.Tensor) -> bool:
-    """Whether the elements of a tensor can be read without converting it."""
-    if type(tensor) not in (torch.Tensor, torch.nn.Parameter):
-        return False
-    return tensor.layout == torch.strided and not (tensor.is_nested or tensor.is_quantized or tensor.is_meta)
+def integer_arguments(module: Any) -> list[str]:
+    """The arguments of `model()` and `data()` with an integer as their default, unless they are annotated as floats."""
+    arguments = [
+        *inspect.signature(module.model).parameters.values(),
+        *inspect.signature(module.data).parameters.values(),
+    ]
+    return [one.name for one in arguments if type(one.default) is int and one.annotation not in (float, "float")]
 
 
 def norms_of(parameters: Mapping[str, Any]) -> dict[str, float]:

@@ -88,10 +88,16 @@ class DeviceModel(Run):
         return identity_of(code, [*tensors_in(source.example(self.model, COMPARED)), *self.model.parameters()])
 
     def state_dict(self) -> dict[str, Any]:
-        return {"buffers": self.buffers, "last_seeds": self.last_seeds, "draws": self.batches.history}
+        return {
+            "buffers": self.buffers,
+            "last_seeds": self.last_seeds,
+            "draws": self.batches.history,
+            "buffer_names": sorted(self.state.buffer_names),
+        }
 
     def load_state_dict(self, state: dict[str, Any]) -> None:
         self.buffers = self.on_device(state["buffers"])
+        self.state.buffer_names.update(state.get("buffer_names", []))
         self.last_seeds = state["last_seeds"]
         for worker, seed in state["draws"]:
             self.batches.draw(worker, seed, self.device)

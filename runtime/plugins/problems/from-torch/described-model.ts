@@ -67,7 +67,7 @@ const warning = (message: string, hint: string): Finding => ({
 
 export function checkSampling(model: DescribedModel, batch: number, split: string): readonly Finding[] {
   const { warnings = [], isStream, clientSizes, labels } = model;
-  const found = warnings.map(([message, hint]) => warning(message, hint));
+  const found = [...warnings, ...(model.advice?.warnings ?? [])].map(([message, hint]) => warning(message, hint));
   if (clientSizes && split === 'shared')
     found.push(warning('all workers draw from the samples of all clients', 'add `split: byClient`'));
   // Other arguments may give other data, so the run decides.

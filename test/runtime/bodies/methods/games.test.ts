@@ -85,7 +85,7 @@ describe('a game with a body', () => {
   });
 
   it('has completion and hover', async () => {
-    assert.deepEqual(await labels('problem p {\n  state v = zeros(2) |\n}'), ['maximizes']);
+    assert.deepEqual(await labels('problem p {\n  state v = zeros(2) |\n}'), ['maximizes', 'div', 'mod', 'xor']);
     assert.ok(!(await labels('optimizer m {\n  state v = zeros(2) |\n}')).includes('maximizes'));
     assert.match(await hover(GAME.replace('maximizes', 'maxi|mizes')), /min-max game/);
     assert.match(await hover(GAME.replace('dot(v, v)', 'dot(|v, v)')), /Maximizes `loss`/);

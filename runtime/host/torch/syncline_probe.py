@@ -1,0 +1,94 @@
+"""Runs one forward pass in training mode, to warn of behavior that a simulated run cannot follow."""
+
+from __future__ import annotations
+
+import contextlib
+import io
+import random
+import types
+from collections.abc import Callable, Mapping
+from typing import Any
+
+import torch
+from syncline_state import MAX_ITEMS, SCALARS, attributes_of, is_plain, is_separable
+from torch import nn
+
+# Larger tensors and arrays are taken for data.
+MAX_ELEMENTS = 1_000_000
+
+
+def training_modes(model: nn.Module, user: Any) -> dict[nn.Module, bool]:
+    """The mode of each layer during a gradient. `model` is as `model()` has returned it."""
+    return {module: module.training for module in model.modules()} if getattr(user, "keep_modes", None) is True else {}
+
+
+def set_training(model: nn.Module, modes: Mapping[nn.Module, bool]) -> nn.Module:
+    model.train()
+    for module, is_training in modes.items():
+        module.training = is_training
+    return model
+
+
+def check_modes(model: nn.Module, user: Any) -> list[tuple[str, str]]:
+    """A model that is wholly in `eval` mode, as after `from_pretrained`, is meant to be switched."""
+    if not model.training or isinstance(getattr(user, "keep_modes", None), bool):
+        return []
+    evaluating = {name: module for name, module in model.named_modules() if not module.training}
+    model.train()
+    switched = [name for name, module in evaluating.items() if module.training]
+    hint = "write `keep_modes = True` in the Python file to keep the modes, or `keep_modes = False` to confirm this"
+    return [(f"`{name}` is in `eval` mode, and Syncline switches it to training", hint) for name in switched[:1]]
+
+
+def check_shared_state(model: nn.Module, user: Any, forward: Callable[[], Any]) -> list[tuple[str, str]]:
+    """Warns if the forward pass changes something of which workers cannot have their own copies."""
+
+    def summaries() -> dict[str, Any]:
+        attributes = attributes_of(dict(model.named_modules()))
+        inseparable = {name: value for name, value in attributes if not is_separable(value)}
+        variables = {name: value for name, value in vars(user).items() if not name.startswith("__")}
+        return {name: summary_of(value, user.__name__) for name, value in {**variables, **inseparable}.items()}
+
+    scalars = {name: value for name, value in vars(user).items() if type(value) in (int, float)}
+    before = summaries()
+    # The loss may need a GPU or a larger batch. If it is wrong, the runs report that.
+    with contextlib.suppress(Exception), contextlib.redirect_stdout(io.StringIO()), torch.no_grad():
+        forward()
+    changed = [name for name, summary in summaries().items() if before.get(name, summary) != summary]
+    vars(user).update(scalars)
+    hint = "keep it in the model, as a buffer or as an attribute with numbers or tensors"
+    return [
+        (f"the forward pass changes `{name}`, which all workers share and no checkpoint has", hint)
+        for name in changed[:1]
+    ]
+
+
+def summary_of(value: Any, user_module: str, depth: int = 0) -> Any:
+    """Equal for equal states; `None` for what is not looked into."""
+    if type(value) in SCALARS:
+        return repr(value)
+    if isinstance(value, random.Random):
+        return value.getstate()
+    if isinstance(value, torch.Generator):
+        return value.get_state().tolist()
+    if isinstance(value, torch.Tensor):
+        is_state = is_plain(value) and not value.requires_grad and value.numel() <= MAX_ELEMENTS
+        return repr(value.sum().item()) if is_state else None
+    if type(value).__module__.startswith("numpy"):
+        generator = getattr(value, "bit_generator", None)
+        return (
+            repr(generator.state)
+            if generator
+            else value.tobytes()
+            if 0 < getattr(value, "size", 0) <= MAX_ELEMENTS
+            else None
+        )
+    is_own_class = isinstance(value, type) and value.__module__ == user_module
+    is_code = isinstance(value, (types.ModuleType, nn.Module, type)) and not is_own_class
+    if depth >= 3 or is_code:
+        return None
+    if isinstance(value, (list, tuple, set, dict)):
+        items = value.values() if isinstance(value, dict) else value
+    else:
+        items = getattr(value, "__dict__", {}).values()
+    return [summary_of(item, user_module, depth + 1) for item in items] if len(items) <= MAX_ITEMS else len(items)
