@@ -28,7 +28,7 @@ import { cursorSyntax, type ParserServices, PLACEHOLDER } from './cursor-syntax.
 export class SynclineSignatureHelpProvider implements SignatureHelpProvider {
   readonly signatureHelpOptions: SignatureHelpOptions = {
     triggerCharacters: ['(', ','],
-    retriggerCharacters: [':', ')'],
+    retriggerCharacters: [',', ':', ')'],
   };
   private readonly parser: ParserServices;
   private readonly catalogs: Catalogs;
