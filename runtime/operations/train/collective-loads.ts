@@ -48,10 +48,9 @@ export function onOtherRanks(network: Network, load: Load, { simulated, actual }
   });
 }
 
-/** Adds the interfaces of `ranks`, if they have few. What a rank forwards counts too, up to the whole duration. */
+/** Adds the interfaces of `ranks`. What a rank forwards counts too, up to the whole duration. */
 export function withInterfaces({ first, ids }: NetworkHistory, load: Load, ranks: readonly number[]): Load {
   const { interfaces, from, to } = first.network;
-  if (interfaces === 0) return load;
   const members = new Set(ranks);
   const ports = new Map<number, number>();
   for (const [i, link] of load.links.entries()) {

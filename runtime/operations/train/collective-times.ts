@@ -45,6 +45,8 @@ const MAX_SENDER_SETS = 1000;
 const ROUNDING = 1e-9;
 const NEVER: MeasuredReduction = { load: { links: [], busy: [], time: Infinity }, bytes: 0 };
 
+const FORWARDED =
+  'what a rank forwards in a collective counts as busy time of its interfaces, so that time is an upper bound';
 const SHARED_LINKS =
   'groups that use the same link each get an equal share of it, even while the others are not sending';
 
@@ -135,22 +137,21 @@ export function collectiveTimes(parts: CollectiveParts, message: CollectiveMessa
     });
   }
 
-  /** `change` gets no phase for a load that lasts through several. */
   function withLoads(
     reductions: readonly Reduction[],
-    change: (load: Load, bucket: number, phase?: number) => Load,
+    change: (load: Load, bucket: number) => Load,
   ): readonly Reduction[] {
     if (reductions.length === 0) return reductions;
     return inBuckets((_, i) => {
       const { bytes, loadIn, changing } = reductions[i];
-      if (!changing) return constantReduction(bytes, change(loadIn(0), i, 0));
+      if (!changing) return constantReduction(bytes, change(loadIn(0), i));
       const loadFrom = (start: number): Load | undefined => {
         const load = changing.loadFrom(start);
         return load && change(load, i);
       };
       return {
         bytes,
-        loadIn: memoized((phase: number) => change(loadIn(phase), i, phase)),
+        loadIn: memoized((phase: number) => change(loadIn(phase), i)),
         changing: { ...changing, loadFrom },
       };
     });
@@ -165,10 +166,10 @@ export function collectiveTimes(parts: CollectiveParts, message: CollectiveMessa
       times: placements.map((one, k) =>
         one ? reductionsOf((cabling) => placementsOn(cabling)[k] as Placement, uploadsOf(k)) : [],
       ),
-      /** s, without faults. The group must have several members. */
-      healthyTime(group: number, bucket: Bucket): number {
+      /** Without faults. The group must have several members. */
+      healthyLoad(group: number, bucket: Bucket): Load {
         const placement = placements[group] as Placement;
-        return loadOf(simulate(placement, bucket, []), first, placement, uploadsOf(group)).time;
+        return loadOf(simulate(placement, bucket, []), first, placement, uploadsOf(group));
       },
       /** Must be called if the times are used. */
       noteSharing(): void {
@@ -190,19 +191,18 @@ export function collectiveTimes(parts: CollectiveParts, message: CollectiveMessa
     if (areAlike && history.isHealthy) {
       return groups.map((_, group) => inBuckets((_, i) => constantReduction(bytesOf(group, i), joint[i].loads[group])));
     }
-    const { times, healthyTime, noteSharing } = apart(groups);
-    const ownTimes = byBucket((bucket) => groups.map((_, group) => healthyTime(group, bucket)));
-    const slowest = ownTimes.map((own) => own.reduce((a, b) => Math.max(a, b)));
+    const { times, healthyLoad, noteSharing } = apart(groups);
+    const healthy = byBucket((bucket) => groups.map((_, group) => healthyLoad(group, bucket)));
+    const slowest = healthy.map((own) => own.reduce((most, { time }) => Math.max(most, time), 0));
     return times.map((reductions, group) =>
-      withLoads(reductions, (own, i, phase) => {
+      withLoads(reductions, (own, i) => {
         const share = joint[i].loads[group];
-        const isFaster = !areAlike && ownTimes[i][group] < Math.min(slowest[i], share.time) * (1 - ROUNDING);
-        if (isFaster || own.time !== ownTimes[i][group]) {
+        const isFaster = !areAlike && healthy[i][group].time < Math.min(slowest[i], share.time) * (1 - ROUNDING);
+        if (isFaster || own.time !== healthy[i][group].time) {
           noteSharing();
           return own;
         }
-        const isHealthy = phase !== undefined && phases[phase].cabling === first && phases[phase].faults.length === 0;
-        if (isHealthy) return share;
+        if (isSameLoad(own, healthy[i][group])) return share;
         return own.busy.every((busy) => busy <= share.time * (1 + ROUNDING)) ? { ...own, time: share.time } : own;
       }).map((reduction, i) => ({ ...reduction, bytes: bytesOf(group, i) })),
     );
@@ -225,8 +225,14 @@ export function collectiveTimes(parts: CollectiveParts, message: CollectiveMessa
   const groupOfSize = memoized((size: number) => separately([[...Array(size).keys()]])[0]);
   const moved = (reductions: readonly Reduction[], standIns: StandIns) =>
     withLoads(reductions, (load) => onOtherRanks(first.network, load, standIns));
-  const complete = (reductions: readonly Reduction[], ranks: readonly number[]) =>
-    first.network.interfaces > 0 ? withLoads(reductions, (load) => withInterfaces(history, load, ranks)) : reductions;
+
+  /** Adds the interfaces of the ranks, if they have few. */
+  function complete(reductions: readonly Reduction[], ranks: readonly number[]): readonly Reduction[] {
+    const { interfaces, shape } = first.network;
+    if (interfaces === 0) return reductions;
+    if (shape.nSwitches === 0 && !shape.complete) notes.add(FORWARDED);
+    return withLoads(reductions, (load) => withInterfaces(history, load, ranks));
+  }
 
   function among(senders: readonly number[], always: readonly number[]): readonly Reduction[] {
     const count = senders.length;
@@ -256,3 +262,9 @@ type Groups = readonly (readonly number[])[];
 const constantReduction = (bytes: number, load: Load): Omit<Reduction, 'left'> => ({ bytes, loadIn: () => load });
 
 const isSameMessage = (one: Bucket, other: Bucket): boolean => one.size === other.size && one.sending === other.sending;
+
+const isSameLoad = (one: Load, other: Load): boolean =>
+  one.links.length === other.links.length &&
+  one.links.every(
+    (link, i) => link === other.links[i] && Math.abs(one.busy[i] - other.busy[i]) <= 1e-6 * other.busy[i],
+  );

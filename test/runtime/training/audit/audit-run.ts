@@ -104,6 +104,9 @@ function messageOf(event: RunEvent, network: AuditedNetwork, isChanging: boolean
     link && carried.set(link, (carried.get(link) ?? 0) + part);
   const senders = event.kind === 'message' ? [event.flight.path.from] : event.reduction.senders;
   const receivers = event.kind === 'message' ? [event.flight.path.to] : senders;
+  // A block does not say which bytes are forwarded, and the cable from a server to the worker beside it has the id of
+  // a link to a neighbour.
+  const knowsInterfaces = event.kind === 'message' ? senders[0] !== receivers[0] : !network.ranksForward;
   for (const { from, to, load, amount } of pieces) {
     for (const [i, id] of load.links.entries()) {
       const link = network.linkOf(id);
@@ -111,9 +114,8 @@ function messageOf(event: RunEvent, network: AuditedNetwork, isChanging: boolean
       const speed = link.meanBandwidth(timeOf(from), timeOf(to));
       const part = amount * (event.kind === 'message' ? (load as Route).hops[i].share : load.busy[i] * speed);
       add(link, part);
-      // The cable between a server and the worker beside it has the id of a link to a neighbour.
-      const isBeside = event.kind === 'message' && senders[0] === receivers[0];
-      for (const port of speed > 0 && !isBeside ? link.interfacesOf(senders, receivers) : []) add(port, part / speed);
+      for (const port of speed > 0 && knowsInterfaces ? link.interfacesOf(senders, receivers) : [])
+        add(port, part / speed);
     }
   }
   const hasEnds = event.kind === 'message' && !event.flight.isCancelled && duration < Infinity;

@@ -12,12 +12,14 @@ interface NetworkLink extends AuditedLink {
 }
 
 export interface AuditedNetwork {
+  /** Whether ranks pass on the messages of others, which needs no interface. */
+  readonly ranksForward: boolean;
   /** `undefined` for an id that is no link. */
   linkOf(id: number): NetworkLink | undefined;
 }
 
 export function auditedNetwork({ first, phases, changes, faults, ids }: NetworkHistory): AuditedNetwork {
-  const { interfaces, latency } = first.network;
+  const { interfaces, latency, shape } = first.network;
   const begins = [0, ...changes];
   const portOf = memoized(
     (name: string): AuditedLink => ({ name, from: '', to: '', latency: 0, capacityUntil: (time) => interfaces * time }),
@@ -57,5 +59,5 @@ export function auditedNetwork({ first, phases, changes, faults, ids }: NetworkH
             ],
     };
   }
-  return { linkOf: memoized(linkOf) };
+  return { ranksForward: shape.nSwitches === 0 && !shape.complete, linkOf: memoized(linkOf) };
 }

@@ -36,6 +36,7 @@ const topology = fc.oneof(
   fc.constantFrom(
     { text: '= switched(6, bandwidth: 1 GB/s, latency: 3 ms)', peer: N },
     { text: '= leafSpine(2, 3, 2, bandwidth: 1 GB/s, spineBandwidth: 200 MB/s)', peer: N },
+    { text: '= ring(6, bandwidth: 1 GB/s, interfaces: 1)', peer: 2 },
     { text: '= fullyConnected(6, bandwidth: 1 GB/s, interfaces: 2)', peer: 2 },
   ),
 );

@@ -36,6 +36,7 @@ optimizer pushed { x = push(x - 0.01 * gradientAt(x)) }
 optimizer both { x = mix(x) - 0.01 * average(gradientAt(x), delay: 1) }
 optimizer impatient { x = x - 0.01 * average(gradientAt(x), deadline: 2 s) }
 optimizer lastTwo { x = x - 0.01 * average(gradientAt(x), weight: worker >= 3) }
+optimizer blocks { x = average(x - 0.01 * gradientAt(x), among: 4) }
 optimizer shortReply { x = x - 0.01 * half(average(gradientAt(x))) }`;
 
 const team = (count: number, more = '', computeTime = '1 s'): string =>
@@ -86,6 +87,13 @@ describe('links of a training run', () => {
     const unequal = team(18, '', 'exponential(1 s)');
     assert.match((await run(`gossipSgd(0.1) ${unequal} on sites(9) for 5 steps`)).notes, /equal shares/);
     assert.equal((await run(`gossipSgd(0.1) ${unequal} on switched(18, bandwidth: 50 MB/s) for 5 steps`)).notes, '');
+  });
+
+  it('that fail do not slow groups which never use them', async () => {
+    const pod = 'leafSpine(4, 4, 2, bandwidth: 1 GB/s)';
+    const line = (network: string) =>
+      `blocks ${team(16)} on ${network} using halvingDoubling for 2 steps fidelity ncclCosts`;
+    await assertTime(line(`linkFault(${pod}, 16, 20, after: 0.5 s)`), (await run(line(pod))).time);
   });
 
   it('add the latency of a fast link that follows a slow one', () =>
