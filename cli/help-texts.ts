@@ -37,7 +37,7 @@ const SWEEP = `
 \`--set\` overrides a value in the file; include its unit. A constant takes one value, and an axis takes one value, a list or a
 range. Claims with no remaining points are skipped.
 \`--quick\` runs a subset of the points and at most two seeds, for an estimated few seconds. It lists what was left out, and
-skips claims that need it. The number of \`--jobs\` does not affect the results.`;
+skips claims that need it. The number of \`--jobs\` does not affect the results; for a PyTorch model on the CPU, set OMP_NUM_THREADS for that.`;
 
 const RUN = `
 Formats:

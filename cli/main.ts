@@ -11,11 +11,12 @@ import { runCli } from './run-cli.ts';
 import { notWritten } from './system-errors.ts';
 
 /**
- * Signals that end a run, and the exit codes after them: Ctrl-C, and what Slurm and CI services send at the end of a
+ * Signals that end a run, and the exit codes after them: Ctrl-C, a closed terminal, and what Slurm and CI services send at the end of a
  * job's time.
  */
 const STOPPED = [
   ['SIGINT', 130],
+  ['SIGHUP', 129],
   ['SIGTERM', 143],
 ] as const;
 
@@ -29,7 +30,8 @@ export function commandLine(folder: string): void {
     if (isCatching) return;
     isCatching = true;
     for (const [signal, code] of STOPPED) {
-      process.once(signal, () => {
+      // Both the terminal and the shell send SIGHUP.
+      process[signal === 'SIGHUP' ? 'on' : 'once'](signal, () => {
         stopped ??= code;
         interrupt.abort();
       });
@@ -42,6 +44,8 @@ export function commandLine(folder: string): void {
   });
   const onError = (error: NodeJS.ErrnoException): void => {
     interrupt.abort();
+    // The terminal is gone, but files and checkpoints are still written.
+    if (stopped === 129) return;
     // `syncline ... | head` closes the stream early, which ends the run without an error.
     if (error.code === 'EPIPE') process.exit();
     const problem = notWritten('standard output', error);

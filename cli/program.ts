@@ -129,6 +129,16 @@ function addRunCommands(program: Command, host: CommandHost): void {
     .addOption(seedOption())
     .option('--quick', 'run only a few points and seeds, within seconds')
     .addOption(new Option('--cpus <N>', 'cores per task').argParser(parseJobs).default(1))
+    .addOption(
+      new Option('--gpus <N>', 'GPUs per task; by default one if a model names a GPU as its device').argParser(
+        (text) => (text === '0' ? 0 : parseJobs(text)),
+      ),
+    )
+    .option(
+      '--sbatch <OPTION>',
+      'a further option of sbatch, such as --sbatch=--qos=long; can be repeated',
+      (option: string, before: string[] = []) => [...before, option],
+    )
     .option('--time <TIME>', "time limit per task, as for sbatch; by default the cluster's")
     .option('--memory <SIZE>', "memory per task, as for sbatch; by default the cluster's")
     .option('--partition <NAME>', 'partition for the tasks')
@@ -382,9 +392,10 @@ function addSweepOptions(command: Command): Command {
     .addOption(settingOption())
     .addOption(seedOption())
     .addOption(
-      new Option('--jobs <N>', 'number of worker threads; by default the number of cores minus one').argParser(
-        parseJobs,
-      ),
+      new Option(
+        '--jobs <N>',
+        'number of worker threads; by default the number of cores minus one. For a PyTorch model: Python processes; by default one per GPU',
+      ).argParser(parseJobs),
     )
     .option('--quick', 'run only a few points and seeds, within seconds')
     .option('--fresh', 'run every point, even if it is cached');

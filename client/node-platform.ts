@@ -49,7 +49,10 @@ export function createNodePlatform(context: vscode.ExtensionContext): Platform {
     const host = hostOfRun(context.asAbsolutePath('dist'), interpreter, onOutput);
     try {
       if (request.isStored) await refuseChanged(model, host);
-      return await use({ ...request, torch: await host.link() });
+      const sweep = request.isStored
+        ? undefined
+        : request.plan.experiments.find(({ name }) => name === request.experiment);
+      return await use({ ...request, torch: await host.link(sweep) });
     } finally {
       const measured = host.takeTimes();
       if (measured) onNote?.(measured);

@@ -96,7 +96,7 @@ export async function runOne(
   };
   const refs = usesPlugins(plan, environment.catalog) ? environment.plugins.refs : [];
   const store = environment.store && { ...environment.store, ...(options.fresh && { fresh: true }) };
-  const torch = usesTorch(experiment) ? await environment.torch?.link() : undefined;
+  const torch = usesTorch(experiment) ? await environment.torch?.link(experiment, options.jobs) : undefined;
   const request = {
     ...{ plan, experiment: experiment.name, seed, jobs, asFinished: !options.inOrder },
     // This process does little during a single run.

@@ -18,12 +18,15 @@ import { withTriedFixes } from '../driver/with-tried-fixes.ts';
 import type { Setting } from '../language/override.ts';
 import type { Experiment } from '../runtime/api/plan.ts';
 import type { RunRecord } from '../runtime/api/run.ts';
+import { usesTorch } from '../runtime/api/torch.ts';
 import { chartSvg as drawChart } from '../runtime/charts/files/chart-svg.ts';
+import { resumable } from '../runtime/host/store/resumable.ts';
 import { SEED, showsSeed } from '../runtime/report/rows.ts';
 import { visibleMetrics } from '../runtime/report/visible-metrics.ts';
 import { borrowRunner, inSession, onOutput } from './session.ts';
 import { tracesOf } from './traces-of.ts';
 import type { Chart, CheckOptions, FinishedRun, FoundIssue, Report, Row, RunOptions, Source } from './types.ts';
+import { rowsWithWeights } from './with-weights.ts';
 
 export { formatQuantity } from '../runtime/base/units/format.ts';
 export type {
@@ -102,7 +105,7 @@ export function chartSvg(chart: Chart): string {
 
 async function runAll(
   source: Source,
-  { experiment, seed, jobs, quick, traces, ...options }: RunOptions,
+  { experiment, seed, jobs, quick, fresh, traces, ...options }: RunOptions,
   signal = new AbortController().signal,
   onRun?: (run: FinishedRun) => void,
 ): Promise<readonly Report[]> {
@@ -119,17 +122,27 @@ async function runAll(
     const isChanged = options.set !== undefined;
     const origin = originOf(file, { set: settingsOf(options.set), quick }, environment);
     const prepared = prepareRuns(planned, chosen, { quick, isChanged }, environment.catalog);
+    const command = [environment.cwd, origin, seed, chosen.map(({ name }) => name)];
+    const resumed = environment.store && usesTorch(chosen) ? resumable(environment.store, command) : undefined;
+    const resuming = { ...environment, ...(resumed && { store: resumed.store }) };
+    if (fresh) environment.torch?.ignoreCheckpoints();
     return borrowRunner(environment, async (runner) => {
       const reports: Report[] = [];
       for (const each of prepared) {
         const followed = onRun && { onRecord: followRuns(each.experiment, onRun), inOrder: true };
-        const outcome = await runOne(planned, each, { seed, jobs, origin, ...followed }, runner, environment);
+        const outcome = await runOne(planned, each, { seed, jobs, fresh, origin, ...followed }, runner, resuming);
         if (outcome.end === 'cancelled') signal.throwIfAborted();
         if (outcome.problem !== undefined) throw new SynclineError(`${each.experiment.name}: ${outcome.problem}`);
         if (outcome.measured) onOutput(`${each.experiment.name}: ${outcome.measured}\n`);
         const kept = traces && each.experiment.trace && { traces: tracesOf(each.experiment, outcome.records) };
-        reports.push({ ...exportedReport(outcome), issues, ...kept });
+        reports.push({
+          ...exportedReport(outcome),
+          rows: rowsWithWeights(outcome.report, outcome.records),
+          issues,
+          ...kept,
+        });
       }
+      resumed?.forget();
       return reports;
     });
   });

@@ -30,6 +30,8 @@ export interface RunOptions extends CheckOptions {
   readonly jobs?: number;
   /** Runs fewer points and seeds, for a quick test. */
   readonly quick?: boolean;
+  /** Computes all points again, without the cache and without checkpoints. */
+  readonly fresh?: boolean;
   /** Adds `traces` to the reports of experiments with `measure trace`. */
   readonly traces?: boolean;
   /** Cancels the runs. The call then rejects with the reason of the signal. */

@@ -14,11 +14,13 @@ import { type Environment, type ExitCode, TryAgainError, UsageError } from '../.
 import { formatIssues } from '../../driver/format-issues.ts';
 import { loadFile } from '../../driver/load-file.ts';
 import type { Setting } from '../../language/override.ts';
+import type { Experiment } from '../../runtime/api/plan.ts';
+import { devicesOf } from '../../runtime/host/torch/placement.ts';
 import { withSlashes } from '../../runtime/host/with-slashes.ts';
 import { canonicalJson } from '../../runtime/operations/content-id.ts';
 import { writeAtomically } from '../results/write-atomically.ts';
 import { findShards } from '../shards/find-shards.ts';
-import { refuseSearches } from '../shards/refuse-searches.ts';
+import { countParts, refuseSearches } from '../shards/refuse-searches.ts';
 import { arrayScript, mergeScript, type SiteOptions } from '../slurm/scripts.ts';
 import { largestArray, statesOf, submitScript } from '../slurm/slurm.ts';
 import { merge } from './merge.ts';
@@ -55,7 +57,7 @@ export async function submit(
   environment: Environment,
 ): Promise<ExitCode> {
   const { cwd, stdout, stderr, version } = environment;
-  const { tasks, set = [], seed, quick } = options;
+  const { set = [], seed, quick } = options;
   if (!options.slurm) throw new UsageError('expected a cluster to submit to: --slurm');
   if (file === '-') throw new UsageError('cannot submit standard input, because the tasks read the file by its name');
   const loaded = await loadFile(file, environment, set, name);
@@ -66,6 +68,14 @@ export async function submit(
 
   const { out = path.join('results', path.basename(file, '.syncline')) } = options;
   const folder = path.resolve(cwd, out);
+  const state = path.join(folder, 'slurm', 'submitted.json');
+  let submission = options.dryRun ? undefined : readSubmission(state);
+  const gpus = options.gpus ?? gpusOf(experiments);
+  // A task without work would still wait for its GPU.
+  const isLimited = gpus > 0 || experiments.some(({ search }) => search);
+  const tasks =
+    submission?.tasks ??
+    (isLimited ? Math.min(options.tasks, Math.max(...experiments.map(countParts))) : options.tasks);
   // The scripts are for a POSIX shell, also if `--dry-run` prints them on Windows.
   const shards = withSlashes(path.join(out, 'shards'));
   const cli = path.join(path.dirname(environment.runnerPath), 'cli.cjs');
@@ -80,6 +90,7 @@ export async function submit(
   ];
   const job = {
     ...options,
+    gpus,
     name: `syncline-${path.basename(file, '.syncline')}`,
     folder: withSlashes(path.join(folder, 'slurm')),
     cwd: withSlashes(cwd),
@@ -98,10 +109,8 @@ export async function submit(
   }
 
   const content = createHash('sha256')
-    .update(canonicalJson([version, experiments, tasks, seed, quick]))
+    .update(canonicalJson([version, experiments, options.tasks, seed, quick]))
     .digest('hex');
-  const state = path.join(folder, 'slurm', 'submitted.json');
-  let submission = readSubmission(state);
   if (submission && submission.content !== content)
     throw new UsageError(
       `\`${out}\` holds a submission of a different file or with different settings; choose another folder with --out`,
@@ -132,6 +141,12 @@ export async function submit(
       `no task produced results: see their logs in \`${path.join(out, 'slurm')}\`, and repeat the command to resubmit them`,
     );
   return merge([shards], { out, format: 'table' }, environment);
+}
+
+/** The GPUs that a task needs: `cuda:1` is the second one. */
+function gpusOf(experiments: readonly Experiment[]): number {
+  const devices = experiments.flatMap(devicesOf).filter((device) => device !== 'cpu');
+  return Math.max(0, ...devices.map((device) => 1 + Number(device.split(':')[1] ?? 0)));
 }
 
 const isThere = async ({ array, merge: last }: Submission): Promise<boolean> =>

@@ -36,7 +36,10 @@ export function joinShards(shards: readonly ShardFile[]): Joined {
   if (others.length + doubled.length + gone.length > 0)
     return { problems: [...others, ...doubled, ...gone], isPassing: others.length + doubled.length === 0 };
   const records = recordsOf([...byIndex.values()]);
-  const [nRuns, nFound] = [first.header.nPoints * first.header.nRepeats, records.length - 2];
+  const { nSucceeded, nFailed } = records.find((record) => record.type === 'end') as EndRecord;
+  // Only a search has `nRuns`, and it may end before that many.
+  const nRuns = first.header.nRuns === undefined ? first.header.nPoints * first.header.nRepeats : nSucceeded + nFailed;
+  const nFound = records.length - 2;
   if (nFound !== nRuns)
     return { problems: [`expected ${nRuns} runs in all shards, found ${nFound}`], isPassing: false };
   return { header: first.header, records };

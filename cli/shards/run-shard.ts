@@ -18,6 +18,7 @@ import { mayReplace, storedRunsOf } from '../results/stored-runs.ts';
 import { withResume } from '../results/with-resume.ts';
 import { refuseUnwritable, writeAtomically } from '../results/write-atomically.ts';
 import { textOf } from '../results/write-results.ts';
+import { withTimeLimit } from '../slurm/time-limit.ts';
 import { withRunner } from '../with-runner.ts';
 import { refuseSearches } from './refuse-searches.ts';
 
@@ -33,11 +34,22 @@ export interface RunShardOptions extends SweepOptions {
 const nameOfShard = (experiment: string, { index, count }: Shard): string => `${experiment}.${index}-of-${count}.jsonl`;
 
 /** Does not check claims, which need all shards. */
-export async function runShard(
+export const runShard = (
+  file: string,
+  name: string | undefined,
+  options: RunShardOptions,
+  environment: Environment,
+): Promise<ExitCode> =>
+  withTimeLimit(options.out, environment, (limited, countRecord) =>
+    runExperiments(file, name, options, limited, countRecord),
+  );
+
+async function runExperiments(
   file: string,
   name: string | undefined,
   { out, format, shard, set = [], continue: from, ...sweep }: RunShardOptions,
   environment: Environment,
+  countRecord: (record: RunRecord) => void,
 ): Promise<ExitCode> {
   const { stdout, stderr, cwd } = environment;
   if (out === undefined && format !== 'jsonl')
@@ -55,8 +67,11 @@ export async function runShard(
   if (out !== undefined) await refuseUnwritable(path.resolve(cwd, out));
   const earlier = await readEarlier({ from, fresh: sweep.fresh }, environment);
   const origin = originOf(file, { set, quick: sweep.quick }, environment);
-  const onRecord = format === 'jsonl' ? (record: RunRecord) => stdout.write(encodeRecord(record)) : undefined;
-  const options = { ...sweep, shard, origin, onRecord, inOrder: onRecord !== undefined };
+  const onRecord = (record: RunRecord): void => {
+    countRecord(record);
+    if (format === 'jsonl') stdout.write(encodeRecord(record));
+  };
+  const options = { ...sweep, shard, origin, onRecord, inOrder: format === 'jsonl' };
   const runAll = async (runner: Runner, resuming: Environment): Promise<ExitCode> => {
     let code: ExitCode = 0;
     for (const each of prepared) {

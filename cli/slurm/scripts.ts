@@ -1,6 +1,7 @@
 /** The scripts of the two Slurm jobs: an array with a task per shard, and a job that merges the shards. */
 import { UsageError } from '../../driver/environment.ts';
 import { formatRanges } from '../print/format-ranges.ts';
+import { WARNING_SIGNAL, warningSeconds } from './time-limit.ts';
 
 export interface SiteOptions {
   /** Cores per task. */
@@ -12,6 +13,10 @@ export interface SiteOptions {
   readonly account?: string;
   /** Limit of simultaneous tasks; by default that of the cluster. */
   readonly atOnce?: number;
+  /** GPUs per task. */
+  readonly gpus?: number;
+  /** Further options, such as `--qos=long`. */
+  readonly sbatch?: readonly string[];
 }
 
 export interface JobOptions extends SiteOptions {
@@ -23,7 +28,7 @@ export interface JobOptions extends SiteOptions {
 
 /** `command` is a list of words; the number of the task is added as `--shard`. */
 export function arrayScript(
-  { cpus, atOnce, ...job }: JobOptions,
+  { cpus, atOnce, gpus = 0, ...job }: JobOptions,
   {
     tasks,
     count,
@@ -31,24 +36,35 @@ export function arrayScript(
   }: { readonly tasks: readonly number[]; readonly count: number; readonly command: readonly string[] },
 ): string {
   const limit = atOnce === undefined ? '' : `%${atOnce}`;
+  const namesGpus = job.sbatch?.some((option) => /^(--gres[= ].*gpu|--gpus|-G)/.test(option));
+  // With GPUs, their number decides how many points run at once.
+  const jobs = gpus > 0 ? [] : ['--jobs "${SLURM_CPUS_PER_TASK:-1}"'];
   return script(
     job,
     'task.%A_%a.log',
-    [`--array=${formatRanges(tasks)}${limit}`, `--cpus-per-task=${cpus}`],
+    [
+      `--array=${formatRanges(tasks)}${limit}`,
+      `--cpus-per-task=${cpus}`,
+      ...(gpus > 0 && !namesGpus ? [`--gres=gpu:${gpus}`] : []),
+      `--signal=B:${WARNING_SIGNAL}@${warningSeconds(job.time)}`,
+    ],
     // Slurm ends a job with its script. A shell would end at SIGTERM, before the run has written its checkpoint.
-    ['exec', ...command.map(quoted), `--shard "$SLURM_ARRAY_TASK_ID/${count}"`, '--jobs "${SLURM_CPUS_PER_TASK:-1}"'],
+    ['exec', ...command.map(quoted), `--shard "$SLURM_ARRAY_TASK_ID/${count}"`, ...jobs],
   );
 }
+
+const ONLY_FOR_TASKS = /^(-[GC]|--(gres|tres|constraint|exclusive|signal|[a-z-]*gpu))/;
 
 export function mergeScript({ cpus: _, atOnce: __, ...job }: JobOptions, command: readonly string[]): string {
   // Not 75: some clusters restart such jobs, and waiting does not add missing shards.
   const words = [...command.map(quoted), '|| exit 1'];
-  return script({ ...job, name: `${job.name}-merge` }, 'merge.%j.log', ['--cpus-per-task=1'], words);
+  const sbatch = job.sbatch?.filter((option) => !ONLY_FOR_TASKS.test(option));
+  return script({ ...job, sbatch, name: `${job.name}-merge` }, 'merge.%j.log', ['--cpus-per-task=1'], words);
 }
 
 /** The log is appended to when a task runs again. */
 function script(
-  { name, folder, cwd, time, memory, partition, account }: Omit<JobOptions, 'cpus' | 'atOnce'>,
+  { name, folder, cwd, time, memory, partition, account, sbatch = [] }: Omit<JobOptions, 'cpus' | 'atOnce'>,
   log: string,
   own: readonly string[],
   words: readonly string[],
@@ -63,6 +79,7 @@ function script(
     '--requeue',
     '--open-mode=append',
     `--output=${inOption(`${folder.replaceAll('%', '%%')}/${log}`)}`,
+    ...sbatch.map(furtherOption),
   ];
   return [
     '#!/bin/sh',
@@ -71,6 +88,13 @@ function script(
     words.join(' '),
     '',
   ].join('\n');
+}
+
+function furtherOption(option: string): string {
+  const [, name, value] = /^(--[a-z][a-z-]*|-[A-Za-z])(?:[= ]?(.+))?$/s.exec(option) ?? [];
+  if (!name)
+    throw new UsageError(`--sbatch takes one option of sbatch, as in --sbatch=--qos=long, found \`${option}\``);
+  return value === undefined ? name : `${name}${name.startsWith('--') ? '=' : ' '}${inOption(value)}`;
 }
 
 const PLAIN = /^[\w@%+=:,./-]+$/;

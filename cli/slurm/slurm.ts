@@ -7,9 +7,18 @@ import { TryAgainError, UsageError } from '../../driver/environment.ts';
 export async function submitScript(file: string, after?: string): Promise<string> {
   // `afterany`, because `afterok` would wait forever if a task failed.
   const options = after === undefined ? [] : [`--dependency=afterany:${after}`];
-  const answer = await ask('sbatch', ['--parsable', ...options, file]);
+  const answer = await ask(
+    'sbatch',
+    ['--parsable', ...options, file],
+    after === undefined ? process.env : withoutGpus(process.env),
+  );
   return answer.trim().split(';')[0];
 }
+
+const withoutGpus = (env: NodeJS.ProcessEnv): NodeJS.ProcessEnv =>
+  Object.fromEntries(Object.entries(env).filter(([name]) => !/^SBATCH_.*(GRES|GPU)/.test(name)));
+
+export const requeue = (task: string): Promise<string> => ask('scontrol', ['requeue', task]);
 
 /** Number of tasks by state, such as RUNNING; `undefined` if the job has ended or is unknown. */
 export async function statesOf(job: string): Promise<ReadonlyMap<string, number> | undefined> {
@@ -35,13 +44,15 @@ const OVER = new Set([
 /** Largest number of tasks in an array. */
 export async function largestArray(): Promise<number> {
   const config = await ask('scontrol', ['show', 'config']);
-  return Number(/^MaxArraySize\s*=\s*(\d+)/m.exec(config)?.[1] ?? Number.POSITIVE_INFINITY);
+  return Math.min(
+    ...[...config.matchAll(/\b(?:MaxArraySize|max_array_tasks)\s*=\s*(\d+)/g)].map(([, limit]) => Number(limit)),
+  );
 }
 
 /** @throws UsageError if Slurm is missing or refuses, TryAgainError if it does not answer. */
-async function ask(command: string, args: readonly string[]): Promise<string> {
+async function ask(command: string, args: readonly string[], env = process.env): Promise<string> {
   try {
-    return (await promisify(execFile)(command, [...args])).stdout;
+    return (await promisify(execFile)(command, [...args], { env })).stdout;
   } catch (error) {
     const { code, stderr = '', message } = error as { code?: string | number; stderr?: string; message: string };
     if (code === 'ENOENT')

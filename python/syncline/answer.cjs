@@ -7,10 +7,12 @@ const [ownMajor, ownMinor] = process.versions.node.split('.').map(Number);
 const isOld = ownMajor < major || (ownMajor === major && ownMinor < minor);
 const library = isOld ? undefined : require('./node/dist/library.cjs');
 
+const interrupt = new AbortController();
+
 const functions = {
   check: (source, options) => library.check(source, options),
   run: async (source, options) => {
-    const reports = await library.run(source, { ...options, traces: true });
+    const reports = await library.run(source, { ...options, traces: true, signal: interrupt.signal });
     return reports.map((report) => ({
       ...report,
       charts: report.charts.map(library.chartSvg),
@@ -35,5 +37,6 @@ async function answer({ call, source, options }) {
 
 const requests = createInterface({ input: process.stdin });
 requests.on('line', async (line) => process.stdout.write(`${JSON.stringify(await answer(JSON.parse(line)))}\n`));
-// Python has ended.
-requests.on('close', () => process.exit());
+// Python was interrupted or has ended. A run stops as after Ctrl-C, and this process ends when its checkpoints are written.
+requests.on('close', () => interrupt.abort());
+process.stdout.on('error', () => {});

@@ -16,6 +16,8 @@ from typing import Any, Dict, Optional
 from .errors import Issue, SynclineError
 
 FOLDER = Path(__file__).parent
+#: How long an interrupted run may take to finish its step and write a checkpoint.
+CHECKPOINT_SECONDS = 120
 HOW_TO_GET_NODE = (
     "Syncline runs in Node.js 20.10 or newer. Get it from https://nodejs.org/en/download, "
     "or with `conda install -c conda-forge nodejs`, then call again."
@@ -36,12 +38,13 @@ def environment() -> Dict[str, str]:
 
 
 class Library:
-    """The process with the library. It starts at the first call, and again after an interrupted one."""
+    """The process with the library. It starts at the first call, and again after an interrupt or a change of `os.environ`."""
 
     def __init__(self) -> None:
         self._lock = Lock()
         self._process: Optional[subprocess.Popen[str]] = None
         self._owner = 0
+        self._environment: Dict[str, str] = {}
 
     def call(self, name: str, source: Dict[str, str], options: Dict[str, Any]) -> Any:
         request = json.dumps({"call": name, "source": source, "options": {**options, "cwd": os.getcwd()}})
@@ -54,7 +57,12 @@ class Library:
                 line = process.stdout.readline()
             except BaseException:
                 # After Ctrl-C, the answer would be mistaken for the answer to the next call.
-                self._end()
+                try:
+                    # Closing the input stops the run. A second interrupt ends the wait for its checkpoints.
+                    with suppress(subprocess.TimeoutExpired):
+                        process.communicate(timeout=CHECKPOINT_SECONDS if name == "run" else 0)
+                finally:
+                    self._end()
                 raise
             if not line:
                 self._end()
@@ -68,15 +76,18 @@ class Library:
         return answer["result"]
 
     def _running(self) -> subprocess.Popen[str]:
+        if self._owner == os.getpid() and self._environment != environment():
+            self._end()
         # A forked Python cannot share the process with its parent.
         if self._process is None or self._process.poll() is not None or self._owner != os.getpid():
             self._owner = os.getpid()
+            self._environment = environment()
             self._process = subprocess.Popen(
                 [find_node(), str(FOLDER / "answer.cjs")],
                 stdin=subprocess.PIPE,
                 stdout=subprocess.PIPE,
                 encoding="utf-8",
-                env=environment(),
+                env=self._environment,
                 # Ctrl-C is for Python, which then ends this process.
                 start_new_session=True,
             )
@@ -89,7 +100,8 @@ class Library:
                 with suppress(ProcessLookupError, PermissionError):
                     os.killpg(self._process.pid, signal.SIGKILL)
             self._process.kill()
-            self._process.communicate()
+            with self._process:  # closes the pipes, and waits
+                pass
             self._process = None
 
 

@@ -34,7 +34,7 @@ def run(
     """Runs an experiment and returns a data frame with one row per run.
 
     Keyword arguments override axes and constants: `lr=[0.1, 0.3]`, or `size="64 MiB"` with a unit. Use `set` for names that clash
-    with this function's own arguments. `experiment` can be omitted if the file has only one.
+    with this function's own arguments. `experiment` can be omitted if the file has only one. `fresh=True` ignores the cache and checkpoints.
 
     Numbers are in base units: s, B, B/s. `frame.attrs` has the `units` of the columns, the experiment's `title`, `answer`, `claims`
     and `failures`, and the results of its `searches`.
@@ -73,7 +73,7 @@ def check(source: Source, *, plugins: Plugins = (), **values: Any) -> List[Issue
 def reports_of(source: Source, options: Dict[str, Any]) -> List[Dict[str, Any]]:
     """Reports as in `syncline run --format json`, with charts as SVG. Warns about failed runs."""
     try:
-        reports: List[Dict[str, Any]] = LIBRARY.call("run", _source(source), options)
+        reports: List[Dict[str, Any]] = _run(source, options)
     except SynclineError as error:
         if not error.issues:
             raise
@@ -90,11 +90,26 @@ def reports_of(source: Source, options: Dict[str, Any]) -> List[Dict[str, Any]]:
     return reports
 
 
+def _run(source: Source, options: Dict[str, Any]) -> Any:
+    """`fresh=True` is the option, unless the file has a constant or an axis of this name."""
+    try:
+        return LIBRARY.call("run", _source(source), options)
+    except SynclineError as error:
+        values = dict(options.get("set", {}))
+        fresh = values.pop("fresh", None)
+        if not isinstance(fresh, bool) or "no axis `fresh`" not in str(error):
+            raise
+    others = {name: value for name, value in options.items() if name != "set"}
+    return LIBRARY.call("run", _source(source), {**others, **({"set": values} if values else {}), "fresh": fresh})
+
+
 def frame_of(report: Mapping[str, Any]) -> pd.DataFrame:
     columns = [*report["axes"], *report["metrics"]]
     frame = pd.DataFrame(report["rows"], columns=[column["name"] for column in columns])
     for name in frame.columns[frame.isna().all()]:
         frame[name] = frame[name].astype(float)
+    if any("weightsFile" in row for row in report["rows"]):
+        frame["weightsFile"] = [row["weightsFile"] for row in report["rows"]]
     frame.attrs = {
         "experiment": report["experiment"],
         "title": report["title"],

@@ -88,6 +88,9 @@ export const metricsOfModel = ({ metrics, nTestSamples, isTestStream }: TorchMod
       doc: `From \`metrics\` of the Python file: the mean over the ${samples} samples.`,
     }));
 
+/** Begins the note of a run that names the file of its weights. */
+export const SAVED_WEIGHTS = 'weights: saved as ';
+
 /** Keyword arguments for `model()` and `data()`. */
 export type TorchArguments = Readonly<Record<string, unknown>>;
 
@@ -97,12 +100,17 @@ export interface TorchBatch {
   readonly seed: number;
 }
 
-/** By name: the request and its answer. All but the first three concern the run that was opened last. */
+/** By name: the request and its answer. All but the first four concern the run that was opened last. */
 export interface TorchCalls {
   /** `identity` is a hash of the code and of a sample of the data and initial weights. */
   describe: [
     request: { readonly arguments?: TorchArguments },
     answer: { readonly model: TorchModel; readonly sources: readonly string[]; readonly identity: string },
+  ];
+  /** The number of devices of a type, PyTorch's default number of threads, and the memory of the process with its data. */
+  resources: [
+    { readonly device: string },
+    { readonly nDevices: number; readonly threads: number; readonly residentBytes: number },
   ];
   /** The label of each sample. */
   labels: [{ readonly isTest: boolean; readonly arguments: TorchArguments }, readonly number[]];

@@ -47,7 +47,9 @@ const requestSchema = v.object({
   plugins: v.optional(v.array(v.object({ module: v.string(), from: v.string() })), []),
   callSeconds: v.optional(v.pipe(v.number(), v.gtValue(0))),
   asFinished: v.exactOptional(v.boolean()),
-  torch: v.exactOptional(v.object({ address: v.string(), vector: v.string(), bridge: v.string() })),
+  torch: v.exactOptional(
+    v.object({ address: v.string(), nProcesses: v.exactOptional(v.number()), bridge: v.string() }),
+  ),
   store: v.exactOptional(
     v.object({
       folder: v.string(),
@@ -98,8 +100,13 @@ export function readRunRequest(text: string): ReadRequest {
       `expected an experiment of the plan, found \`${name}\`; there are ${names.join(', ') || 'none'}`,
     );
   }
-  // Python has one model at a time, and uses all cores for it.
-  return { experiment, ...others, ...(others.torch && { jobs: 1 }), ...(callSeconds !== undefined && { callSeconds }) };
+  // A Python process has one model at a time.
+  return {
+    experiment,
+    ...others,
+    ...(others.torch && { jobs: others.torch.nProcesses ?? 1 }),
+    ...(callSeconds !== undefined && { callSeconds }),
+  };
 }
 
 function parseJson(text: string): unknown {

@@ -67,11 +67,11 @@ async function* linesOf(
   const plugins = refs.length > 0 ? { refs, callSeconds } : undefined;
   gradients.cores[0] = jobs;
   if (experiment.search && finished === undefined) {
-    const options = { seed, jobs, workerPath: besideThisFile('worker'), plugins, asFinished, gradients, torch };
+    const options = { seed, jobs, workerPath: besideThisFile('worker'), plugins, asFinished, gradients, torch, shard };
     yield* searchOnWorkers(experiment, { ...options, ...(store && { store: store.ofRun, keep: store.keep }) });
     return;
   }
-  const nWorkers = Math.min(jobs, countRuns(experiment));
+  const nWorkers = torch ? jobs : Math.min(jobs, countRuns(experiment));
   if (nWorkers <= 1 && !plugins && finished === undefined) {
     // Without that of this thread.
     gradients.cores[0] = cores - 1;
@@ -117,7 +117,7 @@ async function* readLines(stream: NodeJS.ReadStream): AsyncGenerator<string, voi
 }
 
 // Ctrl-C in a terminal reaches this process too. The parent prints the results so far, and ends this process.
-process.on('SIGINT', () => {});
+process.on('SIGINT', () => {}).on('SIGHUP', () => {});
 // The parent has ended.
 answers.on('error', () => process.exit(1));
 process.on('disconnect', () => process.exit(1));

@@ -12,11 +12,14 @@ import type { RunFailure } from '../operations/point-result.ts';
 import { createExperimentSearch, type StartedRun } from '../operations/search/experiment-search.ts';
 import { builtinCatalog, createCatalog } from '../plugins/catalog.ts';
 import { outsideCharts } from '../report/outside-charts.ts';
+import { runsOf, type Shard } from './shards/division.ts';
 import type { NewEntry } from './store/point-store.ts';
 import type { AskedReplaced, AskedTrial, Drawing, FinishedRuns } from './worker.ts';
 import { type PoolOptions, startPool } from './worker-pool.ts';
 
 export interface SearchOptions extends PoolOptions {
+  /** Only the searches of this shard run, and no charts are built. */
+  readonly shard?: Shard;
   /** Records are returned as runs finish. */
   readonly asFinished?: boolean;
   /** Called with finished points for the store. */
@@ -47,9 +50,12 @@ export async function* searchOnWorkers(
   experiment: Experiment,
   options: SearchOptions,
 ): AsyncGenerator<string, void, undefined> {
-  const { seed, jobs, asFinished = false, keep } = options;
-  const search = createExperimentSearch(experiment, await screeningCatalog(experiment, options), { seed });
-  const charts = outsideCharts(experiment);
+  const { seed, jobs, asFinished = false, keep, shard } = options;
+  const search = createExperimentSearch(experiment, await screeningCatalog(experiment, options), {
+    seed,
+    select: (nSearches) => runsOf(nSearches, shard),
+  });
+  const charts = shard ? [] : outsideCharts(experiment);
   const pool = startPool(experiment, options, new Int32Array(new SharedArrayBuffer(4)));
   pool.threads.on('message', ({ entries }: FinishedRuns) => {
     for (const entry of entries) keep?.(entry);

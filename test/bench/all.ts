@@ -26,6 +26,7 @@ const FILES = [
   'networks.ts',
   'network-steps.ts',
   'torch-model.ts',
+  'torch-processes.ts',
   'device-vectors.ts',
   'exported-steps.ts',
   'data-files.ts',

@@ -123,3 +123,46 @@ describe('syncline submit --slurm', () => {
     assert.match(many.stderr, /this Slurm cluster allows arrays of at most 1001 tasks, found 2000/);
   });
 });
+
+describe('a tuned comparison on Slurm', () => {
+  const TUNED = `experiment tuned {
+  train quadratic([1, 4], noise: 0.1) with method for 600_000 steps
+  vary method = [sgd(lr), momentum(lr)]
+  search lr = 0.001 .. 0.1 log
+  minimize loss within 8 runs
+}`;
+
+  it('has a task per search, which requeues itself when it is warned of its time limit', async () => {
+    writeFileSync(path.join(folder, 'tuned.syncline'), TUNED);
+    const command = [
+      'submit',
+      'tuned.syncline',
+      '--slurm',
+      '--out',
+      'tuned',
+      '--at-once',
+      '1',
+      '--sbatch=--comment=two words',
+    ];
+    const cache = path.join(folder, 'tuned-cache');
+    const { stderr } = await syncline([...command, `--sbatch=--export=ALL,SYNCLINE_CACHE=${cache}`, '--detach']);
+    const task = `${/submitted 2 tasks as job (\d+)/.exec(stderr)?.[1]}_0`;
+    const log = path.join(folder, `tuned/slurm/task.${task}.log`);
+    const isRequeued = (): boolean => readFileSync(log, 'utf8').includes('requeuing');
+    while (!existsSync(cache) || !existsSync(log)) await setTimeout(50);
+    while (!isRequeued()) {
+      assert.doesNotMatch(readFileSync(log, 'utf8'), /wrote/);
+      slurm('scancel', '--batch', '--signal=USR2', task);
+      await setTimeout(100);
+    }
+    while (!slurm('squeue', '--noheader', `--jobs=${task}`, '--format=%T').includes('PENDING')) await setTimeout(200);
+    // Slurm holds a requeued job for two minutes.
+    slurm('scontrol', 'update', `JobId=${task}`, 'StartTime=now');
+    await jobsAreOver();
+    await syncline(['run', 'tuned.syncline', '--out', 'whole']);
+    const [merged, whole] = ['tuned', 'whole'].map((out) =>
+      readFileSync(path.join(folder, out, 'tuned.jsonl'), 'utf8'),
+    );
+    assert.equal(merged, whole);
+  });
+});

@@ -13,17 +13,22 @@ const MOST_KEPT = 1000;
 export function createGradientTimes() {
   /** s, by the words for model, batch size and device. */
   const times = new Map<string, number[]>();
-  let current = '';
+  /** The key of the run that each process has open. */
+  const open = new WeakMap<object, string>();
   return {
-    note({ path: file, name, request }: PythonRequest, answer: unknown): void {
+    note({ path: file, name, request }: PythonRequest, answer: unknown, process: object): void {
       if (name === 'open' || name === 'openDevice') {
         const { batch, device, accumulation, arguments: given } = request as TorchCalls['open'][0];
         const named = Object.entries(given).map(([key, value]) => `${key} ${value}`);
         const size = accumulation > 1 ? `${accumulation} x ${batch}` : batch;
-        current = [path.basename(file), ...named, batch > 0 ? `batch ${size}` : 'full batch', device].join(', ');
+        open.set(
+          process,
+          [path.basename(file), ...named, batch > 0 ? `batch ${size}` : 'full batch', device].join(', '),
+        );
       }
       if (name !== 'gradient' && name !== 'runBatch') return;
       const seconds = name === 'gradient' ? [answer as number] : (answer as TorchCalls['runBatch'][1]).seconds;
+      const current = open.get(process) ?? '';
       const kept = times.get(current) ?? [];
       if (seconds.length > 0 && kept.length < MOST_KEPT) times.set(current, [...kept, ...seconds]);
     },

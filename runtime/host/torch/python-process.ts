@@ -9,6 +9,8 @@ export interface PythonRequest {
   readonly path: string;
   readonly name: keyof TorchCalls;
   readonly request: object;
+  /** The number of PyTorch's threads; its default if absent. */
+  readonly threads?: number;
 }
 
 export interface PythonFailure {
@@ -30,7 +32,7 @@ export interface PythonProcess {
   hasEnded(): boolean;
   kill(): void;
   /** Lets Python write its checkpoint and end. This process stays alive until then. */
-  finish(): void;
+  finish(): Promise<unknown>;
 }
 
 export interface PythonOptions {
@@ -39,6 +41,10 @@ export interface PythonOptions {
   /** The path of `serve.py`, and the folder that it gets. */
   readonly script: string;
   readonly folder: string;
+  /** The file for weights and gradients. */
+  readonly vector: string;
+  /** In addition to the variables of this process. */
+  readonly env?: NodeJS.ProcessEnv;
   /** Receives what the user's code prints. */
   readonly onOutput: (text: string) => void;
 }
@@ -50,12 +56,13 @@ const MOST_KEPT = 20_000;
 /** ms to wait for the last output of an ended process, whose children may keep its pipes open. */
 const LAST_OUTPUT = 200;
 
-export function startPython({ python, script, folder, onOutput }: PythonOptions): PythonProcess {
+export function startPython({ python, script, folder, vector, env, onOutput }: PythonOptions): PythonProcess {
   // Without `-B`, a module that is edited twice within a second can be loaded from stale bytecode.
-  const child = spawn(python, ['-u', '-B', script, folder], {
-    env: { ...process.env, PYTHONIOENCODING: 'utf-8' },
+  const child = spawn(python, ['-u', '-B', script, folder, vector], {
+    env: { ...process.env, ...env, PYTHONIOENCODING: 'utf-8' },
     windowsHide: true,
   });
+  const exited = new Promise((resolve) => child.once('exit', resolve).once('error', resolve));
   let waiting: { readonly path: string; readonly resolve: (reply: PythonReply) => void } | undefined;
   let ended: ((path: string) => PythonFailure) | undefined;
   let [output, hasAnswered] = ['', false];
@@ -120,6 +127,7 @@ export function startPython({ python, script, folder, onOutput }: PythonOptions)
       end(() => ({ message: 'Python was stopped' }));
       child.stdin.end();
       child.ref();
+      return exited;
     },
     kill,
   };

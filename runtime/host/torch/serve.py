@@ -40,8 +40,8 @@ def snake_case(name: str) -> str:
 
 
 class Server:
-    def __init__(self, folder: str) -> None:
-        self.vector = os.path.join(folder, "vector")
+    def __init__(self, vector: str) -> None:
+        self.vector = vector
         self.files: dict[str, syncline_source.UserFile] = {}
         self.folders: set[str] = set()
         self.run: Any = None
@@ -50,6 +50,8 @@ class Server:
         # Held for good once the process is ending.
         self.ending = threading.Lock()
         self.printed: set[str] = set()
+        # The number of threads from before this process had to share the cores.
+        self.own_threads: int | None = None
 
     def file(self, path: str) -> syncline_source.UserFile:
         if path not in self.files:
@@ -62,12 +64,16 @@ class Server:
         self.files[path].enter()
         return self.files[path]
 
-    def answer(self, path: str, name: str, request: dict[str, Any]) -> Any:
+    def answer(self, path: str, name: str, request: dict[str, Any], threads: int | None = None) -> Any:
         file = self.file(path)
+        self.use_threads(threads)
         options = {snake_case(key): value for key, value in request.items()}
         arguments = options.pop("arguments", {})
         if name == "describe":
             return file.describe(arguments)
+        if name == "resources":
+            file.describe(arguments)
+            return self.resources(**options)
         if name == "labels":
             return syncline_source.Source(file, arguments).all_labels(**options)
         if name == "open":
@@ -80,6 +86,28 @@ class Server:
             self.run = syncline_device.session.Session(model)
             return None
         return getattr(self.run, snake_case(name))(**options)
+
+    def use_threads(self, threads: int | None) -> None:
+        torch = sys.modules["torch"]
+        current = torch.get_num_threads()
+        own = self.own_threads or current
+        self.own_threads = own if threads else None
+        if (threads or own) != current:
+            torch.set_num_threads(threads or own)
+
+    def resources(self, device: str) -> dict[str, int]:
+        torch = sys.modules["torch"]
+        resident_bytes = 2**30
+        if os.name == "posix":
+            import resource
+
+            peak = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
+            resident_bytes = peak * {"darwin": 1}.get(sys.platform, 1024)
+        return {
+            "nDevices": 1 if device == "cpu" else getattr(torch, device).device_count(),
+            "threads": self.own_threads or torch.get_num_threads(),
+            "residentBytes": resident_bytes,
+        }
 
     def end(self, code: int) -> None:
         """A run on a device first finishes its step and writes a checkpoint. Called from another thread."""
@@ -130,16 +158,18 @@ def read_requests(stream: BinaryIO, requests: queue.SimpleQueue[bytes], folder: 
     server.end(0)
 
 
-def main(folder: str) -> None:
+def main(folder: str, vector: str = "vector") -> None:
     global syncline_data, syncline_device, syncline_run, syncline_source
     # The user's code gets an empty input, and prints to standard error.
     incoming, outgoing = os.fdopen(os.dup(0), "rb"), os.fdopen(os.dup(1), "wb")
     os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
     os.dup2(2, 1)
     signal.signal(signal.SIGINT, signal.SIG_IGN)
+    if hasattr(signal, "SIGHUP"):  # like Ctrl-C, it is for Syncline, which then closes the input
+        signal.signal(signal.SIGHUP, signal.SIG_IGN)
     faulthandler.enable(all_threads=False)
     requests: queue.SimpleQueue[bytes] = queue.SimpleQueue()
-    server = Server(folder)
+    server = Server(os.path.join(folder, vector))
     # Slurm signals every process of a job.
     signal.signal(signal.SIGTERM, lambda *_: threading.Thread(target=server.end, args=(143,)).start())
     threading.Thread(target=read_requests, args=(incoming, requests, folder, server), daemon=True).start()
@@ -171,4 +201,4 @@ def main(folder: str) -> None:
 
 
 if __name__ == "__main__":
-    main(sys.argv[1])
+    main(*sys.argv[1:])

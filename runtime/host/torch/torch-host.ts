@@ -1,5 +1,5 @@
 /**
- * The Python of one command. It starts at the first request, and again after a crash. The checker asks it directly.
+ * The Python of one command. It starts at the first request. The checker asks it directly.
  * Runs are in other processes and threads, and ask through a local socket, so that PyTorch and the data load only once.
  */
 
@@ -11,13 +11,16 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { type TorchCalls, torchValue } from '../../api/torch.ts';
+import type { Experiment } from '../../api/plan.ts';
+import { type TorchCalls, torchFileIn, torchValue, torchValueIn } from '../../api/torch.ts';
 import { UnusableModel } from '../../base/files/unusable-model.ts';
 import { atPlace } from '../../base/text/place-in-message.ts';
 import { checkpointOptions } from './checkpoint-options.ts';
 import { createGradientTimes } from './gradient-times.ts';
-import { type PythonFailure, type PythonProcess, type PythonRequest, startPython } from './python-process.ts';
-import type { TorchLink, TorchReply } from './torch-link.ts';
+import { placementOf, SINGLE_PROCESS } from './placement.ts';
+import { createPythonPool, type PythonSlot } from './python-pool.ts';
+import type { PythonFailure, PythonRequest } from './python-process.ts';
+import { type TorchLink, type TorchReply, VECTOR_REQUEST } from './torch-link.ts';
 
 export interface TorchHostOptions {
   /** The folder of the bundles. */
@@ -44,8 +47,12 @@ export interface DescribedModel {
 export interface TorchHost {
   /** `document` is the URL of the file that names the model. @throws UnusableModel */
   describe(this: void, uri: string, document: string): Promise<DescribedModel>;
-  /** For the request of a run. */
-  link(): Promise<TorchLink>;
+  /** For the request of a run. With its experiment, points can run side by side; `jobs` is the user's own number. */
+  link(experiment?: Experiment, jobs?: number): Promise<TorchLink>;
+  /** Grows with the work that the checkpoints of the current runs would keep. */
+  position(): number;
+  /** Ends the processes, and resolves when their checkpoints are written. */
+  finish(): Promise<unknown>;
   /** The measured times of the gradients since the last call, as a sentence, if there were any. */
   takeTimes(): string | undefined;
   /** Runs on a device then start at step 0. */
@@ -63,12 +70,12 @@ export function createTorchHost(options: TorchHostOptions): TorchHost {
   const python = options.python || process.env.SYNCLINE_PYTHON || (process.platform === 'win32' ? 'python' : 'python3');
   const times = createGradientTimes();
   const sockets = new Set<Socket>();
-  let [folder, child, server]: [string?, PythonProcess?, Server?] = [];
+  const pool = createPythonPool({ python, script: path.join(bundles, 'torch-server.py'), onOutput }, privateFolder);
+  let folder: string | undefined;
+  let server: Server | undefined;
   let link: Promise<TorchLink> | undefined;
-  let last: Promise<unknown> = Promise.resolve();
   let isClosed = false;
   let isFresh = false;
-  let writesCheckpoints = false;
 
   /** Only this user can open it. */
   function privateFolder(): string {
@@ -78,38 +85,39 @@ export function createTorchHost(options: TorchHostOptions): TorchHost {
   }
 
   /** @throws UnusableModel */
-  async function ask(request: PythonRequest): Promise<unknown> {
+  async function ask(request: PythonRequest, slot?: PythonSlot): Promise<unknown> {
     refuseUntrusted(request.path, howToTrust);
-    const replied = last.then(() => {
-      if (isClosed) return { error: { message: 'Python was stopped' } };
-      if (!child || child.hasEnded())
-        child = startPython({
-          python,
-          script: path.join(bundles, 'torch-server.py'),
-          folder: privateFolder(),
-          onOutput,
-        });
-      return child.ask(request);
-    });
-    last = replied.catch(() => {});
-    const reply = await replied;
+    if (isClosed) throw errorOf({ message: 'Python was stopped' }, request.path, howToSelect);
+    const asked = slot ?? pool.first();
+    const reply = await asked.ask(request);
     if ('error' in reply) throw errorOf(reply.error, request.path, howToSelect);
-    times.note(request, reply.answer);
+    times.note(request, reply.answer, asked);
     return reply.answer;
   }
 
-  async function askForRun(asked: PythonRequest): Promise<unknown> {
-    if (asked.name === 'closeDevice') writesCheckpoints = false;
-    if (asked.name !== 'resume') return ask(asked);
+  async function askForRun(asked: PythonRequest | typeof VECTOR_REQUEST, slot: PythonSlot): Promise<unknown> {
+    if (asked === VECTOR_REQUEST) return slot.vector;
+    if (asked.name === 'closeDevice') slot.position = undefined;
+    if (asked.name === 'runBatch' && slot.position !== undefined)
+      slot.position = (asked.request as TorchCalls['runBatch'][0]).position?.count ?? slot.position;
+    if (asked.name !== 'resume') return ask(asked, slot);
     const options = checkpointOptions((asked.request as TorchCalls['resume'][0]).name);
-    writesCheckpoints = options !== undefined;
-    return options ? ask({ ...asked, request: { ...options, isFresh } }) : null;
+    slot.position = options && 0;
+    return options ? ask({ ...asked, request: { ...options, isFresh } }, slot) : null;
   }
 
+  /** Each thread of a run has its own socket. */
   function serve(socket: Socket): void {
     sockets.add(socket.unref());
-    socket.on('error', () => {}).on('close', () => sockets.delete(socket));
-    const answer = async (line: string): Promise<TorchReply> => ({ answer: await askForRun(JSON.parse(line)) });
+    socket
+      .on('error', () => {})
+      .on('close', () => {
+        sockets.delete(socket);
+        pool.release(socket);
+      });
+    const answer = async (line: string): Promise<TorchReply> => ({
+      answer: await askForRun(JSON.parse(line), pool.slotOf(socket)),
+    });
     createInterface({ input: socket })
       .on('error', () => {})
       .on('line', async (line) => {
@@ -126,12 +134,11 @@ export function createTorchHost(options: TorchHostOptions): TorchHost {
     server = createServer(serve).listen(address);
     await once(server, 'listening');
     server.unref();
-    return { address, vector: path.join(own, 'vector'), bridge: path.join(bundles, 'torch-bridge.cjs') };
+    return { address, bridge: path.join(bundles, 'torch-bridge.cjs') };
   }
 
   function close(): void {
-    if (!isClosed && writesCheckpoints) child?.finish();
-    else if (!isClosed) child?.kill();
+    void pool.close();
     isClosed = true;
     server?.close();
     for (const socket of sockets) socket.destroy();
@@ -153,10 +160,24 @@ export function createTorchHost(options: TorchHostOptions): TorchHost {
       })) as TorchCalls['describe'][1];
       return { value: torchValue(model, pathToFileURL(file).href), sources, modules: hashesOf(sources) };
     },
-    link: () => {
+    async link(experiment, jobs) {
       link ??= listen();
-      return link;
+      const value = torchValueIn(experiment);
+      if (!experiment || !value) return link;
+      const model = torchFileIn(value);
+      const resourcesOf = async (device: string) =>
+        (await ask({
+          path: fileURLToPath(model.uri),
+          name: 'resources',
+          request: { device },
+        })) as TorchCalls['resources'][1];
+      // The runs report what is wrong with the model.
+      const placement = await placementOf(experiment, model, jobs, resourcesOf).catch(() => SINGLE_PROCESS);
+      if (!isClosed) pool.place(placement);
+      return { ...(await link), nProcesses: placement.environments.length };
     },
+    position: pool.position,
+    finish: pool.close,
     takeTimes: times.take,
     ignoreCheckpoints() {
       isFresh = true;

@@ -13,11 +13,14 @@ import type { PythonRequest } from './python-process.ts';
 export interface TorchLink {
   /** Of the local socket. */
   readonly address: string;
-  /** The file for weights and gradients. */
-  readonly vector: string;
+  /** The number of threads that may run points, each with its own Python; 1 if absent. */
+  readonly nProcesses?: number;
   /** The bundle of `torch-bridge.ts`. */
   readonly bridge: string;
 }
+
+/** Asks for the file through which the weights and gradients of this thread pass. */
+export const VECTOR_REQUEST = 'vector';
 
 export type TorchReply = { readonly answer: unknown } | { readonly error: string };
 
@@ -40,21 +43,26 @@ export function connectTorch(link: TorchLink | undefined): () => void {
   const workerData: BridgeData = { address: link.address, sender: calls.sender };
   const bridge = new Worker(link.bridge, { workerData, transferList: [calls.sender.port], execArgv: [] });
   bridge.unref();
-  const vector = openSync(link.vector, constants.O_RDWR | constants.O_CREAT, 0o600);
-
-  const call: CallTorch = (uri, name, request, x, out) => {
-    if (x) move(x, (bytes, at) => writeSync(vector, bytes, 0, bytes.length, at));
-    const asked: PythonRequest = { path: fileURLToPath(uri), name, request };
+  const ask = (asked: PythonRequest | typeof VECTOR_REQUEST): unknown => {
     const line = calls.call((number) => bridge.postMessage([number, JSON.stringify(asked)]), Number.POSITIVE_INFINITY);
     const reply = JSON.parse(line ?? '') as TorchReply;
     if ('error' in reply) throw new PythonError(reply.error);
+    return reply.answer;
+  };
+  let opened: number | undefined;
+
+  const call: CallTorch = (uri, name, request, x, out) => {
+    opened ??= openSync(ask(VECTOR_REQUEST) as string, constants.O_RDWR | constants.O_CREAT, 0o600);
+    const vector = opened;
+    if (x) move(x, (bytes, at) => writeSync(vector, bytes, 0, bytes.length, at));
+    const answer = ask({ path: fileURLToPath(uri), name, request });
     if (out) move(out, (bytes, at) => readSync(vector, bytes, 0, bytes.length, at));
-    return reply.answer as never;
+    return answer as never;
   };
   useTorch(call);
   return () => {
     useTorch(undefined);
-    closeSync(vector);
+    if (opened !== undefined) closeSync(opened);
     void bridge.terminate();
   };
 }

@@ -79,6 +79,8 @@ interface State {
 export interface ExperimentSearchOptions {
   /** Replaces the seed of the experiment. */
   readonly seed?: number;
+  /** Which of the searches run; all if absent. */
+  readonly select?: (nSearches: number) => readonly number[];
 }
 
 function createStates(
@@ -116,7 +118,7 @@ function createStates(
 export function createExperimentSearch(
   experiment: Experiment,
   catalog: Catalog,
-  { seed = experiment.seed }: ExperimentSearchOptions = {},
+  { seed = experiment.seed, select }: ExperimentSearchOptions = {},
 ): ExperimentSearch {
   const { name, metrics, axes } = experiment;
   const budget = experiment.search?.budget ?? { runs: 0 };
@@ -137,6 +139,8 @@ export function createExperimentSearch(
     budget: nRuns,
     stopping: stoppingOf(experiment),
   });
+  const selected = select && new Set(select(searches.length));
+  for (const state of searches) state.hasEnded = selected?.has(state.combination) === false;
 
   const started = (state: State, run: SearchRun): StartedRun => {
     const { search, combination, varied } = state;
@@ -194,7 +198,7 @@ export function createExperimentSearch(
         screened: searches.map(({ screening }) => screening ?? null),
       }),
     },
-    nSearches: searches.length,
+    nSearches: selected?.size ?? searches.length,
     isSkipped: (order) => {
       const { hasEnded, nStarted } = searches[Math.floor(order / nPlaces)] ?? { hasEnded: false, nStarted: 0 };
       return hasEnded && order % nPlaces >= nStarted;

@@ -4,7 +4,14 @@ import { currentDevice } from '../../../api/device/device.ts';
 import type { Dataset } from '../../../api/oracles.ts';
 import type { LocalData, Problem, ProblemSetting } from '../../../api/problem.ts';
 import type { RandomStream } from '../../../api/random.ts';
-import { callTorch, onTestSamples, type TorchCalls, type TorchModel, torchFileIn } from '../../../api/torch.ts';
+import {
+  callTorch,
+  onTestSamples,
+  SAVED_WEIGHTS,
+  type TorchCalls,
+  type TorchModel,
+  torchFileIn,
+} from '../../../api/torch.ts';
 import { createSampler, localData } from '../../../training/index.ts';
 import { type DescribedModel, measuredCount, needsLabels } from './described-model.ts';
 import { callOnDevice, openDevice } from './on-device.ts';
@@ -109,7 +116,7 @@ export function torchProblem(
       saveWeights(x, name) {
         const file = `${save.replace(/[/\\]$/, '') || '.'}/${name}.pt`;
         call('saveWeights', { file }, x);
-        return `weights: saved as ${file}`;
+        return SAVED_WEIGHTS + file;
       },
     }),
     batchLoss: (x, random, worker) => call('loss', batchOf(random, worker), x) ?? Number.NaN,
