@@ -103,6 +103,15 @@ class Run(unittest.TestCase):
         with self.assertRaisesRegex(syncline.SynclineError, "rate"):
             syncline.run(TRAINING, rate=1)
 
+    def test_sees_the_current_environment_and_can_ignore_the_cache(self) -> None:
+        text = "experiment e { train quadratic([1, 4]) with sgd(0.1) for 3 steps }"
+        loss = syncline.run(text)["loss"][0]
+        self.assertEqual(syncline.run(text, fresh=True)["loss"][0], loss)
+        own = "let fresh = false\n" + text.replace("3 steps", "(if fresh then 4 else 3) steps")
+        self.assertEqual(syncline.run(own, fresh=True)["steps"][0], 4)
+        with patch.dict(os.environ, NODE_OPTIONS="--no-such-option"), self.assertRaises((syncline.SynclineError, BrokenPipeError)):
+            syncline.run(text)
+
     def test_several_experiments(self) -> None:
         text = TRAINING + TRAINING.replace("slopes", "others")
         self.assertEqual(list(syncline.run_all(text)), ["slopes", "others"])

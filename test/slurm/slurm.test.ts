@@ -148,12 +148,15 @@ describe('a tuned comparison on Slurm', () => {
     const { stderr } = await syncline([...command, `--sbatch=--export=ALL,SYNCLINE_CACHE=${cache}`, '--detach']);
     const task = `${/submitted 2 tasks as job (\d+)/.exec(stderr)?.[1]}_0`;
     const log = path.join(folder, `tuned/slurm/task.${task}.log`);
-    const isRequeued = (): boolean => readFileSync(log, 'utf8').includes('requeuing');
+    const said = (): string => readFileSync(log, 'utf8');
     while (!existsSync(cache) || !existsSync(log)) await setTimeout(50);
-    while (!isRequeued()) {
-      assert.doesNotMatch(readFileSync(log, 'utf8'), /wrote/);
+    // Before its first finished run, the task refuses.
+    for (let nWarnings = 1; !said().includes('requeuing'); nWarnings++) {
       slurm('scancel', '--batch', '--signal=USR2', task);
-      await setTimeout(100);
+      while (said().split('the time limit is near').length <= nWarnings) {
+        assert.doesNotMatch(said(), /wrote/);
+        await setTimeout(50);
+      }
     }
     while (!slurm('squeue', '--noheader', `--jobs=${task}`, '--format=%T').includes('PENDING')) await setTimeout(200);
     // Slurm holds a requeued job for two minutes.
