@@ -57,9 +57,9 @@ export function elaborateMethodCall(node: ast.Call, context: Context): Elaborate
 /** `sum(a, axis: 0)`, or a misspelt `over`. `max(v, dim: 0)` is valid, with a warning, as `max(v, 0)`. */
 function reportsOtherAxis(node: ast.Call, name: string, context: Context): boolean {
   const argument = node.args.at(1);
-  if (!argument?.name) return false;
+  if (!argument?.name || name === 'max' || name === 'min') return false;
   const issue = unknownName(`parameter of \`${name}\` called`, argument.name, [OVER_PARAM.name]);
-  const advice = name === 'max' || name === 'min' ? undefined : adviceForCall(node);
+  const advice = adviceForCall(node);
   if (advice) context.report({ ...issue, ...advice, spot: { node } });
   else if (issue.fixes?.length) context.report({ ...issue, spot: { node: argument, property: 'name' } });
   else return false;

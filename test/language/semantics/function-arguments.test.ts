@@ -6,7 +6,7 @@ import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
 import { WORDS } from '../../../runtime/bodies/methods/words/words.ts';
 import { NETWORK_FUNCTIONS } from '../../../runtime/bodies/network-names.ts';
 import { hover } from '../editor/editor-harness.ts';
-import { expectFixed, expectIssues } from '../marks.ts';
+import { analyze, expectFixed, expectIssues } from '../marks.ts';
 
 describe('the parameters of built-in functions', () => {
   it('have a description, and a default within their range', () => {
@@ -83,6 +83,16 @@ describe('the parameters of built-in functions', () => {
                                                   ^^^^^^^^^^^^^^^^ warning argument/range`,
       'optimizer m(sigma: positive) { x = x - gradient + (sigma * normal()) }',
     ));
+
+  it('propose `over` for a misspelling of it', async () => {
+    const { issues } = await analyze(
+      'experiment e { train quadratic([1]) with sgd(lr) for 1 steps\n vary lr = [0.1, 1]\n expect min(loss, ovr: lr) < 1 }',
+    );
+    assert.deepEqual(
+      issues.map(({ fixes }) => fixes?.[0].replacement),
+      ['over'],
+    );
+  });
 
   it('take arguments by name, and warn of a name that is ignored', async () => {
     assert.match(await hover('let |a = clip(0, high: 1, low: -1)'), /= 0, /);
