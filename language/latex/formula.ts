@@ -39,7 +39,7 @@ const OPERATORS: Readonly<Record<string, string>> = {
 export const parenthesized = (text: string): string =>
   /\\(frac|sum|begin)/.test(text) ? `\\left(${text}\\right)` : `(${text})`;
 
-export const ungrouped = (node: ast.Expression): ast.Expression =>
+const ungrouped = (node: ast.Expression): ast.Expression =>
   ast.isGroup(node) && node.items.length === 1 ? ungrouped(node.items[0]) : node;
 
 /** Parentheses of the source are kept, so the operators of the language keep their precedence. */
