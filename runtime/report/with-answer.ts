@@ -12,7 +12,7 @@ import { answersOfSearches, isPartial } from '../charts/drawing/search-answer.ts
 import { isSummary } from '../charts/tables/summary-table.ts';
 import { COLLECTIVE, STEP, type Timed, timeAnswer } from './answers/collective-answer.ts';
 import { withFabric } from './answers/fabric-answer.ts';
-import { withBusiestLink } from './answers/link-answer.ts';
+import { withBusiestLink, withOverloadWarning } from './answers/link-answer.ts';
 import { planAnswer } from './answers/plan-answer.ts';
 import { divergence, trainingAnswer } from './answers/training-answer.ts';
 import { counted, quoted } from './answers/words.ts';
@@ -86,7 +86,10 @@ export function withAnswer(
 }
 
 /** The same for a search. One over the divisions of a model is answered like any other list of plans. */
-export function withSearchAnswer(
+export const withSearchAnswer: typeof withBestTrial = (report, experiment, records) =>
+  withOverloadWarning(withBestTrial(report, experiment, records), records);
+
+function withBestTrial(
   report: ExperimentReport,
   experiment: Experiment,
   records: readonly RunRecord[],

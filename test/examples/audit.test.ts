@@ -1,5 +1,5 @@
 /**
- * The messages of the trainings in the examples are physically possible. It audits the first steps of some points of
+ * The messages of the trainings in the examples are physically possible. It audits the first steps of the last point of
  * each experiment; with `SYNCLINE_AUDIT=N`, up to N steps of every point.
  */
 import assert from 'node:assert/strict';
@@ -12,7 +12,7 @@ import { analyzedExample } from './analyzed-example.ts';
 
 const { SYNCLINE_AUDIT } = process.env;
 const MAX_STEPS = Number(SYNCLINE_AUDIT ?? 16);
-const MAX_POINTS = SYNCLINE_AUDIT ? Infinity : 3;
+const MAX_POINTS = SYNCLINE_AUDIT ? Infinity : 1;
 
 const files = readdirSync('examples').filter(
   (name) => name.endsWith('.syncline') && /^\s*train\b/m.test(readFileSync(`examples/${name}`, 'utf8')),

@@ -32,8 +32,7 @@ const MOST_KEPT = 2 ** 18;
  */
 export function createRouter(network: Network): Router {
   const { nRanks } = network.shape;
-  const search = network.shape.asWritten ? arrangedSearch(arranged(network)) : createPathSearch(network);
-  const find = network.parts ? routesOfParts(network.parts, createRouter, search) : search;
+  const find = createUncachedRouter(network);
   if (nRanks > MOST_IN_ROWS) {
     const ways = new Map<number, Int32Array>();
     const nVertices = nRanks + network.shape.nSwitches;
@@ -53,6 +52,12 @@ export function createRouter(network: Network): Router {
     fromHere[dst] ??= find(src, dst);
     return fromHere[dst];
   };
+}
+
+/** The same paths as new arrays, for callers that limit their own cache. */
+export function createUncachedRouter(network: Network): Router {
+  const search = network.shape.asWritten ? arrangedSearch(arranged(network)) : createPathSearch(network);
+  return network.parts ? routesOfParts(network.parts, createRouter, search) : search;
 }
 
 /** The router of a body with this rule after `routes`, whatever the network would use otherwise. */

@@ -3,7 +3,7 @@ import type { Network } from '../../api/network.ts';
 import type { Flow } from '../../api/routing.ts';
 import type { Hop } from '../../api/traffic.ts';
 import { degradedRouter, fabricRouter, speedsUnder } from '../../networks/routing/fabric-router.ts';
-import { createRouter, type Router } from '../../networks/routing/routing.ts';
+import { createUncachedRouter, type Router } from '../../networks/routing/routing.ts';
 import type { NetworkHistory, Phase } from './network-history.ts';
 
 export interface PhaseRoutes {
@@ -81,8 +81,8 @@ export function createDirectRouter(network: Network): Router {
       cable[0] = outLinks[k];
       return cable;
     }
-    // Created on demand, because it stores a list per rank.
-    route ??= createRouter(network);
+    // Created on demand, because most networks without switches never need it.
+    route ??= createUncachedRouter(network);
     return route(src, dst);
   };
 }

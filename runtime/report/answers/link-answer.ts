@@ -1,15 +1,20 @@
 /** The sentence of a training's answer that names its busiest link, or warns that a link was overloaded. */
-import type { Answer } from '../../api/report.ts';
-import type { SummaryRecord } from '../../api/run.ts';
+import type { Answer, ExperimentReport } from '../../api/report.ts';
+import type { RunRecord, SummaryRecord } from '../../api/run.ts';
 import { formatNumber } from '../../base/units/format.ts';
 import type { FinishedPoint } from '../finished-points.ts';
 import type { Results } from '../results.ts';
 import { withPoint } from './fabric-answer.ts';
 
-const severityOf = ({ busiestLink }: SummaryRecord): number => (busiestLink?.isOverloaded ? Infinity : (busiestLink?.utilization ?? 0));
+const severityOf = ({ busiestLink }: SummaryRecord): number =>
+  busiestLink?.isOverloaded ? Infinity : (busiestLink?.utilization ?? 0);
 
 /** Of all runs, it takes the one with the highest utilization. */
-export function withBusiestLink(answer: Answer | undefined, results: Results, points: readonly FinishedPoint[]): Answer | undefined {
+export function withBusiestLink(
+  answer: Answer | undefined,
+  results: Results,
+  points: readonly FinishedPoint[],
+): Answer | undefined {
   const { point, run } = points
     .flatMap((one) => one.runs.map((record) => ({ point: one, run: record })))
     .reduce((a, b) => (severityOf(b.run) > severityOf(a.run) ? b : a));
@@ -17,8 +22,20 @@ export function withBusiestLink(answer: Answer | undefined, results: Results, po
   const { name, utilization, isOverloaded } = run.busiestLink;
   const seed = point.runs.length > 1 ? ` at seed ${results.seed + run.repeat}` : '';
   const where = `${withPoint(point, results, points)}${seed}`;
-  const sentences = isOverloaded
-    ? [`Warning: the times${where} are impossible, because ${name} has carried more than its bandwidth allows.`, answer?.text]
-    : [answer?.text, `The busiest link is ${name}, busy for ${formatNumber(100 * utilization, 3)} % of the time${where}.`];
-  return { ...answer, text: sentences.filter((sentence) => sentence !== undefined).join(' ') };
+  if (isOverloaded) return withWarning(answer, name, where);
+  const sentence = `The busiest link is ${name}, busy for ${formatNumber(100 * utilization, 3)} % of the time${where}.`;
+  return { ...answer, text: answer ? `${answer.text} ${sentence}` : sentence };
+}
+
+/** For a search, whose answer is about its best trial and not about links. */
+export function withOverloadWarning(report: ExperimentReport, records: readonly RunRecord[]): ExperimentReport {
+  const link = records
+    .map((one) => (one.type === 'summary' ? one.busiestLink : undefined))
+    .find((one) => one?.isOverloaded);
+  return link ? { ...report, answer: withWarning(report.answer, link.name, ' of some trials') } : report;
+}
+
+function withWarning(answer: Answer | undefined, link: string, where: string): Answer {
+  const warning = `Warning: the times${where} are impossible, because ${link} has carried more than its bandwidth allows.`;
+  return { ...answer, text: answer ? `${warning} ${answer.text}` : warning };
 }

@@ -19,7 +19,7 @@ export interface EqualShares {
   readonly isAlwaysFair: boolean;
 }
 
-/** The messages of a call. They can be millions, so their paths need not exist at the same time. */
+/** The messages of a call. They can be millions, so each path is requested once per phase, and not kept. */
 export interface PathList {
   readonly length: number;
   at(index: number): Path | undefined;
@@ -30,47 +30,52 @@ const ALMOST = 1 - 1e-12;
 
 /** Returns a function that reuses its tables, which have an entry for each link. */
 export function createEqualShares(nLinkIds: number): (paths: PathList, phase: number) => EqualShares {
-  /** The sum of the shares of its messages, their common sender, and the range of their s per B. */
-  const [loads, senders, fastest, slowest] = [0, 1, 2, 3].map(() => new Float64Array(nLinkIds));
+  /** The number of its messages, the sum of their shares, their common sender, and the range of their s per B. */
+  const [counts, loads, senders, fastest, slowest] = [0, 1, 2, 3, 4].map(() => new Float64Array(nLinkIds));
   return (paths, phase) => {
-    const used: number[] = [];
-    const hopsOf = (k: number) => (paths.at(k) as Path).loadIn(phase).hops;
+    // The hops of message k are those from `firstHop[k]` on.
+    const firstHop = [0];
+    const links: number[] = [];
+    const bandwidths: number[] = [];
     for (let k = 0; k < paths.length; k++) {
       const path = paths.at(k) as Path;
-      for (const { link, share } of path.loadIn(phase).hops) {
-        if (loads[link] === 0) {
-          used.push(link);
+      for (const { link, share, bandwidth } of path.loadIn(phase).hops) {
+        if (counts[link]++ === 0) {
+          loads[link] = 0;
           senders[link] = path.from;
           fastest[link] = Infinity;
           slowest[link] = 0;
         } else if (senders[link] !== path.from) senders[link] = SEVERAL;
         loads[link] += share;
+        links.push(link);
+        bandwidths.push(bandwidth);
       }
+      firstHop.push(links.length);
     }
     const perByte = new Float64Array(paths.length);
     const isSharing = new Uint8Array(paths.length);
     let nSharing = 0;
     for (let k = 0; k < paths.length; k++) {
-      const hops = hopsOf(k);
-      for (const { link, share, bandwidth } of hops) {
-        perByte[k] = Math.max(perByte[k], loads[link] / bandwidth);
-        if (loads[link] > share) isSharing[k] = 1;
+      for (let i = firstHop[k]; i < firstHop[k + 1]; i++) {
+        const time = loads[links[i]] / bandwidths[i];
+        perByte[k] = Math.max(perByte[k], time);
+        fastest[links[i]] = Math.min(fastest[links[i]], time);
+        if (counts[links[i]] > 1) isSharing[k] = 1;
       }
-      for (const { link, bandwidth } of hops) {
-        fastest[link] = Math.min(fastest[link], loads[link] / bandwidth);
-        slowest[link] = Math.max(slowest[link], perByte[k]);
-      }
+      for (let i = firstHop[k]; i < firstHop[k + 1]; i++) slowest[links[i]] = Math.max(slowest[links[i]], perByte[k]);
       nSharing += isSharing[k];
     }
     let isFair = true;
     let isAlwaysFair = true;
     for (let k = 0; k < paths.length && isFair; k++) {
       if (!isSharing[k]) continue;
-      const filled = hopsOf(k).filter(({ link }) => fastest[link] >= ALMOST * slowest[link]);
+      const filled = links
+        .slice(firstHop[k], firstHop[k + 1])
+        .filter((link) => fastest[link] >= ALMOST * slowest[link]);
       isFair = filled.length > 0;
-      isAlwaysFair &&= filled.some(({ link }) => senders[link] !== SEVERAL);
+      isAlwaysFair &&= filled.some((link) => senders[link] !== SEVERAL);
     }
-    for (const link of used) loads[link] = 0;
+    for (const link of links) counts[link] = 0;
     return { perByte, nSharing, isSharing, isFair, isAlwaysFair };
   };
 }

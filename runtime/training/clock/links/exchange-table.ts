@@ -4,7 +4,7 @@
  * A graph can have millions of edges, so no object is kept per message. Times are in ticks.
  */
 import type { Graph } from '../../../api/graph.ts';
-import type { Load, Paths } from '../../../api/traffic.ts';
+import type { Load, Path, Paths } from '../../../api/traffic.ts';
 import type { Ledger } from '../ledger.ts';
 import { ticksOf, toleranceAt } from '../ticks.ts';
 import { EQUAL_SHARES, MAX_FAIRLY_SHARING } from './equal-shares.ts';
@@ -31,15 +31,18 @@ export function createExchangeTable(
   const receivers = new Int32Array(length);
   for (let worker = 0; worker < nWorkers; worker++) receivers.fill(worker, start[worker], start[worker + 1]);
   const pathOf = (k: number) => paths(neighbours[k], receivers[k]);
-  const { perByte, nSharing, isFair, isAlwaysFair } = equalShares({ length, at: pathOf }, 0);
-  if (length === 0 || perByte.includes(Infinity)) return () => () => false;
   const latencies = new Float64Array(length);
   const totals = new Map<number, number>();
-  for (let k = 0; k < length; k++) {
-    const { links, busy, latency } = pathOf(k).loadIn(0);
+  /** Finding a path takes most of the time, so one pass fills all tables. */
+  function tabulate(k: number): Path {
+    const path = pathOf(k);
+    const { links, busy, latency } = path.loadIn(0);
     latencies[k] = latency;
     for (let i = 0; i < links.length; i++) totals.set(links[i], (totals.get(links[i]) ?? 0) + busy[i]);
+    return path;
   }
+  const { perByte, nSharing, isFair, isAlwaysFair } = equalShares({ length, at: tabulate }, 0);
+  if (length === 0 || perByte.includes(Infinity)) return () => () => false;
   const total: Load = { links: [...totals.keys()], busy: [...totals.values()], time: maxOf(perByte) };
   const allReceive = start.every((first, worker) => worker === 0 || first > start[worker - 1]);
   const areAlike = allReceive && areEqual(perByte) && areEqual(latencies);

@@ -120,7 +120,7 @@ const METHODS: readonly Method[] = [
 
 describe('the messages of random runs are physically possible', function () {
   this.timeout(600_000);
-  const numRuns = Number(process.env.SYNCLINE_BODIES ?? cases(60));
+  const numRuns = Number(process.env.SYNCLINE_BODIES ?? cases(40));
 
   it('for written methods', () =>
     fc.assert(

@@ -58,12 +58,14 @@ export function referenceNetwork({ network, slowdowns }: Cables, n: number) {
   /** Max-min fair rates, by progressive filling. */
   function ratesOf(flows: readonly Flow[], capacityOf: (link: string) => number): Map<Flow, number> {
     const rates = new Map<Flow, number>();
-    const on = (link: string) => flows.filter(({ message }) => linksOf(message).includes(link));
+    const users = new Map<string, Flow[]>();
+    const on = (link: string) => users.get(link) ?? [];
+    for (const flow of flows) for (const link of linksOf(flow.message)) users.set(link, [...on(link), flow]);
     const shareOf = (link: string): number =>
       on(link).reduce((free, flow) => free - (rates.get(flow) ?? 0), capacityOf(link)) /
       on(link).filter((flow) => !rates.has(flow)).length;
     while (rates.size < flows.length) {
-      const links = flows.filter((flow) => !rates.has(flow)).flatMap(({ message }) => linksOf(message));
+      const links = [...users.keys()].filter((link) => on(link).some((flow) => !rates.has(flow)));
       const shares = links.map(shareOf);
       const least = Math.min(...shares);
       for (const link of links.filter((_, k) => shares[k] === least)) {

@@ -17,10 +17,9 @@ export function referenceOccupancy(network: ReturnType<typeof referenceNetwork>)
   const intervals: { link: string; start: number; end: number; share: number; message?: Message; rate?: number }[] = [];
 
   function freeShare(link: string, time: number): number {
-    const used = intervals.filter(
-      (one) => one.link === link && one.start <= time + EPSILON && time + EPSILON < one.end,
-    );
-    const free = used.reduce((rest, { share }) => rest - share, 1);
+    let free = 1;
+    for (const one of intervals)
+      if (time + EPSILON < one.end && one.start <= time + EPSILON && one.link === link) free -= one.share;
     return free < 1e-9 ? 0 : free;
   }
 
@@ -41,7 +40,9 @@ export function referenceOccupancy(network: ReturnType<typeof referenceNetwork>)
     }));
     for (let time = Math.min(...ready); flows.some(({ end }) => end === Infinity); ) {
       const active = flows.filter(({ start, end }) => start <= time + EPSILON && end === Infinity);
-      const rates = ratesOf(active, (link) => speedOf(link, time) * freeShare(link, time));
+      const links = new Set(active.flatMap(({ message }) => linksOf(message)));
+      const free = new Map([...links].map((link) => [link, speedOf(link, time) * freeShare(link, time)]));
+      const rates = ratesOf(active, (link) => free.get(link)!);
       const moving = active.filter((flow) => rates.get(flow)! > 1e-12);
       const ends = moving.map((flow) => time + flow.size / rates.get(flow)!);
       const end = Math.min(nextEvent(time), ...ends, ...ready.filter((start) => start > time + EPSILON));

@@ -6,6 +6,7 @@ import type { PointTraffic } from '../../../../runtime/api/point-details.ts';
 import { expand } from '../../../../runtime/operations/expand.ts';
 import { pointAnswer } from '../../../../runtime/operations/point-answer.ts';
 import { runExperiment } from '../../../../runtime/operations/run-experiment.ts';
+import { searchInThread } from '../../../../runtime/operations/search/search-in-thread.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { createReport } from '../../../../runtime/report/create-report.ts';
 import { analyze, fullText } from '../../../language/marks.ts';
@@ -173,7 +174,8 @@ describe('the busiest link of a training', () => {
 
   async function answerOf(line: string, catalog: Catalog): Promise<string> {
     const experiment = await experimentOf(line);
-    return createReport(experiment, [...runExperiment(experiment, catalog)]).answer!.text;
+    return createReport(experiment, [...(experiment.search ? searchInThread : runExperiment)(experiment, catalog)])
+      .answer!.text;
   }
 
   it('is named in the answer', async () =>
@@ -199,7 +201,10 @@ describe('the busiest link of a training', () => {
     const tooFast: EngineDescriptor = { ...flow, simulate: (...args) => ({ ...flow.simulate(...args), time: 1 }) };
     const find = (...[category, name]: Parameters<Catalog['find']>) =>
       name === 'flow' ? tooFast : builtinCatalog.find(category, name);
-    const answer = await answerOf(`${RING} fidelity flow`, Object.create(builtinCatalog, { find: { value: find } }));
+    const catalog = Object.create(builtinCatalog, { find: { value: find } });
+    const search = `${RING.replace('0.01', 'lr')} fidelity flow\nsearch lr = [0.01, 0.1]\nminimize loss`;
+    assert.match(await answerOf(search, catalog), /^Warning: the times of some trials are impossible/);
+    const answer = await answerOf(`${RING} fidelity flow`, catalog);
     assert.match(answer, /^Warning: the times are impossible, because site\[0\] → site\[1\]/);
   });
 });
