@@ -20,7 +20,7 @@ import type { Experiment } from '../runtime/api/plan.ts';
 import type { RunRecord } from '../runtime/api/run.ts';
 import { usesTorch } from '../runtime/api/torch.ts';
 import { chartSvg as drawChart } from '../runtime/charts/files/chart-svg.ts';
-import { resumable } from '../runtime/host/store/resumable.ts';
+import { projectKey, resumable } from '../runtime/host/store/resumable.ts';
 import { SEED, showsSeed } from '../runtime/report/rows.ts';
 import { visibleMetrics } from '../runtime/report/visible-metrics.ts';
 import { borrowRunner, inSession, onOutput } from './session.ts';
@@ -122,7 +122,7 @@ async function runAll(
     const isChanged = options.set !== undefined;
     const origin = originOf(file, { set: settingsOf(options.set), quick }, environment);
     const prepared = prepareRuns(planned, chosen, { quick, isChanged }, environment.catalog);
-    const command = [environment.cwd, origin, seed, chosen.map(({ name }) => name)];
+    const command = [projectKey(chosen, environment.cwd), origin, seed, chosen.map(({ name }) => name)];
     const resumed = environment.store && usesTorch(chosen) ? resumable(environment.store, command) : undefined;
     const resuming = { ...environment, ...(resumed && { store: resumed.store }) };
     if (fresh) environment.torch?.ignoreCheckpoints();
@@ -142,7 +142,7 @@ async function runAll(
           ...kept,
         });
       }
-      resumed?.forget();
+      if (reports.every(({ failures }) => failures.length === 0)) resumed?.forget();
       return reports;
     });
   });

@@ -1,4 +1,5 @@
 /** `syncline report`: prints stored results in any format without running anything. */
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { type Environment, type ExitCode, UsageError } from '../../driver/environment.ts';
 import { exportContext } from '../../driver/export-context.ts';
@@ -39,6 +40,9 @@ export async function report(
   const textAt = (file: string) => textOf(file, readText(path.resolve(cwd, file)));
   async function read(file: string) {
     const text = await textAt(file);
+    const unfinished = file.replace(/\.jsonl$/, '.unfinished');
+    if (unfinished !== file && existsSync(path.resolve(cwd, unfinished)))
+      stderr.write(`${unfinished} has an incomplete run, which is not shown; name that file to see it\n`);
     const results = readResults(text, file, source?.planned);
     if (simulated === undefined) return results;
     if (!results[0].real)

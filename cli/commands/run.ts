@@ -19,9 +19,10 @@ import { formatCharts, formatReport } from '../print/format-report.ts';
 import { importEarlier, readEarlier } from '../results/import-earlier.ts';
 import { openJournal } from '../results/journal.ts';
 import { refuseOtherResults } from '../results/own-results.ts';
+import { noteSource } from '../results/source-of-results.ts';
 import { withResume } from '../results/with-resume.ts';
 import { refuseUnwritable } from '../results/write-atomically.ts';
-import { writeExported, writeResults } from '../results/write-results.ts';
+import { nameEarlierExports, writeExported, writeResults } from '../results/write-results.ts';
 import { withRunner } from '../with-runner.ts';
 
 export interface RunOptions extends SweepOptions {
@@ -77,6 +78,12 @@ export async function run(
   if (out !== undefined) {
     await refuseOtherResults(out, { experiments, ...own }, environment);
     await refuseUnwritable(path.resolve(environment.cwd, out));
+    for (const one of experiments)
+      noteSource(
+        path.resolve(environment.cwd, out, `${one.name}.jsonl`),
+        origin.file,
+        path.resolve(environment.cwd, file),
+      );
   }
   const earlier = await readEarlier({ from, out, fresh: sweep.fresh }, environment);
   const isChanged = set.length > 0;
@@ -121,6 +128,7 @@ export async function run(
       if (out !== undefined) {
         const isStored = await writeResults(out, outcome, environment, { experiments: [each.experiment], ...own });
         if (exporter && isStored) await writeExported(out, outcome, exporter, context, environment);
+        if (isStored) nameEarlierExports(out, each.experiment.name, environment);
       }
       if (outcome.end === 'cancelled') {
         print(waiting);

@@ -5,9 +5,10 @@
  */
 
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { readFileSync, renameSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { pathToFileURL } from 'node:url';
 import { chooseExperiments } from '../../driver/choose-experiments.ts';
 import { count } from '../../driver/count.ts';
 import { type Environment, type ExitCode, TryAgainError, UsageError } from '../../driver/environment.ts';
@@ -15,11 +16,14 @@ import { formatIssues } from '../../driver/format-issues.ts';
 import { loadFile } from '../../driver/load-file.ts';
 import type { Setting } from '../../language/override.ts';
 import type { Experiment } from '../../runtime/api/plan.ts';
+import { type TorchInputs, torchFileIn, torchValueIn } from '../../runtime/api/torch.ts';
+import { withRelativeAddresses } from '../../runtime/base/files/relative-paths.ts';
 import { devicesOf } from '../../runtime/host/torch/placement.ts';
 import { withSlashes } from '../../runtime/host/with-slashes.ts';
 import { canonicalJson } from '../../runtime/operations/content-id.ts';
 import { writeAtomically } from '../results/write-atomically.ts';
 import { findShards } from '../shards/find-shards.ts';
+import { readShards } from '../shards/read-shards.ts';
 import { countParts, refuseSearches } from '../shards/refuse-searches.ts';
 import { arrayScript, mergeScript, type SiteOptions } from '../slurm/scripts.ts';
 import { largestArray, statesOf, submitScript } from '../slurm/slurm.ts';
@@ -48,6 +52,8 @@ interface Submission {
   /** Slurm job ids. */
   readonly array: string;
   readonly merge: string;
+  /** Of the PyTorch model of each experiment, for the defaults of its arguments. */
+  readonly inputs?: readonly TorchInputs[];
 }
 
 export async function submit(
@@ -108,15 +114,23 @@ export async function submit(
     return 0;
   }
 
-  const content = createHash('sha256')
-    .update(canonicalJson([version, experiments, options.tasks, seed, quick]))
-    .digest('hex');
-  if (submission && submission.content !== content)
+  const hashOf = (plans: readonly Experiment[]): string =>
+    createHash('sha256')
+      .update(canonicalJson([version, plans, options.tasks, seed, quick]))
+      .digest('hex');
+  const content = hashOf(withRelativeAddresses(experiments, pathToFileURL(path.resolve(cwd, file)).href));
+  if (submission && ![content, hashOf(experiments)].includes(submission.content))
     throw new UsageError(
       `\`${out}\` holds a submission of a different file or with different settings; choose another folder with --out`,
     );
   const isRunning = submission && (await isThere(submission));
   if (!isRunning) {
+    const models = experiments.flatMap((one) => torchValueIn(one) ?? []).map((value) => torchFileIn(value).uri);
+    if (submission && findShards(shards, cwd).size > 0 && (await haveChanged(models, submission, environment))) {
+      const aside = `${shards}-of-job-${submission.array}`;
+      renameSync(path.resolve(cwd, shards), path.resolve(cwd, aside));
+      stderr.write(`${out}: the earlier results are now in ${aside}\n`);
+    }
     const missing = await shardsMissing(shards, experiments.length, all, cwd);
     if (missing.length > 0) {
       const largest = await largestArray();
@@ -126,8 +140,11 @@ export async function submit(
       const [arrayFile, mergeFile] = ['array.sh', 'merge.sh'].map((script) => path.join(folder, 'slurm', script));
       await writeAtomically(arrayFile, array);
       await writeAtomically(mergeFile, second);
+      const inputs = await Promise.all(
+        models.map(async (uri) => (await environment.torch?.call(uri, 'inputs', {})) ?? {}),
+      );
       const id = await submitScript(arrayFile);
-      submission = { content, tasks, array: id, merge: await submitScript(mergeFile, id) };
+      submission = { content, tasks, inputs, array: id, merge: await submitScript(mergeFile, id) };
       await writeAtomically(state, `${JSON.stringify(submission)}\n`);
       stderr.write(
         `${out}: submitted ${count(missing.length, 'task')} as job ${id}, merged by job ${submission.merge}\n`,
@@ -149,6 +166,17 @@ function gpusOf(experiments: readonly Experiment[]): number {
   return Math.max(0, ...devices.map((device) => 1 + Number(device.split(':')[1] ?? 0)));
 }
 
+async function haveChanged(
+  models: readonly string[],
+  { inputs }: Submission,
+  { torch, stderr }: Environment,
+): Promise<boolean> {
+  if (!inputs && models.length > 0)
+    stderr.write('this submission is from Syncline 0.5, which did not record the data of its models\n');
+  const changes = inputs?.map((stored, index) => torch?.call(models[index], 'changedInput', { stored })) ?? [];
+  return (await Promise.all(changes)).some(Boolean);
+}
+
 const isThere = async ({ array, merge: last }: Submission): Promise<boolean> =>
   (await statesOf(array)) !== undefined || (await statesOf(last)) !== undefined;
 
@@ -159,13 +187,23 @@ async function shardsMissing(
   cwd: string,
 ): Promise<readonly number[]> {
   const there = await findShards(shards, cwd);
-  return all.filter((index) => (there.get(index) ?? 0) < nExperiments);
+  // These failures may not happen again. The task reuses its other points.
+  const failed = (there.size > 0 ? await readShards([shards], cwd) : [])
+    .filter(({ records }) => records.some((one) => one.type === 'failure' && /^run\/(python|crashed)$/.test(one.code)))
+    .map(({ header }) => header.shard.index);
+  return all.filter((index) => (there.get(index) ?? 0) < nExperiments || failed.includes(index));
 }
 
 function readSubmission(file: string): Submission | undefined {
   try {
-    const { content, tasks, array, merge: last } = JSON.parse(readFileSync(file, 'utf8')) as Partial<Submission>;
-    return content && tasks && array && last ? { content, tasks, array, merge: last } : undefined;
+    const {
+      content,
+      tasks,
+      inputs,
+      array,
+      merge: last,
+    } = JSON.parse(readFileSync(file, 'utf8')) as Partial<Submission>;
+    return content && tasks && array && last ? { content, tasks, inputs, array, merge: last } : undefined;
   } catch {
     return undefined;
   }

@@ -13,9 +13,9 @@ export interface Journal {
   close(): void;
 }
 
-/** The file of an earlier attempt stays until this one has a point that it lacks. */
+/** The file of an earlier attempt stays until this one has a result that it lacks. */
 export async function openJournal(file: string): Promise<Journal> {
-  const earlier = (await storedRunsOf(file))?.ids;
+  const earlier = (await storedRunsOf(file))?.succeeded;
   let waiting = '';
   let state: 'behind' | 'writing' | 'failed' = 'behind';
   let writtenAt = Number.NEGATIVE_INFINITY;
@@ -42,7 +42,7 @@ export async function openJournal(file: string): Promise<Journal> {
       const isRun = record.type === 'summary' || record.type === 'failure';
       if (state === 'failed' || !(isRun || record.type === 'header')) return;
       waiting += encodeRecord(record);
-      if (!isRun || (state === 'behind' && earlier?.has(record.id))) return;
+      if (!isRun || (state === 'behind' && earlier && (earlier.has(record.id) || record.type === 'failure'))) return;
       if (performance.now() - writtenAt >= INTERVAL) write();
       else timer ??= setTimeout(write, INTERVAL);
     },

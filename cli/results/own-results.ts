@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { type Environment, UsageError } from '../../driver/environment.ts';
 import type { Experiment } from '../../runtime/api/plan.ts';
 import type { HeaderRecord, Origin } from '../../runtime/api/run.ts';
+import { otherSource } from './source-of-results.ts';
 import { type StoredRuns, storedRunsOf } from './stored-runs.ts';
 
 export interface OwnResults {
@@ -19,8 +20,14 @@ export interface OwnResults {
 export async function refuseOtherResults(out: string, own: OwnResults, { cwd }: Environment): Promise<void> {
   if (own.force) return;
   for (const experiment of own.experiments) {
-    const name = path.join(out, `${experiment.name}.jsonl`);
-    refuseOther(name, await storedRunsOf(path.resolve(cwd, name)), { ...own, experiments: [experiment] });
+    for (const extension of ['jsonl', 'unfinished']) {
+      const name = path.join(out, `${experiment.name}.${extension}`);
+      const stored = await storedRunsOf(path.resolve(cwd, name));
+      refuseOther(name, stored, { ...own, experiments: [experiment] });
+      const named = stored?.header?.origin?.file;
+      const other = named && otherSource(path.resolve(cwd, name), named, path.resolve(cwd, own.origin.file));
+      if (other) throw differentResult(name, `it comes from \`${path.relative(cwd, other)}\``);
+    }
   }
 }
 
@@ -35,8 +42,11 @@ export function refuseOther(
   // Results of 0.1.0 have no origin.
   if (header && !header.origin) return;
   const difference = header ? differenceOf(header, origin, seed ?? experiment.seed) : 'it was not written by Syncline';
-  if (difference === undefined) return;
-  throw new UsageError(
+  if (difference !== undefined) throw differentResult(name, difference);
+}
+
+function differentResult(name: string, difference: string): UsageError {
+  return new UsageError(
     `\`${name}\` holds a different result: ${difference}; choose another folder, or replace it with --force`,
   );
 }

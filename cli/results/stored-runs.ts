@@ -9,8 +9,8 @@ export interface StoredRuns {
   /** Versions up to 0.2.0 left an empty file if a run was killed before its first record. */
   readonly isEmpty: boolean;
   readonly nRuns: number;
-  /** The ids of these runs. */
-  readonly ids: ReadonlySet<string>;
+  /** The ids of those that have not failed. */
+  readonly succeeded: ReadonlySet<string>;
   /** Whether the run has reached its end, and no worker was killed. */
   readonly isWhole: boolean;
 }
@@ -22,7 +22,7 @@ const LOST = 'run/crashed';
 export async function storedRunsOf(file: string): Promise<StoredRuns | undefined> {
   let header: HeaderRecord | null | undefined;
   let nRuns = 0;
-  const ids = new Set<string>();
+  const succeeded = new Set<string>();
   let hasEnd = false;
   let hasLost = false;
   let isReadable = true;
@@ -32,7 +32,8 @@ export async function storedRunsOf(file: string): Promise<StoredRuns | undefined
       const isFailure = startsWith(line, '{"type":"failure"');
       if (isFailure || startsWith(line, '{"type":"summary"')) {
         nRuns++;
-        ids.add(/"id":"(\w*)"/.exec(line.toString('latin1', 0, 500))?.[1] ?? '');
+        const id = /"id":"(\w*)"/.exec(line.toString('latin1', 0, 500))?.[1] ?? '';
+        if (!isFailure) succeeded.add(id);
       }
       hasLost ||= isFailure && line.includes(`"code":"${LOST}"`);
       hasEnd ||= startsWith(line, '{"type":"end"');
@@ -45,7 +46,7 @@ export async function storedRunsOf(file: string): Promise<StoredRuns | undefined
     header: header ?? null,
     isEmpty: isReadable && header === undefined,
     nRuns,
-    ids,
+    succeeded,
     isWhole: hasEnd && !hasLost,
   };
 }
@@ -84,8 +85,16 @@ const isWhole = ({ end, report }: Outcome): boolean =>
 
 /** What is whole is replaced only by what is whole, and a part only by one with as many runs. */
 export function mayReplace(outcome: Outcome, stored: StoredRuns | undefined): boolean {
+  if (stored && losesResults(outcome, stored)) return false;
   if (!stored || isWhole(outcome)) return true;
   return !stored.isWhole && nRunsIn(outcome.records) >= stored.nRuns;
+}
+
+/** Whether failures would take the place of results. */
+function losesResults({ records }: Outcome, { succeeded }: StoredRuns): boolean {
+  const failures = records.filter((record) => record.type === 'failure');
+  const nSucceeded = nRunsIn(records) - failures.length;
+  return failures.length > 0 && (nSucceeded < succeeded.size || failures.some(({ id }) => succeeded.has(id)));
 }
 
 export const nRunsIn = (records: readonly RunRecord[]): number =>

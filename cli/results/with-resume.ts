@@ -6,7 +6,7 @@ import type { Experiment } from '../../runtime/api/plan.ts';
 import { usesTorch } from '../../runtime/api/torch.ts';
 import { sha256 } from '../../runtime/host/sha256.ts';
 import { DEFAULT_LIMIT } from '../../runtime/host/store/cache-folder.ts';
-import { resumable } from '../../runtime/host/store/resumable.ts';
+import { projectKey, resumable } from '../../runtime/host/store/resumable.ts';
 import { storedRunsOf } from './stored-runs.ts';
 
 export interface ResumedCommand {
@@ -34,7 +34,10 @@ export async function withResume(
   const store = hidden ? { folder: hidden, limit: DEFAULT_LIMIT } : cache;
   if (!store || (!folder && !usesTorch(experiments))) return run(environment);
   // The hidden folder moves with the project, so its results must not depend on where the project is.
-  const place = folder && hidden ? [path.relative(folder, cwd)] : [cwd, folder];
+  const place =
+    folder && hidden
+      ? [path.relative(folder, cwd)]
+      : [projectKey(experiments, cwd), folder && path.relative(cwd, folder)];
   const resumed = resumable(
     store,
     [...place, command],
@@ -44,7 +47,8 @@ export async function withResume(
     hidden ? rmSync(hidden, { recursive: true, force: true, maxRetries: 3 }) : resumed.forget();
   if (fresh) forget();
   const code = await run({ ...environment, store: resumed.store });
-  if (!INTERRUPTED.includes(code)) forget();
+  // A model can fail for a passing reason, and then only its failed points run again.
+  if (!INTERRUPTED.includes(code) && !(code === 1 && usesTorch(experiments))) forget();
   return code;
 }
 

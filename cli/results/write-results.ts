@@ -1,4 +1,5 @@
 /** `--out DIR`: writes the records and the report of a run. An interrupted run never replaces a whole one. */
+import { readdirSync, statSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import path from 'node:path';
 import { count } from '../../driver/count.ts';
@@ -32,14 +33,15 @@ export async function writeResults(
   for (let isWritten = false; !isWritten; ) {
     const stored = await storedRunsOf(`${place}.jsonl`);
     if (own) refuseOther(`${name}.jsonl`, stored, own);
-    if (stored && !mayReplace(outcome, stored)) {
+    const isForced = own?.force && end === 'finished';
+    if (stored && !isForced && !mayReplace(outcome, stored)) {
       await writeUnfinished(name, outcome, stored.nRuns, environment);
       return false;
     }
     isWritten = await writeAtomically(`${place}.jsonl`, textOf(records), { isNew: stored === undefined });
   }
   await writeAtomically(`${place}.json`, `${JSON.stringify(exportedReport(outcome), null, 2)}\n`);
-  if (end === 'finished' || mayReplace(outcome, await storedRunsOf(`${place}.unfinished`)))
+  if ((own?.force && end === 'finished') || mayReplace(outcome, await storedRunsOf(`${place}.unfinished`)))
     await rm(`${place}.unfinished`, { force: true });
   stderr.write(`${report.experiment}: wrote ${name}.jsonl and ${name}.json\n`);
   return true;
@@ -73,6 +75,21 @@ export function* textOf(records: readonly RunRecord[]): Generator<string, void, 
     piece = '';
   }
   yield piece;
+}
+
+/** Exports that are older than the records show other results. */
+export function nameEarlierExports(out: string, experiment: string, { cwd, stderr, catalog }: Environment): void {
+  const extensions = catalog.kinds.flatMap((kind) => (kind.category === 'exporter' ? [kind.extension] : []));
+  const timeOf = (name: string): number => statSync(path.resolve(cwd, out, name)).mtimeMs;
+  const earlier = readdirSync(path.resolve(cwd, out)).filter((name) => {
+    const [, base, extension] = /^(\w+)(?:-\d+)?\.(.+)$/.exec(name) ?? [];
+    return base === experiment && extensions.includes(extension) && timeOf(name) < timeOf(`${experiment}.jsonl`);
+  });
+  if (earlier.length === 0) return;
+  const names = earlier.map((name) => path.join(out, name)).join(', ');
+  stderr.write(
+    `${experiment}: from an earlier run: ${names}; \`syncline report ${out} --format\` exports the new results\n`,
+  );
 }
 
 /** Also writes `<experiment>.html` or another requested format; JSON exists already. */

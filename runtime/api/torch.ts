@@ -94,24 +94,32 @@ export const SAVED_WEIGHTS = 'weights: saved as ';
 /** Keyword arguments for `model()` and `data()`. */
 export type TorchArguments = Readonly<Record<string, unknown>>;
 
+/** Hashes by the names of modules, files, data and initial weights; see `runtime/host/torch/syncline_inputs.py`. */
+export type TorchInputs = Readonly<Record<string, string>>;
+
 /** A batch of a worker. The seed decides its samples, and then dropout. */
 export interface TorchBatch {
   readonly worker: number;
   readonly seed: number;
 }
 
-/** By name: the request and its answer. All but the first four concern the run that was opened last. */
+/** By name: the request and its answer. Those after `openDevice` concern the run that was opened last. */
 export interface TorchCalls {
-  /** `identity` is a hash of the code and of a sample of the data and initial weights. */
   describe: [
     request: { readonly arguments?: TorchArguments },
-    answer: { readonly model: TorchModel; readonly sources: readonly string[]; readonly identity: string },
+    answer: { readonly model: TorchModel; readonly sources: readonly string[] },
   ];
   /** The number of devices of a type, PyTorch's default number of threads, and the memory of the process with its data. */
   resources: [
     { readonly device: string },
     { readonly nDevices: number; readonly threads: number; readonly residentBytes: number },
   ];
+  /** What the work so far depends on. */
+  inputs: [{ readonly arguments?: TorchArguments }, TorchInputs];
+  /** The name of an input that has changed since, which Python also tells the user. */
+  changedInput: [{ readonly arguments?: TorchArguments; readonly stored: TorchInputs }, string | null];
+  /** Fails unless weights can be saved there. */
+  checkFolder: [{ readonly folder: string }, null];
   /** The label of each sample. */
   labels: [{ readonly isTest: boolean; readonly arguments: TorchArguments }, readonly number[]];
   /** Creates the model of a run. `parts` has the samples of each worker, or is `null` if all share them. */
@@ -133,8 +141,8 @@ export interface TorchCalls {
   /** `seconds` are the times of some gradients. */
   runBatch: [DeviceBatch, { readonly answer: unknown; readonly seconds: readonly number[] }];
   closeDevice: [{ readonly keepsCheckpoint: boolean }, null];
-  /** Writes the `state_dict` with the weights in the vector and the mean buffers. */
-  saveWeights: [{ readonly file: string }, null];
+  /** Writes the `state_dict` with the weights in the vector and the mean buffers, and returns its path. */
+  saveWeights: [{ readonly file: string }, string];
   /** Writes the initial weights for a seed to the vector. */
   start: [{ readonly seed: number }, null];
   /** All labels of a batch. */

@@ -36,7 +36,7 @@ for file in sys.argv[1:]:
 
 describe('a run on a device', () => {
   const model = readFileSync('test/torch/vectors/interrupted.py', 'utf8');
-  const { folder, env, write, start, run } = trustedFolder({ 'model.py': model, 'long.syncline': FILE, plan: '' });
+  const { folder, env, start, run } = trustedFolder({ 'model.py': model, 'long.syncline': FILE });
   const checkpoints = (): string[] => readdirSync(path.join(folder, 'cache', 'checkpoints'));
   const countGradients = (stderr: string): number => stderr.split('<gradient>').length - 1;
   let whole: Awaited<ReturnType<typeof run>>;
@@ -79,6 +79,7 @@ describe('a run on a device', () => {
     };
     const runnerPath = bundle('runner.cjs');
     const torch = createTorchHost({ bundles: path.dirname(runnerPath), howToTrust: () => undefined, onOutput });
+    process.env.INTERRUPTION = env.INTERRUPTION;
     process.env.SYNCLINE_CHECKPOINTS = path.join(folder, 'cache', 'checkpoints');
     try {
       const uri = pathToFileURL(path.join(folder, 'long.syncline')).href;
@@ -90,26 +91,27 @@ describe('a run on a device', () => {
     } finally {
       torch.close();
       delete process.env.SYNCLINE_CHECKPOINTS;
+      delete process.env.INTERRUPTION;
     }
     await until('Python has saved the checkpoint', () => output.includes('saved the checkpoint'));
     return output;
   }
 
   it('continues after the end of a Slurm job, Cancel, and a kill during a write, with the same result', async () => {
-    write('plan', 'signal');
+    env.INTERRUPTION = 'signal';
     const ended = await endSlurmTask();
     assert.match(ended, /saved the checkpoint/);
     const cancelled = await cancelInEditor();
     assert.match(cancelled, /continuing from the checkpoint/);
     assert.equal(checkpoints().length, 1);
 
-    write('plan', 'kill while writing');
+    env.INTERRUPTION = 'kill while writing';
     env.SYNCLINE_CHECKPOINT_SECONDS = '0';
     const killed = await run('long.syncline', 'long');
     assert.match(killed.failures('long')[0].message, /Python was killed/);
     assert.equal(checkpoints().filter((name) => name.endsWith('.partial')).length, 1);
 
-    write('plan', '');
+    env.INTERRUPTION = '';
     env.SYNCLINE_CHECKPOINT_SECONDS = '';
     const resumed = await run('long.syncline', 'long');
     assert.deepEqual(resumed.summaries('long'), whole.summaries('long'));

@@ -6,6 +6,7 @@
  */
 import { isOperation } from '../../api/operations.ts';
 import type { RunLimit, RunSpec } from '../../api/run.ts';
+import type { TorchInputs } from '../../api/torch.ts';
 import { limitedId } from '../../operations/content-id.ts';
 import type { PointResult } from '../../operations/point-result.ts';
 import type { PointRunner } from '../../operations/run-point.ts';
@@ -14,7 +15,7 @@ import { sha256 } from '../sha256.ts';
 import { encodeEntry } from './entry.ts';
 import { readPoints } from './read-points.ts';
 import type { Resume } from './store-request.ts';
-import { torchIdentity } from './torch-identity.ts';
+import { areUnchanged, torchInputs } from './torch-inputs.ts';
 
 /** The part of the store that a run reads and writes. */
 export interface StoreOfRun {
@@ -50,22 +51,29 @@ export function createPointStore(
       const family = familyOf(spec);
       const id = plugins === '' ? spec.id : idWithLabels(spec);
       const findInterrupted = (key: string): unknown => {
-        const own = resume?.isContinued ? familyOfCommand(resume, family, spec) : undefined;
+        const own = resume?.isContinued ? familyOfCommand(resume, family) : undefined;
         return own && stored.find(own, key);
       };
       let isReplaced = fresh;
       const find = (key: string): PointResult | undefined => {
         if (fresh) return undefined;
         const entry = stored.find(family, key) ?? findInterrupted(key);
-        const found = entry as PointResult | undefined;
-        if (!found || !lacksCourse(found, spec)) return found && resume?.isContinued ? asReused(found) : found;
+        if (!entry) return undefined;
+        const { inputs, ...found } = entry as PointResult & { readonly inputs?: readonly TorchInputs[] };
+        if (!lacksCourse(found, spec) && areUnchanged(spec, inputs))
+          return resume?.isContinued ? asReused(found) : found;
         isReplaced = true;
         return undefined;
       };
       const save = (key: string, result: PointResult): void => {
-        const own = result.ok && result.isVolatile ? resume && familyOfCommand(resume, family, spec) : family;
-        if (!own) return;
-        const entry = encodeEntry(key, result, isReplaced ? stored.editionOf(own, key) + 1 : 0);
+        const own = result.ok && result.isVolatile ? resume && familyOfCommand(resume, family) : family;
+        const inputs = own && torchInputs(spec);
+        if (!own || !inputs) return;
+        const entry = encodeEntry(
+          key,
+          inputs.length > 0 ? { ...result, inputs } : result,
+          isReplaced ? stored.editionOf(own, key) + 1 : 0,
+        );
         if (entry) keep({ family: own, entry });
       };
       const limit = isOperation('train', spec) ? spec.limit : undefined;
@@ -84,12 +92,8 @@ export function createPointStore(
   };
 }
 
-/** The family of results that are kept until their command ends. It changes with the data of a PyTorch model. */
-function familyOfCommand({ key }: Resume, family: string, spec: RunSpec): string | undefined {
-  const identity = isOperation('train', spec) ? torchIdentity(spec.problem) : '';
-  if (identity === undefined) return undefined;
-  return `${key}-${identity === '' ? family : sha256(`${family} ${identity}`).slice(0, 16)}`;
-}
+/** The family of results that are kept until their command has succeeded. */
+const familyOfCommand = ({ key }: Resume, family: string): string => `${key}-${family}`;
 
 const asReused = (result: PointResult): PointResult =>
   result.ok ? { ...result, kept: { ...result.kept, isReused: true } } : result;

@@ -1,14 +1,25 @@
 /** Lets an interrupted command continue with results that the cache does not keep otherwise; see `Resume`. */
 import { rmSync } from 'node:fs';
 import path from 'node:path';
+import type { Experiment } from '../../api/plan.ts';
+import { torchFileIn, torchValueIn } from '../../api/torch.ts';
 import { sha256 } from '../sha256.ts';
 import { namesIn, rootOf } from './files.ts';
 import type { StoreRequest } from './store-request.ts';
 
 export interface Resumable {
   readonly store: StoreRequest;
-  /** Deletes the results of the command. To be called when it has ended without an interruption. */
+  /** Deletes the results of the command. To be called when it has ended without an interruption or a failed point. */
   forget(): void;
+}
+
+/**
+ * Tells the commands of different projects apart. PyTorch models do so by their code, so that their folder can move;
+ * what else has changed is found by their inputs.
+ */
+export function projectKey(experiments: readonly Experiment[], folder: string): string {
+  const model = torchValueIn(experiments);
+  return model ? torchFileIn(model).hash : folder;
 }
 
 /** `command` is JSON that is equal when the command is repeated. `wasInterrupted`: if that is known from elsewhere. */

@@ -74,6 +74,19 @@ class Server:
         if name == "resources":
             file.describe(arguments)
             return self.resources(**options)
+        if name == "inputs":
+            return file.inputs(arguments)
+        if name == "changedInput":
+            changed = file.changed_input(arguments, **options)
+            if changed and changed not in self.printed:
+                self.printed.add(changed)
+                print(
+                    f"{os.path.basename(path)}: stored results are not reused after a change of {changed}",
+                    file=sys.stderr,
+                )
+            return changed
+        if name == "checkFolder":
+            return syncline_run.check_folder(**options)
         if name == "labels":
             return syncline_source.Source(file, arguments).all_labels(**options)
         if name == "open":

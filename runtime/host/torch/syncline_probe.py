@@ -50,12 +50,16 @@ def check_shared_state(model: nn.Module, user: Any, forward: Callable[[], Any]) 
         return {name: summary_of(value, user.__name__) for name, value in {**variables, **inseparable}.items()}
 
     scalars = {name: value for name, value in vars(user).items() if type(value) in (int, float)}
+    containers = [(one, one.copy()) for one in vars(user).values() if type(one) in (list, dict) and is_separable(one)]
     before = summaries()
     # The loss may need a GPU or a larger batch. If it is wrong, the runs report that.
     with contextlib.suppress(Exception), contextlib.redirect_stdout(io.StringIO()), torch.no_grad():
         forward()
     changed = [name for name, summary in summaries().items() if before.get(name, summary) != summary]
     vars(user).update(scalars)
+    for container, items in containers:
+        container.clear()
+        (container.update if type(container) is dict else container.extend)(items)
     hint = "keep it in the model, as a buffer or as an attribute with numbers or tensors"
     return [
         (f"the forward pass changes `{name}`, which all workers share and no checkpoint has", hint)

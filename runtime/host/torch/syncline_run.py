@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import contextlib
 import itertools
 import math
 import mmap
+import os
+import tempfile
 import time
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
@@ -12,6 +15,7 @@ from typing import Any
 import torch
 from syncline_data import Batches, UsageError, seed_all, to_device
 from syncline_device.checkpoint import save_atomically
+from syncline_inputs import READ_FILES, hash_of_tensors
 from syncline_loss import labels_in, with_labels
 from syncline_probe import set_training, training_modes
 from syncline_source import Source, trained_parameters
@@ -20,6 +24,23 @@ from syncline_state import ModelState
 
 def finite_or_none(value: float) -> float | None:
     return value if math.isfinite(value) else None
+
+
+def check_folder(folder: str) -> None:
+    try:
+        os.makedirs(folder, exist_ok=True)
+        with READ_FILES.paused():
+            tempfile.TemporaryFile(dir=folder).close()
+    except OSError as error:
+        raise UsageError(
+            f"the weights cannot be saved in `{folder}`: {error.strerror}", "name another folder in `save`", ""
+        ) from None
+
+
+def hash_of_saved(file: str) -> str | None:
+    with READ_FILES.paused(), contextlib.suppress(Exception):
+        return hash_of_tensors(torch.load(file, weights_only=True))
+    return None
 
 
 class Run:
@@ -55,7 +76,7 @@ class Run:
         self.sizes = [p.numel() for p in self.parameters]
         self.views: list[Any] = []
         if vector is not None:
-            with open(vector, "r+b") as file:
+            with READ_FILES.paused(), open(vector, "r+b") as file:
                 memory = mmap.mmap(file.fileno(), 8 * sum(self.sizes))
             self.views = self.split(torch.frombuffer(memory, dtype=torch.float64))
 
@@ -107,9 +128,14 @@ class Run:
         is_own = seed == self.seed and not self.buffers
         self.store(self.parameters if is_own else trained_parameters(self.source.create_model(seed, None)).values())
 
-    def save_weights(self, file: str) -> None:
+    def save_weights(self, file: str) -> str:
+        """Returns the path, which gets a suffix if the file has the weights of a run with other inputs."""
         self.load(self.mean_buffers())
-        save_atomically(to_device(self.model.state_dict(), "cpu"), file)
+        weights = to_device(self.model.state_dict(), "cpu")
+        if os.path.exists(file) and hash_of_saved(file) != (digest := hash_of_tensors(weights)):
+            file = f"{os.path.splitext(file)[0]}-{digest[:8]}.pt"
+        save_atomically(weights, file)
+        return file
 
     def batch_labels(self, worker: int, seed: int) -> Any:
         batches = self.batches.draw(worker, seed, self.device)

@@ -15,7 +15,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 import torch
-from syncline_data import Data, UsageError, argument_names, arguments_for, seed_all, tensors_in, to_device
+from syncline_data import Data, UsageError, argument_names, arguments_for, seed_all, to_device
+from syncline_inputs import READ_FILES, hash_of_samples
 from syncline_loss import Loss, labels_in, scores_in
 from syncline_probe import check_modes, check_shared_state, set_training
 from syncline_state import is_plain
@@ -87,6 +88,8 @@ class UserFile:
         self.loaded: tuple[dict[str, Any], Data] | None = None
         self.descriptions: dict[str, dict[str, Any]] = {}
         self.labels: dict[bool, list[float]] = {}
+        # By the arguments of `data()`.
+        self.data_hashes: dict[str, dict[str, str]] = {}
         self.dtype = torch.get_default_dtype()
 
     def enter(self) -> None:
@@ -105,6 +108,30 @@ class UserFile:
             self.loaded = (own, Data(self.module, own))
             self.dtype = torch.get_default_dtype()
         return self.loaded[1]
+
+    def inputs(self, arguments: Mapping[str, Any]) -> dict[str, str]:
+        """What the work so far depends on; see `syncline_inputs.py`."""
+        return {**self.computed_inputs(arguments), **READ_FILES.inputs(self.folder)}
+
+    def computed_inputs(self, arguments: Mapping[str, Any]) -> dict[str, str]:
+        key = json.dumps(arguments_for(self.module.data, arguments), sort_keys=True)
+        if key not in self.data_hashes:
+            data = self.data(arguments)
+            self.data_hashes[key] = {
+                "the training data": hash_of_samples(data.train),
+                "the test data": hash_of_samples(data.test),
+            }
+        weights = self.describe(arguments)["initialWeights"]
+        return {
+            "the version of PyTorch": str(torch.__version__),
+            **self.data_hashes[key],
+            "the initial weights": weights,
+        }
+
+    def changed_input(self, arguments: Mapping[str, Any], stored: Mapping[str, str]) -> str | None:
+        """The name of an input that differs from the stored ones. A file comes first, because it is the cause."""
+        computed = [name for name, value in self.computed_inputs(arguments).items() if stored.get(name) != value]
+        return READ_FILES.changed(stored, self.folder) or next(iter(computed), None)
 
     def describe(self, arguments: Mapping[str, Any]) -> dict[str, Any]:
         key = json.dumps(arguments, sort_keys=True)
@@ -215,7 +242,7 @@ class Source:
         }
         width = vector_type(parameters.values()).itemsize
         implied_width = 8 if described["parameterBytes"] == 8 * sum(p.numel() for p in parameters.values()) else 4
-        identity = identity_of(digest.hexdigest(), filter(is_plain, [*tensors_in(samples), *model.parameters()]))
+        initial_weights = identity_of("", filter(is_plain, model.parameters()))
         advice = {
             "warnings": [one for one in [*mode_warnings, *self.check_training(model)] if one not in warnings],
             "integerArguments": integer_arguments(self.module),
@@ -233,7 +260,7 @@ class Source:
         return {
             "model": {**described, **{key: value for key, value in optional.items() if value}},
             "sources": sources,
-            "identity": identity,
+            "initialWeights": initial_weights,
         }
 
     def check_training(self, model: Any) -> list[tuple[str, str]]:

@@ -49,6 +49,12 @@ export interface TorchHost {
   describe(this: void, uri: string, document: string): Promise<DescribedModel>;
   /** For the request of a run. With its experiment, points can run side by side; `jobs` is the user's own number. */
   link(experiment?: Experiment, jobs?: number): Promise<TorchLink>;
+  /** Asks about the model at a `file:` URL. @throws UnusableModel */
+  call<Name extends 'inputs' | 'changedInput' | 'resources'>(
+    uri: string,
+    name: Name,
+    request: TorchCalls[Name][0],
+  ): Promise<TorchCalls[Name][1]>;
   /** Grows with the work that the checkpoints of the current runs would keep. */
   position(): number;
   /** Ends the processes, and resolves when their checkpoints are written. */
@@ -150,7 +156,10 @@ export function createTorchHost(options: TorchHostOptions): TorchHost {
     }
   }
 
+  const call: TorchHost['call'] = (uri, name, request) => ask({ path: fileURLToPath(uri), name, request }) as never;
+
   return {
+    call,
     async describe(uri, document) {
       const file = refuseUntrustedUse(uri, document, howToTrust);
       const { model, sources } = (await ask({
@@ -165,12 +174,7 @@ export function createTorchHost(options: TorchHostOptions): TorchHost {
       const value = torchValueIn(experiment);
       if (!experiment || !value) return link;
       const model = torchFileIn(value);
-      const resourcesOf = async (device: string) =>
-        (await ask({
-          path: fileURLToPath(model.uri),
-          name: 'resources',
-          request: { device },
-        })) as TorchCalls['resources'][1];
+      const resourcesOf = (device: string) => call(model.uri, 'resources', { device });
       // The runs report what is wrong with the model.
       const placement = await placementOf(experiment, model, jobs, resourcesOf).catch(() => SINGLE_PROCESS);
       if (!isClosed) pool.place(placement);

@@ -117,7 +117,7 @@ and the loss predicts it from scores or \`logits\`.
     },
     save: {
       kind: 'text',
-      doc: 'A folder, relative to the Python file, into which each run writes its trained `state_dict` as `ID.pt`.',
+      doc: 'A folder, relative to the Python file, into which each run writes its trained `state_dict` as `ID.pt`; with a suffix if that file has other weights.',
       optional: true,
       isAdded: true,
       suggestions: ['"./weights"'],

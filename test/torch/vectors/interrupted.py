@@ -1,16 +1,15 @@
-"""A model with buffers, dropout and a stream of samples. The file `plan` says how its run is interrupted."""
+"""A model with buffers, dropout and a stream of samples. The variable `INTERRUPTION` says how its run is interrupted."""
 
 import os
 import signal
 import time
 from collections.abc import Iterator
-from pathlib import Path
 from typing import Any
 
 import torch
 from torch import nn
 
-PLAN = Path("plan").read_text()
+PLAN = os.environ.get("INTERRUPTION", "")
 counts = {"gradients": 0, "writes": 0}
 
 

@@ -81,7 +81,7 @@ class DeviceModel(Run):
         return None
 
     def identity(self) -> str:
-        """Stored in checkpoints, so a change of its definition invalidates them."""
+        """What the checkpoints of Syncline 0.5 have instead of their inputs, so its definition must not change."""
         source = self.source
         code = source.file.describe(source.arguments)["model"]["hash"]
         seed_all(0)

@@ -93,7 +93,7 @@ class Session:
         return {"answer": answer, "seconds": seconds}
 
     def resume(self, path: str, interval: float, is_fresh: bool) -> dict[str, Any] | None:
-        self.checkpoint = Checkpoint(path, interval, self.model.identity())
+        self.checkpoint = Checkpoint(path, interval, self.model)
         saved = None if is_fresh else self.checkpoint.read()
         if saved is None:
             return None

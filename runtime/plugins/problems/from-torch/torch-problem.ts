@@ -43,6 +43,7 @@ export function torchProblem(
   const essence = ({ parameters, hash }: TorchModel): string => JSON.stringify([parameters, version && hash]);
   if (essence(callTorch(uri, 'describe', {}).model) !== essence(torchFileIn(values.file)))
     throw new Error('the model has changed since the experiment was checked; save its file, and run again');
+  if (save !== undefined) callTorch(uri, 'checkFolder', { folder: save || '.' });
 
   const train = indexedSamples(model, false, needsLabels(split));
   const partition = createSampler(train, { ...values, batch: batch * accumulation }, setting);
@@ -115,8 +116,7 @@ export function torchProblem(
     ...(save !== undefined && {
       saveWeights(x, name) {
         const file = `${save.replace(/[/\\]$/, '') || '.'}/${name}.pt`;
-        call('saveWeights', { file }, x);
-        return SAVED_WEIGHTS + file;
+        return SAVED_WEIGHTS + call('saveWeights', { file }, x);
       },
     }),
     batchLoss: (x, random, worker) => call('loss', batchOf(random, worker), x) ?? Number.NaN,

@@ -1,0 +1,34 @@
+/**
+ * Which file the results in a folder come from. Their header has its path from a working directory that it does not
+ * name. That is usually above the folder; otherwise a hidden file beside the results has the path.
+ */
+import { existsSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+
+const noteOf = (results: string): string => path.join(path.dirname(results), `.${path.parse(results).name}.source`);
+
+/** The existing files that `named` can mean. All other paths are absolute. */
+function sourcesOf(results: string, named: string): string[] {
+  const note = noteOf(results);
+  const candidates = existsSync(note)
+    ? [path.resolve(path.dirname(results), readFileSync(note, 'utf8'))]
+    : foldersAbove(results).map((folder) => path.resolve(folder, named));
+  return candidates.filter((file) => existsSync(file)).map((file) => realpathSync(file));
+}
+
+function foldersAbove(file: string): string[] {
+  const folder = path.dirname(file);
+  return folder === file ? [] : [folder, ...foldersAbove(folder)];
+}
+
+/** The source of the results, if it still exists and is not `file`. A file that was moved keeps its results. */
+export function otherSource(results: string, named: string, file: string): string | undefined {
+  const sources = sourcesOf(results, named);
+  return existsSync(file) && sources.includes(realpathSync(file)) ? undefined : sources[0];
+}
+
+export function noteSource(results: string, named: string, file: string): void {
+  rmSync(noteOf(results), { force: true });
+  if (!existsSync(file) || sourcesOf(results, named).includes(realpathSync(file))) return;
+  writeFileSync(noteOf(results), path.relative(path.dirname(results), file));
+}
