@@ -13,6 +13,21 @@ torch.set_default_dtype(torch.float64)
 calls = 0
 
 
+class Warmup(nn.Module):
+    def __init__(self) -> None:
+        super().__init__()
+        self.count = 0
+        self.total = torch.zeros(())
+        self.history = [0.0]
+
+    def forward(self, x: Tensor) -> Tensor:
+        if self.training:
+            self.count += 1
+            self.total += 0.1
+            self.history.append(0.1)
+        return 0.1 * self.count * x + self.total * sum(self.history)
+
+
 class Net(nn.Module):
     def __init__(self, kind: str, width: int) -> None:
         super().__init__()
@@ -22,6 +37,7 @@ class Net(nn.Module):
         self.teacher = copy.deepcopy(self.first).requires_grad_(False)
         self.norm = nn.BatchNorm1d(width).train(kind != "frozenNorm")
         self.last = nn.Linear(width, 3)
+        self.warmup = torch.jit.script(Warmup()) if kind == "script" else nn.Identity()
         self.register_buffer("center", None)
         self.count = 0
         self.queue: collections.deque[Tensor] = collections.deque(maxlen=3)
@@ -43,6 +59,7 @@ class Net(nn.Module):
             self.last.weight.data.clamp_(-0.45, 0.45)
 
     def forward(self, x: Tensor) -> Tensor:
+        x = self.warmup(x)
         hidden = self.first(x)
         if self.training:
             self.update(hidden.mean(0))

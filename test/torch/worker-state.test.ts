@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { trustedFolder } from './run-model.ts';
 
 const MODEL = readFileSync('test/torch/stateful_models.py', 'utf8');
-const KINDS = ['teacher', 'dataTeacher', 'lateBuffer', 'newBuffer', 'counter', 'queue', 'frozenNorm'];
+const KINDS = ['teacher', 'dataTeacher', 'lateBuffer', 'newBuffer', 'counter', 'queue', 'frozenNorm', 'script'];
 const TEXT = `experiment all {
   train fromTorch("./net.py", batch: 0, kind: kind, vectors: place) with sgd(0.5) across workers(n) for 8 steps
   vary kind = ${JSON.stringify(KINDS)}

@@ -7,6 +7,7 @@ backbone exists once.
 from __future__ import annotations
 
 import collections
+import contextlib
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
@@ -73,11 +74,23 @@ def checksums(parameters: Mapping[str, Tensor]) -> dict[str, int]:
     return dict(zip(parameters, torch.stack(sums).tolist() if sums else []))
 
 
+def script_attributes_of(module: nn.Module) -> dict[str, Any]:
+    """TorchScript keeps attributes in the compiled module, where `vars` does not find them."""
+    found = {}
+    if isinstance(module, torch.jit.RecursiveScriptModule):
+        for name in sorted(module._concrete_type.get_attributes()):
+            if name not in module._parameters and name not in module._buffers:
+                # An instance of a TorchScript class cannot be read without its Python source.
+                with contextlib.suppress(RuntimeError, AttributeError):
+                    found[name] = getattr(module, name)
+    return found
+
+
 def attributes_of(modules: Mapping[str, nn.Module]) -> Iterator[tuple[str, Any]]:
     """The buffers and ordinary attributes of all modules, by their qualified names."""
     for path, module in modules.items():
         prefix = f"{path}." if path else ""
-        for name, value in (*module._buffers.items(), *vars(module).items()):
+        for name, value in (*module._buffers.items(), *vars(module).items(), *script_attributes_of(module).items()):
             if name not in MODULE_FIELDS:
                 yield prefix + name, value
 
