@@ -37,7 +37,9 @@ export function signaturesNamed(node: AstNode, name: string): readonly Signature
   const given = givenFunctionAt(node, name);
   if (given) return [given.word ? signatureOfWord(given.word) : given];
   const functions = FUNCTIONS.filter((fn) => fn.name === name);
-  if (!methodAround(node)) return [...functions, ...FOLDS.filter((fold) => fold.name === name).map(signatureOfFold)];
+  const folds = FOLDS.filter((fold) => fold.name === name);
+  const statesDirection = ast.isBodyMeasure(node.$container) && folds.some(({ better }) => better);
+  if (!methodAround(node) || statesDirection) return [...functions, ...folds.map(signatureOfFold)];
   const word = ALSO_FUNCTIONS.includes(name) ? wordNamed(name) : undefined;
   return word ? [signatureOfWord(word), ...functions] : functions;
 }

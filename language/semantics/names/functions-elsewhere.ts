@@ -24,7 +24,9 @@ interface Argument {
 }
 
 /** Keyword arguments that the table has under another name. */
-const KEYWORDS = new Map(Object.entries({ axis: 'dim', a_min: 'min', a_max: 'max', mean: 'loc', std: 'scale' }));
+const KEYWORDS = new Map(
+  Object.entries({ axis: 'dim', ord: 'p', a_min: 'min', a_max: 'max', mean: 'loc', std: 'scale' }),
+);
 
 /** `np`, `torch.nn.functional`, `jnp.linalg` */
 const MODULE =

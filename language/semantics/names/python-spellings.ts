@@ -105,7 +105,13 @@ const COMMUNICATION: readonly Spelling[] = [
   variable('n|nworkers|world_size', 'workers'),
 ];
 
+const OF_VECTOR = differs('it treats a matrix as one vector, unlike `linalg.norm`');
+
 const REDUCTIONS: readonly Spelling[] = [
+  // The second positional argument of a norm is its order, so these come before the entries with `dim`.
+  call('norm|vector_norm(v, p: 0)', 'sum($v != 0)', OF_VECTOR),
+  call('norm|vector_norm(v, p: 1)', 'sum(abs($v))', OF_VECTOR),
+  call('norm|vector_norm(v, p: 2)', 'norm($v)', OF_VECTOR),
   ...['sum', 'mean', 'norm', 'max', 'min', 'argmax', 'argmin'].flatMap((name) => [
     call(`${name}(v)`, `${name}($v)`),
     call(`${name}(v, dim: 0)`, `${name}($v, over: rows)`, differs('the result is one row')),

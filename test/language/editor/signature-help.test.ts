@@ -19,6 +19,7 @@ describe('signature help', () => {
     assert.equal(await active('experiment e {\n  chart line(x: size, y: |)\n}'), 'y');
     assert.equal(await active('optimizer o = adam(0.1, |beta1: 0.9)'), 'beta1');
     assert.equal(await active('optimizer o {\n  x = average(sqrt(x), delay: 1 + |\n}'), 'delay');
+    assert.equal(await active('optimizer o {\n  measure gap = lowerIsBetter(|)\n}'), 'value');
   });
 
   it('shows types and defaults', async () => {
