@@ -9,6 +9,8 @@ export interface Averaging {
   /** `decay` is absent if the whole error is added. */
   readonly feedback?: { readonly sendsChanges: boolean; readonly decay?: string };
   readonly aggregator?: string;
+  /** The name of the compressor, or of a stage of it, that compresses the vectors of all workers together. */
+  readonly joint?: string;
 }
 
 const nameOf = (kind: string): string => escapeName(kind.split('(')[0]);
@@ -19,7 +21,7 @@ export const withAveraging = <N extends Notation>(notation: N, { compressor, agg
 });
 
 export function averagingLines(
-  { compressor, feedback, aggregator }: Averaging,
+  { compressor, feedback, aggregator, joint }: Averaging,
   { symbol, worker }: Notation,
 ): readonly string[] {
   const kinds = Object.entries({ compressor, aggregator }).flatMap(([role, kind]) =>
@@ -31,7 +33,13 @@ export function averagingLines(
   const memory = symbol('compression error', worker);
   const sent = `\\mathcal{C}_{${worker}}(${v})`;
   const compressed = (text: string): string => `\\operatorname{${nameOf(compressor)}}(${text})`;
-  if (!feedback) return [head, `\\Statex \\textbf{define} $${sent} = ${compressed(v)}$`];
+  const jointLines = joint
+    ? [
+        `\\Statex \\textbf{where} the workers apply $\\operatorname{${nameOf(joint)}}$ jointly: it compresses the mean of their inputs, ` +
+          'and returns the same result to all (except with weights, groups, partial participation or an attack on the messages)',
+      ]
+    : [];
+  if (!feedback) return [head, `\\Statex \\textbf{define} $${sent} = ${compressed(v)}$`, ...jointLines];
   const corrected = `${v} + ${feedback.decay ? `\\text{${latexText(feedback.decay)}} \\, ` : ''}${memory}`;
   const [value, next] = feedback.sendsChanges
     ? [`${memory} + ${compressed(`${v} - ${memory}`)}`, sent]
@@ -39,5 +47,6 @@ export function averagingLines(
   return [
     head,
     `\\Statex \\textbf{define} $${sent} = ${value}$, then $${memory} \\gets ${next}$ (error feedback; each average has its own $${memory}$, initially 0)`,
+    ...jointLines,
   ];
 }

@@ -14,7 +14,7 @@ import type { ElaboratedFile } from '../semantics/elaborate-file.ts';
 import { resolveName } from '../semantics/names/resolve.ts';
 import { algorithmBox, type BodyUse, printableBodies, referencesIn } from './algorithm-box.ts';
 import type { Averaging } from './averaging.ts';
-import { givenArguments, kindText, methodsOf, type UsedKind } from './methods-of-experiment.ts';
+import { givenArguments, kindText, methodsOf, type UsedArgument, type UsedKind } from './methods-of-experiment.ts';
 
 export interface ExperimentBoxes {
   readonly boxes: readonly string[];
@@ -72,7 +72,9 @@ export async function experimentBoxes(
     const descriptor = kind.body ? undefined : catalog.find(kind.category, kind.kind);
     const differences = differencesOf(descriptor, kind, workers);
     const averaging =
-      source && workers && differences.length === 0 && onlyAverages(source, catalog) ? averagingOf(workers) : undefined;
+      source && workers && differences.length === 0 && onlyAverages(source, catalog)
+        ? averagingOf(workers, catalog)
+        : undefined;
     const ofWorkers = workers ? omittedSettings(workers, averaging, catalog) : [];
     const unprinted =
       !source && kind.category === 'optimizer'
@@ -139,7 +141,7 @@ function onlyAverages({ declaration, file }: Source, catalog: Catalog): boolean 
   );
 }
 
-function averagingOf({ args }: UsedKind): Averaging | undefined {
+function averagingOf({ args }: UsedKind, catalog: Catalog): Averaging | undefined {
   const given = (name: string): string | undefined =>
     args.get(name)?.isDefault === false ? (args.get(name)?.text ?? name) : undefined;
   const compressor = given('compressor');
@@ -149,7 +151,15 @@ function averagingOf({ args }: UsedKind): Averaging | undefined {
   const feedback = given('errorFeedback')
     ? { sendsChanges: given('feedback') !== undefined, decay: given('feedbackDecay') }
     : undefined;
-  return { compressor, aggregator, feedback };
+  const joint = aggregator || feedback?.sendsChanges ? undefined : jointCompressor(args.get('compressor'), catalog);
+  return { compressor, aggregator, feedback, joint };
+}
+
+/** A written compressor always compresses the vector of one worker, whatever it calls. */
+function jointCompressor(compressor: UsedArgument | undefined, catalog: Catalog): string | undefined {
+  if (compressor?.kind?.body) return undefined;
+  return compressor?.nestedKinds.find(({ kind, body }) => !body && catalog.find('compressor', kind)?.compressesJointly)
+    ?.kind;
 }
 
 function omittedSettings(workers: UsedKind, averaging: Averaging | undefined, catalog: Catalog): readonly string[] {

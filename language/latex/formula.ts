@@ -74,6 +74,7 @@ export function formula(node: ast.Expression, notation: Notation): string {
     if (node.filter) clauses.push(of(node.filter));
     return `[${node.items.map(of).join(', ')}${clauses.length > 0 ? ` \\mid ${clauses.join(',\\ ')}` : ''}]`;
   }
+  if (ast.isText(node)) return `\\text{\`\`${latexText(node.value)}''}`;
   return `\\text{${latexText(node.$cstNode?.text ?? '')}}`;
 }
 

@@ -17,6 +17,8 @@ export interface UsedArgument {
   readonly text?: string;
   readonly isDefault: boolean;
   readonly kind?: UsedKind;
+  /** All kinds in the value, at any depth, such as the stages of `piecewise`. */
+  readonly nestedKinds: readonly KindValue[];
 }
 
 export interface Method {
@@ -69,7 +71,7 @@ export function methodsOf(experiment: Experiment, catalog: Catalog): readonly Me
       const [text] = texts;
       const isDefault = texts.size === 1 && text === valueText(params[name]?.default ?? NOT_GIVEN);
       const isKnown = texts.size === 1 && all[0] !== NOT_GIVEN && !(hasExamples && typeof all[0] === 'number');
-      return [name, { isDefault, kind: inner, ...(isKnown && { text }) }];
+      return [name, { isDefault, kind: inner, nestedKinds: kindsIn(all[0]), ...(isKnown && { text }) }];
     });
     return { category, kind, body, args: new Map(entries) };
   }
@@ -85,6 +87,11 @@ function withMethodSettings(value: KindValue): KindValue {
     ...value,
     args: Object.fromEntries(Object.entries(value.args).filter(([name]) => METHOD_SETTINGS.includes(name))),
   };
+}
+
+function kindsIn(value: Value): readonly KindValue[] {
+  if (isKindValue(value)) return [value, ...kindsIn(Object.values(value.args) as Value[])];
+  return typeof value === 'object' ? value.flatMap(kindsIn) : [];
 }
 
 function shapeOf(value: Value): unknown {

@@ -129,6 +129,8 @@ export interface CompressorDescriptor<P extends Params = Params> extends Descrip
    * absent.
    */
   readonly worksWithoutFeedback?: boolean;
+  /** Whether its compressors have `compressAll`, which algorithm boxes then state; `false` if absent. */
+  readonly compressesJointly?: boolean;
   /**
    * Size in bits of a compressed gradient of `dimension` 32-bit numbers. `layers` are its blocks; empty if the problem
    * defines none. `trained` is the length of the vector that is really compressed, which differs from `dimension` if

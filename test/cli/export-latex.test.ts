@@ -63,6 +63,23 @@ describe('syncline export --format latex', () => {
     );
   });
 
+  it('says when the workers compress jointly', async () => {
+    const cases = {
+      'powerSgd, errorFeedback: true': true,
+      'piecewise(at: [1], values: [uncompressed, powerSgd])': true,
+      'powerSgd, aggregator: median': false,
+      'powerSgd, errorFeedback: true, feedback: changes': false,
+      'topK(50%)': false,
+    };
+    for (const [settings, isJoint] of Object.entries(cases)) {
+      const text = `experiment e { train quadratic([1, 2]) with sgd(0.1) across workers(4, compressor: ${settings}) for 2 steps }`;
+      const box = (await boxOf(text, 'e')).join('\n');
+      assert.equal(box.includes(tex`$\operatorname{powerSgd}$ jointly`), isJoint, box);
+    }
+  });
+
+  it('opens and closes quotation marks', () => assertBoxHas('x = x - lr * gradient', 'momentum(0.1)', "``inside''"));
+
   it('prints wrappers, and names what it leaves out', async () => {
     await assertBoxHas(
       'x = x - lr * gradient',

@@ -55,6 +55,7 @@ up to \`rank\`, to 1e-14; repeated compression of the same matrix converges to i
   examples: ['powerSgd', 'powerSgd(rank: 2)'],
   unbiased: () => false,
   messages: 2,
+  compressesJointly: true,
   speed: ({ rank }) => 34e9 / rank,
   bits: ({ rank }, dimension, layers) =>
     layers.length === 0 ? 32 * dimension : layers.reduce((sum, layer) => sum + 32 * numbersOf(layer, rank), 0),
