@@ -104,11 +104,15 @@ function faultOf({ workers, reduces, ...together }: Together, catalog: Catalog):
   const network = smallNetwork(together.topology, catalog);
   if (!network) return undefined;
   const parts: TrainedParts = { problem, optimizer, workers: team, shape: network.shape, reduces };
-  return errorOf(parts) ? undefined : errorOf({ ...parts, graph: graphOf(network) });
+  const findingsOf = (given: TrainedParts) => fitFindings(given).map(({ finding }) => finding);
+  const known = findingsOf(parts);
+  if (errorOf(known)) return undefined;
+  const onGraph = findingsOf({ ...parts, graph: graphOf(network) });
+  const isUnstable = ({ stepRatio }: Finding): boolean => stepRatio !== undefined;
+  return errorOf(onGraph) ?? (known.some(isUnstable) ? undefined : onGraph.find(isUnstable));
 }
 
-function errorOf(parts: TrainedParts): Finding | undefined {
-  const findings = fitFindings(parts).map(({ finding }) => finding);
+function errorOf(findings: readonly Finding[]): Finding | undefined {
   return (
     findings.find(({ severity = 'error' }) => severity === 'error') ??
     findings.find(({ code }) => code === ONE_WAY_CODE)

@@ -32,6 +32,8 @@ export interface SplitDataset {
 
 export interface DatasetDescriptor<P extends Params = Params> extends Descriptor<P> {
   readonly category: 'dataset';
+  /** The values with which a regression reads the data, if numeric labels were only guessed to be classes. */
+  forRegression?(values: ValuesOf<P>): ValuesOf<P>;
   shape(values: ValuesOf<P>): DatasetShape;
   /** For data from files: what was selected and what was ignored, as a sentence for hover and results. */
   describe?(values: ValuesOf<P>): string | undefined;

@@ -165,6 +165,8 @@ export interface Messages {
   readonly send?: (worker: number, vector: Float64Array) => void;
   /** Writes a vector of a worker as the others decode it to `out`. Absent without compression. */
   readonly compress?: (worker: number, vector: Float64Array, out: Float64Array) => void;
+  /** For a sparsifier: the fraction of the values that it sends. */
+  readonly keptFraction?: number;
   /** Index of the current compressor, if it changes during the run. */
   readonly stage?: () => number;
   /** Whether workers send later what compression has omitted. `compress` does not add it. */
@@ -310,6 +312,11 @@ export interface Surroundings {
   readonly graph: Graph | null;
   /** Which workers a step waits for; all if absent. */
   readonly barrier?: Barrier;
+  /**
+   * The optimizer receives the expected gradient of the problem at the iterate of this many steps before; 0 if absent.
+   * `null` if no such number exists, as with random delays or compression, so that no stability limit is known.
+   */
+  readonly gradientDelay?: number | null;
 }
 
 export interface OptimizerDescriptor<P extends Params = Params> extends Descriptor<P> {

@@ -44,6 +44,8 @@ export interface ProblemFacts {
    * delayed gradients.
    */
   readonly stiffness?: number;
+  /** `true` if the curvatures differ between workers for another reason than a `split` of the data. */
+  readonly hasLocalCurvatures?: boolean;
   /** `true` if the loss is convex, so that `suboptimality` can rely on a numerical minimum. */
   readonly isConvex?: boolean;
   /** Value of the loss at the optimum. */
@@ -286,6 +288,8 @@ export interface ProblemSetting {
 
 export interface ProblemDescriptor<P extends Params = Params> extends Descriptor<P> {
   readonly category: 'problem';
+  /** `true` if it reads its data sets through `regressionData`. */
+  readonly isRegression?: boolean;
   readonly metrics: readonly ProblemMetric[];
   facts(values: ValuesOf<P>): ProblemFacts;
   build(values: ValuesOf<P>, setting: ProblemSetting): Problem;

@@ -113,6 +113,14 @@ export interface Compressor {
   stage?(): number;
 }
 
+export interface SparseMessage {
+  readonly nValues: number;
+  /** Bits for the positions of all values. */
+  readonly indexBits: number;
+  /** `true` if the values are coefficients in another basis, so that the decoded vector is dense. */
+  readonly isTransformed?: boolean;
+}
+
 /** A part of the run with one compressor. */
 export interface CompressorStage {
   /** Its first step, counted from 0. */
@@ -137,6 +145,10 @@ export interface CompressorDescriptor<P extends Params = Params> extends Descrip
    * the workers state the size of a larger model.
    */
   bits(values: ValuesOf<P>, dimension: number, layers: readonly Layer[], trained?: number): number;
+  /** For sparsifiers: what a message contains. The arguments are those of `bits`. */
+  sparsity?(values: ValuesOf<P>, dimension: number, layers: readonly Layer[], trained?: number): SparseMessage;
+  /** `true` if it encodes each value separately and keeps zeros, so that it can encode the values of a sparse message. */
+  readonly isQuantizer?: boolean;
   /**
    * `false` if the sum of several messages is larger than one message, so that every worker must receive all of them;
    * `true` if absent.
@@ -246,6 +258,8 @@ export interface TeamFacts {
   readonly alters?: readonly Alteration[];
   /** Which workers a step waits for; all if absent. */
   readonly barrier?: Barrier;
+  /** The staleness of every gradient in steps, if it is constant when messages take no time. */
+  readonly constantDelay?: number;
   /** Whether a server applies the gradients one by one. */
   readonly isAsynchronous?: boolean;
   /** Number of gradients per step if backup workers are dropped; all workers if absent. */

@@ -17,6 +17,7 @@ export {
   isFullBatch,
   MIXTURE_PARAMS,
   OBJECTIVE_PARAM,
+  regressionData,
   SAMPLING_PARAMS,
   type Sampler,
   samplesPerGradient,
@@ -50,6 +51,7 @@ export {
   laplacian,
   MOST_NODES_DECOMPOSED,
   mix,
+  smallestMixingEigenvalue,
   symmetricEigenvalues,
 } from './methods/gossip/mixing.ts';
 export {
@@ -77,6 +79,7 @@ export {
   checkStep,
   DECOUPLED_DECAY_PARAM,
   fastestMode,
+  hasExactGradients,
   LR_PARAM,
   MOMENTUM_PARAM,
   STEP_BOUND_METRIC,

@@ -60,6 +60,13 @@ export const TRAINING_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     fix: 'Choose another data set or another problem.',
   },
   {
+    code: 'problem/signed-labels',
+    severity: 'warning',
+    when: 'a written loss does not depend on the features of samples of class 0.',
+    why: 'Classes are numbered 0 and 1, so a label that multiplies a margin cancels it.',
+    fix: 'Write `2 * labels(data) - 1`, or read the file with `labels: real`.',
+  },
+  {
     code: 'problem/classes',
     severity: 'warning',
     when: 'all samples of a classifier have the same label.',

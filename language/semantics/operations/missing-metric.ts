@@ -7,6 +7,7 @@ import { drawsBatches } from '../../../runtime/bodies/methods/kinds/problem.ts';
 import { bodiesIn, measureNames } from '../../../runtime/bodies/watch/measures-in.ts';
 import { type TrainedParts, workersOf } from '../../../runtime/training/methods/check-fit.ts';
 import { boundsOf } from '../../../runtime/training/methods/measured-figures.ts';
+import { surroundingsOf } from '../../../runtime/training/methods/surroundings.ts';
 import { code } from '../issues.ts';
 import { METRIC_GROUPS, type MetricGroup } from './metric-groups.ts';
 import type { TrainingPoint } from './training-points.ts';
@@ -93,8 +94,7 @@ export function missingMetric(name: string, point: TrainingPoint, isOfKind: bool
   // Bounds on a network need its graph.
   if (shape || isPlugin(optimizer) || !optimizer.descriptor.metrics.some((one) => one === metric && !('fold' in one)))
     return undefined;
-  const team = teamFacts(parts);
-  const around = { nWorkers: team?.nWorkers ?? 1, shape: null, graph: null, barrier: team?.barrier };
+  const around = surroundingsOf({ ...parts, workers: workersOf(parts) });
   const bound = boundsOf(optimizer.descriptor, problemFacts(parts), optimizer.values, around)[name];
   return bound === null ? { message: `${code(name)} is not known for ${run}` } : undefined;
 }

@@ -12,7 +12,7 @@ initially zero), which all workers know, at zero, or at the median of each coord
 
 **Breakdown point** 1/2, in this sense: a corrupted worker moves an aggregate by at most \`radius / n\` per iteration, and the honest
 workers move it back if they are the majority. If the radius is large compared with the honest gradients, the rule tolerates little;
-without any clipping, it is the mean.
+without any clipping, it is the mean. A minority of gradients at an infinite or NaN distance is ignored.
 
 **Memory** With \`center: previous\`, the rule stores its last result. Syncline rejects this with an optimizer such as \`bgmd\`, which aggregates different
 coordinates at every step.
@@ -89,12 +89,19 @@ function clipTowards(
   const n = v.length;
   const nRows = weights.length;
   pull.fill(0);
+  let ignoredWeight = 0;
   for (let row = 0; row < nRows; row++) {
     const at = row * n;
     let squared = 0;
     for (let i = 0; i < n; i++) squared += (rows[at + i] - v[i]) ** 2;
+    if (!Number.isFinite(squared)) {
+      ignoredWeight += weights[row];
+      continue;
+    }
     const factor = weights[row] * Math.min(1, radius / Math.sqrt(squared));
     for (let i = 0; i < n; i++) pull[i] += factor * (rows[at + i] - v[i]);
   }
   for (let i = 0; i < n; i++) v[i] += pull[i] / nRows;
+  // Beyond the breakdown point, ignoring rows would hide that the run has diverged.
+  if (2 * ignoredWeight > nRows) v.fill(Number.NaN);
 }

@@ -9,7 +9,7 @@ export const geometricMedian = defineAggregator({
 choice of the coordinate axes. In one dimension, it is the median.
 
 **Breakdown point** 1/2: if less than half of the workers are corrupted, its distance from the honest gradients is bounded; the bound
-grows towards one half.
+grows towards one half. Gradients at an infinite or NaN distance are ignored.
 
 **Computed** by Weiszfeld's iteration \`y = (sum gi / di) / (sum 1 / di)\` from the median of each coordinate, with the step of Vardi and
 Zhang if an iterate is equal to a gradient: with T the mean over the others, r the length of the sum of unit vectors towards them and

@@ -45,6 +45,20 @@ function vote(rows: Float64Array, weights: Float64Array, out: Float64Array): voi
     const at = worker * out.length;
     for (let i = 0; i < out.length; i++) out[i] += weights[worker] * Math.sign(rows[at + i]);
   }
+  for (let i = 0; i < out.length; i++) if (Number.isNaN(out[i])) out[i] = votesWithoutNaN(rows, weights, i);
   const tie = TIE_TOLERANCE * weights.length;
   for (let i = 0; i < out.length; i++) out[i] = Math.abs(out[i]) <= tie ? 0 : Math.sign(out[i]);
+}
+
+/** NaN counts as an abstention, unless most workers send it, which means that the run has diverged. */
+function votesWithoutNaN(rows: Float64Array, weights: Float64Array, column: number): number {
+  const dimension = rows.length / weights.length;
+  let votes = 0;
+  let abstentions = 0;
+  for (const [worker, weight] of weights.entries()) {
+    const sign = Math.sign(rows[worker * dimension + column]);
+    if (Number.isNaN(sign)) abstentions += weight;
+    else votes += weight * sign;
+  }
+  return 2 * abstentions > weights.length ? Number.NaN : votes;
 }

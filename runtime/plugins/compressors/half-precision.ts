@@ -36,6 +36,7 @@ numbers of 65,520 or more overflow to infinity, so the run diverges. The sum ove
   examples: ['halfPrecision', 'halfPrecision(format: fp16)'],
   unbiased: () => false,
   worksWithoutFeedback: true,
+  isQuantizer: true,
   bits: (_values, dimension) => 16 * dimension,
   onDevice: 'build',
   build: ({ format }) => ({

@@ -40,6 +40,7 @@ encodes zeros with fewer bits.
   unbiased: () => true,
   addsUp: false,
   speed: () => ELEMENTWISE_SPEED,
+  isQuantizer: true,
   bits: ({ levels }, dimension) => 32 + dimension * Math.ceil(1 + Math.log2(levels + 1)),
   onDevice: 'build',
   build: ({ levels }, { random }) => ({

@@ -59,6 +59,10 @@ for \`lr < 2 q / ((2 - q) a)\`, where a is the largest curvature, instead of 2 /
   speed: () => ELEMENTWISE_SPEED,
   bits: (values, dimension, _layers, trained) =>
     32 * keptCoordinates(scaledSparsity(values, dimension, trained), dimension),
+  sparsity: (values, dimension, _layers, trained) => ({
+    nValues: keptCoordinates(scaledSparsity(values, dimension, trained), dimension),
+    indexBits: 0,
+  }),
   onDevice: 'build',
   build: ({ share, count, scale }, { dimension, random }) => {
     const places = new Int32Array(keptCoordinates({ share, count }, dimension));

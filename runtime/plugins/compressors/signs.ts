@@ -35,6 +35,7 @@ diverges.
   unbiased: () => false,
   addsUp: false,
   speed: () => ELEMENTWISE_SPEED,
+  isQuantizer: true,
   bits: (_values, dimension) => dimension + 32,
   onDevice: 'build',
   build: () => ({

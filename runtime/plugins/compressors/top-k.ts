@@ -99,6 +99,16 @@ with \`share: 100%\` it changes nothing.`,
       const sizes = bits < 32 ? 32 * Math.min(nSent, 2 ** (bits - 1)) : 0;
       return sum + nSent * (bits + Math.ceil(Math.log2(Math.min(part.chunk, part.size)))) + sizes;
     }, 0),
+  sparsity({ share, count, chunk, domain }, dimension, layers, trained) {
+    const kept = chunk > 0 ? { share, count } : scaledSparsity({ share, count }, dimension, trained);
+    let nValues = 0;
+    let indexBits = 0;
+    for (const part of chunksIn(chunk, dimension, layers)) {
+      nValues += sentOf(part, kept);
+      indexBits += sentOf(part, kept) * Math.ceil(Math.log2(Math.min(part.chunk, part.size)));
+    }
+    return { nValues, indexBits, isTransformed: domain === 'frequencies' };
+  },
   onDevice: 'build',
   build: ({ share, count, chunk, bits, domain }, { dimension, layers }) => {
     const device = currentDevice();

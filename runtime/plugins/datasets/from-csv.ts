@@ -60,6 +60,13 @@ with gzip, bzip2, Zstandard or ZIP, and may be up to 64 MiB. Hover and results s
       doc: 'Name of the column that identifies the client of each row, for `split: byClient`. It is not a feature.',
       suggestions: ['"client"'],
     },
+    labels: {
+      kind: 'choice',
+      optional: true,
+      isAdded: true,
+      doc: 'How numeric labels are read. By default, up to 20 different integers are classes, except in problems that only do regression.',
+      choices: { classes: 'Each different label is a class.', real: 'Labels keep their values, as for regression.' },
+    },
   },
   examples: ['fromCsv("./mine.csv", label: "class")'],
   calledElsewhere: ['fromparquet'],
@@ -77,6 +84,7 @@ with gzip, bzip2, Zstandard or ZIP, and may be up to 64 MiB. Hover and results s
       return [findingOf(error, 'dataset/format')];
     }
   },
+  forRegression: (values) => ({ ...values, labels: values.labels ?? 'real' }),
   shape: (values) => splitOf(values).shape,
   describe(values) {
     const { shape } = splitOf(values);

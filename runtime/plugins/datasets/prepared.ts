@@ -4,7 +4,7 @@ import type { BoundKind } from '../../api/descriptor.ts';
 import type { Finding } from '../../api/issue.ts';
 import type { Dataset } from '../../api/oracles.ts';
 import { createStream } from '../../base/index.ts';
-import { datasetShape, subsetOf } from '../../training/index.ts';
+import { datasetShape, regressionData, subsetOf } from '../../training/index.ts';
 
 export const prepared = defineDataset({
   name: 'prepared',
@@ -79,6 +79,7 @@ classes are renumbered from 0. Test samples are prepared in the same way; all te
     return [{ code: 'dataset/choice', message, param: 'shrink' }];
   },
   shape: shapeOfChoice,
+  forRegression: (values) => (values.classes.length > 0 ? values : { ...values, data: regressionData(values.data) }),
   describe(values) {
     const { descriptor, values: own } = values.data;
     const taken = descriptor.describe?.(own);
@@ -100,7 +101,7 @@ interface Choice {
 /** Without the samples where the shape of `data` says enough, because those of a large file take long to convert. */
 function shapeOfChoice(values: Choice & { readonly data: BoundKind<DatasetDescriptor> }): DatasetShape {
   const { classes, samples, shrink } = values;
-  const { nSamples: nAll, nFeatures, nClasses, nLabels, perClass, nClients } = datasetShape(values.data);
+  const { nSamples: nAll, nFeatures, nClasses, nLabels, perClass, nClients, nStored } = datasetShape(values.data);
   const nChosen =
     classes.length === 0
       ? nAll
@@ -112,6 +113,7 @@ function shapeOfChoice(values: Choice & { readonly data: BoundKind<DatasetDescri
     nFeatures: nFeatures / shrink ** 2,
     nClasses: classes.length || nClasses,
     ...(nLabels && { nLabels }),
+    ...(nStored !== undefined && shrink === 1 && values.scale !== 'signed' && { nStored }),
     ...(nClients && { nClients }),
   };
 }

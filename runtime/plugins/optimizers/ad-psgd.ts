@@ -2,7 +2,7 @@
  * Asynchronous decentralized SGD: workers do not wait for each other. When a worker has computed its gradient, it
  * averages its iterate with one neighbour.
  */
-import { defineOptimizer } from '../../api/method.ts';
+import { defineOptimizer, type Surroundings } from '../../api/method.ts';
 import {
   checkRule,
   checkRuleOn,
@@ -63,8 +63,8 @@ optimizer writtenAdPsgd(lr: positive) {
       problem.dimension + (factsOfRule(lr).stepWork?.(problem, 1, gradientWork, nSteps) ?? gradientWork),
   }),
   check: ({ lr }) => checkRule('lr', lr),
-  bounds: (problem, { lr }, around) => ({ stepBound: stepBoundOf(lr, problem, around) }),
-  requires: (problem, { lr }, around) => checkRuleOn('lr', lr, problem, around),
+  bounds: (problem, { lr }, around) => ({ stepBound: stepBoundOf(lr, problem, withStaleness(around)) }),
+  requires: (problem, { lr }, around) => checkRuleOn('lr', lr, problem, withStaleness(around)),
   build: ({ lr }) => ({
     start(setting) {
       const { problem, nWorkers, graph, stream, clock } = setting;
@@ -120,3 +120,7 @@ optimizer writtenAdPsgd(lr: positive) {
     },
   }),
 });
+
+/** Random neighbors change the iterate of a worker while it computes a gradient. */
+const withStaleness = (around: Surroundings): Surroundings =>
+  around.nWorkers > 1 ? { ...around, gradientDelay: null } : around;

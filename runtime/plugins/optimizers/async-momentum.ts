@@ -1,7 +1,7 @@
 /** Momentum SGD with delayed gradients, as from asynchronous workers. */
 
 import type { Finding } from '../../api/issue.ts';
-import { defineOptimizer } from '../../api/method.ts';
+import { defineOptimizer, type Surroundings } from '../../api/method.ts';
 import type { ProblemFacts } from '../../api/problem.ts';
 import { formatBelow, formatRounded } from '../../base/index.ts';
 import {
@@ -14,6 +14,7 @@ import {
   STEP_BOUND_METRIC,
 } from '../../training/index.ts';
 import { delayThreshold, gainThreshold, largestGain } from './async-momentum/delay-threshold.ts';
+import { checkMomentumLimit } from './shared/step-limits.ts';
 import { NEEDS_SYNCHRONOUS_WORKERS } from './shared/written-differences.ts';
 
 export const asyncMomentum = defineOptimizer({
@@ -76,12 +77,15 @@ optimizer delayedMomentum(lr: positive, momentum: fraction = 0.9, delay: count) 
   ],
   check: ({ momentum }) => checkMomentum(momentum),
   facts: ({ lr, momentum }) => ({ effectiveStep: lr / (1 - momentum) }),
-  bounds: (problem, { lr, momentum, delay }) => {
+  bounds: (problem, { lr, momentum, delay }, { gradientDelay = 0 }) => {
     const mode = fastestMode(problem);
-    if (mode === null) return { delayBound: null, stepBound: null };
-    return { delayBound: delayThreshold(lr * mode, momentum), stepBound: gainThreshold(delay, momentum) / mode };
+    if (mode === null || gradientDelay === null) return { delayBound: null, stepBound: null };
+    return {
+      delayBound: Math.max(0, delayThreshold(lr * mode, momentum) - gradientDelay),
+      stepBound: gainThreshold(delay + gradientDelay, momentum) / mode,
+    };
   },
-  requires: (problem, values) => [...checkHistory(problem, values), ...checkDelay(problem, values)],
+  requires: (problem, values, around) => [...checkHistory(problem, values), ...checkDelay(problem, values, around)],
   build: ({ lr, momentum, delay }) =>
     gradientMethod(
       {
@@ -179,7 +183,17 @@ function checkHistory({ dimension }: ProblemFacts, { delay }: Settings): readonl
   ];
 }
 
-function checkDelay(problem: ProblemFacts, { lr, momentum, delay }: Settings): readonly Finding[] {
+function checkDelay(
+  problem: ProblemFacts,
+  { lr, momentum, delay }: Settings,
+  around: Surroundings,
+): readonly Finding[] {
+  const { gradientDelay = 0 } = around;
+  if (gradientDelay === null) return [];
+  if (gradientDelay > 0) {
+    const withBothDelays = { ...around, gradientDelay: gradientDelay + delay };
+    return checkMomentumLimit(problem, { lr, momentum }, withBothDelays, '2 (1 + momentum) / a');
+  }
   const mode = fastestMode(problem);
   if (mode === null) return [];
   const withoutDelay = checkStep(lr, largestGain(momentum) / mode, '2 (1 + momentum) / a without any delay', mode);

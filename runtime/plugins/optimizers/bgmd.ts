@@ -12,6 +12,7 @@ import {
   checkStep,
   countKept,
   fastestMode,
+  hasExactGradients,
   LR_PARAM,
   MOMENTUM_PARAM,
   prefixState,
@@ -190,15 +191,16 @@ optimizer blockMedianOwn(lr: positive, share: fraction = 0.1, aggregator: aggreg
             breakdown: aggregator.descriptor.breakdown(aggregator.values, nWorkers),
           },
   }),
-  bounds: (problem, values) => {
+  bounds: (problem, values, around) => {
     const q = countKept(values.share, problem.dimension) / problem.dimension;
     const isKnown = q === 1 || values.selection === 'random';
     return {
-      stepBound: isKnown ? stepBound(problem, values) : null,
+      stepBound: isKnown && hasExactGradients(around) ? stepBound(problem, values) : null,
       blockSize: countKept(values.share, problem.dimension),
     };
   },
-  requires: (problem, settings, { nWorkers }) => {
+  requires: (problem, settings, around) => {
+    const { nWorkers } = around;
     const { lr, share, aggregator } = settings;
     const { descriptor, values, label } = aggregator;
     return [
@@ -206,7 +208,7 @@ optimizer blockMedianOwn(lr: positive, share: fraction = 0.1, aggregator: aggreg
       ...(share < 1 && descriptor.remembers?.(values) ? [changesBlocks(label)] : []),
       ...checkStep(
         lr,
-        stepBound(problem, settings),
+        hasExactGradients(around) ? stepBound(problem, settings) : null,
         '2 q / ((2 - q) a), q = 1 for blocks that are not random',
         fastestMode(problem),
       ),

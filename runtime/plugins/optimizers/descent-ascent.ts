@@ -39,12 +39,12 @@ optimizer writtenDescentAscent(lr: positive, lrSchedule: schedule = constantRate
 }`,
   metrics: [STEP_BOUND_METRIC, CONTRACTION_METRIC],
   facts: ({ lr }) => ({ effectiveStep: lr, accepts: ['saddle'] }),
-  bounds: (problem, { lr }) => ({
-    stepBound: gameStepBound(problem, bound),
-    contraction: contraction(problem, lr, factor),
+  bounds: (problem, { lr }, around) => ({
+    stepBound: gameStepBound(problem, bound, around),
+    contraction: contraction(problem, lr, factor, around),
   }),
-  requires: (problem, { lr }) =>
-    checkGameStep(lr, gameStepBound(problem, bound), 'take optimistic steps: `ogda` or `dadam3`'),
+  requires: (problem, { lr }, around) =>
+    checkGameStep(lr, gameStepBound(problem, bound, around), 'take optimistic steps: `ogda` or `dadam3`'),
   build: ({ lr, schedule }) => {
     const rateAt = scheduled(lr, schedule);
     return gradientMethod({

@@ -35,6 +35,7 @@ import {
   rowViews,
   startServedRounds,
 } from '../../training/index.ts';
+import { checkOuterStep } from './diloco/check-outer-step.ts';
 import { fragmentsOf, mostWholeFragments } from './diloco/fragments.ts';
 import { NEEDS_SYNCHRONOUS_WORKERS, PASSES_ONE_GRADIENT } from './shared/written-differences.ts';
 
@@ -247,7 +248,8 @@ optimizer streamingSteps(
     };
   },
   bounds: () => ({}),
-  requires: (facts, { inner, outer, delay, fragments, participation }, around) => [
+  requires: (facts, { inner, outer, period, delay, fragments, participation }, around) => [
+    ...(delay === 0 && fragments === 1 ? checkOuterStep(facts, inner, outer, period, around) : []),
     ...checkRoundsUnder(participation, around),
     ...checkStreaming(delay, fragments, around),
     ...checkCuts(fragments, outer, facts),

@@ -4,7 +4,7 @@ import { defineOptimizer } from '../../api/method.ts';
 import type { Problem } from '../../api/problem.ts';
 import type { RandomStream } from '../../api/random.ts';
 import { formatRounded } from '../../base/index.ts';
-import { checkStep, LR_PARAM, scheduled, startGradientMethod } from '../../training/index.ts';
+import { checkStep, hasExactGradients, LR_PARAM, scheduled, startGradientMethod } from '../../training/index.ts';
 import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
 
 export const feedbackAlignment = defineOptimizer({
@@ -123,12 +123,17 @@ optimizer outerDecay(lr: positive, decay: real = 0, decaySteps: count = 0) {
     },
   ],
   facts: ({ lr }) => ({ effectiveStep: lr, needs: ['feedback'], accepts: ['minimum'] }),
-  bounds: ({ outerKernel }, { lr }) =>
-    outerKernel
+  bounds: ({ outerKernel }, { lr }, around) =>
+    outerKernel && hasExactGradients(around)
       ? { stepBound: 2 / outerKernel.largest, errorFactor: 1 - (lr * outerKernel.smallest) / 4 }
       : { stepBound: null, errorFactor: null },
-  requires: ({ outerKernel }, { lr, decay }) => [
-    ...checkStep(lr, outerKernel ? 2 / outerKernel.largest : null, '2 / a', outerKernel?.largest ?? null),
+  requires: ({ outerKernel }, { lr, decay }, around) => [
+    ...checkStep(
+      lr,
+      outerKernel && hasExactGradients(around) ? 2 / outerKernel.largest : null,
+      '2 / a',
+      outerKernel?.largest ?? null,
+    ),
     ...checkDecay(lr, decay),
   ],
   build: ({ lr, feedback: kind, decay, decaySteps, schedule }) => ({

@@ -1,21 +1,30 @@
 /** Decentralized SGD: every worker has its own iterate and averages it with its neighbours. */
 import { newVector } from '../../api/device/vectors.ts';
-import { defineOptimizer } from '../../api/method.ts';
+import type { Finding } from '../../api/issue.ts';
+import { defineOptimizer, type Surroundings } from '../../api/method.ts';
+import type { ProblemFacts } from '../../api/problem.ts';
 import {
+  cacheByGraph,
   checkMixing,
   checkMixingOn,
   checkRule,
   checkRuleOn,
+  checkStep,
   createMixer,
   factsOfRule,
+  fastestMode,
+  hasExactGradients,
   LOCAL_RULE_PARAM,
   localSteps,
   MIXING_METRICS,
   MIXING_PARAMS,
+  type MixingValues,
+  MOST_NODES_DECOMPOSED,
   mixingFigures,
   mixingOn,
   prefixState,
   rowViews,
+  smallestMixingEigenvalue,
   startRows,
 } from '../../training/index.ts';
 import { exchangeIterates } from './shared/exchange-iterates.ts';
@@ -138,7 +147,7 @@ optimizer neighbourSteps(lr: positive) {
       kind: 'fraction',
       doc:
         'Consensus step size: the fraction by which a worker moves toward the average with its ' +
-        'neighbours in each step. 0 selects a full step, or a stable fraction with compression.',
+        'neighbours in each step. 0 selects a full step, or with error feedback the fraction of a message that compression keeps, such as 0.1 for `topK(10%)`. This is a heuristic; tune it for a comparison.',
       default: 0,
       suggestions: ['0.3', '0.1'],
     },
@@ -164,10 +173,12 @@ optimizer neighbourSteps(lr: positive) {
   check: (values) => [...checkRule('lr', values.lr), ...checkMixing(values), ...checkPeers(values)],
   bounds: (_problem, values, { graph }) =>
     values.peers === 'all' ? mixingFigures(graph, values) : peersFigures(values.peers, graph),
-  requires: (problem, values, around) => [
-    ...(typeof values.lr === 'object' ? checkRuleOn('lr', values.lr, problem, around) : []),
-    ...checkMixingOn(around.graph, values),
-  ],
+  requires(problem, { lr, order, peers, ...mixing }, around) {
+    const ofWeights = checkMixingOn(around.graph, mixing);
+    const isMixedFirst = typeof lr === 'number' && order === 'mixFirst' && peers === 'all' && ofWeights.length === 0;
+    const ofConsensus = isMixedFirst ? checkMixFirst(lr, problem, mixing, around) : [];
+    return ofConsensus.length > 0 ? ofConsensus : [...checkRuleOn('lr', lr, problem, around), ...ofWeights];
+  },
   onDevice: 'build',
   build: ({ lr, order, peers, ...values }) => ({
     start(setting) {
@@ -213,3 +224,22 @@ optimizer neighbourSteps(lr: positive) {
     },
   }),
 });
+
+const smallestEigenvalueOn = cacheByGraph((graph, values: MixingValues) =>
+  smallestMixingEigenvalue(mixingOn(graph, values)),
+);
+
+/** A step multiplies the differences between workers by W - lr a. */
+function checkMixFirst(
+  lr: number,
+  problem: ProblemFacts,
+  values: MixingValues,
+  around: Surroundings,
+): readonly Finding[] {
+  const { graph } = around;
+  const mode = fastestMode(problem);
+  if (mode === null || !hasExactGradients(around) || !graph || graph.isOneWay || graph.nNodes > MOST_NODES_DECOMPOSED)
+    return [];
+  const bound = (1 + smallestEigenvalueOn(graph, values)) / mode;
+  return checkStep(lr, bound, '(1 + the smallest eigenvalue of the averaging matrix) / a', mode);
+}

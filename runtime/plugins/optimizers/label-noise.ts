@@ -6,8 +6,6 @@ import type { ProblemFacts } from '../../api/problem.ts';
 import type { RandomStream } from '../../api/random.ts';
 import {
   checkMomentum,
-  checkStep,
-  fastestMode,
   LR_PARAM,
   MOMENTUM_PARAM,
   STEP_BOUND_METRIC,
@@ -16,6 +14,7 @@ import {
 } from '../../training/index.ts';
 import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
 import { implicitRegularizer } from './label-noise/implicit-regularizer.ts';
+import { checkMomentumLimit, momentumLimit } from './shared/step-limits.ts';
 
 export const labelNoise = defineOptimizer({
   name: 'labelNoise',
@@ -134,16 +133,17 @@ problem flippedLabels(data: dataset, hidden: count = 16, batch: count = 0, flip:
   ],
   check: ({ momentum }) => checkMomentum(momentum),
   facts: ({ lr, momentum }) => ({ effectiveStep: lr / (1 - momentum), needs: ['labels'], accepts: ['minimum'] }),
-  bounds: (problem, { lr, sigma, momentum }, { nWorkers }) => {
+  bounds: (problem, { lr, sigma, momentum }, around) => {
+    const { nWorkers } = around;
     const { nClasses, samplesPerGradient } = problem;
     const isKnown = nClasses === null && samplesPerGradient !== undefined;
     const lambda = isKnown ? (lr * sigma ** 2) / (samplesPerGradient * nWorkers * (1 - momentum)) : null;
-    return { stepBound: stepBound(problem, momentum), lambda };
+    return { stepBound: momentumLimit(problem, { momentum }, around), lambda };
   },
-  requires: (problem, { lr, sigma, flip, momentum }) => {
+  requires: (problem, { lr, sigma, flip, momentum }, around) => {
     const mismatch = checkLabels(problem, sigma, flip);
     if (mismatch.length > 0) return mismatch;
-    return checkStep(lr, stepBound(problem, momentum), '2 (1 + momentum) / a', fastestMode(problem));
+    return checkMomentumLimit(problem, { lr, momentum }, around, '2 (1 + momentum) / a');
   },
   build: ({ lr, sigma, flip, noise, momentum, schedule }) => ({
     start({ problem, facts, stream, collect }) {
@@ -208,11 +208,6 @@ function flipClasses(probability: number, nClasses: number): Change {
     return other < label ? other : other + 1;
   };
 }
-
-const stepBound = (problem: ProblemFacts, momentum: number) => {
-  const mode = fastestMode(problem);
-  return mode === null ? null : (2 * (1 + momentum)) / mode;
-};
 
 /** A setting for the other type of labels would be ignored without a message. */
 function checkLabels({ nClasses }: ProblemFacts, sigma: number, flip: number): readonly Finding[] {

@@ -28,7 +28,9 @@ import {
   stepBoundOf,
 } from '../../training/index.ts';
 import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
+import { sgd } from './sgd.ts';
 import { withCorrection } from './shared/corrected-gradients.ts';
+import { checkLocalStepLimit, localStepLimit } from './shared/step-limits.ts';
 import { NEEDS_SYNCHRONOUS_WORKERS } from './shared/written-differences.ts';
 
 export const localSgd = defineOptimizer({
@@ -60,7 +62,7 @@ of \`workers(...)\` apply to it; with error feedback, this is Qsparse-local-SGD.
 
 **Cost** one all-reduce of the iterate after every \`period\` steps. Until then no worker waits for another.
 
-**Stable** for \`lr < 2 / a\`, where a is the largest curvature of the problem.
+**Stable** for \`lr < 2 / (a + proximal)\`, where a is the largest curvature, if all workers have the same curvatures.
 
 **Validated** with a period of 1 it equals minibatch SGD; the fixed point equals the formula.`,
   written: `/** Local SGD, or FedAvg (McMahan and others, 2017). Workers send their weight changes, which can be compressed. */
@@ -132,9 +134,16 @@ optimizer localSteps(lr: positive, period: count = 8, lrSchedule: schedule = con
     ...(typeof period === 'number' && { roundLength: period }),
     applies: [...COMBINES, 'barrier'],
   }),
-  bounds: (problem, { lr }, around) => ({ stepBound: stepBoundOf(lr, problem, around) }),
-  requires: (problem, { lr, participation }, around) => [
-    ...checkRuleOn('lr', lr, problem, around),
+  bounds(problem, { lr, period, proximal }, around) {
+    if (typeof lr === 'number') return { stepBound: localStepLimit(problem, { period, proximal }, around) };
+    // Optimizer states are not averaged, and their differences can grow at a smaller step size than their mean.
+    const statesAgree = around.nWorkers === 1 || lr.descriptor === sgd;
+    return { stepBound: statesAgree && proximal === 0 ? stepBoundOf(lr, problem, around) : null };
+  },
+  requires: (problem, { lr, period, participation, proximal }, around) => [
+    ...(typeof lr === 'number'
+      ? checkLocalStepLimit(problem, lr, { period, proximal }, around)
+      : checkRuleOn('lr', lr, problem, proximal > 0 ? { ...around, gradientDelay: null } : around)),
     ...checkRoundsUnder(participation, around),
   ],
   onDevice: 'build',

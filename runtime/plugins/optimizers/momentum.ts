@@ -7,8 +7,6 @@ import { defineOptimizer } from '../../api/method.ts';
 import {
   checkDecayFits,
   checkMomentum,
-  checkStep,
-  fastestMode,
   gradientMethod,
   LR_PARAM,
   MOMENTUM_PARAM,
@@ -17,6 +15,7 @@ import {
   WEIGHT_DECAY_PARAM,
 } from '../../training/index.ts';
 import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
+import { checkMomentumLimit, momentumLimit } from './shared/step-limits.ts';
 
 interface Settings {
   readonly momentum: number;
@@ -36,7 +35,7 @@ dampening. This is the convention of PyTorch: the step size multiplies the buffe
 - **Nesterov**: \`nesterov: true\` takes the step \`lr (g + momentum b)\`, and needs a dampening of 0.
 
 **Stable** for \`lr < 2 (1 + momentum) / (a (1 - dampening))\`, with Nesterov for \`lr < 2 (1 + momentum) / (a (1 + 2 momentum))\`, where a
-is the largest curvature of the problem at its solution plus the weight decay.
+is the largest curvature of the problem at its solution plus the weight decay. Stale gradients lower the limit sharply; see \`stepBound\`.
 
 **Validated** each form equals \`SGD\` of PyTorch and \`optax.sgd\` within 1e-9, also with a step size that changes. In simulations, runs
 converge below the limits and diverge above.`,
@@ -107,15 +106,14 @@ optimizer writtenMomentum(
   metrics: [STEP_BOUND_METRIC],
   check: (values) => [...checkMomentum(values.momentum), ...checkDampening(values)],
   facts: ({ lr, momentum, dampening }) => ({ effectiveStep: (lr * (1 - dampening)) / (1 - momentum) }),
-  bounds: (problem, values) => ({ stepBound: stepBound(fastestMode(problem, values.weightDecay), values) }),
-  requires: (problem, values) => {
+  bounds: (problem, values, around) => ({ stepBound: momentumLimit(problem, values, around) }),
+  requires: (problem, values, around) => {
     const mismatch = checkDecayFits('momentum', problem, values.weightDecay);
     if (mismatch.length > 0) return mismatch;
-    const mode = fastestMode(problem, values.weightDecay);
     const formula = values.nesterov
       ? '2 (1 + momentum) / (a (1 + 2 momentum))'
       : '2 (1 + momentum) / (a (1 - dampening))';
-    return checkStep(values.lr, stepBound(mode, values), formula, mode);
+    return checkMomentumLimit(problem, values, around, formula);
   },
   onDevice: 'text',
   build: ({ lr, momentum, dampening, nesterov, weightDecay, lrPlace, schedule }) => {
@@ -136,16 +134,6 @@ optimizer writtenMomentum(
     });
   },
 });
-
-/**
- * For a linear mode with gain K = lr a. The roots of the heavy ball's polynomial z^2 - (1 + m - K (1 - d)) z + m are
- * inside the unit circle for K (1 - d) < 2 (1 + m). Those of Nesterov's z^2 - (1 + m)(1 - K) z + m (1 - K) are inside
- * for K < 2 (1 + m) / (1 + 2 m).
- */
-function stepBound(mode: number | null, { momentum, dampening, nesterov }: Settings): number | null {
-  if (mode === null) return null;
-  return (2 * (1 + momentum)) / (mode * (nesterov ? 1 + 2 * momentum : 1 - dampening));
-}
 
 function checkDampening({ dampening, nesterov }: Settings): readonly Finding[] {
   if (nesterov && dampening !== 0) {

@@ -7,8 +7,6 @@ import type { ProblemFacts } from '../../api/problem.ts';
 import { formatRounded } from '../../base/index.ts';
 import {
   checkMomentum,
-  checkStep,
-  fastestMode,
   gradientMethod,
   LR_PARAM,
   MOMENTUM_PARAM,
@@ -16,6 +14,7 @@ import {
   scheduled,
 } from '../../training/index.ts';
 import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
+import { checkMomentumLimit, type MomentumRule, momentumLimit } from './shared/step-limits.ts';
 
 export const nesterov = defineOptimizer({
   name: 'nesterov',
@@ -80,11 +79,11 @@ optimizer writtenNesterov(
     effectiveStep: momentumLaw === 'fixed' ? lr / (1 - momentum) : null,
     accepts: momentumLaw === 'fixed' ? ['minimum', 'eigenvector'] : ['minimum'],
   }),
-  bounds: (problem, values) => ({ stepBound: stepBound(fastestMode(problem), values) }),
-  requires: (problem, values) => {
-    const mode = fastestMode(problem);
+  bounds: (problem, values, around) => ({ stepBound: momentumLimit(problem, limitingRule(values), around) }),
+  requires: (problem, values, around) => {
+    const rule = { ...limitingRule(values), lr: values.lr };
     return [
-      ...checkStep(values.lr, stepBound(mode, values), '2 (1 + momentum) / (a (1 + 2 momentum))', mode),
+      ...checkMomentumLimit(problem, rule, around, '2 (1 + momentum) / (a (1 + 2 momentum))'),
       ...(values.momentumLaw === 'growing' ? checkSampling(problem) : []),
     ];
   },
@@ -129,8 +128,7 @@ interface Settings {
   readonly momentumLaw: 'fixed' | 'growing';
 }
 
-/** The roots of z^2 - (1 + m)(1 - K) z + m (1 - K) are inside the unit circle for a gain K < 2 (1 + m) / (1 + 2 m). */
-function stepBound(mode: number | null, { momentum, momentumLaw }: Settings): number | null {
-  const m = momentumLaw === 'growing' ? 1 : momentum;
-  return mode === null ? null : (2 * (1 + m)) / (mode * (1 + 2 * m));
+/** A growing momentum tends to 1. */
+function limitingRule({ momentum, momentumLaw }: Settings): MomentumRule {
+  return { momentum: momentumLaw === 'growing' ? 1 : momentum, nesterov: true };
 }

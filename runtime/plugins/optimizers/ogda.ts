@@ -48,12 +48,12 @@ optimizer writtenOgda(lr: positive, lrSchedule: schedule = constantRate) {
 }`,
   metrics: [STEP_BOUND_METRIC, CONTRACTION_METRIC],
   facts: ({ lr }) => ({ effectiveStep: lr, accepts: ['saddle', 'minimum'] }),
-  bounds: (problem, { lr }) => ({
-    stepBound: gameStepBound(problem, optimisticBound),
-    contraction: contraction(problem, lr, optimisticFactor),
+  bounds: (problem, { lr }, around) => ({
+    stepBound: gameStepBound(problem, optimisticBound, around),
+    contraction: contraction(problem, lr, optimisticFactor, around),
   }),
-  requires: (problem, { lr }) =>
-    checkGameStep(lr, gameStepBound(problem, optimisticBound), 'the field points away from the equilibrium'),
+  requires: (problem, { lr }, around) =>
+    checkGameStep(lr, gameStepBound(problem, optimisticBound, around), 'the field points away from the equilibrium'),
   build: ({ lr, schedule }) => {
     const rateAt = scheduled(lr, schedule);
     return gradientMethod({

@@ -13,6 +13,7 @@ import {
 } from '../../training/index.ts';
 import { controlMessages } from './scaffold/control-messages.ts';
 import { withCorrection } from './shared/corrected-gradients.ts';
+import { checkLocalStepLimit } from './shared/step-limits.ts';
 
 export const scaffold = defineOptimizer({
   name: 'scaffold',
@@ -85,7 +86,9 @@ optimizer correctedSteps(lr: positive, period: count = 8) {
     accepts: ['minimum'],
   }),
   bounds: () => ({}),
-  requires: () => [],
+  // The corrections of all workers sum to 0, so that their mean takes plain local steps.
+  requires: (problem, values, around) =>
+    values.participation === 1 && values.server === 1 ? checkLocalStepLimit(problem, values.lr, values, around) : [],
   build: ({ lr, period, participation, server, proximal }) => ({
     start(setting) {
       const { problem, nWorkers, clock } = setting;

@@ -2,8 +2,6 @@
 import { defineOptimizer } from '../../api/method.ts';
 import {
   checkDecayFits,
-  checkStep,
-  fastestMode,
   gradientMethod,
   LR_PARAM,
   STEP_BOUND_METRIC,
@@ -11,8 +9,7 @@ import {
   WEIGHT_DECAY_PARAM,
 } from '../../training/index.ts';
 import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
-
-const stepBound = (mode: number | null) => (mode === null ? null : 2 / mode);
+import { checkMomentumLimit, momentumLimit } from './shared/step-limits.ts';
 
 export const sgd = defineOptimizer({
   name: 'sgd',
@@ -20,7 +17,7 @@ export const sgd = defineOptimizer({
   doc: `\`x = x - lr (g + weightDecay x)\` with a new gradient g in each step. On \`streamingPca\`, this is Oja's rule.
 
 **Stable** for \`lr < 2 / a\`, where a is the largest curvature of the problem at its solution plus the weight decay. For \`streamingPca\`,
-a is twice the largest eigenvalue.
+a is twice the largest eigenvalue. With a constant staleness D and no decay, the limit is \`2 sin(pi / (4 D + 2)) / a\`.
 
 **Validated** equal to \`SGD\` of PyTorch and \`optax.sgd\` within 1e-9; in simulations, runs converge below the limit and diverge above.`,
   cites: [
@@ -39,12 +36,11 @@ optimizer writtenSgd(lr: positive, weightDecay: real = 0, lrSchedule: schedule =
 }`,
   metrics: [STEP_BOUND_METRIC],
   facts: ({ lr }) => ({ effectiveStep: lr }),
-  bounds: (problem, { weightDecay }) => ({ stepBound: stepBound(fastestMode(problem, weightDecay)) }),
-  requires: (problem, { lr, weightDecay }) => {
+  bounds: (problem, values, around) => ({ stepBound: momentumLimit(problem, values, around) }),
+  requires: (problem, { lr, weightDecay }, around) => {
     const mismatch = checkDecayFits('sgd', problem, weightDecay);
     if (mismatch.length > 0) return mismatch;
-    const mode = fastestMode(problem, weightDecay);
-    return checkStep(lr, stepBound(mode), '2 / a', mode);
+    return checkMomentumLimit(problem, { lr, weightDecay }, around, '2 / a');
   },
   onDevice: 'text',
   build: ({ lr, weightDecay, schedule }) => {

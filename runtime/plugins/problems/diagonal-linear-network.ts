@@ -9,6 +9,7 @@ import {
   localData,
   MIXTURE_PARAMS,
   OBJECTIVE_PARAM,
+  regressionData,
   SAMPLING_PARAMS,
   samplesPerGradient,
   workOnSamples,
@@ -89,8 +90,10 @@ the sparse weights, without noise they do not.`,
       doc: 'Half the mean squared residual over the test samples. No value where there are none.',
     },
   ],
-  check: ({ data }) => checkData('diagonalLinearNetwork', data, 'real labels'),
-  facts: ({ data, batch, split }) => {
+  isRegression: true,
+  check: ({ data }) => checkData('diagonalLinearNetwork', regressionData(data), 'real labels'),
+  facts: ({ data: given, batch, split }) => {
+    const data = regressionData(given);
     const { nSamples, nFeatures } = datasetShape(data);
     const perGradient = samplesPerGradient({ batch, split }, nSamples);
     return {
@@ -106,7 +109,8 @@ the sparse weights, without noise they do not.`,
       offers: ['labels', 'data', ...(nSamples <= MOST_CURVATURES ? (['curvatures'] as const) : [])],
     };
   },
-  build: ({ data, scale, batch, split, concentration }, setting) => {
+  build: ({ data: given, scale, batch, split, concentration }, setting) => {
+    const data = regressionData(given);
     const { train, test, weights } = data.descriptor.build(data.values);
     const { nSamples, nFeatures: d, features } = train;
     const sampler = createSampler(train, { batch, split, concentration }, setting);

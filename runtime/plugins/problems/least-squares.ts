@@ -10,6 +10,7 @@ import {
   localData,
   MIXTURE_PARAMS,
   OBJECTIVE_PARAM,
+  regressionData,
   SAMPLING_PARAMS,
   type ScoredSamples,
   samplesPerGradient,
@@ -79,8 +80,10 @@ and \`E A H^-1 A <= k H\`, where A is the mean of \`a a^T\` over a batch.
       doc: 'Half the mean squared residual over the test samples.',
     },
   ],
-  check: ({ data }) => checkData('leastSquares', data, 'real labels'),
-  facts: ({ data, batch, split }) => {
+  isRegression: true,
+  check: ({ data }) => checkData('leastSquares', regressionData(data), 'real labels'),
+  facts: ({ data: given, batch, split }) => {
+    const data = regressionData(given);
     const { nSamples, nFeatures, nStored = nFeatures } = datasetShape(data);
     const perGradient = samplesPerGradient({ batch, split }, nSamples);
     const known = nFeatures <= MOST_SOLVED ? normalEquations(data.descriptor.build(data.values).train) : undefined;
@@ -102,7 +105,8 @@ and \`E A H^-1 A <= k H\`, where A is the mean of \`a a^T\` over a batch.
       }),
     };
   },
-  build: ({ data, batch, split, concentration }, setting) => {
+  build: ({ data: given, batch, split, concentration }, setting) => {
+    const data = regressionData(given);
     const { train, test } = data.descriptor.build(data.values);
     const { nFeatures: d } = train;
     const optimum = d <= MOST_SOLVED ? normalEquations(train).optimum : undefined;

@@ -19,6 +19,7 @@ import { checkBreakdown, checkIgnored } from './workers/check-aggregation.ts';
 import { checkSite } from './workers/check-site.ts';
 import { checkTime } from './workers/check-time.ts';
 import { compressionTimesOf, messagesOf, NO_COMPRESSOR, notesOnCompression } from './workers/compression.ts';
+import { constantDelayOf } from './workers/constant-delay.ts';
 import { paceOf } from './workers/pace.ts';
 import { workloadOf } from './workers/sending.ts';
 import { unusedSettings, workOf } from './workers/unused-settings.ts';
@@ -351,6 +352,7 @@ without compression. The times of the slowest of n workers, of backup workers, o
       isPlain: alters.length === 0,
       alters,
       barrier: rule,
+      constantDelay: constantDelayOf(values, rule),
       isAsynchronous: rule.waitsFor === 'nobody',
       nFirst: rule.waitsFor === 'first' ? rule.count : count,
       hasLayers: typeof gradient === 'object' || accelerator !== undefined,
@@ -406,6 +408,7 @@ without compression. The times of the slowest of n workers, of backup workers, o
         layers: layersOf({ dimension, layers: own }),
         stepNow: () => clock?.step ?? 0,
       };
+      const sparse = compressor.descriptor.sparsity?.(compressor.values, dimension, setting.layers);
       const aggregatorOf = (nWorkers: number): Aggregator =>
         aggregator.descriptor.build(aggregator.values, { ...setting, nWorkers, random: stream('aggregator') });
       return {
@@ -423,6 +426,7 @@ without compression. The times of the slowest of n workers, of backup workers, o
           }),
         ),
         errorFeedback: errorFeedback && isCompressed,
+        keptFraction: sparse && sparse.nValues / dimension,
         feedbackDecay,
         sendsChanges: feedback === 'changes',
         isAveraged: count > 1 && isMean && isDefault('barrier', barrier),

@@ -8,6 +8,7 @@ import { PAYLOAD_METRICS, type TrainingResult } from '../../api/training.ts';
 import { createStream } from '../../base/random/random-stream.ts';
 import { sentBy } from '../clock/sent-by.ts';
 import { boundsOf, isMeasured } from '../methods/measured-figures.ts';
+import { surroundingsOf } from '../methods/surroundings.ts';
 import { withObjectiveMetrics, withoutDisprovedMinimum } from '../objective/objective-metrics.ts';
 import { notesOnUnequalWorkers } from '../objective/unequal-workers.ts';
 import { finiteOrNull } from './folds.ts';
@@ -45,11 +46,11 @@ export function measureTraining(
   stop: Stop,
   { seed, repeat = 0, around: observed, ownMetrics, optionalMetrics = [], ...options }: MeasureOptions,
 ): TrainingResult {
-  const { problem, optimizer, graph = null } = parts;
+  const { problem, optimizer } = parts;
   const countsEpochs = stop.epochs !== undefined || optionalMetrics.includes('epochs');
   const countsPayload = PAYLOAD_METRICS.some(({ name }) => optionalMetrics.includes(name));
   const started = startTraining({ ...parts, countsEpochs, countsPayload }, seed, repeat);
-  const { facts, nWorkers } = started;
+  const { facts } = started;
   const taken = [...problem.descriptor.metrics, ...(facts.metrics ?? []), ...optimizer.descriptor.metrics];
   const requested = optionalMetrics.filter((name) => !taken.some((metric) => metric.name === name));
   const measured = withObjectiveMetrics(problem, started, requested, (purpose) => createStream(seed, repeat, purpose));
@@ -60,8 +61,7 @@ export function measureTraining(
     ...notesOnUnequalWorkers(parts, started, measured.metrics),
     ...(hasEpochs && !started.epochs ? [NO_EPOCHS] : []),
   ];
-  const around = { nWorkers, shape: parts.shape ?? null, graph };
-  const bounds = boundsOf(optimizer.descriptor, facts, optimizer.values, around);
+  const bounds = boundsOf(optimizer.descriptor, facts, optimizer.values, surroundingsOf(parts));
   const ofOwn = ownMetricsBeside([...problem.descriptor.metrics, ...optimizer.descriptor.metrics]);
   const trained = train(observed?.(training) ?? training, stop, {
     ...options,

@@ -16,6 +16,7 @@ import { checkCompression } from './check-compression.ts';
 import { checkMemory } from './check-memory.ts';
 import { checkSenders } from './check-senders.ts';
 import { checkSplit } from './data/check-split.ts';
+import { surroundingsOf } from './surroundings.ts';
 
 export interface TrainedParts {
   readonly problem: BoundKind<ProblemDescriptor>;
@@ -87,12 +88,7 @@ export function fitFindings(parts: TrainedParts): readonly FitFinding[] {
       ]
     : [];
   const hasError = [...common, ...ofTeam].some(({ severity = 'error' }) => severity === 'error');
-  const around = {
-    nWorkers: team?.nWorkers ?? shape?.nRanks ?? 1,
-    shape: shape ?? null,
-    graph: graph ?? null,
-    barrier: team?.barrier,
-  };
+  const around = surroundingsOf({ ...parts, workers });
   const own = hasError ? [] : optimizer.descriptor.requires(facts, optimizer.values, around);
   const ofField = parts.keepsField ? checkField(problem.descriptor.name, facts) : [];
   return [

@@ -62,9 +62,10 @@ export function checkMemory(parts: TrainedParts, facts: RunFacts): readonly FitF
       hint: 'use a smaller batch or smaller layers',
     },
     ...datasetsIn(parts.problem).map(({ descriptor, values }) => {
-      const { nSamples, nFeatures } = descriptor.shape(values);
-      const what = () => `${nSamples.toLocaleString('en')} samples of ${nFeatures.toLocaleString('en')} numbers`;
-      return { bytes: DOUBLE * nSamples * nFeatures, what, part: 'problem' as const, hint: 'use fewer samples' };
+      const { nSamples, nFeatures, nStored = nFeatures } = descriptor.shape(values);
+      const what = () =>
+        `${nSamples.toLocaleString('en')} samples of ${Math.ceil(nStored).toLocaleString('en')} numbers`;
+      return { bytes: DOUBLE * nSamples * nStored, what, part: 'problem' as const, hint: 'use fewer samples' };
     }),
   ];
   const total = shares.reduce((sum, { bytes }) => sum + bytes, 0);

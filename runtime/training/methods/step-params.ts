@@ -1,6 +1,7 @@
 /** Parameters that several optimizers share, with their checks, so that names, defaults and descriptions agree. */
 import type { BoundKind, Params } from '../../api/descriptor.ts';
 import type { Finding } from '../../api/issue.ts';
+import type { Surroundings } from '../../api/method.ts';
 import type { ProblemFacts } from '../../api/problem.ts';
 import type { ScheduleDescriptor } from '../../api/team.ts';
 import { formatBelow, formatRounded } from '../../base/text/format-rounded.ts';
@@ -44,7 +45,7 @@ export function scheduled(lr: number, { descriptor, values }: BoundKind<Schedule
 export const STEP_BOUND_METRIC = {
   name: 'stepBound',
   unit: '',
-  doc: 'Largest stable step size for these settings on this problem, for the expected gradient: at or above this step size, the run diverges. Noise that grows with the iterate can need smaller steps. No value if the curvature of the problem is not known.',
+  doc: 'Largest stable step size for these settings on this problem, for the expected gradient: at or above this step size, the run diverges. Noise that grows with the iterate can need smaller steps. It includes a constant staleness. No value if the limit is not known: for an unknown curvature, varying staleness, compression, attacks, robust aggregators, or unequal workers whose gradients are not all averaged in each step.',
 } as const;
 
 /** Rejects a momentum of 1, which never forgets and is within the range of a fraction. */
@@ -58,6 +59,9 @@ export function fastestMode({ stiffness, smoothness }: ProblemFacts, weightDecay
   const mode = stiffness ?? smoothness;
   return mode === undefined ? null : mode + weightDecay;
 }
+
+/** Whether gradients arrive unchanged and without delay, as the classical stability limits assume. */
+export const hasExactGradients = ({ gradientDelay = 0 }: Surroundings): boolean => gradientDelay === 0;
 
 /** Reports step sizes at or above `bound`. `formula` explains the bound, such as `2 / a`. */
 export function checkStep(lr: number, bound: number | null, formula: string, mode: number | null): readonly Finding[] {

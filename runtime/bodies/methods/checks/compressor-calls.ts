@@ -8,6 +8,7 @@ import type { ProblemFacts } from '../../../api/problem.ts';
 import type { CompressorCall, SentMessage } from '../../../api/sending.ts';
 import { UNUSED_COMPRESSION_CODE } from '../../../training/methods/check-compression.ts';
 import { layersOf } from '../../../training/methods/gradient-method.ts';
+import { composedCompression } from '../composed-compression.ts';
 import { replyCallOfRule, replyCompressor, replyOfAverage } from '../compressed-reply.ts';
 import { FOLLOWED_STEPS, following, isCompression, takesTime } from '../follow-values.ts';
 import {
@@ -24,9 +25,8 @@ import { readBy, variablesIn } from '../reads.ts';
 import { isMultiple } from '../run/compile-set.ts';
 import type { KindOf, Values } from '../run/machine.ts';
 import { statementText } from '../statement-text.ts';
-import type { Shape } from '../tensor.ts';
 import { layersOfShape } from '../words/kind-calls.ts';
-import { constantsOf } from '../words/word.ts';
+import { constantsOf, type Outline } from '../words/word.ts';
 import type { CheckedBody } from './check-body.ts';
 import { createDryRun, type DrySetting, succeeds } from './dry-run.ts';
 
@@ -160,14 +160,14 @@ export function compressorCallsOf(checked: CheckedBody, usage: Usage): readonly 
     use: own || replyOfRule(program, usage) ? use : 'unsent',
     hint,
     messages: argumentsOf(compression, program, usage).flatMap((args) => {
-      const [compressor, shape] = args as [SentMessage['compressor'], Shape | undefined];
+      const [compressor, shape] = args as [SentMessage['compressor'], Outline | undefined];
       if (!compressor || !shape) return [];
       const count = shape.rows * shape.columns;
       return [
         {
           form: send?.word.sends ?? 'average',
           isNumber: false,
-          compressor,
+          compressor: composedCompression(shape.sentAs, compressor),
           count,
           layers: layersOfShape(shape, model),
         },

@@ -44,16 +44,21 @@ export interface ProblemSamples {
   first(worker?: number): Batch | undefined;
 }
 
-/** `isCheck`: samples are zeros, so that no data set is built. */
+/** A single sample that replaces each data set in checks, so that none is built. All its features are equal. */
+export interface ProbeSample {
+  readonly feature: number;
+  readonly label: number;
+}
+
 export function createProblemSamples(
   { split, concentration }: Splitting,
   nWorkers: number,
   seed: number,
-  isCheck: boolean,
+  probe?: ProbeSample,
 ): ProblemSamples {
   const known = new Map<string, PartitionedData>();
   function prepare(given: Data): PartitionedData {
-    const data = isCheck ? emptyData(given) : given.descriptor.build(given.values).train;
+    const data = probe ? probeData(given, probe) : given.descriptor.build(given.values).train;
     const random = createStream(seed, 0, 'split');
     const prepared = {
       data,
@@ -102,7 +107,7 @@ interface PartitionedData {
 
 /** The batches of an optimizer that reads data sets. They depend on the step alone, so reading them changes no run. */
 export function createOptimizerBatches(stream: Host['stream']): Host['batch'] {
-  const samples = createProblemSamples(splittingOf({}, {}), 1, 0, false);
+  const samples = createProblemSamples(splittingOf({}, {}), 1, 0);
   let seed: number | undefined;
   return (data, size, step) => {
     seed ??= stream('batches of the optimizer').integer(2 ** 31);
@@ -110,7 +115,13 @@ export function createOptimizerBatches(stream: Host['stream']): Host['batch'] {
   };
 }
 
-function emptyData({ descriptor, values }: Data): Dataset {
+function probeData({ descriptor, values }: Data, { feature, label }: ProbeSample): Dataset {
   const { nFeatures, nClasses } = descriptor.shape(values);
-  return { nSamples: 1, nFeatures, nClasses, features: new Float64Array(nFeatures), labels: new Float64Array(1) };
+  return {
+    nSamples: 1,
+    nFeatures,
+    nClasses,
+    features: new Float64Array(nFeatures).fill(feature),
+    labels: Float64Array.of(label),
+  };
 }

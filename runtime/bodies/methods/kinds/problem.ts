@@ -20,6 +20,7 @@ import { lossSmoothness } from '../../../training/objective/smoothness.ts';
 import { asFinding } from '../../finding.ts';
 import { checkedBody } from '../checks/check-body.ts';
 import { checkLimits, costsOfBody } from '../costs/body-costs.ts';
+import { checkSignedLabels } from '../problems/check-signed-labels.ts';
 import { createLoss, sizeOf } from '../problems/create-loss.ts';
 import { isGame, maximizingLayers } from '../problems/players.ts';
 import { callsIn } from '../program.ts';
@@ -86,12 +87,12 @@ export function problemFunctions(body: Body, kindOf: KindOf): Functions {
       const exceeded = checkLimits(checked, values, kindOf);
       if (exceeded.length > 0) return exceeded;
       try {
-        const loss = createLoss(body, values, kindOf, 1, 0, true);
+        const loss = createLoss(body, values, kindOf, 1, 0, { feature: 0, label: 0 });
         const { x, layers } = loss.start(createStream(0, 0, 'start'));
         const { work, findings } = costsOfBody(checked, { values, kindOf, problem: { dimension: x.length, layers } });
-        if (findings.length === 0 && x.length <= MOST_CHECKED && work <= MOST_CHECKED_WORK)
-          loss.evaluate(layers, x, new Float64Array(x.length), createStream(0, 0, 'check'), 0);
-        return findings;
+        if (findings.length > 0 || x.length > MOST_CHECKED || !(work <= MOST_CHECKED_WORK)) return findings;
+        loss.evaluate(layers, x, new Float64Array(x.length), createStream(0, 0, 'check'), 0);
+        return loss.samples.first()?.data.nClasses === 2 ? checkSignedLabels(body, values, kindOf, layers) : [];
       } catch (error) {
         const finding = asFinding(error);
         // The checker marks the statement, so that the message need not repeat it.

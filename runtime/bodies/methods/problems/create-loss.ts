@@ -6,7 +6,7 @@ import type { RandomStream } from '../../../api/random.ts';
 import { createStream, workerPurpose } from '../../../base/random/random-stream.ts';
 import { programToRun, watchMethod } from '../../watch/watch-method.ts';
 import { checkedBody } from '../checks/check-body.ts';
-import { createProblemSamples, splittingOf } from '../kinds/problem-samples.ts';
+import { createProblemSamples, type ProbeSample, splittingOf } from '../kinds/problem-samples.ts';
 import type { Block, Variable } from '../program.ts';
 import { createMachine, type KindOf, type Values } from '../run/machine.ts';
 import { inStatement } from '../run/start-program.ts';
@@ -23,19 +23,19 @@ export const sizeOf = (layers: readonly Layer[]): number =>
 /** The samples of data sets that a loss uses: a worker's random batch, all of its own, or those of all workers. */
 type UsedSamples = 'batch' | 'own' | 'all';
 
-/** `seed`: of the numbers that are drawn once. `isCheck`: samples are zeros, so that no data set is built. */
+/** `seed`: of the numbers that are drawn once. */
 export function createLoss(
   body: Body,
   values: Values,
   kindOf: KindOf,
   nWorkers: number,
   seed: number,
-  isCheck = false,
+  probe?: ProbeSample,
 ) {
   const { program, isWatched } = programToRun(checkedBody(body));
   const { instructions } = program;
   const fixed = new Map<string, RandomStream>();
-  const samples = createProblemSamples(splittingOf(body.params, values), nWorkers, seed, isCheck);
+  const samples = createProblemSamples(splittingOf(body.params, values), nWorkers, seed, probe);
   let batches = new Map<string, Batch>();
   const lossOnly = lossOnlyFormulas(program);
   const pool: ArrayPool = [];

@@ -1,6 +1,7 @@
 /** The message size of a vector whose layers were compressed one by one, or only in part. */
+
+import { labelOf } from '../composed-compression.ts';
 import type { Shape, Tensor } from '../tensor.ts';
-import { labelOf } from '../words/outbox.ts';
 
 type Form = Tensor['sentAs'];
 
@@ -26,7 +27,11 @@ export function formOfWhole(forms: readonly Form[], parts: readonly Shape[]): Fo
       return sum + form.descriptor.bits(form.values, size, [{ name: 'x', offset: 0, rows, columns }]);
     }, 0);
   const addsUp = forms.every((form) => form?.descriptor.addsUp !== false);
-  const whole = { ...first, descriptor: { ...first.descriptor, bits, addsUp }, label: forms.map(labelOf).join() };
+  const whole = {
+    ...first,
+    descriptor: { ...first.descriptor, bits, addsUp, sparsity: undefined, isQuantizer: false },
+    label: forms.map(labelOf).join(),
+  };
   formsByWhole.set(whole, forms);
   return whole;
 }

@@ -13,6 +13,7 @@ import { checkParamValue } from '../../../base/expr/check-param.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { checkRule } from '../../../training/methods/workers/local-steps.ts';
 import { plainSource } from '../../../training/methods/workers/plain-source.ts';
+import { composedCompression } from '../composed-compression.ts';
 import {
   checkSameShapes,
   createTensor,
@@ -192,7 +193,7 @@ export const KIND_CALLS: readonly Word[] = [
     params: [KIND, { name: 'v', takes: 'vector', doc: 'The vector to compress.' }],
     gives: 'vector',
     shape: ([kind, v]: [BoundKind<CompressorDescriptor>?, Outline?]) =>
-      v && { rows: v.rows, columns: v.columns, sentAs: kind },
+      v && { rows: v.rows, columns: v.columns, sentAs: kind && composedCompression(v.sentAs, kind) },
     time([kind, v]: [BoundKind<CompressorDescriptor>?, Outline?], call) {
       const work = v && kind?.descriptor.work?.(kind.values, problemOf(v, call), call.nWorkers);
       return 300 + NANOSECONDS_PER_WORK * (work ?? call.size);
@@ -208,9 +209,10 @@ export const KIND_CALLS: readonly Word[] = [
       }));
       return (kind: BoundKind<CompressorDescriptor>, v: Tensor) => {
         const { compressor, spend } = built(kind, v);
+        const form = composedCompression(v.sentAs, kind);
         compressor.compress(v.data, reshape(out, v.rows, v.columns));
         spend?.(isOwn ? worker : undefined);
-        out.sentAs = kind;
+        out.sentAs = form;
         return out;
       };
     },

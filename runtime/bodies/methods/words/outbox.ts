@@ -3,6 +3,7 @@ import { isOnDevice, newVector } from '../../../api/device/vectors.ts';
 import type { Route, SentMessage } from '../../../api/sending.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { rowViews } from '../../../training/methods/workers/plain-source.ts';
+import { labelOf } from '../composed-compression.ts';
 import { asTensor, haveSameShape, type Shape, shapeText, type Tensor, tensorOn } from '../tensor.ts';
 import { layersOfShape } from './kind-calls.ts';
 import { trainingOf } from './training.ts';
@@ -78,8 +79,6 @@ export function sendingCall<Result>(
     return way.call(argsOf);
   };
 }
-
-export const labelOf = (kind: Tensor['sentAs']): string => (kind ? `${kind.label} ${Object.values(kind.values)}` : '');
 
 function createOutbox(host: Host, shape: Shape, message: SentMessage, route: Route): Outbox {
   const rows = newVector(host.nWorkers * message.count);

@@ -108,6 +108,8 @@ function measurePull(rows: Float64Array, masses: Float64Array, at: Float64Array,
       const difference = rows[start + i] - at[i];
       squared += difference * difference;
     }
+    // A point at an infinite or undefined distance has no direction.
+    if (!Number.isFinite(squared)) continue;
     if (squared === 0) {
       nUnder += masses[row];
       continue;

@@ -21,6 +21,8 @@ export interface Choice {
   readonly standardized: boolean;
   /** Name of the column with the clients. */
   readonly client?: string;
+  /** How numeric labels are read; guessed if absent. */
+  readonly labels?: 'classes' | 'real';
 }
 
 export interface Samples {
@@ -45,13 +47,18 @@ const LARGEST = 64 * 2 ** 20;
 const recent: (Choice & { readonly samples: Samples })[] = [];
 
 /** @throws FileError */
-export function samplesIn({ file, label, standardized, client }: Choice): Samples {
+export function samplesIn({ file, label, standardized, client, labels }: Choice): Samples {
   const known = recent.find(
-    (one) => one.file === file && one.label === label && one.standardized === standardized && one.client === client,
+    (one) =>
+      one.file === file &&
+      one.label === label &&
+      one.standardized === standardized &&
+      one.client === client &&
+      one.labels === labels,
   );
   if (known) return known.samples;
-  const samples = read({ file, label, standardized, client });
-  recent.unshift({ file, label, standardized, client, samples });
+  const samples = read({ file, label, standardized, client, labels });
+  recent.unshift({ file, label, standardized, client, labels, samples });
   recent.length = Math.min(recent.length, 8);
   return samples;
 }
@@ -64,7 +71,7 @@ const tableIn = cacheByFile((text) => {
   return readTable(text);
 }, 2);
 
-function read({ file, label, standardized, client }: Choice): Samples {
+function read({ file, label, standardized, client, labels }: Choice): Samples {
   const table = tableIn(file);
   const notes = [...table.notes];
   const missing = (name: string): FileError => {
@@ -91,7 +98,7 @@ function read({ file, label, standardized, client }: Choice): Samples {
   const all = {
     nSamples: rows.length,
     nFeatures: writers.length,
-    ...labelsOf(target, rows),
+    ...labelsOf(target, rows, labels),
     // Checks only need the shape.
     get features() {
       matrix ??= matrixOf(writers, rows.length);
@@ -141,7 +148,7 @@ const columnNamed = (columns: readonly TableColumn[], name: string): TableColumn
   columns.find((column) => column.name.toLowerCase() === name.toLowerCase());
 
 /** Classes are numbered in the order of their words or numbers. */
-function labelsOf(column: TableColumn, rows: readonly number[]) {
+function labelsOf(column: TableColumn, rows: readonly number[], form: Choice['labels']) {
   const { numbers } = column;
   const values = rows.map((row) => numbers?.[row] ?? column.cells[row]);
   const different = [...new Set(values)].sort((a, b) =>
@@ -149,7 +156,8 @@ function labelsOf(column: TableColumn, rows: readonly number[]) {
   );
   const isWhole = different.every((value) => typeof value !== 'number' || Number.isInteger(value));
   const isClass =
-    numbers === undefined || (isWhole && different.length <= MOST_CLASSES && different.length < rows.length);
+    numbers === undefined ||
+    (form ? form === 'classes' : isWhole && different.length <= MOST_CLASSES && different.length < rows.length);
   if (!isClass) return { labels: Float64Array.from(values, Number), nClasses: null };
   const place = new Map(different.map((value, i) => [value, i]));
   return { labels: Float64Array.from(values, (value) => place.get(value)!), nClasses: different.length };

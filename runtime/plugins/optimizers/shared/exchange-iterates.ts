@@ -20,7 +20,7 @@ export interface IterateExchange {
 
 /**
  * `begin` are the first iterates. Without a `consensusStep`, workers go the share of the way to the average that
- * compression keeps of a message. This is stable.
+ * compression keeps of a message.
  */
 export function exchangeIterates(
   messages: Messages,
@@ -49,12 +49,12 @@ export function exchangeIterates(
     aggregatorOf!(start[worker + 1] - start[worker] + 1),
   );
   const rows = aggregators.map((_, worker) => newVector((start[worker + 1] - start[worker] + 1) * n));
-  const { stage } = messages;
+  const { stage, keptFraction } = messages;
   /** What compression keeps, and the stage of a changing compressor for which this was measured. */
   const [SCALE, SHARE, STAGE] = [0, 1, 2];
   const kept = new Float64Array([1, 1, 0]);
   const random = compress && errorFeedback ? stream('contraction') : undefined;
-  if (compress && random) kept.set(keptBy(compress, n, random));
+  if (compress && random) kept.set(keptBy(compress, n, random, keptFraction));
 
   function send(x: Float64Array): void {
     sent.set(x);
@@ -65,7 +65,7 @@ export function exchangeIterates(
       addScaled(sent.subarray(0, end), earlier.subarray(0, end), -1, changes.subarray(0, end));
     }
     if (!compress) return;
-    if (stage && random && kept[STAGE] !== stage()) kept.set([...keptBy(compress, n, random), stage()]);
+    if (stage && random && kept[STAGE] !== stage()) kept.set([...keptBy(compress, n, random, keptFraction), stage()]);
     for (const [worker, copy] of copies.entries()) {
       if (errorFeedback) addScaled(difference, sentRows[worker], -1, copy);
       else difference.set(sentRows[worker]);
@@ -125,6 +125,12 @@ export function exchangeIterates(
 const TRIALS = 8;
 
 /**
+ * A sparsifier that selects large values keeps far more of a random vector than its density. Error feedback evens out
+ * the magnitudes, however, so that only the density is safe: Top-10% keeps 0.44, and gossip diverges from about 0.25 on.
+ */
+const MAX_SHARE_PER_DENSITY = 1.6;
+
+/**
  * The factor for compressed vectors that makes their error smallest, and the share of the squared length that is then
  * kept. The factor is 1 for compressors that omit numbers, and below 1 for unbiased ones, whose noise would add up in
  * the copies.
@@ -133,10 +139,12 @@ function keptBy(
   compress: NonNullable<Messages['compress']>,
   dimension: number,
   random: RandomStream,
+  keptFraction: number | undefined,
 ): readonly [scale: number, share: number] {
   const vector = newVector(dimension);
   const decoded = newVector(dimension);
   let [length, product, lengthDecoded] = [0, 0, 0];
+  let nNonzero = 0;
   for (let trial = 0; trial < TRIALS; trial++) {
     fillRandom(vector, 'normal', random);
     compress(0, vector, decoded);
@@ -144,15 +152,19 @@ function keptBy(
       length += total`square(${vector})`;
       product += total`${vector} * ${decoded}`;
       lengthDecoded += total`square(${decoded})`;
+      nNonzero += total`abs(sign(${decoded}))`;
       continue;
     }
     for (let i = 0; i < dimension; i++) {
       length += vector[i] * vector[i];
+      if (decoded[i] !== 0) nNonzero++;
       product += vector[i] * decoded[i];
       lengthDecoded += decoded[i] * decoded[i];
     }
   }
   release(vector);
   release(decoded);
-  return [Math.min(1, product / lengthDecoded), Math.min(1, (product * product) / (length * lengthDecoded))];
+  const share = Math.min(1, (product * product) / (length * lengthDecoded));
+  const density = keptFraction ?? nNonzero / (TRIALS * dimension);
+  return [Math.min(1, product / lengthDecoded), share > MAX_SHARE_PER_DENSITY * density ? density : share];
 }

@@ -4,9 +4,10 @@
  * complex, and for minima, whose modes are real.
  */
 import type { Finding } from '../../../api/issue.ts';
+import type { Surroundings } from '../../../api/method.ts';
 import type { Mode, ProblemFacts } from '../../../api/problem.ts';
 import { formatBelow, formatRounded } from '../../../base/index.ts';
-import { fastestMode } from '../../../training/index.ts';
+import { fastestMode, hasExactGradients } from '../../../training/index.ts';
 
 export const CONTRACTION_METRIC = {
   name: 'contraction',
@@ -18,7 +19,8 @@ export const CONTRACTION_METRIC = {
 export type Factor = (lr: number, mode: Mode) => number;
 
 /** The modes of a game, or the largest and smallest curvature of a minimum; `null` if they are unknown. */
-function modesOf(facts: ProblemFacts): readonly Mode[] | null {
+function modesOf(facts: ProblemFacts, around: Surroundings): readonly Mode[] | null {
+  if (!hasExactGradients(around)) return null;
   if (facts.modes) return facts.modes;
   const fastest = fastestMode(facts);
   if (fastest === null) return null;
@@ -27,14 +29,18 @@ function modesOf(facts: ProblemFacts): readonly Mode[] | null {
 
 export const sizeOfMode = ({ real, imaginary }: Mode): number => Math.hypot(real, imaginary);
 
-export function contraction(facts: ProblemFacts, lr: number, factor: Factor): number | null {
-  const modes = modesOf(facts);
+export function contraction(facts: ProblemFacts, lr: number, factor: Factor, around: Surroundings): number | null {
+  const modes = modesOf(facts, around);
   return modes ? modes.reduce((worst, mode) => Math.max(worst, factor(lr, mode)), 0) : null;
 }
 
 /** The minimum of the bounds for all modes. */
-export function gameStepBound(facts: ProblemFacts, boundOf: (mode: Mode) => number): number | null {
-  const modes = modesOf(facts);
+export function gameStepBound(
+  facts: ProblemFacts,
+  boundOf: (mode: Mode) => number,
+  around: Surroundings,
+): number | null {
+  const modes = modesOf(facts, around);
   return modes ? modes.reduce((least, mode) => Math.min(least, boundOf(mode)), Number.POSITIVE_INFINITY) : null;
 }
 

@@ -130,12 +130,15 @@ export function checkData(
   const good =
     wants === 'real labels' ? nClasses === null : nClasses !== null && (wants === 'classes' || nClasses === 2);
   if (good) return [];
+  const canBeReal = wants === 'real labels' && descriptor.params.labels?.choices?.real !== undefined;
   const found = nClasses === null ? 'real labels' : `${nClasses} classes`;
   return [
     {
       code: 'problem/data',
       message: `\`${problem}\` needs ${wants}, found ${found} in \`${label}\``,
-      hint: 'choose another data set or another problem',
+      hint: canBeReal
+        ? `add \`labels: real\` to \`${descriptor.name}\` if its labels are numbers`
+        : 'choose another data set or another problem',
       param: 'data',
     },
   ];
@@ -143,4 +146,10 @@ export function checkData(
 
 export function datasetShape({ descriptor, values }: BoundKind<DatasetDescriptor>): DatasetShape {
   return descriptor.shape(values);
+}
+
+/** The data set as a regression reads it: integer labels such as ratings keep their values. */
+export function regressionData(data: BoundKind<DatasetDescriptor>): BoundKind<DatasetDescriptor> {
+  const values = data.descriptor.forRegression?.(data.values);
+  return values ? { ...data, values: values as BoundKind['values'] } : data;
 }

@@ -1,6 +1,8 @@
 /** Says what a data set has taken from its files, for hover and results. */
 import type { DatasetDescriptor, DatasetShape } from '../../../api/dataset.ts';
 import type { BoundKind } from '../../../api/descriptor.ts';
+import type { ProblemDescriptor } from '../../../api/problem.ts';
+import { regressionData } from './data-params.ts';
 
 export interface Taken {
   /** The shape of a sample; its number of features if absent. */
@@ -37,9 +39,10 @@ export function describeSamples({ nSamples, nFeatures, nClasses }: DatasetShape,
 /** The data sets among a kind and its arguments, without those inside of another data set. */
 export function datasetsIn(kind: BoundKind): readonly BoundKind<DatasetDescriptor>[] {
   if (kind.descriptor.category === 'dataset') return [kind as BoundKind<DatasetDescriptor>];
-  return Object.values(kind.values)
+  const found = Object.values(kind.values)
     .flat()
     .flatMap((value) => (typeof value === 'object' && 'descriptor' in value ? datasetsIn(value) : []));
+  return (kind.descriptor as ProblemDescriptor).isRegression ? found.map(regressionData) : found;
 }
 
 /** What the data sets of a kind have taken from files. */

@@ -23,6 +23,9 @@ export const SPLITS = {
 
 export type Split = keyof typeof SPLITS;
 
+/** The splits whose parts differ in size by more than a remainder. */
+export const UNEQUAL_SPLITS: readonly Split[] = ['unequal', 'byClass', 'byClient'];
+
 export interface Partition {
   /** Number of samples of a worker. */
   count(worker: number): number;

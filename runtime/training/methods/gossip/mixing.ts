@@ -115,15 +115,22 @@ export function mix({ graph, own, weights }: Mixing, x: Float64Array, out: Float
 
 /** The second largest absolute eigenvalue of W: the factor by which the consensus error shrinks per round. */
 export function mixingRate(mixing: Mixing): number {
-  const { graph, own, weights } = mixing;
+  const W = matrixOf(mixing);
+  if (mixing.graph.isOneWay) return secondEigenvalue(W);
+  const values = symmetricEigenvalues(W);
+  return values.length < 2 ? 0 : Math.max(Math.abs(values[0]), Math.abs(values[values.length - 2]));
+}
+
+/** For symmetric weights. */
+export const smallestMixingEigenvalue = (mixing: Mixing): number => symmetricEigenvalues(matrixOf(mixing))[0];
+
+function matrixOf({ graph, own, weights }: Mixing): Matrix {
   const W = Matrix.zeros(graph.nNodes, graph.nNodes);
   for (let v = 0; v < graph.nNodes; v++) {
     W.set(v, v, own[v]);
     for (let k = graph.start[v]; k < graph.start[v + 1]; k++) W.set(v, graph.neighbours[k], weights[k]);
   }
-  if (graph.isOneWay) return secondEigenvalue(W);
-  const values = symmetricEigenvalues(W);
-  return values.length < 2 ? 0 : Math.max(Math.abs(values[0]), Math.abs(values[values.length - 2]));
+  return W;
 }
 
 /** The second largest absolute eigenvalue of a matrix that is not symmetric. Its largest one is 1. */

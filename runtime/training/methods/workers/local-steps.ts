@@ -20,7 +20,7 @@ import type {
 import type { ProblemFacts } from '../../../api/problem.ts';
 import { prefixState } from '../gradient-method.ts';
 import { boundsOf } from '../measured-figures.ts';
-import { checkStep, fastestMode, LR_PARAM } from '../step-params.ts';
+import { checkStep, fastestMode, hasExactGradients, LR_PARAM } from '../step-params.ts';
 import { plainSource } from './plain-source.ts';
 
 type Optimizer = BoundKind<OptimizerDescriptor>;
@@ -143,7 +143,7 @@ export function factsOfRule(rule: LocalRule): RuleFacts {
 export function stepBoundOf(rule: LocalRule, problem: ProblemFacts, around: Surroundings): number | null {
   if (typeof rule === 'object') return boundsOf(rule.descriptor, problem, rule.values, around).stepBound ?? null;
   const mode = fastestMode(problem);
-  return mode === null ? null : 2 / mode;
+  return mode === null || !hasExactGradients(around) ? null : 2 / mode;
 }
 
 /** For `requires` of a descriptor: whether the steps are stable on the problem. */

@@ -23,6 +23,7 @@ export interface MessageParts {
   /** One per worker; empty without compression. */
   readonly compressors: readonly Compressor[];
   readonly errorFeedback: boolean;
+  readonly keptFraction?: Messages['keptFraction'];
   /** The fraction of the compression error that is added to the next vector; 1 if absent. */
   readonly feedbackDecay?: number;
   /** Whether workers send the compressed difference to what the receivers know, instead of the omitted part. `false` if absent. */
@@ -104,6 +105,7 @@ export function createMessages(parts: MessageParts, dimension: number, onAlone?:
     state: { ...compression, ...prefixState('aggregator', aggregator.state), ...prefixState('attack', attack.state) },
     nCorrupted,
     errorFeedback,
+    keptFraction: parts.keptFraction,
     aggregatorOf,
     checkAggregator: parts.checkAggregator,
     corrupt,

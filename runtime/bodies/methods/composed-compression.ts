@@ -1,0 +1,61 @@
+/**
+ * The message size of a vector that is compressed several times. A sparsifier next to a quantizer sends indices and
+ * quantized values. Otherwise the smallest message of the chain is sent, and the receiver applies the rest of the chain.
+ */
+import type { BoundKind } from '../../api/descriptor.ts';
+import type { CompressorDescriptor, CompressorStage } from '../../api/team.ts';
+
+type Compressor = BoundKind<CompressorDescriptor>;
+
+/** Bounds the chain of a state that is compressed again in every step. */
+const MAX_CHAIN = 4;
+
+const chains = new WeakMap<Compressor, readonly Compressor[]>();
+
+/** Identifies a compressor with its arguments. */
+export const labelOf = (kind: Compressor | undefined): string =>
+  kind ? `${kind.label} ${Object.values(kind.values)}` : '';
+
+/** The form of `outer(v)`, where `v` is the output of `inner`, or dense. */
+export function composedCompression(inner: Compressor | undefined, outer: Compressor): Compressor {
+  if (!inner || inner === outer) return outer;
+  return compressorOf([...(chains.get(inner) ?? [inner]), outer].slice(-MAX_CHAIN));
+}
+
+function compressorOf(chain: readonly Compressor[]): Compressor {
+  const bits: CompressorDescriptor['bits'] = (_values, ...size) => {
+    const sizes = chain.flatMap(({ descriptor, values }, k) => {
+      const alone = descriptor.bits(values, ...size);
+      const sparse = descriptor.sparsity?.(values, ...size);
+      if (!sparse || sparse.isTransformed) return [alone];
+      const quantizers = [chain[k - 1], chain[k + 1]].filter((other) => other?.descriptor.isQuantizer);
+      return [
+        alone,
+        ...quantizers.map((other) => sparse.indexBits + other.descriptor.bits(other.values, sparse.nValues, [])),
+      ];
+    });
+    return Math.min(...sizes);
+  };
+  const last = chain[chain.length - 1];
+  const descriptor: CompressorDescriptor = {
+    ...last.descriptor,
+    bits,
+    addsUp: chain.every((kind) => kind.descriptor.addsUp !== false),
+    messages: Math.max(...chain.map((kind) => kind.descriptor.messages ?? 1)),
+    stages: chain.some((kind) => kind.descriptor.stages) ? () => stagesOf(chain) : undefined,
+  };
+  const composed = { ...last, descriptor, label: chain.map(labelOf).join() };
+  chains.set(composed, chain);
+  return composed;
+}
+
+function stagesOf(chain: readonly Compressor[]): readonly CompressorStage[] {
+  const stages = chain.map(({ descriptor, values }) => descriptor.stages?.(values) ?? []);
+  const steps = [...new Set(stages.flat().map(({ from }) => from))].sort((a, b) => a - b);
+  return steps.map((from) => ({
+    from,
+    compressor: compressorOf(
+      chain.map((kind, k) => stages[k].findLast((stage) => stage.from <= from)?.compressor ?? kind),
+    ),
+  }));
+}

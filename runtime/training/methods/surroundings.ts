@@ -1,0 +1,31 @@
+/** What the checks and bounds of an optimizer know about the other parts of a run. */
+import type { Surroundings } from '../../api/method.ts';
+import type { TeamFacts } from '../../api/team.ts';
+import { innermostProblem } from '../objective/full-batch.ts';
+import type { TrainedParts } from './check-fit.ts';
+import { UNEQUAL_SPLITS } from './data/partition.ts';
+
+type Parts = Pick<TrainedParts, 'problem' | 'optimizer' | 'workers' | 'shape' | 'graph'>;
+
+/** `workers` must include the compression of the optimizer; see `workersOf`. */
+export function surroundingsOf(parts: Parts): Surroundings {
+  const { workers, shape = null, graph = null } = parts;
+  const team = workers?.descriptor.facts(workers.values);
+  const nWorkers = team?.nWorkers ?? graph?.nNodes ?? shape?.nRanks ?? 1;
+  return { nWorkers, shape, graph, barrier: team?.barrier, gradientDelay: gradientDelayOf(parts, nWorkers, team) };
+}
+
+function gradientDelayOf({ problem, optimizer, shape }: Parts, nWorkers: number, team?: TeamFacts): number | null {
+  const delay = !team || team.isPlain ? 0 : team.constantDelay;
+  const changesValues = team?.alters?.some((setting) => setting !== 'delay' && setting !== 'barrier');
+  // On a network, the order of arrivals depends on the links.
+  if (delay === undefined || changesValues || (team?.isAsynchronous && shape)) return null;
+  const { talks = 'server', aggregation } = optimizer.descriptor.facts(optimizer.values);
+  if (talks !== 'server' && delay > 0) return null;
+  const { split = 'shared' } = innermostProblem(problem).values;
+  const workersDiffer = split !== 'shared' || problem.descriptor.facts(problem.values).hasLocalCurvatures;
+  if (nWorkers === 1 || !workersDiffer) return delay;
+  // The curvature of the problem is then only that of the mean over all samples.
+  const averagesAll = talks === 'server' && !aggregation && !team?.alters?.includes('barrier');
+  return averagesAll && !UNEQUAL_SPLITS.some((name) => name === split) ? delay : null;
+}
