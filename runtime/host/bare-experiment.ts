@@ -42,7 +42,7 @@ export function bareExperiment(header: HeaderRecord, records: readonly RunRecord
 }
 
 /** The runs of a stored report, with its columns as metrics. */
-export function runsOfReport({ experiment, axes: all, metrics, rows }: ExperimentReport): View {
+export function runsOfReport({ experiment, axes: all, metrics, rows, directions }: ExperimentReport): View {
   const axes = all.filter(({ name }) => name !== SEED);
   const repeatsOf = new Map<string, SummaryRecord[]>();
   for (const row of rows) {
@@ -59,5 +59,6 @@ export function runsOfReport({ experiment, axes: all, metrics, rows }: Experimen
   const size = { seed: 0, nPoints: points.length, nRepeats, nRuns: rows.length };
   const header: HeaderRecord = { type: 'header', format: 1, experiment, ...size, axes, metrics };
   const bare = bareExperiment(header, points.flat());
-  return { ...bare, records: [header, ...bare.records] };
+  const traits = Object.fromEntries(Object.entries(directions ?? {}).map(([name, better]) => [name, { better }]));
+  return { experiment: { ...bare.experiment, ...(directions && { traits }) }, records: [header, ...bare.records] };
 }

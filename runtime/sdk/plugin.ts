@@ -171,6 +171,7 @@ export {
   isTorchConnected,
   metricsOfModel,
   onTestSamples,
+  SAVED_WEIGHTS,
   type TorchArguments,
   type TorchCalls,
   type TorchFile,

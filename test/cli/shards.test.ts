@@ -91,7 +91,7 @@ describe('syncline run --shard', () => {
       copyFileSync(first, path.join(at, 'parts/again.jsonl'));
       assert.equal((await call(['merge', 'parts'])).code, 1, 'the same twice is no harm');
       const text = readFileSync(first, 'utf8');
-      writeFileSync(path.join(at, 'parts/again.jsonl'), text.replace('"time":', '"time":1'));
+      writeFileSync(path.join(at, 'parts/again.jsonl'), text.replace(/"time":(?=\d)/, '"time":1'));
       const doubled = await call(['merge', 'parts']);
       assert.equal(doubled.code, 2);
       assert.match(

@@ -11,7 +11,7 @@ export const PRECISION_PARAM = {
   choices: {
     fp32: 'Single precision: 4 B per value.',
     fp16: 'Half precision: 2 B per value.',
-    bf16: 'bfloat16: 2 B per value.',
+    bf16: 'The bfloat16 format: 2 B per value.',
   },
 } as const satisfies Params[string];
 

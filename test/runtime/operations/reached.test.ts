@@ -29,10 +29,11 @@ describe('time to a condition', () => {
       expect min(wallClock, over: rule) < 1 h
       expect mean(cost) < 1
       expect wallClock[rule: sgd(lr: 1e9)] < 1 h where goal == 0.05
-      expect elapsedTime < 1 h`);
+      expect elapsedTime < 1 h
+      expect elapsedTime < 1 h where goal == 5`);
     assert.deepEqual(
       expectations.map(({ passed }) => passed),
-      [false, false, false, false, false, false, false, true],
+      [false, false, false, false, false, false, false, false, true],
     );
     assert.match(
       expectations[0].detail,
@@ -59,7 +60,8 @@ describe('time to a condition', () => {
       return { ...record, metrics: { ...metrics, wallClock: elapsedTime } };
     });
     const { expectations, rows } = createReport(experiment, records);
-    assert.deepEqual([expectations[0].passed, rows[0].wallClock], [true, 5]);
+    // The run missed its target, so its time is only a lower bound.
+    assert.deepEqual([expectations[0].passed, rows[0].wallClock], [false, 5]);
   });
 
   it('has the time that passed in conditions and over the steps of a run', async () => {

@@ -227,7 +227,10 @@ describe('a failure in a body', () => {
       'optimizer mine { x = x - (if step < 10 then 0.5 else -0.5) * gradient }',
       `${TRAIN} for 40 steps`,
     );
-    assert.match(rising.report.answer?.text ?? '', /^The loss rose from 1.88 at step 10 to [\d,]+ at step 40\.$/);
+    assert.match(
+      rising.report.answer?.text ?? '',
+      /^The loss rose from 1.88 at step 10 to [\d,]+ at step 40\. The busiest link /,
+    );
     const silent = await run(
       'optimizer mine { x = x - 0.1 * gradientAt(x)  if step == 99 { x = average(x) } }',
       `${TRAIN} for 40 steps`,

@@ -38,8 +38,8 @@ describe('traffic of a point', () => {
     assert.deepEqual([small.size, large.size], [1024, 2 ** 26]);
   });
 
-  it('does not exist for a training run', async () => {
+  it('does not exist for a training run without a network', async () => {
     const lines = 'train quadratic(dimension: 4) with sgd(lr: 0.1) for 3 steps';
-    await assert.rejects(trafficOf(lines), { message: 'only the traffic of one collective is counted' });
+    await assert.rejects(trafficOf(lines), { message: 'this training has no network' });
   });
 });
