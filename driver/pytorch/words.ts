@@ -2,7 +2,7 @@
 import type { Expr } from '../../runtime/api/expr.ts';
 import { FOLD_NAMES, foldOver } from '../../runtime/bodies/methods/words/folds.ts';
 import { callOf } from '../../runtime/bodies/methods/words/kind-calls.ts';
-import type { Word } from '../../runtime/bodies/methods/words/word.ts';
+import { selectsSamples, type Word } from '../../runtime/bodies/methods/words/word.ts';
 import { asInt, BINDS, type Code, called, copied, integer, number, operand, vector } from './code.ts';
 import { refuseIn, type Scope, siteOf } from './scope.ts';
 
@@ -101,6 +101,8 @@ function average(call: Call): Code {
 
 function evaluated(call: Call): string {
   const { args, scope, source } = call;
+  if (selectsSamples(call))
+    refuseIn(scope, `\`${source.fn}\` with \`batch\` or \`samples\``, 'the training loop supplies the batches');
   const isFirst = args[0] === scope.names.get('x')?.code && !scope.unit.hasMoved && scope.passes.length === 0;
   if (!isFirst || call.given('fresh') || call.word.evaluates === 'loss') scope.unit.evaluatesModel = true;
   return called(`worker.${source.fn}`, [args[0].text, option(call, 'fresh')]);
@@ -165,6 +167,7 @@ const OF_GRIDS = { refused: 'a PyTorch model has no kernel on a grid' };
 
 /** By the names of `WORDS`. A test holds the two together. */
 export const WORD_TRANSLATIONS: Readonly<Record<string, Translation>> = {
+  prox: { refused: 'a PyTorch model has no `l1` term; write the soft threshold with `sign`, `abs` and `max`' },
   gradientAt: (call) => ({ ...vector(evaluated(call)), shares: 'buffer' }),
   lossAt: (call) => number(evaluated(call)),
   loss: () => number('worker.loss'),

@@ -35,14 +35,37 @@ const isSet = (option: ast.Expression | undefined): option is ast.Expression =>
 const provided = (option: ast.Expression, notation: Notation): string =>
   ast.isFlag(option) ? '' : ` if $${formula(option, notation)}$`;
 
-function oracleFormula(name: string, { point, fresh }: Arguments, notation: Notation): string | undefined {
-  if (!point || (name !== 'gradientAt' && name !== 'lossAt')) return undefined;
+function oracleFormula(name: string, args: Arguments, notation: Notation): string | undefined {
+  const { point, v, lr } = args;
   const { symbol, worker, legend } = notation;
+  if (name === 'prox' && v && lr) {
+    legend.add('$\\operatorname{prox}$ is the proximal operator of the $\\ell_1$ term');
+    return `\\operatorname{prox}_{${formula(lr, notation)}}${parenthesized(formula(v, notation))}`;
+  }
+  if (!point || (name !== 'gradientAt' && name !== 'lossAt')) return undefined;
+  const batch = batchFormula(args, notation);
+  const loss =
+    symbol('objective function', worker) + parenthesized(formula(point, notation) + (batch ? `; ${batch}` : ''));
+  return name === 'lossAt' ? loss : `\\nabla ${loss}`;
+}
+
+/** `undefined` for all samples of the worker. */
+function batchFormula({ fresh, batch, samples }: Arguments, notation: Notation): string | undefined {
+  const { symbol, worker, legend } = notation;
+  if (samples) {
+    legend.add('indices after a semicolon select local samples');
+    return formula(samples, notation);
+  }
+  if (batch && !isSet(batch)) {
+    legend.add(`$${symbol('objective function', symbol('worker'))}$ with one argument uses all local samples`);
+    return undefined;
+  }
   if (isSet(fresh))
     legend.add(`$${symbol('random batch', symbol('worker'))}'$ is a new batch at each use${provided(fresh, notation)}`);
-  const batch = `${symbol('random batch', worker)}${isSet(fresh) ? "'" : ''}`;
-  const loss = symbol('objective function', worker) + parenthesized(`${formula(point, notation)}; ${batch}`);
-  return name === 'lossAt' ? loss : `\\nabla ${loss}`;
+  const drawn = `${symbol('random batch', worker)}${isSet(fresh) ? "'" : ''}`;
+  if (!batch) return drawn;
+  legend.add('the superscript of a batch is its size');
+  return `{${drawn}}^{(${formula(batch, notation)})}`;
 }
 
 const DISTRIBUTIONS: ReadonlyMap<string, string> = new Map([

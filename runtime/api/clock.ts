@@ -102,8 +102,9 @@ export interface Pace {
   /**
    * Compute time of a gradient in a step of the run, in s. Each call draws a new value. Absent if no compute time is
    * given.
+   * `batches` is its number of samples relative to the batch of the problem; 1 if absent.
    */
-  readonly gradient?: (worker: number, step?: number) => number;
+  readonly gradient?: (worker: number, step?: number, batches?: number) => number;
   /** Time in s for a worker to compress what it sends in an all-reduce, if `gradient` does not include it. */
   readonly beforeReduction?: (step: number) => number;
   /** Time in s for a worker to update its iterate after an all-reduce, if `gradient` does not include it. */

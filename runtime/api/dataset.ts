@@ -18,6 +18,8 @@ export interface DatasetShape {
   readonly perClass?: readonly number[];
   /** Number of clients with training samples, if the data name the client of each sample. */
   readonly nClients?: number;
+  /** Whether the data set has validation samples. */
+  readonly hasValidation?: boolean;
   /** For sparse data: the mean number of stored features of a training sample. */
   readonly nStored?: number;
 }
@@ -26,6 +28,8 @@ export interface SplitDataset {
   readonly train: Dataset;
   /** Has no samples if the data set has no test samples. */
   readonly test: Dataset;
+  /** Held-out samples for tuning. */
+  readonly validation?: Dataset;
   /** True weights of linear labels, one per feature; absent if unknown. */
   readonly weights?: Float64Array;
 }

@@ -11,7 +11,16 @@ import type { Graph } from './graph.ts';
 import type { Finding } from './issue.ts';
 import type { NetworkShape } from './network.ts';
 import type { OracleName } from './oracles.ts';
-import type { GradientOrigin, Layer, Measure, Problem, ProblemFacts, ProblemMetric, Role } from './problem.ts';
+import type {
+  GradientOrigin,
+  Layer,
+  Measure,
+  Problem,
+  ProblemFacts,
+  ProblemMetric,
+  Role,
+  SampleSelection,
+} from './problem.ts';
 import type { RandomStream } from './random.ts';
 import type { MetricInfo, Metrics } from './run.ts';
 import type { CompressorCall, SendingAccess } from './sending.ts';
@@ -108,6 +117,8 @@ export interface Setting {
    * needed.
    */
   readonly clock?: Clock;
+  /** Replaces the batch of a worker's next gradients and losses, and scales their time. `undefined` restores it. */
+  readonly selectSamples?: (worker: number, selection: SampleSelection | undefined) => void;
   /** For methods that are written in the language, whose calls each send a message with its own size. */
   readonly sending?: SendingAccess;
   /**
@@ -273,6 +284,10 @@ export interface OptimizerFacts {
   readonly mixes?: boolean;
   /** Whether it reads the loss, through `Problem.batchLoss` or `Problem.recentLoss`. */
   readonly readsLoss?: boolean;
+  /** Whether it calls `Setting.selectSamples`. */
+  readonly selectsSamples?: boolean;
+  /** Whether it applies the proximal operator of `ProblemFacts.l1`. */
+  readonly appliesProx?: boolean;
   /** Whether it can weight workers by their numbers of samples. Otherwise all workers count equally. */
   readonly weightsSamples?: boolean;
   /** Its parameters that have no effect with these arguments. */

@@ -5,6 +5,7 @@ export const METRIC_NEEDS = {
   price: { what: 'a price', hint: 'give the workers a `price` per hour' },
   dynamics: { what: 'an optimizer that follows a differential equation', hint: 'count steps instead' },
   data: { what: 'a problem with a data set', hint: 'count steps instead' },
+  validation: { what: 'validation samples', hint: 'hold some out with `prepared(data, validation: 20%)`' },
   classes: { what: 'labels that are classes', hint: 'read the loss instead' },
   convexity: { what: 'a convex problem, or a known minimum', hint: 'read `loss` or `gradientNorm` instead' },
 } as const;

@@ -6,7 +6,7 @@ export const OPTIONAL_METRICS = [
     name: 'gradientNorm',
     unit: '',
     better: 'lower',
-    doc: 'Euclidean norm of the gradient of `loss` on all training samples. No value if the problem has no full gradient.',
+    doc: 'Euclidean norm of the gradient of `loss` on all training samples; with an `l1` term, of its smallest subgradient. No value if the problem has no full gradient.',
   },
   {
     name: 'suboptimality',
@@ -14,7 +14,7 @@ export const OPTIONAL_METRICS = [
     unit: '',
     needs: ['convexity'],
     better: 'lower',
-    doc: '`loss` minus its minimum, for convex problems. The minimum is computed once by L-BFGS; the convexity of a written loss is tested numerically. If the minimum cannot be trusted, there is no value, and the result says why.',
+    doc: '`loss` minus its minimum, for convex problems. The minimum is computed once by L-BFGS, or by FISTA with an `l1` term; the convexity of a written loss is tested numerically. If the minimum cannot be trusted, there is no value, and the result says why.',
   },
   {
     name: 'epochs',
@@ -23,5 +23,19 @@ export const OPTIONAL_METRICS = [
     better: 'lower',
     isCumulative: true,
     doc: 'Samples that the gradients of all workers have used, divided by the number of training samples. No value for problems without a data set.',
+  },
+  {
+    name: 'validationLoss',
+    unit: '',
+    needs: ['validation'],
+    better: 'lower',
+    doc: 'Mean loss on the validation samples, for tuning. It excludes `regularization` and `l1`; a written loss is evaluated as a whole.',
+  },
+  {
+    name: 'validationAccuracy',
+    unit: '',
+    needs: ['validation', 'classes'],
+    better: 'higher',
+    doc: 'Fraction of the validation samples that are classified correctly, for tuning.',
   },
 ] as const satisfies readonly MetricInfo[];

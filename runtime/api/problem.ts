@@ -44,10 +44,14 @@ export interface ProblemFacts {
    * delayed gradients.
    */
   readonly stiffness?: number;
-  /** `true` if the curvatures differ between workers for another reason than a `split` of the data. */
-  readonly hasLocalCurvatures?: boolean;
+  /** `true` if the losses differ between workers for another reason than a `split` of the data. */
+  readonly hasLocalObjectives?: boolean;
   /** `true` if the loss is convex, so that `suboptimality` can rely on a numerical minimum. */
   readonly isConvex?: boolean;
+  /** Factor on the L1 norm of the weights in the metric `loss`. Gradients and `batchLoss` exclude this term. */
+  readonly l1?: number;
+  /** `true` if gradients and `batchLoss` follow `LocalData.select`. */
+  readonly selectsSamples?: boolean;
   /** Value of the loss at the optimum. */
   readonly optimum?: number;
   /** Blocks that some methods scale or compress separately; absent if the iterate is one vector. */
@@ -252,8 +256,15 @@ export interface SelectedSamples {
   readonly rows: Int32Array;
 }
 
+/** A batch size, with 0 for all samples of a worker, or indices among these samples. */
+export type SampleSelection = number | Int32Array;
+
 /** The data of each worker. */
 export interface LocalData {
+  /** Replaces the batch of the following gradients and losses. `undefined` restores the problem's own. */
+  readonly select?: (selection: SampleSelection | undefined) => void;
+  /** The metrics on the validation samples; `undefined` if there are none. */
+  readonly validate?: (x: Float64Array) => Omit<LocalMetrics, 'testAccuracy'> | undefined;
   /** Number of training samples of a worker; absent if the problem has no samples. */
   readonly count?: (worker: number) => number;
   /** The training samples of a worker, or all of them. */
@@ -282,6 +293,8 @@ export interface GradientOrigin {
 /** Environment of a problem in a run. */
 export interface ProblemSetting {
   readonly nWorkers: number;
+  /** The first workers, which own no data and compute on those of the others; none if absent. */
+  readonly nWithoutData?: number;
   /** For data that are drawn once per run. Draws from this stream do not affect other streams. */
   readonly random: RandomStream;
 }

@@ -24,6 +24,11 @@ export interface RandomStream {
   /** Integer in [0, below). */
   integer(below: number): number;
   /**
+   * Present if the run reshuffles: the next index in a sequence of random permutations of `count` samples. Each data set
+   * of a problem has its own sequence.
+   */
+  nextSample?(count: number, dataset: number): number;
+  /**
    * `save` returns the state of the stream. After `resume` with that state, a stream returns the same numbers again.
    */
   save(): readonly number[];

@@ -230,6 +230,8 @@ export interface RunContext {
 export interface TeamFacts {
   readonly nWorkers: number;
   readonly nCorrupted: number;
+  /** See `ProblemSetting.nWithoutData`. Absent if the experiment does not say who owns the data. */
+  readonly nWithoutData?: number;
   /** Whether the attack changes labels, and therefore needs a problem with labels. */
   readonly needsLabels: boolean;
   /** Further requirements of the attack that a problem does not meet. */

@@ -154,7 +154,13 @@ export interface TorchCalls {
   fullGradient: [{ readonly samples: readonly number[]; readonly worker?: number }, number | null];
   /** Metrics on some samples, or on all. Without `worker`, the buffers are the mean over the workers. */
   evaluate: [
-    { readonly isTest: boolean; readonly samples?: readonly number[]; readonly worker?: number },
+    {
+      readonly isTest: boolean;
+      readonly samples?: readonly number[];
+      readonly worker?: number;
+      /** Evaluates all validation samples instead, or `samples` of a stream. The result is empty if there are none. */
+      readonly isValidation?: boolean;
+    },
     Readonly<Record<string, number | null>>,
   ];
 }

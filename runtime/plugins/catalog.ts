@@ -18,6 +18,7 @@ import { rtx4090Gpu } from './accelerators/gpus/rtx4090.ts';
 import { rtx5090Gpu } from './accelerators/gpus/rtx5090.ts';
 import { systolic } from './accelerators/systolic.ts';
 import { throughput } from './accelerators/throughput.ts';
+import { bucketing } from './aggregators/bucketing.ts';
 import { centeredClipping } from './aggregators/centered-clipping.ts';
 import { geometricMedian } from './aggregators/geometric-median.ts';
 import { krum } from './aggregators/krum.ts';
@@ -25,6 +26,7 @@ import { majority } from './aggregators/majority.ts';
 import { mean } from './aggregators/mean.ts';
 import { median } from './aggregators/median.ts';
 import { multiKrum } from './aggregators/multi-krum.ts';
+import { nearestNeighborMixing } from './aggregators/nearest-neighbor-mixing.ts';
 import { trimmedMean } from './aggregators/trimmed-mean.ts';
 import { best } from './algorithms/best.ts';
 import { bidirectionalRing } from './algorithms/bidirectional-ring.ts';
@@ -60,6 +62,7 @@ import { bitFlip } from './attacks/bit-flip.ts';
 import { innerProduct } from './attacks/inner-product.ts';
 import { labelFlip } from './attacks/label-flip.ts';
 import { littleIsEnough } from './attacks/little-is-enough.ts';
+import { mimic } from './attacks/mimic.ts';
 import { noAttack } from './attacks/no-attack.ts';
 import { signFlip } from './attacks/sign-flip.ts';
 import { asynchronous } from './barriers/asynchronous.ts';
@@ -528,6 +531,8 @@ export const builtinCatalog: Catalog = createCatalog([
   krum,
   multiKrum,
   centeredClipping,
+  nearestNeighborMixing,
+  bucketing,
   majority,
   noAttack,
   signFlip,
@@ -538,6 +543,7 @@ export const builtinCatalog: Catalog = createCatalog([
   backdoor,
   littleIsEnough,
   innerProduct,
+  mimic,
   uncompressed,
   topK,
   randomK,

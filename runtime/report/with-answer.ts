@@ -24,6 +24,7 @@ import { settingCharts } from './default-charts/setting-charts.ts';
 import { trainingCharts } from './default-charts/training-chart.ts';
 import { type FinishedPoint, finishedPoints } from './finished-points.ts';
 import { collectResults, type Results } from './results.ts';
+import { withTestSelectionNote } from './search/test-selection.ts';
 import { triedPoints } from './search/trials.ts';
 import { viewOfAll } from './search/views.ts';
 import { shownClaim, shownColumn, withShownUnits } from './shown-units.ts';
@@ -87,7 +88,7 @@ export function withAnswer(
 
 /** The same for a search. One over the divisions of a model is answered like any other list of plans. */
 export const withSearchAnswer: typeof withBestTrial = (report, experiment, records) =>
-  withOverloadWarning(withBestTrial(report, experiment, records), records);
+  withOverloadWarning(withTestSelectionNote(withBestTrial(report, experiment, records), experiment), records);
 
 function withBestTrial(
   report: ExperimentReport,

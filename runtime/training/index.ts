@@ -18,6 +18,7 @@ export {
   MIXTURE_PARAMS,
   OBJECTIVE_PARAM,
   regressionData,
+  SAMPLE_ORDER_PARAM,
   SAMPLING_PARAMS,
   type Sampler,
   samplesPerGradient,
@@ -28,6 +29,8 @@ export { cumulatedOf, drawIndex } from './methods/data/draw-index.ts';
 export { type FeatureMatrix, featureMatrix } from './methods/data/feature-matrix.ts';
 export { createLinearModel, type ScoredSamples } from './methods/data/linear-model.ts';
 export { localData } from './methods/data/local-data.ts';
+export { dataOwnerOf } from './methods/data/partition.ts';
+export { drawSample } from './methods/data/reshuffling.ts';
 export { sparseDataset } from './methods/data/sparse-dataset.ts';
 export { splitSamples, subsetOf, testRows } from './methods/data/split-samples.ts';
 export {

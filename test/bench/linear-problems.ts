@@ -9,6 +9,7 @@ import { numpySeconds } from './numpy-seconds.ts';
 import { onThisMachine } from './reference.ts';
 
 const MUSHROOMS = { samples: 8124, features: 112, nonzero: 21 };
+const PHISHING = { samples: 11_055, features: 68, nonzero: 30 };
 const W8A = { samples: 49_749, features: 300, nonzero: 12 };
 const RCV1 = { samples: 20_242, features: 47_236, nonzero: 76 };
 
@@ -23,6 +24,8 @@ problem noisy {
   loss = dot(w, w) / 2 + 0.01 * normal(1)[0] * sum(w)
 }`;
 
+const [METHODS] = readFileSync('examples/variance-reduction.syncline', 'utf8').split('\nexperiment');
+
 const folder = mkdtempSync(path.join(tmpdir(), 'syncline-bench-'));
 const inFolder = (name: string): string => path.join(folder, name);
 
@@ -32,7 +35,7 @@ const REPORTER = `if (require('node:worker_threads').isMainThread) process.on('e
 
 /** Processor time in s and peak memory in MB of `syncline run`, summed over its processes. */
 function run(line: string): { readonly seconds: number; readonly megabytes: number } {
-  writeFileSync(inFolder('bench.syncline'), `${PROBLEMS}\nexperiment e { train ${line} }`);
+  writeFileSync(inFolder('bench.syncline'), `${PROBLEMS}\n${METHODS}\nexperiment e { train ${line} }`);
   writeFileSync(inFolder('usage'), '');
   const env = {
     ...process.env,
@@ -75,6 +78,18 @@ function stepRow(name: string, problem: string, size: DataSize, steps: number, f
   row(name, 1e3 * seconds, peer && 1e3 * factor * peer, 'ms', peer ? `NumPy ${(1e3 * peer).toPrecision(2)} ms` : '');
 }
 
+function singleSampleRow(method: 'svrg' | 'saga'): void {
+  const steps = 500_000;
+  const line = `logisticRegression(${dataFile(MUSHROOMS)}, regularization: 0.001) with ${method}(0.01)`;
+  const seconds = (run(`${line} for ${steps + 10_000} steps`).seconds - run(`${line} for 10000 steps`).seconds) / steps;
+  const peer = numpySeconds(
+    'variance-reduction-numpy.py',
+    method,
+    ...[MUSHROOMS.samples, MUSHROOMS.features, steps / 5].map(String),
+  );
+  row(`${method.toUpperCase()} step, logisticRegression, like mushrooms`, 1e6 * seconds, peer && 1e6 * peer, 'µs');
+}
+
 try {
   writeFileSync(inFolder('reporter.cjs'), REPORTER);
   console.log(`${''.padEnd(54)}  measured      goal`);
@@ -94,6 +109,10 @@ try {
     400,
     1 / 3,
   );
+  const phishing = `gaussianRegression(samples: ${PHISHING.samples}, features: ${PHISHING.features})`;
+  stepRow('EF21 step, written loss, dense 11,055 x 68', `logistic(${phishing}, split: blocks)`, PHISHING, 3000, 2);
+  singleSampleRow('svrg');
+  singleSampleRow('saga');
   const { megabytes } = run(ef21(`logisticRegression(${dataFile(RCV1)}, split: blocks)`, 10));
   row('memory of logisticRegression, like rcv1', megabytes, 500, 'MB');
   const noisy = run(

@@ -33,6 +33,7 @@ const MODELS = {
     'def data():\n  both = values(1, 3, 8)\n  return DataLoader(both, sampler=SubsetRandomSampler([0, 1])), DataLoader(both, sampler=[2])',
   weighted: 'def data(): return DataLoader(values(1, 3, 8), sampler=WeightedRandomSampler([1, 9, 0], 2))',
   keys: 'def data(): return {"train": values(1), "val": values(5), "extra": values(9)}',
+  held: 'def data(): return {"train": values(1), "val": values(2, 4), "test": values(7)}',
   listed: 'def data(): return [values(1), values(2)]',
   clients: 'def data(n=1): return {"clients": [values(*[k] * k) for k in range(1, n + 1)], "test": values(7)}',
   sampled:
@@ -61,6 +62,12 @@ experiment clients {
   train fromTorch("./clients.py", batch: 0, split: byClient, n: 3, objective: over) with sgd(1) across workers(3) for 1 epochs
   vary over = [samples, workers]
   let slope = gradientNorm
+}
+experiment validated {
+  train fromTorch(path, vectors: place) with sgd(1) for 1 steps
+  vary path = ["./held.py", "./keys.py", "./listed.py"]
+  vary place = [host, device]
+  let read = validationLoss
 }
 experiment varied {
   train fromTorch("./keys.py", width: n, start: 2) with sgd(1e-15) for 1 steps
@@ -94,6 +101,11 @@ describe('the inputs of `fromTorch`', () => {
     assert.deepEqual(found('samplers', 'value', 'testValue'), [2, 8]);
     assert.deepEqual(found('weighted', 'value'), [2]);
     assert.deepEqual(found('keys', 'value', 'testValue'), [1, 5]);
+  });
+
+  it('have validation samples, which are also the test samples if there are no others', () => {
+    assert.deepEqual(found('validated', 'validationLoss'), [2.5, 2.5, 8, 8, null, null]);
+    assert.deepEqual(found('validated', 'testLoss'), [18, 18, 8, 8, 0.5, 0.5]);
   });
 
   it('get a warning for each guess', () => {

@@ -4,7 +4,7 @@ import { type AstNode, AstUtils } from 'langium';
 import type { Expr } from '../../../runtime/api/expr.ts';
 import { FOLD_NAMES, foldOver, OVER_PARAM } from '../../../runtime/bodies/methods/words/folds.ts';
 import { callOf } from '../../../runtime/bodies/methods/words/kind-calls.ts';
-import type { Word, WordParam } from '../../../runtime/bodies/methods/words/word.ts';
+import { OMITTED, type Word, type WordParam } from '../../../runtime/bodies/methods/words/word.ts';
 import { wordNamed } from '../../../runtime/bodies/methods/words/words.ts';
 import * as ast from '../../generated/ast.ts';
 import { BROKEN, type Context, type Elaborated, sourceText } from '../context.ts';
@@ -122,8 +122,8 @@ function elaborateWord(
       context.report({ ...issue, spot: { node: argument, property: 'name' } });
     }
   }
-  const needed = params.filter((param) => param.default === undefined).length;
-  const lacks = isWhole && params.some((param, i) => param.default === undefined && !given[i]);
+  const needed = params.filter((param) => param.default === undefined && !param.optional).length;
+  const lacks = isWhole && params.some((param, i) => param.default === undefined && !param.optional && !given[i]);
   if (lacks || args.filter((argument) => argument.name === undefined).length > params.length) {
     const count = lacks ? needed : params.length;
     const message = `\`${name}\` takes ${count} ${count === 1 ? 'argument' : 'arguments'}, found ${args.length}`;
@@ -133,7 +133,10 @@ function elaborateWord(
   const first = given[0]?.type ?? VECTOR;
   const same = isVectorList(first) && !word.givesGathered ? VECTOR : first;
   const type = word.gives === 'same' ? same : word.gives === 'vector' ? VECTOR : PURE_NUMBER;
-  const exprs = Array.from(given, (value, i) => (value ? value.expr : literal(params[i].default ?? 0)));
+  const endsWithOptional = params[given.length - 1]?.optional;
+  const exprs = Array.from(given, (value, i) =>
+    value ? value.expr : literal(endsWithOptional ? OMITTED : (params[i].default ?? 0)),
+  );
   if (!isWhole || !exprs.every(isDefined)) return { type, expr: undefined };
   checkConstantArguments(node, { ...word, params }, exprs, context);
   return { type, expr: called(node, word, exprs) };
@@ -151,7 +154,12 @@ function conformed(
   const takesNumber = param.takes === 'value' || isPureNumber(type);
   const value = takesNumber ? asNumber(found) : param.takes === 'vector' ? asVector(found) : found;
   if (param.takes === 'value' && isPureNumber(value.type)) return value;
-  return conform(node, value, { type, what: `\`${param.name}\` of \`${name}\`` }, context);
+  return conform(
+    node,
+    param.takes === 'value' && param.optional ? asVector(value) : value,
+    { type, what: `\`${param.name}\` of \`${name}\`` },
+    context,
+  );
 }
 
 export function called(node: AstNode, { name }: Word, args: readonly Expr[]): Expr {

@@ -6,6 +6,7 @@ import { bodyOfDescriptor } from '../../../runtime/bodies/kind-of-value.ts';
 import { drawsBatches } from '../../../runtime/bodies/methods/kinds/problem.ts';
 import { bodiesIn, measureNames } from '../../../runtime/bodies/watch/measures-in.ts';
 import { type TrainedParts, workersOf } from '../../../runtime/training/methods/check-fit.ts';
+import { datasetsIn } from '../../../runtime/training/methods/data/describe-samples.ts';
 import { boundsOf } from '../../../runtime/training/methods/measured-figures.ts';
 import { surroundingsOf } from '../../../runtime/training/methods/surroundings.ts';
 import { code } from '../issues.ts';
@@ -45,6 +46,14 @@ const LACKS: Readonly<Record<MetricNeed, (parts: TrainedParts) => boolean>> = {
     if (body) return !drawsBatches(body);
     const { batchesPerEpoch, isExternal } = problemFacts(parts);
     return batchesPerEpoch === undefined && !isExternal && !isPlugin(parts.problem);
+  },
+  validation(parts) {
+    const { problem } = parts;
+    if (problemFacts(parts).isExternal || isPlugin(problem)) return false;
+    const datasets = datasetsIn(problem);
+    // A body can also name a data set itself.
+    if (datasets.length === 0) return !bodyOfDescriptor(problem.descriptor);
+    return !datasets.some((data) => isPlugin(data) || data.descriptor.shape(data.values).hasValidation);
   },
   classes: (parts) => problemFacts(parts).nClasses === null,
   convexity(parts) {

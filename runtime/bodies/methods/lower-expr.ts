@@ -4,7 +4,7 @@ import { withParts } from '../../base/expr/walk.ts';
 import { type Builder, type Lowered, type Names, read } from './builder.ts';
 import type { Form, Variable } from './program.ts';
 import { COMPONENT, ITEM } from './words/vectors.ts';
-import type { Word } from './words/word.ts';
+import { OMITTED, type Word } from './words/word.ts';
 import { wordOfCall } from './words/words.ts';
 
 type Of<Op extends Expr['op']> = Extract<Expr, { op: Op }>;
@@ -114,7 +114,9 @@ export function lowerCall(word: Word, args: readonly Lowered[], source: Expr, bu
     (word.givesGathered === true && !takesList) || args.some((arg, i) => arg.isGathered && !isWhole(i));
   const same = takesList && !word.givesGathered ? 'vector' : args[0]?.form;
   const form = word.gives === 'same' ? same : word.gives === 'vector' ? 'vector' : 'plain';
-  const defaults = word.params.slice(args.length).map((param) => plain({ op: 'literal', value: param.default ?? 0 }));
+  const defaults = word.params
+    .slice(args.length)
+    .map((param) => plain({ op: 'literal', value: param.optional ? OMITTED : (param.default ?? 0) }));
   const stored = [...args, ...defaults].map(builder.stored);
   const target = builder.variable('', form, isGathered);
   builder.add({ do: 'call', target, word, args: stored, source });

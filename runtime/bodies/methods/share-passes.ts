@@ -1,10 +1,20 @@
 /** Finds the calls of `lossAt` that take no time, because a gradient at the same point and batch has the loss too. */
 import { allIn, type Block, type Instruction, type InstructionOf } from './program.ts';
 import { LOSS_OF_GRADIENT } from './words/training.ts';
-import { constantsOf } from './words/word.ts';
+import { constantsOf, isGivenArgument } from './words/word.ts';
 
 const drawsAgain = ({ word, source }: InstructionOf<'call'>): boolean =>
   word.computes === true && constantsOf(word, source).fresh !== false;
+
+/** Whether `batch` and `samples` are the same variables or the same constants. */
+function selectAlike(a: InstructionOf<'call'>, b: InstructionOf<'call'>): boolean {
+  const identityOf = ({ source, args }: InstructionOf<'call'>, position: number): unknown => {
+    const written = source.op === 'call' ? source.args[position] : undefined;
+    if (!isGivenArgument(written)) return undefined;
+    return written.op === 'literal' ? written.value : args[position];
+  };
+  return [2, 3].every((position) => identityOf(a, position) === identityOf(b, position));
+}
 
 export function sharePasses(block: Block): Block {
   return block.map((one, place): Instruction => {
@@ -12,13 +22,16 @@ export function sharePasses(block: Block): Block {
     if ('body' in one) return { ...one, body: sharePasses(one.body) };
     if (one.do !== 'call' || one.word.evaluates !== 'loss') return one;
     const [point] = one.args;
+    const selectors = one.args.slice(2).filter(({ written }) => written);
     const changes = (other: Instruction): boolean =>
-      ('target' in other && other.target === point) || (other.do === 'call' && drawsAgain(other));
+      ('target' in other && (other.target === point || selectors.includes(other.target))) ||
+      (other.do === 'call' && drawsAgain(other));
     const isShared = block.some(
       (other, k) =>
         other.do === 'call' &&
         other.word.evaluates === 'gradient' &&
         other.args[0] === point &&
+        selectAlike(one, other) &&
         !allIn(block.slice(Math.min(k, place) + 1, Math.max(k, place) + 1)).some(changes),
     );
     return isShared ? { ...one, word: LOSS_OF_GRADIENT } : one;

@@ -3,9 +3,10 @@
  * problem and random streams. Their numbers depend on the step alone, and so not on which other steps are read.
  */
 import type { Setting } from '../../api/method.ts';
-import type { Problem } from '../../api/problem.ts';
+import type { Problem, SampleSelection } from '../../api/problem.ts';
 import type { RandomStream } from '../../api/random.ts';
 import { createStream, workerPurpose } from '../../base/random/random-stream.ts';
+import { withReshuffling } from '../../training/methods/data/reshuffling.ts';
 import type { Host, Training } from '../methods/words/word.ts';
 
 export interface StepStart {
@@ -13,12 +14,14 @@ export interface StepStart {
   readonly step: number;
   /** By worker: the state of its stream of samples. */
   readonly samples: readonly (readonly number[])[];
+  /** Whether these streams draw without replacement. */
+  readonly reshuffles?: boolean;
   readonly iterates: () => readonly Float64Array[];
   /** A second instance of the problem of the run. */
   problem(): Problem;
 }
 
-export function sandboxOf(host: Host, { seed, step, samples, iterates, problem }: StepStart): Host {
+export function sandboxOf(host: Host, { seed, step, samples, iterates, problem, reshuffles }: StepStart): Host {
   const streams = new Map<string, RandomStream>();
   const stream = (purpose: string, worker = 0): RandomStream => {
     const name = `sandbox ${workerPurpose(purpose, worker)}`;
@@ -29,12 +32,16 @@ export function sandboxOf(host: Host, { seed, step, samples, iterates, problem }
   /** Unless it is fresh, the batch is the worker's first one in this step. */
   const batchOf = (worker: number, isFresh: boolean): RandomStream => {
     if (isFresh) return stream('sample', worker);
-    const again = stream('same sample');
+    const again = reshuffles ? withReshuffling(stream('same sample')) : stream('same sample');
     again.resume(samples[worker]);
     return again;
   };
-  const lossAt: Training['lossAt'] = (worker, at, isFresh) =>
-    problem().batchLoss?.(at, batchOf(worker, isFresh), worker) ?? Number.NaN;
+  const selecting = (selection: SampleSelection | undefined): Problem => {
+    problem().local?.select?.(selection);
+    return problem();
+  };
+  const lossAt: Training['lossAt'] = (worker, at, isFresh, selection) =>
+    selecting(selection).batchLoss?.(at, batchOf(worker, isFresh), worker) ?? Number.NaN;
   const lossOf = (worker: number): number => lossAt(worker, iterates()[worker % iterates().length], false);
   const quiet = ({ problem: own, facts, nWorkers, graph }: Setting): Setting => ({
     ...{ problem: { ...own, recentLoss: undefined, matmulClock: undefined }, facts, nWorkers, graph, stream },
@@ -48,7 +55,8 @@ export function sandboxOf(host: Host, { seed, step, samples, iterates, problem }
     lossAt,
     loss: (worker) =>
       worker === undefined ? samples.reduce((sum, _, each) => sum + lossOf(each), 0) / samples.length : lossOf(worker),
-    gradient: (worker, at, out, isFresh) => problem().gradient(at, out, batchOf(worker, isFresh), worker),
+    gradient: (worker, at, out, isFresh, selection) =>
+      selecting(selection).gradient(at, out, batchOf(worker, isFresh), worker),
   };
   const { nWorkers, dimension, layers, part } = host;
   return { nWorkers, dimension, layers, part, step: host.step, stream, training };

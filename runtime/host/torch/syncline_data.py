@@ -14,7 +14,8 @@ import torch
 import torch.utils.data as torch_data
 
 # In the order of preference.
-TEST_KEYS = ("test", "validation", "val", "valid", "eval", "dev")
+VALIDATION_KEYS = ("validation", "val", "valid", "eval", "dev")
+TEST_KEYS = ("test", *VALIDATION_KEYS)
 DATA_HINT = 'return a data set, the pair `train, test`, or `{"clients": [...]}` with one data set per client'
 # The samples on which a stream is evaluated unless a number is given.
 EVALUATED_SAMPLES = 1000
@@ -132,6 +133,10 @@ class Samples:
             yield self.collate(some), len(some)
 
 
+def first_key(value: Mapping[Any, Any], keys: Sequence[str]) -> str | None:
+    return next((key for key in keys if value.get(key) is not None), None)
+
+
 class Data:
     """The training and test samples of a user's module. `warnings` has a message and a hint for each guess."""
 
@@ -145,7 +150,13 @@ class Data:
         if isinstance(value, Mapping) and "clients" in value:
             self.train, self.test = self.read_clients(value)
         else:
-            self.train, self.test = self.read_pair(value)
+            self.train, self.test = self.read_pair(value, has_validation=True)
+        self.validation: Samples | None = None
+        if isinstance(value, Mapping) and (key := first_key(value, VALIDATION_KEYS)):
+            self.validation = self.test
+            if value.get("test") is not None:
+                self.validation = self.read_samples(value[key], self.train.collate)
+                self.check_overlap(self.train, self.validation, "validation")
         if self.train.size == 0:
             raise UsageError("`data()` returned no training samples", DATA_HINT, "data")
 
@@ -153,16 +164,17 @@ class Data:
         if (message, hint) not in self.warnings:
             self.warnings.append((message, hint))
 
-    def test_in(self, value: Mapping[Any, Any], train_key: str) -> Any:
-        key = next((key for key in TEST_KEYS if value.get(key) is not None), None)
-        unused = ", ".join(f"`{one}`" for one in value if one not in (train_key, key) and value[one] is not None)
+    def test_in(self, value: Mapping[Any, Any], train_key: str, has_validation: bool) -> Any:
+        key = first_key(value, TEST_KEYS)
+        used = (train_key, key, first_key(value, VALIDATION_KEYS) if has_validation else None)
+        unused = ", ".join(f"`{one}`" for one in value if one not in used and value[one] is not None)
         if unused:
             self.warn(f"Syncline does not use {unused} of `data()`", f"return only `{train_key}` and `{key or 'test'}`")
         return value.get(key)
 
-    def read_pair(self, value: Any) -> tuple[Samples, Samples]:
+    def read_pair(self, value: Any, has_validation: bool = False) -> tuple[Samples, Samples]:
         if isinstance(value, Mapping) and "train" in value:
-            value = (value["train"], self.test_in(value, "train"))
+            value = (value["train"], self.test_in(value, "train", has_validation))
         elif isinstance(value, list) and value and isinstance(value[0], (torch_data.Dataset, torch_data.DataLoader)):
             # `random_split` returns a list too, but rarely with equal parts for training and testing.
             if len(value) == 2 and not (isinstance(value[0], torch_data.Subset) and len(value[0]) > len(value[1])):
@@ -177,13 +189,13 @@ class Data:
         self.check_overlap(train, test)
         return train, test
 
-    def check_overlap(self, train: Samples, test: Samples) -> None:
+    def check_overlap(self, train: Samples, test: Samples, name: str = "test") -> None:
         if train.is_stream or test.is_stream:
             return
         base, indices = origin_of(train.source)
         test_base, test_indices = origin_of(test.source)
         if base is test_base and (indices == test_indices or not set(test_indices).isdisjoint(indices)):
-            self.warn("test samples of `data()` are also training samples", "split them, as with `random_split`")
+            self.warn(f"{name} samples of `data()` are also training samples", "split them, as with `random_split`")
 
     def read_clients(self, value: Mapping[Any, Any]) -> tuple[Samples, Samples]:
         given = value["clients"]
@@ -198,7 +210,7 @@ class Data:
             for parts in zip(*pairs)
         )
         self.client_sizes = [len(own.source) for own, _ in pairs]
-        common = self.test_in(value, "clients")
+        common = self.test_in(value, "clients", has_validation=True)
         if common is None:
             self.client_test_sizes = [len(own.source) for _, own in pairs]
             return train, test

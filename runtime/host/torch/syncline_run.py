@@ -13,7 +13,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 import torch
-from syncline_data import Batches, UsageError, seed_all, to_device
+from syncline_data import Batches, Samples, UsageError, seed_all, to_device
 from syncline_device.checkpoint import save_atomically
 from syncline_inputs import READ_FILES, hash_of_tensors
 from syncline_loss import labels_in, with_labels
@@ -167,22 +167,36 @@ class Run:
         with torch.no_grad():
             return finite_or_none(self.source.loss.accumulate(self.model, self.draw(worker, seed)))
 
-    def fixed_batches(self, is_test: bool, chosen: Sequence[int] | None, worker: int | None) -> Iterator[Any]:
+    def fixed_batches(self, samples: Samples, chosen: Sequence[int] | None, worker: int | None) -> Iterator[Any]:
         self.load(self.mean_buffers() if worker is None else self.buffers.get(worker, {}))
-        samples = self.source.data.test if is_test else self.source.data.train
-        # One random stream can serve for training and testing.
-        seed_all(int(is_test and samples.is_stream), self.device)
+        data = self.source.data
+        part = 0 if samples is data.train else 1 if samples is data.test else 2
+        # One random stream can serve for training, testing and validation.
+        seed_all(part if samples.is_stream else 0, self.device)
         size = self.batches.size
         if size == 0 and self.batches.accumulation > 1:
             size = math.ceil(len(self.source.data.train.source) / self.batches.accumulation)
         batches = samples.fixed_batches(size, chosen, self.batches.workers, worker)
         return ((self.on_device(batch), count) for batch, count in batches)
 
-    def evaluate(self, is_test: bool, samples: Sequence[int] | None = None, worker: int | None = None) -> Any:
-        found = self.source.loss.evaluate(self.model, self.fixed_batches(is_test, samples, worker))
+    def evaluate(
+        self,
+        is_test: bool,
+        samples: Sequence[int] | None = None,
+        worker: int | None = None,
+        is_validation: bool = False,
+    ) -> Any:
+        data = self.source.data
+        part = data.validation if is_validation else data.test if is_test else data.train
+        if part is None or (is_validation and part.size == 0):
+            return {}
+        if is_validation and part.size:
+            samples = None
+        found = self.source.loss.evaluate(self.model, self.fixed_batches(part, samples, worker))
         return {name: finite_or_none(value) for name, value in found.items()}
 
     def full_gradient(self, samples: Sequence[int], worker: int | None = None) -> float | None:
-        loss = self.source.loss.accumulate(self.model.eval(), self.fixed_batches(False, samples, worker))
+        batches = self.fixed_batches(self.source.data.train, samples, worker)
+        loss = self.source.loss.accumulate(self.model.eval(), batches)
         self.store(parameter.grad for parameter in self.parameters)
         return finite_or_none(loss)

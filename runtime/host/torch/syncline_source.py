@@ -121,6 +121,8 @@ class UserFile:
                 "the training data": hash_of_samples(data.train),
                 "the test data": hash_of_samples(data.test),
             }
+            if data.validation is not None and data.validation is not data.test:
+                self.data_hashes[key]["the validation data"] = hash_of_samples(data.validation)
         weights = self.describe(arguments)["initialWeights"]
         return {
             "the version of PyTorch": str(torch.__version__),

@@ -88,7 +88,11 @@ function createSteps(
   let second: Problem | undefined;
   const problem = (): Problem => {
     const random = createStream(seed, 0, 'data');
-    second ??= withLosses(kind.descriptor.build(kind.values, { nWorkers, random }), kind.descriptor, false);
+    second ??= withLosses(
+      kind.descriptor.build(kind.values, { nWorkers, nWithoutData: run.nWithoutData, random }),
+      kind.descriptor,
+      false,
+    );
     return second;
   };
   const hasServer = workers?.descriptor.facts(workers.values).barrier?.waitsFor === 'nobody';
@@ -106,7 +110,8 @@ function createSteps(
       metric: (name) => readMeasure?.(name) ?? readMetric?.(name),
       nWorkers,
       iterates,
-      sandbox: (host) => sandboxOf(host, { seed, step, samples, iterates, problem }),
+      sandbox: (host) =>
+        sandboxOf(host, { seed, step, samples, iterates, problem, reshuffles: streams[0].nextSample !== undefined }),
       clock: readClock,
     };
   };

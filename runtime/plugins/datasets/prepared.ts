@@ -5,11 +5,13 @@ import type { Finding } from '../../api/issue.ts';
 import type { Dataset } from '../../api/oracles.ts';
 import { createStream } from '../../base/index.ts';
 import { datasetShape, regressionData, subsetOf } from '../../training/index.ts';
+import { heldOutCount, holdOut } from './prepared/hold-out.ts';
 
 export const prepared = defineDataset({
   name: 'prepared',
   since: '0.3.0',
-  summary: 'Some classes or samples of another data set, with smaller images, scaled features or random labels.',
+  summary:
+    'Some classes or samples of another data set, with smaller images, scaled features, random labels or a validation split.',
   doc: `In this order: the samples of \`classes\` are selected and limited to the first \`samples\`; images are downsampled; features are scaled. The chosen
 classes are renumbered from 0. Test samples are prepared in the same way; all test samples of the chosen classes are kept.
 
@@ -59,11 +61,20 @@ classes are renumbered from 0. Test samples are prepared in the same way; all te
           'Labels are shuffled, always in the same way, so that a network can only memorize them. Test samples keep theirs.',
       },
     },
+    validation: {
+      kind: 'fraction',
+      max: 0.9,
+      optional: true,
+      isAdded: true,
+      doc: 'Fraction of the prepared training samples that is held out for `validationLoss` and `validationAccuracy`. The split is stratified by label, and the same in every run.',
+      suggestions: ['20%'],
+    },
   },
   examples: [
     'prepared(digits, classes: [0, 1])',
     'prepared(digits, samples: 100, scale: equalLength)',
     'prepared(iris, labels: random)',
+    'prepared(digits, validation: 20%)',
   ],
   check: ({ data, classes, shrink }): readonly Finding[] => {
     const { nClasses, nFeatures } = datasetShape(data);
@@ -96,20 +107,33 @@ interface Choice {
   readonly shrink: number;
   readonly scale: 'none' | 'signed' | 'equalLength';
   readonly labels: 'given' | 'random';
+  readonly validation?: number;
 }
 
 /** Without the samples where the shape of `data` says enough, because those of a large file take long to convert. */
 function shapeOfChoice(values: Choice & { readonly data: BoundKind<DatasetDescriptor> }): DatasetShape {
   const { classes, samples, shrink } = values;
-  const { nSamples: nAll, nFeatures, nClasses, nLabels, perClass, nClients, nStored } = datasetShape(values.data);
+  const {
+    nSamples: nAll,
+    nFeatures,
+    nClasses,
+    nLabels,
+    perClass,
+    nClients,
+    nStored,
+    hasValidation,
+  } = datasetShape(values.data);
   const nChosen =
     classes.length === 0
       ? nAll
       : perClass
         ? classes.reduce((sum, label) => sum + perClass[label], 0)
-        : preparedOf(values).train.nSamples;
+        : preparedOf({ ...values, validation: undefined }).train.nSamples;
+  const nPrepared = Math.min(nChosen, samples || nChosen);
+  const nHeldOut = heldOutCount(nPrepared, values.validation);
   return {
-    nSamples: Math.min(nChosen, samples || nChosen),
+    nSamples: nPrepared - nHeldOut,
+    ...((hasValidation || nHeldOut > 0) && { hasValidation: true }),
     nFeatures: nFeatures / shrink ** 2,
     nClasses: classes.length || nClasses,
     ...(nLabels && { nLabels }),
@@ -123,13 +147,18 @@ const known = new WeakMap<Dataset, readonly { readonly choice: string; readonly 
 const MOST_KEPT = 3;
 
 function preparedOf({ data, ...choice }: Choice & { readonly data: BoundKind<DatasetDescriptor> }): SplitDataset {
-  const { train, test } = data.descriptor.build(data.values);
+  const { train, test, validation } = data.descriptor.build(data.values);
   const key = JSON.stringify(choice);
   const recent = known.get(train) ?? [];
   const found = recent.find((one) => one.choice === key);
   if (found) return found.split;
-  const split = { train: prepare(train, choice), test: prepare(test, { ...choice, samples: 0 }) };
-  if (choice.labels === 'random') shuffle(split.train.labels);
+  const all = prepare(train, choice);
+  if (choice.labels === 'random') shuffle(all.labels);
+  const split = {
+    test: prepare(test, { ...choice, samples: 0 }),
+    ...(validation && { validation: prepare(validation, { ...choice, samples: 0 }) }),
+    ...holdOut(all, choice.validation),
+  };
   known.set(train, [{ choice: key, split }, ...recent].slice(0, MOST_KEPT));
   return split;
 }

@@ -15,6 +15,7 @@ import {
   localData,
   MIXTURE_PARAMS,
   OBJECTIVE_PARAM,
+  SAMPLE_ORDER_PARAM,
   SAMPLING_PARAMS,
   workOnSamples,
 } from '../../training/index.ts';
@@ -68,6 +69,7 @@ variance 1 / inputs, biases 0. **Available to optimizers**: labels, the data, an
     ...SAMPLING_PARAMS,
     ...MIXTURE_PARAMS,
     objective: OBJECTIVE_PARAM,
+    sampling: SAMPLE_ORDER_PARAM,
   },
   examples: [
     'deepNetwork(6, 5, data: blobs(samples: 30, features: 4, classes: 3))',
@@ -89,12 +91,13 @@ variance 1 / inputs, biases 0. **Available to optimizers**: labels, the data, an
       ...workOnSamples({ batch, split }, nSamples, vectorWork(3 * dimension)),
       nSamples,
       role: 'minimum',
+      selectsSamples: true,
       layers,
       offers: ['labels', 'data', ...(INVERSES[activation] ? (['stack'] as const) : [])],
     };
   },
   build: ({ widths, data, activation, batch, split, concentration }, setting) => {
-    const { train, test } = data.descriptor.build(data.values);
+    const { train, test, validation } = data.descriptor.build(data.values);
     const nClasses = train.nClasses ?? 0;
     const layers = layersOf([train.nFeatures, ...widths, nClasses]);
     const dimension = layers.reduce((sum, { rows, columns }) => sum + rows * columns, 0);
@@ -155,7 +158,7 @@ variance 1 / inputs, biases 0. **Available to optimizers**: labels, the data, an
         }
         stack.end(out);
       },
-      local: localData({ train, test, partition: sampler, split, setting }, (x, samples) => {
+      local: localData({ train, test, validation, partition: sampler, split, setting }, (x, samples) => {
         const [loss, accuracy] = judge(samples, x);
         return { loss, accuracy };
       }),

@@ -10,6 +10,7 @@ import {
   MIXTURE_PARAMS,
   OBJECTIVE_PARAM,
   regressionData,
+  SAMPLE_ORDER_PARAM,
   SAMPLING_PARAMS,
   samplesPerGradient,
   workOnSamples,
@@ -56,6 +57,7 @@ the sparse weights, without noise they do not.`,
     ...SAMPLING_PARAMS,
     ...MIXTURE_PARAMS,
     objective: OBJECTIVE_PARAM,
+    sampling: SAMPLE_ORDER_PARAM,
   },
   examples: [
     'diagonalLinearNetwork(gaussianRegression(samples: 8, features: 12, nonzero: 2))',
@@ -100,6 +102,7 @@ the sparse weights, without noise they do not.`,
       dimension: 2 * nFeatures,
       ...workOnSamples({ batch, split }, nSamples, 2 * nFeatures),
       role: 'minimum',
+      selectsSamples: true,
       layers: [
         { name: 'u', offset: 0, rows: nFeatures, columns: 1 },
         { name: 'v', offset: nFeatures, rows: nFeatures, columns: 1 },
@@ -111,7 +114,7 @@ the sparse weights, without noise they do not.`,
   },
   build: ({ data: given, scale, batch, split, concentration }, setting) => {
     const data = regressionData(given);
-    const { train, test, weights } = data.descriptor.build(data.values);
+    const { train, test, validation, weights } = data.descriptor.build(data.values);
     const { nSamples, nFeatures: d, features } = train;
     const sampler = createSampler(train, { batch, split, concentration }, setting);
     const w = new Float64Array(d);
@@ -160,7 +163,7 @@ the sparse weights, without noise they do not.`,
           out[d + j] = -2 * x[d + j] * productGradient[j];
         }
       },
-      local: localData({ train, test, partition: sampler, split, setting }, (x, samples) => {
+      local: localData({ train, test, validation, partition: sampler, split, setting }, (x, samples) => {
         weightsAt(x);
         return { loss: lossOn(samples) };
       }),

@@ -60,6 +60,8 @@ each worker has its own, and metrics use their mean.
 **Labels** are the second item of a sample, or its key \`labels\`, \`label\`, \`targets\`, \`target\` or \`y\`. \`accuracy\` has a value if each sample has one class
 and the loss predicts it from scores or \`logits\`.
 
+**Validation** \`data()\` can return \`{"train": ..., "val": ..., "test": ...}\`. \`val\` gives \`validationLoss\` and \`validationAccuracy\`, and without \`test\` also the test metrics.
+
 **Metrics** An optional \`metrics(model, batch)\` returns a dictionary. Its key \`top5\` becomes the metrics \`top5\` and \`testTop5\`.
 
 **Time** A run prints the measured time of a gradient, for \`computeTime\` of \`workers\`.

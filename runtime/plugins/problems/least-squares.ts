@@ -11,12 +11,14 @@ import {
   MIXTURE_PARAMS,
   OBJECTIVE_PARAM,
   regressionData,
+  SAMPLE_ORDER_PARAM,
   SAMPLING_PARAMS,
   type ScoredSamples,
   samplesPerGradient,
   workOnSamples,
 } from '../../training/index.ts';
 import { MOST_SOLVED, normalEquations } from './least-squares/normal-equations.ts';
+import { L1_PARAM, withL1 } from './shared/l1-term.ts';
 
 /** A smaller noise is a rounding error. */
 const NEGLIGIBLE_NOISE = 1e-20;
@@ -50,8 +52,10 @@ and \`E A H^-1 A <= k H\`, where A is the mean of \`a a^T\` over a batch.
     ...SAMPLING_PARAMS,
     ...MIXTURE_PARAMS,
     objective: OBJECTIVE_PARAM,
+    sampling: SAMPLE_ORDER_PARAM,
+    l1: L1_PARAM,
   },
-  knownAs: ['linear regression'],
+  knownAs: ['linear regression', 'Lasso'],
   examples: [
     'leastSquares(gaussianRegression)',
     'leastSquares(gaussianRegression(features: 3, condition: 4), batch: 1)',
@@ -82,7 +86,7 @@ and \`E A H^-1 A <= k H\`, where A is the mean of \`a a^T\` over a batch.
   ],
   isRegression: true,
   check: ({ data }) => checkData('leastSquares', regressionData(data), 'real labels'),
-  facts: ({ data: given, batch, split }) => {
+  facts: ({ data: given, batch, split, l1 = 0 }) => {
     const data = regressionData(given);
     const { nSamples, nFeatures, nStored = nFeatures } = datasetShape(data);
     const perGradient = samplesPerGradient({ batch, split }, nSamples);
@@ -91,31 +95,33 @@ and \`E A H^-1 A <= k H\`, where A is the mean of \`a a^T\` over a batch.
       dimension: nFeatures,
       ...workOnSamples({ batch, split }, nSamples, nStored),
       isConvex: true,
+      ...(l1 > 0 && { l1 }),
       role: 'minimum',
+      selectsSamples: true,
       nClasses: null,
       ...(perGradient && { samplesPerGradient: perGradient }),
       offers: ['labels', 'data'],
       ...(known && {
         smoothness: known.largest,
         stiffness: known.largest,
-        optimum: known.loss,
+        ...(l1 === 0 && { optimum: known.loss }),
         ...(known.smallest > 0 && { strongConvexity: known.smallest }),
         ...(batch > 0 && known.residualNoise > NEGLIGIBLE_NOISE && { residualNoise: known.residualNoise / batch }),
         sampling: known.samplingOf(batch),
       }),
     };
   },
-  build: ({ data: given, batch, split, concentration }, setting) => {
+  build: ({ data: given, batch, split, concentration, l1 = 0 }, setting) => {
     const data = regressionData(given);
-    const { train, test } = data.descriptor.build(data.values);
+    const { train, test, validation } = data.descriptor.build(data.values);
     const { nFeatures: d } = train;
-    const optimum = d <= MOST_SOLVED ? normalEquations(train).optimum : undefined;
+    const optimum = d <= MOST_SOLVED && l1 === 0 ? normalEquations(train).optimum : undefined;
     const sampler = createSampler(train, { batch, split, concentration }, setting);
     const model = createLinearModel(train, sampler);
-    const local = localData({ train, test, partition: sampler, split, setting }, (x, samples) => ({
+    const local = localData({ train, test, validation, partition: sampler, split, setting }, (x, samples) => ({
       loss: lossOf(model.scoreAll(samples, x)),
     }));
-    return {
+    return withL1(l1, {
       dimension: d,
       labels: { nClasses: null },
       data: train,
@@ -128,7 +134,7 @@ and \`E A H^-1 A <= k H\`, where A is the mean of \`a a^T\` over a batch.
       local,
       smoothness: (worker) => dataSmoothness(local.samples(worker)),
       batchLoss: (x, random, worker) => lossOf(model.scoreBatch(x, random, worker)),
-      measure(x) {
+      measure(x: Float64Array) {
         let squared = optimum ? 0 : Number.NaN;
         if (optimum) for (let j = 0; j < d; j++) squared += (x[j] - optimum[j]) ** 2;
         return {
@@ -137,7 +143,7 @@ and \`E A H^-1 A <= k H\`, where A is the mean of \`a a^T\` over a batch.
           testLoss: lossOf(model.scoreAll(test, x)),
         };
       },
-    };
+    });
   },
 });
 

@@ -12,10 +12,12 @@ import {
   logisticLoss,
   MIXTURE_PARAMS,
   OBJECTIVE_PARAM,
+  SAMPLE_ORDER_PARAM,
   SAMPLING_PARAMS,
   type ScoredSamples,
   workOnSamples,
 } from '../../training/index.ts';
+import { L1_PARAM, withL1 } from './shared/l1-term.ts';
 
 export const logisticRegression = defineProblem({
   name: 'logisticRegression',
@@ -50,6 +52,8 @@ separated: the loss goes to zero as the weights grow.
     },
     ...MIXTURE_PARAMS,
     objective: OBJECTIVE_PARAM,
+    sampling: SAMPLE_ORDER_PARAM,
+    l1: L1_PARAM,
   },
   examples: ['logisticRegression(blobs)', 'logisticRegression(blobs(separation: 0.5), batch: 4, regularization: 0.1)'],
   metrics: [
@@ -76,36 +80,42 @@ separated: the loss goes to zero as the weights grow.
     },
   ],
   check: ({ data }) => checkData('logisticRegression', data, 'two classes'),
-  facts: ({ data, batch, split, regularization }) => {
+  facts: ({ data, batch, split, regularization, l1 = 0 }) => {
     const { nSamples, nFeatures, nStored = nFeatures } = datasetShape(data);
     return {
       dimension: nFeatures + 1,
       ...workOnSamples({ batch, split }, nSamples, nStored + 1),
       role: 'minimum',
+      selectsSamples: true,
       isConvex: true,
+      ...(l1 > 0 && { l1 }),
       ...(regularization > 0 && { strongConvexity: regularization }),
       nClasses: 2,
       offers: ['labels', 'data'],
     };
   },
-  build: ({ data, batch, split, concentration, regularization }, setting) => {
-    const { train, test } = data.descriptor.build(data.values);
+  build: ({ data, batch, split, concentration, regularization, l1 = 0 }, setting) => {
+    const { train, test, validation } = data.descriptor.build(data.values);
     const dimension = train.nFeatures + 1;
     const sampler = createSampler(train, { batch, split, concentration }, setting);
     const model = createLinearModel(train, sampler);
-    function lossOf({ count, scores, labels }: ScoredSamples, x: Float64Array): number {
+    function meanLossOf({ count, scores, labels }: ScoredSamples): number {
       let loss = 0;
       for (let k = 0; k < count; k++) loss += logisticLoss(signOf(labels[k]) * scores[k]) / count;
+      return loss;
+    }
+    function penaltyAt(x: Float64Array): number {
       let squared = 0;
       for (let j = 0; j < dimension; j++) squared += x[j] * x[j];
-      return loss + (regularization * squared) / 2;
+      return (regularization * squared) / 2;
     }
-    function evaluate(x: Float64Array, samples: typeof train): { loss: number; accuracy: number } {
+    function evaluate(x: Float64Array, samples: typeof train): { loss: number; meanLoss: number; accuracy: number } {
       const scored = model.scoreAll(samples, x);
-      return { loss: lossOf(scored, x), accuracy: accuracyOf(scored) };
+      const meanLoss = meanLossOf(scored);
+      return { loss: meanLoss + penaltyAt(x), meanLoss, accuracy: accuracyOf(scored) };
     }
-    const local = localData({ train, test, partition: sampler, split, setting }, evaluate);
-    return {
+    const local = localData({ train, test, validation, partition: sampler, split, setting }, evaluate);
+    return withL1(l1, {
       dimension,
       labels: { nClasses: 2 },
       data: train,
@@ -121,9 +131,12 @@ separated: the loss goes to zero as the weights grow.
       },
       local,
       smoothness: (worker) => dataSmoothness(local.samples(worker), { bias: true }) / 4 + regularization,
-      batchLoss: (x, random, worker) => lossOf(model.scoreBatch(x, random, worker), x),
-      measure: (x: Float64Array) => ({ ...evaluate(x, train), testAccuracy: accuracyOf(model.scoreAll(test, x)) }),
-    };
+      batchLoss: (x, random, worker) => meanLossOf(model.scoreBatch(x, random, worker)) + penaltyAt(x),
+      measure(x: Float64Array) {
+        const { loss, accuracy } = evaluate(x, train);
+        return { loss, accuracy, testAccuracy: accuracyOf(model.scoreAll(test, x)) };
+      },
+    });
   },
 });
 

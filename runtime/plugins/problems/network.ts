@@ -18,6 +18,7 @@ import {
   NETWORK_METRICS,
   OBJECTIVE_PARAM,
   productsOf,
+  SAMPLE_ORDER_PARAM,
   SAMPLING_PARAMS,
   ShapeError,
   samplesPerGradient,
@@ -103,6 +104,7 @@ rounding. Random layers such as \`dropout\` then make the same choices in all wo
       },
     },
     objective: OBJECTIVE_PARAM,
+    sampling: SAMPLE_ORDER_PARAM,
   },
   knownAs: ['MLP', 'CNN', 'nn.Sequential (PyTorch)'],
   examples: [
@@ -153,6 +155,7 @@ rounding. Random layers such as \`dropout\` then make the same choices in all wo
       sharedGradient: work.sharedGradient && !isRandom,
       ...(draws === 'together' && { drawsTogether: true }),
       role: 'minimum',
+      selectsSamples: draws !== 'together',
       layers: blocks,
       nClasses,
       works: layerWorks(layers as Layers),
@@ -161,7 +164,7 @@ rounding. Random layers such as \`dropout\` then make the same choices in all wo
     };
   },
   build: ({ layers, data, batch, split, concentration, precision, measured, loss: lossOfClasses, draws }, setting) => {
-    const { train, test } = data.descriptor.build(data.values);
+    const { train, test, validation } = data.descriptor.build(data.values);
     const { nFeatures, nClasses } = train;
     const chain: TrainedLayer = chainOf(layers as Layers, { positions: 1, channels: nFeatures });
     const passes = createNetworkPasses(
@@ -194,8 +197,9 @@ rounding. Random layers such as \`dropout\` then make the same choices in all wo
       }),
       start: (x: Float64Array, random: RandomStream) => chain.start(x, random),
       gradient: (x, out, random, worker = 0, relabel) => passes.gradient(x, out, order(random, worker, relabel)),
-      local: localData({ train, test, partition: { ...partition, size: sampler.size }, split, setting }, (x, samples) =>
-        passes.judge(x, samples),
+      local: localData(
+        { train, test, validation, partition: { ...partition, size: sampler.size }, split, setting },
+        (x, samples) => passes.judge(x, samples),
       ),
       batchLoss: (x, random, worker) => passes.loss(x, order(random, worker)),
       measure(x) {

@@ -2,6 +2,7 @@
 import type { Finding } from '../../api/issue.ts';
 import { defineProblem } from '../../api/problem.ts';
 import { addDiagonalProduct } from '../../base/index.ts';
+import { localQuadratics } from './quadratic/local-quadratics.ts';
 import { spreadCurvatures } from './quadratic/spread-curvatures.ts';
 
 export const quadratic = defineProblem({
@@ -16,6 +17,9 @@ constant ratio.
 
 **Smoothness** L is the largest curvature, **strong convexity** mu the smallest. Gradient descent converges for a step size below 2 / L,
 with the factor \`max |1 - lr hi|\` per step.
+
+**Unequal workers** With \`minimumSpread\` or \`curvatureSpread\`, each worker has its own random quadratic. Their mean is f plus a
+constant, so the metrics stay those of f. Use them to test a method: equal workers hide many mistakes in communication.
 
 **Noise** With gradient descent, the mean loss converges to \`lr noise^2 / 2\` times the sum of \`1 / (2 - lr hi)\`.
 
@@ -68,6 +72,21 @@ with the factor \`max |1 - lr hi|\` per step.
         random: 'Every coordinate is standard normal, a different point in every repeat.',
       },
     },
+    minimumSpread: {
+      kind: 'real',
+      min: 0,
+      optional: true,
+      isAdded: true,
+      doc: 'Gives each worker its own minimum, with this standard deviation in each coordinate.',
+      suggestions: ['1'],
+    },
+    curvatureSpread: {
+      kind: 'fraction',
+      optional: true,
+      isAdded: true,
+      doc: 'Gives each worker its own curvatures, which differ from their mean by up to this fraction.',
+      suggestions: ['50%'],
+    },
   },
   examples: [
     'quadratic(10, 1)',
@@ -92,7 +111,7 @@ with the factor \`max |1 - lr hi|\` per step.
     },
   ],
   check: ({ curvatures, dimension, condition }) => checkShape(curvatures, dimension, condition),
-  facts: ({ curvatures, dimension, condition, noise }) => {
+  facts: ({ curvatures, dimension, condition, noise, minimumSpread, curvatureSpread }) => {
     const { h, largest: smoothness, smallest: strongConvexity } = spreadCurvatures(curvatures, dimension, condition);
     return {
       dimension: h.length,
@@ -103,11 +122,15 @@ with the factor \`max |1 - lr hi|\` per step.
       strongConvexity,
       stiffness: smoothness,
       optimum: 0,
+      ...(minimumSpread || curvatureSpread ? { hasLocalObjectives: true } : {}),
       ...(h.length === 2 && { offers: ['field' as const] }),
       ...(noise > 0 && { residualNoise: h.length * noise ** 2 }),
     };
   },
-  build: ({ curvatures, dimension: asked, condition, noise, start }) => {
+  build: (
+    { curvatures, dimension: asked, condition, noise, start, minimumSpread = 0, curvatureSpread = 0 },
+    setting,
+  ) => {
     const { h } = spreadCurvatures(curvatures, asked, condition);
     const dimension = h.length;
     return {
@@ -137,6 +160,8 @@ with the factor \`max |1 - lr hi|\` per step.
         }
         return { loss, distance: Math.sqrt(distance), gradientNorm: Math.sqrt(slope) };
       },
+      ...((minimumSpread > 0 || curvatureSpread > 0) &&
+        localQuadratics(h, { minimumSpread, curvatureSpread, noise }, setting)),
       ...(dimension === 2 && {
         field: { label: 'loss', x: [-2, 2], y: [-2, 2], value: (x, y) => (h[0] * x * x + h[1] * y * y) / 2 } as const,
       }),

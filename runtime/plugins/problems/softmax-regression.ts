@@ -14,9 +14,11 @@ import {
   localData,
   MIXTURE_PARAMS,
   OBJECTIVE_PARAM,
+  SAMPLE_ORDER_PARAM,
   SAMPLING_PARAMS,
   workOnSamples,
 } from '../../training/index.ts';
+import { L1_PARAM, withL1 } from './shared/l1-term.ts';
 import { writeScaled } from './softmax-regression/affine-maps.ts';
 import { createJudge } from './softmax-regression/judge.ts';
 import { mapsFor } from './softmax-regression/sparse-maps.ts';
@@ -55,6 +57,8 @@ difference of the rows.`,
     },
     ...MIXTURE_PARAMS,
     objective: OBJECTIVE_PARAM,
+    sampling: SAMPLE_ORDER_PARAM,
+    l1: L1_PARAM,
   },
   knownAs: ['multinomial logistic regression'],
   examples: [
@@ -73,7 +77,7 @@ difference of the rows.`,
     ...ACCURACY_METRICS,
   ],
   check: ({ data }) => checkData('softmaxRegression', data, 'classes'),
-  facts: ({ data, batch, split, regularization }) => {
+  facts: ({ data, batch, split, regularization, l1 = 0 }) => {
     const { nSamples, nFeatures, nClasses, nStored } = datasetShape(data);
     const [rows, columns] = [nClasses ?? 0, nFeatures + 1];
     return {
@@ -86,15 +90,17 @@ difference of the rows.`,
         (rows * (nStored === undefined ? columns : 4 * nStored)) / 10 + 3 * rows,
       ),
       role: 'minimum',
+      selectsSamples: true,
       isConvex: true,
+      ...(l1 > 0 && { l1 }),
       ...(regularization > 0 && { strongConvexity: regularization }),
       layers: [{ name: 'weights', offset: 0, rows, columns }],
       nClasses,
       offers: ['labels', 'data'],
     };
   },
-  build: ({ data, batch, split, concentration, regularization }, setting) => {
-    const { train, test } = data.descriptor.build(data.values);
+  build: ({ data, batch, split, concentration, regularization, l1 = 0 }, setting) => {
+    const { train, test, validation } = data.descriptor.build(data.values);
     const { nFeatures: d } = train;
     const nClasses = train.nClasses ?? 0;
     const dimension = nClasses * (d + 1);
@@ -103,8 +109,9 @@ difference of the rows.`,
     const sampler = createSampler(train, { batch, split, concentration }, setting);
     const [judgeTrain, judgeTest] = [createJudge(train, nClasses), createJudge(test, nClasses)];
     const most = batch || train.nSamples;
-    const rows = Int32Array.from({ length: most }, (_, k) => k);
-    const drawn = { features, rows, labels: new Float64Array(most) };
+    const allocate = (size: number) => ({ features, rows: new Int32Array(size), labels: new Float64Array(size) });
+    let drawn = allocate(most);
+    let isSelected = false;
     const outputGradients = new Float64Array(isWhole ? most * nClasses : 0);
 
     function penaltyAt(x: Float64Array): number {
@@ -113,40 +120,48 @@ difference of the rows.`,
       return (regularization * squared) / 2;
     }
     function draw(n: number, random: RandomStream, worker: number, relabel?: Relabel): void {
+      if (drawn.rows.length < n) drawn = allocate(n);
+      const { rows } = drawn;
       for (let k = 0; k < n; k++) {
         rows[k] = sampler.draw(worker, random, k);
         const label = train.labels[rows[k]];
         drawn.labels[k] = relabel ? relabel(label) : label;
       }
     }
-    const local = localData({ train, test, partition: sampler, split, setting }, (x, samples) => {
+    const local = localData({ train, test, validation, partition: sampler, split, setting }, (x, samples) => {
       const { loss, accuracy } = createJudge(samples, nClasses)(x);
-      return { loss: loss + penaltyAt(x), accuracy };
+      return { loss: loss + penaltyAt(x), meanLoss: loss, accuracy };
     });
-    return {
+    return withL1(l1, {
       dimension,
       labels: { nClasses },
       data: train,
       start: (x) => x.fill(0),
       gradient(x, out, random, worker = 0, relabel) {
         const n = sampler.size(worker);
-        if (isWhole && !relabel) {
+        if (isWhole && !isSelected && !relabel) {
           writeScaled(x, regularization, out);
           outputGradients.set(judgeTrain(x).outputGradients);
-          affine.addMean(outputGradients, features, rows, n, out);
+          affine.addMean(outputGradients, features, local.samples().rows, n, out);
         } else {
           draw(n, random, worker, relabel);
           affine.writeCrossEntropy(x, regularization, drawn, n, out);
         }
       },
-      local,
+      local: {
+        ...local,
+        select(selection) {
+          isSelected = selection !== undefined;
+          sampler.select(selection);
+        },
+      },
       smoothness: (worker) => dataSmoothness(local.samples(worker), { bias: true }) / 2 + regularization,
       batchLoss: (x, random, worker) =>
         createJudge(drawBatch(train, sampler, random, worker), nClasses)(x).loss + penaltyAt(x),
-      measure(x) {
+      measure(x: Float64Array) {
         const { loss, accuracy } = judgeTrain(x);
         return { loss: loss + penaltyAt(x), accuracy, testAccuracy: judgeTest(x).accuracy };
       },
-    };
+    });
   },
 });

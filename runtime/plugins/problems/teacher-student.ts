@@ -5,6 +5,7 @@ import {
   createSampler,
   MIXTURE_PARAMS,
   OBJECTIVE_PARAM,
+  SAMPLE_ORDER_PARAM,
   SAMPLING_PARAMS,
   samplesPerGradient,
   workOnSamples,
@@ -106,6 +107,7 @@ four features.
     ...SAMPLING_PARAMS,
     ...MIXTURE_PARAMS,
     objective: OBJECTIVE_PARAM,
+    sampling: SAMPLE_ORDER_PARAM,
   },
   examples: [
     'teacherStudent(students: 6, teachers: 2, features: 3)',
@@ -150,6 +152,7 @@ four features.
         ? workOnSamples({ batch, split }, samples, students * (features + 1))
         : { gradientWork: students * (students + teachers) * (features + PER_ANGLE), sharedGradient: true }),
       role: 'minimum',
+      selectsSamples: samples > 0,
       layers: [
         { name: 'inner', offset: 0, rows: students, columns: features },
         { name: 'outer', offset: students * features, rows: 1, columns: students },
@@ -224,6 +227,7 @@ four features.
         sampler && {
           local: {
             count: sampler.count,
+            select: sampler.select,
             epochsPerGradient: (worker) => sampler.size(worker) / drawn.data.nSamples,
             measure(x, worker) {
               const all = { size: sampler.count, draw: (own: number, _: unknown, k: number) => sampler.at(own, k) };

@@ -11,6 +11,7 @@ import {
   localData,
   MIXTURE_PARAMS,
   OBJECTIVE_PARAM,
+  SAMPLE_ORDER_PARAM,
   SAMPLING_PARAMS,
   samplesPerGradient,
   workOnSamples,
@@ -81,6 +82,7 @@ the gradient.`,
     },
     ...MIXTURE_PARAMS,
     objective: OBJECTIVE_PARAM,
+    sampling: SAMPLE_ORDER_PARAM,
   },
   examples: [
     'twoLayerNetwork(gaussianRegression(samples: 30), hidden: 8)',
@@ -135,6 +137,7 @@ the gradient.`,
       dimension,
       ...workOnSamples({ batch, split }, nSamples, ofSample),
       role: 'minimum',
+      selectsSamples: true,
       ...(nClasses !== null && { nClasses }),
       layers: [
         { name: 'inner', offset: 0, rows: hidden, columns: nFeatures },
@@ -149,7 +152,7 @@ the gradient.`,
     };
   },
   build: ({ data, hidden, activation, parametrization, batch, split, concentration, reduction }, setting) => {
-    const { train, test } = data.descriptor.build(data.values);
+    const { train, test, validation } = data.descriptor.build(data.values);
     const { nFeatures, nClasses } = train;
     const outputs = nClasses ?? 1;
     const outer = hidden * nFeatures;
@@ -208,9 +211,9 @@ the gradient.`,
         for (let k = 0; k < own.length; k++) own[k] = x[outer + k];
         carriedBack(x, own, out, random, worker, relabel);
       },
-      local: localData({ train, test, partition: sampler, split, setting }, (x, samples) => {
+      local: localData({ train, test, validation, partition: sampler, split, setting }, (x, samples) => {
         const { loss, accuracy } = judge(samples, x);
-        return { loss: total * loss, accuracy };
+        return { loss: total * loss, meanLoss: loss, accuracy };
       }),
       batchLoss: (x, random, worker) => total * judge(drawBatch(train, sampler, random, worker), x).loss,
       measure(x) {

@@ -294,13 +294,24 @@ without compression. The times of the slowest of n workers, of backup workers, o
         last: 'The last workers, so that stragglers are honest unless the two sets together exceed `count`.',
       },
     },
+    dataOwners: {
+      kind: 'choice',
+      optional: true,
+      isAdded: true,
+      doc: 'The workers among which the problem splits its data; `all` by default.',
+      choices: {
+        all: 'Corrupted workers own a part too, which the honest workers never see.',
+        honest:
+          'The honest workers own all data. Each corrupted worker computes on the part of an honest one, which `epochs` does not count.',
+      },
+    },
   },
   subjects: {
     computing: ['count', 'computeTime', 'accelerator', 'jitter', 'stragglers', 'slowdown', 'stragglerRanks', 'drawn'],
     messages: ['gradient', 'reachedBandwidth'],
     waiting: ['barrier', 'delay', 'serverTime'],
     compression: ['compressor', 'compressedSize', 'compressionTime', 'errorFeedback', 'feedback', 'feedbackDecay'],
-    attacks: ['aggregator', 'corrupted', 'attack'],
+    attacks: ['aggregator', 'corrupted', 'attack', 'dataOwners'],
     'failures and price': ['timeToFailure', 'restart', 'checkpointEvery', 'checkpointTime', 'price'],
     'sites with many GPUs': ['site', 'division'],
   },
@@ -319,6 +330,7 @@ without compression. The times of the slowest of n workers, of backup workers, o
   check: (values) => [
     ...checkCounts(values),
     ...checkCorruption(values),
+    ...(values.dataOwners === 'honest' && nCorruptedOf(values) === values.count ? [NO_OWNERS] : []),
     ...checkAggregator(values.aggregator, values.count),
     ...checkFeedback(values),
     ...checkSite(values),
@@ -338,6 +350,7 @@ without compression. The times of the slowest of n workers, of backup workers, o
     return {
       nWorkers: count,
       nCorrupted,
+      ...(values.dataOwners && { nWithoutData: values.dataOwners === 'honest' ? nCorrupted : 0 }),
       needsLabels: attack.descriptor.changes === 'labels' && nCorrupted > 0,
       checkAttack: (problem) => (nCorrupted > 0 ? (attack.descriptor.requires?.(attack.values, problem) ?? []) : []),
       checkAggregation: (optimizer, own) => {
@@ -448,6 +461,12 @@ without compression. The times of the slowest of n workers, of backup workers, o
     );
   },
 });
+
+const NO_OWNERS: Finding = {
+  code: 'value/range',
+  message: '`dataOwners: honest` needs an honest worker, found none',
+  param: 'corrupted',
+};
 
 interface Corruption {
   readonly count: number;

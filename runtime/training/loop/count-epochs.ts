@@ -4,11 +4,12 @@ import type { Problem } from '../../api/problem.ts';
 import { EvaluationError } from '../../base/expr/evaluate.ts';
 import { expectOf, withExpect } from '../methods/expected-gradients.ts';
 import { dot } from '../objective/objective.ts';
+import type { SampleSelector } from './sample-selector.ts';
 
 export interface EpochCounter {
   /** Counts its gradients. */
   readonly problem: Problem;
-  /** The number of gradients of each worker. */
+  /** The number of gradients of each worker, followed by the number of selected samples if the method selects any. */
   readonly counts: Float64Array;
   /** The epochs of one gradient on every worker. */
   readonly perRound: number;
@@ -18,15 +19,24 @@ export interface EpochCounter {
 /** Rounding to this many digits makes ten batches of a tenth exactly one epoch. */
 const DIGITS = 12;
 
-/** `undefined` if the problem has no data set. */
-export function countEpochs(problem: Problem, nWorkers: number): EpochCounter | undefined {
+/** `undefined` if the problem has no data set. Workers without data of their own are not counted. */
+export function countEpochs(
+  problem: Problem,
+  nWorkers: number,
+  nWithoutData = 0,
+  selector?: SampleSelector,
+): EpochCounter | undefined {
   const { local, feedback } = problem;
   const perGradient = local?.epochsPerGradient;
   if (!perGradient) return undefined;
-  const counts = new Float64Array(nWorkers);
-  const shares = counts.map((_, worker) => perGradient(worker));
+  const counts = new Float64Array(nWorkers + (selector ? 1 : 0));
+  const shares = counts.map((_, worker) => (worker >= nWithoutData && worker < nWorkers ? perGradient(worker) : 0));
+  const perRound = shares.reduce((sum, share) => sum + share);
+  if (selector) shares[nWorkers] = 1 / selector.nSamples;
   const gradient: Problem['gradient'] = (x, out, random, worker, relabel) => {
-    counts[worker ?? 0]++;
+    const nSelected = selector?.nSelected();
+    if (!nSelected) counts[worker ?? 0]++;
+    else if ((worker ?? 0) >= nWithoutData) counts[nWorkers] += nSelected;
     problem.gradient(x, out, random, worker, relabel);
   };
   const expect = expectOf(problem.gradient);
@@ -40,7 +50,7 @@ export function countEpochs(problem: Problem, nWorkers: number): EpochCounter | 
   return {
     problem: { ...problem, gradient: expect ? withExpect(gradient, expect) : gradient, feedback: countedFeedback },
     counts,
-    perRound: shares.reduce((sum, share) => sum + share),
+    perRound,
     read: () => Number(dot(counts, shares).toPrecision(DIGITS)),
   };
 }

@@ -9,6 +9,7 @@ import { createStream } from '../../base/random/random-stream.ts';
 import { sentBy } from '../clock/sent-by.ts';
 import { boundsOf, isMeasured } from '../methods/measured-figures.ts';
 import { surroundingsOf } from '../methods/surroundings.ts';
+import { notesOnAttackersData } from '../objective/attackers-data.ts';
 import { withObjectiveMetrics, withoutDisprovedMinimum } from '../objective/objective-metrics.ts';
 import { notesOnUnequalWorkers } from '../objective/unequal-workers.ts';
 import { finiteOrNull } from './folds.ts';
@@ -57,7 +58,7 @@ export function measureTraining(
   const training = { ...started, problem: measured.problem };
   const hasEpochs = requested.includes('epochs');
   const notes = [
-    ...measured.notes,
+    ...notesOnAttackersData(parts),
     ...notesOnUnequalWorkers(parts, started, measured.metrics),
     ...(hasEpochs && !started.epochs ? [NO_EPOCHS] : []),
   ];
@@ -71,6 +72,7 @@ export function measureTraining(
     ...(ownMetrics && { ofOwn: ofOwn.map((metric) => ({ ...metric, fold: 'last' as const })) }),
     known: Object.fromEntries(Object.entries(bounds).map(([name, bound]) => [name, orNull(bound)])),
   });
+  notes.unshift(...measured.notes);
   const linkUsage = started.clock.linkUsage();
   const result = linkUsage ? { ...trained, linkUsage } : trained;
   if (sumsSeparateMessages(parts, started)) notes.push(COMPRESSED_ALONE);

@@ -24,15 +24,18 @@ import { createClock, type RunClock } from '../clock/clock.ts';
 import type { Tracer } from '../clock/ledger.ts';
 import { declaredMessages, noteOnFragments } from '../clock/sent-by.ts';
 import { readsLoss, readsOrigin } from '../methods/check-fit.ts';
+import { withReshuffling } from '../methods/data/reshuffling.ts';
 import type { SharesGradients } from '../methods/expected-gradients.ts';
 import { layersOf, prefixState } from '../methods/gradient-method.ts';
 import { plainSource } from '../methods/workers/plain-source.ts';
 import { rememberGradient } from '../methods/workers/remember-gradient.ts';
 import { withTemporaryStreams } from '../methods/workers/temporary-streams.ts';
+import { isReshuffled } from '../objective/full-batch.ts';
 import { countEpochs, type EpochCounter } from './count-epochs.ts';
 import { countRounds } from './count-rounds.ts';
 import { type FlowTime, flowTimeOf } from './flow-time.ts';
 import { keepTime, type PayloadMeter, payloadMeter } from './keep-time.ts';
+import { createSampleSelector } from './sample-selector.ts';
 import { createSendingAccess } from './sending-access.ts';
 import { withLosses } from './with-losses.ts';
 
@@ -77,6 +80,7 @@ export interface Training {
   /** Flow time after a number of steps, for methods without their own `flowTime`. */
   readonly flowTime: FlowTime;
   readonly nWorkers: number;
+  readonly nWithoutData?: number;
   readonly clock: RunClock;
   /** Present if it was requested and the problem has a data set. */
   readonly epochs?: EpochCounter;
@@ -101,8 +105,13 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
   const { graph = null } = parts;
   const facts = parts.problem.descriptor.facts(parts.problem.values);
   const streams = new Map<string, RandomStream>();
+  const reshuffles = isReshuffled(parts.problem);
+  const create = (seeding: string): RandomStream => {
+    const created = createStream(seed, repeat, seeding);
+    return reshuffles && /^sample\b/.test(seeding) ? withReshuffling(created) : created;
+  };
   const named = (name: string, seeding = name): RandomStream => {
-    const known = streams.get(name) ?? createStream(seed, repeat, seeding);
+    const known = streams.get(name) ?? create(seeding);
     streams.set(name, known);
     return known;
   };
@@ -119,18 +128,22 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
   const ofOptimizer = parts.optimizer.values;
   const ofWorkers = parts.workers?.descriptor.facts(parts.workers.values);
   const nWorkers = ofWorkers?.nWorkers ?? graph?.nNodes ?? parts.shape?.nRanks ?? 1;
-  const built = parts.problem.descriptor.build(ofProblem, { nWorkers, random: stream('data') });
-  const isShared = nWorkers > 1 && facts.sharedGradient;
+  const nWithoutData = ofWorkers?.nWithoutData;
+  const built = parts.problem.descriptor.build(ofProblem, { nWorkers, nWithoutData, random: stream('data') });
+  const optimizerFacts = parts.optimizer.descriptor.facts(ofOptimizer);
+  const selector = optimizerFacts.selectsSamples ? createSampleSelector(built, nWorkers) : undefined;
+  const isShared = nWorkers > 1 && facts.sharedGradient && !selector;
+  // Other threads know only the arguments of the problem and plain random streams.
+  const isPortable = !selector && !reshuffles && !nWithoutData;
   const isWorthSharing = !facts.isExternal && (facts.gradientWork ?? facts.dimension) >= LEAST_SHARED;
-  const shares = nWorkers > 1 && isWorthSharing ? parts.shares : undefined;
+  const shares = nWorkers > 1 && isWorthSharing && isPortable ? parts.shares : undefined;
   const uncounted = isShared
     ? { ...built, gradient: rememberGradient(built) }
     : shares
       ? { ...built, gradient: shares(built, { nWorkers, seed, repeat }) }
       : built;
-  const epochs = parts.countsEpochs ? countEpochs(uncounted, nWorkers) : undefined;
+  const epochs = parts.countsEpochs ? countEpochs(uncounted, nWorkers, nWithoutData, selector) : undefined;
   const plain = epochs?.problem ?? uncounted;
-  const optimizerFacts = parts.optimizer.descriptor.facts(ofOptimizer);
   const withLoss = readsLoss(parts.optimizer)
     ? withLosses(plain, parts.problem.descriptor, !optimizerFacts.sendsItself)
     : plain;
@@ -147,7 +160,7 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
     countsPayload: parts.countsPayload,
     declared,
     notes: parts.notes,
-    pace,
+    pace: pace && selector ? selector.scaled(pace) : pace,
     traffic: parts.traffic,
     tracer: parts.tracer,
     graph,
@@ -174,6 +187,7 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
       return sourceNow();
     },
     collect,
+    selectSamples: selector?.select,
     graph,
     ...((clock.isRunning || clock.nDropped > 0 || (parts.countsPayload && optimizerFacts.talks === 'everyone')) && {
       clock,
@@ -203,6 +217,7 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
     gradients,
     flowTime: flowTimeOf(optimizerFacts, parts.optimizer.values),
     nWorkers,
+    nWithoutData,
     clock,
     epochs,
     stream,

@@ -75,6 +75,8 @@ export function fitFindings(parts: TrainedParts): readonly FitFinding[] {
     ...checkRole(name, facts, ofOptimizer),
     ...checkOracles(name, problem.descriptor.name, facts, ofOptimizer),
     ...(readsLoss(optimizer) ? checkLoss(name, problem) : []),
+    ...(ofOptimizer.selectsSamples && !facts.selectsSamples ? [cannotSelect(name, problem.label)] : []),
+    ...(facts.l1 && !appliesProx(optimizer) ? [ignoresL1(name)] : []),
     ...checkNetwork(name, ofOptimizer, shape !== undefined, reduces),
     ...checkDirections(name, ofOptimizer, graph),
     ...(ofOptimizer.compression && !workers ? [lacksWorkers(name, shape)] : []),
@@ -90,13 +92,14 @@ export function fitFindings(parts: TrainedParts): readonly FitFinding[] {
   const hasError = [...common, ...ofTeam].some(({ severity = 'error' }) => severity === 'error');
   const around = surroundingsOf({ ...parts, workers });
   const own = hasError ? [] : optimizer.descriptor.requires(facts, optimizer.values, around);
+  const nOwners = around.nWorkers - (team?.nWithoutData ?? 0);
   const ofField = parts.keepsField ? checkField(problem.descriptor.name, facts) : [];
   return [
     ...[
       ...ofField,
       ...checkClasses(facts),
-      ...checkShares(facts, around.nWorkers),
-      ...checkSplit(problem, around.nWorkers),
+      ...checkShares(facts, nOwners),
+      ...checkSplit(problem, nOwners),
       ...(workers ? [] : checkOverlap(parts, team)),
     ].map((finding) => ({
       part: 'problem' as const,
@@ -128,6 +131,19 @@ const lacksWorkers = (name: string, shape: NetworkShape | undefined): Finding =>
   code: 'optimizer/network',
   message: `\`${name}\` compresses the messages between workers, but this run has no workers`,
   hint: `add \`across workers(${shape?.nRanks ?? 4})\` after the optimizer`,
+});
+
+const cannotSelect = (name: string, problem: string): Finding => ({
+  code: 'optimizer/problem-mismatch',
+  message: `\`${name}\` selects its samples with \`batch\` or \`samples\`, which \`${problem}\` does not support`,
+  hint: 'remove these arguments, or use a built-in or written problem with a data set',
+});
+
+const ignoresL1 = (name: string): Finding => ({
+  code: 'optimizer/problem-mismatch',
+  severity: 'warning',
+  message: `gradients exclude the \`l1\` term, and \`${name}\` does not apply it with \`prox\``,
+  hint: 'write a proximal step, such as `x = prox(x - lr * gradient, lr)`',
 });
 
 const compressesTwice = (name: string): Finding => ({
@@ -190,7 +206,9 @@ function checkOracles(
 }
 
 /** Returns the test of whether an optimizer, or one among its arguments, has a fact. */
-function anyOptimizerHas(fact: 'readsLoss' | 'readsOrigin'): (optimizer: BoundKind<OptimizerDescriptor>) => boolean {
+function anyOptimizerHas(
+  fact: 'readsLoss' | 'readsOrigin' | 'appliesProx',
+): (optimizer: BoundKind<OptimizerDescriptor>) => boolean {
   const has = ({ descriptor, values }: BoundKind<OptimizerDescriptor>): boolean =>
     descriptor.facts(values)[fact] === true ||
     Object.values(values).some(
@@ -200,6 +218,7 @@ function anyOptimizerHas(fact: 'readsLoss' | 'readsOrigin'): (optimizer: BoundKi
   return has;
 }
 
+const appliesProx = anyOptimizerHas('appliesProx');
 export const readsLoss = anyOptimizerHas('readsLoss');
 export const readsOrigin = anyOptimizerHas('readsOrigin');
 

@@ -23,7 +23,7 @@ function gradientDelayOf({ problem, optimizer, shape }: Parts, nWorkers: number,
   const { talks = 'server', aggregation } = optimizer.descriptor.facts(optimizer.values);
   if (talks !== 'server' && delay > 0) return null;
   const { split = 'shared' } = innermostProblem(problem).values;
-  const workersDiffer = split !== 'shared' || problem.descriptor.facts(problem.values).hasLocalCurvatures;
+  const workersDiffer = split !== 'shared' || problem.descriptor.facts(problem.values).hasLocalObjectives;
   if (nWorkers === 1 || !workersDiffer) return delay;
   // The curvature of the problem is then only that of the mean over all samples.
   const averagesAll = talks === 'server' && !aggregation && !team?.alters?.includes('barrier');

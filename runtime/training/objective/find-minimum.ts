@@ -15,7 +15,7 @@ const MAX_LINE_STEPS = 50;
 const MEMORY = 100_000;
 /** Relative errors of the minimum: at which the search ends, and up to which its result is used. */
 const TARGET_ERROR = 1e-15;
-const ACCEPTED_ERROR = 1e-10;
+export const ACCEPTED_ERROR = 1e-10;
 /** Iterations without a smaller error after which an acceptable result is final. */
 const PATIENCE = 10;
 

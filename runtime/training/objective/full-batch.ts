@@ -1,7 +1,7 @@
 /** The loss and gradient of a problem without sampling noise, from a second instance that uses all samples. */
 
 import type { BoundKind, BoundValue } from '../../api/descriptor.ts';
-import type { FullBatch, Problem, ProblemDescriptor } from '../../api/problem.ts';
+import type { FullBatch, Problem, ProblemDescriptor, ProblemSetting } from '../../api/problem.ts';
 import type { RandomStream } from '../../api/random.ts';
 import { meanOverWorkers } from './objective.ts';
 
@@ -16,13 +16,19 @@ export function innermostProblem(kind: Kind): Kind {
   return isProblem(inner) ? innermostProblem(inner) : kind;
 }
 
+/** Whether the workers draw their batches without replacement. */
+export function isReshuffled(kind: Kind): boolean {
+  const { descriptor, values } = innermostProblem(kind);
+  return descriptor.params.sampling?.isAdded === true && values.sampling === 'reshuffled';
+}
+
 /**
  * `stream` returns a new copy of a random stream of the run. The result is `undefined` if gradients stay random, as with
  * dropout. Its loss is NaN unless `needsLoss`.
  */
 export function fullBatchOf(
   kind: Kind,
-  nWorkers: number,
+  { nWorkers, nWithoutData }: Omit<ProblemSetting, 'random'>,
   stream: (purpose: string) => RandomStream,
   needsLoss: boolean,
 ): FullBatch | undefined {
@@ -39,7 +45,7 @@ export function fullBatchOf(
   if (isExternal || (role !== 'minimum' && role !== 'saddle')) return undefined;
   const instances = new Map<Kind['values'], Problem>();
   function create(chosen: Kind['values']): Problem {
-    const problem = descriptor.build(chosen, { nWorkers, random: stream('data') });
+    const problem = descriptor.build(chosen, { nWorkers, nWithoutData, random: stream('data') });
     problem.start(new Float64Array(problem.dimension), stream('start'));
     instances.set(chosen, problem);
     return problem;
@@ -58,7 +64,7 @@ export function fullBatchOf(
   fullBatch.evaluate(new Float64Array(dimension).fill(1), new Float64Array(dimension));
   if (String(unused.save()) !== before) return undefined;
   if (ofAll !== ofWorkers) return fullBatch;
-  const mean = meanOverWorkers(fullBatch, nWorkers, dimension);
+  const mean = meanOverWorkers(fullBatch, nWorkers, dimension, nWithoutData);
   return {
     evaluate: (x, gradient, worker) =>
       worker === undefined ? mean(x, gradient) : fullBatch.evaluate(x, gradient, worker),

@@ -19,21 +19,26 @@ import { createLruCache } from '../../base/numbers/lru-cache.ts';
 import { writeMeasured } from '../methods/measured-figures.ts';
 import { findMinimum, type Minimum } from './find-minimum.ts';
 import { fullBatchOf, innermostProblem } from './full-batch.ts';
+import { findL1Minimum, smallestSubgradient } from './l1-minimum.ts';
 import { fingerprint, meanOverWorkers, norm, type Objective } from './objective.ts';
 
 export interface MeasuredProblem {
   readonly problem: Problem;
   readonly metrics: readonly ProblemMetric[];
-  /** Why metrics have no value, or what they rely on. */
+  /** Why metrics have no value, or what they rely on. Complete after the run. */
   readonly notes: readonly string[];
 }
 
 const ASSUMES_CONVEXITY = '`suboptimality` assumes that the loss is convex, which was only tested numerically';
+const NO_VALIDATION =
+  'the problem has no validation samples: use `prepared(data, validation: 20%)`, or return the key `val` from `data()` in Python';
+const NO_ACCURACY = '`validationAccuracy` has no value: the problem does not predict classes';
 
 interface Run {
   readonly problem: Problem;
   readonly facts: ProblemFacts;
   readonly nWorkers: number;
+  readonly nWithoutData?: number;
 }
 
 /** Whether the metrics of a problem give each worker the same weight, instead of each sample. */
@@ -53,14 +58,18 @@ export function withObjectiveMetrics(
   const own = [...kind.descriptor.metrics, ...(facts.metrics ?? [])];
   const wantsNorm = requested.includes('gradientNorm');
   const wantsGap = requested.includes('suboptimality');
+  const ofValidation = requested.filter((name) => name === 'validationLoss' || name === 'validationAccuracy');
   const isByWorker = nWorkers > 1 && weightsWorkersEqually(kind);
   // A problem that measures its gradient applies `objective` itself.
   const local = isByWorker && !own.some(({ name }) => name === 'gradientNorm') ? problem.local : undefined;
-  if (!wantsNorm && !wantsGap && !local) return { problem, metrics: own, notes: [] };
+  if (!wantsNorm && !wantsGap && !local && ofValidation.length === 0) return { problem, metrics: own, notes: [] };
 
   function objectiveOf(needsLoss: boolean): Objective | undefined {
-    const fullBatch = problem.fullBatch ?? fullBatchOf(kind, nWorkers, stream, needsLoss);
-    return fullBatch && (isByWorker ? meanOverWorkers(fullBatch, nWorkers, problem.dimension) : fullBatch.evaluate);
+    const fullBatch = problem.fullBatch ?? fullBatchOf(kind, run, stream, needsLoss);
+    return (
+      fullBatch &&
+      (isByWorker ? meanOverWorkers(fullBatch, nWorkers, problem.dimension, run.nWithoutData) : fullBatch.evaluate)
+    );
   }
   const objective = wantsNorm ? objectiveOf(false) : undefined;
   const minimum = wantsGap
@@ -76,9 +85,18 @@ export function withObjectiveMetrics(
   function measure(x: Float64Array, at: Standing): Metrics {
     writeMeasured(problem.measure(x, at, values), own, values);
     const measured = Object.fromEntries(own.map(({ name }, i) => [name, values[i]]));
-    if (local) Object.assign(measured, meanOfWorkers(local, nWorkers, x));
+    if (local) Object.assign(measured, meanOfWorkers(local, run, x));
+    if (ofValidation.length > 0) {
+      const { loss, accuracy } = problem.local?.validate?.(x) ?? {};
+      measured.validationLoss = loss ?? Number.NaN;
+      measured.validationAccuracy = accuracy ?? Number.NaN;
+      const lacksAccuracy = accuracy === undefined && ofValidation.includes('validationAccuracy');
+      const note = loss === undefined ? NO_VALIDATION : lacksAccuracy && NO_ACCURACY;
+      if (note && !notes.includes(note)) notes.push(note);
+    }
     if (objective) {
       objective(x, gradient);
+      if (facts.l1) gradient.set(smallestSubgradient(x, gradient, facts.l1));
       measured.gradientNorm = isOnDevice(gradient) ? Math.sqrt(total`square(${gradient})`) : norm(gradient);
     }
     if (minimum && 'value' in minimum) {
@@ -92,15 +110,16 @@ export function withObjectiveMetrics(
   return { problem: { ...problem, measure }, metrics, notes };
 }
 
-function meanOfWorkers(local: LocalData, nWorkers: number, x: Float64Array): Metrics {
+function meanOfWorkers(local: LocalData, { nWorkers, nWithoutData = 0 }: Run, x: Float64Array): Metrics {
   let loss = 0;
   let accuracy = 0;
-  for (let worker = 0; worker < nWorkers; worker++) {
+  for (let worker = nWithoutData; worker < nWorkers; worker++) {
     const measured = local.measure(x, worker);
     loss += measured.loss;
     accuracy += measured.accuracy ?? Number.NaN;
   }
-  return { loss: loss / nWorkers, accuracy: accuracy / nWorkers };
+  const count = nWorkers - nWithoutData;
+  return { loss: loss / count, accuracy: accuracy / count };
 }
 
 /** All runs of a thread share the minima. */
@@ -119,8 +138,8 @@ function minimumOf(
   if (problem.fullBatch?.isEstimate) return { reason: 'the loss is random, so its expected value is only estimated' };
   const isTestable = problem.fullBatch !== undefined && !facts.isExternal;
   if (!objective || !(facts.isConvex || isTestable)) return { reason: 'the problem is not known to be convex' };
-  const key = `${kind.descriptor.name} ${fingerprint(objective, facts.dimension, kind.values)}`;
-  return minima.get(key, () => findMinimum(objective, facts));
+  const key = `${kind.descriptor.name} ${facts.l1} ${fingerprint(objective, facts.dimension, kind.values)}`;
+  return minima.get(key, () => (facts.l1 ? findL1Minimum : findMinimum)(objective, facts));
 }
 
 /** A run that ends below the computed minimum disproves it. Its earlier values of `suboptimality` are then wrong too. */

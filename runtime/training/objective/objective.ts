@@ -7,18 +7,19 @@ import { createStream } from '../../base/random/random-stream.ts';
 /** Returns the loss at `x`, and writes its gradient. */
 export type Objective = (x: Float64Array, gradient: Float64Array) => number;
 
-/** The mean of the workers' losses. */
-export function meanOverWorkers({ evaluate }: FullBatch, nWorkers: number, dimension: number): Objective {
+/** The mean of the losses of the workers from `first` on. */
+export function meanOverWorkers({ evaluate }: FullBatch, nWorkers: number, dimension: number, first = 0): Objective {
+  const count = nWorkers - first;
   const term = newVector(dimension);
   return (x, gradient) => {
     let loss = 0;
     gradient.fill(0);
-    for (let worker = 0; worker < nWorkers; worker++) {
+    for (let worker = first; worker < nWorkers; worker++) {
       loss += evaluate(x, term, worker);
-      if (isOnDevice(gradient)) assign(gradient)`${gradient} + ${term} / ${nWorkers}`;
-      else addScaled(gradient, 1 / nWorkers, term);
+      if (isOnDevice(gradient)) assign(gradient)`${gradient} + ${term} / ${count}`;
+      else addScaled(gradient, 1 / count, term);
     }
-    return loss / nWorkers;
+    return loss / count;
   };
 }
 

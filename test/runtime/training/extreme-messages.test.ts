@@ -10,6 +10,8 @@ describe('robust aggregators', () => {
     'krum(3)',
     'multiKrum(3)',
     'majority',
+    'nearestNeighborMixing(median, 3)',
+    'bucketing(geometricMedian)',
     'centeredClipping(1)',
     'centeredClipping(1, center: median)',
   ];

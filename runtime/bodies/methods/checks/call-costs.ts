@@ -9,8 +9,7 @@ import { overlapping } from '../follow-values.ts';
 import { allIn, callsIn, type InstructionOf, unconditional } from '../program.ts';
 import type { KindOf, Values } from '../run/machine.ts';
 import { layersOfShape } from '../words/kind-calls.ts';
-import type { Outline } from '../words/word.ts';
-import { constantsOf } from '../words/word.ts';
+import { constantsOf, type Outline, selectsSamples } from '../words/word.ts';
 import type { CheckedBody } from './check-body.ts';
 import { createDryRun, succeeds } from './dry-run.ts';
 
@@ -109,6 +108,7 @@ function whatText(call: Call, seen: Seen | undefined, hasProblem: boolean): stri
     args: [value],
   } = call;
   const count = hasProblem ? (seen?.count ?? 1) : 1;
+  if (selectsSamples(call)) return `${count > 1 ? `${count} × ` : ''}computeTime, scaled by its samples,`;
   if (!word.sends) return count > 1 ? `${count} × computeTime` : 'computeTime';
   const [, among, , delay] = word.sends === 'average' ? (seen?.args ?? []) : [];
   const kind =

@@ -7,6 +7,8 @@ import { inferPlaces } from '../infer-places.ts';
 import { isOfMeetings, isOfWorkers, lowerBody } from '../lower-body.ts';
 import { allIn, type Block, type BodyFinding, blocksOf, callsIn, type Instruction, type Program } from '../program.ts';
 import { readBy } from '../reads.ts';
+import { BOTH_GIVEN } from '../words/sample-selection.ts';
+import { constantsOf, isGivenArgument } from '../words/word.ts';
 import { checkAsynchrony } from './asynchrony.ts';
 import { checkDenseMessages } from './compressor-calls.ts';
 import { checkFirstStep } from './first-step.ts';
@@ -60,6 +62,7 @@ export function checkBody(body: Body, startsApart: boolean): CheckedBody {
     ...checkAsynchrony(program),
     ...checkFirstStep(program),
     ...checkLoops(instructions, false),
+    ...checkSelections(instructions),
     ...(places ? checkDenseMessages({ program, own: places.own }) : []),
     ...(body.category === 'compressor' ? checkBits(program) : []),
   ];
@@ -77,13 +80,25 @@ const checkCategory = ({ category }: Body, instructions: Block): readonly BodyFi
       source,
     }));
 
+const checkSelections = (instructions: Block): readonly BodyFinding[] =>
+  callsIn(instructions)
+    .filter(
+      ({ word, source }) =>
+        word.evaluates && source.op === 'call' && source.args.slice(2).filter(isGivenArgument).length > 1,
+    )
+    .map(({ at, source }) => ({ code: 'argument/duplicate', message: BOTH_GIVEN, statement: at, source }));
+
 /** Local steps in a loop would all use one batch. */
 function checkLoops(block: Block, isInLoop: boolean): readonly BodyFinding[] {
   return block.flatMap((one): readonly BodyFinding[] => {
     if (one.do !== 'call') return blocksOf(one).flatMap((inner) => checkLoops(inner, isInLoop || one.do === 'for'));
-    // A plan has `fresh` only if the text has it.
-    const isUnstated = one.word.evaluates === 'gradient' && one.source.op === 'call' && one.source.args.length < 2;
-    if (!isInLoop || !isUnstated) return [];
+    // A plan has `fresh` only if the text has it. A fourth argument names the samples.
+    const isUnstated =
+      one.word.evaluates === 'gradient' &&
+      one.source.op === 'call' &&
+      !isGivenArgument(one.source.args[1]) &&
+      one.source.args.length < 4;
+    if (!isInLoop || !isUnstated || constantsOf(one.word, one.source).batch === 0) return [];
     const message = 'every iteration of this loop uses the same batch';
     const hint = 'write `fresh: true` for new samples in each call, or `fresh: false` if this is meant';
     return [{ code: 'method/batch', severity: 'warning', message, hint, statement: one.at, source: one.source }];

@@ -12,6 +12,7 @@ import { callsIn, type InstructionOf } from '../program.ts';
 import type { KindOf, Values } from '../run/machine.ts';
 import type { Shape } from '../tensor.ts';
 import { layersOfShape } from '../words/kind-calls.ts';
+import { selectsSamples } from '../words/word.ts';
 
 type Call = InstructionOf<'call'>;
 type Optimizer = BoundKind<OptimizerDescriptor>;
@@ -77,7 +78,7 @@ export function matmulsOn(body: BoundBody, model: TimedModel): Matmuls {
   const varying = new Set<Call>();
   let nGradients = 0;
   const onCall = (call: Call, [first, second]: readonly unknown[], isCertain: boolean): void => {
-    if (call.word.computes) nGradients += isCertain ? 1 : Infinity;
+    if (call.word.computes) nGradients += isCertain && !selectsSamples(call) ? 1 : Infinity;
     if (!mayMultiply(call)) return;
     const products = first && second ? productsOfCall(call, first, second as Shape, model) : undefined;
     if (!isCertain || !products || call.target.isGathered) varying.add(call);

@@ -4,6 +4,7 @@
  */
 import { newVector } from '../../../api/device/vectors.ts';
 import type { Setting } from '../../../api/method.ts';
+import type { SampleSelection } from '../../../api/problem.ts';
 import { rowViews } from '../../../training/methods/workers/plain-source.ts';
 import { type Block, blocksOf, callsIn } from '../program.ts';
 import type { Training } from '../words/word.ts';
@@ -56,7 +57,7 @@ export function createBatches(setting: Setting, instructions: Block, x: Float64A
     for (let each = 0; each < nWorkers; each++) sum += loss(each);
     return sum / nWorkers;
   }
-  return {
+  const plain: Batches = {
     setting,
     loss,
     begin() {
@@ -78,5 +79,49 @@ export function createBatches(setting: Setting, instructions: Block, x: Float64A
       }
       gradients.own(worker, at, out);
     },
+  };
+  const { selectSamples } = setting;
+  if (!selectSamples) return plain;
+
+  const streams = Array.from({ length: nWorkers }, (_, worker) => stream('sample', worker));
+  /** By batch size and worker: where a selected batch of this step begins. */
+  const selectedBegins = new Map<number, typeof begins>();
+  function beginsOf(selection: SampleSelection | undefined): typeof begins {
+    if (selection === undefined) return begins;
+    // Given indices draw no samples, but can draw dropout masks and noise.
+    const key = typeof selection === 'number' ? selection : -selection.length;
+    const found = selectedBegins.get(key) ?? [];
+    selectedBegins.set(key, found);
+    return found;
+  }
+  /** After a repeated batch, the stream continues behind the latest one, which may have another size. */
+  const onBatch = <T>(
+    worker: number,
+    isFresh: boolean,
+    selection: SampleSelection | undefined,
+    evaluate: () => T,
+  ): T => {
+    const known = beginsOf(selection);
+    const begin = isFresh ? undefined : known[worker];
+    const now = streams[worker].save();
+    if (begin) streams[worker].resume(begin);
+    else known[worker] = now;
+    selectSamples(worker, selection);
+    const result = evaluate();
+    selectSamples(worker, undefined);
+    if (begin) streams[worker].resume(now);
+    return result;
+  };
+  return {
+    ...plain,
+    begin() {
+      plain.begin();
+      begins = [];
+      selectedBegins.clear();
+    },
+    lossAt: (worker, at, isFresh, selection) =>
+      onBatch(worker, isFresh, selection, () => batchLoss?.(at, streams[worker], worker) ?? Number.NaN),
+    gradient: (worker, at, out, isFresh, selection) =>
+      onBatch(worker, isFresh, selection, () => gradients.own(worker, at, out)),
   };
 }

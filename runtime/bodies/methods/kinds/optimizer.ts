@@ -22,6 +22,7 @@ import type { KindOf, Values } from '../run/machine.ts';
 import { statementText } from '../statement-text.ts';
 import { shapeText } from '../tensor.ts';
 import { MatrixError } from '../words/matrices.ts';
+import { selectsSamples } from '../words/word.ts';
 import { startOptimizer } from './start-optimizer.ts';
 
 type Functions = Pick<OptimizerDescriptor, 'metrics' | 'check' | 'facts' | 'bounds' | 'requires' | 'build'>;
@@ -74,6 +75,8 @@ function factsOf(checked: CheckedBody, values: Values, kindOf: KindOf): Optimize
       );
     },
     ...(words.some((word) => word.readsSampleCount) && { weightsSamples: true }),
+    ...(callsIn(program.instructions).some(selectsSamples) && { selectsSamples: true }),
+    ...(words.some((word) => word.appliesProx) && { appliesProx: true }),
     memory: (problem, nWorkers) => costsOn(problem, nWorkers).memory,
     ...(needs.length > 0 && { needs }),
     ...(words.some(({ evaluates }) => evaluates === 'loss' || evaluates === 'meanLoss') && { readsLoss: true }),

@@ -2,11 +2,18 @@
 
 import type { Params } from '../../../api/descriptor.ts';
 import type { Dataset } from '../../../api/oracles.ts';
+import type { ProblemSetting, SampleSelection } from '../../../api/problem.ts';
 import type { RandomStream } from '../../../api/random.ts';
 import { createStream } from '../../../base/random/random-stream.ts';
-import { MIXTURE_PARAMS, OBJECTIVE_PARAM, SAMPLING_PARAMS } from '../../../training/methods/data/data-params.ts';
+import {
+  MIXTURE_PARAMS,
+  OBJECTIVE_PARAM,
+  SAMPLE_ORDER_PARAM,
+  SAMPLING_PARAMS,
+} from '../../../training/methods/data/data-params.ts';
 import { featureMatrix } from '../../../training/methods/data/feature-matrix.ts';
 import { type Partition, partitionOf, rowsOfWorker, type Split } from '../../../training/methods/data/partition.ts';
+import { drawSample } from '../../../training/methods/data/reshuffling.ts';
 import type { Values } from '../run/machine.ts';
 import type { Batch, Data } from '../words/samples.ts';
 import type { Host } from '../words/word.ts';
@@ -19,7 +26,12 @@ const [{ default: USUAL_SPLIT, ...SPLIT }, { default: USUAL_CONCENTRATION, ...CO
 /** The parameters that a problem with samples has without declaring them. Its own parameters hide them. */
 export const splitParamsBeside = (declared: Params): Params =>
   Object.fromEntries(
-    Object.entries({ split: SPLIT, concentration: CONCENTRATION, objective: OBJECTIVE_PARAM })
+    Object.entries({
+      split: SPLIT,
+      concentration: CONCENTRATION,
+      objective: OBJECTIVE_PARAM,
+      sampling: SAMPLE_ORDER_PARAM,
+    })
       .filter(([name]) => !Object.hasOwn(declared, name))
       .map(([name, param]) => [name, { ...param, optional: true, isAdded: true }]),
   );
@@ -39,9 +51,12 @@ export function splittingOf(declared: Params, values: Values): Splitting {
 
 export interface ProblemSamples {
   /** `size` samples of a worker. Without `stream` or for the size 0 all of its samples, and without `worker` those of all workers. */
-  draw(data: Data, size: number, worker: number | undefined, stream: RandomStream | undefined): Batch;
+  draw(data: Data, size: SampleSelection, worker: number | undefined, stream: RandomStream | undefined): Batch;
   /** All samples of a worker, or of all workers, in the first data set that was used. */
   first(worker?: number): Batch | undefined;
+  isFirst(data: Data): boolean;
+  /** The validation samples of the first data set. */
+  validation(): Batch | undefined;
 }
 
 /** A single sample that replaces each data set in checks, so that none is built. All its features are equal. */
@@ -52,17 +67,21 @@ export interface ProbeSample {
 
 export function createProblemSamples(
   { split, concentration }: Splitting,
-  nWorkers: number,
+  owners: Omit<ProblemSetting, 'random'>,
   seed: number,
   probe?: ProbeSample,
 ): ProblemSamples {
   const known = new Map<string, PartitionedData>();
   function prepare(given: Data): PartitionedData {
-    const data = probe ? probeData(given, probe) : given.descriptor.build(given.values).train;
+    const { train: data, validation } = probe
+      ? { train: probeData(given, probe), validation: undefined }
+      : given.descriptor.build(given.values);
     const random = createStream(seed, 0, 'split');
     const prepared = {
       data,
-      partition: partitionOf(data, split, concentration, { nWorkers, random }),
+      partition: partitionOf(data, split, concentration, { ...owners, random }),
+      index: known.size,
+      validation: validation && { data: validation, rows: featureMatrix(validation).allRows },
       full: new Map(),
     };
     known.set(given.label, prepared);
@@ -82,15 +101,18 @@ export function createProblemSamples(
       const prepared = known.get(given.label) ?? prepare(given);
       if (size === 0 || !stream) return fullBatch(prepared, worker);
       const { data, partition } = prepared;
+      if (typeof size !== 'number') return { data, rows: size.map((k) => partition.at(worker ?? 0, k)) };
       const rows = new Int32Array(size);
       for (let k = 0; k < size; k++) {
         rows[k] =
           worker === undefined
             ? stream.integer(data.nSamples)
-            : partition.at(worker, stream.integer(partition.count(worker)));
+            : partition.at(worker, drawSample(stream, partition.count(worker), prepared.index));
       }
       return { data, rows };
     },
+    isFirst: (given) => (known.get(given.label) ?? prepare(given)).index === 0,
+    validation: () => known.values().next().value?.validation,
     first(worker) {
       const [prepared] = known.values();
       return prepared && fullBatch(prepared, worker);
@@ -101,13 +123,16 @@ export function createProblemSamples(
 interface PartitionedData {
   readonly data: Dataset;
   readonly partition: Partition;
+  /** Data sets are numbered in the order of their first use. */
+  readonly index: number;
+  readonly validation?: Batch;
   /** The full batch of each worker, and of all workers under `undefined`. */
   readonly full: Map<number | undefined, Batch>;
 }
 
 /** The batches of an optimizer that reads data sets. They depend on the step alone, so reading them changes no run. */
 export function createOptimizerBatches(stream: Host['stream']): Host['batch'] {
-  const samples = createProblemSamples(splittingOf({}, {}), 1, 0);
+  const samples = createProblemSamples(splittingOf({}, {}), { nWorkers: 1 }, 0);
   let seed: number | undefined;
   return (data, size, step) => {
     seed ??= stream('batches of the optimizer').integer(2 ** 31);

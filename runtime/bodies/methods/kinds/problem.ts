@@ -75,7 +75,8 @@ export function problemFunctions(body: Body, kindOf: KindOf): Functions {
   const known = new WeakMap<Values, readonly Layer[]>();
   const layersOf = (values: Values): readonly Layer[] => {
     const layers =
-      known.get(values) ?? createLoss(body, values, kindOf, 1, 0).start(createStream(0, 0, 'start')).layers;
+      known.get(values) ??
+      createLoss(body, values, kindOf, { nWorkers: 1 }, 0).start(createStream(0, 0, 'start')).layers;
     known.set(values, layers);
     return layers;
   };
@@ -87,7 +88,7 @@ export function problemFunctions(body: Body, kindOf: KindOf): Functions {
       const exceeded = checkLimits(checked, values, kindOf);
       if (exceeded.length > 0) return exceeded;
       try {
-        const loss = createLoss(body, values, kindOf, 1, 0, { feature: 0, label: 0 });
+        const loss = createLoss(body, values, kindOf, { nWorkers: 1 }, 0, { feature: 0, label: 0 });
         const { x, layers } = loss.start(createStream(0, 0, 'start'));
         const { work, findings } = costsOfBody(checked, { values, kindOf, problem: { dimension: x.length, layers } });
         if (findings.length > 0 || x.length > MOST_CHECKED || !(work <= MOST_CHECKED_WORK)) return findings;
@@ -121,11 +122,12 @@ export function problemFunctions(body: Body, kindOf: KindOf): Functions {
         historyWork: 200 * instructions.length + 10 * dimension,
         memory,
         sharedGradient,
+        ...(hasSamples && { selectsSamples: true }),
       };
     },
-    build(values, { nWorkers, random }) {
+    build(values, { nWorkers, nWithoutData, random }) {
       const seed = random.integer(2 ** 31);
-      const loss = createLoss(body, values, kindOf, nWorkers, seed);
+      const loss = createLoss(body, values, kindOf, { nWorkers, nWithoutData }, seed);
       const layers = layersOf(values);
       const ascending = layers.filter((_, k) => maximizes[k]);
       const dimension = sizeOf(layers);
@@ -161,7 +163,7 @@ export function problemFunctions(body: Body, kindOf: KindOf): Functions {
       }
       const fullBatch = { evaluate, isEstimate: isRandom };
       const isByWorker = values.objective === 'workers' && !Object.hasOwn(body.params, 'objective');
-      const ofWorkers = isByWorker ? meanOverWorkers(fullBatch, nWorkers, dimension) : undefined;
+      const ofWorkers = isByWorker ? meanOverWorkers(fullBatch, nWorkers, dimension, nWithoutData) : undefined;
 
       /** The data sets are only known once the loss has used them. */
       function batchesOf(worker: number): readonly Batch[] {
@@ -176,6 +178,14 @@ export function problemFunctions(body: Body, kindOf: KindOf): Functions {
       }
       const ofSamples: Omit<LocalData, 'measure'> = {
         samples,
+        select: loss.select,
+        validate(x) {
+          const draws = drawsOf(0);
+          const count = nDraws * nDiffering;
+          let total = 0;
+          for (let k = 0; k < count; k++) total += loss.evaluate(layers, x, one, draws, k % nDiffering, 'validation');
+          return loss.samples.validation() && { loss: total / count };
+        },
         count: (worker) => samples(worker).rows.length,
         epochsPerGradient(worker) {
           const { data } = samples();

@@ -1,7 +1,7 @@
 /** Runs the body of a problem: its initial weights, and its loss and gradient for one worker. */
 
 import type { Body } from '../../../api/body.ts';
-import type { Layer } from '../../../api/problem.ts';
+import type { Layer, ProblemSetting, SampleSelection } from '../../../api/problem.ts';
 import type { RandomStream } from '../../../api/random.ts';
 import { createStream, workerPurpose } from '../../../base/random/random-stream.ts';
 import { programToRun, watchMethod } from '../../watch/watch-method.ts';
@@ -20,29 +20,31 @@ import { type ArrayPool, createTape } from './tape.ts';
 export const sizeOf = (layers: readonly Layer[]): number =>
   layers.reduce((sum, { rows, columns }) => sum + rows * columns, 0);
 
-/** The samples of data sets that a loss uses: a worker's random batch, all of its own, or those of all workers. */
-type UsedSamples = 'batch' | 'own' | 'all';
+/** The samples of data sets that a loss uses: a worker's random batch, all of its own, those of all workers, or the held-out ones. */
+type UsedSamples = 'batch' | 'own' | 'all' | 'validation';
 
 /** `seed`: of the numbers that are drawn once. */
 export function createLoss(
   body: Body,
   values: Values,
   kindOf: KindOf,
-  nWorkers: number,
+  owners: Omit<ProblemSetting, 'random'>,
   seed: number,
   probe?: ProbeSample,
 ) {
   const { program, isWatched } = programToRun(checkedBody(body));
   const { instructions } = program;
   const fixed = new Map<string, RandomStream>();
-  const samples = createProblemSamples(splittingOf(body.params, values), nWorkers, seed, probe);
+  const samples = createProblemSamples(splittingOf(body.params, values), owners, seed, probe);
   let batches = new Map<string, Batch>();
   const lossOnly = lossOnlyFormulas(program);
   const pool: ArrayPool = [];
   let random: RandomStream | undefined;
   let [current, uses]: [number, UsedSamples] = [0, 'batch'];
+  let selection: SampleSelection | undefined;
+  let selectedBatch: Batch | undefined;
   const host: Host = {
-    ...{ nWorkers, dimension: 0, layers: [], step: 0, part: { index: 0, rows: 1, columns: 1 } },
+    ...{ nWorkers: owners.nWorkers, dimension: 0, layers: [], step: 0, part: { index: 0, rows: 1, columns: 1 } },
     stream(purpose, worker = 0) {
       if (!purpose.startsWith('fixed')) return random as RandomStream;
       const name = workerPurpose(purpose, worker);
@@ -50,12 +52,21 @@ export function createLoss(
       fixed.set(name, stream);
       return stream;
     },
-    batch: (given, size) =>
-      batchIn(batches, given, size, uses === 'all' ? undefined : current, uses === 'batch' ? random : undefined),
+    batch(given, size) {
+      if (uses === 'batch' && selection !== undefined && samples.isFirst(given)) {
+        selectedBatch ??= samples.draw(given, selection, current, random);
+        return selectedBatch;
+      }
+      const heldOut = uses === 'validation' && samples.isFirst(given) ? samples.validation() : undefined;
+      const worker = uses === 'batch' || uses === 'own' ? current : undefined;
+      return heldOut ?? batchIn(batches, given, size, worker, uses === 'batch' ? random : undefined);
+    },
     drawnBatches() {
       const [drawn, worker] = [batches, current];
+      const selected = selectedBatch;
       let own: typeof drawn | undefined;
       return (given, size, stream) => {
+        if (selected && samples.isFirst(given)) return selected;
         own ??= new Map(drawn);
         return batchIn(own, given, size, worker, stream);
       };
@@ -74,6 +85,7 @@ export function createLoss(
 
   function run(block: Block, stream: RandomStream, evaluation: Evaluation): unknown {
     random = stream;
+    selectedBatch = undefined;
     if (batches.size > 0) batches = new Map();
     try {
       return watcher
@@ -86,6 +98,10 @@ export function createLoss(
 
   return {
     samples,
+    /** Replaces every batch of the first data set. */
+    select(given: SampleSelection | undefined): void {
+      selection = given;
+    },
     /** The batches of the last evaluation. */
     lastBatches: (): readonly Batch[] => [...batches.values()],
     /** The first values of the states, one after the other. */

@@ -1,7 +1,14 @@
 /** Words for what a worker computes and knows: gradients, the loss, and its number. */
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
+import { softThreshold } from '../../../training/objective/l1-minimum.ts';
 import { createTensor, reshape, shapeText, type Tensor } from '../tensor.ts';
-import type { Host, Outline, Training, Word } from './word.ts';
+import {
+  type BatchArgument,
+  createSelectionReader,
+  type SamplesArgument,
+  SELECTION_PARAMS,
+} from './sample-selection.ts';
+import { type Host, type Outline, type Training, VECTOR_PARAM, type Word } from './word.ts';
 
 export const trainingOf = ({ training }: Host): Training => {
   if (!training) throw new EvaluationError('only the body of an optimizer has gradients and messages');
@@ -21,7 +28,7 @@ function wholeModel(name: string, at: Tensor, { dimension }: Host): Float64Array
 export const GRADIENT_AT: Word = {
   name: 'gradientAt',
   evaluates: 'gradient',
-  doc: "This worker's gradient at a point. It takes one `computeTime`. Calls in one step use the same batch, unless they have `fresh: true`.",
+  doc: "This worker's gradient at a point. It takes one `computeTime` for the batch of the problem, and a proportional time for other sizes. Calls in one step with the same `batch` argument use the same samples, unless they have `fresh: true`.",
   params: [
     { name: 'point', takes: 'vector', doc: 'All weights of the model, such as `x`.' },
     {
@@ -30,6 +37,7 @@ export const GRADIENT_AT: Word = {
       default: false,
       doc: 'Whether to draw a new batch instead of reusing the batch of this step.',
     },
+    ...SELECTION_PARAMS,
   ],
   gives: 'vector',
   shape: ([at]: [Outline?], { dimension }) => {
@@ -43,8 +51,9 @@ export const GRADIENT_AT: Word = {
     const out = createTensor();
     const gradient = reshape(out, host.dimension, 1);
     const training = trainingOf(host);
-    return (at: Tensor, isFresh: boolean) => {
-      training.gradient(worker, wholeModel('gradientAt', at, host), gradient, isFresh);
+    const selectionOf = createSelectionReader(training.setting, worker);
+    return (at: Tensor, isFresh: boolean, batch: BatchArgument, samples: SamplesArgument) => {
+      training.gradient(worker, wholeModel('gradientAt', at, host), gradient, isFresh, selectionOf(batch, samples));
       return out;
     };
   },
@@ -69,9 +78,16 @@ const startLoss =
   (takesTime: boolean): Word['start'] =>
   ({ host, worker }) => {
     const training = trainingOf(host);
-    return (at: Tensor, isFresh: boolean) => {
-      if (takesTime) training.setting.clock?.compute(worker);
-      return training.lossAt(worker, wholeModel('lossAt', at, host), isFresh);
+    const selectionOf = createSelectionReader(training.setting, worker);
+    return (at: Tensor, isFresh: boolean, batch: BatchArgument, samples: SamplesArgument) => {
+      const selection = selectionOf(batch, samples);
+      if (takesTime) {
+        const { clock, selectSamples } = training.setting;
+        selectSamples?.(worker, selection);
+        clock?.compute(worker);
+        selectSamples?.(worker, undefined);
+      }
+      return training.lossAt(worker, wholeModel('lossAt', at, host), isFresh, selection);
     };
   };
 
@@ -95,6 +111,23 @@ export const TRAINING_WORDS: readonly Word[] = [
   GRADIENT_AT,
   LOSS,
   LOSS_AT,
+  {
+    name: 'prox',
+    appliesProx: true,
+    doc: "The proximal operator of the problem's `l1` term: each component moves toward 0 by at most `lr * l1`. Without such a term, it returns `v`.",
+    params: [VECTOR_PARAM, { name: 'lr', takes: 'real', min: 0, doc: 'The step size.' }],
+    gives: 'vector',
+    in: ['optimizer'],
+    start({ host }) {
+      const out = createTensor();
+      const { l1 = 0 } = trainingOf(host).setting.facts;
+      return ({ data, rows, columns }: Tensor, lr: number) => {
+        const result = reshape(out, rows, columns);
+        for (let i = 0; i < data.length; i++) result[i] = softThreshold(data[i], lr * l1);
+        return out;
+      };
+    },
+  },
   {
     name: 'worker',
     doc: 'The number of this worker, from 0.',

@@ -5,7 +5,7 @@ import type { Category } from '../../../api/descriptor.ts';
 import type { Expr } from '../../../api/expr.ts';
 import type { Setting } from '../../../api/method.ts';
 import type { OracleName } from '../../../api/oracles.ts';
-import type { GradientOrigin, Layer, ProblemFacts } from '../../../api/problem.ts';
+import type { GradientOrigin, Layer, ProblemFacts, SampleSelection } from '../../../api/problem.ts';
 import type { RandomStream } from '../../../api/random.ts';
 import type { FunctionParam, Signature } from '../../../base/expr/function-param.ts';
 import type { Shape, Tensor } from '../tensor.ts';
@@ -46,9 +46,9 @@ export interface Training {
   /** The loss of a worker's batch at its iterate before the step, or the mean over the workers. */
   loss(worker?: number): number;
   /** The loss of a worker's batch at a point; `isFresh` as for a gradient. */
-  lossAt(worker: number, at: Float64Array, isFresh: boolean): number;
+  lossAt(worker: number, at: Float64Array, isFresh: boolean, selection?: SampleSelection): number;
   /** Writes the gradient of a worker; `isFresh`: with other samples than the earlier ones of this step. */
-  gradient(worker: number, at: Float64Array, out: Float64Array, isFresh: boolean): void;
+  gradient(worker: number, at: Float64Array, out: Float64Array, isFresh: boolean, selection?: SampleSelection): void;
   /** For update rules and meetings: where `gradient` came from. */
   readonly origin?: () => GradientOrigin;
   /** For bodies that call `partner`. The run updates it before each step. */
@@ -178,6 +178,8 @@ export interface Word extends Signature {
   readonly replacesElement?: true;
   /** How it joins the items of a list, each of which has its own gradient. */
   readonly joinsItems?: 'sum' | 'stack';
+  /** Whether it applies the L1 term of the problem. */
+  readonly appliesProx?: true;
   /** Whether it tells how many samples a worker has. */
   readonly readsSampleCount?: true;
   /** Whether its result has the columns of all its arguments. */
@@ -229,12 +231,22 @@ export function outlineOfCall(word: Word, args: readonly unknown[], around: Arou
   return word.gives === 'number' ? undefined : shapeOf(args[0] as Outline | number | undefined);
 }
 
+/** Stands for an `optional` argument that a call omits, and for other omitted arguments before one. */
+export const OMITTED = '';
+
+export const isGivenArgument = (arg: Expr | undefined): arg is Expr =>
+  arg !== undefined && !(arg.op === 'literal' && arg.value === OMITTED);
+
+/** Whether a call of `gradientAt` or `lossAt` has `batch` or `samples`. */
+export const selectsSamples = ({ word, source }: { readonly word: Word; readonly source: Expr }): boolean =>
+  word.evaluates !== undefined && source.op === 'call' && source.args.length > 2;
+
 export function constantsOf({ params }: Word, source: Expr): Constants {
   const args = source.op === 'call' ? source.args : [];
   return Object.fromEntries(
     params.map(({ name, default: usual }, i) => {
       const arg: Expr | undefined = args[i];
-      return [name, arg ? (arg.op === 'literal' ? arg.value : undefined) : usual];
+      return [name, isGivenArgument(arg) ? (arg.op === 'literal' ? arg.value : undefined) : usual];
     }),
   );
 }

@@ -30,18 +30,7 @@ export function createKrumScores(nRows: number, faulty: number): (rows: Float64A
   const squared = new Float64Array(nRows * nRows);
   const near = new Float64Array(nRows);
   return (rows, scores) => {
-    const n = rows.length / nRows;
-    for (let a = 0; a < nRows; a++) {
-      for (let b = 0; b < a; b++) {
-        let sum = 0;
-        for (let i = 0; i < n; i++) {
-          const difference = rows[a * n + i] - rows[b * n + i];
-          sum += difference * difference;
-        }
-        squared[a * nRows + b] = sum;
-        squared[b * nRows + a] = sum;
-      }
-    }
+    writeSquaredDistances(rows, nRows, squared);
     for (let a = 0; a < nRows; a++) {
       for (let b = 0; b < nRows; b++) near[b] = a === b ? Number.POSITIVE_INFINITY : squared[a * nRows + b];
       near.sort();
@@ -55,3 +44,19 @@ export function createKrumScores(nRows: number, faulty: number): (rows: Float64A
 
 /** For `work`: a coordinate of a pair of rows takes a fifth of the time of one of a gradient. */
 export const krumWork = (nRows: number): number => nRows ** 2 / 10;
+
+/** Writes the squared distances between all pairs of rows to `squared` (nRows x nRows), except for its diagonal. */
+export function writeSquaredDistances(rows: Float64Array, nRows: number, squared: Float64Array): void {
+  const n = rows.length / nRows;
+  for (let a = 0; a < nRows; a++) {
+    for (let b = 0; b < a; b++) {
+      let sum = 0;
+      for (let i = 0; i < n; i++) {
+        const difference = rows[a * n + i] - rows[b * n + i];
+        sum += difference * difference;
+      }
+      squared[a * nRows + b] = sum;
+      squared[b * nRows + a] = sum;
+    }
+  }
+}

@@ -134,6 +134,14 @@ export function torchProblem(
         count: partition.count,
         epochsPerGradient: (worker: number) => partition.size(worker) / model.nSamples,
       }),
+      validate(x) {
+        const { loss, accuracy } = call(
+          'evaluate',
+          { isTest: false, isValidation: true, samples: someOf(0, (k) => k) },
+          x,
+        );
+        return loss === undefined ? undefined : { loss: loss ?? Number.NaN, accuracy: accuracy ?? undefined };
+      },
       measure(x, worker) {
         own ??= createOwn();
         measuredWorker = worker;

@@ -1,5 +1,5 @@
 /** Divides one batch among the workers, whose random streams are equal (`ProblemFacts.drawsTogether`). */
-import type { Sampler } from '../../../training/index.ts';
+import { drawSample, type Sampler } from '../../../training/index.ts';
 
 /** Each worker draws the whole batch at its first sample, so that the streams stay equal. */
 export function createCommonSampler(nSamples: number, batch: number, nWorkers: number): Sampler {
@@ -7,7 +7,7 @@ export function createCommonSampler(nSamples: number, batch: number, nWorkers: n
   return {
     size: () => batch,
     draw(worker, random, k) {
-      if (k === 0) for (let i = 0; i < drawn.length; i++) drawn[i] = random.integer(nSamples);
+      if (k === 0) for (let i = 0; i < drawn.length; i++) drawn[i] = drawSample(random, nSamples);
       return drawn[worker * batch + k];
     },
   };

@@ -50,9 +50,9 @@ export function computeTimes(values: ComputeTimes, count: number, stream: Stream
   const draws = drawnBy(computeTime, drawn, count, stream);
   const slowdownOf = slowdowns(values, count);
   const random = stream('compute');
-  return (worker, step = 0) => {
+  return (worker, step = 0, batches = 1) => {
     const share = jitter === 0 ? 1 : 1 - jitter * Math.log(1 - random.uniform());
-    return draws(worker) * share * slowdownOf(worker) + compressionAt(compressionTimes, step);
+    return batches * draws(worker) * share * slowdownOf(worker) + compressionAt(compressionTimes, step);
   };
 }
 

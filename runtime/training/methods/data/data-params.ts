@@ -4,9 +4,10 @@ import type { DatasetDescriptor, DatasetShape } from '../../../api/dataset.ts';
 import type { BoundKind, Params } from '../../../api/descriptor.ts';
 import type { Finding } from '../../../api/issue.ts';
 import type { Dataset } from '../../../api/oracles.ts';
-import type { ProblemSetting } from '../../../api/problem.ts';
+import type { LocalData, ProblemSetting, SampleSelection } from '../../../api/problem.ts';
 import type { RandomStream } from '../../../api/random.ts';
 import { type Partition, partitionOf, SPLITS } from './partition.ts';
+import { drawSample } from './reshuffling.ts';
 import { subsetOf } from './split-samples.ts';
 
 export const DATA_PARAM = {
@@ -54,6 +55,18 @@ export const OBJECTIVE_PARAM = {
   },
 } as const satisfies Params[string];
 
+/** For problems that draw with `createSampler`. The run applies it to their random streams. */
+export const SAMPLE_ORDER_PARAM = {
+  kind: 'choice',
+  optional: true,
+  isAdded: true,
+  doc: 'How each worker draws its batches; `independent` by default.',
+  choices: {
+    independent: 'With replacement.',
+    reshuffled: 'Without replacement, in a new random order in each epoch. A batch can span two epochs.',
+  },
+} as const satisfies Params[string];
+
 export interface Sampling {
   readonly batch: number;
   readonly split: keyof typeof SAMPLING_PARAMS.split.choices;
@@ -71,13 +84,20 @@ export function createSampler(
   data: Dataset,
   { batch, split, concentration = MIXTURE_PARAMS.concentration.default }: Sampling,
   setting: ProblemSetting,
-): Sampler & Partition {
+): Sampler & Partition & Required<Pick<LocalData, 'select'>> {
   const { count, at } = partitionOf(data, split, concentration, setting);
+  let selected: SampleSelection = batch;
   return {
     count,
     at,
-    size: (worker) => (batch === 0 ? count(worker) : batch),
-    draw: (worker, random, k) => at(worker, batch === 0 ? k : random.integer(count(worker))),
+    size: (worker) => (typeof selected === 'number' ? selected || count(worker) : selected.length),
+    draw(worker, random, k) {
+      if (typeof selected !== 'number') return at(worker, selected[k]);
+      return at(worker, selected === 0 ? k : drawSample(random, count(worker)));
+    },
+    select(selection) {
+      selected = selection ?? batch;
+    },
   };
 }
 

@@ -6,19 +6,19 @@ import type { LocalData, LocalMetrics, ProblemSetting } from '../../../api/probl
 import type { Sampler } from './data-params.ts';
 import { groupsOf } from './deal-samples.ts';
 import { featureMatrix } from './feature-matrix.ts';
-import { type Partition, rowsOfWorker, type Split, samplesByClient } from './partition.ts';
+import { dataOwnerOf, type Partition, rowsOfWorker, type Split, samplesByClient } from './partition.ts';
 import { subsetOf } from './split-samples.ts';
 
 export interface SplitData extends SplitDataset {
-  readonly partition: Partition & Partial<Pick<Sampler, 'size'>>;
+  readonly partition: Partition & Partial<Pick<Sampler, 'size'>> & Pick<LocalData, 'select'>;
   readonly split: Split;
   readonly setting: ProblemSetting;
 }
 
-/** `evaluate` returns the loss and, for classes, the accuracy of the weights `x` on some samples. */
+/** `evaluate` returns the loss and, for classes, the accuracy of the weights `x` on some samples. `meanLoss` is the plain mean over the samples, if the loss differs from it. */
 export function localData(
-  { train, test, partition, split, setting }: SplitData,
-  evaluate: (x: Float64Array, samples: Dataset) => Omit<LocalMetrics, 'testAccuracy'>,
+  { train, test, validation, partition, split, setting }: SplitData,
+  evaluate: (x: Float64Array, samples: Dataset) => Omit<LocalMetrics, 'testAccuracy'> & { readonly meanLoss?: number },
 ): LocalData & Required<Pick<LocalData, 'samples'>> {
   const { size } = partition;
   const ofWorkers: Dataset[] = [];
@@ -31,9 +31,14 @@ export function localData(
     if (test.labels.length > test.nSamples) return undefined;
     const isByClient = split === 'byClient';
     tests ??= (
-      isByClient ? samplesByClient(test, setting.nWorkers) : groupsOf(test.labels, test.nSamples, test.nClasses)
+      isByClient
+        ? samplesByClient(test, setting.nWorkers - (setting.nWithoutData ?? 0))
+        : groupsOf(test.labels, test.nSamples, test.nClasses)
     ).map((rows) => subsetOf(test, rows));
-    if (isByClient) return tests[worker].nSamples > 0 ? evaluate(x, tests[worker]).accuracy : undefined;
+    if (isByClient) {
+      const own = tests[dataOwnerOf(worker, setting)];
+      return own.nSamples > 0 ? evaluate(x, own).accuracy : undefined;
+    }
     let [sum, total] = [0, 0];
     for (const ofClass of tests) {
       const weight = ofWorkers[worker].labels.filter((label) => label === ofClass.labels[0]).length;
@@ -45,6 +50,12 @@ export function localData(
 
   return {
     count: partition.count,
+    select: partition.select,
+    validate(x) {
+      if (!validation) return undefined;
+      const { loss, meanLoss = loss, accuracy } = evaluate(x, validation);
+      return { loss: meanLoss, accuracy };
+    },
     samples: (worker) => ({
       data: train,
       rows: worker === undefined ? featureMatrix(train).allRows : rowsOfWorker(partition, worker),

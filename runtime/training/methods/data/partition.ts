@@ -33,7 +33,21 @@ export interface Partition {
   at(worker: number, k: number): number;
 }
 
-export function partitionOf(
+/** The index, among the workers that own data, of the one whose data a worker uses. */
+export const dataOwnerOf = (worker: number, { nWorkers, nWithoutData = 0 }: ProblemSetting): number =>
+  worker < nWithoutData ? worker % (nWorkers - nWithoutData) : worker - nWithoutData;
+
+export function partitionOf(data: Dataset, split: Split, concentration: number, setting: ProblemSetting): Partition {
+  const { nWorkers, nWithoutData = 0, random } = setting;
+  const ofOwners = partitionAmongOwners(data, split, concentration, { nWorkers: nWorkers - nWithoutData, random });
+  if (nWithoutData === 0) return ofOwners;
+  return {
+    count: (worker) => ofOwners.count(dataOwnerOf(worker, setting)),
+    at: (worker, k) => ofOwners.at(dataOwnerOf(worker, setting), k),
+  };
+}
+
+function partitionAmongOwners(
   data: Dataset,
   split: Split,
   concentration: number,
