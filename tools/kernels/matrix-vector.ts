@@ -21,9 +21,11 @@ import { madd } from './common';
 /** Writes up to three numbers after the results. */
 export function multiplyDenseRows(matrix: usize, width: i32, rows: usize, count: i32, x: usize, bias: f64, out: usize): void {
   const paired = 8 * (width & ~1);
-  for (let k = 0; k < count; k += 4) {
-    const r0 = rowAt(matrix, width, rows, k, count), r1 = rowAt(matrix, width, rows, k + 1, count);
-    const r2 = rowAt(matrix, width, rows, k + 2, count), r3 = rowAt(matrix, width, rows, k + 3, count);
+  // Each of the four sums walks through its own quarter of the rows, so that the processor can prefetch consecutive ones.
+  const quarter = (count + 3) >> 2;
+  for (let k = 0; k < quarter; k++) {
+    const r0 = rowAt(matrix, width, rows, k, count), r1 = rowAt(matrix, width, rows, k + quarter, count);
+    const r2 = rowAt(matrix, width, rows, k + 2 * quarter, count), r3 = rowAt(matrix, width, rows, k + 3 * quarter, count);
     let first = f64x2.splat(bias), second = first;
     for (let j = 0; j < paired; j += 16) {
       const pair = v128.load(x + j);
@@ -35,8 +37,10 @@ export function multiplyDenseRows(matrix: usize, width: i32, rows: usize, count:
       first = madd<f64>(first, f64x2(load<f64>(r0 + paired), load<f64>(r1 + paired)), last);
       second = madd<f64>(second, f64x2(load<f64>(r2 + paired), load<f64>(r3 + paired)), last);
     }
-    v128.store(out + 8 * k, first);
-    v128.store(out + 8 * k, second, 16);
+    store<f64>(out + 8 * k, f64x2.extract_lane(first, 0));
+    store<f64>(out + 8 * (k + quarter), f64x2.extract_lane(first, 1));
+    store<f64>(out + 8 * (k + 2 * quarter), f64x2.extract_lane(second, 0));
+    store<f64>(out + 8 * (k + 3 * quarter), f64x2.extract_lane(second, 1));
   }
 }
 

@@ -89,10 +89,11 @@ function streamOf(words: RandomWords): RandomStream {
     },
     fillWords: (out) => words.fill(out),
     integer: (below) => drawInteger(words, below),
-    save: () => [...words.state, signs, nSigns],
+    save: () => [words.state[0], words.state[1], words.state[2], words.state[3], signs, nSigns],
     resume(saved) {
-      words.state.set(saved.slice(0, -2));
-      [signs, nSigns] = saved.slice(-2);
+      for (let i = 0; i < words.state.length; i++) words.state[i] = saved[i];
+      signs = saved[saved.length - 2];
+      nSigns = saved[saved.length - 1];
     },
   };
 }

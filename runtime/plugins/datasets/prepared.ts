@@ -10,8 +10,7 @@ import { heldOutCount, holdOut } from './prepared/hold-out.ts';
 export const prepared = defineDataset({
   name: 'prepared',
   since: '0.3.0',
-  summary:
-    'Some classes or samples of another data set, with smaller images, scaled features, random labels or a validation split.',
+  summary: 'A part of another data set, with smaller images, scaled features, random labels or a validation split.',
   doc: `In this order: the samples of \`classes\` are selected and limited to the first \`samples\`; images are downsampled; features are scaled. The chosen
 classes are renumbered from 0. Test samples are prepared in the same way; all test samples of the chosen classes are kept.
 

@@ -98,9 +98,12 @@ export function aggregatorRules(kind: AggregatorDescriptor): ConformanceRule[] {
     rule('does not depend on earlier gradients unless `remembers` is true', () => {
       for (const example of fitting()) {
         if (kind.remembers?.(example.values)) continue;
-        const [used, fresh] = [1, 2].map(() => combinerOf(example, createStream(1, 0, 'part')));
+        const streams = [1, 2].map(() => createStream(1, 0, 'part'));
+        const [used, fresh] = streams.map((stream) => combinerOf(example, stream));
         const [a, b] = [new Float64Array(DIMENSION), new Float64Array(DIMENSION)];
         used.combine(normalRows(N_WORKERS, 1), a);
+        // A randomized rule gets the same random numbers in both calls.
+        streams[1].resume(streams[0].save());
         used.combine(normalRows(N_WORKERS, 2), a);
         fresh.combine(normalRows(N_WORKERS, 2), b);
         assert.deepEqual(a, b, example.label);
