@@ -1,4 +1,4 @@
-"""A model with buffers, dropout and a stream of samples. The variable `INTERRUPTION` says how its run is interrupted."""
+"""A model with buffers, dropout and a stream of samples. The variable `INTERRUPTION` says how its run ends."""
 
 import os
 import signal
