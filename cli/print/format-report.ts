@@ -5,7 +5,7 @@ import type { Environment } from '../../driver/environment.ts';
 import { plainText } from '../../driver/plain-text.ts';
 import type { RunOutcome } from '../../driver/run-one.ts';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
-import { answersOfSearches } from '../../runtime/charts/drawing/search-answer.ts';
+import { answerBesideBest, answersOfSearches } from '../../runtime/charts/drawing/search-answer.ts';
 import { cellText } from '../../runtime/charts/tables/seed-means.ts';
 import { isSummary } from '../../runtime/charts/tables/summary-table.ts';
 import { mentionedColumns } from '../../runtime/charts/tables/table-columns.ts';
@@ -68,7 +68,10 @@ const headOf = ({ title, experiment }: ExperimentReport): string =>
 /** The lines of a search begin with its best point, which is not said twice. */
 function answerLine(report: ExperimentReport, colors: boolean): string {
   const [first, second] = answersOfSearches(report);
-  return first && !second && report.answer?.text.includes(first.best) ? '' : sentenceOf(report, colors);
+  const { answer } = report;
+  if (!first || second || !answer) return sentenceOf(report, colors);
+  const text = answerBesideBest(report);
+  return text && sentenceOf({ ...report, answer: { ...answer, text } }, colors);
 }
 
 function sentenceOf({ answer }: ExperimentReport, colors: boolean): string {

@@ -31,7 +31,7 @@ export {
   verticalsOf,
 } from './build/series.ts';
 export { summaryModel } from './build/summary.ts';
-export { answersOfSearches } from './drawing/search-answer.ts';
+export { answerBesideBest, answersOfSearches } from './drawing/search-answer.ts';
 export { valueHeadings } from './drawing/short-labels.ts';
 export { chartsPdf } from './files/chart-pdf.ts';
 export { chartSvg } from './files/chart-svg.ts';

@@ -104,6 +104,32 @@ export const EXPORTED_KINDS: Readonly<Record<string, ExportedKind>> = {
   'aggregator multiKrum': {
     texts: [krumText(', selected: count', '(if selected == 0 then workers - faulty else selected)')],
   },
+  'aggregator nearestNeighborMixing': {
+    texts: [
+      `/** Nearest-neighbor mixing (Allouah and others, 2023). */
+aggregator nearestNeighborMixing(rule: aggregator, faulty: count) {
+  require workers > 2 * faulty "nearestNeighborMixing needs more than 2 * faulty senders"
+  let vectors = [ofWorker(all, k) for k in 0 ..< workers]
+  let mixed   = [0 * v for v in vectors]
+  for i in 0 ..< workers {
+    let squares = vector([dot(vectors[i] - v, vectors[i] - v) for v in vectors])
+    // A NaN distance counts as the largest one.
+    let d = if squares < 1e38 then squares else 1e38
+    mixed[i] = mean([vectors[k] for k in 0 ..< workers if sum(d < d[k]) + sum([d[j] == d[k] and j < k for j in 0 ..< workers]) < workers - faulty])
+  }
+  result = rule(mixed)
+}`,
+    ],
+  },
+  'aggregator bucketing': {
+    texts: [
+      `/** Bucketing (Karimireddy, He and Jaggi, 2022). */
+aggregator bucketing(rule: aggregator, size: count) {
+  let order = permutation(workers)
+  result = rule([mean([ofWorker(all, order[k]) for k in first ..< min(first + size, workers)]) for first in 0 ..< workers by size])
+}`,
+    ],
+  },
   'aggregator centeredClipping': {
     python: { call: 'WeightedAggregator(centeredClipping', params: ['radius', 'iterations', 'center'] },
   },

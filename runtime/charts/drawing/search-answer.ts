@@ -25,6 +25,15 @@ export function answersOfSearches({ searches = [], axes }: ExperimentReport): re
   return searches.map((search) => answerOfSearch(search, axes));
 }
 
+/** The sentences of a report's answer, such as warnings, without the one that states the best point of a search. */
+export function answerBesideBest(report: ExperimentReport): string {
+  const text = report.answer?.text ?? '';
+  const stated = answersOfSearches(report).find(({ best }) => text.includes(best));
+  if (!stated) return text;
+  const [before, after] = text.split(stated.best);
+  return (before.slice(0, before.lastIndexOf('. ') + 1) + after.replace(/^\./, '')).trim();
+}
+
 function answerOfSearch(
   { at, goals, best, mattered, nTried, nValid, nStopped, screening, atEnds = [] }: SearchResult,
   axes: ExperimentReport['axes'],

@@ -2,7 +2,7 @@
 import { defineExporter } from '../../api/exporter.ts';
 import type { Cell } from '../../api/report.ts';
 import { codeInMarkdown, inMarkdown } from '../../base/index.ts';
-import { answersOfSearches } from '../../charts/index.ts';
+import { answerBesideBest, answersOfSearches } from '../../charts/index.ts';
 
 export const markdown = defineExporter({
   name: 'markdown',
@@ -32,7 +32,8 @@ are integers; the header of the table has the units. A missing value is an empty
           `Best: ${inMarkdown(best.replaceAll('`', ''))}${mattered === undefined ? '' : `. What mattered: ${inMarkdown(mattered)}`}\n\n`,
       )
       .join('');
-    const first = report.answer && answers === '' ? `${inMarkdown(report.answer.text.replaceAll('`', ''))}\n\n` : '';
+    const answer = answerBesideBest(report);
+    const first = answer && `${inMarkdown(answer.replaceAll('`', ''))}\n\n`;
     return `### ${inMarkdown(heading)}\n\n${first}${answers}${table}${claims && `\n${claims}`}`;
   },
 });

@@ -5,6 +5,9 @@ import { innermostProblem } from '../objective/full-batch.ts';
 import type { TrainedParts } from './check-fit.ts';
 import { UNEQUAL_SPLITS } from './data/partition.ts';
 
+/** Relative difference between the numbers of samples of workers, which bounds the error of a stability limit. */
+const MAX_IMBALANCE = 0.01;
+
 type Parts = Pick<TrainedParts, 'problem' | 'optimizer' | 'workers' | 'shape' | 'graph'>;
 
 /** `workers` must include the compression of the optimizer; see `workersOf`. */
@@ -23,9 +26,13 @@ function gradientDelayOf({ problem, optimizer, shape }: Parts, nWorkers: number,
   const { talks = 'server', aggregation } = optimizer.descriptor.facts(optimizer.values);
   if (talks !== 'server' && delay > 0) return null;
   const { split = 'shared' } = innermostProblem(problem).values;
-  const workersDiffer = split !== 'shared' || problem.descriptor.facts(problem.values).hasLocalObjectives;
+  const { hasLocalObjectives, mostWorkers: nSamples = nWorkers } = problem.descriptor.facts(problem.values);
+  const workersDiffer = split !== 'shared' || hasLocalObjectives;
   if (nWorkers === 1 || !workersDiffer) return delay;
   // The curvature of the problem is then only that of the mean over all samples.
   const averagesAll = talks === 'server' && !aggregation && !team?.alters?.includes('barrier');
-  return averagesAll && !UNEQUAL_SPLITS.some((name) => name === split) ? delay : null;
+  const remainder = nSamples % nWorkers;
+  const imbalance = (split === 'blocks' ? remainder : Math.min(1, remainder)) / (nSamples / nWorkers);
+  const hasEqualParts = imbalance <= MAX_IMBALANCE && !UNEQUAL_SPLITS.some((name) => name === split);
+  return averagesAll && hasEqualParts ? delay : null;
 }

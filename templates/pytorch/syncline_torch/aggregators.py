@@ -45,11 +45,18 @@ def centeredClipping(
     """Karimireddy and others, 2021."""
     if center == "previous" and "previous" not in state:
         state.previous = worker.zeros(state.shape)
-    result = state.previous if center == "previous" else coordinateMedian(state, worker, vectors, weights)
+    if center == "median":
+        result = coordinateMedian(state, worker, vectors, weights)
+    else:
+        result = state.previous if center == "previous" else torch.zeros_like(vectors[0])
     for _ in range(int(iterations)):
         differences = vectors - result
-        factors = (radius / torch.linalg.vector_norm(differences, dim=1, keepdim=True)).clamp(max=1)
-        result = result + weighted(factors * differences, weights).mean(0)
+        distances = torch.linalg.vector_norm(differences, dim=1, keepdim=True)
+        isIgnored = ~distances.isfinite()
+        clipped = ((radius / distances).clamp(max=1) * differences).masked_fill(isIgnored, 0)
+        # Ignoring most of the vectors would hide that the run has diverged.
+        hasDiverged = weighted(isIgnored.to(vectors.dtype), weights).mean(0) > 0.5
+        result = (result + weighted(clipped, weights).mean(0)).masked_fill(hasDiverged, torch.nan)
     if center == "previous":
         state.previous = result.clone()
     return result
@@ -74,6 +81,8 @@ def weiszfeld(
         return bool(slope - equal <= goal), following, pulls, masses @ distances
 
     point = coordinateMedian(state, worker, vectors, weights)[:, 0]
+    isFinite = torch.linalg.vector_norm(rows - point, dim=1).isfinite()
+    rows, masses = rows[isFinite], masses[isFinite]
     tried = set()
     for _ in range(int(maxIterations)):
         isDone, following, pulls, total = measure(point)

@@ -199,6 +199,11 @@ def setup() -> Setup:
       '',
       /^`errorFeedback: true` of the workers: `gossipSgd`/,
     ],
+    [
+      'train softmaxRegression(iris) with mine',
+      body('x = x - gradientAt(x, batch: 0)'),
+      /^`gradientAt` with `batch` or `samples`/,
+    ],
     ['train teacherStudent with normDependent(0.1)', '', /^`for each neuron` in `normDependent`/],
     [
       'mine across workers(4, computeTime: 1 ms)',

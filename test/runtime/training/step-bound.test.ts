@@ -81,6 +81,16 @@ describe('`stepBound`', () => {
     assert.deepEqual(await boundsOf(['localSgd(momentum(LR))'], LINEAR_SETTINGS[0]), [null]);
   });
 
+  it('has no value if the workers weight the samples unequally', async () => {
+    const line =
+      'train leastSquares(gaussianRegression(samples: rule), split: blocks) with sgd(0.01) across workers(4) for 1 steps';
+    const runs = await trainEach('', line, ['20', '23']);
+    assert.deepEqual(
+      runs.map(({ metrics }) => metrics.stepBound === null),
+      [false, true],
+    );
+  });
+
   it('is a warning for methods that do not print it', async () => {
     for (const [rule, limit] of [
       ['scaffold(LR)', 2],
