@@ -88,7 +88,7 @@ export const SETTINGS: readonly Setting[] = [
   ...[
     TIMED,
     `${TIMED}, aggregator: median`,
-    `${TIMED}, corrupted: 25%, attack: signFlip`,
+    `${TIMED}, corrupted: 25%, attack: signFlip, dataOwners: honest`,
     SPARSE,
     `${TIMED}, compressor: qsgd(64)`,
     `${SPARSE}, errorFeedback: true, feedbackDecay: 0.9`,
