@@ -268,6 +268,14 @@ Examples:
   $ syncline export mine.syncline sites > method.py
   $ syncline export mine.syncline sites --set period=50 --write method.py --script train.py`;
 
+const RUNS = `
+The editor records runs in the folder .syncline-runs of the project. \`run\` does so too if that folder exists.
+\`repeat\` runs the stored texts again, and exits with 1 if the numbers differ.
+
+Examples:
+  $ syncline runs init
+  $ syncline runs --sort best`;
+
 const CACHE = `
 \`run\`, \`test\` and the editor store the result of each finished point and reuse it: an interrupted run resumes where it
 stopped, and adding a value to an axis runs only the new points. \`--fresh\` runs all points.
@@ -295,6 +303,7 @@ export const HELP = {
   describe: DESCRIBE,
   new: NEW,
   trust: TRUST,
+  runs: RUNS,
   cache: CACHE,
   completion: COMPLETION,
   mcp: MCP,

@@ -11,6 +11,7 @@ import { withPlugins } from '../driver/with-plugins.ts';
 import { COLLECTIVE_NAMES, type Collective, collectiveSpelled, infoOf } from '../runtime/api/collective.ts';
 import { POINT_FILE_FORMATS } from '../runtime/api/point-details.ts';
 import { PLUGIN_TEMPLATES } from '../runtime/host/plugins/starting-point.ts';
+import { ORDERS } from '../runtime/host/runs/select-rows.ts';
 import { PROGRAMS_WITH_FLAGS } from '../runtime/plugins/usual-kinds.ts';
 import { cache } from './commands/cache.ts';
 import { check } from './commands/check.ts';
@@ -28,6 +29,7 @@ import { plan } from './commands/plan.ts';
 import { planTraining } from './commands/plan-training.ts';
 import { report } from './commands/report.ts';
 import { run } from './commands/run.ts';
+import { RUNS_ACTIONS, runs } from './commands/runs.ts';
 import { schedule } from './commands/schedule.ts';
 import { submit } from './commands/submit.ts';
 import { REPORTERS, test } from './commands/test.ts';
@@ -161,8 +163,29 @@ function addRunCommands(program: Command, host: CommandHost): void {
     .addOption(allOption())
     .option('--from <FILE>', 'the .syncline file, for results of version 0.1.0, which do not contain their experiment')
     .option('--simulated <RESULTS>', 'compare the results of an exported train.py with these .jsonl results of `run`')
+    .addOption(applyOption())
     .addHelpText('after', HELP.report)
     .action(async (results, experiment, options) => done(await report(results, experiment, options, host.environment)));
+
+  program
+    .command('runs')
+    .description('list, show, stop, repeat or continue the recorded runs of a project')
+    .addArgument(new Argument('[ACTION]', 'what to do').choices(RUNS_ACTIONS).default('list'))
+    .argument('[RUN]', 'the name of a run or the start of its id; by default the latest')
+    .addOption(formatOption(formatNames(host.environment.catalog).filter((name) => name !== 'jsonl')))
+    .addOption(choice('--sort <COLUMN>', 'order of the list', Object.keys(ORDERS)))
+    .option('--filter <WORDS>', 'list only the runs that contain all of these words')
+    .addOption(allOption())
+    .addOption(applyOption())
+    .addHelpText('after', HELP.runs)
+    .action(async (action, name, options) => {
+      // A repeated run loads its own plugins, and the list runs no code.
+      const { environment } = host;
+      const named = program.opts().plugin ?? [];
+      done(
+        await runs(action, name, options, action === 'show' ? await withPlugins(environment, named, []) : environment),
+      );
+    });
 
   const testCommand = program
     .command('test')
@@ -469,6 +492,10 @@ const USES_KINDS = new Set([
   'list',
   'describe',
 ]);
+
+function applyOption(): Option {
+  return new Option('--apply <FILE>', 'use the charts, columns and claims that this .syncline file has now');
+}
 
 function filesOf(command: Command): readonly string[] {
   return command.registeredArguments.flatMap((argument, a) => {

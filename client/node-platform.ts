@@ -2,6 +2,7 @@
  * The Node extension host: language server and runs are processes, results are parsed in threads, finished points are
  * stored.
  */
+
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import * as vscode from 'vscode';
@@ -14,6 +15,7 @@ import { streamRun } from '../runtime/host/stream-run.ts';
 import type { TorchHost } from '../runtime/host/torch/torch-host.ts';
 import execArgv from '../server/engine-flags.json' with { type: 'json' };
 import { baseName } from './base-name.ts';
+import { createProjectRuns } from './history/project-runs.ts';
 import { LANGUAGE } from './language-client.ts';
 import { askPointProcess } from './panel/point-process.ts';
 import type { PlannedRun, Platform } from './platform.ts';
@@ -61,6 +63,19 @@ export function createNodePlatform(context: vscode.ExtensionContext): Platform {
   }
   return {
     python,
+    openProjects: (fallback) =>
+      createProjectRuns(fallback, {
+        version: context.extension.packageJSON.version,
+        script: bundle('detached-run'),
+        onOutput,
+        async settingsOf({ source, inputs = [] }) {
+          const hasModel = inputs.some(({ path }) => path.endsWith('.py'));
+          return {
+            cache: keptPoints(),
+            python: hasModel ? await python.interpreterOf(vscode.Uri.parse(source)) : undefined,
+          };
+        },
+      }),
     async connect(options) {
       const { LanguageClient, TransportKind } = await import('vscode-languageclient/node');
       const server = { module: bundle('server'), transport: TransportKind.ipc, options: { execArgv } };

@@ -2,6 +2,7 @@
  * The differences between the Node and the browser extension host: where the language server and runs are, and how
  * records are parsed. All other modules of the extension are the same for both.
  */
+
 import type * as vscode from 'vscode';
 import type { BaseLanguageClient, LanguageClientOptions } from 'vscode-languageclient';
 import type { BodyPlaces, ExperimentPlan } from '../runtime/api/plan.ts';
@@ -13,6 +14,9 @@ import type { StoredResult } from '../runtime/host/read-results.ts';
 import type { Redraw } from '../runtime/host/redraw.ts';
 import type { Asked } from '../runtime/host/report-answer.ts';
 import type { Judging, RunReaderOptions } from '../runtime/host/run-reader.ts';
+import type { PastRun } from '../runtime/host/runs/past-run.ts';
+import type { DetachedTask, RunListeners } from '../runtime/host/runs/run-task.ts';
+import type { RunStore } from './history/run-store.ts';
 import type { TextReader } from './runs/run-session.ts';
 import type { ReferencePage } from './start/open-reference.ts';
 
@@ -33,6 +37,8 @@ export interface Platform {
   ): Promise<void>;
   /** Absent in browsers. */
   readonly python?: PythonSelection;
+  /** `fallback` keeps the runs of files without a writable project. Absent in browsers. */
+  openProjects?(fallback: RunStore): ProjectRuns;
   /** Whether finished points are stored, so that a run that starts again has them at once. */
   keepsPoints(): boolean;
   /** Parses the output of a run; `store` is the URI of the file for its records. */
@@ -49,6 +55,23 @@ export interface Platform {
   readonly debugAdapter?: () => vscode.DebugAdapterExecutable;
   /** Asks for a template and a name, and creates a plugin. Absent where plugins cannot be loaded. */
   newPlugin?(pages: Promise<readonly ReferencePage[]>): Promise<vscode.Uri | undefined>;
+}
+
+/** The stores of runs in the workspace, and the processes that write into them. */
+export interface ProjectRuns extends vscode.Disposable {
+  readonly history: RunStore;
+  /** Fires within a second after any process has written into a store. */
+  readonly onDidChange: vscode.Event<void>;
+  /** What a run of this file keeps besides its texts. */
+  sourcesOf(uri: vscode.Uri, inputs: PastRun['inputs']): Pick<PastRun, 'modules' | 'versions'>;
+  /** Starts a process that outlives the window. `false` if the file has no writable project. */
+  start(run: PastRun, task: DetachedTask): Promise<boolean>;
+  /** Resolves with the ended run; `undefined` if it is gone. */
+  follow(id: string, listeners: RunListeners): Promise<PastRun | undefined>;
+  cancel(id: string): void;
+  stopPoint(id: string, key: string): void;
+  /** Whether a text of a run may be written to this file; `undefined` for a run outside of these stores. */
+  isRestorable(id: string, file: vscode.Uri): boolean | undefined;
 }
 
 export interface PythonSelection {

@@ -9,6 +9,7 @@ import { createFaultMarks } from './debug/fault-marks.ts';
 import { registerDebugger } from './debug/register-debugger.ts';
 import { createValueHover } from './debug/value-hover.ts';
 import { registerDiagnoseLog } from './diagnose-log.ts';
+import { withoutNeedlessTrace } from './edits/needless-trace.ts';
 import { offerBestValues } from './edits/offer-best-values.ts';
 import { registerNumberSteps } from './edits/step-number.ts';
 import { writeChoice } from './edits/write-choice.ts';
@@ -16,6 +17,8 @@ import { registerExportAlgorithmBox } from './export-algorithm-box.ts';
 import { registerExportMethod } from './export-method.ts';
 import { registerHistoryCommands } from './history/history-commands.ts';
 import { createHistoryView, type HistoryView } from './history/history-view.ts';
+import { registerRunManagement } from './history/manage-runs.ts';
+import { registerRunsTable } from './history/runs-table.ts';
 import { registerImportTraining } from './import-training.ts';
 import { DEBUG_COMMAND, type SynclineLanguage, startLanguage } from './language-client.ts';
 import { registerLogLens } from './log-lens.ts';
@@ -26,6 +29,7 @@ import { createNetworkView, type DrawnNetwork } from './network/network-panel.ts
 import { createRunTraffic } from './network/run-traffic.ts';
 import { createAskOfPoint } from './panel/ask-of-point.ts';
 import { registerPointDetails } from './panel/point-details.ts';
+import { recordsOf } from './panel/records-of.ts';
 import { restorePanels } from './panel/restore-panels.ts';
 import type { Drawn } from './panel/results-panel.ts';
 import { revealPlace } from './panel/reveal-place.ts';
@@ -38,7 +42,7 @@ import { createLiveResults } from './runs/live-results.ts';
 import type { Results } from './runs/results.ts';
 import { registerRunCommands } from './runs/run-commands.ts';
 import { continueRuns } from './runs/run-continue.ts';
-import { createRunController, type ResultsRequest } from './runs/run-controller.ts';
+import { createRunController, type ResultsRequest, type RunController } from './runs/run-controller.ts';
 import { createRunStatusBar } from './runs/run-status-bar.ts';
 import type { Status } from './runs/status-text.ts';
 import { registerStart } from './start/commands.ts';
@@ -71,13 +75,13 @@ export function startExtension(context: vscode.ExtensionContext, platform: Platf
   language = client;
   const claims = createClaimDecorations(context.extensionUri);
   const statusBar = createRunStatusBar();
-  const runs = createRunController({
+  const runs: RunController = createRunController({
     context,
     platform,
     language: client,
     claims,
     statusBar,
-    onRequest: (results, request) => onRequest(client, results, request),
+    onRequest: (results, request) => onRequest(client, runs.history, results, request),
   });
   const ask = createAskOfPoint(runs, client, platform);
   const serializer = restorePanels(runs);
@@ -101,6 +105,8 @@ export function startExtension(context: vscode.ExtensionContext, platform: Platf
   context.subscriptions.push(history, registerHistoryCommands(runs, platform));
   context.subscriptions.push(
     registerCommands(),
+    registerRunManagement(runs),
+    registerRunsTable(context.extensionUri, runs, platform),
     vscode.commands.registerCommand('syncline.newPlugin', () =>
       platform.newPlugin
         ? platform.newPlugin(pagesOf(undefined))
@@ -142,9 +148,11 @@ export function startExtension(context: vscode.ExtensionContext, platform: Platf
 /** Calls the command for an action in the panel. */
 function onRequest(
   client: SynclineLanguage,
-  { uri, experiment, source, view }: Results,
+  history: RunController['history'],
+  results: Results,
   request: ResultsRequest,
 ): void {
+  const { uri, experiment, source, view, compared } = results;
   const call = (command: string, ...args: unknown[]) =>
     void vscode.commands.executeCommand(command, uri, experiment, ...args);
   if (request.type === 'run') void vscode.commands.executeCommand('syncline.runExperiment', source ?? uri, experiment);
@@ -154,9 +162,14 @@ function onRequest(
   else if (request.type === 'debugPoint')
     void vscode.commands.executeCommand(DEBUG_COMMAND, source ?? uri, experiment, request.axes);
   else if (request.type === 'openPlugin') void revealPlace(request, { uri, source, view });
-  else if (request.type === 'writeChart')
-    void writeChoice(client, source ?? uri, experiment, writtenChoice(view().report, request.chart, request.choice));
-  else if (request.type === 'writeBest') {
+  else if (request.type === 'writeChart' && compared)
+    void vscode.window.showInformationMessage('Open one of the compared runs to write its chart into the file.');
+  else if (request.type === 'writeChart') {
+    const written = writtenChoice(view().report, request.chart, request.choice);
+    void recordsOf(results, history).then((records) =>
+      writeChoice(client, source ?? uri, experiment, withoutNeedlessTrace(written, records)),
+    );
+  } else if (request.type === 'writeBest') {
     const { report } = view();
     const found = report && foundValuesOf(report);
     if (found) void writeChoice(client, source ?? uri, experiment, { found });

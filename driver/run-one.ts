@@ -1,7 +1,9 @@
 /** Runs one experiment, shows its progress, and returns all results up to its end, cancellation or crash. */
+
 import { availableParallelism } from 'node:os';
 import { operationOf } from '../runtime/api/operations.ts';
 import type { PlannedFile } from '../runtime/api/plan.ts';
+import type { PluginRef } from '../runtime/api/plugin.ts';
 import type { ExperimentReport, Underway } from '../runtime/api/report.ts';
 import type { Origin, RunRecord } from '../runtime/api/run.ts';
 import { usesTorch } from '../runtime/api/torch.ts';
@@ -31,6 +33,12 @@ export interface RunOneOptions {
   readonly fresh?: boolean;
   /** Called as runs finish. */
   readonly onRecord?: (record: RunRecord) => void;
+  /** Called with the curves of the trainings in progress. */
+  readonly onUnderway?: (underway: Underway) => void;
+  /** See `RunRequest`. */
+  readonly stopFile?: string;
+  /** For a plan that was made with other plugins than those of the environment. */
+  readonly plugins?: readonly PluginRef[];
   /** Runs only this part. */
   readonly shard?: Shard;
   /** Delivers records in the order of runs; a long run then delays those after it. */
@@ -93,8 +101,9 @@ export async function runOne(
     if (tracker.nReused() > 0) announceReuse();
     tracker.update(underway.records ?? []);
     progress.underway(underway);
+    options.onUnderway?.({ ...underway, records: tracker.current() });
   };
-  const refs = usesPlugins(plan, environment.catalog) ? environment.plugins.refs : [];
+  const refs = options.plugins ?? (usesPlugins(plan, environment.catalog) ? environment.plugins.refs : []);
   const store = environment.store && { ...environment.store, ...(options.fresh && { fresh: true }) };
   const torch = usesTorch(experiment) ? await environment.torch?.link(experiment, options.jobs) : undefined;
   const request = {
@@ -105,6 +114,7 @@ export async function runOne(
     ...(store && { store }),
     ...(shard && { shard }),
     ...(torch && { torch }),
+    ...(options.stopFile && { stopFile: options.stopFile }),
   };
   const { end, crash } = await runner
     .run(request, { signal: interrupt, onRecord, onUnderway })

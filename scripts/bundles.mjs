@@ -50,6 +50,7 @@ const processes = {
   'plugin-process': 'runtime/host/plugins/plugin-process.ts',
   server: 'server/main.ts',
   'debug-adapter': 'driver/debug/main.ts',
+  'detached-run': 'driver/runs/main.ts',
   debuggee: 'runtime/host/debuggee.ts',
 };
 const engineSource = () =>
@@ -235,6 +236,16 @@ ${compiled(LIBRARY, 'process.argv[2]', "'extend'")}.commandLine(__dirname);`),
     entryPoints: [
       { in: 'client/webview/main.ts', out: 'webview' },
       { in: 'client/webview/panel.css', out: 'webview' },
+    ],
+    outdir: 'dist',
+  },
+  'runs-table': {
+    ...common,
+    platform: 'browser',
+    format: 'iife',
+    entryPoints: [
+      { in: 'client/webview/runs-table/main.ts', out: 'runs-table' },
+      { in: 'client/webview/runs-table/table.css', out: 'runs-table' },
     ],
     outdir: 'dist',
   },

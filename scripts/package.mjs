@@ -23,7 +23,9 @@ rmSync(folder, { recursive: true, force: true });
 
 for (const wanted of ['dist', folder]) mkdirSync(wanted, { recursive: true });
 // These experiments download their data into a clone.
-const filter = (file) => !['examples/papers', 'examples/full-size'].map(path.normalize).includes(path.normalize(file));
+const omitted = ['examples/papers', 'examples/full-size'].map(path.normalize);
+// `npm run editor` records its runs among the examples.
+const filter = (file) => !omitted.includes(path.normalize(file)) && path.basename(file) !== '.syncline-runs';
 for (const file of allowedFiles('.vscodeignore'))
   cpSync(file.replace(/^dist\b/, BUILT), path.join(folder, file), { recursive: true, filter });
 

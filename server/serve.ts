@@ -13,10 +13,13 @@ import { PLAN_CHOICES_REQUEST, planChoices } from '../language/editor/plan-choic
 import { answerRequests } from '../language/editor/requests.ts';
 import { createSynclineServices, type SynclineServices } from '../language/module.ts';
 import { PLAN_REQUEST, planDocument } from '../language/plan-request.ts';
+import { estimateSeconds } from '../language/semantics/estimates/estimate-time.ts';
 import { ALGORITHM_BOX_REQUEST, type AlgorithmBoxQuestion } from '../runtime/api/algorithm-box-request.ts';
 import { EXPORT_REQUEST, type ExportAnswer, type ExportQuestion } from '../runtime/api/export-request.ts';
+import { type Experiment, PLAN_VERSION } from '../runtime/api/plan.ts';
 import type { PluginRef } from '../runtime/api/plugin.ts';
 import type { RunInput } from '../runtime/api/run-input.ts';
+import { usesTorch } from '../runtime/api/torch.ts';
 import { usesPlugins } from '../runtime/host/plugins/uses-plugins.ts';
 import { answerAlgorithmBoxes } from './answer-algorithm-boxes.ts';
 import { answerExport } from './answer-export.ts';
@@ -95,6 +98,12 @@ export function prepareServer(host: ServerHost): { readonly services: SynclineSe
       ...(usingPlugins.length > 0 && { usingPlugins: usingPlugins.map(({ name }) => name) }),
       ...(inputs.length > 0 && { inputs }),
     };
+  });
+  // In s; `null` if it is unknown, as for the user's own code.
+  connection.onRequest('syncline/estimate', ({ uri, experiment }: { uri: string; experiment: Experiment }) => {
+    const catalog = catalogs({ uri: URI.parse(uri) });
+    const hasCode = usesTorch(experiment) || usesPlugins({ version: PLAN_VERSION, experiments: [experiment] }, catalog);
+    return hasCode ? null : (estimateSeconds(experiment, catalog) ?? null);
   });
   connection.onRequest(DIAGNOSE_REQUEST, (question: LogQuestion) =>
     answerLog(

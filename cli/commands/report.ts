@@ -1,4 +1,5 @@
 /** `syncline report`: prints stored results in any format without running anything. */
+
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { type Environment, type ExitCode, UsageError } from '../../driver/environment.ts';
@@ -9,7 +10,9 @@ import { loadFile, textOf } from '../../driver/load-file.ts';
 import { nearest } from '../../language/semantics/names/nearest.ts';
 import { readText } from '../../runtime/host/read-text.ts';
 import { formatCharts, formatReport } from '../print/format-report.ts';
-import { readResults } from '../results/read-results.ts';
+import { applyFile } from '../results/apply-file.ts';
+import { withLiveCurves } from '../results/live-curves.ts';
+import { readRecords, readResults } from '../results/read-results.ts';
 import { resultFilesAt } from '../results/record-files.ts';
 
 export interface ReportOptions {
@@ -21,25 +24,47 @@ export interface ReportOptions {
   readonly from?: string;
   /** Records of the simulation, if the results are those of an exported `train.py`. */
   readonly simulated?: string;
+  /** A `.syncline` file whose charts, columns and claims replace the stored ones. */
+  readonly apply?: string;
 }
 
 /** `place`: a file with results, or a folder that `--out` has written. */
 export async function report(
   place: string,
   name: string | undefined,
-  { format, from, simulated, all: hasAll }: ReportOptions,
+  options: ReportOptions,
+  environment: Environment,
+): Promise<ExitCode> {
+  if (options.format === 'jsonl') throw new UsageError('the results are already stored as jsonl: use the file itself');
+  const files = resultFilesAt(place, environment.cwd).map(async (file) => {
+    const absolute = path.resolve(environment.cwd, file);
+    return { file, text: withLiveCurves(absolute, await textOf(file, readText(absolute))) };
+  });
+  return printResults(place, await Promise.all(files), name, options, environment);
+}
+
+interface ResultsFile {
+  readonly file: string;
+  readonly text: string;
+}
+
+/** `place` names the results in messages. */
+export async function printResults(
+  place: string,
+  files: readonly ResultsFile[],
+  name: string | undefined,
+  { format, from, simulated, apply, all: hasAll }: ReportOptions,
   environment: Environment,
 ): Promise<ExitCode> {
   const { stdout, stderr, cwd } = environment;
-  if (format === 'jsonl') throw new UsageError('the results are already stored as jsonl: use the file itself');
   const source = from === undefined ? undefined : await loadFile(from, environment);
   if (source && !source.planned) {
     stderr.write(formatIssues(source, false));
     return 1;
   }
   const textAt = (file: string) => textOf(file, readText(path.resolve(cwd, file)));
-  async function read(file: string) {
-    const text = await textAt(file);
+  async function read({ file, text }: ResultsFile) {
+    if (apply !== undefined) return applyFile(apply, readRecords(text, file), name, environment);
     const unfinished = file.replace(/\.jsonl$/, '.unfinished');
     if (unfinished !== file && existsSync(path.resolve(cwd, unfinished)))
       stderr.write(`${unfinished} has an incomplete run, which is not shown; name that file to see it\n`);
@@ -50,7 +75,7 @@ export async function report(
     const others = await Promise.all(resultFilesAt(simulated, cwd).map(textAt));
     return readResults([...others, text].join('\n'), simulated);
   }
-  const all = (await Promise.all(resultFilesAt(place, cwd).map(read))).flat();
+  const all = (await Promise.all(files.map(read))).flat();
   const chosen = name === undefined ? all : all.filter((result) => result.report.experiment === name);
   const names = all.map((result) => result.report.experiment);
   const listed = (some: readonly string[]): string => some.map((one) => `\`${one}\``).join(', ');

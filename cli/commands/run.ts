@@ -1,4 +1,5 @@
 /** `syncline run`: runs the experiments of a file and prints their results. */
+
 import path from 'node:path';
 import { chooseExperiments, listExperiments } from '../../driver/choose-experiments.ts';
 import { type Environment, type ExitCode, UsageError } from '../../driver/environment.ts';
@@ -9,6 +10,7 @@ import { loadFile } from '../../driver/load-file.ts';
 import { originOf } from '../../driver/origin-of.ts';
 import { prepareRuns } from '../../driver/prepare-runs.ts';
 import { type RunOutcome, runOne } from '../../driver/run-one.ts';
+import { runRecorded } from '../../driver/runs/run-recorded.ts';
 import type { SweepOptions } from '../../driver/sweep-options.ts';
 import { withoutUnusableModels } from '../../driver/with-torch.ts';
 import type { RunRecord } from '../../runtime/api/run.ts';
@@ -18,10 +20,12 @@ import { exitCodeOf, worse } from '../exit-code-of.ts';
 import { formatCharts, formatReport } from '../print/format-report.ts';
 import { importEarlier, readEarlier } from '../results/import-earlier.ts';
 import { openJournal } from '../results/journal.ts';
+import { createLiveCurves } from '../results/live-curves.ts';
 import { refuseOtherResults } from '../results/own-results.ts';
+import { describeRuns, sourcesText, storeAbove } from '../results/recorded-run.ts';
 import { noteSource } from '../results/source-of-results.ts';
 import { withResume } from '../results/with-resume.ts';
-import { refuseUnwritable } from '../results/write-atomically.ts';
+import { refuseUnwritable, writeAtomically } from '../results/write-atomically.ts';
 import { nameEarlierExports, writeExported, writeResults } from '../results/write-results.ts';
 import { withRunner } from '../with-runner.ts';
 
@@ -101,6 +105,8 @@ export async function run(
     const print = (outcomes: readonly RunOutcome[]): void => {
       if (exporter && isPrinted && outcomes.length > 0) stdout.write(exportText(exporter, outcomes, context));
     };
+    const store = file === '-' ? undefined : storeAbove(path.dirname(path.resolve(environment.cwd, file)));
+    const describe = store || out !== undefined ? describeRuns(loaded, options, resuming) : undefined;
     for (const each of prepared) {
       await importEarlier(
         { ...planned.plan, experiments: [each.experiment] },
@@ -109,14 +115,19 @@ export async function run(
         runner,
         environment,
       );
-      const unfinished = `${each.experiment.name}.unfinished`;
-      const journal = out === undefined ? undefined : await openJournal(path.resolve(environment.cwd, out, unfinished));
+      const place = out === undefined ? undefined : path.resolve(environment.cwd, out, each.experiment.name);
+      const journal = place === undefined ? undefined : await openJournal(`${place}.unfinished`);
+      const curves = place === undefined ? undefined : createLiveCurves(`${place}.curves`);
+      const described = describe?.(each.experiment);
       const inOrder = format === 'jsonl';
       const onRecord = (record: RunRecord): void => {
         journal?.add(record);
+        curves?.add(record);
         if (inOrder) stdout.write(encodeRecord(record));
       };
-      const outcome = await runOne(planned, each, { ...sweep, origin, onRecord, inOrder }, runner, resuming);
+      const runWith = (execute: typeof runOne) =>
+        execute(planned, each, { ...sweep, origin, onRecord, onUnderway: curves?.update, inOrder }, runner, resuming);
+      const outcome = await (store && described ? runRecorded(store, described, resuming, runWith) : runWith(runOne));
       journal?.close();
       if (exporter?.writeAll) waiting.push(outcome);
       else if (exporter) print([outcome]);
@@ -127,6 +138,8 @@ export async function run(
       }
       if (out !== undefined) {
         const isStored = await writeResults(out, outcome, environment, { experiments: [each.experiment], ...own });
+        curves?.remove();
+        if (described && isStored) await writeAtomically(`${place}.sources`, sourcesText(described));
         if (exporter && isStored) await writeExported(out, outcome, exporter, context, environment);
         if (isStored) nameEarlierExports(out, each.experiment.name, environment);
       }

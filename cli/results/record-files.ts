@@ -24,11 +24,16 @@ export function resultFilesAt(place: string, cwd: string): string[] {
   if (!statSync(path.resolve(cwd, place), { throwIfNoEntry: false })?.isDirectory()) return [place];
   const files = recordFilesAt(place, cwd);
   const whole = files.filter((name) => !/\.\d+-of-\d+\.jsonl$/.test(name));
-  // A killed command has left only the points that it had finished.
-  const killed = readdirSync(path.resolve(cwd, place))
-    .filter((name) => name.endsWith('.unfinished'))
+  // A running or killed command has only the points that it has finished, or before the first one, only curves.
+  const names = readdirSync(path.resolve(cwd, place));
+  const killed = names
+    .filter(
+      (name) =>
+        name.endsWith('.unfinished') ||
+        (name.endsWith('.curves') && !names.includes(name.replace(/curves$/, 'unfinished'))),
+    )
     .map((name) => path.join(place, name))
-    .filter((name) => !whole.includes(name.replace(/unfinished$/, 'jsonl')));
+    .filter((name) => !whole.includes(name.replace(/\w+$/, 'jsonl')));
   if (whole.length + killed.length > 0) return [...whole, ...killed.sort()];
   if (files.length === 0) throw new UsageError(`there are no results in \`${place}\`: expected .jsonl files`);
   throw new UsageError(`\`${place}\` has only shards; merge them with \`syncline merge ${place}\``);

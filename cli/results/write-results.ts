@@ -40,6 +40,8 @@ export async function writeResults(
     }
     isWritten = await writeAtomically(`${place}.jsonl`, textOf(records), { isNew: stored === undefined });
   }
+  // The texts of the replaced results.
+  await rm(`${place}.sources`, { force: true });
   await writeAtomically(`${place}.json`, `${JSON.stringify(exportedReport(outcome), null, 2)}\n`);
   if ((own?.force && end === 'finished') || mayReplace(outcome, await storedRunsOf(`${place}.unfinished`)))
     await rm(`${place}.unfinished`, { force: true });

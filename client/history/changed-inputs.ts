@@ -1,8 +1,8 @@
 /** Compares the imports, data files and plugins of a run with later ones. A file that was only moved has not changed. */
 import type { RunInput } from '../../runtime/api/run-input.ts';
+import { changedLines } from '../../runtime/host/runs/changed-lines.ts';
+import type { PastRun } from '../../runtime/host/runs/past-run.ts';
 import type { ResultsView } from '../messages.ts';
-import { changedLines } from './changed-lines.ts';
-import type { PastRun } from './past-run.ts';
 
 type Edits = NonNullable<ResultsView['edits']>;
 

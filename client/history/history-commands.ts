@@ -1,15 +1,20 @@
-/** Commands for past runs and stored results: open, compare, pin, delete. */
+/** Commands for past runs and stored results: open and compare. */
+
 import * as vscode from 'vscode';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
+import { newRun, type PastRun, summaryOf } from '../../runtime/host/runs/past-run.ts';
+import { runRows } from '../../runtime/host/runs/run-rows.ts';
 import { baseName } from '../base-name.ts';
 import type { ResultsView } from '../messages.ts';
 import type { Platform } from '../platform.ts';
+import { endOf } from '../runs/results.ts';
 import type { RunController } from '../runs/run-controller.ts';
-import { RUN_SCHEME } from '../runs/run-texts.ts';
+import { runTextUri } from '../runs/run-texts.ts';
 import { editsBetween, ownLines } from './changed-inputs.ts';
-import { type PastRun, pastRun } from './past-run.ts';
+import { type ComparedRun, joinReports } from './join-reports.ts';
+import { pastIn, pickRun, selectedIn } from './pick-run.ts';
 import { findSimulation } from './real-runs.ts';
-import { comparisonLabel, momentOf, runDescription } from './run-label.ts';
+import { comparisonLabel, momentOf, startOf } from './run-label.ts';
 
 export function registerHistoryCommands(
   runs: RunController,
@@ -19,20 +24,19 @@ export function registerHistoryCommands(
   const { history } = runs;
 
   /** The report, computed from the stored records. */
-  async function reportOf(run: PastRun): Promise<ExperimentReport | null> {
+  async function reportOf(run: Pick<PastRun, 'id' | 'file'>): Promise<ExperimentReport | null> {
     const text = await history.readRecords(run.id);
     return text ? ((await readStored(text, run.file))[0]?.report ?? null) : null;
   }
 
   async function viewOf(run: PastRun): Promise<ResultsView> {
-    const { id, experiment, file, state, problem, note, isQuick, started } = run;
-    const from = `run ${momentOf(new Date(started), new Date())}`;
+    const { id, experiment, file, note, isQuick, started } = run;
+    const from = run.name || `run ${momentOf(new Date(started), new Date())}`;
     const report = await reportOf(run);
     return {
       experiment,
       file,
-      state,
-      problem,
+      ...endOf(run),
       report,
       earlier: true,
       run: id,
@@ -42,12 +46,16 @@ export function registerHistoryCommands(
     };
   }
 
-  const uriOf = ({ id, file }: PastRun, beside = '') =>
-    vscode.Uri.from({ scheme: RUN_SCHEME, path: `/${file}`, query: id, fragment: beside });
+  const uriOf = ({ id, file }: PastRun, beside = '') => runTextUri(id, file).with({ fragment: beside });
 
   async function open(item: unknown): Promise<void> {
     const run = await pastOf(item, 'Which run do you want to open?');
-    if (run?.isReal) await openReal(run);
+    const live =
+      run?.state === 'running' &&
+      runs.results().find(({ view }) => view().run === run.id && view().state === 'running');
+    if (live) runs.show(live);
+    else if (run?.state === 'running') runs.showWhenStarted(run.id);
+    else if (run?.isReal) await openReal(run);
     else if (run) runs.open({ uri: uriOf(run), view: await viewOf(run), source: vscode.Uri.parse(run.source) });
   }
 
@@ -59,8 +67,8 @@ export function registerHistoryCommands(
       ? { run: chosen, records: await history.readRecords(chosen.id) }
       : real && (await findSimulation(history, run.experiment, real));
     const [{ report }] = await readStored(`${text}\n${simulation?.records ?? ''}`, run.file);
-    const { experiment, file, state } = run;
-    const view = { experiment, file, state, problem: null, report, earlier: true, from: 'real run' };
+    const { experiment, file } = run;
+    const view = { experiment, file, ...endOf(run), report, earlier: true, from: 'real run' };
     runs.open({
       uri: uriOf(run, simulation?.run.id),
       view: simulation ? view : { ...view, note: `run ${experiment}, and then choose Compare Runs` },
@@ -73,24 +81,66 @@ export function registerHistoryCommands(
     const { mtime, size } = await vscode.workspace.fs.stat(file);
     const id = `real-${Math.round(mtime)}-${size}`;
     const seconds = Number(report.rows.at(-1)?.wallClock ?? 0);
-    const facts = { id, source: String(file), started: new Date(), seconds, text: '' };
-    const view: ResultsView = {
-      experiment: report.experiment,
+    const known = await history.find(id);
+    if (known) await history.label(id, { deletedAt: undefined });
+    const facts = {
+      source: String(file),
       file: baseName(file.path),
-      state: 'done',
-      problem: null,
-      report,
-      earlier: true,
+      experiment: report.experiment,
+      text: '',
+      isReal: true,
     };
-    const run = (await history.find(id)) ?? { ...pastRun(facts, view), isReal: true };
-    await vscode.workspace.fs.writeFile(vscode.Uri.parse(history.recordsOf(id)), new TextEncoder().encode(text));
-    await change(() => history.put(run));
+    const run: PastRun = known ?? { ...newRun(facts, new Date()), id, seconds, state: 'done', ...summaryOf(report) };
+    if (!known) {
+      const records = vscode.Uri.parse(history.recordsOf(id, run.source));
+      await vscode.workspace.fs.writeFile(records, new TextEncoder().encode(text));
+      await history.put(run);
+    }
+    runs.historyChanged();
     return run;
   }
 
-  /** Opens the later of two runs, with the series of the earlier one in pale colours. */
+  /** Opens one table and common charts, in which each run has its name, or else its changes. */
+  async function compareAll(chosen: readonly PastRun[]): Promise<void> {
+    const rows = runRows(await history.list())
+      .filter((row) => chosen.some(({ id }) => id === row.id))
+      .reverse();
+    const names = rows.map(
+      (row) => row.name || (/^[^,]*→[^,]*$/.test(row.changes) ? row.changes : startOf(row, new Date())),
+    );
+    const compared: ComparedRun[] = [];
+    const empty: string[] = [];
+    for (const [i, row] of rows.entries()) {
+      const name = names.indexOf(names[i]) === names.lastIndexOf(names[i]) ? names[i] : `${names[i]} (${row.id})`;
+      const report = await reportOf(row);
+      if (report) compared.push({ id: row.id, name, report });
+      else empty.push(name);
+    }
+    if (compared.length === 0) return void vscode.window.showInformationMessage('These runs have no results.');
+    const report = joinReports(compared);
+    const note = empty.length > 0 ? `without results: ${empty.join(', ')}` : undefined;
+    const [{ file, source }] = chosen;
+    runs.open({
+      uri: uriOf(chosen[0], compared.map(({ id }) => id).join()),
+      source: vscode.Uri.parse(source),
+      compared,
+      view: {
+        experiment: report.experiment,
+        file,
+        state: 'done',
+        problem: null,
+        report,
+        earlier: true,
+        from: 'compared',
+        note,
+      },
+    });
+  }
+
+  /** Of two runs without names, opens the later one, with the series of the earlier one in pale colours. */
   async function compare(item: unknown, selected: unknown): Promise<void> {
-    const chosen = Array.isArray(selected) ? selected.flatMap((one) => pastIn(one) ?? []) : [];
+    const chosen = selectedIn(selected);
+    if (chosen.length > 2) return compareAll(chosen);
     const one = chosen[0] ?? (await pastOf(item, 'Which run do you want to compare?'));
     if (!one) return;
     const others = (await history.list()).filter(
@@ -98,7 +148,7 @@ export function registerHistoryCommands(
     );
     const other =
       chosen[1] ??
-      (await pick(
+      (await pickRun(
         others,
         `With which other run of ${one.experiment} do you want to compare it?`,
         `${one.experiment} has run once: run it again to compare.`,
@@ -106,6 +156,7 @@ export function registerHistoryCommands(
       ));
     if (!other) return;
     if (one.isReal !== other.isReal) return one.isReal ? openReal(one, other) : openReal(other, one);
+    if (one.name || other.name) return compareAll([one, other]);
     const [then, now] = one.started < other.started ? [one, other] : [other, one];
     const [view, before] = await Promise.all([viewOf(now), viewOf(then)]);
     const label = comparisonLabel(new Date(now.started), new Date(then.started), new Date());
@@ -120,31 +171,13 @@ export function registerHistoryCommands(
     });
   }
 
-  async function pin(item: unknown, pinned: boolean): Promise<void> {
-    const run = await pastOf(item, pinned ? 'Which run do you want to pin?' : 'Which run do you want to unpin?');
-    if (run) await change(() => history.put({ ...run, pinned }));
-  }
-
-  async function remove(item: unknown, selected: unknown): Promise<void> {
-    const chosen = Array.isArray(selected) ? selected.flatMap((one) => pastIn(one) ?? []) : [];
-    const one = chosen.length > 0 ? undefined : await pastOf(item, 'Which run do you want to delete?');
-    await change(async () => {
-      for (const run of one ? [one] : chosen) await history.remove(run.id);
-    });
-  }
-
-  async function change(work: () => Promise<void>): Promise<void> {
-    await work();
-    runs.historyChanged();
-  }
-
   async function pastOf(item: unknown, question: string): Promise<PastRun | undefined> {
-    return pastIn(item) ?? pick(await history.list(), question);
+    return pastIn(item) ?? pickRun(await history.list(), question);
   }
 
   /** Opens results that were computed by the command line or on another machine. */
   async function openResults(given: unknown): Promise<void> {
-    const filters = { Results: ['jsonl', 'json', 'unfinished'] };
+    const filters = { Results: ['jsonl', 'json', 'unfinished', 'curves'] };
     const file =
       given instanceof vscode.Uri
         ? given
@@ -170,35 +203,8 @@ export function registerHistoryCommands(
   return vscode.Disposable.from(
     register('syncline.openRun', open),
     register('syncline.compareRuns', compare),
-    register('syncline.pinRun', (item?: unknown) => pin(item, true)),
-    register('syncline.unpinRun', (item?: unknown) => pin(item, false)),
-    register('syncline.deleteRun', remove),
     register('syncline.openResults', openResults),
   );
-}
-
-function pastIn(item: unknown): PastRun | undefined {
-  return typeof item === 'object' && item !== null && 'past' in item ? (item as { past: PastRun }).past : undefined;
-}
-
-async function pick(
-  candidates: readonly PastRun[],
-  placeHolder: string,
-  ifNone = 'There are no past runs yet.',
-  detailOf?: (run: PastRun) => string,
-): Promise<PastRun | undefined> {
-  if (candidates.length === 0) {
-    void vscode.window.showInformationMessage(ifNone);
-    return undefined;
-  }
-  const items = candidates.map((run) => ({
-    label: run.experiment,
-    description: runDescription(run, new Date()),
-    detail: detailOf?.(run),
-    run,
-  }));
-  return (await vscode.window.showQuickPick(items, { placeHolder, matchOnDescription: true, matchOnDetail: true }))
-    ?.run;
 }
 
 /** The file of that name in the workspace, if it is unique. */

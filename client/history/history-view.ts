@@ -2,12 +2,14 @@
  * The view of runs: current ones with their progress, then pinned ones, then the others. Selecting one opens its
  * results.
  */
+
 import * as vscode from 'vscode';
+import type { PastRun } from '../../runtime/host/runs/past-run.ts';
+import { type RunRow, runRows } from '../../runtime/host/runs/run-rows.ts';
 import type { Results } from '../runs/results.ts';
 import type { RunController } from '../runs/run-controller.ts';
 import { outcomeOf as outcomeOfView } from '../runs/status-text.ts';
 import { throttle } from '../throttle.ts';
-import type { PastRun } from './past-run.ts';
 import { isSound, runDescription } from './run-label.ts';
 
 export type HistoryItem = { readonly running: Results } | { readonly past: PastRun };
@@ -25,9 +27,12 @@ const REFRESH_INTERVAL = 500;
 export function createHistoryView(runs: RunController): HistoryView {
   const changed = new vscode.EventEmitter<void>();
   const refresh = throttle(() => changed.fire(), REFRESH_INTERVAL);
+  let rows = new Map<string, RunRow>();
   const items = async (): Promise<readonly HistoryItem[]> => {
     const running = runs.results().filter((results) => results.view().state === 'running');
-    const past = await runs.history.list();
+    const all = await runs.history.list();
+    rows = new Map(runRows(all).map((row) => [row.id, row]));
+    const past = all.filter(({ state }) => state !== 'running');
     return [
       ...running.map((results) => ({ running: results })),
       ...[true, false].flatMap((pinned) => past.filter((run) => run.pinned === pinned).map((run) => ({ past: run }))),
@@ -38,7 +43,8 @@ export function createHistoryView(runs: RunController): HistoryView {
     treeDataProvider: {
       onDidChangeTreeData: changed.event,
       getChildren: (item) => (item ? [] : items()) as vscode.ProviderResult<HistoryItem[]>,
-      getTreeItem: (item) => ('running' in item ? runningItem(item.running) : pastItem(item.past)),
+      getTreeItem: (item) =>
+        'running' in item ? runningItem(item.running) : pastItem(item.past, rows.get(item.past.id)),
     },
   });
   const listeners = vscode.Disposable.from(changed, view, runs.onDidChange(refresh));
@@ -62,16 +68,17 @@ function runningItem({ uri, experiment, view }: Results): vscode.TreeItem {
   return item;
 }
 
-function pastItem(run: PastRun): vscode.TreeItem {
-  const item = new vscode.TreeItem(run.experiment);
+function pastItem(run: PastRun, row = runRows([run])[0]): vscode.TreeItem {
+  const item = new vscode.TreeItem(run.name || [run.experiment, row.changes].filter(Boolean).join(': '));
   item.id = run.id;
-  item.description = runDescription(run, new Date());
+  item.description = runDescription(row, new Date());
   const colour = (name: string) => new vscode.ThemeColor(name);
   if (run.state === 'cancelled') item.iconPath = new vscode.ThemeIcon('circle-slash');
+  else if (run.state === 'interrupted') item.iconPath = new vscode.ThemeIcon('debug-disconnect');
   else if (isSound(run)) item.iconPath = new vscode.ThemeIcon('pass', colour('testing.iconPassed'));
   else item.iconPath = new vscode.ThemeIcon('error', colour('testing.iconFailed'));
   item.contextValue = run.pinned ? 'pinned' : 'past';
-  item.tooltip = [run.experiment, item.description, ...(run.problem ? [run.problem] : [])].join('\n');
+  item.tooltip = [run.experiment, row.changes, item.description, run.problem, run.comment].filter(Boolean).join('\n');
   item.command = { command: 'syncline.openRun', title: 'Open', arguments: [{ past: run }] };
   return item;
 }

@@ -1,6 +1,6 @@
 /** Runs of an exported `train.py` in the history, and the simulations that they are compared with. */
 import type { RealRun } from '../../runtime/api/run.ts';
-import type { PastRun } from './past-run.ts';
+import type { PastRun } from '../../runtime/host/runs/past-run.ts';
 import type { RunStore } from './run-store.ts';
 
 export interface Simulation {

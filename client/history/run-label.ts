@@ -1,27 +1,19 @@
-/** Describes a run in the history: `14:05:40, 5/5 claims hold, 12 s, multitree.syncline`. */
+/** Describes a run in lists: `loss 0.2, 5/5 claims hold, 14:05:40, 12 s, study.syncline`. */
 import { formatDuration } from '../../runtime/base/units/time-left.ts';
-import { isQuickRun, type PastRun } from './past-run.ts';
+import type { PastRun } from '../../runtime/host/runs/past-run.ts';
+import { metricText, type RunRow } from '../../runtime/host/runs/run-rows.ts';
 
-/**
- * The text after the name of the experiment. Begins with what tells its runs apart, because a narrow view cuts the end:
- * with seconds for those of today, because several runs in a minute are common.
- */
-export function runDescription(run: PastRun, now: Date): string {
-  const { file, seconds } = run;
-  const started = new Date(run.started);
-  const moment =
-    started.toDateString() === now.toDateString() ? started.toLocaleTimeString('en-GB') : momentOf(started, now);
-  const outcome = [run.isReal ? 'real run' : outcomeOf(run), ...(isQuickRun(run) ? ['quick run'] : [])];
-  return [moment, ...outcome, formatDuration(seconds * 1000), file].join(', ');
+/** The text after the name of the run. Begins with its results, because a narrow view cuts the end. */
+export function runDescription(row: RunRow, now: Date): string {
+  return [metricText(row), row.outcome, startOf(row, now), formatDuration(row.seconds * 1000), row.file]
+    .filter(Boolean)
+    .join(', ');
 }
 
-export function outcomeOf({ state, claims, runs, nFailures }: PastRun): string {
-  if (state !== 'done') return `${state} after ${runs.done} of ${runs.total} points`;
-  const held =
-    claims.total > 0
-      ? `${claims.hold}/${claims.total} claims hold`
-      : `${runs.total} ${runs.total === 1 ? 'point' : 'points'}`;
-  return nFailures > 0 ? `${held}, ${nFailures} failed` : held;
+/** With seconds for the runs of today, because several runs in a minute are common. */
+export function startOf(run: Pick<PastRun, 'started'>, now: Date): string {
+  const started = new Date(run.started);
+  return started.toDateString() === now.toDateString() ? started.toLocaleTimeString('en-GB') : momentOf(started, now);
 }
 
 /** Whether the run finished without failed points or claims. */
@@ -42,7 +34,7 @@ export function comparisonLabel(later: Date, earlier: Date, now: Date): string {
 
 /** `14:05`, `21 Dec 14:05`, `21 Dec 2025` */
 export function momentOf(moment: Date, now: Date): string {
-  const time = moment.toLocaleTimeString('en-GB', { hour: '2-digit', minute: '2-digit' });
+  const time = moment.toTimeString().slice(0, 5);
   if (moment.toDateString() === now.toDateString()) return time;
   const day = moment.toLocaleDateString('en-GB', { day: 'numeric', month: 'short' });
   return moment.getFullYear() === now.getFullYear() ? `${day} ${time}` : `${day} ${moment.getFullYear()}`;

@@ -1,20 +1,23 @@
 /**
- * Stores past runs in the workspace storage of the extension: facts in `ID.json`, records in `ID.jsonl`, the format of
- * `syncline run --format jsonl`. The oldest runs are deleted when a limit is reached, except pinned ones. `ID.running`
- * has the request of a run until its end.
+ * The runs of a window. This implementation is for files without a writable project, and for browsers. It uses the
+ * storage of the extension: metadata in `ID.json`, records in `ID.jsonl`, and in `ID.running` the request of a run that
+ * ends with its window. `project-runs.ts` adds the stores of projects.
  */
-import { type PastRun, readPastRun } from './past-run.ts';
+import { latestFirst, type PastRun, type RunLabels, readPastRun } from '../../runtime/host/runs/past-run.ts';
+import { expiredRuns, LIMITS } from '../../runtime/host/runs/retention.ts';
 import type { RunFolder } from './run-folder.ts';
 
 export interface RunStore {
-  /** URI of the records file of a run. */
-  recordsOf(id: string): string;
+  /** URI of the records file of a run. For a new run, its `source` decides the store. */
+  recordsOf(id: string, source?: string): string;
   readRecords(id: string): Promise<string | undefined>;
-  /** Latest first. */
+  /** Latest first, without deleted runs. */
   list(): Promise<readonly PastRun[]>;
   find(id: string): Promise<PastRun | undefined>;
-  /** Adds or replaces the facts of a run. */
+  /** Adds or replaces the metadata of a run. */
   put(run: PastRun): Promise<void>;
+  label(id: string, labels: RunLabels): Promise<void>;
+  /** Cannot be undone, unlike the label `deletedAt`. */
   remove(id: string): Promise<void>;
   /** Stores the request of a run until `end`. */
   begin(id: string, request: string): Promise<void>;
@@ -23,16 +26,8 @@ export interface RunStore {
   interrupted(): Promise<readonly { readonly id: string; readonly request: string }[]>;
 }
 
-export interface StoreLimits {
-  readonly nRuns: number;
-  /** Bytes of all records. */
-  readonly bytes: number;
-}
-
 /** Ending of the request of a current run. */
 const RUNNING = 'running';
-
-const LIMITS: StoreLimits = { nRuns: 200, bytes: 500e6 };
 
 export function createRunStore(folder: RunFolder, limits = LIMITS): RunStore {
   let runs: Promise<Map<string, PastRun>> | undefined;
@@ -46,26 +41,26 @@ export function createRunStore(folder: RunFolder, limits = LIMITS): RunStore {
     (await known()).delete(id);
     await Promise.all(['json', 'jsonl', RUNNING].map((ending) => folder.remove(fileOf(id, ending))));
   };
-  const makeRoom = async () => {
-    let nRuns = 0;
-    let bytes = 0;
-    for (const { id, pinned } of latestFirst(await known())) {
-      nRuns++;
-      bytes += await folder.size(fileOf(id, 'jsonl'));
-      if (!pinned && nRuns > 1 && (nRuns > limits.nRuns || bytes > limits.bytes)) await remove(id);
-    }
+  const put = async (run: PastRun) => {
+    const all = await known();
+    await folder.write(fileOf(run.id, 'json'), `${JSON.stringify(run)}\n`);
+    all.set(run.id, run);
+    const sized = [...all.values()].map(async (one) => ({
+      run: one,
+      bytes: await folder.size(fileOf(one.id, 'jsonl')),
+    }));
+    for (const { id } of expiredRuns(await Promise.all(sized), limits, Date.now())) await remove(id);
   };
 
   return {
     recordsOf: (id) => folder.addressOf(fileOf(id, 'jsonl')),
     readRecords: (id) => folder.read(fileOf(id, 'jsonl')),
-    list: async () => latestFirst(await known()),
+    list: async () => latestFirst((await known()).values()).filter(({ deletedAt }) => deletedAt === undefined),
     find: async (id) => (await known()).get(id),
-    async put(run) {
-      const all = await known();
-      await folder.write(fileOf(run.id, 'json'), `${JSON.stringify(run)}\n`);
-      all.set(run.id, run);
-      await makeRoom();
+    put,
+    async label(id, labels) {
+      const run = (await known()).get(id);
+      if (run) await put({ ...run, ...labels });
     },
     remove,
     begin: (id, request) => folder.write(fileOf(id, RUNNING), request),
@@ -77,9 +72,6 @@ export function createRunStore(folder: RunFolder, limits = LIMITS): RunStore {
     },
   };
 }
-
-const latestFirst = (runs: ReadonlyMap<string, PastRun>): PastRun[] =>
-  [...runs.values()].sort((a, b) => (a.started < b.started ? 1 : -1));
 
 async function readAll(folder: RunFolder): Promise<Map<string, PastRun>> {
   const names = (await folder.list()).filter((name) => name.endsWith('.json'));

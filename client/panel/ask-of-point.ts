@@ -53,6 +53,7 @@ export function createAskOfPoint(
   return async ({ uri, experiment, ...question }, token) => {
     if (!vscode.workspace.isTrusted) return { problem: 'Points can be opened only in a trusted workspace.' };
     const results = runs.find(uri, experiment);
+    if (results?.compared) return { problem: 'Open one of the compared runs to look at its points.' };
     const ran = results && (results.planned ?? (await storedRun(results).catch(() => undefined)));
     if (!ran)
       return { problem: 'These results do not contain the experiment that was run. Run it again to open a point.' };

@@ -7,7 +7,10 @@ import * as vscode from 'vscode';
 const known = new Map<string, Promise<string>>();
 
 /** Reads a file of `dist` once per window. Without the file, the page has the style of its browser. */
-export async function panelStyle(dist: vscode.Uri, file: 'webview.css' | 'network.css'): Promise<string> {
+export async function panelStyle(
+  dist: vscode.Uri,
+  file: 'webview.css' | 'network.css' | 'runs-table.css',
+): Promise<string> {
   const style = known.get(file) ?? readText(vscode.Uri.joinPath(dist, file));
   known.set(file, style);
   try {

@@ -7,7 +7,7 @@ import type { Results } from '../runs/results.ts';
 export async function recordsOf({ uri, view }: Results, history: RunStore): Promise<string | undefined> {
   const { run } = view();
   if (run !== undefined) return history.readRecords(run);
-  if (!/\.(jsonl|unfinished)$/.test(uri.path)) return undefined;
+  if (!/\.(jsonl|unfinished|curves)$/.test(uri.path)) return undefined;
   return vscode.workspace.fs.readFile(uri).then(
     (bytes) => new TextDecoder().decode(bytes),
     () => undefined,

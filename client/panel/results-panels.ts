@@ -1,7 +1,9 @@
 /** The open panels of results. A panel outlives the runs of its experiment, and shows the latest one. */
 
 import type * as vscode from 'vscode';
+import type { ChartChoice } from '../../runtime/api/chart.ts';
 import { bodiesIn } from '../../runtime/bodies/watch/measures-in.ts';
+import { type ChartOfRun, type ComparedRun, chartGroups, joinCharts } from '../history/join-reports.ts';
 import type { RunStore } from '../history/run-store.ts';
 import type { Platform } from '../platform.ts';
 import { type Entry, keyOf, type Results } from '../runs/results.ts';
@@ -66,6 +68,7 @@ export function createResultsPanels(options: ResultsPanelsOptions): ResultsPanel
         const entry = entries.get(key());
         const { run, report, before: then } = entry?.view() ?? {};
         if (!entry || !report) return null;
+        if (entry.compared) return redrawCompared(entry.compared, chart, choice);
         if (other) {
           const records = await history.readRecords(other.run);
           return records
@@ -92,6 +95,16 @@ export function createResultsPanels(options: ResultsPanelsOptions): ResultsPanel
       },
     };
     return ofPanel;
+  }
+
+  async function redrawCompared(compared: readonly ComparedRun[], chart: number, choice: ChartChoice) {
+    const group: ChartOfRun[] = [];
+    for (const { run, place } of chartGroups(compared)[chart] ?? []) {
+      const model = await charts.draw({ ...run, records: await history.readRecords(run.id) }, place, choice);
+      if (!model) return null;
+      group.push({ run, place, model });
+    }
+    return group.length > 0 ? joinCharts(group) : null;
   }
 
   function update(entry: Entry): void {

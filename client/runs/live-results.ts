@@ -1,5 +1,5 @@
 /**
- * Draws and judges finished runs again while their file is edited: a changed `chart`, `expect` or `let` needs no run.
+ * Draws and judges running and past runs again while their file is edited: a changed `chart`, `expect` or `let` needs no run.
  * Results are out of date only if the experiment runs other points or other plugin code, wherever the change was made.
  * After a stepped number, or any edit with the switch *Live*, a quick experiment runs again instead.
  */
@@ -7,9 +7,9 @@
 import type * as vscode from 'vscode';
 import type { Experiment } from '../../runtime/api/plan.ts';
 import { withRelativeAddresses } from '../../runtime/base/files/relative-paths.ts';
+import { isQuickRun } from '../../runtime/host/runs/past-run.ts';
 import { hasSamePoints } from '../../runtime/report/same-points.ts';
 import type { NumberSteps } from '../edits/step-number.ts';
-import { isQuickRun } from '../history/past-run.ts';
 import { planIn } from '../history/plan-in-records.ts';
 import type { SynclineLanguage } from '../language-client.ts';
 import type { Platform } from '../platform.ts';
@@ -26,15 +26,19 @@ export function createLiveResults(
   steps: Pick<NumberSteps, 'isStepped'>,
 ): vscode.Disposable {
   /** What each run has drawn last, as text. */
-  const drawn = new Map<string, string>();
+  const drawn = new WeakMap<Results, string>();
   const updating = new Set<string>();
   const editedMeanwhile = new Set<string>();
 
-  const finishedOf = (uri: vscode.Uri): Results[] =>
-    runs.results().filter((results) => {
-      const { run, state } = results.view();
-      return run !== undefined && state !== 'running' && String(results.uri) === String(uri);
-    });
+  const isOf = (uri: vscode.Uri, results: Results): boolean => String(results.source ?? results.uri) === String(uri);
+
+  /** Without comparisons, whose address names the other runs. */
+  const resultsOf = (uri: vscode.Uri): Results[] =>
+    runs.results().filter((results) => results.view().run !== undefined && !results.uri.fragment && isOf(uri, results));
+
+  /** A run that has just started needs no second plan. */
+  const needsJudging = (results: Results): boolean =>
+    results.view().state !== 'running' || results.view().changed === true || drawn.has(results);
 
   async function update(uri: vscode.Uri): Promise<void> {
     const key = String(uri);
@@ -54,13 +58,13 @@ export function createLiveResults(
   }
 
   async function judgeAll(uri: vscode.Uri): Promise<void> {
-    const all = finishedOf(uri);
+    const all = resultsOf(uri).filter(needsJudging);
     for (const isQuick of [false, true]) {
       const some = all.filter((results) => isQuickRun(results.view()) === isQuick);
       if (some.length === 0) continue;
       const file = (await currentText(uri)) === undefined ? undefined : await planText(language, uri, isQuick);
       // Results that have followed a renamed file in the meantime are judged by that file.
-      for (const results of some.filter((one) => String(one.uri) === String(uri))) {
+      for (const results of some.filter((one) => isOf(uri, one))) {
         if (!file) runs.judge(results, { isOld: true });
         else if (isPlanned(file)) await judge(results, file);
         else judgeBroken(results);
@@ -75,27 +79,33 @@ export function createLiveResults(
 
   async function judge(results: Results, edited: PlannedText): Promise<void> {
     const { planned, quick, version } = edited;
-    const { run = '', file } = results.view();
+    const { run = '', file, state } = results.view();
     const index = planned.plan.experiments.findIndex(({ name }) => name === results.experiment);
     if (index < 0 && edited.nErrors > 0) return judgeBroken(results);
     // A plan has the names of kinds, but not their code.
     const hasOtherCode = runs.changedInputs(results).some(({ role }) => role === 'plugin');
     const experiment = planned.plan.experiments[index];
-    const text = experiment && (await runs.history.readRecords(run));
-    const ran = text === undefined ? undefined : planIn(text, results.experiment)?.experiments[0];
+    const isRunning = state === 'running';
+    const text = (experiment && !isRunning && (await runs.history.readRecords(run))) || '';
+    const plan = isRunning ? results.planned?.plan : planIn(text, results.experiment);
+    const ran = experiment && plan?.experiments.find(({ name }) => name === results.experiment);
     const asStored = (one: Experiment): Experiment => withRelativeAddresses(one, String(edited.uri));
-    if (!ran || !text || hasOtherCode || !hasSamePoints(asStored(ran), asStored(experiment))) {
+    if (!ran || hasOtherCode || !hasSamePoints(asStored(ran), asStored(experiment))) {
       const followsEdit = steps.isStepped(edited.uri) || runs.isLive(results);
-      const isReplaced = ran && followsEdit && (await runLive(runs, results, edited));
+      const isReplaced = ran && followsEdit && !results.source && (await runLive(runs, results, edited));
       return isReplaced ? undefined : runs.judge(results, { isOld: true });
     }
     const claimPlaces = planned.places.experiments[index].claims;
-    const now = JSON.stringify([experiment, claimPlaces]);
-    if (drawn.get(run) === now) return runs.judge(results, { isOld: false, version });
+    const now = JSON.stringify([experiment, claimPlaces, isRunning]);
+    if (drawn.get(results) === now) return runs.judge(results, { isOld: false, version });
     const allSeeds = quick?.[index]?.allSeeds;
     const judging = { experiment, claimPlaces, ...(allSeeds !== undefined && { allSeeds }) };
+    if (isRunning) {
+      drawn.set(results, now);
+      return runs.judge(results, { isOld: false, judging, experiment });
+    }
     const [found] = await readStored(text, file, judging);
-    drawn.set(run, now);
+    drawn.set(results, now);
     runs.judge(results, { isOld: false, report: found.report, experiment, version });
   }
 

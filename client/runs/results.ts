@@ -1,8 +1,13 @@
 /** The results of an experiment in the window: of its latest run, or stored ones. */
+
 import type * as vscode from 'vscode';
 import type { Experiment } from '../../runtime/api/plan.ts';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
+import { INTERRUPTED } from '../../runtime/api/unfinished.ts';
+import type { Judging } from '../../runtime/host/run-reader.ts';
+import type { PastRun } from '../../runtime/host/runs/past-run.ts';
 import { baseName } from '../base-name.ts';
+import type { ComparedRun } from '../history/join-reports.ts';
 import type { ResultsView } from '../messages.ts';
 import type { PlannedRun } from '../platform.ts';
 import type { RunProgress } from './run-progress.ts';
@@ -17,12 +22,14 @@ export interface Results {
   readonly source?: vscode.Uri;
   /** What was run; absent for results that were loaded from the history or a file. */
   readonly planned?: PlannedRun;
+  /** The runs whose reports these results join. */
+  readonly compared?: readonly ComparedRun[];
   view(): ResultsView;
   readonly running?: RunSession['running'];
 }
 
 /** Results from the history or a file; `uri` and experiment identify them. */
-export interface StoredResults {
+export interface StoredResults extends Pick<Results, 'compared'> {
   readonly uri: vscode.Uri;
   readonly view: ResultsView;
   readonly source?: vscode.Uri;
@@ -36,6 +43,8 @@ export interface Judged {
   readonly report?: ExperimentReport;
   /** The experiment of the edited text, which draws `report`. */
   readonly experiment?: Experiment;
+  /** Instead of `report`, for a run that still computes its own. */
+  readonly judging?: Judging;
   /** The version of the document that was judged. */
   readonly version?: number;
 }
@@ -54,6 +63,11 @@ export interface Entry extends Results {
   /** No effect after the end of the run. */
   cancel(): void;
   readonly stopPoint?: RunSession['stopPoint'];
+  readonly rejudge?: RunSession['rejudge'];
+  /** For a run that this window has started or follows: its start in ms since 1970. */
+  readonly startedAt?: number;
+  /** Whether its process is independent of this window. */
+  readonly isDetached?: boolean;
   /** Only runs of this session have a progress. */
   readonly progress?: RunProgress | undefined;
   /** Whether the panel is to keep the results before these. */
@@ -62,22 +76,30 @@ export interface Entry extends Results {
 
 export const keyOf = ({ uri, experiment }: Pick<Results, 'uri' | 'experiment'>): string => `${experiment} ${uri}`;
 
-export function storedEntry({ uri, view, source }: StoredResults, texts: RunTexts): Entry {
+export function storedEntry({ uri, view, source, compared }: StoredResults, texts: RunTexts): Entry {
   const { run } = view;
   const entry: Entry = {
     uri,
     experiment: view.experiment,
     ...(source && { source }),
+    compared,
     ...(run !== undefined && { run }),
     view() {
       const changes = texts.changesOf(run ?? '');
       const named = entry.uri === uri ? view : { ...view, file: baseName(entry.uri.path) };
-      // Past runs stay as they were drawn.
-      return run !== undefined && source ? withChanges(named, changes) : asJudged(named, entry.judged, changes);
+      return run !== undefined && source && !entry.judged
+        ? withChanges(named, changes)
+        : asJudged(named, entry.judged, changes);
     },
     cancel: () => {},
   };
   return entry;
+}
+
+/** How the panel shows the end of a stored run. */
+export function endOf({ state, problem }: PastRun): Pick<ResultsView, 'state' | 'problem'> {
+  if (state === 'interrupted') return { state: 'failed', problem: INTERRUPTED };
+  return { state: state === 'running' ? 'cancelled' : state, problem };
 }
 
 /** Marks the view as out of date if any file has changed. */

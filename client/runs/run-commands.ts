@@ -89,7 +89,7 @@ async function runExperiment(
   isQuick = false,
 ): Promise<ResultsView | undefined> {
   const panel = uriArgument(uriGiven) ? undefined : runs.active();
-  const file = await planFile(language, uriArgument(uriGiven) ?? panel?.uri ?? currentFile(), isQuick);
+  const file = await planFile(language, uriArgument(uriGiven) ?? panel?.source ?? panel?.uri ?? currentFile(), isQuick);
   if (!file) return undefined;
   const wanted = typeof nameGiven === 'string' ? nameGiven : panel?.experiment;
   const isThere = file.planned.plan.experiments.some(({ name }) => name === wanted);

@@ -1,5 +1,6 @@
 /**
- * Runs that a reload of the window has interrupted go on by themselves. Their plan is stored while they run, because
+ * Runs that end with their window, unlike those of `detach-run.ts`, go on by themselves after a reload.
+ * Their plan is stored while they run, because
  * the file may have changed since. Finished points come from the cache.
  */
 import * as v from 'valibot';

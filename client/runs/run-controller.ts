@@ -1,11 +1,14 @@
 /**
- * The runs of the window and their panels: one run and one panel per experiment of a file. Running an experiment again
- * replaces its previous run. Results are kept when their panel is closed.
+ * The runs of the window and their panels: one current run and one panel per experiment of a file. Other runs of the
+ * experiment have an address of their own. Results are kept when their panel is closed.
  */
 
 import * as vscode from 'vscode';
 import type { PointDetails } from '../../runtime/api/point-details.ts';
 import type { RunInput } from '../../runtime/api/run-input.ts';
+import { INTERRUPTED } from '../../runtime/api/unfinished.ts';
+import { formatDuration } from '../../runtime/base/units/time-left.ts';
+import type { PastRun } from '../../runtime/host/runs/past-run.ts';
 import { baseName } from '../base-name.ts';
 import { runFolder } from '../history/run-folder.ts';
 import { createRunStore, type RunStore } from '../history/run-store.ts';
@@ -15,12 +18,14 @@ import type { PlaceOfPoint } from '../panel/ask-of-point.ts';
 import type { ShownCharts } from '../panel/page-charts.ts';
 import type { Drawn, PanelRequest } from '../panel/results-panel.ts';
 import { createResultsPanels, type ResultsPanels } from '../panel/results-panels.ts';
-import type { Platform } from '../platform.ts';
+import type { Platform, ProjectRuns } from '../platform.ts';
 import type { ClaimDecorations } from './claim-decorations.ts';
-import { type Entry, type Judged, keyOf, type Results, type StoredResults, storedEntry } from './results.ts';
+import { detachRun } from './detach-run.ts';
+import { requestOfStored } from './other-runs.ts';
+import { type Entry, endOf, type Judged, keyOf, type Results, type StoredResults, storedEntry } from './results.ts';
 import type { RunStatusBar } from './run-status-bar.ts';
-import { createRunTexts, type RunSources, type RunTexts } from './run-texts.ts';
-import { type RunRequest, startRun } from './start-run.ts';
+import { createRunTexts, type RunSources, type RunTexts, runTextUri } from './run-texts.ts';
+import { type RunRequest, runOf, startRun } from './start-run.ts';
 
 export interface RunController extends vscode.Disposable {
   /** Resolves with the final view, also for a cancelled run. */
@@ -56,6 +61,10 @@ export interface RunController extends vscode.Disposable {
   /** Lets results, panels and the history follow renamed files; `to` returns `undefined` for a file that stays. */
   move(to: (uri: vscode.Uri) => vscode.Uri | undefined): Promise<void>;
   readonly history: RunStore;
+  /** Absent in browsers. */
+  readonly projects: ProjectRuns | undefined;
+  /** Opens the panel of a run of another process, as soon as it has a record. */
+  showWhenStarted(id: string): void;
   /** To be called after changes of the history. */
   historyChanged(): void;
   /** Fires when a run starts, progresses or ends, and when the history changes. */
@@ -84,19 +93,41 @@ interface State extends RunControllerOptions {
   readonly texts: RunTexts;
   readonly history: RunStore;
   readonly changed: vscode.EventEmitter<void>;
+  readonly projects: ProjectRuns | undefined;
+  /** Ids of the runs that this window has started or follows. */
+  readonly known: Set<string>;
+  /** See `showWhenStarted`. */
+  readonly awaited: Set<string>;
   isClosing: boolean;
 }
+
+/** ms of work that a new run does not replace without a question. */
+const WORTH_ASKING = 60_000;
 
 export function createRunController(options: RunControllerOptions): RunController {
   const { context, platform } = options;
   const entries = new Map<string, Entry>();
   const texts = createRunTexts(options.language);
-  const history = createRunStore(
+  const ownStorage = createRunStore(
     runFolder(vscode.Uri.joinPath(context.storageUri ?? context.globalStorageUri, 'runs')),
   );
+  const projects = platform.openProjects?.(ownStorage);
+  const history = projects?.history ?? ownStorage;
   const changed = new vscode.EventEmitter<void>();
   const panels = createResultsPanels({ extensionUri: context.extensionUri, platform, history, entries, onRequest });
-  const state: State = { ...options, entries, panels, texts, history, changed, isClosing: false };
+  const state: State = {
+    ...options,
+    entries,
+    panels,
+    texts,
+    history,
+    changed,
+    projects,
+    known: new Set(),
+    awaited: new Set(),
+    isClosing: false,
+  };
+  projects?.onDidChange(() => void followOthers(state).catch((error: Error) => console.error(error.message)));
   const changes = texts.onDidChange((runs) => {
     for (const entry of entries.values()) if (entry.run && runs.includes(entry.run)) panels.update(entry);
   });
@@ -127,6 +158,8 @@ export function createRunController(options: RunControllerOptions): RunControlle
     move: (to) => move(state, to),
     onDidEdit: texts.onDidEdit,
     history,
+    projects,
+    showWhenStarted: (id) => void state.awaited.add(id),
     historyChanged: () => changed.fire(),
     onDidChange: changed.event,
     show,
@@ -154,15 +187,67 @@ export function createRunController(options: RunControllerOptions): RunControlle
     },
     dispose() {
       state.isClosing = true;
-      for (const { cancel } of entries.values()) cancel();
+      for (const { cancel, isDetached } of entries.values()) if (!isDetached) cancel();
+      projects?.dispose();
       vscode.Disposable.from(panels, changes, texts, changed).dispose();
     },
   };
 }
 
-function run(state: State, request: RunRequest): Promise<ResultsView> {
+async function run(state: State, request: RunRequest): Promise<ResultsView> {
+  const before = state.entries.get(keyOf(request));
+  const age = Date.now() - (before?.startedAt ?? Date.now());
+  if (before?.view().state === 'running' && age > WORTH_ASKING) {
+    const message = `${request.experiment} has been running for ${formatDuration(age)}.`;
+    const detail = 'If you cancel it, its unfinished points start again from the beginning or from their checkpoint.';
+    const answer = await vscode.window.showWarningMessage(
+      message,
+      { modal: true, detail },
+      'Run Both',
+      'Cancel It and Run',
+    );
+    if (answer === undefined) return { ...before.view(), state: 'cancelled' };
+    if (answer === 'Run Both') {
+      state.entries.delete(keyOf(before));
+      state.entries.set(keyOf(setAside(before)), before);
+    }
+  }
+  const started = runOf(request, state.projects);
+  state.known.add(started.id);
+  const isDetached = await detachRun(request, started, state);
+  return track(state, request, started, { isDetached, isAside: false });
+}
+
+/** Gives a run its own address, so that the next run of its experiment does not replace it. */
+function setAside(entry: Entry): Entry {
+  entry.source = entry.uri;
+  entry.uri = runTextUri(entry.run ?? '', baseName(entry.uri.path));
+  return entry;
+}
+
+/** Shows the running runs of terminals, other windows and earlier ones. */
+async function followOthers(state: State): Promise<void> {
+  const { history, known, entries, awaited, changed } = state;
+  changed.fire();
+  for (const other of await history.list()) {
+    const request = other.state === 'running' && !known.has(other.id) && (await requestOfStored(other, history));
+    if (!request || known.has(other.id)) continue;
+    known.add(other.id);
+    const isAwaited = awaited.delete(other.id);
+    const current = entries.get(keyOf(request));
+    const isTaken = current?.startedAt !== undefined && current.run !== other.id;
+    const isAside = isAwaited || isTaken || other.isFromTerminal === true;
+    void track(state, { ...request, shows: isAwaited ? 'panel' : 'nothing' }, other, { isDetached: true, isAside });
+  }
+}
+
+function track(
+  state: State,
+  request: RunRequest,
+  started: PastRun,
+  { isDetached, isAside }: { readonly isDetached: boolean; readonly isAside: boolean },
+): Promise<ResultsView> {
   const { context, platform, entries, panels, texts, history, changed } = state;
-  const key = keyOf(request);
   const onChange = (entry: Entry): void => {
     if (entries.get(keyOf(entry)) !== entry) return;
     const view = entry.view();
@@ -175,11 +260,21 @@ function run(state: State, request: RunRequest): Promise<ResultsView> {
   let current: Pick<Results, 'uri' | 'experiment'> = request;
   const isPanelVisible = () => panels.of(current)?.isVisible() === true;
   const { version } = context.extension.packageJSON;
-  const { entry, ended, keep } = startRun(request, { version, platform, history, texts, isPanelVisible, onChange });
-  current = entry;
+  const followed = isDetached ? state.projects : undefined;
+  const { entry, ended, keep } = startRun(request, started, {
+    followed,
+    version,
+    platform,
+    history,
+    texts,
+    isPanelVisible,
+    onChange,
+  });
+  current = isAside ? setAside(entry) : entry;
+  const key = keyOf(entry);
   const before = entries.get(key);
   before?.cancel();
-  if (before?.run) texts.forget(before.run);
+  if (before?.run && before.run !== entry.run) texts.forget(before.run);
   entries.delete(key);
   entries.set(key, entry);
   if (request.shows === 'panel' || panels.of(entry)) panels.show(entry);
@@ -189,11 +284,13 @@ function run(state: State, request: RunRequest): Promise<ResultsView> {
   return ended.then(async (last) => {
     // The next window continues the run.
     if (state.isClosing) return last;
-    if (entries.get(keyOf(entry)) === entry) {
+    if (entries.get(keyOf(entry)) === entry && !entry.source) {
       state.claims.show(request.uri, request.version, request.experiment, last.report?.expectations ?? []);
       if (last.state === 'failed') void vscode.window.showErrorMessage(`${request.experiment}: ${last.problem}`);
     }
     await keep(last);
+    // A process on another machine may only have been silent for a while.
+    if (last.problem === INTERRUPTED) state.known.delete(started.id);
     changed.fire();
     return last;
   });
@@ -220,18 +317,18 @@ function restore(state: State, panel: vscode.WebviewPanel, stored: StoredResults
   state.entries.set(keyOf(entry), entry);
   state.panels.adopt(panel, entry);
   updateContext(state);
-  const loading = stored.view.report ? Promise.resolve() : loadReport(state, restored);
+  const loading = stored.view.report && stored.view.state === 'done' ? Promise.resolve() : loadReport(state, restored);
   void loading.catch((error: Error) => console.error(error.message)).then(() => remember(state, restored.run));
 }
 
-/** The state of a panel lacks a large report, and one that has arrived just before the reload. The history has both. */
+/** The state of a panel lacks a large report, and one that has arrived since. The history has both. */
 async function loadReport({ history, platform, entries, panels, texts }: State, restored: Entry): Promise<void> {
   const past = restored.run === undefined ? undefined : await history.find(restored.run);
   const records = past && (await history.readRecords(past.id));
   if (!records) return;
   const [{ report }] = await platform.readStored(records, past.file);
   if (entries.get(keyOf(restored)) !== restored) return;
-  const view = { ...restored.view(), state: past.state, problem: past.problem, report };
+  const view = { ...restored.view(), ...endOf(past), report };
   const entry = storedEntry({ uri: restored.uri, view }, texts);
   entries.set(keyOf(entry), entry);
   panels.update(entry);
@@ -249,6 +346,12 @@ function judge(state: State, results: Results, judged: Judged): void {
   const before = entry.judged;
   const isSame = !judged.report && judged.isOld === (before?.isOld ?? false);
   entry.judged = { ...before, ...judged };
+  if (judged.judging) entry.rejudge?.(judged.judging);
+  // The marks in the text are those of the current run.
+  if (entry.source) {
+    state.panels.update(entry);
+    return;
+  }
   if (judged.isOld) state.claims.markOld(entry.uri, entry.experiment);
   else if (judged.version !== undefined)
     state.claims.show(entry.uri, judged.version, entry.experiment, entry.view().report?.expectations ?? []);
@@ -277,7 +380,7 @@ async function move(state: State, to: (uri: vscode.Uri) => vscode.Uri | undefine
   if (shown) showStatus(state, shown);
   for (const past of await history.list()) {
     const uri = to(vscode.Uri.parse(past.source));
-    if (uri) await history.put({ ...past, source: String(uri), file: baseName(uri.path) });
+    if (uri && past.state !== 'running') await history.put({ ...past, source: String(uri), file: baseName(uri.path) });
   }
   state.changed.fire();
 }

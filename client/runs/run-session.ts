@@ -6,7 +6,7 @@ import type { ExperimentReport, RunsDone, Underway } from '../../runtime/api/rep
 import { type OnStop, pointKey, type UnfinishedRecord } from '../../runtime/api/unfinished.ts';
 import { createTimeLeft } from '../../runtime/base/units/time-left.ts';
 import type { ReadAnswer } from '../../runtime/host/report-answer.ts';
-import type { RunningNews } from '../../runtime/host/run-reader.ts';
+import type { Judging, RunningNews } from '../../runtime/host/run-reader.ts';
 import { withDifference } from '../../runtime/report/difference.ts';
 import type { ResultsView, RunState } from '../messages.ts';
 
@@ -37,6 +37,8 @@ export interface RunSession {
   cancel(): void;
   /** Stops all seeds of a running point; the other points continue. */
   stopPoint(axes: Parameters<typeof pointKey>[0]): void;
+  /** Applies the charts, columns and claims of an edited experiment with the same points. */
+  rejudge(judging: Judging): void;
   /** The runs in progress, with their curves. */
   running(): readonly UnfinishedRecord[];
   /** The final view with all finished points; never rejects. */
@@ -66,6 +68,8 @@ export function startRunSession({ experiment, file, start, reader, onChange }: R
   let running: readonly UnfinishedRecord[] = [];
   let hasProgress = false;
   let stop: ((key: string) => void) | undefined;
+  /** Not passed to the reader yet. */
+  let judging: Judging | undefined;
   let hasLastReport = false;
   let nReused: number | undefined;
 
@@ -110,7 +114,9 @@ export function startRunSession({ experiment, file, start, reader, onChange }: R
       const text = waiting;
       waiting = '';
       hasProgress = false;
-      let news = await reader.read(text, wantsReport, { runs: running, isOver: isLast });
+      const edited = judging && { judging };
+      judging = undefined;
+      let news = await reader.read(text, wantsReport, { runs: running, isOver: isLast, ...edited });
       let next: unknown = report;
       while (!('problem' in news)) {
         next = withDifference(next, news.difference);
@@ -182,6 +188,11 @@ export function startRunSession({ experiment, file, start, reader, onChange }: R
     view,
     ended,
     running: () => (state === 'running' ? running : []),
+    rejudge(edited) {
+      judging = edited;
+      hasProgress = true;
+      if (wakesOnText) wake();
+    },
     stopPoint(axes) {
       if (!isOver) stop?.(pointKey(axes));
     },

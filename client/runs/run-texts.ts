@@ -23,6 +23,8 @@ export interface RunSources {
   readonly text: string;
   /** Unknown for runs of versions up to 0.4.0. */
   readonly inputs?: readonly RunInput[];
+  /** The texts of its Python modules, by path. */
+  readonly modules?: Readonly<Record<string, string>>;
 }
 
 /** How the files differ from those of a run. */
@@ -102,7 +104,8 @@ export function createRunTexts(language: Pick<SynclineLanguage, 'inputs' | 'onDi
       provideTextDocumentContent({ query }) {
         const [run, ...parts] = query.split('/');
         const one = kept.get(run);
-        return (parts.length > 0 ? one?.inputs?.find(({ path }) => path === parts.join('/')) : one)?.text;
+        const name = parts.join('/');
+        return name ? (one?.inputs?.find(({ path }) => path === name)?.text ?? one?.modules?.[name]) : one?.text;
       },
     }),
   );
@@ -112,8 +115,8 @@ export function createRunTexts(language: Pick<SynclineLanguage, 'inputs' | 'onDi
     onDidEdit: edited.event,
     sourcesOf: (run) => kept.get(run),
     touch,
-    keep(run, uri, { text, inputs }) {
-      kept.set(run, { uri, text, inputs, changes: NONE });
+    keep(run, uri, { text, inputs, modules }) {
+      kept.set(run, { uri, text, inputs, modules, changes: NONE });
       touch(uri);
     },
     forget: (run) => void kept.delete(run),
@@ -138,13 +141,13 @@ const summaryOf = ({ isEdited, inputs }: Changes): string => JSON.stringify([isE
 export const runTextUri = (run: string, file: string): vscode.Uri =>
   vscode.Uri.from({ scheme: RUN_SCHEME, path: `/${file}`, query: run });
 
-async function showDifference(run: string, { uri, changes }: Kept): Promise<void> {
+async function showDifference(run: string, { uri, changes, modules }: Kept): Promise<void> {
   const own = { label: baseName(uri.path), now: uri, query: run, hasText: true };
   const ofInputs = changes.inputs.map(({ path, text }) => ({
     label: path,
     now: vscode.Uri.joinPath(uri, '..', path),
     query: `${run}/${path}`,
-    hasText: text !== undefined,
+    hasText: (text ?? modules?.[path]) !== undefined,
   }));
   const files = changes.isEdited || ofInputs.length === 0 ? [own, ...ofInputs] : ofInputs;
   const placeHolder = 'Which changes do you want to see?';

@@ -1,17 +1,19 @@
-/** Starts one run of an experiment, and keeps it in the history when it has ended. */
+/** Shows one run: starts it and stores it at its end, or follows a process that does both itself. */
+
 import type * as vscode from 'vscode';
 import type { PluginRef } from '../../runtime/api/plugin.ts';
+import type { Origin } from '../../runtime/api/run.ts';
 import type { RunInput } from '../../runtime/api/run-input.ts';
+import { newRun, type PastRun, summaryOf } from '../../runtime/host/runs/past-run.ts';
 import { baseName } from '../base-name.ts';
-import { pastRun } from '../history/past-run.ts';
 import type { RunStore } from '../history/run-store.ts';
 import type { PlanReply, QuickRun } from '../language-client.ts';
 import type { ResultsView } from '../messages.ts';
-import type { Platform } from '../platform.ts';
-import { asJudged, type Entry, withChanges } from './results.ts';
+import type { Platform, ProjectRuns } from '../platform.ts';
+import { asJudged, type Entry, endOf, withChanges } from './results.ts';
 import { storedRequest } from './run-continue.ts';
 import { showRunProgress } from './run-progress.ts';
-import { startRunSession } from './run-session.ts';
+import { type RunSessionOptions, startRunSession } from './run-session.ts';
 import type { RunTexts } from './run-texts.ts';
 
 /** A run of one experiment from the plan of a text. */
@@ -33,6 +35,8 @@ export interface RunRequest {
   readonly continued?: string;
   /** Whether it follows a stepped number: the panel keeps its charts until the run has ended, if that is soon. */
   readonly isLive?: boolean;
+  /** For a run that was started elsewhere. */
+  readonly origin?: Origin;
 }
 
 export interface RunServices {
@@ -41,6 +45,8 @@ export interface RunServices {
   readonly platform: Platform;
   readonly history: RunStore;
   readonly texts: RunTexts;
+  /** Present if the run has its own process, which writes into one of these stores. */
+  readonly followed: ProjectRuns | undefined;
   isPanelVisible(): boolean;
   /** Called after each change of the view, never before `startRun` has returned. */
   onChange(entry: Entry): void;
@@ -57,19 +63,25 @@ export interface StartedRun {
 /** ms after which the panel shows the progress of a live run. */
 const HELD_BACK = 1500;
 
-let nRuns = 0;
+/** The metadata of a run that starts now. */
+export function runOf(
+  { uri, experiment, text, inputs, plugins, quick }: RunRequest,
+  projects: ProjectRuns | undefined,
+): PastRun {
+  const facts = { source: String(uri), file: baseName(uri.path), experiment, text, inputs, plugins };
+  return newRun({ ...facts, ...(quick && { isQuick: true }), ...projects?.sourcesOf(uri, inputs) }, new Date());
+}
 
-export function startRun(request: RunRequest, services: RunServices): StartedRun {
-  const { platform, history, texts } = services;
-  const { uri, experiment: name, text, inputs, planned, plugins, quick, shows, continued, isLive } = request;
+export function startRun(request: RunRequest, run: PastRun, services: RunServices): StartedRun {
+  const { platform, history, texts, followed } = services;
+  const { uri, experiment: name, planned, plugins, quick, shows, continued, isLive } = request;
   const index = planned.plan.experiments.findIndex((experiment) => experiment.name === name);
   if (index < 0) throw new Error(`there is no experiment \`${name}\` in this file any more`);
-  const file = baseName(uri.path);
-  const began = new Date();
-  const id = `${began.getTime().toString(36)}-${++nRuns}`;
-  texts.keep(id, uri, request);
+  const { id, file } = run;
+  const startedAt = Date.parse(run.started);
+  texts.keep(id, uri, run);
   const ran = { plan: planned.plan, experiment: name, plugins, isStored: continued !== undefined };
-  const stored = history.begin(id, storedRequest(request)).catch(() => {});
+  const stored = followed ? undefined : history.begin(id, storedRequest(request)).catch(() => {});
   let note = [quick?.note, continued].filter(Boolean).join(', ');
   const addNote = (measured: string): void => {
     note = note ? `${note}, ${measured}` : measured;
@@ -79,25 +91,43 @@ export function startRun(request: RunRequest, services: RunServices): StartedRun
     file: baseName(entry.uri.path),
     run: id,
     ...(note && { note: view.note ? `${note}, ${view.note}` : note }),
-    ...(quick && { isQuick: true }),
+    ...(run.isQuick && { isQuick: true }),
     ...(isLive && { isLive }),
   });
+
+  let following: Promise<PastRun | undefined> | undefined;
+  const start: RunSessionOptions['start'] = async (onText, signal, onUnderway, onStop) => {
+    if (!followed) return platform.run(ran, onText, signal, onUnderway, onStop, addNote);
+    onStop((key) => followed.stopPoint(id, key));
+    following = followed.follow(id, { onText, onUnderway });
+    const last = await following;
+    if (!last) throw new Error('the run is no longer in this folder');
+    if (last.note) addNote(last.note);
+    if (last.state === 'cancelled') session.cancel();
+    const { problem } = endOf(last);
+    if (problem) throw new Error(problem);
+  };
 
   const session = startRunSession({
     experiment: name,
     file,
-    start: (...calls) => platform.run(ran, ...calls, addNote),
+    start,
     reader: platform.read({
       experiment: planned.plan.experiments[index],
       claimPlaces: planned.places.experiments[index].claims,
       bodies: planned.places.bodies,
-      origin: { syncline: services.version, file, ...(quick && { quick: true }) },
+      origin: request.origin ?? { syncline: services.version, file, ...(quick && { quick: true }) },
       urls: [String(uri)],
       ...(quick?.allSeeds !== undefined && { allSeeds: quick.allSeeds }),
-      store: history.recordsOf(id),
+      ...(!followed && { store: history.recordsOf(id, run.source) }),
     }),
     onChange: () => services.onChange(entry),
   });
+  /** Only the user cancels a followed run: a window that fails to read it must not end it. */
+  function cancel(): void {
+    if (session.view().state === 'running') followed?.cancel(id);
+    session.cancel();
+  }
   let isEarly = isLive === true;
   const entry: Entry = {
     uri,
@@ -107,12 +137,17 @@ export function startRun(request: RunRequest, services: RunServices): StartedRun
     view() {
       const latest = { ...noted(session.view()), ...(entry.mark && { mark: entry.mark }) };
       const changes = texts.changesOf(id);
-      return latest.state === 'running' ? withChanges(latest, changes) : asJudged(latest, entry.judged, changes);
+      return latest.state === 'running' && !entry.judged
+        ? withChanges(latest, changes)
+        : asJudged(latest, entry.judged, changes);
     },
-    cancel: session.cancel,
+    cancel,
+    rejudge: session.rejudge,
+    startedAt,
+    isDetached: followed !== undefined,
     stopPoint: session.stopPoint,
     running: session.running,
-    progress: shows === 'nothing' ? undefined : showRunProgress(name, session, services.isPanelVisible),
+    progress: shows === 'nothing' ? undefined : showRunProgress(name, { cancel }, services.isPanelVisible),
     isHeldBack: () => isEarly && session.view().state === 'running',
   };
   if (isLive) {
@@ -126,14 +161,30 @@ export function startRun(request: RunRequest, services: RunServices): StartedRun
   return {
     entry,
     ended: session.ended.then(noted),
-    async keep(last) {
-      void stored.then(() => history.end(id));
-      const seconds = (Date.now() - began.getTime()) / 1000;
-      const past = pastRun({ id, source: String(entry.uri), started: began, seconds, text, inputs, plugins }, last);
+    async keep({ state, problem, note, report }) {
+      void stored?.then(() => history.end(id));
+      const source = entry.source ?? entry.uri;
+      const place = { source: String(source), file: baseName(source.path) };
+      const ended = {
+        ...run,
+        ...place,
+        state,
+        problem,
+        note,
+        seconds: (Date.now() - startedAt) / 1000,
+        ...summaryOf(report),
+      };
+      const keepFollowed = async (): Promise<void> => {
+        const last = await following;
+        // Its process does not know that the file was renamed.
+        if (last && String(source) !== String(uri)) await history.put({ ...last, ...place });
+      };
       // If the disk is full, only the history lacks the run.
-      await history.put(past).catch((error: Error) => console.error(`the run is not kept: ${error.message}`));
+      await (followed ? keepFollowed() : history.put(ended)).catch((error: Error) =>
+        console.error(`the run is not kept: ${error.message}`),
+      );
       // Records are complete now, so that the results can follow edits, also those during the run.
-      texts.touch(entry.uri);
+      texts.touch(source);
     },
   };
 }

@@ -1,5 +1,7 @@
 /** The header of the panel: title, answer, progress, outcome, and buttons to run, cancel and save. */
+
 import type { ExperimentReport } from '../../runtime/api/report.ts';
+import { INTERRUPTED } from '../../runtime/api/unfinished.ts';
 import { percentDone } from '../../runtime/report/unfinished/percent-done.ts';
 import type { FromPanel, ResultsView } from '../messages.ts';
 import { element, withBoldNames } from './element.ts';
@@ -61,7 +63,7 @@ export function createHeader(
       experiment.textContent = view.experiment;
       file.textContent = view.file;
       if (state !== view.state) button.textContent = view.state === 'running' ? 'Cancel' : 'Run again';
-      badge.textContent = view.state;
+      badge.textContent = view.problem === INTERRUPTED ? 'interrupted' : view.state;
       badge.dataset.state = view.state;
       const found = view.report?.answer;
       answer.replaceChildren(...withBoldNames(found?.text ?? ''));

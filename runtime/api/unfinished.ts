@@ -7,6 +7,9 @@ export const UNFINISHED_STATES = ['running', 'ended', 'stopped', 'cancelled'] as
 /** The code of the failure with which a runner ends a run that the user has stopped. */
 export const STOPPED_BY_USER = 'run/stopped';
 
+/** The problem of an experiment whose process has died. */
+export const INTERRUPTED = 'its process has ended before the last point; Continue Run resumes it';
+
 /** Identifies a run. A running trial of a search has no `point` number yet, and uses 0. */
 export type RunIdentity = Pick<SummaryRecord, 'experiment' | 'point' | 'repeat' | 'id' | 'axes'>;
 

@@ -55,6 +55,8 @@ export interface RunningNews {
   readonly runs: readonly UnfinishedRecord[];
   /** Whether the runner has ended. Runs that it has not finished are then stored as cancelled. */
   readonly isOver: boolean;
+  /** From now on, reports have the charts, columns and claims of this edited experiment. */
+  readonly judging?: Judging | undefined;
 }
 
 export interface RunReader {
@@ -84,6 +86,7 @@ export function createRunReader(
   const records: RunRecord[] = [];
   let report: ExperimentReport | null = null;
   const tracker = createRunTracker(experiment);
+  let judging: Judging = { experiment, claimPlaces, allSeeds };
   let isBehind = false;
   /** Parts of the difference that were not returned yet. */
   let parts: Difference[] = [];
@@ -106,6 +109,10 @@ export function createRunReader(
   return {
     read(text, wantsReport, running) {
       if (running) tracker.update(running.runs);
+      if (running?.judging) {
+        judging = running.judging;
+        isBehind ||= records.length > 0;
+      }
       const found = reader
         .push(text)
         .flatMap(tracker.accept)
@@ -125,7 +132,7 @@ export function createRunReader(
       }
       keep(found);
       if (parts.length === 0 && wantsReport && isBehind) {
-        const next = judge([...records, ...tracker.current()], { experiment, claimPlaces, allSeeds });
+        const next = judge([...records, ...tracker.current()], judging);
         const difference = differenceOf(report, next);
         parts = difference ? [...piecesOf(difference, MOST_AT_ONCE)] : [];
         report = next;

@@ -20,9 +20,15 @@ export function createRunTracker({ name, search }: Experiment): RunTracker {
   const reported = new Map<string, UnfinishedRecord>();
   const ended = new Set<string>();
   const stopped = new Set<string>();
+  /** Runs whose last curve was returned. Stored records, which another window follows, already have these curves. */
+  const withCurve = new Set<string>();
   let nReused = 0;
   return {
     accept(record) {
+      if (record.type === 'unfinished') {
+        stopped.add(record.id);
+        return withCurve.has(record.id) ? [] : [record];
+      }
       if (record.type !== 'summary' && record.type !== 'failure') return [record];
       const run = reported.get(record.id);
       reported.delete(record.id);
@@ -38,6 +44,7 @@ export function createRunTracker({ name, search }: Experiment): RunTracker {
       // A search has ruled the trial out, and its report must do the same. Elsewhere, a failure would decide claims.
       const failure = search && !record.isFresh ? [record] : [];
       if (!run) return failure;
+      withCurve.add(record.id);
       const { left: _, ...curve } = run;
       return [...failure, { ...curve, state: 'stopped' }];
     },

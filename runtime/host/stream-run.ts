@@ -55,7 +55,7 @@ export function streamRun(
 }
 
 /** On a busy machine the editor responds to keys before the run continues. */
-function lowerPriority(pid: number): void {
+export function lowerPriority(pid: number): void {
   try {
     setPriority(pid, constants.priority.PRIORITY_BELOW_NORMAL);
   } catch {

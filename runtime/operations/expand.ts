@@ -7,6 +7,7 @@ import type { Experiment } from '../api/plan.ts';
 import type { AxisValue, Point, RunSpec } from '../api/run.ts';
 import { toAxisValue } from '../base/expr/axis-values.ts';
 import { beforeRun } from '../base/expr/before-run.ts';
+import { hasChartOverSteps } from '../report/chart-samples.ts';
 import { drawsCourses } from '../report/default-charts/draws-courses.ts';
 import { comparesCurves } from '../report/tuned/find-comparison.ts';
 import { contentId, type Sha256 } from './content-id.ts';
@@ -46,7 +47,7 @@ export function createExpansion(experiment: Experiment, options: ExpandOptions =
   const { grid, scopeAt } = beforeRun(experiment);
   const seed = options.seed ?? experiment.seed;
   const contentAt = createSpecAt(experiment);
-  const hasBands = comparesCurves(experiment);
+  const hasBands = comparesCurves(experiment) || hasChartOverSteps(experiment);
   const course = (hasBands || drawsCourses(experiment, grid.nPoints)) && !experiment.trace && { course: true as const };
   return {
     nPoints: grid.nPoints,

@@ -56,8 +56,15 @@ export function sampledOver(
   if (particles && read.has(PARTICLE)) return 'particles';
   const placed = namesOf(Object.hasOwn(figures, PLACE) ? [figures[PLACE]] : []);
   const growing = kind === 'line' ? PROGRESS_METRICS : CLOCKS;
-  return trace && (read.has(STEP) || growing.some((name) => placed.has(name))) ? 'steps' : 'points';
+  return read.has(STEP) || (trace && growing.some((name) => placed.has(name))) ? 'steps' : 'points';
 }
+
+/** Whether a chart draws curves, which all runs then have to keep. */
+export const hasChartOverSteps = (experiment: Experiment): boolean =>
+  experiment.charts.some(({ kind, args }) => {
+    const figures = Object.entries(args).flatMap(([name, arg]) => (arg.is === 'figure' ? [[name, arg.figure]] : []));
+    return sampledOver(Object.fromEntries(figures), experiment, kind) === 'steps';
+  });
 
 /** The samples of one group, in order. `pointsRead` receives the points whose runs they show. */
 export function samplesOf(
@@ -196,11 +203,12 @@ function rangesOfWorkers({ trace }: SummaryRecord, { figures, spread }: Asked, s
   return ranges.length > 0 ? Object.fromEntries(ranges) : undefined;
 }
 
-/** Metrics without a trace, such as closed-form bounds, are constant over the steps. */
+/** Metrics that a trace lacks, such as closed-form bounds, are constant. Other curves also lack metrics that change. */
 function figureAt(record: SummaryRecord, metric: string, step: number): number | null | undefined {
   const curve = curveOf(record);
   const isTraced = curve && Object.hasOwn(curve.values, metric);
-  return isTraced ? curve.values[metric][indexOfStep(curve, step)] : record.metrics[metric];
+  if (isTraced) return curve.values[metric][indexOfStep(curve, step)];
+  return record.trace ? record.metrics[metric] : null;
 }
 
 /** Particles of the first repeat only, since means over repeats would not be positions of particles. */

@@ -13,12 +13,15 @@ export function withNote(model: ChartModel, { groups }: ChartData, results: Resu
   const samples = groups.flatMap((group) => group.samples);
   const hasFigures = samples.some(({ values }) => typeof values.y === 'number' || typeof values.value === 'number');
   if (!hasFigures && model.unreached) return { ...model, note: 'not reached: no run has met the condition of `until`' };
+  const hasTrace = results.finished.some((record) => record?.trace);
+  if (!hasFigures && x.label === 'step' && !hasTrace) return { ...model, note: NO_CURVES };
   if (!hasFigures) return { ...model, note: 'no run has a value for this chart' };
   const isLog = x.scale === 'log' || y.scale === 'log' || contours?.value.scale === 'log';
   if (contours && series.length === 0) return { ...model, note: NO_LINES };
   return { ...model, note: isLog ? NOTHING_ABOVE_0 : 'no run has values for both axes of this chart' };
 }
 
+const NO_CURVES = 'these runs have not stored this curve: add `measure trace`, and run again';
 const NO_LINES = 'there are no contour lines: they need two values on each axis, and results that differ';
 export const NOTHING_ABOVE_0 = 'all values are 0 or negative, so a logarithmic axis cannot show them';
 

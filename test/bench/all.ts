@@ -22,6 +22,7 @@ const FILES = [
   'quick-runs.ts',
   'run.ts',
   'watching.ts',
+  'stored-runs.ts',
   'bodies.ts',
   'networks.ts',
   'network-steps.ts',

@@ -26,6 +26,7 @@ describe('syncline __complete', () => {
       'merge',
       'submit',
       'report',
+      'runs',
       'test',
       'plan',
       'schedule',
@@ -45,7 +46,7 @@ describe('syncline __complete', () => {
     ];
     assert.deepEqual(await offers(''), commands);
     assert.deepEqual(await offers('c'), ['check', 'cache', 'completion']);
-    assert.deepEqual(await offers('help', 'r'), ['run', 'report']);
+    assert.deepEqual(await offers('help', 'r'), ['run', 'report', 'runs']);
     assert.deepEqual(await offers('nonsense', ''), []);
   });
 

@@ -96,7 +96,7 @@ describe('a run that is killed at any moment', function () {
       const finish = async (file: string): Promise<readonly string[]> => {
         const [code] = await once(start(file), 'exit');
         assert.equal(code, 0);
-        assert.deepEqual(readdirSync(out).sort(), NAMES);
+        assert.deepEqual(readdirSync(out).sort(), [...NAMES, 'sweep.sources']);
         return NAMES.map((name) => readFileSync(path.join(out, name), 'utf8'));
       };
       const whole = new Map<string, readonly string[]>();

@@ -11,7 +11,7 @@ import { RINGS } from './sample-files.ts';
 
 const FILES = { 'rings.syncline': RINGS, file: '' };
 const RUN = ['run', 'rings.syncline', '--out', 'out'];
-const WHOLE = ['rings.json', 'rings.jsonl'];
+const WHOLE = ['rings.json', 'rings.jsonl', 'rings.sources'];
 
 describe('a folder for results', () => {
   it('accepts two equal runs at the same time', () =>
@@ -96,14 +96,17 @@ describe('a folder for results', () => {
         stopped.stderr,
         /\nsweep: out[\\/]sweep.jsonl keeps the 20 runs from before; out[\\/]sweep.unfinished has the 5 runs from this run\n$/,
       );
-      assert.deepEqual([names(), textOf('sweep.jsonl')], [['sweep.json', 'sweep.jsonl', 'sweep.unfinished'], before]);
+      assert.deepEqual(
+        [names(), textOf('sweep.jsonl')],
+        [['sweep.json', 'sweep.jsonl', 'sweep.sources', 'sweep.unfinished'], before],
+      );
       assert.equal(nRunsIn(textOf('sweep.unfinished')), 5);
       assert.match((await call(['report', 'out/sweep.unfinished'])).stdout, /│ +5 │/);
 
       await stoppedAfter(3, place, { store }, '--fresh');
       assert.equal(nRunsIn(textOf('sweep.unfinished')), 5, 'more is kept');
       assert.equal((await call(SWEEP_RUN, { store })).code, 0);
-      assert.deepEqual([names(), textOf('sweep.jsonl')], [['sweep.json', 'sweep.jsonl'], before]);
+      assert.deepEqual([names(), textOf('sweep.jsonl')], [['sweep.json', 'sweep.jsonl', 'sweep.sources'], before]);
     }));
 
   it('has the finished points of a first run that was interrupted, and never fewer', () =>

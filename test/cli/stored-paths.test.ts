@@ -35,11 +35,17 @@ describe('stored results', () => {
         assert.match(stderr, /wrote/);
       }
       const stored = readdirSync(out).map((name) => [name, readFileSync(path.join(out, name), 'utf8')]);
-      assert.deepEqual(stored.map(([name]) => name).sort(), ['a.0-of-1.jsonl', 'a.html', 'a.json', 'a.jsonl']);
+      assert.deepEqual(stored.map(([name]) => name).sort(), [
+        'a.0-of-1.jsonl',
+        'a.html',
+        'a.json',
+        'a.jsonl',
+        'a.sources',
+      ]);
       for (const [name, text] of stored) {
         // A page counts the failed points, but does not list their messages.
         const failure = name === 'a.html' ? '1 failed' : 'no table in ../plugins/table.txt (at ../plugins/picky.mjs:4)';
-        assert.ok(text.includes(failure), name);
+        assert.ok(text.includes(name === 'a.sources' ? '"../plugins/picky.mjs"' : failure), name);
         assert.ok(!text.includes(path.basename(folder)), name);
       }
     }));

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { changedLines } from '../../client/history/changed-lines.ts';
+import { changedLines } from '../../runtime/host/runs/changed-lines.ts';
 
 const changed = (before: string, after: string) =>
   changedLines(before, after)?.map(({ isNew, text }) => `${isNew ? '+' : '-'} ${text}`);

@@ -4,9 +4,11 @@ import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import type { PastRun } from '../../client/history/past-run.ts';
+import { migrateRuns } from '../../client/history/migrate-runs.ts';
 import type { RunFolder } from '../../client/history/run-folder.ts';
 import { createRunStore } from '../../client/history/run-store.ts';
+import type { PastRun } from '../../runtime/host/runs/past-run.ts';
+import { openProjectStore } from '../../runtime/host/runs/project-store.ts';
 
 const run = (id: string, minute: number, pinned = false): PastRun => ({
   ...{ version: 1, id, source: 'file:///a.syncline', file: 'a.syncline', experiment: 'small' },
@@ -68,6 +70,18 @@ describe('store of past runs', () => {
     writeFileSync(fileURLToPath(store.recordsOf('c')), 'x'.repeat(2e6));
     await store.put(run('e', 5));
     assert.deepEqual(await idsOf(), ['e', 'd', 'a']);
+  });
+
+  it('moves runs whole into their project, and keeps those without one', async () => {
+    const project = openProjectStore(path.dirname(folder));
+    const inside = { ...run('a', 1, true), source: pathToFileURL(path.join(project.root, 'a b.syncline')).href };
+    const store = createRunStore(onDisk(folder));
+    for (const one of [inside, run('b', 2)]) {
+      await store.put(one);
+      writeFileSync(fileURLToPath(store.recordsOf(one.id)), 'records\n');
+    }
+    await migrateRuns(store, (source) => (source === inside.source && project.create() ? project : undefined));
+    assert.deepEqual([project.list(), project.readRecords('a'), await idsOf()], [[inside], 'records\n', ['b']]);
   });
 
   it('ignores other files', async () => {

@@ -81,7 +81,8 @@ describe('syncline submit --slurm', () => {
     assert.equal(found.code, 0, found.stderr);
     const whole = await syncline(['run', 'my sweep.syncline', '--out', 'whole']);
     assert.equal(found.stdout, whole.stdout);
-    for (const name of readdirSync(path.join(folder, 'whole')))
+    // Shards do not carry their texts.
+    for (const name of readdirSync(path.join(folder, 'whole')).filter((one) => !one.endsWith('.sources')))
       assert.equal(readFileSync(inOut(name), 'utf8'), readFileSync(path.join(folder, 'whole', name), 'utf8'), name);
   });
 

@@ -62,7 +62,7 @@ describe('an interrupted sweep of a PyTorch model', () => {
     for (const delay of fc.sample(fc.noBias(fc.nat(450)), { numRuns: N_KILLS, seed: 1 }))
       await run('killed', 'SIGKILL', delay);
     assert.match(await run('killed'), /sweep: reused \d+ finished runs? of the interrupted command/);
-    assert.deepEqual(readdirSync(path.join(folder, 'killed')).sort(), ['sweep.json', 'sweep.jsonl']);
+    assert.deepEqual(readdirSync(path.join(folder, 'killed')).sort(), ['sweep.json', 'sweep.jsonl', 'sweep.sources']);
 
     write('model.py', MODEL.replace('.mean()', '.mean() + 5'));
     await run('changed', 'SIGINT', 150);

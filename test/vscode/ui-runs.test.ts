@@ -2,9 +2,12 @@
  * A person who tests and compares: runs with F5, edits the file, looks at what has changed, finds the claim that fails
  * in the Test Explorer, goes to its worst point, and compares two runs.
  */
+
+import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import type { FrameLocator, Page } from 'playwright-core';
+import { openProjectStore } from '../../runtime/host/runs/project-store.ts';
 import type { Workbench } from './harness/drive-workbench.ts';
 import { beginScenario } from './harness/scenario.ts';
 import { until } from './harness/until.ts';
@@ -99,6 +102,16 @@ describe('testing and comparing in the user interface', () => {
     await page.locator('.tab', { hasText: 'small compared' }).waitFor();
     await workbench.shoot('runs-4-compared');
   });
+
+  it('the table of runs shows what has changed, and filters by it', async () => {
+    await workbench.command('Syncline: Show Table of Runs');
+    await workbench.command('View: Close Editors in Other Groups');
+    await until('one page is left', async () => (await page.locator('iframe.webview.ready:visible').count()) === 1);
+    await panel.getByRole('cell', { name: 'bandwidth 16 → 6', exact: true }).waitFor();
+    await panel.getByLabel('Filter').fill('bandwidth');
+    await panel.getByText(/^1 of \d+ runs/).waitFor();
+    await workbench.shoot('runs-table');
+  });
 });
 
 /** Points that take some tenths of a second each, and are too many for any machine to finish during the test. */
@@ -117,19 +130,19 @@ describe('a reload of the window during a run', () => {
     await page.keyboard.press('F5');
     const panel = page.frameLocator('iframe.webview.ready:visible').frameLocator('iframe#active-frame');
     await until('a part is finished', async () => (await panel.locator('.figures tbody tr').count()) > 5);
+    const store = openProjectStore(workspace.folder);
+    const [{ id }] = store.list();
     await page.reload();
     await page.locator('.explorer-folders-view').waitFor();
     // The workbench may not have saved its editors yet.
     await workbench.openFile('long.syncline');
     await page.locator('.statusbar-item', { hasText: /long \d+ %/ }).waitFor();
     await workbench.command('Syncline: Show Results');
-    // Tests run without the cache of finished points, unless SYNCLINE_CACHE names one.
-    await panel
-      .getByText(/continued at \d+ %|started again after a reload/)
-      .first()
-      .waitFor();
+    const [same, ...others] = store.list();
+    assert.deepEqual([same.id, same.state, others], [id, 'running', []]);
     await workbench.shoot('runs-5-continued');
     await panel.getByRole('button', { name: 'Cancel' }).click();
     await panel.locator('.badge[data-state="cancelled"]').waitFor();
+    await until('its process has ended', () => store.find(id)?.state === 'cancelled');
   });
 });

@@ -111,9 +111,9 @@ export const EXPERIMENT_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   },
   {
     code: 'chart/no-trace',
-    severity: 'error',
+    severity: 'info',
     when: 'a chart over `step` has no trace.',
-    why: 'Without a trace only the last step of each run is stored.',
+    why: 'It then draws the coarser curves that runs store anyway. It is an error if the kind of chart needs a trace.',
     fix: 'A quick fix adds `measure trace(every: 10)`.',
   },
   {

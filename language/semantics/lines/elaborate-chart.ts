@@ -147,6 +147,8 @@ const KEPT: Readonly<Record<Kept, KeptDoc>> = {
   },
 };
 
+const FROM_STORED_CURVES = "without a trace, this chart has at most 100 samples, and only of the problem's metrics";
+
 /** Whether `measure` lines keep all data that the figures and the chart kind need. */
 function keepsWhatIsRead(
   node: ast.Chart,
@@ -168,8 +170,16 @@ function keepsWhatIsRead(
         ast.isNameReference(inner) && referredName(inner) === name && !inner.target?.ref,
     );
     if (!reads && !needed.has(what as Kept)) continue;
-    isWhole = false;
     const spot = reads ? { node: reads } : { node, property: 'kind' };
+    if (what === 'trace' && !needed.has(what)) {
+      context.report({
+        ...simpleError(code, FROM_STORED_CURVES, `add the line \`${line}\` for more`),
+        severity: 'info',
+        spot,
+      });
+      continue;
+    }
+    isWhole = false;
     context.report({ ...simpleError(code, message, `add the line \`${line}\``), spot });
   }
   return isWhole;

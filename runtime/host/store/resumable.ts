@@ -24,7 +24,11 @@ export function projectKey(experiments: readonly Experiment[], folder: string): 
 
 /** `command` is JSON that is equal when the command is repeated. `wasInterrupted`: if that is known from elsewhere. */
 export function resumable(store: StoreRequest, command: unknown, wasInterrupted = false): Resumable {
-  const key = `resume-${sha256(JSON.stringify(command)).slice(0, 16)}`;
+  return resumableByKey(store, `resume-${sha256(JSON.stringify(command)).slice(0, 16)}`, wasInterrupted);
+}
+
+/** For the command that had this `Resume.key`. */
+export function resumableByKey(store: StoreRequest, key: string, wasInterrupted = false): Resumable {
   const root = rootOf(store.folder);
   const families = (): string[] =>
     namesIn(root).flatMap((code) =>

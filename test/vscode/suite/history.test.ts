@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import type { SynclineExports } from '../../../client/extension.ts';
-import type { PastRun } from '../../../client/history/past-run.ts';
+import type { PastRun } from '../../../runtime/host/runs/past-run.ts';
 import { realRecords, SIMULATED } from '../../real-records.ts';
 import { until } from '../harness/until.ts';
 import { activateExtension, openFile, replace, SMALL } from './editing.ts';
@@ -56,6 +56,43 @@ describe('history of runs', () => {
     await until('the panel has drawn', () => api.drawn(uri, 'small'));
     const view = api.view(uri, 'small');
     assert.ok(Number(view?.before?.rows[0].time) < Number(view?.report?.rows[0].time));
+  });
+
+  it('repeats the stored text, compares three runs under their names, and undoes a deletion', async () => {
+    const call = vscode.commands.executeCommand;
+    const [latest, first] = await past();
+    const repeated = await call<PastRun>('syncline.repeatRun', { past: first });
+    assert.deepEqual(repeated.repeats, { id: first.id, isSame: true });
+    await call('syncline.nameRun', { past: first }, 'fast');
+    await call('syncline.nameRun', { past: repeated }, 'again');
+    const all = [first, latest, repeated];
+    await call(
+      'syncline.compareRuns',
+      undefined,
+      all.map((run) => ({ past: run })),
+    );
+    const uri = panelOf(first, all.map(({ id }) => id).join());
+    assert.deepEqual(await until('it is drawn', () => api.drawn(uri, 'small')), {
+      type: 'drawn',
+      state: 'done',
+      nRows: 36,
+      nCharts: 1,
+    });
+    const names = new Set(api.view(uri, 'small')?.report?.rows.map((row) => row.run));
+    assert.deepEqual([...names], ['fast', 'bandwidth 16 → 8', 'again']);
+    await call('syncline.deleteRun', { past: repeated });
+    await call('syncline.undoDeleteRun');
+    assert.equal((await past()).length, 3);
+    await call('syncline.deleteRun', { past: repeated });
+  });
+
+  it('restores the text of a run, whose panel then follows an edited claim', async () => {
+    const [, first] = await past();
+    await vscode.commands.executeCommand('syncline.restoreRun', { past: first });
+    assert.equal(document.getText(), SMALL);
+    await replace(document, 'efficiency <= 1', 'efficiency > 1');
+    await until('it applies', () => api.view(panelOf(first), 'small')?.report?.expectations[1].passed === false);
+    assert.equal(api.view(panelOf(first), 'small')?.changed, undefined);
   });
 
   it('pins a run, which is then the first, and deletes one', async () => {

@@ -192,14 +192,16 @@ describe('running', () => {
     await until('it is as it was', () => !isChanged());
   });
 
-  it('a run keeps the claims that it was started with, although the text changes meanwhile', async () => {
+  it('an edited claim applies to a running run', async () => {
     const document = await openFile('typed.syncline', `${LONG.slice(0, -2)}  expect efficiency <= 1\n}\n`);
     const running = run(document, 'long');
     await until('some points are drawn', () => (api.drawn(document.uri, 'long')?.nRows ?? 0) > 0);
     await replace(document, 'efficiency <= 1', 'efficiency > 1');
-    await until('the panel knows', () => api.view(document.uri, 'long')?.changed === true);
+    const view = () => api.view(document.uri, 'long');
+    await until('it applies', () => view()?.report?.expectations[0].text === 'efficiency > 1');
+    assert.deepEqual([view()?.state, view()?.changed], ['running', undefined]);
     await vscode.commands.executeCommand('syncline.cancelRun', document.uri, 'long');
-    assert.equal((await running).report?.expectations[0].text, 'efficiency <= 1');
+    assert.equal((await running).report?.expectations[0].text, 'efficiency > 1');
     await vscode.commands.executeCommand('workbench.action.files.revert');
   });
 

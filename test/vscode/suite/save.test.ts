@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import type { SynclineExports } from '../../../client/extension.ts';
-import type { PastRun } from '../../../client/history/past-run.ts';
+import type { PastRun } from '../../../runtime/host/runs/past-run.ts';
 import { until } from '../harness/until.ts';
 import { activateExtension, openFile, replace, SMALL } from './editing.ts';
 

@@ -128,7 +128,7 @@ ${lines}
       expectIssues(
         training(`
         chart scatter(x: particle[0], y: particle[0] + step)
-                                                       ^^^^ chart/no-trace add the line \`measure trace(every: 10)\`
+                                                       ^^^^ info chart/no-trace add the line \`measure trace(every: 10)\`
                          ^^^^^^^^ chart/no-particles add the line \`measure particles\`
         chart scatter(x: loss, y: lr, over: contour)
               ^^^^^^^ chart/no-field add the line \`measure field(points: 64)\`

@@ -227,7 +227,7 @@ describe('repeat, seed and measure', () => {
       experiment f {
         train pca with slow for 10 steps
         chart line(x: step, y: error)
-                      ^^^^ chart/no-trace add the line \`measure trace(every: 10)\`
+                      ^^^^ info chart/no-trace add the line \`measure trace(every: 10)\`
       }
     `));
 });

@@ -1,0 +1,60 @@
+/** What `syncline run` keeps about the origin of a run, in the store of its project and in `--out`. */
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Environment } from '../../driver/environment.ts';
+import type { LoadedFile } from '../../driver/load-file.ts';
+import type { SweepOptions } from '../../driver/sweep-options.ts';
+import { type Experiment, PLAN_VERSION } from '../../runtime/api/plan.ts';
+import type { RunInput } from '../../runtime/api/run-input.ts';
+import { usesPlugins } from '../../runtime/host/plugins/uses-plugins.ts';
+import { newRun, type PastRun, textsOf } from '../../runtime/host/runs/past-run.ts';
+import { findProject, openProjectStore, type ProjectStore } from '../../runtime/host/runs/project-store.ts';
+import { modulesOf, readSource, versionsOf } from '../../runtime/host/runs/run-sources.ts';
+import { withSlashes } from '../../runtime/host/with-slashes.ts';
+
+export function storeAbove(folder: string): ProjectStore | undefined {
+  const root = findProject(folder);
+  return root === undefined ? undefined : openProjectStore(root, path.relative('.', root) || '.');
+}
+
+/** Reads modules and plugins now, because they may be edited before a later experiment of the command starts. */
+export function describeRuns(
+  loaded: LoadedFile,
+  { seed, set, quick }: SweepOptions,
+  environment: Environment,
+): (experiment: Experiment) => PastRun {
+  const { cwd, catalog, plugins, version, store } = environment;
+  const file = path.resolve(cwd, loaded.file);
+  const modules = modulesOf(file, loaded.inputs);
+  const ofPlugins = (plugins.files ?? []).flatMap((module): RunInput[] => {
+    const text = module.split(path.sep).includes('node_modules') ? undefined : readSource(module);
+    return text === undefined
+      ? []
+      : [{ path: withSlashes(path.relative(path.dirname(file), module)), role: 'plugin', text }];
+  });
+  return (experiment) => {
+    const hasPlugins = usesPlugins({ version: PLAN_VERSION, experiments: [experiment] }, catalog);
+    const facts = {
+      source: pathToFileURL(file).href,
+      file: path.basename(file),
+      experiment: experiment.name,
+      text: loaded.text,
+      inputs: [...(loaded.inputs ?? []), ...(hasPlugins ? ofPlugins : [])],
+      plugins: plugins.refs,
+      modules,
+      versions: versionsOf(version),
+      isFromTerminal: true,
+      isQuick: quick,
+      seed,
+      set: set?.length ? set : undefined,
+      resumeKey: store?.resume?.key,
+    };
+    return newRun(facts, new Date());
+  };
+}
+
+/** The content of `<experiment>.sources`. It has no time and no absolute path, so equal runs write equal bytes. */
+export function sourcesText(run: PastRun): string {
+  const { file, versions, seed, set, isQuick: quick } = run;
+  return `${JSON.stringify({ format: 1, file, versions, seed, set, quick, texts: Object.fromEntries(textsOf(run)) }, null, 2)}\n`;
+}

@@ -1,0 +1,144 @@
+/** The stores of runs in the folders of the workspace, in front of the extension's own storage. Needs Node. */
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import * as vscode from 'vscode';
+import { isInside } from '../../runtime/host/is-inside.ts';
+import { followRun } from '../../runtime/host/runs/follow-run.ts';
+import { latestFirst, type PastRun } from '../../runtime/host/runs/past-run.ts';
+import { statOf } from '../../runtime/host/runs/plain-files.ts';
+import { findProject, openProjectStore, type ProjectStore, STORE_NAME } from '../../runtime/host/runs/project-store.ts';
+import { isRestorable, modulesOf, versionsOf } from '../../runtime/host/runs/run-sources.ts';
+import { type DetachedJob, startDetached } from '../../runtime/host/runs/start-detached.ts';
+import type { ProjectRuns } from '../platform.ts';
+import { migrateRuns } from './migrate-runs.ts';
+import type { RunStore } from './run-store.ts';
+
+/** ms between looks at the folders of the stores. */
+const POLL_INTERVAL = 1000;
+
+export interface ProjectRunsOptions {
+  readonly version: string;
+  /** The bundle of a detached run. */
+  readonly script: string;
+  settingsOf(run: PastRun): Promise<Pick<DetachedJob, 'cache' | 'python'>>;
+  onOutput(text: string): void;
+}
+
+export function createProjectRuns(fallback: RunStore, options: ProjectRunsOptions): ProjectRuns {
+  const opened = new Map<string, ProjectStore>();
+  /** Runs of this window, which have no metadata until their end. `undefined` is the fallback. */
+  const assigned = new Map<string, ProjectStore | undefined>();
+  const changed = new vscode.EventEmitter<void>();
+  const folders = (): string[] =>
+    (vscode.workspace.workspaceFolders ?? []).flatMap(({ uri }) => (uri.scheme === 'file' ? uri.fsPath : []));
+
+  function storeAt(root: string): ProjectStore {
+    const store = opened.get(root) ?? openProjectStore(root);
+    opened.set(root, store);
+    return store;
+  }
+
+  function stores(): readonly ProjectStore[] {
+    const roots = folders();
+    for (const root of roots) storeAt(root);
+    return [...opened.values()].filter((store) => roots.some((root) => isInside(root, store.root)));
+  }
+
+  /** The nearest store within the workspace folder, as on the command line, or else the one at its top. */
+  function storeFor(uri: vscode.Uri): ProjectStore | undefined {
+    const root = uri.scheme === 'file' ? vscode.workspace.getWorkspaceFolder(uri)?.uri.fsPath : undefined;
+    if (root === undefined) return undefined;
+    const nearest = findProject(path.dirname(uri.fsPath));
+    return storeAt(nearest !== undefined && isInside(root, nearest) ? nearest : root);
+  }
+
+  function writableFor(source: string): ProjectStore | undefined {
+    const store = vscode.workspace.isTrusted ? storeFor(vscode.Uri.parse(source)) : undefined;
+    return store?.create() ? store : undefined;
+  }
+
+  const storeOf = (id: string): ProjectStore | undefined =>
+    assigned.get(id) ?? stores().find((store) => statOf(store.fileOf(id, 'jsonl')) ?? statOf(store.fileOf(id, 'json')));
+
+  const discover = ({ uri, languageId }: vscode.TextDocument): void =>
+    void (languageId === 'syncline' && storeFor(uri));
+  vscode.workspace.textDocuments.forEach(discover);
+  const migrated = migrateRuns(fallback, writableFor);
+
+  const history: RunStore = {
+    ...fallback,
+    recordsOf(id, source) {
+      if (source !== undefined) assigned.set(id, writableFor(source));
+      const store = storeOf(id);
+      return store ? pathToFileURL(store.fileOf(id, 'jsonl')).href : fallback.recordsOf(id);
+    },
+    async readRecords(id) {
+      await migrated;
+      return (storeOf(id) ?? fallback).readRecords(id);
+    },
+    async list() {
+      await migrated;
+      const all = [...(await fallback.list()), ...stores().flatMap((store) => store.list())];
+      return latestFirst(new Map(all.map((run) => [run.id, run])).values());
+    },
+    async find(id) {
+      await migrated;
+      return storeOf(id)?.find(id) ?? fallback.find(id);
+    },
+    async put(run) {
+      const store = storeOf(run.id);
+      await (store ?? fallback).put(run);
+      store?.prune();
+    },
+    label: async (id, labels) => (storeOf(id) ?? fallback).label(id, labels),
+    async remove(id) {
+      storeOf(id)?.remove(id);
+      await fallback.remove(id);
+    },
+  };
+
+  let stamp = '';
+  const timer = setInterval(() => {
+    const before = stamp;
+    stamp = stores()
+      .map(({ root }) => statOf(path.join(root, STORE_NAME))?.mtimeMs)
+      .join();
+    if (stamp !== before) changed.fire();
+  }, POLL_INTERVAL);
+  const listeners = vscode.Disposable.from(changed, vscode.workspace.onDidOpenTextDocument(discover));
+
+  return {
+    history,
+    onDidChange: changed.event,
+    sourcesOf: (uri, inputs) => ({
+      modules: uri.scheme === 'file' ? modulesOf(uri.fsPath, inputs) : undefined,
+      versions: versionsOf(options.version),
+    }),
+    async start(run, task) {
+      const store = writableFor(run.source);
+      if (!store) return false;
+      startDetached(options.script, store, {
+        root: store.root,
+        run,
+        task,
+        trusted: folders(),
+        ...(await options.settingsOf(run)),
+      });
+      return true;
+    },
+    async follow(id, calls) {
+      const store = storeOf(id);
+      return store && followRun(store, id, { ...calls, onOutput: calls.onText && options.onOutput });
+    },
+    cancel: (id) => storeOf(id)?.cancel(id),
+    stopPoint: (id, key) => storeOf(id)?.stopPoint(id, key),
+    isRestorable(id, { scheme, fsPath }) {
+      const store = storeOf(id);
+      return store ? scheme === 'file' && isRestorable(store.root, fsPath) : undefined;
+    },
+    dispose() {
+      clearInterval(timer);
+      listeners.dispose();
+    },
+  };
+}

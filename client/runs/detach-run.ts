@@ -1,0 +1,52 @@
+/** Decides whether a run gets a process that outlives the window, and starts that process. */
+import * as vscode from 'vscode';
+import type { PastRun } from '../../runtime/host/runs/past-run.ts';
+import type { SynclineLanguage } from '../language-client.ts';
+import type { ProjectRuns } from '../platform.ts';
+import type { RunRequest } from './start-run.ts';
+
+const SETTING = 'syncline.runs.outliveWindow';
+const WAS_TOLD = 'toldThatRunsOutliveWindow';
+/** s; a further process would noticeably delay a shorter run. */
+const SHORT = 2;
+/** ms after which a run is long enough for the notice. */
+const NOTICE_DELAY = 30_000;
+
+export interface DetachServices {
+  readonly context: vscode.ExtensionContext;
+  readonly language: SynclineLanguage;
+  readonly projects: ProjectRuns | undefined;
+}
+
+/** `false` if the window has to run it. */
+export async function detachRun(
+  request: RunRequest,
+  run: PastRun,
+  { context, language, projects }: DetachServices,
+): Promise<boolean> {
+  const { uri, planned, quick, isLive, continued } = request;
+  if (!projects || quick || isLive || continued || !vscode.workspace.getConfiguration().get(SETTING, true))
+    return false;
+  const experiment = planned.plan.experiments.find(({ name }) => name === request.experiment);
+  try {
+    const seconds = await language.ask<number | null>('syncline/estimate', { uri: String(uri), experiment });
+    if ((seconds !== null && seconds < SHORT) || !(await projects.start(run, { planned }))) return false;
+  } catch (error) {
+    console.error(`the run ends with its window: ${(error as Error).message}`);
+    return false;
+  }
+  setTimeout(() => void tellOnce(context, projects, run), NOTICE_DELAY);
+  return true;
+}
+
+async function tellOnce(
+  { globalState }: vscode.ExtensionContext,
+  { history }: ProjectRuns,
+  run: PastRun,
+): Promise<void> {
+  if (globalState.get(WAS_TOLD) || (await history.find(run.id))?.state !== 'running') return;
+  await globalState.update(WAS_TOLD, true);
+  const message = `${run.experiment} keeps running if you close this window. The next window shows it again.`;
+  if (await vscode.window.showInformationMessage(message, 'Open Setting'))
+    await vscode.commands.executeCommand('workbench.action.openSettings', SETTING);
+}

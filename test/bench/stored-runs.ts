@@ -1,0 +1,52 @@
+/** The time to list 1,000 stored runs, and what recording adds to a quick run. Both are whole commands. */
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { openProjectStore } from '../../runtime/host/runs/project-store.ts';
+import { judge } from './goals.ts';
+
+const N_REPEATS = 21;
+const TEXT = `experiment study {
+  train softmaxRegression(digits, batch: 16) with sgd(lr: 0.5) across workers(n) for 100 steps
+  vary n = [2, 4]
+}
+`;
+
+const top = mkdtempSync(path.join(tmpdir(), 'syncline-bench-'));
+const [plain, recorded] = ['plain', 'recorded'].map((name) => path.join(top, name));
+for (const folder of [plain, recorded]) {
+  mkdirSync(folder);
+  writeFileSync(path.join(folder, 'study.syncline'), TEXT);
+}
+
+function timeOf(cwd: string, ...args: string[]): number {
+  const start = performance.now();
+  execFileSync(process.execPath, [path.resolve('dist/cli.cjs'), ...args], { cwd, stdio: 'ignore' });
+  return performance.now() - start;
+}
+
+const quickRun = (cwd: string): number => timeOf(cwd, 'run', 'study.syncline', '--quick', '--fresh');
+const store = openProjectStore(recorded);
+store.create();
+quickRun(recorded);
+const [run] = store.list();
+
+function fill(nRuns: number): void {
+  for (let i = store.list().length; i < nRuns; i++)
+    store.put({ ...run, id: `${nRuns}-${i}`, text: TEXT.replace('0.5', `0.${i}`) });
+}
+
+fill(200);
+const pairs = Array.from({ length: N_REPEATS }, () => [quickRun(plain), quickRun(recorded)]);
+const [without, withStore] = [0, 1].map((side) => Math.min(...pairs.map((pair) => pair[side])));
+const ratio = withStore / without;
+console.log(
+  `recording a quick run: ${ratio.toFixed(3)} times ${Math.round(without)} ms, goal 1.1: ${judge('recording a quick run', ratio / 1.1)}`,
+);
+fill(1000);
+const listing = Math.min(...Array.from({ length: 3 }, () => timeOf(recorded, 'runs')));
+console.log(
+  `table of 1,000 runs: ${Math.round(listing)} ms, goal 1000: ${judge('table of 1,000 runs', listing / 1000)}`,
+);
+rmSync(top, { recursive: true });

@@ -1,0 +1,16 @@
+import assert from 'node:assert/strict';
+import { withoutNeedlessTrace } from '../../client/edits/needless-trace.ts';
+
+const CURVE = '{"type":"summary","course":{"steps":[0],"values":{"loss":[1]}}}\n';
+
+describe('a chart that is written into the file', () => {
+  it('adds a trace unless all runs have its curve over steps', () => {
+    const traceOf = (x: string, y: string, records: string) =>
+      withoutNeedlessTrace({ chart: 0, choice: {}, line: { kind: 'line', args: { x, y } }, traceEvery: 2 }, records)
+        .traceEvery;
+    assert.equal(traceOf('step', 'loss', CURVE), undefined);
+    assert.equal(traceOf('step', 'bytesSent', CURVE), 2);
+    assert.equal(traceOf('wallClock', 'loss', CURVE), 2);
+    assert.equal(traceOf('step', 'loss', `${CURVE}{"type":"summary"}\n`), 2);
+  });
+});
