@@ -9,7 +9,7 @@ import * as vscode from 'vscode';
 import { torchFileIn, torchValueIn } from '../runtime/api/torch.ts';
 import type { RunRequest } from '../runtime/host/run-request.ts';
 import { storeOfSettings } from '../runtime/host/store/cache-folder.ts';
-import { resumable } from '../runtime/host/store/resumable.ts';
+import { projectKey, resumable } from '../runtime/host/store/resumable.ts';
 import type { StoreRequest } from '../runtime/host/store/store-request.ts';
 import { streamRun } from '../runtime/host/stream-run.ts';
 import type { TorchHost } from '../runtime/host/torch/torch-host.ts';
@@ -83,10 +83,17 @@ export function createNodePlatform(context: vscode.ExtensionContext): Platform {
       const debug = { ...server, options: { execArgv: [...execArgv, '--inspect=127.0.0.1:6009'] } };
       return new LanguageClient(LANGUAGE, 'Syncline', { run: server, debug }, { ...options, outputChannel: log() });
     },
-    async run(planned, onText, signal, onUnderway, onStop, onNote) {
+    async run(planned, onRecords, signal, onUnderway, onStop, onNote) {
       const cache = keptPoints();
-      const model = modelOf(planned);
-      const resumed = cache && model ? resumable(cache, [torchFileIn(model).uri, planned.experiment]) : undefined;
+      const own = planned.plan.experiments.filter(({ name }) => name === planned.experiment);
+      const resumed =
+        cache && modelOf(planned) ? resumable(cache, [projectKey(own, ''), planned.experiment]) : undefined;
+      /** The last characters of the records, which count the failed points. */
+      let tail = '';
+      const onText = (text: string): void => {
+        tail = (tail + text).slice(-100);
+        onRecords(text);
+      };
       const store = resumed?.store ?? cache;
       const run = (request: PlannedRun): Promise<void> =>
         streamRun(
@@ -95,7 +102,8 @@ export function createNodePlatform(context: vscode.ExtensionContext): Platform {
           { runnerPath: bundle('runner'), onText, onUnderway, onStop, onOutput, signal, execArgv: [] },
         );
       await withPython(planned, run, onNote);
-      resumed?.forget();
+      // A rerun retries only the failed points.
+      if (tail.includes('"nFailed":0')) resumed?.forget();
     },
     debugAdapter: () =>
       new vscode.DebugAdapterExecutable(process.execPath, [bundle('debug-adapter')], {
