@@ -105,6 +105,7 @@ export const recordSchema: v.GenericSchema<unknown, RunRecord> = v.variant('type
     type: v.literal('unfinished'),
     ...point,
     ...stepsDoneSchema.entries,
+    left: v.exactOptional(text),
     trace: v.optional(trace),
     course: v.optional(course),
   }),
