@@ -135,7 +135,8 @@ function show(view: ResultsView): void {
   const isFirst = drawn === undefined;
   const before = drawn?.report;
   const isNewRun = drawn !== undefined && isOtherRun(drawn, view);
-  if (isNewRun && drawn?.experiment === view.experiment) scroll.hold();
+  // The tag "out of date" changes the height of the header just before a rerun.
+  if (drawn?.experiment === view.experiment && (isNewRun || drawn.changed !== view.changed)) scroll.hold();
   header.show(view);
   unfinished.show(view);
   point.follow(view);
