@@ -11,6 +11,7 @@ export async function inVsCode(): Promise<PanelHost> {
   const rows = page.locator('.quick-input-widget:visible .monaco-list-row');
   const box = page.locator('.quick-input-widget input.input');
   const lines = page.locator('.editor-instance .view-line');
+  let lastSaved: string | undefined;
   let [nRuns, file, shown] = [0, '', ''];
   return {
     page,
@@ -39,13 +40,15 @@ export async function inVsCode(): Promise<PanelHost> {
         const value = await box.inputValue();
         return value.startsWith(workspace.folder) && path.extname(value) !== '' && value;
       });
+      // Only now, because VS Code reports an error if a file vanishes just after it was written.
+      if (lastSaved) rmSync(lastSaved, { force: true });
       await box.press('Enter');
       const text = await until(
         'the file is written',
         () => (existsSync(saved) && readFileSync(saved, 'utf8')) || false,
       );
       await box.waitFor({ state: 'hidden' });
-      rmSync(saved);
+      lastSaved = saved;
       return text;
     },
     async listOf(button) {
