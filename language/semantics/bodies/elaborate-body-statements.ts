@@ -26,6 +26,8 @@ export interface BodyWalk {
   readonly collective?: Body['collective'];
   /** The node of each statement, by its number. */
   readonly nodes: AstNode[];
+  /** Declarations without a value. Their error can be elsewhere, such as in a constant of the file. */
+  readonly undefinedVariables: AstNode[];
   readonly isInStep: boolean;
   /** Whether the lines are inside of a `for each`. */
   readonly isInPart?: true;
@@ -72,6 +74,7 @@ function elaborateStatement(node: ast.BodyStatement, walk: BodyWalk): BodyStatem
   }
   const at = walk.nodes.push(node) - 1;
   const elaborated = elaborateByType(node, walk);
+  if (!elaborated && (ast.isState(node) || ast.isLetDeclaration(node))) walk.undefinedVariables.push(node);
   return elaborated && { at, ...elaborated };
 }
 

@@ -57,15 +57,18 @@ export function elaborateBody(
   }
   checkParameters(declaration, context);
   const nodes: AstNode[] = [];
+  const undefinedVariables: AstNode[] = [];
   const collective = collectiveOfBody(declaration, context);
   const statements = elaborateBlock(declaration.body, {
     context,
     category,
     collective,
     nodes,
+    undefinedVariables,
     isInStep: false,
     depth: 0,
   });
+  if (undefinedVariables.length > 0) isWhole = false;
   checkEffect(declaration, category, context);
   checkLets(nodes, isWhole, context);
   if (!isWhole) return undefined;

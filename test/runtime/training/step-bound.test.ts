@@ -70,6 +70,20 @@ describe('`stepBound`', () => {
     });
   }
 
+  for (const [problem, rule] of [
+    ['leastSquares(gaussianRegression(samples: 40), batch: 0)', 'labelNoise(LR, sigma: 0.001, momentum: 0.5)'],
+    ['minMax(1, 0.5, convexity: 0.5, concavity: 0.5)', 'descentAscent(LR)'],
+  ]) {
+    it(`separates convergence from divergence for ${rule}`, async () => {
+      const line = `train ${problem} with rule across workers(4) for 3000 steps`;
+      const [{ metrics }] = await trainEach('', line, [withRate(rule, 0.001)]);
+      const rules = [0.97, 1.03].map((factor) => withRate(rule, factor * Number(metrics.stepBound)));
+      const [below, above] = await trainEach('', line, rules);
+      assert.ok(!below.metrics.diverged && Number(below.metrics.distance) < 0.1);
+      assert.ok(above.metrics.diverged || Number(above.metrics.distance) > 10);
+    });
+  }
+
   it('equals the formula of Levin and May for a constant delay', async () => {
     assertNear((await boundsOf(['sgd(LR)'], 'delay: fixed(5)'))[0], 2 * Math.sin(Math.PI / 22), 'limit');
   });
