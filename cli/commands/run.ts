@@ -10,6 +10,7 @@ import { loadFile } from '../../driver/load-file.ts';
 import { originOf } from '../../driver/origin-of.ts';
 import { prepareRuns } from '../../driver/prepare-runs.ts';
 import { type RunOutcome, runOne } from '../../driver/run-one.ts';
+import { withPythonSources } from '../../driver/runs/python-sources.ts';
 import { runRecorded } from '../../driver/runs/run-recorded.ts';
 import type { SweepOptions } from '../../driver/sweep-options.ts';
 import { withoutUnusableModels } from '../../driver/with-torch.ts';
@@ -22,10 +23,10 @@ import { importEarlier, readEarlier } from '../results/import-earlier.ts';
 import { openJournal } from '../results/journal.ts';
 import { createLiveCurves } from '../results/live-curves.ts';
 import { refuseOtherResults } from '../results/own-results.ts';
-import { describeRuns, sourcesText, storeAbove } from '../results/recorded-run.ts';
+import { describeRuns, storeAbove } from '../results/recorded-run.ts';
 import { noteSource } from '../results/source-of-results.ts';
 import { withResume } from '../results/with-resume.ts';
-import { refuseUnwritable, writeAtomically } from '../results/write-atomically.ts';
+import { refuseUnwritable } from '../results/write-atomically.ts';
 import { nameEarlierExports, writeExported, writeResults } from '../results/write-results.ts';
 import { withRunner } from '../with-runner.ts';
 
@@ -137,9 +138,18 @@ export async function run(
         stdout.write(formatReport(outcome, environment, { all, lets }));
       }
       if (out !== undefined) {
-        const isStored = await writeResults(out, outcome, environment, { experiments: [each.experiment], ...own });
+        const sources =
+          described && outcome.end === 'finished'
+            ? await withPythonSources(described, each.experiment, file, resuming)
+            : described;
+        const isStored = await writeResults(
+          out,
+          outcome,
+          environment,
+          { experiments: [each.experiment], ...own },
+          sources,
+        );
         curves?.remove();
-        if (described && isStored) await writeAtomically(`${place}.sources`, sourcesText(described));
         if (exporter && isStored) await writeExported(out, outcome, exporter, context, environment);
         if (isStored) nameEarlierExports(out, each.experiment.name, environment);
       }

@@ -7,7 +7,7 @@ import type { SweepOptions } from '../../driver/sweep-options.ts';
 import { type Experiment, PLAN_VERSION } from '../../runtime/api/plan.ts';
 import type { RunInput } from '../../runtime/api/run-input.ts';
 import { usesPlugins } from '../../runtime/host/plugins/uses-plugins.ts';
-import { newRun, type PastRun, textsOf } from '../../runtime/host/runs/past-run.ts';
+import { hashesOf, newRun, type PastRun, textsOf } from '../../runtime/host/runs/past-run.ts';
 import { findProject, openProjectStore, type ProjectStore } from '../../runtime/host/runs/project-store.ts';
 import { modulesOf, readSource, versionsOf } from '../../runtime/host/runs/run-sources.ts';
 import { withSlashes } from '../../runtime/host/with-slashes.ts';
@@ -56,5 +56,6 @@ export function describeRuns(
 /** The content of `<experiment>.sources`. It has no time and no absolute path, so equal runs write equal bytes. */
 export function sourcesText(run: PastRun): string {
   const { file, versions, seed, set, isQuick: quick } = run;
-  return `${JSON.stringify({ format: 1, file, versions, seed, set, quick, texts: Object.fromEntries(textsOf(run)) }, null, 2)}\n`;
+  const texts = Object.fromEntries(textsOf(run));
+  return `${JSON.stringify({ format: 1, file, versions, seed, set, quick, texts, hashes: hashesOf(run) }, null, 2)}\n`;
 }

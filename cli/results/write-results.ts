@@ -9,7 +9,10 @@ import type { RunOutcome } from '../../driver/run-one.ts';
 import type { ExportContext, ExporterDescriptor } from '../../runtime/api/exporter.ts';
 import type { RunRecord } from '../../runtime/api/run.ts';
 import { encodeRecord } from '../../runtime/base/records/encode.ts';
+import type { PastRun } from '../../runtime/host/runs/past-run.ts';
+import { keepResultsOfOtherData } from './keep-earlier.ts';
 import { type OwnResults, refuseOther } from './own-results.ts';
+import { sourcesText } from './recorded-run.ts';
 import { mayReplace, nRunsIn, storedRunsOf } from './stored-runs.ts';
 import { writeAtomically } from './write-atomically.ts';
 
@@ -24,6 +27,7 @@ export async function writeResults(
   outcome: RunOutcome,
   environment: Environment,
   own?: OwnResults,
+  run?: PastRun,
 ): Promise<boolean> {
   const { report, records, end } = outcome;
   const { cwd, stderr } = environment;
@@ -38,10 +42,11 @@ export async function writeResults(
       await writeUnfinished(name, outcome, stored.nRuns, environment);
       return false;
     }
+    if (stored && run && !isForced) await keepResultsOfOtherData(out, run, records, environment);
     isWritten = await writeAtomically(`${place}.jsonl`, textOf(records), { isNew: stored === undefined });
   }
-  // The texts of the replaced results.
-  await rm(`${place}.sources`, { force: true });
+  if (run) await writeAtomically(`${place}.sources`, sourcesText(run));
+  else await rm(`${place}.sources`, { force: true });
   await writeAtomically(`${place}.json`, `${JSON.stringify(exportedReport(outcome), null, 2)}\n`);
   if ((own?.force && end === 'finished') || mayReplace(outcome, await storedRunsOf(`${place}.unfinished`)))
     await rm(`${place}.unfinished`, { force: true });

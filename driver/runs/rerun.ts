@@ -1,9 +1,10 @@
 /** Repeats or continues a stored run. Its texts are checked again like any file; its stored plan is never executed. */
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { recordsIn } from '../../runtime/host/read-results.ts';
 import { compareRecords } from '../../runtime/host/runs/compare-records.ts';
-import type { PastRun } from '../../runtime/host/runs/past-run.ts';
+import { changedPaths, hashesOf, type PastRun } from '../../runtime/host/runs/past-run.ts';
 import { readPlain } from '../../runtime/host/runs/plain-files.ts';
 import type { ProjectStore } from '../../runtime/host/runs/project-store.ts';
 import { filesOf } from '../../runtime/host/runs/run-sources.ts';
@@ -19,6 +20,7 @@ import type { runOne } from '../run-one.ts';
 import { withPlugins } from '../with-plugins.ts';
 import { usingTorch } from '../with-torch.ts';
 import { copyProject, type ProjectCopy } from './project-copy.ts';
+import { withPythonSources } from './python-sources.ts';
 import { type RecordedOutcome, runRecorded } from './run-recorded.ts';
 
 export interface Rerun {
@@ -81,11 +83,16 @@ async function runTexts(
 ): Promise<RecordedOutcome> {
   const { store, mode, original, run } = request;
   const { set = [], seed, isQuick: quick, experiment } = run;
-  const { planned, issues, reducedAxes } = await loadFile(file, environment, set, experiment);
+  const { planned, issues, reducedAxes, inputs: found } = await loadFile(file, environment, set, experiment);
   if (!planned) {
     const error = issues.find(({ severity }) => severity === 'error');
-    throw new UsageError(`the texts of run ${original.id} cannot be run: ${error?.message}`);
+    const folder = path.dirname(fileURLToPath(run.source));
+    const missing = Object.keys(hashesOf(original)).find((name) => !existsSync(path.resolve(folder, name)));
+    const cause = missing ? `\`${missing}\` is missing` : error?.message;
+    throw new UsageError(`the texts of run ${original.id} cannot be run: ${cause}`);
   }
+  // Data without a stored text are read as they are today.
+  const inputs = run.inputs?.map((input) => found?.find((one) => one.hash && one.path === input.path) ?? input);
   const chosen = chooseExperiments(planned.plan.experiments, experiment, file);
   const [prepared] = prepareRuns(
     planned,
@@ -100,9 +107,12 @@ async function runTexts(
   for (const key of stopped) store.stopPoint(run.id, key);
   const origin = originOf(file, { set, quick }, environment);
   const outcome = await execute(planned, prepared, { origin, seed, fresh }, runner, environment);
-  if (!fresh) return { ...outcome, verdict: { note: `continues run ${original.id}` } };
+  if (!fresh) return { ...outcome, verdict: { inputs, note: `continues run ${original.id}` } };
   if (outcome.end !== 'finished') return outcome;
   const compared = compareRecords(before, outcome.records);
-  const note = `repeats run ${original.id}: ${compared?.text ?? 'it has no results to compare with'}`;
-  return { ...outcome, verdict: { note, repeats: compared && { id: original.id, isSame: compared.isSame } } };
+  const repeated = await withPythonSources({ ...run, inputs }, prepared.experiment, file, environment);
+  const [changed] = changedPaths(hashesOf(original), hashesOf(repeated));
+  const cause = changed ? `; ${changed} has changed` : '';
+  const note = `repeats run ${original.id}: ${compared?.text ?? 'it has no results to compare with'}${cause}`;
+  return { ...outcome, verdict: { inputs, note, repeats: compared && { id: original.id, isSame: compared.isSame } } };
 }

@@ -11,11 +11,12 @@ import { projectKey, type Resumable, resumable, resumableByKey } from '../../run
 import type { Environment } from '../environment.ts';
 import type { PreparedRun } from '../prepare-runs.ts';
 import { type RunOneOptions, type RunOutcome, runOne } from '../run-one.ts';
+import { withPythonSources } from './python-sources.ts';
 
 const STATES = { finished: 'done', cancelled: 'cancelled', crashed: 'failed' } as const;
 
 /** `verdict` is stored with the run. */
-export type RecordedOutcome = RunOutcome & { readonly verdict?: Pick<PastRun, 'repeats' | 'note'> };
+export type RecordedOutcome = RunOutcome & { readonly verdict?: Pick<PastRun, 'repeats' | 'note' | 'inputs'> };
 
 /** Calls `use` with a replacement for `runOne`, to be called once. If `use` throws, the run is stored as failed. */
 export async function runRecorded(
@@ -24,7 +25,8 @@ export async function runRecorded(
   { version, stderr }: Environment,
   use: (execute: typeof runOne) => Promise<RecordedOutcome>,
 ): Promise<RecordedOutcome> {
-  const recorder = recordRun(store, { ...run, versions: versionsOf(version) });
+  let described: PastRun = { ...run, versions: versionsOf(version) };
+  const recorder = recordRun(store, described);
   let { note } = run;
   let isSearch = false;
 
@@ -53,8 +55,10 @@ export async function runRecorded(
     const resumed = options.fresh ? undefined : resumableOf(run, prepared, environment);
     const cache = resumed?.store ?? environment.store;
     const outcome = await runOne(planned, prepared, recording, runner, { ...environment, interrupt, store: cache });
-    // The key of a command also covers its other experiments.
-    if (!run.resumeKey && outcome.end === 'finished' && outcome.report.failures.length === 0) resumed?.forget();
+    if (outcome.end !== 'finished') return outcome;
+    if (resumed && outcome.report.failures.length === 0 && !hasIncompleteSibling(store, run)) resumed.forget();
+    if (options.origin)
+      described = await withPythonSources(described, prepared.experiment, options.origin.file, environment);
     return outcome;
   }
 
@@ -64,10 +68,26 @@ export async function runRecorded(
   });
   const { end, problem = null, report, records, measured, verdict } = outcome;
   const notes = [note, verdict?.note, measured].filter(Boolean).join(', ');
-  const ended = { state: STATES[end], problem, ...summaryOf(report), ...verdict, note: notes || undefined };
+  const ended = {
+    ...described,
+    state: STATES[end],
+    problem,
+    ...summaryOf(report),
+    ...verdict,
+    note: notes || undefined,
+  };
   const why = recorder.finish(ended, isSearch ? undefined : records);
   if (why) stderr.write(`warning: the run was not recorded in the project: ${why}\n`);
   return outcome;
+}
+
+/** The key of a command also covers the finished points of its other experiments. */
+function hasIncompleteSibling(store: ProjectStore, { resumeKey, experiment }: PastRun): boolean {
+  const siblings = resumeKey
+    ? store.list().filter((one) => one.resumeKey === resumeKey && one.experiment !== experiment)
+    : [];
+  const latest = new Map(siblings.toReversed().map((one) => [one.experiment, one]));
+  return [...latest.values()].some(({ state, nFailures }) => state !== 'done' || nFailures > 0);
 }
 
 /** Keeps the finished points of a PyTorch model until the run has ended, unless its command does so already. */

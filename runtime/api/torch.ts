@@ -116,6 +116,8 @@ export interface TorchCalls {
   ];
   /** What the work so far depends on. */
   inputs: [{ readonly arguments?: TorchArguments }, TorchInputs];
+  /** Texts of the imported modules and hashes of other files, by their paths from the model's folder. */
+  sources: [object, Record<'modules' | 'hashes' | 'versions', Readonly<Record<string, string>>>];
   /** The name of an input that has changed since, which Python also tells the user. */
   changedInput: [{ readonly arguments?: TorchArguments; readonly stored: TorchInputs }, string | null];
   /** Fails unless weights can be saved there. */

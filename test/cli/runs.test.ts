@@ -90,6 +90,21 @@ describe('the store of runs', () => {
       assert.match(stdout, /the numbers differ in 1 of 1/);
     }));
 
+  it('keeps results from other data in --out, and names the data when it repeats them', () =>
+    inProject(async ({ call, report, write, store, path: root }) => {
+      write('study.syncline', 'experiment study { train leastSquares(fromCsv("./d.csv")) with sgd(0.1) for 2 steps }');
+      write('d.csv', 'x,y\n1,0.5\n2,1.5\n');
+      const first = await report('run', 'study.syncline', '--out', 'out');
+      const [{ id }] = store.list();
+      write('d.csv', 'x,y\n1,0.5\n2,3.5\n');
+      assert.match((await call(['run', 'study.syncline', '--out', 'out'])).stderr, /d\.csv has changed/);
+      assert.deepEqual((await report('report', 'out/earlier')).rows, first.rows);
+      assert.notDeepEqual((await report('report', 'out')).rows, first.rows);
+      assert.match((await call(['runs', 'repeat', id])).stdout, /the numbers differ.*d\.csv has changed/);
+      renameSync(path.join(root, 'd.csv'), path.join(root, 'e.csv'));
+      assert.match((await call(['runs', 'repeat', id])).stderr, /`d\.csv` is missing/);
+    }));
+
   it('draws a new chart from stored curves as a trace does, and never from a final value', () =>
     inProject(async ({ call, report, write }) => {
       const curves = ({ charts }: ExperimentReport) =>

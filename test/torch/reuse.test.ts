@@ -90,6 +90,9 @@ describe('stored work of a PyTorch model', () => {
       );
       assert.deepEqual(losses, Array(2).fill(values.test + values.shift - values.lr * values.slope));
     }
+    const { texts, versions } = JSON.parse(readFileSync(inProject('out/e.sources'), 'utf8'));
+    assert.equal(texts['../src/shift.py'], `SHIFT = ${values.shift}`);
+    assert.match(versions.torch, /^\d/);
     const whole = results();
     const weights = readdirSync(inProject('w'));
     values.slope++;

@@ -1,6 +1,6 @@
 /** Says in a few words what has changed between two runs: `lr 0.003 → 0.03`. */
 import { changedLines } from './changed-lines.ts';
-import { type PastRun, textsOf } from './past-run.ts';
+import { changedPaths, type PastRun, textsOf } from './past-run.ts';
 
 const MAX_CHANGES = 3;
 const MAX_LENGTH = 60;
@@ -20,6 +20,7 @@ export function describeChanges(before: PastRun, after: PastRun): string {
     if (then && then.hash !== hash && !(isModel && hasOtherModules))
       changes.push(`${isModel ? 'inputs of ' : ''}${path} changed`);
   }
+  changes.push(...changedPaths(before.readFiles ?? {}, after.readFiles ?? {}).map((path) => `${path} changed`));
   if (changes.length === 0 && JSON.stringify(before.set) !== JSON.stringify(after.set))
     changes.push(...(after.set?.map(({ name, value }) => `--set ${name}=${value}`) ?? ['without --set']));
   if (before.seed !== after.seed) changes.push(`seed ${before.seed ?? 'default'} → ${after.seed ?? 'default'}`);

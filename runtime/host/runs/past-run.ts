@@ -58,6 +58,8 @@ const schema = v.object({
   plugins: v.optional(list(v.object({ module: v.string(), from: v.string() }))),
   /** The texts of its Python modules, by their paths from the folder of `source`. Absent up to 0.5.0, like all below. */
   modules: v.optional(v.record(v.string(), v.string())),
+  /** The hashes of other files that Python has read, likewise. */
+  readFiles: v.optional(v.record(v.string(), v.string())),
   versions: v.optional(v.record(v.string(), v.string())),
   isFromTerminal: v.optional(v.boolean()),
   /** The options `--seed` and `--set`. */
@@ -136,6 +138,18 @@ export function textsOf({ file, text, inputs = [], modules = {} }: PastRun): Rea
   const ofInputs = inputs.flatMap((one) => (one.text === undefined ? [] : [[one.path, one.text] as const]));
   return new Map([[file, text], ...ofInputs, ...Object.entries(modules)]);
 }
+
+type ByPath = Readonly<Record<string, string>>;
+
+/** The hashes of the data files whose contents are not stored. */
+export function hashesOf({ inputs = [], readFiles }: Pick<PastRun, 'inputs' | 'readFiles'>): ByPath {
+  const data = inputs.filter(({ role, path }) => role === 'data' && !path.endsWith('.py'));
+  return { ...readFiles, ...Object.fromEntries(data.flatMap(({ path, hash }) => (hash ? [[path, hash]] : []))) };
+}
+
+/** Of the paths that both have. */
+export const changedPaths = (before: ByPath, after: ByPath): string[] =>
+  Object.keys(after).filter((path) => Object.hasOwn(before, path) && before[path] !== after[path]);
 
 export const latestFirst = (runs: Iterable<PastRun>): PastRun[] =>
   [...runs].sort((a, b) => (a.started < b.started ? 1 : -1));

@@ -25,6 +25,7 @@ if TYPE_CHECKING:
     import syncline_data
     import syncline_device.model
     import syncline_device.session
+    import syncline_inputs
     import syncline_run
     import syncline_source
 
@@ -76,6 +77,8 @@ class Server:
             return self.resources(**options)
         if name == "inputs":
             return file.inputs(arguments)
+        if name == "sources":
+            return syncline_inputs.READ_FILES.describe(file.folder)
         if name == "changedInput":
             changed = file.changed_input(arguments, **options)
             if changed and changed not in self.printed:
@@ -172,7 +175,7 @@ def read_requests(stream: BinaryIO, requests: queue.SimpleQueue[bytes], folder: 
 
 
 def main(folder: str, vector: str = "vector") -> None:
-    global syncline_data, syncline_device, syncline_run, syncline_source
+    global syncline_data, syncline_device, syncline_inputs, syncline_run, syncline_source
     # The user's code gets an empty input, and prints to standard error.
     incoming, outgoing = os.fdopen(os.dup(0), "rb"), os.fdopen(os.dup(1), "wb")
     os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
@@ -193,6 +196,7 @@ def main(folder: str, vector: str = "vector") -> None:
         import syncline_data
         import syncline_device.model
         import syncline_device.session
+        import syncline_inputs
         import syncline_run
         import syncline_source
     except Exception as error:

@@ -11,6 +11,7 @@ import ctypes
 import hashlib
 import importlib.util
 import os
+import platform
 import sys
 import sysconfig
 import threading
@@ -26,6 +27,8 @@ from torch.utils import data as torch_data
 MAX_HASHED_BYTES = 256 * 2**20
 # Further files, such as single images, are only compared through the samples.
 MAX_FILES = 1000
+# Of all modules whose texts are stored with a run.
+MAX_SOURCE_BYTES = 2**20
 # Of a data set that does not consist of tensors, and of a stream.
 HASHED_SAMPLES = 1024
 HASHED_STREAM_SAMPLES = 64
@@ -46,6 +49,7 @@ class ReadFiles:
 
     def __init__(self) -> None:
         self.hashes: dict[str, str] = {}
+        self.sources: dict[str, bytes] = {}
         self.written: set[str] = set()
         self.paused_threads: set[int] = set()
         sys.addaudithook(self.on_event)
@@ -79,7 +83,11 @@ class ReadFiles:
             status = os.fstat(file.fileno())
             if status.st_size > MAX_HASHED_BYTES:
                 return f"{status.st_size} {int(status.st_mtime)}"
-            return hashlib.sha256(file.read()).hexdigest()[:32]
+            content = file.read()
+            digest = hashlib.sha256(content).hexdigest()[:32]
+            if path.endswith(".py") and sum(map(len, [content, *self.sources.values()])) <= MAX_SOURCE_BYTES:
+                self.sources[digest] = content
+            return digest
         return MISSING
 
     def inputs(self, folder: str) -> dict[str, str]:
@@ -90,6 +98,18 @@ class ReadFiles:
             if path not in self.written:
                 found[FILE + (os.path.relpath(path, folder) if is_same_drive else path)] = digest
         return found
+
+    def describe(self, folder: str) -> dict[str, dict[str, str]]:
+        """What a stored run keeps: the texts of modules as they were imported, and the hashes of other files."""
+        modules, hashes = {}, {}
+        for name, digest in sorted(self.inputs(folder).items()):
+            path = name[len(FILE) :]
+            if path.endswith(".py") and digest in self.sources:
+                modules[path] = self.sources[digest].decode("utf-8-sig", "replace")
+            elif digest != MISSING:
+                hashes[path] = digest
+        versions = {"python": platform.python_version(), "torch": str(torch.__version__)}
+        return {"modules": modules, "hashes": hashes, "versions": versions}
 
     def changed(self, stored: Mapping[str, str], folder: str) -> str | None:
         """Stored work can name files that this process has not read yet."""

@@ -50,7 +50,7 @@ export interface TorchHost {
   /** For the request of a run. With its experiment, points can run side by side; `jobs` is the user's own number. */
   link(experiment?: Experiment, jobs?: number): Promise<TorchLink>;
   /** Asks about the model at a `file:` URL. @throws UnusableModel */
-  call<Name extends 'inputs' | 'changedInput' | 'resources'>(
+  call<Name extends 'inputs' | 'sources' | 'changedInput' | 'resources'>(
     uri: string,
     name: Name,
     request: TorchCalls[Name][0],

@@ -1,0 +1,53 @@
+/** Keeps a copy of results in `--out` before results from other data replace them. */
+import path from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import * as v from 'valibot';
+import type { Environment } from '../../driver/environment.ts';
+import type { RunRecord } from '../../runtime/api/run.ts';
+import { recordsIn } from '../../runtime/host/read-results.ts';
+import { compareRecords } from '../../runtime/host/runs/compare-records.ts';
+import { changedPaths, hashesOf, type PastRun, parseJson, textsOf } from '../../runtime/host/runs/past-run.ts';
+import { readPlain } from '../../runtime/host/runs/plain-files.ts';
+import { sha256 } from '../../runtime/host/sha256.ts';
+import { writeAtomically } from './write-atomically.ts';
+
+const byPath = v.record(v.string(), v.string());
+const sourcesSchema = v.object({ texts: byPath, hashes: v.optional(byPath, {}) });
+
+export async function keepResultsOfOtherData(
+  out: string,
+  run: PastRun,
+  records: readonly RunRecord[],
+  { cwd, stderr }: Environment,
+): Promise<void> {
+  const read = (extension: string) => readPlain(path.resolve(cwd, out, `${run.experiment}.${extension}`));
+  const stored = parseJson(sourcesSchema, read('sources'));
+  const texts = Object.fromEntries(textsOf(run));
+  const isData = (name: string) => run.inputs?.some((input) => input.path === name && input.role === 'data');
+  const changed = [
+    ...changedPaths(stored?.hashes ?? {}, hashesOf(run)),
+    ...changedPaths(stored?.texts ?? {}, texts).filter((name) => isData(name) && !name.endsWith('.py')),
+  ];
+  // A model can get its data from elsewhere than a file.
+  const mayHaveOtherData = run.modules !== undefined && (!stored || isDeepStrictEqual(stored.texts, texts));
+  if (changed.length === 0 && !mayHaveOtherData) return;
+  const earlier = read('jsonl') ?? '';
+  if (!hasOtherNumbers(earlier, records)) return;
+  const copy = path.join(out, 'earlier', `${run.experiment}-${sha256(earlier).slice(0, 8)}`);
+  for (const extension of ['jsonl', 'sources']) {
+    const text = read(extension);
+    if (text !== undefined) await writeAtomically(path.resolve(cwd, `${copy}.${extension}`), text);
+  }
+  const cause = changed.length > 0 ? `${changed[0]} has changed` : 'the model gave other numbers';
+  stderr.write(`${run.experiment}: ${cause}; the earlier results are now in ${copy}.jsonl\n`);
+}
+
+function hasOtherNumbers(earlier: string, records: readonly RunRecord[]): boolean {
+  try {
+    const finished = recordsIn(earlier, 'the earlier results').filter(({ type }) => type === 'summary');
+    return compareRecords(finished, records)?.isSame === false;
+  } catch {
+    // A damaged file may still hold results.
+    return earlier !== '';
+  }
+}
