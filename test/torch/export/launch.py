@@ -28,7 +28,7 @@ def take_turns() -> None:
 def launch(n_ranks: int, cases: Sequence[Callable[[], Any]]) -> list[list[Any]]:
     """For each rank, the result of each case, or its `error`."""
     torch.set_num_threads(1)
-    torch.optim.SGD([torch.zeros(1)]).zero_grad()  # imports what optimizers need
+    torch.optim.SGD([torch.zeros(1)], lr=1).zero_grad()  # imports what optimizers need
     os.environ["GLOO_SOCKET_IFNAME"] = "lo0" if sys.platform == "darwin" else "lo"
     take_turns()
     gc.freeze()  # the first optimizer searches all tracked objects for DDP
