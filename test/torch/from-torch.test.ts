@@ -147,9 +147,9 @@ describe('fromTorch', () => {
   let many: Awaited<ReturnType<typeof run>>;
   let again: typeof many;
   before(async () => {
-    many = await run('many.syncline', '--jobs', '2');
+    many = await run('many.syncline');
     assert.equal(many.code, 0, many.stderr + many.lines.filter((line) => line.includes('"failure"')).join('\n'));
-    again = await run('again.syncline');
+    again = await run('again.syncline', '--jobs', '2');
   });
 
   it('runs the example of the guide', () => {
