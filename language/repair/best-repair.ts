@@ -32,7 +32,7 @@ export function* bestRepair(
   const candidates = changes.slice(0, MAX_TRIALS).map((change) => ({ change, error: describeChange(change, broken) }));
   let best: (Repair & { readonly score: number; readonly cost: number }) | undefined;
   for (const { change, error } of candidates) {
-    if (best && best.score <= change.cost) break;
+    if (context.budget.characters < 0 || (best && best.score <= change.cost)) break;
     yield;
     const repair = repairBy(context, broken, error);
     if (!repair) continue;

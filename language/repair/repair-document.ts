@@ -40,12 +40,15 @@ export interface Repaired {
 const MAX_LENGTH = 12_000;
 /** A text with more errors is probably in another language. */
 const MAX_ERRORS = 16;
+/** Of all trials together, so that diagnostics appear within a second. */
+const MAX_PARSED_CHARACTERS = 40_000;
 
 /** The issues of the sections with syntax errors. `undefined` if these are too long, or too broken. */
 export function* repairDocument(
-  context: TrialContext,
+  services: Omit<TrialContext, 'budget'>,
   sections: readonly Section[],
 ): Generator<void, Repaired | undefined, void> {
+  const context = { ...services, budget: { characters: MAX_PARSED_CHARACTERS } };
   const {
     original,
     parser: { Lexer: lexer },
@@ -68,7 +71,7 @@ export function* repairDocument(
   for (let count = 0; trial.unread >= 0; count++) {
     yield;
     const [explained] = syntaxErrors(trial.document, lexer, catalog);
-    if (count === MAX_ERRORS || /limit|fault/.test(explained.issue.code)) return undefined;
+    if (count === MAX_ERRORS || context.budget.characters < 0 || /limit|fault/.test(explained.issue.code)) return undefined;
     const broken = { text: trial.text, tokens: sourceTokens(lexer, trial.text), lexer, isKnown };
     const repair = yield* bestRepair(context, broken, explained);
     const applied = repair ? [repair.edit] : skippingEdits(trial, broken);

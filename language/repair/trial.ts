@@ -11,6 +11,8 @@ export interface TrialContext {
   readonly original: LangiumDocument;
   readonly parser: LangiumCoreServices['parser'];
   readonly catalog: Catalog;
+  /** What the trials of the document may still parse. */
+  readonly budget: { characters: number };
 }
 
 export interface Trial {
@@ -21,7 +23,8 @@ export interface Trial {
   check(): Generator<void, readonly SpottedIssue[], void>;
 }
 
-export function trialOf({ original, parser, catalog }: TrialContext, text: string): Trial {
+export function trialOf({ original, parser, catalog, budget }: TrialContext, text: string): Trial {
+  budget.characters -= text.length;
   const parseResult = parser.LangiumParser.parse<ast.Model>(text);
   const textDocument = TextDocument.create(String(original.uri), 'syncline', 0, text);
   const errors = [

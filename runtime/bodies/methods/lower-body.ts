@@ -19,6 +19,7 @@ import { WITH_COMPONENT } from './words/vectors.ts';
 export function lowerBody({ category, params, statements }: Body, isMarked = false): Program {
   const builder = createBuilder(isMarked);
   const inputs = new Map(Object.keys(params).map((name) => [name, builder.variable(name, 'plain')]));
+  for (const variable of inputs.values()) variable.isParameter = true;
   for (const { name, type, isGathered } of GIVEN_NAMES[category] ?? []) {
     inputs.set(name, builder.variable(name, type === 'vector' || type === 'vectors' ? type : 'plain', isGathered));
   }

@@ -18,6 +18,8 @@ export interface Variable {
   readonly form: Form;
   /** Whether it holds one value for each worker, as the result of `gather` does. */
   readonly isGathered: boolean;
+  /** A parameter can have a name that is predefined in other kinds of bodies, such as `bits`. */
+  isParameter?: true;
   /** Whether workers differ in it at some time, so that each needs a copy. Set by `inferPlaces`. */
   isOwn: boolean;
 }

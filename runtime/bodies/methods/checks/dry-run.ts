@@ -74,7 +74,7 @@ export function createDryRun(setting: DrySetting, most = 200_000): DryRun {
   for (const [name, variable] of inputs) frame[slot(variable)] = variable.form === 'vector' ? part : values[name];
   const setInput = (name: string, value: unknown): void => {
     const variable = inputs.get(name);
-    if (variable) frame[slot(variable)] = value;
+    if (variable && !variable.isParameter) frame[slot(variable)] = value;
   };
   setInput('dimension', dimension);
 
