@@ -71,10 +71,11 @@ export function* repairDocument(
   for (let count = 0; trial.unread >= 0; count++) {
     yield;
     const [explained] = syntaxErrors(trial.document, lexer, catalog);
-    if (count === MAX_ERRORS || context.budget.characters < 0 || /limit|fault/.test(explained.issue.code)) return undefined;
+    if (count === MAX_ERRORS || context.budget.characters < 0 || /limit|fault/.test(explained.issue.code))
+      return undefined;
     const broken = { text: trial.text, tokens: sourceTokens(lexer, trial.text), lexer, isKnown };
     const repair = yield* bestRepair(context, broken, explained);
-    const applied = repair ? [repair.edit] : skippingEdits(trial, broken);
+    const applied = repair ? [asInsertion(repair.edit, trial.text)] : skippingEdits(trial, broken);
     if (applied.length === 0) return undefined;
     const error = repair?.error ?? unfinishedLine(trial.text, applied[0], explained) ?? explained;
     const range = rangeOf(error);
@@ -101,6 +102,13 @@ export function* repairDocument(
     return !isIncomplete || survivesSkipping(issue) ? [{ issue, range }] : [];
   });
   return errors.size > 0 ? { errors: [...errors.values()], others } : undefined;
+}
+
+/** A fix that adds a token rewrites its neighbour too, whose own issues must keep their ranges. */
+function asInsertion(edit: Edit, source: string): Edit {
+  const { start, end, text } = edit;
+  const replaced = source.slice(start, end);
+  return text.startsWith(replaced) ? { start: end, end, text: text.slice(replaced.length) } : edit;
 }
 
 /** Maps an offset to the text before an edit. */

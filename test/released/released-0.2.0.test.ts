@@ -176,7 +176,14 @@ describe('compatibility with version 0.2.0: the package', () => {
   });
 
   it('has every command, key, menu and setting, and the server every capability', async () => {
-    contains(JSON.parse(readFileSync('package.json', 'utf8')), withoutWording(before('manifest.json')), 'manifest');
+    const manifest = JSON.parse(readFileSync('package.json', 'utf8'));
+    const released = JSON.parse(before('manifest.json'));
+    // A view keeps its id, but may move to another container.
+    for (const { contributes } of [manifest, released])
+      contributes.views = Object.values<{ id: string }[]>(contributes.views).flatMap((views) =>
+        views.map(({ id }) => id),
+      );
+    contains(manifest, withoutWording(JSON.stringify(released)), 'manifest');
     contains(await capabilities(), JSON.parse(before('capabilities.json')), 'capabilities');
   });
 });
