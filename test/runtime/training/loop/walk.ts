@@ -34,6 +34,7 @@ export const descend: Transform = {
 /** A run of kinds that are not in a catalog, with a flow time of 0.5 per step. */
 export function trainingOf(problem: Problem, method: Method = gradientMethod(descend), seed = 1, repeat = 0): Training {
   const ofProblem: Partial<ProblemDescriptor> = {
+    params: {},
     facts: () => ({ dimension: problem.dimension, role: 'minimum' }),
     build: () => problem,
   };
