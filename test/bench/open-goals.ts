@@ -28,5 +28,6 @@ export const OPEN_GOALS: Readonly<Record<string, number>> = {
   'gradients of 784-1000-640-10, batch 128, double': 1.5,
   'gradients of 784-1000-640-10, batch 128, single': 1.7,
   'step of dense 784-1000-640-10, batch 128': 1.6,
+  'EF21 step, written loss, dense 11,055 x 68': 1.27,
   'fromTorch with DiLoCo, period 2': 1.02,
 };
