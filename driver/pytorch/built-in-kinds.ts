@@ -90,9 +90,7 @@ export function weightDifferences(
 }
 
 export type BuiltIn =
-  | { readonly body: Body }
-  | { readonly python: NonNullable<ExportedKind['python']> }
-  | { readonly refused: string };
+  { readonly body: Body } | { readonly python: NonNullable<ExportedKind['python']> } | { readonly refused: string };
 
 export function builtIn({ category, kind, args }: KindExpr, catalog: Catalog, texts: KindTexts): BuiltIn {
   const descriptor = catalog.find(category, kind);

@@ -84,22 +84,7 @@ export interface KindExpr {
 
 export type UnaryOperator = '-' | 'not';
 export type BinaryOperator =
-  | '+'
-  | '-'
-  | '*'
-  | '/'
-  | '^'
-  | 'mod'
-  | 'div'
-  | 'xor'
-  | '<'
-  | '<='
-  | '>'
-  | '>='
-  | '=='
-  | '!='
-  | 'and'
-  | 'or';
+  '+' | '-' | '*' | '/' | '^' | 'mod' | 'div' | 'xor' | '<' | '<=' | '>' | '>=' | '==' | '!=' | 'and' | 'or';
 
 /** A kind with the values of its arguments. */
 export interface KindValue {

@@ -8,10 +8,7 @@ import type { ChartPoint, ChartSeries, SeriesChartModel } from './report.ts';
 import type { AxisValue, Metrics } from './run.ts';
 
 export type PointDetails =
-  | Timeline
-  | TrainingCharts
-  | SlowReplay
-  | { readonly kind: 'problem'; readonly message: string };
+  Timeline | TrainingCharts | SlowReplay | { readonly kind: 'problem'; readonly message: string };
 
 /** The answer to a question with `replay: 'ifQuick'` about a training that takes longer. */
 export interface SlowReplay {

@@ -56,15 +56,7 @@ export type Placed = 'tensor' | 'data' | 'pipeline';
  * that shard one replica of the state; `copies`: ranks that hold the same shard of it.
  */
 export type Among =
-  | 'tensor'
-  | 'context'
-  | 'expert'
-  | 'data'
-  | 'replicas'
-  | 'pipeline'
-  | 'expertTensor'
-  | 'shard'
-  | 'copies';
+  'tensor' | 'context' | 'expert' | 'data' | 'replicas' | 'pipeline' | 'expertTensor' | 'shard' | 'copies';
 
 export type Recomputation = 'none' | 'attention' | 'all' | 'operators';
 /** How the embedding and the output layer are counted when layers are assigned to pipeline stages. */

@@ -167,8 +167,7 @@ export interface ProblemMetric extends MetricInfo {
  * argument `out` in the order of the metrics.
  */
 export type Measure<Args extends readonly unknown[]> =
-  | ((...args: [...Args, out: Float64Array]) => Metrics)
-  | ((...args: [...Args, out: Float64Array]) => void);
+  ((...args: [...Args, out: Float64Array]) => Metrics) | ((...args: [...Args, out: Float64Array]) => void);
 
 /**
  * The state of a run when metrics are computed. `flowTime` is the time of the differential equation that the iteration

@@ -11,10 +11,7 @@ import { withoutDetails } from '../base/files/large-files.ts';
 
 /** A run without its id. */
 export type SpecContent =
-  | Omit<AllReduceSpec, 'id'>
-  | Omit<StepSpec, 'id'>
-  | Omit<PretrainSpec, 'id'>
-  | Omit<TrainSpec, 'id'>;
+  Omit<AllReduceSpec, 'id'> | Omit<StepSpec, 'id'> | Omit<PretrainSpec, 'id'> | Omit<TrainSpec, 'id'>;
 
 /** Returns the SHA-256 of a UTF-8 text in hexadecimal digits. */
 export type Sha256 = (text: string) => string;

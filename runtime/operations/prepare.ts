@@ -27,8 +27,7 @@ import {
 import { failed, type RunFailure } from './point-result.ts';
 
 export type Prepared<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly failure: RunFailure };
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly failure: RunFailure };
 
 export function prepareNetwork(catalog: Catalog, topology: KindValue): Prepared<Network> {
   const descriptor = descriptorIn('topology', topology, catalog);
