@@ -2,7 +2,14 @@
 import type { AddLink } from './network-builder.ts';
 
 /** Adds the link from `a` to `b`, then the opposite one. `bandwidth` in B/s per direction, `latency` in s. */
-export function addCable(link: AddLink, a: number, b: number, bandwidth: number, latency: number): void {
-  link(a, b, bandwidth, latency);
-  link(b, a, bandwidth, latency);
+export function addCable(
+  link: AddLink,
+  a: number,
+  b: number,
+  bandwidth: number,
+  latency: number,
+  linkClass?: string,
+): void {
+  link(a, b, bandwidth, latency, linkClass);
+  link(b, a, bandwidth, latency, linkClass);
 }

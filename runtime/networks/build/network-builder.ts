@@ -4,8 +4,8 @@
  */
 import type { Network, NetworkShape } from '../../api/network.ts';
 
-/** Adds a directed link. `bandwidth` in B/s, `latency` in s. */
-export type AddLink = (from: number, to: number, bandwidth: number, latency: number) => void;
+/** Adds a directed link. `bandwidth` in B/s, `latency` in s; `linkClass` is a name such as `global`. */
+export type AddLink = (from: number, to: number, bandwidth: number, latency: number, linkClass?: string) => void;
 
 /**
  * `addLinks` must add exactly `shape.nLinks` links. The links that leave a vertex keep their order, which algorithms may use to break ties.
@@ -18,8 +18,9 @@ export function buildNetwork(shape: NetworkShape, interfaces: number, addLinks: 
   const bandwidth = new Float64Array(nLinks);
   const latency = new Float64Array(nLinks);
 
+  let linkClass: (string | undefined)[] | undefined;
   let added = 0;
-  addLinks((tail, head, linkBandwidth, linkLatency) => {
+  addLinks((tail, head, linkBandwidth, linkLatency, className) => {
     if (!isVertex(tail, nVertices) || !isVertex(head, nVertices)) {
       throw new Error(`expected link ends in 0 .. ${nVertices - 1}, found a link from ${tail} to ${head}`);
     }
@@ -29,13 +30,17 @@ export function buildNetwork(shape: NetworkShape, interfaces: number, addLinks: 
       to[added] = head;
       bandwidth[added] = linkBandwidth;
       latency[added] = linkLatency;
+      if (className !== undefined) {
+        linkClass ??= new Array(nLinks).fill(undefined);
+        linkClass[added] = className;
+      }
     }
     added++;
   });
   if (added !== nLinks) throw new Error(`expected ${nLinks} links as the shape says, found ${added}`);
 
   const { outStart, outLinks } = groupByTail(from, nVertices);
-  return { shape, from, to, bandwidth, latency, outStart, outLinks, interfaces };
+  return { shape, from, to, bandwidth, latency, outStart, outLinks, interfaces, ...(linkClass && { linkClass }) };
 }
 
 /** Sorts the links by the vertex at which they begin, with a stable counting sort. */
