@@ -71,6 +71,7 @@ export type TopologyStatement =
       readonly latency: Expr;
       /** Number of parallel links. */
       readonly lanes: Expr;
+      readonly class?: Expr;
     }
   | { readonly do: 'interfaces'; readonly count: Expr }
   /** The ranks form a grid with these side lengths, slowest dimension first. */

@@ -66,5 +66,11 @@ export const LINK_KIND = {
       suggestions: ['150 ns', '300 ns', '1 us'],
     },
     lanes: { kind: 'count', optional: true, doc: 'Number of parallel links. Default: 1.' },
+    class: {
+      kind: 'text',
+      optional: true,
+      doc: 'A label for metrics and charts that tell links apart. It does not affect times.',
+      suggestions: ['"global"', '"local"'],
+    },
   },
 } as const satisfies StatementKind;

@@ -89,6 +89,7 @@ export function compileLink(statement: Extract<BodyStatement, { do: 'link' }>, s
   const bandwidth = compileNumber(statement.bandwidth, slots, runtime);
   const latency = compileNumber(statement.latency, slots, runtime);
   const lanes = compileNumber(statement.lanes, slots, runtime);
+  const linkClass = statement.class && compile(statement.class, slots, runtime);
   return (frame) => {
     const tail = from(frame);
     const head = to(frame);
@@ -99,10 +100,11 @@ export function compileLink(statement: Extract<BodyStatement, { do: 'link' }>, s
     const speed = bandwidth(frame);
     const delay = latency(frame);
     const count = lanes(frame);
+    const className = linkClass?.(frame) as string | undefined;
     checkLink(speed, delay, count, at);
     for (let lane = 0; lane < count; lane++) {
-      links.add(tail, head, speed, delay, at);
-      if (bothWays) links.add(head, tail, speed, delay, at);
+      links.add(tail, head, speed, delay, at, className);
+      if (bothWays) links.add(head, tail, speed, delay, at, className);
     }
     own.nLinks += bothWays ? 2 * count : count;
   };

@@ -11,12 +11,14 @@ export interface LinkColumns {
   readonly to: Int32Array;
   readonly bandwidth: Float64Array;
   readonly latency: Float64Array;
+  /** Sparse: only links with a class have an entry. */
+  readonly linkClass: readonly (string | undefined)[];
   /** The statement that created each link. */
   readonly at: Int32Array;
 }
 
 export interface LinkList {
-  add(tail: number, head: number, bandwidth: number, latency: number, at: number): void;
+  add(tail: number, head: number, bandwidth: number, latency: number, at: number, linkClass?: string): void;
   /** Adds the links of a network, with its vertices numbered after the existing ones. */
   addAll(network: Network, firstRank: number, firstSwitch: number, at: number): void;
   length(): number;
@@ -29,10 +31,12 @@ export function createLinks(): LinkList {
   const bandwidth = growingFloats();
   const latency = growingFloats();
   const places = growingInts();
+  const linkClass: string[] = [];
   const checkLength = (length: number, at: number): void => {
     if (length > MAX_LINKS) throw tooLarge(at, `${MAX_LINKS.toLocaleString('en')} directed links`);
   };
-  const push = (tail: number, head: number, speed: number, delay: number, at: number): void => {
+  const push: LinkList['add'] = (tail, head, speed, delay, at, className) => {
+    if (className) linkClass[from.length] = className;
     from.push(tail);
     to.push(head);
     bandwidth.push(speed);
@@ -40,9 +44,9 @@ export function createLinks(): LinkList {
     places.push(at);
   };
   return {
-    add: (tail, head, speed, delay, at) => {
+    add: (tail, head, speed, delay, at, className) => {
       checkLength(from.length + 1, at);
-      push(tail, head, speed, delay, at);
+      push(tail, head, speed, delay, at, className);
     },
     addAll: (network, firstRank, firstSwitch, at) => {
       const { nRanks } = network.shape;
@@ -50,7 +54,14 @@ export function createLinks(): LinkList {
         vertex < nRanks ? vertex + firstRank : switchVertex(vertex - nRanks + firstSwitch);
       checkLength(from.length + network.from.length, at);
       for (let i = 0; i < network.from.length; i++) {
-        push(moved(network.from[i]), moved(network.to[i]), network.bandwidth[i], network.latency[i], at);
+        push(
+          moved(network.from[i]),
+          moved(network.to[i]),
+          network.bandwidth[i],
+          network.latency[i],
+          at,
+          network.linkClass?.[i],
+        );
       }
     },
     length: () => from.length,
@@ -59,6 +70,7 @@ export function createLinks(): LinkList {
       to: to.finish(),
       bandwidth: bandwidth.finish(),
       latency: latency.finish(),
+      linkClass,
       at: places.finish(),
     }),
   };

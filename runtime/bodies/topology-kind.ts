@@ -58,7 +58,7 @@ export function topologyFunctions(
 }
 
 function build(laidOut: LaidOut): Network {
-  const { nRanks, nSwitches, from, to, bandwidth, latency } = laidOut;
+  const { nRanks, nSwitches, from, to, bandwidth, latency, linkClass } = laidOut;
   const vertex = (code: number) => (code < 0 ? nRanks - 1 - code : code);
   const interfaces = interfacesOf(laidOut);
   const alone = onlyPart(laidOut)?.network;
@@ -73,7 +73,7 @@ function build(laidOut: LaidOut): Network {
   const isInTurn = isOrdered && laidOut.routes === undefined && nSwitches > 0;
   const shape = { ...declared, ...(isInTurn && { spread: 'inTurn' as const }), ...(groups && { groups }) };
   const network = buildNetwork(shape, interfaces, (link) => {
-    for (let i = 0; i < from.length; i++) link(vertex(from[i]), vertex(to[i]), bandwidth[i], latency[i]);
+    for (let i = 0; i < from.length; i++) link(vertex(from[i]), vertex(to[i]), bandwidth[i], latency[i], linkClass[i]);
   });
   const whole = { ...network, ...(shape.reduces === 'some' && { reducers: reducersOf(laidOut) }) };
   if (!isOrdered) return describeLinks(whole);

@@ -107,6 +107,7 @@ const statements: v.GenericSchema<unknown, readonly BodyStatement[]> = v.lazy(()
           bandwidth: expr,
           latency: expr,
           lanes: expr,
+          class: v.optional(expr),
         }),
         v.object({ at, do: v.literal('interfaces'), count: expr }),
         v.object({ at, do: v.literal('grid'), dims: v.array(expr), wraps: v.boolean() }),

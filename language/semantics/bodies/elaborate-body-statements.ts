@@ -4,6 +4,7 @@ import type { AstNode } from 'langium';
 import { type Body, type BodyBinding, type BodyStatement, METHOD_CATEGORIES } from '../../../runtime/api/body.ts';
 import { withArticle } from '../../../runtime/api/categories.ts';
 import type { Expr } from '../../../runtime/api/expr.ts';
+import { LINK_KIND } from '../../../runtime/api/statement-kinds.ts';
 import * as ast from '../../generated/ast.ts';
 import { BROKEN, type Context, constantOf, type Elaborated, sourceText } from '../context.ts';
 import { simpleError } from '../issues.ts';
@@ -226,16 +227,25 @@ function elaborateLink(node: ast.Link, context: Context): WithoutPlace | undefin
   const from = elaborateLinkEnd(node.from, context);
   const to = elaborateLinkEnd(node.to, context);
   const given = argumentsOf(node, context);
-  const argumentOf = (name: 'bandwidth' | 'latency' | 'lanes'): Expr | undefined => {
+  const argumentOf = (name: keyof typeof LINK_KIND.params): Expr | undefined => {
     const argument = given?.args.get(name);
     if (!argument) return DEFAULTS[name];
-    const kind = name === 'lanes' ? 'count' : name === 'bandwidth' ? 'bandwidth' : 'time';
-    const type = typeOfParam({ kind, doc: '' });
+    const type = typeOfParam(LINK_KIND.params[name]);
     return elaborateAs(argument.value, { type, what: `\`${name}\` of the link` }, context).expr;
   };
   const [bandwidth, latency, lanes] = [argumentOf('bandwidth'), argumentOf('latency'), argumentOf('lanes')];
+  const linkClass = argumentOf('class');
   if (!from || !to || !given?.isWhole || !bandwidth || !latency || !lanes) return undefined;
-  return { do: 'link', from, to, bothWays: node.direction === '<->', bandwidth, latency, lanes };
+  return {
+    do: 'link',
+    from,
+    to,
+    bothWays: node.direction === '<->',
+    bandwidth,
+    latency,
+    lanes,
+    ...(linkClass && { class: linkClass }),
+  };
 }
 
 function elaborateTransfer(node: ast.Transfer, walk: BodyWalk): WithoutPlace | undefined {
