@@ -55,7 +55,7 @@ export const FUNCTIONS: readonly FunctionInfo[] = [
   unary('sin', 'number', 'The sine of x, in radians.', Math.sin, (_, x) => Math.cos(x), 15, ANGLE),
   unary('cos', 'number', 'The cosine of x, in radians.', Math.cos, (_, x) => -Math.sin(x), 15, ANGLE),
   unary('tanh', 'number', 'The hyperbolic tangent of x, between -1 and 1.', Math.tanh, (y) => 1 - y * y, 30),
-  unary('sign', 'number', '-1, 0 or 1: the sign of x.', Math.sign, 0, 5),
+  unary('sign', 'number', '-1, 0 or 1: the sign of x.', sign, 0, 5),
   {
     name: 'clip',
     params: [
@@ -95,6 +95,11 @@ export const FUNCTIONS: readonly FunctionInfo[] = [
     (list, item) => list.some((one) => sameValue(one, item)),
   ),
 ];
+
+/** Equals `Math.sign`, which is several times slower on random signs because it branches on them. */
+function sign(x: number): number {
+  return Math.abs(x) > 0 ? 2 * +(x > 0) - 1 : x;
+}
 
 /** Of equal arguments, the last one is the result, so that `max(v, 0)` has the derivative 0 at 0. */
 function ofSelection(k: number): PartialDerivative {

@@ -9,14 +9,14 @@ import { BodyError, MOST_STATEMENTS, spend } from '../../interpreter.ts';
 import type { Block, Instruction, InstructionOf, Variable } from '../program.ts';
 import { variablesIn } from '../reads.ts';
 import { type Machine, passIn } from '../run/machine.ts';
-import { asTensor, copyInto, isTensor as isDenseTensor, type Tensor, tensorOn } from '../tensor.ts';
+import { asTensor, copyInto, type Tensor, tensorOn } from '../tensor.ts';
 import { itemOf } from '../words/folds.ts';
 import type { Call } from '../words/word.ts';
 import { SampleMatrix } from './sample-matrix.ts';
 import { type Differentiable, differentiable, type Tape } from './tape.ts';
 
 /** Does not read the components of a sample matrix, which would build them. */
-const isTensor = (value: unknown): value is Tensor => value instanceof SampleMatrix || isDenseTensor(value);
+const isTensor = (value: unknown): value is Tensor => typeof value === 'object' && value !== null && 'columns' in value;
 
 const hasTensor = (value: unknown): boolean => isTensor(value) || (Array.isArray(value) && value.some(hasTensor));
 
@@ -29,6 +29,15 @@ export interface Evaluation {
   weights(state: Variable, initial: () => Tensor): Tensor;
 }
 
+interface CompiledExpr {
+  readonly reads: readonly Variable[];
+  /** Positions of `reads` in the frame. */
+  readonly slots: readonly number[];
+  readonly compute: (frame: unknown[]) => unknown;
+  /** One formula for each combination of tensors and numbers that `reads` have had. */
+  readonly formulas: { readonly areTensors: readonly boolean[]; readonly formula: Differentiable }[];
+}
+
 /** Returns the function that runs instructions, and gives the value of `loss` after them. */
 export function createEvaluator(machine: Machine): (block: Block, evaluation: Evaluation) => unknown {
   const { host, program, interpreter } = machine;
@@ -37,23 +46,36 @@ export function createEvaluator(machine: Machine): (block: Block, evaluation: Ev
   const put = (variable: Variable, value: unknown): void => {
     frame[machine.slot(variable)] = value;
   };
-  const compiled = new Map<Expr, { reads: readonly Variable[]; compute: (frame: unknown[]) => unknown }>();
-  const formulas = new Map<Expr, Map<string, Differentiable>>();
+  const compiled = new Map<Expr, CompiledExpr>();
   const calls = new Map<Instruction, Map<string | number, Call>>();
 
-  function entryOf(expr: Expr) {
+  function entryOf(expr: Expr): CompiledExpr {
     const known = compiled.get(expr);
     if (known) return known;
-    const entry = { reads: variablesIn(expr, program.variables), compute: machine.compile(expr) };
+    const reads = variablesIn(expr, program.variables);
+    const entry = { reads, slots: reads.map((one) => machine.slot(one)), compute: machine.compile(expr), formulas: [] };
     compiled.set(expr, entry);
     return entry;
   }
 
   /** For conditions, indices and ranges, which have no derivative. */
   function plainValue(expr: Expr): unknown {
+    if (expr.op === 'literal') return expr.value;
     const { reads, compute } = entryOf(expr);
     if (!reads.some((one) => one.form === 'plain' && isTensor(get(one)))) return compute(frame);
     return compute(frame.map((value) => (!(value instanceof SampleMatrix) && isTensor(value) ? value.data[0] : value)));
+  }
+
+  const holdsTensor = (slot: number): boolean => hasTensor(frame[slot]);
+
+  function formulaOf(expr: Expr, { reads, slots, formulas }: CompiledExpr): Differentiable {
+    for (const { areTensors, formula } of formulas) {
+      if (slots.every((slot, k) => holdsTensor(slot) === areTensors[k])) return formula;
+    }
+    const areTensors = slots.map(holdsTensor);
+    const formula = differentiable(expr, (name) => reads.some((one, k) => areTensors[k] && one.name === name));
+    formulas.push({ areTensors, formula });
+    return formula;
   }
 
   function evaluated(expr: Expr, tape: Tape): unknown {
@@ -63,16 +85,12 @@ export function createEvaluator(machine: Machine): (block: Block, evaluation: Ev
         (list, at) => itemOf(list as [], Number(plainValue(at))),
         evaluated(expr.target, tape),
       );
-    const { reads, compute } = entryOf(expr);
-    if (expr.op === 'name') return compute(frame);
-    const operands = reads.filter((one) => hasTensor(get(one)));
-    if (operands.length === 0) return compute(frame);
+    if (expr.op === 'literal') return expr.value;
+    const entry = entryOf(expr);
+    if (expr.op === 'name' || !entry.slots.some(holdsTensor)) return entry.compute(frame);
     if (expr.op === 'call' && expr.fn === 'length') return plainValue(expr);
     if (expr.op === 'call' && expr.fn === 'sum') return sumOf(evaluated(expr.args[0], tape) as unknown[], tape);
-    const key = operands.length === reads.length ? '' : operands.map(({ name }) => name).join();
-    const known = formulas.get(expr) ?? new Map<string, Differentiable>();
-    const formula = known.get(key) ?? differentiable(expr, (name) => operands.some((one) => one.name === name));
-    if (!known.has(key)) formulas.set(expr, known.set(key, formula));
+    const formula = formulaOf(expr, entry);
     return formula.apply(
       formula.vectors.map((part) => asTensor(evaluated(part, tape))),
       formula.numbers.map((part) => Number(plainValue(part))),
