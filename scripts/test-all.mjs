@@ -24,7 +24,6 @@ import {
   missingForTorch,
   missingForVsCode,
 } from './missing-tools.mjs';
-import { npmCommand } from './npm-command.mjs';
 
 const LOGS = 'out/logs';
 const isComplete = process.argv.includes('--complete');
@@ -66,12 +65,13 @@ const unitTests = ['test', 'examples']
 /** The files are listed in a configuration, because a command line of Windows is too short for them. */
 const UNIT_CONFIG = 'out/unit.mocharc.json';
 const withoutVsCode = onlyUnit ? undefined : missingForVsCode();
+const withoutTorch = onlyUnit ? undefined : missingForTorch();
 
 /**
  * Lists run in parallel, the steps of a list one after the other. A step also waits for the steps that it `needs`,
  * which are listed before it. Tests in VS Code and tests in browsers are in one list, because both at once take half as
- * much processor time again, and end later. Meanwhile, steps with `lowPriority` run. The unit tests use all cores, so
- * they begin last.
+ * much processor time again, and end later. Meanwhile, steps with `lowPriority` run. The unit tests use all cores and
+ * find most failures, so the long suites wait for them.
  *
  * A step that drives a window of VS Code or a browser has two `attempts`, because these sometimes lose a key or a frame
  * on a busy machine. What failed in the first attempt is listed at the end as unsteady. A step that `resumes` leaves
@@ -81,27 +81,34 @@ const withoutVsCode = onlyUnit ? undefined : missingForVsCode();
  */
 const lists = [
   [
-    {
-      name: 'install',
-      skip: isInstalled(),
-      command: npmCommand([
-        'ci',
-        '--ignore-scripts',
-        '--no-audit',
-        '--no-fund',
-        '--loglevel=error',
-        '--prefer-offline',
-      ]).flat(),
-    },
+    { name: 'install', skip: isInstalled(), command: [node, 'scripts/install.mjs'] },
     // The tests run the bundles of the package, so that these are built only once.
     { name: 'build', command: [node, 'scripts/prepare.mjs'] },
-    { name: 'build of the suite', skip: onlyUnit, command: [node, 'scripts/build.mjs', 'suite'] },
+    {
+      name: 'unit tests',
+      offline: true,
+      command: [
+        node,
+        ...UNIT_SETTINGS,
+        mocha,
+        '--parallel',
+        '--jobs',
+        String(Math.min(os.availableParallelism(), 4)),
+        '--reporter',
+        reporter,
+        '--config',
+        UNIT_CONFIG,
+      ],
+      results: 'out/unit.json',
+    },
+  ],
+  [
+    { name: 'build of the suite', needs: ['build'], skip: onlyUnit, command: [node, 'scripts/build.mjs', 'suite'] },
     { name: 'package', skip: onlyUnit, command: [node, 'scripts/package.mjs'] },
     {
       name: 'Slurm of one node',
       skip: onlyUnit,
       missing: missingForSlurm,
-      lowPriority: true,
       offline: true,
       command: ['bash', 'scripts/test-slurm.sh'],
       results: 'out/slurm.json',
@@ -110,15 +117,16 @@ const lists = [
       name: 'Python package',
       skip: onlyUnit,
       missing: missingForPython,
-      lowPriority: true,
       offline: true,
       command: ['bash', 'scripts/test-python.sh'],
       results: 'out/python.json',
     },
+    { name: 'PyTorch', skip: onlyUnit || withoutTorch !== undefined, command: ['bash', 'scripts/setup-torch.sh'] },
     {
       name: 'tests with PyTorch',
+      needs: ['unit tests'],
       skip: onlyUnit,
-      missing: missingForTorch,
+      missing: () => withoutTorch,
       lowPriority: true,
       offline: true,
       command: ['bash', 'scripts/test-torch.sh'],
@@ -133,7 +141,7 @@ const lists = [
     },
     {
       name: 'tests inside VS Code',
-      needs: ['build of the suite'],
+      needs: ['build of the suite', 'unit tests'],
       skip: onlyUnit,
       missing: () => withoutVsCode,
       command: [node, '--import', 'tsx', 'test/vscode/run-suite.ts'],
@@ -163,31 +171,10 @@ const lists = [
       name: 'installation',
       skip: isReduced,
       missing: missingForInstallation,
-      // Beside these tests, which leave more processor time than those inside VS Code.
-      needs: ['package', 'tests inside VS Code'],
+      needs: ['package'],
       lowPriority: true,
       command: [node, mocha, '--config', 'test/install/mocharc.json'],
       results: 'out/install.json',
-    },
-  ],
-  [
-    {
-      name: 'unit tests',
-      needs: ['build', 'user-interface tests'],
-      offline: true,
-      command: [
-        node,
-        ...UNIT_SETTINGS,
-        mocha,
-        '--parallel',
-        '--jobs',
-        String(Math.min(os.availableParallelism(), 4)),
-        '--reporter',
-        reporter,
-        '--config',
-        UNIT_CONFIG,
-      ],
-      results: 'out/unit.json',
     },
   ],
 ];

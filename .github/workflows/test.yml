@@ -13,7 +13,7 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, windows-latest, macos-latest]
-        node: [20, 22, 24]
+        node: [20, 22, 24, 26]
     runs-on: ${{ matrix.os }}
     steps:
       - uses: actions/checkout@v4
@@ -29,5 +29,5 @@ jobs:
     container: node:24-bookworm
     steps:
       - uses: actions/checkout@v4
-      - run: git config --global --add safe.directory '*'
+      - uses: ./.github/actions/setup
       - run: bash .ci/run

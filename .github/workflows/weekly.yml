@@ -1,0 +1,33 @@
+# The tests that are too long or too large for every commit.
+name: Weekly
+on:
+  schedule:
+    - cron: "17 3 * * 1"
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  feature-pairs:
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci --ignore-scripts
+      - run: npx mocha test/conformance/pairs.test.ts
+        env:
+          SYNCLINE_PAIRS: 1
+
+  hugging-face:
+    runs-on: ubuntu-latest
+    container: node:24-bookworm
+    steps:
+      - uses: actions/checkout@v4
+      - uses: ./.github/actions/setup
+      - run: npm ci --ignore-scripts
+      - run: npm run build
+      - run: npm run test:torch -- test/torch/export-hugging-face.test.ts
+        env:
+          SYNCLINE_HUGGING_FACE: 1
