@@ -1,8 +1,9 @@
 /** Unpacks files in gzip, bzip2 and Zstandard, and the entries of ZIP archives such as those of NumPy. */
+import { gunzip } from './gunzip.ts';
 import { incompleteFile } from './unreadable-file.ts';
 
 // Node and browsers have these.
-declare const DecompressionStream: new (format: 'gzip' | 'deflate-raw') => object;
+declare const DecompressionStream: new (format: 'deflate-raw') => object;
 declare const Response: new (
   body: object,
 ) => { readonly body: { pipeThrough(to: object): object }; arrayBuffer(): Promise<ArrayBuffer> };
@@ -36,7 +37,7 @@ const FORMATS: readonly {
   {
     what: 'a file compressed with gzip',
     start: [0x1f, 0x8b],
-    entriesOf: async (bytes) => [{ name: '', bytes: await inflate(bytes, 'gzip') }],
+    entriesOf: async (bytes) => [{ name: '', bytes: await gunzip(bytes) }],
   },
   {
     what: 'a file compressed with Zstandard',
@@ -47,8 +48,8 @@ const FORMATS: readonly {
   { what: 'a ZIP archive', start: [0x50, 0x4b], entriesOf: entriesOfArchive },
 ];
 
-async function inflate(bytes: Uint8Array, format: 'gzip' | 'deflate-raw'): Promise<Uint8Array> {
-  const stream = new Response(bytes).body.pipeThrough(new DecompressionStream(format));
+async function inflate(bytes: Uint8Array): Promise<Uint8Array> {
+  const stream = new Response(bytes).body.pipeThrough(new DecompressionStream('deflate-raw'));
   return new Uint8Array(await new Response(stream).arrayBuffer());
 }
 
@@ -80,7 +81,7 @@ async function entriesOfArchive(bytes: Uint8Array): Promise<readonly Entry[]> {
     const from = start + 30 + view.getUint16(start + 26, true) + view.getUint16(start + 28, true);
     const packed = bytes.subarray(from, from + size);
     const name = new TextDecoder().decode(bytes.subarray(at + 46, at + 46 + nameLength));
-    entries.push({ name, bytes: method === 0 ? packed : await inflate(packed, 'deflate-raw') });
+    entries.push({ name, bytes: method === 0 ? packed : await inflate(packed) });
     at += 46 + nameLength + view.getUint16(at + 30, true) + view.getUint16(at + 32, true);
   }
   return entries;

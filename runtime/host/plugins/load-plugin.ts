@@ -1,6 +1,5 @@
 /** Loads the module of a plugin in the current thread, and returns its kinds. */
 
-import { register } from 'node:module';
 import { MessageChannel, receiveMessageOnPort } from 'node:worker_threads';
 import type { AnyDescriptor } from '../../api/descriptor.ts';
 import type { PluginRef } from '../../api/plugin.ts';
@@ -12,6 +11,7 @@ import { type HooksData, SCHEME, urlOfRef } from './hooks-data.ts';
 import { importModule } from './import-module.ts';
 import { isDebugged } from './is-debugged.ts';
 import { provideEntries } from './provide-entries.ts';
+import { registerHooks } from './register-hooks.ts';
 import { holdSharedObjects } from './shared-objects.ts';
 
 /** Locations of this package's modules for plugins. */
@@ -45,7 +45,7 @@ export function createPluginLoader({ hooks, testing, own }: PluginPaths): Plugin
   const files = (): readonly string[] => allFiles().filter((url) => !isInstalled(url));
   const entries = { ...provideEntries(), ...(testing && { 'syncline/testing': testing }) };
   const data: HooksData = { entries, own, scheme: SCHEME, port: port2, isDebugged: isDebugged() };
-  register(hooks, { data, transferList: [port2] });
+  registerHooks(hooks, data);
   const lookAtSharedObjects = holdSharedObjects();
   // Standard error of these processes is read for the reason of a crash, and not shown.
   process.stderr.write = process.stdout.write.bind(process.stdout) as typeof process.stderr.write;

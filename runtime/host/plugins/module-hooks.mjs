@@ -1,10 +1,10 @@
 // @ts-check
 /**
  * Module hooks of Node for plugins: they remove types, replace the entry points of Syncline by those of this process,
- * and resolve packages from the folder that names them. Node runs hooks in a separate thread without tsx, so this file
- * is JavaScript.
+ * and resolve packages from the folder that names them. Before version 26, Node runs them in a separate thread without
+ * tsx, so this file is JavaScript. Later versions need them to be synchronous.
  */
-import { readFile } from 'node:fs/promises';
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { transform } from 'sucrase';
 import { decodeText, TextError } from '../../base/text/decode-text.mjs';
@@ -18,7 +18,7 @@ export function initialize(given) {
 }
 
 /** @type {import('node:module').ResolveHook} */
-export async function resolve(specifier, context, next) {
+export function resolve(specifier, context, next) {
   const entry = data.entries[specifier];
   if (entry) return { url: entry, shortCircuit: true };
   if (!specifier.startsWith(data.scheme)) return next(specifier, context);
@@ -30,7 +30,7 @@ const TYPED = /\.m?ts$/;
 const PLAIN = /\.m?js$/;
 
 /** @type {import('node:module').LoadHook} */
-export async function load(url, context, next) {
+export function load(url, context, next) {
   const { protocol, pathname } = new URL(url);
   const isInstalled = pathname.includes('/node_modules/');
   if (protocol !== 'file:') return next(url, context);
@@ -39,7 +39,7 @@ export async function load(url, context, next) {
   const isTyped = TYPED.test(pathname);
   // Packages declare the type of their JavaScript themselves. Files of a workspace are ES modules.
   if (!isTyped && (isInstalled || isOwn || !PLAIN.test(pathname))) return next(url, context);
-  const source = sourceIn(await readFile(fileURLToPath(url)), url);
+  const source = sourceIn(readFileSync(fileURLToPath(url)), url);
   return { format: 'module', source: isTyped ? withoutTypes(source, url) : source, shortCircuit: true };
 }
 

@@ -1,17 +1,12 @@
 /** Reads the files of PyTorch's profiler, plain or gzip, and writes their profile as the text that plans contain. */
 import { FileError } from '../../base/files/file-error.ts';
+import { gunzipChunks } from '../../base/files/gunzip.ts';
 import { type Profile, profileOf } from './profile.ts';
 import { createTraceReader, isTrace, type RankTrace } from './read-trace.ts';
 
 // Node and browsers have these.
 declare function setTimeout(call: (value?: unknown) => void, ms: number): unknown;
-declare const DecompressionStream: new (format: 'gzip') => object;
 declare const TextDecoder: new () => { decode(bytes: Uint8Array, options: { stream: boolean }): string };
-declare const Response: new (
-  body: object,
-) => {
-  readonly body: { pipeThrough(to: object): { getReader(): { read(): Promise<{ value?: Uint8Array }> } } };
-};
 
 export interface TraceFile {
   readonly name: string;
@@ -28,19 +23,17 @@ const HEAD = 2 ** 13;
 const pause = (): Promise<unknown> => new Promise((resolve) => setTimeout(resolve, 0));
 
 async function* piecesOf(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
-  if (bytes[0] !== 0x1f || bytes[1] !== 0x8b) {
-    for (let at = 0; at < bytes.length; at += PIECE) {
-      if (at > 0) await pause();
-      yield bytes.subarray(at, at + PIECE);
+  const isGzip = bytes[0] === 0x1f && bytes[1] === 0x8b;
+  try {
+    for await (const chunk of isGzip ? gunzipChunks(bytes) : [bytes]) {
+      for (let at = 0; at < chunk.length; at += PIECE) {
+        if (at > 0) await pause();
+        yield chunk.subarray(at, at + PIECE);
+      }
     }
-    return;
+  } catch {
+    throw new FileError(1, 'the file is damaged or truncated, and cannot be decompressed', 'copy it again');
   }
-  const reader = new Response(bytes).body.pipeThrough(new DecompressionStream('gzip')).getReader();
-  const next = () =>
-    reader.read().catch(() => {
-      throw new FileError(1, 'the file is damaged or truncated, and cannot be decompressed', 'copy it again');
-    });
-  for (let { value } = await next(); value; { value } = await next()) yield value;
 }
 
 /** `undefined` for a file that is no trace. @throws FileError with the name of the file */
