@@ -1,7 +1,8 @@
 /** Creates the pages of `docs/reference/`. `npm run docs` writes them; a test fails if the committed ones differ. */
 
-import { type Entry, entriesOf } from '../../language/docs/reference-entries.ts';
+import { type Entry, type EntryCategory, entriesOf } from '../../language/docs/reference-entries.ts';
 import { headingOf, referencePathOf, SHARED_PAGES, sharedPageOf } from '../../language/docs/reference-paths.ts';
+import { CATEGORIES, type CategoryInfo } from '../../runtime/api/categories.ts';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 
 const NOTE = '<!-- Written by `npm run docs`; the source texts are in the descriptors and in language/docs. -->';
@@ -27,11 +28,22 @@ function indexPage(entries: readonly Entry[]): string {
   const categories = [...new Set(entries.map(({ category }) => category))];
   const sections = categories.map((category) => {
     const rows = entries.filter((entry) => entry.category === category).map(indexRow);
-    return `## ${category}\n\n| name | summary |\n| --- | --- |\n${rows.join('')}`;
+    return `## ${categoryHeading(category)}\n\n| name | summary |\n| --- | --- |\n${rows.join('')}`;
   });
   const intro =
     'Every page is generated from the descriptor of the kind, like the hover of the editor and `syncline describe NAME`.';
   return `${NOTE}\n\n# Reference\n\n${intro}\n\n${sections.join('\n')}`;
+}
+
+const HEADINGS: Partial<Record<EntryCategory, Partial<CategoryInfo>>> = {
+  ...CATEGORIES,
+  fold: { title: 'Aggregate functions' },
+};
+
+/** The standard term, followed by the name in the language if that differs. */
+function categoryHeading(category: EntryCategory): string {
+  const { title, plural = `${category}s` } = HEADINGS[category] ?? {};
+  return title ? `${title} (\`${category}\`)` : plural[0].toUpperCase() + plural.slice(1);
 }
 
 /** Escapes `|`, which would end the cell. */

@@ -31,7 +31,7 @@ export function drawBars(model: SeriesChartModel, width: number, paint: Paint): 
     const isEmpty = points.every((point) => point.x !== group);
     const late = unreached.filter((one) => one.x === group).map((one) => one.series);
     if (isEmpty && !isSingle)
-      return [`${x.label} = ${nameOfGroup(group)}: ${late.length > 0 ? 'not reached' : 'no value'}`];
+      return [`${axisTitle(x)} = ${nameOfGroup(group)}: ${late.length > 0 ? 'not reached' : 'no value'}`];
     const bars = series.flatMap(({ name, points: own }, index) => {
       const point = own.find((one) => one.x === group);
       const isLate = late.includes(name);
@@ -41,7 +41,7 @@ export function drawBars(model: SeriesChartModel, width: number, paint: Paint): 
       if (!point) return `  ${label} – ${isLate ? 'not reached' : 'no value'}`;
       return `  ${label} ${paint(bar(share(point.y) * room), index)} ${formatQuantity(point.y, shownUnit(y))}`;
     });
-    return isSingle ? bars : [`${x.label} = ${nameOfGroup(group)}`, ...bars];
+    return isSingle ? bars : [`${axisTitle(x)} = ${nameOfGroup(group)}`, ...bars];
   });
   return [isSingle ? `${axisTitle(y)} by ${axisTitle(x)}` : axisTitle(y), ...lines];
 }

@@ -1,12 +1,16 @@
 /** Draws a heatmap as text; darker characters are larger values. */
 import stringWidth from 'string-width';
-import type { HeatmapModel, SeriesChartModel } from '../../runtime/api/report.ts';
+import type { ChartModelAxis, HeatmapModel, SeriesChartModel } from '../../runtime/api/report.ts';
+import { axisTitle } from '../../runtime/base/units/axis-format.ts';
 import { formatQuantity, shownUnit } from '../../runtime/base/units/format.ts';
 import { colourScale } from '../../runtime/charts/drawing/colour-scale.ts';
 import { groupLabel } from '../../runtime/charts/drawing/drawn-axes.ts';
+import { unicodeText } from '../../runtime/charts/drawing/text-spans.ts';
 
 const SHADES = ['·', '░', '▒', '▓', '█'];
 const WIDEST = 100;
+
+const titleOf = (axis: ChartModelAxis): string => unicodeText(axisTitle(axis));
 
 export type Field = Pick<HeatmapModel, 'x' | 'y' | 'value' | 'cells'>;
 
@@ -44,13 +48,13 @@ export function drawField({ x, y, value, cells }: Field, width: number): string[
   const [first = '', last = ''] = [x.values[0], x.values.at(-1)].map((at) => groupLabel(at ?? '', shownUnit(x)));
   const gap = Math.max(1, columns - stringWidth(first) - stringWidth(last));
   return [
-    `${blank}${y.label}`,
+    `${blank}${titleOf(y)}`,
     ...rows,
     `${blank}└${'─'.repeat(columns)}`,
-    `${blank} ${first}${' '.repeat(gap)}${last}   ${x.label}`,
+    `${blank} ${first}${' '.repeat(gap)}${last}   ${titleOf(x)}`,
     ...(range
       ? [
-          `  ${value.label}: ${SHADES[0]} ${formatQuantity(range[0], shownUnit(value))} to ${SHADES[SHADES.length - 1]} ${formatQuantity(range[1], shownUnit(value))}`,
+          `  ${titleOf(value)}: ${SHADES[0]} ${formatQuantity(range[0], shownUnit(value))} to ${SHADES[SHADES.length - 1]} ${formatQuantity(range[1], shownUnit(value))}`,
         ]
       : []),
   ];

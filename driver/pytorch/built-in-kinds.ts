@@ -123,6 +123,6 @@ export function builtIn({ category, kind, args }: KindExpr, catalog: Catalog, te
   }
   const listed = fewest.map((name) => argumentText(name, args[name])).join(' and ');
   return {
-    refused: `${listed} of \`${kind}\`: ${python ? 'it has no encoder' : 'the text of the method does not cover it'}; write it as a body`,
+    refused: `${listed} of \`${kind}\`: ${python ? 'it has no encoder' : 'only the built-in implementation has this option'}; write it as a body`,
   };
 }

@@ -1,6 +1,7 @@
 /**
- * Random bodies give the same values as an optimizer, as a problem, as exported Python and in plain PyTorch, and have
- * the gradients of autograd. `SYNCLINE_SEED` and `SYNCLINE_BODIES` choose other bodies and their number.
+ * Random bodies give the same values as an optimizer, as a problem, on a device, as exported Python and in plain
+ * PyTorch, and have the gradients of autograd.
+ * `SYNCLINE_SEED` and `SYNCLINE_BODIES` choose other bodies and their number.
  */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
@@ -18,9 +19,11 @@ import {
   problemValues,
   specsOf,
 } from '../runtime/bodies/methods/differential/evaluators.ts';
-import { randomBody } from '../runtime/bodies/methods/differential/random-bodies.ts';
+import { DIMENSION, randomBody } from '../runtime/bodies/methods/differential/random-bodies.ts';
 import { SEED, seededStream } from '../seeded.ts';
+import { asWeight, DEVICE_MODEL, onDevice } from './differential/on-device.ts';
 import { type Case, MESSAGE_DECLARATIONS, randomMessages } from './differential/random-messages.ts';
+import { trustedFolder } from './run-model.ts';
 
 const FOLDER = path.resolve('out/torch-differential');
 const N_BODIES = Number(process.env.SYNCLINE_BODIES ?? 48);
@@ -38,6 +41,7 @@ describe(`random bodies (seed ${SEED})`, () => {
     ...bodies.map((body, index) => ({ ...body, experiment: asOptimizer(body, index) })),
     ...Array.from({ length: Math.ceil(N_BODIES / 4) }, (_, index) => randomMessages(random, index)),
   ];
+  const device = trustedFolder({ 'model.py': DEVICE_MODEL, 'bodies.syncline': bodies.map(onDevice).join('\n') });
   let simulated: readonly ReturnType<typeof optimizerValues>[];
   let differentiated: readonly ReturnType<typeof problemValues>[];
   let autograd: Differentiated[][][];
@@ -124,6 +128,17 @@ describe(`random bodies (seed ${SEED})`, () => {
     }
     assertNoDifferences();
     assert.ok(nNonzero > 3 * N_BODIES, `only ${nNonzero} derivatives are not 0`);
+  });
+
+  it('have the simulated values on a device', async () => {
+    const { summaries, failures, stderr } = await device.run('bodies.syncline');
+    for (const index of bodies.keys()) {
+      const weights = summaries(`device${index}`)[0]?.particles?.rows[0];
+      assert.ok(weights, failures(`device${index}`)[0]?.message ?? stderr);
+      for (const [step, [expected]] of simulated[index].entries())
+        compare(index, step, weights.slice(step * DIMENSION), expected.map(asWeight));
+    }
+    assertNoDifferences();
   });
 
   it('have the simulated values on every rank when they are exported', () => {

@@ -33,7 +33,7 @@ const oneDimension = read('analytic-simulators.csv').map(
     const share = algorithm === 'doubleBinaryTree' ? 2 : 1;
     return {
       title: `${backend}: ${algorithm} on ${topology} of ${n}, ${mebibytes} MiB`,
-      group: stores ? 'switch that stores and forwards: ours and the bytes once more' : `${algorithm} on ${topology}`,
+      group: stores ? 'store-and-forward switch (bytes counted twice)' : `${algorithm} on ${topology}`,
       isQuick: true,
       run: () => {
         const network = buildTopology(TOPOLOGIES[topology], { nodes: n, ...link });

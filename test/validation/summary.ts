@@ -44,7 +44,7 @@ export function summaryBlock({ id, seen }: Pick<Section, 'id' | 'seen'>, lines: 
     return `${table}\n\nUsed in fitting: ${[...answers][0]}.`;
   }
   const differing = groups.filter(({ own }) => errorsOf(own).worst > 0);
-  if (differing.length === 0) return `All ${lines.length} ${rows} agree within 0.005 %.`;
+  if (differing.length === 0) return `All ${lines.length} ${rows} have a difference that rounds to 0.00 %.`;
   const equal = lines.filter((line) => !differing.some(({ group }) => group === line.group));
   const others = equal.length > 0 ? [{ group: 'all others', own: equal }] : [];
   return markdownTable(

@@ -186,6 +186,9 @@ function seriesView(chart: SeriesChartModel): Specification {
     ];
   };
   const beside = isGrouped ? { xOffset: { field: 'series', sort: series.map(({ name }) => name) } } : {};
+  const area = points.some(({ size }) => size !== undefined) && {
+    size: { field: 'size', type: 'quantitative', legend: null },
+  };
   const banded = series.map((one) => ({ ...one, points: one.points.filter(({ low }) => low !== undefined) }));
   const bands = banded.flatMap(rowsOf);
   const ends = { x: along, y: quantity('low', y), y2: { field: 'high' }, color };
@@ -201,7 +204,11 @@ function seriesView(chart: SeriesChartModel): Specification {
           ]
         : []),
       ...layerOf('earlier', { type: isConnected ? 'line' : 'point', opacity: 0.45 }, { detail: { field: 'of' } }),
-      ...layerOf(undefined, { ...mark, tooltip: true, ...(isConnected && { point: points.length < 1000 }) }, beside),
+      ...layerOf(
+        undefined,
+        { ...mark, tooltip: true, ...(isConnected && { point: points.length < 1000 }) },
+        { ...beside, ...area },
+      ),
       ...layerOf('reference', isGrouped ? { type: 'tick', thickness: 2 } : { type: 'line', strokeDash: [6, 4] }),
       ...layerOf('measured', { type: 'point', tooltip: true }),
       ...verticals.map(({ name, x: at }) => ({

@@ -9,7 +9,7 @@ import { createReport } from '../../../runtime/report/create-report.ts';
 import { anyExperimentOf } from '../../language/experiment-of.ts';
 
 export async function runOf(...lines: readonly string[]) {
-  const isDeclaration = (line: string): boolean => /^(optimizer|fn) /.test(line);
+  const isDeclaration = (line: string): boolean => /^(optimizer|problem|fn) /.test(line);
   const own = lines.filter((line) => !isDeclaration(line));
   const experiment = await anyExperimentOf([...lines.filter(isDeclaration), 'experiment e {', ...own, '}'].join('\n'));
   return { experiment, records: [...(experiment.search ? searchInThread : runExperiment)(experiment, builtinCatalog)] };
@@ -19,6 +19,7 @@ export async function runOf(...lines: readonly string[]) {
 export async function reportOf(...lines: readonly string[]): Promise<ExperimentReport> {
   const { experiment, records } = await runOf(...lines);
   const report = createReport(experiment, records);
-  assert.equal(JSON.stringify(readReport(report)?.charts), JSON.stringify(report.charts));
+  const [stored, drawn] = JSON.parse(JSON.stringify([readReport(report)?.charts, report.charts]));
+  assert.deepEqual(stored, drawn);
   return report;
 }

@@ -40,7 +40,15 @@ def argmax(v: Tensor) -> Tensor:
 
 
 OPS: dict[str, Callable[..., Tensor]] = {
-    **{name: getattr(torch, name) for name in ["abs", "floor", "ceil", "sqrt", "log2", "log", "exp", "sin", "cos"]},
+    "abs": torch.abs,
+    "floor": torch.floor,
+    "ceil": torch.ceil,
+    "sqrt": torch.sqrt,
+    "log2": torch.log2,
+    "log": torch.log,
+    "exp": torch.exp,
+    "sin": torch.sin,
+    "cos": torch.cos,
     "tanh": torch.tanh,
     "+": torch.add,
     "-": torch.sub,

@@ -36,7 +36,17 @@ ARITHMETIC: dict[str, Callable[..., Tensor]] = {
 }
 # With the results of JavaScript for NaN, infinities and halves.
 FUNCTIONS: dict[str, Callable[..., Tensor]] = {
-    **{name: getattr(torch, name) for name in "abs floor ceil sqrt log2 log exp sin cos tanh square".split()},
+    "abs": torch.abs,
+    "floor": torch.floor,
+    "ceil": torch.ceil,
+    "sqrt": torch.sqrt,
+    "log2": torch.log2,
+    "log": torch.log,
+    "exp": torch.exp,
+    "sin": torch.sin,
+    "cos": torch.cos,
+    "tanh": torch.tanh,
+    "square": torch.square,
     "negated": torch.neg,
     # MKL's `sqrt` is seven times slower if elements are 0, like the moments of unused weights. This rounds twice more.
     "fast sqrt": lambda a: a.rsqrt().reciprocal_() if a.is_cpu else a.sqrt(),

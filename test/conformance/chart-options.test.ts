@@ -1,0 +1,89 @@
+/** Every option of a chart changes every output, unless it is listed here as having no meaning there. */
+import assert from 'node:assert/strict';
+import { drawCharts } from '../../cli/text-charts/draw-charts.ts';
+import type { ChartModel } from '../../runtime/api/report.ts';
+import { chartSvg } from '../../runtime/charts/files/chart-svg.ts';
+import { vegaLite } from '../../runtime/charts/files/vega-lite.ts';
+import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
+import { drawnInPanel } from '../client/webview/charts/drawn-in-panel.ts';
+import { reportOf } from '../runtime/report/report-of.ts';
+
+/** Only saved pictures have a width. */
+const WIDTH = ['columns', 'centimeters'];
+
+const OUTPUTS: readonly { place: string; draw(chart: ChartModel): unknown; ignores: readonly string[] }[] = [
+  { place: 'runtime/charts/files/chart-drawing.ts', draw: (chart) => chartSvg(chart, { isAlone: true }), ignores: [] },
+  { place: 'client/webview/charts', draw: drawnInPanel, ignores: WIDTH },
+  // Vega-Lite has no contour lines.
+  { place: 'runtime/charts/files/vega-lite.ts', draw: (chart) => vegaLite([chart], ''), ignores: [...WIDTH, 'levels'] },
+  // Text has no bands or marker sizes. It shows contours as a grid of cells, and bars without an axis.
+  {
+    place: 'cli/text-charts',
+    draw: (chart) => drawCharts([chart], { colors: true, width: 100 }),
+    ignores: [...WIDTH, 'band', 'size', 'levels', 'contour.xScale', 'contour.yScale', 'bar.yMin', 'bar.yMax'],
+  },
+];
+
+const SWEEP = [
+  'train quadratic([1, 2], noise: 0.5) with sgd(0.01 * rate) for count steps',
+  'vary count = [1, 2, 5]',
+  'vary rate = [1, 2, 9]',
+  'repeat 3',
+];
+const CURVE = 'x: count, y: loss';
+const FIELD = 'x: count, y: rate, value: loss';
+
+/** The required arguments of each kind. */
+const CHARTS: Readonly<Record<string, string>> = {
+  line: CURVE,
+  bar: CURVE,
+  scatter: CURVE,
+  heatmap: FIELD,
+  contour: FIELD,
+  table: 'row: count, value: loss',
+};
+
+/** For options whose type does not give a value. */
+const VALUES: Readonly<Record<string, string>> = {
+  xMin: '2',
+  xMax: '3',
+  yMin: '-1',
+  yMax: '50',
+  valueMin: '-9',
+  valueMax: '50',
+  size: 'count',
+  reference: '0.7',
+  xReference: '3',
+  centimeters: '6',
+};
+const BY_TYPE: Readonly<Record<string, string>> = { text: '"Other"', count: '1', axis: 'rate' };
+
+/** These select the data of a chart before any output sees it, and need other experiments: see test/runtime/report. */
+const SELECT_DATA = ['series', 'trials', 'overlay', 'over', 'contourScale', 'scatter.levels', 'heatmap.facet'];
+
+describe('the options of', () => {
+  for (const { name: kind, params } of builtinCatalog.kinds.filter(({ category }) => category === 'chart')) {
+    it(`chart ${kind} take effect in all outputs`, async () => {
+      const required = CHARTS[kind] ?? assert.fail(`add ${kind} to CHARTS`);
+      const isIn = (list: readonly string[], name: string): boolean =>
+        list.includes(name) || list.includes(`${kind}.${name}`);
+      const options = Object.keys(params).filter((name) => !required.includes(`${name}:`) && !isIn(SELECT_DATA, name));
+      const variants = options.flatMap((name) => {
+        const param = params[name];
+        if (param.choices) return Object.keys(param.choices).map((value) => ({ name, value }));
+        return [{ name, value: VALUES[name] ?? BY_TYPE[param.kind] ?? assert.fail(`add ${name} to VALUES`) }];
+      });
+      const lines = variants.map(({ name, value }) => `chart ${kind}(${required}, ${name}: ${value})`);
+      const { charts } = await reportOf(...SWEEP, `chart ${kind}(${required})`, ...lines);
+      assert.equal(charts.length, 1 + variants.length);
+      const missing = OUTPUTS.flatMap(({ place, draw, ignores }) => {
+        const [plain, ...others] = charts.map((chart) => JSON.stringify(draw(chart)));
+        const effective = variants.filter((_, k) => others[k] !== plain).map(({ name }) => name);
+        return options
+          .filter((name) => !isIn([...effective, ...ignores], name))
+          .map((name) => `${place} ignores ${name}`);
+      });
+      assert.deepEqual(missing, []);
+    });
+  }
+});
