@@ -14,6 +14,7 @@ import type { AllReduceSpec } from '../../runtime/api/run.ts';
 import type { Schedule } from '../../runtime/api/schedule.ts';
 import { withDelegate } from '../../runtime/bodies/with-delegate.ts';
 import { EXECUTION_RULES } from '../../runtime/collectives/schedule/execution-rules.ts';
+import { lostPaths } from '../../runtime/collectives/schedule/lost-paths.ts';
 import { traceEvents } from '../../runtime/engines/chrome-trace.ts';
 import { withSlashes } from '../../runtime/host/with-slashes.ts';
 import { fabricOf, hasLayers } from '../../runtime/networks/routing/fabric-of.ts';
@@ -83,10 +84,11 @@ export async function schedule(
         spec.collective,
       ),
     );
+    if (format !== 'trace' && format !== 'svg') warnOfLostPaths(network, built, environment);
     await writeAll(written, stdout);
     return 0;
   }
-  const steps = stepsOf(built, chunk);
+  const steps = stepsOf(built, chunk, network);
   if (format === 'json') {
     const { nRanks, nSwitches = 0, nChunks, nSteps, stepsPerPhase, lockstep = false } = built;
     const about = { title, nRanks, nSwitches, nChunks, nSteps, stepsPerPhase, lockstep, rules: EXECUTION_RULES };
@@ -118,12 +120,19 @@ function shownOf(spec: AllReduceSpec, catalog: Catalog): { readonly network: Net
 async function writeProgram(
   spec: AllReduceSpec,
   { chunk }: ScheduleOptions,
-  { catalog, stdout }: Environment,
+  environment: Environment,
 ): Promise<ExitCode> {
+  const { catalog, stdout } = environment;
   if (chunk !== undefined) throw new UsageError('`--format pytorch` writes all chunks; remove `--chunk`');
   const point = { ...readyOf(pointSchedule(catalog, spec)), algorithm: spec.algorithm.label };
   await writeAll(readyOf(pointFile(point, 'pytorch', spec.collective)), stdout);
+  warnOfLostPaths(point.network, point.schedule, environment);
   return 0;
+}
+
+function warnOfLostPaths(network: Network, schedule: Schedule, { stderr }: Environment): void {
+  const warning = lostPaths(network, schedule);
+  if (warning) stderr.write(`warning: ${warning}\n`);
 }
 
 /** Builds an experiment from the options, so that they get the same checks as a file. */

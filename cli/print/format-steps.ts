@@ -11,9 +11,15 @@ export function* stepsAsJson(about: Readonly<Record<string, unknown>>, steps: St
 }
 
 export function* stepsAsCsv(steps: Steps): Iterable<string> {
-  yield 'step,op,chunk,count,src,dst\n';
+  const hasPaths = steps.some((transfers) => transfers.some(({ path }) => path));
+  yield `step,op,chunk,count,src,dst${hasPaths ? ',path' : ''}\n`;
   for (const [step, transfers] of steps.entries()) {
-    yield transfers.map(({ op, chunk, count, src, dst }) => `${step},${op},${chunk},${count},${src},${dst}\n`).join('');
+    yield transfers
+      .map(
+        ({ op, chunk, count, src, dst, path = [] }) =>
+          `${step},${op},${chunk},${count},${src},${dst}${hasPaths ? `,${path.join(' ')}` : ''}\n`,
+      )
+      .join('');
   }
 }
 
@@ -21,11 +27,11 @@ export function* stepsAsCsv(steps: Steps): Iterable<string> {
 export function formatStep(transfers: readonly ShownTransfer[], step: number): string {
   if (transfers.length === 0) return '';
   const pairs = new Map<string, string[]>();
-  for (const { op, chunk, count, src, dst } of transfers) {
+  for (const { op, chunk, count, src, dst, path = [src, dst] } of transfers) {
     const what = `${op.padEnd(6)} ${formatChunks(chunk, count)}`;
     const known = pairs.get(what);
-    if (known) known.push(`${src} > ${dst}`);
-    else pairs.set(what, [`${src} > ${dst}`]);
+    if (known) known.push(path.join(' > '));
+    else pairs.set(what, [path.join(' > ')]);
   }
   const width = Math.max(...Array.from(pairs.keys(), (what) => what.length));
   const lines = Array.from(pairs, ([what, ways]) => `  ${what.padEnd(width)}  ${ways.join(', ')}\n`);

@@ -1,5 +1,7 @@
 /** Converts a schedule to objects for printing. */
-import type { Schedule } from '../../runtime/api/schedule.ts';
+import type { Network } from '../../runtime/api/network.ts';
+import type { Schedule, TransferSink } from '../../runtime/api/schedule.ts';
+import { createLinksOf } from '../../runtime/collectives/schedule/cable-traffic.ts';
 
 export interface ShownTransfer {
   readonly op: 'reduce' | 'copy';
@@ -9,27 +11,24 @@ export interface ShownTransfer {
   readonly dst: number;
   /** A further chunk that it waits for. */
   readonly after?: number;
+  /** The vertices of a pinned path, from `src` to `dst`. */
+  readonly path?: readonly number[];
 }
 
-/** The transfers of each step; with `chunk`, only those of that chunk. */
-export function stepsOf(schedule: Schedule, chunk?: number): readonly (readonly ShownTransfer[])[] {
+/** The transfers of each step; with `chunk`, only its transfers. Pinned paths need the `network`. */
+export function stepsOf(schedule: Schedule, chunk?: number, network?: Network): readonly (readonly ShownTransfer[])[] {
+  const linksOf = network && schedule.hasPinnedPaths && createLinksOf(network, schedule);
   return Array.from({ length: schedule.nSteps }, (_, step) => {
     const transfers: ShownTransfer[] = [];
-    const keep = (
-      op: ShownTransfer['op'],
-      first: number,
-      src: number,
-      dst: number,
-      count: number,
-      after: number,
-    ): void => {
-      if (chunk === undefined) transfers.push({ op, chunk: first, count, src, dst, ...(after >= 0 && { after }) });
-      else if (first <= chunk && chunk < first + count) transfers.push({ op, chunk, count: 1, src, dst });
-    };
-    schedule.emit(step, {
-      reduce: (first, src, dst, count = 1, _path = -1, after = -1) => keep('reduce', first, src, dst, count, after),
-      copy: (first, src, dst, count = 1, _path = -1, after = -1) => keep('copy', first, src, dst, count, after),
-    });
+    const keep =
+      (op: ShownTransfer['op']): TransferSink['copy'] =>
+      (first, src, dst, count = 1, via = -1, after = -1) => {
+        const path = linksOf && via >= 0 && [src, ...linksOf(src, dst, via).map((link) => network.to[link])];
+        const ends = { src, dst, ...(path && { path }) };
+        if (chunk === undefined) transfers.push({ op, chunk: first, count, ...ends, ...(after >= 0 && { after }) });
+        else if (first <= chunk && chunk < first + count) transfers.push({ op, chunk, count: 1, ...ends });
+      };
+    schedule.emit(step, { reduce: keep('reduce'), copy: keep('copy') });
     return transfers;
   });
 }

@@ -1,13 +1,19 @@
 /** Finds schedules that are too large to run on networks whose schedules are not proved while the user types. */
+
 import { infoOf } from '../../runtime/api/collective.ts';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 import type { Finding } from '../../runtime/api/issue.ts';
+import type { Network } from '../../runtime/api/network.ts';
+import type { Schedule } from '../../runtime/api/schedule.ts';
 import { checkChunkCount } from '../../runtime/bodies/check-chunk-count.ts';
 import { MOST_TRANSFERS } from '../../runtime/bodies/compile-transfer.ts';
 import { sampleAlgorithm } from '../../runtime/bodies/sample-algorithm.ts';
 import { halvesOf } from '../../runtime/collectives/schedule/collective-refusal.ts';
 import { unfitGroups } from '../../runtime/collectives/schedule/in-groups.ts';
+import { neighborOrbits } from '../../runtime/collectives/schedule/neighbor-orbits.ts';
+import { unlessInRanges, unlessSimulatedInRanges } from '../../runtime/collectives/schedule/range-limit.ts';
 import { checkLeastMoves } from '../../runtime/collectives/schedule/size-limit.ts';
+import { isTranslationInvariant } from '../../runtime/networks/build/translation-invariant.ts';
 import { shortWayOfLine } from '../semantics/estimates/short-way-of.ts';
 import { writtenAlgorithm } from '../semantics/estimates/written-algorithm.ts';
 import { validKind } from '../semantics/values/valid-kind.ts';
@@ -67,7 +73,7 @@ function tooLargeBody(pair: Pair, catalog: Catalog): Finding | undefined {
   };
 }
 
-/** From the ranks and chunks alone, without a look at the messages. */
+/** For an algorithm of the catalog, from the counts of its chunks and messages. */
 function refusalOf(pair: Pair, catalog: Catalog): Finding | undefined {
   const { collective = 'allReduce', groups, paysLibrary } = pair;
   const topology = validKind('topology', pair.topology, catalog);
@@ -84,8 +90,20 @@ function refusalOf(pair: Pair, catalog: Catalog): Finding | undefined {
   const selects = descriptor.candidates && (collective === 'allReduce' || !descriptor.buildInHalves);
   if (selects || (isRooted && descriptor.rooted) || shape.nLinks > MOST_LINKS) return undefined;
   const build = halvesOf(descriptor, collective) ?? descriptor.build;
-  const schedule = build(topology.descriptor.build(topology.values), values);
-  if (collective !== 'allReduce') return checkLeastMoves(schedule, 1);
-  // A symmetric all-reduce is proved and simulated for one rank.
-  return schedule.symmetry && !paysLibrary ? undefined : checkLeastMoves(schedule, 2 * (nRanks - 1));
+  const network = topology.descriptor.build(topology.values);
+  const schedule = build(network, values);
+  const isAllReduce = collective === 'allReduce';
+  const tooLarge = checkLeastMoves(schedule, isAllReduce ? 2 * (nRanks - 1) : 1);
+  if (!tooLarge || paysLibrary) return tooLarge;
+  if (isAllReduce && mayUseSymmetry(network, schedule)) return undefined;
+  return isAllReduce ? unlessSimulatedInRanges(network, schedule, tooLarge) : unlessInRanges(schedule, tooLarge);
+}
+
+/** Whether the network can share the symmetry of the schedule, so that one rank or node is simulated for all. */
+function mayUseSymmetry(network: Network, schedule: Schedule): boolean {
+  const { symmetry } = schedule;
+  if (!symmetry) return false;
+  if (symmetry.ranks) return neighborOrbits(network, schedule) !== undefined;
+  const mayRepeatNodes = symmetry.dims.length === 1 && !network.shape.grid && !network.parts;
+  return mayRepeatNodes || isTranslationInvariant(network, symmetry.dims);
 }

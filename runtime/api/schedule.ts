@@ -108,6 +108,8 @@ export interface Schedule {
   readonly symmetry?: Symmetry;
   /** Paths that transfers refer to, for algorithms that route messages themselves. */
   readonly paths?: Paths;
+  /** `true` if the user has named the paths. A routing then keeps them; other paths of several links it replaces. */
+  readonly hasPinnedPaths?: true;
   /** The channel that sends a chunk, from 0. Each channel has connections of its own, which switches hash separately. */
   channelOf?(chunk: number): number;
   /** If `true`, a step begins only after all transfers of the previous step have arrived. */

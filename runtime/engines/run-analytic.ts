@@ -6,10 +6,9 @@ import type { EngineRun, RunnableSchedule } from '../api/engine.ts';
 import type { Network } from '../api/network.ts';
 import type { Schedule } from '../api/schedule.ts';
 import { runToEnd } from '../base/numbers/run-to-end.ts';
-import { knownTrees, linksOfWay, MOST_WRITTEN, treesOfLarge } from '../collectives/proof/chunk-trees.ts';
-import { readSteps } from '../collectives/schedule/read-steps.ts';
+import { knownTrees, MOST_WRITTEN, treesOfLarge } from '../collectives/proof/chunk-trees.ts';
+import { checkHopCount } from '../collectives/schedule/hop-limit.ts';
 import { MAX_CHUNK_MOVES, TooLargeError } from '../collectives/schedule/size-limit.ts';
-import { createHopCounter, createRouter } from '../networks/routing/routing.ts';
 import { type SendOrder, simulateWritten } from './analytic.ts';
 import { longestChain } from './longest-chain.ts';
 import { type ReducedProblem, reduceToOnePosition, reduceToOneRank } from './orbits.ts';
@@ -17,11 +16,6 @@ import { reduceToOneGroup } from './repeated-groups.ts';
 import { analyticTrace } from './run-trace.ts';
 import { MOST_IN_STEP, simulateByStep } from './simulate-by-step.ts';
 import { simulateTrees } from './simulate-trees.ts';
-
-/** Maximum number of links on the paths of all messages, which take about a minute. */
-const MOST_CROSSINGS = 150_000_000;
-/** One of so many transfers is used for the estimate. It is a prime number, to avoid regular patterns of the schedule. */
-const EACH_LOOKED_AT = 10_007;
 
 type Reduce = (network: Network, schedule: Schedule) => ReducedProblem | undefined;
 type KnownProblems = WeakMap<Schedule, { readonly network: Network; readonly reduced: ReducedProblem | undefined }>;
@@ -91,33 +85,8 @@ function simulateLarge(
   const fitsStep = !isProved && nTransfers / schedule.nSteps <= MOST_IN_STEP;
   const found = fitsStep ? simulateByStep(network, schedule, size, limit) : undefined;
   if (found) return found;
-  checkCrossings(network, schedule, nTransfers);
+  const tooLarge = checkHopCount(network, schedule, nTransfers);
+  if (tooLarge) throw new TooLargeError(tooLarge.message);
   const trees = runToEnd(treesOfLarge(schedule, network));
   return trees && simulateTrees(network, trees, size, limit);
-}
-
-/** Refuses schedules that would take minutes, by an estimate from the paths of some transfers. */
-function checkCrossings(network: Network, schedule: Schedule, nTransfers: number): void {
-  if (schedule.paths) return;
-  const route = createRouter(network);
-  const hopsBetween = createHopCounter(network, route);
-  const trees = knownTrees(schedule, network);
-  let nSeen = 0;
-  let nHops = 0;
-  let next = 0;
-  if (trees)
-    for (; next < nTransfers; next += EACH_LOOKED_AT) nHops += linksOfWay(trees, trees.way[next], route).length;
-  else {
-    readSteps(schedule, 0, schedule.nSteps, {
-      take: ({ src, dst, length }) => {
-        for (; next < nSeen + length; next += EACH_LOOKED_AT)
-          nHops += hopsBetween(src[next - nSeen], dst[next - nSeen]);
-        nSeen += length;
-      },
-    });
-  }
-  const found = (nHops / (next / EACH_LOOKED_AT)) * nTransfers;
-  if (found <= MOST_CROSSINGS) return;
-  const [most, all] = [MOST_CROSSINGS, Number(found.toPrecision(2))].map((n) => n.toLocaleString('en'));
-  throw new TooLargeError(`expected at most ${most} links on the paths of all messages, found about ${all}`);
 }

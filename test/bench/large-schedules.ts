@@ -1,5 +1,5 @@
 /**
- * Schedules with 8 to 34 million transfers, checked and run once each:
+ * Schedules near the size limits, checked and run once each:
  * `node --import tsx test/bench/large-schedules.ts [PART OF A NAME]`.
  */
 
@@ -30,6 +30,16 @@ const ROWS = [
     name: 'multitree, torus of 4,096 ranks',
     lines: `allreduce 64 MiB on torus(64, 64, ${LINK}) using multitree`,
     goal: { seconds: 6, megabytes: 400 },
+  },
+  {
+    name: 'swing, 64 x 64 torus',
+    lines: 'allreduce 512 MiB on torus(64, 64, bandwidth: 400 Gbps, latency: 400 ns) using swing',
+    goal: { seconds: 60, megabytes: 4000 },
+  },
+  {
+    name: 'synthesized all-gather, 24 x 24 mesh',
+    lines: `allgather 1 GiB on mesh(24, 24, ${LINK}) using synthesized`,
+    goal: { seconds: 10, megabytes: 1000 },
   },
 ];
 

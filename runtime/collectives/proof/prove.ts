@@ -5,17 +5,19 @@
  * a chunk that has failed.
  * All transfers of a step read the values from before the step; their times do not matter.
  */
+
 import type { Holders } from '../../api/collective.ts';
 import type { Network } from '../../api/network.ts';
 import type { Schedule } from '../../api/schedule.ts';
 import { runToEnd } from '../../base/numbers/run-to-end.ts';
 import { LONG_RUN } from '../schedule/chunk-runs.ts';
 import { readSteps } from '../schedule/read-steps.ts';
+import { checkScheduleSize } from '../schedule/size-limit.ts';
 import { TransferCounter } from '../schedule/transfer-counter.ts';
 import { addInField, fingerprints } from './fingerprints.ts';
 import { locateFault } from './locate-fault.ts';
 import { conflictFault, type ScheduleFault, shapeFault } from './schedule-fault.ts';
-import { CellBuffer, createRunBuffer } from './step-buffer.ts';
+import { CellBuffer, createRunBuffer, type StepBuffer } from './step-buffer.ts';
 import { StepCheck } from './step-check.ts';
 
 /**
@@ -68,14 +70,16 @@ function* checkContributions(
   { first, last }: Holders,
 ): Generator<void, ScheduleFault | undefined, void> {
   const { nRanks, nChunks } = schedule;
-  const contribution = fingerprints(nRanks);
+  const contribution = fingerprints(nRanks).slice();
   /** Switches are numbered after the ranks and have no contribution, which is represented by 0. */
   const nParticipants = nRanks + (schedule.nSwitches ?? 0);
   const initial = new Float64Array(nParticipants);
+  // A chunk with an owner has a single contribution. With equal ones, the chunks of different owners form runs.
+  if (first) contribution.fill(contribution[0]);
   initial.set(contribution);
 
-  const buffer =
-    first || !movesMany(schedule) ? new CellBuffer(initial, nChunks, first) : createRunBuffer(initial, nChunks);
+  const usesRuns = (!first && movesMany(schedule)) || checkScheduleSize(schedule, undefined, 1) !== undefined;
+  const buffer = usesRuns ? createRunBuffer(initial, nChunks, first) : new CellBuffer(initial, nChunks, first);
   const check = new StepCheck(schedule, network, buffer);
   for (let step = 0; step < schedule.nSteps; step++) {
     const malformed = check.read(step);
@@ -91,19 +95,23 @@ function* checkContributions(
     }
   }
 
-  const total = contribution.reduce(addInField, 0);
-  if (first || last) {
-    for (let cell = 0; cell < nRanks * nChunks; cell++) {
-      const [rank, chunk] = [Math.floor(cell / nChunks), cell % nChunks];
-      if (last && last[chunk] !== rank) continue;
-      if (buffer.at(rank, chunk) === (first ? contribution[first[chunk]] : total)) continue;
-      if (!first) return locateFault(schedule, rank, chunk);
-      return shapeFault(`the data of its owner in chunk ${chunk} of rank ${rank}`, 'less');
-    }
-    return undefined;
+  const expected = first ? contribution[0] : contribution.reduce(addInField, 0);
+  const wrong = last ? firstWrongAt(last, buffer, expected) : buffer.firstWithout(expected, nRanks);
+  if (wrong < 0) return undefined;
+  const rank = Math.floor(wrong / nChunks);
+  const chunk = wrong % nChunks;
+  if (first) return shapeFault(`the data of its owner in chunk ${chunk} of rank ${rank}`, 'less');
+  return locateFault(schedule, rank, chunk);
+}
+
+/** The first cell that lacks the value, at the final owner of each chunk; -1 if there is none. */
+function firstWrongAt(owners: Int32Array, buffer: StepBuffer, expected: number): number {
+  let wrong = -1;
+  for (const [chunk, rank] of owners.entries()) {
+    const cell = rank * owners.length + chunk;
+    if (rank >= 0 && buffer.at(rank, chunk) !== expected && (wrong < 0 || cell < wrong)) wrong = cell;
   }
-  const wrong = buffer.firstWithout(total, nRanks);
-  return wrong < 0 ? undefined : locateFault(schedule, Math.floor(wrong / nChunks), wrong % nChunks);
+  return wrong;
 }
 
 /** Whether transfers contain many chunks on average. Only the first step that has transfers is counted, because the others are usually similar. */

@@ -89,8 +89,14 @@ export class CellBuffer implements StepBuffer {
 }
 
 /** The same for transfers with many chunks. */
-export function createRunBuffer(initial: Float64Array, nChunks: number): StepBuffer {
-  const state = Array.from(initial, (value) => new ChunkRuns(nChunks, value));
+export function createRunBuffer(initial: Float64Array, nChunks: number, owners?: Int32Array): StepBuffer {
+  const state = Array.from(initial, (value) => new ChunkRuns(nChunks, owners ? 0 : value));
+  for (const [chunk, owner] of owners?.entries() ?? []) {
+    const runs = state[owner];
+    const run = runs.cut(chunk);
+    runs.join(run, runs.cut(chunk + 1), initial[owner]);
+    runs.merge(run, run + 1);
+  }
   const lastWrite = Array.from(initial, () => new ChunkRuns(nChunks, -1));
   let writes: { readonly copies: boolean; readonly dst: number; from: number; to: number; readonly value: number }[] =
     [];

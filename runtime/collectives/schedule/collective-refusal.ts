@@ -12,6 +12,7 @@ import { type ScheduleFault, withStatement } from '../proof/schedule-fault.ts';
 import { type CollectiveSchedule, partOf } from './collective-schedule.ts';
 import { describeGroups, shapeOfGroup, unfitGroups } from './in-groups.ts';
 import { faultAs, runnableAs, verifiedAs } from './own-collective.ts';
+import { checkRunSize } from './range-limit.ts';
 import { scheduleRefusal } from './schedule-refusal.ts';
 import { sendToNext } from './send-to-next.ts';
 import { checkScheduleSize } from './size-limit.ts';
@@ -146,7 +147,7 @@ export function* collectiveRefusal(
   const { schedule } = found;
   const isAllReduce = 'holders' in found && !found.holders.first && !found.holders.last;
   if (isAllReduce) return yield* scheduleRefusal(schedule, network, mostCells);
-  const tooLarge = checkScheduleSize(schedule, undefined, 1);
+  const tooLarge = ('holders' in found ? checkRunSize : checkScheduleSize)(schedule, undefined, 1);
   if (tooLarge || 'isProved' in found || schedule.nRanks * schedule.nChunks > mostCells) return tooLarge;
   if ('destination' in found) return loads && proveExchange(found, loads, network);
   return yield* proofInSlices(schedule, network, found.holders);

@@ -6,6 +6,7 @@
 import { type Collective, type Holders, infoOf } from '../../api/collective.ts';
 import type { Finding } from '../../api/issue.ts';
 import type { Schedule, Symmetry, TransferSink } from '../../api/schedule.ts';
+import { unlessInRanges } from './range-limit.ts';
 import { checkLeastMoves } from './size-limit.ts';
 
 export interface CollectiveSchedule {
@@ -18,7 +19,7 @@ export function partOf(schedule: Schedule, collective: Collective, name: string)
   const { first, last } = infoOf(collective).holders ?? {};
   if (first === last) return { schedule, holders: {} };
   // The search for the owners would read all moves.
-  const tooLarge = checkLeastMoves(schedule, 1);
+  const tooLarge = unlessInRanges(schedule, checkLeastMoves(schedule, 1));
   if (tooLarge) return tooLarge;
   const owners = ownersOf(schedule);
   const { nRanks, nChunks } = schedule;

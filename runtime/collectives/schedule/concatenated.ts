@@ -22,7 +22,7 @@ export function unfitConcatenation({ nRanks, nChunks, nSwitches = 0 }: Schedule)
 
 /** Chunk `c nRanks + r` of the result is chunk c of the message of rank r. It has only copies. */
 export function concatenated(allReduce: Schedule): Schedule {
-  const { nRanks, nChunks, nSteps, paths, lockstep } = allReduce;
+  const { nRanks, nChunks, nSteps, paths, hasPinnedPaths, lockstep } = allReduce;
   /** By `rank nChunks + chunk`, like `newest`, which is a rank whose message has arrived last. */
   const held = Array.from({ length: nRanks * nChunks }, (_, cell): Ranges => {
     const rank = Math.floor(cell / nChunks);
@@ -62,6 +62,7 @@ export function concatenated(allReduce: Schedule): Schedule {
     nSteps,
     stepsPerPhase: nSteps,
     ...(paths && { paths }),
+    ...(hasPinnedPaths && { hasPinnedPaths }),
     ...(lockstep && { lockstep }),
     emit(step, out) {
       const all = steps[step];

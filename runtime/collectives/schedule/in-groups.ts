@@ -98,7 +98,8 @@ export function networkOfGroup(network: Network, groups: RankGroups): Network {
   const canReduce = (vertex: number): boolean =>
     vertex >= shape.nRanks && shape.reduces !== undefined && (reducers?.[vertex - shape.nRanks] ?? 1) === 1;
   const built = buildNetwork(shapeOfGroup(shape, groups), interfaces, (link) => {
-    for (let i = 0; i < from.length; i++) link(numberOf[from[i]], numberOf[to[i]], bandwidth[i], latency[i]);
+    for (let i = 0; i < from.length; i++)
+      link(numberOf[from[i]], numberOf[to[i]], bandwidth[i], latency[i], network.linkClass?.[i]);
   });
   return shape.reduces
     ? { ...built, reducers: Uint8Array.from(others, (vertex) => (canReduce(vertex) ? 1 : 0)) }

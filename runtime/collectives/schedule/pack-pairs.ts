@@ -25,10 +25,11 @@ export function packPairs(byPairs: Schedule, { nRanks, units, mostUnits }: Loads
     bufferFactor: nBuffers,
     ...(units.every((count) => count === mostUnits) && { byPairs }),
     emit: (step, out) => {
-      const copy = splitAtPairs(perPair, (chunk, src, dst, count = 1) => {
+      const copy = splitAtPairs(perPair, (chunk, src, dst, count = 1, path = -1) => {
         const pair = Math.floor(chunk / perPair);
         const width = units[pair % nRanks];
-        if (width > 0) out.copy(slots[pair] * perPair * mostUnits + (chunk % perPair) * width, src, dst, count * width);
+        if (width > 0)
+          out.copy(slots[pair] * perPair * mostUnits + (chunk % perPair) * width, src, dst, count * width, path);
       });
       byPairs.emit(step, { copy, reduce: copy });
     },
@@ -37,10 +38,10 @@ export function packPairs(byPairs: Schedule, { nRanks, units, mostUnits }: Loads
 
 /** Passes on a transfer as one for each pair of ranks whose chunks it has. */
 export function splitAtPairs(perPair: number, send: TransferSink['copy']): TransferSink['copy'] {
-  return (first, src, dst, count = 1) => {
+  return (first, src, dst, count = 1, path = -1) => {
     for (let chunk = first; chunk < first + count; ) {
       const length = Math.min(first + count - chunk, perPair - (chunk % perPair));
-      send(chunk, src, dst, length);
+      send(chunk, src, dst, length, path);
       chunk += length;
     }
   };

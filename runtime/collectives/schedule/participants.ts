@@ -68,7 +68,8 @@ export function networkOfRanks(network: Network, ranks: readonly number[]): Netw
   const vertices = verticesOfRanks(shape, ranks);
   const numberOf = inverse(vertices);
   const built = buildNetwork(shapeOfRanks(shape, ranks.length), interfaces, (link) => {
-    for (let i = 0; i < from.length; i++) link(numberOf[from[i]], numberOf[to[i]], bandwidth[i], latency[i]);
+    for (let i = 0; i < from.length; i++)
+      link(numberOf[from[i]], numberOf[to[i]], bandwidth[i], latency[i], network.linkClass?.[i]);
   });
   if (!shape.reduces) return built;
   const canReduce = (vertex: number): number => (vertex < shape.nRanks ? 0 : (reducers?.[vertex - shape.nRanks] ?? 1));

@@ -9,7 +9,8 @@ import { treesOfLarge } from '../proof/chunk-trees.ts';
 import { proofInSlices } from '../proof/prove.ts';
 import { provedBySymmetry } from '../proof/prove-by-symmetry.ts';
 import type { ScheduleFault } from '../proof/schedule-fault.ts';
-import { checkLeastMoves, checkScheduleSize } from './size-limit.ts';
+import { checkRunSize } from './range-limit.ts';
+import { checkLeastMoves } from './size-limit.ts';
 
 /**
  * Returns `undefined` if the schedule is proved. Also returns `undefined`, without a proof, if the complete proof would need more than `mostCells`
@@ -23,7 +24,7 @@ export function* scheduleRefusal(
   const before = proved.get(schedule);
   if (before && isSameNetwork(before, network)) return undefined;
   if (!(yield* provedBySymmetry(schedule, network)) && !(yield* provedAsTrees(schedule, network, mostCells))) {
-    const tooLarge = checkScheduleSize(schedule);
+    const tooLarge = checkRunSize(schedule);
     if (tooLarge || schedule.nRanks * schedule.nChunks > mostCells) return tooLarge;
     const fault = yield* proofInSlices(schedule, network);
     if (fault) return fault;

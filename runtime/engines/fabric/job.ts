@@ -52,17 +52,19 @@ export interface JobSchedule extends RunnableSchedule {
   readonly exactChunks?: Float64Array;
 }
 
-/** With `isRouted`, only paths of a single link stay as the algorithm has chosen them. */
+/** With `isRouted`, only pinned paths and paths of a single link stay as the algorithm has chosen them. */
 export function jobOf(runnable: JobSchedule, placement: Placement, isRouted: boolean): Job {
   const { schedule, nTransfers, exactChunks } = runnable;
   const { paths, channelOf, nChunks, nSteps } = schedule;
   const { network, vertices, links } = placement;
   const nVertices = network.outStart.length - 1;
+  const keepsAllPaths = !isRouted || schedule.hasPinnedPaths === true;
   const connections: Connection[] = [];
   const known = new Map<number, number>();
 
   const connectionAt: Job['connectionAt'] = (chunk, src, dst, path) => {
-    const isOwn = paths !== undefined && path >= 0 && (!isRouted || paths.start[path + 1] - paths.start[path] === 1);
+    const isOwn =
+      paths !== undefined && path >= 0 && (keepsAllPaths || paths.start[path + 1] - paths.start[path] === 1);
     const channel = channelOf?.(chunk) ?? 0;
     const key = isOwn ? -1 - path : (channel * nVertices + src) * nVertices + dst;
     const found = known.get(key);

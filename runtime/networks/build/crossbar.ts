@@ -20,6 +20,6 @@ export interface Cables {
 
 export function buildCrossbar(shape: NetworkShape, { bandwidth, latency, interfaces }: Cables): Network {
   return buildNetwork(shape, interfaces, (link) => {
-    for (let rank = 0; rank < shape.nRanks; rank++) addCable(link, rank, shape.nRanks, bandwidth, latency);
+    for (let rank = 0; rank < shape.nRanks; rank++) addCable(link, rank, shape.nRanks, bandwidth, latency, 'host');
   });
 }

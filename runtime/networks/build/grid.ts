@@ -31,8 +31,10 @@ export function buildGrid(
       for (let d = 0; d < dims.length; d++) {
         const minus = gridNeighbour(rank, dims[d], strides[d], -1, wrap);
         const plus = gridNeighbour(rank, dims[d], strides[d], +1, wrap);
-        if (minus >= 0) link(rank, minus, alongDimension(bandwidth, d), alongDimension(latency, d));
-        if (plus >= 0) link(rank, plus, alongDimension(bandwidth, d), alongDimension(latency, d));
+        const speed = alongDimension(bandwidth, d);
+        const delay = alongDimension(latency, d);
+        if (minus >= 0) link(rank, minus, speed, delay, minus < rank ? 'mesh' : 'wrap');
+        if (plus >= 0) link(rank, plus, speed, delay, plus > rank ? 'mesh' : 'wrap');
       }
     }
   });

@@ -30,11 +30,11 @@ export function buildBiGraph(form: BiGraph, { bandwidth, latency, trunkLatency, 
   const half = Math.floor(switches / 2);
   return buildNetwork(shape, interfaces, (link) => {
     for (let rank = 0; rank < nRanks; rank++) {
-      addCable(link, rank, nRanks + Math.floor(rank / nodesPerSwitch), bandwidth, latency);
+      addCable(link, rank, nRanks + Math.floor(rank / nodesPerSwitch), bandwidth, latency, 'host');
     }
     for (let lower = 0; lower < half; lower++) {
       for (let upper = half; upper < switches; upper++) {
-        addCable(link, nRanks + lower, nRanks + upper, bandwidth, trunkLatency);
+        addCable(link, nRanks + lower, nRanks + upper, bandwidth, trunkLatency, 'fabric');
       }
     }
   });

@@ -39,12 +39,12 @@ export function buildDragonfly(
   const routerAt = (group: number, index: number) => shape.nRanks + group * a + index;
   const network = buildNetwork(shape, interfaces, (link) => {
     for (let rank = 0; rank < shape.nRanks; rank++) {
-      addCable(link, rank, shape.nRanks + Math.floor(rank / p), bandwidth, latency);
+      addCable(link, rank, shape.nRanks + Math.floor(rank / p), bandwidth, latency, 'host');
     }
     for (let group = 0; group < g; group++) {
       for (let router = 0; router < a; router++) {
         for (let peer = 0; peer < a; peer++) {
-          if (peer !== router) link(routerAt(group, router), routerAt(group, peer), bandwidth, latency);
+          if (peer !== router) link(routerAt(group, router), routerAt(group, peer), bandwidth, latency, 'local');
         }
       }
     }
@@ -57,7 +57,7 @@ export function buildDragonfly(
         const portBack = round * (g - 1) + g - places - 1;
         const from = routerAt(group, Math.floor(port / h));
         const to = routerAt((group + places) % g, Math.floor(portBack / h));
-        link(from, to, bandwidth, trunkLatency);
+        link(from, to, bandwidth, trunkLatency, 'global');
       }
     }
   });

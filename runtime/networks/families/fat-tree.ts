@@ -43,7 +43,7 @@ export function buildFatTree(form: FatTree, { bandwidth, latency, trunkLatency, 
   const nUp = cablesUp(form);
   return buildNetwork(shape, interfaces, (link) => {
     for (let rank = 0; rank < shape.nRanks; rank++) {
-      addCable(link, rank, shape.nRanks + Math.floor(rank / arity), bandwidth, latency);
+      addCable(link, rank, shape.nRanks + Math.floor(rank / arity), bandwidth, latency, 'host');
     }
     let lowerStart = shape.nRanks;
     // A switch of level l is numbered by its subtree (base `arity`), then by the path to it from below: l digits in base `nUp`.
@@ -54,7 +54,7 @@ export function buildFatTree(form: FatTree, { bandwidth, latency, trunkLatency, 
         const subtree = Math.floor(lower / (nWays * arity));
         for (let digit = 0; digit < nUp; digit++) {
           const upper = (subtree * nUp + digit) * nWays + (lower % nWays);
-          addCable(link, lowerStart + lower, upperStart + upper, bandwidth, trunkLatency);
+          addCable(link, lowerStart + lower, upperStart + upper, bandwidth, trunkLatency, 'fabric');
         }
       }
       lowerStart = upperStart;

@@ -53,7 +53,7 @@ export function buildHyperX(form: HyperX, { bandwidth, latency, interfaces }: Gr
       const last = dims.length - 1;
       for (let rank = 0; rank < shape.nRanks; rank++) {
         const at = first + Math.floor(rank / ranksPerSwitch);
-        addCable(link, rank, at, alongDimension(bandwidth, last), alongDimension(latency, last));
+        addCable(link, rank, at, alongDimension(bandwidth, last), alongDimension(latency, last), 'host');
       }
     }
     for (let vertex = 0; vertex < nVertices; vertex++) {
@@ -64,7 +64,13 @@ export function buildHyperX(form: HyperX, { bandwidth, latency, interfaces }: Gr
         for (let other = 0; other < side; other++) {
           if (other === place) continue;
           const peer = vertex + (other - place) * stride;
-          link(first + vertex, first + peer, alongDimension(bandwidth, d), alongDimension(latency, d));
+          link(
+            first + vertex,
+            first + peer,
+            alongDimension(bandwidth, d),
+            alongDimension(latency, d),
+            ranksPerSwitch > 0 ? 'fabric' : 'mesh',
+          );
         }
       }
     }

@@ -16,18 +16,18 @@ export function buildPod(values: PodValues): Network {
   return buildNetwork(shape, interfaces, (link) => {
     for (let node = 0; node < nodes; node++) {
       for (let a = node * gpus; isMesh && a < (node + 1) * gpus; a++)
-        for (let b = a + 1; b < (node + 1) * gpus; b++) addCable(link, a, b, bandwidth, latency);
+        for (let b = a + 1; b < (node + 1) * gpus; b++) addCable(link, a, b, bandwidth, latency, 'node');
       for (let gpu = 0; gpu < gpus; gpu++) {
         const rank = node * gpus + gpu;
-        if (hasNodes && !isMesh) addCable(link, rank, shape.nRanks + node, bandwidth, latency);
+        if (hasNodes && !isMesh) addCable(link, rank, shape.nRanks + node, bandwidth, latency, 'node');
         const leaf = leafAt(Math.floor(node / perUnit), gpu);
-        if (hasRails) addCable(link, rank, leaf, networkBandwidth, networkLatency);
+        if (hasRails) addCable(link, rank, leaf, networkBandwidth, networkLatency, 'host');
       }
     }
     for (let unit = 0; unit < nUnits; unit++) {
       for (let rail = 0; rail < gpus; rail++) {
         for (let spine = 0; spine < nSpines; spine++) {
-          addCable(link, leafAt(unit, rail), spineAt(rail, spine), networkBandwidth, networkLatency);
+          addCable(link, leafAt(unit, rail), spineAt(rail, spine), networkBandwidth, networkLatency, 'fabric');
         }
       }
     }

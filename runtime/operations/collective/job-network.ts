@@ -125,7 +125,8 @@ function subnetwork(network: Network, kept: readonly number[], groups: NetworkSh
     { ...shape, ...counts, groups, ...(reduces && { reduces: 'some' }) },
     interfaces,
     (add) => {
-      for (const link of own) add(numberOf[from[link]], numberOf[to[link]], bandwidth[link], latency[link]);
+      for (const link of own)
+        add(numberOf[from[link]], numberOf[to[link]], bandwidth[link], latency[link], network.linkClass?.[link]);
     },
   );
   return {

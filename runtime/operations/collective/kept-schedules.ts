@@ -12,6 +12,7 @@ import { trafficBound } from '../../collectives/bounds/traffic-bound.ts';
 import { knownTrees } from '../../collectives/proof/chunk-trees.ts';
 import type { BuiltSchedule } from '../../collectives/schedule/collective-refusal.ts';
 import { inAllGroups, networkOfGroup } from '../../collectives/schedule/in-groups.ts';
+import { unlessSimulatedInRanges } from '../../collectives/schedule/range-limit.ts';
 import { checkMessages, checkScheduleSize, TooLargeError } from '../../collectives/schedule/size-limit.ts';
 import { countTraffic, type Traffic } from '../../collectives/schedule/write-out.ts';
 import type { JobSchedule } from '../../engines/fabric/job.ts';
@@ -110,8 +111,9 @@ export function runnableOf(schedule: Schedule, network: Network): CountedSchedul
     ? { nTransfers: nInTrees, nChunksSent: nInTrees }
     : countTraffic(schedule);
   const write = (): WrittenSchedule => {
-    const tooLarge =
+    const byChunks =
       checkMessages(nTransfers) ?? checkScheduleSize(schedule, 'when an engine simulates every message', 1);
+    const tooLarge = unlessSimulatedInRanges(network, schedule, byChunks);
     if (tooLarge) throw new TooLargeError(tooLarge.message);
     return writeSchedule(network, schedule, nTransfers);
   };

@@ -15,7 +15,7 @@ import type { SizedJob } from '../../engines/fabric/job-state.ts';
 import { routeJob } from '../../engines/fabric/routed-job.ts';
 import { NoPathError } from '../../engines/fabric/simulate-fabric.ts';
 import { fabricOf, hasLayers, vertexNames } from '../../networks/routing/fabric-of.ts';
-import type { Routing } from '../../networks/routing/fabric-router.ts';
+import { linksBetween, type Routing } from '../../networks/routing/fabric-router.ts';
 import { sprayedFlows } from '../../networks/routing/next-links.ts';
 import { contentId, kindContent } from '../content-id.ts';
 import { failed, type PointResult } from '../point-result.ts';
@@ -24,7 +24,7 @@ import { busiestLink } from './busiest-link.ts';
 import { type BoundRouting, type PlannedJob, planJob, scheduleOnFabric, seeded } from './plan-job.ts';
 import type { Collectives, Winner } from './prepare-collective.ts';
 import { isLongRing, ringTime } from './ring-time.ts';
-import { noteOnRoutes, routedBy } from './route-notes.ts';
+import { DETOUR, noteOnRoutes, routedBy } from './route-notes.ts';
 
 /** Limits of the caches: topologies, results, and the transfers of planned jobs. */
 const [KEPT_TOPOLOGIES, KEPT_RESULTS, KEPT_TRANSFERS] = [16, 256, 1_000_000];
@@ -146,8 +146,8 @@ export function createFabricRunner(catalog: Catalog, collectives: Collectives): 
     const single = jobs.length > 1 ? alone() : undefined;
     const slowdown = single?.ok && { [SLOWDOWN_METRIC.name]: single.metrics.time ? time / single.metrics.time : null };
     const routes = routing
-      ? routedBy(routing.descriptor.name)
-      : noteOnRoutes(cables, () => job.connections, runnable.schedule.paths !== undefined);
+      ? routedBy(routing.descriptor.name, runnable.schedule)
+      : noteOnRoutes(cables, () => job.connections, runnable.schedule);
     const busiest =
       routing?.descriptor.isRandom && !spec.isPart && busiestLink(cables, all, vertexNames(fabric.cables));
     const even = busiest && timeWithoutCollisions(spec, setup);
@@ -156,6 +156,7 @@ export function createFabricRunner(catalog: Catalog, collectives: Collectives): 
       metrics: { ...result.metrics, ...slowdown },
       ...(isChosen && { chosen: candidate.label ?? candidate.algorithm.label }),
       ...(routes && { routes }),
+      ...(breaksPinnedPath(jobs[0], faults, time) && { routes: DETOUR }),
       ...(busiest && { collisions: { ...(even && { cost: time / even }), ...busiest } }),
     };
   }
@@ -180,6 +181,15 @@ export function createFabricRunner(catalog: Catalog, collectives: Collectives): 
       }
     },
   };
+}
+
+/** Whether a failed cable makes messages leave a pinned path before the run ends at `time`. */
+function breaksPinnedPath({ runnable, job, cables }: PlannedJob, faults: readonly LinkFault[], time: number): boolean {
+  if (!runnable.schedule.hasPinnedPaths) return false;
+  const broken = faults
+    .filter(({ speed, after, reroute, until }) => speed === 0 && after + reroute < Math.min(time, until))
+    .flatMap(({ from, to }) => linksBetween(cables, from, to));
+  return job.connections.some(({ path }) => path?.some((link) => broken.includes(link)));
 }
 
 /** See `TopologyDescriptor.withAllSwitches`. */

@@ -1,11 +1,13 @@
 /**
  * The messages of one point as a file for another program. Returned in pieces, because large files exceed the maximum length of a string.
  */
+
 import type { PointFileFormat } from '../../api/point-details.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
 import { writeMsccl } from '../../collectives/msccl/write-msccl.ts';
 import { writeMscclpp } from '../../collectives/msccl/write-mscclpp.ts';
 import { writePytorch } from '../../collectives/pytorch/write-pytorch.ts';
+import { lostPaths } from '../../collectives/schedule/lost-paths.ts';
 import { chromeTrace } from '../../engines/chrome-trace.ts';
 import { failed } from '../point-result.ts';
 import type { Prepared } from '../prepare.ts';
@@ -13,6 +15,12 @@ import type { PointSchedule } from './point-schedule.ts';
 import { MOST_RANKS, scheduleSvg } from './schedule-svg.ts';
 
 const PROGRAMS = { msccl: 'MSCCL', mscclpp: 'MSCCL++', pytorch: 'PyTorch' } as const;
+
+const WITH_COMMENT: Readonly<Record<keyof typeof PROGRAMS, (text: string, comment: string) => string>> = {
+  msccl: (xml, comment) => xml.replace('\n', `\n  <!-- ${comment} -->\n`),
+  mscclpp: (json, comment) => `{"comment":${JSON.stringify(comment)},${json.slice(1)}`,
+  pytorch: (python, comment) => `# Note: ${comment}.\n${python}`,
+};
 
 export function pointFile(
   { title, algorithm, network, schedule, size }: PointSchedule,
@@ -37,5 +45,7 @@ export function pointFile(
       : format === 'msccl'
         ? writeMsccl(schedule, algorithm, collective)
         : writeMscclpp(schedule, network.shape, algorithm);
-  return 'text' in written ? { ok: true, value: [written.text] } : refuse(written.refusal);
+  if (!('text' in written)) return refuse(written.refusal);
+  const warning = schedule.hasPinnedPaths && lostPaths(network, schedule);
+  return { ok: true, value: [warning ? WITH_COMMENT[format](written.text, warning) : written.text] };
 }

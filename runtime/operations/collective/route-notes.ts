@@ -14,11 +14,15 @@ const OF_TORUS =
   'messages use dimension-ordered torus routing, and all take the same direction when both directions are equally long; `routes spray` uses all shortest paths';
 const OF_GRID = 'messages use dimension-ordered routing; `routes spray` uses all shortest paths';
 const OWN_PATHS = `messages take the routes that the algorithm has planned; ${TRY}`;
+const PINNED_PATHS = 'transfers take the paths that the algorithm names; the network routes any others';
+export const DETOUR =
+  'a path that the algorithm names has a cable that fails; once rerouted, its messages take a detour';
 const MERGED = `switches with equal paths are merged, as if messages were sprayed over them; a \`routes\` line keeps them apart: ${TRY}`;
 export const NO_CHOICE =
   '`routes` changes nothing here, because each rail is a single switch; `nodesPerUnit` gives the rails leaves and spines';
 
-export const routedBy = (routing: string): string => `messages take the routes of \`${routing}\``;
+export const routedBy = (routing: string, { hasPinnedPaths }: Schedule): string =>
+  `messages take the routes of \`${routing}\`${hasPinnedPaths ? ', unless the algorithm names their path' : ''}`;
 
 /** For `pretrain`, which has no `routes` line. `ofParts`: the note of its simulated collectives. Closed forms have none. */
 export function noteOfPlan(catalog: Catalog, topology: KindValue, ofParts: string | undefined): string | undefined {
@@ -29,13 +33,13 @@ export function noteOfPlan(catalog: Catalog, topology: KindValue, ofParts: strin
 }
 
 /** `pairs` are sources and destinations of messages. */
-export function noteOnRoutes(network: Network, pairs: () => Iterable<Pair>, hasOwnPaths: boolean): string | undefined {
+export function noteOnRoutes(network: Network, pairs: () => Iterable<Pair>, schedule: Schedule): string | undefined {
   const { grid, spread, groups, complete, nRanks, nSwitches, nLinks } = network.shape;
   if (network.isMerged) return MERGED;
   const isTree = nLinks <= 2 * (nRanks + nSwitches - 1) && !network.shape.oneWay;
   // Which GPU forwards a message to another rail is no choice of the switches.
   if (complete || isTree || (groups?.rails && !spread) || !hasChoice(network, pairs())) return undefined;
-  if (hasOwnPaths) return OWN_PATHS;
+  if (schedule.paths) return schedule.hasPinnedPaths ? PINNED_PATHS : OWN_PATHS;
   if (grid && !grid.routed) return grid.wrap && !grid.complete ? OF_TORUS : OF_GRID;
   return spread ? FIXED_ROUTES : FIRST_PATH;
 }
@@ -48,7 +52,7 @@ export function noteOfSchedule(network: Network, schedule: Schedule): string | u
   if (!known.has(schedule))
     known.set(
       schedule,
-      noteOnRoutes(network, () => sampledPairs(schedule), schedule.paths !== undefined),
+      noteOnRoutes(network, () => sampledPairs(schedule), schedule),
     );
   return known.get(schedule);
 }

@@ -5,11 +5,12 @@ import type { Network, NetworkShape } from '../../api/network.ts';
 import { cacheRecent } from '../../base/index.ts';
 import { treeSchedule } from '../../collectives/index.ts';
 import { defineOrderingAlgorithm } from '../../networks/index.ts';
+import { fastRegions } from './synthesized/fast-regions.ts';
 import { leastTime } from './synthesized/least-time.ts';
-import { type Matching, matchLinks } from './synthesized/match-links.ts';
+import { type Matching, type MatchRule, matchLinks } from './synthesized/match-links.ts';
 
 /** The search takes a few seconds with this number of ranks. */
-const MAX_DIRECT = 512;
+const MAX_DIRECT = 1024;
 const MAX_SWITCHED = 256;
 /** B, the assumed size if no message is known, and for smaller messages. */
 const UNKNOWN_SIZE = 2 ** 20;
@@ -22,7 +23,7 @@ chunk that its source has and its destination neither has nor awaits, choosing t
 schedule in reverse. This is TACOS's matching on the time-expanded network; where TACOS chooses at random, here the rarest chunk goes first, and the
 same network always gives the same schedule. Four variants are tried and the fastest is taken: links choose in index order, or those with the fewest
 candidate chunks first; and a link is free again once a chunk has been sent, or once it has arrived. Where links differ, the same is tried with all of
-them as slow as the slowest.
+them as slow as the slowest, and with slow links that prefer chunks which no rank behind them can supply over fast links.
 
 **Cost** \`2 T (L + S / (n B))\` for large messages with T rounds, latency L and bandwidth B of a link. T is at least \`n (n - 1) / links\`
 and \`(n - 1) / links of the rank with the fewest links\`: the matching reaches these bounds on square meshes of side 3 to 8, on tori of
@@ -36,7 +37,7 @@ in lock-step so that no rank runs ahead and takes a link from another: a round c
 **Switches** A chunk takes a path through switches whose links are all free, to the nearest ranks that lack it; among these to
 the one that follows the sender by number.
 
-**Needs** at most 512 ranks, with switches at most 256 ranks and switches.
+**Needs** at most 1,024 ranks, with switches at most 256 ranks and switches.
 
 **Validated** the number of rounds reaches the bounds above: 8 per phase on the 4 x 4 mesh, as in the TACOS rows of the SuperMesh artifact. Run at 64 MiB, 16
 GB/s and 150 ns it takes \`2 T (L + S / (n B))\` within 3 % on these meshes and tori.`,
@@ -66,7 +67,7 @@ GB/s and 150 ns it takes \`2 T (L + S / (n B))\` within 3 % on these meshes and 
     const chunkSize = (size || UNKNOWN_SIZE) / network.shape.nRanks;
     let best: Matching | undefined;
     for (const each of [network, ...asSlowest(network)]) {
-      for (const rule of RULES) {
+      for (const rule of rulesFor(each)) {
         // If links are free before a chunk has arrived, ranks are not synchronized.
         const least = { time: leastTime(each, chunkSize, rule), isLockstep: rule.freeAfter === 'arrival' };
         if (best && expected(least) >= expected(best)) continue;
@@ -102,6 +103,18 @@ function asSlowest(network: Network): readonly Network[] {
 const RULES = (['byNumber', 'scarceFirst'] as const).flatMap((order) =>
   (['arrival', 'bytes'] as const).map((freeAfter) => ({ order, freeAfter })),
 );
+
+function rulesFor(network: Network): readonly MatchRule[] {
+  const regions = fastRegions(network);
+  if (!regions) return RULES;
+  const byRegion = [regions.minMissing, Number.POSITIVE_INFINITY].flatMap((minMissing) =>
+    RULES.filter(({ freeAfter }) => freeAfter === 'arrival').map((rule) => ({
+      ...rule,
+      regions: { ...regions, minMissing },
+    })),
+  );
+  return [...RULES, ...byRegion];
+}
 
 function needsFewRanks({ nRanks, nSwitches }: NetworkShape): readonly Finding[] {
   const [most, where] = nSwitches > 0 ? [MAX_SWITCHED, ' and switches'] : [MAX_DIRECT, ''];

@@ -76,7 +76,7 @@ is compared with ASTRA-sim.`,
     return buildNetwork(shape, interfaces, (link) => {
       for (let gpu = 0; gpu < gpus; gpu++) {
         for (let plane = 0; plane < shape.nSwitches; plane++) {
-          addCable(link, gpu, gpus + plane, striped ? planes * bandwidth : bandwidth, latency);
+          addCable(link, gpu, gpus + plane, striped ? planes * bandwidth : bandwidth, latency, 'node');
         }
       }
     });

@@ -76,10 +76,10 @@ there are p such networks without cables between them, and every rank has one po
       for (let plane = 0; plane < planes; plane++) {
         const first = shape.nRanks + plane * (leaves + spines);
         for (let rank = 0; rank < shape.nRanks; rank++)
-          addCable(link, rank, first + Math.floor(rank / ranks), bandwidth, latency);
+          addCable(link, rank, first + Math.floor(rank / ranks), bandwidth, latency, 'host');
         for (let leaf = 0; leaf < leaves; leaf++) {
           for (let spine = 0; spine < spines; spine++)
-            addCable(link, first + leaf, first + leaves + spine, spineBandwidth || bandwidth, latency);
+            addCable(link, first + leaf, first + leaves + spine, spineBandwidth || bandwidth, latency, 'fabric');
         }
       }
     });

@@ -63,7 +63,8 @@ htsim in \`docs/evidence/fabrics.md\`.`,
     const numberOf = new Int32Array(vertices.length);
     for (const [number, vertex] of vertices.entries()) numberOf[vertex] = number;
     const links = buildNetwork(shapeOf(shape, ranks), interfaces, (link) => {
-      for (let i = 0; i < from.length; i++) link(numberOf[from[i]], numberOf[to[i]], bandwidth[i], latency[i]);
+      for (let i = 0; i < from.length; i++)
+        link(numberOf[from[i]], numberOf[to[i]], bandwidth[i], latency[i], whole.linkClass?.[i]);
     });
     // In a placement of a placement, the idle ranks of both are idle.
     const inner = whole.placement;

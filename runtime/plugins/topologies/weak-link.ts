@@ -60,7 +60,13 @@ With \`noticed: false\`, or if it becomes slow \`after\` the start, they keep th
         ? { ...whole, bandwidth: slowed(whole.bandwidth), ...(whole.rated && { rated: slowed(whole.rated) }) }
         : buildNetwork(withoutCable(whole.shape, weak.size), whole.interfaces, (add) => {
             for (const link of otherLinks(whole, from, to)) {
-              add(whole.from[link], whole.to[link], whole.bandwidth[link], whole.latency[link]);
+              add(
+                whole.from[link],
+                whole.to[link],
+                whole.bandwidth[link],
+                whole.latency[link],
+                whole.linkClass?.[link],
+              );
             }
           });
     const built = { ...changed, ...(whole.placement && { placement: whole.placement }) };

@@ -64,6 +64,14 @@ function checkLinks(network: Network): void {
   for (const [name, array] of Object.entries(ints)) expectArray(name, array, Int32Array, nLinks);
   for (const [name, array] of Object.entries({ bandwidth, latency })) expectArray(name, array, Float64Array, nLinks);
   expectArray('outStart', outStart, Int32Array, nVertices + 1);
+  const { linkClass } = network;
+  const isName = (name: unknown): boolean => name === undefined || typeof name === 'string';
+  if (
+    linkClass !== undefined &&
+    !(Array.isArray(linkClass) && linkClass.length === nLinks && linkClass.every(isName))
+  ) {
+    throw new PluginFault(`expected a string or \`undefined\` for each of the ${nLinks} links in \`linkClass\``);
+  }
   if (!isCount(interfaces)) {
     throw new PluginFault(`expected an integer in \`interfaces\`, found ${describeFound(interfaces)}`);
   }

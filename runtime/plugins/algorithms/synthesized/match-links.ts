@@ -5,6 +5,7 @@
 import type { Network } from '../../../api/network.ts';
 import { createPathList, type Trees } from '../../../collectives/index.ts';
 import { createChunkSets } from './chunk-sets.ts';
+import type { Regions } from './fast-regions.ts';
 import { createFreePaths } from './free-paths.ts';
 
 export interface MatchRule {
@@ -15,6 +16,8 @@ export interface MatchRule {
    * select at the same times, and know which chunks have arrived.
    */
   readonly freeAfter: 'bytes' | 'arrival';
+  /** Keeps slow links for the chunks that cannot arrive over fast ones. */
+  readonly regions?: Regions;
 }
 
 export interface Matching {
@@ -29,11 +32,11 @@ export interface Matching {
 const NOTHING: readonly number[] = [];
 
 /** `chunkSize` in bytes; each rank has one chunk. @throws an error with a message for the user if a rank cannot be reached. */
-export function matchLinks(network: Network, chunkSize: number, { order, freeAfter }: MatchRule): Matching {
+export function matchLinks(network: Network, chunkSize: number, { order, freeAfter, regions }: MatchRule): Matching {
   const { from, to, bandwidth, latency } = network;
   const { nRanks: n, nLinks } = network.shape;
   const nEdges = n * (n - 1);
-  const chunks = createChunkSets(n);
+  const chunks = createChunkSets(n, regions);
 
   const root = new Int32Array(nEdges);
   const path = new Int32Array(nEdges);

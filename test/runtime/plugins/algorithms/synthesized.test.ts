@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { matchLinks } from '../../../../runtime/plugins/algorithms/synthesized/match-links.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
+import { timeOfLine } from '../../operations/collective/timed-text.ts';
 import { topology } from '../topologies/topology.ts';
 import { schedule } from './algorithm.ts';
 import { B, L, time, timedNetwork } from './timed.ts';
@@ -83,14 +84,20 @@ describe('synthesized all-reduce', () => {
     assert(faster < matchLinks(uneven, 2 ** 20, rule).time);
   });
 
-  it('rejects more than 512 ranks, or 256 ranks and switches', () => {
+  it('is within 5 % of the 16.0 ms of TACOS on a mesh with slow columns', async () => {
+    const mesh = 'mesh(10, 10, bandwidth: [12.5 GiB/s, 50 GiB/s], latency: 500 ns)';
+    const found = await timeOfLine(`allgather 1 GiB on ${mesh} using synthesized`);
+    assert(Math.abs(found / 16e-3 - 1) < 0.05, `found ${found}`);
+  });
+
+  it('rejects more than 1,024 ranks, or 256 ranks and switches', () => {
     const { requires } = builtinCatalog.find('algorithm', 'synthesized')!;
     const found = (nRanks: number, nSwitches: number) =>
       requires({ nRanks, nSwitches, nLinks: 0 }, {}).map(({ message }) => message);
-    assert.deepEqual(found(512, 0), []);
+    assert.deepEqual(found(1024, 0), []);
     assert.deepEqual(found(256, 256), []);
-    assert.deepEqual(found(513, 0), [
-      '`synthesized` matches every chunk with every rank and needs at most 512 ranks, found 513',
+    assert.deepEqual(found(1025, 0), [
+      '`synthesized` matches every chunk with every rank and needs at most 1024 ranks, found 1025',
     ]);
     assert.match(found(8, 300)[0], /at most 256 ranks and switches, found 300$/);
   });

@@ -6,7 +6,10 @@ import { topology } from './topology.ts';
 describe('dgx', () => {
   it('with `striped` is one switch with the bandwidth of all planes', () => {
     const node = topology('dgx', { gpus: 8, planes: 6 });
-    assert.deepEqual(node, topology('switched', { nodes: 8, bandwidth: 6e9 }));
+    assert.deepEqual(node, {
+      ...topology('switched', { nodes: 8, bandwidth: 6e9 }),
+      linkClass: Array(16).fill('node'),
+    });
     assert.equal(bisection(node), 8);
   });
 
