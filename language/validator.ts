@@ -46,6 +46,8 @@ export interface DiagnosticData {
   readonly code: string;
   readonly hint?: string;
   readonly fixes: readonly Fix[];
+  /** See `SpottedIssue`. */
+  readonly needsSetup?: true;
 }
 
 export function checkModel(
@@ -94,8 +96,9 @@ export function messageOf({ message, hint }: Pick<SpottedIssue, 'message' | 'hin
   return hint ? `${message}; ${hint}` : message;
 }
 
-function infoOf({ spot, code, message: text, hint, fixes, related = [] }: SpottedIssue): DiagnosticInfo<AstNode> {
-  const data: DiagnosticData = { code, hint, fixes: fixes ?? [] };
+function infoOf(issue: SpottedIssue): DiagnosticInfo<AstNode> {
+  const { spot, code, message: text, hint, fixes, related = [], needsSetup } = issue;
+  const data: DiagnosticData = { code, hint, fixes: fixes ?? [], ...(needsSetup && { needsSetup }) };
   const relatedInformation = related.flatMap(({ node, message }) => {
     const range = (GrammarUtils.findNodeForProperty(node.$cstNode, 'name') ?? node.$cstNode)?.range;
     return range ? [{ location: { uri: AstUtils.getDocument(node).uri.toString(), range }, message }] : [];

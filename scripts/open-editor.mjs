@@ -6,8 +6,6 @@ import { findVsCode, launchCommand } from './find-vscode.mjs';
 import { installFolder } from './install-folder.mjs';
 
 const EXAMPLE = 'examples/getting-started.syncline';
-const NEEDS_SETUP =
-  'Two folders show errors until they are set up: papers/ needs `npm run papers:data`, and full-size/ needs PyTorch.';
 const USAGE = `Usage: npm run editor [-- --browser]
 Opens an example in VS Code, or serves the playground. SYNCLINE_VSCODE names the command of VS Code.`;
 
@@ -33,7 +31,7 @@ function openVsCode() {
   const isOpen = spawnSync(...launchCommand(program, args)).status === 0;
   console.log(
     isOpen
-      ? `Opened ${EXAMPLE} in VS Code. Trust the folder, and click Run above the experiment.\n${NEEDS_SETUP}`
+      ? `Opened ${EXAMPLE} in VS Code. Trust the folder, and click Run above the experiment. README.md lists all examples.`
       : `${program} did not start. Using the playground instead.`,
   );
   return isOpen;

@@ -30,6 +30,7 @@ import { createIdleScheduler } from './idle-scheduler.ts';
 import { keepUriSpelling } from './keep-uri-spelling.ts';
 import { PacedUpdateHandler, type WatchFiles } from './paced-updates.ts';
 import { quickPlan } from './quick-plan.ts';
+import { limitSetupErrors } from './setup-errors.ts';
 import { INPUTS_REQUEST, trackInputs } from './track-inputs.ts';
 
 export interface ServerHost {
@@ -63,6 +64,7 @@ export function prepareServer(host: ServerHost): { readonly services: SynclineSe
     nWorkers,
   );
   const { shared } = services;
+  limitSetupErrors(connection, (uri) => shared.workspace.TextDocuments.get(uri) !== undefined);
   shared.workspace.DocumentBuilder.onUpdate(scheduler.noteChange);
   const flush = () => (shared.lsp.DocumentUpdateHandler as PacedUpdateHandler).flush();
   const track = trackInputs(connection, shared, catalogs);

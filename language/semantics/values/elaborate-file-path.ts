@@ -14,6 +14,7 @@ import { BROKEN, type Context, type Elaborated } from '../context.ts';
 import type { Expectation } from '../expectation.ts';
 import { fileNotFound, simpleError } from '../issues.ts';
 import { uriFrom } from '../names/imported-uri.ts';
+import { downloadHint, modelHint } from '../setup-hints.ts';
 import { FILE } from '../types.ts';
 import { literal } from './elaborate-expression.ts';
 
@@ -23,7 +24,8 @@ const HINT_FOR_IMAGES =
 export function elaborateFilePath(node: ast.Text, { what, param }: Expectation, context: Context): Elaborated {
   const path = node.value ?? '';
   const uri = uriFrom(node, path);
-  const texts = fileTextsOf(AstUtils.getDocument(node));
+  const document = AstUtils.getDocument(node);
+  const texts = fileTextsOf(document);
   // The file is not read yet; the document is checked again afterwards.
   if (uri && texts && !texts.has(uri.toString())) return { type: FILE, expr: undefined };
   const read = uri && texts?.get(uri.toString());
@@ -33,11 +35,13 @@ export function elaborateFilePath(node: ast.Text, { what, param }: Expectation, 
     const hint = param?.isBinary
       ? HINT_FOR_IMAGES
       : 'the path is relative to the folder of this file, such as `./cluster.json`';
-    context.report({ ...fileNotFound('file/not-found', message, path, node.$cstNode?.text, hint), spot: { node } });
+    const issue = fileNotFound('file/not-found', message, path, node.$cstNode?.text, downloadHint(document) ?? hint);
+    context.report({ ...issue, spot: { node }, needsSetup: param?.isLarge && !issue.fixes?.length });
     return BROKEN;
   }
   if (text instanceof UnusableModel) {
-    context.report({ ...simpleError(text.code, text.message, text.hint || undefined), spot: { node } });
+    const issue = simpleError(text.code, text.message, modelHint(document, text));
+    context.report({ ...issue, spot: { node }, needsSetup: text.code !== 'python/model' });
     return BROKEN;
   }
   if (text instanceof TextError) {

@@ -1,0 +1,62 @@
+import assert from 'node:assert/strict';
+import { cpSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { URI } from 'langium';
+import type { PublishDiagnosticsParams } from 'vscode-languageserver';
+import { type PlainClient, startServer } from './plain-client.ts';
+
+describe('examples whose data is not downloaded', () => {
+  // Two missing files, one missing file, and an import of the latter.
+  const NAMES = ['momentum', 'transformer', 'optimizers'];
+  let folder: string;
+  let server: PlainClient;
+  const fileOf = (name: string) => path.join(folder, 'examples/papers', `${name}.syncline`);
+  const uriOf = (name: string) => String(URI.file(fileOf(name)));
+
+  async function firstPublished(name: string, minCount = 0) {
+    const matches = ({ uri, diagnostics }: PublishDiagnosticsParams) =>
+      uri === uriOf(name) && diagnostics.length >= minCount;
+    const found: PublishDiagnosticsParams = await server.notification('textDocument/publishDiagnostics', matches);
+    return found.diagnostics;
+  }
+
+  function open(name: string, text: string): void {
+    server.notify('textDocument/didOpen', {
+      textDocument: { uri: uriOf(name), languageId: 'syncline', version: 1, text },
+    });
+  }
+
+  before(async () => {
+    folder = realpathSync(mkdtempSync(path.join(tmpdir(), 'syncline-setup-')));
+    for (const name of NAMES) cpSync(`examples/papers/${name}.syncline`, fileOf(name));
+    writeFileSync(fileOf('typo'), 'topology pod = fromFile("./missing.json")\n');
+    server = startServer(['--stdio']);
+    const workspaceFolders = [{ name: 'clone', uri: String(URI.file(folder)) }];
+    await server.request('initialize', { processId: process.pid, rootUri: null, capabilities: {}, workspaceFolders });
+    server.notify('initialized', {});
+    // The folder is checked when its first file is opened.
+    open('empty', '');
+  });
+
+  after(async () => {
+    server.child.kill('SIGKILL');
+    await server.closed;
+    rmSync(folder, { recursive: true, force: true });
+  });
+
+  it('show no errors while they are closed, unlike files with other errors', async () => {
+    for (const name of NAMES) assert.deepEqual(await firstPublished(name), [], name);
+    assert.equal((await firstPublished('typo'))[0].code, 'file/not-found');
+  });
+
+  it('say in one message how to get it when they are opened, and do not run', async () => {
+    for (const name of NAMES) {
+      open(name, readFileSync(fileOf(name), 'utf8'));
+      const [{ message }, ...others] = await firstPublished(name, 1);
+      assert.match(String(message), /run `npm run papers:data`/);
+      assert.deepEqual(others, []);
+    }
+    assert.deepEqual(await server.request('syncline/plan', { uri: uriOf('momentum') }), { nErrors: 2, plugins: [] });
+  });
+});
