@@ -3,6 +3,8 @@
 export interface Choice {
   readonly name: string;
   readonly summary: string;
+  /** The heading above consecutive choices that share it. */
+  readonly subject?: string;
 }
 
 /** `undefined` if the dialog is closed without a choice. */
@@ -13,7 +15,7 @@ export function choose<T extends Choice>(title: string, choices: readonly T[]): 
   heading.textContent = title;
   dialog.setAttribute('aria-label', title);
   let chosen: T | undefined;
-  const buttons = choices.map((choice) => {
+  const entries = choices.flatMap((choice, i): HTMLElement[] => {
     const button = document.createElement('button');
     button.type = 'button';
     const name = document.createElement('strong');
@@ -25,9 +27,12 @@ export function choose<T extends Choice>(title: string, choices: readonly T[]): 
       chosen = choice;
       dialog.close();
     });
-    return button;
+    if (!choice.subject || choice.subject === choices[i - 1]?.subject) return [button];
+    const subject = document.createElement('h3');
+    subject.textContent = choice.subject;
+    return [subject, button];
   });
-  dialog.append(heading, ...buttons);
+  dialog.append(heading, ...entries);
   // Clicks on the backdrop have the dialog itself as target.
   dialog.addEventListener('click', ({ target }) => {
     if (target === dialog) dialog.close();

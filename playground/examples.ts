@@ -4,6 +4,8 @@ export interface Example {
   /** Without extension. */
   readonly name: string;
   readonly summary: string;
+  /** Lessons have none. */
+  readonly subject?: string;
 }
 
 export interface Examples {

@@ -87,7 +87,7 @@ next.addEventListener('click', () => void openExample(examples.lessons[lessonAt(
 part('share').addEventListener('click', share);
 window.addEventListener('hashchange', () => void openLink());
 
-if (!(await openLink())) openLastText() || (await openExample(examples.list[0].name));
+if (!(await openLink()) && !openLastText()) await openFirstExample();
 page.dataset.ready = 'true';
 
 type View = 'text' | 'results' | 'network';
@@ -103,7 +103,9 @@ function showView(view: View): void {
 }
 
 /** The index of the open lesson, or -1. */
-const lessonAt = (): number => examples.lessons.findIndex(({ name }) => `${name}.syncline` === editor.file());
+function lessonAt(): number {
+  return examples.lessons.findIndex(({ name }) => `${name}.syncline` === editor.file());
+}
 
 function showStatus(message: string): void {
   status.textContent = message;
@@ -119,6 +121,16 @@ function open(file: string, text: string): void {
 
 async function openExample(name: Examples['list'][number]['name']): Promise<void> {
   open(`${name}.syncline`, await examples.textOf(name));
+}
+
+/** Only this example runs without a click: a linked or stored text could take arbitrarily long. */
+async function openFirstExample(): Promise<void> {
+  await openExample(examples.list[0].name);
+  const text = editor.text();
+  const { planned } = await planOfText();
+  if (!planned || editor.text() !== text || page.dataset.ran) return;
+  page.dataset.ran = 'true';
+  results.run(planned, planned.plan.experiments[0].name);
 }
 
 /** Opens the text or the example in the URL. */

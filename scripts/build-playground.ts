@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import * as esbuild from 'esbuild';
-import { filesNamedIn, firstSentence, placeOfExample } from '../client/start/about-example.ts';
+import { EXAMPLES, filesNamedIn, firstSentence } from '../client/start/about-example.ts';
 import { panelPage } from './panel-page.ts';
 import { serveFolder } from './static-server.ts';
 
@@ -38,14 +38,14 @@ await esbuild.build({
 });
 await esbuild.build({ ...common, entryPoints: ['playground/frame-api.ts'], format: 'iife' });
 
-const sources = textsIn('examples');
-sources.sort((a, b) => placeOfExample(a.name) - placeOfExample(b.name));
+const sources = EXAMPLES.map((entry) => ({ ...entry, text: readFileSync(`examples/${entry.name}.syncline`, 'utf8') }));
 const data = [...new Set(sources.flatMap(({ text }) => filesNamedIn(text)))].filter((file) =>
   isFile(`examples/${file}`),
 );
 const files = [...new Set([...sources.map(({ name }) => `${name}.syncline`), ...data])];
 for (const file of files) cpSync(`examples/${file}`, path.join(TARGET, 'examples', file));
-const aboutAll = (texts: typeof sources) => texts.map(({ name, text }) => ({ name, summary: firstSentence(text) }));
+const aboutAll = (texts: readonly { readonly text: string }[]) =>
+  texts.map(({ text, ...entry }) => ({ ...entry, summary: firstSentence(text) }));
 cpSync('playground/lessons', path.join(TARGET, 'lessons'), { recursive: true });
 const lessons = aboutAll(textsIn('playground/lessons'));
 writeFileSync(path.join(TARGET, 'examples.json'), JSON.stringify({ list: aboutAll(sources), lessons, files }));

@@ -13,6 +13,7 @@ import { withWords } from '../cli/reference/words-page.ts';
 import { guidePage } from '../language/docs/guide.ts';
 import { builtinCatalog } from '../runtime/plugins/catalog.ts';
 import { COMMANDS_PAGE, commandsPage } from './commands-page.ts';
+import { EXAMPLES_PAGE, examplesPage } from './examples-page.ts';
 import { EXPORT_PAGE, withExportTables } from './export-page.ts';
 import { answeredReadme } from './readme-answer.ts';
 
@@ -36,4 +37,5 @@ writeFileSync('docs/reference/language.md', withLines(readFileSync('docs/referen
 writeFileSync('docs/reference/plugin-api.md', withExports(readFileSync('docs/reference/plugin-api.md', 'utf8')));
 writeFileSync(EXPORT_PAGE, await withExportTables(readFileSync(EXPORT_PAGE, 'utf8')));
 writeFileSync(COMMANDS_PAGE, commandsPage());
+writeFileSync(EXAMPLES_PAGE, examplesPage());
 writeFileSync('README.md', await answeredReadme(readFileSync('README.md', 'utf8')));

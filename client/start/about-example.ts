@@ -1,13 +1,10 @@
-/** Reads the description and the required files of an example from its text. */
+/** The index of the examples, and the description and required files that the text of each one gives. */
+import index from '../../examples/index.json' with { type: 'json' };
 
-/** Recommended order for beginners. */
-const FIRST = ['getting-started.syncline', 'multitree.syncline', 'time-to-loss.syncline'];
-
-/** `name` has no extension. */
-export const placeOfExample = (name: string): number => {
-  const found = FIRST.indexOf(`${name}.syncline`);
-  return found < 0 ? FIRST.length : found;
-};
+/** In reading order. Names have no extension. */
+export const EXAMPLES: readonly { readonly name: string; readonly subject: string }[] = index.flatMap(
+  ({ subject, names }) => names.map((name) => ({ name, subject })),
+);
 
 /** The first sentence of the comment at the beginning of the file; empty without one. */
 export function firstSentence(text: string): string {

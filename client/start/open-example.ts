@@ -4,10 +4,11 @@
  */
 import * as vscode from 'vscode';
 import { chosenEntry, type SearchedTexts, searchWords } from '../../runtime/base/text/search-words.ts';
-import { filesNamedIn, firstSentence, placeOfExample } from './about-example.ts';
+import { EXAMPLES, filesNamedIn, firstSentence } from './about-example.ts';
 import { placeFiles } from './place-files.ts';
 
 interface ExampleItem extends vscode.QuickPickItem {
+  readonly subject: string;
   readonly uri: vscode.Uri;
   readonly text: string;
 }
@@ -26,17 +27,22 @@ export async function openExample(extensionUri: vscode.Uri, name?: string): Prom
   return target;
 }
 
-async function readExamples(folder: vscode.Uri): Promise<readonly ExampleItem[]> {
-  const names = (await vscode.workspace.fs.readDirectory(folder))
-    .map(([name]) => name)
-    .filter((name) => name.endsWith('.syncline'));
-  const items = names.map(async (name) => {
-    const uri = vscode.Uri.joinPath(folder, name);
+function readExamples(folder: vscode.Uri): Promise<readonly ExampleItem[]> {
+  const items = EXAMPLES.map(async ({ name, subject }) => {
+    const uri = vscode.Uri.joinPath(folder, `${name}.syncline`);
     const text = new TextDecoder().decode(await vscode.workspace.fs.readFile(uri));
-    return { label: name.replace(/\.syncline$/, ''), detail: firstSentence(text), alwaysShow: true, uri, text };
+    return { label: name, detail: firstSentence(text), alwaysShow: true, subject, uri, text };
   });
-  const place = ({ label }: ExampleItem) => placeOfExample(label);
-  return (await Promise.all(items)).sort((a, b) => place(a) - place(b) || a.label.localeCompare(b.label));
+  return Promise.all(items);
+}
+
+/** Adds a heading before the first example of each subject. */
+function withSubjects(items: readonly ExampleItem[]): readonly ExampleItem[] {
+  return items.flatMap((item, i) =>
+    item.subject === items[i - 1]?.subject
+      ? [item]
+      : [{ ...item, label: item.subject, kind: vscode.QuickPickItemKind.Separator }, item],
+  );
 }
 
 async function copyTo(folder: vscode.Uri, { uri, label, text }: ExampleItem): Promise<vscode.Uri> {
@@ -49,12 +55,15 @@ async function chooseWithPreview(items: readonly ExampleItem[]): Promise<Example
   const list = vscode.window.createQuickPick<ExampleItem>();
   list.title = 'Open Example';
   list.placeholder = 'Arrow keys show an example, Enter opens a copy of it';
-  list.items = items;
+  list.items = withSubjects(items);
   list.matchOnDetail = true;
   // Also by what the text of an example uses, such as `dragonfly`.
-  const textsOf = ({ label, detail, text }: ExampleItem): SearchedTexts => [label, `${detail} ${text}`];
+  const textsOf = ({ label, subject, detail, text }: ExampleItem): SearchedTexts => [
+    label,
+    `${subject} ${detail} ${text}`,
+  ];
   list.onDidChangeValue((typed) => {
-    list.items = searchWords(items, typed, textsOf);
+    list.items = typed.trim() === '' ? withSubjects(items) : searchWords(items, typed, textsOf);
   });
   let shown = Promise.resolve();
   list.onDidChangeActive(([item]) => {

@@ -11,19 +11,28 @@ import { createWorkbench } from './harness/drive-workbench.ts';
 import { startBrowser, workbenchUrl } from './harness/workbench.ts';
 import { createWorkspace } from './harness/workspace.ts';
 
-/** They show the first two experiments of the README. */
+const [butterfly, localSgd] = examplesOf(readFileSync('README.md', 'utf8'));
+const WIDE = { width: 1860, height: 860 };
 const PICTURES = [
-  { file: 'butterfly.syncline', picture: 'docs/images/editor.png' },
-  { file: 'local-sgd.syncline', picture: 'docs/images/time-to-loss.png' },
+  { file: 'butterfly.syncline', text: butterfly.text, viewport: WIDE, picture: 'docs/images/editor.png' },
+  { file: 'local-sgd.syncline', text: localSgd.text, viewport: WIDE, picture: 'docs/images/time-to-loss.png' },
+  {
+    file: 'own-method.syncline',
+    text: readFileSync('templates/own-method.syncline', 'utf8'),
+    viewport: { width: 1280, height: 680 },
+    picture: 'out/template.png',
+  },
 ];
+/** The package has small copies for the walkthrough. */
+const WALKTHROUGH = { begin: 'out/template.png', run: 'docs/images/editor.png' };
 
 const server = await startCodeServer({ vsix: path.resolve('dist/syncline.vsix') });
 const browser = await startBrowser();
 try {
-  for (const [i, { file, picture }] of PICTURES.entries()) {
+  for (const { file, text, viewport, picture } of PICTURES) {
     const workspace = createWorkspace();
-    writeFileSync(path.join(workspace.folder, file), examplesOf(readFileSync('README.md', 'utf8'))[i].text);
-    const page = await browser.newPage({ viewport: { width: 1860, height: 860 }, deviceScaleFactor: 1 });
+    writeFileSync(path.join(workspace.folder, file), text);
+    const page = await browser.newPage({ viewport, deviceScaleFactor: 1 });
     page.setDefaultTimeout(60_000);
     const workbench = createWorkbench(page);
     await page.goto(workbenchUrl(server, { folder: workspace.folder }));
@@ -36,7 +45,7 @@ try {
     await workbench.focusTab(file);
     await workbench.command('View: Toggle Word Wrap');
     // Away from all buttons, whose tooltips would be in the picture.
-    await page.mouse.move(400, 780);
+    await page.mouse.move(400, viewport.height - 80);
     await page.waitForTimeout(1500);
     await page.screenshot({ path: picture });
     await page.close();
@@ -46,8 +55,9 @@ try {
   await browser.close();
   await server.stop();
 }
-// The package has a small copy for the walkthrough.
-const small = ['-vf', 'scale=1000:-1', '-quality', '55', '-compression_level', '6', 'media/walkthrough/run.webp'];
-execFileSync('ffmpeg', ['-loglevel', 'error', '-y', '-i', PICTURES[0].picture, ...small]);
+for (const [name, picture] of Object.entries(WALKTHROUGH)) {
+  const small = ['-vf', 'scale=1000:-1', '-quality', '55', '-compression_level', '6', `media/walkthrough/${name}.webp`];
+  execFileSync('ffmpeg', ['-loglevel', 'error', '-y', '-i', picture, ...small]);
+}
 await import('./fabric-pictures.ts');
 await import('./film.ts');

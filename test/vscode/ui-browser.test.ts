@@ -32,7 +32,7 @@ describe('the extension in a browser', () => {
     await lens('Run (7 points)').click();
     await panel().locator('.badge[data-state=done]').waitFor();
     await panel().locator('.sentence', { hasText: '7 points, 3 of 3 claims hold' }).waitFor();
-    await panel().getByRole('heading', { name: 'Ring all-reduce compared with its formula' }).waitFor();
+    await panel().getByRole('heading', { name: 'Ring all-reduce' }).waitFor();
     await workbench.shoot('browser-1-results');
   });
 

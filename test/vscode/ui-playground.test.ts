@@ -21,7 +21,12 @@ describe('the playground', () => {
   const results = () => page.frameLocator('iframe[title=Results]');
   const write = (text: string) => writeInPlayground(page, text);
 
-  it('shows the first step', () => page.getByText('Run an experiment to see its charts and claims').waitFor());
+  it('opens with the chart of its first example', async () => {
+    await results()
+      .getByRole('img', { name: /^Line chart of busBandwidth/ })
+      .waitFor();
+    await shoot('0-start');
+  });
 
   it('shows the timeline of a training point, whose bars lead to their lines', async () => {
     const own = await openPlayground();
@@ -40,6 +45,8 @@ experiment overlapped {
     );
     await own.locator('.lenses button', { hasText: /^Run( \(1 point\))?$/ }).click();
     const panel = own.frameLocator('iframe[title=Results]');
+    await panel.locator('.subtitle', { hasText: 'overlapped' }).waitFor();
+    await panel.locator('.figures th', { hasText: 'loss' }).first().waitFor();
     await panel.locator('tbody tr').last().click();
     await panel.getByRole('button', { name: 'Timeline' }).click();
     const timeline = panel.getByRole('application', { name: /First steps/ });
@@ -56,7 +63,7 @@ experiment overlapped {
 
   it('marks an error, explains it, and completes a name', async () => {
     await page.locator('.cm-line', { hasText: 'topology pod' }).click();
-    await page.keyboard.press('End');
+    await page.keyboard.press('Control+End');
     await page.keyboard.type('\ntopology other = tor');
     await page.getByRole('option', { name: 'torus' }).waitFor();
     await page.keyboard.press('Escape');
@@ -75,12 +82,14 @@ experiment overlapped {
 
   it('runs an example and shows its chart, its claims and its rows', async () => {
     await page.locator('#examples').click();
+    await page.locator('dialog h3', { hasText: 'First steps' }).waitFor();
+    await shoot('2-examples');
     await page.locator('dialog button', { hasText: 'getting-started' }).click();
     await page.locator('.lenses button', { hasText: 'Run (7 points)' }).click();
     await results().locator('.badge[data-state=done]').waitFor();
     await results().locator('.sentence', { hasText: '7 points, 3 of 3 claims hold' }).waitFor();
-    await results().getByRole('heading', { name: 'Ring all-reduce compared with its formula' }).waitFor();
-    assert.equal(await page.locator('.verdict.passed').count(), 3);
+    await results().getByRole('heading', { name: 'Ring all-reduce' }).waitFor();
+    await until('the claims are marked', async () => (await page.locator('.verdict.passed').count()) === 3);
     await shoot('2-results');
   });
 
@@ -145,6 +154,11 @@ experiment overlapped {
     page = await openPlayground(hash, { width: 390, colorScheme: 'dark' });
     const lines = await page.locator('.cm-line').allTextContents();
     assert.equal(lines.join('\n').trim(), written.trim());
+    assert.equal(
+      await page.locator('html[data-ready]').getAttribute('data-ran'),
+      null,
+      'a link does not run by itself',
+    );
     await shoot('5-phone');
     await page.locator('#run').click();
     await results().locator('.badge[data-state=done]').waitFor();

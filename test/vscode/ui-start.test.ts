@@ -29,9 +29,8 @@ describe('first steps in an empty folder', () => {
     await workbench.command('Welcome: Open Walkthrough...');
     await row('Get Started with Syncline').click();
     await page.locator('.getting-started-step').first().waitFor();
-    await page.locator('.getting-started-step', { hasText: 'Run it' }).click();
     const picture = page.frameLocator('iframe.webview.ready').frameLocator('iframe#active-frame').locator('img');
-    await until('the picture of the step is drawn', () =>
+    await until('the picture of the first step is drawn', () =>
       picture.evaluate((image) => (image as HTMLImageElement).naturalWidth > 0),
     );
     await workbench.shoot('start-0-walkthrough');

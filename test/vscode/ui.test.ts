@@ -96,7 +96,7 @@ describe('user interface', () => {
   });
 
   it('completes the name of a parameter, with its documentation beside the list', async () => {
-    await workbench.putCursorBehind('8, 8', { line: 'topology' });
+    await workbench.putCursorBehind('8, 8', { line: 'bandwidth' });
     await page.keyboard.type(', ');
     await page.keyboard.press('Control+Space');
     const rows = page.locator('.suggest-widget.visible .monaco-list-row');
@@ -214,9 +214,11 @@ describe('user interface', () => {
 
   it('the verdicts in the editor disappear when the text runs other points, and return when that is undone', async () => {
     await workbench.focusTab(FILE);
+    // The network and the claims must both be in sight.
+    await page.setViewportSize({ width: 1500, height: 1200 });
     await page.keyboard.press('Control+Home');
     await until('the verdicts are seen', hasVerdict);
-    await workbench.putCursorBehind('bandwidth: 16', { line: 'topology' });
+    await workbench.putCursorBehind('bandwidth: 16', { line: '8, 8' });
     await page.keyboard.type('0');
     await panel
       .getByText(/out of date/i)

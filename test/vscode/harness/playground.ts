@@ -24,6 +24,8 @@ export async function openPlayground(hash = '', { width = 1280, colorScheme = 'l
   await page.goto(server.url + hash);
   // The lenses are an answer of the language server.
   await page.locator('.lenses button', { hasText: 'Run' }).first().waitFor();
+  // The first example runs by itself, and meanwhile the button Run cancels.
+  if (!hash) await page.frameLocator('iframe[title=Results]').locator('.badge[data-state=done]').waitFor();
   return page;
 }
 

@@ -1,0 +1,30 @@
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import { EXAMPLES } from '../../client/start/about-example.ts';
+import { EXAMPLES_PAGE, examplesPage } from '../../scripts/examples-page.ts';
+
+/** Characters that fit between the Explorer and the results in a window of 1440 pixels. */
+const MAX_LINE_LENGTH = 54;
+
+describe('the index of the examples', () => {
+  const listed = EXAMPLES.map(({ name }) => `${name}.syncline`);
+
+  it('lists every example once', () => {
+    const files = readdirSync('examples').filter((name) => name.endsWith('.syncline'));
+    const missing = files.filter((file) => !listed.includes(file));
+    assert.deepEqual(missing, [], `add ${missing.join(', ')} to examples/index.json, and run \`npm run docs\``);
+    assert.deepEqual(listed.toSorted(), files.toSorted());
+  });
+
+  it('has a current page', () => {
+    assert.equal(readFileSync(EXAMPLES_PAGE, 'utf8'), examplesPage(), 'run `npm run docs`');
+  });
+
+  it('begins with three examples whose lines fit beside the results', () => {
+    const lines = listed.slice(0, 3).flatMap((file) => readFileSync(`examples/${file}`, 'utf8').split(/\r?\n/));
+    assert.deepEqual(
+      lines.filter((line) => line.length > MAX_LINE_LENGTH),
+      [],
+    );
+  });
+});
