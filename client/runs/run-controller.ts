@@ -21,7 +21,7 @@ import { createResultsPanels, type ResultsPanels } from '../panel/results-panels
 import type { Platform, ProjectRuns } from '../platform.ts';
 import type { ClaimDecorations } from './claim-decorations.ts';
 import { detachRun } from './detach-run.ts';
-import { requestOfStored } from './other-runs.ts';
+import { followOthers, type WindowRuns } from './other-runs.ts';
 import { type Entry, endOf, type Judged, keyOf, type Results, type StoredResults, storedEntry } from './results.ts';
 import type { RunStatusBar } from './run-status-bar.ts';
 import { createRunTexts, type RunSources, type RunTexts, runTextUri } from './run-texts.ts';
@@ -86,18 +86,13 @@ export interface RunControllerOptions {
   onRequest(results: Results, request: ResultsRequest): void;
 }
 
-interface State extends RunControllerOptions {
+interface State extends RunControllerOptions, WindowRuns {
   /** By `keyOf`, in the order of the runs. */
   readonly entries: Map<string, Entry>;
   readonly panels: ResultsPanels;
   readonly texts: RunTexts;
-  readonly history: RunStore;
   readonly changed: vscode.EventEmitter<void>;
   readonly projects: ProjectRuns | undefined;
-  /** Ids of the runs that this window has started or follows. */
-  readonly known: Set<string>;
-  /** See `showWhenStarted`. */
-  readonly awaited: Set<string>;
   isClosing: boolean;
 }
 
@@ -127,7 +122,12 @@ export function createRunController(options: RunControllerOptions): RunControlle
     awaited: new Set(),
     isClosing: false,
   };
-  projects?.onDidChange(() => void followOthers(state).catch((error: Error) => console.error(error.message)));
+  projects?.onDidChange(() => {
+    changed.fire();
+    followOthers(state, (request, other, isAside) => {
+      void track(state, request, other, { isDetached: true, isAside });
+    }).catch((error: Error) => console.error(error.message));
+  });
   const changes = texts.onDidChange((runs) => {
     for (const entry of entries.values()) if (entry.run && runs.includes(entry.run)) panels.update(entry);
   });
@@ -223,22 +223,6 @@ function setAside(entry: Entry): Entry {
   entry.source = entry.uri;
   entry.uri = runTextUri(entry.run ?? '', baseName(entry.uri.path));
   return entry;
-}
-
-/** Shows the running runs of terminals, other windows and earlier ones. */
-async function followOthers(state: State): Promise<void> {
-  const { history, known, entries, awaited, changed } = state;
-  changed.fire();
-  for (const other of await history.list()) {
-    const request = other.state === 'running' && !known.has(other.id) && (await requestOfStored(other, history));
-    if (!request || known.has(other.id)) continue;
-    known.add(other.id);
-    const isAwaited = awaited.delete(other.id);
-    const current = entries.get(keyOf(request));
-    const isTaken = current?.startedAt !== undefined && current.run !== other.id;
-    const isAside = isAwaited || isTaken || other.isFromTerminal === true;
-    void track(state, { ...request, shows: isAwaited ? 'panel' : 'nothing' }, other, { isDetached: true, isAside });
-  }
 }
 
 function track(
