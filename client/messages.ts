@@ -84,6 +84,8 @@ export interface PanelState {
   readonly hidden: readonly (readonly string[])[];
   readonly table?: TableState;
   readonly charts?: readonly ChartSettings[];
+  /** The titles of the open folds. */
+  readonly unfolded?: readonly string[];
   /** Whether the switch *Live* is on. */
   readonly isLive?: boolean;
 }

@@ -9,7 +9,7 @@ import { defaultsOf } from '../runtime/api/descriptor.ts';
 import type { ExporterDescriptor } from '../runtime/api/exporter.ts';
 import type { Experiment } from '../runtime/api/plan.ts';
 import type { ExperimentReport } from '../runtime/api/report.ts';
-import { CHART_FORMATS, type ChartFormat, widthsOf } from '../runtime/charts/files/chart-formats.ts';
+import { formatsOf, widthsOf } from '../runtime/charts/files/chart-formats.ts';
 import { exportersFor } from '../runtime/plugins/exporters.ts';
 import { choose } from './choose.ts';
 import { startWorker } from './workers.ts';
@@ -29,8 +29,7 @@ export async function askToSave(request: SaveRequest): Promise<void> {
     const exporter = await choose('Save the results as', exportersFor(request.report));
     if (exporter) await saveData(exporter, request);
   } else {
-    const format = await choose('Save the chart as', CHART_FORMATS);
-    if (format) await saveChart(format, request.chart, request);
+    await saveChart(request.chart, request);
   }
 }
 
@@ -54,13 +53,11 @@ async function saveData(exporter: ExporterDescriptor, { report, source, experime
   download(exporter.write(defaultsOf(params) as never, saved, { source }), dataFileName(experiment, extension));
 }
 
-async function saveChart(
-  { write, extension, isPicture }: ChartFormat,
-  index: number,
-  { experiment, shown }: SaveRequest,
-) {
+async function saveChart(index: number, { experiment, shown }: SaveRequest) {
   const model = (await shown.models())?.[index];
-  if (!model) return;
+  const format = model && (await choose('Save the chart as', formatsOf(model)));
+  if (!model || !format) return;
+  const { write, extension, isPicture } = format;
   const widths = widthsOf(model);
   const figure = isPicture && widths.length > 1 ? (await choose('Width of the figure', widths))?.chart : model;
   const content = figure && (write ? write(figure) : await shown.image(index, figure.width));

@@ -7,7 +7,7 @@ import * as vscode from 'vscode';
 import { defaultsOf } from '../../runtime/api/descriptor.ts';
 import type { ExporterDescriptor } from '../../runtime/api/exporter.ts';
 import type { ChartModel, ExperimentReport } from '../../runtime/api/report.ts';
-import { CHART_FORMATS, type ChartFormat, formatOfFile, widthsOf } from '../../runtime/charts/files/chart-formats.ts';
+import { type ChartFormat, formatOfFile, formatsOf, widthsOf } from '../../runtime/charts/files/chart-formats.ts';
 import { EXPORTERS, exportersFor } from '../../runtime/plugins/exporters.ts';
 import type { Results } from '../runs/results.ts';
 import type { RunController } from '../runs/run-controller.ts';
@@ -83,7 +83,7 @@ export async function saveChart(
   if (index === undefined) return charts.length === 0 ? say(missing) : undefined;
   const model = charts[index];
   if (!model) return say(missing);
-  const format = target ? formatOfFile(target.path) : await chooseFormat();
+  const format = target ? formatOfFile(target.path, model) : await chooseFormat(model);
   if (!format) return undefined;
   const figure = target || !format.isPicture ? model : await chooseWidth(model);
   if (!figure) return undefined;
@@ -94,8 +94,8 @@ export async function saveChart(
   return write(bytes, target ?? (await askForFile(results, name, { [format.name]: [format.extension] })));
 }
 
-async function chooseFormat(): Promise<ChartFormat | undefined> {
-  const items = CHART_FORMATS.map((format) => ({ label: format.name, detail: format.summary, format }));
+async function chooseFormat(model: ChartModel): Promise<ChartFormat | undefined> {
+  const items = formatsOf(model).map((format) => ({ label: format.name, detail: format.summary, format }));
   return (await vscode.window.showQuickPick(items, { placeHolder: 'Save the chart as' }))?.format;
 }
 

@@ -1,15 +1,17 @@
-/** The header of the panel: title, answer, progress, outcome, and buttons to run, cancel and save. */
+/** The header of the panel: title, answer, status, warnings, and buttons to run, cancel and save. */
 
 import type { ExperimentReport } from '../../runtime/api/report.ts';
 import { INTERRUPTED } from '../../runtime/api/unfinished.ts';
+import type { Headline } from '../../runtime/report/headline.ts';
 import { percentDone } from '../../runtime/report/unfinished/percent-done.ts';
 import type { FromPanel, ResultsView } from '../messages.ts';
 import { element, withBoldNames } from './element.ts';
+import { createSentenceList } from './sentence-list.ts';
 import { statusSentence } from './status-sentence.ts';
 
 export interface Header {
   readonly element: HTMLElement;
-  show(view: ResultsView): void;
+  show(view: ResultsView, headline: Headline | null): void;
 }
 
 export function createHeader(
@@ -32,6 +34,7 @@ export function createHeader(
   const failed = element('button', { type: 'button', class: 'tag failed' });
   const sentence = element('span', { class: 'sentence' });
   const answer = element('p', { class: 'lead' });
+  const warnings = createSentenceList('warnings');
   const bar = element('div', { class: 'bar' });
   const progress = element('div', { class: 'progress', role: 'progressbar', 'aria-label': 'Finished points' }, bar);
   // Screen readers announce only changes of state, because points arrive all the time.
@@ -53,10 +56,11 @@ export function createHeader(
       element('div', { class: 'actions' }, live, save, button),
       answer,
       element('div', { class: 'status' }, badge, earlier, changed, failed, sentence),
+      warnings.element,
       progress,
       announcement,
     ),
-    show(view) {
+    show(view, headline) {
       const { done, total } = progressOf(view.report);
       title.textContent = view.report?.title || view.experiment;
       title.title = title.textContent;
@@ -65,10 +69,10 @@ export function createHeader(
       if (state !== view.state) button.textContent = view.state === 'running' ? 'Cancel' : 'Run again';
       badge.textContent = view.problem === INTERRUPTED ? 'interrupted' : view.state;
       badge.dataset.state = view.state;
-      const found = view.report?.answer;
-      answer.replaceChildren(...withBoldNames(found?.text ?? ''));
-      answer.hidden = !found;
-      answer.classList.toggle('is-warning', found?.isWarning === true);
+      answer.replaceChildren(...withBoldNames(headline?.answer ?? ''));
+      answer.hidden = !headline?.answer;
+      answer.classList.toggle('is-warning', view.report?.answer?.isWarning === true);
+      warnings.show(headline?.warnings ?? []);
       earlier.hidden = !view.earlier;
       earlier.textContent = view.from ?? 'from an earlier session';
       changed.hidden = !view.changed;

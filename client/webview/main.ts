@@ -5,6 +5,7 @@
 
 import type { ChartModel, PointFailure } from '../../runtime/api/report.ts';
 import { withDifference } from '../../runtime/report/difference.ts';
+import { headlineOf } from '../../runtime/report/headline.ts';
 import type { FirstView, FromPanel, PanelState, ResultsView, ToPanel } from '../messages.ts';
 import { createCharts } from './charts/charts.ts';
 import { createClaims } from './claims.ts';
@@ -13,11 +14,13 @@ import { withEarlier } from './earlier-run.ts';
 import { element } from './element.ts';
 import { createFailures } from './failures.ts';
 import { fitState } from './fit-state.ts';
+import { createFold } from './fold.ts';
 import { createHeader } from './header.ts';
 import { createScrollKeeper } from './keep-scroll.ts';
 import { isOtherRun } from './other-run.ts';
 import { createPointView } from './point-view.ts';
 import { createSearches } from './searches.ts';
+import { createSentenceList } from './sentence-list.ts';
 import { createResultsTable } from './table/results-table.ts';
 import { onThemeChange } from './theme.ts';
 import { createUnfinishedRuns } from './unfinished-runs.ts';
@@ -36,6 +39,7 @@ const first = restored ? undefined : firstView();
 let current: FirstView | undefined = restored ? { source: restored.source, view: restored.view } : first;
 const hidden = (restored?.hidden ?? []).map((names) => new Set(names));
 const settings = [...(restored?.charts ?? [])];
+const folds = { unfolded: new Set(restored?.unfolded), onToggle: save };
 let isLive = restored?.isLive ?? false;
 
 /** Called with the answers to `drawChart`. */
@@ -70,11 +74,14 @@ const comparison = createComparison();
 const table = createResultsTable({ onOpenPoint: point.open, onChange: save, before: restored?.table });
 const unfinished = createUnfinishedRuns(post, point.open);
 const scroll = createScrollKeeper(table.element);
-const searches = createSearches(post);
-const parts = [comparison.element, searches.element, claims.element, failures.element];
+const searches = createSearches(post, folds, charts.searchProgress);
+const notes = createSentenceList('notes');
+const notesFold = createFold('Notes', folds, notes.element);
+const parts = [comparison.element, claims.element, failures.element];
 const findings = element('div', { class: 'findings' }, ...parts);
 const overview = element('div', { class: 'overview' }, charts.element, findings);
-document.body.append(header.element, element('main', {}, unfinished.element, overview, point.element, table.element));
+const sections = [unfinished.element, overview, searches.element, notesFold.element, point.element, table.element];
+document.body.append(header.element, element('main', {}, ...sections));
 
 /** The view on the screen. Parts of the next view that are the same objects are not drawn again. */
 let drawn: ResultsView | undefined;
@@ -137,7 +144,10 @@ function show(view: ResultsView): void {
   const isNewRun = drawn !== undefined && isOtherRun(drawn, view);
   // The tag "out of date" changes the height of the header just before a rerun.
   if (drawn?.experiment === view.experiment && (isNewRun || drawn.changed !== view.changed)) scroll.hold();
-  header.show(view);
+  const headline = view.report && headlineOf(view.report);
+  header.show(view, headline);
+  notes.show(headline?.notes ?? []);
+  notesFold.setCount(headline?.notes.length ?? 0);
   unfinished.show(view);
   point.follow(view);
   // Without charts, a sentence about the state is in their place.
@@ -224,5 +234,5 @@ function save(): void {
   const { mark: _, before: __, edits: ___, ...kept } = current.view;
   const view = kept.state === 'running' ? { ...kept, report: null } : kept;
   const shown = { hidden: hidden.map((names) => [...names]), table: table.state(), charts: settings, isLive };
-  vscode.setState(fitState({ version: 1, ...current, view, ...shown }));
+  vscode.setState(fitState({ version: 1, ...current, view, ...shown, unfolded: [...folds.unfolded] }));
 }

@@ -12,13 +12,9 @@ export function statusSentence(view: ResultsView): string {
   const nStopped = view.report.unfinished?.filter(({ state }) => state === 'stopped').length ?? 0;
   if (nStopped > 0) parts.push(`${nStopped} stopped`);
   if (expectations.length > 0 && view.state !== 'running') parts.push(verdictsOf(expectations, view.changed));
-  const engines = view.report.engines.map(({ name }) => name);
   if (view.note) parts.push(view.note.replaceAll('`', ''));
   if (view.left) parts.push(view.left);
-  // The word of the file, which has a hover there.
-  if (engines.length > 0) parts.push(`network simulated with fidelity ${engines.join(' and ')}`);
-  const notes = (view.report.notes ?? []).map((note) => note.replaceAll('`', ''));
-  return [parts.join(', '), ...notes].join('; ');
+  return parts.join(', ');
 }
 
 /** A claim is undecided if the run ended before its last point. */

@@ -14,6 +14,7 @@ import { judge } from './claims.ts';
 import { comparedAlgorithms } from './compared-algorithms.ts';
 import { collectResults, type Results, resultsSoFar } from './results.ts';
 import { chosenColumn, figuresOf, outcomeColumn, rowsOfResults, SEED, showsSeed } from './rows.ts';
+import { notesOfRuns } from './run-notes.ts';
 import { createSearchReport } from './search/create-search-report.ts';
 import { statisticsOfReport } from './statistics/of-report.ts';
 import { withUnfinished } from './unfinished/with-unfinished.ts';
@@ -57,7 +58,7 @@ function plainReport(
   const faults = faultsOf(results);
   const hasSeed = showsSeed(experiment);
   const { columns } = experiment;
-  const notes = [...notesOf(results), ...(drawn !== results && experiment.charts.length > 0 ? [SEEDS_SO_FAR] : [])];
+  const notes = [...notesOfRuns(results), ...(drawn !== results && experiment.charts.length > 0 ? [SEEDS_SO_FAR] : [])];
   const algorithms = comparedAlgorithms(experiment, results);
   const header = records.find((record) => record.type === 'header' && record.experiment === experiment.name);
   const origin = header?.type === 'header' ? header.origin : undefined;
@@ -94,10 +95,6 @@ function enginesOf({ finished }: Results): ExperimentReport['engines'] {
     nRuns.set(record.engine, (nRuns.get(record.engine) ?? 0) + 1);
   }
   return [...nRuns].map(([name, n]) => ({ name, nRuns: n }));
-}
-
-function notesOf({ finished }: Results): readonly string[] {
-  return [...new Set(finished.flatMap((record) => (record?.type === 'summary' ? (record.notes ?? []) : [])))];
 }
 
 function failuresOf({ finished, seed }: Results, hasSeed: boolean): PointFailure[] {

@@ -156,6 +156,9 @@ for (const [where, start] of [
     for (const kind of KINDS.filter(({ only = where }) => only === where)) {
       it(`keeps all views of \`${kind.name}\` equal`, async () => {
         await run(kind);
+        for (const fold of await host.panel.locator('.fold > summary:visible').all()) {
+          if (await fold.evaluate((node) => !node.closest('[open]'))) await fold.click();
+        }
         await checkViews(host, 'the run');
         await shoot(kind.name);
         assert.equal(await charts().count(), kind.nCharts);
@@ -201,8 +204,26 @@ for (const [where, start] of [
       await grid.locator('.legend-item').first().click();
       await checkViews(host, 'hiding a method', grid);
       await shoot('tuned');
+      const latex = await host.save(charts().nth(1).locator('.tool[title^="Save"]'), 'LaTeX source');
+      assert.match(latex, /\\begin\{tabular\}.*momentum/s);
       await grid.getByRole('button', { name: 'Write into the file' }).click();
       await host.lines.filter({ hasText: /yScale:\slog/ }).waitFor();
+    });
+
+    it('draws one colour bar for a grid of heatmaps', async () => {
+      const lines = [
+        'train quadratic([c]) with momentum(lr, mu) for 5 steps',
+        'vary c = [1, 2]',
+        'vary lr = [0.01, 0.1]',
+        'vary mu = [0, 0.5]',
+        'chart heatmap(x: lr, y: mu, value: loss, facet: c)',
+      ];
+      await run({ ...SWEEP, name: 'maps', lines });
+      await checkViews(host, 'the run');
+      await shoot('maps');
+      assert.equal(await charts().locator('.heatmap').count(), 2);
+      assert.equal(await charts().locator('.colour-bar canvas').count(), 1);
+      assert.equal(await charts().locator('.colour', { hasText: 'loss' }).count(), 1);
     });
 
     it('keeps all views equal during a run, and after it was cancelled', async () => {

@@ -9,7 +9,10 @@ export type ChartContext = Pick<
   ExperimentReport,
   'title' | 'answer' | 'charts' | 'axes' | 'metrics' | 'rows' | 'searches' | 'unfinished'
 > &
-  Partial<Pick<ExperimentReport, 'progress'>>;
+  Partial<Pick<ExperimentReport, 'progress'>> & {
+    /** The sentence of the chart above, which is not repeated. */
+    readonly previousAnswer?: string | undefined;
+  };
 
 export interface ChartCard {
   readonly element: HTMLElement;
@@ -43,22 +46,14 @@ export function createChartCard(
     show(chart, report) {
       const { title } = chart;
       const said = answerBelow(chart, report.answer?.text);
-      answer.hidden = said === undefined;
+      answer.hidden = said === undefined || said === report.previousAnswer;
       answer.replaceChildren(...(said === undefined ? [] : withBoldNames(said)));
       heading.replaceChildren(labelNode(title));
       // Screen readers still find the heading.
-      heading.classList.toggle('visually-hidden', repeatsHeader(title, report));
+      heading.classList.toggle('visually-hidden', title === '' || title === report.title);
       save.setAttribute('aria-label', title ? `Save ${title}: picture, drawing, table or Vega-Lite` : SAVE);
     },
   };
-}
-
-/** Whether it is the title of the experiment, above its only chart. */
-export function repeatsHeader(
-  title: string,
-  { title: header, charts }: Pick<ExperimentReport, 'title' | 'charts'>,
-): boolean {
-  return charts.length === 1 && title === header;
 }
 
 const SAVE = 'Save chart as a picture, drawing, table or Vega-Lite';

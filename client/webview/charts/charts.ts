@@ -1,7 +1,8 @@
 /** The charts of a report, or a sentence that says why there are none. */
 
 import type { ChartChoice } from '../../../runtime/api/chart.ts';
-import type { ChartModel, ExperimentReport } from '../../../runtime/api/report.ts';
+import { type ChartModel, type ExperimentReport, SEARCH_RUNS } from '../../../runtime/api/report.ts';
+import { answerOf } from '../../../runtime/charts/drawing/answer.ts';
 import { heatmapsOf } from '../../../runtime/charts/drawing/facets.ts';
 import type { ChartSettings, EarlierChart, ResultsView } from '../../messages.ts';
 import { createEarlierRun, withEarlier } from '../earlier-run.ts';
@@ -11,6 +12,8 @@ import { figureImage } from './figure-image.ts';
 
 export interface Charts {
   readonly element: HTMLElement;
+  /** Contains the chart of the search progress, unless that is the first chart. */
+  readonly searchProgress: HTMLElement;
   /** Returns the number of charts. */
   show(view: ResultsView): number;
   restyle(): void;
@@ -48,6 +51,7 @@ export function createCharts({
 }: ChartsOptions): Charts {
   const placeholder = element('p', { class: 'placeholder card' });
   const root = element('div', { class: 'charts' }, placeholder);
+  const searchProgress = element('div', { class: 'charts' });
   const charts: ChartView[] = [];
   const earlier = createEarlierRun();
   let experiment: string | undefined;
@@ -66,7 +70,7 @@ export function createCharts({
   function add(index: number): ChartView {
     hidden[index] ??= new Set();
     settings[index] ??= {};
-    const chart = createChartView(
+    return createChartView(
       {
         hidden: hidden[index],
         onToggle,
@@ -77,12 +81,18 @@ export function createCharts({
       },
       settings[index],
     );
-    root.append(chart.element);
-    return chart;
+  }
+
+  /** Moves a chart only if it is in the wrong container, because moving it loses the focus. */
+  function place(index: number, container: HTMLElement): void {
+    if (charts[index].element.parentElement === container) return;
+    const next = charts.slice(index + 1).find((chart) => chart.element.parentElement === container);
+    container.insertBefore(charts[index].element, next?.element ?? null);
   }
 
   return {
     element: root,
+    searchProgress,
     show(view) {
       const { report } = view;
       const models = earlier.beside(view);
@@ -94,6 +104,7 @@ export function createCharts({
       const isDrawable = models.some(hasValues);
       // The charts of the last run stay, dimmed, until the next one has something to show.
       root.inert = view.state === 'running' && !isDrawable && charts.length > 0;
+      searchProgress.inert = root.inert;
       if (root.inert) return 0;
       placeholder.hidden = isDrawable || (report !== null && models.length === 0 && report.rows.length > 0);
       placeholder.textContent = emptySentence(view);
@@ -101,7 +112,10 @@ export function createCharts({
       for (const chart of charts.splice(wanted.length)) chart.dispose();
       wanted.forEach((model, index) => {
         charts[index] ??= add(index);
-        if (report) charts[index].show(model, report);
+        const isDetail = index > 0 && model.x.label === SEARCH_RUNS && Boolean(report?.searches?.length);
+        place(index, isDetail ? searchProgress : root);
+        const previousAnswer = index > 0 ? answerOf(wanted[index - 1]) : undefined;
+        if (report) charts[index].show(model, { ...report, previousAnswer });
       });
       return charts.length;
     },
@@ -111,7 +125,9 @@ export function createCharts({
     shown: () => charts.flatMap((chart) => chart.shown() ?? []),
     image(index, width = charts[index]?.shown()?.width) {
       const model = charts[index]?.shown();
-      return model && (width === undefined ? charts[index].image() : figureImage({ ...model, width }));
+      if (!model) return undefined;
+      const isFolded = charts[index].element.closest('.fold:not([open])') !== null;
+      return width === undefined && !isFolded ? charts[index].image() : figureImage({ ...model, width });
     },
   };
 }

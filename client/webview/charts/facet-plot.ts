@@ -10,6 +10,7 @@ import { figureTheme } from './figure-image.ts';
 import { labelNode } from './label-node.ts';
 import { paintShapes } from './paint-shapes.ts';
 import type { PlotListener, PlotView } from './plot-view.ts';
+import { createSharedColourBar } from './shared-colour-bar.ts';
 
 const MAX_COLUMNS = 3;
 
@@ -20,7 +21,9 @@ interface SinglePlots {
 }
 
 export function createFacetPlot({ onZoom, onPick }: PlotListener, single: SinglePlots): PlotView<ChartModel> {
-  const root = element('div', { class: 'facets' });
+  const grid = element('div', { class: 'facets' });
+  const colourBar = createSharedColourBar();
+  const root = element('div', { class: 'facet-grid' }, grid, colourBar.element);
   const views: PlotView<ChartModel>[] = [];
   let current: ChartModel | undefined;
 
@@ -29,8 +32,8 @@ export function createFacetPlot({ onZoom, onPick }: PlotListener, single: Single
       const facets = current?.facets;
       if (facets) onPick?.({ ...mark, at: { ...mark.at, [facets.axis]: facets.plots[index].value } });
     };
-    const view = createTitledPlot({ onZoom, ...(onPick && { onPick: pick }) }, single);
-    root.append(view.element);
+    const view = createTitledPlot({ onZoom, isFacet: true, ...(onPick && { onPick: pick }) }, single);
+    grid.append(view.element);
     return view;
   }
 
@@ -39,7 +42,8 @@ export function createFacetPlot({ onZoom, onPick }: PlotListener, single: Single
     show(model) {
       current = model;
       const plots = model.kind === 'heatmap' ? heatmapsOf(model) : facetsOf(model);
-      root.style.setProperty('--columns', String(facetColumns(plots.length, MAX_COLUMNS)));
+      colourBar.show(model.kind === 'heatmap' ? model : undefined);
+      grid.style.setProperty('--columns', String(facetColumns(plots.length, MAX_COLUMNS)));
       for (const view of views.splice(plots.length)) view.dispose();
       // All are added first, so that each is drawn at its final size.
       while (views.length < plots.length) views.push(add(views.length));
@@ -72,7 +76,7 @@ function createTitledPlot(listener: PlotListener, { createPlot, titlesOf }: Sing
     element: root,
     show(model) {
       heading.replaceChildren(labelNode(model.title));
-      titles.show(titlesOf(model));
+      titles.show({ ...titlesOf(model), colour: '' });
       note.textContent = chartNote(model);
       note.hidden = note.textContent === '';
       plot.show(model);

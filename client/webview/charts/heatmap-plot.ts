@@ -10,7 +10,8 @@ import { type HeatmapLayout, heatmapLayout } from '../../../runtime/charts/drawi
 import { barLabelsOf, colourBar, heatmapShapes } from '../../../runtime/charts/drawing/heatmap-shapes.ts';
 import type { Shape } from '../../../runtime/charts/drawing/shape.ts';
 import { element } from '../element.ts';
-import { readTheme, type Theme } from '../theme.ts';
+import { readTheme } from '../theme.ts';
+import { paintCanvas, textSizeOf } from './paint-canvas.ts';
 import { paintShapes } from './paint-shapes.ts';
 import { CLICK_HINT, type PlotListener, type PlotView } from './plot-view.ts';
 import { followPointer } from './pointer-gestures.ts';
@@ -21,7 +22,7 @@ interface Drawn {
   readonly shapes: readonly Shape[];
 }
 
-export function createHeatmapPlot({ onZoom, onPick }: PlotListener): PlotView<HeatmapModel> {
+export function createHeatmapPlot({ onZoom, onPick, isFacet }: PlotListener): PlotView<HeatmapModel> {
   const canvas = element('canvas', { 'aria-hidden': 'true' });
   const mark = element('div', { class: 'cell-mark', hidden: true });
   const tip = element('div', { class: 'tip', role: 'status', hidden: true });
@@ -35,14 +36,13 @@ export function createHeatmapPlot({ onZoom, onPick }: PlotListener): PlotView<He
     const width = plot.clientWidth;
     if (!model || width === 0) return;
     const theme = readTheme();
-    drawn = layOut(model, width, theme);
-    const ratio = window.devicePixelRatio || 1;
-    canvas.width = Math.round(width * ratio);
-    canvas.height = Math.round(drawn.layout.height * ratio);
-    plot.style.height = `${drawn.layout.height}px`;
-    const context = canvas.getContext('2d')!;
-    context.scale(ratio, ratio);
-    paintShapes(context, drawn.shapes, theme);
+    const scale = colourScale(model);
+    const text = textSizeOf(theme);
+    const layout = heatmapLayout(model, { ...text, width, ...(!isFacet && { barLabels: barLabelsOf(scale) }) });
+    const shapes = [...heatmapShapes(model, layout, scale, text), ...(isFacet ? [] : colourBar(layout, scale, text))];
+    drawn = { model, layout, shapes };
+    plot.style.height = `${layout.height}px`;
+    paintCanvas(canvas, layout, shapes, theme);
     if (focus) pointAt(focus);
   }
 
@@ -144,21 +144,6 @@ export function createHeatmapPlot({ onZoom, onPick }: PlotListener): PlotView<He
     },
     dispose: () => observer.disconnect(),
   };
-}
-
-function layOut(model: HeatmapModel, width: number, theme: Theme): Drawn {
-  const scale = colourScale(model);
-  const context = document.createElement('canvas').getContext('2d')!;
-  context.font = `${theme.fontSize - 1}px ${theme.fontFamily}`;
-  const measure = (text: string) => context.measureText(text).width;
-  const layout = heatmapLayout(model, {
-    width,
-    fontSize: theme.fontSize,
-    barLabels: barLabelsOf(scale),
-    measure,
-  });
-  const text = { fontSize: theme.fontSize, measure };
-  return { model, layout, shapes: [...heatmapShapes(model, layout, scale, text), ...colourBar(layout, scale, text)] };
 }
 
 function describe({ x, y, value }: HeatmapModel): string {

@@ -18,6 +18,8 @@ export interface PlotListener {
   onZoom(zoom: Zoom): void;
   /** Called with a mark that was clicked. Missing if marks open nothing. */
   readonly onPick?: (mark: Mark) => void;
+  /** Whether the plot is a part of a grid, which draws the colour bar. */
+  readonly isFacet?: boolean;
 }
 
 export const CLICK_HINT = 'Click to open this run';

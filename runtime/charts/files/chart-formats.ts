@@ -5,6 +5,7 @@ import { chartCsv } from './chart-csv.ts';
 import { chartsPdf } from './chart-pdf.ts';
 import { chartSvg } from './chart-svg.ts';
 import { COLUMN_WIDTHS } from './figure-size.ts';
+import { summaryLatex } from './summary-latex.ts';
 import { vegaLite } from './vega-lite.ts';
 
 export interface ChartFormat {
@@ -50,6 +51,17 @@ export const CHART_FORMATS: readonly ChartFormat[] = [
   },
 ];
 
+/** A summary table can also be saved as LaTeX source. */
+export function formatsOf(chart: ChartModel): readonly ChartFormat[] {
+  if (chart.kind !== 'heatmap' || !chart.summary) return CHART_FORMATS;
+  const { summary, value } = chart;
+  const write = (): string => summaryLatex(chart, summary, value.label.replace(/\W/g, ''));
+  return [
+    ...CHART_FORMATS,
+    { name: 'LaTeX source', extension: 'tex', summary: 'The table, for the package booktabs', write },
+  ];
+}
+
 /** The widths in which a picture can be saved. A chart whose line sets a width has only this one. */
 export function widthsOf(chart: ChartModel): readonly { name: string; summary: string; chart: ChartModel }[] {
   if (chart.width !== undefined) return [{ name: `${chart.width} cm`, summary: '', chart }];
@@ -64,6 +76,6 @@ export function widthsOf(chart: ChartModel): readonly { name: string; summary: s
 }
 
 /** The format for a file name; an image if the extension is unknown. */
-export function formatOfFile(file: string): ChartFormat {
-  return CHART_FORMATS.find(({ extension }) => file.endsWith(`.${extension}`)) ?? PNG;
+export function formatOfFile(file: string, chart: ChartModel): ChartFormat {
+  return formatsOf(chart).find(({ extension }) => file.endsWith(`.${extension}`)) ?? PNG;
 }

@@ -21,7 +21,7 @@ export function reportLatex(report: ExperimentReport): string {
   return tables.join('\n');
 }
 
-function summaryLatex(model: HeatmapModel, summary: TableSummary, label: string): string {
+export function summaryLatex(model: HeatmapModel, summary: TableSummary, label: string): string {
   const table = summaryTable(model, summary);
   const cell = ({ text, isBest }: SummaryCell): string =>
     isBest ? `\\textbf{\\boldmath ${latexLabel(text)}}` : latexLabel(text);

@@ -48,12 +48,6 @@ describe('status sentence', () => {
     assert.equal(statusSentence(seeds(48)), '48 runs at 12 points');
   });
 
-  it('says what the times of the runs leave out', () => {
-    const notes = ['compressing gradients takes no time, as set by `compressionTime`'];
-    const sentence = '12 of 48 points; compressing gradients takes no time, as set by compressionTime';
-    assert.equal(statusSentence(view({ report: { ...report, notes } })), sentence);
-  });
-
   it('says that it waits before the first record', () => {
     assert.equal(statusSentence(view({ report: null })), 'waiting for the first point');
   });
@@ -78,17 +72,6 @@ describe('status sentence', () => {
       statusSentence(view({ state: 'cancelled', report: { ...report, expectations } }));
     assert.equal(cancelled(claim(null)), '12 of 48 points, 1 claim undecided');
     assert.equal(cancelled(claim(null), claim(null)), '12 of 48 points, 2 claims undecided');
-  });
-
-  it('names the engines that timed the runs', () => {
-    const engines = [
-      { name: 'flow', nRuns: 10 },
-      { name: 'analytic', nRuns: 2 },
-    ];
-    assert.equal(
-      statusSentence(view({ report: { ...report, engines } })),
-      '12 of 48 points, network simulated with fidelity flow and analytic',
-    );
   });
 
   it('uses the singular', () => {

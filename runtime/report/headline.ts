@@ -1,0 +1,66 @@
+/**
+ * Splits the text of a report into an answer of one sentence, warnings that must stay visible, and notes that can be
+ * folded. Stored results and plugins provide plain sentences, so descriptions are recognized by their wording. Any other
+ * sentence counts as a warning.
+ */
+import type { ExperimentReport } from '../api/report.ts';
+import { SAVED_WEIGHTS } from '../api/torch.ts';
+import { isPartial } from '../charts/drawing/search-answer.ts';
+
+export interface Headline {
+  readonly answer: string | undefined;
+  readonly warnings: readonly string[];
+  readonly notes: readonly string[];
+}
+
+const DESCRIPTIONS = [
+  /^(The|Its) global batch is /,
+  /^The busiest link is /,
+  /^Hash collisions cost nothing in /,
+  /^Other jobs do not slow it down/,
+  // Unless a part of the data was dropped or replaced.
+  /^data: (?!.*(ignored|cannot be used|missing number|count as|treated as|the last is used))/,
+  /^vectors: /,
+  new RegExp(`^${SAVED_WEIGHTS}`),
+  /^messages (take|use) .*rout/,
+  /^(step times|training time and cost): on /,
+  /^the all-reduce among \d+ sites takes /,
+];
+
+/** Warnings that precede the result in the text of an answer. */
+const LEADING_WARNING = /^Warning: |^\d+ of \d+ runs diverged|^With .* rose from /;
+
+const isDescription = (text: string): boolean => DESCRIPTIONS.some((pattern) => pattern.test(text));
+
+export function headlineOf(report: ExperimentReport): Headline {
+  const sentences = sentencesOf(report.answer?.text ?? '');
+  const answer = sentences.find((text) => !LEADING_WARNING.test(text) && !isDescription(text)) ?? sentences.at(0);
+  const others = [...sentences.filter((text) => text !== answer), ...searchWarnings(report), ...(report.notes ?? [])];
+  const engines = report.engines.map(({ name }) => `\`${name}\``).join(' and ');
+  const fidelity = engines ? [`the network is simulated with fidelity ${engines}`] : [];
+  return {
+    answer,
+    warnings: others.filter((text) => !isDescription(text)).map(asSentence),
+    notes: [...others.filter(isDescription), ...fidelity].map(asSentence),
+  };
+}
+
+/** A full stop inside backticks or before a lower-case word does not end a sentence. */
+function sentencesOf(text: string): readonly string[] {
+  const sentences = text.match(/(?:`[^`]*`|.)+?(?:\.(?= (?:[A-Z\d`]|\w+ = ))|$)/gs) ?? [];
+  return sentences.map((sentence) => sentence.trim());
+}
+
+const asSentence = (text: string): string =>
+  text.replace(/^[a-z](?=[a-z]*:? (?!=))/, (first) => first.toUpperCase()).replace(/[^.?!]$/, '$&.');
+
+/** The answer of several independent searches covers only the best one. */
+function searchWarnings({ searches = [], answer }: ExperimentReport): readonly string[] {
+  if (searches.length < 2 || !answer?.text.startsWith('Best of ')) return [];
+  const nIncomplete = searches.filter(({ best }) => best.length === 0 || isPartial(best[0])).length;
+  const nAtEnds = searches.filter(({ atEnds }) => atEnds).length;
+  return [
+    ...(nIncomplete > 0 ? [`Results are missing for ${nIncomplete} of ${searches.length} searches.`] : []),
+    ...(nAtEnds > 0 ? [`In ${nAtEnds} of ${searches.length} searches, a best value is at an end of its range.`] : []),
+  ];
+}

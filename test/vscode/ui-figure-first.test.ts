@@ -1,0 +1,76 @@
+/** In a small window, the results panel shows its first plot without scrolling, and folds the details. */
+import assert from 'node:assert/strict';
+import { cpSync } from 'node:fs';
+import * as path from 'node:path';
+import type { FrameLocator } from 'playwright-core';
+import templates from '../../templates/list.json' with { type: 'json' };
+import { beginScenario, type Scenario } from './harness/scenario.ts';
+
+const COMPARISON = 'compare-methods.syncline';
+
+describe('the results in a window of 1100 x 720', () => {
+  let scenario: Scenario;
+  let panel: FrameLocator;
+  const fold = (title: string) => panel.locator('.fold > summary', { hasText: title });
+  const reaches = (state: string) => panel.locator(`.badge[data-state=${state}]`).waitFor();
+
+  before(async () => {
+    scenario = await beginScenario({ examples: [COMPARISON, 'data'], width: 1100, height: 720 });
+    for (const file of templates.flatMap(({ files }) => files))
+      cpSync(`templates/${file}`, path.join(scenario.workspace.folder, file));
+    panel = scenario.page.frameLocator('iframe.webview.ready:visible').frameLocator('iframe#active-frame');
+  });
+
+  for (const file of [...templates.map(({ files }) => files[0]), COMPARISON]) {
+    it(`show the whole first plot of ${file}`, async () => {
+      const { page, workbench } = scenario;
+      await workbench.command('View: Close All Editors');
+      await workbench.openFile(file);
+      // Its experiment is below the first screen.
+      if (file === COMPARISON)
+        await page
+          .locator('.editor-instance :is(.native-edit-context, textarea.inputarea)')
+          .first()
+          .press('Control+End');
+      await page.locator('.codelens-decoration a', { hasText: /Run/ }).first().click();
+      await reaches('done');
+      const plot = panel.locator('.chart canvas:not(.swatch)').first();
+      await plot.waitFor();
+      await workbench.shoot(`figure-first-${path.parse(file).name}`);
+      const overflow = await plot.evaluate((node) => node.getBoundingClientRect().bottom + scrollY - innerHeight);
+      assert.ok(overflow <= 0, `the plot ends ${overflow} px below the window`);
+      assert.ok((await panel.locator('.status').boundingBox())!.height < 30, 'the status has one line');
+    });
+  }
+
+  it('keep the warning visible, fold the details with a count, and have the title once', async () => {
+    assert.doesNotMatch(await panel.locator('.lead').innerText(), /\. /);
+    await panel.locator('header .warnings', { hasText: 'at an end of their range' }).waitFor();
+    assert.deepEqual(await fold('').allTextContents(), ['Search details 12', 'Notes 4']);
+    assert.equal(await panel.locator('.fold[open]').count(), 0);
+    const titles = await panel.locator('h1, h2:not(.visually-hidden)').allTextContents();
+    assert.deepEqual(titles, [...new Set(titles)]);
+  });
+
+  it('keep a fold open during the next run, and while the panel is hidden', async () => {
+    const { page, workbench } = scenario;
+    const note = panel.locator('.notes li', { hasText: 'dense.libsvm' });
+    await fold('Notes').click();
+    await note.waitFor();
+    // A run of cached points can end between two polls, so the page records the update.
+    const badge = panel.locator('.badge');
+    await badge.evaluate((node) => {
+      new MutationObserver(() => node.classList.add('is-updated')).observe(node, { attributeFilter: ['data-state'] });
+    });
+    await panel.getByRole('button', { name: 'Run again' }).click();
+    await panel.locator('.badge.is-updated').waitFor();
+    await reaches('done');
+    await note.waitFor();
+    await workbench.focusTab('results');
+    await workbench.openFile(templates[0].files[0]);
+    await page.locator('iframe.webview.ready:visible').waitFor({ state: 'hidden' });
+    await workbench.focusTab('results');
+    await note.waitFor();
+    assert.equal(await panel.locator('.fold[open]').count(), 1);
+  });
+});
