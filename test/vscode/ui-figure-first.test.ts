@@ -15,7 +15,9 @@ describe('the results in a window of 1100 x 720', () => {
   const reaches = (state: string) => panel.locator(`.badge[data-state=${state}]`).waitFor();
 
   before(async () => {
-    scenario = await beginScenario({ examples: [COMPARISON, 'data'], width: 1100, height: 720 });
+    // Other settings load a new window, without the views that earlier scenarios have opened.
+    const settings = { 'workbench.colorTheme': 'Light Modern' };
+    scenario = await beginScenario({ examples: [COMPARISON, 'data'], settings, width: 1100, height: 720 });
     for (const file of templates.flatMap(({ files }) => files))
       cpSync(`templates/${file}`, path.join(scenario.workspace.folder, file));
     panel = scenario.page.frameLocator('iframe.webview.ready:visible').frameLocator('iframe#active-frame');
