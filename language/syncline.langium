@@ -28,7 +28,7 @@ FnDeclaration: 'fn' name=Name '(' (parameters+=Parameter (',' parameters+=Parame
 Block: {infer Block} '{' statements+=BodyStatement* '}';
 
 BodyStatement: NodeDeclaration | Link | Use | Interfaces | Grid | Routes | Chunks | Step | Transfer | ScheduleMode | State | Require
-  | BodyMeasure
+  | BodyMeasure | RunCollective | Break
   | For | ForEach | While | If | LetDeclaration | Assignment;
 
 // node gpu[8]   switch spine[2, 4]   switch nvlink reduces
@@ -52,8 +52,12 @@ Chunks: 'chunks' count=Expression;
 
 Step: 'step' body=Block;
 
-// reduce (r - s) mod n from r to (r + 1) mod n   copy 0 ..< k from a to b
-Transfer: operation=('reduce' | 'copy') chunks=Span 'from' source=Expression 'to' destination=Expression;
+// reduce (r - s) mod n from r to (r + 1) mod n   copy 0 ..< k from a to b via [leaf, spine, other]
+Transfer: operation=('reduce' | 'copy') chunks=Span 'from' source=Expression 'to' destination=Expression ('via' via=Expression)?;
+
+// run reducescatter 0 ..< n on nodeOf(0) using ring
+RunCollective: 'run' collective=CalledCollective chunks=Span 'on' ranks=Span 'using' algorithm=Expression;
+CalledCollective returns string: 'allreduce' | 'reducescatter' | 'allgather' | 'broadcast' | 'reduce';
 
 ScheduleMode: 'schedule' mode=('dataflow' | 'lockstep');
 
@@ -75,6 +79,8 @@ Binding: name=Name;
 Span: start=Expression (operator=('..' | '..<') end=Expression ('by' by=Expression)?)?;
 
 While: 'while' condition=Expression body=Block;
+
+Break: {infer Break} 'break';
 
 If: 'if' condition=Expression whenTrue=Block ('else' (whenFalse=Block | elseIf=If))?;
 
@@ -177,7 +183,7 @@ type Importable = KindDeclaration | LetDeclaration | FnDeclaration;
 Name returns string: ID | 'compressor' | 'aggregator' | 'attack' | 'each'
   | 'on' | 'using' | 'by' | 'in' | 'log' | 'where' | 'with' | 'across' | 'for' | 'steps' | 'until' | 'within' | 'from'
   | 'to' | 'as' | 'then' | 'step' | 'chunks' | 'interfaces' | 'dataflow' | 'lockstep' | 'workers'
-  | 'reduces' | 'while' | 'grid' | 'wraps' | 'beside' | 'maximizes' | 'epochs'
+  | 'reduces' | 'while' | 'grid' | 'wraps' | 'beside' | 'maximizes' | 'epochs' | 'via' | 'run' | 'break'
   | FreeCollectiveWord | FreeSettingWord | 'search' | 'runs' | GoalWord | 'pretrain' | 'tokens' | 'at' | 'calibrate' | 'significantly' | 'halving';
 Word returns string: Name | 'topology' | 'algorithm' | 'workload' | 'problem' | 'optimizer' | 'let' | 'experiment' | 'import' | 'allreduce' | 'train' | 'vary'
   | 'fidelity' | 'overlap' | 'repeat' | 'seed' | 'measure' | 'chart' | 'expect' | 'fn' | 'if' | 'else' | 'node' | 'switch' | 'link' | 'use' | 'reduce' | 'copy'

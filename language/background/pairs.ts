@@ -2,6 +2,7 @@
  * The combinations of networks and algorithms of an experiment, and their schedules, for background checks. Large ones
  * are left to the run.
  */
+
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 import type { KindValue } from '../../runtime/api/expr.ts';
 import type { Finding } from '../../runtime/api/issue.ts';
@@ -11,6 +12,8 @@ import type { Experiment } from '../../runtime/api/plan.ts';
 import type { Schedule } from '../../runtime/api/schedule.ts';
 import { formatQuantity } from '../../runtime/base/units/format.ts';
 import { asFinding } from '../../runtime/bodies/finding.ts';
+import { dependsOnSize } from '../../runtime/bodies/functions/message-size.ts';
+import { descriptorOf } from '../../runtime/bodies/kind-of-value.ts';
 import { withDelegate } from '../../runtime/bodies/with-delegate.ts';
 import { halvesOf } from '../../runtime/collectives/schedule/collective-refusal.ts';
 import { networkOfGroup, unfitGroups } from '../../runtime/collectives/schedule/in-groups.ts';
@@ -31,6 +34,8 @@ export interface Pair extends Sent {
   readonly point?: string;
   /** B: the smallest message, at least 1 B, of the points with this pair. */
   readonly least: number;
+  /** `true` for a written algorithm that depends on the message size. Each size is then a separate pair. */
+  readonly isSized?: true;
   /** `true` if the engine gives all algorithms the costs of a library, for which it lists every message. */
   readonly paysLibrary?: true;
   /** `true` with a `routes` line, for which closed forms do not hold on spines. */
@@ -95,7 +100,9 @@ export const pairsOf = oncePerExperiment(function* (experiment, catalog): Listin
   const pairs = new Map<string, Pair>();
   for (const atPoint of all) {
     yield;
-    for (const pair of atPoint.map((one) => withDelegate(one, catalog))) {
+    for (const job of atPoint.map((one) => withDelegate(one, catalog))) {
+      const isSized = job.algorithm.body && dependsOnSize(job.algorithm, (kind) => descriptorOf(kind, catalog));
+      const pair: Pair = isSized ? { ...job, isSized } : job;
       const key = keyOfPair(pair);
       pairs.set(key, { ...pair, least: Math.min(pairs.get(key)?.least ?? NOTHING, pair.least) });
     }
@@ -106,8 +113,16 @@ export const pairsOf = oncePerExperiment(function* (experiment, catalog): Listin
 /** The smallest message size of a pair that sends nothing. */
 const NOTHING = Number.POSITIVE_INFINITY;
 
-export const keyOfPair = ({ topology, algorithm, collective, groups }: Pair): string =>
-  contentKey('pair', topology, algorithm, collective ?? null, groups?.size ?? null, groups?.across ? 'across' : null);
+export const keyOfPair = ({ topology, algorithm, collective, groups, isSized, least }: Pair): string =>
+  contentKey(
+    'pair',
+    topology,
+    algorithm,
+    collective ?? null,
+    groups?.size ?? null,
+    groups?.across ? 'across' : null,
+    isSized ? String(least) : null,
+  );
 
 /** `undefined` if the network is too large to build while typing, or invalid, which other checks report. */
 export function smallNetwork(topology: KindValue, catalog: Catalog): Network | undefined {
@@ -130,7 +145,7 @@ export type BuiltPair =
 
 /** `undefined` if the pair is too large or does not fit, which other checks report. */
 export function* buildPair(
-  { topology, algorithm, collective, least, groups }: Pair,
+  { topology, algorithm, collective, least, groups, isSized }: Pair,
   catalog: Catalog,
 ): Generator<void, BuiltPair | undefined, void> {
   const kind = validKind('algorithm', algorithm, catalog);
@@ -151,7 +166,9 @@ export function* buildPair(
       : descriptor.build(network, values);
     return { network, schedule };
   } catch (error) {
-    return { refusal: refusalOf(error) };
+    const refusal = refusalOf(error);
+    // The body may reject the assumed size and accept the sizes of the run.
+    return isSized && !isSent && refusal.code === 'body/require' ? undefined : { refusal };
   }
 }
 

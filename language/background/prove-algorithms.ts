@@ -8,6 +8,7 @@ import type { Catalog } from '../../runtime/api/descriptor.ts';
 import type { Finding } from '../../runtime/api/issue.ts';
 import type { Network } from '../../runtime/api/network.ts';
 import type { Schedule } from '../../runtime/api/schedule.ts';
+import { formatQuantity } from '../../runtime/base/units/format.ts';
 import { withStatement } from '../../runtime/collectives/proof/schedule-fault.ts';
 import { collectiveRefusal, noWayFor } from '../../runtime/collectives/schedule/collective-refusal.ts';
 import { partOf } from '../../runtime/collectives/schedule/collective-schedule.ts';
@@ -54,12 +55,13 @@ export const PROOF: PortableWork<Pair & { readonly collective: Collective }, Fin
 
 function issueOf(
   { code, message, hint, statement, severity = 'error' }: Finding,
-  { topology, algorithm, groups, point }: Pair,
+  { topology, algorithm, groups, point, isSized, least }: Pair,
   operation: ast.AllReduce,
 ): BackgroundIssue {
   const model = wholeModel(operation);
   const spot = model && spotInBody(algorithm, statement, { model });
-  const among = `\`${algorithm.label}\` on \`${topology.label}\`${groups ? ` ${describeGroups(groups)}` : ''}${point ? ` at ${point}` : ''}`;
+  const size = isSized && Number.isFinite(least) ? ` for ${formatQuantity(least, 'B')}` : '';
+  const among = `\`${algorithm.label}\` on \`${topology.label}\`${groups ? ` ${describeGroups(groups)}` : ''}${point ? ` at ${point}` : ''}${size}`;
   return { ...simpleError(code, message, hint), severity, spot: spot ?? { node: operation.algorithm }, among };
 }
 

@@ -107,6 +107,15 @@ export const BODY_WORDS: readonly BodyWord[] = [
     snippet: 'copy ${1:chunk} from ${2:source} to ${3:destination}$0',
   },
   {
+    word: 'run',
+    category: 'algorithm',
+    inStep: false,
+    summary:
+      'Runs another algorithm on some chunks and ranks, as `allreduce`, `reducescatter`, `allgather`, `broadcast` or `reduce`. Shard i belongs to the i-th listed rank, and the first rank is the root. Calls on different ranks or chunks run concurrently.',
+    example: 'run allreduce 0 ..< n on nodeOf(0) using $algorithm',
+    snippet: 'run ${1|allreduce,reducescatter,allgather,broadcast,reduce|} ${2:0} on ${3:0 ..< n} using $0',
+  },
+  {
     word: 'state',
     isUsual: true,
     category: ['optimizer', 'compressor', 'aggregator', 'attack', 'problem'],
@@ -124,10 +133,17 @@ export const BODY_WORDS: readonly BodyWord[] = [
   },
   {
     word: 'while',
-    category: 'algorithm',
-    summary: 'In an algorithm: repeats the lines in braces as long as the condition holds.',
+    category: ['topology', 'algorithm'],
+    summary: 'In a topology or an algorithm: repeats the lines in braces as long as the condition holds.',
     example: 'while reached < n { … }',
     snippet: 'while ${1:condition} {\n  $0\n}',
+  },
+  {
+    word: 'break',
+    category: ['topology', 'algorithm'],
+    summary: 'Ends the innermost `while` or `for` statement, with all its loop variables.',
+    example: 'for r in 0 ..< n { if r > 3 { break } }',
+    snippet: 'break',
   },
   {
     word: 'if',
@@ -168,6 +184,12 @@ export const BODY_INNER_WORDS: readonly KeywordDoc[] = [
     example: 'for each layer { x = x - lr * norm(x) / norm(gradient) * gradient }',
   },
   { word: 'to', summary: 'The receiving rank.', example: 'reduce c from a to b' },
+  {
+    word: 'via',
+    summary:
+      'The path of a transfer: every rank and switch on it, with or without its ends. Parallel links share the transfers of a step.',
+    example: 'copy c from a to b via shortestPath(a, b)',
+  },
   { word: 'as', summary: 'The name of the included topology.', example: 'use server(8) as left' },
   {
     word: 'then',

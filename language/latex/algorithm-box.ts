@@ -190,8 +190,14 @@ function linesOf(node: ast.BodyStatement, notation: BodyNotation): string[] {
       return state(`split the message into ${math(node.count)} chunks`);
     case 'Transfer':
       return state(
-        `\\textbf{${node.operation}} chunk $${spanFormula(node.chunks, notation)}$ from rank ${math(node.source)} to rank ${math(node.destination)}`,
+        `\\textbf{${node.operation}} chunk $${spanFormula(node.chunks, notation)}$ from rank ${math(node.source)} to rank ${math(node.destination)}${node.via ? ` via ${math(node.via)}` : ''}`,
       );
+    case 'RunCollective':
+      return state(
+        `\\textbf{${node.collective}} chunks $${spanFormula(node.chunks, notation)}$ on ranks $${spanFormula(node.ranks, notation)}$ using ${math(node.algorithm)}`,
+      );
+    case 'Break':
+      return state('\\textbf{break}');
     default:
       return state(`\\texttt{${latexText(node.$cstNode?.text ?? '')}}`);
   }

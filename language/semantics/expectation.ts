@@ -16,6 +16,7 @@ import { kindNamed } from './bodies/declared-kinds.ts';
 import { expectedInBody, expectedOfParameter } from './bodies/expected-in-body.ts';
 import { givenFunctionAt } from './bodies/given-names.ts';
 import { parameterOf } from './bodies/parameter-of.ts';
+import { paramIn } from './functions/signatures.ts';
 import { calledAxis } from './lines/axis-items.ts';
 import { calledValue } from './methods/called-value.ts';
 import { declarationsNamed } from './names/declaration-index.ts';
@@ -24,6 +25,7 @@ import { isMisspelling } from './names/nearest.ts';
 import { referredName } from './names/referred-name.ts';
 import { metricNamed, reducesWorkload } from './operations/metrics-of.ts';
 import { BOOLEAN, kindType, numberOf, PURE_NUMBER, SIZE, scalarType, type Type, typeOfParam } from './types.ts';
+import { isListValue } from './values/is-list-value.ts';
 import { paramsByPosition } from './values/params-by-position.ts';
 import { dimensionOfUnit } from './values/unit-dimension.ts';
 
@@ -245,6 +247,9 @@ function expectedInArgument(argument: ast.Argument, catalog: Catalog, seen: Seen
     return parameter && { ...expectedOfParameter(parameter), what: `\`${parameter.name}\` of \`${fn.name}\`` };
   }
   const descriptor = descriptorOfCall(owner, catalog, seen) ?? intendedKindOfCall(owner, catalog, seen);
+  const given = descriptor ? undefined : givenFunctionAt(owner, calleeName(owner) ?? '');
+  if (given && paramIn(given, argument)?.takes === 'topology')
+    return { type: kindType('topology'), what: `\`of\` of \`${given.name}\`` };
   if (!descriptor && isFirstStep(owner)) return { type: BOOLEAN, what: `\`${calleeName(owner)}\`` };
   if (!descriptor && argument.name === 'over') return { type: { is: 'unknown' }, what: '`over`', axisName: true };
   const match = descriptor && (paramOfArgument(descriptor, owner, argument) ?? misspeltParam(descriptor, argument));
@@ -410,7 +415,10 @@ export function paramAt(argument: ast.Argument, catalog: Catalog): ParamMatch | 
   return taker && paramOfArgument(taker, argument.$container, argument);
 }
 
-/** Finds the parameter of an argument by name or position; a list as first parameter takes all positional arguments. */
+/**
+ * Finds the parameter of an argument by name or position. A list as first parameter takes all positional arguments as
+ * its items, unless the first is a list itself.
+ */
 export function paramOfArgument(
   taker: StatementKind,
   owner: ast.Argument['$container'],
@@ -428,9 +436,10 @@ export function paramOfArgument(
     }
     return named && { name: named[0], param: named[1], item: typeAt(named[1], argument), isItem: false };
   }
-  const position = owner.args.filter((arg) => arg.name === undefined).indexOf(argument);
+  const positional = owner.args.filter((arg) => arg.name === undefined);
+  const position = positional.indexOf(argument);
   const first = params[0];
-  if (first?.[1].list) {
+  if (first?.[1].list && !isListValue(positional[0]?.value)) {
     if (ast.isList(argument.value))
       return { name: first[0], param: first[1], item: typeOfParam(first[1]), isItem: false };
     return { name: first[0], param: first[1], item: scalarType(first[1]), isItem: true };

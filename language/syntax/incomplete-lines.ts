@@ -20,6 +20,7 @@ const ORDERS: Readonly<Record<string, string>> = {
   AllReduce: 'the line is `allreduce SIZE on TOPOLOGY using ALGORITHM`',
   Train: 'the line is `train PROBLEM with OPTIMIZER for N steps`',
   Transfer: 'the line is `reduce CHUNK from RANK to RANK`, or the same with `copy`',
+  RunCollective: 'the line is `run COLLECTIVE CHUNKS on RANKS using ALGORITHM`',
   Use: 'the line is `use kind(…) as name`',
 };
 

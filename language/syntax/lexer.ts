@@ -20,7 +20,7 @@ const COMPARISONS = new Set(['==', '!=']);
 /** What may follow a compared value on the same line. */
 const GOES_ON = new Set([...BEHIND, 'and', 'or', 'where', 'then', 'within', 'significantly', '}']);
 /** Optional last words of statements in bodies, which would otherwise consume the target of the next assignment. */
-const LAST_WORDS = new Set(['maximizes', 'reduces', 'wraps']);
+const LAST_WORDS = new Set(['maximizes', 'reduces', 'wraps', 'break']);
 const AFTER_TARGET = new Set(['=', '[']);
 
 export class SynclineLexer extends DefaultLexer {
@@ -38,13 +38,25 @@ export class SynclineLexer extends DefaultLexer {
       const behind = result.tokens[index + 1];
       const isRead = this.reserved.has(token.image)
         ? isName(result.tokens[index - 1], token, behind)
-        : LAST_WORDS.has(token.image) && AFTER_TARGET.has(behind?.image);
+        : (LAST_WORDS.has(token.image) && AFTER_TARGET.has(behind?.image)) ||
+          (token.image === 'via' && isAssigned(result.tokens, index));
       if (!isRead) continue;
       token.tokenType = name;
       token.tokenTypeIdx = name.tokenTypeIdx as number;
     }
     return withinLimits(result, this.reserved);
   }
+}
+
+/** Tells the assignment `via[i] = 1` from the path `via [i]`. */
+function isAssigned(tokens: readonly Token[], index: number): boolean {
+  let depth = 0;
+  for (let i = index + 1; i < tokens.length; i++) {
+    const { image } = tokens[i];
+    if (image === '=' || (depth === 0 && image !== '[')) return depth === 0 && image === '=';
+    depth += Number(image === '[') - Number(image === ']');
+  }
+  return false;
 }
 
 function isName(before: Token | undefined, token: Token, behind: Token | undefined): boolean {

@@ -33,11 +33,12 @@ interface Placed {
   readonly at: number;
 }
 
-export type BodyStatement = Placed & (AnyStatement | TopologyStatement | AlgorithmStatement | OptimizerStatement);
+export type BodyStatement = Placed &
+  (AnyStatement | LoopStatement | TopologyStatement | AlgorithmStatement | OptimizerStatement);
 
 type AnyStatement =
   | { readonly do: 'let'; readonly name: string; readonly value: Expr }
-  /** `x = ..` or `x[i, j] = ..`. A variable keeps its type, and a list its length. */
+  /** `x = ..` or `x[i, j] = ..`. A variable keeps its type. */
   | { readonly do: 'assign'; readonly name: string; readonly indices: readonly Expr[]; readonly value: Expr }
   | { readonly do: 'for'; readonly bindings: readonly BodyBinding[]; readonly body: readonly BodyStatement[] }
   | {
@@ -48,6 +49,11 @@ type AnyStatement =
     }
   /** If the condition is false, the body cannot be used with these values; `message` says what it needs. */
   | { readonly do: 'require'; readonly condition: Expr; readonly message: string };
+
+/** For topologies and algorithms. `break` ends the innermost `while` or `for` statement, with all its bindings. */
+type LoopStatement =
+  | { readonly do: 'while'; readonly condition: Expr; readonly body: readonly BodyStatement[] }
+  | { readonly do: 'break' };
 
 export type TopologyStatement =
   /** A rank or switch, or an array of them with the side lengths `dims`. The last index varies fastest. */
@@ -87,7 +93,6 @@ export type LinkEnd = readonly { readonly name: string; readonly indices: readon
 export type AlgorithmStatement =
   | { readonly do: 'chunks'; readonly count: Expr }
   | { readonly do: 'schedule'; readonly mode: 'dataflow' | 'lockstep' }
-  | { readonly do: 'while'; readonly condition: Expr; readonly body: readonly BodyStatement[] }
   | { readonly do: 'step'; readonly body: readonly BodyStatement[] }
   | {
       readonly do: 'transfer';
@@ -96,6 +101,16 @@ export type AlgorithmStatement =
       readonly chunks: Expr;
       readonly source: Expr;
       readonly destination: Expr;
+      /** A vertex or a list of vertices, with or without the two ends. If absent, the network routes the message. */
+      readonly via?: Expr;
+    }
+  /** Runs another algorithm on a chunk or a list of chunks, among a list of ranks. */
+  | {
+      readonly do: 'run';
+      readonly collective: Collective;
+      readonly chunks: Expr;
+      readonly ranks: Expr;
+      readonly algorithm: Expr;
     };
 
 export type OptimizerStatement =

@@ -116,6 +116,8 @@ export interface Schedule {
   readonly lockstep?: boolean;
   /** For schedules written in the language: the index of the statement that created transfer `index` of a step. */
   statementOf?(step: number, index: number): number;
+  /** For schedules written in the language: the chunks per chunk of the body, if called algorithms need smaller ones. */
+  readonly chunkSplit?: number;
   /** `true` if no two transfers of a step share a link. It is then faster if the ranks stay synchronized. */
   readonly isContentionFree?: boolean;
   /** Writes the transfers of `step` (0 .. nSteps-1). Pure: a step always has the same transfers in the same order. */

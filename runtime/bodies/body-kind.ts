@@ -5,6 +5,7 @@ import type { AlgorithmDescriptor, AnyDescriptor, AnyValues, Catalog } from '../
 import type { KindExpr } from '../api/expr.ts';
 import { EvaluationError } from '../base/expr/evaluate.ts';
 import { sharedWithChecks } from '../base/numbers/recent-results.ts';
+import { dependsOnSize, SIZE_ARGUMENT } from './functions/message-size.ts';
 import { descriptorOf } from './kind-of-value.ts';
 import { hostOnlyIn } from './methods/device/host-only.ts';
 import { optimizerFunctions } from './methods/kinds/optimizer.ts';
@@ -29,10 +30,16 @@ export function bodyFunctions(body: Body, catalog: Catalog): Partial<AnyDescript
     case 'topology':
       return topologyFunctions(body, descriptorOfKind);
     case 'algorithm': {
-      const functions: Pick<AlgorithmDescriptor, 'requires' | 'collectiveOf' | 'build' | 'buildInSlices'> = {
+      const readsSize = dependsOnSize(body, (kind) => descriptorOf(kind, catalog));
+      const functions: Pick<
+        AlgorithmDescriptor,
+        'requires' | 'collectiveOf' | 'forMessage' | 'build' | 'buildInSlices'
+      > = {
         // The requirements of a body for a network are only known when it runs.
         requires: () => [],
         collectiveOf: () => body.collective,
+        forMessage: (values, size) =>
+          readsSize || dependsOnSize(values, descriptorOfKind) ? { ...values, [SIZE_ARGUMENT]: size } : values,
         ...sharedWithChecks({
           build: (network, values: AnyValues) => runAlgorithm(body, values, network, descriptorOfKind),
           buildInSlices: (network, values) => runInSlices(body, values, network, descriptorOfKind),

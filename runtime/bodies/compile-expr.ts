@@ -8,7 +8,9 @@ import type { AnyDescriptor, BoundKind, BoundValue } from '../api/descriptor.ts'
 import type { BinaryOperator, Expr, KindExpr, Value } from '../api/expr.ts';
 import { arithmetic, callFunction, EvaluationError } from '../base/expr/evaluate.ts';
 import { FUNCTIONS } from '../base/expr/functions.ts';
+import { asList, LIST_CALLS } from '../base/expr/list-functions.ts';
 import { itemAt, spanLength } from '../base/expr/lists.ts';
+import { NOT_GIVEN } from '../base/expr/not-given.ts';
 import { modulo, OPERATORS, type Operator } from '../base/expr/operators.ts';
 import { sameValue } from '../base/expr/same-value.ts';
 import { type Frame, type Interpreter, type Run, spend } from './interpreter.ts';
@@ -26,6 +28,8 @@ export interface BodyRuntime {
   readonly statementWatcher?: StatementWatcher | undefined;
   /** A fast path for the loop over `name` with this body, if the category has one. */
   readonly compileBlocks?: (name: string, body: readonly BodyStatement[]) => RunBlocks | undefined;
+  /** Variables that the enclosing loops iterate over. Their lists must not grow in place. */
+  readonly iterated?: readonly string[];
   /** Replaces `for` loops in a run that samples their iterations. */
   readonly compileFor?: (loop: Extract<BodyStatement, { do: 'for' }>, iteration: Run) => Run;
 }
@@ -79,17 +83,13 @@ export function compile(expr: Expr, slots: Slots, runtime: BodyRuntime): Compile
     }
     case 'binary': {
       const [left, right] = [inner(expr.left), inner(expr.right)];
-      const [i, j] = [expr.left, expr.right].map((side) => (side.op === 'name' ? slotOf(slots, side.name) : -1));
+      const [i, j] = [expr.left, expr.right].map((side) => variableSlot(side, slots));
       return compileBinary(expr.operator, left, right, i, j);
     }
     case 'call':
       return compileCall(expr.fn, expr.args.map(inner), runtime);
-    case 'index': {
-      const target = inner(expr.target);
-      const indices = expr.indices.map(inner);
-      return (frame) =>
-        indices.reduce((list, index) => itemAt(list as Value, index(frame) as Value), target(frame) as Value);
-    }
+    case 'index':
+      return compileIndex(expr, slots, runtime);
     case 'span':
       return compileSpan(expr, slots, runtime);
     case 'comprehension':
@@ -117,6 +117,27 @@ export function compile(expr: Expr, slots: Slots, runtime: BodyRuntime): Compile
       throw new EvaluationError(`\`${expr.op}\` has no meaning in a body`);
   }
 }
+
+/** -1 if the expression is not a variable. */
+const variableSlot = (expr: Expr, slots: Slots): number => (expr.op === 'name' ? slotOf(slots, expr.name) : -1);
+
+/** `a[i][j]` is one closure, because searches spend most of their time reading tables. */
+function compileIndex(expr: Extract<Expr, { op: 'index' }>, slots: Slots, runtime: BodyRuntime): Compiled {
+  const { target, indices } = expr;
+  if (target.op === 'index')
+    return compileIndex({ ...target, indices: [...target.indices, ...indices] }, slots, runtime);
+  const [list, ...values] = [target, ...indices].map((part) => compileNumber(part, slots, runtime));
+  const [slot, i, j] = [target, ...indices].map((part) => variableSlot(part, slots));
+  const [a, b] = values;
+  if (values.length === 1) return (frame) => item(operand(frame, slot, list), operand(frame, i, a));
+  if (values.length === 2)
+    return (frame) => item(item(operand(frame, slot, list), operand(frame, i, a)), operand(frame, j, b));
+  return (frame) => values.reduce<Value>((inner, index) => item(inner, index(frame)), list(frame));
+}
+
+/** `itemAt` reports the errors. */
+const item = (list: Value, index: number): Value =>
+  (Array.isArray(list) && typeof index === 'number' ? list[index] : undefined) ?? itemAt(list, index);
 
 type NumberPair = (frame: Frame) => number;
 
@@ -147,13 +168,13 @@ function compileBinary(operator: BinaryOperator, left: Compiled, right: Compiled
     case '*':
       return (frame) => operand(frame, i, a) * operand(frame, j, b);
     case '<':
-      return (frame) => a(frame) < b(frame);
+      return (frame) => operand(frame, i, a) < operand(frame, j, b);
     case '<=':
-      return (frame) => a(frame) <= b(frame);
+      return (frame) => operand(frame, i, a) <= operand(frame, j, b);
     case '>':
-      return (frame) => a(frame) > b(frame);
+      return (frame) => operand(frame, i, a) > operand(frame, j, b);
     case '>=':
-      return (frame) => a(frame) >= b(frame);
+      return (frame) => operand(frame, i, a) >= operand(frame, j, b);
     case 'mod':
       return (frame) => modulo(operand(frame, i, a), operand(frame, j, b));
     case 'xor':
@@ -175,11 +196,21 @@ function exclusiveOr(x: unknown, y: unknown): unknown {
 
 const isSmall = (x: number): boolean => x >= 0 && (x | 0) === x;
 
-function compileCall(name: string, args: readonly Compiled[], { functions }: BodyRuntime): Compiled {
+function compileCall(name: string, args: readonly Compiled[], { functions, interpreter }: BodyRuntime): Compiled {
   const own = Object.hasOwn(functions, name) ? (functions[name] as (...args: unknown[]) => unknown) : undefined;
   if (own) return (frame) => own(...args.map((arg) => arg(frame)));
+  const ofLists = LIST_CALLS.get(name);
+  if (ofLists) {
+    return (frame) => {
+      const lists = args.map((arg) => asList(arg(frame), ofLists.name));
+      for (const list of lists) spend(interpreter, list.length);
+      checkListLength(lists[0].length + (lists[1]?.length ?? 0));
+      return ofLists.apply(...lists);
+    };
+  }
   const fn = FUNCTIONS.find((known) => known.name === name);
   if (!fn) throw new EvaluationError(`there is no function \`${name}\``);
+  if (name === 'length') return (frame) => asList(args[0](frame), name).length;
   if (fn.ofList) return (frame) => callFunction(fn, args.map((arg) => arg(frame)) as Value[]);
   const { apply } = fn;
   const [a, b] = args as NumberPair[];
@@ -188,8 +219,18 @@ function compileCall(name: string, args: readonly Compiled[], { functions }: Bod
   return (frame) => apply(...args.map((arg) => arg(frame) as number));
 }
 
+/** A list that doubles in a loop would fill the memory before it reaches the limit of statements. */
+const MAX_LIST_LENGTH = 2 ** 24;
+
+export function checkListLength(length: number): void {
+  if (length > MAX_LIST_LENGTH)
+    throw new EvaluationError(`expected a list of at most ${MAX_LIST_LENGTH} items, found ${length}`);
+}
+
 function compileKind(expr: KindExpr, slots: Slots, runtime: BodyRuntime): Compiled {
-  const args = Object.entries(expr.args).map(([name, arg]) => [name, compile(arg, slots, runtime)] as const);
+  const args = Object.entries(expr.args)
+    .filter(([, arg]) => arg.op !== 'literal' || arg.value !== NOT_GIVEN)
+    .map(([name, arg]) => [name, compile(arg, slots, runtime)] as const);
   const descriptor = runtime.kindOf(expr);
   return (frame): BoundKind => ({
     descriptor,
@@ -224,27 +265,30 @@ function compileComprehension(
   slots: Slots,
   runtime: BodyRuntime,
 ): Compiled {
-  const loops = bindings.map(({ name, values }) => {
-    const list = compile(values, slots, runtime);
-    return { list, slot: slotOf(slots, name) };
-  });
+  const { interpreter } = runtime;
   const keep = filter ? compile(filter, slots, runtime) : undefined;
   const value = compile(item, slots, runtime);
-  const visit = (frame: Frame, depth: number, items: unknown[]): void => {
-    if (depth === loops.length) {
-      if (!keep || keep(frame)) items.push(value(frame));
-      return;
-    }
-    const { list, slot } = loops[depth];
-    for (const one of list(frame) as readonly unknown[]) {
-      spend(runtime.interpreter);
-      frame[slot] = one;
-      visit(frame, depth + 1, items);
-    }
-  };
+  type Collect = (frame: Frame, items: unknown[]) => void;
+  const collect = bindings.reduceRight<Collect | undefined>((inner, { name, values }) => {
+    const slot = slotOf(slots, name);
+    const bounds = values.op === 'span' ? compileBounds(values, slots, runtime) : undefined;
+    const listOf = bounds ? undefined : compile(values, slots, runtime);
+    return (frame, items) => {
+      const range = bounds?.(frame);
+      const list = listOf?.(frame) as readonly unknown[];
+      const length = range ? range.length : asList(list, 'in').length;
+      // A range counts as a list that is created and then read.
+      spend(interpreter, range ? 2 * length : length);
+      for (let i = 0; i < length; i++) {
+        frame[slot] = range ? range.start + i * range.step : list[i];
+        if (inner) inner(frame, items);
+        else if (!keep || keep(frame)) items.push(value(frame));
+      }
+    };
+  }, undefined);
   return (frame) => {
     const items: unknown[] = [];
-    visit(frame, 0, items);
+    collect?.(frame, items);
     return items;
   };
 }

@@ -1,11 +1,14 @@
 /**
  * Compiles the statements that all categories share to closures. Statements of a single category are passed to `own`.
  */
+
 import type { BodyBinding, BodyStatement } from '../api/body.ts';
-import { namesIn } from '../base/expr/walk.ts';
-import { assignedNames } from './assigned-names.ts';
+import { findCall, namesIn } from '../base/expr/walk.ts';
+import { assignedNames, hasBreak } from './assigned-names.ts';
+import { compileAssignment, copied } from './compile-assignment.ts';
 import { type BodyRuntime, compile, compileBounds, type Slots, slotOf } from './compile-expr.ts';
-import { BodyError, type Frame, type Run, spend } from './interpreter.ts';
+import { isRandomCall } from './functions/random-functions.ts';
+import { BodyError, type Frame, type Interpreter, type Run, spend } from './interpreter.ts';
 
 /** Compiles a statement that only one category has. */
 export type CompileOwn = (statement: BodyStatement, inner: (body: readonly BodyStatement[]) => Run) => Run;
@@ -22,7 +25,7 @@ export function compileStatements(
   const places = statements.map(({ at }) => at);
   return (frame) => {
     spend(interpreter, runs.length);
-    for (let i = 0; i < runs.length; i++) {
+    for (let i = 0; i < runs.length && !interpreter.isBreaking; i++) {
       interpreter.at = places[i];
       watcher?.reach(interpreter.at, frame);
       runs[i](frame);
@@ -41,9 +44,20 @@ export function compileStatements(
       }
       case 'assign':
         return compileAssignment(statement, slots, runtime);
-      case 'for':
-        if (runtime.compileFor) return runtime.compileFor(statement, inner(statement.body));
-        return compileLoop(statement.bindings, inner(statement.body), slots, runtime, statement.body);
+      case 'for': {
+        const body = compileStatements(statement.body, slots, insideLoop(runtime, statement.bindings), own);
+        const loop =
+          runtime.compileFor?.(statement, body) ??
+          compileLoop(statement.bindings, body, slots, runtime, statement.body);
+        return (frame) => {
+          loop(frame);
+          consumeBreak(interpreter);
+        };
+      }
+      case 'break':
+        return () => {
+          interpreter.isBreaking = true;
+        };
       case 'while': {
         const iterate = compileIteration(statement, slots, runtime, own);
         return (frame) => {
@@ -98,7 +112,7 @@ export function compileRounds(
     const [{ name, values }, ...inner] = statement.bindings;
     const list = compile(values, slots, runtime);
     const slot = slotOf(slots, name);
-    const body = compileStatements(statement.body, slots, runtime, own);
+    const body = compileStatements(statement.body, slots, insideLoop(runtime, statement.bindings), own);
     const round = compileLoop(inner, body, slots, runtime, statement.body);
     return function* (frame) {
       interpreter.at = statement.at;
@@ -107,6 +121,7 @@ export function compileRounds(
         spend(interpreter);
         frame[slot] = value;
         round(frame);
+        if (consumeBreak(interpreter)) return;
         yield;
       }
     };
@@ -116,7 +131,7 @@ export function compileRounds(
 /** An iteration of `while` counts as several statements, so that a short endless loop is reported within a second. */
 const STATEMENTS_PER_ITERATION = 50;
 
-/** One iteration of a `while` loop. It returns `false`, without running the body, if the condition does not hold. */
+/** One iteration of a `while` loop. It returns `false` if the loop has ended. */
 function compileIteration(
   { at, condition, body }: Extract<BodyStatement, { do: 'while' }>,
   slots: Slots,
@@ -127,50 +142,41 @@ function compileIteration(
   const holds = compile(condition, slots, runtime);
   const run = compileStatements(body, slots, runtime, own);
   const assigned = assignedNames(body);
-  const isConstant = ![...namesIn(condition)].some((name) => assigned.has(name));
+  const isConstant =
+    !hasBreak(body) &&
+    !findCall(condition, isRandomCall) &&
+    ![...namesIn(condition)].some((name) => assigned.has(name));
   return (frame) => {
     interpreter.at = at;
     spend(interpreter, STATEMENTS_PER_ITERATION);
     if (!holds(frame)) return false;
     if (isConstant) {
       const message = 'this `while` never ends, because its body assigns no variable that its condition reads';
-      throw new BodyError('body/endless', at, message, 'update a variable of the condition inside the loop');
+      throw new BodyError(
+        'body/endless',
+        at,
+        message,
+        'update a variable of the condition inside the loop, or leave it with `break`',
+      );
     }
     run(frame);
-    return true;
+    return !consumeBreak(interpreter);
   };
 }
 
-const copied = (value: unknown): unknown => (Array.isArray(value) ? value.map(copied) : value);
-
-function compileAssignment(
-  { name, indices, value, at }: Extract<BodyStatement, { do: 'assign' }>,
-  slots: Slots,
-  runtime: BodyRuntime,
-): Run {
-  const set = compile(value, slots, runtime);
-  const slot = slotOf(slots, name);
-  if (indices.length === 0) {
-    return (frame) => {
-      frame[slot] = copied(set(frame));
-    };
-  }
-  const places = indices.map((index) => compile(index, slots, runtime));
-  return (frame) => {
-    let list = frame[slot] as unknown[];
-    places.forEach((place, depth) => {
-      const index = place(frame) as number;
-      if (!Number.isInteger(index) || index < 0 || index >= list.length) {
-        const message = `expected an index in 0 .. ${list.length - 1} of \`${name}\`, found ${index}`;
-        throw new BodyError('body/index', at, message);
-      }
-      if (depth === places.length - 1) list[index] = copied(set(frame));
-      else list = list[index] as unknown[];
-    });
-  };
+/** Ends a pending `break`, and returns whether there was one. */
+function consumeBreak(interpreter: Interpreter): boolean {
+  const { isBreaking } = interpreter;
+  interpreter.isBreaking = false;
+  return isBreaking;
 }
 
-/** Later bindings vary faster and may read earlier ones. `statements` are the source of `body`. */
+function insideLoop(runtime: BodyRuntime, bindings: readonly BodyBinding[]): BodyRuntime {
+  const names = bindings.flatMap(({ values }) => (values.op === 'span' ? [] : [...namesIn(values)]));
+  return { ...runtime, iterated: [...(runtime.iterated ?? []), ...names] };
+}
+
+/** Later bindings vary faster and may read earlier ones. `statements` are the source of `body`. A `break` stays pending. */
 export function compileLoop(
   bindings: readonly BodyBinding[],
   body: Run,
@@ -186,7 +192,7 @@ export function compileLoop(
       const runBlocks = run === body ? runtime.compileBlocks?.(name, statements) : undefined;
       return (frame) => {
         const { start, step, length } = bounds(frame);
-        for (let i = runBlocks?.(frame, start, step, length) ?? 0; i < length; i++) {
+        for (let i = runBlocks?.(frame, start, step, length) ?? 0; i < length && !interpreter.isBreaking; i++) {
           spend(interpreter);
           frame[slot] = start + i * step;
           run(frame);
@@ -200,6 +206,7 @@ export function compileLoop(
         spend(interpreter);
         frame[slot] = value;
         run(frame);
+        if (interpreter.isBreaking) return;
       }
     };
   }, body);

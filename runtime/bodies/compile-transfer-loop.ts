@@ -22,7 +22,7 @@ export function transferLoopCompiler(
   const variable = new Float64Array(BLOCK);
   return (name, body) => {
     const [statement] = body;
-    if (body.length !== 1 || statement.do !== 'transfer') return undefined;
+    if (body.length !== 1 || statement.do !== 'transfer' || statement.via) return undefined;
     const { at, operation, chunks, source, destination } = statement;
     const columns = [chunks, source, destination].flatMap((expr) => compileColumn(expr, name, slots) ?? []);
     if (columns.length < 3) return undefined;

@@ -1,10 +1,13 @@
 /** Compiles the statements `reduce` and `copy` of an algorithm. */
+
 import type { BodyStatement } from '../api/body.ts';
 import type { Expr } from '../api/expr.ts';
 import type { Network } from '../api/network.ts';
+import { createPathTable, type PathTable } from '../collectives/build/path-table.ts';
 import { type BodyRuntime, compile, compileBounds, compileNumber, type Slots } from './compile-expr.ts';
 import { BodyError, type Frame, type Run } from './interpreter.ts';
 import type { TransferList } from './transfer-list.ts';
+import { addPath, completePath } from './transfer-path.ts';
 
 /** A transfer takes five numbers of four bytes, so the limit is 640 MB. */
 export const MOST_TRANSFERS = 32_000_000;
@@ -17,6 +20,14 @@ export interface AlgorithmState {
   readonly hasPairs?: boolean;
   nChunks: number;
   isInStep: boolean;
+  isLockstep?: boolean;
+  /** Absent until a transfer has a path. */
+  paths?: PathTable;
+}
+
+export function pathTableOf(state: AlgorithmState): PathTable {
+  state.paths ??= createPathTable(state.network);
+  return state.paths;
 }
 
 export function compileTransfer(
@@ -30,6 +41,9 @@ export function compileTransfer(
   const { at, operation } = statement;
   const source = compileNumber(statement.source, slots, runtime);
   const destination = compileNumber(statement.destination, slots, runtime);
+  const via = statement.via && compile(statement.via, slots, runtime);
+  /** The vertices of the current transfer, if it has `via`. */
+  let path: readonly number[] | undefined;
   const isCopy = operation === 'copy';
   const send: Send = (first, count, src, dst) => {
     const { nChunks } = state;
@@ -44,6 +58,7 @@ export function compileTransfer(
       throw new BodyError('algorithm/too-large', at, message, 'use fewer ranks or fewer chunks');
     }
     written.add(isCopy, first, src, dst, count, at);
+    if (path) written.setPath(addPath(pathTableOf(state), state.network, path, count, at));
   };
   const chunks = state.hasPairs
     ? compilePairs(statement, state.network.shape.nRanks, slots, runtime, send)
@@ -59,6 +74,7 @@ export function compileTransfer(
     checkRank(dst, 'to', at);
     if (src === dst)
       throw new BodyError('algorithm/incorrect', at, `expected two different ranks, found rank ${src} twice`);
+    if (via) path = completePath(state.network, src, via(frame) as number | number[], dst, at);
     chunks(frame, src, dst);
   };
 }

@@ -3,6 +3,7 @@
  * closures over one array of values, because the innermost lines of a schedule for a thousand ranks run millions of
  * times.
  */
+import { spellNumber } from '../api/limits.ts';
 import { EvaluationError } from '../base/expr/evaluate.ts';
 
 /** Values by slot: numbers, booleans, lists, kinds, and data of the category. */
@@ -15,12 +16,15 @@ export interface Interpreter {
   at: number;
   /** Number of statements and list items that may still be processed. */
   left: number;
+  readonly limit: number;
+  /** `true` from a `break` until its loop has ended. */
+  isBreaking: boolean;
 }
 
-/** Limit that takes some seconds at most. A body that exceeds it usually has an endless loop. */
+/** Limit that takes some seconds at most. */
 export const MOST_STATEMENTS = 200_000_000;
 
-export const createInterpreter = (most: number): Interpreter => ({ at: 0, left: most });
+export const createInterpreter = (limit: number): Interpreter => ({ at: 0, left: limit, limit, isBreaking: false });
 
 /** An error in a body with these values: a message, and the statement that caused it. */
 export class BodyError extends Error {
@@ -42,13 +46,16 @@ export class BodyError extends Error {
  */
 export function spend(interpreter: Interpreter, n = 1): void {
   interpreter.left -= n;
-  if (interpreter.left >= 0) return;
-  const message = 'expected a body that terminates, found one that exceeds the limit of executed statements';
-  throw new BodyError(
+  if (interpreter.left < 0) throw limitError(interpreter);
+}
+
+function limitError({ at, limit }: Interpreter): BodyError {
+  const message = `this body exceeds the limit of ${spellNumber(limit)} executed statements and list items`;
+  return new BodyError(
     'body/endless',
-    interpreter.at,
+    at,
     message,
-    'look for a loop over too many values, or a `while` whose condition stays true',
+    'use a smaller size, or do less work in the loops around this line',
   );
 }
 

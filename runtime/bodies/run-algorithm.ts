@@ -6,12 +6,25 @@ import type { Schedule } from '../api/schedule.ts';
 import { runToEnd } from '../base/numbers/run-to-end.ts';
 import { type BodyRuntime, compileNumber, createSlots, slotOf } from './compile-expr.ts';
 import { compileRounds } from './compile-statements.ts';
-import { type AlgorithmState, compileTransfer } from './compile-transfer.ts';
+import { compileTransfer } from './compile-transfer.ts';
 import { transferLoopCompiler } from './compile-transfer-loop.ts';
+import { type CallerState, compileRun } from './compose/compile-run.ts';
+import { composeSchedule } from './compose/compose-schedule.ts';
 import { asFinding } from './finding.ts';
-import { BodyError, createInterpreter, type Frame, MOST_STATEMENTS, type Run, runAll } from './interpreter.ts';
-import { networkFunctions, networkNames } from './network-names.ts';
+import { bindNetworkFunctions, bindRandomFunctions } from './functions/bind-functions.ts';
+import { MESSAGE_SIZE, messageSizeIn } from './functions/message-size.ts';
+import { networkNames } from './functions/network-names.ts';
+import {
+  BodyError,
+  createInterpreter,
+  type Frame,
+  type Interpreter,
+  MOST_STATEMENTS,
+  type Run,
+  runAll,
+} from './interpreter.ts';
 import { TransferList } from './transfer-list.ts';
+import { hasDisjointPaths } from './transfer-path.ts';
 import { pictureOfTransfers } from './watch/pictures.ts';
 import { watchStatements } from './watch/watch-statements.ts';
 
@@ -35,7 +48,17 @@ export function* runInSlices(
   const { nRanks, nSwitches } = network.shape;
   const interpreter = createInterpreter(MOST_STATEMENTS);
   const slots = createSlots();
-  const [given, functions] = [networkNames(network), networkFunctions(network)];
+  const given = networkNames(network);
+  const messageSize = messageSizeIn(values);
+  const bindFunctions = (counted: Interpreter): BodyRuntime['functions'] => ({
+    ...bindNetworkFunctions(counted, () => network),
+    [MESSAGE_SIZE.name]: () => messageSize,
+  });
+  const functions = { ...bindFunctions(interpreter), ...bindRandomFunctions(interpreter) };
+  const withCalls = (own: Schedule, nCalls?: number): Schedule => ({
+    ...composeSchedule(own, state.calls.slice(0, nCalls), nSwitches),
+    ...(state.paths && { paths: state.paths.finish() }),
+  });
   /** The debugger needs the whole schedule to know who owns the chunks; `null` if the body fails. */
   let complete: Schedule | null | undefined;
   const runUnwatched = (): Schedule | null => {
@@ -48,25 +71,33 @@ export function* runInSlices(
   };
   const progress = () => {
     const count = written.length;
+    const nCalls = state.calls.length;
     const { nChunks, isInStep } = state;
     const nSteps = written.nSteps + Number(isInStep);
     const picture = () => {
-      const sent = written.schedule(nRanks, nSwitches, nChunks, false, { nSteps, count });
+      const sent = withCalls(written.schedule(nRanks, nSwitches, nChunks, false, { nSteps, count }), nCalls);
       return pictureOfTransfers(network, body, sent, () => {
         if (complete === undefined) complete = runUnwatched();
-        return complete?.nChunks === nChunks ? complete : sent;
+        return complete?.nChunks === sent.nChunks ? complete : sent;
       });
     };
     return { step: written.nSteps, picture };
   };
-  const watcher = watch({ body, slots, given: Object.keys(given), functions, kindOf, progress });
+  const watcher = watch({ body, slots, given: Object.keys(given), bindFunctions, kindOf, progress });
   const written = new TransferList();
   const hasPairs = body.collective === 'allToAll';
-  const state: AlgorithmState = { network, written, hasPairs, nChunks: hasPairs ? nRanks ** 2 : 1, isInStep: false };
+  const state: CallerState = {
+    network,
+    messageSize,
+    calls: [],
+    written,
+    hasPairs,
+    nChunks: hasPairs ? nRanks ** 2 : 1,
+    isInStep: false,
+  };
   // The debugger can stop at every iteration.
   const compileBlocks = watcher || hasPairs ? undefined : transferLoopCompiler(state, slots, interpreter);
   const runtime: BodyRuntime = { interpreter, functions, kindOf, statementWatcher: watcher, compileBlocks };
-  let isLockstep = false;
 
   const compileOwn = (statement: BodyStatement, inner: (body: readonly BodyStatement[]) => Run): Run => {
     switch (statement.do) {
@@ -83,7 +114,7 @@ export function* runInSlices(
       }
       case 'schedule':
         return () => {
-          isLockstep = statement.mode === 'lockstep';
+          state.isLockstep = statement.mode === 'lockstep';
         };
       case 'step': {
         const transfers = inner(statement.body);
@@ -93,10 +124,13 @@ export function* runInSlices(
           transfers(frame);
           state.isInStep = false;
           written.endStep();
+          state.paths?.endStep();
         };
       }
       case 'transfer':
         return compileTransfer(statement, state, slots, runtime);
+      case 'run':
+        return compileRun(statement, state, slots, runtime);
       default:
         throw new Error(`expected a statement of an algorithm, found \`${statement.do}\``);
     }
@@ -123,5 +157,7 @@ export function* runInSlices(
     }
   }
   watcher?.leave(frame);
-  return written.schedule(nRanks, nSwitches, state.nChunks, isLockstep);
+  const schedule = withCalls(written.schedule(nRanks, nSwitches, state.nChunks, state.isLockstep ?? false));
+  const isContentionFree = schedule.paths && hasDisjointPaths(schedule, schedule.paths, network.shape.nLinks);
+  return isContentionFree ? { ...schedule, isContentionFree } : schedule;
 }

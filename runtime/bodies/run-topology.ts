@@ -13,6 +13,7 @@ import {
   type TopologyState,
 } from './compile-parts.ts';
 import { compileStatements } from './compile-statements.ts';
+import { bindNetworkFunctions, bindRandomFunctions } from './functions/bind-functions.ts';
 import { BodyError, createInterpreter, type Frame, type Run, runAll } from './interpreter.ts';
 import type { Placeable } from './layout.ts';
 import { createLinks, type LinkColumns } from './link-list.ts';
@@ -62,8 +63,9 @@ export function runTopology(
   const interpreter = createInterpreter(MOST_STATEMENTS);
   const slots = createSlots();
   const progress = () => ({ picture: pictureOfLayout(state) });
-  const watcher = watchStatements({ body, slots, given: [], functions: {}, kindOf, progress });
-  const runtime: BodyRuntime = { interpreter, functions: {}, kindOf, statementWatcher: watcher };
+  const watcher = watchStatements({ body, slots, given: [], bindFunctions: bindNetworkFunctions, kindOf, progress });
+  const functions = { ...bindNetworkFunctions(interpreter), ...bindRandomFunctions(interpreter) };
+  const runtime: BodyRuntime = { interpreter, functions, kindOf, statementWatcher: watcher };
   const links = createLinks();
   const inLoops = statementsInLoops(statements);
   const names = new Map<string, Placeable>();
@@ -131,7 +133,7 @@ export function runTopology(
 function statementsInLoops(statements: readonly BodyStatement[], isInLoop = false): ReadonlySet<number> {
   return new Set(
     statements.flatMap((statement): readonly number[] => {
-      if (statement.do === 'for') return [...statementsInLoops(statement.body, true)];
+      if (statement.do === 'for' || statement.do === 'while') return [...statementsInLoops(statement.body, true)];
       if (statement.do === 'if')
         return [...statementsInLoops([...statement.whenTrue, ...statement.whenFalse], isInLoop)];
       return isInLoop ? [statement.at] : [];

@@ -8,7 +8,7 @@ import type { Finding } from '../api/issue.ts';
 import type { Network, NetworkShape } from '../api/network.ts';
 import { callFunction, EvaluationError } from '../base/expr/evaluate.ts';
 import { FUNCTIONS } from '../base/expr/functions.ts';
-import { assignedNames } from './assigned-names.ts';
+import { assignedNames, hasBreak } from './assigned-names.ts';
 import {
   type BodyRuntime,
   compile,
@@ -21,8 +21,11 @@ import {
 import { type CompileOwn, compileLoop, compileStatements } from './compile-statements.ts';
 import { compileChunks } from './compile-transfer.ts';
 import { asFinding } from './finding.ts';
+import { bindNetworkFunctions } from './functions/bind-functions.ts';
+import { MESSAGE_SIZE, SIZE_ARGUMENT } from './functions/message-size.ts';
+import { networkNames } from './functions/network-names.ts';
+import { RANDOM_FUNCTIONS } from './functions/random-functions.ts';
 import { createInterpreter, type Frame, type Interpreter, type Run, spend } from './interpreter.ts';
-import { NETWORK_FUNCTIONS, networkNames } from './network-names.ts';
 
 export interface AlgorithmOnNetwork {
   readonly statements: readonly BodyStatement[];
@@ -85,7 +88,7 @@ function sampleOnce(
   };
 
   const compileFor: BodyRuntime['compileFor'] = ({ bindings, body }, iteration) => {
-    if (assignedNames(body).size > 0) return compileLoop(bindings, iteration, slots, runtime);
+    if (assignedNames(body).size > 0 || hasBreak(body)) return compileLoop(bindings, iteration, slots, runtime);
     return bindings.reduceRight<Run>((run, { name, values }) => {
       const itemsOf = compileItems(values, slots, runtime);
       const slot = slotOf(slots, name);
@@ -132,6 +135,8 @@ function sampleOnce(
         );
         return (frame) => send(frame, 0, 0);
       }
+      case 'run':
+        return cannotSample;
       default:
         return () => {};
     }
@@ -160,15 +165,11 @@ function compileItems(values: Expr, slots: Slots, runtime: BodyRuntime): (frame:
 }
 
 /** Network functions that build the network at their first call, and list functions that count toward the budget. */
-function sampledFunctions({ network }: AlgorithmOnNetwork, interpreter: Interpreter): BodyRuntime['functions'] {
-  const functions: Record<string, (...args: never[]) => unknown> = {};
-  for (const { name, on } of NETWORK_FUNCTIONS) {
-    let bound: ReturnType<typeof on> | undefined;
-    functions[name] = (...args) => {
-      bound ??= on(network() ?? cannotSample());
-      return bound(...args);
-    };
-  }
+function sampledFunctions({ network, values }: AlgorithmOnNetwork, interpreter: Interpreter): BodyRuntime['functions'] {
+  const functions = { ...bindNetworkFunctions(interpreter, () => network() ?? cannotSample()) };
+  functions[MESSAGE_SIZE.name] = () => values[SIZE_ARGUMENT] ?? cannotSample();
+  // Skipped iterations would change the later draws.
+  for (const { name } of RANDOM_FUNCTIONS) functions[name] = cannotSample;
   for (const fn of FUNCTIONS.filter(({ ofList, name }) => ofList && name !== 'length')) {
     functions[fn.name] = (...args: Value[]) => {
       if (Array.isArray(args[0])) spend(interpreter, args[0].length);

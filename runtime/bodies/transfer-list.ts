@@ -18,6 +18,8 @@ export class TransferList {
   private block = new Int32Array(64 * STRIDE);
   private readonly blocks = [this.block];
   private readonly stepStart = [0];
+  /** The path of each transfer plus 1, in blocks. A block without paths is absent. */
+  private readonly pathBlocks: (Int32Array | undefined)[] = [];
   private highestVertex = 0;
 
   get nSteps(): number {
@@ -39,6 +41,14 @@ export class TransferList {
     block[at + ORIGIN] = 2 * statement + (isCopy ? 1 : 0);
     this.highestVertex = Math.max(this.highestVertex, block[at + SRC], block[at + DST]);
     this.length++;
+  }
+
+  /** Sets the path of the last transfer. */
+  setPath(path: number): void {
+    const t = this.length - 1;
+    const block = this.pathBlocks[t >> BLOCK_BITS] ?? new Int32Array(IN_BLOCK + 1);
+    this.pathBlocks[t >> BLOCK_BITS] = block;
+    block[t & IN_BLOCK] = path + 1;
   }
 
   /** Steps without transfers are omitted. */
@@ -75,8 +85,10 @@ export class TransferList {
     for (let t = first; t < end; t++) {
       const block = this.blocks[t >> BLOCK_BITS];
       const at = (t & IN_BLOCK) * STRIDE;
-      if (block[at + ORIGIN] & 1) out.copy(block[at + CHUNK], block[at + SRC], block[at + DST], block[at + COUNT]);
-      else out.reduce(block[at + CHUNK], block[at + SRC], block[at + DST], block[at + COUNT]);
+      const path = (this.pathBlocks[t >> BLOCK_BITS]?.[t & IN_BLOCK] ?? 0) - 1;
+      if (block[at + ORIGIN] & 1)
+        out.copy(block[at + CHUNK], block[at + SRC], block[at + DST], block[at + COUNT], path);
+      else out.reduce(block[at + CHUNK], block[at + SRC], block[at + DST], block[at + COUNT], path);
     }
   }
 }

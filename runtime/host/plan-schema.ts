@@ -123,7 +123,17 @@ const statements: v.GenericSchema<unknown, readonly BodyStatement[]> = v.lazy(()
           chunks: expr,
           source: expr,
           destination: expr,
+          via: v.optional(expr),
         }),
+        v.object({
+          at,
+          do: v.literal('run'),
+          collective: v.picklist(COLLECTIVE_NAMES),
+          chunks: expr,
+          ranks: expr,
+          algorithm: expr,
+        }),
+        v.object({ at, do: v.literal('break') }),
         v.object({
           at,
           do: v.literal('state'),

@@ -8,9 +8,9 @@ import { METRIC_GROUPS } from '../../language/semantics/operations/metric-groups
 import type { ExperimentReport } from '../../runtime/api/report.ts';
 import { FOLDS } from '../../runtime/base/expr/folds.ts';
 import { FUNCTIONS } from '../../runtime/base/expr/functions.ts';
+import { NETWORK_NAMES } from '../../runtime/bodies/functions/network-names.ts';
 import { GIVEN_NAMES } from '../../runtime/bodies/methods/given-names.ts';
 import { WORDS } from '../../runtime/bodies/methods/words/words.ts';
-import { NETWORK_NAMES } from '../../runtime/bodies/network-names.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { inFolder } from '../cli/call-cli.ts';
 import { sample } from '../size.ts';

@@ -6,7 +6,7 @@ import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import { BODY_WORDS } from '../../docs/body-words.ts';
 import * as docs from '../../docs/describe.ts';
 import * as ast from '../../generated/ast.ts';
-import { bodyAround, type Local, localsAround } from '../../semantics/bodies/body-locals.ts';
+import { bodyAround, isInLoop, type Local, localsAround } from '../../semantics/bodies/body-locals.ts';
 import { type GivenFunction, type GivenName, givenAt } from '../../semantics/bodies/given-names.ts';
 import { partsBefore } from '../../semantics/bodies/part-names.ts';
 import { TYPE_INFOS } from '../../semantics/bodies/type-names.ts';
@@ -24,6 +24,7 @@ export function bodyStatementOffers(node: AstNode, catalog: Catalog): Offer[] {
   const words = BODY_WORDS.filter(
     (word) =>
       (!word.category || [word.category].flat().some((one) => one === category)) &&
+      (word.word !== 'break' || isInLoop(node)) &&
       (word.inStep === undefined || word.inStep === isInStep),
   );
   const locals = localsAround(node).filter((one) => ast.isLetDeclaration(one) || ast.isState(one));

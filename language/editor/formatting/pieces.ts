@@ -92,7 +92,15 @@ function commentPiece({ text, offset, end }: LeafCstNode): Piece {
   };
 }
 
-const WITH_CLAUSES: readonly string[] = ['AllReduce', 'Train', 'Pretrain', 'Calibrate', 'Expect', 'Goal'];
+const WITH_CLAUSES: readonly string[] = [
+  'AllReduce',
+  'Train',
+  'Pretrain',
+  'Calibrate',
+  'Expect',
+  'Goal',
+  'RunCollective',
+];
 const CLAUSES: readonly string[] = ['with', 'across', 'on', 'using', 'for', 'until', 'within', 'where', 'to'];
 
 const OPENING: readonly string[] = ['(', '['];

@@ -3,7 +3,7 @@
  * and of the blocks around it.
  */
 
-import type { AstNode } from 'langium';
+import { type AstNode, AstUtils } from 'langium';
 import { groupBy } from '../../../runtime/base/group-by.ts';
 import * as ast from '../../generated/ast.ts';
 import { declarationsNamed } from '../names/declaration-index.ts';
@@ -39,6 +39,10 @@ export function bodyAround(node: AstNode): (ast.KindDeclaration & { readonly bod
   }
   return undefined;
 }
+
+export const isLoop = (node: unknown): node is ast.For | ast.While => ast.isFor(node) || ast.isWhile(node);
+
+export const isInLoop = (node: AstNode): boolean => AstUtils.hasContainerOfType(node, isLoop);
 
 export const isLocal = (node: AstNode | undefined): node is Local =>
   ast.isParameter(node) ||
@@ -84,7 +88,7 @@ function declaredBefore(block: ast.Block, inner: AstNode, name: string | undefin
 
 /** Nodes and parts that are declared in the blocks of a statement, at any depth. */
 function partsWithin(statement: ast.BodyStatement): (ast.NodeDeclaration | ast.Use)[] {
-  const blocks = ast.isFor(statement)
+  const blocks = isLoop(statement)
     ? [statement.body]
     : ast.isIf(statement)
       ? [statement.whenTrue, statement.whenFalse]

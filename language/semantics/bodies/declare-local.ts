@@ -27,6 +27,6 @@ export function declareLocal(node: Local, type: Type, context: Context): void {
 
 /** The meaning of a predefined name that the local has too. */
 export function givenMeaning(node: Local): string | undefined {
-  const doc = givenAt(node).names.find(({ name, word }) => name === node.name && !word)?.doc;
+  const doc = givenAt(node).names.find(({ name, word, isCall }) => name === node.name && !word && !isCall)?.doc;
   return doc && doc.charAt(0).toLowerCase() + doc.slice(1).replace(/\.$/, '');
 }

@@ -3,6 +3,7 @@
 import type { AstNode } from 'langium';
 import { type Body, type BodyBinding, type BodyStatement, METHOD_CATEGORIES } from '../../../runtime/api/body.ts';
 import { withArticle } from '../../../runtime/api/categories.ts';
+import { collectiveSpelled } from '../../../runtime/api/collective.ts';
 import type { Expr } from '../../../runtime/api/expr.ts';
 import { LINK_KIND } from '../../../runtime/api/statement-kinds.ts';
 import * as ast from '../../generated/ast.ts';
@@ -16,10 +17,12 @@ import { referredName } from '../names/referred-name.ts';
 import { type Type, typeOfParam } from '../types.ts';
 import { elaborate, elaborateAs, elaborateInPlace, isDefined } from '../values/elaborate-expression.ts';
 import { elaboratePairs, namesPairs } from './body-collective.ts';
+import { isInLoop } from './body-locals.ts';
 import { declareLocal } from './declare-local.ts';
 import { elaborateLinkEnd } from './elaborate-link-end.ts';
-import { elaborateIteration, elaborateSpan } from './elaborate-lists.ts';
+import { elaborateIndices, elaborateIteration } from './elaborate-lists.ts';
 import { elaborateTarget } from './elaborate-target.ts';
+import { inferItemType } from './list-operations.ts';
 
 export interface BodyWalk {
   readonly context: Context;
@@ -46,7 +49,9 @@ const OWN: Readonly<Record<string, readonly [readonly Body['category'][], string
   Routes: [['topology'], 'routes'],
   Chunks: [['algorithm'], 'chunks'],
   Step: [['algorithm'], 'step'],
-  While: [['algorithm'], 'while'],
+  While: [['topology', 'algorithm'], 'while'],
+  Break: [['topology', 'algorithm'], 'break'],
+  RunCollective: [['algorithm'], 'run'],
   Transfer: [['algorithm'], 'reduce'],
   ScheduleMode: [['algorithm', 'optimizer'], 'schedule'],
   State: [['optimizer', 'compressor', 'aggregator', 'attack', 'problem'], 'state'],
@@ -102,6 +107,13 @@ function elaborateByType(node: ast.BodyStatement, walk: BodyWalk): WithoutPlace 
       const body = elaborateBlock(node.body, { ...walk, depth: walk.depth + 1 });
       return condition && { do: 'while', condition, body };
     }
+    case 'Break':
+      if (isInLoop(node)) return { do: 'break' };
+      context.report({
+        ...simpleError('body/place', '`break` must be inside a `for` or `while` loop'),
+        spot: { node },
+      });
+      return undefined;
     case 'If': {
       const condition = value(node.condition);
       const inner = { ...walk, depth: walk.depth + 1 };
@@ -177,6 +189,8 @@ function elaborateByType(node: ast.BodyStatement, walk: BodyWalk): WithoutPlace 
       return { do: 'step', body: elaborateBlock(node.body, { ...walk, isInStep: true, depth: walk.depth + 1 }) };
     case 'Transfer':
       return elaborateTransfer(node, walk);
+    case 'RunCollective':
+      return elaborateRun(node, walk);
     case 'State':
       return elaborateState(node, walk);
     case 'BodyMeasure':
@@ -197,6 +211,7 @@ function elaborateAssignment(node: ast.Assignment, context: Context): WithoutPla
   const target = elaborateTarget(node.target, context);
   const expected = target && { type: target.type, what: `\`${sourceText(node.target)}\`` };
   const value = expected ? assignable(node.value, expected, context) : elaborate(node.value, context);
+  if (target) inferItemType(node, target, value, context);
   return target && value.expr
     ? { do: 'assign', name: target.name, indices: target.indices, value: value.expr }
     : undefined;
@@ -254,9 +269,10 @@ function elaborateTransfer(node: ast.Transfer, walk: BodyWalk): WithoutPlace | u
   const chunks =
     walk.collective === 'allToAll' || namesPairs(node)
       ? elaboratePairs(node, walk.collective, context)
-      : elaborateSpan(node.chunks, `\`${operation}\``, context, true);
+      : elaborateChunks(node.chunks, operation, context);
   const source = elaborateInPlace(node.source, context).expr;
   const destination = elaborateInPlace(node.destination, context).expr;
+  const via = elaborateIndices(node.via, '`via` takes a rank, a switch or a list of them', context);
   if (!walk.isInStep) {
     const message = `\`${operation}\` must be inside a \`step\``;
     const text = sourceText(node);
@@ -267,5 +283,22 @@ function elaborateTransfer(node: ast.Transfer, walk: BodyWalk): WithoutPlace | u
     });
     return undefined;
   }
-  return chunks && source && destination ? { do: 'transfer', operation, chunks, source, destination } : undefined;
+  if (!chunks || !source || !destination || (node.via && !via)) return undefined;
+  return { do: 'transfer', operation, chunks, source, destination, ...(via && { via }) };
+}
+
+const elaborateChunks = (node: ast.Span, word: string, context: Context): Expr | undefined =>
+  elaborateIndices(node, `\`${word}\` takes a chunk index, a range or a list of them`, context);
+
+function elaborateRun(node: ast.RunCollective, walk: BodyWalk): WithoutPlace | undefined {
+  const { context } = walk;
+  const collective = collectiveSpelled(node.collective);
+  const chunks = elaborateChunks(node.chunks, node.collective, context);
+  const ranks = elaborateIndices(node.ranks, '`on` takes a range or a list of ranks', context);
+  const algorithm = elaborateInPlace(node.algorithm, context).expr;
+  if (!isOutside(node, '`run`', walk)) return undefined;
+  if (walk.collective === 'allToAll') {
+    context.report({ ...simpleError('body/place', 'an all-to-all cannot `run` another algorithm'), spot: { node } });
+  }
+  return collective && chunks && ranks && algorithm && { do: 'run', collective, chunks, ranks, algorithm };
 }

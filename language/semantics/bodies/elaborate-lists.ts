@@ -5,7 +5,7 @@ import { BROKEN, type Context, constantOf, type Elaborated, sourceText } from '.
 import { replaceBy, simpleError, warning } from '../issues.ts';
 import { withoutAxis } from '../lines/figure-at-point.ts';
 import { resolveName } from '../names/resolve.ts';
-import { BOOLEAN, describeType, PURE_NUMBER, type Type, UNKNOWN } from '../types.ts';
+import { BOOLEAN, describeType, fits, NUMBERS, PURE_NUMBER, type Type, UNKNOWN } from '../types.ts';
 import { elaborate, elaborateAs, elaborateInPlace, isDefined, literal } from '../values/elaborate-expression.ts';
 import type { Local } from './body-locals.ts';
 import { declareLocal } from './declare-local.ts';
@@ -48,21 +48,20 @@ export function valueOfLocal(local: Local): Expr {
   return { op: 'index', target, indices: [literal(parent.names.findIndex((one) => one.name === name))] };
 }
 
-/** A range or a list of numbers without a unit; with `orOne` also a single number. */
-export function elaborateSpan(
-  node: ast.Span | undefined,
-  what: string,
+/** A number without a unit, or a range or list of them. `expected` begins the message for another type. */
+export function elaborateIndices(
+  node: ast.Span | ast.Expression | undefined,
+  expected: string,
   context: Context,
-  orOne: boolean,
 ): Expr | undefined {
   if (!node) return undefined;
-  if (node.operator) return elaborateSequence(node, what, context).expr;
-  const found = elaborate(node.start, context);
-  const type = found.type.is === 'list' ? found.type.item : found.type;
-  const isGood = type.is === 'unknown' || (type.is === 'number' && describeType(type) === describeType(PURE_NUMBER));
-  if (isGood && (orOne || found.type.is === 'list')) return found.expr;
-  const message = `${what} takes a chunk index, a range or a list of them, found ${describeType(found.type)}`;
-  context.report({ ...simpleError('type/mismatch', message), spot: { node: node.start } });
+  if (ast.isSpan(node))
+    return node.operator
+      ? elaborateSequence(node, expected, context).expr
+      : elaborateIndices(node.start, expected, context);
+  const found = elaborate(node, context);
+  if (fits(found.type, PURE_NUMBER) || fits(found.type, NUMBERS)) return found.expr;
+  context.report({ ...simpleError('type/mismatch', `${expected}, found ${describeType(found.type)}`), spot: { node } });
   return undefined;
 }
 
@@ -151,7 +150,7 @@ export function elaborateItem(node: ast.Index, context: Context): Elaborated {
 }
 
 /** True of a list that began as `[]`, whose items are valid although their type is not known. */
-const hasUntypedItems = (type: Type): boolean =>
+export const hasUntypedItems = (type: Type): boolean =>
   type.is === 'unknown' || (type.is === 'list' && !type.items && hasUntypedItems(type.item));
 
 /** `for p in layers` has its own error, after which `x[p]` is not meant as a component. */

@@ -19,7 +19,8 @@ export function expectedInBody(node: ast.Expression, parent: AstNode): Expectati
   if (ast.isGrid(parent)) return number('a side of the `grid`');
   if (ast.isChunks(parent)) return number('`chunks`');
   if (ast.isState(parent)) return parent.type ? undefined : number(`\`state ${parent.name}\``);
-  if (ast.isTransfer(parent)) return number(node === parent.source ? '`from`' : '`to`');
+  if (ast.isRunCollective(parent)) return { type: kindType('algorithm'), what: '`using`' };
+  if (ast.isTransfer(parent) && node !== parent.via) return number(node === parent.source ? '`from`' : '`to`');
   if (ast.isSpan(parent) && ast.isTransfer(parent.$container) && !parent.operator) return number('the chunk');
   if (ast.isSpan(parent) && parent.operator) return number(node === parent.by ? '`by`' : `\`${parent.operator}\``);
   if (ast.isAxisArgument(parent) && parent.axis === undefined) return number('an index');

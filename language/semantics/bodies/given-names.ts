@@ -1,16 +1,19 @@
 /** Names and functions that a body can use without declaring them, by category. */
 
 import { type AstNode, AstUtils } from 'langium';
+import { LIST_FUNCTIONS } from '../../../runtime/base/expr/list-functions.ts';
+import { MESSAGE_SIZE } from '../../../runtime/bodies/functions/message-size.ts';
+import { NETWORK_FUNCTIONS, NETWORK_NAMES, RANK_FUNCTIONS } from '../../../runtime/bodies/functions/network-names.ts';
+import { RANDOM_FUNCTIONS } from '../../../runtime/bodies/functions/random-functions.ts';
 import { GIVEN_NAMES } from '../../../runtime/bodies/methods/given-names.ts';
 import type { Word } from '../../../runtime/bodies/methods/words/word.ts';
 import { ALSO_FUNCTIONS, WORDS } from '../../../runtime/bodies/methods/words/words.ts';
-import { NETWORK_FUNCTIONS, NETWORK_NAMES } from '../../../runtime/bodies/network-names.ts';
 import * as ast from '../../generated/ast.ts';
 import type { Signature } from '../functions/signatures.ts';
 import { type MethodPlace, methodAround } from '../methods/method-around.ts';
 import { declarationsNamed } from '../names/declaration-index.ts';
 import { isOlderFunction } from '../names/older-functions.ts';
-import { NUMBERS, PURE_NUMBER, type Type, VECTOR } from '../types.ts';
+import { NUMBERS, PURE_NUMBER, SIZE, type Type, VECTOR } from '../types.ts';
 import { bodyAround } from './body-locals.ts';
 import { GIVEN_TYPES } from './type-names.ts';
 
@@ -20,12 +23,16 @@ export interface GivenName {
   readonly type: Type;
   /** Whether a body may assign it. */
   readonly isSet: boolean;
+  /** Whether plans store it as a call, so that a declared name can hide it. */
+  readonly isCall?: true;
   /** Present for a word of methods, which a declared name hides. */
   readonly word?: Word;
 }
 
 export interface GivenFunction extends Signature {
   readonly gives: Type;
+  /** Whether a kind with the same name, from the file or a plugin, hides it. */
+  readonly yieldsToKinds?: boolean;
   /** Present for a word of methods. */
   readonly word?: Word;
 }
@@ -37,13 +44,26 @@ interface Given {
 
 const NOTHING: Given = { names: [], functions: [] };
 
+const functionsOf = (table: readonly (Signature & { readonly gives: keyof typeof GIVEN_TYPES })[]): GivenFunction[] =>
+  table.map(({ name, params, doc, gives }) => ({ name, params, doc, gives: GIVEN_TYPES[gives], yieldsToKinds: true }));
+
+const OF_CONSTANTS: Given = { names: [], functions: functionsOf(LIST_FUNCTIONS) };
+
+/** Also for a `fn`, whose callers are checked. */
+const OF_TOPOLOGIES: Given = {
+  names: [],
+  functions: functionsOf([...NETWORK_FUNCTIONS, ...LIST_FUNCTIONS, ...RANDOM_FUNCTIONS]),
+};
+
 const OF_ALGORITHMS: Given = {
-  names: NETWORK_NAMES.map(({ name, doc, type }) => ({ name, doc, type: GIVEN_TYPES[type], isSet: false })),
-  functions: NETWORK_FUNCTIONS.map(({ name, params, doc, gives }) => ({
-    name,
-    params,
-    doc,
-    gives: GIVEN_TYPES[gives],
+  names: [
+    ...NETWORK_NAMES.map(({ name, doc, type }) => ({ name, doc, type: GIVEN_TYPES[type], isSet: false })),
+    { ...MESSAGE_SIZE, type: SIZE, isSet: false, isCall: true },
+  ],
+  // Released algorithms call the functions of ranks even if a kind has the same name.
+  functions: OF_TOPOLOGIES.functions.map((fn) => ({
+    ...fn,
+    yieldsToKinds: !RANK_FUNCTIONS.some(({ name }) => name === fn.name),
   })),
 };
 
@@ -98,7 +118,10 @@ export function givenAt(node: AstNode): Given {
   if (AstUtils.getContainerOfType(node, ast.isChart)) return OF_CHARTS;
   const category = bodyAround(node)?.category;
   if (category === 'algorithm') return OF_ALGORITHMS;
+  if (category === 'topology') return OF_TOPOLOGIES;
   const place = methodAround(node);
+  if (!place && AstUtils.hasContainerOfType(node, ast.isFnDeclaration)) return OF_TOPOLOGIES;
+  if (!place && !AstUtils.hasContainerOfType(node, ast.isExperiment)) return OF_CONSTANTS;
   if (place && !ofMethods.has(place)) ofMethods.set(place, ofMethod(place));
   return (place && ofMethods.get(place)) ?? NOTHING;
 }

@@ -2,7 +2,7 @@
 import * as ast from '../../generated/ast.ts';
 import { declarationsNamed } from '../names/declaration-index.ts';
 import { referredName } from '../names/referred-name.ts';
-import { type Local, localsAround } from './body-locals.ts';
+import { isLoop, type Local, localsAround } from './body-locals.ts';
 
 export type PartNames = readonly (ast.NodeDeclaration | ast.Use)[];
 
@@ -39,7 +39,7 @@ function holderOf(target: ast.Expression | undefined): Local | undefined {
 function namesOfBlock({ statements }: ast.Block): PartNames {
   return statements.flatMap((statement): PartNames => {
     if (ast.isNodeDeclaration(statement) || ast.isUse(statement)) return [statement];
-    if (ast.isFor(statement)) return statement.body ? namesOfBlock(statement.body) : [];
+    if (isLoop(statement)) return statement.body ? namesOfBlock(statement.body) : [];
     if (!ast.isIf(statement)) return [];
     const blocks = [statement.whenTrue, statement.whenFalse].filter((block) => block !== undefined);
     return blocks.flatMap(namesOfBlock);

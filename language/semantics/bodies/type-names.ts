@@ -1,8 +1,10 @@
 /** The type names of parameters, with their documentation for checks, completion and hover. */
+
 import { CATEGORIES, CATEGORY_NAMES } from '../../../runtime/api/categories.ts';
 import type { Category, Param, ParamKind } from '../../../runtime/api/descriptor.ts';
+import { BANDWIDTH, TIME } from '../../../runtime/base/units/dimension.ts';
 import type * as ast from '../../generated/ast.ts';
-import { NUMBERS, type Type, typeOfParam, UNKNOWN, VECTOR } from '../types.ts';
+import { NUMBERS, numberOf, PURE_NUMBER, TEXT, type Type, tupleOf, typeOfParam, UNKNOWN, VECTOR } from '../types.ts';
 
 export interface TypeInfo {
   readonly name: string;
@@ -53,10 +55,19 @@ export function typeOfName(type: ast.TypeName | undefined): Type {
 }
 
 /** Types of predefined names, by the words of their tables. */
-export const GIVEN_TYPES: Readonly<Record<'number' | 'numbers' | 'boolean' | 'vector' | 'vectors', Type>> = {
+export const GIVEN_TYPES = {
   number: NUMBERS.item,
   numbers: NUMBERS,
   boolean: { is: 'boolean' },
   vector: VECTOR,
   vectors: { is: 'list', item: VECTOR },
-};
+  text: TEXT,
+  bandwidth: numberOf(BANDWIDTH),
+  time: numberOf(TIME),
+  edges: { is: 'list', item: tupleOf([PURE_NUMBER, PURE_NUMBER]) },
+  links: { is: 'list', item: tupleOf([PURE_NUMBER, PURE_NUMBER, numberOf(BANDWIDTH), numberOf(TIME)]) },
+  paths: { is: 'list', item: NUMBERS },
+  // These two follow from the first argument.
+  list: { is: 'list', item: UNKNOWN },
+  item: UNKNOWN,
+} as const satisfies Record<string, Type>;

@@ -21,7 +21,7 @@ export function typeOfFunctionParam(param: FunctionParam): Type {
 export function parameterText(param: FunctionParam): string {
   const { name, takes, choices } = param;
   if (param.isVariadic) return `${name}, ...`;
-  if (param.isNamedOnly) return `${name}: ${choices ? '…' : takes}${param.optional ? '?' : ''}`;
+  if (param.isNamedOnly || takes === 'topology') return `${name}: ${choices ? '…' : takes}${param.optional ? '?' : ''}`;
   return param.default === undefined ? name : `${name}: ${param.default}${takes === 'time' ? ' s' : ''}`;
 }
 

@@ -5,9 +5,10 @@ import { nounOf } from '../../../runtime/api/categories.ts';
 import type { Expr, KindExpr } from '../../../runtime/api/expr.ts';
 import { isCalled, knownNamesOf, type OtherNames } from '../../../runtime/api/other-names.ts';
 import { EMPTY_SCOPE, EvaluationError, evaluate, isKindValue } from '../../../runtime/base/expr/evaluate.ts';
-import { exprOfKind } from '../../../runtime/base/expr/expr-of-value.ts';
+import { exprOfKind, exprOfValue } from '../../../runtime/base/expr/expr-of-value.ts';
+import { LIST_CALLS } from '../../../runtime/base/expr/list-functions.ts';
 import { sameValue } from '../../../runtime/base/expr/same-value.ts';
-import { namesIn } from '../../../runtime/base/expr/walk.ts';
+import { findCall, namesIn } from '../../../runtime/base/expr/walk.ts';
 import * as ast from '../../generated/ast.ts';
 import { declaredKind } from '../bodies/declared-kinds.ts';
 import { elaborateFnBody } from '../bodies/elaborate-fn.ts';
@@ -62,7 +63,10 @@ export function elaborateName(node: ast.NameReference, context: Context): Elabor
       return { type: context.locals.get(meaning.local) ?? UNKNOWN, expr: valueOfLocal(meaning.local) };
     case 'given':
       if (meaning.given.word) return elaborateWordName(node, meaning.given.word, meaning.given.type, context);
-      return { type: meaning.given.type, expr: { op: 'name', name } };
+      return {
+        type: meaning.given.type,
+        expr: meaning.given.isCall ? { op: 'call', fn: name, args: [] } : { op: 'name', name },
+      };
     case 'choice':
       return { type: { is: 'choice', words: { [meaning.word]: meaning.doc } }, expr: literal(meaning.word) };
     case 'metric': {
@@ -169,6 +173,9 @@ const WITH_ONE_VALUE: readonly Expr['op'][] = ['unary', 'binary', 'if', 'call', 
  * a billion parts.
  */
 function calculated(expr: Expr): Expr {
+  // Training methods can read the constant, but have no list functions.
+  const ofLists = findCall(expr, ({ fn }) => LIST_CALLS.has(fn)) && constantOf(expr);
+  if (ofLists !== undefined) return exprOfValue(ofLists);
   const value = WITH_ONE_VALUE.includes(expr.op) ? constantOf(expr) : undefined;
   return typeof value === 'number' || typeof value === 'boolean' ? literal(value) : expr;
 }

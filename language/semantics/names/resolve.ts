@@ -47,7 +47,8 @@ export function resolveName(node: ast.NameReference, catalog: Catalog): Resoluti
     if (own) return { is: 'ownFunction', declaration: own };
     const given = givenFunctionAt(node, name);
     const takesKind = given?.word && expectationAt(node.$container as ast.Call, catalog)?.type.is === 'kind';
-    if (given && !takesKind) return { is: 'givenFunction', given };
+    const isHidden = given?.yieldsToKinds && descriptorOfCall(node.$container as ast.Call, catalog);
+    if (given && !takesKind && !isHidden) return { is: 'givenFunction', given };
     const fn = FUNCTIONS.find((f) => f.name === name);
     const descriptor = descriptorOfCall(node.$container as ast.Call, catalog);
     if (descriptor) return { is: 'kind', descriptor };
@@ -64,7 +65,8 @@ export function resolveName(node: ast.NameReference, catalog: Catalog): Resoluti
   const given = givenAt(node).names.find((one) => one.name === name);
   const expectation = expectationAt(node, catalog);
   const expected = expectation?.type;
-  if (given && !(given.word && (expected?.is === 'choice' || expected?.is === 'kind'))) return { is: 'given', given };
+  if (given && !((given.word || given.isCall) && (expected?.is === 'choice' || expected?.is === 'kind')))
+    return { is: 'given', given };
   if (expected?.is === 'choice') {
     // `of: allreduce` is `of: allReduce`.
     const word = [name, collectiveSpelled(name)].find((one) => one && Object.hasOwn(expected.words, one));

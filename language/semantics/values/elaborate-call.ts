@@ -24,6 +24,7 @@ import { descriptorOf } from '../../../runtime/bodies/kind-of-value.ts';
 import * as ast from '../../generated/ast.ts';
 import { type DeclaredKind, declaredKind, isDeclared, isOfDeclared, kindNamed } from '../bodies/declared-kinds.ts';
 import { elaborateBody } from '../bodies/elaborate-body.ts';
+import { elaborateGivenFunction } from '../bodies/elaborate-given-function.ts';
 import { elaborateDefault } from '../bodies/elaborate-parameter.ts';
 import { spotInBody } from '../bodies/spot-in-body.ts';
 import {
@@ -63,7 +64,7 @@ import { createContentCache, numberOf } from './content-cache.ts';
 import { startsWithDeclaredName } from './dashed-name.ts';
 import { conform, elaborate, elaborateAs, literal } from './elaborate-expression.ts';
 import { elaborateFold, foldOfCall } from './elaborate-fold.ts';
-import { elaborateFunction, elaborateGivenFunction, elaborateOwnFunction } from './elaborate-function.ts';
+import { elaborateFunction, elaborateOwnFunction } from './elaborate-function.ts';
 import { kindsCalled } from './kinds-called.ts';
 import { productAsCall } from './missing-product.ts';
 import { unknownParameter } from './other-parameters.ts';

@@ -10,6 +10,7 @@ import { PRODUCT } from '../../../runtime/bodies/methods/words/matrices.ts';
 import * as ast from '../../generated/ast.ts';
 import { elaborateComprehension, elaborateItem } from '../bodies/elaborate-lists.ts';
 import { isItem } from '../bodies/items.ts';
+import { elaborateConcatenation } from '../bodies/list-operations.ts';
 import { BROKEN, type Context, constantOf, type Elaborated, sourceText } from '../context.ts';
 import { type Expectation, expectationAt } from '../expectation.ts';
 import { replaceBy, simpleError, wrongType } from '../issues.ts';
@@ -252,6 +253,8 @@ function elaborateBinary(node: Binary, context: Context): Elaborated {
   const left = operand(labelAt(node.left, context) ?? elaborate(node.left, context));
   const right = operand(labelAt(node.right, context) ?? rightSide(node.right, left.type, context));
   if (node.operator === '@') return elaborateProduct(node, left, right, context);
+  if (node.operator === '+' && (left.type.is === 'list' || right.type.is === 'list') && !methodAround(node))
+    return elaborateConcatenation(node, left, right, context);
   const expr = join(node.operator, left, right);
   if (left.type.is === 'unknown' || right.type.is === 'unknown') {
     // In a method, a comparison can be one of vectors.

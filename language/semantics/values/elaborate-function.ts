@@ -1,47 +1,32 @@
-/** Elaborates calls of functions: built-in, declared in the file, and predefined in bodies. */
+/** Elaborates calls of functions: built in, or declared in the file. */
 
 import type { Expr } from '../../../runtime/api/expr.ts';
 import { FOLDS } from '../../../runtime/base/expr/folds.ts';
 import type { FunctionInfo } from '../../../runtime/base/expr/functions.ts';
+import { LIST_OVERLOADS } from '../../../runtime/base/expr/list-functions.ts';
 import { NUMBER, powerOfDimension } from '../../../runtime/base/units/dimension.ts';
 import { ALSO_FUNCTIONS } from '../../../runtime/bodies/methods/words/words.ts';
 import type * as ast from '../../generated/ast.ts';
+import { bodyAround } from '../bodies/body-locals.ts';
 import { elaborateFnCall } from '../bodies/elaborate-fn.ts';
-import type { GivenFunction } from '../bodies/given-names.ts';
+import { checkAvailable } from '../bodies/elaborate-given-function.ts';
+import { elaborateListCall } from '../bodies/list-operations.ts';
 import { BROKEN, type Context, type Elaborated, sourceText } from '../context.ts';
 import { checkConstantArguments } from '../functions/check-constant-arguments.ts';
 import { orderedArguments } from '../functions/ordered-arguments.ts';
-import { typeOfFunctionParam, usageOf } from '../functions/param-types.ts';
+import { usageOf } from '../functions/param-types.ts';
 import { simpleError } from '../issues.ts';
+import { methodAround } from '../methods/method-around.ts';
 import { elaborateFn, imported } from '../names/elaborate-name.ts';
 import { BOOLEAN, describeType, fits, isNumber, numberOf, PURE_NUMBER, type Type, UNKNOWN, VECTOR } from '../types.ts';
-import { elaborate, elaborateAs, isDefined, isPureNumber } from './elaborate-expression.ts';
+import { elaborate, isDefined, isPureNumber } from './elaborate-expression.ts';
 
 export function elaborateOwnFunction(node: ast.Call, declaration: ast.FnDeclaration, context: Context): Elaborated {
   const callee = node.callee as ast.NameReference;
   const found = elaborateFn(declaration, callee, context);
   const fn = imported(declaration, callee, context, found);
+  if (fn.expr && !methodAround(declaration) && !checkAvailable(node, fn.expr, context)) return BROKEN;
   return elaborateFnCall(node, declaration, fn, context);
-}
-
-/** Functions predefined in bodies of a category, such as `neighbors(r)`. */
-export function elaborateGivenFunction(node: ast.Call, fn: GivenFunction, context: Context): Elaborated {
-  const { name, params } = fn;
-  const args = orderedArguments(node, fn, context).map((argument, i) => {
-    const type = params[i] ? typeOfFunctionParam(params[i]) : UNKNOWN;
-    return elaborateAs(argument.value, { type, what: `\`${params[i]?.name ?? 'argument'}\` of \`${name}\`` }, context)
-      .expr;
-  });
-  if (args.length !== params.length) {
-    const message = `\`${name}\` takes ${params.length} ${params.length === 1 ? 'argument' : 'arguments'}, found ${args.length}`;
-    context.report({
-      ...simpleError('argument/count', message, `\`${usageOf(name, params)}\``),
-      spot: { node },
-    });
-    return { type: fn.gives, expr: undefined };
-  }
-  checkConstantArguments(node, fn, args, context);
-  return { type: fn.gives, expr: args.every(isDefined) ? { op: 'call', fn: name, args } : undefined };
 }
 
 export function elaborateFunction(node: ast.Call, fn: FunctionInfo, context: Context): Elaborated {
@@ -49,6 +34,9 @@ export function elaborateFunction(node: ast.Call, fn: FunctionInfo, context: Con
     node: argument.value,
     ...elaborate(argument.value, context),
   }));
+  const overload = args.length === 1 && LIST_OVERLOADS.find(({ name }) => name === fn.name);
+  if (overload && (args[0].type.is === 'list' || (args[0].type.is === 'unknown' && bodyAround(node))))
+    return elaborateListCall(node, overload, args[0], context);
   const count = fn.params.length;
   const isVariadic = fn.params.some((param) => param.isVariadic);
   if (isVariadic ? args.length < count : args.length !== count) {

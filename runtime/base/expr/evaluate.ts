@@ -2,11 +2,13 @@
  * Evaluates expressions outside of bodies: constants in the checker, sizes and arguments in runs, columns and claims in
  * reports. `runtime/bodies` compiles bodies instead. Numbers are in base units; dimensions must have been checked.
  */
+
 import { nounOf } from '../../api/categories.ts';
 import type { BinaryOperator, Expr, KindValue, Value } from '../../api/expr.ts';
 import { FOLDS } from './folds.ts';
 import { FUNCTIONS, type FunctionInfo } from './functions.ts';
-import { evaluateComprehension, evaluateSequence, itemAt, withNames } from './lists.ts';
+import { LIST_CALLS } from './list-functions.ts';
+import { callListFunction, evaluateComprehension, evaluateSequence, itemAt, withNames } from './lists.ts';
 import { OPERATORS } from './operators.ts';
 import { sameValue } from './same-value.ts';
 
@@ -73,6 +75,12 @@ export function evaluate(expr: Expr, scope: Scope): Value {
     case 'binary':
       return evaluateBinary(expr.operator, expr.left, expr.right, scope);
     case 'call': {
+      const ofLists = LIST_CALLS.get(expr.fn);
+      if (ofLists)
+        return callListFunction(
+          ofLists,
+          expr.args.map((arg) => evaluate(arg, scope)),
+        );
       const fn = FUNCTIONS.find((f) => f.name === expr.fn);
       if (!fn) throw new EvaluationError(`there is no function \`${expr.fn}\``);
       return callFunction(

@@ -18,6 +18,7 @@ export interface FunctionParam extends Pick<Param, 'doc' | 'min' | 'max' | 'choi
     | 'list'
     | 'any'
     | 'dataset'
+    | 'topology'
     | 'group';
   readonly default?: number | boolean;
   /** Whether its argument must have a name, as `over:` does. */
@@ -39,7 +40,7 @@ export interface Signature {
 /** The equivalent parameter of a kind, for its range; `undefined` if kinds have no such type. */
 export function asKindParam(param: FunctionParam): Param | undefined {
   const { takes } = param;
-  if (takes === 'dataset' || takes === 'group') return { ...param, kind: 'kind', of: takes };
+  if (takes === 'dataset' || takes === 'group' || takes === 'topology') return { ...param, kind: 'kind', of: takes };
   const kind = takes === 'quantity' ? 'real' : SCALAR_TYPES.find((type) => type === takes);
   return kind && { ...param, kind };
 }

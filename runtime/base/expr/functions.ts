@@ -34,8 +34,8 @@ const ANGLE: Partial<FunctionParam> = {
 const LIST: FunctionParam = { name: 'list', takes: 'list', doc: 'A list of any values.' };
 
 export const FUNCTIONS: readonly FunctionInfo[] = [
-  { ...extreme('min', 'The smallest of its arguments.', Math.min), isUpperBounded: true },
-  extreme('max', 'The largest of its arguments.', Math.max),
+  { ...extreme('min', 'The smallest of its arguments, or of the items of one list.', Math.min), isUpperBounded: true },
+  extreme('max', 'The largest of its arguments, or of the items of one list.', Math.max),
   unary('abs', 'same', 'The absolute value of a quantity.', Math.abs, (_, x) => Math.sign(x)),
   unary('floor', 'number', 'The largest integer that is at most x.', Math.floor, 0),
   unary('ceil', 'number', 'The smallest integer that is at least x.', Math.ceil, 0),

@@ -1,6 +1,8 @@
 /** Lists in expressions: items, ranges and comprehensions. The evaluator and this file call each other. */
+
 import type { Expr, Value } from '../../api/expr.ts';
 import { asBoolean, asNumber, describeValue, EvaluationError, evaluate, type Scope } from './evaluate.ts';
+import { asList, type ListFunction } from './list-functions.ts';
 
 /** An item of a list by its index, from 0. */
 export function itemAt(list: Value, index: Value): Value {
@@ -12,6 +14,13 @@ export function itemAt(list: Value, index: Value): Value {
 
 /** Maximum number of items that one list expression may create, including the lists inside it. */
 export const MOST_ITEMS = 1_000_000;
+
+export function callListFunction({ name, apply }: ListFunction, args: readonly Value[]): Value {
+  const result = apply(...args.map((arg) => asList(arg, name)));
+  if (Array.isArray(result) && result.length > MOST_ITEMS)
+    throw new EvaluationError(`expected a list of at most ${MOST_ITEMS} items, found more`);
+  return result;
+}
 
 /** The scope with additional names. Later changes of the map affect it. */
 export function withNames(scope: Scope, names: ReadonlyMap<string, Value>): Scope {

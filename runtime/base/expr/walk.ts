@@ -89,6 +89,20 @@ export function namesIn(expr: Expr, names: Set<string> = new Set()): Set<string>
   return names;
 }
 
+export type CallExpr = Extract<Expr, { op: 'call' }>;
+
+/** The first matching call of a built-in function, also inside the functions of the file that the expression calls. */
+export function findCall(expr: Expr, matches: (call: CallExpr) => boolean): CallExpr | undefined {
+  // Constants share their subexpressions, so each is visited once.
+  const queue = new Set([expr]);
+  for (const one of queue) {
+    if (one.op === 'call' && matches(one)) return one;
+    if (one.op === 'apply') queue.add(one.body);
+    for (const part of partsOf(one)) queue.add(part);
+  }
+  return undefined;
+}
+
 /** The expression with these expressions in the place of their names. */
 export function substituted(expr: Expr, values: Readonly<Record<string, Expr>>): Expr {
   const names = [...namesIn(expr)].filter((name) => Object.hasOwn(values, name));

@@ -65,8 +65,13 @@ function haveSameEntries(a: object, b: object): boolean {
 export function isSameNetwork(a: Network, b: Network): boolean {
   if (a === b) return true;
   if (a.parts !== b.parts || a.reducers !== b.reducers) return false;
-  return (['from', 'to', 'bandwidth', 'latency'] as const).every((name) => {
-    const [one, other] = [a[name], b[name]];
+  if (!haveSameClasses(a, b)) return false;
+  return (['from', 'to', 'bandwidth', 'latency', 'rated'] as const).every((name) => {
+    const [one, other] = [a[name] ?? a.bandwidth, b[name] ?? b.bandwidth];
     return one.length === other.length && one.every((value, i) => value === other[i]);
   });
 }
+
+/** Algorithms can read the classes of links. */
+export const haveSameClasses = (a: Network, b: Network): boolean =>
+  a.linkClass === b.linkClass || a.from.every((_, link) => a.linkClass?.[link] === b.linkClass?.[link]);

@@ -1,10 +1,13 @@
 /** Connects the running body of a topology or an algorithm to the follower of its run. */
+
 import { type Body, type BodyStatement, statementsIn } from '../../api/body.ts';
 import type { Expr } from '../../api/expr.ts';
 import { EvaluationError } from '../../base/expr/evaluate.ts';
 import { namesIn } from '../../base/expr/walk.ts';
+import { copied } from '../compile-assignment.ts';
 import { type BodyRuntime, compile, createSlots, type Slots, slotOf } from '../compile-expr.ts';
-import { createInterpreter, type Frame, MOST_STATEMENTS } from '../interpreter.ts';
+import { bindRandomFunctions } from '../functions/bind-functions.ts';
+import { createInterpreter, type Frame, type Interpreter, MOST_STATEMENTS } from '../interpreter.ts';
 import { currentMonitor, type Mark, type Snapshot, writtenBy } from './monitor.ts';
 
 export interface StatementWatcher {
@@ -18,7 +21,9 @@ export interface StatementWatcher {
   fail(error: unknown): void;
 }
 
-export interface WatchedBody extends Pick<BodyRuntime, 'functions' | 'kindOf'> {
+export interface WatchedBody extends Pick<BodyRuntime, 'kindOf'> {
+  /** The functions for expressions of the debugger, which must not use the budget of the run. */
+  bindFunctions(interpreter: Interpreter): BodyRuntime['functions'];
   readonly body: Body;
   readonly slots: Slots;
   /** The predefined names. */
@@ -39,10 +44,8 @@ export function watchStatements(watched: WatchedBody): StatementWatcher | undefi
   const { body, slots, given, progress } = watched;
   const scopes = new Map<number, Scope>();
   const atEnd = addScopes(body.statements, [...Object.keys(body.params), ...given], scopes);
-  /** Lists whose items are set change in place. */
-  const changing = new Set(
-    statementsIn(body.statements).flatMap((one) => (one.do === 'assign' && one.indices.length > 0 ? [one.name] : [])),
-  );
+  /** Assignments can change lists in place. */
+  const changing = new Set(statementsIn(body.statements).flatMap((one) => (one.do === 'assign' ? [one.name] : [])));
   let current: Mark | undefined;
 
   function tell(mark: Mark, entries: () => readonly (readonly [string, unknown])[]): void {
@@ -78,8 +81,6 @@ export function watchStatements(watched: WatchedBody): StatementWatcher | undefi
   };
 }
 
-const copied = (value: unknown): unknown => (Array.isArray(value) ? value.map(copied) : value);
-
 /** Returns the names in scope after the statements. */
 function addScopes(statements: readonly BodyStatement[], outer: readonly string[], scopes: Map<number, Scope>) {
   let names = outer;
@@ -93,12 +94,14 @@ function addScopes(statements: readonly BodyStatement[], outer: readonly string[
   return names;
 }
 
-function evaluate(expr: Expr, values: Snapshot['values'], { functions, kindOf }: WatchedBody): unknown {
+function evaluate(expr: Expr, values: Snapshot['values'], { bindFunctions, kindOf }: WatchedBody): unknown {
   const [slots, frame]: [Slots, Frame] = [createSlots(), []];
   for (const name of namesIn(expr)) {
     const value = values.get(name);
     if (!value) throw new EvaluationError(`\`${name}\` has no value here`);
     frame[slotOf(slots, name)] = value[0];
   }
-  return compile(expr, slots, { interpreter: createInterpreter(MOST_STATEMENTS), functions, kindOf })(frame);
+  const interpreter = createInterpreter(MOST_STATEMENTS);
+  const functions = { ...bindFunctions(interpreter), ...bindRandomFunctions(interpreter) };
+  return compile(expr, slots, { interpreter, functions, kindOf })(frame);
 }

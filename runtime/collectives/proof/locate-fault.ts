@@ -21,7 +21,7 @@ export function locateFault(schedule: Schedule, rank: number, chunk: number): Sc
   const contributor = counts.findIndex((times) => times !== 1);
   if (contributor < 0) throw new Error(`expected a wrong count in chunk ${chunk} of rank ${rank}, found none`);
   const cause = findCause(nParticipants, steps, rank, contributor);
-  return countFault(rank, chunk, contributor, counts[contributor], cause);
+  return countFault(rank, Math.floor(chunk / (schedule.chunkSplit ?? 1)), contributor, counts[contributor], cause);
 }
 
 /** Per step: the transfers that contain the chunk. */

@@ -52,7 +52,9 @@ export function* faultAs(
   yield;
   if (isExchange) return proveDelivery(schedule, holders, (chunk) => pairName(schedule, chunk));
   return (
-    (holders.first && proveDelivery(schedule, holders, String)) ?? (yield* proofInSlices(schedule, network, holders))
+    (holders.first &&
+      proveDelivery(schedule, holders, (chunk) => String(Math.floor(chunk / (schedule.chunkSplit ?? 1))))) ??
+    (yield* proofInSlices(schedule, network, holders))
   );
 }
 

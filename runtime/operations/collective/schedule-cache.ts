@@ -3,7 +3,9 @@
  * proves and lists a schedule once. This property is observed: the schedule must not read a bandwidth or latency while it is built and
  * while its transfers are listed.
  */
+
 import type { Network } from '../../api/network.ts';
+import { haveSameClasses } from '../../base/numbers/recent-results.ts';
 
 interface Watched {
   readonly network: Network;
@@ -65,6 +67,7 @@ function watched(network: Network): Watched {
 function hasSameStructure(a: Network, b: Network): boolean {
   if (a === b) return true;
   if (a.interfaces !== b.interfaces || a.reducers || b.reducers || a.parts || b.parts || b.rated) return false;
+  if (!haveSameClasses(a, b)) return false;
   return isEqual(a.from, b.from) && isEqual(a.to, b.to) && JSON.stringify(a.shape) === JSON.stringify(b.shape);
 }
 

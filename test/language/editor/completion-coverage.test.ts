@@ -4,8 +4,8 @@ import { USUAL_FUNCTIONS } from '../../../language/editor/completion/rank-values
 import { keywordsIn } from '../../../language/syntax/token-builder.ts';
 import { FOLDS } from '../../../runtime/base/expr/folds.ts';
 import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
+import { NETWORK_FUNCTIONS } from '../../../runtime/bodies/functions/network-names.ts';
 import { WORDS } from '../../../runtime/bodies/methods/words/words.ts';
-import { NETWORK_FUNCTIONS } from '../../../runtime/bodies/network-names.ts';
 import { labels, services, signature } from './editor-harness.ts';
 
 const block = (head: string) => (lines: string) => `${head} {\n  ${lines}\n}\n`;

@@ -3,8 +3,8 @@ import { signatureOfFold, signatureOfWord } from '../../../language/semantics/fu
 import { checkArguments } from '../../../runtime/base/expr/check-arguments.ts';
 import { FOLDS } from '../../../runtime/base/expr/folds.ts';
 import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
+import { NETWORK_FUNCTIONS } from '../../../runtime/bodies/functions/network-names.ts';
 import { WORDS } from '../../../runtime/bodies/methods/words/words.ts';
-import { NETWORK_FUNCTIONS } from '../../../runtime/bodies/network-names.ts';
 import { hover } from '../editor/editor-harness.ts';
 import { analyze, expectFixed, expectIssues } from '../marks.ts';
 

@@ -1,12 +1,10 @@
-/**
- * Names and functions for the properties of the network that bodies of algorithms can use, with their texts for hover
- * and completion. Checker, editor and runs use this table.
- */
+/** Names and functions for the ranks of a network, its grid and its nodes. Checker, editor and runs use these tables. */
 
-import type { Network } from '../api/network.ts';
-import { EvaluationError } from '../base/expr/evaluate.ts';
-import type { FunctionParam } from '../base/expr/function-param.ts';
-import { arranged, inverse } from '../networks/arrange/arrange.ts';
+import type { Network } from '../../api/network.ts';
+import { EvaluationError } from '../../base/expr/evaluate.ts';
+import type { FunctionParam } from '../../base/expr/function-param.ts';
+import { arranged, inverse } from '../../networks/arrange/arrange.ts';
+import { GRAPH_FUNCTIONS, type NetworkFunction, OF } from './graph-functions.ts';
 
 export interface NetworkName {
   readonly name: string;
@@ -36,23 +34,15 @@ export const NETWORK_NAMES: readonly NetworkName[] = [
   },
 ];
 
-export interface NetworkFunction {
-  readonly name: string;
-  readonly params: readonly FunctionParam[];
-  readonly gives: 'number' | 'numbers' | 'boolean';
-  readonly doc: string;
-  on(network: Network): (...args: never[]) => unknown;
-}
-
 const RANK: FunctionParam = { name: 'rank', takes: 'count', doc: 'A rank of the network, below `n`.' };
 
-export const NETWORK_FUNCTIONS: readonly NetworkFunction[] = [
+export const RANK_FUNCTIONS: readonly NetworkFunction[] = [
   {
     name: 'neighbors',
-    params: [RANK],
+    params: [RANK, OF],
     gives: 'numbers',
     doc: 'The ranks that a rank has links to, in link order; parallel links are listed separately.',
-    on: (network) => {
+    on: ({ network }) => {
       const { to, outStart, outLinks, shape } = network;
       const known: number[][] = [];
       return (rank: number) => {
@@ -66,10 +56,10 @@ export const NETWORK_FUNCTIONS: readonly NetworkFunction[] = [
   },
   {
     name: 'switchesOf',
-    params: [RANK],
+    params: [RANK, OF],
     gives: 'numbers',
     doc: 'The switches with in-network reduction that a rank has a link to, in link order. `reduce` and `copy` accept them in place of ranks.',
-    on: ({ to, outStart, outLinks, shape, reducers }) => {
+    on: ({ network: { to, outStart, outLinks, shape, reducers } }) => {
       const canReduce = (vertex: number): boolean =>
         vertex >= shape.nRanks && shape.reduces !== undefined && reducers?.[vertex - shape.nRanks] !== 0;
       return (rank: number) => {
@@ -81,10 +71,10 @@ export const NETWORK_FUNCTIONS: readonly NetworkFunction[] = [
   },
   {
     name: 'nodeOf',
-    params: [RANK],
+    params: [RANK, OF],
     gives: 'numbers',
     doc: 'The ranks in the same node as a rank, in ascending order; only the rank itself if the network has no nodes.',
-    on: (network) => {
+    on: ({ network }) => {
       const { rankAt, placeOf, shape } = placesOf(network);
       const size = shape.groups?.size ?? 1;
       return (rank: number) => {
@@ -96,10 +86,10 @@ export const NETWORK_FUNCTIONS: readonly NetworkFunction[] = [
   },
   {
     name: 'coordinates',
-    params: [RANK],
+    params: [RANK, OF],
     gives: 'numbers',
     doc: 'The grid coordinates of a rank, slowest dimension first; `[rank]` if there is no grid.',
-    on: (network) => {
+    on: ({ network }) => {
       const { placeOf, shape } = placesOf(network);
       const dims = shape.grid?.dims ?? [shape.nRanks];
       return (rank: number) => {
@@ -115,10 +105,10 @@ export const NETWORK_FUNCTIONS: readonly NetworkFunction[] = [
   },
   {
     name: 'rankAt',
-    params: [{ name: 'coordinates', takes: 'numbers', doc: 'One integer for each item of `dims`, slowest first.' }],
+    params: [{ name: 'coordinates', takes: 'numbers', doc: 'One integer for each item of `dims`, slowest first.' }, OF],
     gives: 'number',
     doc: 'The rank at the given grid coordinates; coordinates beyond a side wrap around.',
-    on: (network) => {
+    on: ({ network }) => {
       const { rankAt, shape } = placesOf(network);
       const dims = shape.grid?.dims ?? [shape.nRanks];
       return (coordinates: readonly number[]) => {
@@ -134,6 +124,8 @@ export const NETWORK_FUNCTIONS: readonly NetworkFunction[] = [
   },
 ];
 
+export const NETWORK_FUNCTIONS: readonly NetworkFunction[] = [...RANK_FUNCTIONS, ...GRAPH_FUNCTIONS];
+
 /** Ranks of the file by their place in the order of its nodes or its grid, and back. */
 function placesOf(network: Network) {
   const { network: placed, vertices } = arranged(network);
@@ -147,9 +139,6 @@ function placesOf(network: Network) {
 
 export const networkNames = (network: Pick<Network, 'shape'>): Readonly<Record<string, unknown>> =>
   Object.fromEntries(NETWORK_NAMES.map(({ name, of }) => [name, of(network)]));
-
-export const networkFunctions = (network: Network): Readonly<Record<string, (...args: never[]) => unknown>> =>
-  Object.fromEntries(NETWORK_FUNCTIONS.map(({ name, on }) => [name, on(network)]));
 
 function checkRank(rank: number, nRanks: number): void {
   if (Number.isInteger(rank) && rank >= 0 && rank < nRanks) return;

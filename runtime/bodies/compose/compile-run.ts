@@ -1,0 +1,99 @@
+/** Compiles the `run` statement, which calls another algorithm on some ranks and chunks. */
+import type { BodyStatement } from '../../api/body.ts';
+import { infoOf } from '../../api/collective.ts';
+import type { Paths } from '../../api/schedule.ts';
+import { verticesOfRanks } from '../../collectives/schedule/participants.ts';
+import { inverse } from '../../networks/arrange/arrange.ts';
+import { type BodyRuntime, compile, type Slots } from '../compile-expr.ts';
+import { type AlgorithmState, pathTableOf } from '../compile-transfer.ts';
+import { BodyError, type Run, spend } from '../interpreter.ts';
+import { kindKey } from '../kind-key.ts';
+import { type Algorithm, calledSchedule } from './called-schedule.ts';
+import type { Call, GroupSchedule } from './compose-schedule.ts';
+import { groupNetwork } from './group-network.ts';
+
+type RunStatement = Extract<BodyStatement, { do: 'run' }>;
+
+export interface CallerState extends AlgorithmState {
+  /** B */
+  readonly messageSize: number;
+  readonly calls: Call[];
+}
+
+/** In statements. It also limits the memory of the calls. */
+const CALL_COST = 200;
+
+export function compileRun(statement: RunStatement, state: CallerState, slots: Slots, runtime: BodyRuntime): Run {
+  const { at, collective } = statement;
+  const [chunksOf, ranksOf, algorithmOf] = [statement.chunks, statement.ranks, statement.algorithm].map((expr) =>
+    compile(expr, slots, runtime),
+  );
+  const { word, holders } = infoOf(collective);
+  const hasShards = holders?.first === 'part' || holders?.last === 'part';
+  const { nRanks, nLinks } = state.network.shape;
+  const cache = new Map<string, GroupSchedule>();
+  return (frame) => {
+    const chunks = distinctIndices(chunksOf(frame), state.nChunks, 'chunk', at);
+    const ranks = distinctIndices(ranksOf(frame), nRanks, 'rank', at);
+    if (ranks.length < 2 || chunks.length === 0) return;
+    if (hasShards && chunks.length % ranks.length !== 0) {
+      const message = `expected equally many chunks for each of the ${ranks.length} ranks in \`${word}\`, found ${chunks.length} in all`;
+      throw new BodyError('algorithm/incorrect', at, message, `pass a multiple of ${ranks.length} chunks`);
+    }
+    const algorithm = algorithmOf(frame) as Algorithm;
+    const size = (state.messageSize * chunks.length) / state.nChunks;
+    const key = `${kindKey(algorithm)} ${ranks} ${size}`;
+    spend(runtime.interpreter, CALL_COST + ranks.length * chunks.length + (cache.has(key) ? 0 : nLinks));
+    const group = cache.get(key) ?? buildGroup(statement, state, algorithm, ranks, size);
+    cache.set(key, group);
+    state.calls.push({ ...group, at, ranks, chunks, nStepsBefore: state.written.nSteps });
+  };
+}
+
+function distinctIndices(value: unknown, end: number, noun: string, at: number): number[] {
+  const seen = new Set<number>();
+  for (const index of [value].flat() as number[]) {
+    if (!Number.isInteger(index) || index < 0 || index >= end)
+      throw new BodyError('algorithm/incorrect', at, `expected a ${noun} in 0 .. ${end - 1}, found ${noun} ${index}`);
+    if (seen.has(index))
+      throw new BodyError('algorithm/incorrect', at, `expected different ${noun}s, found ${noun} ${index} twice`);
+    seen.add(index);
+  }
+  return [...seen];
+}
+
+function buildGroup(
+  { at, collective }: RunStatement,
+  state: CallerState,
+  algorithm: Algorithm,
+  ranks: readonly number[],
+  size: number,
+): GroupSchedule {
+  const built = calledSchedule(algorithm, collective, groupNetwork(state.network, ranks), size);
+  if ('code' in built) {
+    const listed = ranks.length > 8 ? [...ranks.slice(0, 3), '…', ranks.at(-1)] : ranks;
+    const message = `\`${algorithm.label}\` cannot run on the ranks ${listed.join(', ')}: ${built.message}`;
+    throw new BodyError(built.code, at, message, built.hint);
+  }
+  const { schedule, holders } = built;
+  if (schedule.lockstep && !state.isLockstep) {
+    const message = `\`${algorithm.label}\` runs in lockstep, which applies to the whole schedule`;
+    throw new BodyError('algorithm/requires', at, message, 'write `schedule lockstep` before this line');
+  }
+  // As in NCCL, shard i belongs to rank i of the group, however the algorithm numbers its chunks.
+  const owners = holders.first ?? holders.last;
+  const order = Int32Array.from({ length: schedule.nChunks }, (_, chunk) => chunk);
+  if (owners) order.sort((a, b) => owners[a] - owners[b] || a - b);
+  // If the algorithm has another root, the ranks are rotated so that the first takes its role. Its paths then no longer apply.
+  const root = owners?.[order[0]] ?? 0;
+  const rotated = [...ranks.slice(-root), ...ranks.slice(0, -root)];
+  return {
+    schedule,
+    positions: inverse(order),
+    vertices: schedule.nSwitches ? verticesOfRanks(state.network.shape, rotated) : rotated,
+    paths: schedule.paths && root === 0 ? addPaths(state, schedule.paths) : undefined,
+  };
+}
+
+const addPaths = (state: AlgorithmState, { start, links }: Paths): Int32Array =>
+  start.subarray(1).map((end, path) => pathTableOf(state).ofLinks([...links.subarray(start[path], end)]));

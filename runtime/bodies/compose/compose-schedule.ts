@@ -1,0 +1,138 @@
+/**
+ * Merges the steps of a body with the schedules of the algorithms that it calls. A call starts after the `step` before
+ * it, and after the earlier calls that use one of its chunks on one of its ranks. Other calls share their steps.
+ */
+import type { Schedule, TransferSink } from '../../api/schedule.ts';
+import { BodyError } from '../interpreter.ts';
+
+/** A called schedule, with tables from its numbers to the caller's. */
+export interface GroupSchedule {
+  readonly schedule: Schedule;
+  /** The position of each of its chunks in the data of the call. */
+  readonly positions: Int32Array;
+  readonly vertices: ArrayLike<number>;
+  readonly paths: Int32Array | undefined;
+}
+
+export interface Call extends GroupSchedule {
+  /** The `run` statement. */
+  readonly at: number;
+  readonly ranks: readonly number[];
+  readonly chunks: readonly number[];
+  /** The number of the body's own steps before it. */
+  readonly nStepsBefore: number;
+}
+
+/** One step of a call, or without `call`, of the body. */
+interface StepPart {
+  readonly call?: Call;
+  readonly step: number;
+}
+
+const MAX_CHUNKS = 2 ** 30;
+
+export function composeSchedule(own: Schedule, calls: readonly Call[], nSwitches: number): Schedule {
+  if (calls.length === 0) return own;
+  const split = splitFactor(calls, own.nChunks);
+  const steps = arrangeSteps(own.nSteps, calls);
+  const emitPart = ({ call, step }: StepPart, out: TransferSink): void => {
+    const translated = (operation: keyof TransferSink): TransferSink['copy'] =>
+      call
+        ? translateCall(call, split, out[operation].bind(out))
+        : (chunk, src, dst, count = 1, path = -1) => out[operation](chunk * split, src, dst, count * split, path);
+    (call?.schedule ?? own).emit(step, { reduce: translated('reduce'), copy: translated('copy') });
+  };
+  return {
+    ...own,
+    ...(calls.some(({ schedule }) => schedule.nSwitches) && { nSwitches }),
+    ...(split > 1 && { chunkSplit: split }),
+    nChunks: own.nChunks * split,
+    nSteps: steps.length,
+    stepsPerPhase: steps.length / 2,
+    emit: (step, out) => {
+      for (const part of steps[step]) emitPart(part, out);
+    },
+    statementOf: (step, index) => {
+      let nEmitted = 0;
+      const count = (): number => nEmitted++;
+      const part = steps[step].find((one) => {
+        emitPart(one, { reduce: count, copy: count });
+        return nEmitted > index;
+      }) as StepPart;
+      return part.call?.at ?? own.statementOf!(part.step, index);
+    },
+  };
+}
+
+const gcd = (a: number, b: number): number => (b === 0 ? a : gcd(b, a % b));
+
+/** The fewest pieces per chunk of the body with which each called algorithm can divide its data evenly. */
+function splitFactor(calls: readonly Call[], nChunks: number): number {
+  let split = 1;
+  for (const { schedule, chunks, at } of calls) {
+    split *= schedule.nChunks / gcd(schedule.nChunks, chunks.length * split);
+    if (nChunks * split > MAX_CHUNKS) {
+      const message = `the called algorithms together need more than ${MAX_CHUNKS} chunks`;
+      throw new BodyError('algorithm/too-large', at, message, 'use group sizes and chunk counts with common factors');
+    }
+  }
+  return split;
+}
+
+function arrangeSteps(nOwnSteps: number, calls: readonly Call[]): StepPart[][] {
+  const steps: StepPart[][] = [];
+  /** Per rank and chunk: the step after its last call. */
+  const freeFrom: number[][] = [];
+  let ownStep = 0;
+  let earliest = 0;
+  const addOwnSteps = (end: number): void => {
+    while (ownStep < end) earliest = steps.push([{ step: ownStep++ }]);
+  };
+  for (const call of calls) {
+    const { ranks, chunks, schedule } = call;
+    addOwnSteps(call.nStepsBefore);
+    let start = earliest;
+    for (const rank of ranks) {
+      freeFrom[rank] ??= [];
+      for (const chunk of chunks) start = Math.max(start, freeFrom[rank][chunk] ?? 0);
+    }
+    for (const rank of ranks) for (const chunk of chunks) freeFrom[rank][chunk] = start + schedule.nSteps;
+    for (let step = 0; step < schedule.nSteps; step++) {
+      steps[start + step] ??= [];
+      steps[start + step].push({ call, step });
+    }
+  }
+  addOwnSteps(nOwnSteps);
+  return steps;
+}
+
+/** A transfer becomes one message for each contiguous range of the caller's data. */
+function translateCall(
+  { schedule, chunks, positions, vertices, paths }: Call,
+  split: number,
+  send: TransferSink['copy'],
+): TransferSink['copy'] {
+  const width = (chunks.length * split) / schedule.nChunks;
+  const pieceAt = (offset: number): number => chunks[Math.floor(offset / split)] * split + (offset % split);
+  return (chunk, src, dst, count = 1, path = -1, after = -1) => {
+    const sent = count === 1 ? [positions[chunk]] : positions.slice(chunk, chunk + count).sort();
+    const awaited = after < 0 ? -1 : pieceAt(positions[after] * width);
+    let first = pieceAt(sent[0] * width);
+    let length = 0;
+    const flush = (): void => send(first, vertices[src], vertices[dst], length, paths?.[path] ?? -1, awaited);
+    for (const position of sent) {
+      const end = (position + 1) * width;
+      for (let offset = position * width; offset < end; ) {
+        if (pieceAt(offset) !== first + length) {
+          flush();
+          first = pieceAt(offset);
+          length = 0;
+        }
+        const inChunk = Math.min(end - offset, split - (offset % split));
+        length += inChunk;
+        offset += inChunk;
+      }
+    }
+    flush();
+  };
+}

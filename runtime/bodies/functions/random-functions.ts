@@ -1,0 +1,61 @@
+/** Random choices in topologies and algorithms. Each run of a body starts the same streams, so checks, runs and exports agree. */
+import type { RandomStream } from '../../api/random.ts';
+import { EvaluationError } from '../../base/expr/evaluate.ts';
+import type { FunctionParam, Signature } from '../../base/expr/function-param.ts';
+import { asList } from '../../base/expr/list-functions.ts';
+import { MOST_ITEMS } from '../../base/expr/lists.ts';
+import type { CallExpr } from '../../base/expr/walk.ts';
+
+export interface RandomFunction extends Signature {
+  readonly gives: 'number' | 'numbers' | 'item';
+  draw(stream: RandomStream, ...args: never[]): unknown;
+}
+
+/** The last parameter of each function. */
+const SEED: FunctionParam = {
+  name: 'seed',
+  takes: 'count',
+  optional: true,
+  isNamedOnly: true,
+  doc: 'Selects the random stream; 0 by default. To compare draws, pass a parameter of the body and `vary` it. The `seed` line of an experiment does not change it.',
+};
+
+export const RANDOM_FUNCTIONS: readonly RandomFunction[] = [
+  {
+    name: 'random',
+    params: [SEED],
+    gives: 'number',
+    doc: 'One uniform number from 0 to 1.',
+    draw: (stream) => stream.uniform(),
+  },
+  {
+    name: 'permutation',
+    params: [{ name: 'count', takes: 'count', doc: 'The length of the permutation.' }, SEED],
+    gives: 'numbers',
+    doc: 'The numbers from 0 to `count - 1` in a random order.',
+    draw(stream, count: number) {
+      if (!Number.isInteger(count) || count < 0 || count > MOST_ITEMS)
+        throw new EvaluationError(`\`permutation\` needs an integer in 0 .. ${MOST_ITEMS}, found ${count}`);
+      const order: number[] = [];
+      for (let i = 0; i < count; i++) {
+        const j = stream.integer(i + 1);
+        order.push(order[j] ?? i);
+        order[j] = i;
+      }
+      return order;
+    },
+  },
+  {
+    name: 'choice',
+    params: [{ name: 'list', takes: 'list', doc: 'A list with at least one item.' }, SEED],
+    gives: 'item',
+    doc: 'A random item of a list.',
+    draw(stream, list: readonly unknown[]) {
+      if (asList(list, 'choice').length === 0)
+        throw new EvaluationError('`choice` needs at least one item, found an empty list');
+      return list[stream.integer(list.length)];
+    },
+  },
+];
+
+export const isRandomCall = ({ fn }: CallExpr): boolean => RANDOM_FUNCTIONS.some(({ name }) => name === fn);
