@@ -8,9 +8,11 @@ import { proveAlgorithms } from './prove-algorithms.ts';
 import { checkReplacedAlgorithms } from './replaced-algorithms.ts';
 import { checkRunTime } from './run-time.ts';
 import { runSlowChecks } from './slow-checks.ts';
+import { checkSlowTopologies } from './slow-topologies.ts';
 
 export const BACKGROUND_CHECKS: readonly BackgroundCheck[] = [
   runSlowChecks,
+  checkSlowTopologies,
   checkRunTime,
   proveAlgorithms,
   proveDeclaredAlgorithms,

@@ -8,8 +8,15 @@ import type { PortableWork } from './portable-work.ts';
 import { PROOF } from './prove-algorithms.ts';
 import { REPLACEMENT } from './replaced-algorithms.ts';
 import { ESTIMATE } from './run-time.ts';
+import { TOPOLOGY } from './slow-topologies.ts';
 
-export const WORKS = [PROOF, DECLARED, CHUNKS, FIT, REPLACEMENT, ESTIMATE, LOWER_BOUND] as readonly PortableWork<
-  unknown,
-  unknown
->[];
+export const WORKS = [
+  PROOF,
+  TOPOLOGY,
+  DECLARED,
+  CHUNKS,
+  FIT,
+  REPLACEMENT,
+  ESTIMATE,
+  LOWER_BOUND,
+] as readonly PortableWork<unknown, unknown>[];

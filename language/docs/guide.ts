@@ -205,6 +205,9 @@ experiment own "A ring against the detour over one rank" {
 }
 \`\`\`
 
+Bodies read a network with \`links()\`, \`successors(v)\` and \`shortestPath(a, b)\`. A transfer can end with \`via PATH\`, and
+\`run allreduce CHUNKS on RANKS using ALGORITHM\` calls another algorithm.
+
 ## Define an optimizer
 
 Every worker runs the body once per step. \`state\` keeps a value between steps, and \`average\` is an all-reduce.

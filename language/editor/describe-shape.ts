@@ -1,4 +1,5 @@
 /** The size of a topology or a workload in words, computed without building the network. */
+
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 import type { KindExpr } from '../../runtime/api/expr.ts';
 import { checkSize } from '../../runtime/api/limits.ts';
@@ -8,6 +9,7 @@ import { boundValues } from '../../runtime/bodies/bind-kinds.ts';
 import { descriptorIn } from '../../runtime/bodies/kind-of-value.ts';
 import { backwardPass } from '../../runtime/workloads/step/backward-pass.ts';
 import { constantArgs } from '../semantics/values/elaborate-call.ts';
+import { isDeferredTopology } from '../semantics/values/kind-findings.ts';
 import { hasValidValues } from '../semantics/values/valid-kind.ts';
 import { countOf } from './count-of.ts';
 
@@ -15,7 +17,7 @@ export function shapeOf(expr: KindExpr, catalog: Catalog): NetworkShape | undefi
   const descriptor = descriptorIn('topology', expr, catalog);
   if (!descriptor) return undefined;
   const values = constantArgs(expr.args);
-  if (!values) return undefined;
+  if (!values || isDeferredTopology({ ...expr, args: values }, catalog)) return undefined;
   const shape = descriptor.shape(boundValues(values, catalog));
   return checkSize(shape) ? undefined : shape;
 }

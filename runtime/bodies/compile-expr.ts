@@ -13,6 +13,7 @@ import { itemAt, spanLength } from '../base/expr/lists.ts';
 import { NOT_GIVEN } from '../base/expr/not-given.ts';
 import { modulo, OPERATORS, type Operator } from '../base/expr/operators.ts';
 import { sameValue } from '../base/expr/same-value.ts';
+import { generateFilter } from './generated-filter.ts';
 import { type Frame, type Interpreter, type Run, spend } from './interpreter.ts';
 import type { StatementWatcher } from './watch/watch-statements.ts';
 
@@ -260,13 +261,29 @@ export function compileBounds(expr: Extract<Expr, { op: 'span' }>, slots: Slots,
   };
 }
 
+type Items = Pick<readonly unknown[], 'length' | 'at'>;
+
+/** The values of a loop variable. A range needs no list. */
+export function compileItems(values: Expr, slots: Slots, runtime: BodyRuntime): (frame: Frame) => Items {
+  if (values.op !== 'span') return compile(values, slots, runtime) as (frame: Frame) => Items;
+  const bounds = compileBounds(values, slots, runtime);
+  return (frame) => {
+    const { start, step, length } = bounds(frame);
+    return { length, at: (i) => start + i * step };
+  };
+}
+
+/** Iterations after which it pays to generate code for the condition of a comprehension. */
+const HOT_ITERATIONS = 50_000;
+
 function compileComprehension(
   { item, bindings, filter }: Extract<Expr, { op: 'comprehension' }>,
   slots: Slots,
   runtime: BodyRuntime,
 ): Compiled {
   const { interpreter } = runtime;
-  const keep = filter ? compile(filter, slots, runtime) : undefined;
+  let untilHot = HOT_ITERATIONS;
+  let keep = filter ? compile(filter, slots, runtime) : undefined;
   const value = compile(item, slots, runtime);
   type Collect = (frame: Frame, items: unknown[]) => void;
   const collect = bindings.reduceRight<Collect | undefined>((inner, { name, values }) => {
@@ -279,6 +296,10 @@ function compileComprehension(
       const length = range ? range.length : asList(list, 'in').length;
       // A range counts as a list that is created and then read.
       spend(interpreter, range ? 2 * length : length);
+      if (filter && untilHot > 0) {
+        untilHot -= length;
+        if (untilHot <= 0) keep = generateFilter(filter, (one) => slotOf(slots, one)) ?? keep;
+      }
       for (let i = 0; i < length; i++) {
         frame[slot] = range ? range.start + i * range.step : list[i];
         if (inner) inner(frame, items);

@@ -59,9 +59,10 @@ export function compileStatements(
           interpreter.isBreaking = true;
         };
       case 'while': {
-        const iterate = compileIteration(statement, slots, runtime, own);
+        const continues = compileWhileCondition(statement, slots, runtime);
+        const body = inner(statement.body);
         return (frame) => {
-          while (iterate(frame));
+          while (continues(frame)) body(frame);
         };
       }
       case 'if': {
@@ -83,70 +84,24 @@ export function compileStatements(
   }
 }
 
-/** Compiles a body so that it can pause between its statements, and between the iterations of its outermost loops. */
-export function compileRounds(
-  statements: readonly BodyStatement[],
-  slots: Slots,
-  runtime: BodyRuntime,
-  own: CompileOwn,
-): readonly ((frame: Frame) => Iterator<void>)[] {
-  const { interpreter } = runtime;
-  return statements.map((statement) => {
-    if (statement.do === 'while') {
-      const iterate = compileIteration(statement, slots, runtime, own);
-      return function* (frame) {
-        interpreter.at = statement.at;
-        runtime.statementWatcher?.reach(statement.at, frame);
-        while (iterate(frame)) yield;
-      };
-    }
-    if (statement.do !== 'for') {
-      const run = compileStatements([statement], slots, runtime, own);
-      return (frame) => ({
-        next: () => {
-          run(frame);
-          return { done: true, value: undefined };
-        },
-      });
-    }
-    const [{ name, values }, ...inner] = statement.bindings;
-    const list = compile(values, slots, runtime);
-    const slot = slotOf(slots, name);
-    const body = compileStatements(statement.body, slots, insideLoop(runtime, statement.bindings), own);
-    const round = compileLoop(inner, body, slots, runtime, statement.body);
-    return function* (frame) {
-      interpreter.at = statement.at;
-      runtime.statementWatcher?.reach(statement.at, frame);
-      for (const value of list(frame) as readonly unknown[]) {
-        spend(interpreter);
-        frame[slot] = value;
-        round(frame);
-        if (consumeBreak(interpreter)) return;
-        yield;
-      }
-    };
-  });
-}
-
 /** An iteration of `while` counts as several statements, so that a short endless loop is reported within a second. */
 const STATEMENTS_PER_ITERATION = 50;
 
-/** One iteration of a `while` loop. It returns `false` if the loop has ended. */
-function compileIteration(
+/** Whether a `while` loop has another iteration. */
+export function compileWhileCondition(
   { at, condition, body }: Extract<BodyStatement, { do: 'while' }>,
   slots: Slots,
   runtime: BodyRuntime,
-  own: CompileOwn,
 ): (frame: Frame) => boolean {
   const { interpreter } = runtime;
   const holds = compile(condition, slots, runtime);
-  const run = compileStatements(body, slots, runtime, own);
   const assigned = assignedNames(body);
   const isConstant =
     !hasBreak(body) &&
     !findCall(condition, isRandomCall) &&
     ![...namesIn(condition)].some((name) => assigned.has(name));
   return (frame) => {
+    if (consumeBreak(interpreter)) return false;
     interpreter.at = at;
     spend(interpreter, STATEMENTS_PER_ITERATION);
     if (!holds(frame)) return false;
@@ -159,19 +114,18 @@ function compileIteration(
         'update a variable of the condition inside the loop, or leave it with `break`',
       );
     }
-    run(frame);
-    return !consumeBreak(interpreter);
+    return true;
   };
 }
 
 /** Ends a pending `break`, and returns whether there was one. */
-function consumeBreak(interpreter: Interpreter): boolean {
+export function consumeBreak(interpreter: Interpreter): boolean {
   const { isBreaking } = interpreter;
   interpreter.isBreaking = false;
   return isBreaking;
 }
 
-function insideLoop(runtime: BodyRuntime, bindings: readonly BodyBinding[]): BodyRuntime {
+export function insideLoop(runtime: BodyRuntime, bindings: readonly BodyBinding[]): BodyRuntime {
   const names = bindings.flatMap(({ values }) => (values.op === 'span' ? [] : [...namesIn(values)]));
   return { ...runtime, iterated: [...(runtime.iterated ?? []), ...names] };
 }

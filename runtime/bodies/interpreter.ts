@@ -60,9 +60,9 @@ function limitError({ at, limit }: Interpreter): BodyError {
 }
 
 /** Runs a body, and adds the current statement to errors in expressions. */
-export function runAll(interpreter: Interpreter, run: () => void, onError?: (error: unknown) => void): void {
+export function runAll<T>(interpreter: Interpreter, run: () => T, onError?: (error: unknown) => void): T {
   try {
-    run();
+    return run();
   } catch (error) {
     onError?.(error);
     if (error instanceof EvaluationError) throw new BodyError('body/value', interpreter.at, error.message);

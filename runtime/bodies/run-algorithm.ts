@@ -5,7 +5,7 @@ import type { Network } from '../api/network.ts';
 import type { Schedule } from '../api/schedule.ts';
 import { runToEnd } from '../base/numbers/run-to-end.ts';
 import { type BodyRuntime, compileNumber, createSlots, slotOf } from './compile-expr.ts';
-import { compileRounds } from './compile-statements.ts';
+import { compilePausable } from './compile-pausable.ts';
 import { compileTransfer } from './compile-transfer.ts';
 import { transferLoopCompiler } from './compile-transfer-loop.ts';
 import { type CallerState, compileRun } from './compose/compile-run.ts';
@@ -33,10 +33,7 @@ export function runAlgorithm(...args: Parameters<typeof runInSlices>): Schedule 
   return runToEnd(runInSlices(...args));
 }
 
-/** Number of statements between two pauses, which take some milliseconds. */
-const STATEMENTS_PER_SLICE = 100_000;
-
-/** The same with pauses between the iterations of its outermost loops. */
+/** The same with a pause every few milliseconds. */
 export function* runInSlices(
   body: Body,
   values: Readonly<Record<string, unknown>>,
@@ -58,6 +55,9 @@ export function* runInSlices(
   const withCalls = (own: Schedule, nCalls?: number): Schedule => ({
     ...composeSchedule(own, state.calls.slice(0, nCalls), nSwitches),
     ...(state.paths && { paths: state.paths.finish() }),
+    ...((written.hasPaths || state.calls.some(({ schedule, paths }) => paths && schedule.hasPinnedPaths)) && {
+      hasPinnedPaths: true,
+    }),
   });
   /** The debugger needs the whole schedule to know who owns the chunks; `null` if the body fails. */
   let complete: Schedule | null | undefined;
@@ -99,6 +99,15 @@ export function* runInSlices(
   const compileBlocks = watcher || hasPairs ? undefined : transferLoopCompiler(state, slots, interpreter);
   const runtime: BodyRuntime = { interpreter, functions, kindOf, statementWatcher: watcher, compileBlocks };
 
+  const beginStep = (): void => {
+    if (state.isInStep) throw new Error('a `step` cannot be nested in another `step`');
+    state.isInStep = true;
+  };
+  const endStep = (): void => {
+    state.isInStep = false;
+    written.endStep();
+    state.paths?.endStep();
+  };
   const compileOwn = (statement: BodyStatement, inner: (body: readonly BodyStatement[]) => Run): Run => {
     switch (statement.do) {
       case 'chunks': {
@@ -119,12 +128,9 @@ export function* runInSlices(
       case 'step': {
         const transfers = inner(statement.body);
         return (frame) => {
-          if (state.isInStep) throw new Error('a `step` cannot be nested in another `step`');
-          state.isInStep = true;
+          beginStep();
           transfers(frame);
-          state.isInStep = false;
-          written.endStep();
-          state.paths?.endStep();
+          endStep();
         };
       }
       case 'transfer':
@@ -135,27 +141,13 @@ export function* runInSlices(
         throw new Error(`expected a statement of an algorithm, found \`${statement.do}\``);
     }
   };
-  const rounds = compileRounds(statements, slots, runtime, compileOwn);
+  const run = compilePausable(statements, slots, runtime, { compileOwn, beginStep, endStep });
   const frame: Frame = [];
   for (const name of Object.keys(params)) frame[slotOf(slots, name)] = values[name];
   for (const [name, value] of Object.entries(given)) frame[slotOf(slots, name)] = value;
-  let { left } = interpreter;
   watcher?.enter();
-  for (const round of rounds) {
-    const inOrder = round(frame);
-    for (let isOver = false; !isOver; ) {
-      runAll(
-        interpreter,
-        () => {
-          isOver = inOrder.next().done ?? false;
-        },
-        watcher?.fail,
-      );
-      if (left - interpreter.left < STATEMENTS_PER_SLICE) continue;
-      left = interpreter.left;
-      yield;
-    }
-  }
+  const slices = run(frame);
+  while (!runAll(interpreter, () => slices.next().done, watcher?.fail)) yield;
   watcher?.leave(frame);
   const schedule = withCalls(written.schedule(nRanks, nSwitches, state.nChunks, state.isLockstep ?? false));
   const isContentionFree = schedule.paths && hasDisjointPaths(schedule, schedule.paths, network.shape.nLinks);

@@ -14,14 +14,12 @@ import {
 } from './compile-parts.ts';
 import { compileStatements } from './compile-statements.ts';
 import { bindNetworkFunctions, bindRandomFunctions } from './functions/bind-functions.ts';
-import { BodyError, createInterpreter, type Frame, type Run, runAll } from './interpreter.ts';
+import { BodyError, type Frame, type Run, runAll } from './interpreter.ts';
 import type { Placeable } from './layout.ts';
 import { createLinks, type LinkColumns } from './link-list.ts';
+import { createTopologyInterpreter, throwIfOverBudget } from './topology-budget.ts';
 import { pictureOfLayout } from './watch/pictures.ts';
 import { watchStatements } from './watch/watch-statements.ts';
-
-/** Maximum number of statements. Most of them are for links. */
-const MOST_STATEMENTS = 40_000_000;
 
 /** A topology whose vertices do not have their final numbers yet. */
 export interface LaidOut extends LinkColumns {
@@ -60,7 +58,7 @@ export function runTopology(
   kindOf: BodyRuntime['kindOf'],
 ): LaidOut {
   const { params, statements } = body;
-  const interpreter = createInterpreter(MOST_STATEMENTS);
+  const interpreter = createTopologyInterpreter();
   const slots = createSlots();
   const progress = () => ({ picture: pictureOfLayout(state) });
   const watcher = watchStatements({ body, slots, given: [], bindFunctions: bindNetworkFunctions, kindOf, progress });
@@ -124,7 +122,7 @@ export function runTopology(
   const frame: Frame = [];
   for (const name of Object.keys(params)) frame[slotOf(slots, name)] = values[name];
   watcher?.enter();
-  runAll(interpreter, () => run(frame), watcher?.fail);
+  runAll(interpreter, () => run(frame), watcher?.fail ?? (() => throwIfOverBudget(interpreter)));
   watcher?.leave(frame);
   return { ...sizes, ...links.finish(), names, parts, own, interfaces, grid, routes, routing, reducing };
 }

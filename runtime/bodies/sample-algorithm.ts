@@ -3,21 +3,13 @@
  * for a sample of them. All other statements run as usual, so variables have the same values as in a full run.
  */
 import type { BodyStatement } from '../api/body.ts';
-import type { Expr, Value } from '../api/expr.ts';
+import type { Value } from '../api/expr.ts';
 import type { Finding } from '../api/issue.ts';
 import type { Network, NetworkShape } from '../api/network.ts';
 import { callFunction, EvaluationError } from '../base/expr/evaluate.ts';
 import { FUNCTIONS } from '../base/expr/functions.ts';
 import { assignedNames, hasBreak } from './assigned-names.ts';
-import {
-  type BodyRuntime,
-  compile,
-  compileBounds,
-  compileNumber,
-  createSlots,
-  type Slots,
-  slotOf,
-} from './compile-expr.ts';
+import { type BodyRuntime, compileItems, compileNumber, createSlots, slotOf } from './compile-expr.ts';
 import { type CompileOwn, compileLoop, compileStatements } from './compile-statements.ts';
 import { compileChunks } from './compile-transfer.ts';
 import { asFinding } from './finding.ts';
@@ -150,18 +142,6 @@ function sampleOnce(
   if (maxWeight > 1 && count < FEWEST_HITS * maxWeight) return undefined;
   const [largest] = [...counts].sort((a, b) => b[1] - a[1]);
   return { nChunks, ...(largest && { transfers: { count, nSteps, statement: largest[0] } }) };
-}
-
-type Items = Pick<readonly unknown[], 'length' | 'at'>;
-
-/** The values of a loop variable. A range needs no list. */
-function compileItems(values: Expr, slots: Slots, runtime: BodyRuntime): (frame: Frame) => Items {
-  if (values.op !== 'span') return compile(values, slots, runtime) as (frame: Frame) => Items;
-  const bounds = compileBounds(values, slots, runtime);
-  return (frame) => {
-    const { start, step, length } = bounds(frame);
-    return { length, at: (i) => start + i * step };
-  };
 }
 
 /** Network functions that build the network at their first call, and list functions that count toward the budget. */

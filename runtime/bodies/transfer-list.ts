@@ -26,6 +26,10 @@ export class TransferList {
     return this.stepStart.length - 1;
   }
 
+  get hasPaths(): boolean {
+    return this.pathBlocks.length > 0;
+  }
+
   add(isCopy: boolean, chunk: number, src: number, dst: number, count: number, statement: number): void {
     const at = (this.length & IN_BLOCK) * STRIDE;
     if (at === this.block.length) this.block = this.blocks[0] = enlarged(this.block, 2 * at);

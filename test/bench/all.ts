@@ -24,6 +24,7 @@ const FILES = [
   'watching.ts',
   'stored-runs.ts',
   'bodies.ts',
+  'written-algorithms.ts',
   'networks.ts',
   'network-steps.ts',
   'torch-model.ts',

@@ -59,8 +59,11 @@ function printInBody(node: ast.BodyStatement): string {
   if (ast.isStep(node)) return `step ${printBlock(node.body)}`;
   if (ast.isTransfer(node)) {
     const ends = `from ${print(node.source)} to ${print(node.destination)}`;
-    return `${node.operation} ${printSpan(node.chunks)} ${ends}`;
+    return `${node.operation} ${printSpan(node.chunks)} ${ends}${node.via ? ` via ${print(node.via)}` : ''}`;
   }
+  if (ast.isBreak(node)) return 'break';
+  if (ast.isRunCollective(node))
+    return `run ${node.collective} ${printSpan(node.chunks)} on ${printSpan(node.ranks)} using ${print(node.algorithm)}`;
   if (ast.isScheduleMode(node)) return `schedule ${node.mode}`;
   if (ast.isState(node))
     return `state ${node.name}${node.type ? `: ${node.type.name}` : ''} = ${print(node.value)}${node.maximizes ? ' maximizes' : ''}`;

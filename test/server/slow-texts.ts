@@ -16,6 +16,12 @@ export const SLOW_TEXTS: Readonly<Record<string, string>> = {
     'allreduce 64 MiB on torus(32, 32, bandwidth: 1| GB/s, latency: 150 ns) using alg',
     'vary alg = [ring, ring2d, halvingDoubling, direct, doubleBinaryTree]',
   ),
+  'a slow topology': `topology slow {
+  use ring(8, bandwidth: 1| GB/s) as part
+  let total = 0
+  for i in 0 ..< 5_000_000 { total = total + i }
+}
+${experiment('allreduce 64 MiB on slow using ring')}`,
   '600 divisions of a model': experiment(
     'pretrain llama3_70b with parallel(tensor: t, pipeline: p, batch: b) on h100(nodes: n) for 1|e12 tokens',
     'vary t = [1, 2, 4, 8]',

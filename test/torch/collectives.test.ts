@@ -1,7 +1,10 @@
 /** PyTorch runs the exports of written collectives, and gets the right tensors. */
+
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
+import { declared } from '../runtime/bodies/topology-aware.ts';
 import { exported, writtenSpec } from '../runtime/bodies/written-collectives.ts';
+import { specOf } from '../runtime/operations/collective/timed-text.ts';
 
 describe('the export of a written collective', () => {
   it('leaves the tensors that define its collective', async () => {
@@ -14,10 +17,19 @@ describe('the export of a written collective', () => {
     ];
     const programs: string[] = [];
     for (const line of lines) programs.push(exported(await writtenSpec(line), 'pytorch'));
+    const composed = await specOf('allreduce 1 MB on h100(2, gpus: 2) using twoLevels(2)', declared('twoLevels'));
+    programs.push(exported(composed, 'pytorch'));
     const output = execFileSync(process.env.SYNCLINE_PYTHON ?? 'python3', ['test/torch/run_collectives.py'], {
       input: JSON.stringify(programs),
       encoding: 'utf8',
     });
-    assert.deepEqual(output.trim().split('\n'), ['sparbit', 'aroundRing', 'disjointTrees', 'byBits', 'twoLevel']);
+    assert.deepEqual(output.trim().split('\n'), [
+      'sparbit',
+      'aroundRing',
+      'disjointTrees',
+      'byBits',
+      'twoLevel',
+      'twoLevels(2)',
+    ]);
   });
 });

@@ -22,6 +22,8 @@ def check(schedule: dict[str, Any], given: torch.Tensor, found: torch.Tensor) ->
         assert torch.equal(found, torch.stack([inputs[source][source] for source in range(RANKS)]))
     elif schedule["collective"] == "reduceScatter":
         assert torch.equal(found[rank], torch.stack(inputs).sum(0)[rank])
+    elif schedule["collective"] == "allReduce":
+        assert torch.equal(found, torch.stack(inputs).sum(0))
     elif schedule["collective"] == "broadcast":
         assert torch.equal(found, inputs[0])
     else:

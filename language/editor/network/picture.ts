@@ -7,11 +7,14 @@ import type { NetworkPicture } from '../../../runtime/api/network-picture.ts';
 import { MOST_DRAWN_LINKS } from '../../../runtime/networks/routing/cables.ts';
 import { fabricOf, vertexNames } from '../../../runtime/networks/routing/fabric-of.ts';
 import { pictureOfNetwork } from '../../../runtime/networks/routing/picture-of.ts';
+import { isDeferredTopology } from '../../semantics/values/kind-findings.ts';
 import { validKind } from '../../semantics/values/valid-kind.ts';
 
 export type Drawn = { readonly network: Network; readonly picture: NetworkPicture } | { readonly reason: string };
 
 export function pictureOf(topology: KindValue, catalog: Catalog): Drawn {
+  if (isDeferredTopology(topology, catalog))
+    return { reason: `\`${topology.label}\` takes too long to build while you type; draw it with \`chart network\`` };
   const kind = validKind('topology', topology, catalog);
   if (!kind) return { reason: `\`${topology.label}\` has an error; correct it to see the network` };
   const { descriptor } = kind;

@@ -2,6 +2,7 @@
  * Elaborates `measure` lines: data that runs keep (`trace`, `particles`, `field`), and metrics computed from a run by a
  * kind of the catalog (`tailMean(of: "loss")`).
  */
+
 import type { Kept } from '../../../runtime/api/chart.ts';
 import type { Param } from '../../../runtime/api/descriptor.ts';
 import type { Expr, Value } from '../../../runtime/api/expr.ts';
@@ -12,8 +13,9 @@ import { checkParamValue } from '../../../runtime/base/expr/check-param.ts';
 import * as ast from '../../generated/ast.ts';
 import { type Context, constantOf } from '../context.ts';
 import { outOfRange, simpleError } from '../issues.ts';
-import { constantArgs, defaultOf, findingsOf } from '../values/elaborate-call.ts';
+import { constantArgs, defaultOf } from '../values/elaborate-call.ts';
 import { elaborateInPlace } from '../values/elaborate-expression.ts';
+import { findingsOf } from '../values/kind-findings.ts';
 import { argumentsOf, type StatementArguments } from './elaborate-statement.ts';
 
 export type Measured = Pick<Experiment, 'trace' | 'particles' | 'field' | 'derived'>;

@@ -31,7 +31,7 @@ import { descriptorOfCall, paramOfArgument } from '../expectation.ts';
 import { simpleError } from '../issues.ts';
 import { referredAxis } from '../lines/labelled-axis.ts';
 import { referredName } from '../names/referred-name.ts';
-import { findingsOf } from '../values/elaborate-call.ts';
+import { findingsOf, isDeferredTopology } from '../values/kind-findings.ts';
 import { describePick, oncePerValues, type Pick, type Varied, valueAt } from '../values/picks.ts';
 import { withArguments } from '../values/with-argument.ts';
 
@@ -172,6 +172,7 @@ export function kindAt(
   return oncePerValues(namesRead([expr], columns), (pick) => {
     const value = valueAt(expr, pick, columns);
     if (!value || !isKindValue(value) || !descriptorOf(value, context.catalog)) return undefined;
+    if (isDeferredTopology(value, context.catalog)) return undefined;
     const axis = referredAxis(node);
     const item = axis && context.labelledAxes?.get(axis)?.find(({ label }) => label === pick.values[axis.name]);
     const part = item?.expr ? { node: item.node, expr: item.expr, value } : { node, expr, value };

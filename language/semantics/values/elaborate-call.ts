@@ -4,7 +4,6 @@ import type { Body } from '../../../runtime/api/body.ts';
 import { nounOf, withArticle } from '../../../runtime/api/categories.ts';
 import type {
   AnyDescriptor,
-  BoundKind,
   Catalog,
   Category,
   Param,
@@ -12,14 +11,11 @@ import type {
   PlainValue,
 } from '../../../runtime/api/descriptor.ts';
 import type { Expr, KindExpr } from '../../../runtime/api/expr.ts';
-import type { Finding } from '../../../runtime/api/issue.ts';
-import { checkSize } from '../../../runtime/api/limits.ts';
 import { checkParamValue } from '../../../runtime/base/expr/check-param.ts';
 import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
 import { NOT_GIVEN } from '../../../runtime/base/expr/not-given.ts';
 import { substituted } from '../../../runtime/base/expr/walk.ts';
 import { NUMBER, sameDimension } from '../../../runtime/base/units/dimension.ts';
-import { boundValues } from '../../../runtime/bodies/bind-kinds.ts';
 import { descriptorOf } from '../../../runtime/bodies/kind-of-value.ts';
 import * as ast from '../../generated/ast.ts';
 import { type DeclaredKind, declaredKind, isDeclared, isOfDeclared, kindNamed } from '../bodies/declared-kinds.ts';
@@ -60,11 +56,11 @@ import { wholeModel } from '../names/visible-declarations.ts';
 import { describeType, fits, isNumber, kindType, type Type, typeOfParam } from '../types.ts';
 import { calledChoice } from './called-choice.ts';
 import { canonicalText } from './canonical-text.ts';
-import { createContentCache, numberOf } from './content-cache.ts';
 import { startsWithDeclaredName } from './dashed-name.ts';
 import { conform, elaborate, elaborateAs, literal } from './elaborate-expression.ts';
 import { elaborateFold, foldOfCall } from './elaborate-fold.ts';
 import { elaborateFunction, elaborateOwnFunction } from './elaborate-function.ts';
+import { DEFERRED, findingsOf } from './kind-findings.ts';
 import { kindsCalled } from './kinds-called.ts';
 import { productAsCall } from './missing-product.ts';
 import { unknownParameter } from './other-parameters.ts';
@@ -422,6 +418,7 @@ function checkAcross(
   // Kinds with a body are checked through the descriptor compiled from it.
   const asked = kind.body ? descriptorOf(kind, context.catalog) : descriptor;
   const findings = values && asked ? findingsOf(asked, values, context.catalog) : [];
+  if (findings.includes(DEFERRED)) return true;
   for (const finding of findings) {
     const { code, severity = 'error', message, hint, param, statement } = finding;
     const inBody = statement === undefined ? undefined : spotInBody(kind, statement, context);
@@ -431,24 +428,6 @@ function checkAcross(
     context.report({ ...simpleError(code, message + where, hint, fixes), severity, spot });
   }
   return findings.every(({ severity }) => severity === 'warning');
-}
-
-/** Findings of a kind about its own values. A topology is checked for its size before anything is allocated. */
-export function findingsOf(
-  descriptor: AnyDescriptor,
-  values: Readonly<Record<string, ParamValue>>,
-  catalog: Catalog,
-): readonly Finding[] {
-  return knownFindings(catalog, [numberOf(descriptor), values], () => check(descriptor, boundValues(values, catalog)));
-}
-
-const knownFindings = createContentCache<readonly Finding[]>();
-
-function check(descriptor: AnyDescriptor, bound: BoundKind['values']): readonly Finding[] {
-  const own = descriptor.check?.(bound) ?? [];
-  if (own.length > 0 || descriptor.category !== 'topology') return own;
-  const tooLarge = checkSize(descriptor.shape(bound));
-  return tooLarge ? [{ ...tooLarge, message: `\`${descriptor.name}\` is too large: ${tooLarge.message}` }] : [];
 }
 
 export function constantArgs(args: Readonly<Record<string, Expr>>): Record<string, ParamValue> | undefined {

@@ -2,34 +2,25 @@
  * Whether a run would accept a kind with these arguments. Estimates and closed forms may only be computed for such
  * kinds.
  */
-import type {
-  AnyDescriptor,
-  BoundKind,
-  Catalog,
-  Category,
-  KindsByCategory,
-  ParamValue,
-} from '../../../runtime/api/descriptor.ts';
+import type { AnyDescriptor, BoundKind, Catalog, Category, KindsByCategory } from '../../../runtime/api/descriptor.ts';
 import type { Expr, KindValue, Value } from '../../../runtime/api/expr.ts';
 import { checkParamValue } from '../../../runtime/base/expr/check-param.ts';
 import { isKindValue, type Scope } from '../../../runtime/base/expr/evaluate.ts';
 import { boundValues } from '../../../runtime/bodies/bind-kinds.ts';
 import { descriptorIn } from '../../../runtime/bodies/kind-of-value.ts';
-import { findingsOf } from './elaborate-call.ts';
+import { findingsOf } from './kind-findings.ts';
 import { evaluateShared } from './shared-kinds.ts';
 
-export function hasValidValues(descriptor: AnyDescriptor, args: KindValue['args'], catalog: Catalog): boolean {
-  const values = args as Readonly<Record<string, ParamValue>>;
-  const isInRange = Object.entries(descriptor.params).every(([name, param]) => !checkParamValue(param, values[name]));
-  const areKindsSound = Object.values(values)
-    .flatMap((value): readonly unknown[] => (Array.isArray(value) ? value : [value]))
-    .every((value) => !isKind(value) || validKind(value.category, value, catalog) !== undefined);
-  return (
-    isInRange &&
-    areKindsSound &&
-    findingsOf(descriptor, values, catalog).every(({ severity }) => severity === 'warning')
-  );
-}
+/** Checks each argument by itself. */
+export const hasValidArguments = (descriptor: AnyDescriptor, args: KindValue['args'], catalog: Catalog): boolean =>
+  Object.entries(descriptor.params).every(([name, param]) => !checkParamValue(param, args[name])) &&
+  innerKinds(args).every((value) => validKind(value.category, value, catalog) !== undefined);
+
+export const hasValidValues = (descriptor: AnyDescriptor, args: KindValue['args'], catalog: Catalog): boolean =>
+  hasValidArguments(descriptor, args, catalog) &&
+  findingsOf(descriptor, args, catalog).every(({ severity }) => severity === 'warning');
+
+export const innerKinds = (args: KindValue['args']): KindValue[] => Object.values(args).flat().filter(isKind);
 
 /** All points of an experiment share the values of its axes and of its constant kinds, such as a model with a hundred layers. */
 const known = new WeakMap<KindValue, { readonly catalog: Catalog; readonly kind: BoundKind | undefined }>();

@@ -49,7 +49,7 @@ uses and loads on fat-trees of 16 and 64 and BiGraphs of 32 and 64 ranks. Simula
 messages as soon as they are ready, without synchronized steps.
 
 **Written form** The algorithm below has the same transfers in every step as the default rule, on networks without switches whose ranks can use
-all their links at once. \`examples/algorithms.syncline\` claims that the times are equal.`,
+all their links at once. \`examples/algorithms.syncline\` claims that the times are equal. \`examples/topology-aware.syncline\` has a faster form that also handles switches.`,
   written: `/**
  * MultiTree (Huang and others, 2021) on a network without switches: one spanning tree per rank. In each time step, the
  * trees take turns adding one rank, until none of them has a free link to a new rank.

@@ -247,6 +247,27 @@ experiment e {
     assert.match(client.output(), /The run failed: .*contribution/);
   });
 
+  itLong('stops in a called algorithm, and shows the chunks after the call', async () => {
+    client = startAdapter(`algorithm swap {
+  step {
+    reduce 0 from 0 to 1 via shortestPath(0, 1)
+    reduce 0 from 1 to 0
+  }
+}
+algorithm own {
+  run allreduce 0 on [0, 1] using swap
+  run allreduce 0 on [2, 3] using ring
+  for r in 0 .. 1 { run allreduce 0 on [r, r + 2] using ring }
+}
+experiment e { allreduce 1 MiB on ring(4, bandwidth: 1 GB/s) using own }`);
+    assert.match(await client.start([{ at: 'reduce 0 from 1' }, { at: 'run allreduce 0 on [2' }]), /swap: reduce/);
+    assert.equal(await client.evaluate('switches()'), '[2, 3]');
+    assert.match(await client.move('continue'), /own: run/);
+    assert.equal(await client.evaluate('sort(shortestPath(1, 0)) + [messageSize / 1 MiB]'), '[0, 1, 1]');
+    assert.deepEqual(Object.values(await client.variables('Chunks')), ['0-1', '0-1', '2', '3']);
+    assert.equal(await client.move('continue'), 'terminated');
+  });
+
   itLong('debugs a search at its first values', async () => {
     const search = train('tracking(lr: rate)').replace('steps', 'steps\nsearch rate = 0.01 .. 1 log\nminimize gap');
     client = startAdapter(SETUP + TRACKING + search);

@@ -49,6 +49,7 @@ const PLACES: readonly (readonly [string, string, string?])[] = [
   [algorithm('while true { step { | } }'), 'copy'],
   [algorithm('step { copy 0 | }'), 'from'],
   [algorithm('schedule |'), 'dataflow'],
+  [algorithm('step { copy 0 from 0 to n | }'), 'via'],
   [topology('|'), 'node'],
   [topology('switch s |'), 'reduces'],
   [topology('node s |'), '', 'reduces'],

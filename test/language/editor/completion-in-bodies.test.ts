@@ -30,6 +30,20 @@ const OPTIMIZER = `optimizer own(lr: positive = 0.1) {
 const at = (file: string, line: string) => file.replace('HERE', line);
 
 describe('completion in bodies', () => {
+  for (const [line, label] of [
+    ['|', 'run'],
+    ['run |', 'reducescatter'],
+    ['run allreduce 0 on [0, 1] using |', 'ring'],
+    ['while true { | }', 'break'],
+    ['step { copy 0 from 0 to half | }', 'via'],
+    ['step { copy 0 from 0 to 1 via | }', 'shortestPath'],
+    ['let a = |', 'messageSize'],
+    ['let a = edges(|)', 'torus'],
+    ['let a = shortestPath(0, 1, |)', 'weight'],
+  ]) {
+    it(`offers ${label} in ${line}`, async () => assert.ok((await labels(at(ALGORITHM, line))).includes(label)));
+  }
+
   it('offers the statements of the category', async () => {
     const lines = await labels(at(RACK, '|'));
     for (const word of ['node', 'switch', 'link', 'use', 'for', 'if', 'let', 'require'])

@@ -35,6 +35,17 @@ function at(piece: string): string {
 }
 
 describe('hover in bodies', () => {
+  for (const [line, says] of [
+    ['run all|gather 0 on [0] using ring', /Runs another algorithm/],
+    ['step { copy 0 from 0 to 1 vi|a 2 }', /path of a transfer/],
+    ['while true { bre|ak }', /innermost/],
+    ['let a = messageSi|ze', /size of the collective/],
+    ['let a = so|rt([1])', /ascending/],
+    ['let a = shortestPath(0, 1, wei|ght: [1])', /cost for each/],
+  ] as const) {
+    it(line, async () => assert.match((await hover(`algorithm own { ${line} }`)) ?? '', says));
+  }
+
   const cases: readonly (readonly [piece: string, says: RegExp])[] = [
     ['link gpu', /node gpu\[gpus\][\s\S]*\*\*node\*\*/],
     ['0 ..< gpus', /gpus: count = 4[\s\S]*\*\*parameter\*\*, a plain number/],
@@ -68,7 +79,7 @@ describe('signatures in bodies', () => {
     const kind = await signature(at('rack(3').replace('rack(|3', 'rack(|3'));
     assert.equal(kind?.signatures[0].label, 'rack(servers: count = 2)');
     const link = await signature(at('nv (bandwidth'));
-    assert.match(link?.signatures[0].label ?? '', /^link\(bandwidth, latency\?, lanes\?\)/);
+    assert.match(link?.signatures[0].label ?? '', /^link\(bandwidth, latency\?, lanes\?, class\?\)/);
   });
 });
 

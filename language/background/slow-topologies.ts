@@ -1,0 +1,66 @@
+/** Checks the topologies whose bodies take too long for a key press. */
+import type { KindValue } from '../../runtime/api/expr.ts';
+import type { Finding } from '../../runtime/api/issue.ts';
+import { descriptorOf } from '../../runtime/bodies/kind-of-value.ts';
+import { bodiesIn } from '../../runtime/bodies/watch/measures-in.ts';
+import * as ast from '../generated/ast.ts';
+import { spotInBody } from '../semantics/bodies/spot-in-body.ts';
+import { constantOf } from '../semantics/context.ts';
+import type { ElaboratedFile } from '../semantics/elaborate-file.ts';
+import { simpleError } from '../semantics/issues.ts';
+import { DEFERRED, findingsOf, isDeferredTopology } from '../semantics/values/kind-findings.ts';
+import { hasValidArguments, innerKinds } from '../semantics/values/valid-kind.ts';
+import { atPoints } from './at-points.ts';
+import { type BackgroundCheck, contentKey, portable } from './background-checks.ts';
+import type { PortableWork } from './portable-work.ts';
+
+export const checkSlowTopologies: BackgroundCheck = function* (file, catalog) {
+  const seen = new Set<string>();
+  for (const [node, outermost] of topologiesOf(file)) {
+    yield;
+    const topologies = [outermost];
+    for (const topology of topologies) {
+      const key = isDeferredTopology(topology, catalog) && contentKey('topology', topology);
+      if (!key || seen.has(key)) continue;
+      seen.add(key);
+      topologies.push(...innerKinds(topology.args));
+      yield portable({
+        key,
+        operation: node,
+        work: TOPOLOGY,
+        input: topology,
+        catalog,
+        issuesOf: (findings) =>
+          findings.map(({ code, message, hint, statement, severity = 'error' }) => ({
+            ...simpleError(code, message, hint),
+            severity,
+            spot: spotInBody(topology, statement, file) ?? { node, property: 'name' },
+            among: `\`${topology.label}\``,
+          })),
+      });
+    }
+  }
+};
+
+function* topologiesOf({ model, declarations, experiments }: ElaboratedFile): Generator<[ast.Declaration, KindValue]> {
+  for (const node of model.declarations) {
+    const found = ast.isKindDeclaration(node) && node.category === 'topology' && declarations.get(node);
+    const value = found && found !== 'open' && constantOf(found.expr);
+    if (value) yield [node, value as KindValue];
+  }
+  for (const { node, plan } of experiments) {
+    const { topology } = plan.run;
+    if (!topology || ![...bodiesIn(plan).keys()].some(({ category }) => category === 'topology')) continue;
+    for (const value of atPoints(plan, ({ kind }) => kind(topology))) yield [node, value];
+  }
+}
+
+export const TOPOLOGY: PortableWork<KindValue, readonly Finding[]> = {
+  name: 'topology',
+  *run(topology, catalog) {
+    const descriptor = descriptorOf(topology, catalog);
+    if (!descriptor || !hasValidArguments(descriptor, topology.args, catalog)) return [];
+    yield;
+    return findingsOf(descriptor, topology.args, catalog).filter((finding) => finding !== DEFERRED);
+  },
+};

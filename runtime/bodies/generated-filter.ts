@@ -1,0 +1,56 @@
+/**
+ * Generates JavaScript for the condition of a hot list comprehension, which is several times faster than closures. The
+ * code consists of templates and indices only, never of names or numbers from a file.
+ */
+import type { Expr } from '../api/expr.ts';
+import { itemAt } from '../base/expr/lists.ts';
+import { OPERATORS } from '../base/expr/operators.ts';
+import { sameValue } from '../base/expr/same-value.ts';
+import { partsOf } from '../base/expr/walk.ts';
+import type { Frame } from './interpreter.ts';
+
+const INFIX = new Map(
+  Object.entries({ and: '&&', or: '||', '+': '+', '-': '-', '*': '*', '<': '<', '<=': '<=', '>': '>', '>=': '>=' }),
+);
+
+/** `undefined` if the condition has more than operators and indices, or if generated code is forbidden. */
+export function generateFilter(
+  filter: Expr,
+  slotOf: (name: string) => number,
+): ((frame: Frame) => unknown) | undefined {
+  const constants: unknown[] = [];
+  const constant = (value: unknown): string => `c${constants.push(value) - 1}`;
+  const variables: string[] = [];
+  const variable = (): string => {
+    const name = `v${variables.length}`;
+    variables.push(name);
+    return name;
+  };
+  const item = (list: string, index: string): string => {
+    const [a, i] = [variable(), variable()];
+    const valid = `Array.isArray(${a}) && typeof ${i} === 'number' ? ${a}[${i}] : undefined`;
+    return `(${a} = ${list}, ${i} = ${index}, (${valid}) ?? ${constant(itemAt)}(${a}, ${i}))`;
+  };
+  const sourceOf = (expr: Expr): string | undefined => {
+    if (expr.op === 'literal') return constant(expr.value);
+    if (expr.op === 'name') return `frame[${slotOf(expr.name)}]`;
+    const parts = partsOf(expr).map(sourceOf);
+    if (!parts.every((part) => part !== undefined)) return undefined;
+    if (expr.op === 'index') return parts.reduce(item);
+    if (expr.op === 'unary') return `(${expr.operator === 'not' ? '!' : '-'}${parts[0]})`;
+    if (expr.op !== 'binary') return undefined;
+    const { operator } = expr;
+    if (INFIX.has(operator)) return `(${parts[0]} ${INFIX.get(operator)} ${parts[1]})`;
+    const apply = operator === '==' || operator === '!=' ? sameValue : OPERATORS[operator]?.apply;
+    return apply && `(${operator === '!=' ? '!' : ''}${constant(apply)}(${parts.join()}))`;
+  };
+  const source = sourceOf(filter);
+  if (source === undefined) return undefined;
+  const text = `return (frame) => { ${variables.map((name) => `let ${name};`).join(' ')} return ${source}; }`;
+  try {
+    return new Function(...constants.map((_, i) => `c${i}`), text)(...constants);
+  } catch (error) {
+    if (error instanceof EvalError) return undefined;
+    throw error;
+  }
+}

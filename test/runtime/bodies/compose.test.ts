@@ -1,0 +1,56 @@
+/** Algorithms that `run` others. Each run includes the proof of the whole schedule. */
+import assert from 'node:assert/strict';
+import { itLong } from '../../size.ts';
+import { timeOfLine } from '../operations/collective/timed-text.ts';
+import { declared } from './topology-aware.ts';
+
+const assertClose = (found: number, expected: number): void =>
+  assert.ok(Math.abs(found / expected - 1) < 1e-6, `${found} against ${expected}`);
+
+const TORUS = 'torus(4, 4, bandwidth: 1 GB/s, latency: 1 ms)';
+
+describe('a composed algorithm', () => {
+  it('runs its groups in the same steps', async () => {
+    const inLockstep = declared('twoLevels').replace('chunks g', 'chunks g schedule lockstep');
+    assertClose(await timeOfLine(`allreduce 16 GB on ${TORUS} using twoLevels(4)`, inLockstep), 6 * 4.001 + 6 * 1.001);
+  });
+
+  for (const algorithm of ['ring', 'doubleBinaryTree', 'multitree', 'swing', 'bucket', 'chain']) {
+    it(`takes the time of ${algorithm} if it only calls that`, async () => {
+      const line = `allreduce 1 GB on ${TORUS} using`;
+      const wrapper = `algorithm own { chunks 3 run allreduce 0 .. 2 on ranks() using ${algorithm} }`;
+      assertClose(await timeOfLine(`${line} own`, wrapper), await timeOfLine(`${line} ${algorithm}`));
+    });
+  }
+
+  for (const algorithm of [
+    'halvingDoubling',
+    'bidirectionalRing',
+    'bruck',
+    'direct',
+    'multitree',
+    'swing',
+    'twoLevels(2)',
+  ]) {
+    itLong(`gives shard i of ${algorithm} to rank i`, async () => {
+      const mixed = declared('twoLevels').replace('twoLevels', 'mixed').replace('using inner', 'using ring');
+      for (const name of ['twoLevels', 'mixed']) {
+        const line = `allreduce 16 GB on ${TORUS} using ${name}(4, ${algorithm}, ${algorithm})`;
+        assert.ok((await timeOfLine(line, declared('twoLevels') + mixed)) >= 7.5);
+      }
+    });
+  }
+
+  it('has the first rank as root, and mixes calls with steps', async () => {
+    const text = `algorithm toLast for reduce { for r in 1 ..< n { step { reduce 0 from r - 1 to r } } }
+      algorithm own {
+        for group in [[1, 0, 2], [5, 3, 4]] { run reduce 0 on group using toLast }
+        step { reduce 0 from 1 to 5 reduce 0 from 5 to 1 }
+        for group in [[1, 0, 2], [5, 3, 4]] { run broadcast 0 on group using chain(chunks: 2) }
+      }`;
+    assertClose(
+      await timeOfLine('allreduce 1 GB on switched(6, bandwidth: 1 GB/s) using own\nfidelity analytic', text),
+      2 + 1 + 1.5,
+    );
+  });
+});

@@ -1,0 +1,27 @@
+/** A topology that is too slow for a key press is checked in the thread of the language server. */
+import assert from 'node:assert/strict';
+import { setTimeout } from 'node:timers/promises';
+import { itLong } from '../size.ts';
+import { startProcessEditor } from './memory-editor.ts';
+
+describe('a slow topology', () => {
+  itLong('has its error marked at the line, also inside another topology', async () => {
+    const editor = await startProcessEditor([], {});
+    try {
+      await editor.open(`topology slow(k: count) {
+  use ring(k, bandwidth: 1 GB/s) as part
+  for i in 0 ..< 2_000_000 { }
+  require k < 5 "too many"
+}
+experiment e { allreduce 1 MB on weakLink(slow(k), from: 0, to: 1) using ring vary k = [4, 5] }`);
+      for (let i = 0; i < 300 && editor.diagnostics().length === 0; i++) await setTimeout(100);
+      assert.deepEqual(
+        editor.diagnostics().map(({ code, range }) => [code, range.start.line]),
+        [['body/require', 3]],
+      );
+      assert.deepEqual(editor.errors, []);
+    } finally {
+      editor.close();
+    }
+  });
+});
