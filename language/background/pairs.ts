@@ -13,7 +13,6 @@ import type { Schedule } from '../../runtime/api/schedule.ts';
 import { formatQuantity } from '../../runtime/base/units/format.ts';
 import { asFinding } from '../../runtime/bodies/finding.ts';
 import { dependsOnSize } from '../../runtime/bodies/functions/message-size.ts';
-import { descriptorOf } from '../../runtime/bodies/kind-of-value.ts';
 import { withDelegate } from '../../runtime/bodies/with-delegate.ts';
 import { halvesOf } from '../../runtime/collectives/schedule/collective-refusal.ts';
 import { networkOfGroup, unfitGroups } from '../../runtime/collectives/schedule/in-groups.ts';
@@ -101,7 +100,7 @@ export const pairsOf = oncePerExperiment(function* (experiment, catalog): Listin
   for (const atPoint of all) {
     yield;
     for (const job of atPoint.map((one) => withDelegate(one, catalog))) {
-      const isSized = job.algorithm.body && dependsOnSize(job.algorithm, (kind) => descriptorOf(kind, catalog));
+      const isSized = job.algorithm.body && dependsOnSize(job.algorithm, catalog);
       const pair: Pair = isSized ? { ...job, isSized } : job;
       const key = keyOfPair(pair);
       pairs.set(key, { ...pair, least: Math.min(pairs.get(key)?.least ?? NOTHING, pair.least) });

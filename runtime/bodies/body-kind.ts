@@ -30,7 +30,7 @@ export function bodyFunctions(body: Body, catalog: Catalog): Partial<AnyDescript
     case 'topology':
       return topologyFunctions(body, descriptorOfKind);
     case 'algorithm': {
-      const readsSize = dependsOnSize(body, (kind) => descriptorOf(kind, catalog));
+      const readsSize = dependsOnSize(body, catalog);
       const functions: Pick<
         AlgorithmDescriptor,
         'requires' | 'collectiveOf' | 'forMessage' | 'build' | 'buildInSlices'
@@ -39,7 +39,7 @@ export function bodyFunctions(body: Body, catalog: Catalog): Partial<AnyDescript
         requires: () => [],
         collectiveOf: () => body.collective,
         forMessage: (values, size) =>
-          readsSize || dependsOnSize(values, descriptorOfKind) ? { ...values, [SIZE_ARGUMENT]: size } : values,
+          readsSize || dependsOnSize(values, catalog) ? { ...values, [SIZE_ARGUMENT]: size } : values,
         ...sharedWithChecks({
           build: (network, values: AnyValues) => runAlgorithm(body, values, network, descriptorOfKind),
           buildInSlices: (network, values) => runInSlices(body, values, network, descriptorOfKind),

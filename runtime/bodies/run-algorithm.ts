@@ -25,6 +25,7 @@ import {
 } from './interpreter.ts';
 import { TransferList } from './transfer-list.ts';
 import { hasDisjointPaths } from './transfer-path.ts';
+import { withMonitor } from './watch/monitor.ts';
 import { pictureOfTransfers } from './watch/pictures.ts';
 import { watchStatements } from './watch/watch-statements.ts';
 
@@ -39,7 +40,6 @@ export function* runInSlices(
   values: Readonly<Record<string, unknown>>,
   network: Network,
   kindOf: BodyRuntime['kindOf'],
-  watch = watchStatements,
 ): Generator<void, Schedule, void> {
   const { params, statements } = body;
   const { nRanks, nSwitches } = network.shape;
@@ -63,7 +63,7 @@ export function* runInSlices(
   let complete: Schedule | null | undefined;
   const runUnwatched = (): Schedule | null => {
     try {
-      return runAlgorithm(body, values, network, kindOf, () => undefined);
+      return withMonitor({}, () => runAlgorithm(body, values, network, kindOf));
     } catch (error) {
       asFinding(error);
       return null;
@@ -78,12 +78,12 @@ export function* runInSlices(
       const sent = withCalls(written.schedule(nRanks, nSwitches, nChunks, false, { nSteps, count }), nCalls);
       return pictureOfTransfers(network, body, sent, () => {
         if (complete === undefined) complete = runUnwatched();
-        return complete?.nChunks === sent.nChunks ? complete : sent;
+        return complete?.nChunks === nChunks * (complete?.chunkSplit ?? 1) ? complete : sent;
       });
     };
     return { step: written.nSteps, picture };
   };
-  const watcher = watch({ body, slots, given: Object.keys(given), bindFunctions, kindOf, progress });
+  const watcher = watchStatements({ body, slots, given: Object.keys(given), bindFunctions, kindOf, progress });
   const written = new TransferList();
   const hasPairs = body.collective === 'allToAll';
   const state: CallerState = {

@@ -122,7 +122,14 @@ export function runTopology(
   const frame: Frame = [];
   for (const name of Object.keys(params)) frame[slotOf(slots, name)] = values[name];
   watcher?.enter();
-  runAll(interpreter, () => run(frame), watcher?.fail ?? (() => throwIfOverBudget(interpreter)));
+  runAll(
+    interpreter,
+    () => run(frame),
+    (error) => {
+      throwIfOverBudget(interpreter);
+      watcher?.fail(error);
+    },
+  );
   watcher?.leave(frame);
   return { ...sizes, ...links.finish(), names, parts, own, interfaces, grid, routes, routing, reducing };
 }

@@ -2,6 +2,7 @@
  * Finds the networks at a place of a file: the declared topology, or those of the experiment with their algorithms.
  * Between declarations the one before counts.
  */
+
 import type { LangiumDocument } from 'langium';
 import type { Position } from 'vscode-languageserver';
 import type { Collective } from '../../../runtime/api/collective.ts';
@@ -9,6 +10,7 @@ import type { Catalog, ParamValue } from '../../../runtime/api/descriptor.ts';
 import type { KindValue, Value } from '../../../runtime/api/expr.ts';
 import type { Experiment } from '../../../runtime/api/plan.ts';
 import { formatQuantity } from '../../../runtime/base/units/format.ts';
+import { dependsOnSize } from '../../../runtime/bodies/functions/message-size.ts';
 import { descriptorOf } from '../../../runtime/bodies/kind-of-value.ts';
 import { atPoints } from '../../background/at-points.ts';
 import { unitOfParam } from '../../docs/describe.ts';
@@ -23,6 +25,8 @@ export interface Shown {
   readonly title: string;
   readonly topology: KindValue;
   readonly algorithm?: KindValue;
+  /** B. Present for a written algorithm that depends on the message size. */
+  readonly size?: number;
   /** Absent for an all-reduce. */
   readonly collective?: Collective;
   /** `true` if lines of the experiment decide its messages or their routes, so that only a run knows the traffic. */
@@ -88,7 +92,10 @@ function networksOfExperiment(experiment: Experiment, catalog: Catalog): Shown[]
   const needsRun = routes || 'messages' in experiment.run || 'beside' in experiment.run;
   const collective = 'collective' in experiment.run ? experiment.run.collective : undefined;
   if (!topology) return [];
-  const pairs = atPoints(experiment, ({ kind }) => ({
+  const size = 'size' in experiment.run && experiment.run.size;
+  const isSized = (kind: KindValue): boolean => kind.body !== undefined && dependsOnSize(kind, catalog);
+  const pairs = atPoints(experiment, ({ kind, value }) => ({
+    ...(size && algorithm && isSized(kind(algorithm)) && { size: value(size) as number }),
     topology: kind(topology),
     ...(algorithm && { algorithm: kind(algorithm) }),
     ...(collective && { collective }),
@@ -102,12 +109,13 @@ const MOST_PAIRS = 60;
 
 /** Removes duplicates; pairs of the same name get the arguments in which they differ as a title. */
 function once(all: readonly Omit<Shown, 'title'>[], catalog: Catalog): Shown[] {
-  const different = new Map(all.map((pair) => [JSON.stringify([pair.topology, pair.algorithm]), pair]));
+  const different = new Map(all.map((pair) => [JSON.stringify([pair.topology, pair.algorithm, pair.size]), pair]));
   const pairs = [...different.values()].slice(0, MOST_PAIRS).map((pair) => ({ pair, texts: textsOf(pair, catalog) }));
   return pairs.map(({ pair, texts }) => {
     const twins = pairs.filter((other) => nameOf(other.pair) === nameOf(pair));
     const differing = texts.filter((text, i) => twins.some((twin) => twin.texts[i] !== text));
-    return { ...pair, title: [nameOf(pair), ...differing].join(', ') };
+    const sizes = pair.size === undefined ? [] : [formatQuantity(pair.size, 'B')];
+    return { ...pair, title: [nameOf(pair), ...differing, ...sizes].join(', ') };
   });
 }
 

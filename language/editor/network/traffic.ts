@@ -23,13 +23,13 @@ const MOST_TRANSFERS = 3_000_000;
 
 /** The schedule of a pair; `undefined` if the two do not fit each other or are too large. */
 export async function scheduleOf(
-  { topology, algorithm: named, collective }: Shown,
+  { topology, algorithm: named, collective, size = 0 }: Shown,
   catalog: Catalog,
   token: CancellationToken,
 ): Promise<{ readonly network: Network; readonly schedule: Schedule; readonly algorithm: KindValue } | undefined> {
   if (!named) return undefined;
   const { algorithm } = withDelegate({ algorithm: named, collective }, catalog);
-  const built = await withPauses(buildPair({ topology, algorithm, least: 0 }, catalog), token);
+  const built = await withPauses(buildPair({ topology, algorithm, least: size }, catalog), token);
   return built && 'schedule' in built ? { ...built, algorithm } : undefined;
 }
 

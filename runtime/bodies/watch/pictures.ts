@@ -1,6 +1,6 @@
 /** Pictures of what the body of a topology has built, and of what that of an algorithm has sent, up to a statement. */
 
-import { type Body, statementsIn } from '../../api/body.ts';
+import { type Body, type BodyStatement, statementsIn } from '../../api/body.ts';
 import { infoOf } from '../../api/collective.ts';
 import type { Network } from '../../api/network.ts';
 import type { NetworkPicture } from '../../api/network-picture.ts';
@@ -44,7 +44,7 @@ export function pictureOfTransfers(
   // The chunks of an all-to-all or a send are the buffers of all ranks.
   const nBuffers = infoOf(body.collective ?? 'allReduce').madeBy ? nRanks : 1;
   const isSmall = Math.max(countTransfers(sent), sent.nChunks) <= MAX_PLAYED_TRANSFERS;
-  const played = isSmall && runToEnd(playbackOf(network, sent, holdersOf(body, complete)));
+  const played = isSmall && runToEnd(playbackOf(network, sent, holdersOf(body, sent, complete)));
   return {
     ...{ title: 'Sent so far', nRanks, nSwitches, nLinks },
     ...placesOf(network),
@@ -57,11 +57,19 @@ export function pictureOfTransfers(
   };
 }
 
+const reduces = (statement: BodyStatement): boolean =>
+  statement.do === 'run'
+    ? infoOf(statement.collective).holders?.first === 'all'
+    : statement.do === 'transfer' && statement.operation === 'reduce';
+
 /** Without a declaration, a body that only copies is a broadcast or an all-gather. */
-function holdersOf({ collective, statements }: Body, complete: () => Schedule): Holders {
-  if (collective) return findHolders(complete(), collective);
-  if (statementsIn(statements).some((one) => one.do === 'transfer' && one.operation === 'reduce')) return {};
+function holdersOf({ collective, statements }: Body, sent: Schedule, complete: () => Schedule): Holders {
+  if (!collective && statementsIn(statements).some(reduces)) return {};
   const schedule = complete();
-  const isRooted = schedule.nChunks % schedule.nRanks !== 0 || new Set(endsOfChunks(schedule, 'first')).size === 1;
-  return findHolders(schedule, isRooted ? 'broadcast' : 'allGather');
+  const isRooted = (): boolean =>
+    schedule.nChunks % schedule.nRanks !== 0 || new Set(endsOfChunks(schedule, 'first')).size === 1;
+  const { first, last } = findHolders(schedule, collective ?? (isRooted() ? 'broadcast' : 'allGather'));
+  // Later `run` statements can split the chunks further.
+  const isShown = (_: number, chunk: number): boolean => chunk % (schedule.nChunks / sent.nChunks) === 0;
+  return { first: first?.filter(isShown), last: last?.filter(isShown) };
 }

@@ -8,7 +8,7 @@ import { copied } from '../compile-assignment.ts';
 import { type BodyRuntime, compile, createSlots, type Slots, slotOf } from '../compile-expr.ts';
 import { bindRandomFunctions } from '../functions/bind-functions.ts';
 import { createInterpreter, type Frame, type Interpreter, MOST_STATEMENTS } from '../interpreter.ts';
-import { currentMonitor, type Mark, type Snapshot, writtenBy } from './monitor.ts';
+import { currentMonitor, type Mark, type Snapshot, withMonitor, writtenBy } from './monitor.ts';
 
 export interface StatementWatcher {
   /** Before a statement. */
@@ -53,7 +53,13 @@ export function watchStatements(watched: WatchedBody): StatementWatcher | undefi
       const { step, picture } = progress();
       const values = new Map(entries().map(([name, value]) => [name, [changing.has(name) ? copied(value) : value]]));
       if (step !== undefined && !values.has('step')) values.set('step', [step]);
-      return { body, mark, values, picture, evaluate: (expr) => [evaluate(expr, values, watched)] };
+      return {
+        body,
+        mark,
+        values,
+        picture,
+        evaluate: (expr) => [withMonitor({}, () => evaluate(expr, values, watched))],
+      };
     };
     follower?.reach(mark, take, undefined);
   }
