@@ -14,6 +14,7 @@ import { facetsOf, heatmapsOf } from '../../runtime/charts/drawing/facets.ts';
 import { labelledSeries, withChosen } from '../../runtime/charts/drawing/series-looks.ts';
 import { unicodeText } from '../../runtime/charts/drawing/text-spans.ts';
 import { wrappedText } from '../../runtime/charts/drawing/wrapped-text.ts';
+import { networksInWords } from '../../runtime/charts/network/networks-in-words.ts';
 import { summaryTable } from '../../runtime/charts/tables/summary-table.ts';
 import { drawBars } from './draw-bars.ts';
 import { drawField, fieldOf } from './draw-field.ts';
@@ -71,6 +72,10 @@ function plotLines(chart: ChartModel, width: number, paint: Paint): readonly str
   if (chart.kind === 'heatmap')
     return chart.summary ? drawSummary(summaryTable(chart, chart.summary)) : drawField(named(chart), width);
   if (chart.note !== undefined) return [];
+  if (chart.networks) {
+    const lines = [...networksInWords(chart.networks), '--format pdf or --format svg draws it'];
+    return lines.flatMap((line) => wrappedText(plainText(line), width - 2, stringWidth)).map((line) => `  ${line}`);
+  }
   const field = fieldOf(chart);
   if (field && chart.series.length === 0) return drawField(named(field), width);
   if (chart.series.every(({ points }) => points.length === 0)) return ['  no point has a value'];

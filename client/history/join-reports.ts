@@ -68,7 +68,7 @@ const distinct = (columns: readonly ReportColumn[]): ReportColumn[] => [
 ];
 
 const isJoinable = (model: ChartModel): model is SeriesChartModel =>
-  model.kind !== 'heatmap' && !model.isStacked && !model.contours;
+  model.kind !== 'heatmap' && !model.isStacked && !model.contours && !model.networks;
 
 /** Charts with the same axes form a group. Those that cannot be drawn over each other, such as heatmaps, stay alone. */
 export function chartGroups(runs: readonly ComparedRun[]): readonly (readonly ChartOfRun[])[] {

@@ -3,8 +3,8 @@
  * switches are one vertex where they have the same cables: rails, or the spines of a fat tree.
  */
 import type { CableSpeed, NetworkPicture } from '../../runtime/api/network-picture.ts';
+import { homesOf, neighboursOf } from '../../runtime/charts/network/layout/graph.ts';
 import type { Frame } from './frame.ts';
-import { homesOf, neighboursOf } from './layout/graph.ts';
 
 /** The network as it is drawn. Ranks come first, also closed nodes among them. */
 export interface ClosedNodes {

@@ -1,13 +1,15 @@
 /** The canvas of a network: handles zoom and pan, and finds the element at the pointer. */
+
 import { select } from 'd3-selection';
 import { type ZoomTransform, zoom, zoomIdentity } from 'd3-zoom';
 import type { NetworkPicture } from '../../runtime/api/network-picture.ts';
+import type { Point } from '../../runtime/charts/network/layout/points.ts';
+import { boundsOf } from '../../runtime/charts/network/layout/points.ts';
 import type { Theme } from '../webview/theme.ts';
 import type { ClosedNodes } from './closed-nodes.ts';
 import type { Frame } from './frame.ts';
-import type { Point } from './layout/points.ts';
 import { paintScene } from './paint-scene.ts';
-import { boundsOf, type Hit, hitOf, type Scene, sceneOf } from './scene.ts';
+import { type Hit, hitOf, type Scene, sceneOf } from './scene.ts';
 
 /** px around the drawing when it is fitted. */
 const MARGIN = 36;

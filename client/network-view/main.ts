@@ -4,6 +4,9 @@
  */
 
 import type { NetworkPicture } from '../../runtime/api/network-picture.ts';
+import { settle } from '../../runtime/charts/network/layout/loose.ts';
+import { placeNetwork } from '../../runtime/charts/network/layout/place-network.ts';
+import type { Point } from '../../runtime/charts/network/layout/points.ts';
 import type { FromNetworkPage, NetworkState, ShownPlace, ToNetworkPage } from '../network/messages.ts';
 import { element, prose } from '../webview/element.ts';
 import { onThemeChange, readTheme } from '../webview/theme.ts';
@@ -14,9 +17,6 @@ import { describeCable, describeNetwork, describeVertex, nameOf } from './descri
 import { describeClosed } from './describe-closed.ts';
 import { createDrawing } from './drawing.ts';
 import { createFlowPanel } from './flow-panel.ts';
-import { settle } from './layout/loose.ts';
-import { placeNetwork } from './layout/place-network.ts';
-import type { Point } from './layout/points.ts';
 import { createLoadKey } from './load-key.ts';
 import { createPlayer } from './player.ts';
 import type { Hit } from './scene.ts';

@@ -2,8 +2,9 @@
 
 import type { ZoomTransform } from 'd3-zoom';
 import { colourRamp } from '../../runtime/charts/drawing/colour-ramp.ts';
+import { pointOn } from '../../runtime/charts/network/cable-paths.ts';
 import type { Theme } from '../webview/theme.ts';
-import { addCable, pointOn } from './cable-paths.ts';
+import { addCable } from './add-cable.ts';
 import type { ClosedNodes } from './closed-nodes.ts';
 import type { Frame } from './frame.ts';
 import { jobColour } from './job-colours.ts';

@@ -1,11 +1,12 @@
 /** The geometry of a drawn network: the paths of its cables, its bounds, and what is at a point. */
 
 import type { NetworkPicture } from '../../runtime/api/network-picture.ts';
-import { addCable, type Bend, bendsOf, distanceTo } from './cable-paths.ts';
+import { type Bend, bendsOf, distanceTo } from '../../runtime/charts/network/cable-paths.ts';
+import type { Point } from '../../runtime/charts/network/layout/points.ts';
+import { addCable } from './add-cable.ts';
 import type { ClosedNodes } from './closed-nodes.ts';
 import { collidingLoads } from './collisions.ts';
 import { SHARED } from './job-colours.ts';
-import type { Point } from './layout/points.ts';
 import { nameSides } from './name-sides.ts';
 import { speedShares } from './speed-shares.ts';
 
@@ -97,15 +98,4 @@ export function hitOf({ picture: { ends }, points, bends }: Scene, place: Point,
     if (found < distance) [closest, distance] = [cable, found];
   }
   return closest < 0 ? undefined : { cable: closest };
-}
-
-export function boundsOf(points: readonly Point[]): readonly [number, number, number, number] {
-  let [left, top, right, bottom] = [Infinity, Infinity, -Infinity, -Infinity];
-  for (const [x, y] of points) {
-    left = Math.min(left, x);
-    right = Math.max(right, x);
-    top = Math.min(top, y);
-    bottom = Math.max(bottom, y);
-  }
-  return [left, top, right, bottom];
 }

@@ -68,7 +68,7 @@ export function withEarlier(chart: ChartModel, then: ChartModel | undefined): Ch
 }
 
 function isComparable(chart: SeriesChartModel, then: SeriesChartModel): boolean {
-  if (then.kind !== chart.kind || chart.contours || chart.isStacked || then.isStacked) return false;
+  if (then.kind !== chart.kind || chart.contours || chart.networks || chart.isStacked || then.isStacked) return false;
   // An automatic scale can differ between runs, but a logarithmic one cannot show every value.
   const needsLinear = then.y.scale === 'linear' && then.series.some(({ points }) => points.some(({ y }) => y <= 0));
   if (chart.unfinished === 'all' || (chart.y.scale === 'log' && needsLinear)) return false;

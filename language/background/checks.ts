@@ -4,6 +4,7 @@ import type { BackgroundCheck } from './background-checks.ts';
 import { checkChunkSizes } from './chunk-sizes.ts';
 import { proveDeclaredAlgorithms } from './declared-algorithms.ts';
 import { checkFitOnGraph } from './fit-on-graph.ts';
+import { checkLinkClasses } from './link-classes.ts';
 import { proveAlgorithms } from './prove-algorithms.ts';
 import { checkReplacedAlgorithms } from './replaced-algorithms.ts';
 import { checkRunTime } from './run-time.ts';
@@ -18,5 +19,6 @@ export const BACKGROUND_CHECKS: readonly BackgroundCheck[] = [
   proveDeclaredAlgorithms,
   checkChunkSizes,
   checkFitOnGraph,
+  checkLinkClasses,
   checkReplacedAlgorithms,
 ];

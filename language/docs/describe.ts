@@ -183,6 +183,7 @@ const FOLDED: Readonly<Record<FoldInfo['over'], string>> = {
   nothing: 'It aggregates nothing.',
   both: 'Aggregates over the repeats of a point, or with `over:` over an axis.',
   axis: 'Aggregates over an axis.',
+  links: 'It is 0 on a network without such links.',
   steps: 'Evaluated at every step of a run.',
 };
 

@@ -5,7 +5,7 @@ import type { Body } from '../../runtime/api/body.ts';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 import type { Expr, Value } from '../../runtime/api/expr.ts';
 import type { Issue } from '../../runtime/api/issue.ts';
-import type { WatchSpec } from '../../runtime/api/run.ts';
+import type { MetricInfo, WatchSpec } from '../../runtime/api/run.ts';
 import { EMPTY_SCOPE, EvaluationError, evaluate } from '../../runtime/base/expr/evaluate.ts';
 import { namesIn } from '../../runtime/base/expr/walk.ts';
 import type * as ast from '../generated/ast.ts';
@@ -92,6 +92,8 @@ export interface Context {
   readonly labelledAxes?: Map<ast.Axis, readonly LabelledItem[]>;
   /** The metrics that runs compute from their steps, by name. */
   readonly watches: Map<string, WatchSpec & { readonly unit: string }>;
+  /** The metrics of link classes that the experiment reads, by name; absent outside of experiments. */
+  readonly linkMetrics?: Map<string, MetricInfo>;
 }
 
 /** The value of an expression that reads no axis and no result. */

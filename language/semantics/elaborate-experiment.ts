@@ -23,6 +23,7 @@ import { elaborateMeasures } from './lines/elaborate-measure.ts';
 import { inOrderOfUse } from './lines/elaborate-search.ts';
 import { elaborateConstant, elaborateOptional, elaborateSetting } from './lines/elaborate-setting.ts';
 import { elaborateVary } from './lines/elaborate-vary.ts';
+import { networkOfCharts } from './lines/network-of-charts.ts';
 import { settingIn } from './lines/setting-in.ts';
 import { measuresOf } from './methods/elaborate-body-measure.ts';
 import { docOf } from './names/doc-comment.ts';
@@ -44,7 +45,13 @@ import { checkOptional } from './values/check-amount.ts';
 import { isDefined } from './values/elaborate-expression.ts';
 
 export function elaborateExperiment(node: ast.Experiment, file: Context): Experiment | undefined {
-  const tables = { axisTypes: new Map(), axisValues: new Map(), labelledAxes: new Map(), watches: new Map() };
+  const tables = {
+    axisTypes: new Map(),
+    axisValues: new Map(),
+    labelledAxes: new Map(),
+    watches: new Map(),
+    linkMetrics: new Map(),
+  };
   const context: Context = { ...file, ...tables, phase: 'run' };
   const results: Context = { ...context, phase: 'result' };
   const statements = node.statements;
@@ -105,7 +112,8 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
   if (search) checkBudget(node, search, groups, repeat, context);
   const title = node.title ?? node.name;
   const watches = [...context.watches.values()];
-  const { metrics, ...requested } = recordedMetrics(node, { run, axes: groups }, context.catalog);
+  const { metrics: named, ...requested } = recordedMetrics(node, { run, axes: groups }, context.catalog);
+  const metrics = [...named, ...tables.linkMetrics.values()];
   return {
     name: node.name,
     title,
@@ -118,6 +126,7 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
     ...(measures.length > 0 && { measures }),
     ...requested,
     ...measured,
+    ...networkOfCharts(drawn, run, context),
     watches: watches.map(({ unit: _, ...watch }) => watch),
     axes: groups,
     ...(search && { search }),

@@ -3,7 +3,9 @@
  * panel and the terminal draw. `runtime/report` evaluates these values first, so a kind of chart only converts data and
  * runs anywhere.
  */
+
 import type { Descriptor, Params, PlainValue, ValuesOf } from './descriptor.ts';
+import type { NetworkDetail, RecordedNetwork } from './network-picture.ts';
 import type { ChartModel, SeriesForm } from './report.ts';
 import type { AxisValue, Direction, Field } from './run.ts';
 
@@ -86,6 +88,8 @@ export interface ChartData {
   readonly measured: readonly SampleGroup[];
   /** The field of the problem, if a run has kept it. */
   readonly field: Field | null;
+  /** For kinds with `drawsNetwork`. The title has the axis values of the run. */
+  readonly networks?: readonly (RecordedNetwork & { readonly title: string })[];
 }
 
 /** Data that a run keeps only on request: `measure trace`, `measure particles`, `measure field`. */
@@ -98,6 +102,8 @@ export interface ChartDescriptor<P extends Params = Params> extends Descriptor<P
    * `particle`) need not be listed.
    */
   needs?(values: ValuesOf<P>): readonly Kept[];
+  /** Present if the chart needs `ChartData.networks`. Only the constant arguments are given. */
+  drawsNetwork?(values: ValuesOf<P>): NetworkDetail;
   /** Pure: equal data produce equal charts. */
   build(values: ValuesOf<P>, data: ChartData): ChartModel;
 }

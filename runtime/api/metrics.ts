@@ -108,16 +108,33 @@ export const HARDWARE_METRICS = [
   {
     name: 'switches',
     unit: '',
+    isOfNetwork: true,
     doc: 'Number of switches in the whole network, including those inside nodes. The striped NVSwitches of a node count as one.',
   },
   {
     name: 'cables',
     unit: '',
+    isOfNetwork: true,
     doc: 'Number of cables in the whole network, including the cables to ranks. A cable is a link with its reverse link.',
   },
   {
     name: 'diameter',
     unit: '',
+    isOfNetwork: true,
     doc: 'Number of links on the shortest path between the two ranks of the whole network that are farthest apart.',
+  },
+  {
+    name: 'bisectionBandwidth',
+    unit: 'B/s',
+    better: 'higher',
+    isOfNetwork: true,
+    doc: 'The least bandwidth from one half of the ranks of the whole network to the other, in one direction; switches may be on either side. It is the narrowest cut that a search finds. Unless `bisectionLowerBound` proves it exact, results and charts mark it as an upper bound.',
+  },
+  {
+    name: 'bisectionLowerBound',
+    unit: 'B/s',
+    better: 'higher',
+    isOfNetwork: true,
+    doc: 'A proved lower bound on the bisection bandwidth, from all cuts of a small network, or from traffic that the network can carry.',
   },
 ] as const satisfies readonly MetricInfo[];

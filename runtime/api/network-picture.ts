@@ -36,6 +36,28 @@ export interface NetworkPicture {
   readonly seeds?: readonly { readonly label: string; readonly traffic: Traffic }[];
 }
 
+/** What a chart needs of a network: its cables, or also the bytes that they carry. */
+export type NetworkDetail = 'cables' | 'traffic';
+
+/** The network of a run, as its record keeps it. */
+export interface RecordedNetwork
+  extends Pick<NetworkPicture, 'nRanks' | 'nSwitches' | 'grid' | 'groups' | 'order' | 'ends'> {
+  /** Per cable; empty for links without a class. */
+  readonly classes: readonly string[];
+  /** Per cable, in its busier direction: B sent, and the fraction of its capacity that they use during the run. */
+  readonly load?: readonly number[];
+  readonly utilization?: readonly number[];
+}
+
+/** One network of a chart. */
+export interface NetworkPlot extends Pick<RecordedNetwork, 'nRanks' | 'ends' | 'classes'> {
+  readonly title: string;
+  /** Per vertex. Neighbors are about one unit apart, and y points down. */
+  readonly points: readonly (readonly [number, number])[];
+  /** Per cable, if a quantity gives the colours. */
+  readonly values?: readonly number[];
+}
+
 /**
  * `forward`: B/s from the first end to the second; `back`: the other direction. 0 if there is no link; parallel links
  * are summed. `latency`: s, of the first link.

@@ -7,6 +7,7 @@ import type { Collective } from './collective.ts';
 import type { PlainValue } from './descriptor.ts';
 import type { Expr } from './expr.ts';
 import type { MeasuredRow } from './measurement.ts';
+import type { NetworkDetail } from './network-picture.ts';
 import type { Pretrain } from './pretraining.ts';
 import type { ReportColumn } from './report.ts';
 import type { MetricInfo, WatchSpec } from './run.ts';
@@ -46,6 +47,8 @@ export interface Experiment {
   readonly particles: boolean;
   /** `measure field(points: n)`: each run keeps the field of its problem on a grid of n by n points. */
   readonly field: { readonly points: number } | null;
+  /** What records keep for charts that draw the network. */
+  readonly network?: NetworkDetail;
   readonly watches: readonly WatchSpec[];
   /** `measure tailMean(of: "loss")`: further metrics, computed from the results of each run. */
   readonly derived: readonly DerivedMetric[];
@@ -64,7 +67,7 @@ export interface Experiment {
   readonly claims: readonly Claim[];
 }
 
-export type MetricTraits = Pick<MetricInfo, 'better' | 'isCumulative'>;
+export type MetricTraits = Pick<MetricInfo, 'better' | 'isCumulative' | 'isOfNetwork'>;
 
 /** A metric of the category `metric`. It is named after its kind. */
 export interface DerivedMetric {

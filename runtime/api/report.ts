@@ -2,7 +2,9 @@
  * The results of an experiment in the form in which they are shown: table, claims and charts. Plain JSON, independent
  * of the chart library.
  */
+
 import type { Collective } from './collective.ts';
+import type { NetworkPlot } from './network-picture.ts';
 import type { AxisValue, BodyFault, Direction, Origin, Screening } from './run.ts';
 import type { UnfinishedRecord, UnfinishedRun } from './unfinished.ts';
 
@@ -234,7 +236,7 @@ export type SeriesForm = (typeof SERIES_FORMS)[number];
 export const SEARCH_RUNS = 'runs of the search';
 
 interface IncompleteRuns {
-  /** Names the points whose runs missed their target, diverged, failed or were stopped, in a sentence. */
+  /** Names the points whose runs missed their target, diverged, failed or were stopped, or whose values are bounds. */
   readonly incomplete?: string;
 }
 
@@ -248,6 +250,8 @@ export interface SeriesChartModel extends IncompleteRuns {
   /** Vertical lines, such as a threshold on the x axis. */
   readonly verticals?: readonly { readonly name: string; readonly x: number }[];
   readonly contours?: ContourModel;
+  /** Present if the chart draws networks, without series and axes. `value` gives the colours; otherwise the classes do. */
+  readonly networks?: NetworksModel;
   /** `true` if the axes are coordinates of a plane and need the same scale. */
   readonly isPlane?: boolean;
   /** All positions of a bar chart in order. Present if runs have ended without a value at some of them. */
@@ -283,6 +287,11 @@ export interface Facet
   extends Pick<SeriesChartModel, 'title' | 'verticals' | 'contours' | 'places' | 'unreached' | 'note'> {
   /** The value of the axis. */
   readonly value: number | string;
+}
+
+export interface NetworksModel {
+  readonly plots: readonly NetworkPlot[];
+  readonly value?: ChartModelAxis;
 }
 
 /** Contour lines that are drawn below the points, lowest level first. */

@@ -3,6 +3,7 @@
 import type { Collective, ListedMessage, RankGroups } from './collective.ts';
 import type { Expr, KindValue } from './expr.ts';
 import type { MetricNeed } from './metric-needs.ts';
+import type { RecordedNetwork } from './network-picture.ts';
 import type { Aliased, OtherNames } from './other-names.ts';
 import type { ExperimentPlan, Place } from './plan.ts';
 import type { PretrainSpec } from './pretraining.ts';
@@ -125,6 +126,8 @@ export interface MetricInfo extends OtherNames, Aliased {
   readonly better?: Direction;
   /** The metric grows with every step of a training run, so a run that ends early has a low value without being better. */
   readonly isCumulative?: true;
+  /** The metric depends only on the topology, so a table needs one row per network. */
+  readonly isOfNetwork?: true;
   /** For training runs. The checker warns if an experiment reads the metric and lacks one of these. */
   readonly needs?: readonly MetricNeed[];
   /**
@@ -248,6 +251,8 @@ export interface SummaryRecord
   readonly trace?: Trace;
   readonly particles?: Particles;
   readonly field?: Field;
+  /** For a chart that draws the network; only in the first repeat. */
+  readonly network?: RecordedNetwork;
   readonly course?: Course;
 }
 

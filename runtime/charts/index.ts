@@ -38,3 +38,4 @@ export { chartSvg } from './files/chart-svg.ts';
 export { reportsHtml } from './files/report-html.ts';
 export { reportLatex } from './files/summary-latex.ts';
 export { vegaLiteReport } from './files/vega-lite.ts';
+export { networkPlot } from './network/network-plot.ts';

@@ -284,7 +284,15 @@ const experiment = v.object({
   repeat: count,
   run,
   metrics: v.array(v.object({ name: text, unit: text })),
-  traits: v.exactOptional(valuesByName(v.object({ better, isCumulative: v.exactOptional(v.literal(true)) }))),
+  traits: v.exactOptional(
+    valuesByName(
+      v.object({
+        better,
+        isCumulative: v.exactOptional(v.literal(true)),
+        isOfNetwork: v.exactOptional(v.literal(true)),
+      }),
+    ),
+  ),
   measures: v.exactOptional(v.array(text)),
   optionalMetrics: v.exactOptional(v.array(v.string())),
   ownMetrics: v.exactOptional(v.literal(true)),
@@ -292,6 +300,7 @@ const experiment = v.object({
   particles: v.boolean(),
   field: v.nullable(v.object({ points: count })),
   derived: v.array(v.object({ name: text, unit: text, kind: expr })),
+  network: v.exactOptional(v.picklist(['cables', 'traffic'])),
   watches: v.array(v.object({ name: text, condition: expr, fold: v.exactOptional(v.picklist(STEP_FOLDS)) })),
   axes,
   allAxes: v.optional(axes),

@@ -10,8 +10,8 @@ import type { EndRecord, FailureRecord, HeaderRecord, Metrics, RunSpec, SummaryR
 import { announceRun } from '../training/loop/step-progress.ts';
 import { createDeriver } from './derive-metrics.ts';
 import { createExpansion, type ExpandOptions } from './expand.ts';
-import { withHardware } from './hardware-metrics.ts';
 import { createMixedCostsNote } from './mixed-costs.ts';
+import { createNetworkResults } from './network/network-results.ts';
 import { failed, failureOf, type PointResult, type RunFailure } from './point-result.ts';
 import { createPointRunner, type PointRunner } from './run-point.ts';
 
@@ -47,8 +47,9 @@ export function createExperimentRun(
   const derive = createDeriver(experiment, catalog);
   const { isRandom } = operationOf(experiment.run);
   const mixedCostsAt = createMixedCostsNote(experiment, catalog);
+  const withNetwork = createNetworkResults(experiment, catalog);
   const resultOf = (spec: RunSpec): PointResult => {
-    const [result, note] = [withHardware(experiment, catalog, spec, runPoint(spec)), mixedCostsAt(spec)];
+    const [result, note] = [withNetwork(spec, runPoint(spec)), mixedCostsAt(spec)];
     return result.ok && note ? { ...result, notes: [...(result.notes ?? []), note] } : result;
   };
   let last: { readonly point: number; readonly result: PointResult } | undefined;
@@ -90,7 +91,7 @@ export function createExperimentRun(
       if (!result.ok) return failureAt(run, id, result.failure);
       const figures = inOrder(result.metrics, metrics);
       const place = { experiment: name, point, repeat, id, axes: axesAt(point) };
-      const { engine, chosen, notes, collisions, kept } = result;
+      const { engine, chosen, notes, collisions, network, kept } = result;
       return {
         type: 'summary',
         ...place,
@@ -98,6 +99,7 @@ export function createExperimentRun(
         ...(engine && { engine }),
         ...(chosen && { chosen }),
         ...(notes && { notes }),
+        ...(network && repeat === 0 && { network }),
         ...(collisions && { collisions }),
         ...kept,
       };

@@ -1,5 +1,7 @@
 /** The result of running one point: metrics, or the reason for a failure. */
+
 import type { Finding } from '../api/issue.ts';
+import type { RecordedNetwork } from '../api/network-picture.ts';
 import type { Collisions, Metrics } from '../api/run.ts';
 import type { KeptOfRun } from '../api/training.ts';
 import { STOPPED_BY_USER } from '../api/unfinished.ts';
@@ -19,6 +21,7 @@ export type PointResult =
       /** The note on the routes that it assumed, until the point adds it to `notes`. */
       readonly routes?: string;
       readonly collisions?: Collisions;
+      readonly network?: RecordedNetwork;
       readonly kept?: KeptOfRun;
       /** For a single all-reduce: total B that all ranks have sent. */
       readonly sent?: number;

@@ -93,7 +93,11 @@ function hiddenAxis(
   return undefined;
 }
 
-function groupsBy({ grid, facet }: Results, series: readonly Axis[], otherAxes: readonly Axis[]): readonly Group[] {
+export function groupsBy(
+  { grid, facet }: Results,
+  series: readonly Axis[],
+  otherAxes: readonly Axis[],
+): readonly Group[] {
   const keyOf = grid.keyBy([...series, ...otherAxes].map(({ name }) => name));
   const groups = new Map<number, Group>();
   for (let point = 0; point < grid.nPoints; point++) {
@@ -148,7 +152,12 @@ function countCombinations(grid: Results['grid'], axes: readonly string[]): numb
  * `multitree`, `64 MiB`; with the axis, as in `latency = 150 ns`, if the value alone is unclear or there are other
  * axes.
  */
-function nameOf(grid: Results['grid'], point: number, series: readonly Axis[], otherAxes: readonly Axis[]): string {
+export function nameOf(
+  grid: Results['grid'],
+  point: number,
+  series: readonly Axis[],
+  otherAxes: readonly Axis[],
+): string {
   const value = (axis: Axis) => printAxisValue(axisValueAt(grid, point, axis.name), shownUnit(axis));
   const named = (axis: Axis) => `${axis.name} = ${value(axis)}`;
   const saysEnough = ({ name, unit }: Axis) => unit !== '' || typeof axisValueAt(grid, point, name) === 'string';

@@ -19,8 +19,10 @@ import { joinTables } from '../charts/build/summary.ts';
 import { joinFacets } from '../charts/drawing/facets.ts';
 import { valueHeadings } from '../charts/drawing/short-labels.ts';
 import { COLUMN_WIDTHS } from '../charts/files/figure-size.ts';
+import { networkDetail } from '../charts/network/network-detail.ts';
 import { CHART_KINDS } from '../plugins/chart-kinds.ts';
 import { distinguishingAxes, type Group, groupsOf, PLACE } from './chart-groups.ts';
+import { networksIn, noteOnBisection, withNetworkColumns } from './chart-networks.ts';
 import { type Asked, askedFor, type SampledOver, sampledOver, samplesOf } from './chart-samples.ts';
 import { withNote } from './empty-note.ts';
 import { incompleteRuns } from './incomplete-runs.ts';
@@ -51,8 +53,9 @@ export function createChart(chart: Chart, place: number, results: Results, exper
           ),
         )
       : modelOf(chart, kind, results, dataOf);
-  const incomplete = incompleteRuns(pointsRead, results, model);
-  return asFigure({ ...model, ...incomplete }, chartValues(chart, results));
+  const ofRuns = model.incomplete ?? incompleteRuns(pointsRead, results, model)?.incomplete;
+  const incomplete = [ofRuns, noteOnBisection(chart, results, experiment)].filter(Boolean).join(' ');
+  return asFigure({ ...model, ...(incomplete && { incomplete }) }, chartValues(chart, results));
 }
 
 type DataOf = (chart: Chart, results: Results) => ChartData;
@@ -200,7 +203,7 @@ interface SharedByParts {
 /** The evaluated figures of a chart. */
 export function chartData(
   chart: Chart,
-  { params }: ChartDescriptor,
+  kind: ChartDescriptor,
   results: Results,
   experiment: Experiment,
   { pointsRead, siblings }: SharedByParts = { pointsRead: new Set(), siblings: [] },
@@ -213,7 +216,7 @@ export function chartData(
   const asked = askedFor(
     figures,
     axes,
-    Object.keys(figures).filter((param) => params[param]?.spread),
+    Object.keys(figures).filter((param) => kind.params[param]?.spread),
   );
   const over = sampledOver(figures, experiment, chart.kind);
   const context: Sampling = { chart, over, results, experiment, pointsRead };
@@ -223,6 +226,7 @@ export function chartData(
   const rows = entries
     .flatMap(([, arg]) => (arg.is === 'measured' ? arg.rows : []))
     .filter((row) => isInFacet(row, results));
+  const detail = networkDetail(kind, chart.args);
   return {
     title: chart.title,
     groups: labelMixedPositions(
@@ -245,6 +249,7 @@ export function chartData(
             distinguishingAxes(chart, amounts, results, experiment.columns, over === 'points'),
           ),
     field: fieldIn(results),
+    ...(detail && { networks: networksIn(detail, results, experiment) }),
   };
 }
 
@@ -261,7 +266,8 @@ interface Sampling {
 }
 
 function groups(figures: readonly Figure[], { chart, over, results, experiment }: Sampling): readonly Group[] {
-  return groupsOf(chart, figures, results, experiment.columns, over === 'points');
+  const columns = chart.kind === 'table' ? withNetworkColumns(experiment) : experiment.columns;
+  return groupsOf(chart, figures, results, columns, over === 'points');
 }
 
 function sampled(found: readonly Group[], asked: Asked, { over, results, pointsRead }: Sampling): SampleGroup[] {

@@ -9,7 +9,8 @@ export function withNote(model: ChartModel, { groups }: ChartData, results: Resu
   if (model.kind === 'heatmap' || model.note !== undefined) return model;
   const { series, contours, x, y } = model;
   const isEmpty = series.every(({ points, role }) => role === 'reference' || points.length === 0);
-  if (!isEmpty || (contours?.levels.length ?? 0) > 0 || !hasEnded(results)) return model;
+  if (!isEmpty || model.networks?.plots.length || (contours?.levels.length ?? 0) > 0 || !hasEnded(results))
+    return model;
   const samples = groups.flatMap((group) => group.samples);
   const hasFigures = samples.some(({ values }) => typeof values.y === 'number' || typeof values.value === 'number');
   if (!hasFigures && model.unreached) return { ...model, note: 'not reached: no run has met the condition of `until`' };

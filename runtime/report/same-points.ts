@@ -14,7 +14,20 @@ export function hasSamePoints(one: Experiment, other: Experiment): boolean {
 /** Everything that a run reads, as text. */
 function pointsOf(experiment: Experiment): string {
   const { seed, repeat, run, metrics, trace, particles, field, watches, derived, axes, search, columns } = experiment;
-  const parts = [seed, repeat, run, metrics, trace, particles, field, watches, derived, axes, search];
+  const parts = [
+    seed,
+    repeat,
+    run,
+    metrics,
+    trace,
+    particles,
+    field,
+    watches,
+    derived,
+    axes,
+    search,
+    experiment.network,
+  ];
   const used = new Set<string>();
   // A `let` line that reads only axes can be part of the run, also through another one.
   const visit = (part: unknown): void => {

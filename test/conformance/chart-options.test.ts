@@ -30,6 +30,7 @@ const SWEEP = [
   'vary rate = [1, 2, 9]',
   'repeat 3',
 ];
+const COLLECTIVE = ['allreduce 1 MB on ring(4, bandwidth: 1 GB/s) using ring'];
 const CURVE = 'x: count, y: loss';
 const FIELD = 'x: count, y: rate, value: loss';
 
@@ -41,6 +42,7 @@ const CHARTS: Readonly<Record<string, string>> = {
   heatmap: FIELD,
   contour: FIELD,
   table: 'row: count, value: loss',
+  network: '',
 };
 
 /** For options whose type does not give a value. */
@@ -73,8 +75,12 @@ describe('the options of', () => {
         if (param.choices) return Object.keys(param.choices).map((value) => ({ name, value }));
         return [{ name, value: VALUES[name] ?? BY_TYPE[param.kind] ?? assert.fail(`add ${name} to VALUES`) }];
       });
-      const lines = variants.map(({ name, value }) => `chart ${kind}(${required}, ${name}: ${value})`);
-      const { charts } = await reportOf(...SWEEP, `chart ${kind}(${required})`, ...lines);
+      const lines = variants.map(({ name, value }) => `chart ${kind}(${required && `${required}, `}${name}: ${value})`);
+      const { charts } = await reportOf(
+        ...(kind === 'network' ? COLLECTIVE : SWEEP),
+        `chart ${kind}(${required})`,
+        ...lines,
+      );
       assert.equal(charts.length, 1 + variants.length);
       const missing = OUTPUTS.flatMap(({ place, draw, ignores }) => {
         const [plain, ...others] = charts.map((chart) => JSON.stringify(draw(chart)));

@@ -1,4 +1,5 @@
 /** The plot of a chart of any form, and the titles around it. */
+
 import type { ChartModel } from '../../../runtime/api/report.ts';
 import { axisTitle } from '../../../runtime/base/units/axis-format.ts';
 import { withinLimits } from '../../../runtime/charts/drawing/axis-limits.ts';
@@ -9,6 +10,7 @@ import { element } from '../element.ts';
 import type { Titles } from './axis-titles.ts';
 import { createFacetPlot } from './facet-plot.ts';
 import { createHeatmapPlot } from './heatmap-plot.ts';
+import { createNetworkPlot } from './network-plot.ts';
 import type { PlotListener, PlotView } from './plot-view.ts';
 import { createSeriesPlot } from './series-plot.ts';
 import { createStackedPlot } from './stacked-plot.ts';
@@ -21,6 +23,7 @@ const createGrid: CreatePlot = (listener) => createFacetPlot(listener, { createP
 function creatorOf(model: ChartModel): CreatePlot {
   if (model.facets) return createGrid;
   if (model.kind === 'heatmap') return model.summary ? createSummaryPlot : createHeatmapPlot;
+  if (model.networks) return createNetworkPlot;
   return model.isStacked ? createStackedPlot : createSeriesPlot;
 }
 

@@ -138,7 +138,7 @@ function hasValues(model: ChartModel): boolean {
       model.incomplete !== undefined ||
       heatmapsOf(model).some(({ cells }) => cells.flat().some((cell) => cell !== null))
     );
-  if (model.note !== undefined) return true;
+  if (model.note !== undefined || model.networks?.plots.length) return true;
   return model.series.some((series) => series.points.length > 0) || (model.contours?.levels.length ?? 0) > 0;
 }
 

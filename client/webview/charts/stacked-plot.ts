@@ -2,31 +2,17 @@
 import type { SeriesChartModel } from '../../../runtime/api/report.ts';
 import { type StackedDrawing, stackedBars, stacksOf } from '../../../runtime/charts/drawing/stacked-bars.ts';
 import { stacksInWords } from '../../../runtime/charts/drawing/stacks-in-words.ts';
-import { element } from '../element.ts';
-import { readTheme } from '../theme.ts';
-import { paintShapes } from './paint-shapes.ts';
 import { CLICK_HINT, type PlotListener, type PlotView } from './plot-view.ts';
 import { followPointer } from './pointer-gestures.ts';
+import { createShapesCanvas } from './shapes-canvas.ts';
 
 export function createStackedPlot({ onZoom, onPick }: PlotListener): PlotView<SeriesChartModel> {
-  const canvas = element('canvas', { role: 'img' });
-  const context = canvas.getContext('2d')!;
-  const plot = element('div', { class: 'stacks' }, canvas);
   let current: SeriesChartModel | undefined;
   let drawing: StackedDrawing | undefined;
-
-  function redraw(): void {
-    if (!current || plot.clientWidth === 0) return;
-    const theme = readTheme();
-    context.font = `${theme.fontSize - 1}px ${theme.fontFamily}`;
-    const texts = { measure: (text: string) => context.measureText(text).width, line: theme.fontSize * 1.3 };
-    drawing = stackedBars(current, plot.clientWidth, texts);
-    const ratio = window.devicePixelRatio || 1;
-    canvas.width = Math.round(drawing.width * ratio);
-    canvas.height = Math.round(drawing.height * ratio);
-    context.scale(ratio, ratio);
-    paintShapes(context, drawing.shapes, theme);
-  }
+  const { canvas, redraw, ...view } = createShapesCanvas((width, texts) => {
+    drawing = current && stackedBars(current, width, texts);
+    return drawing;
+  });
 
   const partsBetween = (top: number, bottom: number) =>
     drawing?.parts.filter(({ box }) => bottom >= box.y && top < box.y + box.height) ?? [];
@@ -37,7 +23,7 @@ export function createStackedPlot({ onZoom, onPick }: PlotListener): PlotView<Se
     canvas.title = part ? `${part.text}${onPick ? `\n${CLICK_HINT}` : ''}` : '';
     canvas.style.cursor = part && onPick ? 'pointer' : '';
   });
-  followPointer(plot, {
+  followPointer(view.element, {
     onClick(_, y) {
       const [part] = partsBetween(y, y);
       if (!part || !current) return;
@@ -53,23 +39,14 @@ export function createStackedPlot({ onZoom, onPick }: PlotListener): PlotView<Se
       if (from < to) onZoom({ y: [from, to], ...(places.length > 0 && { places }) });
     },
   });
-  // In the next frame, because drawing changes the height of what is observed.
-  const observer = new ResizeObserver(() => plot.clientWidth !== drawing?.width && requestAnimationFrame(redraw));
-  observer.observe(plot);
 
   return {
-    element: plot,
+    ...view,
     show(model) {
       current = model;
       const form = model.timeline ? 'Timeline' : `Stacked bars of ${model.y.label}`;
       canvas.setAttribute('aria-label', `${form}: ${stacksInWords(model).join('. ')}.`);
       redraw();
     },
-    picture() {
-      if (!drawing) return undefined;
-      const { width, height, shapes } = drawing;
-      return { width, height, paint: (target) => paintShapes(target, shapes, readTheme()) };
-    },
-    dispose: () => observer.disconnect(),
   };
 }

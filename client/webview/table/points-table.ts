@@ -36,7 +36,7 @@ export function createPointsTable(): PointsTable {
     element: root,
     show(next) {
       model = next;
-      const name = next.kind === 'heatmap' ? 'Cells' : 'Points';
+      const name = next.kind === 'heatmap' ? 'Cells' : next.networks ? 'Cables' : 'Points';
       root.className = `twin ${name.toLowerCase()}`;
       label.textContent = `${name} as a table`;
       summary.setAttribute('aria-label', label.textContent);

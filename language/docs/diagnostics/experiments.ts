@@ -131,6 +131,27 @@ export const EXPERIMENT_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     fix: 'A quick fix adds `measure field(points: 64)`.',
   },
   {
+    code: 'chart/no-network',
+    severity: 'error',
+    when: 'a chart draws the network of an experiment without one, or the load of anything but a single collective.',
+    why: 'The runs record nothing to draw.',
+    fix: 'Add `on` and a topology, or remove `color`.',
+  },
+  {
+    code: 'metric/no-network',
+    severity: 'error',
+    when: '`cableCount` is read without a network, or `linkBytes` without a collective.',
+    why: 'Bytes per link are counted from the schedules of collectives and workloads.',
+    fix: 'Add `on` and a topology. In a training, read `bytesSent`.',
+  },
+  {
+    code: 'metric/unknown-class',
+    severity: 'warning',
+    when: 'no network of the experiment has the class in `cableCount` or `linkBytes`.',
+    why: 'The value would be 0 at every point.',
+    fix: 'Use a class that the hint lists, or add `class` to a `link` line.',
+  },
+  {
     code: 'measure/not-kept',
     severity: 'error',
     when: 'a `measure` line computes a metric from a trace, particles or a field that the experiment does not record.',

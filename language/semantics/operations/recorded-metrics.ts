@@ -26,7 +26,15 @@ export function recordedMetrics(
 ): { readonly metrics: readonly MetricInfo[] } & Pick<Experiment, 'ownMetrics' | 'optionalMetrics'> {
   const names = new Set(nodesIn(node).filter(ast.isNameReference).map(referredName));
   if (node.statements.find(ast.isTrain)?.inEpochs) names.add('epochs');
-  const read = metricsAt(node, catalog).filter(({ name }) => names.has(name));
+  const visible = metricsAt(node, catalog);
+  // Reports compare both to find out whether the bisection is exact.
+  if (
+    names.has('bisectionBandwidth') &&
+    visible.some(({ name, isOfNetwork }) => isOfNetwork && name === 'bisectionBandwidth')
+  ) {
+    names.add('bisectionLowerBound');
+  }
+  const read = visible.filter(({ name }) => names.has(name));
   const isRead = (metrics: readonly MetricInfo[]): boolean => read.some((metric) => metrics.includes(metric));
   const onRequest: readonly MetricInfo[] = [...HARDWARE_METRICS, ...OPTIONAL_METRICS, ...PAYLOAD_METRICS];
   const optionalMetrics = [...optionalMetricsOf(node, catalog), ...PAYLOAD_METRICS.filter((metric) => isRead([metric]))]

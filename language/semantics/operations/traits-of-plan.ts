@@ -8,12 +8,17 @@ export function traitsOfPlan(
   { columns, measures, search }: Pick<Experiment, 'columns' | 'measures' | 'search'>,
 ): Readonly<Record<string, MetricTraits>> {
   const traits = new Map<string, MetricTraits>();
-  for (const { name, better: stated, isCumulative } of metrics) {
+  for (const { name, better: stated, isCumulative, isOfNetwork } of metrics) {
     if (columns.some((column) => column.name === name)) continue;
     // `loss` and `accuracy` mean the same in every problem, including those of plugins.
     const shared = measures?.includes(name) ? undefined : NETWORK_METRICS.find((metric) => metric.name === name);
     const better = stated ?? shared?.better;
-    if (better || isCumulative) traits.set(name, { ...(better && { better }), ...(isCumulative && { isCumulative }) });
+    const own = {
+      ...(better && { better }),
+      ...(isCumulative && { isCumulative }),
+      ...(isOfNetwork && { isOfNetwork }),
+    };
+    if (Object.keys(own).length > 0) traits.set(name, own);
   }
   for (const { expr, direction } of search?.goals ?? []) {
     if (expr.op !== 'name') continue;

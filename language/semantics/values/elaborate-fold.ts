@@ -18,6 +18,7 @@ import { referredName } from '../names/referred-name.ts';
 import { BOOLEAN, describeType, isNumber, PURE_NUMBER, UNKNOWN, unitOfType } from '../types.ts';
 import { canonicalText } from './canonical-text.ts';
 import { elaborate, elaborateAs, isDefined } from './elaborate-expression.ts';
+import { elaborateLinkMetric } from './elaborate-link-metric.ts';
 
 /** `min(a, b)` is a function, `min(a, over: x)` a fold. */
 export function foldOfCall(call: ast.Call): FoldInfo | undefined {
@@ -33,6 +34,7 @@ export function elaborateFold(node: ast.Call, fold: FoldInfo, context: Context):
     context.report({ ...simpleError('name/not-yet', message), spot: { node } });
     return BROKEN;
   }
+  if (fold.over === 'links') return elaborateLinkMetric(node, fold.name, context);
   if (fold.over === 'steps') return elaborateFirstStep(node, fold, context);
   const over = node.args.find((argument) => argument.name === 'over' && fold.over !== 'nothing');
   const names = paramsOfFold(fold).map(({ name }) => name);

@@ -4,6 +4,7 @@
  */
 
 import { linearRegression, max, mean, median, min, quantile, sampleStandardDeviation } from 'simple-statistics';
+import { LINK_CLASSES, LINK_METRICS } from '../../api/link-metrics.ts';
 import { DIRECTIONS, type Direction } from '../../api/run.ts';
 import type { FunctionParam } from './function-param.ts';
 import { intervalOfMean } from './intervals.ts';
@@ -13,9 +14,9 @@ export interface FoldInfo {
   readonly doc: string;
   /**
    * What the function can fold. Without `over:` it folds the repeats. `steps` is for conditions over the steps of a
-   * run: these are evaluated during the run, and the result is a metric.
+   * run: these are evaluated during the run, and the result is a metric. So is a sum over `links`.
    */
-  readonly over: 'axis' | 'both' | 'steps' | 'nothing';
+  readonly over: 'axis' | 'both' | 'steps' | 'links' | 'nothing';
   /** For a function that folds nothing: the direction that it states. */
   readonly better?: Direction;
   /** The parameters after the folded value, which are all plain numbers. */
@@ -116,6 +117,9 @@ export const FOLDS: readonly FoldInfo[] = [
     gives: 'number',
     apply: () => Number.NaN,
   },
+  ...LINK_METRICS.map(
+    ({ name, doc }): FoldInfo => ({ name, doc, over: 'links', gives: 'number', apply: () => Number.NaN }),
+  ),
   ...DIRECTIONS.map(
     (better): FoldInfo => ({
       name: `${better}IsBetter`,
@@ -132,10 +136,20 @@ export const FOLDS: readonly FoldInfo[] = [
 const placeOf = (value: number, values: readonly number[], places: readonly number[]): number =>
   min(places.filter((_, i) => values[i] === value));
 
+const BUILT_IN_CLASSES = Object.entries(LINK_CLASSES).map(([name, doc]) => `\`"${name}"\` (${doc})`);
+
+export const LINK_CLASS_PARAM: FunctionParam = {
+  name: 'class',
+  takes: 'text',
+  optional: true,
+  doc: `The \`class\` of a \`link\` line; all links if omitted. Built-in topologies have ${BUILT_IN_CLASSES.join(', ')}.`,
+};
+
 /** All parameters of a fold. */
 export function paramsOfFold({ over, extraParams = [], needsPlaces, gives }: FoldInfo): readonly FunctionParam[] {
   if (over === 'steps')
     return [{ name: 'condition', takes: 'boolean', doc: 'A condition on the metrics of one step.' }];
+  if (over === 'links') return [LINK_CLASS_PARAM];
   if (over === 'nothing') return [{ name: 'value', takes: 'quantity', doc: 'A metric, or an expression of metrics.' }];
   const optional = over === 'both';
   const axis = `The ${needsPlaces || gives === 'axis' ? 'numeric ' : ''}axis to aggregate over.`;

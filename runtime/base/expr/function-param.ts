@@ -4,7 +4,7 @@ import type { Param } from '../../api/descriptor.ts';
 import type { Finding } from '../../api/issue.ts';
 
 /** The types that parameters of kinds have too, with the same ranges. */
-const SCALAR_TYPES = ['count', 'real', 'fraction', 'time', 'boolean', 'choice', 'axis'] as const;
+const SCALAR_TYPES = ['count', 'real', 'fraction', 'time', 'boolean', 'text', 'choice', 'axis'] as const;
 
 export interface FunctionParam extends Pick<Param, 'doc' | 'min' | 'max' | 'choices' | 'optional'> {
   readonly name: string;

@@ -58,6 +58,25 @@ const ofPlot = {
 };
 const facet = v.object({ title: v.string(), value: place, ...ofPlot });
 
+const cables = { nRanks: index, ends: list(index), classes: list(v.string()) };
+const perCable = v.exactOptional(list(figure));
+const flag = v.exactOptional(v.literal(true));
+export const recordedNetworkSchema = v.object({
+  ...cables,
+  nSwitches: index,
+  grid: v.exactOptional(v.object({ dims: list(index), wrap: v.boolean(), complete: flag, routed: flag })),
+  groups: v.exactOptional(
+    v.object({ size: index, rails: flag, mesh: flag, alternatives: v.exactOptional(list(index)) }),
+  ),
+  order: v.exactOptional(list(index)),
+  load: perCable,
+  utilization: perCable,
+});
+const networks = v.object({
+  plots: list(v.object({ title: v.string(), ...cables, points: pairs, values: perCable })),
+  value: v.exactOptional(v.object(axis)),
+});
+
 const seriesChart = v.object({
   kind: v.picklist(SERIES_FORMS),
   title: v.string(),
@@ -65,6 +84,7 @@ const seriesChart = v.object({
   y: v.object(axis),
   series: list(series),
   ...ofPlot,
+  networks: v.exactOptional(networks),
   isStacked: v.exactOptional(v.literal(true)),
   timeline: v.exactOptional(v.object({ cuts: pairs, remarks: list(v.string()) })),
   facets: v.exactOptional(v.object({ axis: v.string(), plots: list(facet) })),

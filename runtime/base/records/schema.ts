@@ -5,7 +5,7 @@
 import * as v from 'valibot';
 import type { ExperimentPlan } from '../../api/plan.ts';
 import type { RunRecord } from '../../api/run.ts';
-import { chartSchema, columnSchema } from './chart-schema.ts';
+import { chartSchema, columnSchema, recordedNetworkSchema } from './chart-schema.ts';
 import { faultSchema, originSchema, screeningSchema, stepsDoneSchema } from './report-schema.ts';
 import { valuesByName } from './values-by-name.ts';
 
@@ -76,6 +76,7 @@ export const recordSchema: v.GenericSchema<unknown, RunRecord> = v.variant('type
     chosen: v.optional(text),
     notes: v.optional(v.array(text)),
     busiestLink: v.optional(v.object({ name: text, utilization: v.number(), isOverloaded: flag })),
+    network: v.exactOptional(recordedNetworkSchema),
     collisions: v.optional(
       v.object({ cost: v.optional(v.number()), nFlows: index, nPerStep: v.optional(index), from: text, to: text }),
     ),

@@ -49,7 +49,9 @@ export function summaryModel(entries: readonly SummaryEntry[], options: SummaryO
   const isGrouped = groups.length > 1 && groups.every((group) => group.length > 1);
   const rows = isGrouped ? groups.flat() : headings;
   const columns = orderedHeadings(entries.map((entry) => entry.column));
-  const byPlace = new Map(entries.map((entry) => [JSON.stringify([entry.row, entry.column]), entry]));
+  // Runs share a cell if they differ only in axes that do not affect it. One value is then enough.
+  const valuesLast = entries.toSorted((a, b) => Number(a.mean !== null) - Number(b.mean !== null));
+  const byPlace = new Map(valuesLast.map((entry) => [JSON.stringify([entry.row, entry.column]), entry]));
   const cellsOf = <Part extends 'mean' | 'std' | 'outcome'>(part: Part) =>
     rows.map((r) => columns.map((c) => byPlace.get(JSON.stringify([r, c]))?.[part] ?? null));
   const goal = goalOf(value) ?? (COSTS.test(value.label) ? 'low' : undefined);

@@ -1,4 +1,5 @@
 /** Lays out a whole chart with its title, legend and axes as shapes, without a browser. SVG, PDF and PNG write them. */
+
 import type { ChartModel, HeatmapModel, SeriesChartModel } from '../../api/report.ts';
 import { axisTitle } from '../../base/units/axis-format.ts';
 import { withinLimits } from '../drawing/axis-limits.ts';
@@ -15,6 +16,7 @@ import { marksOf } from '../drawing/marks.ts';
 import { type Drawing, type Label, moved, type Shape } from '../drawing/shape.ts';
 import { stackedBars } from '../drawing/stacked-bars.ts';
 import { wrappedText } from '../drawing/wrapped-text.ts';
+import { networkShapes } from '../network/network-shapes.ts';
 import { summaryTable } from '../tables/summary-table.ts';
 import { axes, axisRoom } from './axes.ts';
 import { FONT, LINE, pixelsOf, SCREEN_WIDTH } from './figure-size.ts';
@@ -68,6 +70,10 @@ function tableWithNote({ shapes, height }: Drawing, text: string, top: number, w
 
 function plotsOf(chart: ChartModel, top: number, width: number, height: number): Part {
   if (chart.kind === 'heatmap') return withNote(heatmapGrid(chart, top, width), chart, width);
+  if (chart.networks) {
+    const drawn = networkShapes(chart.networks, width, { measure, line: LINE });
+    return withNote({ shapes: moved(drawn.shapes, 0, top), bottom: top + drawn.height }, chart, width);
+  }
   if (chart.isStacked) return stacked(chart, top, width);
   const key = legend(chart, top, width);
   const plots = chart.facets

@@ -19,6 +19,7 @@ import { facetColumns, facetsOf, heatmapsOf, legendPlot } from '../drawing/facet
 import { withChosen } from '../drawing/series-looks.ts';
 import { unicodeText } from '../drawing/text-spans.ts';
 import { cutAxis } from '../drawing/timeline-rows.ts';
+import { networksView } from '../network/networks-vega-lite.ts';
 import { type SummaryTable, summaryTable } from '../tables/summary-table.ts';
 import { columnWidths } from './summary-shapes.ts';
 
@@ -76,6 +77,7 @@ function viewOf(chart: ChartModel): Specification {
       ...(chart.summary ? tableView(summaryTable(chart, chart.summary)) : { ...SIZE, ...fieldView(chart) }),
     };
   }
+  if (chart.networks) return { ...title, ...networksView(chart.networks) };
   const { series: entries } = legendPlot(chart);
   const plots = facetsOf(chart).map((plot) => {
     const series = plot.series.map((one, i) => ({ ...one, name: unicodeText(withChosen(one.name, entries[i])) }));

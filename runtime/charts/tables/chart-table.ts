@@ -1,6 +1,6 @@
 /** The points of a chart as a table, for its CSV file and for the table below it in the panel. */
 
-import type { Cell, ChartModel, ChartModelAxis, ChartPoint, HeatmapModel } from '../../api/report.ts';
+import type { Cell, ChartModel, ChartModelAxis, ChartPoint, HeatmapModel, NetworksModel } from '../../api/report.ts';
 import { quantitiesOf } from './summary-table.ts';
 
 export interface ChartTable {
@@ -17,6 +17,7 @@ const isInside = (value: number | string, { range }: ChartModelAxis): boolean =>
 export function chartTable(chart: ChartModel): ChartTable {
   const position = [columnOf(chart.x), columnOf(chart.y)];
   if (chart.kind === 'heatmap') return cellTable(chart);
+  if (chart.networks) return cableTable(chart.networks);
   const { series, contours, facets, y } = chart;
   if (series.length === 0 && contours?.heights)
     return { columns: [...position, columnOf(contours.value)], rows: contours.heights };
@@ -42,6 +43,16 @@ export function chartTable(chart: ChartModel): ChartTable {
           ...(hasBand ? [point.low ?? null, point.high ?? null] : []),
         ]),
     ),
+  };
+}
+
+function cableTable({ plots, value }: NetworksModel): ChartTable {
+  return {
+    columns: [...['plot', 'from', 'to', 'class'].map((label) => ({ label })), ...(value ? [columnOf(value)] : [])],
+    rows: plots.flatMap(({ title, nRanks, ends, classes, values }) => {
+      const names = ends.map((vertex) => (vertex < nRanks ? `rank ${vertex}` : `switch ${vertex - nRanks}`));
+      return classes.map((name, c) => [title, names[2 * c], names[2 * c + 1], name, ...(values ? [values[c]] : [])]);
+    }),
   };
 }
 

@@ -1,7 +1,7 @@
 /** Counts what a schedule sends over each cable of its network. */
 import type { Network } from '../../api/network.ts';
 import type { Schedule, TransferSink } from '../../api/schedule.ts';
-import { cablesOf } from '../../networks/routing/cables.ts';
+import { cablesOf, sumPerSide } from '../../networks/routing/cables.ts';
 import { createRouter } from '../../networks/routing/routing.ts';
 
 /** The links of a transfer: the path that the schedule specifies, otherwise the route of the network. */
@@ -14,21 +14,23 @@ export function createLinksOf(
     paths && via >= 0 ? paths.links.subarray(paths.start[via], paths.start[via + 1]) : route(from, to);
 }
 
-/**
- * Bytes per byte of the message, for each cable forward and back. Yields after each step, because the schedules of large networks take
- * seconds.
- */
-export function* countTraffic(network: Network, schedule: Schedule): Generator<void, number[]> {
-  const { sideOf, columns } = cablesOf(network);
-  const load = new Float64Array(columns.ends.length);
+/** The chunks that cross each link. Yields after each step, because the schedules of large networks take seconds. */
+export function* chunksPerLink(network: Network, schedule: Schedule): Generator<void, Float64Array> {
+  const chunks = new Float64Array(network.from.length);
   const linksOf = createLinksOf(network, schedule);
   const add = (_first: number, from: number, to: number, count = 1, via = -1): void => {
-    for (const link of linksOf(from, to, via)) load[sideOf[link]] += count;
+    for (const link of linksOf(from, to, via)) chunks[link] += count;
   };
   const out: TransferSink = { reduce: add, copy: add };
   for (let step = 0; step < schedule.nSteps; step++) {
     schedule.emit(step, out);
     yield;
   }
+  return chunks;
+}
+
+/** Bytes per byte of the message, for each cable forward and back. */
+export function* countTraffic(network: Network, schedule: Schedule): Generator<void, number[]> {
+  const load = sumPerSide(cablesOf(network), yield* chunksPerLink(network, schedule));
   return [...load].map((chunks) => Number((chunks / schedule.nChunks).toPrecision(5)));
 }

@@ -33,8 +33,8 @@ export function buildGrid(
         const plus = gridNeighbour(rank, dims[d], strides[d], +1, wrap);
         const speed = alongDimension(bandwidth, d);
         const delay = alongDimension(latency, d);
-        if (minus >= 0) link(rank, minus, speed, delay, minus < rank ? 'mesh' : 'wrap');
-        if (plus >= 0) link(rank, plus, speed, delay, plus > rank ? 'mesh' : 'wrap');
+        if (minus >= 0) link(rank, minus, speed, delay, minus < rank ? 'grid' : 'wrap');
+        if (plus >= 0) link(rank, plus, speed, delay, plus > rank ? 'grid' : 'wrap');
       }
     }
   });

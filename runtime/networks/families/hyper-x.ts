@@ -69,7 +69,7 @@ export function buildHyperX(form: HyperX, { bandwidth, latency, interfaces }: Gr
             first + peer,
             alongDimension(bandwidth, d),
             alongDimension(latency, d),
-            ranksPerSwitch > 0 ? 'fabric' : 'mesh',
+            ranksPerSwitch > 0 ? 'fabric' : 'grid',
           );
         }
       }

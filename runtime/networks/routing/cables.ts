@@ -19,6 +19,13 @@ export interface Cables {
   readonly sideOf: Int32Array;
 }
 
+/** Sums a value of the links for each cable, forward and back. */
+export function sumPerSide({ columns, sideOf }: Cables, perLink: Float64Array): Float64Array {
+  const sums = new Float64Array(columns.ends.length);
+  for (const [link, value] of perLink.entries()) sums[sideOf[link]] += value;
+  return sums;
+}
+
 /** Directed links; a drawing with more is unreadable. */
 export const MOST_DRAWN_LINKS = 200_000;
 

@@ -5,7 +5,11 @@
 import type { Network } from '../../api/network.ts';
 import type { Schedule } from '../../api/schedule.ts';
 import { escapeMarkup, px, tag } from '../../base/text/markup.ts';
-import { createRouter } from '../../networks/routing/routing.ts';
+import { fitNetwork } from '../../charts/network/fit-network.ts';
+import { settledLayout } from '../../charts/network/layout/place-network.ts';
+import { createLinksOf } from '../../collectives/schedule/cable-traffic.ts';
+import { cablesOf } from '../../networks/routing/cables.ts';
+import { pictureOfNetwork } from '../../networks/routing/picture-of.ts';
 
 /** More ranks or messages are not legible. */
 export const MOST_RANKS = 64;
@@ -37,8 +41,16 @@ interface Message {
 export function scheduleSvg(network: Network, schedule: Schedule, title: string): string | undefined {
   const { nRanks, nSteps, stepsPerPhase } = schedule;
   if (nRanks > MOST_RANKS) return undefined;
-  const { points, isGrid } = placed(network);
-  const route = createRouter(network);
+  const picture = pictureOfNetwork(title, network);
+  const box = { x: MARGIN, y: 1.5 * MARGIN, width: SIZE, height: SIZE };
+  const { points, cables, scale } = fitNetwork(settledLayout(picture), picture.ends, box, 4);
+  const radius = Math.min(RADIUS, 0.45 * scale);
+  const { sideOf } = cablesOf(network);
+  const pointsAfterTail = (link: number): readonly Point[] => {
+    const cable = cables[sideOf[link] >> 1];
+    return (sideOf[link] & 1 ? cable.toReversed() : cable).slice(1);
+  };
+  const linksOf = createLinksOf(network, schedule);
   const messages: Message[] = [];
   const sums = createSums(schedule);
   const shares: (readonly number[])[] = [sums.shares()];
@@ -46,14 +58,14 @@ export function scheduleSvg(network: Network, schedule: Schedule, title: string)
     const inStep = new Map<string, Message>();
     const add =
       (adds: boolean) =>
-      (chunk: number, src: number, dst: number, count: number = 1) => {
-        const key = `${adds} ${src} ${dst}`;
+      (chunk: number, src: number, dst: number, count = 1, path = -1) => {
+        const key = `${adds} ${src} ${dst} ${path}`;
         const chunks = Array.from({ length: count }, (_, c) => chunk + c);
         const together = inStep.get(key);
         if (together) together.chunks.push(...chunks);
         else {
-          const vertices = [src, ...Array.from(route(src, dst), (link) => network.to[link])];
-          inStep.set(key, { step, adds, chunks, way: onTheRight(alongCables(vertices, points, isGrid)) });
+          const way = [points[src], ...[...linksOf(src, dst, path)].flatMap(pointsAfterTail)];
+          inStep.set(key, { step, adds, chunks, way: onTheRight(way) });
         }
         sums.send(adds, chunk, src, dst, count);
       };
@@ -93,8 +105,8 @@ export function scheduleSvg(network: Network, schedule: Schedule, title: string)
           ];
     return tag('text', { x: MARGIN, y: 50, opacity: step === 0 ? 1 : 0 }, words + timed('opacity', values, times));
   });
-  const links = cablesOf(network).map(([from, to]) => {
-    const way = alongCables([from, to], points, isGrid).map((point) => point.map(px).join());
+  const links = cables.map((cable) => {
+    const way = cable.map((point) => point.map(px).join());
     return tag('polyline', { points: way.join(' '), fill: 'none', stroke: COLOURS.link });
   });
   const vertices = points.map(([x, y], vertex) => {
@@ -106,11 +118,15 @@ export function scheduleSvg(network: Network, schedule: Schedule, title: string)
       opacities,
       shares.map((_, step) => (step === 0 ? 0 : step - 1 + MOVING)),
     );
-    const style = { cx: x, cy: y, r: RADIUS, stroke: COLOURS.text };
+    const style = { cx: x, cy: y, r: radius, stroke: COLOURS.text };
     return (
       tag('circle', { ...style, fill: '#fff' }) +
       tag('circle', { ...style, fill: COLOURS.done, 'fill-opacity': 0 }, filled) +
-      tag('text', { x, y: y + 4, 'text-anchor': 'middle' }, String(vertex))
+      tag(
+        'text',
+        { x, y: y + 0.3 * radius, 'text-anchor': 'middle', 'font-size': Math.min(13, radius) },
+        String(vertex),
+      )
     );
   });
   const moving = messages.map(({ step, adds, chunks, way }) => {
@@ -146,45 +162,6 @@ export function scheduleSvg(network: Network, schedule: Schedule, title: string)
   );
 }
 
-/** Grids of two dimensions are drawn as such, other ranks on a circle, and switches between the ranks that they join. */
-function placed(network: Network): { readonly points: readonly Point[]; readonly isGrid: boolean } {
-  const { nRanks, nSwitches, grid } = network.shape;
-  const middle = MARGIN + SIZE / 2;
-  const sides = grid?.dims.filter((side) => side > 1) ?? [];
-  if (sides.length === 2 && nSwitches === 0) {
-    const [rows, columns] = sides;
-    const gap = (SIZE - 2 * MARGIN) / (Math.max(rows, columns) - 1);
-    const points = Array.from({ length: nRanks }, (_, rank): Point => {
-      const [row, column] = [Math.floor(rank / columns), rank % columns];
-      return [middle + (column - (columns - 1) / 2) * gap, middle + MARGIN / 2 + (row - (rows - 1) / 2) * gap];
-    });
-    return { points, isGrid: true };
-  }
-  const onCircle = (angle: number, radius: number): Point => [
-    middle + radius * Math.sin(angle),
-    middle + MARGIN / 2 - radius * Math.cos(angle),
-  ];
-  const outer = SIZE / 2 - MARGIN;
-  const ranks = Array.from({ length: nRanks }, (_, rank) => onCircle((2 * Math.PI * rank) / nRanks, outer));
-  const switches = Array.from({ length: nSwitches }, (_, s) =>
-    nSwitches === 1 ? onCircle(0, 0) : onCircle((2 * Math.PI * (s + 0.5)) / nSwitches, outer * 0.45),
-  );
-  return { points: [...ranks, ...switches], isGrid: false };
-}
-
-/** The points of a way. Cables between the ends of a row or column pass beside the ranks between them. */
-function alongCables(vertices: readonly number[], points: readonly Point[], isGrid: boolean): readonly Point[] {
-  const gap = isGrid ? Math.hypot(points[1][0] - points[0][0], points[1][1] - points[0][1]) : Number.POSITIVE_INFINITY;
-  return vertices.flatMap((vertex, i) => {
-    const [x, y] = points[vertex];
-    if (i === 0) return [[x, y]];
-    const [fromX, fromY] = points[vertices[i - 1]];
-    const isLong = Math.hypot(x - fromX, y - fromY) > 1.5 * gap;
-    const besides: Point = [(x + fromX) / 2 + (x === fromX ? 36 : 0), (y + fromY) / 2 + (y === fromY ? 36 : 0)];
-    return isLong ? [besides, [x, y]] : [[x, y]];
-  });
-}
-
 /** Moves a way to the right of its direction, so that messages in both directions pass each other. */
 function onTheRight(way: readonly Point[]): readonly Point[] {
   return way.map(([x, y], i) => {
@@ -193,16 +170,6 @@ function onTheRight(way: readonly Point[]): readonly Point[] {
     const length = Math.hypot(dx, dy) || 1;
     return [x - (9 * dy) / length, y + (9 * dx) / length];
   });
-}
-
-/** Returns each pair of linked vertices once. */
-function cablesOf({ from, to }: Network): readonly (readonly [number, number])[] {
-  const seen = new Map<string, readonly [number, number]>();
-  from.forEach((vertex, link) => {
-    const ends = [Math.min(vertex, to[link]), Math.max(vertex, to[link])] as const;
-    seen.set(ends.join(), ends);
-  });
-  return [...seen.values()];
 }
 
 /** Follows whose contributions each rank has of each chunk, as bits. */

@@ -7,7 +7,7 @@ export const table = defineChart({
   since: '0.5.0',
   summary: 'A table of means and standard deviations over the seeds, with the best value of each column in bold.',
   doc: `\`--format latex\` writes it for \`booktabs\`. After a search, the cells are the best trials, measured with fresh seeds. If the value
-depends on further axes, each of their values has its own group of rows. An expression is computed for each seed and then averaged. A cell
+depends on further axes, each of their values has its own group of rows; metrics of the network, such as \`cables\`, depend only on the axes of the topology. An expression is computed for each seed and then averaged. A cell
 without a value says how its runs ended, such as "3 of 10 reached the target".
 
 Means that are printed alike are all bold. Bold does not say that a difference is significant; \`expect ... significantly\` tests that.`,

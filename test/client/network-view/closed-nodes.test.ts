@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { closeNodes, nodesOf } from '../../../client/network-view/closed-nodes.ts';
 import { describeClosed } from '../../../client/network-view/describe-closed.ts';
-import { placeNetwork } from '../../../client/network-view/layout/place-network.ts';
+import { placeNetwork } from '../../../runtime/charts/network/layout/place-network.ts';
 import { pictureOfTopology } from './picture-of-topology.ts';
 
 async function closed(topology: string, ...open: readonly number[]) {

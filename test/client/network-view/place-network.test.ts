@@ -1,7 +1,7 @@
 /** Positions of drawn networks: every topology of the catalog gets a position for each vertex, and no two are equal. */
 import assert from 'node:assert/strict';
-import { settle } from '../../../client/network-view/layout/loose.ts';
-import { placeNetwork } from '../../../client/network-view/layout/place-network.ts';
+import { settle } from '../../../runtime/charts/network/layout/loose.ts';
+import { placeNetwork } from '../../../runtime/charts/network/layout/place-network.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 import { pictureOfTopology } from './picture-of-topology.ts';
 

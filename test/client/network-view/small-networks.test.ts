@@ -1,8 +1,8 @@
 /** Small networks are drawn with every cable visible from end to end. */
 import assert from 'node:assert/strict';
-import { placeNetwork } from '../../../client/network-view/layout/place-network.ts';
-import type { Point } from '../../../client/network-view/layout/points.ts';
 import { nameSides } from '../../../client/network-view/name-sides.ts';
+import { placeNetwork } from '../../../runtime/charts/network/layout/place-network.ts';
+import type { Point } from '../../../runtime/charts/network/layout/points.ts';
 
 function distance([x, y]: Point, [ax, ay]: Point, [bx, by]: Point): number {
   const along = ((x - ax) * (bx - ax) + (y - ay) * (by - ay)) / ((bx - ax) ** 2 + (by - ay) ** 2);

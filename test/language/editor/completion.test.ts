@@ -26,6 +26,15 @@ const kinds = (category: string) =>
     .map(({ name }) => name);
 
 describe('completion', () => {
+  it('offers written and built-in link classes', async () => {
+    const written = 'topology pair {\nnode a[2]\nlink a[0] <-> a[1] (bandwidth: 1 GB/s, class: "optical")\n}\n';
+    assert((await labels(experiment('let x = |'))).includes('linkBytes'));
+    assert.deepEqual((await labels(written + experiment('let x = cableCount(|)'))).slice(0, 2), [
+      '"optical"',
+      '"host"',
+    ]);
+  });
+
   it('offers declarations and their templates at the start of a declaration', async () => {
     const words =
       'experiment aggregator algorithm attack compressor fn import let optimizer problem schedule topology workers workload'.split(

@@ -9,7 +9,7 @@ import { createReport } from '../../../runtime/report/create-report.ts';
 import { anyExperimentOf } from '../../language/experiment-of.ts';
 
 export async function runOf(...lines: readonly string[]) {
-  const isDeclaration = (line: string): boolean => /^(optimizer|problem|fn) /.test(line);
+  const isDeclaration = (line: string): boolean => /^(optimizer|problem|fn|topology|algorithm) /.test(line);
   const own = lines.filter((line) => !isDeclaration(line));
   const experiment = await anyExperimentOf([...lines.filter(isDeclaration), 'experiment e {', ...own, '}'].join('\n'));
   return { experiment, records: [...(experiment.search ? searchInThread : runExperiment)(experiment, builtinCatalog)] };

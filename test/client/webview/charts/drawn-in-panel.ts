@@ -1,4 +1,5 @@
 /** What the panel passes to chart.js and paints on its canvas for a chart, computed without a browser. */
+
 import { titlesOf } from '../../../../client/webview/charts/any-plot.ts';
 import { seriesConfiguration } from '../../../../client/webview/charts/series-configuration.ts';
 import type { Theme } from '../../../../client/webview/theme.ts';
@@ -10,6 +11,7 @@ import { heatmapLayout } from '../../../../runtime/charts/drawing/heatmap-layout
 import { heatmapShapes } from '../../../../runtime/charts/drawing/heatmap-shapes.ts';
 import { layersAbove, layersBelow } from '../../../../runtime/charts/drawing/layers.ts';
 import type { Plot } from '../../../../runtime/charts/drawing/plot.ts';
+import { networkShapes } from '../../../../runtime/charts/network/network-shapes.ts';
 import { summaryTable } from '../../../../runtime/charts/tables/summary-table.ts';
 
 const THEME = { palette: ['#111111', '#222222'], fontSize: 13, fontFamily: 'sans-serif' } as unknown as Theme;
@@ -31,6 +33,7 @@ function plotsOf(chart: ChartModel): unknown {
     const layout = heatmapLayout(chart, { ...TEXT, width: 600, barLabels: [] });
     return heatmapShapes(chart, layout, colourScale(chart), TEXT);
   }
+  if (chart.networks) return networkShapes(chart.networks, 600, PLOT);
   return facetsOf(chart)
     .map(withinLimits)
     .map((plot) => [

@@ -1,5 +1,5 @@
 /** Places vertices that are linked directly, as a ring, row, grid or circle; `undefined` for other graphs. */
-import type { Grid } from '../../../runtime/api/network.ts';
+import type { Grid } from '../../../api/network.ts';
 import { chainOf, type Graph, hammingDims, isCirculant } from './graph.ts';
 import { circle, grid, type Point, row } from './points.ts';
 

@@ -3,9 +3,11 @@
  * needed.
  */
 
-import type { NetworkPicture } from '../../../runtime/api/network-picture.ts';
+import type { NetworkPicture } from '../../../api/network-picture.ts';
 import { neighboursOf } from './graph.ts';
+import { placeGridSwitches } from './grid-switches.ts';
 import { placeLevels } from './levels.ts';
+import { settle } from './loose.ts';
 import { placePlain } from './plain.ts';
 import { circle, type Point } from './points.ts';
 import { placeRouters } from './routers.ts';
@@ -24,6 +26,15 @@ export function placeNetwork({ order, ...network }: Drawn, nodeOf?: readonly num
   return points && placeOf.map((place) => points[place]);
 }
 
+/** The same with forces where needed, for drawings that cannot show the layout while it settles. */
+export function settledLayout(network: Drawn): readonly Point[] {
+  const usual = placeNetwork(network);
+  if (usual) return usual;
+  const forces = settle({ n: network.nRanks + network.nSwitches, ends: network.ends });
+  while (forces.advance(10));
+  return forces.points();
+}
+
 function placeInOrder(
   { nRanks, nSwitches, ends, grid, groups }: Drawn,
   nodeOf?: readonly number[],
@@ -37,6 +48,9 @@ function placeInOrder(
   const levels = levelsOf(nRanks, neighbours);
   if (levels.some((level) => level < 0)) return undefined;
   const hasRankLinks = neighbours.slice(0, nRanks).some((near) => near.some((other) => other < nRanks));
+  const isPlane = grid !== undefined && grid.dims.filter((side) => side > 1).length > 1;
+  const inGrid = grid && (isPlane || hasRankLinks) && placePlain({ n: nRanks, ends: [] }, grid);
+  if (inGrid) return placeGridSwitches(inGrid, neighbours, levels);
   if (hasRankLinks && !groups?.mesh) return undefined;
   const isLayered = neighbours.every((near, v) => v < nRanks || near.every((other) => levels[other] !== levels[v]));
   return isLayered

@@ -2,7 +2,7 @@
  * Layout of trees, fat-trees and rail-optimized clusters: switches in levels above the ranks, switches of a single node
  * below it.
  */
-import type { Groups } from '../../../runtime/api/network.ts';
+import type { Groups } from '../../../api/network.ts';
 import { homesOf } from './graph.ts';
 import { circle, type Point, row } from './points.ts';
 

@@ -3,7 +3,7 @@
  * of groups, a bipartite graph as two rows, and grids, rings and circles. `undefined` for other forms, and if a rank
  * has several switches.
  */
-import type { Groups } from '../../../runtime/api/network.ts';
+import type { Groups } from '../../../api/network.ts';
 import { completeSides, type Graph } from './graph.ts';
 import { placePlain } from './plain.ts';
 import { circle, type Point } from './points.ts';

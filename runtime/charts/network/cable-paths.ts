@@ -17,22 +17,16 @@ export function bendsOf(points: readonly Point[], ends: readonly number[]): read
     const [x, y] = points[a];
     const [dx, dy] = [points[b][0] - x, points[b][1] - y];
     const length = Math.hypot(dx, dy);
-    const isThrough = neighbours[a].some((near) => {
+    const isBetween = (near: number): boolean => {
       const [u, v] = [points[near][0] - x, points[near][1] - y];
       const along = u * dx + v * dy;
       return near !== b && along > 0 && along < 0.999 * length * length && Math.abs(u * dy - v * dx) < 1e-3 * length;
-    });
-    if (!isThrough) return undefined;
+    };
+    if (!neighbours[a].some(isBetween) && !neighbours[b].some(isBetween)) return undefined;
     // The control point is twice as high as the curve.
     const height = Math.min(0.9, 0.4 + 0.06 * length);
     return [x + dx / 2 + (dy / length) * height, y + dy / 2 - (dx / length) * height];
   });
-}
-
-export function addCable(path: Path2D, from: Point, to: Point, bend: Bend): void {
-  path.moveTo(from[0], from[1]);
-  if (bend) path.quadraticCurveTo(bend[0], bend[1], to[0], to[1]);
-  else path.lineTo(to[0], to[1]);
 }
 
 /** The point at a fraction of the way along a cable. */

@@ -20,9 +20,9 @@ export function grid(dims: readonly number[]): Point[] {
   const inner = sides.slice(-3);
   const cube = cubeOf(inner);
   if (sides.length === 3) return cube;
-  const [width, height] = extentOf(cube);
+  const [left, top, right, bottom] = boundsOf(cube);
   return grid(sides.slice(0, -3)).flatMap(([x, y]) =>
-    cube.map(([u, v]): Point => [x * (width + 2) + u, y * (height + 2) + v]),
+    cube.map(([u, v]): Point => [x * (right - left + 2) + u, y * (bottom - top + 2) + v]),
   );
 }
 
@@ -41,13 +41,14 @@ function cubeOf([layers, rows, columns]: readonly number[]): Point[] {
   ).flat();
 }
 
-function extentOf(points: readonly Point[]): Point {
-  let [left, right, top, bottom] = [Infinity, -Infinity, Infinity, -Infinity];
+/** Left, top, right and bottom. */
+export function boundsOf(points: readonly Point[]): readonly [number, number, number, number] {
+  let [left, top, right, bottom] = [Infinity, Infinity, -Infinity, -Infinity];
   for (const [x, y] of points) {
     left = Math.min(left, x);
     right = Math.max(right, x);
     top = Math.min(top, y);
     bottom = Math.max(bottom, y);
   }
-  return [right - left, bottom - top];
+  return [left, top, right, bottom];
 }

@@ -1,0 +1,81 @@
+/** The metrics that depend only on the topology. */
+import type { BoundKind, TopologyDescriptor } from '../../api/descriptor.ts';
+import { linkMetricsIn } from '../../api/link-metrics.ts';
+import type { HARDWARE_METRICS } from '../../api/metrics.ts';
+import type { Network } from '../../api/network.ts';
+import type { Experiment } from '../../api/plan.ts';
+import type { Metrics } from '../../api/run.ts';
+import { formatQuantity } from '../../base/units/format.ts';
+import { bisectionOf } from '../../collectives/bounds/bisection/bisection.ts';
+import { fabricOf, withAllSwitches } from '../../networks/routing/fabric-of.ts';
+
+export interface Hardware {
+  readonly metrics: Metrics;
+  readonly notes: readonly string[];
+}
+
+/** Builds the network only if one of the `requested` metrics has no closed form. */
+export function hardwareOf(topology: BoundKind<TopologyDescriptor>, requested: Experiment['metrics']): Hardware {
+  const { descriptor, values, label } = withAllSwitches(fabricOf(topology).cables);
+  const { nRanks, nSwitches, nLinks, oneWay, diameter } = descriptor.shape(values);
+  let built: Network | undefined;
+  const network = (): Network => {
+    built ??= descriptor.build(values);
+    return built;
+  };
+  const isRead = (metric: (typeof HARDWARE_METRICS)[number]['name']): boolean =>
+    requested.some(({ name }) => name === metric);
+  const metrics: Record<string, number> = { switches: nSwitches, cables: oneWay ? cablesIn(network()) : nLinks / 2 };
+  const notes: string[] = [];
+  if (isRead('diameter')) metrics.diameter = diameter ?? diameterOf(network());
+  for (const { name, fn, linkClass } of linkMetricsIn(requested)) {
+    if (fn === 'cableCount') metrics[name] = cablesIn(network(), linkClass);
+  }
+  if ((isRead('bisectionBandwidth') || isRead('bisectionLowerBound')) && nRanks > 1) {
+    const { lower, upper } = bisectionOf(network());
+    metrics.bisectionBandwidth = upper;
+    metrics.bisectionLowerBound = lower;
+    const range = [lower, upper].map((bound) => formatQuantity(bound, 'B/s')).join(' and ');
+    if (lower < upper)
+      notes.push(`\`bisectionBandwidth\` of \`${label}\` is an upper bound: the exact value is between ${range}`);
+  }
+  return { metrics, notes };
+}
+
+/** A link without a reverse link is a cable of its own. */
+function cablesIn({ from, to, linkClass }: Network, only?: string): number {
+  const unpaired = new Map<string, number>();
+  let nCables = 0;
+  from.forEach((tail, link) => {
+    if (only !== undefined && linkClass?.[link] !== only) return;
+    const [own, reverse] = [`${tail} ${to[link]}`, `${to[link]} ${tail}`];
+    const nReverse = unpaired.get(reverse) ?? 0;
+    if (nReverse > 0) unpaired.set(reverse, nReverse - 1);
+    else unpaired.set(own, (unpaired.get(own) ?? 0) + 1);
+    nCables += Number(nReverse === 0);
+  });
+  return nCables;
+}
+
+/** By a breadth-first search from every rank. */
+function diameterOf({ shape: { nRanks, nSwitches }, outStart, outLinks, to }: Network): number {
+  const hops = new Int32Array(nRanks + nSwitches);
+  const queue = new Int32Array(hops.length);
+  let diameter = 0;
+  for (let source = 0; source < nRanks; source++) {
+    hops.fill(-1);
+    hops[source] = 0;
+    queue[0] = source;
+    for (let first = 0, end = 1; first < end; first++) {
+      const vertex = queue[first];
+      if (vertex < nRanks) diameter = Math.max(diameter, hops[vertex]);
+      for (let i = outStart[vertex]; i < outStart[vertex + 1]; i++) {
+        const next = to[outLinks[i]];
+        if (hops[next] >= 0) continue;
+        hops[next] = hops[vertex] + 1;
+        queue[end++] = next;
+      }
+    }
+  }
+  return diameter;
+}

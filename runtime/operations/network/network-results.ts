@@ -1,0 +1,97 @@
+/**
+ * Adds what an experiment reads of its network to the result of a run: metrics of the hardware, bytes per class of
+ * links, and the data of its drawing. These are not cached with the results of points.
+ */
+import type { Catalog } from '../../api/descriptor.ts';
+import { spellNumber } from '../../api/limits.ts';
+import { linkMetricsIn } from '../../api/link-metrics.ts';
+import { HARDWARE_METRICS } from '../../api/metrics.ts';
+import { isOperation } from '../../api/operations.ts';
+import type { Experiment } from '../../api/plan.ts';
+import type { AllReduceSpec, RunSpec, StepSpec } from '../../api/run.ts';
+import { createLruCache } from '../../base/numbers/lru-cache.ts';
+import { fabricOf, withAllSwitches } from '../../networks/routing/fabric-of.ts';
+import { withParts } from '../collective/part-runner.ts';
+import { createAllReduceRunner } from '../collective/run-all-reduce.ts';
+import { kindContent } from '../content-id.ts';
+import type { PointResult } from '../point-result.ts';
+import { type Prepared, prepareKind } from '../prepare.ts';
+import { runStep } from '../step/run-step.ts';
+import { type Hardware, hardwareOf } from './hardware-metrics.ts';
+import { createTrafficCounter, type LinkTraffic } from './link-traffic.ts';
+import { MAX_RECORDED_LINKS, recordedNetwork } from './recorded-network.ts';
+
+type Success = Extract<PointResult, { ok: true }>;
+type Addition = Partial<Pick<Success, 'metrics' | 'notes' | 'network'>>;
+
+const CACHED_NETWORKS = 256;
+const NOT_DRAWN = `a network with more than ${spellNumber(MAX_RECORDED_LINKS)} directed links is not drawn`;
+
+export function createNetworkResults(
+  { metrics, network: detail }: Experiment,
+  catalog: Catalog,
+): (spec: RunSpec, result: PointResult) => PointResult {
+  const linkMetrics = linkMetricsIn(metrics);
+  const readsHardware = metrics.some(({ name }) => HARDWARE_METRICS.some((metric) => metric.name === name));
+  if (!detail && !readsHardware && linkMetrics.length === 0) return (_, result) => result;
+  const byteMetrics = linkMetrics.filter(({ fn }) => fn === 'linkBytes');
+  const needsTraffic = byteMetrics.length > 0 || detail === 'traffic';
+  const hardware = createLruCache<Hardware>(CACHED_NETWORKS, () => 1);
+  const trafficOf = createTrafficCounter(catalog);
+  const runCollective = createAllReduceRunner(catalog);
+
+  function bytesPerClass(traffic: Prepared<LinkTraffic>): Addition {
+    if (!traffic.ok) return { notes: [`the bytes on links are not counted: ${traffic.failure.message}`] };
+    const { network, bytes } = traffic.value;
+    const sumOf = (only: string | undefined): number =>
+      bytes.reduce((sum, own, link) => (only === undefined || network.linkClass?.[link] === only ? sum + own : sum), 0);
+    return { metrics: Object.fromEntries(byteMetrics.map(({ name, linkClass }) => [name, sumOf(linkClass)])) };
+  }
+
+  /** A step sums the metrics of its collectives. */
+  function bytesOfStep(spec: StepSpec): Addition {
+    const runCounted = (part: AllReduceSpec): PointResult => {
+      const result = runCollective(part);
+      return result.ok ? merged(result, bytesPerClass(trafficOf(part))) : result;
+    };
+    const step = withParts(spec, runCounted, (runPart) => runStep(catalog, spec, runPart));
+    return step.ok ? step : {};
+  }
+
+  return (spec, result) => {
+    if (!result.ok || !spec.topology) return result;
+    const topology = prepareKind(catalog, 'topology', spec.topology);
+    if (!topology.ok) return result;
+    const key = `${spec.topology.label} ${kindContent(spec.topology)}`;
+    const additions: Addition[] = [hardware.get(key, () => hardwareOf(topology.value, metrics))];
+    const traffic = needsTraffic && isOperation('allreduce', spec) ? trafficOf(spec) : undefined;
+    if (traffic) additions.push(bytesPerClass(traffic));
+    if (needsTraffic && isOperation('step', spec)) additions.push(bytesOfStep(spec));
+    if (detail) {
+      const { descriptor, values } = withAllSwitches(fabricOf(topology.value).cables);
+      const sent = detail === 'traffic' && traffic?.ok ? traffic.value : undefined;
+      additions.push(
+        descriptor.shape(values).nLinks > MAX_RECORDED_LINKS
+          ? { notes: [NOT_DRAWN] }
+          : {
+              network: recordedNetwork(
+                sent?.network ?? descriptor.build(values),
+                sent?.bytes,
+                result.metrics.time ?? 0,
+              ),
+            },
+      );
+    }
+    return additions.reduce(merged, result);
+  };
+}
+
+/** A metric of the run hides an added one of the same name. */
+function merged(result: Success, { metrics, notes = [], network }: Addition): Success {
+  return {
+    ...result,
+    metrics: { ...metrics, ...result.metrics },
+    ...(notes.length > 0 && { notes: [...new Set([...(result.notes ?? []), ...notes])] }),
+    ...(network && { network }),
+  };
+}
