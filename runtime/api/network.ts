@@ -97,7 +97,7 @@ export interface Network {
   readonly bandwidth: Float64Array;
   /** Latency in s per directed link. */
   readonly latency: Float64Array;
-  /** Class per directed link, such as `global`, for metrics and drawings. It never affects times. Absent if no link has one. */
+  /** Class per directed link, such as `global`, which engines ignore. Absent if no link has one. */
   readonly linkClass?: readonly (string | undefined)[];
   /** `outLinks[outStart[v] .. outStart[v+1]-1]` are the links that leave vertex v. */
   readonly outStart: Int32Array;

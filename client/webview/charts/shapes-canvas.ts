@@ -1,8 +1,10 @@
 /** A canvas that paints the same shapes as saved files, and lays them out again when its width changes. */
+
 import type { Plot } from '../../../runtime/charts/drawing/plot.ts';
 import type { Drawing } from '../../../runtime/charts/drawing/shape.ts';
 import { element } from '../element.ts';
 import { readTheme } from '../theme.ts';
+import { paintCanvas, textSizeOf } from './paint-canvas.ts';
 import { paintShapes } from './paint-shapes.ts';
 import type { PlotView } from './plot-view.ts';
 
@@ -15,24 +17,14 @@ export function createShapesCanvas(
   layOut: (width: number, texts: Pick<Plot, 'measure' | 'line'>) => Drawing | undefined,
 ): ShapesCanvas {
   const canvas = element('canvas', { role: 'img' });
-  const context = canvas.getContext('2d')!;
   const plot = element('div', { class: 'stacks' }, canvas);
   let drawing: Drawing | undefined;
 
   function redraw(): void {
     if (plot.clientWidth === 0) return;
     const theme = readTheme();
-    context.font = `${theme.fontSize - 1}px ${theme.fontFamily}`;
-    drawing = layOut(plot.clientWidth, {
-      measure: (text) => context.measureText(text).width,
-      line: theme.fontSize * 1.3,
-    });
-    if (!drawing) return;
-    const ratio = window.devicePixelRatio || 1;
-    canvas.width = Math.round(drawing.width * ratio);
-    canvas.height = Math.round(drawing.height * ratio);
-    context.scale(ratio, ratio);
-    paintShapes(context, drawing.shapes, theme);
+    drawing = layOut(plot.clientWidth, { measure: textSizeOf(theme).measure, line: theme.fontSize * 1.3 });
+    if (drawing) paintCanvas(canvas, drawing, drawing.shapes, theme);
   }
 
   // In the next frame, because drawing changes the height of what is observed.

@@ -14,7 +14,7 @@ const OF_TORUS =
   'messages use dimension-ordered torus routing, and all take the same direction when both directions are equally long; `routes spray` uses all shortest paths';
 const OF_GRID = 'messages use dimension-ordered routing; `routes spray` uses all shortest paths';
 const OWN_PATHS = `messages take the routes that the algorithm has planned; ${TRY}`;
-const PINNED_PATHS = 'transfers take the paths that the algorithm names; the network routes any others';
+const PINNED_PATHS = 'messages take the paths that the algorithm names; the network routes any others';
 export const DETOUR =
   'a path that the algorithm names has a cable that fails; once rerouted, its messages take a detour';
 const MERGED = `switches with equal paths are merged, as if messages were sprayed over them; a \`routes\` line keeps them apart: ${TRY}`;

@@ -37,7 +37,7 @@ export function subnetworksOf(network: Network): Subnetworks {
 }
 
 function createSubnetworks(network: Network): Subnetworks {
-  const { shape, from, to, bandwidth, latency, rated, outStart, outLinks, interfaces, reducers } = network;
+  const { shape, from, to, bandwidth, latency, rated, outStart, outLinks, interfaces, reducers, linkClass } = network;
   const { nRanks, nSwitches, nLinks } = shape;
   const nominal = rated ?? bandwidth;
   const isStar = nSwitches === 1 && nLinks === 2 * nRanks && from.every((tail, i) => Math.max(tail, to[i]) === nRanks);
@@ -109,6 +109,7 @@ function createSubnetworks(network: Network): Subnetworks {
         shape: { ...shapeOfRanks(routed, ranks.length), nSwitches: switches.length, nLinks: kept.length },
         interfaces,
         links: kept.map(([tail, head, link]) => [tail, head, bandwidth[link], latency[link]]),
+        ...(linkClass && { classes: kept.map(([, , link]) => linkClass[link] ?? '') }),
         ...(rated && { rated: kept.map(([, , link]) => rated[link]) }),
         ...(shape.reduces && { reducers: switches.map(canReduce) }),
       };

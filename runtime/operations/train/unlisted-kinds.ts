@@ -49,6 +49,8 @@ export interface ListedNetwork {
   readonly shape: NetworkShape;
   readonly interfaces: number;
   readonly links: readonly (readonly [from: number, to: number, bandwidth: number, latency: number])[];
+  /** Per link; empty without a class. */
+  readonly classes?: readonly string[];
   readonly rated?: readonly number[];
   readonly reducers?: readonly number[];
 }
@@ -86,9 +88,9 @@ const listedLinks = defineTopology({
   },
   shape: ({ shape }) => JSON.parse(shape),
   build({ shape, json }) {
-    const { interfaces, links, rated, reducers } = JSON.parse(json) as ListedNetwork;
+    const { interfaces, links, classes, rated, reducers } = JSON.parse(json) as ListedNetwork;
     const network = buildNetwork(JSON.parse(shape), interfaces, (add) => {
-      for (const link of links) add(...link);
+      for (const [i, link] of links.entries()) add(...link, classes?.[i] || undefined);
     });
     return {
       ...network,

@@ -87,6 +87,7 @@ function sampleData({ params }: ChartDescriptor): readonly ChartData[] {
     measured: [],
     field: null,
   });
+  const pair = { title: 'a pair', nRanks: 2, nSwitches: 0, ends: [0, 1], classes: [''], load: [8], utilization: [1] };
   const field = {
     label: 'density',
     x: [0, 1],
@@ -97,7 +98,7 @@ function sampleData({ params }: ChartDescriptor): readonly ChartData[] {
     ],
   } as const;
   return [
-    data([group('a', [1, 2, 3, 4, 5, 6, 7, 8, 9])]),
+    { ...data([group('a', [1, 2, 3, 4, 5, 6, 7, 8, 9])]), networks: [pair] },
     data([group('a', [9, 7, 5, 4, 3, 2, 1, 0.5, 0.1])]),
     { ...data([group('', [null, -1, 0, null]), group('b', [])]), measured: [group('lab', [1, null])], field },
     data([]),
