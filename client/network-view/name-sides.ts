@@ -1,4 +1,4 @@
-/** Chooses the side of each vertex on which its name covers no cable. */
+/** Chooses the side of each vertex on which its name covers no cable and no other vertex. */
 import { neighboursOf } from '../../runtime/charts/network/layout/graph.ts';
 import type { Point } from '../../runtime/charts/network/layout/points.ts';
 
@@ -17,9 +17,11 @@ const TOO_NEAR = { upright: Math.cos((60 * Math.PI) / 180), level: Math.cos((22 
 
 /** One direction per vertex; below if every side has a cable. */
 export function nameSides(points: readonly Point[], ends: readonly number[]): readonly Point[] {
+  const occupied = new Set(points.map(String));
   return neighboursOf({ n: points.length, ends }).map((near, vertex) => {
     const [x, y] = points[vertex];
     const isFree = ([right, down]: Point): boolean =>
+      !occupied.has(String([x + right, y + down])) &&
       near.every((other) => {
         const [dx, dy] = [points[other][0] - x, points[other][1] - y];
         return (dx * right + dy * down) / Math.hypot(dx, dy) < (right === 0 ? TOO_NEAR.upright : TOO_NEAR.level);

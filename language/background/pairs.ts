@@ -37,6 +37,8 @@ export interface Pair extends Sent {
   readonly isSized?: true;
   /** `true` if the engine gives all algorithms the costs of a library, for which it lists every message. */
   readonly paysLibrary?: true;
+  /** See `EngineDescriptor`. */
+  readonly listsMessages?: true;
   /** `true` with a `routes` line, for which closed forms do not hold on spines. */
   readonly isRouted?: true;
 }
@@ -62,12 +64,13 @@ export const pairsOf = oncePerExperiment(function* (experiment, catalog): Listin
     allreduce: ({ topology, algorithm, engine, collective, size, messages, routes }) =>
       atPoints(experiment, ({ kind, value }): readonly Pair[] => {
         if (messages) return [];
-        const paysLibrary = catalog.find('engine', kind(engine).kind)?.hasLibraryCosts;
+        const { hasLibraryCosts: paysLibrary, listsMessages } = catalog.find('engine', kind(engine).kind) ?? {};
         const pair = {
           topology: kind(topology),
           algorithm: kind(algorithm),
           point: pointAt(value),
           ...(paysLibrary && { paysLibrary }),
+          ...(listsMessages && { listsMessages }),
         };
         const bytes = value(size) as number;
         return [

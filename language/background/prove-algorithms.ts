@@ -36,7 +36,13 @@ export const proveAlgorithms: BackgroundCheck = function* ({ experiments }, cata
     for (const pair of yield* pairsOf(plan, catalog)) {
       const { collective = 'allReduce' } = pair;
       yield portable({
-        key: contentKey('proof', keyOfPair(pair), pair.paysLibrary ? 'library' : null, pair.isRouted ? 'routed' : null),
+        key: contentKey(
+          'proof',
+          keyOfPair(pair),
+          pair.paysLibrary ? 'library' : null,
+          pair.isRouted ? 'routed' : null,
+          pair.listsMessages ? 'listed' : null,
+        ),
         operation,
         work: PROOF,
         input: { ...pair, collective },

@@ -95,7 +95,7 @@ function refusalOf(pair: Pair, catalog: Catalog): Finding | undefined {
   const isAllReduce = collective === 'allReduce';
   const tooLarge = checkLeastMoves(schedule, isAllReduce ? 2 * (nRanks - 1) : 1);
   if (!tooLarge || paysLibrary) return tooLarge;
-  if (isAllReduce && mayUseSymmetry(network, schedule)) return undefined;
+  if (isAllReduce && !pair.listsMessages && mayUseSymmetry(network, schedule)) return undefined;
   return isAllReduce ? unlessSimulatedInRanges(network, schedule, tooLarge) : unlessInRanges(schedule, tooLarge);
 }
 

@@ -48,6 +48,8 @@ export interface EngineDescriptor<P extends Params = Params> extends Descriptor<
    * schedule, and are refused for split messages, link faults and several jobs.
    */
   readonly simulatesFabrics?: true;
+  /** `true` if it lists every message even of a symmetric schedule. The checker then warns of schedules that are too large. */
+  readonly listsMessages?: true;
   /**
    * Name of the engine that runs a schedule of this size, for engines that delegate: an estimate, because the choice
    * may depend on the messages too. It runs with its defaults.

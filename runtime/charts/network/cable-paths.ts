@@ -7,6 +7,8 @@ export type Bend = Point | undefined;
 
 /** With more cables, all are drawn straight. */
 const MOST_BENT = 60_000;
+/** The ranks of a larger switch are not tested, which would take quadratic time. */
+const MAX_ROW = 256;
 
 export function bendsOf(points: readonly Point[], ends: readonly number[]): readonly Bend[] {
   const nCables = ends.length / 2;
@@ -22,7 +24,9 @@ export function bendsOf(points: readonly Point[], ends: readonly number[]): read
       const along = u * dx + v * dy;
       return near !== b && along > 0 && along < 0.999 * length * length && Math.abs(u * dy - v * dx) < 1e-3 * length;
     };
-    if (!neighbours[a].some(isBetween) && !neighbours[b].some(isBetween)) return undefined;
+    const isThrough =
+      neighbours[a].some(isBetween) || (neighbours[b].length <= MAX_ROW && neighbours[b].some(isBetween));
+    if (!isThrough) return undefined;
     // The control point is twice as high as the curve.
     const height = Math.min(0.9, 0.4 + 0.06 * length);
     return [x + dx / 2 + (dy / length) * height, y + dy / 2 - (dx / length) * height];

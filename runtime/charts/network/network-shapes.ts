@@ -24,7 +24,7 @@ const PLOT = { minWidth: 220, maxHeight: 400, gap: 12 } as const;
 const BAR = { width: 150, height: 8 } as const;
 /** Cables of one shade share a path. */
 const N_SHADES = 50;
-const IDLE: Stroke = { ink: 'axis', width: 0.6, dash: [2, 2] };
+const IDLE: Stroke = { ink: 'faint', width: 0.6, dash: [2, 2] };
 
 /** Thin lines at the start of the ramp would vanish against the background. */
 const shade = (share: number): Ink => ({ value: 0.15 + (0.85 * Math.round(share * N_SHADES)) / N_SHADES });

@@ -10,6 +10,7 @@ const EVENTS_APART = 1.5;
 
 export const flow = defineEngine({
   name: 'flow',
+  listsMessages: true,
   summary: 'Messages on the same link share its bandwidth max-min fairly.',
   doc: `A message uses all links of its path at the same time. Its first byte arrives after the latencies of the path; then its rate follows
 from max-min fairness: all rates increase together until a link is full, the flows of this link keep their rate, and the others increase

@@ -17,6 +17,7 @@ const WHOLE_PACKETS =
 
 export const packet = defineEngine({
   name: 'packet',
+  listsMessages: true,
   summary: 'A packet-level simulation with interfaces, buffers, crossbars, links and schedule tables.',
   doc: `Every transfer is split into packets, which consist of a head and a payload. An interface sends its transfers one after the other. A
 packet occupies a link, or the crossbar of a router, for the time of its flits. It continues as soon as its head has arrived (virtual

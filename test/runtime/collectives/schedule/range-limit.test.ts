@@ -38,7 +38,7 @@ describe('schedules with more chunks than the limit', () => {
     assert(Math.abs(time / (2 * 2 * (1 + 1 + 3 + 5 + 11 + 21) * 1e-6) - 1) < 1e-4, `${time}`);
   });
 
-  itLong('are reported by the checker if the network lacks their symmetry', () =>
+  itLong('are reported by the checker if the network or the engine cannot use their symmetry', () =>
     expectIssues(`
       topology star {
         node acc[10_000]
@@ -49,6 +49,11 @@ describe('schedules with more chunks than the limit', () => {
       experiment e {
         allreduce 1 GB on star using bucket
                                      ^^^^^^ warning algorithm/beyond-limit
+      }
+      experiment f {
+        allreduce 1 GB on ring(8192, bandwidth: 1 GB/s) using ring
+                                                              ^^^^ warning algorithm/beyond-limit
+        fidelity flow
       }
     `),
   );
