@@ -140,7 +140,7 @@ export const EXPERIMENT_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'metric/no-network',
     severity: 'error',
-    when: '`cableCount` is read without a network, or `linkBytes` without a collective.',
+    when: 'an experiment reads `cableCount` without a network, or `linkBytes` without a collective.',
     why: 'Bytes per link are counted from the schedules of collectives and workloads.',
     fix: 'Add `on` and a topology. In a training, read `bytesSent`.',
   },
