@@ -1,4 +1,5 @@
 /** Proves algorithms that declare their collective, but that no experiment of the file uses, on a few small networks. */
+import { statementsIn } from '../../runtime/api/body.ts';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 import type { KindValue, Value } from '../../runtime/api/expr.ts';
 import type { Finding } from '../../runtime/api/issue.ts';
@@ -101,6 +102,8 @@ export const DECLARED: PortableWork<KindValue | null, readonly Finding[]> = {
       else if (fault.code === 'algorithm/incorrect')
         faults.push({ ...fault, message: `${fault.message} (on ${nRanks} ranks)` });
     }
+    const hasPaths = statementsIn(algorithm.body!.statements).some((one) => one.do === 'transfer' && one.via);
+    if (hasPaths && faults.length > 0) return [notVerified('its paths may be meant for another network')];
     if (correct.length === 0) return [faults[0] ?? notVerified('it does not run on small 2D tori')];
     const hint = `it is correct on ${correct.join(', ')} ranks; exclude other networks with \`require\` if it is not meant for them`;
     return faults.slice(0, 1).map((fault) => ({ ...fault, severity: 'warning', hint }));

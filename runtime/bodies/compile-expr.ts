@@ -13,7 +13,7 @@ import { itemAt, spanLength } from '../base/expr/lists.ts';
 import { NOT_GIVEN } from '../base/expr/not-given.ts';
 import { modulo, OPERATORS, type Operator } from '../base/expr/operators.ts';
 import { sameValue } from '../base/expr/same-value.ts';
-import { generateFilter } from './generated-filter.ts';
+import { type Filter, generateFilter } from './generated-filter.ts';
 import { type Frame, type Interpreter, type Run, spend } from './interpreter.ts';
 import type { StatementWatcher } from './watch/watch-statements.ts';
 
@@ -261,11 +261,14 @@ export function compileBounds(expr: Extract<Expr, { op: 'span' }>, slots: Slots,
   };
 }
 
-type Items = Pick<readonly unknown[], 'length' | 'at'>;
+export type Items = Pick<readonly unknown[], 'length' | 'at'>;
 
 /** The values of a loop variable. A range needs no list. */
 export function compileItems(values: Expr, slots: Slots, runtime: BodyRuntime): (frame: Frame) => Items {
-  if (values.op !== 'span') return compile(values, slots, runtime) as (frame: Frame) => Items;
+  if (values.op !== 'span') {
+    const list = compile(values, slots, runtime);
+    return (frame) => asList(list(frame), 'in');
+  }
   const bounds = compileBounds(values, slots, runtime);
   return (frame) => {
     const { start, step, length } = bounds(frame);
@@ -283,25 +286,24 @@ function compileComprehension(
 ): Compiled {
   const { interpreter } = runtime;
   let untilHot = HOT_ITERATIONS;
-  let keep = filter ? compile(filter, slots, runtime) : undefined;
+  let generated: Filter | undefined;
+  const keep = filter ? compile(filter, slots, runtime) : undefined;
   const value = compile(item, slots, runtime);
   type Collect = (frame: Frame, items: unknown[]) => void;
   const collect = bindings.reduceRight<Collect | undefined>((inner, { name, values }) => {
     const slot = slotOf(slots, name);
-    const bounds = values.op === 'span' ? compileBounds(values, slots, runtime) : undefined;
-    const listOf = bounds ? undefined : compile(values, slots, runtime);
+    const itemsOf = compileItems(values, slots, runtime);
     return (frame, items) => {
-      const range = bounds?.(frame);
-      const list = listOf?.(frame) as readonly unknown[];
-      const length = range ? range.length : asList(list, 'in').length;
+      const list = itemsOf(frame);
       // A range counts as a list that is created and then read.
-      spend(interpreter, range ? 2 * length : length);
-      if (filter && untilHot > 0) {
-        untilHot -= length;
-        if (untilHot <= 0) keep = generateFilter(filter, (one) => slotOf(slots, one)) ?? keep;
+      spend(interpreter, values.op === 'span' ? 2 * list.length : list.length);
+      if (filter && !inner && untilHot > 0) {
+        untilHot -= list.length;
+        if (untilHot <= 0) generated = generateFilter(filter, slot, (one) => slotOf(slots, one));
       }
-      for (let i = 0; i < length; i++) {
-        frame[slot] = range ? range.start + i * range.step : list[i];
+      if (generated && !inner) return generated(frame, list, () => items.push(value(frame)));
+      for (let i = 0; i < list.length; i++) {
+        frame[slot] = list.at(i);
         if (inner) inner(frame, items);
         else if (!keep || keep(frame)) items.push(value(frame));
       }

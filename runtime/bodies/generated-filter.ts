@@ -1,29 +1,31 @@
 /**
- * Generates JavaScript for the condition of a hot list comprehension, which is several times faster than closures. The
+ * Generates JavaScript for the innermost loop of a hot list comprehension, which is several times faster than closures. The
  * code consists of templates and indices only, never of names or numbers from a file.
  */
+
 import type { Expr } from '../api/expr.ts';
 import { itemAt } from '../base/expr/lists.ts';
 import { OPERATORS } from '../base/expr/operators.ts';
 import { sameValue } from '../base/expr/same-value.ts';
 import { partsOf } from '../base/expr/walk.ts';
+import type { Items } from './compile-expr.ts';
 import type { Frame } from './interpreter.ts';
 
 const INFIX = new Map(
   Object.entries({ and: '&&', or: '||', '+': '+', '-': '-', '*': '*', '<': '<', '<=': '<=', '>': '>', '>=': '>=' }),
 );
 
+/** Calls `keep` for each of the `items` that passes the condition, with the loop variable set in the frame. */
+export type Filter = (frame: Frame, items: Items, keep: () => void) => void;
+
 /** `undefined` if the condition has more than operators and indices, or if generated code is forbidden. */
-export function generateFilter(
-  filter: Expr,
-  slotOf: (name: string) => number,
-): ((frame: Frame) => unknown) | undefined {
+export function generateFilter(filter: Expr, loopSlot: number, slotOf: (name: string) => number): Filter | undefined {
   const constants: unknown[] = [];
   const constant = (value: unknown): string => `c${constants.push(value) - 1}`;
   const variables: string[] = [];
-  const variable = (): string => {
+  const variable = (initial = '0'): string => {
     const name = `v${variables.length}`;
-    variables.push(name);
+    variables.push(`${name} = ${initial}`);
     return name;
   };
   const item = (list: string, index: string): string => {
@@ -33,7 +35,7 @@ export function generateFilter(
   };
   const sourceOf = (expr: Expr): string | undefined => {
     if (expr.op === 'literal') return constant(expr.value);
-    if (expr.op === 'name') return `frame[${slotOf(expr.name)}]`;
+    if (expr.op === 'name') return slotOf(expr.name) === loopSlot ? 'item' : variable(`frame[${slotOf(expr.name)}]`);
     const parts = partsOf(expr).map(sourceOf);
     if (!parts.every((part) => part !== undefined)) return undefined;
     if (expr.op === 'index') return parts.reduce(item);
@@ -46,7 +48,13 @@ export function generateFilter(
   };
   const source = sourceOf(filter);
   if (source === undefined) return undefined;
-  const text = `return (frame) => { ${variables.map((name) => `let ${name};`).join(' ')} return ${source}; }`;
+  const text = `return (frame, items, keep) => {
+    let ${['item', ...variables].join()};
+    for (let i = 0; i < items.length; i++) {
+      item = items.at(i);
+      if (${source}) { frame[${loopSlot}] = item; keep(); }
+    }
+  }`;
   try {
     return new Function(...constants.map((_, i) => `c${i}`), text)(...constants);
   } catch (error) {

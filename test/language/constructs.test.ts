@@ -70,6 +70,14 @@ const GROUPS: Readonly<Record<string, readonly Case[]>> = {
     ['chunks 2 * n', 'chunks (2 * n)'],
     ['schedule dataflow schedule lockstep', 'schedule dataflow; schedule lockstep'],
     ['step {}', 'step {}'],
+    ['break break = 1 break run = 2', 'break; break = 1; break; run = 2'],
+    [
+      'copy 0 from a to b via [s] copy 0 from a to b via[s] = 1',
+      'copy 0 from a to b via [s]; copy 0 from a to b; via[s] = 1',
+    ],
+    ...['allreduce', 'reducescatter', 'allgather', 'broadcast', 'reduce'].map(
+      (word): Case => [`run ${word} c on 0 ..< k using a`, `run ${word} c on (0 ..< k) using a`],
+    ),
     ['while k < n { k = 2 * k } while = while[0]', 'while (k < n) { k = (2 * k) }; while = while[0]'],
     [
       'step { reduce (r - s) mod n from r to (r + 1) mod n }',

@@ -1,5 +1,6 @@
 /** Errors in paths, calls of algorithms and network functions, and files that use the new words as names. */
-import { expectIssues } from '../../marks.ts';
+import assert from 'node:assert/strict';
+import { analyze, expectIssues } from '../../marks.ts';
 
 const marked = (line: string, issue: string, part = line): string =>
   `${line}\n${' '.repeat(line.indexOf(part))}${'^'.repeat(part.length)} ${issue}`;
@@ -43,6 +44,14 @@ describe('a topology-aware body', () => {
         '1 MB, 2 MB',
       ),
     ));
+
+  it('has no error for a path while no experiment names its network', async () => {
+    const { issues } = await analyze('algorithm own for broadcast { step { copy 0 from 0 to 1 via 99 } }');
+    assert.deepEqual(
+      issues.map(({ severity }) => severity),
+      ['info'],
+    );
+  });
 
   it('reads a network only where there is one', () =>
     expectIssues(`fn size() = length(ranks())
