@@ -24,6 +24,7 @@ const KNOWN_MODEL = 20;
 
 const known = new WeakMap<LangiumDocument, FileTexts>();
 const readBefore = new WeakMap<LangiumDocument, Map<string, ReadFile>>();
+const withoutModels = new WeakSet<LangiumDocument>();
 const beingRead = new Set<{ readonly address: string; hasChanged: boolean }>();
 const NONE: FileTexts = new Map();
 
@@ -31,6 +32,9 @@ const NONE: FileTexts = new Map();
 export function fileTextsOf(document: LangiumDocument): FileTexts | undefined {
   return known.get(document);
 }
+
+/** Whether the document is checked without its PyTorch models, because it is not active. */
+export const lacksModels = (document: LangiumDocument): boolean => withoutModels.has(document);
 
 /** Lets a copy of a document see the files that were read for the original. */
 export function shareFileTexts(original: LangiumDocument, copy: LangiumDocument): void {
@@ -45,7 +49,6 @@ export function readDataFiles(shared: LangiumSharedCoreServices, catalogs: Catal
   const isEditor = (shared as { readonly lsp?: { readonly Connection?: unknown } }).lsp?.Connection !== undefined;
   const readSlowly = createSlowReader(shared);
   const read = createDataReader(FileSystemProvider);
-  const withoutModels = new WeakSet<LangiumDocument>();
   DocumentBuilder.onBuildPhase(DocumentState.Linked, async (documents) => {
     // A document becomes active without a build of its own when an open one imports it.
     const activated = LangiumDocuments.all.filter((one) => withoutModels.has(one) && isActive(shared, one.uri));

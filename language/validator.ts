@@ -21,6 +21,7 @@ import type { Fix, Issue } from '../runtime/api/issue.ts';
 import { placeInMessage } from '../runtime/base/text/place-in-message.ts';
 import type { BackgroundChecks } from './background/background-checks.ts';
 import type { Catalogs } from './catalogs.ts';
+import { lacksModels } from './data-files.ts';
 import { DIAGNOSTIC_CODES } from './docs/diagnostics/list.ts';
 import { elaborated, elaboration } from './document-analysis.ts';
 import type { AskClient } from './editor/client-abilities.ts';
@@ -165,7 +166,7 @@ export class SynclineDocumentValidator extends DefaultDocumentValidator {
       !found.some(({ range }) => range.start.line === start.line && range.start.character === start.character);
     const said = suppressWarnings([...found, ...divisions.filter(isUnreported)], document.textDocument, {
       codes: DIAGNOSTIC_CODES,
-      isComplete: () => this.background().knowsAll(document),
+      isComplete: () => !lacksModels(document) && this.background().knowsAll(document),
       diagnosticOf: (issue, start, end) => this.diagnosticOf(issue, rangeOfOffsets(document, start, end)),
     });
     if (!this.client().showsVirtualDocuments) return [...said];

@@ -31,6 +31,8 @@ describe('examples whose data is not downloaded', () => {
     folder = realpathSync(mkdtempSync(path.join(tmpdir(), 'syncline-setup-')));
     for (const name of NAMES) cpSync(`examples/papers/${name}.syncline`, fileOf(name));
     writeFileSync(fileOf('typo'), 'topology pod = fromFile("./missing.json")\n');
+    cpSync('examples/full-size/momentum.syncline', fileOf('model'));
+    writeFileSync(fileOf('importer'), 'import { cifar100 } from "./model.syncline"\nproblem task = cifar100\n');
     server = startServer(['--stdio']);
     const workspaceFolders = [{ name: 'clone', uri: String(URI.file(folder)) }];
     await server.request('initialize', { processId: process.pid, rootUri: null, capabilities: {}, workspaceFolders });
@@ -46,7 +48,7 @@ describe('examples whose data is not downloaded', () => {
   });
 
   it('show no errors while they are closed, unlike files with other errors', async () => {
-    for (const name of NAMES) assert.deepEqual(await firstPublished(name), [], name);
+    for (const name of [...NAMES, 'model', 'importer']) assert.deepEqual(await firstPublished(name), [], name);
     assert.equal((await firstPublished('typo'))[0].code, 'file/not-found');
   });
 

@@ -1,6 +1,6 @@
 /** The issue of a declaration that is used and has an error in another file. */
 import { AstUtils } from 'langium';
-import { fileTextsOf } from '../../data-files.ts';
+import { fileTextsOf, lacksModels } from '../../data-files.ts';
 import * as ast from '../../generated/ast.ts';
 import type { SpottedIssue } from '../context.ts';
 import { simpleError } from '../issues.ts';
@@ -17,7 +17,7 @@ export function brokenImport(declaration: ast.Importable): Omit<SpottedIssue, 's
     return { ...simpleError('import/broken', message, hint), needsSetup: true };
   }
   const message = `\`${declaration.name}\` has an error in its declaration, in \`${file}\``;
-  return simpleError('import/broken', message, 'correct it in that file');
+  return { ...simpleError('import/broken', message, 'correct it in that file'), needsSetup: lacksModels(document) };
 }
 
 function namesMissingFile(node: ast.Text): boolean {
