@@ -23,7 +23,7 @@ interface SinglePlots {
 export function createFacetPlot({ onZoom, onPick }: PlotListener, single: SinglePlots): PlotView<ChartModel> {
   const grid = element('div', { class: 'facets' });
   const colourBar = createSharedColourBar();
-  const root = element('div', { class: 'facet-grid' }, grid, colourBar.element);
+  const root = element('div', { class: 'facet-grid' }, colourBar.title, grid, colourBar.element);
   const views: PlotView<ChartModel>[] = [];
   let current: ChartModel | undefined;
 

@@ -10,6 +10,8 @@ import { paintCanvas, textSizeOf } from './paint-canvas.ts';
 
 export interface SharedColourBar {
   readonly element: HTMLElement;
+  /** A line above the grid. */
+  readonly title: HTMLElement;
   /** Hides the bar if there is no heatmap. */
   show(model: HeatmapModel | undefined): void;
 }
@@ -18,14 +20,15 @@ export interface SharedColourBar {
 const FACET_WIDTH = 230;
 
 export function createSharedColourBar(): SharedColourBar {
-  const title = element('div', { class: 'colour' });
+  const title = element('div', { class: 'colour', 'aria-hidden': 'true' });
   const canvas = element('canvas');
   const root = element('div', { class: 'colour-bar', 'aria-hidden': 'true' });
   return {
     element: root,
+    title,
     show(model) {
-      root.hidden = !model;
-      root.replaceChildren(...(model ? [title, canvas] : []));
+      root.hidden = title.hidden = !model;
+      root.replaceChildren(...(model ? [canvas] : []));
       if (!model) return;
       const theme = readTheme();
       const text = textSizeOf(theme);
