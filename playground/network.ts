@@ -65,6 +65,8 @@ export function createNetworkView(client: LSPClient, editor: Editor, isVisible: 
   return {
     element: frame.element,
     show(line) {
+      // A pending update would replace this network by the one at the cursor.
+      clearTimeout(timer);
       place = line === undefined ? atCursor() : { ...atCursor(), line, character: 0 };
       void ask();
     },

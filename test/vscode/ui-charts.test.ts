@@ -187,7 +187,8 @@ describe('charts in the user interface', () => {
       window.dispatchEvent(new Event('blur'));
     });
     await until('the panel has been written down', async () => {
-      return /version[\\"]+:1,[\\"]+source[\\"]+:/.test(await storedState(page));
+      // An older state, from before the table showed all seeds, may already be stored.
+      return /showsAll[\\"]+:true/.test(await storedState(page));
     });
     await page.reload();
     const mark = panel.locator('.tag', { hasText: 'from an earlier session' });

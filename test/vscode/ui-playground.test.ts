@@ -145,6 +145,16 @@ experiment overlapped {
     await page.locator('.cm-line', { hasText: 'algorithm mine = ring' }).waitFor();
   });
 
+  it('draws the network of the clicked lens, not the one at the cursor', async () => {
+    await write('topology small = ring(3, bandwidth: 1 GB/s)\ntopology large = ring(5, bandwidth: 1 GB/s)');
+    const lenses = page.locator('.lenses button');
+    await until('both have a lens', async () => String(await lenses.allTextContents()) === 'Network,Network');
+    await lenses.first().click();
+    // Longer than the delay after which the view follows the cursor.
+    await page.waitForTimeout(600);
+    await page.frameLocator('iframe[title=Network]').getByText('3 ranks, 3 cables').waitFor();
+  });
+
   it('opens a link that contains a text, on a small dark screen', async () => {
     const written = readFileSync('templates/own-network.syncline', 'utf8');
     await write(written);
