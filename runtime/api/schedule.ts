@@ -8,13 +8,21 @@
  * the `paths` of the schedule. If it is absent or -1, the network routes the message. `after` is a further chunk that
  * the transfer depends on: the source waits for everything that earlier steps write to this chunk at the source. This
  * lets a schedule keep a rank from running ahead of the others, as receive buffers of limited size do. No such chunk if
- * absent or -1.
+ * absent or -1. `channel` overrides `channelOf` of the schedule, for a chunk that uses several channels.
  */
 export interface TransferSink {
   /** Adds the values of `src` to the values of `dst`. */
-  reduce(chunk: number, src: number, dst: number, count?: number, path?: number, after?: number): void;
+  reduce(
+    chunk: number,
+    src: number,
+    dst: number,
+    count?: number,
+    path?: number,
+    after?: number,
+    channel?: number,
+  ): void;
   /** Overwrites the values of `dst` with the values of `src`. */
-  copy(chunk: number, src: number, dst: number, count?: number, path?: number, after?: number): void;
+  copy(chunk: number, src: number, dst: number, count?: number, path?: number, after?: number, channel?: number): void;
 }
 
 /** Paths through a network. Path p consists of the links `links[start[p] .. start[p+1]-1]`, in this order. */

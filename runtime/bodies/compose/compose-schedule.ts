@@ -114,12 +114,12 @@ function translateCall(
 ): TransferSink['copy'] {
   const width = (chunks.length * split) / schedule.nChunks;
   const pieceAt = (offset: number): number => chunks[Math.floor(offset / split)] * split + (offset % split);
-  return (chunk, src, dst, count = 1, path = -1, after = -1) => {
+  return (chunk, src, dst, count = 1, path = -1, after = -1, channel = schedule.channelOf?.(chunk)) => {
     const sent = count === 1 ? [positions[chunk]] : positions.slice(chunk, chunk + count).sort();
     const awaited = after < 0 ? -1 : pieceAt(positions[after] * width);
     let first = pieceAt(sent[0] * width);
     let length = 0;
-    const flush = (): void => send(first, vertices[src], vertices[dst], length, paths?.[path] ?? -1, awaited);
+    const flush = (): void => send(first, vertices[src], vertices[dst], length, paths?.[path] ?? -1, awaited, channel);
     for (const position of sent) {
       const end = (position + 1) * width;
       for (let offset = position * width; offset < end; ) {

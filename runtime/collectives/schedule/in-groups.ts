@@ -131,8 +131,8 @@ export function inAllGroups(schedule: Schedule, groups: RankGroups, nRanks: numb
         const first = group * nChunks;
         const moved =
           (send: TransferSink['copy']): TransferSink['copy'] =>
-          (chunk, src, dst, count, _path, after = -1) =>
-            send(first + chunk, ranks[src], ranks[dst], count, -1, after < 0 ? -1 : first + after);
+          (chunk, src, dst, count, _path, after = -1, channel) =>
+            send(first + chunk, ranks[src], ranks[dst], count, -1, after < 0 ? -1 : first + after, channel);
         schedule.emit(step, { reduce: moved(out.reduce), copy: moved(out.copy) });
       });
     },

@@ -43,7 +43,7 @@ export interface Job {
   readonly nSteps: number;
   readonly connections: readonly Connection[];
   /** The index of the connection of a transfer of the schedule. */
-  connectionAt(chunk: number, src: number, dst: number, path: number): number;
+  connectionAt(chunk: number, src: number, dst: number, path: number, channel?: number): number;
   messages(): Messages;
 }
 
@@ -62,10 +62,9 @@ export function jobOf(runnable: JobSchedule, placement: Placement, isRouted: boo
   const connections: Connection[] = [];
   const known = new Map<number, number>();
 
-  const connectionAt: Job['connectionAt'] = (chunk, src, dst, path) => {
+  const connectionAt: Job['connectionAt'] = (chunk, src, dst, path, channel = channelOf?.(chunk) ?? 0) => {
     const isOwn =
       paths !== undefined && path >= 0 && (keepsAllPaths || paths.start[path + 1] - paths.start[path] === 1);
-    const channel = channelOf?.(chunk) ?? 0;
     const key = isOwn ? -1 - path : (channel * nVertices + src) * nVertices + dst;
     const found = known.get(key);
     if (found !== undefined) return found;
@@ -85,8 +84,8 @@ export function jobOf(runnable: JobSchedule, placement: Placement, isRouted: boo
   const connectionOf = new Int32Array(nTransfers);
   let t = 0;
   let step = 0;
-  const add: TransferSink['copy'] = (chunk, src, dst, count = 1, path = -1) => {
-    connectionOf[t] = connectionAt(chunk, src, dst, path);
+  const add: TransferSink['copy'] = (chunk, src, dst, count = 1, path = -1, _after, channel) => {
+    connectionOf[t] = connectionAt(chunk, src, dst, path, channel);
     connections[connectionOf[t]].chunks += exactChunks?.[t] ?? count;
     const { steps } = connections[connectionOf[t]];
     if (steps.length > 0 && steps[steps.length - 1] >= step) steps[steps.length - 1] = step + 1;

@@ -116,8 +116,8 @@ export function withPaths({ symmetry: _, ...schedule }: Schedule, job: RoutedJob
     emit: (step, out) => {
       const routed =
         (send: TransferSink['copy']): TransferSink['copy'] =>
-        (chunk, src, dst, count, path = -1, after = -1) =>
-          send.call(out, chunk, src, dst, count, job.connectionAt(chunk, src, dst, path), after);
+        (chunk, src, dst, count, path = -1, after = -1, channel) =>
+          send.call(out, chunk, src, dst, count, job.connectionAt(chunk, src, dst, path, channel), after);
       schedule.emit(step, { reduce: routed(out.reduce), copy: routed(out.copy) });
     },
   };

@@ -28,8 +28,8 @@ function renumberSchedule(schedule: Schedule, vertexAt: Int32Array, linkAt: Int3
     emit: (step, out) => {
       const moved =
         (send: TransferSink['copy']): TransferSink['copy'] =>
-        (chunk, src, dst, count, path, after) =>
-          send(chunk, vertexAt[src], vertexAt[dst], count, path, after);
+        (chunk, src, dst, count, path, after, channel) =>
+          send(chunk, vertexAt[src], vertexAt[dst], count, path, after, channel);
       emit(step, { reduce: moved(out.reduce), copy: moved(out.copy) });
     },
   };

@@ -41,6 +41,19 @@ describe('a composed algorithm', () => {
     });
   }
 
+  it('keeps the channels of a called algorithm, which ECMP hashes separately', async () => {
+    const wrappers = `algorithm inner { run allreduce 0 on ranks() using ring(channels: 8) }
+      algorithm outer { run allreduce 0 on ranks() using inner }`;
+    const timeOf = (algorithm: string): Promise<number> =>
+      timeOfLine(
+        `allreduce 1 GB on leafSpine(4, 1, 4, bandwidth: 4 GB/s, spineBandwidth: 1 GB/s) using ${algorithm}\nroutes ecmp`,
+        wrappers,
+      );
+    const expected = await timeOf('ring(channels: 8)');
+    assert.ok(expected < 0.9 * (await timeOf('ring')));
+    assertClose(await timeOf('outer'), expected);
+  });
+
   it('has the first rank as root, and mixes calls with steps', async () => {
     const text = `algorithm toLast for reduce { for r in 1 ..< n { step { reduce 0 from r - 1 to r } } }
       algorithm own {
