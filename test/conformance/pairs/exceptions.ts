@@ -4,6 +4,12 @@ import { onlyGossips } from './methods.ts';
 import { followsClock, type Violation } from './oracles.ts';
 import { has } from './outcomes.ts';
 
+/** B, of one average of 10 MB on 8 ranks. Aggregators and compressors can need an all-gather, with 22-bit indices. */
+function maxBytesOfAverage({ features }: Violation): number {
+  const isGathered = features.some(({ text }) => /aggregator|compressor/.test(text));
+  return 10e6 * (isGathered ? 8 * 7 * (1 + 22 / 32) : 2 * 7);
+}
+
 const uses = ({ features }: Violation, word: string): boolean =>
   features.some(({ text }) => text.split(/\W+/).includes(word));
 
@@ -46,5 +52,6 @@ export const EXCEPTIONS: Readonly<Record<string, (violation: Violation) => boole
     one.oracle === 'not neutral' &&
     one.subject === 'until' &&
     !one.detail.includes('loss') &&
-    one.detail.includes('bytesSent'),
+    one.addedBytes! > 0 &&
+    Math.round(one.addedBytes!) <= maxBytesOfAverage(one),
 };

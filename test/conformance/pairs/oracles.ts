@@ -8,6 +8,8 @@ export interface Violation extends Case {
   /** The feature that was added, or the method or feature that should be equal. */
   readonly subject: string;
   readonly detail: string;
+  /** The change of `bytesSent` by the added feature. */
+  readonly addedBytes?: number;
 }
 
 const METRICS = ['loss', 'elapsedTime', 'bytesSent'];
@@ -40,7 +42,8 @@ function judgeEffect(one: Case, { name, effect }: Feature, before: Outcome, afte
   )
     oracles.push('faster');
   const detail = changesOf(before.metrics, after.metrics);
-  return oracles.map((oracle) => ({ ...one, oracle, subject: name, detail }));
+  const addedBytes = after.metrics.bytesSent! - before.metrics.bytesSent!;
+  return oracles.map((oracle) => ({ ...one, oracle, subject: name, detail, addedBytes }));
 }
 
 /** `twin`: the same method, written in another way. */
