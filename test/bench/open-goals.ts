@@ -22,12 +22,11 @@ export const OPEN_GOALS: Readonly<Record<string, number>> = {
   'quick run of examples/neural-networks.syncline': 1.06,
   'MultiTree on 8x8, packets, 256 KiB': 1.18,
   'asyncMomentum, written in the language': 1.03,
-  'skewed all-to-all on 128 ranks': 1.6,
   'report of 10,000 points': 1.13,
   'gradients of conv-conv-400-64-10, batch 32, double': 1.28,
   'gradients of 784-1000-640-10, batch 128, double': 1.5,
   'gradients of 784-1000-640-10, batch 128, single': 1.7,
   'step of dense 784-1000-640-10, batch 128': 1.6,
-  'EF21 step, written loss, dense 11,055 x 68': 1.27,
+  'EF21 step, written loss, dense 11,055 x 68': 1.19,
   'fromTorch with DiLoCo, period 2': 1.02,
 };
