@@ -10,6 +10,7 @@ import type { ExporterDescriptor } from '../runtime/api/exporter.ts';
 import type { Experiment } from '../runtime/api/plan.ts';
 import type { ExperimentReport } from '../runtime/api/report.ts';
 import { formatsOf, widthsOf } from '../runtime/charts/files/chart-formats.ts';
+import { markUnfinished } from '../runtime/charts/files/mark-unfinished.ts';
 import { exportersFor } from '../runtime/plugins/exporters.ts';
 import { choose } from './choose.ts';
 import { startWorker } from './workers.ts';
@@ -53,8 +54,9 @@ async function saveData(exporter: ExporterDescriptor, { report, source, experime
   download(exporter.write(defaultsOf(params) as never, saved, { source }), dataFileName(experiment, extension));
 }
 
-async function saveChart(index: number, { experiment, shown }: SaveRequest) {
-  const model = (await shown.models())?.[index];
+async function saveChart(index: number, { experiment, report, shown }: SaveRequest) {
+  const chart = (await shown.models())?.[index];
+  const model = chart && markUnfinished(chart, report);
   const format = model && (await choose('Save the chart as', formatsOf(model)));
   if (!model || !format) return;
   const { write, extension, isPicture } = format;

@@ -8,6 +8,7 @@ import { defaultsOf } from '../../runtime/api/descriptor.ts';
 import type { ExporterDescriptor } from '../../runtime/api/exporter.ts';
 import type { ChartModel, ExperimentReport } from '../../runtime/api/report.ts';
 import { type ChartFormat, formatOfFile, formatsOf, widthsOf } from '../../runtime/charts/files/chart-formats.ts';
+import { markUnfinished } from '../../runtime/charts/files/mark-unfinished.ts';
 import { EXPORTERS, exportersFor } from '../../runtime/plugins/exporters.ts';
 import type { Results } from '../runs/results.ts';
 import type { RunController } from '../runs/run-controller.ts';
@@ -76,12 +77,13 @@ export async function saveChart(
   target?: vscode.Uri,
 ): Promise<vscode.Uri | undefined> {
   const missing = `${results.experiment} has no such chart on the screen.`;
-  if (!results.view().report?.charts.length) return say(`${results.experiment} has no chart to save.`);
+  const { report } = results.view();
+  if (!report?.charts.length) return say(`${results.experiment} has no chart to save.`);
   const shown = runs.charts(results);
   const charts = (await shown?.models()) ?? [];
   const index = chart ?? (await chooseChart(charts.map(({ title }) => title)));
   if (index === undefined) return charts.length === 0 ? say(missing) : undefined;
-  const model = charts[index];
+  const model = charts[index] && markUnfinished(charts[index], report);
   if (!model) return say(missing);
   const format = target ? formatOfFile(target.path, model) : await chooseFormat(model);
   if (!format) return undefined;

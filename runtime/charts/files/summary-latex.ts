@@ -4,6 +4,7 @@ import { latexText } from '../../base/text/latex-text.ts';
 import { summaryOfRows } from '../build/summary.ts';
 import { FORMULA, spansOf, unicodeText } from '../drawing/text-spans.ts';
 import { isSummary, type SummaryCell, summaryTable } from '../tables/summary-table.ts';
+import { markUnfinished } from './mark-unfinished.ts';
 import { columnWidths } from './summary-shapes.ts';
 
 /** px of the layout that fill one column of a paper with two, in a font of 9 pt. */
@@ -13,10 +14,9 @@ const ONE_COLUMN = 310;
 export function reportLatex(report: ExperimentReport): string {
   const own = report.charts.filter(isSummary);
   const name = report.experiment.replace(/\W/g, '');
-  const { done, total } = report.progress;
   const tables = (own.length > 0 ? own : [summaryOfRows(report)]).map((model, i) => {
-    const title = done < total ? `${model.title} (unfinished: ${done} of ${total} runs)` : model.title;
-    return model.summary && summaryLatex({ ...model, title }, model.summary, i === 0 ? name : `${name}-${i + 1}`);
+    const label = i === 0 ? name : `${name}-${i + 1}`;
+    return model.summary && summaryLatex(markUnfinished(model, report), model.summary, label);
   });
   return tables.join('\n');
 }
