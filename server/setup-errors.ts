@@ -1,6 +1,6 @@
 /**
- * Limits the errors about missing data sets and PyTorch, which are normal in a fresh clone: a closed file shows none,
- * and an open file shows one for each remedy. Plans and the command line still see all of them.
+ * Limits the errors about missing data sets, plugins and PyTorch, which are normal in a fresh clone: a closed file
+ * shows none, and an open file shows one for each remedy. Plans and the command line still see all of them.
  */
 import type { Connection, Diagnostic } from 'vscode-languageserver';
 import type { DiagnosticData } from '../language/validator.ts';

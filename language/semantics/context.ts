@@ -37,7 +37,7 @@ export interface SpottedIssue extends Issue {
   readonly related?: readonly { readonly node: AstNode; readonly message: string }[];
   /** For an error in a body that only this experiment causes. Others that use the body still run. */
   readonly stops?: AstNode;
-  /** Whether the text may be correct, but a data set or PyTorch is not available on this machine. */
+  /** Whether the text may be correct, but a data set, a plugin or PyTorch is not available on this machine. */
   readonly needsSetup?: boolean;
   /** For a value of the wrong type. */
   readonly types?: { readonly expected: Type; readonly found: Type };

@@ -6,9 +6,10 @@ import { URI } from 'langium';
 import type { PublishDiagnosticsParams } from 'vscode-languageserver';
 import { type PlainClient, startServer } from './plain-client.ts';
 
-describe('examples whose data is not downloaded', () => {
+describe('examples whose data is not downloaded, or whose plugins are not trusted', () => {
   // Two missing files, one missing file, and an import of the latter.
   const NAMES = ['momentum', 'transformer', 'optimizers'];
+  const WITH_PLUGINS = ['../plugins/lion', '../plugins/moebius'];
   let folder: string;
   let server: PlainClient;
   const fileOf = (name: string) => path.join(folder, 'examples/papers', `${name}.syncline`);
@@ -33,6 +34,7 @@ describe('examples whose data is not downloaded', () => {
     writeFileSync(fileOf('typo'), 'topology pod = fromFile("./missing.json")\n');
     cpSync('examples/full-size/momentum.syncline', fileOf('model'));
     writeFileSync(fileOf('importer'), 'import { cifar100 } from "./model.syncline"\nproblem task = cifar100\n');
+    cpSync('examples/plugins', path.join(folder, 'examples/plugins'), { recursive: true });
     server = startServer(['--stdio']);
     const workspaceFolders = [{ name: 'clone', uri: String(URI.file(folder)) }];
     await server.request('initialize', { processId: process.pid, rootUri: null, capabilities: {}, workspaceFolders });
@@ -48,11 +50,21 @@ describe('examples whose data is not downloaded', () => {
   });
 
   it('show no errors while they are closed, unlike files with other errors', async () => {
-    for (const name of [...NAMES, 'model', 'importer']) assert.deepEqual(await firstPublished(name), [], name);
+    for (const name of [...NAMES, ...WITH_PLUGINS, 'model', 'importer'])
+      assert.deepEqual(await firstPublished(name), [], name);
     assert.equal((await firstPublished('typo'))[0].code, 'file/not-found');
   });
 
-  it('say in one message how to get it when they are opened, and do not run', async () => {
+  it('say in one message how to load a plugin when they are opened', async () => {
+    for (const name of WITH_PLUGINS) {
+      open(name, readFileSync(fileOf(name), 'utf8'));
+      const [{ message }, ...others] = await firstPublished(name, 1);
+      assert.match(String(message), /`syncline trust`/);
+      assert.deepEqual(others, []);
+    }
+  });
+
+  it('say in one message how to get the data when they are opened, and do not run', async () => {
     for (const name of NAMES) {
       open(name, readFileSync(fileOf(name), 'utf8'));
       const [{ message }, ...others] = await firstPublished(name, 1);

@@ -22,7 +22,8 @@ export function argumentsOf(node: StatementOfKind, context: Context): StatementA
     if (node.kind === undefined) return undefined;
     const known = statementKindsOf(node, context.catalog).map(({ name }) => name);
     const missing = context.catalog.missing?.(node.kind, ast.isChart(node) ? 'chart' : 'metric');
-    context.report({ ...unknownName(`${keyword} kind`, node.kind, known, missing), spot: { node, property: 'kind' } });
+    const issue = unknownName(`${keyword} kind`, node.kind, known, missing);
+    context.report({ ...issue, spot: { node, property: 'kind' }, needsSetup: missing !== undefined });
     return undefined;
   }
   const what = ast.isChart(node)

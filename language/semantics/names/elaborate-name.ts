@@ -454,7 +454,7 @@ function unknown(node: ast.NameReference, context: Context): Elaborated {
     : missing === undefined && !other
       ? orVaried(node, candidates, issue.hint)
       : issue.hint;
-  context.report({ ...issue, message, hint, spot: { node } });
+  context.report({ ...issue, message, hint, spot: { node }, needsSetup: missing !== undefined });
   return BROKEN;
 }
 

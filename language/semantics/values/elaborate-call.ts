@@ -118,17 +118,18 @@ function elaborateAnyCall(node: ast.Call, context: Context): Elaborated {
     const category = expected && categoryFor(expected);
     const candidates = calleesFor(node, name, context);
     const what = category ? `${nounOf(category)} kind` : 'kind or function';
+    const missing = context.catalog.missing?.(name, category);
     const issue = unknownName(
       what,
       name,
       candidates,
-      context.catalog.missing?.(name, category) ?? hintToMeasure(node, context),
+      missing ?? hintToMeasure(node, context),
       category || mayBeKind(node) ? kindsCalled(name, category, context.catalog) : [],
     );
     const other = context.catalog.kinds.find((kind) => kind.name === name)?.category;
     const wanted = category ? `${withArticle(category)} kind` : expected && describeType(expected.type);
     const message = other && wanted ? `expected ${wanted}, found the ${nounOf(other)} \`${name}\`` : issue.message;
-    context.report({ ...issue, message, spot: { node: node.callee } });
+    context.report({ ...issue, message, spot: { node: node.callee }, needsSetup: missing !== undefined });
   }
   checkArgumentsOfUnknown(node, other, context);
   return BROKEN;
