@@ -1,11 +1,10 @@
 /**
  * Splits the text of a report into an answer of one sentence, warnings that must stay visible, and notes that can be
- * folded. Stored results and plugins provide plain sentences, so descriptions are recognized by their wording. Any other
- * sentence counts as a warning.
+ * folded. Any sentence that is not a known description counts as a warning.
  */
 import type { ExperimentReport } from '../api/report.ts';
-import { SAVED_WEIGHTS } from '../api/torch.ts';
 import { isPartial } from '../charts/drawing/search-answer.ts';
+import { isDescription } from './descriptions.ts';
 
 export interface Headline {
   readonly answer: string | undefined;
@@ -13,24 +12,8 @@ export interface Headline {
   readonly notes: readonly string[];
 }
 
-const DESCRIPTIONS = [
-  /^(The|Its) global batch is /,
-  /^The busiest link is /,
-  /^Hash collisions cost nothing in /,
-  /^Other jobs do not slow it down/,
-  // Unless a part of the data was dropped or replaced.
-  /^data: (?!.*(ignored|cannot be used|missing number|count as|treated as|the last is used))/,
-  /^vectors: /,
-  new RegExp(`^${SAVED_WEIGHTS}`),
-  /^messages (take|use) .*rout/,
-  /^(step times|training time and cost): on /,
-  /^the all-reduce among \d+ sites takes /,
-];
-
 /** Warnings that precede the result in the text of an answer. */
 const LEADING_WARNING = /^Warning: |^\d+ of \d+ runs diverged|^With .* rose from /;
-
-const isDescription = (text: string): boolean => DESCRIPTIONS.some((pattern) => pattern.test(text));
 
 export function headlineOf(report: ExperimentReport): Headline {
   const sentences = sentencesOf(report.answer?.text ?? '');

@@ -1,12 +1,19 @@
 /** In a small window, the results panel shows its first plot without scrolling, and folds the details. */
 import assert from 'node:assert/strict';
-import { cpSync } from 'node:fs';
+import { cpSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import type { FrameLocator } from 'playwright-core';
 import templates from '../../templates/list.json' with { type: 'json' };
 import { beginScenario, type Scenario } from './harness/scenario.ts';
 
 const COMPARISON = 'compare-methods.syncline';
+const MANY_WARNINGS = `experiment warned {
+  train softmaxRegression(digits, batch: 16, split: dirichlet) with sgd(lr)
+    across workers(4, corrupted: 25%, attack: signFlip, aggregator: rule) for 2 steps
+  vary rule = [median, trimmedMean(1)]
+  search lr = 0.01 .. 0.16 by *4
+  maximize testAccuracy
+}`;
 
 describe('the results in a window of 1100 x 720', () => {
   let scenario: Scenario;
@@ -20,6 +27,7 @@ describe('the results in a window of 1100 x 720', () => {
     scenario = await beginScenario({ examples: [COMPARISON, 'data'], settings, width: 1100, height: 720 });
     for (const file of templates.flatMap(({ files }) => files))
       cpSync(`templates/${file}`, path.join(scenario.workspace.folder, file));
+    writeFileSync(path.join(scenario.workspace.folder, 'warned.syncline'), MANY_WARNINGS);
     panel = scenario.page.frameLocator('iframe.webview.ready:visible').frameLocator('iframe#active-frame');
   });
 
@@ -74,5 +82,15 @@ describe('the results in a window of 1100 x 720', () => {
     await workbench.focusTab('results');
     await note.waitFor();
     assert.equal(await panel.locator('.fold[open]').count(), 1);
+  });
+
+  it('show many warnings without cutting one off', async () => {
+    const { page, workbench } = scenario;
+    await workbench.command('View: Close All Editors');
+    await workbench.openFile('warned.syncline');
+    await page.locator('.codelens-decoration a', { hasText: /Run/ }).first().click();
+    await reaches('done');
+    const warnings = panel.locator('header .warnings', { hasText: /optimistic.*corrupted workers/ });
+    assert.equal(await warnings.evaluate((node) => node.scrollHeight - node.clientHeight), 0);
   });
 });

@@ -92,8 +92,15 @@ export function answerBelow(chart: ChartModel, above = ''): string | undefined {
   const own = answerOf(chart);
   const isOfArrival = (text: string): boolean => text.includes(levelText(chart.y.label, ''));
   if (own === undefined || above.includes(own.slice(1)) || (isOfArrival(own) && isOfArrival(above))) return undefined;
+  if (namesFastestPlan(own, above)) return undefined;
   const contest = contestOf(own);
   return contest !== undefined && contest === contestOf(above) ? undefined : own;
+}
+
+/** Whether both sentences say that the same plan takes the fewest days. */
+function namesFastestPlan(own: string, above: string): boolean {
+  const [, name] = /^`?(.+?)`? has the lowest days: /.exec(own) ?? [];
+  return name !== undefined && above.startsWith(`${quoted(name)} is fastest: `);
 }
 
 /** `suboptimality` is `loss` minus a constant, so both rank methods alike. */

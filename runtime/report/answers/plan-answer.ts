@@ -55,15 +55,15 @@ const isAboveCapacity = (point: FinishedPoint): boolean =>
 /** The sentence about points that take no part in the comparison; empty if there are none. */
 function leftOutOf({ grid, finished }: Results, points: readonly FinishedPoint[], { plans, by }: RankedPlans): string {
   const succeeded = new Set(points.map(({ point }) => point));
-  const failed = new Set(
-    finished.flatMap((run) => (run?.type === 'failure' && !succeeded.has(run.point) ? [run.point] : [])),
-  );
+  const failures = finished.filter((run) => run?.type === 'failure').filter(({ point }) => !succeeded.has(point));
+  const failed = new Set(failures.map(({ point }) => point));
+  const isOutOfMemory = failures.every(({ code }) => code === 'pretrain/memory');
   const nEmpty = points.length - plans.length;
   const n = nEmpty + failed.size;
   if (n === 0) return '';
   const causes = [
     { count: nEmpty, what: `${nEmpty === 1 ? 'has' : 'have'} no value for ${quoted(by.label)}` },
-    { count: failed.size, what: 'failed' },
+    { count: failed.size, what: isOutOfMemory ? `${failed.size === 1 ? 'does' : 'do'} not fit in memory` : 'failed' },
   ].filter(({ count }) => count > 0);
   const why = causes.map(({ count, what }) => `${causes.length > 1 ? count : n === 1 ? 'it' : 'they'} ${what}`);
   return ` ${n} of ${counted(grid.nPoints, 'point')} ${n === 1 ? 'is' : 'are'} left out: ${why.join(' and ')}.`;

@@ -38,6 +38,8 @@ export function risenLoss(training: {
   const { points, results, target } = training;
   if (target.best !== 'low') return undefined;
   const risen = points.flatMap((point) => {
+    // A divergence has its own sentence.
+    if (point.runs[0].metrics.diverged) return [];
     const rise = riseOf(point.runs[0], target.metric);
     return rise ? [{ point, rise }] : [];
   });

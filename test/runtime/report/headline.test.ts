@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
+import { answerBelow } from '../../../runtime/charts/drawing/answer.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
 import { headlineOf } from '../../../runtime/report/headline.ts';
 import { reportOf, runOf } from './report-of.ts';
 
+const SAMPLES = 'training and no test samples of 3 numbers, 2 classes';
 const TRAINING = 'train quadratic([1]) with sgd(lr) for 400 steps';
 
 describe('the headline of a report', () => {
@@ -28,6 +30,21 @@ describe('the headline of a report', () => {
     assert.match(warnings[0], /^1 of 3 runs diverged/);
   });
 
+  it('says that the loss rose only for runs that did not diverge', async () => {
+    const { warnings } = headlineOf(await reportOf(TRAINING, 'vary lr = [0.001, 0.01, 100, 2.001]', 'measure trace'));
+    assert.match(warnings.join(' '), /^1 of 4 runs diverged.* With `lr = 2.001`, the loss rose [^;]*$/);
+  });
+
+  it('is not repeated by a chart of the days of plans', async () => {
+    const { answer, charts } = await reportOf(
+      'pretrain llama3_8b with parallel(tensor: t, batch: 8) on h100(1) for 1e11 tokens',
+      'vary t = [4, 8]',
+      'chart bar(x: t, y: days)',
+    );
+    assert.ok(answerBelow(charts[0], '`t = 2` is fastest: 3 days.'));
+    assert.equal(answerBelow(charts[0], answer?.text), undefined);
+  });
+
   it('warns of a search that ends at a limit of its range, also if another search is the best', async () => {
     const lines = ['vary c = [0.1, 1]', 'search lr = [0.5, 1, 1.5]', 'minimize loss'];
     const { warnings } = headlineOf(await reportOf('train quadratic([c]) with sgd(lr) for 5 steps', ...lines));
@@ -36,11 +53,11 @@ describe('the headline of a report', () => {
 
   it('treats unknown notes and dropped data as warnings, and does not split names', async () => {
     const report = await reportOf(TRAINING, 'vary lr = [0.1]');
-    const notes = ['times can be 40 % too low', 'data: 8 samples; line 3 is ignored', 'data: 9 samples'];
+    const notes = ['times can be 40 % too low', `data: 8 ${SAMPLES}; line 3 is ignored`, `data: 9 ${SAMPLES}`];
     assert.deepEqual(headlineOf({ ...report, answer: { text: '`Alg. 2` is best. 1 of 2 does not fit.' }, notes }), {
       answer: '`Alg. 2` is best.',
-      warnings: ['1 of 2 does not fit.', 'Times can be 40 % too low.', 'Data: 8 samples; line 3 is ignored.'],
-      notes: ['Data: 9 samples.'],
+      warnings: ['1 of 2 does not fit.', 'Times can be 40 % too low.', `Data: 8 ${SAMPLES}; line 3 is ignored.`],
+      notes: [`Data: 9 ${SAMPLES}.`],
     });
   });
 
@@ -51,11 +68,11 @@ describe('the headline of a report', () => {
       'vary c = [1, 2]',
     );
     const noted = records.map((run) =>
-      run.type === 'summary' ? { ...run, notes: [`data: ${run.axes.c}0 samples`] } : run,
+      run.type === 'summary' ? { ...run, notes: [`data: ${run.axes.c}0 ${SAMPLES}`] } : run,
     );
     assert.deepEqual(headlineOf(createReport(experiment, noted)).notes, [
-      'Data: with c = 1, 10 samples.',
-      'Data: with c = 2, 20 samples.',
+      `Data: with c = 1, 10 ${SAMPLES}.`,
+      `Data: with c = 2, 20 ${SAMPLES}.`,
     ]);
   });
 });

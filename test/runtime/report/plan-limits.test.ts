@@ -167,9 +167,9 @@ describe('the answer that compares plans', () => {
     );
   });
 
-  it('says that points have failed', async () => {
+  it('says why points have failed', async () => {
     const { answer } = await resultOf('pretrain llama3_8b with parallel(tensor: t) on h100(1)', 'vary t = [1, 2, 8]');
-    assert.match(answer, /^`t = 2` is fastest: .* 1 of 3 points is left out: it failed\./);
+    assert.match(answer, /^`t = 2` is fastest: .* 1 of 3 points is left out: it does not fit in memory\./);
   });
 
   it('says that a gain lies within the range, and is extrapolated', async () => {

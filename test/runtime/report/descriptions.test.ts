@@ -1,0 +1,95 @@
+/** Tests the patterns of folded sentences with the code that writes these sentences. */
+import assert from 'node:assert/strict';
+import { defaultsOf } from '../../../runtime/api/descriptor.ts';
+import { SAVED_WEIGHTS } from '../../../runtime/api/torch.ts';
+import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
+import { isDescription } from '../../../runtime/report/descriptions.ts';
+import { headlineOf } from '../../../runtime/report/headline.ts';
+import { describePlacement, type PlacedParts } from '../../../runtime/training/methods/placement.ts';
+import { reportOf } from './report-of.ts';
+
+const POD = 'topology pod = leafSpine(leaves: 2, ranks: 2, spines: 2, bandwidth: 1 GB/s)';
+const RING = 'allreduce 1 MiB on pod using ring';
+
+/** Parts of folded sentences, and the lines of an experiment that writes them. */
+const FOLDED: readonly (readonly [RegExp, ...string[]])[] = [
+  [/fixed routes/, POD, RING],
+  [/cost nothing.*routes of `ecmp`/, POD, RING, 'routes ecmp', 'repeat 2'],
+  [
+    /do not slow/,
+    POD,
+    'allreduce 1 MiB on placed(pod, [0, 1]) using ring',
+    'beside allreduce 1 MiB on placed(pod, [2, 3]) using ring',
+  ],
+  [/has planned/, POD, 'allreduce 1 MiB on pod using multitree'],
+  [
+    /paths that the algorithm names/,
+    POD,
+    'algorithm pinned { step { copy 0 from 0 to 2 via [4, 6, 5] } step { copy 0 from 0 to 1\ncopy 0 from 2 to 3 } }',
+    'broadcast 1 MiB on pod using pinned',
+  ],
+  [/ordered routing/, 'allreduce 1 MiB on mesh(2, 3, bandwidth: 1 GB/s) using direct'],
+  [/torus routing/, 'allreduce 1 MiB on torus(4, 4, bandwidth: 1 GB/s) using direct'],
+  [
+    /busiest link.* with .* at seed/,
+    'train quadratic([1]) with sgd(lr) across workers(2, computeTime: 1 ms) on switched(2, bandwidth: 1 GB/s) using ring for 2 steps',
+    'vary lr = [0.1, 0.2]',
+    'repeat 2',
+  ],
+  [
+    /global batch.*2 sites/,
+    'pretrain llama3_8b with parallel(tensor: 4, batch: 32, sites: 2, between: 10 Gbps) on h100(nodes: 1)',
+  ],
+  [
+    /without hash collisions/,
+    'pretrain llama3_8b with parallel(tensor: 8, batch: 32) on h100(nodes: 4, nodesPerUnit: 2)',
+  ],
+];
+
+const extended = (text: string): string => text.replace(/\.?$/, ', but the result is wrong$&');
+
+function assertFoldedUnlessExtended(text: string): void {
+  assert.ok(isDescription(text), text);
+  for (const changed of [extended(text), `${text}; 3 rows were skipped`]) assert.ok(!isDescription(changed), changed);
+}
+
+function dataNote(kind: string, file: string): string {
+  const dataset = builtinCatalog.find('dataset', kind)!;
+  return `data: ${dataset.describe!({ ...defaultsOf(dataset.params), file })}`;
+}
+
+describe('folded descriptions', () => {
+  for (const [expected, ...lines] of FOLDED) {
+    it(`include ${expected}, unless the sentence says more`, async () => {
+      const report = await reportOf(...lines);
+      const headline = headlineOf(report);
+      assert.match(headline.notes.join(' '), expected, JSON.stringify(headline));
+      const answer = {
+        text: report
+          .answer!.text.split(/(?<=\.) /)
+          .map(extended)
+          .join(' '),
+      };
+      assert.deepEqual(headlineOf({ ...report, answer, notes: report.notes?.map(extended), engines: [] }).notes, []);
+    });
+  }
+
+  it('include data that is used unchanged', () => {
+    assertFoldedUnlessExtended(dataNote('fromLibsvm', '+1 1:1\n-1 2:1\n'));
+    assertFoldedUnlessExtended(dataNote('fromCsv', `a,label\n${'1,0\n2,1\n'.repeat(5)}`));
+    assertFoldedUnlessExtended(dataNote('fromText', 'ab'.repeat(500)));
+  });
+
+  it('exclude data with replaced values', () => {
+    assert.ok(!isDescription(dataNote('fromCsv', `a,label\n,0\n${'1,0\n2,1\n'.repeat(5)}`)));
+  });
+
+  it('include the locations of vectors and saved weights', () => {
+    for (const isWanted of [true, false]) {
+      const facts = () => ({ device: { isWanted, name: 'cuda', bytesPerWeight: 4 } });
+      const parts = { problem: { descriptor: { facts }, values: {} } } as unknown as PlacedParts;
+      assertFoldedUnlessExtended(describePlacement(parts)[0]);
+    }
+    assertFoldedUnlessExtended(`${SAVED_WEIGHTS}./weights/run.pt`);
+  });
+});
