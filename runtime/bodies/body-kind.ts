@@ -18,6 +18,7 @@ import {
 } from './methods/kinds/team-parts.ts';
 import { runAlgorithm, runInSlices } from './run-algorithm.ts';
 import { topologyFunctions } from './topology-kind.ts';
+import { currentMonitor } from './watch/monitor.ts';
 
 export function bodyFunctions(body: Body, catalog: Catalog): Partial<AnyDescriptor> {
   const descriptorOfKind = (kind: KindExpr): AnyDescriptor => {
@@ -38,8 +39,11 @@ export function bodyFunctions(body: Body, catalog: Catalog): Partial<AnyDescript
         // The requirements of a body for a network are only known when it runs.
         requires: () => [],
         collectiveOf: () => body.collective,
+        // The debugger can show the size in any body.
         forMessage: (values, size) =>
-          readsSize || dependsOnSize(values, catalog) ? { ...values, [SIZE_ARGUMENT]: size } : values,
+          readsSize || currentMonitor().follower || dependsOnSize(values, catalog)
+            ? { ...values, [SIZE_ARGUMENT]: size }
+            : values,
         ...sharedWithChecks({
           build: (network, values: AnyValues) => runAlgorithm(body, values, network, descriptorOfKind),
           buildInSlices: (network, values) => runInSlices(body, values, network, descriptorOfKind),

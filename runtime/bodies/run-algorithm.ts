@@ -8,6 +8,7 @@ import { type BodyRuntime, compileNumber, createSlots, slotOf } from './compile-
 import { compilePausable } from './compile-pausable.ts';
 import { compileTransfer } from './compile-transfer.ts';
 import { transferLoopCompiler } from './compile-transfer-loop.ts';
+import { balanceParallelLinks } from './compose/balance-parallel-links.ts';
 import { type CallerState, compileRun } from './compose/compile-run.ts';
 import { composeSchedule } from './compose/compose-schedule.ts';
 import { asFinding } from './finding.ts';
@@ -149,7 +150,9 @@ export function* runInSlices(
   const slices = run(frame);
   while (!runAll(interpreter, () => slices.next().done, watcher?.fail)) yield;
   watcher?.leave(frame);
-  const schedule = withCalls(written.schedule(nRanks, nSwitches, state.nChunks, state.isLockstep ?? false));
+  const composed = withCalls(written.schedule(nRanks, nSwitches, state.nChunks, state.isLockstep ?? false));
+  const schedule =
+    state.calls.length > 0 && composed.hasPinnedPaths ? balanceParallelLinks(composed, network) : composed;
   const isContentionFree = schedule.paths && hasDisjointPaths(schedule, schedule.paths, network.shape.nLinks);
   return isContentionFree ? { ...schedule, isContentionFree } : schedule;
 }

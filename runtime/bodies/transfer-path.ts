@@ -7,7 +7,7 @@ import { BodyError } from './interpreter.ts';
 
 const MAX_LISTED = 8;
 
-/** All vertices from the source to the destination. `via` may omit these two. */
+/** All vertices from the source to the destination. `via` may omit these two. A detour may revisit a vertex, but no link. */
 export function completePath(
   network: Network,
   src: number,
@@ -24,8 +24,9 @@ export function completePath(
       const message = `expected a rank or switch in 0 .. ${nVertices - 1} after \`via\`, found ${vertex}`;
       throw new BodyError('algorithm/incorrect', at, message);
     }
-    if (path.indexOf(vertex) < i) {
-      const message = `the path ${path.join(' -> ')} visits ${describeVertex(network, vertex)} twice`;
+    if (path.some((earlier, j) => j < i && earlier === vertex && path[j - 1] === path[i - 1])) {
+      const [tail, head] = [path[i - 1], vertex].map((end) => describeVertex(network, end));
+      const message = `the path ${path.join(' -> ')} goes from ${tail} to ${head} twice`;
       throw new BodyError(
         'algorithm/incorrect',
         at,

@@ -2,7 +2,6 @@
 import type { BodyStatement } from '../../api/body.ts';
 import { infoOf } from '../../api/collective.ts';
 import type { Paths } from '../../api/schedule.ts';
-import { verticesOfRanks } from '../../collectives/schedule/participants.ts';
 import { inverse } from '../../networks/arrange/arrange.ts';
 import { type BodyRuntime, compile, type Slots } from '../compile-expr.ts';
 import { type AlgorithmState, pathTableOf } from '../compile-transfer.ts';
@@ -46,8 +45,16 @@ export function compileRun(statement: RunStatement, state: CallerState, slots: S
     spend(runtime.interpreter, CALL_COST + ranks.length * chunks.length + (cache.has(key) ? 0 : nLinks));
     const group = cache.get(key) ?? buildGroup(statement, state, algorithm, ranks, size);
     cache.set(key, group);
-    state.calls.push({ ...group, at, ranks, chunks, nStepsBefore: state.written.nSteps });
+    const sorted = sortedWithinShards(chunks, hasShards ? ranks.length : 1);
+    state.calls.push({ ...group, at, ranks, chunks: sorted, nStepsBefore: state.written.nSteps });
   };
+}
+
+/** The order within a shard has no meaning, and consecutive chunks need the fewest messages. */
+function sortedWithinShards(chunks: readonly number[], nShards: number): number[] {
+  const size = chunks.length / nShards;
+  const shards = Array.from({ length: nShards }, (_, shard) => chunks.slice(shard * size, (shard + 1) * size));
+  return shards.flatMap((shard) => shard.sort((a, b) => a - b));
 }
 
 function distinctIndices(value: unknown, end: number, noun: string, at: number): number[] {
@@ -69,7 +76,9 @@ function buildGroup(
   ranks: readonly number[],
   size: number,
 ): GroupSchedule {
-  const built = calledSchedule(algorithm, collective, groupNetwork(state.network, ranks), size);
+  const hasRoot = collective === 'broadcast' || collective === 'reduce';
+  const { network, switches, links } = groupNetwork(state.network, ranks, hasRoot);
+  const built = calledSchedule(algorithm, collective, network, size);
   if ('code' in built) {
     const listed = ranks.length > 8 ? [...ranks.slice(0, 3), '…', ranks.at(-1)] : ranks;
     const message = `\`${algorithm.label}\` cannot run on the ranks ${listed.join(', ')}: ${built.message}`;
@@ -90,10 +99,12 @@ function buildGroup(
   return {
     schedule,
     positions: inverse(order),
-    vertices: schedule.nSwitches ? verticesOfRanks(state.network.shape, rotated) : rotated,
-    paths: schedule.paths && root === 0 ? addPaths(state, schedule.paths) : undefined,
+    vertices: [...rotated, ...switches],
+    paths: schedule.paths && root === 0 ? addPaths(state, schedule.paths, links) : undefined,
   };
 }
 
-const addPaths = (state: AlgorithmState, { start, links }: Paths): Int32Array =>
-  start.subarray(1).map((end, path) => pathTableOf(state).ofLinks([...links.subarray(start[path], end)]));
+function addPaths(state: AlgorithmState, { start, links }: Paths, callerLinks: readonly number[]): Int32Array {
+  const translated = Array.from(links, (link) => callerLinks[link]);
+  return start.subarray(1).map((end, path) => pathTableOf(state).ofLinks(translated.slice(start[path], end)));
+}

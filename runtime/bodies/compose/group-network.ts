@@ -1,20 +1,48 @@
-/** The network that a called algorithm sees: its ranks are numbered from 0, and all other vertices only forward. */
-import type { Grid, Groups, Network } from '../../api/network.ts';
-import { networkOfRanks } from '../../collectives/schedule/participants.ts';
+/** The network that a called algorithm sees: its ranks are numbered from 0, and the vertices between them are switches. */
+import type { Grid, Groups, Network, NetworkShape } from '../../api/network.ts';
+import { shapeOfRanks } from '../../collectives/schedule/participants.ts';
+import { describeLinks } from '../../networks/arrange/arrange.ts';
+import { buildNetwork } from '../../networks/build/network-builder.ts';
+import { relayVertices } from './relay-vertices.ts';
 
-/** Links keep their numbers. */
-export function groupNetwork(network: Network, ranks: readonly number[]): Network {
-  const { shape, rated } = network;
-  if (ranks.length === shape.nRanks && ranks.every((rank, i) => rank === i)) return network;
-  const part = networkOfRanks(network, ranks);
-  const isInOrder = shape.asWritten !== 'mixed';
-  const grid = isInOrder && shape.grid && subgrid(shape.grid, ranks);
-  const groups = isInOrder && shape.groups && nodesAmong(shape.groups, ranks);
-  return {
-    ...part,
-    ...(rated && { rated }),
-    shape: { ...part.shape, ...(grid && { grid }), ...(groups && { groups }) },
+export interface GroupNetwork {
+  readonly network: Network;
+  /** The caller's numbers of its switches and of its links. */
+  readonly switches: readonly number[];
+  readonly links: readonly number[];
+}
+
+/** With `keepsOrder`, a grid or nodes are only recognized in the order of `ranks`, so that the first stays the root. */
+export function groupNetwork(whole: Network, ranks: readonly number[], keepsOrder: boolean): GroupNetwork {
+  const { shape, from, to, bandwidth, latency, linkClass, rated, reducers } = whole;
+  const switches = relayVertices(whole, ranks);
+  const numberOf = new Map([...ranks, ...switches].map((vertex, number) => [vertex, number]));
+  const links = [...from.keys()].filter((link) => numberOf.has(from[link]) && numberOf.has(to[link]));
+  if (ranks.length === shape.nRanks && ranks.every((rank, i) => rank === i)) return { network: whole, switches, links };
+  const partShape = { ...shapeOfRanks(shape, ranks.length), nSwitches: switches.length, nLinks: links.length };
+  const built = buildNetwork(partShape, whole.interfaces, (add) => {
+    for (const link of links)
+      add(numberOf.get(from[link])!, numberOf.get(to[link])!, bandwidth[link], latency[link], linkClass?.[link]);
+  });
+  const canReduce = (vertex: number): number => (vertex < shape.nRanks ? 0 : (reducers?.[vertex - shape.nRanks] ?? 1));
+  const part = {
+    ...built,
+    ...(rated && { rated: Float64Array.from(links, (link) => rated[link]) }),
+    ...(shape.reduces && { reducers: Uint8Array.from(switches, canReduce) }),
   };
+  return { network: withStructure(part, shape, ranks, keepsOrder), switches, links };
+}
+
+/** Adds the grid and the nodes that remain of the `whole` network. If the order of the ranks hides them, the links decide. */
+function withStructure(part: Network, whole: NetworkShape, ranks: readonly number[], keepsOrder: boolean): Network {
+  const isInOrder = whole.asWritten !== 'mixed';
+  const grid = isInOrder && whole.grid && subgrid(whole.grid, ranks);
+  const groups = isInOrder && whole.groups && nodesAmong(whole.groups, ranks);
+  if (!keepsOrder && !grid && (part.shape.nSwitches === 0 || (whole.groups && !groups))) {
+    const described = describeLinks(part);
+    if (described.shape.grid || described.shape.groups) return described;
+  }
+  return { ...part, shape: { ...part.shape, ...(grid && { grid }), ...(groups && { groups }) } };
 }
 
 /** The grid of ranks that fill some dimensions in row-major order, such as a column or a plane. */

@@ -6,7 +6,8 @@ import { createPathList } from './path-list.ts';
 export interface PathTable {
   /**
    * Returns the `path` of a transfer of `count` chunks along at least two `vertices`, from its source to its destination, or the
-   * first hop that has no link. Among parallel links, it takes the one that would finish first in the current step.
+   * first hop that has no link. Among parallel links, it takes the one that would finish first in the current step,
+   * and in a tie the least used one, so that a pipeline alternates between them.
    */
   through(vertices: readonly number[], count?: number): number | MissingLink;
   /** Returns the `path` that consists of these links. */
@@ -25,6 +26,7 @@ export function createPathTable(network: Network): PathTable {
   const list = createPathList(to.length);
   const indices = new Map<string, number>();
   const chunksInStep = new Map<number, number>();
+  const totalChunks = new Float64Array(to.length);
 
   const selectLink = (tail: number, head: number, count: number): number => {
     let best = -1;
@@ -33,7 +35,8 @@ export function createPathTable(network: Network): PathTable {
       const link = outLinks[i];
       if (to[link] !== head) continue;
       const time = ((chunksInStep.get(link) ?? 0) + count) / rated[link];
-      if (time >= bestTime) continue;
+      const isBetter = time < bestTime || (time === bestTime && totalChunks[link] < totalChunks[best]);
+      if (!isBetter) continue;
       best = link;
       bestTime = time;
     }
@@ -54,7 +57,10 @@ export function createPathTable(network: Network): PathTable {
         if (link < 0) return { from: vertices[i - 1], to: vertices[i] };
         links.push(link);
       }
-      for (const link of links) chunksInStep.set(link, (chunksInStep.get(link) ?? 0) + count);
+      for (const link of links) {
+        chunksInStep.set(link, (chunksInStep.get(link) ?? 0) + count);
+        totalChunks[link] += count;
+      }
       return ofLinks(links);
     },
     ofLinks,

@@ -41,6 +41,41 @@ describe('a composed algorithm', () => {
     });
   }
 
+  for (const algorithm of ['multitree', 'treePacking']) {
+    it(`keeps ${algorithm} on the links of its group`, async () => {
+      const text = `algorithm own {
+        for i in 0 ..< 4 { run allreduce 0 on 4 * i ..< 4 * i + 4 using ${algorithm} }
+        for i in 0 ..< 4 { run allreduce 0 on i ..< n by 4 using ${algorithm} }
+      }`;
+      const alone = await timeOfLine(`allreduce 1 GB on ring(4, bandwidth: 1 GB/s, latency: 1 ms) using ${algorithm}`);
+      const time = await timeOfLine(`allreduce 1 GB on ${TORUS} using own`, text);
+      assert.ok(time >= alone && time <= 2.000001 * alone, `${time} against twice ${alone}`);
+    });
+  }
+
+  it('connects a group through other ranks if it has no other path', async () => {
+    const text = `algorithm hop for broadcast { step { copy 0 from 0 to 1 via shortestPath(0, 1) } }
+      algorithm own for broadcast { run broadcast 0 on [0, 2] using hop run broadcast 0 on [2, 1] using hop }`;
+    assertClose(await timeOfLine('broadcast 1 GB on line(3, bandwidth: 1 GB/s) using own', text), 2);
+  });
+
+  for (const algorithm of ['ring(channels: 2)', 'swing', 'halvingDoubling']) {
+    it(`takes the time of ${algorithm} in any order of ranks and chunks`, async () => {
+      const text = `algorithm own { chunks 3 run allreduce [2, 0, 1] on reversed(ranks()) using ${algorithm} }`;
+      const line = `allreduce 1 GB on ${TORUS} using`;
+      assertClose(await timeOfLine(`${line} own`, text), await timeOfLine(`${line} ${algorithm}`));
+    });
+  }
+
+  for (const send of ['run broadcast c on ranks() using hop', 'step { copy c from 0 to 1 via [] }']) {
+    it(`uses both of two parallel links in \`${send}\``, async () => {
+      const text = `topology pair { node v[2] link v[0] <-> v[1] (bandwidth: 1 GB/s, lanes: 2) }
+        algorithm hop for broadcast { step { copy 0 from 0 to 1 via [] } }
+        algorithm own for broadcast { chunks 4 for c in 0 ..< 4 { ${send} } }`;
+      assertClose(await timeOfLine('broadcast 2 GB on pair using own', text), 1);
+    });
+  }
+
   it('keeps the channels of a called algorithm, which ECMP hashes separately', async () => {
     const wrappers = `algorithm inner { run allreduce 0 on ranks() using ring(channels: 8) }
       algorithm outer { run allreduce 0 on ranks() using inner }`;

@@ -11,7 +11,7 @@ const CORRECT = 'run allreduce 0 .. 1 on ranks() using ring';
 describe('a topology-aware body', () => {
   for (const [path, message] of [
     ['[]', 'needs a link from rank 0 to rank 2'],
-    ['[1, 0, 3]', 'visits rank 0 twice'],
+    ['[2, 1, 0]', 'goes from rank 0 to rank 2 twice'],
     ['9', 'found 9'],
   ]) {
     it(`marks the path ${path}`, () =>
