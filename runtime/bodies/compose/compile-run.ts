@@ -2,7 +2,7 @@
 import type { BodyStatement } from '../../api/body.ts';
 import { infoOf } from '../../api/collective.ts';
 import type { Paths } from '../../api/schedule.ts';
-import { inverse } from '../../networks/arrange/arrange.ts';
+import { formsByLinks, inverse } from '../../networks/arrange/arrange.ts';
 import { type BodyRuntime, compile, type Slots } from '../compile-expr.ts';
 import { type AlgorithmState, pathTableOf } from '../compile-transfer.ts';
 import { BodyError, type Run, spend } from '../interpreter.ts';
@@ -78,7 +78,9 @@ function buildGroup(
 ): GroupSchedule {
   const hasRoot = collective === 'broadcast' || collective === 'reduce';
   const { network, switches, links } = groupNetwork(state.network, ranks, hasRoot);
-  const built = calledSchedule(algorithm, collective, network, size);
+  const { descriptor, values } = algorithm;
+  const followsLinks = !hasRoot && descriptor.byLinks && descriptor.ordersRanks?.(values, collective) !== false;
+  const built = calledSchedule(algorithm, collective, followsLinks ? formsByLinks(network, false)[0] : network, size);
   if ('code' in built) {
     const listed = ranks.length > 8 ? [...ranks.slice(0, 3), '…', ranks.at(-1)] : ranks;
     const message = `\`${algorithm.label}\` cannot run on the ranks ${listed.join(', ')}: ${built.message}`;

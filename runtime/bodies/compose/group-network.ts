@@ -38,10 +38,8 @@ function withStructure(part: Network, whole: NetworkShape, ranks: readonly numbe
   const isInOrder = whole.asWritten !== 'mixed';
   const grid = isInOrder && whole.grid && subgrid(whole.grid, ranks);
   const groups = isInOrder && whole.groups && nodesAmong(whole.groups, ranks);
-  if (!keepsOrder && !grid && (part.shape.nSwitches === 0 || (whole.groups && !groups))) {
-    const described = describeLinks(part);
-    if (described.shape.grid || described.shape.groups) return described;
-  }
+  const isUnknown = !grid && (part.shape.nSwitches === 0 || (whole.groups && !groups));
+  if (isUnknown && !keepsOrder) return describeLinks(part);
   return { ...part, shape: { ...part.shape, ...(grid && { grid }), ...(groups && { groups }) } };
 }
 

@@ -67,6 +67,14 @@ describe('a composed algorithm', () => {
     });
   }
 
+  it('finds the ring of an irregular network as a direct run does', async () => {
+    const line = 'allreduce 1 GB on randomRegular(16, 3, bandwidth: 1 GB/s) using';
+    for (const ranks of ['ranks()', 'reversed(ranks())']) {
+      const text = `algorithm own { run allreduce 0 on ${ranks} using bidirectionalRing }`;
+      assertClose(await timeOfLine(`${line} own`, text), await timeOfLine(`${line} bidirectionalRing`));
+    }
+  });
+
   for (const send of ['run broadcast c on ranks() using hop', 'step { copy c from 0 to 1 via [] }']) {
     it(`uses both of two parallel links in \`${send}\``, async () => {
       const text = `topology pair { node v[2] link v[0] <-> v[1] (bandwidth: 1 GB/s, lanes: 2) }
