@@ -222,7 +222,10 @@ function addQueryCommands(program: Command, host: CommandHost): void {
         wordOf(COLLECTIVE_NAMES[0]),
       ),
     )
-    .option('--size <SIZE>', 'message size for the trace and pytorch formats, such as 64 MiB; by default 1 MiB')
+    .option(
+      '--size <SIZE>',
+      'message size, such as 64 MiB, for traces and size-dependent schedules; 1 MiB if one is needed',
+    )
     .addHelpText('after', HELP.schedule)
     .action(async (algorithm, options) => done(await schedule(algorithm, options, host.environment)));
 

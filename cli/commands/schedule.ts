@@ -12,6 +12,7 @@ import { isOperation } from '../../runtime/api/operations.ts';
 import type { PointFileFormat } from '../../runtime/api/point-details.ts';
 import type { AllReduceSpec } from '../../runtime/api/run.ts';
 import type { Schedule } from '../../runtime/api/schedule.ts';
+import { dependsOnSize } from '../../runtime/bodies/functions/message-size.ts';
 import { withDelegate } from '../../runtime/bodies/with-delegate.ts';
 import { EXECUTION_RULES } from '../../runtime/collectives/schedule/execution-rules.ts';
 import { lostPaths } from '../../runtime/collectives/schedule/lost-paths.ts';
@@ -21,13 +22,15 @@ import { fabricOf, hasLayers } from '../../runtime/networks/routing/fabric-of.ts
 import { byLinksOf, formsOf } from '../../runtime/operations/collective/network-forms.ts';
 import { pointFile } from '../../runtime/operations/collective/point-file.ts';
 import { pointMessages } from '../../runtime/operations/collective/point-messages.ts';
-import { pointSchedule } from '../../runtime/operations/collective/point-schedule.ts';
+import { type PointSchedule, pointSchedule } from '../../runtime/operations/collective/point-schedule.ts';
 import { createExpansion } from '../../runtime/operations/expand.ts';
 import { type Prepared, prepareKind, prepareNetwork, prepareSchedule } from '../../runtime/operations/prepare.ts';
 import { drawTrees } from '../print/draw-trees.ts';
 import { formatStep, stepsAsCsv, stepsAsJson } from '../print/format-steps.ts';
 import { stepsOf } from '../print/schedule-steps.ts';
 import { writeAll } from '../results/write-all.ts';
+
+const DEFAULT_SIZE = '1 MiB';
 
 export interface ScheduleOptions {
   /** The network, written as in a file. */
@@ -39,7 +42,7 @@ export interface ScheduleOptions {
   readonly format: 'text' | 'json' | 'csv' | PointFileFormat;
   /** The word of its line in a file; `allreduce` if absent. */
   readonly collective?: string;
-  /** Size of the message that is traced, or for which a program is planned, with its unit. */
+  /** The message size, with its unit. */
   readonly size?: string;
 }
 
@@ -51,7 +54,7 @@ export async function schedule(
 ): Promise<ExitCode> {
   const spec = withDelegate(await readSpec(algorithm, options, environment), environment.catalog);
   if (options.format === 'pytorch') return writeProgram(spec, options, environment);
-  const { network, schedule: found } = shownOf(spec, environment.catalog);
+  const { network, schedule: found } = shownOf(spec, options, environment);
   const { chunk, show, format } = options;
   // Lists show the chunks of a written all-to-all as `source * n + destination`.
   const built = format === 'trace' || format === 'msccl' ? found : (found.byPairs ?? found);
@@ -61,8 +64,6 @@ export async function schedule(
   if (show === 'trees' && spec.collective) throw new UsageError('`--show trees` is for all-reduces');
   const title = `${spec.algorithm.label} on ${spec.topology.label}`;
   const { stdout } = environment;
-  if (options.size !== undefined && format !== 'trace')
-    throw new UsageError('`--size` is for `--format trace` and `--format pytorch`');
   if (format !== 'text' && format !== 'json' && format !== 'csv') {
     if (chunk !== undefined) throw new UsageError(`\`--format ${format}\` writes all chunks; remove \`--chunk\``);
     const topology = readyOf(prepareKind(environment.catalog, 'topology', spec.topology));
@@ -103,29 +104,55 @@ export async function schedule(
   return 0;
 }
 
-function shownOf(spec: AllReduceSpec, catalog: Catalog): { readonly network: Network; readonly schedule: Schedule } {
+function shownOf(
+  spec: AllReduceSpec,
+  options: ScheduleOptions,
+  environment: Environment,
+): Pick<PointSchedule, 'network' | 'schedule'> {
   const { topology, algorithm, collective } = spec;
+  const { catalog, stderr } = environment;
   // An algorithm that selects among others has no all-to-all and no sends of its own.
-  if (collective && infoOf(collective).madeBy && catalog.find('algorithm', algorithm.kind)?.candidates)
-    return readyOf(pointSchedule(catalog, spec));
+  const needsSelection = collective && infoOf(collective).madeBy && selectsAlgorithm(spec, catalog);
+  const isSized = isSizeDependent(spec, catalog);
+  if (needsSelection || (isSized && (options.size !== undefined || algorithm.body)))
+    return scheduleForSize(spec, options, environment);
   const whole = readyOf(prepareNetwork(catalog, topology));
-  if (whole.placement) return readyOf(pointSchedule(catalog, spec));
+  if (whole.placement) return scheduleForSize(spec, options, environment);
+  if (isSized) stderr.write('note: this is the default schedule; `--size` selects the schedule for a message size\n');
   const [network] = formsOf(whole, byLinksOf(catalog, algorithm, collective));
   return { network, schedule: readyOf(prepareSchedule(catalog, algorithm, network, collective)) };
 }
 
+const selectsAlgorithm = ({ algorithm }: AllReduceSpec, catalog: Catalog): boolean =>
+  !algorithm.body && catalog.find('algorithm', algorithm.kind)?.candidates !== undefined;
+
+const isSizeDependent = (spec: AllReduceSpec, catalog: Catalog): boolean =>
+  selectsAlgorithm(spec, catalog) || dependsOnSize(spec.algorithm, catalog);
+
 /**
  * The schedule that an experiment runs for this size, so that measured and simulated times are of the same messages.
  */
+function scheduleForSize(
+  spec: AllReduceSpec,
+  { size }: ScheduleOptions,
+  { catalog, stderr }: Environment,
+): PointSchedule {
+  const point = readyOf(pointSchedule(catalog, spec));
+  if (isSizeDependent(spec, catalog)) {
+    const used = size ?? `${DEFAULT_SIZE}; \`--size\` selects another`;
+    stderr.write(`note: this is the schedule for a message size of ${used}\n`);
+  }
+  return point;
+}
+
 async function writeProgram(
   spec: AllReduceSpec,
-  { chunk }: ScheduleOptions,
+  options: ScheduleOptions,
   environment: Environment,
 ): Promise<ExitCode> {
-  const { catalog, stdout } = environment;
-  if (chunk !== undefined) throw new UsageError('`--format pytorch` writes all chunks; remove `--chunk`');
-  const point = { ...readyOf(pointSchedule(catalog, spec)), algorithm: spec.algorithm.label };
-  await writeAll(readyOf(pointFile(point, 'pytorch', spec.collective)), stdout);
+  if (options.chunk !== undefined) throw new UsageError('`--format pytorch` writes all chunks; remove `--chunk`');
+  const point = { ...scheduleForSize(spec, options, environment), algorithm: spec.algorithm.label };
+  await writeAll(readyOf(pointFile(point, 'pytorch', spec.collective)), environment.stdout);
   warnOfLostPaths(point.network, point.schedule, environment);
   return 0;
 }
@@ -138,7 +165,7 @@ function warnOfLostPaths(network: Network, schedule: Schedule, { stderr }: Envir
 /** Builds an experiment from the options, so that they get the same checks as a file. */
 async function readSpec(
   algorithm: string,
-  { on, file, size = '1 MiB', collective = 'allreduce' }: ScheduleOptions,
+  { on, file, size = DEFAULT_SIZE, collective = 'allreduce' }: ScheduleOptions,
   { cwd, analyze }: Environment,
 ): Promise<AllReduceSpec> {
   const imported = file === undefined ? '' : `import ${JSON.stringify(relativePath(cwd, file))}\n`;

@@ -89,8 +89,35 @@ chunk 0, down
       const { traceEvents } = JSON.parse(stdout);
       assert.deepEqual(traceEvents.at(-1).args, { from: 3, to: 0, step: 5, bytes: 1e6 });
       assert.equal(traceEvents.at(-1).ts + traceEvents.at(-1).dur, 6000);
-      assert.match((await call(args)).stderr, /`--size` is for `--format trace`/);
+      assert.equal((await call(args)).stderr, '');
     }));
+
+  it('builds the schedule for the message size in every format, and names the size', () => {
+    const source = `algorithm sized {
+      let root = if messageSize > 5 MB then 1 else 0
+      step { reduce 0 from 1 - root to root }
+      step { copy 0 from root to 1 - root }
+    }`;
+    return inFolder({ 'a.syncline': source }, async ({ call }) => {
+      for (const format of ['text', 'json', 'msccl']) {
+        const args = [
+          'schedule',
+          'sized',
+          '--file',
+          'a.syncline',
+          ...on('line(2, bandwidth: 1 GB/s)'),
+          '--format',
+          format,
+        ];
+        const byDefault = await call(args);
+        const large = await call([...args, '--size', '8 MB']);
+        assert.match(byDefault.stderr, /message size of 1 MiB; `--size`/);
+        assert.match(large.stderr, /message size of 8 MB\n$/);
+        assert.notEqual(large.stdout, byDefault.stdout);
+        assert.equal((await call([...args, '--size', '2 MB'])).stdout, byDefault.stdout);
+      }
+    });
+  });
 
   it('draws trees once for all chunks that share them, with branches', () =>
     inFolder({}, async ({ call }) => {
