@@ -10,6 +10,7 @@ import type { RunRecord } from '../api/run.ts';
 import { answerOf, rankedQuantity } from '../charts/drawing/answer.ts';
 import { answersOfSearches, isPartial } from '../charts/drawing/search-answer.ts';
 import { isSummary } from '../charts/tables/summary-table.ts';
+import { chartAnswer } from './answers/chart-answer.ts';
 import { COLLECTIVE, STEP, type Timed, timeAnswer } from './answers/collective-answer.ts';
 import { withFabric } from './answers/fabric-answer.ts';
 import { withBusiestLink, withOverloadWarning } from './answers/link-answer.ts';
@@ -77,9 +78,9 @@ export function withAnswer(
   const charts = tuned ?? (isDefault && drawn.length > 0 ? summary.charts(experiment, curves, drawn) : report.charts);
   if (points.length === 0) return completed(report, experiment, allFailed(report), charts);
   // The default curves of a training say no more than its last values.
-  const first = isDefault && isOperation('train', experiment.run) ? undefined : charts.at(0);
+  const ofChart = isDefault && isOperation('train', experiment.run) ? undefined : chartAnswer(charts);
   const ofTuning = tuning && tunedAnswer(tuning, tunedTable(tuning), divergence({ points, results }));
-  const found = ofTuning ?? summary.answer(experiment, results, points, first && answerOf(first));
+  const found = ofTuning ?? summary.answer(experiment, results, points, ofChart);
   const answer = isOperation('allreduce', experiment.run)
     ? withFabric(found, results, points)
     : withBusiestLink(found, results, points);
