@@ -4,6 +4,7 @@
 
 import type { Cell, ExperimentReport, ReportColumn } from '../../runtime/api/report.ts';
 import { bestUnit, formatNumber, shownUnit } from '../../runtime/base/units/format.ts';
+import { boundIn, markBound, withBounds } from '../../runtime/charts/tables/bound-marks.ts';
 import { cellText, intervalIn } from '../../runtime/charts/tables/seed-means.ts';
 import { COLUMN_FRAME, type DrawnColumn, drawTable, widthOf } from './draw-table.ts';
 
@@ -21,7 +22,7 @@ export function formatTable(
   report: ExperimentReport,
   { colors, width = Number.POSITIVE_INFINITY }: TableOptions,
 ): string {
-  const { axes, metrics, rows } = report;
+  const { axes, metrics, rows } = withBounds(report);
   const columns = [...axes, ...metrics].map((column) => formatColumn(column, rows));
   const [shown, hidden] = fitting(columns, width);
   const names = hidden.map((column) => column.name).join(', ');
@@ -77,7 +78,8 @@ function formatColumn(column: ReportColumn, rows: ExperimentReport['rows']): Tab
     if (typeof cell !== 'number') return String(cell);
     if (!shared) return cellText(rows[row], column);
     const interval = intervalIn(rows[row], name);
-    return `${formatNumber(cell / shared.factor)}${interval ? ` ± ${formatNumber(interval / shared.factor, 2)}` : ''}`;
+    const text = `${formatNumber(cell / shared.factor)}${interval ? ` ± ${formatNumber(interval / shared.factor, 2)}` : ''}`;
+    return markBound(text, boundIn(rows[row], name));
   };
   return {
     name,

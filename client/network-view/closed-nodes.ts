@@ -72,8 +72,7 @@ export function closeNodes(
     picture: { ...cables.picture, ...(picture.names && { names: members.map(nameOfPlace) }) },
     members,
     labels: members.map((own, place) => {
-      if (place >= nDrawnRanks)
-        return own.length > 1 ? `${own.length}×` : String(picture.names ? own[0] : own[0] - nRanks);
+      if (place >= nDrawnRanks) return own.length > 1 ? `${own.length}×` : String(own[0]);
       return String(own.length > 1 ? nodeOf[place] : own[0]);
     }),
     nodeOf,
@@ -81,15 +80,16 @@ export function closeNodes(
   };
 }
 
-/** Cables between the same drawn vertices are one, with the speed of the first and the traffic of the busiest. */
+/** Cables between the same drawn vertices are one, with the speed and class of the first and the traffic of the busiest. */
 function drawnCables(
   picture: NetworkPicture,
   placeOf: readonly number[],
   [nRanks, nSwitches]: readonly [number, number],
 ): Pick<ClosedNodes, 'picture' | 'nCables'> {
-  const { ends, speedOf, speeds, traffic, names: _, grid: __, order: ___, jobs: ____, ...rest } = picture;
+  const { ends, speedOf, speeds, classes, traffic, names: _, grid: __, order: ___, jobs: ____, ...rest } = picture;
   const cables = new Map<number, number>();
   const drawn = { ends: [] as number[], speedOf: [] as number[], load: [] as number[], nCables: [] as number[] };
+  const drawnClasses: string[] = [];
   const ways: CableSpeed[] = [...speeds];
   const reversed = speeds.map(({ forward, back, latency }, speed) =>
     forward === back ? speed : ways.push({ forward: back, back: forward, latency }) - 1,
@@ -105,6 +105,7 @@ function drawnCables(
       cables.set(key, place);
       drawn.ends.push(Math.min(from, to), Math.max(from, to));
       drawn.speedOf.push(isTurned ? reversed[speedOf[cable]] : speedOf[cable]);
+      if (classes) drawnClasses.push(classes[cable]);
       drawn.load.push(0, 0);
       drawn.nCables.push(0);
     }
@@ -122,6 +123,7 @@ function drawnCables(
       ends: drawn.ends,
       speedOf: drawn.speedOf,
       speeds: ways,
+      ...(classes && { classes: drawnClasses }),
       ...(traffic && { traffic: { ...traffic, load: drawn.load, flows: undefined } }),
     },
     nCables: drawn.nCables,

@@ -7,7 +7,7 @@ export const count = (n: number, one: string, many = `${one}s`): string =>
 
 export function nameOf({ nRanks, names }: NetworkPicture, vertex: number): string {
   if (names) return names[vertex];
-  return vertex < nRanks ? `rank ${vertex}` : `switch ${vertex - nRanks}`;
+  return vertex < nRanks ? `rank ${vertex}` : `switch ${vertex - nRanks} (number ${vertex})`;
 }
 
 /** `16 ranks and 1 switch, 16 cables of 25 GB/s each way` */
@@ -84,11 +84,6 @@ export function describeSharing(picture: NetworkPicture, side: number): string {
 export function describeVertex(picture: NetworkPicture, vertex: number, nCables: number): string {
   const { nRanks, names } = picture;
   const name = nameOf(picture, vertex);
-  const number =
-    vertex >= nRanks
-      ? ` (number ${vertex}, after the ranks)`
-      : names && name !== `rank ${vertex}`
-        ? ` (rank ${vertex})`
-        : '';
-  return `${name}${number}\n${count(nCables, 'cable')}`;
+  const number = vertex < nRanks ? `rank ${vertex}` : `number ${vertex}, after the ranks`;
+  return `${name}${names && name !== number ? ` (${number})` : ''}\n${count(nCables, 'cable')}`;
 }

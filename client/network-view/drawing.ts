@@ -8,11 +8,13 @@ import { boundsOf } from '../../runtime/charts/network/layout/points.ts';
 import type { Theme } from '../webview/theme.ts';
 import type { ClosedNodes } from './closed-nodes.ts';
 import type { Frame } from './frame.ts';
-import { paintScene } from './paint-scene.ts';
+import { labelEnds, paintScene } from './paint-scene.ts';
 import { type Hit, hitOf, type Scene, sceneOf } from './scene.ts';
 
 /** px around the drawing when it is fitted. */
 const MARGIN = 36;
+/** px around the drawing with its names; enough for half a switch. */
+const LABEL_MARGIN = 24;
 
 export interface Drawing {
   /**
@@ -59,15 +61,22 @@ export function createDrawing(canvas: HTMLCanvasElement, initial: Theme): Drawin
     draw();
   }).observe(canvas);
 
+  function scaleFor(points: readonly Point[], margin: number): number {
+    const [left, top, right, bottom] = boundsOf(points);
+    return Math.min(
+      70,
+      (canvas.clientWidth - 2 * margin) / Math.max(right - left, 1),
+      (canvas.clientHeight - 2 * margin) / Math.max(bottom - top, 1),
+    );
+  }
+
   function fit(): void {
     if (!scene || canvas.clientWidth === 0) return;
-    const [left, top, right, bottom] = boundsOf(scene.points);
+    const withoutLabels = scaleFor(scene.points, MARGIN);
+    const extent = [...scene.points, ...labelEnds(context, scene, theme, withoutLabels)];
+    const scale = Math.min(withoutLabels, scaleFor(extent, LABEL_MARGIN));
+    const [left, top, right, bottom] = boundsOf(extent);
     const [width, height] = [canvas.clientWidth, canvas.clientHeight];
-    const scale = Math.min(
-      70,
-      (width - 2 * MARGIN) / Math.max(right - left, 1),
-      (height - 2 * MARGIN) / Math.max(bottom - top, 1),
-    );
     behaviour.scaleExtent([scale / 4, Math.max(120, scale * 4)]);
     const middle = zoomIdentity
       .translate(width / 2 - ((left + right) / 2) * scale, height / 2 - ((top + bottom) / 2) * scale)

@@ -1,10 +1,12 @@
-/** Legend for the colours of cables: the traffic of an algorithm, otherwise their speeds. */
+/** Legend for the colours of cables: the traffic of an algorithm, otherwise their classes or speeds. */
+
 import type { NetworkPicture, Traffic } from '../../runtime/api/network-picture.ts';
 import { formatNumber, formatQuantity } from '../../runtime/base/units/format.ts';
 import { colourRamp } from '../../runtime/charts/drawing/colour-ramp.ts';
 import { element } from '../webview/element.ts';
 import { readTheme } from '../webview/theme.ts';
 import { collidingLoads } from './collisions.ts';
+import { colouredClasses } from './coloured-classes.ts';
 import { percent } from './describe.ts';
 import { speedShares } from './speed-shares.ts';
 
@@ -21,24 +23,29 @@ export function createLoadKey(): LoadKey {
   const bar = element('span', { class: 'ramp', 'aria-hidden': 'true' });
   const words = element('span', {});
   const root = element('p', { class: 'key' }, bar, words);
-  let shown: Pick<NetworkPicture, 'traffic' | 'speeds'> | undefined;
+  let shown: NetworkPicture | undefined;
   const restyle = () => {
-    const ramp = colourRamp(readTheme().backdrop);
+    const { backdrop, palette } = readTheme();
+    const ramp = colourRamp(backdrop);
     const colour = (share: number) => ramp.colour(0.15 + 0.85 * share);
     const stops = Array.from({ length: 8 }, (_, i) => colour(i / 7));
     bar.style.background = `linear-gradient(to right, ${stops.join(', ')})`;
     if (!shown || shown.traffic) return;
+    const classes = colouredClasses(shown).map(({ name, bandwidth }, i) =>
+      swatch(palette[i % palette.length], `${name && `${name}: `}${formatQuantity(bandwidth, 'B/s')}`),
+    );
+    if (classes.length > 0) {
+      bar.hidden = true;
+      words.replaceChildren(...classes);
+      return;
+    }
     const { bandwidths, shareOf } = speedShares(shown.speeds);
     const isList = bandwidths.length <= MOST_SPEEDS;
     bar.hidden = isList;
-    const swatch = (bandwidth: number) => {
-      const box = element('span', { class: 'swatch', 'aria-hidden': 'true' });
-      box.style.background = colour(shareOf(bandwidth));
-      return element('span', { class: 'speed' }, box, formatQuantity(bandwidth, 'B/s'));
-    };
+    const ofSpeed = (bandwidth: number) => swatch(colour(shareOf(bandwidth)), formatQuantity(bandwidth, 'B/s'));
     const [slowest, fastest] = [bandwidths[0], bandwidths[bandwidths.length - 1]];
     const range = `Cables of ${formatQuantity(slowest, 'B/s')} to ${formatQuantity(fastest, 'B/s')}`;
-    words.replaceChildren(...(isList ? bandwidths.toReversed().map(swatch) : [range]));
+    words.replaceChildren(...(isList ? bandwidths.toReversed().map(ofSpeed) : [range]));
   };
   restyle();
   return {
@@ -47,7 +54,9 @@ export function createLoadKey(): LoadKey {
     show(picture) {
       shown = picture;
       const traffic = picture?.traffic;
-      root.hidden = !picture || (!traffic && speedShares(picture.speeds).bandwidths.length < 2);
+      root.hidden =
+        !picture ||
+        (!traffic && speedShares(picture.speeds).bandwidths.length < 2 && colouredClasses(picture).length === 0);
       // With several jobs, colours mean jobs.
       bar.hidden = (picture?.jobs?.length ?? 0) > 1;
       const most = traffic?.load.reduce((a, b) => Math.max(a, b), 0) ?? 0;
@@ -57,6 +66,12 @@ export function createLoadKey(): LoadKey {
       restyle();
     },
   };
+}
+
+function swatch(colour: string, label: string): HTMLElement {
+  const box = element('span', { class: 'swatch', 'aria-hidden': 'true' });
+  box.style.background = colour;
+  return element('span', { class: 'speed' }, box, label);
 }
 
 /** `most`: the highest `load`. */

@@ -3,6 +3,7 @@
 import type { ZoomTransform } from 'd3-zoom';
 import { colourRamp } from '../../runtime/charts/drawing/colour-ramp.ts';
 import { pointOn } from '../../runtime/charts/network/cable-paths.ts';
+import type { Point } from '../../runtime/charts/network/layout/points.ts';
 import type { Theme } from '../webview/theme.ts';
 import { addCable } from './add-cable.ts';
 import type { ClosedNodes } from './closed-nodes.ts';
@@ -15,6 +16,8 @@ const RANK_RADIUS = 0.27;
 const NODE_RADIUS = 0.37;
 /** From the edge of a vertex to the middle of its name. */
 const NAME_DISTANCE = 0.24;
+/** px per unit of the layout from which vertices have numbers, and from which dense networks have all names. */
+const MIN_ZOOM = { numbers: 26, allNames: 100 } as const;
 
 export interface Painted {
   readonly theme: Theme;
@@ -41,15 +44,16 @@ export function paintScene(
   const ratio = devicePixelRatio;
   context.setTransform(k * ratio, 0, 0, k * ratio, x * ratio, y * ratio);
   const ramp = colourRamp(theme.backdrop);
-  for (const { path, share, width, job } of strokes) {
+  for (const { path, share, width, job, linkClass } of strokes) {
     const plain = share === undefined || frame ? cableColour(theme) : ramp.colour(0.15 + 0.85 * share);
     context.strokeStyle = job === undefined ? plain : jobColour(theme, job);
+    if (linkClass >= 0 && !frame) context.strokeStyle = theme.palette[linkClass % theme.palette.length];
     context.lineWidth = width / k;
     context.stroke(path);
   }
   paintBusiest(brush, scene);
   if (hit) {
-    context.strokeStyle = theme.palette[1];
+    context.strokeStyle = strokes.some(({ linkClass }) => linkClass >= 0) ? theme.foreground : theme.palette[1];
     context.lineWidth = 3 / k;
     const marked = new Path2D();
     for (const cable of cablesAt(picture, hit)) {
@@ -60,7 +64,7 @@ export function paintScene(
   if (frame) paintWays(brush, scene, frame);
   paintVertices(brush, scene);
   if (frame) paintFinished(brush, scene, frame);
-  if (k >= 26) paintNumbers(brush, scene);
+  if (k >= MIN_ZOOM.numbers) paintNumbers(brush, scene);
   else paintSwitchNames(brush, scene);
   paintFlowCounts(brush, scene);
   if (frame) paintChunks(brush, scene, frame);
@@ -99,7 +103,7 @@ function paintSwitchNames({ context, theme, k }: Brush, { picture, points, sides
   const drawn: { x: number; y: number; width: number }[] = [];
   for (const vertex of new Set([...ofBusiest, ...switches])) {
     const x = points[vertex][0];
-    const y = points[vertex][1] + (sides[vertex][1] || 1) * (SWITCH_RADIUS + height);
+    const y = points[vertex][1] + (sides[vertex]?.[1] || 1) * (SWITCH_RADIUS + height);
     const width = context.measureText(`${names[vertex]} `).width;
     if (drawn.some((one) => Math.abs(one.x - x) < (one.width + width) / 2 && Math.abs(one.y - y) < height)) continue;
     drawn.push({ x, y, width });
@@ -198,31 +202,50 @@ function paintVertices({ context, theme, k }: Brush, { picture, points, closed }
 }
 
 /** Draws the numbers of visible vertices, and their names beside them. */
-function paintNumbers(
-  { context, theme, k, transform }: Brush,
-  { picture: { nRanks, names }, points, closed, sides }: Scene,
-): void {
+function paintNumbers({ context, theme, k, transform }: Brush, scene: Scene): void {
+  const { picture, points, closed } = scene;
   const [left, top] = transform.invert([0, 0]);
   const [right, bottom] = transform.invert([context.canvas.clientWidth, context.canvas.clientHeight]);
-  context.font = `${Math.min(13 / k, 0.3)}px ${theme.fontFamily}`;
+  context.font = labelFont(theme, k);
   context.textAlign = 'center';
   context.textBaseline = 'middle';
   for (const [v, [x, y]] of points.entries()) {
     if (x < left - 1 || x > right + 1 || y < top - 1 || y > bottom + 1) continue;
-    context.fillStyle = v < nRanks ? theme.background : theme.foreground;
-    // Beside a name such as `spine 0`, only the number by which a file refers to the switch adds anything.
-    context.fillText(closed?.labels[v] ?? String(v < nRanks || names ? v : v - nRanks), x, y);
-    if (!names || names[v] === `rank ${v}`) continue;
+    context.fillStyle = v < picture.nRanks ? theme.background : theme.foreground;
+    // Files and the debugger number the switches after the ranks.
+    context.fillText(closed?.labels[v] ?? String(v), x, y);
+    const label = labelOf(context, scene, v, k);
+    if (!label) continue;
     context.fillStyle = theme.foreground;
     // The outline keeps names readable on top of cables.
     context.strokeStyle = theme.background;
     context.lineWidth = 5 / k;
-    const [across, down] = sides[v];
-    const distance = (v < nRanks ? RANK_RADIUS : SWITCH_RADIUS) + NAME_DISTANCE;
-    const beside = across === 0 ? 0 : across * (distance - NAME_DISTANCE / 2 + context.measureText(names[v]).width / 2);
-    context.strokeText(names[v], x + beside, y + down * distance);
-    context.fillText(names[v], x + beside, y + down * distance);
+    context.strokeText(label.text, label.x, label.y);
+    context.fillText(label.text, label.x, label.y);
   }
+}
+
+const labelFont = (theme: Theme, k: number): string => `${Math.min(13 / k, 0.3)}px ${theme.fontFamily}`;
+
+/** The name beside a vertex, with its center and its width in the current font. */
+function labelOf(context: CanvasRenderingContext2D, { picture, points, sides }: Scene, vertex: number, k: number) {
+  const text = picture.names?.[vertex];
+  if (!text || text === `rank ${vertex}` || (!sides[vertex] && k < MIN_ZOOM.allNames)) return undefined;
+  const [across, down] = sides[vertex] ?? [0, 1];
+  const [x, y] = points[vertex];
+  const { width } = context.measureText(text);
+  const distance = (vertex < picture.nRanks ? RANK_RADIUS : SWITCH_RADIUS) + NAME_DISTANCE;
+  return { text, width, x: x + across * (distance - NAME_DISTANCE / 2 + width / 2), y: y + down * distance };
+}
+
+/** The left and right ends of the names that are drawn beside the vertices at zoom `k`. */
+export function labelEnds(context: CanvasRenderingContext2D, scene: Scene, theme: Theme, k: number): readonly Point[] {
+  if (k < MIN_ZOOM.numbers) return [];
+  context.font = labelFont(theme, k);
+  return scene.points.flatMap((_, vertex) => {
+    const label = labelOf(context, scene, vertex, k);
+    return label ? [-0.5, 0.5].map((side): Point => [label.x + side * label.width, label.y]) : [];
+  });
 }
 
 /** Numbers on more cables would cover each other. */

@@ -6,6 +6,7 @@ import type { Point } from '../../runtime/charts/network/layout/points.ts';
 import { addCable } from './add-cable.ts';
 import type { ClosedNodes } from './closed-nodes.ts';
 import { collidingLoads } from './collisions.ts';
+import { colouredClasses } from './coloured-classes.ts';
 import { SHARED } from './job-colours.ts';
 import { nameSides } from './name-sides.ts';
 import { speedShares } from './speed-shares.ts';
@@ -21,8 +22,8 @@ export interface Scene {
   readonly closed: ClosedNodes | undefined;
   readonly points: readonly Point[];
   readonly bends: readonly Bend[];
-  /** The direction from each vertex to its name; empty for a network without names. */
-  readonly sides: readonly Point[];
+  /** The direction from each vertex to its name, if it has room; empty for a network without names. */
+  readonly sides: readonly (Point | undefined)[];
   bendBetween(from: number, to: number): Bend;
   /**
    * Cables with the same colour and width share a path. `share` of the colour ramp: the traffic, otherwise the speed.
@@ -33,12 +34,14 @@ export interface Scene {
     readonly width: number;
     /** With several jobs: the job whose colour it has instead. The width then shows the traffic. */
     readonly job?: number;
+    /** The index of its link class in `colouredClasses`, or -1. */
+    readonly linkClass: number;
   }[];
 }
 
 export function sceneOf(picture: NetworkPicture, points: readonly Point[], closed: ClosedNodes | undefined): Scene {
   const lines = linesOf(picture, points);
-  const sides = picture.names ? nameSides(points, picture.ends) : [];
+  const sides = picture.names ? nameSides(points, picture.ends, picture.nRanks) : [];
   return { picture, points, closed, sides, ...lines, bendBetween: findBends(picture, lines.bends) };
 }
 
@@ -52,6 +55,7 @@ function linesOf(picture: NetworkPicture, points: readonly Point[]): Pick<Scene,
   const colliding = collidingLoads(picture);
   const most = (colliding ?? traffic?.load)?.reduce((a, b) => Math.max(a, b), 0) ?? 0;
   const { bandwidths, shares } = speedShares(speeds);
+  const classes = colouredClasses(picture);
   const strokes = new Map<string, Scene['strokes'][number]>();
   for (let cable = 0; cable < speedOf.length; cable++) {
     const load = colliding?.[cable] ?? (traffic && Math.max(traffic.load[2 * cable], traffic.load[2 * cable + 1]));
@@ -61,8 +65,9 @@ function linesOf(picture: NetworkPicture, points: readonly Point[]): Pick<Scene,
     const job = users && users.length > 1 ? SHARED : users?.[0];
     const ofSpeed = speeds.length > 1 ? widths[speedOf[cable]] : 1.6;
     const width = (traffic?.flows ? 0.7 + 2.3 * (share ?? 0) ** 2 : ofSpeed) * thinness;
-    const key = `${share} ${width} ${job}`;
-    const stroke = strokes.get(key) ?? { path: new Path2D(), share, width, job };
+    const linkClass = classes.findIndex(({ name }) => name === picture.classes?.[cable]);
+    const key = `${share} ${width} ${job} ${linkClass}`;
+    const stroke = strokes.get(key) ?? { path: new Path2D(), share, width, job, linkClass };
     strokes.set(key, stroke);
     addCable(stroke.path, points[ends[2 * cable]], points[ends[2 * cable + 1]], bends[cable]);
   }

@@ -6,7 +6,7 @@
 
 import type { Descriptor, Params, PlainValue, ValuesOf } from './descriptor.ts';
 import type { NetworkDetail, RecordedNetwork } from './network-picture.ts';
-import type { ChartModel, SeriesForm } from './report.ts';
+import type { Bound, ChartModel, SeriesForm } from './report.ts';
 import type { AxisValue, Direction, Field } from './run.ts';
 
 /** Value of a parameter of the kind `figure`. It is a plotted expression, whose numbers are in the samples. */
@@ -35,6 +35,8 @@ export interface Sample {
   readonly isUnreached?: true;
   /** How the runs ended, if that is why a value is missing: `3 of 10 reached the target`. */
   readonly outcome?: string;
+  /** By parameter name, for values that are not proved exact. */
+  readonly bounds?: Readonly<Record<string, Bound>>;
 }
 
 /** Statistics of a value over the runs of one point. */

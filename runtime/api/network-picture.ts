@@ -27,6 +27,8 @@ export interface NetworkPicture {
   /** Per cable, an index into `speeds`. */
   readonly speedOf: readonly number[];
   readonly speeds: readonly CableSpeed[];
+  /** Per cable, if links have classes. */
+  readonly classes?: readonly string[];
   readonly traffic?: Traffic;
   /** In the debugger: the transfers before the current statement. */
   readonly sent?: PlayedSchedule;
@@ -44,13 +46,15 @@ export interface RecordedNetwork
   extends Pick<NetworkPicture, 'nRanks' | 'nSwitches' | 'grid' | 'groups' | 'order' | 'ends'> {
   /** Per cable; empty for links without a class. */
   readonly classes: readonly string[];
+  /** Per cable, if some are one-way: 1 from its first end to the second, -1 in reverse, 0 for both directions. */
+  readonly directions?: readonly (-1 | 0 | 1)[];
   /** Per cable, in its busier direction: B sent, and the fraction of its capacity that they use during the run. */
   readonly load?: readonly number[];
   readonly utilization?: readonly number[];
 }
 
 /** One network of a chart. */
-export interface NetworkPlot extends Pick<RecordedNetwork, 'nRanks' | 'ends' | 'classes'> {
+export interface NetworkPlot extends Pick<RecordedNetwork, 'nRanks' | 'ends' | 'classes' | 'directions'> {
   readonly title: string;
   /** Per vertex. Neighbors are about one unit apart, and y points down. */
   readonly points: readonly (readonly [number, number])[];

@@ -87,7 +87,13 @@ export interface PointStatistics {
   readonly outcome?: string;
   /** Columns that combine several points, and `null` for those that have no value because runs are incomplete. */
   readonly columns: Readonly<Record<string, ColumnStatistics | null>>;
+  /** The columns whose values are not proved exact. */
+  readonly bounds?: Readonly<Record<string, Bound>>;
 }
+
+/** How a value relates to the exact one. A ratio of two upper bounds is only an `estimate`. */
+export const BOUNDS = ['upper', 'lower', 'estimate'] as const;
+export type Bound = (typeof BOUNDS)[number];
 
 /** `std` and `ci95` are 0 if the seeds do not differ. See `Spread`. */
 export interface ColumnStatistics {
@@ -238,6 +244,8 @@ export const SEARCH_RUNS = 'runs of the search';
 interface IncompleteRuns {
   /** Names the points whose runs missed their target, diverged, failed or were stopped, or whose values are bounds. */
   readonly incomplete?: string;
+  /** `true` if some values are not proved exact. */
+  readonly hasBounds?: true;
 }
 
 /** Points over two axes, drawn as lines, bars or single points. */
@@ -339,6 +347,8 @@ export interface TableSummary {
   readonly digits: number;
   /** For cells without a value: how their runs ended. */
   readonly outcomes?: readonly (readonly (string | null)[])[];
+  /** For cells that are not proved exact. */
+  readonly bounds?: readonly (readonly (Bound | null)[])[];
   /** The group of each row, such as `alpha = 0.1`. Rows are compared only within their group. */
   readonly groups?: readonly string[];
   /** See `Spread`. */

@@ -14,6 +14,7 @@ import { ncclTuner } from './exporters/nccl-tuner.ts';
 import { ncclVariables } from './exporters/nccl-variables.ts';
 import { parquet } from './exporters/parquet.ts';
 import { pdf } from './exporters/pdf.ts';
+import { svg } from './exporters/svg.ts';
 import { vegaLite } from './exporters/vega-lite.ts';
 
 export const EXPORTERS: readonly ExporterDescriptor[] = [
@@ -27,6 +28,7 @@ export const EXPORTERS: readonly ExporterDescriptor[] = [
   ncclVariables,
   pdf,
   latex,
+  svg,
 ];
 
 /** The formats that *Save* lists for a report. */

@@ -4,10 +4,11 @@ import type { Expr } from '../api/expr.ts';
 import type { NetworkDetail } from '../api/network-picture.ts';
 import { isOperation } from '../api/operations.ts';
 import type { Chart, Column, Experiment } from '../api/plan.ts';
-import { namesIn } from '../base/expr/walk.ts';
+import { formatQuantity } from '../base/units/format.ts';
 import { groupsBy, nameOf } from './chart-groups.ts';
 import { freeAxes } from './free-axes.ts';
 import type { Results } from './results.ts';
+import { hasInexactBisection, readsBisection } from './statistics/bisection-bounds.ts';
 
 type Axes = Results['grid']['axes'];
 
@@ -46,19 +47,36 @@ export function withNetworkColumns({ columns, traits = {}, run: { topology } }: 
   return [...names.map((name) => ({ name, unit: '', expr: topology })), ...columns];
 }
 
-/** Names the networks whose bisection bandwidth a chart reads, if it is not proved exact. */
-export function noteOnBisection({ args }: Chart, results: Results, { run, traits }: Experiment): string | undefined {
-  if (!traits?.bisectionBandwidth?.isOfNetwork) return undefined;
+/** The networks whose bisection bandwidth is not proved exact, named by their axes, with its range over all seeds. */
+function inexactBisections(results: Results, { run, traits }: Experiment) {
+  if (!traits?.bisectionBandwidth?.isOfNetwork) return [];
+  const { finished, nRepeats } = results;
+  return groupsBy(results, axesRead([run.topology], results), []).flatMap(({ name, points }) => {
+    const runs = points
+      .flatMap((point) => finished.slice(point * nRepeats, (point + 1) * nRepeats))
+      .flatMap((record) => (record?.type === 'summary' ? [record.metrics] : []));
+    if (!runs.some(hasInexactBisection)) return [];
+    const lower = runs.reduce((min, metrics) => Math.min(min, metrics.bisectionLowerBound ?? min), Infinity);
+    const upper = runs.reduce((max, metrics) => Math.max(max, metrics.bisectionBandwidth ?? max), 0);
+    return [{ name, range: [lower, upper] }];
+  });
+}
+
+/** One note of the report for each such network. */
+export function bisectionRangeNotes(results: Results, experiment: Experiment): readonly string[] {
+  return inexactBisections(results, experiment).map(({ name, range }) => {
+    const between = range.map((bound) => formatQuantity(bound, 'B/s')).join(' and ');
+    return `\`bisectionBandwidth\` is an upper bound${name && ` for \`${name}\``}: the exact value is between ${between}`;
+  });
+}
+
+/** Names these networks below a chart that reads the bisection bandwidth. */
+export function noteOnBisection({ args }: Chart, results: Results, experiment: Experiment): string | undefined {
   const figures = Object.values(args).flatMap((arg) =>
     arg.is === 'figure' ? [arg.figure] : arg.is === 'figures' ? arg.figures : [],
   );
-  if (!figures.some(({ expr }) => namesIn(results.quantities.resolve(expr)).has('bisectionBandwidth')))
-    return undefined;
-  const isBound = (point: number): boolean => {
-    const metrics = firstRun(point, results)?.metrics;
-    return metrics?.bisectionBandwidth !== metrics?.bisectionLowerBound;
-  };
-  const groups = groupsBy(results, axesRead([run.topology], results), []).filter(({ points }) => points.some(isBound));
-  const names = groups.map(({ name }) => name).join('; ');
-  return groups.length > 0 ? `bisectionBandwidth is an upper bound${names && ` for ${names}`}.` : undefined;
+  if (!figures.some(({ expr }) => readsBisection(expr, results))) return undefined;
+  const networks = inexactBisections(results, experiment);
+  const names = networks.map(({ name }) => name).join('; ');
+  return networks.length > 0 ? `bisectionBandwidth is an upper bound${names && ` for ${names}`}.` : undefined;
 }

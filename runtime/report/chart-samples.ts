@@ -16,6 +16,7 @@ import { PLACE } from './chart-groups.ts';
 import { isRanged } from './ends-of-ranges.ts';
 import { axisValueAt, type FigureOf, type Results } from './results.ts';
 import { cellOf } from './rows.ts';
+import { createBoundFinder } from './statistics/bisection-bounds.ts';
 import { createEstimator, type Estimate, type Estimator } from './statistics/estimates.ts';
 import { withoutRaw } from './statistics/quantities.ts';
 
@@ -78,7 +79,15 @@ export function samplesOf(
   const finished = points.filter((point) => results.isComplete(point));
   if (over === 'points') {
     const estimator = createEstimator(results, { pointsRead });
-    return finished.map((point) => sampleAt(point, asked, results, estimator));
+    const boundsAt = createBoundFinder(
+      Object.entries(asked.figures).map(([param, { expr }]) => [param, expr]),
+      results,
+    );
+    return finished.map((point) => {
+      const sample = sampleAt(point, asked, results, estimator);
+      const bounds = boundsAt(point);
+      return bounds ? { ...sample, bounds } : sample;
+    });
   }
   // The points of a group differ only in axes that no figure reads, so one is enough.
   const [point] = points;

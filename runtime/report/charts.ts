@@ -54,8 +54,12 @@ export function createChart(chart: Chart, place: number, results: Results, exper
         )
       : modelOf(chart, kind, results, dataOf);
   const ofRuns = model.incomplete ?? incompleteRuns(pointsRead, results, model)?.incomplete;
-  const incomplete = [ofRuns, noteOnBisection(chart, results, experiment)].filter(Boolean).join(' ');
-  return asFigure({ ...model, ...(incomplete && { incomplete }) }, chartValues(chart, results));
+  const ofBounds = noteOnBisection(chart, results, experiment);
+  const incomplete = [ofRuns, ofBounds].filter(Boolean).join(' ');
+  return asFigure(
+    { ...model, ...(incomplete && { incomplete }), ...(ofBounds && { hasBounds: true }) },
+    chartValues(chart, results),
+  );
 }
 
 type DataOf = (chart: Chart, results: Results) => ChartData;

@@ -9,6 +9,7 @@ import type { Experiment, Place } from '../api/plan.ts';
 import type { ExperimentReport, PointFailure } from '../api/report.ts';
 import type { RunRecord } from '../api/run.ts';
 import { faultsOf, withCurvesOfFailures } from './body-faults.ts';
+import { bisectionRangeNotes } from './chart-networks.ts';
 import { createChart } from './charts.ts';
 import { judge } from './claims.ts';
 import { comparedAlgorithms } from './compared-algorithms.ts';
@@ -58,7 +59,11 @@ function plainReport(
   const faults = faultsOf(results);
   const hasSeed = showsSeed(experiment);
   const { columns } = experiment;
-  const notes = [...notesOfRuns(results), ...(drawn !== results && experiment.charts.length > 0 ? [SEEDS_SO_FAR] : [])];
+  const notes = [
+    ...notesOfRuns(results),
+    ...bisectionRangeNotes(results, experiment),
+    ...(drawn !== results && experiment.charts.length > 0 ? [SEEDS_SO_FAR] : []),
+  ];
   const algorithms = comparedAlgorithms(experiment, results);
   const header = records.find((record) => record.type === 'header' && record.experiment === experiment.name);
   const origin = header?.type === 'header' ? header.origin : undefined;

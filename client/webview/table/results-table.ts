@@ -6,6 +6,7 @@
 
 import type { Cell, ExperimentReport, ReportColumn } from '../../../runtime/api/report.ts';
 import { exactCell } from '../../../runtime/charts/drawing/format-cell.ts';
+import { withBounds } from '../../../runtime/charts/tables/bound-marks.ts';
 import { cellText, hasSeeds, seedMeans, seedsNote } from '../../../runtime/charts/tables/seed-means.ts';
 import { tableColumns, tellingAxes } from '../../../runtime/charts/tables/table-columns.ts';
 import type { TableState } from '../../messages.ts';
@@ -186,9 +187,9 @@ export function createResultsTable({ onOpenPoint, onChange, before }: ResultsTab
   };
 
   function draw(report: ExperimentReport): void {
-    const shown = all.checked ? report : seedMeans(report);
+    const shown = all.checked ? withBounds(report) : seedMeans(report);
     const { asked, telling, folded } = tableColumns(shown);
-    const isSingle = report.progress.total === (shown === report ? 1 : report.progress.seeds);
+    const isSingle = report.progress.total === (all.checked || !hasSeeds(report) ? 1 : report.progress.seeds);
     root.classList.toggle('is-single', isSingle);
     rows = shown.rows;
     columns = all.checked

@@ -4,7 +4,7 @@
  */
 
 import * as v from 'valibot';
-import { type ChartModel, SERIES_FORMS, SHOWN_UNITS } from '../../api/report.ts';
+import { BOUNDS, type ChartModel, SERIES_FORMS, SHOWN_UNITS } from '../../api/report.ts';
 import { DIRECTIONS } from '../../api/run.ts';
 
 const list = <S extends v.GenericSchema>(item: S) => v.pipe(v.array(item), v.readonly());
@@ -58,7 +58,12 @@ const ofPlot = {
 };
 const facet = v.object({ title: v.string(), value: place, ...ofPlot });
 
-const cables = { nRanks: index, ends: list(index), classes: list(v.string()) };
+const cables = {
+  nRanks: index,
+  ends: list(index),
+  classes: list(v.string()),
+  directions: v.exactOptional(list(v.picklist([-1, 0, 1]))),
+};
 const perCable = v.exactOptional(list(figure));
 const flag = v.exactOptional(v.literal(true));
 export const recordedNetworkSchema = v.object({
@@ -89,6 +94,7 @@ const seriesChart = v.object({
   timeline: v.exactOptional(v.object({ cuts: pairs, remarks: list(v.string()) })),
   facets: v.exactOptional(v.object({ axis: v.string(), plots: list(facet) })),
   incomplete,
+  hasBounds: flag,
   isDefault: v.exactOptional(v.literal(true)),
   unfinished: v.exactOptional(v.picklist(['some', 'all'])),
   width,
@@ -99,6 +105,7 @@ const summary = v.object({
   best: v.picklist(['lowest', 'highest', 'none']),
   digits: v.pipe(index, v.minValue(1), v.maxValue(10)),
   outcomes: v.exactOptional(list(list(v.nullable(v.string())))),
+  bounds: v.exactOptional(list(list(v.nullable(v.picklist(BOUNDS))))),
   groups: v.exactOptional(list(v.string())),
   isOfMeans: v.exactOptional(v.literal(true)),
   nSeeds: v.exactOptional(index),
@@ -116,6 +123,7 @@ const heatmap = v.object({
   ),
   summary: v.exactOptional(v.object({ ...summary.entries, others })),
   incomplete,
+  hasBounds: flag,
   isDefault: v.exactOptional(v.literal(true)),
   width,
 });

@@ -6,6 +6,7 @@
 import * as v from 'valibot';
 import { COLLECTIVES, type Collective } from '../../api/collective.ts';
 import type { ExperimentReport } from '../../api/report.ts';
+import { BOUNDS } from '../../api/report.ts';
 import { DIRECTIONS } from '../../api/run.ts';
 import { UNFINISHED_STATES } from '../../api/unfinished.ts';
 import { chartSchema, columnSchema } from './chart-schema.ts';
@@ -112,6 +113,7 @@ const pointStatistics = v.object({
   axes: axisValues,
   outcome: v.exactOptional(v.string()),
   columns: valuesByName(v.nullable(columnStatistics)),
+  bounds: v.exactOptional(valuesByName(v.picklist(BOUNDS))),
 });
 
 export const reportSchema = v.object({

@@ -1,9 +1,17 @@
 /** Arranges samples as a summary table, for a `chart table` line or from the rows of a report. */
 
 import type { FigureInfo } from '../../api/chart.ts';
-import type { ChartModel, ExperimentReport, HeatmapModel, ReportColumn, TableSummary } from '../../api/report.ts';
+import type {
+  Bound,
+  ChartModel,
+  ExperimentReport,
+  HeatmapModel,
+  ReportColumn,
+  TableSummary,
+} from '../../api/report.ts';
 import { incompleteText } from '../drawing/incomplete-text.ts';
 import { goalOf } from '../drawing/metric-goal.ts';
+import { boundIn, withBounds } from '../tables/bound-marks.ts';
 import { cellText, pointsOfReport, type Row } from '../tables/seed-means.ts';
 import { isSummary } from '../tables/summary-table.ts';
 import { tableColumns } from '../tables/table-columns.ts';
@@ -17,6 +25,7 @@ export interface SummaryEntry {
   readonly std: number | null;
   /** How the runs ended, if that is why there is no mean. */
   readonly outcome?: string;
+  readonly bound?: Bound;
   /** Rows are compared within their group. The name of the row ends with it. */
   readonly group?: string;
   readonly isOfMeans?: boolean;
@@ -52,7 +61,7 @@ export function summaryModel(entries: readonly SummaryEntry[], options: SummaryO
   // Runs share a cell if they differ only in axes that do not affect it. One value is then enough.
   const valuesLast = entries.toSorted((a, b) => Number(a.mean !== null) - Number(b.mean !== null));
   const byPlace = new Map(valuesLast.map((entry) => [JSON.stringify([entry.row, entry.column]), entry]));
-  const cellsOf = <Part extends 'mean' | 'std' | 'outcome'>(part: Part) =>
+  const cellsOf = <Part extends 'mean' | 'std' | 'outcome' | 'bound'>(part: Part) =>
     rows.map((r) => columns.map((c) => byPlace.get(JSON.stringify([r, c]))?.[part] ?? null));
   const goal = goalOf(value) ?? (COSTS.test(value.label) ? 'low' : undefined);
   return {
@@ -67,6 +76,7 @@ export function summaryModel(entries: readonly SummaryEntry[], options: SummaryO
       best: best !== 'auto' ? best : goal ? `${goal}est` : 'none',
       digits,
       ...(entries.some(({ outcome }) => outcome) && { outcomes: cellsOf('outcome') }),
+      ...(entries.some(({ bound }) => bound) && { bounds: cellsOf('bound') }),
       ...(isGrouped && { groups: rows.map((heading) => groupOf.get(heading) ?? '') }),
       ...(entries.some(({ isOfMeans, std }) => isOfMeans && std) && { isOfMeans: true }),
     },
@@ -103,7 +113,7 @@ export function summaryOfRows(report: ExperimentReport): HeatmapModel {
   const others = axes.filter((axis) => axis !== column);
   const nameOf = (run: Row, some: readonly ReportColumn[]): string =>
     some.map((axis) => `${hasNumbers(axis) ? `${axis.name} = ` : ''}${cellText(run, axis)}`).join(', ');
-  const points = pointsOfReport(report);
+  const points = pointsOfReport(withBounds(report));
   const entries = points.map(({ runs: [run], outcome, statisticsOf }): SummaryEntry => {
     const found = statisticsOf(metric.name);
     return {
@@ -119,6 +129,7 @@ export function summaryOfRows(report: ExperimentReport): HeatmapModel {
       std: found?.std || null,
       isOfMeans: found?.isOfMeans,
       outcome: found ? undefined : outcome,
+      bound: boundIn(run, metric.name),
     };
   });
   const incomplete = points.flatMap(({ runs: [run], outcome }) =>

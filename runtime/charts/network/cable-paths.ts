@@ -24,11 +24,13 @@ export function bendsOf(points: readonly Point[], ends: readonly number[]): read
       const along = u * dx + v * dy;
       return near !== b && along > 0 && along < 0.999 * length * length && Math.abs(u * dy - v * dx) < 1e-3 * length;
     };
-    const isThrough =
-      neighbours[a].some(isBetween) || (neighbours[b].length <= MAX_ROW && neighbours[b].some(isBetween));
+    const nSkipped = neighbours[a].filter(isBetween).length;
+    const isThrough = nSkipped > 0 || (neighbours[b].length <= MAX_ROW && neighbours[b].some(isBetween));
     if (!isThrough) return undefined;
+    // In a fully connected row, curves alternate between both sides.
+    const side = nSkipped > 0 && nSkipped % 2 === 0 ? -1 : 1;
     // The control point is twice as high as the curve.
-    const height = Math.min(0.9, 0.4 + 0.06 * length);
+    const height = side * Math.min(0.9, 0.4 + 0.06 * length);
     return [x + dx / 2 + (dy / length) * height, y + dy / 2 - (dx / length) * height];
   });
 }

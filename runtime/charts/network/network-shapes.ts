@@ -43,7 +43,7 @@ export function networkShapes(model: NetworksModel, width: number, texts: Texts)
   const titles = plots.map(({ title }) => wrappedText(title, plotWidth - PLOT.gap, texts.measure));
   const top = texts.line * Math.max(...titles.map(({ length }) => length));
   const drawings = plots.map((plot, i): Drawing => {
-    const fitted = fitNetwork(plot.points, plot.ends, { x: 0, y: top, width: plotWidth, height: PLOT.maxHeight });
+    const fitted = fitNetwork(plot, { x: 0, y: top, width: plotWidth, height: PLOT.maxHeight });
     const title = titles[i].map(
       (text, row): Shape => ({
         text,
@@ -90,16 +90,16 @@ function cableStyle({ plots, value }: NetworksModel, texts: Texts): CableStyle {
 
 function plotShapes(
   plot: NetworkPlot,
-  { points, cables, scale }: FittedNetwork,
+  { points, cables, linesOf, scale }: FittedNetwork,
   strokeOf: CableStyle['strokeOf'],
 ): readonly Shape[] {
   const thinning = Math.min(1, Math.max(0.3, Math.round(scale / 3) / 10));
   const paths = new Map<string, { readonly stroke: Stroke; readonly lines: (readonly Point[])[] }>();
-  for (const [cable, line] of cables.entries()) {
+  for (const cable of cables.keys()) {
     const stroke = strokeOf(plot, cable);
     const key = JSON.stringify(stroke);
     const path = paths.get(key) ?? { stroke: { ...stroke, width: thinning * stroke.width }, lines: [] };
-    path.lines.push(line);
+    path.lines.push(...linesOf(cable));
     paths.set(key, path);
   }
   const radius = Math.min(6, Math.max(0.14 * scale, Math.min(2.5, 0.35 * scale)));

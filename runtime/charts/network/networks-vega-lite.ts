@@ -20,16 +20,18 @@ export function networksView({ plots, value }: NetworksModel): Record<string, un
     y: { field: 'y', type: 'quantitative', scale: null, axis: null },
   };
   const concat = plots.map((plot) => {
-    const { points, cables, height } = fitNetwork(plot.points, plot.ends, { x: 0, y: 0, width: SIZE, height: SIZE }, 6);
-    const segments = cables.flatMap((line, cable) =>
-      line.slice(1).map(([x2, y2], i) => ({
-        x: line[i][0],
-        y: line[i][1],
-        x2,
-        y2,
-        class: plot.classes[cable] || 'cable',
-        value: plot.values?.[cable],
-      })),
+    const { points, cables, linesOf, height } = fitNetwork(plot, { x: 0, y: 0, width: SIZE, height: SIZE }, 6);
+    const segments = cables.flatMap((_, cable) =>
+      linesOf(cable).flatMap((line) =>
+        line.slice(1).map(([x2, y2], i) => ({
+          x: line[i][0],
+          y: line[i][1],
+          x2,
+          y2,
+          class: plot.classes[cable] || 'cable',
+          value: plot.values?.[cable],
+        })),
+      ),
     );
     const vertices = points.map(([x, y], vertex) => ({ x, y, vertex: vertex < plot.nRanks ? 'rank' : 'switch' }));
     return {

@@ -47,11 +47,18 @@ export function chartTable(chart: ChartModel): ChartTable {
 }
 
 function cableTable({ plots, value }: NetworksModel): ChartTable {
+  const hasOneWay = plots.some(({ directions }) => directions);
+  const labels = ['plot', 'from', 'to', 'class', ...(hasOneWay ? ['one-way'] : [])];
   return {
-    columns: [...['plot', 'from', 'to', 'class'].map((label) => ({ label })), ...(value ? [columnOf(value)] : [])],
-    rows: plots.flatMap(({ title, nRanks, ends, classes, values }) => {
+    columns: [...labels.map((label) => ({ label })), ...(value ? [columnOf(value)] : [])],
+    rows: plots.flatMap(({ title, nRanks, ends, classes, directions, values }) => {
       const names = ends.map((vertex) => (vertex < nRanks ? `rank ${vertex}` : `switch ${vertex - nRanks}`));
-      return classes.map((name, c) => [title, names[2 * c], names[2 * c + 1], name, ...(values ? [values[c]] : [])]);
+      return classes.map((name, c) => {
+        const direction = directions?.[c] ?? 0;
+        const pair = names.slice(2 * c, 2 * c + 2);
+        if (direction < 0) pair.reverse();
+        return [title, ...pair, name, ...(hasOneWay ? [direction !== 0] : []), ...(values ? [values[c]] : [])];
+      });
     }),
   };
 }
@@ -70,12 +77,13 @@ function cellTable(chart: HeatmapModel): ChartTable {
   }
   if (!summary) return { columns: [...position, columnOf(value)], rows: rowsOf([chart.cells]) };
   const parts = quantitiesOf(chart, summary).flatMap((one) => {
-    const { deviations, outcomes } = one.summary;
+    const { deviations, outcomes, bounds } = one.summary;
     const prefix = summary.others ? `${one.value.label} ` : '';
     return [
       { column: columnOf(one.value), grid: one.cells },
       { column: columnOf(one.value, `${prefix}std`), grid: deviations },
       ...(outcomes ? [{ column: { label: `${prefix}outcome` }, grid: outcomes }] : []),
+      ...(bounds ? [{ column: { label: `${prefix}bound` }, grid: bounds }] : []),
     ];
   });
   return { columns: [...position, ...parts.map(({ column }) => column)], rows: rowsOf(parts.map(({ grid }) => grid)) };

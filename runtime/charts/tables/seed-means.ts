@@ -1,4 +1,5 @@
 /** Joins the rows of the seeds of each point, for tables that people read: a mean and its 95 % confidence interval. */
+
 import {
   type Cell,
   type ColumnStatistics,
@@ -9,6 +10,8 @@ import {
 import { spreadOf } from '../../base/expr/intervals.ts';
 import { bestUnit, formatNumber, formatQuantity, shownUnit } from '../../base/units/format.ts';
 import { readableCell } from '../drawing/format-cell.ts';
+import { boundIn, markBound, withBounds } from './bound-marks.ts';
+import { pointKey } from './point-key.ts';
 
 export type Row = ExperimentReport['rows'][number];
 
@@ -32,11 +35,10 @@ export interface ReportPoint {
 }
 
 export function pointsOfReport({ axes, rows, failures, statistics = [] }: ExperimentReport): readonly ReportPoint[] {
-  const keyOf = (run: Row): string => JSON.stringify(axes.map(({ name }) => (name === 'seed' ? null : run[name])));
-  const stored = new Map(statistics.map((point) => [keyOf(point.axes), point]));
+  const stored = new Map(statistics.map((point) => [pointKey(point.axes, axes), point]));
   const points = new Map<string, { readonly runs: Row[]; nRows: number }>();
   for (const [i, run] of [...rows, ...failures.map((failure) => failure.axes)].entries()) {
-    const key = keyOf(run);
+    const key = pointKey(run, axes);
     const point = points.get(key) ?? { runs: [], nRows: 0 };
     point.runs.push(run);
     if (i < rows.length) point.nRows++;
@@ -56,9 +58,9 @@ export function pointsOfReport({ axes, rows, failures, statistics = [] }: Experi
 const pointsWithRows = (report: ExperimentReport): readonly ReportPoint[] =>
   pointsOfReport(report).filter(({ nRows }) => nRows > 0);
 
-/** The report with a row per point. A cell is empty if a seed has no value, as in claims and charts. */
+/** The report with a row per point, and its bounds. A cell is empty if a seed has no value, as in claims and charts. */
 export function seedMeans(report: ExperimentReport): ExperimentReport {
-  if (!hasSeeds(report)) return report;
+  if (!hasSeeds(report)) return withBounds(report);
   const axes = report.axes.slice(0, -1);
   const rows = pointsWithRows(report).map(({ runs, outcome, statisticsOf }) => {
     const row: Record<string, Cell> = { ...runs[0] };
@@ -71,7 +73,7 @@ export function seedMeans(report: ExperimentReport): ExperimentReport {
     if (outcome && typeof runs[0][OUTCOME] === 'string') row[OUTCOME] = outcome;
     return row;
   });
-  return { ...report, axes, rows };
+  return withBounds({ ...report, axes, rows });
 }
 
 /** What a table of `seedMeans` shows; empty for a report with one seed. */
@@ -83,8 +85,11 @@ export function seedsNote(report: ExperimentReport): string {
   return `means of ${seeds} seeds ± their 95 % confidence interval${missing}`;
 }
 
-/** `31.2 s`, or with an interval `31.2 ± 0.8 s`. */
-export function cellText(row: Row, column: ReportColumn): string {
+/** `31.2 s`, with an interval `31.2 ± 0.8 s`, or as a bound `≤ 65 GB/s`. */
+export const cellText = (row: Row, column: ReportColumn): string =>
+  markBound(valueText(row, column), boundIn(row, column.name));
+
+function valueText(row: Row, column: ReportColumn): string {
   const [cell, interval, unit] = [row[column.name], intervalIn(row, column.name), shownUnit(column)];
   if (interval === undefined || typeof cell !== 'number') return readableCell(cell, unit);
   const shared = bestUnit(cell, unit);

@@ -1,8 +1,10 @@
 /** The texts of a summary table: mean ± standard deviation, with the best of each column marked. All formats use them. */
-import type { ChartModel, HeatmapModel, TableQuantity, TableSummary } from '../../api/report.ts';
+
+import type { Bound, ChartModel, HeatmapModel, TableQuantity, TableSummary } from '../../api/report.ts';
 import { axisFormat, axisTitle } from '../../base/units/axis-format.ts';
 import { valueHeadings } from '../drawing/short-labels.ts';
 import { powerOfTen } from '../drawing/text-spans.ts';
+import { markBound } from './bound-marks.ts';
 
 export interface SummaryCell {
   readonly text: string;
@@ -66,7 +68,12 @@ function printedQuantity({ value, cells, summary }: TableQuantity, nColumns: num
     const entries = cells.map((row, r): Entry | string => {
       const mean = row[c] ?? null;
       if (mean === null) return summary.outcomes?.[r]?.[c] ?? NO_VALUE;
-      return { mean: mean / factor, std: (summary.deviations[r]?.[c] ?? 0) / factor, group: summary.groups?.[r] };
+      return {
+        mean: mean / factor,
+        std: (summary.deviations[r]?.[c] ?? 0) / factor,
+        group: summary.groups?.[r],
+        bound: summary.bounds?.[r]?.[c] ?? undefined,
+      };
     });
     return columnCells(entries, summary);
   });
@@ -97,6 +104,7 @@ interface Entry {
   readonly mean: number;
   readonly std: number;
   readonly group: string | undefined;
+  readonly bound: Bound | undefined;
 }
 
 const exponentOf = (value: number): number => Number(value.toExponential(9).split('e')[1]);
@@ -119,12 +127,16 @@ function columnCells(entries: readonly (Entry | string)[], { digits, best }: Tab
     const value = printed(entry);
     winners.set(entry.group, (best === 'lowest' ? Math.min : Math.max)(value, winners.get(entry.group) ?? value));
   }
+  // A bound is never the best value. An exact value is best only if no bound leaves room for a better one.
+  const optimistic = best === 'lowest' ? 'lower' : 'upper';
+  for (const { bound, group } of known) if (bound && bound !== optimistic) winners.delete(group);
   return entries.map((entry) => {
     if (typeof entry === 'string') return { text: entry };
     const { mean, std } = entry;
     const numbers = `${print(mean, mean).replace('-', '−')}${std > 0 ? ` ± ${print(std, mean)}` : ''}`;
     const text =
       isScientific && mean !== 0 ? `${std > 0 ? `(${numbers})` : numbers}×${powerOfTen(powerOf(mean))}` : numbers;
+    if (entry.bound) return { text: markBound(text, entry.bound) };
     return { text, isBest: best !== 'none' && entries.length > 1 && printed(entry) === winners.get(entry.group) };
   });
 }

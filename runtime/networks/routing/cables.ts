@@ -26,6 +26,13 @@ export function sumPerSide({ columns, sideOf }: Cables, perLink: Float64Array): 
   return sums;
 }
 
+/** The class of each cable; empty for links without one. */
+export function cableClasses({ columns, sideOf }: Cables, { linkClass }: Network): readonly string[] {
+  const names = columns.speedOf.map(() => new Set<string>());
+  for (const [link, name] of linkClass?.entries() ?? []) if (name) names[sideOf[link] >> 1].add(name);
+  return names.map((parallel) => [...parallel].sort().join(' + '));
+}
+
 /** Directed links; a drawing with more is unreadable. */
 export const MOST_DRAWN_LINKS = 200_000;
 

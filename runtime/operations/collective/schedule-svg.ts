@@ -43,7 +43,7 @@ export function scheduleSvg(network: Network, schedule: Schedule, title: string)
   if (nRanks > MOST_RANKS) return undefined;
   const picture = pictureOfNetwork(title, network);
   const box = { x: MARGIN, y: 1.5 * MARGIN, width: SIZE, height: SIZE };
-  const { points, cables, scale } = fitNetwork(settledLayout(picture), picture.ends, box, 4);
+  const { points, cables, scale } = fitNetwork({ points: settledLayout(picture), ends: picture.ends }, box, 4);
   const radius = Math.min(RADIUS, 0.45 * scale);
   const { sideOf } = cablesOf(network);
   const pointsAfterTail = (link: number): readonly Point[] => {

@@ -5,18 +5,12 @@ import type { HARDWARE_METRICS } from '../../api/metrics.ts';
 import type { Network } from '../../api/network.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { Metrics } from '../../api/run.ts';
-import { formatQuantity } from '../../base/units/format.ts';
 import { bisectionOf } from '../../collectives/bounds/bisection/bisection.ts';
 import { fabricOf, withAllSwitches } from '../../networks/routing/fabric-of.ts';
 
-export interface Hardware {
-  readonly metrics: Metrics;
-  readonly notes: readonly string[];
-}
-
 /** Builds the network only if one of the `requested` metrics has no closed form. */
-export function hardwareOf(topology: BoundKind<TopologyDescriptor>, requested: Experiment['metrics']): Hardware {
-  const { descriptor, values, label } = withAllSwitches(fabricOf(topology).cables);
+export function hardwareOf(topology: BoundKind<TopologyDescriptor>, requested: Experiment['metrics']): Metrics {
+  const { descriptor, values } = withAllSwitches(fabricOf(topology).cables);
   const { nRanks, nSwitches, nLinks, oneWay, diameter } = descriptor.shape(values);
   let built: Network | undefined;
   const network = (): Network => {
@@ -26,7 +20,6 @@ export function hardwareOf(topology: BoundKind<TopologyDescriptor>, requested: E
   const isRead = (metric: (typeof HARDWARE_METRICS)[number]['name']): boolean =>
     requested.some(({ name }) => name === metric);
   const metrics: Record<string, number> = { switches: nSwitches, cables: oneWay ? cablesIn(network()) : nLinks / 2 };
-  const notes: string[] = [];
   if (isRead('diameter')) metrics.diameter = diameter ?? diameterOf(network());
   for (const { name, fn, linkClass } of linkMetricsIn(requested)) {
     if (fn === 'cableCount') metrics[name] = cablesIn(network(), linkClass);
@@ -35,11 +28,8 @@ export function hardwareOf(topology: BoundKind<TopologyDescriptor>, requested: E
     const { lower, upper } = bisectionOf(network());
     metrics.bisectionBandwidth = upper;
     metrics.bisectionLowerBound = lower;
-    const range = [lower, upper].map((bound) => formatQuantity(bound, 'B/s')).join(' and ');
-    if (lower < upper)
-      notes.push(`\`bisectionBandwidth\` of \`${label}\` is an upper bound: the exact value is between ${range}`);
   }
-  return { metrics, notes };
+  return metrics;
 }
 
 /** A link without a reverse link is a cable of its own. */

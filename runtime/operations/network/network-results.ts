@@ -17,7 +17,7 @@ import { kindContent } from '../content-id.ts';
 import type { PointResult } from '../point-result.ts';
 import { type Prepared, prepareKind } from '../prepare.ts';
 import { runStep } from '../step/run-step.ts';
-import { type Hardware, hardwareOf } from './hardware-metrics.ts';
+import { hardwareOf } from './hardware-metrics.ts';
 import { createTrafficCounter, type LinkTraffic } from './link-traffic.ts';
 import { MAX_RECORDED_LINKS, recordedNetwork } from './recorded-network.ts';
 
@@ -36,7 +36,7 @@ export function createNetworkResults(
   if (!detail && !readsHardware && linkMetrics.length === 0) return (_, result) => result;
   const byteMetrics = linkMetrics.filter(({ fn }) => fn === 'linkBytes');
   const needsTraffic = byteMetrics.length > 0 || detail === 'traffic';
-  const hardware = createLruCache<Hardware>(CACHED_NETWORKS, () => 1);
+  const hardware = createLruCache<Addition>(CACHED_NETWORKS, () => 1);
   const trafficOf = createTrafficCounter(catalog);
   const runCollective = createAllReduceRunner(catalog);
 
@@ -63,7 +63,7 @@ export function createNetworkResults(
     const topology = prepareKind(catalog, 'topology', spec.topology);
     if (!topology.ok) return result;
     const key = `${spec.topology.label} ${kindContent(spec.topology)}`;
-    const additions: Addition[] = [hardware.get(key, () => hardwareOf(topology.value, metrics))];
+    const additions: Addition[] = [hardware.get(key, () => ({ metrics: hardwareOf(topology.value, metrics) }))];
     const traffic = needsTraffic && isOperation('allreduce', spec) ? trafficOf(spec) : undefined;
     if (traffic) additions.push(bytesPerClass(traffic));
     if (needsTraffic && isOperation('step', spec)) additions.push(bytesOfStep(spec));

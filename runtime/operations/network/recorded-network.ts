@@ -1,7 +1,7 @@
 /** Converts a network, and optionally its traffic, to the form in which a record keeps it for charts. */
 import type { Network } from '../../api/network.ts';
-import type { RecordedNetwork } from '../../api/network-picture.ts';
-import { cablesOf, placesOf, sumPerSide } from '../../networks/routing/cables.ts';
+import type { CableSpeed, RecordedNetwork } from '../../api/network-picture.ts';
+import { cableClasses, cablesOf, placesOf, sumPerSide } from '../../networks/routing/cables.ts';
 
 /** Directed links. Every point stores its network, and a still drawing with more is unreadable. */
 export const MAX_RECORDED_LINKS = 40_000;
@@ -10,11 +10,17 @@ export const MAX_RECORDED_LINKS = 40_000;
 export function recordedNetwork(network: Network, bytes?: Float64Array, time = 0): RecordedNetwork {
   const { nRanks, nSwitches } = network.shape;
   const cables = cablesOf(network);
-  const { ends, speedOf } = cables.columns;
-  const names = speedOf.map(() => new Set<string>());
-  for (const [link, name] of network.linkClass?.entries() ?? []) if (name) names[cables.sideOf[link] >> 1].add(name);
-  const classes = names.map((parallel) => [...parallel].sort().join(' + '));
-  const recorded = { nRanks, ends, classes, nSwitches, ...placesOf(network) };
+  const { ends, speedOf, speeds } = cables.columns;
+  const classes = cableClasses(cables, network);
+  const directions = speedOf.map((speed) => directionOf(speeds[speed]));
+  const recorded = {
+    nRanks,
+    ends,
+    classes,
+    ...(directions.some(Boolean) && { directions }),
+    nSwitches,
+    ...placesOf(network),
+  };
   if (!bytes) return recorded;
   const sent = sumPerSide(cables, bytes);
   const capacity = sumPerSide(cables, network.bandwidth);
@@ -22,4 +28,9 @@ export function recordedNetwork(network: Network, bytes?: Float64Array, time = 0
   const busierSide = (sides: Float64Array): number[] =>
     speedOf.map((_, cable) => Number(Math.max(sides[2 * cable], sides[2 * cable + 1]).toPrecision(10)));
   return { ...recorded, load: busierSide(sent), utilization: busierSide(used) };
+}
+
+function directionOf({ forward, back }: CableSpeed): -1 | 0 | 1 {
+  if (back === 0) return 1;
+  return forward === 0 ? -1 : 0;
 }

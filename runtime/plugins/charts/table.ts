@@ -59,7 +59,7 @@ Means that are printed alike are all bold. Bold does not say that a difference i
   examples: ['table(row: alg, column: size, value: time)'],
   build: ({ row, column, value, best, digits, valueTitle, compare }, { title, groups }) => {
     const entries = groups.flatMap(({ name, samples }) =>
-      samples.map(({ values, spread, outcome }) => {
+      samples.map(({ values, spread, outcome, bounds }) => {
         const place = chartPlace(values.row) ?? '';
         return {
           order: row.values.indexOf(place),
@@ -69,6 +69,7 @@ Means that are printed alike are all bold. Bold does not say that a difference i
           std: spread?.value && spread.value.min < spread.value.max ? spread.value.std : null,
           isOfMeans: spread?.value?.isOfMeans,
           outcome,
+          bound: bounds?.value,
           group: compare === 'all' ? '' : name,
         };
       }),

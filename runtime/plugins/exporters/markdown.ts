@@ -2,7 +2,7 @@
 import { defineExporter } from '../../api/exporter.ts';
 import type { Cell } from '../../api/report.ts';
 import { codeInMarkdown, inMarkdown } from '../../base/index.ts';
-import { answerBesideBest, answersOfSearches } from '../../charts/index.ts';
+import { answerBesideBest, answersOfSearches, boundIn, markBound, withBounds } from '../../charts/index.ts';
 
 export const markdown = defineExporter({
   name: 'markdown',
@@ -15,11 +15,13 @@ are integers; the header of the table has the units. A missing value is an empty
   isJoinable: true,
   extension: 'md',
   write: (_, report) => {
-    const { experiment, title, axes, metrics, rows, expectations } = report;
+    const { experiment, title, axes, metrics, rows, expectations } = withBounds(report);
     const columns = [...axes, ...metrics];
     const heading = title && title !== experiment ? `${experiment}: ${title}` : experiment;
     const head = columns.map(({ name, unit }) => (unit === '' ? name : `${name} [${unit}]`));
-    const body = rows.map((row) => columns.map(({ name }) => cellText(row[name] ?? null)));
+    const body = rows.map((row) =>
+      columns.map(({ name }) => markBound(cellText(row[name] ?? null), boundIn(row, name))),
+    );
     const rule = columns.map(() => '---');
     const table = [head.map(inMarkdown), rule, ...body].map((cells) => `| ${cells.join(' | ')} |\n`).join('');
     const verdict = (passed: boolean | null) => (passed === null ? 'undecided' : passed ? 'holds' : '**fails**');

@@ -1,7 +1,6 @@
 /** Exports the charts of a report as PDF, for papers. */
 import { defineExporter } from '../../api/exporter.ts';
-import type { ChartModel, ExperimentReport } from '../../api/report.ts';
-import { chartsPdf } from '../../charts/index.ts';
+import { chartsPdf, exportedCharts } from '../../charts/index.ts';
 
 export const pdf = defineExporter({
   name: 'pdf',
@@ -17,23 +16,6 @@ characters are written as their code point. A summary table gets a page only if 
   drawsCharts: true,
   hasFilePerChart: true,
   appliesTo: ({ charts }) => charts.length > 0,
-  write: (_, report) => pagesOf([report]),
-  writeAll: (_, reports) => pagesOf(reports),
+  write: (_, report) => chartsPdf(exportedCharts([report])),
+  writeAll: (_, reports) => chartsPdf(exportedCharts(reports)),
 });
-
-const NO_AXIS = { label: '', unit: '', scale: 'linear' } as const;
-
-/** The page of an experiment without charts, such as one with a single point. */
-const emptyChart = ({ title, experiment }: ExperimentReport): ChartModel => ({
-  kind: 'line',
-  title: `${title || experiment}: there is no chart; a chart line adds one`,
-  x: NO_AXIS,
-  y: NO_AXIS,
-  series: [],
-});
-
-function pagesOf(reports: readonly ExperimentReport[]): string {
-  const all = reports.flatMap((report) => report.charts);
-  const charts = all.filter((chart) => all.length === 1 || chart.kind !== 'heatmap' || !chart.isDefault);
-  return chartsPdf(charts.length > 0 ? charts : reports.map(emptyChart));
-}

@@ -3,6 +3,7 @@
 import type { Expr } from '../../api/expr.ts';
 import type { ColumnStatistics, ExperimentReport, PointStatistics, ReportColumn } from '../../api/report.ts';
 import type { Results } from '../results.ts';
+import { createBoundFinder } from './bisection-bounds.ts';
 import { createEstimator } from './estimates.ts';
 import { describeOutcomes } from './outcomes.ts';
 import { readsOtherRuns } from './quantities.ts';
@@ -15,6 +16,10 @@ export function statisticsOfReport(
   const all = columns.map(({ name }) => ({ op: 'name', name }) as const);
   const combined = nRepeats > 1 ? all.filter((expr) => readsOtherRuns(quantities.resolve(expr))) : [];
   const estimator = createEstimator(results);
+  const boundsAt = createBoundFinder(
+    all.map((expr) => [expr.name, expr]),
+    results,
+  );
 
   function statisticsAt(expr: Expr, point: number): ColumnStatistics | null | undefined {
     const { value } = estimator.centreOf(expr, point);
@@ -26,13 +31,19 @@ export function statisticsOfReport(
   const statistics: PointStatistics[] = [];
   for (let point = 0; point < grid.nPoints; point++) {
     const outcome = describeOutcomes(results.outcomesAt(point));
-    const run = (outcome || combined.length > 0) && finished[point * nRepeats + results.repeatsOf(point)[0]];
+    const bounds = boundsAt(point);
+    const run = (outcome || bounds || combined.length > 0) && finished[point * nRepeats + results.repeatsOf(point)[0]];
     if (!run) continue;
     const entries = (outcome ? all : combined).flatMap((expr) => {
       const found = statisticsAt(expr, point);
       return found === null || (found && combined.includes(expr)) ? [[expr.name, found]] : [];
     });
-    statistics.push({ axes: run.axes, ...(outcome && { outcome }), columns: Object.fromEntries(entries) });
+    statistics.push({
+      axes: run.axes,
+      ...(outcome && { outcome }),
+      columns: Object.fromEntries(entries),
+      ...(bounds && { bounds }),
+    });
   }
   const directions = all.map((expr) => [expr.name, quantities.directionOf(expr)]).filter(([, better]) => better);
   return {

@@ -9,7 +9,7 @@ const picture: NetworkPicture = {
 describe('the text of a rank or switch', () => {
   it('has the number by which files refer to it', () => {
     assert.equal(describeVertex(picture, 3, 1), 'rank 3\n1 cable');
-    assert.equal(describeVertex(picture, 17, 8), 'switch 1 (number 17, after the ranks)\n8 cables');
+    assert.equal(describeVertex(picture, 17, 8), 'switch 1 (number 17)\n8 cables');
     const names = Array.from({ length: 18 }, (_, i) => `gpu${i}`);
     assert.equal(describeVertex({ ...picture, names }, 3, 1), 'gpu3 (rank 3)\n1 cable');
   });

@@ -42,15 +42,17 @@ export function placeRouters(
     // On a circle, ranks are outside; on a grid, they are around the switch.
     const isRound = !plain || isOnCircle(routers, middle);
     const radius = isRound ? reachOf(ranks.length) : Math.max(0.8, ranks.length / 7);
-    const spread = isRound ? Math.min(Math.PI, (RANK_GAP / radius) * ranks.length) : 2 * Math.PI;
+    const spread = Math.min(Math.PI, (RANK_GAP / radius) * ranks.length);
     for (const [i, rank] of ranks.entries()) {
-      const share = isRound ? (i + 0.5) / ranks.length - 0.5 : (i + 0.5) / ranks.length;
-      const angle = outwards + share * spread;
+      const angle = isRound ? outwards + ((i + 0.5) / ranks.length - 0.5) * spread : angleOnGrid(i, ranks.length);
       points[rank] = [x + radius * Math.cos(angle), y + radius * Math.sin(angle)];
     }
   }
   return points;
 }
+
+/** Fills the quadrants around a switch, so that no rank lies on the cables of its row or column. */
+const angleOnGrid = (index: number, nRanks: number): number => ((index + 0.5) / Math.ceil(nRanks / 4)) * (Math.PI / 2);
 
 /** Least distance of neighbouring ranks that are outside of a circle of switches. */
 const RANK_GAP = 0.8;

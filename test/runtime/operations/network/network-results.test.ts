@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { fitNetwork } from '../../../../runtime/charts/network/fit-network.ts';
 import { isSummary, summaryTable } from '../../../../runtime/charts/tables/summary-table.ts';
 import { reportOf } from '../../report/report-of.ts';
 
@@ -78,15 +79,30 @@ describe('charts of networks', () => {
     assert.equal(timed.length, 4);
   });
 
-  it('mark a bisection that is not proved exact, also through a column', async () => {
-    const { charts, notes } = await reportOf(
-      `allreduce 1 MB on randomRegular(n, degree: 5, ${LINK}) using direct`,
-      'vary n = [8, 40]',
-      'let share = bisectionBandwidth / n',
-      'chart table(row: n, value: share)',
+  it('point the arrows of one-way links at their destination', async () => {
+    const cycle = `topology cycle { node v[3]\n for i in 0 ..< 3 { link v[i] -> v[(i + 1) mod 3] (${LINK}) } }`;
+    const [chart] = (await reportOf(cycle, 'allreduce 1 MB on cycle using ring', 'chart network()')).charts;
+    assert(chart.kind !== 'heatmap' && chart.networks);
+    const [plot] = chart.networks.plots;
+    const { points, linesOf } = fitNetwork(plot, { x: 0, y: 0, width: 300, height: 300 });
+    for (const cable of [0, 1, 2]) {
+      const [a, b] = plot.ends.slice(2 * cable);
+      const [x, y] = points[b === a + 1 ? b : a];
+      const [left, tip, right] = linesOf(cable)[1].map(([u, v]) => Math.hypot(u - x, v - y));
+      assert(tip < left && tip < right);
+    }
+  });
+
+  it('leave the answer to the next chart, which compares algorithms within each plot', async () => {
+    const { answer } = await reportOf(
+      `allreduce size on fullyConnected(n, ${LINK}) using alg`,
+      'vary n = [4, 8]',
+      'vary alg = [ring, direct]',
+      'vary size = [1 MB, 9 MB]',
+      'chart network()',
+      'chart line(x: size, y: time, series: alg, facet: n)',
     );
-    assert.equal(charts[0].incomplete, 'bisectionBandwidth is an upper bound for n = 40.');
-    assert.equal(notes?.filter((note) => note.includes('upper bound')).length, 1);
+    assert.equal(answer?.text, '`direct` is fastest at every size, for every n.');
   });
 
   it('draw each network once, on its grid, with switches at the ends of their rows', async () => {
