@@ -30,6 +30,8 @@ import { shortLabels, valueHeadings } from './short-labels.ts';
 export function answerOf(chart: ChartModel): string | undefined {
   if (chart.kind !== 'heatmap' && chart.unfinished) return undefined;
   if (chart.kind === 'heatmap' && chart.facets) return undefined;
+  // Bounds cannot be ranked. The sentence of a table is about its first quantity only.
+  if (chart.kind === 'heatmap' && chart.summary ? chart.summary.bounds : chart.hasBounds) return undefined;
   if (chart.kind === 'heatmap')
     return chart.summary ? bestRow(chart, chart.summary) : (byLabels(chart) ?? bestCell(chart));
   const goal = chart.x.label === SEARCH_RUNS ? undefined : goalOf(chart.y);
