@@ -7,7 +7,7 @@ export const svg = defineExporter({
   since: '0.6.0',
   summary: 'The charts as one vector drawing, for slides and web pages.',
   doc: `The same drawings as in \`pdf\`, below each other. With \`--out\`, each chart also gets a file \`EXPERIMENT-1.svg\`, numbered in the order of the
-\`chart\` lines.`,
+\`chart\` lines. Text stays text, in the fonts of the viewer.`,
   cites: [],
   params: {},
   examples: ['svg'],
