@@ -36,6 +36,7 @@ export const proveDeclaredAlgorithms: BackgroundCheck = function* (file, catalog
   for (const { plan } of experiments) {
     for (const { algorithm, collective = 'allReduce' } of yield* pairsOf(plan, catalog)) {
       if (algorithm.body?.collective === collective) used.add(algorithm.kind);
+      for (const name of calledAlgorithms(algorithm)) used.add(name);
     }
   }
   for (const declaration of declared) {
@@ -59,6 +60,18 @@ export const proveDeclaredAlgorithms: BackgroundCheck = function* (file, catalog
     });
   }
 };
+
+/** The written algorithms in the body or the arguments of a caller, at any depth. `run` verifies each call. */
+function* calledAlgorithms({ body, args }: KindValue): Generator<string> {
+  if (!body || !statementsIn(body.statements).some((statement) => statement.do === 'run')) return;
+  const queue = new Set<unknown>([body, args]);
+  for (const part of queue) {
+    if (typeof part !== 'object' || part === null) continue;
+    const value = part as Partial<KindValue>;
+    if (value.category === 'algorithm' && value.kind && value.body) yield value.kind;
+    for (const child of Object.values(part)) queue.add(child);
+  }
+}
 
 /** `undefined` if a parameter has no default. */
 function defaultsOf(

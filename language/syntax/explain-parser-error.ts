@@ -3,8 +3,10 @@
  * where none fits, the message of the parser stays.
  */
 
+import { COLLECTIVE_NAMES, infoOf } from '../../runtime/api/collective.ts';
 import { BODY_WORDS } from '../docs/body-words.ts';
 import { freeName } from '../editor/free-name.ts';
+import { isCalledCollective } from '../generated/ast.ts';
 import { atEndOfLine, beyondEndOfLine, type Wanted } from '../parser-messages.ts';
 import { code, orList, replaceBy, replaceLikelyBy, replaceSafelyBy, simpleError } from '../semantics/issues.ts';
 import { nearest } from '../semantics/names/nearest.ts';
@@ -44,7 +46,19 @@ import {
   stepsInOtherWords,
   switchForSwitched,
 } from './other-words.ts';
-import { elif, floorDivision, slice, variedSeed } from './python-habits.ts';
+import {
+  appendMethod,
+  continueStatement,
+  elif,
+  floorDivision,
+  generator,
+  membership,
+  reversingSlice,
+  slice,
+  unpackingFor,
+  unpackingLet,
+  variedSeed,
+} from './python-habits.ts';
 import type { SyntaxIssue, SyntaxSpot } from './syntax-spot.ts';
 import { isNumber, lineBefore, type Token } from './token.ts';
 
@@ -109,6 +123,14 @@ type Habit = (spot: SyntaxSpot) => SyntaxIssue | undefined;
 
 const HABITS: readonly Habit[] = [
   slice,
+  reversingSlice,
+  membership,
+  generator,
+  continueStatement,
+  appendMethod,
+  unpackingFor,
+  unpackingLet,
+  unsupportedRun,
   floorDivision,
   elif,
   variedSeed,
@@ -193,6 +215,18 @@ const GUESSES: ReadonlySet<Habit> = new Set([
   curlyList,
   loopInBrackets,
 ]);
+
+/** `run alltoall 0 on group using direct` */
+function unsupportedRun({ found, wanted, text }: SyntaxSpot): SyntaxIssue | undefined {
+  if (found?.image !== 'run' || wanted !== 'bodyLine') return undefined;
+  const [written, word] = /^run[ \t]+([A-Za-z]\w*)/.exec(text.slice(found.startOffset)) ?? [];
+  if (written === undefined || isCalledCollective(word)) return undefined;
+  const words: readonly string[] = COLLECTIVE_NAMES.map((name) => infoOf(name).word);
+  const message = `\`run\` supports ${orList(words.filter(isCalledCollective))}, found ${code(word)}`;
+  const isCollective = words.includes(word);
+  const hint = isCollective ? 'write its transfers with `copy` in a `step`' : undefined;
+  return { ...simpleError('syntax', message, hint), length: written.length, isGuess: !isCollective };
+}
 
 /** `line(x: size, y: )` */
 function missingValue({ found, previous, wanted }: SyntaxSpot): SyntaxIssue | undefined {

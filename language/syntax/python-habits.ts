@@ -1,26 +1,150 @@
 /** Recognizers of expressions and statements of Python that have another form here. */
+import { freeName } from '../editor/free-name.ts';
 import { code, replaceBy, replaceSafelyBy, simpleError } from '../semantics/issues.ts';
+import { DECLARATIONS } from './first-words.ts';
 import type { SyntaxIssue, SyntaxSpot } from './syntax-spot.ts';
-import { lineAround, lineBefore } from './token.ts';
+import { lineAround, lineBefore, type Token } from './token.ts';
 
-/** `x[1:]`, `x[:-1]`, `x[1:10]` */
+/** Whether a token is in a topology, an algorithm or a `fn` without vectors. These compute with lists. */
+function isInNetworkCode(text: string, token: Token): boolean {
+  const heads = new RegExp(`^[ \\t]*(?!let\\b)(?:${DECLARATIONS.join('|')}) +\\w+ *(?:[({"=]|for\\b).*`, 'gm');
+  const head = text.slice(0, token.startOffset).match(heads)?.at(-1) ?? '';
+  return /^\s*(?:topology|algorithm|fn(?!.*\bvector\b))/.test(head);
+}
+
+const SLICE = /(\w+|[)\]])\[([-+*\w ()]*)(:|\.\.<?)([-+*\w ()]*)\]/g;
+
+/** `x[1:]`, `x[:-1]`, `x[1 ..< 10]` */
 export function slice({ found, text }: SyntaxSpot): SyntaxIssue | undefined {
   if (!found) return undefined;
   const { line, span } = lineAround(text, found);
-  for (const { 0: written, 1: name, 2: from, 3: to, index } of line.matchAll(/(\w+)\[([-+\w ]*):([-+\w ]*)\]/g)) {
+  for (const { 0: written, 1: target, 2: from, 3: operator, 4: to, index } of line.matchAll(SLICE)) {
     const start = span[0] + index;
     const end = start + written.length;
     // `time[alg: ]` only lacks its value.
     if (found.startOffset < start || found.startOffset >= end || /^(?:expect|chart)\b/.test(line) || to === ' ')
       continue;
-    const bound = (value: string): string => value.trim().replace(/^-\s*/, `length(${name}) - `);
-    const item = ['i', 'j', 'k'].find((one) => !new RegExp(`\\b${one}\\b`).test(text)) ?? 'item';
-    const items = `[${name}[${item}] for ${item} in ${bound(from) || 0} ..< ${bound(to) || `length(${name})`}]`;
-    const hint = `list the items with a comprehension, as in ${code(`vector(${items})`)}, or select rows after \`reshape\``;
-    const fixes = [`vector(${items})`, items].map(replaceBy);
-    return { ...simpleError('syntax', `there are no slices, found ${code(written)}`, hint, fixes), span: [start, end] };
+    const isVariable = /^\w/.test(target);
+    const items = sliceAsComprehension(
+      isVariable ? target : 'list',
+      { from, to, isInclusive: operator === '..' },
+      text,
+    );
+    const isList = isInNetworkCode(text, found);
+    const texts = isList ? [items] : [`vector(${items})`, items];
+    const first = isVariable ? '' : 'assign the value to a variable, and ';
+    const hint = `${first}list the items with a comprehension, as in ${code(texts[0])}${isList ? '' : ', or select rows after `reshape`'}`;
+    const marked = isVariable ? written : written.slice(1);
+    const fixes = isVariable ? texts.map(replaceBy) : [];
+    return {
+      ...simpleError('syntax', `there are no slices, found ${code(marked)}`, hint, fixes),
+      span: [end - marked.length, end],
+    };
   }
   return undefined;
+}
+
+/** `path[::-1]` */
+export function reversingSlice({ found, text }: SyntaxSpot): SyntaxIssue | undefined {
+  if (!found || !text.startsWith('::-1]', found.startOffset) || !isInNetworkCode(text, found)) return undefined;
+  return simpleError('syntax', 'there are no slices, found `[::-1]`', 'write `reversed(list)`');
+}
+
+/** `v in path`, `v not in path` */
+export function membership({ found, previous, rule, text }: SyntaxSpot): SyntaxIssue | undefined {
+  if (!found || !previous || !isInNetworkCode(text, previous)) return undefined;
+  const { line, span } = lineAround(text, previous);
+  const withoutLoops = line.replace(/(?:\bfor|,)\s*(?:\w+|\([\w, ]*\))\s+in\b/g, (loop) => ' '.repeat(loop.length));
+  const [, before, operator] = /^(.*?(?:\b(?:if|while|require)\b|=).*?\s)((?:not\s+)?in)\s/.exec(withoutLoops) ?? [];
+  if (operator === undefined) return undefined;
+  const start = span[0] + before.length;
+  // After a complete statement, the parser takes `in` for the target of an assignment.
+  if (found.startOffset !== start && !(rule === 'Assignment' && found.startOffset > start)) return undefined;
+  const hint = `write ${code(`${operator === 'in' ? '' : 'not '}contains(list, item)`)}`;
+  return {
+    ...simpleError('syntax', `there is no operator ${code(operator)}`, hint),
+    span: [start, start + operator.length],
+  };
+}
+
+/** `any(v > 0 for v in path)` */
+export function generator({ found, wanted, text }: SyntaxSpot): SyntaxIssue | undefined {
+  if (found?.image !== 'for' || wanted !== ')') return undefined;
+  const callee = /\b(any|all|sum|min|max)\((?!\[)/.exec(lineBefore(text, found))?.[1];
+  if (callee === undefined) return undefined;
+  const issue = simpleError('syntax', 'a comprehension needs square brackets', `write ${code(`${callee}([… for …])`)}`);
+  return { ...issue, isGuess: true };
+}
+
+/** `continue`, which the parser takes for the target of an assignment. */
+export function continueStatement({ previous, rule }: SyntaxSpot): SyntaxIssue | undefined {
+  if (rule !== 'Assignment' || previous?.image !== 'continue') return undefined;
+  const issue = simpleError(
+    'syntax',
+    'there is no `continue`',
+    'put the rest of the loop body in `if not (condition) { … }`',
+  );
+  return { ...issue, span: [previous.startOffset, previous.startOffset + previous.image.length] };
+}
+
+/** `queue.append(v)`, `queue.extend(path)` */
+export function appendMethod({ found, rule, text }: SyntaxSpot): SyntaxIssue | undefined {
+  if (rule !== 'Assignment' || found?.image !== '(' || !isInNetworkCode(text, found)) return undefined;
+  const [callee, list, method] =
+    /(\w+(?:\[[^{}]*\])?)\.(append|extend)$/.exec(lineBefore(text, found).replace(/.*[{}]/, '')) ?? [];
+  const [args, value] = /^\(([^{}]*)\)/.exec(text.slice(found.startOffset, lineAround(text, found).span[1])) ?? [];
+  if (callee === undefined || args === undefined) return undefined;
+  const meant = `${list} = ${list} + ${method === 'append' ? `[${value}]` : value}`;
+  const issue = simpleError('syntax', `lists have no method ${code(method)}`, `write ${code(meant)}`, [
+    replaceBy(meant),
+  ]);
+  return { ...issue, span: [found.startOffset - callee.length, found.startOffset + args.length] };
+}
+
+/** `let (a, b) = pair`, `let a, b = pair` */
+export function unpackingLet({ found, text }: SyntaxSpot): SyntaxIssue | undefined {
+  if (!found || !/^[(,]$/.test(found.image) || !isInNetworkCode(text, found)) return undefined;
+  const { line, span } = lineAround(text, found);
+  const match = /\blet\b\s*\(?(\w+(?:\s*,\s*\w+)+)\)?\s*=\s*([^{}]*[^{}\s])/.exec(line);
+  if (!match) return undefined;
+  const [written, names, value] = match;
+  const tuple = /^\w+$/.test(value) ? value : freeName('tuple', text);
+  const lines = [
+    ...(tuple === value ? [] : [`let ${tuple} = ${value}`]),
+    ...names.split(',').map((name, i) => `let ${name.trim()} = ${tuple}[${i}]`),
+  ];
+  const fix = {
+    title: 'Declare each name separately',
+    replacement: lines.join(`\n${/^\s*/.exec(lineBefore(text, found))}`),
+  };
+  const issue = simpleError('syntax', '`let` cannot unpack a tuple', `write ${lines.map(code).join(', then ')}`, [fix]);
+  const start = span[0] + match.index;
+  return { ...issue, span: [start, start + written.length] };
+}
+
+/** `for a, b in edges()` */
+export function unpackingFor({ found, previous, wanted, text }: SyntaxSpot): SyntaxIssue | undefined {
+  if (found?.image !== ',' || wanted !== 'in' || !previous) return undefined;
+  const start = previous.startOffset;
+  const names = /^\w+(?: *, *\w+)+(?= +in\b)/.exec(text.slice(start))?.[0];
+  if (names === undefined) return undefined;
+  const meant = `(${names})`;
+  const issue = simpleError('syntax', 'unpacking a tuple needs parentheses', `write ${code(meant)}`, [
+    replaceBy(meant),
+  ]);
+  return { ...issue, span: [start, start + names.length] };
+}
+
+/** An empty bound is an end of the list, and a negative one counts from its end. `source` has the names in use. */
+export function sliceAsComprehension(
+  list: string,
+  { from, to, isInclusive }: { readonly from: string; readonly to: string; readonly isInclusive?: boolean },
+  source: string,
+): string {
+  const bound = (value: string): string => value.trim().replace(/^-\s*/, `length(${list}) - `);
+  const item = ['i', 'j', 'k'].find((one) => !new RegExp(`\\b${one}\\b`).test(source)) ?? freeName('item', source);
+  const end = bound(to) ? `${isInclusive ? '..' : '..<'} ${bound(to)}` : `..< length(${list})`;
+  return `[${list}[${item}] for ${item} in ${bound(from) || 0} ${end}]`;
 }
 
 /** `tor[i // n]`, where the comment hides the rest of the line. */

@@ -147,10 +147,10 @@ export const SETTINGS = [
     misplaced: {
       code: 'repeat/not-random',
       severity: 'warning',
-      message: 'nothing in an all-reduce is random: every repeat would give the same results',
-      hint: 'remove the line, or add `routes ecmp`, whose hashes depend on the seed',
+      message: 'this experiment does not depend on its seed: every repeat would give the same results',
+      hint: 'remove the line, or add `routes ecmp`, whose hashes depend on the seed; to sample a random topology or algorithm, `vary` the value of its `seed:` argument',
       when: 'a collective with fixed routes is repeated.',
-      why: 'Without hashes it has no randomness, so every repeat gives the same results.',
+      why: 'Every repeat gives the same results. Random topologies and algorithms have their own `seed:` arguments.',
       fix: 'A quick fix removes the line.',
     },
   },

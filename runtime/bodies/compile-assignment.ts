@@ -1,7 +1,9 @@
 /** Compiles assignments. Lists are values: each variable owns a copy, which it can change in place. */
+
 import type { BodyStatement } from '../api/body.ts';
 import type { Expr } from '../api/expr.ts';
 import { asList, listCallName } from '../base/expr/list-functions.ts';
+import { negativeIndexHint } from '../base/expr/lists.ts';
 import { findCall } from '../base/expr/walk.ts';
 import { type BodyRuntime, type Compiled, checkListLength, compile, type Slots, slotOf } from './compile-expr.ts';
 import { isRandomCall } from './functions/random-functions.ts';
@@ -23,7 +25,7 @@ export function compileAssignment(statement: Assignment, slots: Slots, runtime: 
       list = list[index] as unknown[];
       index = path[depth](frame) as number;
       if (!Number.isInteger(index) || index < 0 || index >= list.length) {
-        const message = `expected an index in 0 .. ${list.length - 1} of \`${name}\`, found ${index}`;
+        const message = `expected an index in 0 .. ${list.length - 1} of \`${name}\`, found ${index}${negativeIndexHint(index)}`;
         throw new BodyError('body/index', at, message);
       }
     }

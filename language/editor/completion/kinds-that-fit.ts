@@ -10,9 +10,16 @@ export function kindsThatFit(node: ast.NameReference): (kind: AnyDescriptor) => 
   const { $container: line, $containerProperty: part } = usedAt(node);
   if ((ast.isPretrain(line) || ast.isCalibrate(line)) && part === 'workload')
     return (kind) => kind.category !== 'workload' || kind.model !== undefined;
-  if (!ast.isAllReduce(line) || part !== 'algorithm') return () => true;
+  if (!(ast.isAllReduce(line) || ast.isRunCollective(line)) || part !== 'algorithm') return () => true;
+  const hasCollective = algorithmsWith(line.collective);
+  if (ast.isAllReduce(line)) return hasCollective;
+  // `run` cannot call an algorithm that selects among others.
+  return (kind) => hasCollective(kind) && !(kind.category === 'algorithm' && kind.candidates);
+}
+
+function algorithmsWith(collective: string | undefined): (kind: AnyDescriptor) => boolean {
   const infos: readonly CollectiveInfo[] = Object.values(COLLECTIVES);
-  const { madeBy, lacking } = infos.find(({ word }) => word === line.collective) ?? {};
+  const { madeBy, lacking } = infos.find(({ word }) => word === collective) ?? {};
   if (!madeBy || !lacking) return () => true;
   return (kind) =>
     kind.category !== 'algorithm' ||

@@ -1,4 +1,5 @@
 /** Completion for the language server: finds the place of the cursor and adds text ranges to the items. */
+
 import type { LangiumDocument } from 'langium';
 import type { CompletionProvider, LangiumServices, LangiumSharedServices } from 'langium/lsp';
 import {
@@ -14,6 +15,7 @@ import { MISSING_NAME } from '../../syntax/recover.ts';
 import type { AskClient } from '../client-abilities.ts';
 import type { ParserServices } from '../cursor-syntax.ts';
 import { importPathAt, importPaths } from './import-paths.ts';
+import { linkClassOffers, quotedClassAt } from './link-class-offers.ts';
 import type { Offer } from './offer.ts';
 import { offersAt } from './place-offers.ts';
 import { lineBefore, probe } from './probe.ts';
@@ -53,7 +55,13 @@ export class SynclineCompletionProvider implements CompletionProvider {
     const offset = textDocument.offsetAt(params.position);
     const path = importPathAt(document, offset);
     if (path) return CompletionList.create(await importPaths(document, path, this.shared));
-    // Outside of import paths these characters open no completion; `/` may be a division.
+    const quoted = quotedClassAt(textDocument.getText(), offset);
+    if (quoted) {
+      const range = { start: textDocument.positionAt(quoted.start), end: textDocument.positionAt(quoted.end) };
+      const offers = withoutTwins(linkClassOffers(document.parseResult.value, quoted.start));
+      return CompletionList.create(offers.map((offer) => itemOf(offer, range)));
+    }
+    // Elsewhere these characters open no completion; `/` may be a division.
     if (PATH_CHARACTERS.includes(params.context?.triggerCharacter ?? '')) return CompletionList.create([]);
     if (params.context?.triggerCharacter === ' ' && !BEFORE_VALUE.test(lineBefore(textDocument.getText(), offset))) {
       return CompletionList.create([]);

@@ -4,7 +4,6 @@ import { type AstNode, AstUtils } from 'langium';
 import { CompletionItemKind } from 'vscode-languageserver';
 import { CATEGORY_NAMES } from '../../../runtime/api/categories.ts';
 import type { Catalog, Category } from '../../../runtime/api/descriptor.ts';
-import { LINK_CLASSES } from '../../../runtime/api/link-metrics.ts';
 import { STEP_FOLDS } from '../../../runtime/api/run.ts';
 import { FOLDS, LINK_CLASS_PARAM } from '../../../runtime/base/expr/folds.ts';
 import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
@@ -23,9 +22,9 @@ import { localsOf } from '../../semantics/names/scope-provider.ts';
 import { visibleDeclarations } from '../../semantics/names/visible-declarations.ts';
 import { metricsAt } from '../../semantics/operations/metrics-of.ts';
 import { fits, type Type } from '../../semantics/types.ts';
-import { nodesIn } from '../../syntax/walk-tree.ts';
 import { givenFunctionOffer, givenOffer, isLinkEnd, localFitsPlace, localOffer } from './body-offers.ts';
 import { kindsThatFit } from './kinds-that-fit.ts';
+import { linkClassOffers } from './link-class-offers.ts';
 import {
   axisOffer,
   choiceOffers,
@@ -68,20 +67,6 @@ export function valueOffers(node: ast.NameReference, expected: Expectation | und
     ...(!type || type.is === 'unknown' || type.is === 'vector' ? otherKindOffers(node, catalog) : []),
   ];
   return rankValues(offers, node, catalog);
-}
-
-/** The classes that written topologies name, then the built-in ones. */
-function linkClassOffers(node: ast.NameReference): Offer[] {
-  const written = visibleDeclarations(node)
-    .filter(ast.isKindDeclaration)
-    .flatMap((declaration) =>
-      nodesIn(declaration)
-        .filter(ast.isText)
-        .filter((text) => AstUtils.getContainerOfType(text, ast.isArgument)?.name === LINK_CLASS_PARAM.name)
-        .map(({ value }) => [value, `links of ${declaration.name}`]),
-    );
-  const classes = [...written, ...Object.entries(LINK_CLASSES)];
-  return classes.map(([name, doc], order) => ({ ...choiceOffers({ [`"${name}"`]: doc })[0], order }));
 }
 
 /** `max(accuracy, over: step)` aggregates over the steps of a training. */

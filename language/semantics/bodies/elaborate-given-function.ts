@@ -16,13 +16,20 @@ import { paramIn } from '../functions/signatures.ts';
 import { simpleError, unknownName } from '../issues.ts';
 import { nodeOfCall } from '../methods/elaborate-word.ts';
 import { methodAround } from '../methods/method-around.ts';
+import { adviceForCall } from '../names/functions-elsewhere.ts';
 import { elaborateAs, isDefined, literal } from '../values/elaborate-expression.ts';
 import { bodyAround } from './body-locals.ts';
 import type { GivenFunction } from './given-names.ts';
 import { elaborateListCall, itemTypeOf } from './list-operations.ts';
+import { topologyFirst, weightByName } from './networkx-arguments.ts';
 
 export function elaborateGivenFunction(node: ast.Call, fn: GivenFunction, context: Context): Elaborated {
   const { name, params } = fn;
+  const issue = topologyFirst(node, fn, context) ?? weightByName(node, fn);
+  if (issue) {
+    context.report(issue);
+    return { type: fn.gives, expr: undefined };
+  }
   const values = argumentsByParam(node, fn, context)?.map((argument, i) => {
     const expected = { type: typeOfFunctionParam(params[i]), what: `\`${params[i].name}\` of \`${name}\`` };
     return argument && elaborateAs(argument.value, expected, context);
@@ -63,7 +70,8 @@ function argumentsByParam(
       unknown.name,
       params.map((param) => param.name),
     );
-    context.report({ ...issue, spot: { node: unknown, property: 'name' } });
+    const advice = adviceForCall(node);
+    context.report({ ...issue, ...advice, spot: advice ? { node } : { node: unknown, property: 'name' } });
     return undefined;
   }
   const matched = params.map((param) => node.args.find((argument) => paramIn(fn, argument) === param));

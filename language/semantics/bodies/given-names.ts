@@ -132,3 +132,6 @@ export function givenFunctionAt(node: AstNode, name: string): GivenFunction | un
   const isHidden = given?.word && !isOlderFunction(name) && declarationsNamed(node, name).some(ast.isKindDeclaration);
   return isHidden ? undefined : given;
 }
+
+/** True in topologies, algorithms and the functions that they can call. */
+export const hasNetworkFunctions = (node: AstNode): boolean => [OF_TOPOLOGIES, OF_ALGORITHMS].includes(givenAt(node));

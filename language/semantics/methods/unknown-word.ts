@@ -15,14 +15,15 @@ import { referredName } from '../names/referred-name.ts';
 import { visibleDeclarations } from '../names/visible-declarations.ts';
 import { methodAround } from './method-around.ts';
 
-/** `undefined` outside of methods, and where a kind or a choice is expected. */
+/** `undefined` where a kind or a choice is expected, and outside of methods unless it is a name from Python. */
 export function unknownWord(node: ast.NameReference | ast.Call, { catalog }: Context): SpottedIssue | undefined {
   const place = methodAround(node);
   const named = ast.isCall(node) ? node.callee : node;
   const expected = expectationAt(node, catalog);
-  if (!place || !ast.isNameReference(named) || expected?.param || expected?.type.is === 'kind') return undefined;
+  if (!ast.isNameReference(named) || expected?.param || expected?.type.is === 'kind') return undefined;
   const name = referredName(named);
-  const hint = hintFor(name, place);
+  if (!place && !adviceForName(named)) return undefined;
+  const hint = place && hintFor(name, place);
   if (!hint && ast.isCall(node) && functionOfPython(node)) return undefined;
   const { names, functions } = givenAt(node);
   const declared = visibleDeclarations(node).filter(ast.isCall(node) ? ast.isFnDeclaration : ast.isLetDeclaration);

@@ -3,6 +3,7 @@
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import type { Issue } from '../../../runtime/api/issue.ts';
 import * as ast from '../../generated/ast.ts';
+import { hasNetworkFunctions } from '../bodies/given-names.ts';
 import { type SpottedIssue, sourceText } from '../context.ts';
 import { calleeName, expectationAt } from '../expectation.ts';
 import { signaturesNamed } from '../functions/signatures.ts';
@@ -30,7 +31,7 @@ const KEYWORDS = new Map(
 
 /** `np`, `torch.nn.functional`, `jnp.linalg` */
 const MODULE =
-  /^(?:math|Math|np|numpy|jnp|jax|optax|torch|dist|nn|F|optim|tf|keras|scipy|statistics|random|lax)(?:\.\w+)*$/;
+  /^(?:math|Math|np|numpy|jnp|jax|optax|torch|dist|nn|F|optim|tf|keras|scipy|statistics|random|lax|nx|networkx)(?:\.\w+)*$/;
 
 /** Whether it is a module and not a variable of that name. */
 function isModule(node: ast.Expression): boolean {
@@ -40,7 +41,8 @@ function isModule(node: ast.Expression): boolean {
 
 function spellingsAt(node: ast.Expression, name: string): readonly Spelling[] {
   const place = methodAround(node) ?? 'outside';
-  return SPELLINGS.filter((one) => one.names.includes(name.toLowerCase()) && (one.in?.includes(place) ?? true));
+  const isHere = (one: string): boolean => one === place || (one === 'network' && hasNetworkFunctions(node));
+  return SPELLINGS.filter((one) => one.names.includes(name.toLowerCase()) && (one.in?.some(isHere) ?? true));
 }
 
 const calledName = (node: ast.Call): string =>
@@ -149,7 +151,7 @@ export function functionOfPython(node: ast.Call): SpottedIssue | undefined {
   return hint ? { ...issue, hint, spot: { node: callee } } : undefined;
 }
 
-/** The hint and the fixes for `world_size` or `grad` in a method. */
+/** The hint and the fixes for `world_size` or `grad` in a method, or `inf` in an algorithm. */
 export function adviceForName(node: ast.NameReference): Advice | undefined {
   const name = referredName(node);
   const advice = adviceFor(node, translate(node, name, 'name', []));
@@ -178,8 +180,10 @@ export function attributeOfPython(node: ast.Member): SpottedIssue | undefined {
   const name = referredName(node);
   const translations = isModule(node.target)
     ? translate(node, name, 'constant', [])
-    : methodAround(node) && translate(node, name, 'attribute', [{ value: node.target }]);
-  const advice = adviceFor(node, translations ?? []);
+    : methodAround(node) || hasNetworkFunctions(node)
+      ? translate(node, name, 'attribute', [{ value: node.target }])
+      : [];
+  const advice = adviceFor(node, translations);
   return (
     advice && { ...simpleError('name/unknown', `there is no name \`${sourceText(node)}\``), ...advice, spot: { node } }
   );

@@ -1,6 +1,6 @@
 /**
- * How Python, NumPy, PyTorch, JAX and papers write what the language has under another name. Hints and quick fixes
- * read this table, and `test/torch/python-spellings.test.ts` compares its entries with those libraries.
+ * How Python, NumPy, PyTorch, JAX, NetworkX and papers write what the language has under another name. Hints and
+ * quick fixes read this table, and `test/torch/python-spellings.test.ts` compares its entries with those libraries.
  */
 import { METHOD_CATEGORIES } from '../../../runtime/api/body.ts';
 import type { MethodPlace } from '../methods/method-around.ts';
@@ -14,8 +14,8 @@ export interface Spelling {
   readonly params: readonly { readonly name: string; readonly value?: string }[];
   /** The text in the language, in which `$v` is the argument for `v`. */
   readonly text: string;
-  /** Where it applies; everywhere if absent. */
-  readonly in?: readonly (MethodPlace | 'outside')[];
+  /** Where it applies; everywhere if absent. `outside` of methods includes `network`: topologies and algorithms. */
+  readonly in?: readonly (MethodPlace | 'outside' | 'network')[];
   /** How the text differs from the original. Its fix is then never applied unasked. */
   readonly caveat?: string;
   /** Whether the name has other meanings too, with the same consequence. */
@@ -189,16 +189,6 @@ const CREATION: readonly Spelling[] = [
   call('uniform(low, high, size)', '$low + ($high - $low) * uniform($size)', METHODS),
   call('bernoulli|coin(p)', 'random() < $p', differs('it draws a single number')),
   call('randperm|permutation(rows)', 'permutation($rows)', METHODS),
-  ...Object.entries({
-    'distance|hops|shortest_path_length': 'shortestPathLength(source, target)',
-    'shortest_path|dijkstra_path': 'shortestPath(source, target)',
-    all_shortest_paths: 'allShortestPaths(source, target)',
-    has_edge: 'hasEdge(source, target)',
-    'degree|out_degree': 'length(successors(vertex))',
-    'append|concat|concatenate': 'list + [item]',
-    sorted: 'sort(list)',
-    'shuffle|sample': '[list[i] for i in permutation(length(list))]',
-  }).map(([names, text]) => call(`${names}()`, text, { ...OUTSIDE, isHintOnly: true })),
   related('shuffle|sample', 'permutation(count)'),
   related('multinomial|choice', 'categorical(weights, count)'),
   call('range|arange(stop)', '0 ..< $stop'),
@@ -224,8 +214,50 @@ const GRADIENTS: readonly Spelling[] = [
   variable('d|dim', 'dimension'),
 ];
 
+/** `test/language/semantics/bodies/python-habits.test.ts` runs these spellings. */
+const NETWORKS = guess({ in: ['network'] });
+
+const hints = (options: Options, texts: Readonly<Record<string, string>>): readonly Spelling[] =>
+  Object.entries(texts).map(([names, text]) => call(`${names}()`, text, { ...options, isHintOnly: true }));
+
+const GRAPHS: readonly Spelling[] = [
+  call('nodes|vertices()', 'ranks() + switches()', NETWORKS),
+  call('nodes|vertices(g)', 'ranks($g) + switches($g)', NETWORKS),
+  attribute('nodes', 'ranks($v) + switches($v)', NETWORKS),
+  attribute('edges', 'edges($v)', NETWORKS),
+  variable('inf|infinity', '1 / 0', NETWORKS),
+  { ...constant('inf', '1 / 0'), ...NETWORKS },
+  call('float(v: "inf")', '1 / 0', NETWORKS),
+  call('float(v)', '$v', NETWORKS),
+  ...hints(NETWORKS, {
+    'distance|hops|shortest_path_length': 'shortestPathLength(source, target)',
+    'shortest_path|dijkstra_path': 'shortestPath(source, target)',
+    all_shortest_paths: 'allShortestPaths(source, target)',
+    has_edge: 'hasEdge(source, target)',
+    'degree|out_degree': 'length(successors(vertex))',
+    diameter: 'max([shortestPathLength(a, b) for a in ranks(), b in ranks()])',
+  }),
+];
+
+const LISTS: readonly Spelling[] = [
+  call('any(list)', 'contains($list, true)', NETWORKS),
+  call('all(list)', 'not contains($list, false)', NETWORKS),
+  ...hints(OUTSIDE, { 'append|concat|concatenate': 'list + [item]', sorted: 'sort(list)' }),
+  call('sort|sorted(list, reverse: true)', 'reversed(sort($list))', guess(OUTSIDE)),
+  // These repeat their argument, so a fix would draw a random list again for each item.
+  ...hints(NETWORKS, {
+    'shuffle|sample': '[list[i] for i in permutation(length(list))]',
+    enumerate: '[(i, list[i]) for i in 0 ..< length(list)]',
+    zip: '[(a[i], b[i]) for i in 0 ..< length(a)]',
+    argsort: '[pair[1] for pair in sort([(list[i], i) for i in 0 ..< length(list)])]',
+    'index|indexof': 'min([i for i in 0 ..< length(list) if list[i] == item])',
+  }),
+];
+
 /** Of the entries that match a call, those with the parameters of the first one are offered. */
 export const SPELLINGS: readonly Spelling[] = [
+  ...GRAPHS,
+  ...LISTS,
   ...ELEMENTWISE,
   ...COMMUNICATION,
   ...REDUCTIONS,

@@ -9,10 +9,11 @@ import { parseNumber, parseQuantity } from '../../../runtime/base/units/quantity
 import { PRODUCT } from '../../../runtime/bodies/methods/words/matrices.ts';
 import * as ast from '../../generated/ast.ts';
 import { elaborateComprehension, elaborateItem } from '../bodies/elaborate-lists.ts';
+import { hasNetworkFunctions } from '../bodies/given-names.ts';
 import { isItem } from '../bodies/items.ts';
-import { elaborateConcatenation } from '../bodies/list-operations.ts';
+import { elaborateConcatenation, repeatedList, slicedList } from '../bodies/list-operations.ts';
 import { BROKEN, type Context, constantOf, type Elaborated, sourceText } from '../context.ts';
-import { type Expectation, expectationAt } from '../expectation.ts';
+import { calleeName, type Expectation, expectationAt } from '../expectation.ts';
 import { replaceBy, simpleError, wrongType } from '../issues.ts';
 import { labelAt } from '../lines/labelled-axis.ts';
 import { asNumber } from '../methods/conversions.ts';
@@ -62,8 +63,12 @@ export function elaborate(node: ast.Expression | undefined, context: Context): E
       return elaborateName(node, context);
     case 'Call':
       return elaborateCall(node, context);
-    case 'Index':
-      return isItem(node) ? elaborateItem(node, context) : elaborateIndex(node, context);
+    case 'Index': {
+      if (isItem(node)) return elaborateItem(node, context);
+      const slice = slicedList(node);
+      if (slice) context.report(slice);
+      return slice ? BROKEN : elaborateIndex(node, context);
+    }
     case 'Group':
       return elaborateGroup(node, context);
     case 'List':
@@ -147,15 +152,22 @@ function elaborateQuantity(node: ast.Quantity, context: Context): Elaborated {
   return { type: numberOf(quantity.unit.dimension), expr: literal(quantity.value) };
 }
 
-/** `(0, 1)` in the list of a loop or of a constant; that of a `vary` line is elaborated there. */
+/** The tuples of a `vary` line are elaborated with that line. */
+function mayBeTuple(node: ast.Group): boolean {
+  const parent = node.$container;
+  if (ast.isList(parent)) return parent.iterations.length > 0 || !ast.isRange(parent.$container);
+  if (ast.isSpan(parent)) return !parent.operator && ast.isTransfer(parent.$container);
+  if (ast.isGroup(parent)) return parent.items.length > 1;
+  if (ast.isArgument(parent))
+    return ast.isCall(parent.$container) && calleeName(parent.$container) === 'contains' && !methodAround(node);
+  return (
+    hasNetworkFunctions(node) && [ast.isLetDeclaration, ast.isAssignment, ast.isComparison].some((is) => is(parent))
+  );
+}
+
 function elaborateGroup(node: ast.Group, context: Context): Elaborated {
   if (node.items.length === 1) return elaborate(node.items[0], context);
-  const holder = node.$container;
-  if (
-    (ast.isList(holder) && (holder.iterations.length > 0 || !ast.isRange(holder.$container))) ||
-    (ast.isSpan(holder) && !holder.operator && ast.isTransfer(holder.$container)) ||
-    (ast.isGroup(holder) && holder.items.length > 1)
-  ) {
+  if (mayBeTuple(node)) {
     const items = node.items.map((item) => elaborateInPlace(item, context));
     const exprs = items.map(({ expr }) => expr);
     return {
@@ -164,7 +176,7 @@ function elaborateGroup(node: ast.Group, context: Context): Elaborated {
     };
   }
   const message =
-    'a tuple is only valid in a list, as in `for (a, b) in [(0, 1), (0, 2)]` and `vary (a, b) = [(..), (..)]`';
+    'here, a tuple is only valid in a list, as in `for (a, b) in [(0, 1), (0, 2)]` and `vary (a, b) = [(..), (..)]`';
   const list = `[${node.items.map(sourceText).join(', ')}]`;
   const isOfVary = ast.isRange(node.$container);
   const hint = isOfVary ? `a list is written in square brackets: \`${list}\`` : undefined;
@@ -255,6 +267,11 @@ function elaborateBinary(node: Binary, context: Context): Elaborated {
   if (node.operator === '@') return elaborateProduct(node, left, right, context);
   if (node.operator === '+' && (left.type.is === 'list' || right.type.is === 'list') && !methodAround(node))
     return elaborateConcatenation(node, left, right, context);
+  const repeated = ast.isArithmetic(node) && repeatedList(node);
+  if (repeated) {
+    context.report(repeated);
+    return BROKEN;
+  }
   const expr = join(node.operator, left, right);
   if (left.type.is === 'unknown' || right.type.is === 'unknown') {
     // In a method, a comparison can be one of vectors.

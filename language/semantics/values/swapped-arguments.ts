@@ -21,6 +21,10 @@ export function mergeSwappedArguments(issues: readonly SpottedIssue[]): readonly
     );
     if (!second) continue;
     const [a, b] = [first.argument, second.argument];
+    // With further arguments, another order may be meant: `g, 0, 1` for `0, 1, g`.
+    const between = call.args.slice(call.args.indexOf(a) + 1, call.args.indexOf(b));
+    const hasThird = wrong.some(({ argument }) => argument.$container === call && argument !== a && argument !== b);
+    if (hasThird || between.some(({ name }) => name === undefined)) continue;
     const merged = wrong.filter(({ argument }) => argument === a || argument === b).map(({ issue }) => issue);
     const text = call.args
       .slice(call.args.indexOf(a), call.args.indexOf(b) + 1)

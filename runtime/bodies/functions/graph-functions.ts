@@ -21,7 +21,7 @@ const ENDS = [
   { ...VERTEX, name: 'source' },
   { ...VERTEX, name: 'target' },
 ];
-const WEIGHT: FunctionParam = {
+export const WEIGHT: FunctionParam = {
   name: 'weight',
   takes: 'list',
   optional: true,

@@ -3,7 +3,9 @@ import type { BoundKind } from '../../api/descriptor.ts';
 import { isTensor, type Tensor, tensorOn } from '../methods/tensor.ts';
 
 /** Components and items that a text lists. */
-const MOST_LISTED = 4;
+const MAX_LISTED = 4;
+/** For lists of integers, such as paths and groups of ranks. */
+const MAX_LISTED_INTEGERS = 32;
 
 export function numberText(value: number, digits = 6): string {
   if (Number.isSafeInteger(value) || !Number.isFinite(value)) return String(value);
@@ -26,15 +28,16 @@ export function statisticsOf(data: Float64Array) {
 export const dimensionsText = ({ rows, columns }: Tensor): string =>
   columns === 1 ? `${rows}` : `${rows} x ${columns}`;
 
-function listText<T>(items: ArrayLike<T>, text: (item: T) => string): string {
-  const first = Array.from({ length: Math.min(items.length, MOST_LISTED) }, (_, i) => text(items[i]));
-  return `[${[...first, ...(items.length > MOST_LISTED ? ['…'] : [])].join(', ')}]`;
+function listText<T>(items: ArrayLike<T>, text: (item: T) => string, limit = MAX_LISTED): string {
+  const first = Array.from({ length: Math.min(items.length, limit) }, (_, i) => text(items[i]));
+  return `[${[...first, ...(items.length > limit ? ['…'] : [])].join(', ')}]`;
 }
 
 /** A vector is given by its norm and its first components. */
 export function valueText(value: unknown, digits = 6): string {
   if (typeof value === 'number') return numberText(value, digits);
   if (isTensor(value)) return `${normText(value, digits)} ${listText(value.data, (one) => numberText(one, 3))}`;
+  if (Array.isArray(value) && value.every(Number.isSafeInteger)) return listText(value, String, MAX_LISTED_INTEGERS);
   if (Array.isArray(value))
     return listText(value, (one) => (isTensor(one) ? normText(one, 3) : valueText(one, digits)));
   return typeof value === 'object' && value !== null ? (value as BoundKind).label : String(value);

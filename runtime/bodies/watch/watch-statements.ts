@@ -7,6 +7,7 @@ import { namesIn } from '../../base/expr/walk.ts';
 import { copied } from '../compile-assignment.ts';
 import { type BodyRuntime, compile, createSlots, type Slots, slotOf } from '../compile-expr.ts';
 import { bindRandomFunctions } from '../functions/bind-functions.ts';
+import { MESSAGE_SIZE } from '../functions/message-size.ts';
 import { createInterpreter, type Frame, type Interpreter, MOST_STATEMENTS } from '../interpreter.ts';
 import { currentMonitor, type Mark, type Snapshot, withMonitor, writtenBy } from './monitor.ts';
 
@@ -46,12 +47,15 @@ export function watchStatements(watched: WatchedBody): StatementWatcher | undefi
   const atEnd = addScopes(body.statements, [...Object.keys(body.params), ...given], scopes);
   /** Assignments can change lists in place. */
   const changing = new Set(statementsIn(body.statements).flatMap((one) => (one.do === 'assign' ? [one.name] : [])));
+  const messageSize = watched.bindFunctions(createInterpreter(MOST_STATEMENTS))?.[MESSAGE_SIZE.name]?.();
   let current: Mark | undefined;
 
   function tell(mark: Mark, entries: () => readonly (readonly [string, unknown])[]): void {
     const take = (): Snapshot => {
       const { step, picture } = progress();
       const values = new Map(entries().map(([name, value]) => [name, [changing.has(name) ? copied(value) : value]]));
+      if (messageSize !== undefined && mark.is !== 'function' && !values.has(MESSAGE_SIZE.name))
+        values.set(MESSAGE_SIZE.name, [messageSize]);
       if (step !== undefined && !values.has('step')) values.set('step', [step]);
       return {
         body,

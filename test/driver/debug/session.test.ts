@@ -259,11 +259,13 @@ algorithm own {
   run allreduce 0 on [2, 3] using ring
   for r in 0 .. 1 { run allreduce 0 on [r, r + 2] using ring }
 }
-experiment e { allreduce 1 MiB on ring(4, bandwidth: 1 GB/s) using own }`);
+experiment e { allreduce 8 MB on ring(4, bandwidth: 1 GB/s) using own }`);
     assert.match(await client.start([{ at: 'reduce 0 from 1' }, { at: 'run allreduce 0 on [2' }]), /swap: reduce/);
     assert.equal(await client.evaluate('switches()'), '[2, 3]');
+    assert.equal((await client.variables('Variables')).messageSize, '8000000');
     assert.match(await client.move('continue'), /own: run/);
-    assert.equal(await client.evaluate('sort(shortestPath(1, 0)) + [messageSize / 1 MiB]'), '[0, 1, 1]');
+    assert.equal(await client.evaluate('sort(shortestPath(1, 0)) + [messageSize / 1 MB]'), '[0, 1, 8]');
+    assert.equal(await client.evaluate('ranks() + [0]'), '[0, 1, 2, 3, 0]');
     assert.deepEqual(Object.values(await client.variables('Chunks')), ['0-1', '0-1', '2', '3']);
     assert.equal(await client.move('continue'), 'terminated');
   });

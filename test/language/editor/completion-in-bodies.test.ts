@@ -44,6 +44,29 @@ describe('completion in bodies', () => {
     it(`offers ${label} in ${line}`, async () => assert.ok((await labels(at(ALGORITHM, line))).includes(label)));
   }
 
+  it('offers after `run` only the algorithms that it can call', async () => {
+    const found = await labels(at(ALGORITHM, 'run allreduce 0 on [0, 1] using |'));
+    assert.ok(!found.includes('nccl') && !found.includes('best'));
+  });
+
+  it('offers link classes inside quotes, and replaces the quotes', async () => {
+    const link = (name: string): string => `link gpu[g] <-> nv (bandwidth: 1 GB/s, class: ${name})`;
+    for (const typed of ['"|"', '"o|p"', '"|']) {
+      const column = (fn: string): string =>
+        `${at(TOPOLOGY, link('"optical"'))}experiment e {\nlet c = ${fn}(${typed})\n}`;
+      for (const text of [
+        column('cableCount'),
+        column('linkBytes'),
+        at(TOPOLOGY, `${link('"optical"')}\n${link(typed)}`),
+      ]) {
+        const [{ label, textEdit }, second] = await complete(text);
+        assert.deepEqual([label, second.label], ['"optical"', '"host"'], text);
+        assert.ok(textEdit && 'range' in textEdit);
+        assert.equal(textEdit.range.end.character - textEdit.range.start.character, typed.length - 1);
+      }
+    }
+  });
+
   it('offers the statements of the category', async () => {
     const lines = await labels(at(RACK, '|'));
     for (const word of ['node', 'switch', 'link', 'use', 'for', 'if', 'let', 'require'])

@@ -100,7 +100,7 @@ describe('routes, placements, link faults and neighbors', () => {
                                                        ^^^^^ warning topology/ignored-time
         routes spray
         repeat 3
-        ^^^^^^^^ warning repeat/not-random
+        ^^^^^^^^ warning repeat/not-random to sample a random topology
       }
     `);
   });

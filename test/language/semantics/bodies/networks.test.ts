@@ -27,6 +27,7 @@ describe('a topology-aware body', () => {
     ['run allgather 0 on [0, 1] using ring', 'algorithm/incorrect equally many chunks'],
     ['run allreduce 0 on [0, 1] using best', 'algorithm/requires selects among'],
     ['run allreduce 0 on [0, 1] using chain(chunks: -n)', 'value/range'],
+    ['run alltoall 0 on [0, 1] using direct', 'syntax supports `allreduce`', 'run alltoall'],
     ['break', 'body/place'],
     ['chunks min([r for r in switches()])', 'body/value empty list'],
     ['chunks length([1] + [1 s])', 'type/mismatch same type', '[1 s]'],
@@ -52,6 +53,12 @@ describe('a topology-aware body', () => {
       ['info'],
     );
   });
+
+  it('counts as used if an experiment calls it through `run`', () =>
+    expectIssues(`algorithm hop for broadcast { for r in 1 ..< n { step { copy 0 from r - 1 to r via [] } } }
+algorithm inner(called: algorithm) for broadcast { run broadcast 0 on ranks() using called }
+algorithm outer for broadcast { run broadcast 0 on ranks() using inner(hop) }
+experiment e { broadcast 1 MB on ring(4, bandwidth: 1 GB/s) using outer }`));
 
   it('reads a network only where there is one', () =>
     expectIssues(`fn size() = length(ranks())
