@@ -261,7 +261,7 @@ algorithm own {
 }
 experiment e { allreduce 8 MB on ring(4, bandwidth: 1 GB/s) using own }`);
     assert.match(await client.start([{ at: 'reduce 0 from 1' }, { at: 'run allreduce 0 on [2' }]), /swap: reduce/);
-    assert.equal(await client.evaluate('switches()'), '[2, 3]');
+    assert.equal(await client.evaluate('[ranks(), switches()]'), '[[0, 1], []]');
     assert.equal((await client.variables('Variables')).messageSize, '8000000');
     assert.match(await client.move('continue'), /own: run/);
     assert.equal(await client.evaluate('sort(shortestPath(1, 0)) + [messageSize / 1 MB]'), '[0, 1, 8]');
