@@ -1,6 +1,6 @@
 // Builds the npm package. npm runs this `prepare` script before it packs a checkout, after it has installed one, and
 // for installations from a Git URL, so that all of them contain the same files.
-import { cpSync, existsSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { BUILT, buildForPackages } from './build-for-packages.mjs';
 import { installFolder } from './install-folder.mjs';
 
@@ -10,6 +10,8 @@ const { _PACOTE_NO_PREPARE_: gitUrls, npm_package_resolved: packed } = process.e
 if (!gitUrls || packed) {
   if (!existsSync('node_modules/esbuild')) installFolder();
   buildForPackages();
-  rmSync('dist', { recursive: true, force: true });
+  mkdirSync('dist', { recursive: true });
+  // The packaged extension stays; it is no part of the npm package.
+  for (const name of readdirSync('dist')) if (!name.endsWith('.vsix')) rmSync(`dist/${name}`, { recursive: true });
   cpSync(BUILT, 'dist', { recursive: true });
 }
