@@ -76,4 +76,10 @@ describe('pairs of training features', () => {
     assert.ok(unexplained.length === 0, [summary, ...shown].join('\n'));
     assert.ok(nRefused < outcomes.size / 2, summary);
   });
+
+  it('compress jointly with no backup workers, as synchronous workers do', async () => {
+    const features = FEATURES.filter(({ name }) => ['backup0', 'compressor.powerSgd'].includes(name));
+    assert.equal(features.length, 2);
+    assert.deepEqual(await violationsOf({ method: 'sgd(LR)', features }), []);
+  });
 });

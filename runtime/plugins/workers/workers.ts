@@ -442,7 +442,7 @@ without compression. The times of the slowest of n workers, of backup workers, o
         keptFraction: sparse && sparse.nValues / dimension,
         feedbackDecay,
         sendsChanges: feedback === 'changes',
-        isAveraged: count > 1 && isMean && isDefault('barrier', barrier),
+        isAveraged: count > 1 && isMean && rule.waitsFor === 'first' && rule.count === count,
       };
     };
     return teamSource(
