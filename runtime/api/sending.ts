@@ -123,9 +123,9 @@ export interface SendingAccess {
   locate(statementNow: () => number | undefined): void;
   /**
    * Called before the first step by a body whose values can be late or missing. `overlaps`: whether calls that send do
-   * not block. `undefined` without simulated time.
+   * not block. `hasDeadline`: whether a call can stop late workers. `undefined` without simulated time.
    */
-  track(overlaps: boolean): Dataflow | undefined;
+  track(overlaps: boolean, hasDeadline?: boolean): Dataflow | undefined;
   /** Each call returns a route with its own state, such as the memory of error feedback. */
   route(message: SentMessage): Route;
   /** Returns the function that adds the time of compressing `count` numbers to a worker, or to all. */

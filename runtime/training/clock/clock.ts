@@ -14,6 +14,7 @@ import { type Carried, type ChannelParts, createChannel, neighboursOf } from './
 import { createDataflow, type RunDataflow } from './dataflow.ts';
 import { createDowntime, createRecovery, type Downtime, deferDowntime } from './failures.ts';
 import { createFreeRunning } from './free-running.ts';
+import { createIntervalLog } from './interval-log.ts';
 import { createJournal } from './journal.ts';
 import { createLedger, type Ledger, type TimeMetrics, type Tracer } from './ledger.ts';
 import { minOf } from './links/exchange-table.ts';
@@ -66,7 +67,7 @@ export interface RunClock extends Clock {
   /** Present if matrix multiplications take time. */
   readonly matmuls?: MatmulClock;
   /** Makes later channels follow what the values of a body wait for. */
-  track(overlaps: boolean): RunDataflow;
+  track(overlaps: boolean, hasDeadline?: boolean): RunDataflow;
   /** For messages with times of their own. */
   channel(carried: Carried): Channel;
   /** Charges what is due after the messages of a step: updates, checkpoints and failures. Absent if nothing can be. */
@@ -249,7 +250,8 @@ export function createClock(parts: ClockParts): RunClock {
       }
     },
     matmuls,
-    track(overlaps) {
+    track(overlaps, hasDeadline) {
+      if (hasDeadline) ledger.waits ??= createIntervalLog(nWorkers);
       ofChannels.dataflow = createDataflow(ofChannels, overlaps);
       return ofChannels.dataflow;
     },

@@ -4,6 +4,7 @@ import type { Reduction } from '../../api/traffic.ts';
 import { type Admission, type AdmissionRule, admitAll, admitWithin } from './admission.ts';
 import type { Carried, ChannelParts } from './channels.ts';
 import { AVAILABLE, joined } from './dataflow.ts';
+import { createIntervalLog, type IntervalLog } from './interval-log.ts';
 import { type Block, bookReduction } from './links/book-reduction.ts';
 import { byStage, resultSize } from './payload.ts';
 import { type Arrivals, createServerRounds, type ServerRounds } from './server-rounds.ts';
@@ -69,8 +70,13 @@ export function createCollectives(
   const deadlines = new Float64Array(now.length);
   /** Those of the ledger at the previous call. */
   const [computedBefore, abandonedBefore] = [new Float64Array(now.length), new Float64Array(now.length)];
+  const computedSinceCall = (worker: number): number =>
+    computing[worker] - computedBefore[worker] - (abandoned[worker] - abandonedBefore[worker]);
+  /** With a deadline: the computations before earlier calls. A worker that did not send can still be busy with them. */
+  let earlierWork: IntervalLog | undefined;
   function endCall(): void {
     if (!dataflow) return;
+    if (earlierWork) for (const worker of everyone) earlierWork.add(worker, now[worker], computedSinceCall(worker));
     computedBefore.set(computing);
     abandonedBefore.set(abandoned);
   }
@@ -183,9 +189,13 @@ export function createCollectives(
   /** A late worker stops the computations that have delayed it. */
   function stop(worker: number, deadline: number): void {
     if (now[worker] <= deadline || readyAt(worker) !== now[worker]) return;
-    const computed = computing[worker] - computedBefore[worker] - (abandoned[worker] - abandonedBefore[worker]);
+    const computed = computedSinceCall(worker);
     const unfinished = deferred?.interrupt(worker, deadline) ?? computed;
-    ledger.abandon(worker, deadline, Math.max(0, Math.min(computed, unfinished)));
+    const earlier = earlierWork?.takeAfter(worker, deadline) ?? 0;
+    ledger.abandon(worker, deadline, earlier + Math.max(0, Math.min(computed, unfinished)));
+    // The earlier part must not reduce `computedSinceCall`.
+    abandonedBefore[worker] += earlier;
+    dataflow?.downloads.stopWaiting(worker, deadline);
   }
 
   function missedBy(
@@ -253,6 +263,7 @@ export function createCollectives(
     start,
     inTime({ senders = everyone, groups }, seconds) {
       if (!parts.isRunning) parts.notes.add('`deadline` has no effect, because the run has no simulated time');
+      earlierWork ??= createIntervalLog(now.length);
       if (senders.length === 0) return senders;
       dataflow?.prepare(senders);
       deferred?.settle();
@@ -270,6 +281,8 @@ export function createCollectives(
           }
         }
       }
+      const earliest = everyone.reduce((first, worker) => Math.min(first, readyAt(worker), now[worker]), Infinity);
+      for (const log of [earlierWork, ledger.waits]) log?.forgetUntil(earliest);
       lateClients = atServers && senders.filter((worker) => !inTime.has(worker));
       return [...inTime];
     },
@@ -278,6 +291,7 @@ export function createCollectives(
       for (const { members, senders, end, total, exposed } of collectives) {
         if (!overlaps) waitUntil(now, members, end);
         ledger.communicate(senders.length * total, overlaps ? 0 : senders.length * exposed);
+        if (ledger.waits && !overlaps) for (const worker of senders) ledger.waits.add(worker, end, exposed);
       }
       deliver(collectives);
       endCall();

@@ -61,7 +61,9 @@ export function createDataflow(parts: ChannelParts, overlaps: boolean): RunDataf
     for (const worker of workers) {
       const { at, sending } = values[worker];
       if (at <= now[worker] + (overlaps ? 0 : toleranceAt(at))) continue;
-      ledger.communicate(0, Math.min(at - now[worker], sending));
+      const exposed = Math.min(at - now[worker], sending);
+      ledger.communicate(0, exposed);
+      ledger.waits?.add(worker, at, exposed);
       now[worker] = at;
     }
   }

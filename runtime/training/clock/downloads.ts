@@ -9,6 +9,8 @@ export interface Downloads {
   fetch(workers: readonly number[]): void;
   /** Returns for how long a worker has waited for downloads since the previous call; infinite if one never arrives. */
   takeWait(worker: number): number;
+  /** A worker no longer waits for its downloads after `time`. They continue, but not as its communication time. */
+  stopWaiting(worker: number, time: number): void;
   /** Stops the downloads of a worker that have not arrived at `time`. */
   cancel(worker: number, time: number): void;
 }
@@ -64,9 +66,25 @@ export function createDownloads(parts: ChannelParts, values: readonly Dependency
   }
 
   /** A deadline may have ended the first wait for it. */
-  function waitAgain(worker: number, { flights }: Download): void {
-    const arrival = lastArrivalOf(flights);
-    if (arrival > now[worker] && arrival < Infinity) now[worker] = arrival;
+  function waitAgain(worker: number, download: Download): void {
+    const arrival = lastArrivalOf(download.flights);
+    if (arrival <= now[worker] || arrival === Infinity) return;
+    download.waited = arrival - now[worker];
+    const ticks = waitAfter(download, now[worker]);
+    ledger.communicate(ticks, ticks);
+    ledger.waits?.add(worker, arrival, ticks);
+    now[worker] = arrival;
+  }
+
+  const pendingAt = (worker: number, time: number): Download[] =>
+    latest[worker].filter(({ flights }) => lastArrivalOf(flights) > time);
+
+  function stopWaiting(worker: number, time: number): void {
+    for (const download of pendingAt(worker, time)) {
+      const saved = waitAfter(download, time);
+      if (saved < Infinity) ledger.communicate(-saved, 0);
+      download.waited = 0;
+    }
   }
 
   return {
@@ -80,6 +98,9 @@ export function createDownloads(parts: ChannelParts, values: readonly Dependency
             waitAgain(worker, before);
             continue;
           }
+          // The new mean replaces one that has not arrived yet.
+          if (before && lastArrivalOf(before.flights) > now[worker])
+            ledger.send(-transport.cancel(before.flights, now[worker]));
           latest[worker][call] = { round, previous: before?.round ?? 0, flights: [], waited: 0 };
           // A restart includes loading the current model.
           if (deferred && deferred.downUntil[worker] > now[worker]) continue;
@@ -95,17 +116,19 @@ export function createDownloads(parts: ChannelParts, values: readonly Dependency
       waits[worker] = 0;
       return wait;
     },
+    stopWaiting,
     cancel(worker, time) {
-      for (const download of latest[worker]) {
-        if (!download || lastArrivalOf(download.flights) <= time) continue;
-        const { flights, waited, previous } = download;
-        const last = flights.reduce((a, b) => (arrivalOf(b) > arrivalOf(a) ? b : a));
-        const saved = Math.min(last.duration, waited, arrivalOf(last) - time);
-        if (saved < Infinity) ledger.communicate(-saved, -saved);
-        ledger.send(-transport.cancel(flights, time));
-        download.round = previous;
+      for (const download of pendingAt(worker, time)) {
+        ledger.send(-transport.cancel(download.flights, time));
+        download.round = download.previous;
         download.flights = [];
       }
     },
   };
+}
+
+/** The part of the wait for a download that counts as communication and lies after `time`. */
+function waitAfter({ flights, waited }: Download, time: number): number {
+  const last = flights.reduce((a, b) => (arrivalOf(b) > arrivalOf(a) ? b : a));
+  return Math.min(last.duration, waited, arrivalOf(last) - time);
 }

@@ -3,6 +3,7 @@
 import type { State } from '../../api/method.ts';
 import type { Dependency } from '../../api/sending.ts';
 import type { TIME_METRICS } from '../../api/training.ts';
+import type { IntervalLog } from './interval-log.ts';
 import type { Block } from './links/book-reduction.ts';
 import { arrivalOf, type Flight } from './links/transport.ts';
 import { secondsOf } from './ticks.ts';
@@ -49,6 +50,8 @@ export interface Ledger {
   /** Ticks, by worker: the arrival of the last message that it has received. */
   readonly arrivals: Float64Array;
   readonly tracer?: Tracer;
+  /** Set in runs with a deadline: the waits that count as exposed communication. */
+  waits?: IntervalLog;
   /** Adds a computation of `ticks`, and a delay of `late`. `name` is for the tracer, which does not see it for `null`. */
   compute(worker: number, ticks: number, late: number, name?: string | null): void;
   /** A worker stops at the earlier time `at`. At most `ticks` of the time that it saves were computation. */
@@ -117,6 +120,7 @@ export function createLedger(nWorkers: number, tracer?: Tracer): Ledger {
     if (tracer && name !== null) tracer.add(worker, 'sending', at - duration, at, name);
     const waited = Math.max(0, at - now[worker]);
     communicate(duration, Math.min(waited, duration));
+    ledger.waits?.add(worker, at, Math.min(waited, duration));
     now[worker] += waited;
     arrivals[worker] = at;
   }
@@ -150,6 +154,7 @@ export function createLedger(nWorkers: number, tracer?: Tracer): Ledger {
       const saved = Math.min(ticks, now[worker] - at);
       abandoned[worker] += saved;
       totals[COMPUTING] -= saved;
+      totals[EXPOSED] -= ledger.waits?.takeAfter(worker, at) ?? 0;
       now[worker] = at;
       tracer?.cut(worker, at);
     },

@@ -38,9 +38,9 @@ export function createSendingAccess({
   let dataflow: RunDataflow | undefined;
   return {
     locate: (statementNow) => clock.ledger.tracer?.locate(statementNow),
-    track(overlaps) {
+    track(overlaps, hasDeadline) {
       if (overlaps && !traffic?.direct) notes?.add('`schedule dataflow` has no effect, because the run has no network');
-      dataflow = clock.isRunning ? clock.track(overlaps) : undefined;
+      dataflow = clock.isRunning ? clock.track(overlaps, hasDeadline) : undefined;
       return dataflow;
     },
     route(message) {

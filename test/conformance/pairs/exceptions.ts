@@ -43,8 +43,13 @@ export const EXCEPTIONS: Readonly<Record<string, (violation: Violation) => boole
     /writtenFlow|writtenLate|delay: 1/.test(one.method) && /slower|changesTime/.test(`${ignored(one)?.effect}`),
   'a run of twelve meetings or arrivals can end before any of its workers fails': (one) =>
     ignored(one)?.name === 'fails' && (/adPsgd|writtenPair/.test(one.method) || has(one, 'async', 'ssp')),
-  'the attackers miss the first deadline, and then all others because they must download the mean': (one) =>
-    ignored(one)?.text.includes('attack') === true && /Deadline/.test(one.method) && uses(one, 'computeTime'),
+  'the attackers or stragglers miss the first deadline by chance, and then all others because they must download the mean':
+    (one) =>
+      /attack|stragglers/.test(`${ignored(one)?.text}`) &&
+      /Deadline/.test(one.method) &&
+      (uses(one, 'computeTime') || uses(one, 'jitter')),
+  'an upload of 10 ms misses the deadline of 5 ms at any latency': (one) =>
+    ignored(one)?.name === 'latency' && /Deadline/.test(one.method) && has(one, 'server'),
   'two workers with wrong labels turn no majority vote in four rounds': (one) =>
     ignored(one)?.name === 'labelFlip' && /scaffold/i.test(one.method) && uses(one, 'majority'),
   'other times select other senders, or fewer': (one) => one.oracle === 'faster' && followsClock(one),

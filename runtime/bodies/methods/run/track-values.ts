@@ -16,17 +16,16 @@ interface Mark extends Dependency {
 
 const ofItems = (items: readonly Dependency[]): Mark => ({ ...items.reduce(joined, AVAILABLE), items });
 
-/** Whether some workers may not send in this call. */
-function leavesOut({ word, source }: InstructionOf<'call'>): boolean {
-  const { weight, deadline } = constantsOf(word, source);
-  return word.sends === 'average' && (weight === undefined || deadline !== 0);
-}
-
 /** `undefined` if all values reach all workers before these go on. */
 export function createTracker(machine: Machine): Tracker | undefined {
   const { program, frames, host } = machine;
-  const isNeeded = program.overlaps || callsIn(program.instructions).some(leavesOut);
-  const dataflow = isNeeded ? host.training?.setting.sending?.track(program.overlaps === true) : undefined;
+  const averages = callsIn(program.instructions)
+    .filter(({ word }) => word.sends === 'average')
+    .map(({ word, source }) => constantsOf(word, source));
+  const hasDeadline = averages.some(({ deadline }) => deadline !== 0);
+  // With a weight that is not constant, some workers may not send.
+  const isNeeded = program.overlaps || hasDeadline || averages.some(({ weight }) => weight === undefined);
+  const dataflow = isNeeded ? host.training?.setting.sending?.track(program.overlaps === true, hasDeadline) : undefined;
   if (!dataflow) return undefined;
   const fresh = (): Mark[] => frames.map(() => AVAILABLE);
   const marks = new Map([...program.variables.values()].map((variable) => [variable, fresh()]));

@@ -45,6 +45,15 @@ export function auditRun(spec: RunSpec, { catalog = () => builtinCatalog, usesIn
   const messages = events.flatMap((event) => messageOf(event, network, history.changes.length > 0) ?? []);
   const uses = [...blockingUses(events), ...(usesIn?.(events) ?? [])];
   const violations = [...violationsOfPhysics({ messages, uses, bytesSent: result.metrics.bytesSent ?? 0 })];
+  const [computing, exposed, communicating, elapsed] = [
+    'computeTime',
+    'exposedCommunication',
+    'communicationTime',
+    'elapsedTime',
+  ].map((name) => result.metrics[name] ?? 0);
+  const tolerance = 1e-8 * elapsed + 1e-11;
+  if (Math.min(computing, exposed, communicating) < -tolerance || computing + exposed > elapsed + tolerance)
+    violations.push(`workers compute for ${computing} s and wait for ${exposed} s of ${elapsed} s`);
   const usual = createPointRunner(catalog())(spec);
   for (const name of TIME_METRICS) {
     const [found, expected] = [usual.ok ? usual.metrics[name] : undefined, result.metrics[name]].map(Number);

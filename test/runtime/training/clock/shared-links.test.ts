@@ -36,6 +36,10 @@ compressor half { result = v  bits = 16 * dimension  addsUp = true }
 optimizer pushed { x = push(x - 0.01 * gradientAt(x)) }
 optimizer both { x = mix(x) - 0.01 * average(gradientAt(x), delay: 1) }
 optimizer impatient { x = x - 0.01 * average(gradientAt(x), deadline: 2 s) }
+optimizer rarely {
+  let g = gradientAt(x)
+  x = x - 0.01 * average(g, weight: worker == 0 or step mod 4 == 3, deadline: 2 s)
+}
 optimizer lastTwo { x = x - 0.01 * average(gradientAt(x), weight: worker >= 3) }
 optimizer blocks { x = average(x - 0.01 * gradientAt(x), among: 4) }
 optimizer shortReply { x = x - 0.01 * half(average(gradientAt(x))) }`;
@@ -65,6 +69,22 @@ const assertTime = async (line: string, seconds: number, tolerance = 1e-9): Prom
 describe('links of a training run', () => {
   it('queue the messages of a sender that runs ahead', () =>
     assertTime(`pushed ${team(8)} on oneWay for 80 steps`, 1 + 80 * 10));
+
+  it('carry no outdated downloads for workers that keep missing a deadline', async () => {
+    const workers = team(4, '', '[1 s, 9 s, 9 s, 9 s]');
+    const { time, bytes } = await run(`impatient ${workers} on switched(4, bandwidth: 1 MB/s) using ring for 40 steps`);
+    // Only worker 0 sends. Three downloads are under way at the end.
+    assert.ok(bytes <= 1e6 * time + 30e6, `${bytes} B in ${time} s`);
+  });
+
+  it('count no computation beyond a deadline, also if it began in an earlier round', async () => {
+    const [{ spec }] = expand(
+      await experimentOf(
+        `rarely ${team(2, '', '[1 s, 90 s]')} on switched(2, bandwidth: 1 GB/s) using ring for 8 steps`,
+      ),
+    );
+    assert.deepEqual(auditRun(spec).violations, []);
+  });
 
   it('are shared by pairwise exchanges', async () => {
     // Four of seven partners are at the other site. The number of such exchanges has a deviation of 2.3 %.
