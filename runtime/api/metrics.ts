@@ -128,7 +128,7 @@ export const HARDWARE_METRICS = [
     unit: 'B/s',
     better: 'higher',
     isOfNetwork: true,
-    doc: 'The least bandwidth from one half of the ranks of the whole network to the other, in one direction; switches may be on either side. It is the narrowest cut that a search finds. Unless `bisectionLowerBound` proves it exact, tables mark it with ≤, and columns that depend on it with ≤, ≥ or ≈. CSV and JSON have both metrics as numbers.',
+    doc: 'The least bandwidth from one half of the ranks of the whole network to the other, in one direction; switches may be on either side. It is the narrowest cut that a search finds. Unless `bisectionLowerBound` proves it exact, tables mark it with ≤, and columns that depend on it with ≤, ≥ or ≈. A claim must hold at both bounds; a search uses the upper one. CSV and JSON have both metrics as numbers.',
   },
   {
     name: 'bisectionLowerBound',

@@ -15,6 +15,7 @@ import { assessAtEnds, hasRanges } from './ends-of-ranges.ts';
 import { freeAxes } from './free-axes.ts';
 import { axisValueAt, type Results } from './results.ts';
 import { createDifferences, describeDifference } from './seed-noise.ts';
+import { assessAtBisectionBounds, readsBisection } from './statistics/bisection-bounds.ts';
 import { valueOrMissing } from './statistics/bounds.ts';
 import { noteOnAveraging, noteOnDirection } from './statistics/claim-notes.ts';
 import { describeOutcomes } from './statistics/outcomes.ts';
@@ -179,7 +180,10 @@ function verdicts(
   const keyOf = grid.keyBy([...free]);
   const found = new Map<number, Verdict>();
   const ofDiverged = conditionOfDiverged(claim, results);
-  const isRanged = hasRanges(results);
+  const rangeChecks = [
+    ...(hasRanges(results) ? [assessAtEnds] : []),
+    ...(readsBisection(condition, results) ? [assessAtBisectionBounds] : []),
+  ];
   const differenceAt = results.nRepeats > 1 ? createDifferences(results, columns) : undefined;
 
   for (let point = 0; point < grid.nPoints; point++) {
@@ -202,11 +206,11 @@ function verdicts(
       ofDiverged && haveAllDiverged(ofCosts, results)
         ? assess(ofDiverged, scopeAt(point), columns, differenceAt)
         : ofCosts;
-    const likely = claim.isSignificant ? significant(plain, results.nRepeats) : plain;
-    const assessment =
-      isRanged && likely.known && likely.holds
-        ? overRanges(likely, assessAtEnds(condition, point, results, columns))
-        : likely;
+    let assessment = claim.isSignificant ? significant(plain, results.nRepeats) : plain;
+    for (const check of rangeChecks) {
+      if (assessment.known && assessment.holds)
+        assessment = overRanges(assessment, check(condition, point, results, columns));
+    }
     found.set(key, { point, assessment, isAdmitted: true });
   }
   return found.values();

@@ -1,8 +1,11 @@
 /** Finds the values that depend on a bisection bandwidth that is not proved exact. */
 import type { Expr } from '../../api/expr.ts';
+import type { Column } from '../../api/plan.ts';
 import type { Bound } from '../../api/report.ts';
 import type { Metrics } from '../../api/run.ts';
+import type { PointScope } from '../../base/expr/point-scope.ts';
 import { namesIn } from '../../base/expr/walk.ts';
+import { type Assessment, assess, worse } from '../assess.ts';
 import type { Results } from '../results.ts';
 import { valueOrMissing } from './bounds.ts';
 import { withoutRaw } from './quantities.ts';
@@ -30,21 +33,35 @@ export function createBoundFinder(
   };
 }
 
-/** Tests how the value changes with the lower bound of each network, and of all. Assumes that it is monotonic in each. */
-function boundAt(expr: Expr, point: number, results: Results): Bound | undefined {
+/** Evaluates with the upper bounds first, then with the lower bounds of all inexact networks that were read, and of each. */
+function atBounds<T>(point: number, results: Results, evaluate: (scope: PointScope) => T): T[] {
   const inexactPoints = new Set<number>();
-  const valueWith = (lowered: readonly number[]): number => {
+  const valueWith = (lowered: readonly number[]): T => {
     const scopeAt = results.scopesWith((run, metric) => {
       if (metric !== BISECTION || !hasInexactBisection(run.metrics)) return run.metrics[withoutRaw(metric)];
       inexactPoints.add(run.point);
       return run.metrics[lowered.includes(run.point) ? 'bisectionLowerBound' : BISECTION];
     });
-    return Number(valueOrMissing(expr, scopeAt(point)));
+    return evaluate(scopeAt(point));
   };
   const value = valueWith([]);
-  if (!Number.isFinite(value)) return undefined;
   const points = [...inexactPoints];
-  const alternatives = [points, ...points.map((one) => [one])].map(valueWith).filter((other) => other !== value);
+  return [value, ...[points, ...points.map((one) => [one])].map(valueWith)];
+}
+
+/** The worst assessment of a claim's condition over the bounds. */
+export const assessAtBisectionBounds = (
+  condition: Expr,
+  point: number,
+  results: Results,
+  columns: readonly Column[],
+): Assessment => atBounds(point, results, (scope) => assess(condition, scope, columns)).reduce((a, b) => worse(a, b));
+
+/** Assumes that the value is monotonic in each bisection bandwidth. */
+function boundAt(expr: Expr, point: number, results: Results): Bound | undefined {
+  const [value, ...others] = atBounds(point, results, (scope) => Number(valueOrMissing(expr, scope)));
+  if (!Number.isFinite(value)) return undefined;
+  const alternatives = others.filter((other) => other !== value);
   if (alternatives.length === 0) return undefined;
   if (alternatives.every((other) => other < value)) return 'upper';
   return alternatives.every((other) => other > value) ? 'lower' : 'estimate';

@@ -21,6 +21,8 @@ describe('a bisection bandwidth that is not proved exact', () => {
       'let ratio = bisectionBandwidth / bisectionBandwidth[n: 40]',
       'chart table(row: n, value: [bisectionBandwidth, share, delay, ratio])',
       'chart bar(x: n, y: bisectionBandwidth)',
+      'expect bisectionBandwidth >= 1 GB/s',
+      'expect share * n > 1.001 * bisectionLowerBound where n == 40',
     );
   });
 
@@ -44,6 +46,14 @@ describe('a bisection bandwidth that is not proved exact', () => {
     assert.match(String(csv.write({} as never, report)), /^[^≤]*bisectionLowerBound[^≤]*$/);
     assert.match(chartCsv(report.charts[0]), /,40,\d+,,upper,/);
     assert.deepEqual(readReport(JSON.parse(JSON.stringify(report))), report);
+  });
+
+  it('proves only claims that hold at both bounds', () => {
+    assert.deepEqual(
+      report.claims.map(({ passed }) => passed),
+      [true, false],
+    );
+    assert.match(report.claims[1].detail, /undecided/);
   });
 
   it('has notes that name the values of the axes', () => {
