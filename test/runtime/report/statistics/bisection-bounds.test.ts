@@ -50,10 +50,10 @@ describe('a bisection bandwidth that is not proved exact', () => {
 
   it('proves only claims that hold at both bounds', () => {
     assert.deepEqual(
-      report.claims.map(({ passed }) => passed),
+      report.expectations.map(({ passed }) => passed),
       [true, false],
     );
-    assert.match(report.claims[1].detail, /undecided/);
+    assert.match(report.expectations[1].detail, /undecided/);
   });
 
   it('has notes that name the values of the axes', () => {
