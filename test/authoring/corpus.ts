@@ -1,7 +1,7 @@
 /** Valid texts from the examples and the manual, and seeded samples. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { URI } from 'langium';
 import type { Diagnostic } from 'vscode-languageserver';
 import { type Editor, isError } from './editor.ts';
 import { type Token, tokensOf } from './tokens.ts';
@@ -52,7 +52,7 @@ export function blocksIn(folders: readonly string[]): Pick<Source, 'uri' | 'text
       const blocks = path.endsWith('.md')
         ? [...content.matchAll(/```syncline\n(.*?)```/gs)].map(([, code]) => code)
         : [content];
-      const uri = pathToFileURL(resolve(dirname(path), 'unsaved.syncline')).href;
+      const uri = URI.file(resolve(dirname(path), 'unsaved.syncline')).toString();
       return blocks.filter((text) => !/fromTorch|pretrained\(/.test(text)).map((text) => ({ uri, text }));
     });
 }
