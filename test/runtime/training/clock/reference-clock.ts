@@ -112,7 +112,10 @@ export function simulate(scenario: Scenario) {
     if (!dataflow) for (const worker of who) now[worker] = Math.max(now[worker], timeOf(of[worker]));
   }
 
-  /** The workers fetch the newest missed mean of each line. Lines take their turn in the order of the text. */
+  /**
+   * The workers fetch the newest missed mean of each line, and cancel the download of an older one. Lines take their
+   * turn in the order of the text.
+   */
   function download(who: readonly number[], of: readonly Value[]): void {
     for (const {
       line,
@@ -131,7 +134,9 @@ export function simulate(scenario: Scenario) {
         return mean && mean.round > fetched[to] ? [{ to, mean }] : [];
       });
       const before = [...fetched];
-      downloads = downloads.filter((one) => one.line !== line || !wanted.some(({ to }) => to === one.message[1]));
+      const outdated = downloads.filter((one) => one.line === line && wanted.some(({ to }) => to === one.message[1]));
+      for (const { message } of outdated) bytes -= occupancy.cancel(message, now[message[1]]);
+      downloads = downloads.filter((one) => !outdated.includes(one));
       for (const { to, mean } of wanted) fetched[to] = mean.round;
       const sent = wanted
         .filter(({ to }) => machines[to].downUntil <= now[to])
