@@ -75,14 +75,17 @@ export function createDowntime({ until, restart }: Failures, nWorkers: number, m
     interrupt(worker, at) {
       let unfinished = 0;
       let untilFailure: number | undefined;
-      for (const { from, to, back } of stints[worker] ?? []) {
+      // The earlier parts stay, because the deadline of an overlapping call can be earlier still.
+      const kept = stints[worker] ?? [];
+      const affected = kept.splice(kept.findLastIndex(({ to, back }) => (back ?? to) < at) + 1);
+      for (const { from, to, back } of affected) {
+        if (from < at) kept.push({ from, to: Math.min(to, at), back: to < at ? back : undefined });
         unfinished += Math.max(0, to - Math.max(from, at));
         if (back === undefined) continue;
         if (to < at) downUntil[worker] = Math.max(downUntil[worker], back > at ? back : 0);
         else untilFailure ??= unfinished;
       }
       left[worker] = untilFailure ?? left[worker] + unfinished;
-      stints[worker] = [];
       return unfinished;
     },
   };

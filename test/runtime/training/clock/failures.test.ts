@@ -27,6 +27,16 @@ describe('failures', () => {
     assert.deepEqual(late, [0, 0, 3, 0, 0, 3]);
   });
 
+  it('are remembered when a second, earlier deadline stops the same computation', () => {
+    // The worker is down from 10 s to 13 s, and from 23 s to 26 s. It would finish at 31 s.
+    const downtime = createDowntime({ until: () => 10, restart: 3 }, 1, () => true);
+    downtime.during(0, 25e12, 0);
+    assert.equal(downtime.interrupt(0, 20e12), 8e12);
+    assert.equal(downtime.interrupt(0, 11e12), 7e12);
+    assert.equal(downtime.downUntil[0], 13e12);
+    assert.equal(downtime.during(0, 9e12, 13e12), 0);
+  });
+
   it('that never occur only cost the time of checkpoints', () => {
     const recovery = createRecovery({ until: () => Infinity, restart: 1, checkpoints: { every: 10, storing: 2 } }, 4);
     let now = 0;

@@ -54,7 +54,8 @@ function averageText(
   { among, group, silent, delay, deadline, only, compressed, reply }: Average,
 ): string {
   const args = [
-    compressed ? `half(${from})` : from,
+    // `worker` keeps the compressor on the workers. Otherwise it could be the compressed reply of an earlier mean.
+    compressed ? `half(${from} + 0 * worker)` : from,
     among && `among: ${among}`,
     group && `group: (worker + step) mod ${group}`,
     silent && `weight: (worker + step) mod ${silent}`,
