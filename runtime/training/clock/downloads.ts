@@ -91,6 +91,7 @@ export function createDownloads(parts: ChannelParts, values: readonly Dependency
     fetch(workers) {
       const needs: Map<number, MissedMean>[] = [];
       for (const worker of workers) {
+        const neededAt = now[worker];
         for (const mean of values[worker].missed) {
           const { call, round } = mean;
           const before: Download | undefined = latest[worker][call];
@@ -99,8 +100,8 @@ export function createDownloads(parts: ChannelParts, values: readonly Dependency
             continue;
           }
           // The new mean replaces one that has not arrived yet.
-          if (before && lastArrivalOf(before.flights) > now[worker])
-            ledger.send(-transport.cancel(before.flights, now[worker]));
+          if (before && lastArrivalOf(before.flights) > neededAt)
+            ledger.send(-transport.cancel(before.flights, neededAt));
           latest[worker][call] = { round, previous: before?.round ?? 0, flights: [], waited: 0 };
           // A restart includes loading the current model.
           if (deferred && deferred.downUntil[worker] > now[worker]) continue;

@@ -117,6 +117,13 @@ export function simulate(scenario: Scenario) {
    * turn in the order of the text.
    */
   function download(who: readonly number[], of: readonly Value[]): void {
+    const outdated = downloads.filter(({ line, message: [, to] }) => {
+      const isNewer = (event: Value[number]): boolean =>
+        typeof event !== 'number' && event.line === line && event.round > kept.get(line)!.fetched[to];
+      return who.includes(to) && of[to].some(isNewer);
+    });
+    for (const { message } of outdated) bytes -= occupancy.cancel(message, now[message[1]]);
+    downloads = downloads.filter((one) => !outdated.includes(one));
     for (const {
       line,
       message: [, to],
@@ -134,9 +141,6 @@ export function simulate(scenario: Scenario) {
         return mean && mean.round > fetched[to] ? [{ to, mean }] : [];
       });
       const before = [...fetched];
-      const outdated = downloads.filter((one) => one.line === line && wanted.some(({ to }) => to === one.message[1]));
-      for (const { message } of outdated) bytes -= occupancy.cancel(message, now[message[1]]);
-      downloads = downloads.filter((one) => !outdated.includes(one));
       for (const { to, mean } of wanted) fetched[to] = mean.round;
       const sent = wanted
         .filter(({ to }) => machines[to].downUntil <= now[to])
