@@ -101,7 +101,7 @@ export function createClock(parts: ClockParts): RunClock {
 
   // The server of asynchronous workers has the model, so the failure of a worker causes no rollback.
   const rollsBack = failures?.checkpoints !== undefined && !isAsynchronous;
-  const mayInterrupt = (): boolean => nDropped > 0 || ofChannels.dataflow !== undefined;
+  const mayInterrupt = (): boolean => nDropped > 0 || (deferred !== undefined && ofChannels.dataflow !== undefined);
   const drawn = failures && !rollsBack ? createDowntime(failures, nWorkers, mayInterrupt) : undefined;
   const compressesAfterGradient = pace.beforeReduction !== undefined && !isAsynchronous && nDropped === 0;
   const deferred = drawn && (defers || compressesAfterGradient) ? deferDowntime(drawn, ledger) : undefined;

@@ -89,7 +89,10 @@ export function createDataflow(parts: ChannelParts, overlaps: boolean): RunDataf
       deferred?.settle();
       for (const worker of workers) values[worker] = { at: now[worker], sending: 0, missed: values[worker].missed };
     },
-    beginStep: () => begun.set(now),
+    beginStep() {
+      begun.set(now);
+      deferred?.forgetUntil(minOf(begun));
+    },
     endStep(iterates) {
       if (overlaps) ledger.expect(iterates);
     },

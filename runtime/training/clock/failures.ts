@@ -20,6 +20,8 @@ export interface Downtime {
    * yet. Returns the compute time that it has not done.
    */
   interrupt(worker: number, at: number): number;
+  /** No later interruption is before `time`. */
+  forgetUntil(time: number): void;
 }
 
 /** A worker computes from `from` to `to`, and may then be down until `back`. */
@@ -28,9 +30,6 @@ interface Stint {
   to: number;
   back: number | undefined;
 }
-
-/** Stints that are kept per worker, for `interrupt`. */
-const MAX_STINTS = 256;
 
 /**
  * Failures without checkpoints. A worker only fails while it is busy, because a waiting worker loses nothing.
@@ -57,7 +56,6 @@ export function createDowntime({ until, restart }: Failures, nWorkers: number, m
     downUntil,
     during(worker, ticks, start) {
       const records = mayInterrupt();
-      if (records && stints[worker]?.length > MAX_STINTS) stints[worker] = stints[worker].slice(-MAX_STINTS / 2);
       let late = Math.max(0, downUntil[worker] - start);
       let from = start + late;
       left[worker] -= ticks;
@@ -87,6 +85,9 @@ export function createDowntime({ until, restart }: Failures, nWorkers: number, m
       }
       left[worker] = untilFailure ?? left[worker] + unfinished;
       return unfinished;
+    },
+    forgetUntil(time) {
+      for (const kept of stints) while (kept?.length > 0 && (kept[0].back ?? kept[0].to) <= time) kept.shift();
     },
   };
 }

@@ -61,6 +61,7 @@ export function createRace(
       ticks[worker] = Math.min(lost[worker] > 0 ? ticks[worker] - unfinished : ticks[worker], available);
       lost[worker] = Math.min(lost[worker], available - ticks[worker]);
     }
+    downtime?.forgetUntil(close);
     return admission;
   }
 

@@ -37,6 +37,14 @@ describe('failures', () => {
     assert.equal(downtime.during(0, 9e12, 13e12), 0);
   });
 
+  it('are all undone after a deadline, however many there are', () => {
+    const downtime = createDowntime({ until: () => 1, restart: 1 }, 1, () => true);
+    const late = downtime.during(0, 500e12, 0);
+    downtime.during(0, 500e12, 500e12 + late);
+    assert.equal(downtime.interrupt(0, 1.5e12), 999e12);
+    assert.equal(downtime.downUntil[0], 2e12);
+  });
+
   it('that never occur only cost the time of checkpoints', () => {
     const recovery = createRecovery({ until: () => Infinity, restart: 1, checkpoints: { every: 10, storing: 2 } }, 4);
     let now = 0;
