@@ -87,8 +87,15 @@ export function createDownloads(parts: ChannelParts, values: readonly Dependency
     }
   }
 
+  const lacksMean = (worker: number): boolean =>
+    values[worker].missed.some(({ call, round }) => {
+      const download: Download | undefined = latest[worker][call];
+      return !download || download.round < round || lastArrivalOf(download.flights) > now[worker];
+    });
+
   return {
     fetch(workers) {
+      if (deferred && workers.some(lacksMean)) deferred.settle();
       const needs: Map<number, MissedMean>[] = [];
       for (const worker of workers) {
         const neededAt = now[worker];
@@ -109,7 +116,6 @@ export function createDownloads(parts: ChannelParts, values: readonly Dependency
           needs[call].set(worker, mean);
         }
       }
-      if (needs.length > 0) deferred?.settle();
       for (const means of needs) if (means) fetchTogether(means);
     },
     takeWait(worker) {

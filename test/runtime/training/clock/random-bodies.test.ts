@@ -37,6 +37,25 @@ describe('the clock of random bodies', function () {
     await fc.assert(fc.asyncProperty(scenarios, assertBodyAgrees), { numRuns });
   });
 
+  it('agrees for a worker that needs a missed mean after it has restarted and computed', () =>
+    assertBodyAgrees({
+      network: 'tree',
+      algorithm: 'parameterServer',
+      dataflow: false,
+      slowdowns: [],
+      failures: { every: 41.37, restart: 2003 },
+      computeTimes: [10, 10, 10, 10, 10, 30],
+      size: 120,
+      steps: 5,
+      lines: [
+        { call: 'average', to: 'a', from: 'x', period: 1, group: 2, deadline: 7, delay: 1, compressed: true },
+        { call: 'gradientAt', to: 'x', from: 'x', period: 1, first: 0 },
+        { call: 'add', to: 'b', from: 'x', period: 1, other: 'a' },
+        { call: 'average', to: 'x', from: 'b', period: 1, delay: 1, reply: true },
+        { call: 'gradientAt', to: 'a', from: 'a', period: 4, first: 0 },
+      ],
+    }));
+
   it('agrees with a simulator that really repeats the steps after a rollback', async () => {
     const agrees = fc.asyncProperty(scenarios, rollbacks, (scenario, failures) =>
       assertBodyAgrees({ ...blocking(scenario), failures }),
