@@ -57,10 +57,17 @@ export function createDataflow(parts: ChannelParts, overlaps: boolean): RunDataf
   let nCalls = 0;
   if (overlaps) transport.occupancy.keepFrom(() => minOf(begun));
 
+  function mustWait(worker: number): boolean {
+    const { at } = values[worker];
+    return at > now[worker] + (overlaps ? 0 : toleranceAt(at));
+  }
+
   function wait(workers: readonly number[]): void {
+    // A message keeps travelling while its receiver restarts.
+    if (deferred && workers.some(mustWait)) deferred.settle();
     for (const worker of workers) {
+      if (!mustWait(worker)) continue;
       const { at, sending } = values[worker];
-      if (at <= now[worker] + (overlaps ? 0 : toleranceAt(at))) continue;
       const exposed = Math.min(at - now[worker], sending);
       ledger.communicate(0, exposed);
       ledger.waits?.add(worker, at, exposed);

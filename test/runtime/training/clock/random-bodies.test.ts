@@ -56,6 +56,28 @@ describe('the clock of random bodies', function () {
       ],
     }));
 
+  it('agrees for a worker that fails while a message to it is on its way', () =>
+    assertBodyAgrees({
+      network: 'tree',
+      algorithm: 'ring',
+      dataflow: false,
+      slowdowns: [
+        { cable: 2, speed: 0.25 },
+        { cable: 4, speed: 0.125 },
+        { cable: 1, speed: 0, during: [53.3, 1062.6] },
+      ],
+      failures: { every: 41.37, restart: 2003 },
+      computeTimes: [700, 700, 700, 700, 700, 2100],
+      size: 120,
+      steps: 5,
+      lines: [
+        { call: 'average', to: 'b', from: 'a', period: 1, group: 2, deadline: 7 },
+        { call: 'gradientAt', to: 'b', from: 'b', period: 2, first: 1 },
+        { call: 'receive', to: 'x', from: 'x', period: 1, shift: 2 },
+        { call: 'gradientAt', to: 'a', from: 'a', period: 4, first: 0 },
+      ],
+    }));
+
   it('agrees with a simulator that really repeats the steps after a rollback', async () => {
     const agrees = fc.asyncProperty(scenarios, rollbacks, (scenario, failures) =>
       assertBodyAgrees({ ...blocking(scenario), failures }),
