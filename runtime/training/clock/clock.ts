@@ -101,7 +101,8 @@ export function createClock(parts: ClockParts): RunClock {
 
   // The server of asynchronous workers has the model, so the failure of a worker causes no rollback.
   const rollsBack = failures?.checkpoints !== undefined && !isAsynchronous;
-  const mayInterrupt = (): boolean => nDropped > 0 || (deferred !== undefined && ofChannels.dataflow !== undefined);
+  let mayHaveDeadline = false;
+  const mayInterrupt = (): boolean => nDropped > 0 || (deferred !== undefined && mayHaveDeadline);
   const drawn = failures && !rollsBack ? createDowntime(failures, nWorkers, mayInterrupt) : undefined;
   const compressesAfterGradient = pace.beforeReduction !== undefined && !isAsynchronous && nDropped === 0;
   const deferred = drawn && (defers || compressesAfterGradient) ? deferDowntime(drawn, ledger) : undefined;
@@ -251,6 +252,8 @@ export function createClock(parts: ClockParts): RunClock {
     },
     matmuls,
     track(overlaps, hasDeadline) {
+      // A plugin can use deadlines without passing `hasDeadline`.
+      mayHaveDeadline ||= hasDeadline ?? true;
       if (hasDeadline) ledger.waits ??= createIntervalLog(nWorkers);
       ofChannels.dataflow = createDataflow(ofChannels, overlaps);
       return ofChannels.dataflow;
