@@ -64,6 +64,13 @@ async function jobsAreOver(): Promise<void> {
   while (slurm('squeue', '--noheader') !== '') await setTimeout(300);
 }
 
+/** A requeued task waits for two minutes unless it is released. */
+async function release(task: string): Promise<void> {
+  // Slurm kills a task that starts again in the second in which its credential was revoked.
+  await setTimeout(2000);
+  slurm('scontrol', 'update', `jobid=${task}`, 'starttime=now');
+}
+
 describe('syncline submit --slurm', () => {
   it('prints the scripts of its jobs, and submits nothing', async () => {
     const { code, stdout } = await syncline([...SUBMIT, '--time', '10:00', '--at-once', '2', '--dry-run']);
@@ -110,8 +117,7 @@ describe('syncline submit --slurm', () => {
     slurm('scontrol', 'requeue', `${array}_0`);
     const state = (): string => slurm('scontrol', 'show', 'job', `${array}_0`);
     while (!state().includes('JobState=PENDING')) await setTimeout(100);
-    // A requeued job waits for two minutes unless it is released.
-    slurm('scontrol', 'update', `jobid=${array}_0`, 'starttime=now');
+    await release(`${array}_0`);
     assert.equal((await syncline(SUBMIT)).code, 0);
   });
 
