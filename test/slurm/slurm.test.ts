@@ -166,8 +166,7 @@ describe('a tuned comparison on Slurm', () => {
       }
     }
     while (!slurm('squeue', '--noheader', `--jobs=${task}`, '--format=%T').includes('PENDING')) await setTimeout(200);
-    // Slurm holds a requeued job for two minutes.
-    slurm('scontrol', 'update', `JobId=${task}`, 'StartTime=now');
+    await release(task);
     await jobsAreOver();
     await syncline(['run', 'tuned.syncline', '--out', 'whole']);
     const [merged, whole] = ['tuned', 'whole'].map((out) =>
