@@ -6,8 +6,8 @@
 import type { Experiment } from '../runtime/api/plan.ts';
 import type { PointQuestion } from '../runtime/api/point-details.ts';
 import type { Underway } from '../runtime/api/report.ts';
-import type { ReadAnswer, ReadText, StoredAnswer } from '../runtime/host/report-answer.ts';
-import type { Judging, RunReaderOptions } from '../runtime/host/run-reader.ts';
+import type { ReadAnswer, ReadText, StoredAnswer } from '../runtime/host/records/report-answer.ts';
+import type { Judging, RunReaderOptions } from '../runtime/host/records/run-reader.ts';
 import type { PointResult } from '../runtime/operations/point-result.ts';
 
 /** The part of the worker scope that is used; tests have their own implementation. */

@@ -9,11 +9,11 @@ import type { Catalog } from '../runtime/api/descriptor.ts';
 import { operationOf } from '../runtime/api/operations.ts';
 import type { Experiment } from '../runtime/api/plan.ts';
 import { countPoints } from '../runtime/base/expr/grid.ts';
-import { type Placement, runHereIfShort } from '../runtime/host/run-here.ts';
-import { createRunner, type Runner } from '../runtime/host/start-run.ts';
-import { idOfCode } from '../runtime/host/store/code-id.ts';
-import { openStore } from '../runtime/host/store/open-store.ts';
-import { whyNotKept } from '../runtime/host/store/why-not-kept.ts';
+import { idOfCode } from '../runtime/host/cache/code-id.ts';
+import { openStore } from '../runtime/host/cache/open-store.ts';
+import { whyNotKept } from '../runtime/host/cache/why-not-kept.ts';
+import { type Placement, runHereIfShort } from '../runtime/host/process/run-here.ts';
+import { createRunner, type Runner } from '../runtime/host/process/start-run.ts';
 import { showPluginOutput } from './plugin-output.ts';
 
 /** s; starting a process takes about as long. */

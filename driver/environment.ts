@@ -6,9 +6,9 @@ import type { Analyze } from '../language/analyze.ts';
 import type { Override } from '../language/override.ts';
 import type { Catalog } from '../runtime/api/descriptor.ts';
 import type { PluginRef } from '../runtime/api/plugin.ts';
+import type { StoreRequest } from '../runtime/host/cache/store-request.ts';
 import type { PluginHost } from '../runtime/host/plugins/plugin-host.ts';
 import type { TrustStore } from '../runtime/host/plugins/trust-store.ts';
-import type { StoreRequest } from '../runtime/host/store/store-request.ts';
 import type { TorchHost } from '../runtime/host/torch/torch-host.ts';
 
 /** `columns` is the width of a terminal. */

@@ -5,7 +5,7 @@ import type { Analysis, PlacedIssue } from '../language/analyze.ts';
 import { type Origin, type Overridden, type Setting, SettingError } from '../language/override.ts';
 import type { PlannedFile } from '../runtime/api/plan.ts';
 import { decodeText, TextError } from '../runtime/base/text/decode-text.mjs';
-import { readText } from '../runtime/host/read-text.ts';
+import { readText } from '../runtime/host/files/read-text.ts';
 import { withAxesOf, withoutAbsentValues } from './absent-values.ts';
 import { type Environment, UsageError } from './environment.ts';
 import { modelsOf } from './with-torch.ts';

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Origin } from '../runtime/api/run.ts';
-import { urlSpellings } from '../runtime/host/url-spellings.ts';
+import { urlSpellings } from '../runtime/host/files/url-spellings.ts';
 import type { Environment } from './environment.ts';
 import type { SweepOptions } from './sweep-options.ts';
 

@@ -3,7 +3,7 @@ import { readdir, readFile } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { readingError } from '../runtime/base/files/unreadable-file.ts';
-import { readText } from '../runtime/host/read-text.ts';
+import { readText } from '../runtime/host/files/read-text.ts';
 
 /** @throws TextError if it is not a text, or cannot be read. */
 export const readImported = (uri: string): Promise<string | undefined> => ifThere(() => readText(fileURLToPath(uri)));

@@ -20,7 +20,7 @@ import type { Experiment } from '../runtime/api/plan.ts';
 import type { RunRecord } from '../runtime/api/run.ts';
 import { usesTorch } from '../runtime/api/torch.ts';
 import { chartSvg as drawChart } from '../runtime/charts/files/chart-svg.ts';
-import { projectKey, resumable } from '../runtime/host/store/resumable.ts';
+import { projectKey, resumable } from '../runtime/host/cache/resumable.ts';
 import { SEED, showsSeed } from '../runtime/report/rows.ts';
 import { visibleMetrics } from '../runtime/report/visible-metrics.ts';
 import { borrowRunner, inSession, onOutput } from './session.ts';

@@ -4,7 +4,7 @@ import { createEnvironment, hostBeside } from '../driver/create-environment.ts';
 import type { Environment } from '../driver/environment.ts';
 import { usingTorch } from '../driver/with-torch.ts';
 import type { PluginHost } from '../runtime/host/plugins/plugin-host.ts';
-import { createRunner, type Runner } from '../runtime/host/start-run.ts';
+import { createRunner, type Runner } from '../runtime/host/process/start-run.ts';
 
 /** Replaces the output streams of the command line, because programs get progress and warnings as values. */
 const silence = (): Writable => new Writable({ write: (_piece, _encoding, done) => done() });

@@ -42,16 +42,16 @@ const pool = { ...node, external: ['@napi-rs/nice'] };
 /** Processes and threads that need the catalog. Each has a small file that starts it; the code of all is in one bundle. */
 const ENGINE = 'engine.cjs';
 const processes = {
-  runner: 'runtime/host/runner.ts',
-  worker: 'runtime/host/worker.ts',
+  runner: 'runtime/host/process/runner.ts',
+  worker: 'runtime/host/threads/worker.ts',
   'gradient-thread': 'runtime/host/gradients/gradient-thread.ts',
-  'point-details': 'runtime/host/point-details.ts',
-  'report-thread': 'runtime/host/report-thread.ts',
+  'point-details': 'runtime/host/process/point-details.ts',
+  'report-thread': 'runtime/host/records/report-thread.ts',
   'plugin-process': 'runtime/host/plugins/plugin-process.ts',
   server: 'server/main.ts',
   'debug-adapter': 'driver/debug/main.ts',
   'detached-run': 'driver/runs/main.ts',
-  debuggee: 'runtime/host/debuggee.ts',
+  debuggee: 'runtime/host/threads/debuggee.ts',
 };
 const engineSource = () =>
   Object.entries(processes)
@@ -70,7 +70,7 @@ const startOf = (contents) => ({
   external: [`./${ENGINE}`],
 });
 const compiled = (file, use, when) =>
-  `require('./runtime/host/load-compiled.ts').loadCompiled(require('node:path').join(__dirname, '${file}'), ${use}, ${when})`;
+  `require('./runtime/host/process/load-compiled.ts').loadCompiled(require('node:path').join(__dirname, '${file}'), ${use}, ${when})`;
 /** Whose compiled code a process loads, and when it writes that. The others use that of the runner, which ends by itself. */
 const KEPT = {
   runner: ['runner', 'exit'],
@@ -137,7 +137,7 @@ export const COMMAND = { js: '#!/usr/bin/env node' };
  * Node's compiled code of its own modules only fits the default settings, so those that every command needs are loaded before.
  */
 const SETTINGS_OF_COMMANDS = `const { setFlagsFromString } = require('node:v8');
-require('./runtime/host/load-compiled.ts');
+require('./runtime/host/process/load-compiled.ts');
 process.stdout;
 process.stderr;
 performance.now();

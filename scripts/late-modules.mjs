@@ -17,7 +17,7 @@ const SHORT = '$e';
 /** Marks the use of an import. */
 const USE = /\blate\$(\d+)/g;
 const KIND = 'late-kind';
-/** Collects the functions of evaluated modules for `runtime/host/load-compiled.ts`, which names the same symbol. */
+/** Collects the functions of evaluated modules for `runtime/host/process/load-compiled.ts`, which names the same symbol. */
 const LOADED_SOURCE = `const evaluated = globalThis[Symbol.for('syncline.evaluated')];
 export function loaded(load, exports) {
   evaluated?.push(load);

@@ -2,7 +2,7 @@
 
 import { isMainThread } from 'node:worker_threads';
 import { deferSlowTopologies } from '../language/semantics/values/kind-findings.ts';
-import { tellMemory } from '../runtime/host/tell-memory.ts';
+import { tellMemory } from '../runtime/host/process/tell-memory.ts';
 import { answerOrders } from './check-thread.ts';
 import { serveEditor } from './serve-editor.ts';
 

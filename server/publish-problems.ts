@@ -1,9 +1,9 @@
 /** Publishes problems of plugins as diagnostics, in the configuration that names them and in their source files. */
 import { pathToFileURL } from 'node:url';
 import { type Diagnostic, DiagnosticSeverity, type Range } from 'vscode-languageserver';
+import { readTextSync } from '../runtime/host/files/read-text.ts';
 import type { PluginConfig, Span } from '../runtime/host/plugins/config.ts';
 import type { PluginProblem, PluginSet } from '../runtime/host/plugins/plugin-set.ts';
-import { readTextSync } from '../runtime/host/read-text.ts';
 
 export type PublishDiagnostics = (uri: string, diagnostics: readonly Diagnostic[]) => void;
 

@@ -2,7 +2,7 @@
 import { stat } from 'node:fs/promises';
 import type { FileSystemProvider, URI } from 'langium';
 import { NodeFileSystem } from 'langium/node';
-import { readText, readTextSync } from '../runtime/host/read-text.ts';
+import { readText, readTextSync } from '../runtime/host/files/read-text.ts';
 
 /** B; smaller files are read again. */
 const LARGE = 2 ** 18;

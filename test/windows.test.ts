@@ -4,8 +4,8 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { isInside } from '../runtime/host/is-inside.ts';
-import { renameOver } from '../runtime/host/rename-over.ts';
+import { isInside } from '../runtime/host/files/is-inside.ts';
+import { renameOver } from '../runtime/host/files/rename-over.ts';
 import { npmCommand } from '../scripts/npm-command.mjs';
 
 describe('on Windows', () => {

@@ -1,7 +1,7 @@
 /** Worker task: analyses one point and answers once. */
 import type { Experiment } from '../../runtime/api/plan.ts';
-import { answerInTime } from '../../runtime/host/answer-in-time.ts';
-import { orProblem } from '../../runtime/host/report-answer.ts';
+import { answerInTime } from '../../runtime/host/process/answer-in-time.ts';
+import { orProblem } from '../../runtime/host/records/report-answer.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import type { PointAnswer, PointQuestion, TaskPort } from '../tasks.ts';
 

@@ -1,8 +1,8 @@
 /** Worker tasks that parse run output and stored results. */
-import { readAsJudged } from '../../runtime/host/read-results.ts';
-import { createRedrawer, type Redraw } from '../../runtime/host/redraw.ts';
-import { orProblem, type ReadText, type StoredAnswer } from '../../runtime/host/report-answer.ts';
-import { createRunReader, type KeepText, type RunReaderOptions } from '../../runtime/host/run-reader.ts';
+import { readAsJudged } from '../../runtime/host/records/read-results.ts';
+import { createRedrawer, type Redraw } from '../../runtime/host/records/redraw.ts';
+import { orProblem, type ReadText, type StoredAnswer } from '../../runtime/host/records/report-answer.ts';
+import { createRunReader, type KeepText, type RunReaderOptions } from '../../runtime/host/records/run-reader.ts';
 import type { KeptAnswer, TaskPort } from '../tasks.ts';
 
 /** Records are only sent back if `options` name a store. */

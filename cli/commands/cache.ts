@@ -2,8 +2,8 @@
 
 import type { Environment, ExitCode } from '../../driver/environment.ts';
 import { formatQuantity } from '../../runtime/base/units/format.ts';
-import { clearStore, sizeOf, storedFiles } from '../../runtime/host/store/evict.ts';
-import { whyNotKept } from '../../runtime/host/store/why-not-kept.ts';
+import { clearStore, sizeOf, storedFiles } from '../../runtime/host/cache/evict.ts';
+import { whyNotKept } from '../../runtime/host/cache/why-not-kept.ts';
 import { orNotWritten } from '../system-errors.ts';
 
 export interface CacheOptions {

@@ -5,7 +5,7 @@ import { exporterNamed, exportText, refuseBytes, SHOWN_FORMATS, takesSeveral } f
 import type { PreparedRun } from '../../driver/prepare-runs.ts';
 import { judge, type RunOutcome } from '../../driver/run-one.ts';
 import { encodeRecord } from '../../runtime/base/records/encode.ts';
-import { readPlan } from '../../runtime/host/plan-schema.ts';
+import { readPlan } from '../../runtime/host/process/plan-schema.ts';
 import { worse } from '../exit-code-of.ts';
 import { formatCharts, formatReport } from '../print/format-report.ts';
 import { writeExported, writeResults } from '../results/write-results.ts';

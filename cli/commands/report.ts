@@ -8,7 +8,7 @@ import { exporterNamed, exportText, refuseBytes, SHOWN_FORMATS, takesSeveral } f
 import { formatIssues } from '../../driver/format-issues.ts';
 import { loadFile, textOf } from '../../driver/load-file.ts';
 import { nearest } from '../../language/semantics/names/nearest.ts';
-import { readText } from '../../runtime/host/read-text.ts';
+import { readText } from '../../runtime/host/files/read-text.ts';
 import { formatCharts, formatReport } from '../print/format-report.ts';
 import { applyFile } from '../results/apply-file.ts';
 import { withLiveCurves } from '../results/live-curves.ts';

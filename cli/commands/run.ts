@@ -16,7 +16,7 @@ import type { SweepOptions } from '../../driver/sweep-options.ts';
 import { withoutUnusableModels } from '../../driver/with-torch.ts';
 import type { RunRecord } from '../../runtime/api/run.ts';
 import { encodeRecord } from '../../runtime/base/records/encode.ts';
-import type { Runner } from '../../runtime/host/start-run.ts';
+import type { Runner } from '../../runtime/host/process/start-run.ts';
 import { exitCodeOf, worse } from '../exit-code-of.ts';
 import { formatCharts, formatReport } from '../print/format-report.ts';
 import { importEarlier, readEarlier } from '../results/import-earlier.ts';

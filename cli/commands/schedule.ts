@@ -17,7 +17,7 @@ import { withDelegate } from '../../runtime/bodies/with-delegate.ts';
 import { EXECUTION_RULES } from '../../runtime/collectives/schedule/execution-rules.ts';
 import { lostPaths } from '../../runtime/collectives/schedule/lost-paths.ts';
 import { traceEvents } from '../../runtime/engines/chrome-trace.ts';
-import { withSlashes } from '../../runtime/host/with-slashes.ts';
+import { withSlashes } from '../../runtime/host/files/with-slashes.ts';
 import { fabricOf, hasLayers } from '../../runtime/networks/routing/fabric-of.ts';
 import { byLinksOf, formsOf } from '../../runtime/operations/collective/network-forms.ts';
 import { pointFile } from '../../runtime/operations/collective/point-file.ts';

@@ -4,7 +4,7 @@ import type { Environment } from '../../driver/environment.ts';
 import { textOf } from '../../driver/load-file.ts';
 import { dataText } from '../../runtime/base/text/data-text.ts';
 import { decodeText, TextError } from '../../runtime/base/text/decode-text.mjs';
-import { readText } from '../../runtime/host/read-text.ts';
+import { readText } from '../../runtime/host/files/read-text.ts';
 
 /** `-` is standard input. @throws UsageError */
 export async function readLog(file: string, { cwd, input }: Environment): Promise<string> {

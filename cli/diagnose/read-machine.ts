@@ -7,7 +7,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Environment, UsageError } from '../../driver/environment.ts';
 import { textOf } from '../../driver/load-file.ts';
-import { readText } from '../../runtime/host/read-text.ts';
+import { readText } from '../../runtime/host/files/read-text.ts';
 import { hasTopoMatrix } from '../../runtime/networks/files/topo-matrix.ts';
 import type { Setting } from '../../runtime/operations/diagnose/candidates.ts';
 import { createDescribe, DiagnosisError } from '../../runtime/operations/diagnose/described-machine.ts';

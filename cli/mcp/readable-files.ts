@@ -5,7 +5,7 @@
 
 import { realpath } from 'node:fs/promises';
 import path from 'node:path';
-import { isInside } from '../../runtime/host/is-inside.ts';
+import { isInside } from '../../runtime/host/files/is-inside.ts';
 
 export interface ReadableFiles {
   /** Opened folders may change between two calls. */

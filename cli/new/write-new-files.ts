@@ -1,7 +1,7 @@
 /** Writes the files of `syncline new`: all of them, or none if one fails, so that the command can be repeated. */
 import { closeSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { makeFolder } from '../../runtime/host/make-folder.ts';
+import { makeFolder } from '../../runtime/host/files/make-folder.ts';
 import { orNotWritten } from '../system-errors.ts';
 
 /** Creates missing folders. @throws UsageError for permanent failures, TryAgainError for temporary ones. */

@@ -5,8 +5,8 @@
 
 import path from 'node:path';
 import type { Environment } from '../../driver/environment.ts';
-import { isInside } from '../../runtime/host/is-inside.ts';
-import { withSlashes } from '../../runtime/host/with-slashes.ts';
+import { isInside } from '../../runtime/host/files/is-inside.ts';
+import { withSlashes } from '../../runtime/host/files/with-slashes.ts';
 
 /** Returns the path as given outside of workflows, for files outside of the repository, and for standard input. */
 export function repositoryPath(file: string, { cwd, repository }: Pick<Environment, 'cwd' | 'repository'>): string {

@@ -2,7 +2,7 @@
 import { appendFileSync, rmSync } from 'node:fs';
 import type { RunRecord } from '../../runtime/api/run.ts';
 import { encodeRecord } from '../../runtime/base/records/encode.ts';
-import { replaceFile } from '../../runtime/host/temporary-files.ts';
+import { replaceFile } from '../../runtime/host/files/temporary-files.ts';
 import { storedRunsOf } from './stored-runs.ts';
 
 /** ms within which points are written together. */

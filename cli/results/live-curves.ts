@@ -4,8 +4,8 @@ import type { Underway } from '../../runtime/api/report.ts';
 import type { RunRecord } from '../../runtime/api/run.ts';
 import { asCancelled } from '../../runtime/api/unfinished.ts';
 import { encodeRecord } from '../../runtime/base/records/encode.ts';
+import { replaceFile } from '../../runtime/host/files/temporary-files.ts';
 import { readPlain } from '../../runtime/host/runs/plain-files.ts';
-import { replaceFile } from '../../runtime/host/temporary-files.ts';
 
 /** Least ms between writes. */
 const INTERVAL = 2000;

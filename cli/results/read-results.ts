@@ -3,7 +3,12 @@
 import { UsageError } from '../../driver/environment.ts';
 import type { PlannedFile } from '../../runtime/api/plan.ts';
 import type { RunRecord } from '../../runtime/api/run.ts';
-import { ResultsError, readResults as read, recordsIn, type StoredResult } from '../../runtime/host/read-results.ts';
+import {
+  ResultsError,
+  readResults as read,
+  recordsIn,
+  type StoredResult,
+} from '../../runtime/host/records/read-results.ts';
 
 export type { StoredResult };
 

@@ -6,11 +6,11 @@ import type { LoadedFile } from '../../driver/load-file.ts';
 import type { SweepOptions } from '../../driver/sweep-options.ts';
 import { type Experiment, PLAN_VERSION } from '../../runtime/api/plan.ts';
 import type { RunInput } from '../../runtime/api/run-input.ts';
+import { withSlashes } from '../../runtime/host/files/with-slashes.ts';
 import { usesPlugins } from '../../runtime/host/plugins/uses-plugins.ts';
 import { hashesOf, newRun, type PastRun, textsOf } from '../../runtime/host/runs/past-run.ts';
 import { findProject, openProjectStore, type ProjectStore } from '../../runtime/host/runs/project-store.ts';
 import { modulesOf, readSource, versionsOf } from '../../runtime/host/runs/run-sources.ts';
-import { withSlashes } from '../../runtime/host/with-slashes.ts';
 
 export function storeAbove(folder: string): ProjectStore | undefined {
   const root = findProject(folder);

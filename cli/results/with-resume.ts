@@ -4,9 +4,9 @@ import path from 'node:path';
 import type { Environment, ExitCode } from '../../driver/environment.ts';
 import type { Experiment } from '../../runtime/api/plan.ts';
 import { usesTorch } from '../../runtime/api/torch.ts';
-import { sha256 } from '../../runtime/host/sha256.ts';
-import { DEFAULT_LIMIT } from '../../runtime/host/store/cache-folder.ts';
-import { projectKey, resumable } from '../../runtime/host/store/resumable.ts';
+import { DEFAULT_LIMIT } from '../../runtime/host/cache/cache-folder.ts';
+import { projectKey, resumable } from '../../runtime/host/cache/resumable.ts';
+import { sha256 } from '../../runtime/host/cache/sha256.ts';
 import { storedRunsOf } from './stored-runs.ts';
 
 export interface ResumedCommand {

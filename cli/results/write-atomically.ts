@@ -2,9 +2,9 @@
 
 import { link, open, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { makeFolder } from '../../runtime/host/make-folder.ts';
-import { renameOver } from '../../runtime/host/rename-over.ts';
-import { clearTemporaryFiles, temporaryNameOf } from '../../runtime/host/temporary-files.ts';
+import { makeFolder } from '../../runtime/host/files/make-folder.ts';
+import { renameOver } from '../../runtime/host/files/rename-over.ts';
+import { clearTemporaryFiles, temporaryNameOf } from '../../runtime/host/files/temporary-files.ts';
 import { notWritten } from '../system-errors.ts';
 
 export interface WriteOptions {

@@ -5,7 +5,7 @@ import { type Experiment, PLAN_VERSION } from '../../runtime/api/plan.ts';
 import type { RunRecord } from '../../runtime/api/run.ts';
 import { encodeRecord } from '../../runtime/base/records/encode.ts';
 import { inOrderOfRuns } from '../../runtime/base/records/in-order.ts';
-import { RunCrash } from '../../runtime/host/start-run.ts';
+import { RunCrash } from '../../runtime/host/process/start-run.ts';
 import { outsideCharts } from '../../runtime/report/outside-charts.ts';
 import { withRunner } from '../with-runner.ts';
 

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { UsageError } from '../../driver/environment.ts';
 import { textOf } from '../../driver/load-file.ts';
 import type { HeaderRecord, RunRecord, ShardInfo } from '../../runtime/api/run.ts';
-import { readText } from '../../runtime/host/read-text.ts';
+import { readText } from '../../runtime/host/files/read-text.ts';
 import { readRecords } from '../results/read-results.ts';
 import { recordFilesAt } from '../results/record-files.ts';
 

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import * as vscode from 'vscode';
-import { isInside } from '../../runtime/host/is-inside.ts';
+import { isInside } from '../../runtime/host/files/is-inside.ts';
 import { followRun } from '../../runtime/host/runs/follow-run.ts';
 import { latestFirst, type PastRun } from '../../runtime/host/runs/past-run.ts';
 import { statOf } from '../../runtime/host/runs/plain-files.ts';

@@ -2,14 +2,14 @@
 import { fork } from 'node:child_process';
 import type * as vscode from 'vscode';
 import type { PointQuestion } from '../../runtime/api/point-details.ts';
-import { answersOf, FORKED } from '../../runtime/host/answer-stream.ts';
+import { answersOf, FORKED } from '../../runtime/host/process/answer-stream.ts';
 import type { PlannedRun, PointAnswer } from '../platform.ts';
 
 /** Limit for plugins that do not return. A replay that the user has confirmed has none. */
 const LONGEST_MINUTES = 5;
 
 /**
- * `file` is the bundle of `runtime/host/point-details.ts`, `request` its input. `onOutput` receives what plugins print.
+ * `file` is the bundle of `runtime/host/process/point-details.ts`, `request` its input. `onOutput` receives what plugins print.
  */
 export function askPointProcess(
   file: string,

@@ -5,8 +5,8 @@
 import type { ChartChoice } from '../../runtime/api/chart.ts';
 import type { Experiment } from '../../runtime/api/plan.ts';
 import type { ChartModel, ExperimentReport } from '../../runtime/api/report.ts';
-import type { Redraw } from '../../runtime/host/redraw.ts';
-import type { Asked } from '../../runtime/host/report-answer.ts';
+import type { Redraw } from '../../runtime/host/records/redraw.ts';
+import type { Asked } from '../../runtime/host/records/report-answer.ts';
 
 export interface RedrawnRun {
   /** The same for all requests of a run. */

@@ -1,7 +1,7 @@
 /** Follows the runs that a terminal, another window or an earlier one has started. It only reads their files. */
 import * as vscode from 'vscode';
 import { withFileAddresses } from '../../runtime/base/files/file-addresses.ts';
-import { readPlan } from '../../runtime/host/plan-schema.ts';
+import { readPlan } from '../../runtime/host/process/plan-schema.ts';
 import type { PastRun } from '../../runtime/host/runs/past-run.ts';
 import { headerIn } from '../history/plan-in-records.ts';
 import type { RunStore } from '../history/run-store.ts';

@@ -1,11 +1,11 @@
 /** Communicates with the thread that parses the output of a run. */
 import { Worker } from 'node:worker_threads';
 import type { ChartModel } from '../../runtime/api/report.ts';
-import type { StoredResult } from '../../runtime/host/read-results.ts';
-import type { Redraw } from '../../runtime/host/redraw.ts';
-import { type Asked, askThread, type ReadText, type StoredAnswer } from '../../runtime/host/report-answer.ts';
-import type { Redrawing, StoredText } from '../../runtime/host/report-thread.ts';
-import type { Judging, RunNews, RunReaderOptions } from '../../runtime/host/run-reader.ts';
+import type { StoredResult } from '../../runtime/host/records/read-results.ts';
+import type { Redraw } from '../../runtime/host/records/redraw.ts';
+import { type Asked, askThread, type ReadText, type StoredAnswer } from '../../runtime/host/records/report-answer.ts';
+import type { Redrawing, StoredText } from '../../runtime/host/records/report-thread.ts';
+import type { Judging, RunNews, RunReaderOptions } from '../../runtime/host/records/run-reader.ts';
 import type { TextReader } from './run-session.ts';
 
 /** `threadPath` is the bundle of `report-thread.ts`. */

@@ -4,7 +4,7 @@ import type * as vscode from 'vscode';
 import type { Experiment } from '../../runtime/api/plan.ts';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
 import { INTERRUPTED } from '../../runtime/api/unfinished.ts';
-import type { Judging } from '../../runtime/host/run-reader.ts';
+import type { Judging } from '../../runtime/host/records/run-reader.ts';
 import type { PastRun } from '../../runtime/host/runs/past-run.ts';
 import { baseName } from '../base-name.ts';
 import type { ComparedRun } from '../history/join-reports.ts';

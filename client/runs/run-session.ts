@@ -5,8 +5,8 @@
 import type { ExperimentReport, RunsDone, Underway } from '../../runtime/api/report.ts';
 import { type OnStop, pointKey, type UnfinishedRecord } from '../../runtime/api/unfinished.ts';
 import { createTimeLeft } from '../../runtime/base/units/time-left.ts';
-import type { ReadAnswer } from '../../runtime/host/report-answer.ts';
-import type { Judging, RunningNews } from '../../runtime/host/run-reader.ts';
+import type { ReadAnswer } from '../../runtime/host/records/report-answer.ts';
+import type { Judging, RunningNews } from '../../runtime/host/records/run-reader.ts';
 import { withDifference } from '../../runtime/report/difference.ts';
 import type { ResultsView, RunState } from '../messages.ts';
 

@@ -7,7 +7,7 @@ import { type DebuggedFile, debuggedFile } from '../../language/debug/debugged-f
 import type { DebuggedPoint } from '../../runtime/api/debug.ts';
 import type { PluginRef } from '../../runtime/api/plugin.ts';
 import { usesTorch } from '../../runtime/api/torch.ts';
-import { readText } from '../../runtime/host/read-text.ts';
+import { readText } from '../../runtime/host/files/read-text.ts';
 import type { TorchLink } from '../../runtime/host/torch/torch-link.ts';
 import { howToTrust } from '../../runtime/host/torch/trusted-folders.ts';
 import { createExpansion } from '../../runtime/operations/expand.ts';

@@ -1,7 +1,7 @@
 /** Starts the thread of a debugged run, and exchanges messages with it. */
 import { MessageChannel, Worker } from 'node:worker_threads';
 import type { DebugQueries, FromDebuggee, ToDebuggee } from '../../runtime/api/debug.ts';
-import type { DebuggeeData } from '../../runtime/host/debuggee.ts';
+import type { DebuggeeData } from '../../runtime/host/threads/debuggee.ts';
 
 export interface Debuggee {
   post(command: ToDebuggee): void;

@@ -15,7 +15,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { isInside } from '../../runtime/host/is-inside.ts';
+import { isInside } from '../../runtime/host/files/is-inside.ts';
 import { statOf } from '../../runtime/host/runs/plain-files.ts';
 import { readSource } from '../../runtime/host/runs/run-sources.ts';
 

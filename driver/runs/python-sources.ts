@@ -3,8 +3,8 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Experiment } from '../../runtime/api/plan.ts';
 import { torchFileIn, torchValueIn } from '../../runtime/api/torch.ts';
+import { withSlashes } from '../../runtime/host/files/with-slashes.ts';
 import type { PastRun } from '../../runtime/host/runs/past-run.ts';
-import { withSlashes } from '../../runtime/host/with-slashes.ts';
 import type { Environment } from '../environment.ts';
 
 /** To be called after the run has finished. `file` is the file of the experiment. */

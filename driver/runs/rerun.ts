@@ -2,14 +2,14 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { recordsIn } from '../../runtime/host/read-results.ts';
+import type { Runner } from '../../runtime/host/process/start-run.ts';
+import { recordsIn } from '../../runtime/host/records/read-results.ts';
 import { compareRecords } from '../../runtime/host/runs/compare-records.ts';
 import { changedPaths, hashesOf, type PastRun } from '../../runtime/host/runs/past-run.ts';
 import { readPlain } from '../../runtime/host/runs/plain-files.ts';
 import type { ProjectStore } from '../../runtime/host/runs/project-store.ts';
 import { filesOf } from '../../runtime/host/runs/run-sources.ts';
 import type { RerunMode } from '../../runtime/host/runs/run-task.ts';
-import type { Runner } from '../../runtime/host/start-run.ts';
 import type { TorchHostOptions } from '../../runtime/host/torch/torch-host.ts';
 import { chooseExperiments } from '../choose-experiments.ts';
 import { type Environment, UsageError } from '../environment.ts';

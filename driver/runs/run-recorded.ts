@@ -2,12 +2,12 @@
 
 import type { PlannedFile } from '../../runtime/api/plan.ts';
 import { usesTorch } from '../../runtime/api/torch.ts';
+import { projectKey, type Resumable, resumable, resumableByKey } from '../../runtime/host/cache/resumable.ts';
+import type { Runner } from '../../runtime/host/process/start-run.ts';
 import { type PastRun, summaryOf } from '../../runtime/host/runs/past-run.ts';
 import type { ProjectStore } from '../../runtime/host/runs/project-store.ts';
 import { recordRun } from '../../runtime/host/runs/record-run.ts';
 import { versionsOf } from '../../runtime/host/runs/run-sources.ts';
-import type { Runner } from '../../runtime/host/start-run.ts';
-import { projectKey, type Resumable, resumable, resumableByKey } from '../../runtime/host/store/resumable.ts';
 import type { Environment } from '../environment.ts';
 import type { PreparedRun } from '../prepare-runs.ts';
 import { type RunOneOptions, type RunOutcome, runOne } from '../run-one.ts';

@@ -5,7 +5,7 @@
 
 import assert from 'node:assert/strict';
 import type { Experiment } from '../../runtime/api/plan.ts';
-import { runOnWorkers } from '../../runtime/host/run-on-workers.ts';
+import { runOnWorkers } from '../../runtime/host/threads/run-on-workers.ts';
 import { runExperiment } from '../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { createReport } from '../../runtime/report/create-report.ts';

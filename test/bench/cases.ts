@@ -14,7 +14,7 @@ import type { PacketOptions } from '../../runtime/engines/packet/options.ts';
 import { simulatePacket } from '../../runtime/engines/packet/simulate-packet.ts';
 import { runAnalytic } from '../../runtime/engines/run-analytic.ts';
 import { writeSchedule } from '../../runtime/engines/written-schedule.ts';
-import { runOnWorkers } from '../../runtime/host/run-on-workers.ts';
+import { runOnWorkers } from '../../runtime/host/threads/run-on-workers.ts';
 import { createAllReduceRunner } from '../../runtime/operations/collective/run-all-reduce.ts';
 import { runExperiment } from '../../runtime/operations/run-experiment.ts';
 import { growTrees } from '../../runtime/plugins/algorithms/multitree/grow-trees.ts';

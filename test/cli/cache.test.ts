@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { chmodSync } from 'node:fs';
 import { homedir } from 'node:os';
 import path from 'node:path';
-import { DEFAULT_LIMIT, storeOf, storeOfSettings } from '../../runtime/host/store/cache-folder.ts';
+import { DEFAULT_LIMIT, storeOf, storeOfSettings } from '../../runtime/host/cache/cache-folder.ts';
 import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 import { RINGS } from './sample-files.ts';

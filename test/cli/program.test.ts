@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readRunRequest } from '../../runtime/host/run-request.ts';
+import { readRunRequest } from '../../runtime/host/process/run-request.ts';
 import { inFolder } from './call-cli.ts';
 import { ERROR, RINGS } from './sample-files.ts';
 

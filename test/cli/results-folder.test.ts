@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { Writable } from 'node:stream';
 import { decodeRecords } from '../../runtime/base/records/decode.ts';
-import { temporaryNameOf } from '../../runtime/host/temporary-files.ts';
+import { temporaryNameOf } from '../../runtime/host/files/temporary-files.ts';
 import { bundle } from '../bundles.ts';
 import { type Called, type Folder, inFolder } from './call-cli.ts';
 import { RINGS } from './sample-files.ts';

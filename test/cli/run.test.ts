@@ -197,7 +197,7 @@ describe('syncline run', () => {
 
   it('reports a crash of the runner', () =>
     inFolder({ 'rings.syncline': RINGS }, async ({ call }) => {
-      const runnerPath = path.resolve('test/runtime/host/crashing-runner.cjs');
+      const runnerPath = path.resolve('test/runtime/host/process/crashing-runner.cjs');
       const { code, stdout, stderr } = await call(['run', 'rings.syncline'], { runnerPath, runsHere: false });
       assert.equal(code, 1);
       assert.match(stdout, /^rings: Two ways round\nno point has results\n\? stepsPerPhase == 15 /);

@@ -128,7 +128,9 @@ describe('package', () => {
   });
 
   it('and the npm package have the threads that a run starts', () => {
-    const threads = [...readFileSync('runtime/host/runner.ts', 'utf8').matchAll(/besideThisFile\('([\w-]+)'\)/g)];
+    const threads = [
+      ...readFileSync('runtime/host/process/runner.ts', 'utf8').matchAll(/besideThisFile\('([\w-]+)'\)/g),
+    ];
     assert.ok(threads.length > 1);
     for (const list of ['.vscodeignore', '.npmignore']) {
       const allowed = readFileSync(list, 'utf8').split('\n');

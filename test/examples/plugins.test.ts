@@ -9,7 +9,7 @@ import type { RunRecord } from '../../runtime/api/run.ts';
 import { catalogWith } from '../../runtime/host/plugins/catalog-with.ts';
 import { readConfig } from '../../runtime/host/plugins/config.ts';
 import type { PluginHost } from '../../runtime/host/plugins/plugin-host.ts';
-import { startRun } from '../../runtime/host/start-run.ts';
+import { startRun } from '../../runtime/host/process/start-run.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { createReport } from '../../runtime/report/create-report.ts';
 import { withFaultsAsFindings } from '../../runtime/sdk/validation/faults-as-findings.ts';

@@ -9,7 +9,7 @@ import { pathToFileURL } from 'node:url';
 import { readImported, readImportedBytes } from '../../driver/read-imported.ts';
 import { modelsOf } from '../../driver/with-torch.ts';
 import { createAnalyzer } from '../../language/analyze.ts';
-import { streamRun } from '../../runtime/host/stream-run.ts';
+import { streamRun } from '../../runtime/host/process/stream-run.ts';
 import { createTorchHost } from '../../runtime/host/torch/torch-host.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { bundle } from '../bundles.ts';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
-import { readResults } from '../../runtime/host/read-results.ts';
+import { readResults } from '../../runtime/host/records/read-results.ts';
 import { runPython } from './export/python-tests.ts';
 import { trustedFolder } from './run-model.ts';
 

@@ -1,7 +1,7 @@
 /**
  * Large data files, which a plan names by address and hash instead of containing them. Kinds are synchronous, so
  * whoever checks or runs a plan first puts the contents here (`language/data-files.ts`,
- * `runtime/host/load-large-files.ts`).
+ * `runtime/host/files/load-large-files.ts`).
  */
 import { TORCH_MARK } from '../../api/torch.ts';
 import type { NumberArray } from './arrays/number-array.ts';

@@ -1,5 +1,5 @@
 /**
- * The memory of the machine that checks or runs. Code for Node tells it (`runtime/host/tell-memory.ts`); a browser does
+ * The memory of the machine that checks or runs. Code for Node tells it (`runtime/host/process/tell-memory.ts`); a browser does
  * not know it.
  */
 

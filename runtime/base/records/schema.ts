@@ -44,7 +44,7 @@ export const recordSchema: v.GenericSchema<unknown, RunRecord> = v.variant('type
     axes: named,
     metrics: named,
     origin: v.optional(originSchema),
-    // Code that creates a report from the plan checks it with its own schema (`runtime/host/plan-schema.ts`).
+    // Code that creates a report from the plan checks it with its own schema (`runtime/host/process/plan-schema.ts`).
     plan: v.optional(v.custom<ExperimentPlan>((value) => typeof value === 'object' && value !== null)),
     real: v.exactOptional(
       v.object({

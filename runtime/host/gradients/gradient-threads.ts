@@ -10,7 +10,7 @@ import type { RandomStream } from '../../api/random.ts';
 import type { GradientThreads } from '../../operations/train/run-training.ts';
 import { withExpect } from '../../training/methods/expected-gradients.ts';
 import { isSameVector } from '../../training/methods/workers/remember-gradient.ts';
-import { sharedFiles } from '../load-large-files.ts';
+import { sharedFiles } from '../files/load-large-files.ts';
 import type { GradientThreadData } from './gradient-thread.ts';
 import {
   ASKED,

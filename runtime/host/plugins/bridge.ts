@@ -5,7 +5,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { PluginRef } from '../../api/plugin.ts';
-import { errorLineOf } from '../error-line.ts';
+import { errorLineOf } from '../process/error-line.ts';
 import { type AnswerSender, sendAnswer } from './blocking-calls.ts';
 import type { Call, FromProcess, ToProcess } from './protocol.ts';
 

@@ -8,7 +8,7 @@ import { pathToFileURL } from 'node:url';
 import { getNodePath, type Node, type ParseError, parseTree, printParseErrorCode } from 'jsonc-parser';
 import { CONFIG_NAME, type PluginRef } from '../../api/plugin.ts';
 import { TextError } from '../../base/text/decode-text.mjs';
-import { readTextSync } from '../read-text.ts';
+import { readTextSync } from '../files/read-text.ts';
 
 export { CONFIG_NAME };
 

@@ -6,7 +6,7 @@ import type { PluginRef } from '../../api/plugin.ts';
 import { ENTRIES } from '../../sdk/entries.ts';
 import { checkPlugin } from '../../sdk/validation/check-plugin.ts';
 import { type FaultPlace, PluginFault, thrownText } from '../../sdk/validation/plugin-fault.ts';
-import { withSlashes } from '../with-slashes.ts';
+import { withSlashes } from '../files/with-slashes.ts';
 import { type HooksData, SCHEME, urlOfRef } from './hooks-data.ts';
 import { importModule } from './import-module.ts';
 import { isDebugged } from './is-debugged.ts';

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import type { RunInput } from '../../api/run-input.ts';
-import { withSlashes } from '../with-slashes.ts';
+import { withSlashes } from '../files/with-slashes.ts';
 
 const PACKAGE = /^.*(?:^|\/)node_modules\/(?:@[^/]+\/)?[^/]+/;
 

@@ -9,7 +9,7 @@ import type { AnyDescriptor, Catalog, Category } from '../../api/descriptor.ts';
 import type { PluginRef } from '../../api/plugin.ts';
 import { withFaultsAsFindings } from '../../sdk/validation/faults-as-findings.ts';
 import { dataOfFault, type FaultData } from '../../sdk/validation/plugin-fault.ts';
-import { readTextSync } from '../read-text.ts';
+import { readTextSync } from '../files/read-text.ts';
 import { catalogWith } from './catalog-with.ts';
 import type { OpenPlugin, PluginHost } from './plugin-host.ts';
 

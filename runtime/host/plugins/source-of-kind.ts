@@ -1,7 +1,7 @@
 /** Finds the line that defines a kind in the files of its plugin, for Go to Definition. */
 import { fileURLToPath } from 'node:url';
 import type { AnyDescriptor, SourcePlace } from '../../api/descriptor.ts';
-import { readTextSync } from '../read-text.ts';
+import { readTextSync } from '../files/read-text.ts';
 import { PLUGIN_TEMPLATES } from './starting-point.ts';
 
 /** Packages that a plugin imports come after its own files, and can be large. */

@@ -7,8 +7,8 @@ import { readFileSync, realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import path from 'node:path';
 import * as v from 'valibot';
-import { isInside } from '../is-inside.ts';
-import { replaceFile } from '../temporary-files.ts';
+import { isInside } from '../files/is-inside.ts';
+import { replaceFile } from '../files/temporary-files.ts';
 
 export interface TrustStore {
   /** Whether plugins of a configuration in this folder may be loaded: the folder or one of its parents is trusted. */

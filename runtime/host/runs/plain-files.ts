@@ -1,7 +1,7 @@
 /** File operations that never follow a symbolic link, because a store can come from a stranger's repository. */
 import { constants, lstatSync, openSync, readFileSync, rmSync, type Stats, writeFileSync } from 'node:fs';
-import { renameOver } from '../rename-over.ts';
-import { temporaryNameOf } from '../temporary-files.ts';
+import { renameOver } from '../files/rename-over.ts';
+import { temporaryNameOf } from '../files/temporary-files.ts';
 
 /** `undefined` if there is no such entry, or it cannot be reached. */
 export function statOf(file: string): Stats | undefined {

@@ -7,7 +7,7 @@ import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { asCancelled } from '../../api/unfinished.ts';
 import { encodeRecord } from '../../base/records/encode.ts';
-import { isInside } from '../is-inside.ts';
+import { isInside } from '../files/is-inside.ts';
 import { curvesIn, type Heartbeat, heartbeatSchema, isAlive, ownerOf } from './heartbeat.ts';
 import { labelsSchema, latestFirst, type PastRun, parseJson, type RunLabels, readPastRun } from './past-run.ts';
 import { openToAppend, readPlain, statOf, writePlain } from './plain-files.ts';

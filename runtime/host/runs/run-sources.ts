@@ -4,7 +4,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { RunInput } from '../../api/run-input.ts';
 import { decodeText } from '../../base/text/decode-text.mjs';
-import { isInside } from '../is-inside.ts';
+import { isInside } from '../files/is-inside.ts';
 import { type PastRun, textsOf } from './past-run.ts';
 import { statOf } from './plain-files.ts';
 

@@ -1,8 +1,8 @@
 /** Starts a run in a process that outlives its caller, and that ends with the run. */
 import { spawn } from 'node:child_process';
 import { closeSync } from 'node:fs';
-import type { StoreRequest } from '../store/store-request.ts';
-import { lowerPriority } from '../stream-run.ts';
+import type { StoreRequest } from '../cache/store-request.ts';
+import { lowerPriority } from '../process/stream-run.ts';
 import type { PastRun } from './past-run.ts';
 import { openToAppend } from './plain-files.ts';
 import type { ProjectStore } from './project-store.ts';

@@ -1,6 +1,6 @@
 /** Where and how often runs on a device write their checkpoints. */
 import path from 'node:path';
-import { cachesFolder } from '../caches-folder.ts';
+import { cachesFolder } from '../cache/caches-folder.ts';
 
 /** s */
 const DEFAULT_INTERVAL = 300;

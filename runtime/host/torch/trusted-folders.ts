@@ -1,7 +1,7 @@
 /** Which folders may run Python code: the same that may load plugins. */
 import { realpathSync } from 'node:fs';
 import path from 'node:path';
-import { isInside } from '../is-inside.ts';
+import { isInside } from '../files/is-inside.ts';
 import type { TrustStore } from '../plugins/trust-store.ts';
 
 /** An editor with workspace trust. `folders` are paths. */

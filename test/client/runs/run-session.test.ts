@@ -5,7 +5,7 @@ import { type RunSession, startRunSession } from '../../../client/runs/run-sessi
 import type { Experiment } from '../../../runtime/api/plan.ts';
 import type { RunRecord } from '../../../runtime/api/run.ts';
 import { encodeRecord } from '../../../runtime/base/records/encode.ts';
-import { createRunReader } from '../../../runtime/host/run-reader.ts';
+import { createRunReader } from '../../../runtime/host/records/run-reader.ts';
 import { until } from '../../vscode/harness/until.ts';
 
 /** Three sizes, with a bare chart of nothing but the axis itself. */

@@ -5,7 +5,7 @@ import { defaultsOf } from '../../../runtime/api/descriptor.ts';
 import type { RandomStream } from '../../../runtime/api/random.ts';
 import type { RunRecord } from '../../../runtime/api/run.ts';
 import { isSummary, summaryTable } from '../../../runtime/charts/tables/summary-table.ts';
-import { createRunReader } from '../../../runtime/host/run-reader.ts';
+import { createRunReader } from '../../../runtime/host/records/run-reader.ts';
 import { EXPORTERS } from '../../../runtime/plugins/exporters.ts';
 import { inFolder } from '../../cli/call-cli.ts';
 import { pick, seededStream } from '../../seeded.ts';

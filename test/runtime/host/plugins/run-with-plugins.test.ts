@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { type Experiment, PLAN_VERSION } from '../../../../runtime/api/plan.ts';
 import type { RunRecord } from '../../../../runtime/api/run.ts';
-import { startRun } from '../../../../runtime/host/start-run.ts';
+import { startRun } from '../../../../runtime/host/process/start-run.ts';
 import { atFixture, bundle, fixture } from '../../../bundles.ts';
 import { itLong } from '../../../size.ts';
 import { allReduce, experiment, kind, literal, name, numbersAxis } from '../../operations/sample-experiment.ts';

@@ -1,7 +1,7 @@
 /** User logs of invented machines, one for each kind of file. */
 import assert from 'node:assert/strict';
 import { simulateAnalytic } from '../../../../../runtime/engines/analytic.ts';
-import { readTextSync } from '../../../../../runtime/host/read-text.ts';
+import { readTextSync } from '../../../../../runtime/host/files/read-text.ts';
 import { buildAlgorithm, buildTopology } from '../../../collectives/schedule/built.ts';
 
 const textOf = (name: string): string => readTextSync(`test/fixtures/nccl-logs/${name}`);

@@ -1,0 +1,42 @@
+/**
+ * A hash of the program and of the JavaScript engine, whose mathematical functions may differ in the last bit. Finished
+ * points are only reused with the same hash.
+ */
+import { createHash } from 'node:crypto';
+import { closeSync, fstatSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
+import { CONTENT_MARK, MARK_LENGTH } from '../process/load-compiled.ts';
+
+/** Version of the format of stored entries. */
+const FORMAT = 2;
+
+/**
+ * `undefined` if it is unknown: the program runs from its sources, or its file was replaced after it was loaded. Call
+ * it at the start of the process.
+ */
+export function codeId(): string | undefined {
+  if (typeof __filename !== 'string' || __filename.endsWith('.ts')) return undefined;
+  return statSync(__filename).mtimeMs >= performance.timeOrigin ? undefined : idOfCode(__filename);
+}
+
+/** `file` is the bundle that a process will run. */
+export function idOfCode(file: string): string {
+  const engine = [FORMAT, process.versions.v8, process.arch].join(' ');
+  return createHash('sha256')
+    .update(engine)
+    .update(markOf(file) ?? readFileSync(file))
+    .digest('hex')
+    .slice(0, 16);
+}
+
+/** The last line of a bundle, which contains the hash of its content and so saves hashing megabytes at each start. */
+function markOf(file: string): string | undefined {
+  const opened = openSync(file, 'r');
+  try {
+    const end = Buffer.alloc(MARK_LENGTH);
+    readSync(opened, end, 0, MARK_LENGTH, Math.max(0, fstatSync(opened).size - MARK_LENGTH));
+    const line = end.toString('latin1');
+    return line.startsWith(CONTENT_MARK) ? line : undefined;
+  } finally {
+    closeSync(opened);
+  }
+}

@@ -1,0 +1,127 @@
+/**
+ * Runs points, or returns their stored results. The key is the id of a point, which is a hash of its content. Other
+ * dependencies are in the names of the folder (`code-id.ts`) and of the family, which includes a hash of plugin files.
+ * Failures are not stored, so these points run again. A trial of a search that was stopped is stored with its limit as
+ * part of the key.
+ */
+import { isOperation } from '../../api/operations.ts';
+import type { RunLimit, RunSpec } from '../../api/run.ts';
+import type { TorchInputs } from '../../api/torch.ts';
+import { limitedId } from '../../operations/content-id.ts';
+import type { PointResult } from '../../operations/point-result.ts';
+import type { PointRunner } from '../../operations/run-point.ts';
+import { goalOf } from '../../operations/train/create-pruner.ts';
+import { encodeEntry } from './entry.ts';
+import { readPoints } from './read-points.ts';
+import { sha256 } from './sha256.ts';
+import type { Resume } from './store-request.ts';
+import { areUnchanged, torchInputs } from './torch-inputs.ts';
+
+/** The part of the store that a run reads and writes. */
+export interface StoreOfRun {
+  /** The folder for the current version of the program. */
+  readonly folder: string;
+  /** Ignores stored results and replaces them. */
+  readonly fresh: boolean;
+  readonly resume?: Resume;
+}
+
+export interface NewEntry {
+  readonly family: string;
+  readonly entry: Uint8Array;
+}
+
+export interface PointStore {
+  readonly runPoint: PointRunner;
+  close(): void;
+}
+
+/** `plugins` is the hash of plugins whose kinds may be used; empty without any. `keep` receives entries to store. */
+export function createPointStore(
+  { folder, fresh, resume }: StoreOfRun,
+  runPoint: PointRunner,
+  plugins: string,
+  keep: (entry: NewEntry) => void,
+): PointStore {
+  const stored = readPoints(folder);
+  const familyOf = createFamilies(plugins);
+  return {
+    close: stored.close,
+    runPoint(spec) {
+      const family = familyOf(spec);
+      const id = plugins === '' ? spec.id : idWithLabels(spec);
+      const findInterrupted = (key: string): unknown => {
+        const own = resume?.isContinued ? familyOfCommand(resume, family) : undefined;
+        return own && stored.find(own, key);
+      };
+      let isReplaced = fresh;
+      const find = (key: string): PointResult | undefined => {
+        if (fresh) return undefined;
+        const entry = stored.find(family, key) ?? findInterrupted(key);
+        if (!entry) return undefined;
+        const { inputs, ...found } = entry as PointResult & { readonly inputs?: readonly TorchInputs[] };
+        if (!lacksCourse(found, spec) && areUnchanged(spec, inputs))
+          return resume?.isContinued ? asReused(found) : found;
+        isReplaced = true;
+        return undefined;
+      };
+      const save = (key: string, result: PointResult): void => {
+        const own = result.ok && result.isVolatile ? resume && familyOfCommand(resume, family) : family;
+        const inputs = own && torchInputs(spec);
+        if (!own || !inputs) return;
+        const entry = encodeEntry(
+          key,
+          inputs.length > 0 ? { ...result, inputs } : result,
+          isReplaced ? stored.editionOf(own, key) + 1 : 0,
+        );
+        if (entry) keep({ family: own, entry });
+      };
+      const limit = isOperation('train', spec) ? spec.limit : undefined;
+      const whole = find(id);
+      if (whole && (!limit || isWithin(limit, whole))) return whole;
+      const limited = limit && limitedId(id, limit, sha256);
+      const known = limited && find(limited);
+      if (known) return known;
+      const result = runPoint(spec);
+      if (!result.ok || (result.isVolatile && !resume)) return result;
+      if (limited && !isWithin(limit, result)) save(limited, result);
+      const { isStopped, atRungs, ...kept } = result.kept ?? {};
+      if (!isStopped && !whole) save(id, atRungs ? { ...result, kept } : result);
+      return result;
+    },
+  };
+}
+
+/** The family of results that are kept until their command has succeeded. */
+const familyOfCommand = ({ key }: Resume, family: string): string => `${key}-${family}`;
+
+const asReused = (result: PointResult): PointResult =>
+  result.ok ? { ...result, kept: { ...result.kept, isReused: true } } : result;
+
+/** A run that was stored for an experiment with charts runs again for one without. */
+const lacksCourse = (known: PointResult, spec: RunSpec): boolean =>
+  'course' in spec && known.ok && !known.kept?.course && !known.kept?.pipeline;
+
+/** Whether a finished run is known to have stayed below a limit. */
+function isWithin(limit: RunLimit, result: PointResult): boolean {
+  const value = result.ok && !result.kept?.isStopped ? goalOf(limit, result.metrics) : null;
+  return value !== null && limit.most !== undefined && value <= limit.most;
+}
+
+/** Assigns points to families by the names of their kinds, because one sweep reads them together. */
+function createFamilies(plugins: string): (spec: RunSpec) => string {
+  const known = new Map<string, string>();
+  return (spec) => {
+    const kinds = Object.values(spec).map((part) => (isKind(part) ? part.kind : ''));
+    const names = [spec.sentence, ...kinds].join(' ');
+    const family = known.get(names) ?? sha256(`${plugins} ${names}`).slice(0, 16);
+    known.set(names, family);
+    return family;
+  };
+}
+
+const isKind = (part: unknown): part is { readonly kind: string } =>
+  typeof part === 'object' && part !== null && 'kind' in part;
+
+/** The id does not include the labels of kinds, which built-in kinds cannot read. Those of plugins can. */
+const idWithLabels = (spec: RunSpec): string => sha256(JSON.stringify({ ...spec, course: undefined }));

@@ -1,0 +1,330 @@
+/**
+ * Schema for plans from other processes. The language has already checked their meaning; this only checks version and
+ * structure, so that a plan of another version gives an error message instead of a crash.
+ */
+
+import * as v from 'valibot';
+import { BODY_CATEGORIES, type Body, type BodyStatement } from '../../api/body.ts';
+import { CATEGORY_NAMES } from '../../api/categories.ts';
+import { COLLECTIVE_NAMES } from '../../api/collective.ts';
+import { PARAM_KINDS } from '../../api/descriptor.ts';
+import type { Expr } from '../../api/expr.ts';
+import { type Experiment, type ExperimentPlan, PLAN_VERSION } from '../../api/plan.ts';
+import { STEP_FOLDS } from '../../api/run.ts';
+import { OPTIONAL_SETTINGS } from '../../api/settings.ts';
+import { better, columnSchema } from '../../base/records/chart-schema.ts';
+import { valuesByName } from '../../base/records/values-by-name.ts';
+
+const text = v.string();
+const count = v.pipe(v.number(), v.integer(), v.minValue(1));
+const category = v.picklist(CATEGORY_NAMES);
+
+/**
+ * The fields of each variant of a union, as `tag.field`. A schema that lacks a variant refuses valid plans, and one that
+ * lacks a field drops it.
+ */
+type Fields<T, Tag extends string> = T extends Record<Tag, string> ? `${T[Tag]}.${keyof T & string}` : never;
+
+/** Makes the type checker name what a schema lacks of the union `T`. */
+const covering =
+  <T, Tag extends string>() =>
+  <S extends v.GenericSchema>(schema: S & Record<Exclude<Fields<T, Tag>, Fields<v.InferOutput<S>, Tag>>, never>): S =>
+    schema;
+
+const expr: v.GenericSchema<unknown, Expr> = v.lazy(() =>
+  covering<Expr, 'op'>()(
+    v.variant('op', [
+      v.object({ op: v.literal('literal'), value: v.union([v.number(), text, v.boolean()]) }),
+      v.object({ op: v.literal('name'), name: text }),
+      v.object({ op: v.literal('list'), items: v.array(expr) }),
+      v.object({
+        op: v.literal('kind'),
+        category,
+        kind: text,
+        label: text,
+        args: valuesByName(expr),
+        body: v.optional(body),
+      }),
+      v.object({ op: v.literal('at'), target: expr, axes: valuesByName(expr) }),
+      v.object({ op: v.literal('unary'), operator: v.picklist(['-', 'not']), value: expr }),
+      v.object({
+        op: v.literal('binary'),
+        operator: v.picklist([
+          ...(['+', '-', '*', '/', '^', 'mod', 'div', 'xor'] as const),
+          ...(['<', '<=', '>', '>=', '==', '!=', 'and', 'or'] as const),
+        ]),
+        left: expr,
+        right: expr,
+        unit: v.optional(text),
+      }),
+      v.object({ op: v.literal('call'), fn: text, args: v.array(expr) }),
+      v.object({ op: v.literal('index'), target: expr, indices: v.array(expr) }),
+      v.object({ op: v.literal('span'), from: expr, to: expr, by: v.nullable(expr), inclusive: v.boolean() }),
+      v.object({ op: v.literal('comprehension'), item: expr, bindings, filter: v.nullable(expr) }),
+      v.object({ op: v.literal('if'), condition: expr, whenTrue: expr, whenFalse: expr }),
+      v.object({ op: v.literal('apply'), params: v.array(text), args: v.array(expr), body: expr, better }),
+      v.object({
+        op: v.literal('fold'),
+        selectsBest: v.exactOptional(v.literal(true)),
+        fn: text,
+        target: expr,
+        over: v.nullable(text),
+        args: v.array(expr),
+      }),
+    ]),
+  ),
+);
+
+const bindings = v.array(v.object({ name: text, values: expr }));
+const at = v.pipe(v.number(), v.integer(), v.minValue(0));
+const linkEnd = v.array(v.object({ name: text, indices: v.array(expr) }));
+
+const statements: v.GenericSchema<unknown, readonly BodyStatement[]> = v.lazy(() =>
+  v.array(
+    covering<BodyStatement, 'do'>()(
+      v.variant('do', [
+        v.object({ at, do: v.literal('let'), name: text, value: expr }),
+        v.object({ at, do: v.literal('assign'), name: text, indices: v.array(expr), value: expr }),
+        v.object({ at, do: v.literal('for'), bindings, body: statements }),
+        v.object({ at, do: v.literal('while'), condition: expr, body: statements }),
+        v.object({ at, do: v.literal('if'), condition: expr, whenTrue: statements, whenFalse: statements }),
+        v.object({ at, do: v.literal('require'), condition: expr, message: text }),
+        v.object({
+          at,
+          do: v.literal('node'),
+          name: text,
+          isSwitch: v.boolean(),
+          dims: v.array(expr),
+          reduces: v.exactOptional(v.literal(true)),
+        }),
+        v.object({ at, do: v.literal('use'), name: text, dims: v.array(expr), topology: expr }),
+        v.object({
+          at,
+          do: v.literal('link'),
+          from: linkEnd,
+          to: linkEnd,
+          bothWays: v.boolean(),
+          bandwidth: expr,
+          latency: expr,
+          lanes: expr,
+          class: v.optional(expr),
+        }),
+        v.object({ at, do: v.literal('interfaces'), count: expr }),
+        v.object({ at, do: v.literal('grid'), dims: v.array(expr), wraps: v.boolean() }),
+        v.object({ at, do: v.literal('routes'), rule: v.picklist(['inTurn', 'inOrder']) }),
+        v.object({ at, do: v.literal('routing'), kind: expr }),
+        v.object({ at, do: v.literal('chunks'), count: expr }),
+        v.object({ at, do: v.literal('schedule'), mode: v.picklist(['dataflow', 'lockstep']) }),
+        v.object({ at, do: v.literal('step'), body: statements }),
+        v.object({
+          at,
+          do: v.literal('transfer'),
+          operation: v.picklist(['reduce', 'copy']),
+          chunks: expr,
+          source: expr,
+          destination: expr,
+          via: v.optional(expr),
+        }),
+        v.object({
+          at,
+          do: v.literal('run'),
+          collective: v.picklist(COLLECTIVE_NAMES),
+          chunks: expr,
+          ranks: expr,
+          algorithm: expr,
+        }),
+        v.object({ at, do: v.literal('break') }),
+        v.object({
+          at,
+          do: v.literal('state'),
+          name: text,
+          value: expr,
+          isPlain: v.exactOptional(v.literal(true)),
+          maximizes: v.exactOptional(v.literal(true)),
+        }),
+        v.object({ at, do: v.literal('measure'), name: text, value: expr }),
+        v.object({ at, do: v.literal('each'), part: v.picklist(['layer', 'neuron']), body: statements }),
+      ]),
+    ),
+  ),
+);
+
+const body: v.GenericSchema<unknown, Body> = v.object({
+  category: v.picklist(BODY_CATEGORIES),
+  collective: v.exactOptional(v.picklist(COLLECTIVE_NAMES)),
+  params: valuesByName(
+    v.object({
+      kind: v.picklist(PARAM_KINDS),
+      doc: text,
+      of: v.optional(category),
+      list: v.optional(v.boolean()),
+    }),
+  ),
+  statements,
+});
+
+const axisValues = v.variant('form', [
+  v.object({ form: v.literal('list'), rows: v.array(v.array(expr)) }),
+  v.object({ form: v.literal('steps'), from: expr, to: expr, by: expr, inclusive: v.boolean() }),
+  v.object({ form: v.literal('factors'), from: expr, to: expr, by: expr, inclusive: v.boolean() }),
+  v.object({ form: v.literal('count'), from: expr, to: expr, count: expr, log: v.boolean() }),
+]);
+
+const stop = v.variant('form', [
+  v.object({ form: v.literal('steps'), count: expr }),
+  v.object({ form: v.literal('epochs'), count: expr }),
+  v.object({ form: v.literal('until'), condition: expr, within: v.nullable(expr) }),
+]);
+
+/** Lines such as `imbalance`. */
+const optional = v.entriesFromList(
+  OPTIONAL_SETTINGS.map(({ word }) => word),
+  v.optional(expr),
+);
+
+const isRandom = v.exactOptional(v.literal(true));
+const job = v.object({
+  collective: v.optional(v.picklist(COLLECTIVE_NAMES)),
+  size: expr,
+  topology: expr,
+  algorithm: expr,
+  messages: v.exactOptional(expr),
+});
+
+const run = covering<Experiment['run'], 'sentence'>()(
+  v.variant('sentence', [
+    v.object({
+      sentence: v.literal('allreduce'),
+      collective: v.optional(v.picklist(COLLECTIVE_NAMES)),
+      ...optional,
+      size: expr,
+      topology: expr,
+      algorithm: expr,
+      engine: expr,
+      messages: v.exactOptional(expr),
+      beside: v.exactOptional(v.array(job)),
+      isRandom,
+    }),
+    v.object({
+      sentence: v.literal('pretrain'),
+      ...optional,
+      workload: expr,
+      division: expr,
+      topology: expr,
+      algorithm: expr,
+      engine: expr,
+      tokens: v.nullable(expr),
+      atBatch: v.exactOptional(expr),
+      untilLoss: v.exactOptional(expr),
+      lossRuns: v.exactOptional(expr),
+      lossLaw: v.exactOptional(expr),
+      calibration: v.exactOptional(v.object({ workload: expr, division: expr, topology: expr, time: expr })),
+    }),
+    v.object({
+      sentence: v.literal('step'),
+      ...optional,
+      workload: expr,
+      overlap: expr,
+      topology: expr,
+      algorithm: expr,
+      engine: expr,
+      isRandom,
+    }),
+    v.object({
+      sentence: v.literal('train'),
+      ...optional,
+      problem: expr,
+      optimizer: expr,
+      workers: v.nullable(expr),
+      topology: v.nullable(expr),
+      algorithm: v.nullable(expr),
+      engine: v.nullable(expr),
+      overlap: v.optional(expr),
+      stop,
+    }),
+  ]),
+);
+
+const figure = v.object({ expr, label: text, unit: text });
+const chartArg = v.variant('is', [
+  v.object({ is: v.literal('figure'), figure }),
+  v.object({ is: v.literal('figures'), figures: v.array(figure) }),
+  v.object({ is: v.literal('axis'), name: text, unit: text }),
+  v.object({ is: v.literal('value'), value: v.union([v.number(), text, v.boolean(), v.array(v.number())]) }),
+  v.object({
+    is: v.literal('measured'),
+    rows: v.array(v.object({ label: text, values: valuesByName(v.number()), words: v.optional(valuesByName(text)) })),
+  }),
+]);
+const chart = v.object({ kind: text, title: text, args: valuesByName(chartArg) });
+
+const searched = v.variant('form', [
+  v.object({ form: v.literal('values'), choices: v.exactOptional(v.array(v.array(expr))) }),
+  v.object({ form: v.literal('between'), from: v.number(), to: v.number(), log: v.boolean(), whole: v.boolean() }),
+]);
+const axes = v.array(
+  v.object({
+    axes: v.array(columnSchema),
+    values: axisValues,
+    searched: v.exactOptional(searched),
+  }),
+);
+const search = v.object({
+  goals: v.array(v.object({ expr, label: text, unit: text, direction: v.picklist(['minimize', 'maximize']) })),
+  budget: v.union([v.object({ runs: count }), v.object({ seconds: v.number() })]),
+  halving: v.exactOptional(v.literal(true)),
+  isQuick: v.exactOptional(v.literal(true)),
+});
+
+const experiment = v.object({
+  name: text,
+  title: text,
+  doc: text,
+  seed: v.number(),
+  repeat: count,
+  run,
+  metrics: v.array(v.object({ name: text, unit: text })),
+  traits: v.exactOptional(
+    valuesByName(
+      v.object({
+        better,
+        isCumulative: v.exactOptional(v.literal(true)),
+        isOfNetwork: v.exactOptional(v.literal(true)),
+      }),
+    ),
+  ),
+  measures: v.exactOptional(v.array(text)),
+  optionalMetrics: v.exactOptional(v.array(v.string())),
+  ownMetrics: v.exactOptional(v.literal(true)),
+  trace: v.nullable(v.object({ every: count })),
+  particles: v.boolean(),
+  field: v.nullable(v.object({ points: count })),
+  derived: v.array(v.object({ name: text, unit: text, kind: expr })),
+  network: v.exactOptional(v.picklist(['cables', 'traffic'])),
+  watches: v.array(v.object({ name: text, condition: expr, fold: v.exactOptional(v.picklist(STEP_FOLDS)) })),
+  axes,
+  allAxes: v.optional(axes),
+  search: v.exactOptional(search),
+  columns: v.array(v.object({ name: text, unit: text, expr })),
+  charts: v.array(chart),
+  claims: v.array(
+    v.object({
+      text,
+      condition: expr,
+      where: v.nullable(expr),
+      isSignificant: v.exactOptional(v.literal(true)),
+      equation: v.exactOptional(expr),
+    }),
+  ),
+});
+
+export const planSchema: v.GenericSchema<unknown, ExperimentPlan> = v.object({
+  version: v.literal(PLAN_VERSION),
+  experiments: v.array(experiment),
+});
+
+/** `undefined` if the value is not a plan of this version. */
+export function readPlan(value: unknown): ExperimentPlan | undefined {
+  const { success, output } = v.safeParse(planSchema, value);
+  return success ? output : undefined;
+}

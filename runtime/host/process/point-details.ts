@@ -1,0 +1,59 @@
+/**
+ * The process that analyses one point: it reads a request from standard input, and writes one line of JSON or the
+ * requested file to a pipe, because plugins may print to standard output. If the file cannot be written, it prints the
+ * reason as a sentence to standard error and exits with 2.
+ */
+
+import { once } from 'node:events';
+import * as v from 'valibot';
+import { POINT_FILE_FORMATS, type PointQuestion, REPLAYS } from '../../api/point-details.ts';
+import { valuesByName } from '../../base/records/values-by-name.ts';
+import { builtinCatalog } from '../../plugins/catalog.ts';
+import { loadLargeFiles } from '../files/load-large-files.ts';
+import { loadKinds } from '../plugins/load-kinds.ts';
+import { connectTorch } from '../torch/torch-link.ts';
+import { answerInTime } from './answer-in-time.ts';
+import { answerStream } from './answer-stream.ts';
+import { readRunRequest } from './run-request.ts';
+import { tellMemory } from './tell-memory.ts';
+
+const questionSchema: v.GenericSchema<unknown, { question: PointQuestion }> = v.object({
+  question: v.object({
+    axes: valuesByName(v.nullable(v.union([v.number(), v.string(), v.boolean()]))),
+    file: v.exactOptional(v.picklist(POINT_FILE_FORMATS)),
+    replay: v.exactOptional(v.picklist(REPLAYS)),
+    wantsTraffic: v.exactOptional(v.boolean()),
+    valuesOf: v.exactOptional(v.string()),
+    lines: v.exactOptional(valuesByName(v.array(v.number()))),
+  }),
+});
+
+/** Calls of plugins need no time limit here, because the parent ends this process after its own limit. */
+const UNWATCHED = { enter: () => {}, exit: () => {} };
+
+const answers = answerStream();
+
+async function main(text: string): Promise<void> {
+  const { experiment, plugins, torch } = readRunRequest(text);
+  const { question } = v.parse(questionSchema, JSON.parse(text));
+  tellMemory();
+  connectTorch(torch);
+  await loadLargeFiles(experiment);
+  const catalog = plugins.length > 0 ? (await loadKinds(plugins, UNWATCHED)).catalog : builtinCatalog;
+  for (const piece of answerInTime(experiment, question, catalog, performance)) {
+    if (!answers.write(piece)) await once(answers, 'drain');
+  }
+}
+
+let text = '';
+process.stdin
+  .setEncoding('utf8')
+  .on('data', (piece) => {
+    text += piece;
+  })
+  .on('end', () => {
+    main(text).catch((error: unknown) => {
+      process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
+      process.exitCode = 2;
+    });
+  });

@@ -1,0 +1,185 @@
+/**
+ * Runs short experiments, and those whose points are all in the cache, in the calling process, because starting another
+ * one takes longer. An experiment that takes longer than estimated also ends here, so that no work is lost. Ctrl-C works
+ * although the thread is busy. Only for programs without other tasks, such as the command line, and not for an editor
+ * or server.
+ */
+
+import { Script } from 'node:vm';
+import type { Experiment } from '../../api/plan.ts';
+import type { Underway } from '../../api/report.ts';
+import type { RunRecord } from '../../api/run.ts';
+import { countPoints } from '../../base/expr/grid.ts';
+import { largeFileOf, referencesIn } from '../../base/files/large-files.ts';
+import { decodeRecords } from '../../base/records/decode.ts';
+import { encodeRecord } from '../../base/records/encode.ts';
+import { createUnderwaySum } from '../../base/units/underway-sum.ts';
+import { failed, type PointResult } from '../../operations/point-result.ts';
+import { runExperiment } from '../../operations/run-experiment.ts';
+import { createPointRunner, type PointRunner } from '../../operations/run-point.ts';
+import { searchInThread } from '../../operations/search/search-in-thread.ts';
+import { builtinCatalog } from '../../plugins/catalog.ts';
+import { onStepProgress } from '../../training/loop/step-progress.ts';
+import type { OpenStore } from '../cache/open-store.ts';
+import { createPointStore } from '../cache/point-store.ts';
+import { sha256 } from '../cache/sha256.ts';
+import type { StoreRequest } from '../cache/store-request.ts';
+import type { RunRequest } from './run-request.ts';
+import { type RunCalls, RunCrash, type RunEnd, type Runner } from './start-run.ts';
+
+/** Where an experiment runs. A `quick` one runs here without the cache, because running it again is faster than that. */
+export type Placement = 'quick' | 'here' | 'apart';
+
+export interface HereOptions {
+  /** `jobs` is the number of threads in another process. */
+  readonly placementOf: (experiment: Experiment, jobs?: number) => Placement;
+  /** In ms; decides only when progress is reported. */
+  readonly clock: { now(): number };
+  /** The cache of finished points. */
+  readonly openStore?: (request: StoreRequest) => OpenStore;
+}
+
+/** Maximum number of points that are looked up here if all may be in the cache, which takes about a second. */
+const MOST_LOOKED_UP = 50_000;
+/** ms for which the records of quick runs are collected before they are passed on. */
+const INTERVAL = 100;
+
+/** `runner` runs the other experiments. */
+export function runHereIfShort(runner: Runner, { placementOf, clock, openStore }: HereOptions): Runner {
+  let runPoint: PointRunner | undefined;
+  const runHere = (
+    experiment: Experiment,
+    isCached: boolean,
+    { seed, store: kept }: RunRequest,
+    { onRecord, onUnderway }: RunCalls,
+  ): RunEnd | undefined => {
+    runPoint ??= createPointRunner(builtinCatalog);
+    const store = kept && isCached ? openStore?.(kept) : undefined;
+    const stored = store && createPointStore(store.ofRun, runPoint, '', store.keep);
+    const run = experiment.search ? searchInThread : runExperiment;
+    const records = run(experiment, builtinCatalog, { seed, runPoint: stored?.runPoint ?? runPoint });
+    const waiting: RunRecord[] = [];
+    let nPassed = 0;
+    const flush = (): void => {
+      while (nPassed < waiting.length) pass(encodeRecord(waiting[nPassed++]), onRecord);
+    };
+    let end: RunEnd | undefined;
+    try {
+      const header = headerOf(records);
+      if (!header) return undefined;
+      pass(encodeRecord(header), onRecord);
+      let flushedAt = clock.now();
+      const sumWith = createUnderwaySum<0>();
+      const report = (underway: Underway): void => {
+        flush();
+        onUnderway?.(sumWith(0, underway));
+      };
+      onStepProgress({ clock, report });
+      end = interruptible(() => {
+        for (const record of records) {
+          waiting.push(record);
+          if (clock.now() - flushedAt < INTERVAL) continue;
+          flushedAt = clock.now();
+          flush();
+        }
+      });
+      return end;
+    } finally {
+      onStepProgress(undefined);
+      stored?.close();
+      store?.close();
+      // After an interruption, cached networks and schedules may be incomplete.
+      if (end !== 'finished') runPoint = undefined;
+      flush();
+    }
+  };
+  /** Stops at the first point that is not in the cache. */
+  const lookUpHere = (
+    experiment: Experiment,
+    { seed, store: kept }: RunRequest,
+    { onRecord }: RunCalls,
+  ): RunEnd | undefined => {
+    const isTooLarge = experiment.search || countPoints(experiment.axes) * experiment.repeat > MOST_LOOKED_UP;
+    if (!kept || kept.fresh || !openStore || isTooLarge) return undefined;
+    const store = openStore(kept);
+    let isMissing = false;
+    const miss = (): PointResult => {
+      isMissing = true;
+      return failed({ code: 'run/crashed', message: 'the point is not in the cache' });
+    };
+    const stored = createPointStore(store.ofRun, miss, '', store.keep);
+    try {
+      const records = runExperiment(experiment, builtinCatalog, { seed, runPoint: stored.runPoint, sha256 });
+      const header = headerOf(records);
+      if (!header) return undefined;
+      let lines = encodeRecord(header);
+      for (const record of records) {
+        if (isMissing) return undefined;
+        lines += encodeRecord(record);
+      }
+      pass(lines, onRecord);
+      return 'finished';
+    } finally {
+      stored.close();
+      store.close();
+    }
+  };
+  return {
+    run: async (request, calls) => {
+      const { plan, experiment: name, jobs, plugins = [], torch } = request;
+      const experiment = plan.experiments.find((candidate) => candidate.name === name);
+      // Plugins may not end, so they do not run here.
+      if (experiment && plugins.length === 0 && !calls.signal?.aborted) {
+        // This thread must stay free to serve Python, and for the timer of a search with a budget of time.
+        const needsEvents = torch !== undefined || 'seconds' in (experiment.search?.budget ?? {});
+        const isPossible = !needsEvents && referencesIn(experiment).every(largeFileOf);
+        const placement = isPossible ? placementOf(experiment, jobs) : 'apart';
+        const end =
+          placement === 'apart'
+            ? lookUpHere(experiment, request, calls)
+            : runHere(experiment, placement === 'here', request, calls);
+        if (end) return end;
+      }
+      return runner.run(request, calls);
+    },
+    close: () => runner.close(),
+  };
+}
+
+/** `undefined` if the grid is invalid, which the other process reports. */
+function headerOf(records: Iterator<RunRecord, void>): RunRecord | undefined {
+  try {
+    return records.next().value ?? undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Passes records on as text, so that they equal the records of another process. */
+function pass(lines: string, onRecord: RunCalls['onRecord']): void {
+  for (const record of decodeRecords(lines)) onRecord(record);
+}
+
+const WORK = Symbol.for('syncline.work');
+
+/**
+ * The engine can only interrupt a script that was started for that, so a script calls `work`. Listeners of SIGTERM could
+ * not run before its end; without them, that signal ends the process at once.
+ */
+function interruptible(work: () => void): RunEnd {
+  const global = globalThis as { [WORK]?: () => void };
+  global[WORK] = work;
+  const listeners = process.rawListeners('SIGTERM') as NodeJS.SignalsListener[];
+  process.removeAllListeners('SIGTERM');
+  try {
+    new Script(`globalThis[Symbol.for('syncline.work')]()`).runInThisContext({ breakOnSigint: true });
+    return 'finished';
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    if (code === 'ERR_SCRIPT_EXECUTION_INTERRUPTED') return 'cancelled';
+    throw new RunCrash(`the run ended before its last point: ${message}`);
+  } finally {
+    delete global[WORK];
+    for (const listener of listeners) process.on('SIGTERM', listener);
+  }
+}

@@ -1,0 +1,138 @@
+/**
+ * The process that runs experiments. It reads one request per line from standard input, and writes records to a pipe as
+ * points finish; standard output is left to plugins. Experiments run one after the other, and share networks and
+ * schedules. It exits with 0 after the last request if every point has a record, including failures, and with 2 and a
+ * sentence if there is nothing to run. To cancel a run, the parent ends the process with its threads.
+ */
+
+import { once } from 'node:events';
+import path from 'node:path';
+import type { Experiment } from '../../api/plan.ts';
+import { AxisValueError } from '../../base/expr/axis-values.ts';
+import { countPoints } from '../../base/expr/grid.ts';
+import { createPointRunner, type PointRunner } from '../../operations/run-point.ts';
+import { builtinCatalog } from '../../plugins/catalog.ts';
+import { codeId } from '../cache/code-id.ts';
+import { type OpenStore, openStore } from '../cache/open-store.ts';
+import { DataFileError, loadLargeFiles } from '../files/load-large-files.ts';
+import { createGradientThreads, type GradientThreadsOptions } from '../gradients/gradient-threads.ts';
+import { runInThread } from '../threads/run-in-thread.ts';
+import { runOnWorkers } from '../threads/run-on-workers.ts';
+import { searchOnWorkers } from '../threads/search-on-workers.ts';
+import { sendProgress, useStopFile } from '../threads/send-progress.ts';
+import { connectTorch } from '../torch/torch-link.ts';
+import { answerStream } from './answer-stream.ts';
+import { endWithParent } from './end-with-parent.ts';
+import { writeProgress } from './progress-pipe.ts';
+import { type ReadRequest, RequestError, readRunRequest } from './run-request.ts';
+import { tellMemory } from './tell-memory.ts';
+
+/** With fewer runs, starting threads usually takes longer than it saves. */
+const FEWEST_RUNS_FOR_WORKERS = 4;
+
+const answers = answerStream();
+
+async function main(): Promise<number> {
+  tellMemory();
+  sendProgress(writeProgress);
+  const cores = new Int32Array(new SharedArrayBuffer(4));
+  const gradients = { threadPath: besideThisFile('gradient-thread'), cores };
+  const runPoint = createPointRunner(builtinCatalog, createGradientThreads(gradients));
+  const code = codeId();
+  for await (const line of readLines(process.stdin)) {
+    const request = readRunRequest(line);
+    useStopFile(request.stopFile);
+    if (request.finished === undefined) await loadLargeFiles(request.experiment);
+    const store = request.store && code !== undefined ? openStore(request.store, code) : undefined;
+    const disconnect = connectTorch(request.torch);
+    try {
+      for await (const lines of linesOf(request, runPoint, gradients, store)) {
+        if (!answers.write(lines)) await once(answers, 'drain');
+      }
+    } finally {
+      disconnect();
+      store?.close();
+    }
+  }
+  return 0;
+}
+
+async function* linesOf(
+  { experiment, seed, jobs, cores = jobs, plugins: refs, callSeconds, asFinished, shard, finished, torch }: ReadRequest,
+  runPoint: PointRunner,
+  gradients: GradientThreadsOptions,
+  store: OpenStore | undefined,
+): AsyncGenerator<string, void, undefined> {
+  // Plugins run in their own threads, which can be stopped.
+  const plugins = refs.length > 0 ? { refs, callSeconds } : undefined;
+  gradients.cores[0] = jobs;
+  if (experiment.search && finished === undefined) {
+    const options = { seed, jobs, workerPath: besideThisFile('worker'), plugins, asFinished, gradients, torch, shard };
+    yield* searchOnWorkers(experiment, { ...options, ...(store && { store: store.ofRun, keep: store.keep }) });
+    return;
+  }
+  const nWorkers = torch ? jobs : Math.min(jobs, countRuns(experiment));
+  if (nWorkers <= 1 && !plugins && finished === undefined) {
+    // Without that of this thread.
+    gradients.cores[0] = cores - 1;
+    yield* runInThread(experiment, { seed, runPoint, store, shard, asFinished, write: (text) => answers.write(text) });
+    return;
+  }
+  const workerPath = besideThisFile('worker');
+  const ofStore = store && { store: store.ofRun, keep: store.keep };
+  yield* runOnWorkers(experiment, {
+    ...{ seed, jobs: Math.max(1, nWorkers), workerPath, plugins, asFinished, shard, finished, gradients, torch },
+    ...ofStore,
+  });
+}
+
+/** 0 for experiments that are too small for workers. */
+function countRuns({ axes, repeat }: Experiment): number {
+  const nRuns = countPoints(axes) * repeat;
+  return nRuns < FEWEST_RUNS_FOR_WORKERS ? 0 : nRuns;
+}
+
+/** The path of a file next to this bundle. */
+function besideThisFile(name: string): string {
+  const file = process.argv[1];
+  return path.join(path.dirname(file), `${name}${path.extname(file)}`);
+}
+
+/**
+ * A last line without a line feed counts too. `readline` cannot be used, because it also splits at characters that JSON
+ * may contain.
+ */
+async function* readLines(stream: NodeJS.ReadStream): AsyncGenerator<string, void, undefined> {
+  let rest: string[] = [];
+  for await (const piece of stream.setEncoding('utf8')) {
+    const [first, ...others] = (piece as string).split('\n');
+    rest.push(first);
+    for (const next of others) {
+      yield rest.join('');
+      rest = [next];
+    }
+  }
+  const last = rest.join('');
+  if (last.trim() !== '') yield last;
+}
+
+// Ctrl-C in a terminal reaches this process too. The parent prints the results so far, and ends this process.
+process.on('SIGINT', () => {}).on('SIGHUP', () => {});
+// The parent has ended.
+answers.on('error', () => process.exit(1));
+process.on('disconnect', () => process.exit(1));
+endWithParent();
+// Otherwise this process would wait for messages, of which there are none.
+process.channel?.unref();
+
+main().then(
+  (code) => {
+    process.exitCode = code;
+  },
+  (error: unknown) => {
+    if (!(error instanceof RequestError || error instanceof AxisValueError || error instanceof DataFileError))
+      throw error;
+    process.stderr.write(`${error.message}\n`);
+    process.exitCode = 2;
+  },
+);

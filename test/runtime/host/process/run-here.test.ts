@@ -1,0 +1,129 @@
+import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { type Experiment, type ExperimentPlan, PLAN_VERSION } from '../../../../runtime/api/plan.ts';
+import type { RunRecord } from '../../../../runtime/api/run.ts';
+import { type OpenStore, openStore } from '../../../../runtime/host/cache/open-store.ts';
+import type { StoreRequest } from '../../../../runtime/host/cache/store-request.ts';
+import { type Placement, runHereIfShort } from '../../../../runtime/host/process/run-here.ts';
+import type { RunRequest } from '../../../../runtime/host/process/run-request.ts';
+import type { RunEnd, Runner } from '../../../../runtime/host/process/start-run.ts';
+import { runExperiment } from '../../../../runtime/operations/run-experiment.ts';
+import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
+import {
+  allReduce,
+  experiment,
+  literal,
+  name,
+  numbersAxis,
+  ringTopology,
+  train,
+} from '../../operations/sample-experiment.ts';
+
+const SWEEP = experiment({
+  run: allReduce({ topology: ringTopology(name('n')) }),
+  axes: [numbersAxis('n', [2, 0, 4])],
+});
+/** Several minutes of work. */
+const LONG = experiment({ run: train({ stop: { form: 'steps', count: literal(5e9) } }) });
+
+async function run(subject: Experiment, placement: Placement, more: Partial<RunRequest> = {}, now = () => 0) {
+  const asked: string[] = [];
+  const apart: Runner = {
+    run: async ({ experiment: asks }): Promise<RunEnd> => {
+      asked.push(asks);
+      return 'finished';
+    },
+    close: async () => {},
+  };
+  const records: RunRecord[] = [];
+  const plan: ExperimentPlan = { version: PLAN_VERSION, experiments: [subject] };
+  const request: RunRequest = { plan, experiment: subject.name, ...more };
+  const fractions: number[] = [];
+  let nKept = 0;
+  const opened = (asked: StoreRequest): OpenStore => {
+    const store = openStore(asked, 'code');
+    const keep: OpenStore['keep'] = (entry) => {
+      nKept++;
+      store.keep(entry);
+    };
+    return { ...store, keep };
+  };
+  const options = { placementOf: () => placement, clock: { now }, openStore: opened };
+  const end = await runHereIfShort(apart, options).run(request, {
+    onRecord: (each) => records.push(each),
+    onUnderway: ({ runs }) => fractions.push(runs),
+  });
+  return { end, records, isApart: asked.length > 0, nKept, fractions };
+}
+
+describe('a run in the current process', () => {
+  it('returns a record for every point, also for failures', async () => {
+    const { end, records, isApart } = await run(SWEEP, 'quick');
+    assert.deepEqual([end, isApart], ['finished', false]);
+    assert.deepEqual(records, [...runExperiment(SWEEP, builtinCatalog)]);
+  });
+
+  it('is left to another process if it is long, or has plugins', async () => {
+    assert.ok((await run(SWEEP, 'apart')).isApart);
+    assert.ok((await run(SWEEP, 'quick', { plugins: [{ module: './a.ts', from: 'file:///' }] })).isApart);
+  });
+
+  it('ends there if it takes longer than estimated, and reports its progress', async () => {
+    const steps = experiment({ run: train({ stop: { form: 'steps', count: literal(1000) } }) });
+    const expected = [...runExperiment(steps, builtinCatalog)];
+    // A machine on which a minute passes between any two readings of the clock.
+    let minutes = 0;
+    const { records, isApart, fractions } = await run(steps, 'quick', {}, () => 60_000 * minutes++);
+    assert.deepEqual([records, isApart], [expected, false]);
+    assert.deepEqual(fractions.slice(0, 3), [0.001, 0.002, 0.003]);
+  });
+
+  it('stores points that take longer than reading them, and uses them again', async () => {
+    const folder = mkdtempSync(path.join(tmpdir(), 'syncline-here-'));
+    const store = { folder, limit: 1e9 };
+    try {
+      const first = await run(SWEEP, 'here', { store });
+      const second = await run(SWEEP, 'here', { store });
+      assert.deepEqual(second.records, first.records);
+      // A failed point is computed again.
+      assert.deepEqual([first.nKept, second.nKept], [2, 0]);
+      assert.equal((await run(SWEEP, 'quick', { store: { ...store, fresh: true } })).nKept, 0);
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+  });
+
+  it('needs no other process if all points are in the store, also for long runs', async () => {
+    const folder = mkdtempSync(path.join(tmpdir(), 'syncline-here-'));
+    const store = { folder, limit: 1e9 };
+    const sweepTo = (last: number) =>
+      experiment({ run: allReduce({ size: name('size') }), axes: [numbersAxis('size', [1e3, last])] });
+    try {
+      const first = await run(sweepTo(1e4), 'here', { store });
+      const second = await run(sweepTo(1e4), 'apart', { store });
+      assert.deepEqual([second.records, second.isApart], [first.records, false]);
+      const longer = await run(sweepTo(1e5), 'apart', { store });
+      assert.deepEqual([longer.records, longer.isApart], [[], true]);
+      assert.ok((await run(sweepTo(1e4), 'apart', { store: { ...store, fresh: true } })).isApart);
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+  });
+
+  it('ends at Ctrl-C while the thread is busy', async function () {
+    if (process.platform === 'win32') this.skip();
+    const { spawn } = await import('node:child_process');
+    const killer = spawn('sh', ['-c', `sleep 0.7; kill -INT ${process.pid}`]);
+    await setTimeout(50);
+    const { end, records } = await run(LONG, 'quick');
+    killer.kill();
+    assert.equal(end, 'cancelled');
+    assert.deepEqual(
+      records.map(({ type }) => type),
+      ['header'],
+    );
+  });
+});
