@@ -12,6 +12,7 @@ import { simpleError } from './issues.ts';
 import { withTitles } from './lines/chart-titles.ts';
 import { checkAxisValues } from './lines/check-axis-values.ts';
 import { checkClaims } from './lines/check-claims.ts';
+import { checkDirections } from './lines/check-directions.ts';
 import { checkFolds } from './lines/check-folds.ts';
 import { checkOverlays } from './lines/check-overlays.ts';
 import { checkSignificance } from './lines/check-significance.ts';
@@ -114,6 +115,8 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
   const watches = [...context.watches.values()];
   const { metrics: named, ...requested } = recordedMetrics(node, { run, axes: groups }, context.catalog);
   const metrics = [...named, ...tables.linkMetrics.values()];
+  const traits = traitsOfPlan(metrics, { columns, measures, ...(search && { search }) });
+  if (ast.isTrain(operation)) checkDirections(node, traits, context);
   return {
     name: node.name,
     title,
@@ -122,7 +125,7 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
     repeat,
     run,
     metrics: [...metrics, ...watches].map(({ name, unit }) => ({ name, unit })),
-    traits: traitsOfPlan(metrics, { columns, measures, ...(search && { search }) }),
+    traits,
     ...(measures.length > 0 && { measures }),
     ...requested,
     ...measured,

@@ -1,6 +1,6 @@
 /**
- * What 0.3.0 (d8201ead), 0.4.0 (bcaef89b), e4844ecf and 0.5.0 (57547a43) added keeps working: plans, searches, diagnoses, methods written in
- * the language, and their stored results. Values of fitted models may be corrected; stored results keep theirs.
+ * What 0.3.0 (d8201ead), 0.4.0 (bcaef89b), e4844ecf, 0.5.0 (57547a43) and 0.6.0 (00fb7dca) added keeps working: plans, searches,
+ * diagnoses, methods written in the language, and their stored results. Values of fitted models may be corrected; stored results keep theirs.
  */
 
 import assert from 'node:assert/strict';
@@ -10,7 +10,7 @@ import type { Category } from '../../runtime/api/descriptor.ts';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import * as author from '../../runtime/sdk/plugin.ts';
-import { inFolder } from '../cli/call-cli.ts';
+import { type Folder, inFolder } from '../cli/call-cli.ts';
 import { sample } from '../size.ts';
 import { contains, hasAll, keepsFields, linesOf, type Release, released } from './compare.ts';
 
@@ -136,6 +136,17 @@ describe('compatibility with version 0.5.0', () => {
   keepsCommandsAndSettings({ settings: [], ...offered.names });
   storedResults(release);
 
+  it('the name of a measure selects its best value beside a diverged point', async () => {
+    const { rows } = JSON.parse(await printed(0, 'run', 'best.syncline', '--format', 'json'));
+    assert.equal(rows[1].best, rows[0].valError);
+    assert.ok(Math.abs(rows[0].best - 0.999 ** 2000) < 1e-3);
+  });
+
+  it("a plugin's metric with a name that is now built in gets no warning", async () => {
+    const check = ['check', '--plugin', './plugin/held-out.mjs', 'plugin/own.syncline', '--format', 'github'];
+    assert.doesNotMatch(await printed(0, ...check), /::warning/);
+  });
+
   it('stored curves, facets, limits and tables are drawn', async () => {
     const [curves, tuned] = await reportsOf('results/stored');
     const pointsOf = ({ series }: { series: Record<string, unknown>[] }) => ({
@@ -181,4 +192,66 @@ describe('compatibility with version 0.5.0', () => {
     // Six steps of gradient descent with a rate of 0.1 on the labels 1 and 3.
     assert.ok(Math.abs(Number(rows[0].loss) - (1 + 4 * 0.81 ** 6) / 2) < 1e-9);
   });
+});
+
+describe('compatibility with version 0.6.0', () => {
+  const { folder, before, printed } = released('00fb7dca');
+  const offered = JSON.parse(before('offered.json'));
+  const { killed, data, changed, sweep } = offered.ids;
+  for (const file of ['graphs.syncline', 'studies.syncline'])
+    it(`${file}: its claims hold`, () => printed(0, 'test', '--jobs', '1', file));
+  it('parameters keep their order', () => keepsOrder(offered.kinds));
+  it('plugins can import every name', () => hasAll(offered.names['./plugin'], Object.keys(author)));
+  keepsCommandsAndSettings(offered.names);
+
+  it('plugins can state directions and uploads', async () => {
+    const args = ['run', 'plugin/fields.syncline', '--plugin', './plugin/fields.mjs', '--jobs', '1'];
+    const { directions } = JSON.parse(await printed(0, ...args, '--format', 'json'));
+    contains(directions, { plainError: 'higher', plainScore: 'lower' }, 'directions');
+  });
+
+  /** Runs commands in a copy of the project, with its store of runs and its results in `out`. */
+  const inProject = (use: (place: Folder, json: (...args: string[]) => Promise<unknown>) => Promise<void>) =>
+    inFolder({}, (place) => {
+      cpSync(`${folder}/project`, place.path, { recursive: true });
+      cpSync(`${folder}/results/store`, path.join(place.path, '.syncline-runs'), { recursive: true });
+      cpSync(`${folder}/results/out`, path.join(place.path, 'out'), { recursive: true });
+      return use(place, async (...args) => JSON.parse((await place.call([...args, '--format', 'json'])).stdout));
+    });
+  const rowsOf = (file: string): unknown => JSON.parse(before(`out/${file}`)).rows;
+
+  it('the store of runs opens, with labels and an interrupted run', () =>
+    inProject(async (_, json) => {
+      const runs = [
+        { id: killed, state: 'interrupted' },
+        { id: data, state: 'done' },
+        { id: changed, experiment: 'sweep', file: 'study.syncline' },
+        { id: sweep, name: 'baseline', comment: 'two rates', pinned: true, claims: { hold: 1, total: 1 } },
+      ];
+      contains(await json('runs'), runs, 'runs');
+      contains(await json('runs', 'show', 'baseline'), { rows: rowsOf('sweep.json') }, 'baseline');
+      contains(await json('runs', 'show', killed), { rows: [{ steps: 3 }], unfinished: [{}] }, 'killed');
+    }));
+
+  it('stored runs are repeated and continued from their own texts and options', () =>
+    inProject(async (place, json) => {
+      writeFileSync(path.join(place.path, 'rates.syncline'), 'let rates = [0.3]\n');
+      assert.equal((await place.call(['runs', 'repeat', sweep])).code, 0);
+      assert.equal((await place.call(['runs', 'continue', changed])).code, 0);
+      contains(await json('runs', 'show'), { rows: [{ lr: 0.25, n: 2, loss: 0.75 ** 4 / 2 }] }, 'continued');
+      writeFileSync(path.join(place.path, 'one.libsvm'), '8 1:1\n');
+      assert.equal((await place.call(['runs', 'repeat', data])).code, 1);
+    }));
+
+  it('an edited claim applies to stored results, and results of earlier data are kept', () =>
+    inProject(async (place, json) => {
+      const study = path.join(place.path, 'study.syncline');
+      writeFileSync(study, readFileSync(study, 'utf8').replace('loss < 0.5', 'loss < 0.2'));
+      const applied = await json('report', 'out/sweep.jsonl', '--apply', 'study.syncline');
+      contains(applied, { expectations: [{ passed: false }] }, 'applied');
+      writeFileSync(path.join(place.path, 'one.libsvm'), '8 1:1\n');
+      contains(await json('run', 'study.syncline', 'data', '--out', 'out'), { rows: [{ loss: 8 }] }, 'new data');
+      const earlier = readdirSync(path.join(place.path, 'out/earlier')).find((name) => name.endsWith('.jsonl'));
+      contains(await json('report', `out/earlier/${earlier}`), { rows: rowsOf('data.json') }, 'earlier data');
+    }));
 });

@@ -180,6 +180,13 @@ export const EXPERIMENT_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     fix: 'Add what the hint names, or limit the claim with `where`.',
   },
   {
+    code: 'metric/direction-by-name',
+    severity: 'warning',
+    when: '`min` or `max` over an axis reads a metric without a stated direction, whose name suggests one, such as `valError`.',
+    why: 'The name then decides that diverged points are skipped, so renaming the metric could change the result.',
+    fix: 'Write `lowerIsBetter(...)` or `higherIsBetter(...)` around the metric (a quick fix does this), or in its `measure` line.',
+  },
+  {
     code: 'chart/log-scale',
     severity: 'warning',
     when: 'a logarithmic axis of a chart shows an axis of the sweep with a value that is not positive.',

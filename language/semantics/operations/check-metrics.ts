@@ -15,6 +15,7 @@ import { warning } from '../issues.ts';
 import { isCallee, resolveName } from '../names/resolve.ts';
 import { combinations, describePick, MOST_PICKS, oncePerValues, type Pick, picksOf, valueAt } from '../values/picks.ts';
 import { FEW_MODELS } from './findings-at-points.ts';
+import { derivedIn } from './metrics-of.ts';
 import { type MissingMetric, missingMetric, ownMetric, unmetNeed } from './missing-metric.ts';
 import type { TrainingPoint, TrainingPoints } from './training-points.ts';
 
@@ -47,13 +48,14 @@ export function checkMetrics(
   else for (const issue of finished(steps())) context.report(issue);
 }
 
-/** The first use of each metric. */
+/** The first use of each metric that the training itself records. */
 function metricUses(experiment: ast.Experiment, { catalog }: Context): ReadonlyMap<string, AstNode> {
   const uses = new Map<string, AstNode>();
   for (const node of nodesIn(experiment).filter(ast.isNameReference)) {
     const meaning = node.target?.ref || isCallee(node) ? undefined : resolveName(node, catalog);
     if (meaning?.is === 'metric' && !uses.has(meaning.metric.name)) uses.set(meaning.metric.name, node);
   }
+  for (const { name } of derivedIn(experiment, catalog)) uses.delete(name);
   return uses;
 }
 

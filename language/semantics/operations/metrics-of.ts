@@ -94,7 +94,7 @@ export function optionalMetricsOf(experiment: ast.Experiment, catalog: Catalog):
 }
 
 /** Metrics from `measure` lines with a kind of the category `metric`. */
-function derivedIn(experiment: ast.Experiment, catalog: Catalog): readonly MetricInfo[] {
+export function derivedIn(experiment: ast.Experiment, catalog: Catalog): readonly MetricInfo[] {
   return experiment.statements.filter(ast.isMeasure).flatMap(({ kind }) => {
     const metric = kind === undefined ? undefined : catalog.find('metric', kind);
     return metric ? [{ name: metric.name, unit: metric.unit, better: metric.better, doc: metric.summary }] : [];

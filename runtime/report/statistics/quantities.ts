@@ -5,6 +5,7 @@ import type { Direction } from '../../api/run.ts';
 import { mapParts, namesIn, partsOf } from '../../base/expr/walk.ts';
 import { withDirection } from '../../base/expr/with-direction.ts';
 import { visibleMetrics } from '../visible-metrics.ts';
+import { BEST_FOLDS, directionByName } from './direction-by-name.ts';
 import { type DirectionContext, inferDirection } from './directions.ts';
 import { traitsOf } from './traits.ts';
 
@@ -24,7 +25,6 @@ export interface Quantities {
   isCost(metric: string): boolean;
 }
 
-const BEST_FOLDS = { lower: 'min', higher: 'max' } as const;
 const SEVERAL = 'several';
 
 export function createQuantities(experiment: Experiment, isNonNegative: (name: string) => boolean): Quantities {
@@ -68,13 +68,20 @@ export function createQuantities(experiment: Experiment, isNonNegative: (name: s
     }
     const inner = mapParts(expr, (part) => resolveWithin(part, [...bound, ...variablesOf(expr)]));
     if (inner.op === 'fold') {
-      const better = inferDirection(inner.target, context);
+      const better = inferDirection(inner.target, context) ?? suggestedDirection(inner.fn, partsOf(expr)[0]);
       return better && inner.fn === BEST_FOLDS[better] ? { ...inner, selectsBest: true } : inner;
     }
     if (inner.op !== 'binary') return inner;
     // An equation such as `steps == 200` says what a run did, and ranks nothing.
     const isRaw = inner.operator === '==' || (inner.operator === '/' && partsOf(inner).every(readsCost));
     return isRaw && runsRead(inner) === 'one' ? withRawCosts(inner) : inner;
+  }
+
+  /** For a fold of a single metric, as it is written. */
+  function suggestedDirection(fold: string, target: Expr): Direction | undefined {
+    if (target.op === 'at' || (target.op === 'fold' && ['mean', fold].includes(target.fn)))
+      return suggestedDirection(fold, target.target);
+    return target.op === 'name' && metrics.has(target.name) ? directionByName(fold, target.name) : undefined;
   }
 
   function withRawCosts(expr: Expr): Expr {

@@ -250,13 +250,14 @@ describe('the direction of a quantity', () => {
     );
   });
 
-  it('does not come from the name of a measure in a claim', async () => {
+  it('comes from the name of a measure only for its best value, and only if none is stated', async () => {
     for (const name of ['valError', 'valLoss', 'valAccuracy']) {
       const body = `optimizer o(a: real) { x = x - a * gradient\n measure ${name} = norm(x)\n measure stated = lowerIsBetter(norm(x)) }`;
       await assertVerdicts([body, 'train quadratic([1]) with o(lr) for 50 steps', 'vary lr = [0.1, 9]'], {
         [`min(${name}, over: lr) < 1`]: true,
-        [`max(${name}, over: lr) < 1`]: false,
-        [`min(${name}, over: lr) > 0`]: false,
+        [`max(${name}, over: lr) < 1`]: name === 'valAccuracy',
+        [`min(${name}, over: lr) > 0`]: name === 'valError',
+        [`min(2 * ${name}, over: lr) > 0`]: false,
         [`min(lowerIsBetter(${name}), over: lr) > 0`]: true,
         'min(stated, over: lr) > 0': true,
         'min(gradientNorm, over: lr) > 0': true,

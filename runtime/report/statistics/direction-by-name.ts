@@ -1,0 +1,11 @@
+/** `min(valError, over: lr)` selects the best value by the name of its metric, if no direction is stated. */
+import type { Direction } from '../../api/run.ts';
+import { goalOf } from '../../charts/drawing/metric-goal.ts';
+
+export const BEST_FOLDS = { lower: 'min', higher: 'max' } as const;
+
+/** The direction that the name of a metric suggests, if `fold` selects the best value in that direction. */
+export function directionByName(fold: string, metric: string): Direction | undefined {
+  const goal = goalOf({ label: metric, unit: '' });
+  return goal && BEST_FOLDS[`${goal}er`] === fold ? `${goal}er` : undefined;
+}
