@@ -182,7 +182,7 @@ export const EXPERIMENT_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'metric/direction-by-name',
     severity: 'warning',
-    when: '`min` or `max` over an axis reads a metric without a stated direction, whose name suggests one, such as `valError`.',
+    when: 'a `min` or `max` over an axis reads a metric without a stated direction, whose name suggests one, such as `valError`.',
     why: 'The name then decides that diverged points are skipped, so renaming the metric could change the result.',
     fix: 'Write `lowerIsBetter(...)` or `higherIsBetter(...)` around the metric (a quick fix does this), or in its `measure` line.',
   },
