@@ -5,10 +5,10 @@
 import { buffer } from 'node:stream/consumers';
 import { createEnvironment } from '../driver/create-environment.ts';
 import { type Output, TryAgainError } from '../driver/environment.ts';
+import { notWritten } from '../driver/system-errors.ts';
 import { fileOutput, isFile } from './file-output.ts';
 import { wantsColors } from './print/colors.ts';
 import { runCli } from './run-cli.ts';
-import { notWritten } from './system-errors.ts';
 
 /**
  * Signals that end a run, and the exit codes after them: Ctrl-C, a closed terminal, and what Slurm and CI services send at the end of a

@@ -1,10 +1,10 @@
 /** Runs a command and returns its exit code. Usage errors are printed as a sentence. */
 import { CommanderError } from 'commander';
 import { type Environment, type ExitCode, TryAgainError, UsageError } from '../driver/environment.ts';
+import { failureOf, isOfSystem } from '../driver/system-errors.ts';
 import { usingTorch } from '../driver/with-torch.ts';
 import { PluginFault } from '../runtime/sdk/validation/plugin-fault.ts';
 import { createProgram } from './program.ts';
-import { failureOf, isOfSystem } from './system-errors.ts';
 
 export const runCli = (args: readonly string[], environment: Environment): Promise<ExitCode> =>
   usingTorch(environment, (withPython) => runCommand(args, withPython));

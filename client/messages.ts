@@ -9,8 +9,11 @@ import type { AxisValue } from '../runtime/api/run.ts';
 import type { Zoom } from '../runtime/charts/drawing/shown-chart.ts';
 import type { Difference } from '../runtime/report/difference.ts';
 
-/** `failed` means that the run itself died. Failed points are part of the report of a run that is `done`. */
-export type RunState = 'running' | 'done' | 'cancelled' | 'failed';
+/**
+ * A `failed` run has ended with an error, and an `interrupted` one has lost the process that recorded it. Failed points
+ * are part of the report of a run that is `done`.
+ */
+export type RunState = 'running' | 'done' | 'cancelled' | 'interrupted' | 'failed';
 
 /** The complete state of the panel. */
 export interface ResultsView {
@@ -28,10 +31,6 @@ export interface ResultsView {
   readonly run?: string;
   /** The origin of opened results, such as a file name. */
   readonly from?: string;
-  /** The report of another run, drawn in pale colours for comparison. */
-  readonly before?: ExperimentReport;
-  /** The lines that differ between the two runs. `file` is the path of an import, a data file or a plugin. */
-  readonly edits?: readonly { readonly isNew: boolean; readonly text: string; readonly file?: string }[];
   /** Remaining time of a running experiment: `about 40 s left`. */
   readonly left?: string;
   /** What a quick run left out, and the measured time of PyTorch's gradients. */

@@ -7,7 +7,7 @@ import type { PluginRef } from '../runtime/api/plugin.ts';
 import type { ExperimentReport, Underway } from '../runtime/api/report.ts';
 import type { Origin, RunRecord } from '../runtime/api/run.ts';
 import { usesTorch } from '../runtime/api/torch.ts';
-import { asCancelled } from '../runtime/api/unfinished.ts';
+import { endedAs } from '../runtime/api/unfinished.ts';
 import { inOrderOfRuns } from '../runtime/base/records/in-order.ts';
 import { usesPlugins } from '../runtime/host/plugins/uses-plugins.ts';
 import { RunCrash, type Runner } from '../runtime/host/process/start-run.ts';
@@ -127,7 +127,7 @@ export async function runOne(
     )
     .finally(progress.end);
   announceReuse();
-  if (end !== 'finished') asCancelled(tracker.current()).forEach(keep);
+  if (end !== 'finished') endedAs('cancelled', tracker.current()).forEach(keep);
   const sorted = inOrderOfRuns(records);
   if (crash) stderr.write(`error: ${experiment.name}: ${crash.message}\n`);
   const measured = environment.torch?.takeTimes();

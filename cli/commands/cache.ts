@@ -1,10 +1,10 @@
 /** `syncline cache`: shows the folder and size of stored points; `--clear` deletes them. */
 
 import type { Environment, ExitCode } from '../../driver/environment.ts';
+import { orNotWritten } from '../../driver/system-errors.ts';
 import { formatQuantity } from '../../runtime/base/units/format.ts';
 import { clearStore, sizeOf, storedFiles } from '../../runtime/host/cache/evict.ts';
 import { whyNotKept } from '../../runtime/host/cache/why-not-kept.ts';
-import { orNotWritten } from '../system-errors.ts';
 
 export interface CacheOptions {
   readonly clear?: boolean;

@@ -2,13 +2,13 @@
 import path from 'node:path';
 import { type Environment, type ExitCode, UsageError } from '../../driver/environment.ts';
 import { exporterNamed, exportText, refuseBytes, SHOWN_FORMATS, takesSeveral } from '../../driver/export-results.ts';
+import { writeExported, writeResults } from '../../driver/out/write-results.ts';
 import type { PreparedRun } from '../../driver/prepare-runs.ts';
 import { judge, type RunOutcome } from '../../driver/run-one.ts';
 import { encodeRecord } from '../../runtime/base/records/encode.ts';
 import { readPlan } from '../../runtime/host/process/plan-schema.ts';
 import { worse } from '../exit-code-of.ts';
 import { formatCharts, formatReport } from '../print/format-report.ts';
-import { writeExported, writeResults } from '../results/write-results.ts';
 import { withOutsideCharts } from '../shards/draw-outside.ts';
 import { type Joined, joinShards } from '../shards/join-shards.ts';
 import { readShards } from '../shards/read-shards.ts';

@@ -8,6 +8,12 @@ import { exporterNamed, exportText, refuseBytes, SHOWN_FORMATS, takesSeveral } f
 import { formatIssues } from '../../driver/format-issues.ts';
 import { loadFile } from '../../driver/load-file.ts';
 import { originOf } from '../../driver/origin-of.ts';
+import { openJournal } from '../../driver/out/journal.ts';
+import { createLiveCurves } from '../../driver/out/live-curves.ts';
+import { refuseOtherResults } from '../../driver/out/own-results.ts';
+import { noteSource } from '../../driver/out/source-of-results.ts';
+import { refuseUnwritable } from '../../driver/out/write-atomically.ts';
+import { nameEarlierExports, writeExported, writeResults } from '../../driver/out/write-results.ts';
 import { prepareRuns } from '../../driver/prepare-runs.ts';
 import { type RunOutcome, runOne } from '../../driver/run-one.ts';
 import { withPythonSources } from '../../driver/runs/python-sources.ts';
@@ -20,14 +26,8 @@ import type { Runner } from '../../runtime/host/process/start-run.ts';
 import { exitCodeOf, worse } from '../exit-code-of.ts';
 import { formatCharts, formatReport } from '../print/format-report.ts';
 import { importEarlier, readEarlier } from '../results/import-earlier.ts';
-import { openJournal } from '../results/journal.ts';
-import { createLiveCurves } from '../results/live-curves.ts';
-import { refuseOtherResults } from '../results/own-results.ts';
 import { describeRuns, storeAbove } from '../results/recorded-run.ts';
-import { noteSource } from '../results/source-of-results.ts';
 import { withResume } from '../results/with-resume.ts';
-import { refuseUnwritable } from '../results/write-atomically.ts';
-import { nameEarlierExports, writeExported, writeResults } from '../results/write-results.ts';
 import { withRunner } from '../with-runner.ts';
 
 export interface RunOptions extends SweepOptions {

@@ -14,6 +14,7 @@ import { count } from '../../driver/count.ts';
 import { type Environment, type ExitCode, TryAgainError, UsageError } from '../../driver/environment.ts';
 import { formatIssues } from '../../driver/format-issues.ts';
 import { loadFile } from '../../driver/load-file.ts';
+import { writeAtomically } from '../../driver/out/write-atomically.ts';
 import type { Setting } from '../../language/override.ts';
 import type { Experiment } from '../../runtime/api/plan.ts';
 import { type TorchInputs, torchFileIn, torchValueIn } from '../../runtime/api/torch.ts';
@@ -21,7 +22,6 @@ import { withRelativeAddresses } from '../../runtime/base/files/relative-paths.t
 import { withSlashes } from '../../runtime/host/files/with-slashes.ts';
 import { devicesOf } from '../../runtime/host/torch/placement.ts';
 import { canonicalJson } from '../../runtime/operations/content-id.ts';
-import { writeAtomically } from '../results/write-atomically.ts';
 import { findShards } from '../shards/find-shards.ts';
 import { readShards } from '../shards/read-shards.ts';
 import { countParts, refuseSearches } from '../shards/refuse-searches.ts';

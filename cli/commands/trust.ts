@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { type Environment, type ExitCode, UsageError } from '../../driver/environment.ts';
+import { orNotWritten } from '../../driver/system-errors.ts';
 import { findConfig } from '../../runtime/host/plugins/config.ts';
-import { orNotWritten } from '../system-errors.ts';
 
 const LIST = 'the list of trusted folders';
 

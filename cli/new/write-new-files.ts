@@ -1,8 +1,8 @@
 /** Writes the files of `syncline new`: all of them, or none if one fails, so that the command can be repeated. */
 import { closeSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { orNotWritten } from '../../driver/system-errors.ts';
 import { makeFolder } from '../../runtime/host/files/make-folder.ts';
-import { orNotWritten } from '../system-errors.ts';
 
 /** Creates missing folders. @throws UsageError for permanent failures, TryAgainError for temporary ones. */
 export function writeNewFiles(files: readonly (readonly [file: string, content: string | Uint8Array])[]): void {

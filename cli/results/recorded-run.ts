@@ -8,7 +8,7 @@ import { type Experiment, PLAN_VERSION } from '../../runtime/api/plan.ts';
 import type { RunInput } from '../../runtime/api/run-input.ts';
 import { withSlashes } from '../../runtime/host/files/with-slashes.ts';
 import { usesPlugins } from '../../runtime/host/plugins/uses-plugins.ts';
-import { hashesOf, newRun, type PastRun, textsOf } from '../../runtime/host/runs/past-run.ts';
+import { newRun, type PastRun } from '../../runtime/host/runs/past-run.ts';
 import { findProject, openProjectStore, type ProjectStore } from '../../runtime/host/runs/project-store.ts';
 import { modulesOf, readSource, versionsOf } from '../../runtime/host/runs/run-sources.ts';
 
@@ -51,11 +51,4 @@ export function describeRuns(
     };
     return newRun(facts, new Date());
   };
-}
-
-/** The content of `<experiment>.sources`. It has no time and no absolute path, so equal runs write equal bytes. */
-export function sourcesText(run: PastRun): string {
-  const { file, versions, seed, set, isQuick: quick } = run;
-  const texts = Object.fromEntries(textsOf(run));
-  return `${JSON.stringify({ format: 1, file, versions, seed, set, quick, texts, hashes: hashesOf(run) }, null, 2)}\n`;
 }

@@ -2,12 +2,12 @@
 import { existsSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import type { Environment, ExitCode } from '../../driver/environment.ts';
+import { storedRunsOf } from '../../driver/out/stored-runs.ts';
 import type { Experiment } from '../../runtime/api/plan.ts';
 import { usesTorch } from '../../runtime/api/torch.ts';
 import { DEFAULT_LIMIT } from '../../runtime/host/cache/cache-folder.ts';
 import { projectKey, resumable } from '../../runtime/host/cache/resumable.ts';
 import { sha256 } from '../../runtime/host/cache/sha256.ts';
-import { storedRunsOf } from './stored-runs.ts';
 
 export interface ResumedCommand {
   /** JSON with the arguments that select its runs. */

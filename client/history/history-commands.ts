@@ -10,11 +10,10 @@ import type { Platform } from '../platform.ts';
 import { endOf } from '../runs/results.ts';
 import type { RunController } from '../runs/run-controller.ts';
 import { runTextUri } from '../runs/run-texts.ts';
-import { editsBetween, ownLines } from './changed-inputs.ts';
 import { type ComparedRun, joinReports } from './join-reports.ts';
 import { pastIn, pickRun, selectedIn } from './pick-run.ts';
 import { findSimulation } from './real-runs.ts';
-import { comparisonLabel, momentOf, startOf } from './run-label.ts';
+import { momentOf, startOf } from './run-label.ts';
 
 export function registerHistoryCommands(
   runs: RunController,
@@ -137,7 +136,6 @@ export function registerHistoryCommands(
     });
   }
 
-  /** Of two runs without names, opens the later one, with the series of the earlier one in pale colours. */
   async function compare(item: unknown, selected: unknown): Promise<void> {
     const chosen = selectedIn(selected);
     if (chosen.length > 2) return compareAll(chosen);
@@ -152,23 +150,10 @@ export function registerHistoryCommands(
         others,
         `With which other run of ${one.experiment} do you want to compare it?`,
         `${one.experiment} has run once: run it again to compare.`,
-        (run) => (run.isReal || one.isReal ? '' : ownLines(run, one)),
       ));
     if (!other) return;
     if (one.isReal !== other.isReal) return one.isReal ? openReal(one, other) : openReal(other, one);
-    if (one.name || other.name) return compareAll([one, other]);
-    const [then, now] = one.started < other.started ? [one, other] : [other, one];
-    const [view, before] = await Promise.all([viewOf(now), viewOf(then)]);
-    const label = comparisonLabel(new Date(now.started), new Date(then.started), new Date());
-    // Otherwise the missing lines of the earlier run would look like a fault.
-    const isSame = JSON.stringify(view.report?.rows) === JSON.stringify(before.report?.rows);
-    const from = isSame ? `${label}: same results` : label;
-    const edits = now.isReal ? undefined : editsBetween(then, now);
-    runs.open({
-      uri: uriOf(now, then.id),
-      ...(!now.isReal && { source: vscode.Uri.parse(now.source) }),
-      view: { ...view, ...(before.report && { before: before.report }), ...(edits && { edits }), from },
-    });
+    return compareAll([one, other]);
   }
 
   async function pastOf(item: unknown, question: string): Promise<PastRun | undefined> {

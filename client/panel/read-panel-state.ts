@@ -10,7 +10,7 @@ const list = <S extends v.GenericSchema>(item: S) => v.pipe(v.array(item), v.rea
 const view = v.object({
   experiment: v.pipe(v.string(), v.minLength(1)),
   file: v.string(),
-  state: v.picklist(['running', 'done', 'cancelled', 'failed']),
+  state: v.picklist(['running', 'done', 'cancelled', 'interrupted', 'failed']),
   problem: v.nullable(v.string()),
   report: v.nullable(reportSchema),
   earlier: v.boolean(),
@@ -34,11 +34,11 @@ const schema = v.object({
   ),
 }) satisfies v.GenericSchema<unknown, PanelState>;
 
-/** `undefined` for invalid data. A run that was interrupted by the reload counts as cancelled. */
+/** `undefined` for invalid data. A run that was in progress counts as interrupted. */
 export function readPanelState(data: unknown): PanelState | undefined {
   const result = v.safeParse(schema, data);
   if (!result.success) return undefined;
   const { view } = result.output;
-  const state = view.state === 'running' ? 'cancelled' : view.state;
+  const state = view.state === 'running' ? 'interrupted' : view.state;
   return { ...result.output, view: { ...view, state, earlier: true } };
 }

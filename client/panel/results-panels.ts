@@ -7,7 +7,6 @@ import { type ChartOfRun, type ComparedRun, chartGroups, joinCharts } from '../h
 import type { RunStore } from '../history/run-store.ts';
 import type { Platform } from '../platform.ts';
 import { type Entry, keyOf, type Results } from '../runs/results.ts';
-import { withEarlier } from '../webview/earlier-run.ts';
 import { panelColumn } from './panel-column.ts';
 import { recordsOf } from './records-of.ts';
 import { createChartRedrawer } from './redraw-charts.ts';
@@ -49,7 +48,7 @@ export function createResultsPanels(options: ResultsPanelsOptions): ResultsPanel
   /** Panel options refer to the key, because a new run replaces the entry. */
   function panelOptions(first: Entry): ResultsPanelOptions {
     const key = () => keyOf({ uri: ofPanel.source, experiment: first.experiment });
-    const { before, from } = first.view();
+    const { from } = first.view();
     const reportProgress = () => {
       const entry = entries.get(key());
       entry?.progress?.report(entry.view());
@@ -59,14 +58,14 @@ export function createResultsPanels(options: ResultsPanelsOptions): ResultsPanel
       source: first.uri,
       experiment: first.experiment,
       // Several panels of an experiment can be open: its last run, past ones and comparisons.
-      title: `${first.experiment} ${before ? 'compared' : (from ?? 'results')}`,
+      title: `${first.experiment} ${from ?? 'results'}`,
       onRequest(request) {
         const entry = entries.get(key());
         if (entry) options.onRequest(entry, request);
       },
       async redraw(chart, choice, other) {
         const entry = entries.get(key());
-        const { run, report, before: then } = entry?.view() ?? {};
+        const { run, report } = entry?.view() ?? {};
         if (!entry || !report) return null;
         if (entry.compared) return redrawCompared(entry.compared, chart, choice);
         if (other) {
@@ -77,16 +76,7 @@ export function createResultsPanels(options: ResultsPanelsOptions): ResultsPanel
         }
         const records = await recordsOf(entry, history);
         const now = { id: run ?? key(), report, records, edited: entry.judged?.experiment, running: entry.running?.() };
-        const model = await charts.draw(now, chart, choice);
-        if (!model || !then) return model;
-        // The address of a comparison names the earlier run.
-        const id = entry.uri.fragment;
-        const earlier = await earlierCharts.draw(
-          { id, report: then, records: await history.readRecords(id) },
-          chart,
-          choice,
-        );
-        return withEarlier(model, earlier ?? undefined);
+        return charts.draw(now, chart, choice);
       },
       onVisible: reportProgress,
       onDispose() {

@@ -3,7 +3,6 @@
 import type * as vscode from 'vscode';
 import type { Experiment } from '../../runtime/api/plan.ts';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
-import { INTERRUPTED } from '../../runtime/api/unfinished.ts';
 import type { Judging } from '../../runtime/host/records/run-reader.ts';
 import type { PastRun } from '../../runtime/host/runs/past-run.ts';
 import { baseName } from '../base-name.ts';
@@ -98,8 +97,7 @@ export function storedEntry({ uri, view, source, compared }: StoredResults, text
 
 /** How the panel shows the end of a stored run. */
 export function endOf({ state, problem }: PastRun): Pick<ResultsView, 'state' | 'problem'> {
-  if (state === 'interrupted') return { state: 'failed', problem: INTERRUPTED };
-  return { state: state === 'running' ? 'cancelled' : state, problem };
+  return { state: state === 'running' ? 'interrupted' : state, problem };
 }
 
 /** Marks the view as out of date if any file has changed. */

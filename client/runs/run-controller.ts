@@ -6,7 +6,6 @@
 import * as vscode from 'vscode';
 import type { PointDetails } from '../../runtime/api/point-details.ts';
 import type { RunInput } from '../../runtime/api/run-input.ts';
-import { INTERRUPTED } from '../../runtime/api/unfinished.ts';
 import { formatDuration } from '../../runtime/base/units/time-left.ts';
 import type { PastRun } from '../../runtime/host/runs/past-run.ts';
 import { baseName } from '../base-name.ts';
@@ -274,7 +273,7 @@ function track(
     }
     await keep(last);
     // A process on another machine may only have been silent for a while.
-    if (last.problem === INTERRUPTED) state.known.delete(started.id);
+    if (last.state === 'interrupted') state.known.delete(started.id);
     changed.fire();
     return last;
   });

@@ -34,7 +34,7 @@ export interface TextReader {
 export interface RunSession {
   view(): ResultsView;
   /** Stops the run and keeps finished points and the curves so far. No effect after the end. */
-  cancel(): void;
+  cancel(end?: 'cancelled' | 'interrupted'): void;
   /** Stops all seeds of a running point; the other points continue. */
   stopPoint(axes: Parameters<typeof pointKey>[0]): void;
   /** Applies the charts, columns and claims of an edited experiment with the same points. */
@@ -196,9 +196,9 @@ export function startRunSession({ experiment, file, start, reader, onChange }: R
     stopPoint(axes) {
       if (!isOver) stop?.(pointKey(axes));
     },
-    cancel() {
+    cancel(end = 'cancelled') {
       if (state !== 'running') return;
-      state = 'cancelled';
+      state = end;
       abort.abort();
       onChange(view());
       finish();

@@ -10,7 +10,7 @@ import type { RunStore } from '../history/run-store.ts';
 import type { PlanReply, QuickRun } from '../language-client.ts';
 import type { ResultsView } from '../messages.ts';
 import type { Platform, ProjectRuns } from '../platform.ts';
-import { asJudged, type Entry, endOf, withChanges } from './results.ts';
+import { asJudged, type Entry, withChanges } from './results.ts';
 import { storedRequest } from './run-continue.ts';
 import { showRunProgress } from './run-progress.ts';
 import { type RunSessionOptions, startRunSession } from './run-session.ts';
@@ -104,8 +104,8 @@ export function startRun(request: RunRequest, run: PastRun, services: RunService
     if (!last) throw new Error('the run is no longer in this folder');
     if (last.note) addNote(last.note);
     if (last.state === 'cancelled') session.cancel();
-    const { problem } = endOf(last);
-    if (problem) throw new Error(problem);
+    if (last.state === 'interrupted') session.cancel('interrupted');
+    if (last.problem) throw new Error(last.problem);
   };
 
   const session = startRunSession({

@@ -37,6 +37,7 @@ export function outcomeOf(view: ResultsView): Outcome {
   }
   if (view.changed) return { icon: 'history', words: ': out of date', isError: false };
   if (state === 'cancelled') return { icon: 'circle-slash', words: ' cancelled', isError: false };
+  if (state === 'interrupted') return { icon: 'debug-disconnect', words: ' interrupted', isError: false };
   if (state === 'failed') return { icon: 'error', words: ' failed', isError: true };
   const hasFailed = report?.failures.length || report?.expectations.some(({ passed }) => passed === false);
   // The claims that stopped points leave undecided have not failed.
@@ -55,9 +56,17 @@ function sumOf(all: readonly ResultsView[]): Outcome {
     views,
     ` in ${views.length} ${views.length === 1 ? 'experiment' : 'experiments'}`,
   );
-  const ends = (['failed', 'cancelled'] as const).flatMap((state) => (n(state) > 0 ? [`${n(state)} ${state}`] : []));
+  const ends = (['failed', 'interrupted', 'cancelled'] as const).flatMap((state) =>
+    n(state) > 0 ? [`${n(state)} ${state}`] : [],
+  );
   const isError = outcome.isError || n('failed') > 0;
-  const icon = isError ? 'error' : nOld > 0 ? 'history' : n('cancelled') > 0 ? 'circle-slash' : outcome.icon;
+  const icon = isError
+    ? 'error'
+    : nOld > 0
+      ? 'history'
+      : n('cancelled') + n('interrupted') > 0
+        ? 'circle-slash'
+        : outcome.icon;
   return { icon, words: [words, ...ends, ...(nOld > 0 ? [`${nOld} out of date`] : [])].join(', '), isError };
 }
 

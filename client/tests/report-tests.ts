@@ -27,7 +27,7 @@ export function reportTests(
     else testRun.failed(one, isEditing ? [] : messageOf(one, claim, view), ms);
   }
   testRun.appendOutput(`${outputOf(view)}\r\n`, undefined, item);
-  if (view.state === 'cancelled') testRun.skipped(item);
+  if (view.state === 'cancelled' || view.state === 'interrupted') testRun.skipped(item);
   else if (view.state === 'failed') testRun.errored(item, new vscode.TestMessage(view.problem ?? 'the run failed'), ms);
   else if (failures.length > 0) {
     const [{ message }] = failures;

@@ -1,7 +1,6 @@
 /** The header of the panel: title, answer, status, warnings, and buttons to run, cancel and save. */
 
 import type { ExperimentReport } from '../../runtime/api/report.ts';
-import { INTERRUPTED } from '../../runtime/api/unfinished.ts';
 import type { Headline } from '../../runtime/report/headline.ts';
 import { percentDone } from '../../runtime/report/unfinished/percent-done.ts';
 import type { FromPanel, ResultsView } from '../messages.ts';
@@ -67,7 +66,7 @@ export function createHeader(
       experiment.textContent = view.experiment;
       file.textContent = view.file;
       if (state !== view.state) button.textContent = view.state === 'running' ? 'Cancel' : 'Run again';
-      badge.textContent = view.problem === INTERRUPTED ? 'interrupted' : view.state;
+      badge.textContent = view.state;
       badge.dataset.state = view.state;
       answer.replaceChildren(...withBoldNames(headline?.answer ?? ''));
       answer.hidden = !headline?.answer;
@@ -82,7 +81,7 @@ export function createHeader(
       failed.hidden = nFailed === 0;
       failed.textContent = nFailed === 1 ? 'why did the claim fail?' : `why did ${nFailed} claims fail?`;
       save.hidden = !view.report || (view.report.rows.length === 0 && !view.report.unfinished);
-      live.hidden = view.from !== undefined || view.before !== undefined;
+      live.hidden = view.from !== undefined;
       sentence.textContent = statusSentence(view);
       progress.setAttribute('aria-valuemax', String(total));
       progress.setAttribute('aria-valuenow', String(done));

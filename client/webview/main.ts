@@ -9,8 +9,6 @@ import { headlineOf } from '../../runtime/report/headline.ts';
 import type { FirstView, FromPanel, PanelState, ResultsView, ToPanel } from '../messages.ts';
 import { createCharts } from './charts/charts.ts';
 import { createClaims } from './claims.ts';
-import { createComparison } from './comparison.ts';
-import { withEarlier } from './earlier-run.ts';
 import { element } from './element.ts';
 import { createFailures } from './failures.ts';
 import { fitState } from './fit-state.ts';
@@ -70,14 +68,13 @@ const claims = createClaims(post);
 const debugOf = (axes: PointFailure['axes']) =>
   current?.view.canDebug ? () => post({ type: 'debugPoint', axes }) : undefined;
 const failures = createFailures((place) => post({ type: 'openPlugin', ...place }), debugOf);
-const comparison = createComparison();
 const table = createResultsTable({ onOpenPoint: point.open, onChange: save, before: restored?.table });
 const unfinished = createUnfinishedRuns(post, point.open);
 const scroll = createScrollKeeper(table.element);
 const searches = createSearches(post, folds, charts.searchProgress);
 const notes = createSentenceList('notes');
 const notesFold = createFold('Notes', folds, notes.element);
-const parts = [comparison.element, claims.element, failures.element];
+const parts = [claims.element, failures.element];
 const findings = element('div', { class: 'findings' }, ...parts);
 const overview = element('div', { class: 'overview' }, charts.element, findings);
 const sections = [unfinished.element, overview, searches.element, notesFold.element, point.element, table.element];
@@ -162,7 +159,6 @@ function show(view: ResultsView): void {
   )
     nCharts = charts.show(marked(view));
   claims.show(view.report?.expectations ?? [], view.state !== 'running');
-  comparison.show(view);
   searches.show(view.report, view.state === 'running');
   if (view.report) failures.show(view.report);
   else failures.element.hidden = true;
@@ -220,18 +216,16 @@ function report(view: ResultsView, start: number): void {
   requestAnimationFrame(() => setTimeout(rest));
 }
 
-/** Adds the earlier run and the marked point to the charts. */
+/** Adds the marked point to the charts. */
 function marked(view: ResultsView): ResultsView {
-  const { report, mark, before: then } = view;
-  if (!report || !(mark || then)) return view;
-  const charts = then ? report.charts.map((chart, i) => withEarlier(chart, then.charts[i])) : report.charts;
-  return { ...view, report: { ...report, charts: mark ? withMark(charts, mark.axes) : charts } };
+  const { report, mark } = view;
+  return report && mark ? { ...view, report: { ...report, charts: withMark(report.charts, mark.axes) } } : view;
 }
 
 function save(): void {
   if (!current) return;
   // During a run, the state is saved without the report, because closing the window ends the run.
-  const { mark: _, before: __, edits: ___, ...kept } = current.view;
+  const { mark: _, ...kept } = current.view;
   const view = kept.state === 'running' ? { ...kept, report: null } : kept;
   const shown = { hidden: hidden.map((names) => [...names]), table: table.state(), charts: settings, isLive };
   vscode.setState(fitState({ version: 1, ...current, view, ...shown, unfolded: [...folds.unfolded] }));

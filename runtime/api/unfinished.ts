@@ -1,14 +1,14 @@
 /** Training runs that have started but not finished. They have curves, but no result. */
 import type { AxisValue, Metrics, SummaryRecord } from './run.ts';
 
-/** `stopped` by the user, `cancelled` with its experiment. An `ended` run is shown until the next one reports. */
-export const UNFINISHED_STATES = ['running', 'ended', 'stopped', 'cancelled'] as const;
+/**
+ * `stopped` by the user, `cancelled` with its experiment, or `interrupted` by the death of its process. An `ended` run is
+ * shown until the next one reports.
+ */
+export const UNFINISHED_STATES = ['running', 'ended', 'stopped', 'cancelled', 'interrupted'] as const;
 
 /** The code of the failure with which a runner ends a run that the user has stopped. */
 export const STOPPED_BY_USER = 'run/stopped';
-
-/** The problem of an experiment whose process has died. */
-export const INTERRUPTED = 'its process has ended before the last point; Continue Run resumes it';
 
 /** Identifies a run. A running trial of a search has no `point` number yet, and uses 0. */
 export type RunIdentity = Pick<SummaryRecord, 'experiment' | 'point' | 'repeat' | 'id' | 'axes'>;
@@ -39,9 +39,12 @@ export interface UnfinishedRun extends StepsDone {
 export const pointKey = (axes: Readonly<Record<string, AxisValue | null>>): string =>
   JSON.stringify(Object.entries(axes).filter(([name]) => name !== 'seed'));
 
-/** The records to store for the runs that were in progress when their experiment was interrupted. */
-export const asCancelled = (runs: readonly UnfinishedRecord[]): readonly UnfinishedRecord[] =>
-  runs.filter(({ state }) => state === 'running').map(({ left: _, ...run }) => ({ ...run, state: 'cancelled' }));
+/** The records to store for the runs that were in progress when their experiment ended. */
+export const endedAs = (
+  state: 'cancelled' | 'interrupted',
+  runs: readonly UnfinishedRecord[],
+): readonly UnfinishedRecord[] =>
+  runs.filter((run) => run.state === 'running').map(({ left: _, ...run }) => ({ ...run, state }));
 
 /** Registers the function that stops the point with a `pointKey`. */
 export type OnStop = (stop: (key: string) => void) => void;

@@ -32,6 +32,8 @@ export interface ExperimentRun {
 export interface ExperimentRunOptions extends ExpandOptions {
   /** A runner with the same catalog. A new one is created if absent. */
   readonly runPoint?: PointRunner;
+  /** The record that an earlier attempt has stored for a run, which then is not computed. */
+  readonly finishedRecord?: (id: string, point: number) => SummaryRecord | undefined;
 }
 
 /** @throws AxisValueError if the grid cannot be created. */
@@ -43,7 +45,7 @@ export function createExperimentRun(
   const { nPoints, nRepeats, seed, axes, axesAt, specAt } = createExpansion(experiment, options);
   const { name, metrics } = experiment;
   const nRuns = nPoints * nRepeats;
-  const { runPoint = createPointRunner(catalog) } = options;
+  const { runPoint = createPointRunner(catalog), finishedRecord } = options;
   const derive = createDeriver(experiment, catalog);
   const { isRandom } = operationOf(experiment.run);
   const mixedCostsAt = createMixedCostsNote(experiment, catalog);
@@ -87,6 +89,8 @@ export function createExperimentRun(
     nRuns,
     recordAt: (run) => {
       const { point, repeat } = pointAndRepeat(run);
+      const finished = finishedRecord?.(idAt(point, repeat), point);
+      if (finished) return { ...finished, point, axes: axesAt(point) };
       const { id, result } = resultAt(point, repeat);
       if (!result.ok) return failureAt(run, id, result.failure);
       const figures = inOrder(result.metrics, metrics);

@@ -218,7 +218,10 @@ describe('the store of runs', () => {
       await call(['runs', 'stop', one.id]);
       assert.equal((await followRun(store, other.id))?.state, owner ? 'interrupted' : 'cancelled');
       assert.deepEqual([store.list()[0].state, store.find(one.id)?.state], ['done', 'cancelled']);
-      assert.deepEqual([await statesOf(one.id), await statesOf(other.id)], [['stopped', 'cancelled'], ['cancelled']]);
+      assert.deepEqual(
+        [await statesOf(one.id), await statesOf(other.id)],
+        [['stopped', 'cancelled'], [owner ? 'interrupted' : 'cancelled']],
+      );
     }),
   );
 });

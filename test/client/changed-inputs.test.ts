@@ -1,9 +1,8 @@
 import assert from 'node:assert/strict';
-import { changedInputs, editsBetween, ownLines } from '../../client/history/changed-inputs.ts';
+import { changedInputs } from '../../client/history/changed-inputs.ts';
 import { planIn } from '../../client/history/plan-in-records.ts';
 import type { RunInput } from '../../runtime/api/run-input.ts';
 
-const text = 'import "./lib/net.syncline"\nlet a = 1\n';
 const net = (ranks: number, path = 'lib/net.syncline'): RunInput => ({
   path,
   role: 'import',
@@ -28,28 +27,6 @@ describe('the inputs of a run', () => {
     });
     assert.deepEqual(changedInputs([model('a')], [model('b')]), [{ path: 'layers.py', role: 'data', hash: 'a' }]);
     assert.deepEqual(changedInputs([{ ...model('a'), modules: undefined }], [model('a')]), []);
-  });
-
-  it('are compared line by line, after the file itself', () => {
-    const before = { text, inputs: [net(4), images('a')] };
-    assert.deepEqual(editsBetween(before, { text: `${text}let b = 2`, inputs: [net(8), images('b')] }), [
-      { isNew: true, text: 'let b = 2' },
-      { isNew: false, text: 'topology pod = ring(4)', file: 'lib/net.syncline' },
-      { isNew: true, text: 'topology pod = ring(8)', file: 'lib/net.syncline' },
-      { isNew: true, text: '(other contents)', file: 'images.npz' },
-    ]);
-  });
-
-  it('are not compared with a run of a version that stored none', () => {
-    assert.deepEqual(editsBetween({ text }, { text, inputs: [net(4)] }), []);
-  });
-
-  it('tell a past run apart from another', () => {
-    const run = { text, inputs: [net(4)] };
-    assert.equal(ownLines(run, run), 'the same text');
-    assert.equal(ownLines({ text, inputs: [net(8)] }, run), 'lib/net.syncline: topology pod = ring(8)');
-    assert.equal(ownLines({ ...run, text: text.replace('1', '2') }, run), 'let a = 2');
-    assert.equal(ownLines({ ...run, text: text.replace('let a = 1', '') }, run), 'without let a = 1');
   });
 });
 

@@ -145,6 +145,6 @@ function hasValues(model: ChartModel): boolean {
 function emptySentence({ state, report }: ResultsView): string {
   if (state === 'running') return 'Running; waiting for the first point.';
   if (state === 'cancelled') return 'Cancelled before the first point finished.';
-  if (state === 'failed') return 'The run ended before the first point finished.';
+  if (state === 'failed' || state === 'interrupted') return 'The run ended before the first point finished.';
   return report && report.failures.length > 0 ? 'No point succeeded.' : 'There is nothing to draw.';
 }

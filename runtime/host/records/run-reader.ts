@@ -7,7 +7,7 @@ import { operationOf } from '../../api/operations.ts';
 import { type BodyPlaces, type Experiment, type ExperimentPlan, PLAN_VERSION, type Place } from '../../api/plan.ts';
 import type { ExperimentReport, RunsDone } from '../../api/report.ts';
 import type { Origin, RunRecord } from '../../api/run.ts';
-import { asCancelled, type UnfinishedRecord } from '../../api/unfinished.ts';
+import { endedAs, type UnfinishedRecord } from '../../api/unfinished.ts';
 import { createRecordReader } from '../../base/records/decode.ts';
 import { encodeRecord } from '../../base/records/encode.ts';
 import { inOrderOfRuns } from '../../base/records/in-order.ts';
@@ -119,7 +119,7 @@ export function createRunReader(
         .map((record) => asStored(record, source));
       isBehind ||= found.length > 0 || (running?.runs.length ?? 0) > 0;
       if (running?.isOver) {
-        if ((found.at(-1) ?? records.at(-1))?.type !== 'end') found.push(...asCancelled(tracker.current()));
+        if ((found.at(-1) ?? records.at(-1))?.type !== 'end') found.push(...endedAs('cancelled', tracker.current()));
         tracker.update([]);
       }
       for (const record of found) {

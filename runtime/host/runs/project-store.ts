@@ -5,7 +5,7 @@
 import { accessSync, closeSync, constants, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { asCancelled } from '../../api/unfinished.ts';
+import { endedAs } from '../../api/unfinished.ts';
 import { encodeRecord } from '../../base/records/encode.ts';
 import { isInside } from '../files/is-inside.ts';
 import { curvesIn, type Heartbeat, heartbeatSchema, isAlive, ownerOf } from './heartbeat.ts';
@@ -139,7 +139,7 @@ export function openProjectStore(root: string, project = root, clock: ProjectSto
       for (const { id } of expiredRuns(sized, limits, clock.now())) remove(id);
     },
     readRecords(id, withCurves = find(id)?.state === 'interrupted') {
-      const curves = withCurves ? asCancelled(curvesIn(heartbeatOf(id))) : [];
+      const curves = withCurves ? endedAs('interrupted', curvesIn(heartbeatOf(id))) : [];
       const text = readPlain(fileOf(id, 'jsonl'));
       if (text === undefined || metadataOf(id)?.state !== 'running') return text;
       const lines = text.slice(0, text.lastIndexOf('\n') + 1);

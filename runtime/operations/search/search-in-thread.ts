@@ -20,7 +20,14 @@ export function recordOf(
   const { runPoint: runWhole = createPointRunner(catalog) } = options;
   const runPoint: PointRunner = (spec) =>
     runWhole(search && limit ? withLimit(spec, trial, search.goals[0], limit) : spec);
-  const record = createExperimentRun(trial, catalog, { ...options, runPoint }).recordAt(repeat);
+  const find = options.finishedRecord;
+  const finishedRecord: typeof find =
+    find &&
+    ((id, point) => {
+      const stopped = limit && find(limitedId(id, limit), point);
+      return stopped ? { ...stopped, id } : find(id, point);
+    });
+  const record = createExperimentRun(trial, catalog, { ...options, runPoint, finishedRecord }).recordAt(repeat);
   return record.type === 'summary' && record.isStopped ? { ...record, id: limitedId(record.id, limit) } : record;
 }
 

@@ -46,9 +46,9 @@ describe('state of a panel of an earlier session', () => {
     assert.deepEqual(readPanelState(kept), { ...state, view: { ...state.view, earlier: true } });
   });
 
-  it('a run that the reload ended counts as cancelled', () => {
+  it('a run that the reload ended counts as interrupted', () => {
     const running = { ...state, view: { ...state.view, state: 'running', report: null } };
-    assert.equal(readPanelState(running)?.view.state, 'cancelled');
+    assert.equal(readPanelState(running)?.view.state, 'interrupted');
   });
 
   it('of another form is ignored', () => {

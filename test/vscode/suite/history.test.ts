@@ -48,14 +48,24 @@ describe('history of runs', () => {
     assert.equal(api.view(document.uri, 'small')?.changed, undefined);
   });
 
-  it('compares two runs: the later one, with the earlier below', async () => {
+  it('compares two runs as a sweep over their settings, whose points open', async () => {
     const [latest, first] = await past();
     const [one, other] = [{ past: first }, { past: latest }];
     await vscode.commands.executeCommand('syncline.compareRuns', one, [one, other]);
-    const uri = panelOf(latest, first.id);
+    const uri = panelOf(first, `${first.id},${latest.id}`);
     await until('the panel has drawn', () => api.drawn(uri, 'small'));
-    const view = api.view(uri, 'small');
-    assert.ok(Number(view?.before?.rows[0].time) < Number(view?.report?.rows[0].time));
+    const { axes = [], rows = [] } = api.view(uri, 'small')?.report ?? {};
+    assert.deepEqual([rows[0].bandwidth, rows[12].bandwidth], [16e9, 8e9]);
+    for (const row of [rows[0], rows[12]]) {
+      const place = Object.fromEntries(axes.map(({ name }) => [name, row[name]]));
+      const point = await vscode.commands.executeCommand<{ time: number }>(
+        '_syncline.lookAtPoint',
+        uri,
+        'small',
+        place,
+      );
+      assert.equal(point.time, row.time);
+    }
   });
 
   it('repeats the stored text, compares three runs under their names, and undoes a deletion', async () => {

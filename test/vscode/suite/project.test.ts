@@ -66,14 +66,14 @@ describe('results and their project', () => {
     assert.ok(readFileSync(uriOf('project/page.html').fsPath, 'utf8').includes(shared(16)));
   });
 
-  it('are compared by the lines of their imports, and a point of a past run uses its own', async () => {
+  it('are compared by the settings from their imports, and a point of a past run uses its own', async () => {
     await run();
     const [later, earlier] = await until('both are kept', async () => (await past()).length === 2 && past());
     await call('syncline.compareRuns', undefined, [{ past: earlier }, { past: later }]);
     const panel = (query: string, fragment = '') =>
       vscode.Uri.from({ scheme: 'syncline-run', path: '/paper.syncline', query, fragment });
-    const { edits } = api.view(panel(later.id, earlier.id), 'bw') ?? {};
-    assert.deepEqual(edits?.[1], { isNew: true, text: shared(2).trim(), file: 'lib/shared.syncline' });
+    const { rows = [] } = api.view(panel(earlier.id, `${earlier.id},${later.id}`), 'bw')?.report ?? {};
+    assert.deepEqual([...new Set(rows.map(({ bandwidth }) => bandwidth))], [16e9, 2e9]);
     await call('syncline.openRun', { past: earlier });
     assert.equal(timeOf(await open(panel(earlier.id))), api.view(panel(earlier.id), 'bw')?.report?.rows[0].time);
   });

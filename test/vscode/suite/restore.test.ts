@@ -37,12 +37,12 @@ describe('a panel restored from an earlier session', () => {
     assert.equal(api.view(document.uri, 'small')?.earlier, false);
   });
 
-  it('shows a run that the reload interrupted as cancelled', async () => {
+  it('shows a run that the reload has ended as interrupted', async () => {
     const { uri } = await openFile('ended.syncline', SMALL);
     const view: ResultsView = { ...kept.view, state: 'running', report: null };
     await restore({ ...kept, source: String(uri), view });
     const drawn = await until('the panel has drawn', () => api.drawn(uri, 'small'));
-    assert.equal(drawn.state, 'cancelled');
+    assert.equal(drawn.state, 'interrupted');
   });
 
   it('is closed if its state cannot be read', async () => {

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
-import type { Environment } from '../../driver/environment.ts';
+import type { Environment } from '../environment.ts';
 import type { RunRecord } from '../../runtime/api/run.ts';
 import { sha256 } from '../../runtime/host/cache/sha256.ts';
 import { recordsIn } from '../../runtime/host/records/read-results.ts';

@@ -2,7 +2,7 @@
 import { rmSync } from 'node:fs';
 import type { Underway } from '../../runtime/api/report.ts';
 import type { RunRecord } from '../../runtime/api/run.ts';
-import { asCancelled } from '../../runtime/api/unfinished.ts';
+import { endedAs } from '../../runtime/api/unfinished.ts';
 import { encodeRecord } from '../../runtime/base/records/encode.ts';
 import { replaceFile } from '../../runtime/host/files/temporary-files.ts';
 import { readPlain } from '../../runtime/host/runs/plain-files.ts';
@@ -28,7 +28,7 @@ export function createLiveCurves(file: string): LiveCurves {
       if (!header || records.length === 0 || performance.now() - writtenAt < INTERVAL) return;
       writtenAt = performance.now();
       try {
-        replaceFile(file, [header, ...asCancelled(records)].map(encodeRecord).join(''));
+        replaceFile(file, [header, ...endedAs('cancelled', records)].map(encodeRecord).join(''));
       } catch {
         // The run goes on; writing its results reports the error.
       }

@@ -2,17 +2,16 @@
 import { readdirSync, statSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import path from 'node:path';
-import { count } from '../../driver/count.ts';
-import type { Environment } from '../../driver/environment.ts';
-import { exportedReport, exportText } from '../../driver/export-results.ts';
-import type { RunOutcome } from '../../driver/run-one.ts';
+import { count } from '../count.ts';
+import type { Environment } from '../environment.ts';
+import { exportedReport, exportText } from '../export-results.ts';
+import type { RunOutcome } from '../run-one.ts';
 import type { ExportContext, ExporterDescriptor } from '../../runtime/api/exporter.ts';
 import type { RunRecord } from '../../runtime/api/run.ts';
 import { encodeRecord } from '../../runtime/base/records/encode.ts';
-import type { PastRun } from '../../runtime/host/runs/past-run.ts';
+import { hashesOf, type PastRun, textsOf } from '../../runtime/host/runs/past-run.ts';
 import { keepResultsOfOtherData } from './keep-earlier.ts';
 import { type OwnResults, refuseOther } from './own-results.ts';
-import { sourcesText } from './recorded-run.ts';
 import { mayReplace, nRunsIn, storedRunsOf } from './stored-runs.ts';
 import { writeAtomically } from './write-atomically.ts';
 
@@ -52,6 +51,13 @@ export async function writeResults(
     await rm(`${place}.unfinished`, { force: true });
   stderr.write(`${report.experiment}: wrote ${name}.jsonl and ${name}.json\n`);
   return true;
+}
+
+/** The content of `<experiment>.sources`. It has no time and no absolute path, so equal runs write equal bytes. */
+function sourcesText(run: PastRun): string {
+  const { file, versions, seed, set, isQuick: quick } = run;
+  const texts = Object.fromEntries(textsOf(run));
+  return `${JSON.stringify({ format: 1, file, versions, seed, set, quick, texts, hashes: hashesOf(run) }, null, 2)}\n`;
 }
 
 /** Keeps those of an earlier run that has finished more. */

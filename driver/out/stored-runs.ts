@@ -1,6 +1,6 @@
 /** What a file of records contains, without parsing all of them, and whether other results may take its place. */
 import { createReadStream } from 'node:fs';
-import type { RunOutcome } from '../../driver/run-one.ts';
+import type { RunOutcome } from '../run-one.ts';
 import type { HeaderRecord, RunRecord } from '../../runtime/api/run.ts';
 
 export interface StoredRuns {

@@ -2,7 +2,7 @@
  * Explains errors of the file system in a sentence: whether a file cannot be written, and whether another try may
  * succeed.
  */
-import { TryAgainError, UsageError } from '../driver/environment.ts';
+import { TryAgainError, UsageError } from './environment.ts';
 
 /** Error codes of temporary failures. */
 const PASSING = new Set([
