@@ -29,8 +29,6 @@ const WANTED: Readonly<Record<string, string>> = {
   Word: 'a name',
   Vary: 'a name or a tuple of names',
   Iteration: 'a name or a tuple of names',
-  // The usual one of `steps` and `epochs`.
-  Train: '`steps`',
   Link: '`<->` or `->`',
 };
 

@@ -1,4 +1,5 @@
 /** `syncline export`: the method of an experiment as a Python file for PyTorch, and a script that trains with it. */
+
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -22,6 +23,7 @@ import type { Setting } from '../../language/override.ts';
 import type { Elaborated } from '../../language/semantics/context.ts';
 import type { PythonTemplates } from '../../runtime/api/export-request.ts';
 import { readTemplates, SUPPORT_PACKAGE } from '../../runtime/base/files/python-templates.ts';
+import { formatProgress } from '../../runtime/base/units/format-progress.ts';
 
 export interface ExportOptions {
   readonly set?: readonly Setting[];
@@ -90,6 +92,11 @@ export async function exportToPyTorch(
     };
     const settings = { experiment: experiment.name, variant, nWorkers: exported.nWorkers, catalog, paths };
     save(script, trainingScript(templates.script, settings), environment);
+    const { budget } = variant.spec.stop;
+    if (budget && budget.axis !== 'epochs')
+      stderr.write(
+        `note: ${script} has no budget of ${formatProgress(budget)}; pass the \`steps\` of the simulated run as --steps\n`,
+      );
     stderr.write(
       `it reads ${paths.method} and ${paths.model}: torchrun --nproc-per-node ${exported.nWorkers} ${script}\n`,
     );

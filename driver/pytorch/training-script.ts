@@ -29,8 +29,8 @@ function constantsOf({ experiment, variant, nWorkers, catalog, paths }: ScriptSe
   return {
     METHOD: paths.method,
     MODEL: paths.model,
-    STEPS: stop.maxSteps,
-    EPOCHS: stop.epochs,
+    STEPS: stop.budget ? undefined : stop.maxSteps,
+    EPOCHS: stop.budget?.axis === 'epochs' ? stop.budget.amount : stop.epochs,
     BATCH: typeof batch === 'number' ? batch : undefined,
     SEED: seed,
     WORKERS: nWorkers,

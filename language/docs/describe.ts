@@ -4,6 +4,7 @@ import { withArticle } from '../../runtime/api/categories.ts';
 import type { AnyDescriptor, Catalog, Citation, Param, ParamKind, PlainValue } from '../../runtime/api/descriptor.ts';
 import { METRIC_NEEDS } from '../../runtime/api/metric-needs.ts';
 import { type OtherNames, partsOfKnownName } from '../../runtime/api/other-names.ts';
+import { PROGRESS_AXES, type ProgressAxis } from '../../runtime/api/progress.ts';
 import type { MetricInfo } from '../../runtime/api/run.ts';
 import type { StatementKind } from '../../runtime/api/statement-kinds.ts';
 import { describeRange } from '../../runtime/base/expr/check-param.ts';
@@ -205,6 +206,9 @@ export function describeQuantity(text: string): string | undefined {
   ];
   return lines.join('\n\n');
 }
+
+export const describeProgressAxis = (axis: ProgressAxis): string =>
+  `**${axis}** — a position in the run\n\n${PROGRESS_AXES[axis].doc} The value is taken after the last step that does not exceed this amount.`;
 
 /** All significant digits; large whole numbers are grouped by three. */
 function exact(value: number): string {

@@ -220,8 +220,9 @@ export const INNER_WORDS: readonly KeywordDoc[] = [
   },
   {
     word: 'for',
-    summary: 'The number of steps, epochs or tokens, or the collective of an algorithm.',
-    example: 'train target with slow for 2_000 steps',
+    summary:
+      'The length of a run in steps, epochs, rounds, simulated time, uploaded bytes or tokens, or the collective of an algorithm.',
+    example: 'train target with slow for 2_000 steps\ntrain target with slow across pool for 50 s',
   },
   {
     word: 'tokens',
@@ -249,6 +250,11 @@ export const INNER_WORDS: readonly KeywordDoc[] = [
     example: 'train target with slow for 5 epochs',
   },
   {
+    word: 'rounds',
+    summary: 'Follows the number of communication rounds.',
+    example: 'train target with slow across pool for 30 rounds',
+  },
+  {
     word: 'steps',
     isUsual: true,
     summary: 'Follows the number of steps.',
@@ -262,7 +268,7 @@ export const INNER_WORDS: readonly KeywordDoc[] = [
   {
     word: 'within',
     summary:
-      'The maximum number of steps of a run, the budget of a search, or the tolerance of an equation in `expect`.',
+      'The budget of a run, in the units of `for`; the budget of a search; or the tolerance of an equation in `expect`.',
     example:
       'train target with slow until error < 1e-3 within 10_000 steps\nminimize wallClock within 60 runs\nexpect time == 5 ms within 1%',
   },

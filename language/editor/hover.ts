@@ -21,6 +21,7 @@ import { functionParamAt, signaturesOfCall } from '../semantics/functions/signat
 import { printValue } from '../semantics/issues.ts';
 import { methodAround } from '../semantics/methods/method-around.ts';
 import { docOf } from '../semantics/names/doc-comment.ts';
+import { progressAxisOf } from '../semantics/names/progress-axes.ts';
 import { resolveName } from '../semantics/names/resolve.ts';
 import { describeType, unitOfType } from '../semantics/types.ts';
 import { unaffectedPlanOf } from '../semantics/unaffected-experiments.ts';
@@ -75,6 +76,8 @@ function hoverText(
   if (ast.isNameReference(node)) return hoverChoice(node, catalog) ?? hoverName(document, node, catalog);
   if (ast.isArgument(node) && property === 'name') return hoverArgument(document, node, catalog);
   if (ast.isAxisArgument(node) && property === 'axis') {
+    const progress = progressAxisOf(node);
+    if (progress) return docs.describeProgressAxis(progress);
     return node.axis?.ref && describeAxis(document, node.axis?.ref, catalog);
   }
   if (ast.isTypeName(node) && property === 'name') return describeTypeName(node.name);

@@ -6,6 +6,7 @@
 import { type AstNode, AstUtils } from 'langium';
 import type { AnyDescriptor, Catalog, Category, Param } from '../../runtime/api/descriptor.ts';
 import { isCalled } from '../../runtime/api/other-names.ts';
+import { PROGRESS_AXES } from '../../runtime/api/progress.ts';
 import { settingNamed } from '../../runtime/api/settings.ts';
 import { LINK_KIND, MEASURE_KINDS, type StatementKind } from '../../runtime/api/statement-kinds.ts';
 import { FOLDS } from '../../runtime/base/expr/folds.ts';
@@ -22,6 +23,7 @@ import { calledValue } from './methods/called-value.ts';
 import { declarationsNamed } from './names/declaration-index.ts';
 import { intendedKind } from './names/intended-kind.ts';
 import { isMisspelling } from './names/nearest.ts';
+import { progressAxisOf } from './names/progress-axes.ts';
 import { referredName } from './names/referred-name.ts';
 import { metricNamed, reducesWorkload } from './operations/metrics-of.ts';
 import { BOOLEAN, kindType, numberOf, PURE_NUMBER, SIZE, scalarType, type Type, typeOfParam } from './types.ts';
@@ -54,6 +56,12 @@ export const EPOCH_COUNT = {
   type: PURE_NUMBER,
   what: 'the number of epochs',
   param: { kind: 'positive', doc: '', suggestions: ['5'] },
+} as const satisfies Expectation;
+
+export const ROUND_COUNT = {
+  type: PURE_NUMBER,
+  what: 'the number of rounds',
+  param: { kind: 'count', min: 1, doc: '', suggestions: ['30'] },
 } as const satisfies Expectation;
 
 /** The number before `tokens`. */
@@ -157,6 +165,8 @@ function expectedByParent(node: ast.Expression, catalog: Catalog, seen: Seen): E
   if (ast.isLogical(parent)) return { type: BOOLEAN, what: `\`${parent.operator}\`` };
   if (ast.isComparison(parent)) return expectedInComparison(node, parent, catalog, seen);
   if (ast.isAxisArgument(parent)) {
+    const progress = progressAxisOf(parent);
+    if (progress) return { type: numberOf(dimensionOfUnit(PROGRESS_AXES[progress].unit)), what: `\`${progress}\`` };
     const axis = findAxis(parent, referredName(parent));
     return axis && expectedOfAxis(axis, catalog, seen);
   }
@@ -190,6 +200,9 @@ function expectedInTraining(node: ast.Expression, operation: ast.Train): Expecta
   if (node === operation.algorithm) return { type: kindType('algorithm'), what: '`using`' };
   if (node === operation.until) return { type: BOOLEAN, what: '`until`' };
   if (operation.inEpochs) return EPOCH_COUNT;
+  if (operation.inRounds) return ROUND_COUNT;
+  // Without a word after it, the amount can be a time or a size.
+  if (!operation.inSteps) return undefined;
   return node === operation.limit ? STEP_LIMIT : STEP_COUNT;
 }
 

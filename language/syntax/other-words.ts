@@ -24,15 +24,10 @@ export function stepsInOtherWords({ found, previous, text }: SyntaxSpot): Syntax
   const message = `a run is counted in steps, found ${code(found.image)}`;
   if (/^(iterations?|iters?|updates?)$/i.test(found.image))
     return simpleError('syntax', message, 'write `steps`', [replaceSafelyBy('steps')]);
-  if (!/^epochs?$/i.test(found.image)) return undefined;
-  if (/\bwithin\s+\S+\s+$/.test(lineBefore(text, found)))
-    return simpleError(
-      'syntax',
-      `\`within\` counts steps, found ${code(found.image)}`,
-      'add `or epochs >= 5` to the condition',
-    );
-  return simpleError('syntax', `expected \`epochs\`, found ${code(found.image)}`, 'write `epochs`', [
-    replaceSafelyBy('epochs'),
+  const meant = /^(?:epochs?|pass(?:es)?)$/i.test(found.image) ? 'epochs' : /^rounds?$/i.test(found.image) && 'rounds';
+  if (!meant) return undefined;
+  return simpleError('syntax', `expected ${code(meant)}, found ${code(found.image)}`, `write ${code(meant)}`, [
+    replaceSafelyBy(meant),
   ]);
 }
 

@@ -2,6 +2,7 @@
 export const METRIC_NEEDS = {
   clock: { what: 'simulated time', hint: 'add `across workers(4, computeTime: 10 ms)`, or a network with `on`' },
   topology: { what: 'a network', hint: 'add `on` and a topology; `bytesUploaded` needs none' },
+  workers: { what: 'workers that communicate', hint: 'add `across workers(4)`' },
   price: { what: 'a price', hint: 'give the workers a `price` per hour' },
   dynamics: { what: 'an optimizer that follows a differential equation', hint: 'count steps instead' },
   data: { what: 'a problem with a data set', hint: 'count steps instead' },

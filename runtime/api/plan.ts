@@ -9,6 +9,7 @@ import type { Expr } from './expr.ts';
 import type { MeasuredRow } from './measurement.ts';
 import type { NetworkDetail } from './network-picture.ts';
 import type { Pretrain } from './pretraining.ts';
+import type { Progress } from './progress.ts';
 import type { ReportColumn } from './report.ts';
 import type { MetricInfo, WatchSpec } from './run.ts';
 import type { OptionalSettings } from './settings.ts';
@@ -135,11 +136,20 @@ export type Stop =
   | { readonly form: 'steps'; readonly count: Expr }
   /** Ends with the step that completes this many epochs. */
   | { readonly form: 'epochs'; readonly count: Expr }
+  /** `for 50 s`, `for 30 rounds`, `for 1 MB`: ends with the last step that fits. */
+  | { readonly form: 'budget'; readonly budget: Progress<Expr> }
   /**
-   * Ends at the first step whose metrics meet the condition, or after `within` steps. Without `within`, the limit is
-   * `MOST_STEPS`.
+   * Ends at the first step whose metrics meet the condition, after `within` steps, or with the last step that fits the
+   * `budget`. Without either, the limit is `MOST_STEPS`.
    */
-  | { readonly form: 'until'; readonly condition: Expr; readonly within: Expr | null };
+  | {
+      readonly form: 'until';
+      readonly condition: Expr;
+      readonly within: Expr | null;
+      readonly budget?: Progress<Expr>;
+    };
+
+export const budgetOf = (stop: Stop): Progress<Expr> | undefined => ('budget' in stop ? stop.budget : undefined);
 
 /** Limit for runs without another one. */
 export const MOST_STEPS = 10_000_000;
@@ -207,6 +217,8 @@ export interface Chart {
   readonly title: string;
   /** By parameter name, with defaults. Optional arguments that are not given are absent. */
   readonly args: Readonly<Record<string, ChartArg>>;
+  /** An x such as `wallClock` means the progress of a run, even without a trace. */
+  readonly drawsCurves?: true;
 }
 
 export type ChartArg =

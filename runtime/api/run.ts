@@ -7,6 +7,7 @@ import type { RecordedNetwork } from './network-picture.ts';
 import type { Aliased, OtherNames } from './other-names.ts';
 import type { ExperimentPlan, Place } from './plan.ts';
 import type { PretrainSpec } from './pretraining.ts';
+import type { Progress } from './progress.ts';
 import type { ChartModel } from './report.ts';
 import type { OptionalSettings } from './settings.ts';
 import type { Course, KeptOfRun, Trace } from './training.ts';
@@ -62,10 +63,15 @@ export interface TrainSpec extends AnySpec {
   readonly engine: KindValue | null;
   readonly overlap?: KindValue;
   /**
-   * The run ends when the condition `until` holds, or after `maxSteps`. Axis values are already inserted into the
-   * condition.
+   * The run ends when the condition `until` holds, after `maxSteps`, or with the last step that fits the `budget`. Axis
+   * values are already inserted into the condition.
    */
-  readonly stop: { readonly maxSteps: number; readonly until: Expr | null; readonly epochs?: number };
+  readonly stop: {
+    readonly maxSteps: number;
+    readonly until: Expr | null;
+    readonly epochs?: number;
+    readonly budget?: Progress;
+  };
   readonly trace: { readonly every: number } | null;
   readonly particles: boolean;
   /** Whether the run measures the own model of each worker. */
@@ -89,6 +95,8 @@ export interface WatchSpec {
   readonly condition: Expr;
   /** For `max(accuracy, over: step)`. `condition` is then the number that is folded. */
   readonly fold?: StepFold;
+  /** For `loss[wallClock: 60 s]`. `condition` is then the number that is read. A step can be the name of an earlier watch. */
+  readonly at?: Progress<Expr>;
 }
 
 /** A run is stopped when its goal exceeds `most`: at any step, or at the step of one of the `rungs`. */

@@ -221,6 +221,8 @@ export interface BusiestLink {
 }
 
 export interface TrainingResult extends KeptOfRun {
+  /** The run has passed the last step of its budget or of a probe without measuring it, and has no metrics. */
+  readonly needsRepeat?: true;
   /** Present if the run has a network. */
   readonly linkUsage?: LinkUsage;
   /** A sentence that says where the values of a diverged run first became infinite or NaN, if its method knows. */

@@ -1,8 +1,10 @@
 /** Evaluates the expressions of an operation at a point of the experiment. */
+
 import { withArticle } from '../api/categories.ts';
 import type { Expr, KindValue } from '../api/expr.ts';
 import { type ByOperation, byOperation } from '../api/operations.ts';
 import { type Experiment, type Job, MOST_STEPS, type Stop } from '../api/plan.ts';
+import type { Progress } from '../api/progress.ts';
 import type { JobSpec, TrainSpec } from '../api/run.ts';
 import { OPTIONAL_SETTINGS, type OptionalSettings } from '../api/settings.ts';
 import { asNumber, describeValue, EvaluationError, evaluate, isKindValue, type Scope } from '../base/expr/evaluate.ts';
@@ -89,7 +91,11 @@ const SPECS: ByOperation<Experiment['run'], SpecContent, [AtPoint, Experiment, N
       ...(ownMetrics && { ownMetrics }),
       ...(optionalMetrics && { optionalMetrics }),
       field,
-      watches: watches.map((watch) => ({ ...watch, condition: bindCondition(watch.condition, scope, names) })),
+      watches: watches.map(({ at, ...watch }) => ({
+        ...watch,
+        condition: bindCondition(watch.condition, scope, names),
+        ...(at && { at: { ...at, amount: bindCondition(at.amount, scope, names) } }),
+      })),
     };
   },
 };
@@ -123,8 +129,17 @@ function stopAt(stop: Stop, scope: PointScope, names: NamesOfPoint): TrainSpec['
     if (!(epochs > 0)) throw new EvaluationError(`expected a positive number of epochs, found ${epochs}`);
     return { maxSteps: MOST_STEPS, until: null, epochs };
   }
+  if (stop.form === 'budget') return { maxSteps: MOST_STEPS, until: null, budget: budgetAt(stop.budget, scope) };
   const maxSteps = stop.within ? asNumber(evaluate(stop.within, scope), 'within') : MOST_STEPS;
-  return { maxSteps, until: bindCondition(stop.condition, scope, names) };
+  const until = bindCondition(stop.condition, scope, names);
+  return { maxSteps, until, ...(stop.budget && { budget: budgetAt(stop.budget, scope) }) };
+}
+
+function budgetAt({ axis, amount: expr }: Progress<Expr>, scope: PointScope): Progress {
+  const amount = asNumber(evaluate(expr, scope), 'for');
+  if (!(amount > 0 && Number.isFinite(amount)))
+    throw new EvaluationError(`expected a positive budget, found ${amount}`);
+  return { axis, amount };
 }
 
 export function namesOf(experiment: Experiment): NamesOfPoint {

@@ -3,6 +3,7 @@
 import type { Expr } from '../api/expr.ts';
 import { type ByOperation, byOperation } from '../api/operations.ts';
 import type { Chart, Experiment } from '../api/plan.ts';
+import { budgetOf } from '../api/plan.ts';
 import { namesIn } from '../base/expr/walk.ts';
 import { targetOf } from './training-target.ts';
 
@@ -22,7 +23,8 @@ const OWN: ByOperation<Experiment['run'], Own, [Experiment]> = {
   train: ({ stop }, experiment) => {
     const isTimed = experiment.metrics.some(({ name }) => name === 'elapsedTime');
     const arrival = stop.form === 'until' ? [...(isTimed ? ['wallClock'] : []), 'steps'] : [];
-    return { first: [...arrival, targetOf(experiment).metric] };
+    const budget = budgetOf(stop);
+    return { first: [...arrival, targetOf(experiment).metric], last: budget ? ['steps', budget.axis] : [] };
   },
 };
 

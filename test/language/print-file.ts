@@ -93,8 +93,9 @@ function printStatement(node: ast.Statement): string {
   }
   if (ast.isTrain(node)) {
     const where = optional('across', node.workers) + optional('on', node.topology) + optional('using', node.algorithm);
-    const count = node.count ? ` for ${print(node.count)} ${node.inEpochs ? 'epochs' : 'steps'}` : '';
-    const limit = node.limit ? ` within ${print(node.limit)} steps` : '';
+    const unit = node.inEpochs ? ' epochs' : node.inRounds ? ' rounds' : node.inSteps ? ' steps' : '';
+    const count = node.count ? ` for ${print(node.count)}${unit}` : '';
+    const limit = node.limit ? ` within ${print(node.limit)}${unit}` : '';
     return `train ${print(node.problem)} with ${print(node.optimizer)}${where}${count}${optional('until', node.until)}${limit}`;
   }
   if (ast.isPretrain(node)) {

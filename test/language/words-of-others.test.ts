@@ -85,7 +85,6 @@ describe('words and units of other programs', () => {
 
   it('have an explanation if there is no fix', async () => {
     for (const [line, said] of [
-      [`${TRAIN} with sgd(0.1) until loss < 1 within 10 epochs`, /`within` counts steps, found `epochs`/],
       [`${TRAIN} with sgd(lr: 0.1, clip_grad_norm: 1) for 9 steps`, /as in `clipped\(sgd\(lr: 0.1\), maxNorm: 1\)`/],
       [`allreduce n ${ON}\nvary n = 1 MiB .. 4 MiB by factor 2`, /multiplication needs a `\*`/],
       [`allreduce n ${ON}\nvary n = {1 MiB, 4 MiB}`, /expected an expression/],

@@ -112,8 +112,8 @@ export const EXPERIMENT_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'chart/no-trace',
     severity: 'info',
-    when: 'a chart over `step` has no trace.',
-    why: 'It then draws the coarser curves that runs store anyway. It is an error if the kind of chart needs a trace.',
+    when: 'a chart over `step`, or a value such as `loss[step: steps div 2]`, has no trace.',
+    why: 'It then uses the coarser curves that runs store anyway. It is an error if the kind of chart needs a trace.',
     fix: 'A quick fix adds `measure trace(every: 10)`.',
   },
   {

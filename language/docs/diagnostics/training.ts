@@ -74,6 +74,13 @@ export const TRAINING_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     fix: 'Use data with several classes, or name another array or column with `label`.',
   },
   {
+    code: 'train/budget-as-target',
+    severity: 'warning',
+    when: 'the condition of `until` has a budget as an alternative, such as `or epochs >= 3`.',
+    why: 'A run that only uses up the budget counts as having reached the target, and can be ranked first.',
+    fix: 'A quick fix moves the budget to `within`.',
+  },
+  {
     code: 'train/memory',
     severity: 'warning',
     when: 'the parameters of all workers, the activations of a batch or the training samples need more memory than this machine has.',

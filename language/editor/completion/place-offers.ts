@@ -3,6 +3,7 @@
 import { AstUtils } from 'langium';
 import { CompletionItemKind } from 'vscode-languageserver';
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
+import { PROGRESS_AXES } from '../../../runtime/api/progress.ts';
 import { SETTINGS } from '../../../runtime/api/settings.ts';
 import { baseUnitOf } from '../../../runtime/base/units/dimension.ts';
 import { UNITS } from '../../../runtime/base/units/unit-table.ts';
@@ -12,6 +13,7 @@ import { DECLARATION_WORDS, STATEMENT_WORDS } from '../../docs/keywords.ts';
 import * as ast from '../../generated/ast.ts';
 import { bodyAround } from '../../semantics/bodies/body-locals.ts';
 import { axesOf, expectationAt, statementKindsOf } from '../../semantics/expectation.ts';
+import { progressAxesAt } from '../../semantics/names/progress-axes.ts';
 import { isCallee } from '../../semantics/names/resolve.ts';
 import { exportsOf } from '../../semantics/names/visible-declarations.ts';
 import { isCollectiveWord } from '../../semantics/operations/collective-words.ts';
@@ -54,11 +56,16 @@ export function offersAt(place: CursorPlace, model: ast.Model, catalog: Catalog)
     case 'statementKind':
       return statementKindsOf(place.statement, catalog).map((kind) => statementKindOffer(kind, catalog));
     case 'axisName':
-      return axesOf(AstUtils.getContainerOfType(place.node, ast.isExperiment)).map((axis) => ({
-        ...axisOffer(axis, catalog),
-        snippet: `${axis.name}: $0`,
-        continues: true,
-      }));
+      return [
+        ...axesOf(AstUtils.getContainerOfType(place.node, ast.isExperiment)).map((axis) => axisOffer(axis, catalog)),
+        ...progressAxesAt(place.node).map((name) => ({
+          label: name,
+          kind: CompletionItemKind.Field,
+          rank: RANK.function,
+          detail: 'position in the run',
+          documentation: docs.describeProgressAxis(name),
+        })),
+      ].map((offer) => ({ ...offer, snippet: `${offer.label}: $0`, continues: true }));
     case 'newAxis':
       return openNameOffers(place.axis, catalog);
     case 'importedName':
@@ -155,7 +162,13 @@ function unitOffers(number: string, node: ast.NameReference, catalog: Catalog): 
   const category = bodyAround(node)?.category;
   const isDimensionless = ast.isExpect(node.$container) || (category !== undefined && category !== 'topology');
   if (wanted === '' || (wanted === undefined && isDimensionless)) return [];
-  const units = UNITS.filter((unit) => wanted === undefined || baseUnitOf(unit.dimension) === wanted);
+  const isBudget = ast.isTrain(node.$container) && ['count', 'limit'].includes(node.$containerProperty ?? '');
+  const bases = wanted
+    ? [wanted]
+    : isBudget
+      ? Object.values(PROGRESS_AXES).flatMap(({ unit }) => unit || [])
+      : undefined;
+  const units = UNITS.filter((unit) => bases?.some((base) => base === baseUnitOf(unit.dimension)) ?? true);
   const usual = expected?.param?.suggestions?.map((text) => text.replace(/^[\d._]+\s*/, '')) ?? [];
   const written = new Set(AstUtils.findRootNode(node).$cstNode?.text.match(/(?<=\d ?)[A-Za-zµ/]+/g));
   return units.map((unit) => ({

@@ -100,7 +100,7 @@ export const OF_CHARTS: Given = {
   names: [
     {
       name: 'step',
-      doc: 'The step number within the run; requires `measure trace`.',
+      doc: 'The step number within the run.',
       type: PURE_NUMBER,
       isSet: false,
     },

@@ -10,10 +10,12 @@
  *
  * Measured on one core of a 2.9 GHz server processor, between 2 and 60,000 dimensions.
  */
+
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import type { Expr } from '../../../runtime/api/expr.ts';
 import type { OptimizerFacts } from '../../../runtime/api/method.ts';
 import type { Experiment, Train } from '../../../runtime/api/plan.ts';
+import { budgetOf } from '../../../runtime/api/plan.ts';
 import type { ProblemFacts } from '../../../runtime/api/problem.ts';
 import type { TeamFacts } from '../../../runtime/api/team.ts';
 import { evaluate, type Scope } from '../../../runtime/base/expr/evaluate.ts';
@@ -77,7 +79,10 @@ export function trainingSeconds(
   known: KnownFacts,
 ): number | undefined {
   const { stop } = run;
-  const limit = stop.form === 'until' ? stop.within : stop.count;
+  // The steps that fit other budgets are only known after the run.
+  const budget = budgetOf(stop);
+  const ofEpochs = stop.form === 'epochs' ? stop.count : budget?.axis === 'epochs' && budget.amount;
+  const limit = ofEpochs || (stop.form === 'steps' ? stop.count : stop.form === 'until' && stop.within);
   const facts = limit && problemAt(run, scope, catalog, known)?.facts;
   if (!limit || !facts) return undefined;
   const team = teamOf(run, scope, catalog);
@@ -85,7 +90,7 @@ export function trainingSeconds(
   const { nWorkers } = team;
   const optimizer = validKindAt('optimizer', run.optimizer, scope, catalog);
   const ofOptimizer = optimizer?.descriptor.facts(optimizer.values);
-  const stepsPerUnit = stop.form === 'epochs' ? stepsPerEpoch(facts, team) : 1;
+  const stepsPerUnit = ofEpochs ? stepsPerEpoch(facts, team) : 1;
   if (stepsPerUnit === undefined) return undefined;
   const most = Math.ceil(stepsPerUnit * Number(evaluate(limit, scope)));
   const expected = stop.form === 'until' ? expectedSteps(stop.condition, run, ofOptimizer, scope, catalog) : undefined;

@@ -1,4 +1,5 @@
 /** Elaborates `chart line(...)`: checks the arguments against the parameters of the chart kind. */
+
 import { AstUtils } from 'langium';
 import type { ChartDescriptor, Kept } from '../../../runtime/api/chart.ts';
 import type { Param, PlainValue } from '../../../runtime/api/descriptor.ts';
@@ -15,6 +16,7 @@ import { describeType, type Type, UNKNOWN, unitOfType } from '../types.ts';
 import { canonicalText } from '../values/canonical-text.ts';
 import { elaborate, elaborateInPlace } from '../values/elaborate-expression.ts';
 import { withLimits } from './chart-limits.ts';
+import { drawsStoredCurves } from './curve-chart.ts';
 import { measuredIn } from './elaborate-measurement.ts';
 import { argumentsOf, wordOf } from './elaborate-statement.ts';
 import { namedAxis } from './named-axis.ts';
@@ -49,7 +51,8 @@ export function elaborateChart(
     !hasFewFacets(args.facet, found.args.get('facet'), context)
   )
     isWhole = false;
-  return isWhole && limited ? { kind: kind.name, title, args: limited } : undefined;
+  const curves = drawsStoredCurves(node, experiment, context) && { drawsCurves: true as const };
+  return isWhole && limited ? { kind: kind.name, title, args: limited, ...curves } : undefined;
 }
 
 /** A larger grid is unreadable, and slow to draw. */

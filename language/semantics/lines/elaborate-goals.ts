@@ -48,7 +48,7 @@ export function elaborateGoals(
   return undefined;
 }
 
-const hasFixedSteps = (line: ast.Statement): boolean => ast.isTrain(line) && !line.until && !line.inEpochs;
+const hasFixedSteps = (line: ast.Statement): boolean => ast.isTrain(line) && !line.until && line.inSteps;
 
 function withoutGoal(
   lines: readonly ast.Vary[],

@@ -25,6 +25,7 @@ import { metricOfOtherLines } from '../operations/metric-of-other-lines.ts';
 import { mayBeMetricOfModel, metricsAt, metricsOf } from '../operations/metrics-of.ts';
 import { describeType, kindType, numberOf, UNKNOWN } from '../types.ts';
 import { defaultKind, kindWithDefaults } from '../values/elaborate-call.ts';
+import { elaborateCurveValue } from '../values/elaborate-curve-value.ts';
 import { elaborate, elaborateInPlace, literal } from '../values/elaborate-expression.ts';
 import { unitBehindSlash } from '../values/unit-behind-slash.ts';
 import { dimensionOfUnit } from '../values/unit-dimension.ts';
@@ -33,6 +34,7 @@ import { brokenImport } from './broken-import.ts';
 import { MOST_NESTED, usedInOrder } from './deep-declarations.ts';
 import { definedByItself, openSince } from './defined-by-itself.ts';
 import { isTypoOf, nearest } from './nearest.ts';
+import { progressAxesAt, progressAxisOf } from './progress-axes.ts';
 import { referredName } from './referred-name.ts';
 import { resolveName } from './resolve.ts';
 import { kindsMeantBy, mayBeKind, namesFor } from './suggest-names.ts';
@@ -268,13 +270,25 @@ export function elaborateIndex(node: ast.Index, context: Context): Elaborated {
     const message = 'a result at another point of the sweep can only be read in `let`, `chart` and `expect`';
     context.report({ ...simpleError('name/not-yet', message), spot: { node } });
   }
+  let read = target.expr;
+  const during = node.axes.find(progressAxisOf);
   for (const argument of node.axes) {
+    const progress = progressAxisOf(argument);
+    if (progress) {
+      if (argument !== during) {
+        const message = `expected one position in the run, found \`${sourceText(during)}\` and \`${sourceText(argument)}\``;
+        context.report({ ...simpleError('argument/count', message), spot: { node: argument } });
+        whole = false;
+      }
+      read = whole && read ? elaborateCurveValue(read, argument, progress, context) : undefined;
+      continue;
+    }
     const axis = argument.axis?.ref;
     if (!axis && referredName(argument) === '') return BROKEN;
     if (!axis) {
       const names = axesOf(AstUtils.getContainerOfType(node, ast.isExperiment)).map((a) => a.name);
       context.report({
-        ...unknownName('axis', referredName(argument), names),
+        ...unknownName('axis', referredName(argument), [...names, ...progressAxesAt(node)]),
         spot: { node: argument, property: 'axis' },
       });
       whole = false;
@@ -284,8 +298,8 @@ export function elaborateIndex(node: ast.Index, context: Context): Elaborated {
     if (value.expr && isOnGrid(axis, value, argument, context)) axes.set(axis.name, value.expr);
     else whole = false;
   }
-  const expr: Expr | undefined =
-    whole && target.expr ? { op: 'at', target: target.expr, axes: Object.fromEntries(axes) } : undefined;
+  if (!whole || !read) return { type: target.type, expr: undefined };
+  const expr: Expr = during && axes.size === 0 ? read : { op: 'at', target: read, axes: Object.fromEntries(axes) };
   return { type: target.type, expr };
 }
 

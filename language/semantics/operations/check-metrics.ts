@@ -2,9 +2,12 @@
  * Warns of the metrics that a training experiment reads and will not have. A chart or a column may have gaps, so it
  * needs one point with a value; a claim or a stop condition needs it at every point that it reads.
  */
+
 import type { AstNode } from 'langium';
 import type { Expr } from '../../../runtime/api/expr.ts';
 import type { Claim, Column } from '../../../runtime/api/plan.ts';
+import { budgetOf } from '../../../runtime/api/plan.ts';
+import { PROGRESS_AXES } from '../../../runtime/api/progress.ts';
 import { evaluatedParts } from '../../../runtime/base/expr/check-arguments.ts';
 import * as ast from '../../generated/ast.ts';
 import { nodesIn } from '../../syntax/walk-tree.ts';
@@ -12,6 +15,7 @@ import { namesRead } from '../check-experiment.ts';
 import type { Context, SpottedIssue } from '../context.ts';
 import { finished } from '../estimates/run-steps.ts';
 import { warning } from '../issues.ts';
+import { progressAxisOf } from '../names/progress-axes.ts';
 import { isCallee, resolveName } from '../names/resolve.ts';
 import { combinations, describePick, MOST_PICKS, oncePerValues, type Pick, picksOf, valueAt } from '../values/picks.ts';
 import { FEW_MODELS } from './findings-at-points.ts';
@@ -55,6 +59,10 @@ function metricUses(experiment: ast.Experiment, { catalog }: Context): ReadonlyM
     const meaning = node.target?.ref || isCallee(node) ? undefined : resolveName(node, catalog);
     if (meaning?.is === 'metric' && !uses.has(meaning.metric.name)) uses.set(meaning.metric.name, node);
   }
+  for (const argument of nodesIn(experiment).filter(ast.isAxisArgument)) {
+    const axis = progressAxisOf(argument);
+    if (axis && axis !== 'step' && !uses.has(axis)) uses.set(axis, argument);
+  }
   for (const { name } of derivedIn(experiment, catalog)) uses.delete(name);
   return uses;
 }
@@ -76,9 +84,12 @@ function* issuesOf(
   const issues: SpottedIssue[] = [];
   const report = ({ message, hint }: MissingMetric, node: AstNode) =>
     issues.push({ ...warning(CODE, message, hint), spot: { node } });
-  if (run.stop.form === 'epochs') {
-    const [unmet] = valid.flatMap(({ parts }) => unmetNeed('`for … epochs`', ['data'], parts) ?? []);
-    if (unmet) report(unmet, operation.count ?? operation);
+  const axis = run.stop.form === 'epochs' ? 'epochs' : budgetOf(run.stop)?.axis;
+  const need = axis && PROGRESS_AXES[axis].needs;
+  if (need) {
+    const what = `\`${operation.count ? 'for' : 'within'} … ${PROGRESS_AXES[axis].noun ?? PROGRESS_AXES[axis].unit}\``;
+    const [unmet] = valid.flatMap(({ parts }) => unmetNeed(what, [need], parts) ?? []);
+    if (unmet) report(unmet, operation.count ?? operation.limit ?? operation);
   }
   for (const [name, use] of uses) {
     const isOfKind = valid.some((point) => ownMetric(name, point));

@@ -8,6 +8,7 @@ import type { BoundKind, Catalog, Category, KindsByCategory } from '../../../run
 import type { Expr } from '../../../runtime/api/expr.ts';
 import { expressionsOf } from '../../../runtime/api/operations.ts';
 import type { Column, Train } from '../../../runtime/api/plan.ts';
+import { budgetOf } from '../../../runtime/api/plan.ts';
 import type { WorkersDescriptor } from '../../../runtime/api/team.ts';
 import { usesTorch } from '../../../runtime/api/torch.ts';
 import { EvaluationError, isKindValue } from '../../../runtime/base/expr/evaluate.ts';
@@ -22,7 +23,7 @@ import type { Context } from '../context.ts';
 import { trainingSeconds } from '../estimates/estimate-training.ts';
 import { EPOCH_COUNT } from '../expectation.ts';
 import { settingIn } from '../lines/setting-in.ts';
-import { checkAmount, MOST_STEPS, STEPS } from '../values/check-amount.ts';
+import { BUDGET, checkAmount, MOST_STEPS, STEPS } from '../values/check-amount.ts';
 import { createContentCache } from '../values/content-cache.ts';
 import { combinations, oncePerValues, type Pick, picksOf, scopeOf, type Varied, valueAt } from '../values/picks.ts';
 import { checkBodies } from './check-bodies.ts';
@@ -59,6 +60,8 @@ export function checkTraining(
     checkAmount({ node: operation.count, expr: stop.count }, EPOCH_COUNT, varied, columns, context);
   if (stop.form === 'until' && stop.within && operation.limit)
     checkAmount({ node: operation.limit, expr: stop.within }, MOST_STEPS, varied, columns, context);
+  const [budget, written] = [budgetOf(stop), operation.count ?? operation.limit];
+  if (budget && written) checkAmount({ node: written, expr: budget.amount }, BUDGET, varied, columns, context);
   checkEngine(operation, run.engine, varied, columns, context);
   const named = PARTS.filter((part) => run[part] !== null);
   const names = namesRead(

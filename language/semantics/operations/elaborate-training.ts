@@ -1,16 +1,21 @@
 /**
- * Elaborates `train PROBLEM with OPTIMIZER [across WORKERS] [on TOPOLOGY [using ALGORITHM]] for N steps | until
- * CONDITION`.
+ * Elaborates `train PROBLEM with OPTIMIZER [across WORKERS] [on TOPOLOGY [using ALGORITHM]] for BUDGET | until
+ * CONDITION [within BUDGET]`.
  */
+
 import type { Expr } from '../../../runtime/api/expr.ts';
 import type { Stop, Train } from '../../../runtime/api/plan.ts';
+import { PROGRESS_AXES, PROGRESS_AXIS_NAMES, type Progress } from '../../../runtime/api/progress.ts';
 import type { OptionalSettings } from '../../../runtime/api/settings.ts';
 import { checkParamValue } from '../../../runtime/base/expr/check-param.ts';
 import type * as ast from '../../generated/ast.ts';
 import { type Context, constantOf, sourceText } from '../context.ts';
 import { expectationAt } from '../expectation.ts';
-import { outOfRange, simpleError } from '../issues.ts';
+import { outOfRange, replaceLikelyBy, simpleError } from '../issues.ts';
+import { describeType, isNumber, unitOfType } from '../types.ts';
+import { BUDGET } from '../values/check-amount.ts';
 import { elaborateInPlace } from '../values/elaborate-expression.ts';
+import { checkBudgetInTarget } from './budget-in-target.ts';
 import { meansModel } from './metrics-of.ts';
 
 /** `overlap` is `undefined` without such a line. */
@@ -55,18 +60,19 @@ function elaboratePart(node: ast.Expression | undefined, context: Context): Expr
 }
 
 function elaborateStop(node: ast.Train, context: Context): Stop | undefined {
-  if (node.count && node.inEpochs) {
-    const count = elaborateInPlace(node.count, context).expr;
-    return count && { form: 'epochs', count };
-  }
   if (node.count) {
-    const count = elaborateCount(node.count, context);
-    return count && { form: 'steps', count };
+    const budget = elaborateBudget(node.count, node, context);
+    if (budget?.axis === 'step') return { form: 'steps', count: budget.amount };
+    if (budget?.axis === 'epochs') return { form: 'epochs', count: budget.amount };
+    return budget && { form: 'budget', budget };
   }
   if (node.until) {
-    const condition = elaborateInPlace(node.until, { ...context, phase: 'step' });
-    const within = node.limit ? elaborateCount(node.limit, context) : null;
-    return condition.expr && within !== undefined ? { form: 'until', condition: condition.expr, within } : undefined;
+    const { expr: condition } = elaborateInPlace(node.until, { ...context, phase: 'step' });
+    const budget = node.limit ? elaborateBudget(node.limit, node, context) : null;
+    if (!condition || budget === undefined) return undefined;
+    checkBudgetInTarget(node, context);
+    if (budget && budget.axis !== 'step') return { form: 'until', condition, within: null, budget };
+    return { form: 'until', condition, within: budget?.amount ?? null };
   }
   // The parser has reported an unfinished line.
   if (!node.problem || !node.optimizer || isUnfinished(node)) return undefined;
@@ -75,6 +81,35 @@ function elaborateStop(node: ast.Train, context: Context): Stop | undefined {
   const last = node.algorithm ?? node.topology ?? node.workers ?? node.optimizer;
   context.report({ ...simpleError('train/no-end', message, hint), spot: { node: last } });
   return undefined;
+}
+
+/** The amount after `for` or `within`, on the axis that its word or its unit names. */
+function elaborateBudget(node: ast.Expression, line: ast.Train, context: Context): Progress<Expr> | undefined {
+  if (line.inSteps || line.inRounds) {
+    const amount = elaborateCount(node, context);
+    return amount && { axis: line.inSteps ? 'step' : 'communicationRounds', amount };
+  }
+  const { type, expr: amount } = elaborateInPlace(node, context);
+  if (!amount) return undefined;
+  const unit = unitOfType(type);
+  const axis = line.inEpochs ? 'epochs' : PROGRESS_AXIS_NAMES.find((one) => unit && PROGRESS_AXES[one].unit === unit);
+  if (!axis) {
+    const isCount = isNumber(type) && unit === '';
+    const message = isCount
+      ? `expected \`steps\`, \`epochs\`, \`rounds\` or a unit after \`${sourceText(node)}\``
+      : `a budget is a number of steps, epochs or rounds, a time or a size, found ${describeType(type)}`;
+    const fixes = isCount ? [replaceLikelyBy(`${sourceText(node)} steps`)] : [];
+    const hint = 'write `1_000 steps`, `5 epochs`, `30 rounds`, `50 s` or `10 MB`';
+    context.report({
+      ...simpleError(isCount ? 'unit/missing' : 'type/mismatch', message, hint, fixes),
+      spot: { node },
+    });
+    return undefined;
+  }
+  const value = constantOf(amount);
+  const problem = value === undefined || line.inEpochs ? undefined : checkParamValue(BUDGET.param, value);
+  if (problem) context.report({ ...outOfRange(BUDGET.what, problem), spot: { node } });
+  return problem ? undefined : { axis, amount };
 }
 
 /** Whether the line ends with a keyword such as `across`. */

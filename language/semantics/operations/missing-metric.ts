@@ -36,6 +36,7 @@ const LACKS: Readonly<Record<MetricNeed, (parts: TrainedParts) => boolean>> = {
     return teamFacts(parts)?.takesTime?.(problemFacts(parts)) === false;
   },
   topology: ({ shape }) => !shape,
+  workers: ({ shape, workers }) => !shape && !workers,
   price: (parts) => teamFacts(parts)?.hasPrice === false,
   dynamics(parts) {
     const { effectiveStep, hasFlowTime } = optimizerFacts(parts);

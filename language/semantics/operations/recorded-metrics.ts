@@ -5,15 +5,18 @@
 
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import { HARDWARE_METRICS } from '../../../runtime/api/metrics.ts';
+import { isOperation } from '../../../runtime/api/operations.ts';
 import { OPTIONAL_METRICS } from '../../../runtime/api/optional-metrics.ts';
 import { OWN_METRICS } from '../../../runtime/api/own-metrics.ts';
 import type { Experiment } from '../../../runtime/api/plan.ts';
+import { budgetOf } from '../../../runtime/api/plan.ts';
 import type { MetricInfo } from '../../../runtime/api/run.ts';
 import { PAYLOAD_METRICS } from '../../../runtime/api/training.ts';
 import { keepsOwnModels } from '../../../runtime/bodies/methods/checks/keeps-own-models.ts';
 import { bodiesIn } from '../../../runtime/bodies/watch/measures-in.ts';
 import * as ast from '../../generated/ast.ts';
 import { nodesIn } from '../../syntax/walk-tree.ts';
+import { progressAxisOf } from '../names/progress-axes.ts';
 import { referredName } from '../names/referred-name.ts';
 import { metricsAt, metricsOf, optionalMetricsOf } from './metrics-of.ts';
 
@@ -26,6 +29,9 @@ export function recordedMetrics(
 ): { readonly metrics: readonly MetricInfo[] } & Pick<Experiment, 'ownMetrics' | 'optionalMetrics'> {
   const names = new Set(nodesIn(node).filter(ast.isNameReference).map(referredName));
   if (node.statements.find(ast.isTrain)?.inEpochs) names.add('epochs');
+  const budget = isOperation('train', planned.run) && budgetOf(planned.run.stop);
+  if (budget) names.add(budget.axis);
+  for (const argument of nodesIn(node).filter(ast.isAxisArgument)) names.add(progressAxisOf(argument) ?? '');
   const visible = metricsAt(node, catalog);
   // Reports compare both to find out whether the bisection is exact.
   if (

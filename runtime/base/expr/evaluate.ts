@@ -5,6 +5,7 @@
 
 import { nounOf } from '../../api/categories.ts';
 import type { BinaryOperator, Expr, KindValue, Value } from '../../api/expr.ts';
+import { asCurveValue, curveValueName } from './curve-value.ts';
 import { FOLDS } from './folds.ts';
 import { FUNCTIONS, type FunctionInfo } from './functions.ts';
 import { LIST_CALLS } from './list-functions.ts';
@@ -75,6 +76,11 @@ export function evaluate(expr: Expr, scope: Scope): Value {
     case 'binary':
       return evaluateBinary(expr.operator, expr.left, expr.right, scope);
     case 'call': {
+      const onCurve = asCurveValue(expr);
+      if (onCurve) {
+        const { metric, axis, amount } = onCurve;
+        return scope.lookup(curveValueName(metric, { axis, amount: asNumber(evaluate(amount, scope), axis) }));
+      }
       const ofLists = LIST_CALLS.get(expr.fn);
       if (ofLists)
         return callListFunction(

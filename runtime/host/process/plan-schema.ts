@@ -10,6 +10,7 @@ import { COLLECTIVE_NAMES } from '../../api/collective.ts';
 import { PARAM_KINDS } from '../../api/descriptor.ts';
 import type { Expr } from '../../api/expr.ts';
 import { type Experiment, type ExperimentPlan, PLAN_VERSION } from '../../api/plan.ts';
+import { PROGRESS_AXIS_NAMES } from '../../api/progress.ts';
 import { STEP_FOLDS } from '../../api/run.ts';
 import { OPTIONAL_SETTINGS } from '../../api/settings.ts';
 import { better, columnSchema } from '../../base/records/chart-schema.ts';
@@ -170,10 +171,13 @@ const axisValues = v.variant('form', [
   v.object({ form: v.literal('count'), from: expr, to: expr, count: expr, log: v.boolean() }),
 ]);
 
+const progress = v.object({ axis: v.picklist(PROGRESS_AXIS_NAMES), amount: expr });
+
 const stop = v.variant('form', [
   v.object({ form: v.literal('steps'), count: expr }),
   v.object({ form: v.literal('epochs'), count: expr }),
-  v.object({ form: v.literal('until'), condition: expr, within: v.nullable(expr) }),
+  v.object({ form: v.literal('budget'), budget: progress }),
+  v.object({ form: v.literal('until'), condition: expr, within: v.nullable(expr), budget: v.exactOptional(progress) }),
 ]);
 
 /** Lines such as `imbalance`. */
@@ -256,7 +260,7 @@ const chartArg = v.variant('is', [
     rows: v.array(v.object({ label: text, values: valuesByName(v.number()), words: v.optional(valuesByName(text)) })),
   }),
 ]);
-const chart = v.object({ kind: text, title: text, args: valuesByName(chartArg) });
+const chart = v.object({ kind: text, title: text, args: valuesByName(chartArg), drawsCurves: v.exactOptional(v.literal(true)) });
 
 const searched = v.variant('form', [
   v.object({ form: v.literal('values'), choices: v.exactOptional(v.array(v.array(expr))) }),
@@ -301,7 +305,14 @@ const experiment = v.object({
   field: v.nullable(v.object({ points: count })),
   derived: v.array(v.object({ name: text, unit: text, kind: expr })),
   network: v.exactOptional(v.picklist(['cables', 'traffic'])),
-  watches: v.array(v.object({ name: text, condition: expr, fold: v.exactOptional(v.picklist(STEP_FOLDS)) })),
+  watches: v.array(
+    v.object({
+      name: text,
+      condition: expr,
+      fold: v.exactOptional(v.picklist(STEP_FOLDS)),
+      at: v.exactOptional(progress),
+    }),
+  ),
   axes,
   allAxes: v.optional(axes),
   search: v.exactOptional(search),

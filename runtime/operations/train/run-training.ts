@@ -5,12 +5,15 @@
 
 import type { Catalog } from '../../api/descriptor.ts';
 import type { Expr, KindValue, Value } from '../../api/expr.ts';
-import type { Metrics, TrainSpec } from '../../api/run.ts';
+import type { Metrics, TrainSpec, WatchSpec } from '../../api/run.ts';
 import { usesTorch } from '../../api/torch.ts';
 import type { LinkUsage } from '../../api/traffic.ts';
 import { asBoolean, EMPTY_SCOPE, EvaluationError, evaluate } from '../../base/expr/evaluate.ts';
 import { namesIn } from '../../base/expr/walk.ts';
+import { currentMonitor, withMonitor } from '../../bodies/watch/monitor.ts';
 import type { Tracer } from '../../training/clock/ledger.ts';
+import type { MeasureOptions } from '../../training/loop/measure-training.ts';
+import type { LastSteps } from '../../training/loop/progress-limit.ts';
 import type { TrainingParts } from '../../training/loop/start-training.ts';
 import { describeData } from '../../training/methods/data/describe-samples.ts';
 import type { SharesGradients } from '../../training/methods/expected-gradients.ts';
@@ -60,34 +63,47 @@ export function runTraining(
   const { parts, network } = prepared.value;
   const site = stepOfSite(spec, parts.workers);
   if (!site.ok) return site;
-  const traffic = createTraffic(catalog, spec, parts, network, runAllReduce);
-  const trained = trainBodies(
-    spec,
-    { ...parts, traffic, notes: traffic.notes, siteStep: site.value?.step, shares: threads?.(spec.problem), tracer },
-    {
-      steps: maxSteps,
-      epochs: stop.epochs,
-      ...(until && { until: createCondition(until, 'until'), reads: namesIn(until) }),
-      ...(spec.limit && { pruner: createPruner(spec.limit) }),
-    },
-    {
-      seed,
-      trace: trace ?? undefined,
-      course: spec.course,
-      particles,
-      withoutPreviews: [spec.problem, spec.optimizer].some((kind) => hasPluginMetrics(kind, catalog)),
-      ownMetrics: spec.ownMetrics,
-      optionalMetrics: spec.optionalMetrics,
-      field: field ?? undefined,
-      watches: watches.flatMap(({ name, condition, fold }) =>
-        fold ? [] : { name, condition: createCondition(condition, name) },
-      ),
-      extremes: watches.flatMap(({ name, condition, fold }) =>
-        fold ? { name, fold, read: createReader(condition, name) } : [],
-      ),
-    },
-    catalog,
-  );
+  const lastSteps: LastSteps = new Map();
+  const attempt = (observer?: TrainingTracer) => {
+    const traffic = createTraffic(catalog, spec, parts, network, runAllReduce);
+    const trained = trainBodies(
+      spec,
+      {
+        ...parts,
+        traffic,
+        notes: traffic.notes,
+        siteStep: site.value?.step,
+        shares: threads?.(spec.problem),
+        tracer: observer,
+      },
+      {
+        steps: maxSteps,
+        epochs: stop.epochs,
+        budget: stop.budget,
+        ...(until && { until: createCondition(until, 'until'), reads: namesIn(until) }),
+        ...(spec.limit && { pruner: createPruner(spec.limit) }),
+      },
+      {
+        seed,
+        trace: trace ?? undefined,
+        course: spec.course,
+        particles,
+        withoutPreviews: [spec.problem, spec.optimizer].some((kind) => hasPluginMetrics(kind, catalog)),
+        ownMetrics: spec.ownMetrics,
+        optionalMetrics: spec.optionalMetrics,
+        field: field ?? undefined,
+        ...watchOptions(watches),
+        lastSteps,
+      },
+      catalog,
+    );
+    return { traffic, trained };
+  };
+  // Timelines and the debugger must see each step once, and none beyond the budget.
+  const hasLimits = stop.budget !== undefined || watches.some(({ at }) => at);
+  if (hasLimits && (tracer || currentMonitor().follower)) withMonitor({}, attempt);
+  const first = attempt(tracer);
+  const { traffic, trained } = 'needsRepeat' in first.trained ? attempt(tracer) : first;
   if ('failure' in trained) return { ok: false, failure: trained.failure };
   const { metrics, divergence, isNotFinite, linkUsage, notes: ofMeasures = [], ...kept } = trained;
   const { history } = traffic;
@@ -116,6 +132,23 @@ export function runTraining(
     ...(usesTorch(spec.problem) && isVolatile(parts) && { isVolatile: true }),
     ...(chosen.length > 0 && { chosen: chosen.join(', ') }),
     ...(notes.length > 0 && { notes }),
+  };
+}
+
+function watchOptions(watches: readonly WatchSpec[]): Pick<MeasureOptions, 'watches' | 'extremes' | 'probes'> {
+  return {
+    watches: watches.flatMap(({ name, condition, fold, at }) =>
+      fold || at ? [] : { name, condition: createCondition(condition, name) },
+    ),
+    extremes: watches.flatMap(({ name, condition, fold: written, at }) => {
+      const fold = at?.amount.op === 'name' ? { stepOf: at.amount.name } : written;
+      return fold ? { name, fold, read: createReader(condition, name) } : [];
+    }),
+    probes: watches.flatMap(({ name, condition, at }) =>
+      at?.amount.op === 'literal'
+        ? { name, at: { ...at, amount: Number(at.amount.value) }, read: createReader(condition, name) }
+        : [],
+    ),
   };
 }
 

@@ -68,7 +68,7 @@ export function trainBodies(
   function findFault(from: number, to: number): BodyFault | undefined {
     const tracer = createTracer({ wants: (_, step) => (step?.number ?? 0) >= from });
     try {
-      run({ steps: to }, { ...options, watches: [], extremes: [] }, tracer);
+      run({ steps: to }, { ...options, watches: [], extremes: [], probes: [] }, tracer);
     } catch (error) {
       if (!(error instanceof BodyError)) throw error;
     }

@@ -76,6 +76,8 @@ export interface RunClock extends Clock {
   computed(): number;
   /** The metrics by the names of their records. Only meaningful with simulated time. */
   measure(): ClockMetrics;
+  /** The `elapsedTime` of `measure`, without the work of the other metrics. */
+  elapsed(): number;
   /** For the end of a run; `undefined` without a network. */
   linkUsage(): LinkUsage | undefined;
 }
@@ -313,6 +315,7 @@ export function createClock(parts: ClockParts): RunClock {
       },
     }),
     computed: () => secondsOf(ledger.computed()),
+    elapsed: () => secondsOf(ledger.latest() + (recovery?.delay() ?? 0)),
     linkUsage() {
       if (nLinkIds === 0) return undefined;
       const end = ledger.latest();

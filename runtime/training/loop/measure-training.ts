@@ -21,6 +21,8 @@ export interface MeasureOptions
     TrainOptions,
     | 'watches'
     | 'extremes'
+    | 'probes'
+    | 'lastSteps'
     | 'trace'
     | 'course'
     | 'particles'
@@ -48,8 +50,9 @@ export function measureTraining(
   { seed, repeat = 0, around: observed, ownMetrics, optionalMetrics = [], ...options }: MeasureOptions,
 ): TrainingResult {
   const { problem, optimizer } = parts;
-  const countsEpochs = stop.epochs !== undefined || optionalMetrics.includes('epochs');
-  const countsPayload = PAYLOAD_METRICS.some(({ name }) => optionalMetrics.includes(name));
+  const counted = [...optionalMetrics, stop.budget?.axis, ...(options.probes ?? []).map(({ at }) => at.axis)];
+  const countsEpochs = stop.epochs !== undefined || counted.includes('epochs');
+  const countsPayload = PAYLOAD_METRICS.some(({ name }) => counted.includes(name));
   const started = startTraining({ ...parts, countsEpochs, countsPayload }, seed, repeat);
   const { facts } = started;
   const taken = [...problem.descriptor.metrics, ...(facts.metrics ?? []), ...optimizer.descriptor.metrics];
@@ -73,10 +76,9 @@ export function measureTraining(
     known: Object.fromEntries(Object.entries(bounds).map(([name, bound]) => [name, orNull(bound)])),
   });
   notes.unshift(...measured.notes);
-  const linkUsage = started.clock.linkUsage();
-  const result = linkUsage ? { ...trained, linkUsage } : trained;
+  if (stop.budget && trained.metrics.steps === 0 && !stop.until) notes.push(NO_STEP_FITS);
   if (sumsSeparateMessages(parts, started)) notes.push(COMPRESSED_ALONE);
-  return notes.length > 0 ? withoutDisprovedMinimum({ ...result, notes }) : result;
+  return notes.length > 0 ? withoutDisprovedMinimum({ ...trained, notes }) : trained;
 }
 
 function sumsSeparateMessages(parts: TrainingParts, { gradients, nWorkers }: Training): boolean {
@@ -87,6 +89,8 @@ function sumsSeparateMessages(parts: TrainingParts, { gradients, nWorkers }: Tra
 
 const COMPRESSED_ALONE =
   'each worker compresses its vector alone, but averages are timed as if the workers compressed together and could sum their messages';
+
+const NO_STEP_FITS = 'the first step exceeds the budget, so the metrics are those of the starting point';
 
 const NO_EPOCHS = '`epochs` has no value: the problem has no data set of known size';
 

@@ -25,6 +25,11 @@ export function createRecorder(metrics: readonly ProblemMetric[], every: number)
       steps.push(step);
       for (const [i, column] of columns.entries()) column.push(finiteOrNull(values[i]));
     },
-    trace: () => ({ every, steps, values: Object.fromEntries(metrics.map(({ name }, i) => [name, columns[i]])) }),
+    // Copies, because a run with a budget goes on after it has made its result.
+    trace: () => ({
+      every,
+      steps: [...steps],
+      values: Object.fromEntries(metrics.map(({ name }, i) => [name, [...columns[i]]])),
+    }),
   };
 }

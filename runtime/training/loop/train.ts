@@ -8,10 +8,12 @@ import { maxMagnitude } from '../../api/device/formulas.ts';
 import { isOnDevice, toHost } from '../../api/device/vectors.ts';
 import type { OwnMetric } from '../../api/own-metrics.ts';
 import type { ProblemMetric } from '../../api/problem.ts';
+import { exceeds, type Progress } from '../../api/progress.ts';
 import type { Metrics } from '../../api/run.ts';
 import type { Course, KeptOfRun, TrainingResult } from '../../api/training.ts';
 import { createArrival } from './arrival.ts';
 import { addGetters, type BodyMeasures, columnsOf, valuesWith, withoutEmptyRanges } from './body-measures.ts';
+import { createBudgetCheck } from './check-budget.ts';
 import { hasFinishedEpochs } from './count-epochs.ts';
 import { createCourseRecorder } from './course-recorder.ts';
 import { type Extreme, trackExtreme } from './extremes.ts';
@@ -19,6 +21,8 @@ import { particlesIn, sampleField } from './keep.ts';
 import type { CurveSource } from './live-curve.ts';
 import { firstStride, runLengthOf } from './long-run.ts';
 import { createObserver, EPOCHS } from './observer.ts';
+import { type Probe, trackProbe } from './probes.ts';
+import { createProgressLimit, type LastSteps, type ProgressLimit } from './progress-limit.ts';
 import { createRecorder } from './recorder.ts';
 import type { Training } from './start-training.ts';
 import { type StepProgress, startStepProgress } from './step-progress.ts';
@@ -32,6 +36,8 @@ export interface Stop {
   readonly steps: number;
   /** The run ends with the step that completes this many epochs. */
   readonly epochs?: number;
+  /** The run ends with the last step that fits. */
+  readonly budget?: Progress;
   /** Receives the current metrics; those with the fold `max` have their maximum so far. The record is reused. */
   readonly until?: Condition;
   /** Names of the metrics that `until` reads; any if absent. */
@@ -69,6 +75,9 @@ export interface TrainOptions {
   readonly watches?: readonly Watch[];
   /** They see the steps of the trace and the last step; without a trace, every step. */
   readonly extremes?: readonly Extreme[];
+  readonly probes?: readonly Probe[];
+  /** Receives the steps of the budget and the probes. After a result with `needsRepeat`, pass the same map again. */
+  readonly lastSteps?: LastSteps;
   /** Steps between recorded metrics; none are recorded if absent. */
   readonly trace?: { readonly every: number };
   /** Whether the metrics of the problem are recorded at some dozen steps, as in every long run without a trace. */
@@ -90,28 +99,41 @@ export interface TrainOptions {
 
 export function train(training: Training, stop: Stop, options: TrainOptions): TrainingResult {
   const mayEndEarly = stop.until !== undefined || stop.pruner !== undefined;
+  const budget = stop.budget && createProgressLimit(training, stop.budget, options.lastSteps ?? new Map());
   const progress = startStepProgress(
-    (step) => expectedSteps(training, stop, step),
+    (step) => expectedSteps(training, stop, step, budget?.used),
     mayEndEarly,
     runLengthOf(training).longFrom <= 1,
   );
   try {
-    return runSteps(training, stop, options, progress);
+    return runSteps(training, stop, options, budget, progress);
   } finally {
     progress?.end();
   }
 }
 
-/** For epochs, it extrapolates from the steps so far, or assumes one gradient per worker and step. */
-function expectedSteps({ epochs }: Training, stop: Stop, step = 0): number {
-  if (!stop.epochs || !epochs) return stop.steps;
-  return Math.ceil(stop.epochs / ((step > 0 && epochs.read() / step) || epochs.perRound));
+const NEEDS_REPEAT: TrainingResult = { metrics: {}, needsRepeat: true };
+
+/** Steps that are assumed for a budget before the first one has shown its cost. */
+const ASSUMED_STEPS = 100;
+
+/** Extrapolates from the steps so far, which have `used` this much of a budget. Epochs start with one gradient per worker and step. */
+function expectedSteps({ epochs }: Training, { steps, epochs: nEpochs, budget }: Stop, step = 0, used = 0): number {
+  if (budget) return Math.min(steps, used > 0 ? Math.ceil((step * budget.amount) / used) : step + ASSUMED_STEPS);
+  if (!nEpochs || !epochs) return steps;
+  return Math.ceil(nEpochs / ((step > 0 && epochs.read() / step) || epochs.perRound));
 }
 
 const isAllFinite = (x: Float64Array): boolean =>
   isOnDevice(x) ? Number.isFinite(maxMagnitude(x)) : x.every(Number.isFinite);
 
-function runSteps(training: Training, stop: Stop, options: TrainOptions, progress?: StepProgress): TrainingResult {
+function runSteps(
+  training: Training,
+  stop: Stop,
+  options: TrainOptions,
+  budget?: ProgressLimit,
+  progress?: StepProgress,
+): TrainingResult {
   const { watches = [], trace, measures } = options;
   const { optimizerRun, problem } = training;
   const observer = createObserver(training, options);
@@ -121,8 +143,13 @@ function runSteps(training: Training, stop: Stop, options: TrainOptions, progres
   const arrival =
     stop.until &&
     createArrival(keepsModels ? { ...training, exchanges: undefined } : training, stop, options.ofProblem);
-  const extremes = (options.extremes ?? []).map(trackExtreme);
-  const looksAlways = arrival !== undefined || (extremes.length > 0 && !trace) || observer.needs === 'all';
+  const { extremes: selected = [], lastSteps = new Map() } = options;
+  const folds = selected.filter(({ fold }) => typeof fold === 'string').map(trackExtreme);
+  const followers = selected.filter(({ fold }) => typeof fold === 'object').map(trackExtreme);
+  const extremes = [...folds, ...followers];
+  const probes = (options.probes ?? []).map((probe) => trackProbe(training, probe, lastSteps));
+  const checkBudget = stop.budget && createBudgetCheck(training, stop.budget, stop.until !== undefined);
+  const looksAlways = arrival !== undefined || (folds.length > 0 && !trace) || observer.needs === 'all';
   const ofBodies = measures ? columnsOf(measures) : [];
   const columns = [...observer.metrics, ...ofBodies];
   const traced = trace && createRecorder(columns, trace.every);
@@ -142,9 +169,18 @@ function runSteps(training: Training, stop: Stop, options: TrainOptions, progres
   const reached = new Map<string, number>();
   const { pruner } = stop;
   let prunedAt = pruner?.after(0) ?? stop.steps;
+  /** The result if the current step turns out to be the last that fits the budget. */
+  let withinBudget: TrainingResult | undefined;
   options.onStart?.(source.recorded);
 
   for (let step = 0; ; ) {
+    if (budget) {
+      budget.update(step);
+      if (budget.isExceeded) return withinBudget ?? NEEDS_REPEAT;
+      checkBudget?.(step, budget.used);
+    }
+    let isProbed = false;
+    for (const probe of probes) if (probe.isOpen() && probe.update(step)) isProbed = true;
     const { hasDiverged } = stepper;
     const isLast =
       hasDiverged ||
@@ -152,23 +188,24 @@ function runSteps(training: Training, stop: Stop, options: TrainOptions, progres
     arrival?.prepare(step, isLast && !hasDiverged);
     const isTraced = recorder?.wants(step) ?? false;
     const isWatched = reached.size < watches.length;
-    if (looksAlways || isTraced || isWatched || isLast || step === prunedAt) {
+    if (looksAlways || isTraced || isWatched || isLast || isProbed || budget?.mayBeLast || step === prunedAt) {
       observer.measure(step);
       if (isTraced) recorder?.add(step, measures ? valuesWith(observer.values, measures) : observer.values);
       if (isWatched && !hasDiverged) watch(step);
-      if (isTraced || !trace) addToExtremes(step);
+      addTo(isTraced || !trace ? extremes : followers, step);
+      if (isProbed) for (const probe of probes) probe.add(step, figures(step));
     } else if (observer.needs === 'largest') observer.foldLargest(step);
 
     const hasArrived = arrival ? arrival.isReached(step, figures(step), observer.mean) : isLast && !hasDiverged;
-    if (isLast || hasArrived) {
-      if (!hasDiverged) options.onEnd?.(problem, observer.mean);
-      return resultOf(step, hasArrived);
-    }
+    if (isLast || hasArrived) return endAt(step, hasArrived);
+    withinBudget = budget?.mayBeLast ? endAt(step, !arrival) : undefined;
+    if (withinBudget && budget?.isLast) return withinBudget;
     if (pruner && step === prunedAt) {
       if (pruner.stops(figures(step))) return { ...resultOf(step, false), isStopped: true };
       prunedAt = pruner.after(step);
     }
-    const looksNext = looksAlways || stop.epochs !== undefined || reached.size < watches.length;
+    const countsProgress = stop.epochs !== undefined || budget !== undefined || probes.some((probe) => probe.isOpen());
+    const looksNext = looksAlways || countsProgress || reached.size < watches.length;
     const from = step;
     const to = looksNext ? step + 1 : Math.min(stop.steps, prunedAt, recorder?.after(step) ?? stop.steps);
     try {
@@ -217,8 +254,8 @@ function runSteps(training: Training, stop: Stop, options: TrainOptions, progres
     for (const { name, condition } of watches) if (!reached.has(name) && condition(found)) reached.set(name, step);
   }
 
-  function addToExtremes(step: number): void {
-    if (!stepper.hasDiverged) for (const extreme of extremes) extreme.add(step, figures(step));
+  function addTo(trackers: typeof extremes, step: number): void {
+    if (!stepper.hasDiverged) for (const tracker of trackers) tracker.add(step, figures(step));
   }
 
   function figures(step: number): Record<string, number | null> {
@@ -229,14 +266,29 @@ function runSteps(training: Training, stop: Stop, options: TrainOptions, progres
     return record;
   }
 
+  function endAt(step: number, hasArrived: boolean): TrainingResult {
+    if (!stepper.hasDiverged) options.onEnd?.(problem, observer.mean);
+    return resultOf(step, hasArrived);
+  }
+
+  /** The run can go on afterwards. */
   function resultOf(step: number, hasArrived: boolean): TrainingResult {
-    addToExtremes(step);
+    if (probes.some((probe) => probe.isMissed())) return NEEDS_REPEAT;
+    const restores = extremes.map((extreme) => extreme.save());
+    addTo(extremes, step);
     const metrics = { ...figures(step) };
+    for (const restore of restores) restore();
+    const isCovered = ({ axis, amount }: Progress): boolean =>
+      (hasArrived && arrival !== undefined) ||
+      (!stepper.hasDiverged && axis === stop.budget?.axis && !exceeds(amount, stop.budget.amount));
+    for (const probe of probes) metrics[probe.name] = probe.value(metrics, isCovered);
     // A run that has not reached its end has no time to it. Means and claims over such runs have no value either.
     if (!hasArrived) for (const name of observer.toTheEnd) metrics[name] = null;
     const divergence = stepper.hasDiverged ? optimizerRun.explainDivergence?.() : undefined;
+    const linkUsage = training.clock.linkUsage();
     return {
       metrics,
+      ...(linkUsage && { linkUsage }),
       ...(divergence && { divergence }),
       ...(stepper.hasDiverged && !isAllFinite(optimizerRun.x) && { isNotFinite: true }),
       ...keptTrace(),

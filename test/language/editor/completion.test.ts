@@ -133,9 +133,16 @@ describe('completion', () => {
 
   it('offers `steps` after the number of steps of a training, also for an incomplete word', async () => {
     const training = (end: string) => `experiment e {\n  train quadratic(1, 4) with sgd(0.1) ${end}\n}`;
-    for (const end of ['for 300 |', 'for 300 st|', 'until loss < 1 within 300 |'])
-      assert.deepEqual(await labels(training(end)), end.includes('within') ? ['steps'] : ['steps', 'epochs'], end);
-    for (const end of ['for 300 steps|', 'for 300 steps |']) assert.deepEqual(await labels(training(end)), [], end);
+    for (const end of ['for 300 |', 'for 300 st|', 'until loss < 1 within 300 |']) {
+      const offered = await labels(training(end));
+      assert.deepEqual(offered.slice(0, 3), ['steps', 'epochs', 'rounds'], end);
+      assert.deepEqual(
+        ['300 s', '300 MB', '300 Gbps'].map((label) => offered.includes(label)),
+        [true, true, false],
+      );
+    }
+    assert.ok(!(await labels(training('for 300 steps|'))).some((label) => label.includes('steps')));
+    assert.deepEqual(await labels(training('for 300 steps |')), []);
     const [{ textEdit, filterText }] = await complete(training('for 300 st|'));
     assert.deepEqual([filterText, textEdit?.newText.trimEnd()], ['300 steps', '300 steps']);
     // Loops in bodies are excluded.

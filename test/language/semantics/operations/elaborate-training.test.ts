@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { anyExperimentOf, name, value } from '../../experiment-of.ts';
-import { expectIssues } from '../../marks.ts';
+import { expectFixed, expectIssues } from '../../marks.ts';
 
 const PCA = 'problem pca = streamingPca(4, 3, 2, 1, law: twoValued)';
 const SLOW = 'optimizer slow = asyncMomentum(lr: 0.0005, momentum: 0.5, delay: 3)';
@@ -61,6 +61,32 @@ describe('a training run', () => {
       ],
     );
   });
+
+  it('checks the unit and the range of a budget', () =>
+    expectIssues(`
+      problem p = quadratic([1, 2])
+      experiment a { train p with sgd(0.1) for 100 }
+                                               ^^^ unit/missing expected \`steps\`, \`epochs\`, \`rounds\` or a unit
+      experiment b { train p with sgd(0.1) for 1 GB/s }
+                                               ^^^^^^ type/mismatch a time or a size
+      experiment c { train p with sgd(0.1) for 0 s }
+                                               ^^^ value/range the budget
+      experiment d { train p with sgd(0.1) for 50 s }
+                                               ^^^^ warning metric/no-value needs simulated time
+      experiment f { train p with sgd(0.1) until loss < 1 within 3 epochs }
+                                                                 ^ warning metric/no-value needs a problem with a data set
+    `));
+
+  it('moves a budget out of the target', () =>
+    expectFixed(
+      `
+      experiment a { train leastSquares(gaussianRegression) with sgd(0.1) until loss < 0.1 or epochs >= 3 within 900 steps }
+                                                                                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning train/budget-as-target
+    `,
+      `
+      experiment a { train leastSquares(gaussianRegression) with sgd(0.1) until loss < 0.1 within 3 epochs }
+    `,
+    ));
 
   it('needs an end after at least one step', () =>
     expectIssues(`

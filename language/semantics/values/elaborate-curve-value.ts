@@ -1,0 +1,70 @@
+/**
+ * Elaborates the value of an expression during a run: `loss[step: 0]`, `loss[wallClock: 60 s]`. If the run can know the
+ * position, it records each metric there. Otherwise the report reads the stored curve.
+ */
+import { AstUtils } from 'langium';
+import type { Expr } from '../../../runtime/api/expr.ts';
+import type { ProgressAxis } from '../../../runtime/api/progress.ts';
+import { asCurveValue, curveValueCall } from '../../../runtime/base/expr/curve-value.ts';
+import { mapParts, namesIn } from '../../../runtime/base/expr/walk.ts';
+import * as ast from '../../generated/ast.ts';
+import { type Context, constantOf, sourceText } from '../context.ts';
+import { findAxis } from '../expectation.ts';
+import { outOfRange, simpleError } from '../issues.ts';
+import { isOverProgress } from '../lines/curve-chart.ts';
+import { elaborateColumn } from '../names/elaborate-name.ts';
+import { metricNamed } from '../operations/metrics-of.ts';
+import { canonicalText } from './canonical-text.ts';
+import { elaborateInPlace } from './elaborate-expression.ts';
+
+/** `undefined` after an error. */
+export function elaborateCurveValue(
+  target: Expr,
+  argument: ast.AxisArgument,
+  axis: ProgressAxis,
+  context: Context,
+): Expr | undefined {
+  const { expr: written } = elaborateInPlace(argument.value, context);
+  const statements = AstUtils.getContainerOfType(argument, ast.isExperiment)?.statements ?? [];
+  if (!written) return undefined;
+  const constant = constantOf(written);
+  if (Number(constant) < 0) {
+    context.report({ ...outOfRange(`\`${axis}\``, 'cannot be negative'), spot: { node: argument.value } });
+    return undefined;
+  }
+
+  /** Replaces the names of columns by their expressions, and other names by the result of `replace`. */
+  function mapNames(expr: Expr, replace: (name: string) => Expr | undefined): Expr {
+    if (expr.op === 'at') return { ...expr, target: mapNames(expr.target, replace) };
+    if (asCurveValue(expr)) return expr;
+    if (expr.op !== 'name') return mapParts(expr, (part) => mapNames(part, replace));
+    const column = statements.filter(ast.isLetDeclaration).find(({ name }) => name === expr.name);
+    const inlined = column && elaborateColumn(column, undefined, context).expr;
+    return inlined ? mapNames(inlined, replace) : (replace(expr.name) ?? expr);
+  }
+
+  const amount = mapNames(written, () => undefined);
+  const watch = amount.op === 'name' && axis === 'step' ? context.watches.get(amount.name) : undefined;
+  const isStepOfWatch = watch !== undefined && !watch.at && watch.fold !== 'min' && watch.fold !== 'max';
+  // Every curve has its start, so a chart of it needs no new run.
+  const chart = AstUtils.getContainerOfType(argument, ast.isChart);
+  const isStartOfCurve = axis === 'step' && constant === 0 && chart !== undefined && isOverProgress(chart, context);
+  const isRecorded =
+    !isStartOfCurve && (isStepOfWatch || [...namesIn(amount)].every((name) => findAxis(argument, name)));
+  const hasTrace = statements.some((line) => ast.isMeasure(line) && line.kind === 'trace');
+  if (!isRecorded && !isStartOfCurve && !hasTrace) {
+    const message = `\`${sourceText(argument.value)}\` is only known after the run, so this value is interpolated from at most 100 samples`;
+    const issue = simpleError('chart/no-trace', message, 'add the line `measure trace` for the exact value');
+    context.report({ ...issue, severity: 'info', spot: { node: argument } });
+  }
+
+  return mapNames(target, (metric) => {
+    const ofWatch = context.watches.get(metric);
+    const unit = (ofWatch ?? metricNamed(argument, metric, context.catalog))?.unit;
+    if (unit === undefined || ofWatch?.at) return undefined;
+    if (!isRecorded) return curveValueCall(metric, { axis, amount });
+    const name = `${metric}[${axis}: ${canonicalText(argument.value)}]`;
+    context.watches.set(name, { name, condition: { op: 'name', name: metric }, at: { axis, amount }, unit });
+    return { op: 'name', name };
+  });
+}

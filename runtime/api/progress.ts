@@ -1,0 +1,36 @@
+/** The axes on which the progress of a training is measured: for budgets, and for values such as `loss[wallClock: 60 s]`. */
+import type { MetricNeed } from './metric-needs.ts';
+
+interface ProgressAxisInfo {
+  readonly unit: '' | 's' | 'B';
+  /** The word after an amount without a unit. */
+  readonly noun?: string;
+  readonly doc: string;
+  readonly needs?: MetricNeed;
+}
+
+/** Apart from `step`, they are named after their metrics. */
+export const PROGRESS_AXIS_NAMES = ['step', 'epochs', 'wallClock', 'communicationRounds', 'bytesUploaded'] as const;
+
+export type ProgressAxis = (typeof PROGRESS_AXIS_NAMES)[number];
+
+export const PROGRESS_AXES: Readonly<Record<ProgressAxis, ProgressAxisInfo>> = {
+  step: { unit: '', noun: 'steps', doc: 'The number of steps.' },
+  epochs: { unit: '', noun: 'epochs', doc: 'Passes over the training data.', needs: 'data' },
+  wallClock: { unit: 's', doc: 'Simulated time.', needs: 'clock' },
+  communicationRounds: { unit: '', noun: 'rounds', doc: 'Communication rounds.', needs: 'workers' },
+  bytesUploaded: { unit: 'B', doc: 'Bytes that a worker has sent.', needs: 'workers' },
+};
+
+export const isProgressAxis = (name: string): name is ProgressAxis => Object.hasOwn(PROGRESS_AXES, name);
+
+/** An amount on an axis, in base units. It stands for the last step that does not exceed it. */
+export interface Progress<Amount = number> {
+  readonly axis: ProgressAxis;
+  readonly amount: Amount;
+}
+
+/** Relative error of sums such as 500 times 0.1 s. */
+const ROUNDING = 1e-9;
+
+export const exceeds = (used: number, amount: number): boolean => used > amount + ROUNDING * Math.abs(amount);
