@@ -260,7 +260,12 @@ const chartArg = v.variant('is', [
     rows: v.array(v.object({ label: text, values: valuesByName(v.number()), words: v.optional(valuesByName(text)) })),
   }),
 ]);
-const chart = v.object({ kind: text, title: text, args: valuesByName(chartArg), drawsCurves: v.exactOptional(v.literal(true)) });
+const chart = v.object({
+  kind: text,
+  title: text,
+  args: valuesByName(chartArg),
+  drawsCurves: v.exactOptional(v.literal(true)),
+});
 
 const searched = v.variant('form', [
   v.object({ form: v.literal('values'), choices: v.exactOptional(v.array(v.array(expr))) }),
