@@ -9,6 +9,7 @@ import { defaultsOf } from '../runtime/api/descriptor.ts';
 import type { ExporterDescriptor } from '../runtime/api/exporter.ts';
 import type { Experiment } from '../runtime/api/plan.ts';
 import type { ExperimentReport } from '../runtime/api/report.ts';
+import { withoutEarlierRun } from '../runtime/charts/drawing/without-earlier-run.ts';
 import { formatsOf, widthsOf } from '../runtime/charts/files/chart-formats.ts';
 import { markUnfinished } from '../runtime/charts/files/mark-unfinished.ts';
 import { exportersFor } from '../runtime/plugins/exporters.ts';
@@ -50,13 +51,13 @@ export async function askToSavePoint(experiment: Experiment, question: PointQues
 async function saveData(exporter: ExporterDescriptor, { report, source, experiment, shown }: SaveRequest) {
   const { params, extension, drawsCharts } = exporter;
   const charts = drawsCharts ? await shown.models() : undefined;
-  const saved = charts?.length ? { ...report, charts } : report;
+  const saved = charts?.length ? { ...report, charts: charts.map(withoutEarlierRun) } : report;
   download(exporter.write(defaultsOf(params) as never, saved, { source }), dataFileName(experiment, extension));
 }
 
 async function saveChart(index: number, { experiment, report, shown }: SaveRequest) {
   const chart = (await shown.models())?.[index];
-  const model = chart && markUnfinished(chart, report);
+  const model = chart && markUnfinished(withoutEarlierRun(chart), report);
   const format = model && (await choose('Save the chart as', formatsOf(model)));
   if (!model || !format) return;
   const { write, extension, isPicture } = format;

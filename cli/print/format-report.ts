@@ -8,7 +8,7 @@ import type { ExperimentReport } from '../../runtime/api/report.ts';
 import { answerBesideBest, answersOfSearches } from '../../runtime/charts/drawing/search-answer.ts';
 import { cellText } from '../../runtime/charts/tables/seed-means.ts';
 import { isSummary } from '../../runtime/charts/tables/summary-table.ts';
-import { mentionedColumns } from '../../runtime/charts/tables/table-columns.ts';
+import { mentionedColumns, withoutEmptyColumns } from '../../runtime/charts/tables/table-columns.ts';
 import { drawCharts } from '../text-charts/draw-charts.ts';
 import { formatClaims, formatFailures } from './format-claims.ts';
 import { formatEngines } from './format-engines.ts';
@@ -36,7 +36,7 @@ export function formatReport(
     colors,
     stdout,
   });
-  const shown = isTerminal && !all ? mentionedColumns(report, lets) : { report, note: '' };
+  const shown = isTerminal && !all ? mentionedColumns(report, lets) : { report: withoutEmptyColumns(report), note: '' };
   const below = formatFailures(report, '', colors) + formatClaims(report.expectations, skipped, '', colors);
   const options = { colors, width: stdout.columns };
   const rows = report.rows.length > 0 ? formatTable(shown.report, options) + shown.note : 'no point has results\n';

@@ -54,10 +54,13 @@ export function drawCharts(charts: readonly ChartModel[], { colors, width, said 
 export const drawChartAlone = (chart: ChartModel, { colors, width }: TextOptions): string =>
   linesOf(chart, width, createPaint(colors)).join('\n');
 
+/** The sentences of a caption about marks that text does not have. */
+const NOT_DRAWN = /(?:^| )(?:Bands|Error bars|Circles) [^.]*\./g;
+
 function linesOf(chart: ChartModel, width: number, paint: Paint): readonly string[] {
   // Bars mark the places that were not reached themselves.
   const isBars = chart.kind !== 'heatmap' && FORMS[chart.kind].isGrouped;
-  const note = chartNote(isBars ? { ...chart, unreached: undefined } : chart);
+  const note = unicodeText(chartNote(isBars ? { ...chart, unreached: undefined } : chart)).replace(NOT_DRAWN, '');
   return [
     ...plotLines(chart, width, paint),
     ...wrappedText(plainText(note), width - 2, stringWidth).map((line) => `  ${line}`),

@@ -111,6 +111,10 @@ export function joinCharts(group: readonly ChartOfRun[]): ChartModel {
   const incomplete = group
     .flatMap(({ run, model }) => (model.incomplete ? `${run.name}: ${model.incomplete}` : []))
     .join('; ');
+  const isAlike = new Set(models.map((model) => model.caption)).size === 1;
+  const caption = isAlike
+    ? models[0].caption
+    : group.flatMap(({ run, model }) => (model.caption ? `${run.name}: ${model.caption}` : [])).join(' ');
   const { kind, title, facets, isDefault, isPlane } = models[0];
   return {
     kind,
@@ -124,6 +128,7 @@ export function joinCharts(group: readonly ChartOfRun[]): ChartModel {
       axis: facets.axis,
       plots: facets.plots.map((plot) => ({ title: plot.title, value: plot.value })),
     },
+    ...(caption && { caption }),
     ...(incomplete && { incomplete }),
     ...(models.some(({ unfinished }) => unfinished) && { unfinished: 'some' }),
   };

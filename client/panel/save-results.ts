@@ -7,6 +7,7 @@ import * as vscode from 'vscode';
 import { defaultsOf } from '../../runtime/api/descriptor.ts';
 import type { ExporterDescriptor } from '../../runtime/api/exporter.ts';
 import type { ChartModel, ExperimentReport } from '../../runtime/api/report.ts';
+import { withoutEarlierRun } from '../../runtime/charts/drawing/without-earlier-run.ts';
 import { type ChartFormat, formatOfFile, formatsOf, widthsOf } from '../../runtime/charts/files/chart-formats.ts';
 import { markUnfinished } from '../../runtime/charts/files/mark-unfinished.ts';
 import { EXPORTERS, exportersFor } from '../../runtime/plugins/exporters.ts';
@@ -42,7 +43,7 @@ export async function saveData(
   // The text that was run, not that of the editor now. It is unknown for results of another machine.
   const sources = await runs.sourcesOf(results);
   const shown = exporter.drawsCharts && runs.isShown(results) ? await runs.charts(results)?.models() : undefined;
-  const saved = shown?.length ? { ...report, charts: shown } : report;
+  const saved = shown?.length ? { ...report, charts: shown.map(withoutEarlierRun) } : report;
   const written = exporter.write(
     valuesOf(exporter),
     saved,
@@ -83,10 +84,13 @@ export async function saveChart(
   const charts = (await shown?.models()) ?? [];
   const index = chart ?? (await chooseChart(charts.map(({ title }) => title)));
   if (index === undefined) return charts.length === 0 ? say(missing) : undefined;
-  const model = charts[index] && markUnfinished(charts[index], report);
-  if (!model) return say(missing);
-  const format = target ? formatOfFile(target.path, model) : await chooseFormat(model);
-  if (!format) return undefined;
+  const onScreen = charts[index] && markUnfinished(charts[index], report);
+  if (!onScreen) return say(missing);
+  const chosen = target
+    ? { format: formatOfFile(target.path, onScreen), model: withoutEarlierRun(onScreen) }
+    : await chooseFormat(onScreen);
+  if (!chosen) return undefined;
+  const { format, model } = chosen;
   const figure = target || !format.isPicture ? model : await chooseWidth(model);
   if (!figure) return undefined;
   // Rendered before the dialog, so that the image shows the state at the time of the click.
@@ -96,9 +100,13 @@ export async function saveChart(
   return write(bytes, target ?? (await askForFile(results, name, { [format.name]: [format.extension] })));
 }
 
-async function chooseFormat(model: ChartModel): Promise<ChartFormat | undefined> {
-  const items = formatsOf(model).map((format) => ({ label: format.name, detail: format.summary, format }));
-  return (await vscode.window.showQuickPick(items, { placeHolder: 'Save the chart as' }))?.format;
+async function chooseFormat(onScreen: ChartModel): Promise<{ format: ChartFormat; model: ChartModel } | undefined> {
+  const model = withoutEarlierRun(onScreen);
+  const items = formatsOf(model).map((format) => ({ label: format.name, detail: format.summary, format, model }));
+  const withEarlier = items
+    .filter(({ format }) => model !== onScreen && format.isPicture && format.write)
+    .map(({ format }) => ({ label: `${format.name} with the earlier run`, format, model: onScreen }));
+  return vscode.window.showQuickPick([...items, ...withEarlier], { placeHolder: 'Save the chart as' });
 }
 
 async function chooseWidth(model: ChartModel): Promise<ChartModel | undefined> {

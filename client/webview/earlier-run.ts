@@ -2,11 +2,11 @@
  * Shows the previous run in pale colours below the current one, to make the effect of a change of the file visible. The
  * previous report is kept while the page exists; charts are only compared if their axes are the same.
  */
+
 import type { ChartModel, ChartSeries, SeriesChartModel } from '../../runtime/api/report.ts';
+import { EARLIER_RUN } from '../../runtime/charts/drawing/without-earlier-run.ts';
 import type { EarlierChart, ResultsView } from '../messages.ts';
 import { isOtherRun } from './other-run.ts';
-
-const EARLIER = 'earlier run';
 
 export interface EarlierRun {
   /** The charts of a view, with changed series of the previous run. */
@@ -56,7 +56,7 @@ export function withEarlier(chart: ChartModel, then: ChartModel | undefined): Ch
   const pale = changed.map((series): ChartSeries => {
     const like = names.indexOf(series.name);
     return {
-      name: EARLIER,
+      name: EARLIER_RUN,
       role: 'earlier',
       points: series.points,
       ...(series.facet !== undefined && { facet: series.facet }),

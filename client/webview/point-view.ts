@@ -1,5 +1,7 @@
 /** The analysis of one point below the charts: the timeline of its messages, or the curves of its training. */
+
 import type { PointDetails, Replay, TrainingCharts } from '../../runtime/api/point-details.ts';
+import { hasSeeds } from '../../runtime/charts/tables/seed-means.ts';
 import type { FromPanel, ResultsView } from '../messages.ts';
 import { element } from './element.ts';
 import { isOtherRun } from './other-run.ts';
@@ -29,6 +31,7 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
   const debug = element('button', { type: 'button', class: 'action', hidden: true }, 'Debug');
   const closer = element('button', { type: 'button', class: 'action' }, 'Close');
   const replay = element('button', { type: 'button', class: 'action', hidden: true });
+  const seeds = element('select', { 'aria-label': 'Seed of this point', hidden: true });
   const message = element('p', { class: 'point-message', role: 'status' });
   const content = element('div');
   const curves = createPointCurves();
@@ -39,6 +42,7 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
       'div',
       { class: 'timeline-head' },
       element('div', { class: 'titles' }, heading, title),
+      seeds,
       replay,
       debug,
       save,
@@ -65,6 +69,11 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
   save.addEventListener('click', () => axes && post({ type: 'savePoint', axes }));
   debug.addEventListener('click', () => axes && post({ type: 'debugPoint', axes }));
   closer.addEventListener('click', close);
+  seeds.addEventListener('change', () => {
+    begin({ ...axes, seed: Number(seeds.value) });
+    shouldReveal = false;
+    ask();
+  });
   replay.title = 'Train this point again, for its timeline and further metrics';
   replay.addEventListener('click', () => {
     replay.hidden = true;
@@ -99,7 +108,23 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
     root.hidden = false;
     heading.textContent = placeOfRow(row, columns) || 'The only point';
     debug.hidden = !view?.canDebug;
+    listSeeds();
     say('Opening this point ...');
+  }
+
+  /** Offers the finished runs of the open point. */
+  function listSeeds(): void {
+    const report = view?.report;
+    const runs =
+      report && hasSeeds(report) ? report.rows.filter((row) => isOpen({ ...row, seed: axes?.seed ?? null })) : [];
+    const values = [...new Set([...runs, axes ?? {}].map(({ seed }) => Number(seed)))]
+      .sort((a, b) => a - b)
+      .map(String);
+    seeds.hidden = values.length < 2;
+    // Replacing the options would close the list.
+    if (String(values) !== String([...seeds.options].map(({ value }) => value)))
+      seeds.replaceChildren(...values.map((value) => element('option', { value }, `seed ${value}`)));
+    seeds.value = String(axes?.seed);
   }
 
   const isOpen = (row: Row): boolean =>
@@ -184,6 +209,7 @@ export function createPointView(post: (message: FromPanel) => void): PointView {
         isStale = true;
         say('Waiting for this point ...');
       }
+      listSeeds();
       if (isGrowing && (!isWaiting || next.state !== 'running')) ask();
       if (!isStale) return;
       const { rows = [], unfinished = [], failures = [], progress } = next.report ?? {};

@@ -30,6 +30,7 @@ export interface BodyUse {
   /** Whether another method calls it. */
   readonly isCalled: boolean;
   readonly averaging?: Averaging;
+  readonly hasOneWorker: boolean;
   /** What affects the run, but is not in the box. */
   readonly omitted: readonly string[];
 }
@@ -42,7 +43,8 @@ export function algorithmBox(
 ): string {
   const definitions = definitionsUsedBy(declaration, catalog);
   const { averaging, omitted = [] } = use ?? {};
-  const plain = createNotation(declaration, [declaration, ...definitions], file, catalog);
+  const isAlone = use?.hasOneWorker === true && !averaging && !namesWorkers(declaration, catalog);
+  const plain = createNotation(declaration, [declaration, ...definitions], file, catalog, isAlone);
   const notation = averaging ? withAveraging(plain, averaging) : plain;
   const isOptimizer = declaration.category === 'optimizer';
   const parameters = declaration.parameters.map((parameter) => {
@@ -83,6 +85,16 @@ export const referencesIn = (node: AstNode): readonly ast.NameReference[] =>
   [...AstUtils.streamAst(node)]
     .filter(ast.isNameReference)
     .filter((one) => !AstUtils.getContainerOfType(one, ast.isBodyMeasure));
+
+/** Whether a body needs the index of a worker even if there is only one: it reads it, or sends more than plain averages. */
+const namesWorkers = (declaration: ast.KindDeclaration, catalog: Catalog): boolean =>
+  referencesIn(declaration).some((reference) => {
+    const found = resolveName(reference, catalog);
+    if (found?.is !== 'given' && found?.is !== 'givenFunction') return false;
+    const [name, call] = [referredName(reference), reference.$container];
+    if (name === 'average') return ast.isCall(call) && call.args.length > 1;
+    return name === 'worker' || name === 'ofWorker' || found.given.word?.sends !== undefined;
+  });
 
 /** The functions and constants of the file that a reader needs, also indirectly. */
 function definitionsUsedBy({ body }: ast.KindDeclaration, catalog: Catalog): readonly Definition[] {

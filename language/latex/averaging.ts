@@ -9,6 +9,8 @@ export interface Averaging {
   /** `decay` is absent if the whole error is added. */
   readonly feedback?: { readonly sendsChanges: boolean; readonly decay?: string };
   readonly aggregator?: string;
+  /** The rules that `aggregator` stands for, if the experiment compares several. */
+  readonly aggregators?: readonly string[];
   /** The name of the compressor, or of a stage of it, that compresses the vectors of all workers together. */
   readonly joint?: string;
 }
@@ -21,11 +23,11 @@ export const withAveraging = <N extends Notation>(notation: N, { compressor, agg
 });
 
 export function averagingLines(
-  { compressor, feedback, aggregator, joint }: Averaging,
+  { compressor, feedback, aggregator, aggregators, joint }: Averaging,
   { symbol, worker }: Notation,
 ): readonly string[] {
-  const kinds = Object.entries({ compressor, aggregator }).flatMap(([role, kind]) =>
-    kind ? [`${role} ${latexText(kind)}`] : [],
+  const kinds = Object.entries({ compressor, aggregator: aggregators?.join(' or ') ?? aggregator }).flatMap(
+    ([role, kind]) => (kind ? [`${role} ${latexText(kind)}`] : []),
   );
   const head = `\\Statex \\textbf{with} ${kinds.join(', ')}`;
   if (!compressor) return [head];

@@ -11,6 +11,8 @@ export function callFormula(node: ast.Call, notation: Notation): string {
   const name = ast.isNameReference(callee) ? referredName(callee) : undefined;
   if (name && ast.isNameReference(callee) && notation.isBuiltIn(callee)) {
     const args = notation.argumentsOf(node);
+    if (name === 'average' && args.v && notation.worker === '')
+      return (ast.isExpression(node.$container) ? operand : formula)(args.v, notation);
     const sum = messageFormula(name, args, notation);
     if (sum) return isFollowedByFactor(node) ? parenthesized(sum) : sum;
     const usual =

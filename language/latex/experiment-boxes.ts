@@ -27,7 +27,7 @@ interface Source {
   readonly file: ElaboratedFile;
 }
 
-const AVERAGING_SETTINGS = ['compressor', 'errorFeedback', 'feedback', 'feedbackDecay', 'aggregator'];
+const COMPRESSION_SETTINGS = ['compressor', 'errorFeedback', 'feedback', 'feedbackDecay'];
 
 export async function experimentBoxes(
   experiment: Experiment,
@@ -39,6 +39,8 @@ export async function experimentBoxes(
   /** By their text under the plain label, so that methods share the boxes of equal parts. */
   const boxes = new Map<string, { readonly name: string; readonly latex: string }>();
   const notes = new Set<string>();
+  const methods = methodsOf(experiment, catalog);
+  const hasOneWorker = methods.every((method) => method.hasOneWorker);
 
   async function sourceOf(used: UsedKind): Promise<Source | undefined> {
     const { kind, category, body } = used;
@@ -73,7 +75,7 @@ export async function experimentBoxes(
     const differences = differencesOf(descriptor, kind, workers);
     const averaging =
       source && workers && differences.length === 0 && onlyAverages(source, catalog)
-        ? averagingOf(workers, catalog)
+        ? averagingOf(workers, compresses(source), catalog)
         : undefined;
     const ofWorkers = workers ? omittedSettings(workers, averaging, catalog) : [];
     const unprinted =
@@ -88,13 +90,13 @@ export async function experimentBoxes(
     if (source) {
       const textOf = (param: string): string | undefined => kind.args.get(kind.body ? param : argumentFor(param))?.text;
       const omitted = [...(around ?? []), ...uncovered(kind, source.declaration), ...ofWorkers, ...differences];
-      print(source, { label: kind.kind, textOf, averaging, omitted, isCalled: around !== undefined });
+      print(source, { label: kind.kind, textOf, averaging, hasOneWorker, omitted, isCalled: around !== undefined });
     }
     for (const inner of [...kind.args.values(), ...(workers?.args.values() ?? [])])
       if (inner.kind) await add(inner.kind, undefined, unprinted);
   }
 
-  for (const { optimizer, workers } of methodsOf(experiment, catalog)) await add(optimizer, workers);
+  for (const { optimizer, workers } of methods) await add(optimizer, workers);
   // Collective algorithms, and kinds that only a body names.
   const printed = [...boxes.values()];
   const used = [...bodiesIn(experiment).values()].filter((name) => !printed.some((box) => box.name === name));
@@ -126,33 +128,37 @@ function differencesOf(
     .map(({ doc }) => doc.replaceAll('`', '').replace(/\.$/, ''));
 }
 
-/** Whether all messages of a body are averages of vectors that it does not compress itself. Other messages have rules of their own. */
-function onlyAverages({ declaration, file }: Source, catalog: Catalog): boolean {
-  const body = file.bodies.get(declaration);
-  const compresses =
-    declaration.parameters.some(({ type }) => type.name === 'compressor') ||
-    JSON.stringify(body).includes('"category":"compressor"');
-  return (
-    !compresses &&
-    referencesIn(declaration).every((reference) => {
-      const found = resolveName(reference, catalog);
-      return found?.is !== 'givenFunction' || (found.given.word?.sends ?? 'average') === 'average';
-    })
-  );
-}
+/** Whether all messages of a body are averages. Other messages have rules of their own. */
+const onlyAverages = ({ declaration }: Source, catalog: Catalog): boolean =>
+  referencesIn(declaration).every((reference) => {
+    const found = resolveName(reference, catalog);
+    return found?.is !== 'givenFunction' || (found.given.word?.sends ?? 'average') === 'average';
+  });
 
-function averagingOf({ args }: UsedKind, catalog: Catalog): Averaging | undefined {
+const compresses = ({ declaration, file }: Source): boolean =>
+  declaration.parameters.some(({ type }) => type.name === 'compressor') ||
+  JSON.stringify(file.bodies.get(declaration)).includes('"category":"compressor"');
+
+/** A body that compresses its vectors itself has rules of its own for the compressor of the workers. */
+function averagingOf({ args }: UsedKind, isCompressed: boolean, catalog: Catalog): Averaging | undefined {
   const given = (name: string): string | undefined =>
     args.get(name)?.isDefault === false ? (args.get(name)?.text ?? name) : undefined;
-  const compressor = given('compressor');
+  const compressor = isCompressed ? undefined : given('compressor');
   const aggregator = given('aggregator');
   // Under another barrier, a step does not combine the vectors of all workers.
   if (given('barrier') || !(compressor || aggregator)) return undefined;
-  const feedback = given('errorFeedback')
-    ? { sendsChanges: given('feedback') !== undefined, decay: given('feedbackDecay') }
-    : undefined;
+  const feedback =
+    compressor && given('errorFeedback')
+      ? { sendsChanges: given('feedback') !== undefined, decay: given('feedbackDecay') }
+      : undefined;
   const joint = aggregator || feedback?.sendsChanges ? undefined : jointCompressor(args.get('compressor'), catalog);
-  return { compressor, aggregator, feedback, joint };
+  return {
+    compressor,
+    aggregator,
+    aggregators: args.get('aggregator')?.alternatives,
+    feedback,
+    joint: compressor && joint,
+  };
 }
 
 /** A written compressor always compresses the vector of one worker, whatever it calls. */
@@ -165,6 +171,7 @@ function jointCompressor(compressor: UsedArgument | undefined, catalog: Catalog)
 function omittedSettings(workers: UsedKind, averaging: Averaging | undefined, catalog: Catalog): readonly string[] {
   if (catalog.isBuiltIn?.(workers.category, workers.kind) === false)
     return [`what the workers ${workers.kind} do to messages`];
-  const settings = givenArguments(workers, (name) => !(averaging && AVERAGING_SETTINGS.includes(name)));
+  const shown = averaging ? ['aggregator', ...(averaging.compressor ? COMPRESSION_SETTINGS : [])] : [];
+  const settings = givenArguments(workers, (name) => !shown.includes(name));
   return settings.length > 0 ? [`the workers' ${settings.join(', ')}`] : [];
 }

@@ -1,11 +1,16 @@
-/** The methods that the points of an experiment run. Points that differ only in numbers run the same method. */
-import type { Catalog } from '../../runtime/api/descriptor.ts';
+/**
+ * The methods that the points of an experiment run. Points run the same method if they differ only in
+ * numbers, aggregators, attacks, or the compressors that the method takes as arguments.
+ */
+
+import type { Catalog, Category } from '../../runtime/api/descriptor.ts';
 import type { KindValue, Value } from '../../runtime/api/expr.ts';
 import { isOperation } from '../../runtime/api/operations.ts';
 import type { Experiment } from '../../runtime/api/plan.ts';
 import { beforeRun, spreadPoints } from '../../runtime/base/expr/before-run.ts';
 import { EvaluationError, evaluate, isKindValue } from '../../runtime/base/expr/evaluate.ts';
 import { NOT_GIVEN } from '../../runtime/base/expr/not-given.ts';
+import { validKindAt } from '../semantics/values/valid-kind.ts';
 
 /** A kind over the points of one method. */
 export interface UsedKind extends Pick<KindValue, 'category' | 'kind' | 'body'> {
@@ -15,6 +20,8 @@ export interface UsedKind extends Pick<KindValue, 'category' | 'kind' | 'body'> 
 export interface UsedArgument {
   /** Absent if it differs between the points. */
   readonly text?: string;
+  /** The kinds that it has at the points, if these differ. */
+  readonly alternatives?: readonly string[];
   readonly isDefault: boolean;
   readonly kind?: UsedKind;
   /** All kinds in the value, at any depth, such as the stages of `piecewise`. */
@@ -25,6 +32,8 @@ export interface Method {
   readonly optimizer: UsedKind;
   /** Only with the settings that change the iterates. */
   readonly workers?: UsedKind;
+  /** Whether all points of the experiment have a single worker. */
+  readonly hasOneWorker: boolean;
 }
 
 const MAX_POINTS = 20_000;
@@ -45,12 +54,19 @@ export function methodsOf(experiment: Experiment, catalog: Catalog): readonly Me
   if (!isOperation('train', run)) return [];
   const { grid, scopeAt } = beforeRun(experiment);
   const byShape = new Map<string, KindValue[][]>();
+  let hasOneWorker = !run.topology;
   for (const point of spreadPoints(grid.nPoints, MAX_POINTS)) {
     try {
+      const team = hasOneWorker && run.workers && validKindAt('workers', run.workers, scopeAt(point), catalog);
+      if (team !== null) hasOneWorker &&= Boolean(team && team.descriptor.facts(team.values).nWorkers === 1);
       const kinds = [run.optimizer, run.workers].flatMap((expr) =>
         expr ? [withMethodSettings(evaluate(expr, scopeAt(point)) as KindValue)] : [],
       );
-      const shape = JSON.stringify(shapeOf(kinds));
+      const shape = JSON.stringify(
+        kinds.map((kind) =>
+          shapeOf(kind, kind.category === 'workers' ? ['aggregator', 'attack'] : ['aggregator', 'compressor']),
+        ),
+      );
       if (!byShape.has(shape)) byShape.set(shape, []);
       byShape.get(shape)?.push(kinds);
     } catch (error) {
@@ -66,18 +82,28 @@ export function methodsOf(experiment: Experiment, catalog: Catalog): readonly Me
     const params = body ? {} : (catalog.find(category, kind)?.params ?? {});
     const entries = Object.keys(args).map((name): [string, UsedArgument] => {
       const all = values.map((value) => value.args[name] as Value);
-      const inner = all.every(isKindValue) ? joined(all) : undefined;
+      const shapes = new Set(all.every(isKindValue) ? all.map((value) => JSON.stringify(shapeOf(value, []))) : []);
+      const inner = shapes.size === 1 ? joined(all as KindValue[]) : undefined;
       const texts = new Set(inner ? [kindText(inner)] : all.map(valueText));
       const [text] = texts;
       const isDefault = texts.size === 1 && text === valueText(params[name]?.default ?? NOT_GIVEN);
       const isKnown = texts.size === 1 && all[0] !== NOT_GIVEN && !(hasExamples && typeof all[0] === 'number');
-      return [name, { isDefault, kind: inner, nestedKinds: kindsIn(all[0]), ...(isKnown && { text }) }];
+      return [
+        name,
+        {
+          isDefault,
+          kind: inner,
+          nestedKinds: kindsIn(all[0]),
+          ...(isKnown && { text }),
+          ...(shapes.size > 1 && { alternatives: [...texts] }),
+        },
+      ];
     });
     return { category, kind, body, args: new Map(entries) };
   }
   return [...byShape.values()].map((points) => {
     const [optimizer, workers] = points[0].map((_, i) => joined(points.map((kinds) => kinds[i])));
-    return { optimizer, workers };
+    return { optimizer, workers, hasOneWorker };
   });
 }
 
@@ -94,9 +120,12 @@ function kindsIn(value: Value): readonly KindValue[] {
   return typeof value === 'object' ? value.flatMap(kindsIn) : [];
 }
 
-function shapeOf(value: Value): unknown {
-  if (isKindValue(value)) return [value.kind, Object.keys(value.args), shapeOf(Object.values(value.args) as Value[])];
-  return typeof value === 'object' ? value.map(shapeOf) : typeof value === 'number' ? 0 : value;
+/** All kinds of the categories in `ignored` have the same shape. */
+function shapeOf(value: Value, ignored: readonly Category[]): unknown {
+  if (typeof value !== 'object') return typeof value === 'number' ? 0 : value;
+  if (!isKindValue(value)) return value.map((item) => shapeOf(item, ignored));
+  if (ignored.includes(value.category)) return value.category;
+  return [value.kind, Object.keys(value.args), shapeOf(Object.values(value.args) as Value[], ignored)];
 }
 
 function valueText(value: Value): string {
@@ -112,7 +141,9 @@ export const givenArguments = (
 ): readonly string[] =>
   [...args]
     .filter(([name, { isDefault }]) => !isDefault && isWanted(name))
-    .map(([name, { text }]) => (text === undefined ? name : `${name} = ${text}`));
+    .map(([name, { alternatives, text = alternatives?.join(' or ') }]) =>
+      text === undefined ? name : `${name} = ${text}`,
+    );
 
 export function kindText(kind: UsedKind): string {
   const given = givenArguments(kind);

@@ -11,7 +11,7 @@ import { paramIn, signaturesOfCall } from '../semantics/functions/signatures.ts'
 import { referredName } from '../semantics/names/referred-name.ts';
 import { resolveName } from '../semantics/names/resolve.ts';
 import type { Notation } from './formula.ts';
-import { createSymbols } from './symbols.ts';
+import { createSymbols, type SymbolOf } from './symbols.ts';
 
 export interface BodyNotation extends Notation {
   /** Whether the body runs on each worker, unlike an update rule. */
@@ -23,19 +23,21 @@ export interface BodyNotation extends Notation {
 /** Built-in functions that turn a single vector into a number. */
 const REDUCTIONS = ['sum', 'mean', 'min', 'max', 'median', 'argmin', 'argmax'];
 
-/** `printed` are all declarations of the box. */
+/** `printed` are all declarations of the box. For a single worker (`isAlone`), its index is empty. */
 export function createNotation(
   declaration: ast.KindDeclaration,
   printed: readonly AstNode[],
   file: ElaboratedFile,
   catalog: Catalog,
+  isAlone: boolean,
 ): BodyNotation {
   const nodes = printed.flatMap((one) => [...AstUtils.streamAst(one)]);
   const names = nodes.map((node) =>
     ast.isNameReference(node) ? referredName(node) : 'name' in node ? String(node.name) : '',
   );
-  const symbol = createSymbols(new Set(names));
-  const locals = localVariables(declaration, file);
+  const usual = createSymbols(new Set(names));
+  const symbol: SymbolOf = (name, subscript) => (isAlone && name === 'worker' ? '' : usual(name, subscript));
+  const locals = isAlone ? undefined : localVariables(declaration, file);
 
   function isVector(node: ast.Expression): boolean {
     if (ast.isIndex(node)) return false;

@@ -252,7 +252,10 @@ function expectedInArgument(argument: ast.Argument, catalog: Catalog, seen: Seen
   if (!ast.isCall(owner)) {
     const kind = statementKindOf(owner, catalog);
     const match = kind && (paramOfArgument(kind, owner, argument) ?? misspeltParam(kind, argument));
-    return match && expectedOfStatementParam(match, owner);
+    const isList = match?.param.takesSeveral && ast.isList(argument.value);
+    return (
+      match && expectedOfStatementParam(isList ? { ...match, param: { ...match.param, list: true } } : match, owner)
+    );
   }
   const fn = declarationsNamed(owner, calleeName(owner) ?? '').find(ast.isFnDeclaration);
   if (fn) {

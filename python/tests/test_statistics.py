@@ -12,6 +12,7 @@ import shlex
 import subprocess
 import sys
 import unittest
+from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -19,9 +20,15 @@ import numpy as np
 import pandas as pd
 
 COMMAND = shlex.split(os.environ.get("SYNCLINE_COMMAND", "")) or [sys.executable, "-m", "syncline"]
-STUDENT = {1: 0.0, 2: 12.7062047, 3: 4.3026527, 4: 3.1824463, 5: 2.7764451}
+STUDENT = {1: 0.0, 2: 12.706204736175, 3: 4.302652729749, 4: 3.182446305284, 5: 2.776445105198}
 UNITS = {"": 1, "s": 1, "ms": 1e-3, "us": 1e-6, "µs": 1e-6, "B": 1, "KiB": 2**10, "MiB": 2**20}
 AXES = ["name", "h", "lr"]
+PROGRESS = ["step", "epochs", "wallClock", "communicationRounds", "bytesUploaded"]
+UNEVEN = """optimizer uneven(lr: positive, p: real) {
+  x = x - lr * average(gradientAt(x))
+  if random(shared: true) < p { x = x - lr * average(gradientAt(x, batch: 0)) }
+}
+"""
 # The function that selects the winner, for each quantity of a table.
 BEST = {"loss": "min", "steps": "min", "elapsedTime": "min", "bytesUploaded": "min", "squared": "min"}
 BEST |= {"success": "max", "speedup": "max", "tuned": "min", "worst": "min"}
@@ -39,14 +46,12 @@ def grid_study(name: str, draw: random.Random, target: float | None, band: str) 
       vary lr = {rates}
       repeat {draw.randint(1, 5)}
       seed {draw.randint(0, 1000)}
-      measure trace(every: 4)
       let squared = gradientNorm ^ 2
       let success = if loss < 0.02 then 1 else 0
       let speedup = elapsedTime[name: "A"] / elapsedTime
       let tuned = min(elapsedTime, over: lr)
       let worst = max(squared, over: lr)
       {tables}
-      chart line(x: step, y: squared[h: 2, lr: {rates[0]}], series: name, band: {band})
       chart line(x: lr, y: elapsedTime[h: 4], series: name, band: {band})
       chart heatmap(x: h, y: name, value: squared, facet: lr)
     }}
@@ -63,6 +68,44 @@ def search_study(name: str, draw: random.Random) -> str:
       maximize score
     }}
     """
+
+
+def curve_study(name: str, draw: random.Random, index: int, band: str) -> str:
+    """Seeds differ in their epochs, times, rounds and bytes per step. Some reach the target, miss it, or diverge."""
+    budget = draw.choice(["30 steps", "12 epochs", "40 s", "40 rounds", "500 B"])
+    stop = f"for {budget}" if index % 3 == 2 else f"until loss < {draw.choice([0.02, 0.05])} within {budget}"
+    height = draw.choice(["squared", "squared[lr: 0.15]", "loss / loss[step: 0]"])
+    charts = "\n      ".join(f"chart line(x: {x}, y: {height}, series: lr, band: {band})" for x in PROGRESS)
+    return f"""experiment {name} {{
+      train leastSquares(gaussianRegression(samples: 24, features: 3), batch: 2) with uneven(lr, {[0.2, 0][index % 2]})
+        across workers(2, computeTime: {["exponential(1 s)", "1 s"][index % 2]}) {stop}
+      vary lr = [0.03, 0.15, 3]
+      repeat {draw.randint(2, 5)}
+      seed {draw.randint(0, 1000)}
+      measure trace(every: {draw.choice([1, 1, 4])})
+      let squared = loss ^ 2
+      {charts}
+    }}
+    """
+
+
+def seed_curve(run: dict, axis: str, height: str) -> pd.DataFrame:
+    """The trace of a run, and its last step."""
+    curve = pd.DataFrame({**run["trace"]["values"], "step": run["trace"]["steps"]})
+    last = {**run["metrics"], "step": run["metrics"]["steps"], "wallClock": run["metrics"]["elapsedTime"]}
+    if not last["diverged"] and last["step"] > curve.step.iloc[-1]:
+        curve = pd.concat([curve, pd.DataFrame([last])], ignore_index=True)
+    curve = curve.assign(x=curve[axis], start=curve.loss[0] if "step" in height else np.nan)
+    return curve[["step", "x", "loss", "start"]].astype(float)
+
+
+def values_at(curve: pd.DataFrame, places: np.ndarray) -> pd.Series:
+    """The value after the last step that fits; linear where the steps between two samples are not known."""
+    following = curve.shift(-1).add_prefix("next_")
+    found = pd.merge_asof(pd.DataFrame({"at": places * (1 + 1e-9)}), curve.join(following), left_on="at", right_on="x")
+    share = ((places - found.x) / (found.next_x - found.x)).where(found.next_step > found.step + 1, 0)
+    loss = found.loss + (share * (found.next_loss - found.loss)).fillna(0)
+    return (loss / found.start).fillna(loss**2)
 
 
 def over_seeds(runs: pd.DataFrame, keys: list[str], value: str) -> pd.DataFrame:
@@ -126,24 +169,75 @@ def parsed(cell: str, note: str) -> dict[str, object]:
 
 
 class Statistics(unittest.TestCase):
-    def test_printed_numbers_follow_from_the_runs(self) -> None:
+    def setUp(self) -> None:
         seed = os.environ.get("SYNCLINE_SEED", "1")
-        seed = str(random.randrange(2**31)) if seed == "random" else seed
-        draw = random.Random(seed)
-        count = int(os.environ.get("SYNCLINE_STUDIES", "6"))
+        self.seed = str(random.randrange(2**31)) if seed == "random" else seed
+        self.draw = random.Random(self.seed)
+        self.count = int(os.environ.get("SYNCLINE_STUDIES", "6"))
+        self.seen: set[str] = set()
+
+    def call(self, folder: str, *args: str) -> str:
+        env = {**os.environ, "SYNCLINE_CACHE": "off", "NO_COLOR": "1"}
+        done = subprocess.run([*COMMAND, *args], cwd=folder, env=env, capture_output=True, encoding="utf8")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return done.stdout
+
+    def test_curves_follow_from_the_traces_of_single_seeds(self) -> None:
+        bands = {f"curves{i}": self.draw.choice(["ci95", "std", "range"]) for i in range(3 * self.count)}
+        texts = [curve_study(name, self.draw, i, band) for i, (name, band) in enumerate(bands.items())]
+        with TemporaryDirectory() as folder:
+            Path(folder, "a.syncline").write_text(UNEVEN + "".join(texts))
+            self.call(folder, "run", "a.syncline", "--out", ".")
+            for (name, band), text in zip(bands.items(), texts):
+                records = [json.loads(line) for line in Path(folder, f"{name}.jsonl").read_text().splitlines()]
+                report = json.loads(Path(folder, f"{name}.json").read_text())
+                for chart, axis in zip(report["charts"], PROGRESS, strict=True):
+                    for series in chart["series"]:
+                        self.where = f"{series['name']} over {axis} of SYNCLINE_SEED={self.seed}\n{text}"
+                        height = chart["y"]["label"]
+                        lr = 0.15 if "lr" in height else float(series["name"].split(" = ")[1])
+                        runs = [run for run in records if run["type"] == "summary" and run["axes"]["lr"] == lr]
+                        self.check_curve(series, runs, axis, height, band, text)
+        self.assertEqual(self.seen, {"reached", "missed", "partly reached", "diverged", "equal x", "unequal x"})
+
+    def check_curve(self, series: dict, runs: list, axis: str, height: str, band: str, text: str) -> None:
+        curves = [seed_curve(run, axis, height) for run in runs]
+        finals = pd.DataFrame(run["metrics"] for run in runs)
+        reached = finals.wallClock.notna() & ("until" in text)
+        ends = pd.Series([curve.x.iloc[-1] for curve in curves])
+        end = ends.max() if reached.all() else ends[~reached].min()
+        points = pd.DataFrame(series["points"])
+        places = points.x.to_numpy(float)
+        samples = pd.concat(curves)
+        by_step = samples.groupby("step").x.agg(["min", "max", "size"])
+        if np.allclose(by_step["min"], by_step["max"], rtol=1e-9) and (by_step["size"].iloc[1:] > 1).any():
+            # The samples of the trace, and the end unless it lies between two of them.
+            every = runs[0]["trace"]["every"]
+            traced = by_step["min"][(by_step.index % every == 0) & (by_step["min"] <= end)].unique()
+            self.assertTrue(np.isclose(traced[:, None], places).any(axis=1).all(), self.where)
+            self.assertTrue(places[-1] <= end and (places[-1] == end or not reached.all()), self.where)
+            self.seen.add("equal x")
+        else:
+            self.assert_close(places[[0, -1]], [0, end])
+            self.assertGreaterEqual(len(places), samples.x[samples.x <= end].nunique() / len(runs), self.where)
+            self.seen.add("unequal x")
+        values = pd.concat([values_at(curve, places) for curve in curves], keys=range(len(runs))).rename("y")
+        table = values.rename_axis(["seed", "k"]).reset_index().assign(x=lambda rows: places[rows.k], name="")
+        self.check_lines({"series": [{**series, "name": ""}]}, over_seeds(table, ["name", "x"], "y"), band)
+        first = ends[reached].min()
+        if first < places[-1] or not reached.any():
+            self.assert_close(series.get("extendedFrom", np.nan), first)
+        outcome = "reached" if reached.all() else "partly reached" if reached.any() else "missed"
+        self.seen |= {"diverged"} if finals.diverged.any() else {outcome} if "until" in text else set()
+
+    def test_printed_numbers_follow_from_the_runs(self) -> None:
+        seed, draw, count = self.seed, self.draw, self.count
         grids = {f"grid{i}": ([0.005, None][i % 2], ["ci95", "std", "range"][i % 3]) for i in range(count)}
         searches = [f"search{i}" for i in range(count // 3)]
         texts = [grid_study(name, draw, *grids[name]) for name in grids] + [search_study(s, draw) for s in searches]
-        self.seen: set[str] = set()
         with TemporaryDirectory() as folder:
             Path(folder, "a.syncline").write_text("".join(texts))
-
-            def call(*args: str) -> str:
-                env = {**os.environ, "SYNCLINE_CACHE": "off", "NO_COLOR": "1"}
-                done = subprocess.run([*COMMAND, *args], cwd=folder, env=env, capture_output=True, encoding="utf8")
-                self.assertEqual(done.returncode, 0, done.stderr)
-                return done.stdout
-
+            call = partial(self.call, folder)
             call("run", "a.syncline", "--out", ".", "--format", "csv")
             terminal = terminal_tables(call("run", "a.syncline"))
             latex = latex_tables(call("run", "a.syncline", "--format", "latex"))
@@ -155,7 +249,7 @@ class Statistics(unittest.TestCase):
                 report = json.loads(Path(folder, f"{name}.json").read_text())
                 self.where = f"{name} of SYNCLINE_SEED={seed}"
                 if name in grids:
-                    self.check_grid(runs, records, report["charts"], *grids[name])
+                    self.check_grid(runs, report["charts"], *grids[name])
                 else:
                     self.check_search(runs, records, report)
         self.assertEqual(self.seen, {"tie", "diverged", "partly reached"})
@@ -185,12 +279,12 @@ class Statistics(unittest.TestCase):
             tables.append(table)
         return tables
 
-    def check_grid(self, runs: pd.DataFrame, records: list, charts: list, target: float | None, band: str) -> None:
+    def check_grid(self, runs: pd.DataFrame, charts: list, target: float | None, band: str) -> None:
         runs["complete"] = runs.loss <= target if target else runs.diverged == 0
         runs.loc[~runs.complete, ["steps", "elapsedTime", "bytesUploaded"]] = np.nan
         runs["squared"] = runs.gradientNorm**2
         runs["success"] = (runs.loss < 0.02).astype(float).where(runs.loss.notna())
-        *tables, curve, line, heatmap = charts
+        *tables, line, heatmap = charts
         for chart, (value, best) in zip(tables, BEST.items()):
             rows = [row.split(", lr = ") for row in chart["y"]["values"]]
             keys = [(name, h, *map(float, lr)) for name, *lr in rows for h in chart["x"]["values"]]
@@ -200,13 +294,6 @@ class Statistics(unittest.TestCase):
                 if value == "steps":
                     self.check_outcomes(table, runs)
 
-        traces = pd.concat(
-            pd.DataFrame({**run["axes"], "step": run["trace"]["steps"], "y": run["trace"]["values"]["gradientNorm"]})
-            for run in records
-            if run["type"] == "summary" and (run["axes"]["h"], run["axes"]["lr"]) == (2, runs.lr[0])
-        )
-        steps = over_seeds(traces.assign(y=traces.y**2), ["name", "step"], "y")
-        self.check_lines(curve, steps[steps["size"] == runs.seed.nunique()], band)
         self.check_lines(line, over_seeds(runs[runs.h == 4], ["name", "lr"], "elapsedTime").dropna(), band)
         means = over_seeds(runs, ["lr", "name", "h"], "squared")["mean"]
         for plot in heatmap["facets"]["plots"]:

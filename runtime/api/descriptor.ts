@@ -101,7 +101,7 @@ export interface Param extends OtherNames, Aliased {
   readonly isAmount?: boolean;
   /** With `isAmount`: it may also be an axis of any type, whose values then label the positions. */
   readonly takesLabels?: boolean;
-  /** For `value` of a built-in chart: it may be a list. A table is then built for each item, and these are joined. */
+  /** For a text of a chart, or the `value` of a built-in one: it may be a list. For `value`, a table is built for each item. */
   readonly takesSeveral?: boolean;
   /** For `figure`: the samples include how the runs of a point differ. */
   readonly spread?: boolean;

@@ -33,4 +33,5 @@ export interface Progress<Amount = number> {
 /** Relative error of sums such as 500 times 0.1 s. */
 const ROUNDING = 1e-9;
 
-export const exceeds = (used: number, amount: number): boolean => used > amount + ROUNDING * Math.abs(amount);
+export const exceeds = (used: number, amount: number, tolerance = ROUNDING): boolean =>
+  used > amount + tolerance * Math.abs(amount);

@@ -248,8 +248,13 @@ interface IncompleteRuns {
   readonly hasBounds?: true;
 }
 
+interface Captioned {
+  /** Says what the marks, bands or cells are. A table has one only if the file gives it. */
+  readonly caption?: string;
+}
+
 /** Points over two axes, drawn as lines, bars or single points. */
-export interface SeriesChartModel extends IncompleteRuns {
+export interface SeriesChartModel extends IncompleteRuns, Captioned {
   readonly kind: SeriesForm;
   readonly title: string;
   readonly x: ChartModelAxis;
@@ -317,7 +322,7 @@ export interface ContourModel {
 }
 
 /** Coloured cells; columns and rows are the values of two axes in their own order. */
-export interface HeatmapModel extends IncompleteRuns {
+export interface HeatmapModel extends IncompleteRuns, Captioned {
   readonly kind: 'heatmap';
   readonly title: string;
   readonly x: ChartModelAxis & { readonly values: readonly (number | string)[] };
@@ -353,7 +358,12 @@ export interface TableSummary {
   readonly groups?: readonly string[];
   /** See `Spread`. */
   readonly isOfMeans?: true;
+  /** `true` for a statistic of the seeds, such as a median, whose spread is not known. */
+  readonly isStatistic?: true;
   readonly nSeeds?: number;
+  /** Texts of the file for the rows and the columns, instead of their values. */
+  readonly rowLabels?: readonly string[];
+  readonly columnLabels?: readonly string[];
   /** Further quantities, with the same rows and columns. */
   readonly others?: readonly TableQuantity[];
 }
@@ -389,6 +399,12 @@ export interface ChartSeries {
   readonly chosen?: Readonly<Record<string, string>>;
   /** `true` for a curve that ends early, because a run diverged, failed or was stopped. */
   readonly endsEarly?: true;
+  /** The x from which some seeds of a curve have reached their target, and keep their last value. */
+  readonly extendedFrom?: number;
+  /** For a curve: y at the last step of its runs. */
+  readonly last?: SeedMean;
+  /** For a curve: the x at which its runs first have a value that all runs of the chart reach. */
+  readonly arrival?: Arrival;
   /** The index of its plot in `facets`. */
   readonly facet?: number;
   /** In the panel only: hidden with the legend. It has no points, but keeps its index, which decides the colours. */
@@ -396,6 +412,21 @@ export interface ChartSeries {
   /** For the role `earlier`: the index of the current series whose colour it has, and its name in the earlier run. */
   readonly like?: number;
   readonly earlierName?: string;
+}
+
+export interface SeedMean {
+  readonly mean: number;
+  /** Half the width of its 95 % confidence interval; absent if the seeds do not differ. */
+  readonly ci95?: number;
+}
+
+export interface Arrival extends SeedMean {
+  /** The value of y. */
+  readonly level: number;
+  /** `true` if earlier steps were not stored, so that `mean` is an upper bound. */
+  readonly isBound?: true;
+  /** The mean x from which the runs stay near the level; absent if one of them falls behind it again. */
+  readonly staysFrom?: number;
 }
 
 export interface ChartPoint {

@@ -199,6 +199,10 @@ export interface KeptOfRun {
   readonly course?: Course;
   /** The run is too long to repeat for a chart, so its record has the `course` even if no chart needs it. */
   readonly isLong?: true;
+  /** The steps between the samples of a sparse `course`. Not in records. */
+  readonly sparseStride?: number;
+  /** The `course` has only those samples. Not in records. */
+  readonly isSparse?: true;
   /** An interrupted run has computed this result. Only sent between processes, and never stored. */
   readonly isReused?: true;
   readonly pipeline?: PipelineCourse;

@@ -3,10 +3,14 @@
  * so that an error in one of them is the failure of that point and does not end the sweep.
  */
 
+import { isOperation } from '../api/operations.ts';
 import type { Experiment } from '../api/plan.ts';
-import type { AxisValue, Point, RunSpec } from '../api/run.ts';
+import type { AxisValue, Point, RunSpec, TrainSpec } from '../api/run.ts';
 import { toAxisValue } from '../base/expr/axis-values.ts';
 import { beforeRun } from '../base/expr/before-run.ts';
+import { CURVE_VALUE } from '../base/expr/curve-value.ts';
+import { findCall } from '../base/expr/walk.ts';
+import { resultExpressions } from '../report/asked-columns.ts';
 import { hasChartOverSteps } from '../report/chart-samples.ts';
 import { drawsCourses } from '../report/default-charts/draws-courses.ts';
 import { comparesCurves } from '../report/tuned/find-comparison.ts';
@@ -47,8 +51,7 @@ export function createExpansion(experiment: Experiment, options: ExpandOptions =
   const { grid, scopeAt } = beforeRun(experiment);
   const seed = options.seed ?? experiment.seed;
   const contentAt = createSpecAt(experiment);
-  const hasBands = comparesCurves(experiment) || hasChartOverSteps(experiment);
-  const course = (hasBands || drawsCourses(experiment, grid.nPoints)) && !experiment.trace && { course: true as const };
+  const courseOf = storedCourses(experiment, grid.nPoints);
   return {
     nPoints: grid.nPoints,
     nRepeats: experiment.repeat,
@@ -58,7 +61,20 @@ export function createExpansion(experiment: Experiment, options: ExpandOptions =
       Object.fromEntries(grid.axes.map(({ name }) => [name, toAxisValue(grid.valueAt(index, name) as AxisValue)])),
     specAt: (index, repeat) => {
       const content = contentAt(scopeAt(index), seed + repeat);
-      return { id: contentId(content, options.sha256), ...content, ...((repeat === 0 || hasBands) && course) };
+      return { id: contentId(content, options.sha256), ...content, ...courseOf(repeat) } as RunSpec;
     },
   };
+}
+
+/**
+ * Which curve each seed stores. Small trainings store one even if nothing draws it, so that a new chart needs no new run.
+ * Only the first seed of a default chart, and the runs of a written one, need all samples.
+ */
+function storedCourses(experiment: Experiment, nPoints: number): (repeat: number) => Pick<TrainSpec, 'course'> {
+  if (experiment.trace) return () => ({});
+  const readsCurves = resultExpressions(experiment).some((expr) => findCall(expr, ({ fn }) => fn === CURVE_VALUE));
+  if (readsCurves || comparesCurves(experiment) || hasChartOverSteps(experiment)) return () => ({ course: true });
+  const isDrawn = drawsCourses(experiment, nPoints);
+  const isSmall = isOperation('train', experiment.run) && drawsCourses({ ...experiment, charts: [] }, nPoints);
+  return (repeat) => (isDrawn && repeat === 0 ? { course: true } : isSmall ? { course: 'sparse' } : {});
 }

@@ -7,6 +7,7 @@ import type { Catalog } from '../api/descriptor.ts';
 import { operationOf } from '../api/operations.ts';
 import type { Experiment } from '../api/plan.ts';
 import type { EndRecord, FailureRecord, HeaderRecord, Metrics, RunSpec, SummaryRecord } from '../api/run.ts';
+import type { Course } from '../api/training.ts';
 import { announceRun } from '../training/loop/step-progress.ts';
 import { createDeriver } from './derive-metrics.ts';
 import { createExpansion, type ExpandOptions } from './expand.ts';
@@ -123,10 +124,18 @@ export function createExperimentRun(
 /** A stored result may have the course that another experiment asked for. Records must not depend on that. */
 function withWantedCourse(result: PointResult, spec: RunSpec): PointResult {
   if (!result.ok || !(result.kept?.course || result.kept?.pipeline)) return result;
-  const { course, pipeline, isLong, ...kept } = result.kept;
+  const { course: stored, pipeline, isLong, sparseStride, isSparse: _, ...kept } = result.kept;
+  const isThinned = stored && sparseStride && 'course' in spec && spec.course === 'sparse';
+  const course = isThinned ? thinned(stored, sparseStride) : stored;
   const wanted =
     (isLong || 'course' in spec) && (course?.steps.length ? { course } : pipeline?.rows.length && { pipeline });
   return { ...result, kept: { ...kept, ...(wanted || {}) } };
+}
+
+function thinned({ steps, values }: Course, stride: number): Course {
+  const isKept = (_: unknown, k: number): boolean => steps[k] % stride === 0;
+  const columns = Object.entries(values).map(([name, samples]) => [name, samples.filter(isKept)]);
+  return { steps: steps.filter(isKept), values: Object.fromEntries(columns) };
 }
 
 /** A searched axis that has no effect in a trial is NaN there. */

@@ -45,6 +45,13 @@ export function askedColumns(experiment: Experiment): readonly string[] {
   return [...new Set(names)].filter((name) => known.has(name));
 }
 
+/** All that is evaluated after the runs. */
+export const resultExpressions = ({ columns, charts, claims, search }: Experiment): readonly Expr[] => [
+  ...[...columns, ...(search?.goals ?? [])].map(({ expr }) => expr),
+  ...charts.flatMap(figuresOf),
+  ...claims.flatMap(({ condition, where }) => (where ? [condition, where] : condition)),
+];
+
 const figuresOf = ({ args }: Chart): readonly Expr[] =>
   Object.values(args)
     .flatMap((arg) => (arg.is === 'figure' ? [arg.figure] : arg.is === 'figures' ? arg.figures : []))

@@ -14,20 +14,26 @@ import type { Chart, ChartArg, Experiment, Figure } from '../api/plan.ts';
 import type { ChartModel, ChartModelAxis, HeatmapModel, SeriesChartModel } from '../api/report.ts';
 import type { ChartRecord } from '../api/run.ts';
 import { toAxisValue } from '../base/expr/axis-values.ts';
+import { textsOf } from '../charts/build/params.ts';
 import { chartPlace } from '../charts/build/series.ts';
-import { joinTables } from '../charts/build/summary.ts';
+import { joinTables, orderedHeadings } from '../charts/build/summary.ts';
 import { joinFacets } from '../charts/drawing/facets.ts';
+import { goalOf } from '../charts/drawing/metric-goal.ts';
 import { valueHeadings } from '../charts/drawing/short-labels.ts';
 import { COLUMN_WIDTHS } from '../charts/files/figure-size.ts';
 import { networkDetail } from '../charts/network/network-detail.ts';
 import { CHART_KINDS } from '../plugins/chart-kinds.ts';
 import { distinguishingAxes, type Group, groupsOf, PLACE } from './chart-groups.ts';
 import { networksIn, noteOnBisection, withNetworkColumns } from './chart-networks.ts';
-import { type Asked, askedFor, type SampledOver, sampledOver, samplesOf } from './chart-samples.ts';
+import { type SampledOver, sampledOver, samplesOf } from './chart-samples.ts';
+import type { CurveFacts } from './curve-samples.ts';
+import { withCurveSummaries } from './curve-summaries.ts';
 import { withNote } from './empty-note.ts';
+import { figureCaption } from './figure-caption.ts';
 import { incompleteRuns } from './incomplete-runs.ts';
 import { labelMixedPositions } from './label-mixed-positions.ts';
 import { measuredGroups } from './measured.ts';
+import { type Asked, askedFor } from './point-samples.ts';
 import { axisValueAt, type Results } from './results.ts';
 import { endsEarly } from './statistics/outcomes.ts';
 import { withUnreached } from './unreached-marks.ts';
@@ -37,15 +43,29 @@ export function createChart(chart: Chart, place: number, results: Results, exper
   const kind = builtInKind(chart);
   if (!kind) return fromOutside(chart, results.charts.get(place));
   const pointsRead = new Set<number>();
-  const { value, valueTitle: _, ...untitled } = chart.args;
+  const { value } = chart.args;
+  const values = chartValues(chart, results);
   const siblings = value?.is === 'figures' ? value.figures : [];
-  const dataOf: DataOf = (own, shown) => chartData(own, kind, shown, experiment, { pointsRead, siblings });
+  const curves = new Map<SampleGroup, CurveFacts>();
+  const groups: SampleGroup[] = [];
+  const dataOf: DataOf = (own, shown) => {
+    const data = chartData(own, kind, shown, experiment, { pointsRead, siblings, curves });
+    groups.push(...data.groups);
+    return { data, facts: data.groups.map((group) => curves.get(group)) };
+  };
   const model =
     siblings.length > 0
       ? joinTables(
           siblings.map((figure, i) =>
             modelOf(
-              { ...chart, args: { ...(i === 0 ? chart.args : untitled), value: { is: 'figure', figure } } },
+              {
+                ...chart,
+                args: {
+                  ...chart.args,
+                  value: { is: 'figure', figure },
+                  valueTitle: { is: 'value', value: textsOf(values.valueTitle)[i] ?? '' },
+                },
+              },
               kind,
               results,
               dataOf,
@@ -56,21 +76,38 @@ export function createChart(chart: Chart, place: number, results: Results, exper
   const ofRuns = model.incomplete ?? incompleteRuns(pointsRead, results, model)?.incomplete;
   const ofBounds = noteOnBisection(chart, results, experiment);
   const incomplete = [ofRuns, ofBounds].filter(Boolean).join(' ');
+  const caption =
+    typeof values.caption === 'string'
+      ? values.caption
+      : (model.kind !== 'heatmap' &&
+          figureCaption(model, { groups, curves, pointsRead, band: values.band }, results)) ||
+        undefined;
   return asFigure(
-    { ...model, ...(incomplete && { incomplete }), ...(ofBounds && { hasBounds: true }) },
-    chartValues(chart, results),
+    {
+      ...model,
+      ...(caption !== undefined && { caption }),
+      ...(incomplete && { incomplete }),
+      ...(ofBounds && { hasBounds: true }),
+    },
+    values,
   );
 }
 
-type DataOf = (chart: Chart, results: Results) => ChartData;
+interface PlotData {
+  readonly data: ChartData;
+  /** For each group that is a curve. */
+  readonly facts: readonly (CurveFacts | undefined)[];
+}
+
+type DataOf = (chart: Chart, results: Results) => PlotData;
 
 function modelOf(chart: Chart, kind: ChartDescriptor, results: Results, dataOf: DataOf): ChartModel {
   const { facet, ...args } = chart.args;
   const values = chartValues(chart, results);
-  if (facet?.is !== 'axis') return plotOf(kind, values, dataOf(chart, results), results);
+  if (facet?.is !== 'axis') return plotOf(kind, values, dataOf(chart, results), results, true);
   const facets = facetsOver(facet.name, results).map((one) => ({
     ...one,
-    data: dataOf({ ...chart, args }, one.results),
+    ...dataOf({ ...chart, args }, one.results),
   }));
   // Automatic scales are the same in all plots.
   const whole = kind.build(values as never, {
@@ -86,17 +123,17 @@ function modelOf(chart: Chart, kind: ChartDescriptor, results: Results, dataOf: 
     return { ...whole, facets: { axis: facet.name, plots } };
   }
   const scaled = { ...values, xScale: whole.x.scale, yScale: whole.y.scale };
-  const plots = facets.map(({ value, title, data }) => ({
+  const plots = facets.map(({ value, title, data, facts }) => ({
     value,
-    model: plotOf(kind, scaled, { ...data, title }, results) as SeriesChartModel,
+    model: plotOf(kind, scaled, { data: { ...data, title }, facts }, results, false) as SeriesChartModel,
   }));
   return joinFacets(chart.title, facet.name, plots);
 }
 
-/** The plots of a grid over an axis, each with the results that it shows. */
+/** The plots of a grid over an axis, each with the results that it shows. They are ordered like the columns of a table. */
 export function facetsOver(axis: string, results: Results) {
   const { grid } = results;
-  const values = grid.valuesOf(axis).map(toAxisValue);
+  const values = orderedHeadings(grid.valuesOf(axis).map(toAxisValue));
   const places = values.map((value) => chartPlace(value) ?? '');
   const titles = valueHeadings({ unit: '', ...grid.axes.find(({ name }) => name === axis), label: axis }, places);
   return values.map((value, i) => {
@@ -107,17 +144,30 @@ export function facetsOver(axis: string, results: Results) {
 
 type Values = Readonly<Record<string, unknown>>;
 
-function plotOf(kind: ChartDescriptor, values: Values, data: ChartData, results: Results): ChartModel {
+/** `isAlone` is `false` in a grid, whose sentence compares only last values. */
+function plotOf(
+  kind: ChartDescriptor,
+  values: Values,
+  { data, facts }: PlotData,
+  results: Results,
+  isAlone: boolean,
+): ChartModel {
   const model = withNote(withUnreached(kind.build(values as never, data), data), data, results);
   if (model.kind === 'heatmap') {
     const hasAllSeeds = results.nFinished === results.finished.length;
-    return model.summary && hasAllSeeds ? { ...model, summary: { ...model.summary, nSeeds: results.nRepeats } } : model;
+    if (!model.summary || !hasAllSeeds) return model;
+    const valued = data.groups.flatMap(({ samples }) =>
+      samples.filter(({ values }) => typeof values.value === 'number'),
+    );
+    const isStatistic = results.nRepeats > 1 && valued.length > 0 && valued.every(({ spread }) => !spread);
+    return { ...model, summary: { ...model.summary, ...(isStatistic && { isStatistic }), nSeeds: results.nRepeats } };
   }
   const series = model.series.map((one, i) => {
     const { chosen, endsEarly }: Partial<SampleGroup> = (one.role === undefined && data.groups[i]) || {};
     return { ...one, ...(chosen && { chosen }), ...(endsEarly && { endsEarly }) };
   });
-  return { ...model, series };
+  if (model.kind !== 'line' || !facts.some(Boolean)) return { ...model, series };
+  return { ...model, series: withCurveSummaries(series, facts, isAlone ? goalOf(model.y) : undefined) };
 }
 
 /** Applies the limits of the axes and the parameters of `FIGURE_PARAMS`. */
@@ -202,6 +252,8 @@ interface SharedByParts {
   readonly pointsRead: Set<number>;
   /** All quantities of a table, which together decide its rows. */
   readonly siblings: readonly Figure[];
+  /** Receives the facts of the groups that are curves. */
+  readonly curves: Map<SampleGroup, CurveFacts>;
 }
 
 /** The evaluated figures of a chart. */
@@ -210,7 +262,7 @@ export function chartData(
   kind: ChartDescriptor,
   results: Results,
   experiment: Experiment,
-  { pointsRead, siblings }: SharedByParts = { pointsRead: new Set(), siblings: [] },
+  { pointsRead, siblings, curves }: SharedByParts = { pointsRead: new Set(), siblings: [], curves: new Map() },
 ): ChartData {
   const entries = Object.entries(chart.args);
   const figures = Object.fromEntries(
@@ -222,14 +274,22 @@ export function chartData(
     axes,
     Object.keys(figures).filter((param) => kind.params[param]?.spread),
   );
-  const over = sampledOver(figures, experiment, chart.kind);
-  const context: Sampling = { chart, over, results, experiment, pointsRead };
+  const over = sampledOver(figures, experiment, chart);
+  const context: Sampling = { chart, over, results, experiment, pointsRead, curves };
   const unitOfAxis = (figure: Figure | undefined): string =>
     experiment.axes.flatMap(({ axes: both }) => both).find(({ name }) => name === figure?.label)?.unit ?? '';
   const amounts = Object.entries(figures).flatMap(([param, figure]) => (param === PLACE ? [] : [figure]));
   const rows = entries
     .flatMap(([, arg]) => (arg.is === 'measured' ? arg.rows : []))
     .filter((row) => isInFacet(row, results));
+  const titled = (figure: Figure, param: string, index: number): Figure => {
+    const titles = chart.args[param];
+    return {
+      ...figure,
+      label:
+        (titles?.is === 'value' && kind.params[param]?.takesSeveral && textsOf(titles.value)[index]) || figure.label,
+    };
+  };
   const detail = networkDetail(kind, chart.args);
   return {
     title: chart.title,
@@ -240,7 +300,9 @@ export function chartData(
     ),
     lists: Object.fromEntries(
       entries.flatMap(([param, arg]) =>
-        arg.is === 'figures' ? [[param, arg.figures.map((figure) => listed(param, figure, asked, context))]] : [],
+        arg.is === 'figures'
+          ? [[param, arg.figures.map((figure, i) => listed(param, titled(figure, `${param}Title`, i), asked, context))]]
+          : [],
       ),
     ),
     measured:
@@ -261,12 +323,11 @@ export function chartData(
 const isInFacet = ({ values, words }: MeasuredRow, { facet }: Results): boolean =>
   !facet || (values[facet.axis] ?? words?.[facet.axis] ?? facet.value) === facet.value;
 
-interface Sampling {
+interface Sampling extends Omit<SharedByParts, 'siblings'> {
   readonly chart: Chart;
   readonly over: SampledOver;
   readonly results: Results;
   readonly experiment: Experiment;
-  readonly pointsRead: Set<number>;
 }
 
 function groups(figures: readonly Figure[], { chart, over, results, experiment }: Sampling): readonly Group[] {
@@ -274,15 +335,21 @@ function groups(figures: readonly Figure[], { chart, over, results, experiment }
   return groupsOf(chart, figures, results, columns, over === 'points');
 }
 
-function sampled(found: readonly Group[], asked: Asked, { over, results, pointsRead }: Sampling): SampleGroup[] {
+function sampled(
+  found: readonly Group[],
+  asked: Asked,
+  { over, results, experiment, pointsRead, curves }: Sampling,
+): SampleGroup[] {
   return found.map(({ name, points }) => {
     const chosen = points.length === 1 && results.chosenAt?.(points[0]);
     const read = new Set<number>();
-    const samples = samplesOf(points, asked, over, results, read);
+    const { samples, facts } = samplesOf(points, asked, over, results, experiment, read);
     for (const point of read) pointsRead.add(point);
     const isCut =
       over === 'steps' && read.size > 0 && [...read].every((point) => results.outcomesAt(point).some(endsEarly));
-    return { name, samples, ...(chosen && { chosen }), ...(isCut && { endsEarly: true }) };
+    const group: SampleGroup = { name, samples, ...(chosen && { chosen }), ...(isCut && { endsEarly: true }) };
+    if (facts) curves.set(group, facts);
+    return group;
   });
 }
 

@@ -28,9 +28,9 @@ export interface WrittenChart {
 
 /** Arguments that describe what another argument draws: they are dropped when it draws something else. */
 export const DESCRIBING: Readonly<Partial<Record<keyof ChartChoice, readonly string[]>>> = {
-  x: ['title', 'xReference', 'xTitle', 'over', 'xMin', 'xMax'],
-  y: ['title', 'reference', 'yTitle', 'over', 'yMin', 'yMax'],
-  value: ['title', 'valueTitle', 'valueMin', 'valueMax'],
+  x: ['title', 'xReference', 'xReferenceTitle', 'caption', 'xTitle', 'over', 'xMin', 'xMax'],
+  y: ['title', 'reference', 'referenceTitle', 'caption', 'yTitle', 'over', 'yMin', 'yMax'],
+  value: ['title', 'caption', 'valueTitle', 'valueMin', 'valueMax'],
 };
 
 export function drawChosen(chart: WrittenChart, choice: ChartChoice, view: View): ChartModel {
@@ -88,7 +88,7 @@ function chosenChart(written: Chart, choice: ChartChoice | ChartLine['args'], ex
     ...Object.fromEntries(entries.map(([param, value]) => [param, argument(params[param], value, experiment)])),
   };
   const args = argumentsFor(params, given);
-  return { kind: name, title: dropped.has('title') ? drawnFigures(args) : written.title, args };
+  return { ...written, kind: name, title: dropped.has('title') ? drawnFigures(args) : written.title, args };
 }
 
 /** The arguments that a kind of chart takes, with its defaults. */

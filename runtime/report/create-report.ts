@@ -5,6 +5,7 @@
  * show the mean of those that have finished.
  */
 
+import { isOperation } from '../api/operations.ts';
 import type { Experiment, Place } from '../api/plan.ts';
 import type { ExperimentReport, PointFailure } from '../api/report.ts';
 import type { RunRecord } from '../api/run.ts';
@@ -62,7 +63,9 @@ function plainReport(
   const notes = [
     ...notesOfRuns(results),
     ...bisectionRangeNotes(results, experiment),
-    ...(drawn !== results && experiment.charts.length > 0 ? [SEEDS_SO_FAR] : []),
+    ...(drawn !== results && (experiment.charts.length > 0 || isOperation('train', experiment.run))
+      ? [SEEDS_SO_FAR]
+      : []),
   ];
   const algorithms = comparedAlgorithms(experiment, results);
   const header = records.find((record) => record.type === 'header' && record.experiment === experiment.name);

@@ -6,7 +6,7 @@ import { printAxisValue } from '../base/expr/axis-values.ts';
 import { measuredScope } from '../base/expr/measured-scope.ts';
 import { namesIn } from '../base/expr/walk.ts';
 import { PLACE, type TellingAxes } from './chart-groups.ts';
-import type { Asked } from './chart-samples.ts';
+import type { Asked } from './point-samples.ts';
 import { cellOf } from './rows.ts';
 
 /**

@@ -5,8 +5,10 @@
 
 import { isOperation, stopConditionOf } from '../api/operations.ts';
 import type { Experiment } from '../api/plan.ts';
+import type { Progress } from '../api/progress.ts';
 import type { AxisValue, ChartRecord, FailureRecord, RunRecord, SummaryRecord } from '../api/run.ts';
 import { printAxisValue, toAxisValue } from '../base/expr/axis-values.ts';
+import { parseCurveValueName } from '../base/expr/curve-value.ts';
 import { createGrid, type ExperimentGrid } from '../base/expr/grid.ts';
 import {
   createPointScopes,
@@ -17,8 +19,10 @@ import {
   type ScopeAt,
 } from '../base/expr/point-scope.ts';
 import { shownUnit } from '../base/units/format.ts';
+import { formatProgress } from '../base/units/format-progress.ts';
 import { notReached } from './not-reached.ts';
 import { valueOrMissing } from './statistics/bounds.ts';
+import { valueAtProgress } from './statistics/curves.ts';
 import { createMean, type MetricOfRun, meansWithout, withCachedMeans } from './statistics/means.ts';
 import { awaitsDivergence, isIncomplete, type Outcome, outcomeOfRun } from './statistics/outcomes.ts';
 import { createQuantities, type Quantities, withoutRaw } from './statistics/quantities.ts';
@@ -158,7 +162,7 @@ export function collectResults(experiment: Experiment, records: readonly RunReco
 
   const noValue = ({ metrics }: SummaryRecord, metric: string): Why => ({
     message: `\`${withoutRaw(metric)}\` has no value${metrics.diverged ? ', because the run diverged' : ''}`,
-    ...((metrics.diverged || experiment.watches.some(({ name, fold }) => name === metric && !fold)) && {
+    ...((metrics.diverged || experiment.watches.some(({ name, fold, at }) => name === metric && !fold && !at)) && {
       isLost: true,
     }),
   });
@@ -175,11 +179,21 @@ export function collectResults(experiment: Experiment, records: readonly RunReco
       ...(isCensored && record.metrics.diverged && { isUnreachable: true }),
     };
   };
+  const curveValue = (record: SummaryRecord, metric: string, at: Progress): number | Missing =>
+    valueAtProgress(record, metric, at, outcomeOf(record) === 'reached') ?? {
+      reason: 'undefined',
+      point: record.point,
+      repeat: record.repeat,
+      message: `the run has stored no \`${metric}\` after ${formatProgress(at)}`,
+      ...(record.metrics.diverged ? { isLost: true } : {}),
+    };
   const readerOf =
     (figureOf = finalMetric, whyNone = explained) =>
     (point: number, metric: string, repeat: number): number | Missing => {
       const record = finished[point * nRepeats + repeat];
       if (record?.type === 'summary') {
+        const onCurve = parseCurveValueName(metric);
+        if (onCurve) return curveValue(record, withoutRaw(onCurve.metric), onCurve);
         const value = figureOf(record, metric);
         if (typeof value === 'number') return value;
         return { reason: 'undefined', point, repeat, ...whyNone(record, metric) };

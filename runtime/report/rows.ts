@@ -9,6 +9,7 @@ import { EvaluationError, evaluate, type Scope } from '../base/expr/evaluate.ts'
 import type { Results } from './results.ts';
 import { isIncomplete } from './statistics/outcomes.ts';
 import { readsOtherRuns } from './statistics/quantities.ts';
+import { createSeedColumns } from './statistics/seed-columns.ts';
 import { takenNames, visibleMetrics } from './visible-metrics.ts';
 
 export type Row = Readonly<Record<string, Cell>>;
@@ -54,10 +55,12 @@ export function rowsOfResults(results: Results, experiment: Experiment): Row[] {
   const axes = results.grid.axes.map(({ name }) => name);
   const chosen = chosenColumn(results, experiment).map(({ name }) => name);
   const outcome = outcomeColumn(results, experiment).map(({ name }) => name);
+  const ofSeeds = createSeedColumns(results);
   // A row has the raw values of its own run, but no speedup over a run that ended early.
   const columns = experiment.columns.map(({ name, expr }) => {
     const resolved = results.quantities.resolve(expr);
-    return { name, expr: resolved, scopeAt: readsOtherRuns(resolved) ? results.scopeAt : results.rawScopeAt };
+    if (!readsOtherRuns(resolved)) return { name, expr: resolved, scopeAt: results.rawScopeAt };
+    return { name, expr: ofSeeds.convert(resolved), scopeAt: ofSeeds.scopeAt };
   });
   const names = [
     ...axes,

@@ -25,7 +25,7 @@ import { settingCharts } from './default-charts/setting-charts.ts';
 import { trainingCharts } from './default-charts/training-chart.ts';
 import { type FinishedPoint, finishedPoints } from './finished-points.ts';
 import { collectResults, type Results } from './results.ts';
-import { withTestSelectionNote } from './search/test-selection.ts';
+import { goalsOfGrid, withTestSelectionNote } from './search/test-selection.ts';
 import { triedPoints } from './search/trials.ts';
 import { viewOfAll } from './search/views.ts';
 import { shownClaim, shownColumn, withShownUnits } from './shown-units.ts';
@@ -84,12 +84,18 @@ export function withAnswer(
   const answer = isOperation('allreduce', experiment.run)
     ? withFabric(found, results, points)
     : withBusiestLink(found, results, points);
-  return completed(report, experiment, answer, charts);
+  const goals = [...goalsOfGrid(experiment, results), ...(tuning ? [tuning.goal.expr] : [])];
+  return withTestSelectionNote(completed(report, experiment, answer, charts), experiment, goals);
 }
 
 /** The same for a search. One over the divisions of a model is answered like any other list of plans. */
-export const withSearchAnswer: typeof withBestTrial = (report, experiment, records) =>
-  withOverloadWarning(withTestSelectionNote(withBestTrial(report, experiment, records), experiment), records);
+export const withSearchAnswer: typeof withBestTrial = (report, experiment, records) => {
+  const goals = experiment.search?.goals.map(({ expr }) => expr) ?? [];
+  return withOverloadWarning(
+    withTestSelectionNote(withBestTrial(report, experiment, records), experiment, goals),
+    records,
+  );
+};
 
 function withBestTrial(
   report: ExperimentReport,

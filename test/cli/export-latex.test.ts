@@ -102,6 +102,34 @@ describe('syncline export --format latex', () => {
     );
   });
 
+  it('prints one box for a method, with its aggregator', async () => {
+    const lines = await boxOf(
+      `optimizer o(lr: real, compress: compressor) { x = x - lr * average(compress(gradientAt(x))) }
+      experiment e {
+        train quadratic([1, 2]) with o(0.1, c) across workers(5, corrupted: 20%, attack: a, aggregator: rule) for 2 steps
+        vary a = [signFlip, innerProduct]
+        vary rule = [median, bucketing(median)]
+        vary c = [topK(50%), signs]
+      }`,
+      'e',
+    );
+    const text = lines.join('\n');
+    assert.equal(text.split('begin{algorithm}').length, 2);
+    assert.ok(
+      text.includes(tex`x - \eta \, \operatorname{aggregator}_{j}`) && text.includes('median or bucketing'),
+      text,
+    );
+  });
+
+  it('has no worker index for a single worker', () =>
+    assertBoxHas(
+      'state h = 0\nh = average(h + gradientAt(x))\nx = x - lr * average(h + x)',
+      'o(0.1)',
+      tex`\For{$t = 0, 1, \dots$}`,
+      tex`h \gets h + \nabla f(x; \xi)`,
+      tex`\eta \, (h + x)`,
+    ));
+
   it('prints accents, options and defaults as mathematics', () =>
     assertBoxHas(
       'let xHat = x - lr * gradientAt(x, fresh: true)\nx = cut(average(xHat, weight: localSamples))',

@@ -16,11 +16,21 @@ const OUTPUTS: readonly { place: string; draw(chart: ChartModel): unknown; ignor
   { place: 'client/webview/charts', draw: drawnInPanel, ignores: WIDTH },
   // Vega-Lite has no contour lines.
   { place: 'runtime/charts/files/vega-lite.ts', draw: (chart) => vegaLite([chart], ''), ignores: [...WIDTH, 'levels'] },
-  // Text has no bands or marker sizes. It shows contours as a grid of cells, and bars without an axis.
+  // Text has no bands, marker sizes or texts at vertical lines. It shows contours as a grid of cells, and bars without an axis.
   {
     place: 'cli/text-charts',
     draw: (chart) => drawCharts([chart], { colors: true, width: 100 }),
-    ignores: [...WIDTH, 'band', 'size', 'levels', 'contour.xScale', 'contour.yScale', 'bar.yMin', 'bar.yMax'],
+    ignores: [
+      ...WIDTH,
+      'band',
+      'size',
+      'xReferenceTitle',
+      'levels',
+      'contour.xScale',
+      'contour.yScale',
+      'bar.yMin',
+      'bar.yMax',
+    ],
   },
 ];
 
@@ -63,6 +73,13 @@ const BY_TYPE: Readonly<Record<string, string>> = { text: '"Other"', count: '1',
 /** These select the data of a chart before any output sees it, and need other experiments: see test/runtime/report. */
 const SELECT_DATA = ['series', 'trials', 'overlay', 'over', 'contourScale', 'scatter.levels', 'heatmap.facet'];
 
+/** These have an effect only beside another argument. */
+const BESIDE: Readonly<Record<string, string>> = {
+  referenceTitle: 'reference: 0.7',
+  xReferenceTitle: 'xReference: 3',
+  columnLabels: 'column: rate',
+};
+
 describe('the options of', () => {
   for (const { name: kind, params } of builtinCatalog.kinds.filter(({ category }) => category === 'chart')) {
     it(`chart ${kind} take effect in all outputs`, async () => {
@@ -75,16 +92,17 @@ describe('the options of', () => {
         if (param.choices) return Object.keys(param.choices).map((value) => ({ name, value }));
         return [{ name, value: VALUES[name] ?? BY_TYPE[param.kind] ?? assert.fail(`add ${name} to VALUES`) }];
       });
-      const lines = variants.map(({ name, value }) => `chart ${kind}(${required && `${required}, `}${name}: ${value})`);
-      const { charts } = await reportOf(
-        ...(kind === 'network' ? COLLECTIVE : SWEEP),
-        `chart ${kind}(${required})`,
-        ...lines,
-      );
-      assert.equal(charts.length, 1 + variants.length);
+      const lineOf = (...args: (string | undefined)[]): string =>
+        `chart ${kind}(${[required, ...args].filter(Boolean).join(', ')})`;
+      const lines = variants.flatMap(({ name, value }) => [
+        lineOf(BESIDE[name], 'title: "A"'),
+        lineOf(BESIDE[name], `${name}: ${value}`, name === 'title' ? '' : 'title: "A"'),
+      ]);
+      const { charts } = await reportOf(...(kind === 'network' ? COLLECTIVE : SWEEP), ...lines);
+      assert.equal(charts.length, 2 * variants.length);
       const missing = OUTPUTS.flatMap(({ place, draw, ignores }) => {
-        const [plain, ...others] = charts.map((chart) => JSON.stringify(draw(chart)));
-        const effective = variants.filter((_, k) => others[k] !== plain).map(({ name }) => name);
+        const drawn = charts.map((chart) => JSON.stringify(draw(chart)));
+        const effective = variants.filter((_, k) => drawn[2 * k] !== drawn[2 * k + 1]).map(({ name }) => name);
         return options
           .filter((name) => !isIn([...effective, ...ignores], name))
           .map((name) => `${place} ignores ${name}`);

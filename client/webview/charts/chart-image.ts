@@ -23,6 +23,8 @@ export interface ChartImage {
   /** The series in the legend; `undefined` for charts without one. */
   readonly legend?: SeriesChartModel;
   readonly titles: Titles;
+  /** Written below the chart. */
+  readonly note?: string;
   /** Paints the chart at the origin of the scaled context. */
   paint(context: CanvasRenderingContext2D): void;
 }
@@ -34,7 +36,7 @@ export function chartImage(image: ChartImage): string {
   const rows = image.legend ? legendRows(image.legend, theme, width) : [];
   const legendHeight = rows.length > 0 ? rows.length * rowHeight(theme) + GAP : 0;
   const above = wrapped(image.titles.up, theme, width * (image.titles.colour ? 0.6 : 1));
-  const below = wrapped(image.titles.along, theme, width);
+  const below = [image.titles.along, image.note ?? ''].flatMap((text) => wrapped(text, theme, width));
   const aboveHeight = above.length * rowHeight(theme);
   const belowHeight = below.length * rowHeight(theme);
   const all = height + titleHeight + legendHeight + aboveHeight + belowHeight + 2 * MARGIN;

@@ -77,10 +77,7 @@ export function optionsOf(
     ...(hasScale && { xScale: { offers: SCALES, written: chart.x.scale } }),
     y: names(metrics, written.name),
     yScale: { offers: SCALES, written: chart.y.scale },
-    // Histories show the first seed.
-    ...(hasSeeds &&
-      !isHistory(chart, { x: selected.x }) &&
-      metrics.includes(selected.y ?? written.name) && { fold: { offers: FOLDS, written: written.fold } }),
+    ...(hasSeeds && metrics.includes(selected.y ?? written.name) && { fold: { offers: FOLDS, written: written.fold } }),
     ...(axes.length > 0 &&
       !hasOwnSeries && {
         series: { offers: [[AS_WRITTEN, 'as written'], ['', 'none'], ...others], written: AS_WRITTEN },

@@ -2,6 +2,7 @@
  * A chart of any form with all its controls: legend, zoom, choice of axes and table. They all change one model, from
  * which the plot, the table and saved files are made.
  */
+
 import type { ChartChoice } from '../../../runtime/api/chart.ts';
 import type { ChartModel, SeriesChartModel } from '../../../runtime/api/report.ts';
 import { chartNote } from '../../../runtime/charts/drawing/chart-note.ts';
@@ -10,6 +11,7 @@ import { isCurveChart } from '../../../runtime/charts/drawing/is-curve.ts';
 import { withHidden, type Zoom, zoomed } from '../../../runtime/charts/drawing/shown-chart.ts';
 import { smoothed } from '../../../runtime/charts/drawing/smooth.ts';
 import { stacksOf } from '../../../runtime/charts/drawing/stacked-bars.ts';
+import { unicodeText } from '../../../runtime/charts/drawing/text-spans.ts';
 import type { ChartSettings } from '../../messages.ts';
 import { element } from '../element.ts';
 import { createPointsTable } from '../table/points-table.ts';
@@ -177,7 +179,7 @@ export function createChartView(actions?: ChartActions, settings: ChartSettings 
     if (series) legend.show(series, theme, hidden);
     levels.show(series ?? {}, theme);
     titles.show(titlesOf(shown));
-    note.textContent = problem ?? chartNote(shown);
+    note.textContent = problem ?? unicodeText(chartNote(shown));
     note.hidden = note.textContent === '';
     body.classList.toggle('is-empty', series?.note !== undefined);
     body.classList.toggle('is-plane', series?.isPlane === true);
@@ -203,7 +205,7 @@ export function createChartView(actions?: ChartActions, settings: ChartSettings 
       const picture = plot.picture();
       if (!shown || !picture) return undefined;
       const frame = { title: shown.title, theme: readTheme(), legend: seriesIn(shown), titles: titlesOf(shown) };
-      return chartImage({ ...picture, ...frame });
+      return chartImage({ ...picture, ...frame, note: chartNote(shown) });
     },
     dispose() {
       plot.dispose();

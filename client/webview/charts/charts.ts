@@ -4,6 +4,7 @@ import type { ChartChoice } from '../../../runtime/api/chart.ts';
 import { type ChartModel, type ExperimentReport, SEARCH_RUNS } from '../../../runtime/api/report.ts';
 import { answerOf } from '../../../runtime/charts/drawing/answer.ts';
 import { heatmapsOf } from '../../../runtime/charts/drawing/facets.ts';
+import { withoutEarlierRun } from '../../../runtime/charts/drawing/without-earlier-run.ts';
 import type { ChartSettings, EarlierChart, ResultsView } from '../../messages.ts';
 import { createEarlierRun, withEarlier } from '../earlier-run.ts';
 import { element } from '../element.ts';
@@ -124,10 +125,13 @@ export function createCharts({
     },
     shown: () => charts.flatMap((chart) => chart.shown() ?? []),
     image(index, width = charts[index]?.shown()?.width) {
-      const model = charts[index]?.shown();
-      if (!model) return undefined;
+      const shown = charts[index]?.shown();
+      if (!shown) return undefined;
+      const model = withoutEarlierRun(shown);
       const isFolded = charts[index].element.closest('.fold:not([open])') !== null;
-      return width === undefined && !isFolded ? charts[index].image() : figureImage({ ...model, width });
+      return width === undefined && !isFolded && model === shown
+        ? charts[index].image()
+        : figureImage({ ...model, width });
     },
   };
 }

@@ -8,7 +8,7 @@ import type { Cell, ExperimentReport, ReportColumn } from '../../../runtime/api/
 import { exactCell } from '../../../runtime/charts/drawing/format-cell.ts';
 import { withBounds } from '../../../runtime/charts/tables/bound-marks.ts';
 import { cellText, hasSeeds, seedMeans, seedsNote } from '../../../runtime/charts/tables/seed-means.ts';
-import { tableColumns, tellingAxes } from '../../../runtime/charts/tables/table-columns.ts';
+import { tableColumns, tellingAxes, withoutEmptyColumns } from '../../../runtime/charts/tables/table-columns.ts';
 import type { TableState } from '../../messages.ts';
 import { element } from '../element.ts';
 import { rowFilter } from './filter-rows.ts';
@@ -196,8 +196,8 @@ export function createResultsTable({ onOpenPoint, onChange, before }: ResultsTab
       ? columnsOf(shown.axes, [...asked, ...telling, ...folded], rows)
       : columnsOf(tellingAxes(shown), [...asked, ...telling], rows);
     unfold.hidden = folded.length === 0 && !hasSeeds(report) && !all.checked;
-    more.textContent = `All ${report.metrics.length} metrics${hasSeeds(report) ? ' of each seed' : ''}`;
-    unfold.title = `Constant, empty or 0: ${folded.map(({ name }) => name).join(', ') || 'none'}`;
+    more.textContent = `All ${withoutEmptyColumns(report).metrics.length} metrics${hasSeeds(report) ? ' of each seed' : ''}`;
+    unfold.title = `Constant or 0: ${folded.map(({ name }) => name).join(', ') || 'none'}`;
     arrange();
     const what = `${isSingle ? 'The only point' : 'Each finished point'} of ${report.experiment}`;
     const means = shown === report ? '' : `: ${seedsNote(report)}`;

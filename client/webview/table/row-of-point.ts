@@ -21,7 +21,7 @@ export interface Mark {
 export function markOfPoint(model: SeriesChartModel, series: number, point: DrawnPoint): Mark {
   const { x, y, contours } = model;
   const label = [model.series[series]?.name ?? '', ...chosenTexts(model.series[series] ?? {})].join(', ');
-  // The whole line of a history is the first run of its point.
+  // The whole line of a history belongs to one point.
   if (isHistory(model)) return { label, at: {} };
   const height = contours && point.exactHeight !== undefined && { [contours.value.label]: point.exactHeight };
   return { label, at: { ...height, [y.label]: point.exactY, [x.label]: point.exactX } };

@@ -74,6 +74,13 @@ export const TRAINING_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     fix: 'Use data with several classes, or name another array or column with `label`.',
   },
   {
+    code: 'chart/unused-text',
+    severity: 'warning',
+    when: 'an argument such as `rowLabels` or `referenceTitle` has more texts than there are rows or lines.',
+    why: 'Texts are assigned in order, so the others may be at the wrong place.',
+    fix: 'Give one text for each row or line.',
+  },
+  {
     code: 'train/budget-as-target',
     severity: 'warning',
     when: 'the condition of `until` has a budget as an alternative, such as `or epochs >= 3`.',

@@ -6,11 +6,11 @@ import type { Param, PlainValue } from '../../../runtime/api/descriptor.ts';
 import type { Chart, ChartArg, Figure } from '../../../runtime/api/plan.ts';
 import { toAxisValue } from '../../../runtime/base/expr/axis-values.ts';
 import { checkParamValue } from '../../../runtime/base/expr/check-param.ts';
-import { COLOUR_PARAMS, FACET_PARAM } from '../../../runtime/charts/build/params.ts';
+import { COLOUR_PARAMS, FACET_PARAM, textsOf } from '../../../runtime/charts/build/params.ts';
 import * as ast from '../../generated/ast.ts';
 import { type Context, constantOf } from '../context.ts';
 import { findAxis } from '../expectation.ts';
-import { outOfRange, simpleError } from '../issues.ts';
+import { outOfRange, simpleError, warning } from '../issues.ts';
 import { referredName } from '../names/referred-name.ts';
 import { describeType, type Type, UNKNOWN, unitOfType } from '../types.ts';
 import { canonicalText } from '../values/canonical-text.ts';
@@ -44,6 +44,7 @@ export function elaborateChart(
     else if (argument) isWhole = false;
   }
   if (!keepsWhatIsRead(node, kind, args, experiment, context)) isWhole = false;
+  checkTextCounts(kind, args, found.args, context);
   const title = wordOf(found.args.get(TITLE), context);
   const limited = withLimits(kind, args, found.args, context);
   if (
@@ -53,6 +54,30 @@ export function elaborateChart(
     isWhole = false;
   const curves = drawsStoredCurves(node, experiment, context) && { drawsCurves: true as const };
   return isWhole && limited ? { kind: kind.name, title, args: limited, ...curves } : undefined;
+}
+
+/** Warns of texts such as `referenceTitle` or `rowLabels` for which `reference` or `row` has no item. */
+function checkTextCounts(
+  { params }: ChartDescriptor,
+  args: Readonly<Record<string, ChartArg>>,
+  nodes: ReadonlyMap<string, ast.Argument>,
+  context: Context,
+): void {
+  for (const [name, node] of nodes) {
+    const [texts, describedName] = [args[name], name.replace(/(Title|Labels)$/, '')];
+    if (texts?.is !== 'value' || !params[name].takesSeveral) continue;
+    const described = args[describedName];
+    const nTexts = textsOf(texts.value).length;
+    const nItems =
+      described?.is === 'axis'
+        ? new Set(context.axisValues.get(described.name)?.map(toAxisValue)).size
+        : described?.is === 'figures'
+          ? described.figures.length
+          : Number(nodes.has(describedName));
+    if (nTexts <= nItems || (nodes.has(describedName) && !described)) continue;
+    const message = `\`${name}\` has ${nTexts} ${nTexts === 1 ? 'text' : 'texts'}, but \`${describedName}\` has only ${nItems}`;
+    context.report({ ...warning('chart/unused-text', message, 'remove the others'), spot: { node } });
+  }
 }
 
 /** A larger grid is unreadable, and slow to draw. */
@@ -99,7 +124,7 @@ function elaborated(argument: ast.Argument, name: string, param: Param, context:
 function constant(argument: ast.Argument, name: string, param: Param, context: Context): ChartArg | undefined {
   const value = constantOf(elaborateInPlace(argument.value, { ...context, phase: 'constant' }).expr);
   if (value === undefined) return undefined;
-  const problem = checkParamValue(param, value);
+  const problem = checkParamValue(param.takesSeveral && Array.isArray(value) ? { ...param, list: true } : param, value);
   if (problem) context.report({ ...outOfRange(`\`${name}\` of the chart`, problem), spot: { node: argument.value } });
   return problem ? undefined : { is: 'value', value: value as PlainValue };
 }

@@ -32,12 +32,23 @@ const point = v.object({
   high: v.optional(figure),
   size: v.optional(v.pipe(figure, v.minValue(0), v.maxValue(1))),
 });
+const seedMean = { mean: figure, ci95: v.exactOptional(figure) };
 const series = v.object({
   name: v.string(),
   role: v.optional(v.picklist(['reference', 'measured'])),
   points: list(point),
   chosen: v.exactOptional(v.record(v.string(), v.string())),
   endsEarly: v.exactOptional(v.literal(true)),
+  extendedFrom: v.exactOptional(figure),
+  last: v.exactOptional(v.object(seedMean)),
+  arrival: v.exactOptional(
+    v.object({
+      ...seedMean,
+      level: figure,
+      isBound: v.exactOptional(v.literal(true)),
+      staysFrom: v.exactOptional(figure),
+    }),
+  ),
   facet: v.exactOptional(index),
 });
 const pair = v.pipe(v.tuple([figure, figure]), v.readonly());
@@ -93,6 +104,7 @@ const seriesChart = v.object({
   isStacked: v.exactOptional(v.literal(true)),
   timeline: v.exactOptional(v.object({ cuts: pairs, remarks: list(v.string()) })),
   facets: v.exactOptional(v.object({ axis: v.string(), plots: list(facet) })),
+  caption: v.exactOptional(v.string()),
   incomplete,
   hasBounds: flag,
   isDefault: v.exactOptional(v.literal(true)),
@@ -108,6 +120,9 @@ const summary = v.object({
   bounds: v.exactOptional(list(list(v.nullable(v.picklist(BOUNDS))))),
   groups: v.exactOptional(list(v.string())),
   isOfMeans: v.exactOptional(v.literal(true)),
+  rowLabels: v.exactOptional(list(v.string())),
+  columnLabels: v.exactOptional(list(v.string())),
+  isStatistic: flag,
   nSeeds: v.exactOptional(index),
 });
 const others = v.exactOptional(list(v.object({ value: v.object(axis), cells, summary })));
@@ -122,6 +137,7 @@ const heatmap = v.object({
     v.object({ axis: v.string(), plots: list(v.object({ title: v.string(), value: place, cells })) }),
   ),
   summary: v.exactOptional(v.object({ ...summary.entries, others })),
+  caption: v.exactOptional(v.string()),
   incomplete,
   hasBounds: flag,
   isDefault: v.exactOptional(v.literal(true)),

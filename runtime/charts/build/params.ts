@@ -77,6 +77,29 @@ export const VERTICAL_PARAM = {
   },
 } as const satisfies Params;
 
+/** A text for each item of another argument. */
+export const textsParam = (doc: string) => ({ kind: 'text', takesSeveral: true, optional: true, doc }) as const;
+
+/** `runtime/report/charts.ts` applies these three to built-in kinds. */
+export const REFERENCE_TITLE_PARAM = {
+  referenceTitle: textsParam('Legend text of the `reference`, or a list with a text for each.'),
+} as const satisfies Params;
+
+export const VERTICAL_TITLE_PARAM = {
+  xReferenceTitle: textsParam('Text at the line of `xReference`, or a list with a text for each.'),
+} as const satisfies Params;
+
+export const CAPTION_PARAM = {
+  caption: {
+    kind: 'text',
+    optional: true,
+    doc: 'Replaces the generated sentences that explain bands or cells; `""` removes them. Notes on incomplete runs stay.',
+  },
+} as const satisfies Params;
+
+/** The value of a `textsParam` as a list. */
+export const textsOf = (value: unknown): readonly string[] => [value ?? []].flat().map(String);
+
 export const OVERLAY_PARAM = {
   overlay: {
     kind: 'kind',

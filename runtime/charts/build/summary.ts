@@ -11,6 +11,7 @@ import type {
 } from '../../api/report.ts';
 import { incompleteText } from '../drawing/incomplete-text.ts';
 import { goalOf } from '../drawing/metric-goal.ts';
+import { valueHeadings } from '../drawing/short-labels.ts';
 import { boundIn, withBounds } from '../tables/bound-marks.ts';
 import { cellText, pointsOfReport, type Row } from '../tables/seed-means.ts';
 import { isSummary } from '../tables/summary-table.ts';
@@ -29,6 +30,9 @@ export interface SummaryEntry {
   /** Rows are compared within their group. The name of the row ends with it. */
   readonly group?: string;
   readonly isOfMeans?: boolean;
+  /** Texts of the file. */
+  readonly rowLabel?: string;
+  readonly columnLabel?: string;
 }
 
 export interface SummaryOptions {
@@ -41,10 +45,11 @@ export interface SummaryOptions {
 }
 
 /** Numbers ascend, because a search tries them in any order. Texts keep the order of their first entry. */
-function orderedHeadings(values: readonly (number | string)[]): (number | string)[] {
+export function orderedHeadings<T>(values: readonly T[]): T[] {
   const distinct = [...new Set(values)];
-  const numbers = distinct.filter((value) => typeof value === 'number');
-  return numbers.length === distinct.length ? numbers.sort((a, b) => a - b) : distinct;
+  return distinct.every((value) => typeof value === 'number')
+    ? distinct.sort((a, b) => Number(a) - Number(b))
+    : distinct;
 }
 
 export function summaryModel(entries: readonly SummaryEntry[], options: SummaryOptions): HeatmapModel {
@@ -63,6 +68,16 @@ export function summaryModel(entries: readonly SummaryEntry[], options: SummaryO
   const byPlace = new Map(valuesLast.map((entry) => [JSON.stringify([entry.row, entry.column]), entry]));
   const cellsOf = <Part extends 'mean' | 'std' | 'outcome' | 'bound'>(part: Part) =>
     rows.map((r) => columns.map((c) => byPlace.get(JSON.stringify([r, c]))?.[part] ?? null));
+  const labelsOf = (part: 'row' | 'column', axis: FigureInfo, values: readonly (number | string)[]) => {
+    const given = new Map(
+      entries.flatMap((entry) => (entry[`${part}Label`] ? [[entry[part], entry[`${part}Label`]]] : [])),
+    );
+    return (
+      given.size > 0 && {
+        [`${part}Labels`]: valueHeadings(axis, values).map((usual, i) => given.get(values[i]) ?? usual),
+      }
+    );
+  };
   const goal = goalOf(value) ?? (COSTS.test(value.label) ? 'low' : undefined);
   return {
     kind: 'heatmap',
@@ -79,6 +94,8 @@ export function summaryModel(entries: readonly SummaryEntry[], options: SummaryO
       ...(entries.some(({ bound }) => bound) && { bounds: cellsOf('bound') }),
       ...(isGrouped && { groups: rows.map((heading) => groupOf.get(heading) ?? '') }),
       ...(entries.some(({ isOfMeans, std }) => isOfMeans && std) && { isOfMeans: true }),
+      ...labelsOf('row', row, rows),
+      ...labelsOf('column', column, columns),
     },
   };
 }
@@ -119,12 +136,10 @@ export function summaryOfRows(report: ExperimentReport): HeatmapModel {
     return {
       row: nameOf(run, others) || report.experiment,
       column: (column && chartPlace(run[column.name])) ?? '',
-      group: report.searches
-        ? ''
-        : nameOf(
-            run,
-            others.filter((axis) => axis !== compared),
-          ),
+      group: nameOf(
+        run,
+        others.filter((axis) => axis !== compared),
+      ),
       mean: found?.mean ?? null,
       std: found?.std || null,
       isOfMeans: found?.isOfMeans,

@@ -1,6 +1,6 @@
 /**
- * Says in one sentence what a chart shows: which series is best, up to where, and by how much. Computed from the drawn
- * points alone, so that panel, pages and terminal say the same.
+ * Says in one sentence what a chart shows: which series is best, up to where, and by how much. Computed from its model
+ * alone, so that panel, pages and terminal say the same.
  */
 
 import {
@@ -15,9 +15,9 @@ import {
 } from '../../api/report.ts';
 import { studentQuantile } from '../../base/expr/student-quantile.ts';
 import { formatQuantity, shownUnit } from '../../base/units/format.ts';
-import { firstToReach, levelText } from '../sentences/best-curve.ts';
+import { compareCurves, levelText, pointOfMean } from '../sentences/best-curve.ts';
 import { bestSeries } from '../sentences/best-series.ts';
-import { bestWords, leaders, quoted, ranked } from '../sentences/ranking.ts';
+import { bestWords, leaders, quoted, ranked, tieWords } from '../sentences/ranking.ts';
 import { hasPositions } from './chart-forms.ts';
 import { drawnAxes, groupLabel } from './drawn-axes.ts';
 import { facetsOf } from './facets.ts';
@@ -41,7 +41,7 @@ export function answerOf(chart: ChartModel): string | undefined {
   // A sensitivity chart shows the trials of a search, whose noise is not known.
   if (chart.isDefault && chart.x.limits) return undefined;
   const series = comparedSeries(chart);
-  if (isCurve) return chart.isDefault ? undefined : firstToReach(chart, series, goal);
+  if (isCurve) return chart.isDefault ? undefined : compareCurves(chart, series, goal);
   if (chart.unreached?.length && series.length === 1 && series[0].points.length === 1)
     return onlyOne(chart, series[0].points[0]);
   if (series.length === 1 && drawnAxes(chart).groups) return bestGroup(chart, series[0].points, goal);
@@ -62,9 +62,14 @@ function bestInFacets(chart: SeriesChartModel, label: string, goal: Goal): strin
   const series = (plots[0]?.series ?? []).map((one, i) => ({
     ...one,
     endsEarly: undefined,
-    points: plots
-      .filter((plot) => !plot.series[i].endsEarly)
-      .flatMap((plot) => plot.series[i].points.slice(-1).map((point) => ({ ...point, x: plot.title }))),
+    points: plots.flatMap(
+      ({
+        series: {
+          [i]: { last },
+        },
+        title,
+      }) => (last ? pointOfMean(last, title) : []),
+    ),
   }));
   const words = `ends with the ${goal}est ${chart.y.label}`;
   return bestSeries(comparedSeries({ ...chart, series }), { label, unit: '', scale: 'linear' }, goal, words);
@@ -125,7 +130,7 @@ function bestGroup(chart: SeriesChartModel, points: readonly ChartPoint[], goal:
   const name = typeof best.point.x === 'number' ? `${x.label} = ${best.name}` : quoted(best.name);
   const other = typeof next.point.x === 'number' ? next.name : quoted(next.name);
   if (tied)
-    return `${name} and ${other} do not differ clearly: ${formatQuantity(best.point.y, shownUnit(y))} and ${formatQuantity(next.point.y, shownUnit(y))}.`;
+    return `${name} and ${other} ${tieWords(best.point, next.point)}: ${formatQuantity(best.point.y, shownUnit(y))} and ${formatQuantity(next.point.y, shownUnit(y))}.`;
   return `${name} ${bestWords(y, goal)}: ${formatQuantity(best.point.y, shownUnit(y))}; ${other} ${comparison(y, best.point.y, next.point.y)}.`;
 }
 
@@ -135,30 +140,43 @@ const onlyOne = ({ x, y }: SeriesChartModel, point: ChartPoint): string =>
 
 /** How much worse the second is: `needs 2.8 times as long`, `has 12 GB/s`. */
 function comparison(axis: ChartModelAxis, best: number, next: number): string {
+  if (!Number.isFinite(next)) return 'diverged';
   return axis.unit === 's' && best > 0
     ? `needs ${formatQuantity(next / best, '', 3)} times as long`
     : `has ${formatQuantity(next, shownUnit(axis))}`;
 }
 
+/** The outcome of a cell, as `describeOutcomes` writes it. */
+const ALL_DIVERGED = /^(?:(\d+) of \1 )?diverged$/;
+
 /** Compares the rows of a summary table, with the 95 % confidence intervals of their means. */
 function bestRow(
   { x, y, value, cells, title }: HeatmapModel,
-  { best, deviations, groups, nSeeds = 2 }: TableSummary,
+  { best, deviations, groups, outcomes, isStatistic, nSeeds = 2 }: TableSummary,
 ): string | undefined {
-  if (best === 'none' || cells.filter((row) => row.some((cell) => cell !== null)).length < 2) return undefined;
+  // Without a spread, a difference between medians may be noise.
+  if (best === 'none' || isStatistic) return undefined;
   const goal = best === 'lowest' ? 'low' : 'high';
+  const worst = goal === 'low' ? Number.POSITIVE_INFINITY : Number.NEGATIVE_INFINITY;
   const factor = nSeeds > 1 ? studentQuantile(nSeeds - 1) / Math.sqrt(nSeeds) : 0;
   const series = valueHeadings(y, y.values).map((name, r) => ({
     name,
     points: cells[r].flatMap((mean, c) => {
       const half = factor * (deviations[r]?.[c] ?? 0);
-      return mean === null ? [] : [{ x: x.values[c], y: mean, low: mean - half, high: mean + half }];
+      if (mean !== null) return [{ x: x.values[c], y: mean, low: mean - half, high: mean + half }];
+      // A row whose runs all diverged loses against any row that has a value.
+      const hasRival = cells.some((row, other) => row[c] !== null && groups?.[other] === groups?.[r]);
+      return hasRival && ALL_DIVERGED.test(outcomes?.[r]?.[c] ?? '') ? [{ x: x.values[c], y: worst }] : [];
     }),
   }));
+  if (series.filter(({ points }) => points.length > 0).length < 2) return undefined;
   // A bold mean can be within the noise.
-  const words = bestWords(value, goal).replace(/^is /, 'is clearly ').replace(/^has /, 'clearly has ');
+  const plain = bestWords(value, goal);
+  const hasSpread = deviations.flat().some(Boolean);
+  const words = hasSpread ? plain.replace(/^is /, 'is clearly ').replace(/^has /, 'clearly has ') : plain;
   const winner = (rows: readonly ChartSeries[], along: ChartModelAxis): string =>
-    bestSeries(rows, along, goal, words) ?? `No ${y.label} ${words} at any ${along.label}.`;
+    bestSeries(rows, along, goal, words) ??
+    `No ${y.label} ${hasSpread ? words : `alone ${words}`} at any ${along.label}.`;
   if (groups)
     return winner(acrossGroups(series, y.values, groups), { label: 'setting', unit: '', scale: 'linear' }).replace(
       'values of setting',

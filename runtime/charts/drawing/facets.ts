@@ -30,12 +30,18 @@ function acrossFacets(series: readonly ChartSeries[]): readonly (readonly ChartS
 
 /** The plots of a grid, or the chart itself. Every plot has every series, so that their colours agree. */
 export function facetsOf(model: SeriesChartModel): readonly SeriesChartModel[] {
-  const { facets, incomplete: _incomplete, ...shared } = model;
+  const { facets, incomplete: _incomplete, caption: _caption, ...shared } = model;
   if (!facets) return [model];
   const groups = acrossFacets(model.series);
   const seriesIn = (facet: number): ChartSeries[] =>
     groups.map((group) => {
-      const own = group.find((one) => one.facet === facet) ?? { ...group[0], points: [], chosen: undefined };
+      const own = group.find((one) => one.facet === facet) ?? {
+        ...group[0],
+        points: [],
+        chosen: undefined,
+        last: undefined,
+        extendedFrom: undefined,
+      };
       const like =
         own.like === undefined ? -1 : groups.findIndex((other) => other.includes(model.series[own.like ?? 0]));
       return like < 0 ? own : { ...own, like };
@@ -45,7 +51,7 @@ export function facetsOf(model: SeriesChartModel): readonly SeriesChartModel[] {
 
 /** The heatmaps of a grid, or the chart itself. All have the limits of the common colour scale. */
 export function heatmapsOf(model: HeatmapModel): readonly HeatmapModel[] {
-  const { facets, incomplete: _incomplete, ...shared } = model;
+  const { facets, incomplete: _incomplete, caption: _caption, ...shared } = model;
   if (!facets) return [model];
   const { range } = colourScale(model);
   const value = { ...model.value, ...(range && { limits: { min: range[0], max: range[1] } }) };

@@ -2,7 +2,7 @@
  * What is drawn below and above the marks of a chart: contours, error bands and bars, vertical lines, reference levels,
  * missing values.
  */
-import type { ChartSeries, SeriesChartModel } from '../../api/report.ts';
+import type { ChartPoint, ChartSeries, SeriesChartModel } from '../../api/report.ts';
 import { FORMS, styleOf } from './chart-forms.ts';
 import { drawnAxes } from './drawn-axes.ts';
 import type { Plot } from './plot.ts';
@@ -16,6 +16,7 @@ const MOST_BANDS = 3;
 const CONTOUR_OPACITY = 0.1;
 /** Half the width of an error bar's end in px. */
 const WHISKER = 4;
+const CIRCLE = { radius: 5.5, nCorners: 24 } as const;
 const NO_VALUE = 'no value';
 /** A text below the chart names the runs with this mark. */
 const NOT_REACHED = '\u2715';
@@ -30,9 +31,25 @@ export function layersBelow(model: SeriesChartModel, plot: Plot, pointed?: strin
 }
 
 export function layersAbove(model: SeriesChartModel, plot: Plot): readonly Shape[] {
-  if (!FORMS[model.kind].isGrouped) return [];
+  if (!FORMS[model.kind].isGrouped) return extensionMarks(model, plot);
   return [...levelsAcross(model, plot), ...missing(model, plot), ...unreached(model, plot), ...whiskers(model, plot)];
 }
+
+/** A circle at the first point of a curve that includes the last value of a seed that has reached its target. */
+function extensionMarks(model: SeriesChartModel, plot: Plot): readonly Lines[] {
+  return model.series.flatMap((series, index) => {
+    const point = firstExtended(series);
+    if (!point) return [];
+    const circle = Array.from({ length: CIRCLE.nCorners }, (_, k): Point => {
+      const angle = (2 * Math.PI * k) / CIRCLE.nCorners;
+      return [plot.x(point.x) + CIRCLE.radius * Math.cos(angle), plot.y(point.y) + CIRCLE.radius * Math.sin(angle)];
+    });
+    return [{ lines: [circle], isClosed: true, stroke: { ink: styleOf(model, series, index).ink, width: 1.5 } }];
+  });
+}
+
+export const firstExtended = ({ points, extendedFrom, role }: ChartSeries): ChartPoint | undefined =>
+  extendedFrom === undefined || role ? undefined : points.find(({ x }) => Number(x) >= extendedFrom);
 
 const banded = ({ series }: SeriesChartModel) =>
   [...series.entries()].filter(([, { points }]) => points.some(({ low }) => low !== undefined));

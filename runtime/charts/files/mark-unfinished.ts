@@ -1,9 +1,11 @@
 /** Marks charts and tables that are saved before all runs have finished. */
-import type { ChartModel, ExperimentReport } from '../../api/report.ts';
+import type { ExperimentReport, SeriesChartModel } from '../../api/report.ts';
 
-export function markUnfinished<Chart extends ChartModel>(chart: Chart, { progress }: ExperimentReport): Chart {
+export function markUnfinished<Chart extends Pick<SeriesChartModel, 'title' | 'unfinished'>>(
+  chart: Chart,
+  { progress }: ExperimentReport,
+): Chart {
   const { done, total } = progress;
-  const isMarked = chart.kind !== 'heatmap' && chart.unfinished;
-  if (done >= total || isMarked) return chart;
+  if (done >= total || chart.unfinished) return chart;
   return { ...chart, title: `${chart.title} (unfinished: ${done} of ${total} runs)`.trim() };
 }

@@ -1,28 +1,41 @@
 /** Writes summary tables for the LaTeX package `booktabs`. */
+
 import type { ExperimentReport, HeatmapModel, TableSummary } from '../../api/report.ts';
 import { latexText } from '../../base/text/latex-text.ts';
 import { summaryOfRows } from '../build/summary.ts';
 import { FORMULA, spansOf, unicodeText } from '../drawing/text-spans.ts';
-import { isSummary, type SummaryCell, summaryTable } from '../tables/summary-table.ts';
+import { searchTable } from '../tables/search-table.ts';
+import { isSummary, type SummaryCell, type SummaryTable, summaryTable } from '../tables/summary-table.ts';
 import { markUnfinished } from './mark-unfinished.ts';
 import { columnWidths } from './summary-shapes.ts';
 
 /** px of the layout that fill one column of a paper with two, in a font of 9 pt. */
 const ONE_COLUMN = 310;
 
-/** The tables of a report, or one of its main metric if it has none. */
+/** The tables of a report. Without any, a table of its searches or of its main metric. */
 export function reportLatex(report: ExperimentReport): string {
   const own = report.charts.filter(isSummary);
   const name = report.experiment.replace(/\W/g, '');
+  // Without a title in the file, it is the name of the experiment.
+  const titled = <T extends { readonly title: string }>(one: T): T =>
+    one.title === report.experiment ? { ...one, title: '' } : one;
+  if (own.length === 0 && report.searches?.length) {
+    const { title } = markUnfinished(titled({ title: report.title }), report);
+    return tableLatex(searchTable(report.searches, report), title, name);
+  }
   const tables = (own.length > 0 ? own : [summaryOfRows(report)]).map((model, i) => {
     const label = i === 0 ? name : `${name}-${i + 1}`;
-    return model.summary && summaryLatex(markUnfinished(model, report), model.summary, label);
+    return model.summary && summaryLatex(markUnfinished(titled(model), report), model.summary, label);
   });
   return tables.join('\n');
 }
 
 export function summaryLatex(model: HeatmapModel, summary: TableSummary, label: string): string {
-  const table = summaryTable(model, summary);
+  // The note already names the quantity.
+  return tableLatex(summaryTable(model, summary), model.title === model.value.label ? '' : model.title, label);
+}
+
+function tableLatex(table: SummaryTable, title: string, label: string): string {
   const cell = ({ text, isBest }: SummaryCell): string =>
     isBest ? `\\textbf{\\boldmath ${latexLabel(text)}}` : latexLabel(text);
   const [head, ...body] = table.rows.flatMap((row, r) => [
@@ -30,8 +43,6 @@ export function summaryLatex(model: HeatmapModel, summary: TableSummary, label: 
     `    ${row.map(cell).join(' & ')} \\\\`,
   ]);
   const float = columnWidths(table).reduce((a, b) => a + b) > ONE_COLUMN ? 'table*' : 'table';
-  // The note already names the quantity.
-  const title = model.title === model.value.label ? '' : model.title;
   const caption = [title.replace(/[^.!?]$/u, '$&.'), table.note].map(latexLabel).join(' ').trim();
   const lines = [
     '% Needs \\usepackage{booktabs}.',

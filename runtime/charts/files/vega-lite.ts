@@ -16,6 +16,7 @@ import { withinLimits } from '../drawing/axis-limits.ts';
 import { FORMS } from '../drawing/chart-forms.ts';
 import { colourScale } from '../drawing/colour-scale.ts';
 import { facetColumns, facetsOf, heatmapsOf, legendPlot } from '../drawing/facets.ts';
+import { firstExtended } from '../drawing/layers.ts';
 import { withChosen } from '../drawing/series-looks.ts';
 import { unicodeText } from '../drawing/text-spans.ts';
 import { cutAxis } from '../drawing/timeline-rows.ts';
@@ -61,11 +62,15 @@ function firstFigure({ experiment, axes, metrics }: ExperimentReport): Specifica
 
 function viewOf(chart: ChartModel): Specification {
   const text = unicodeText(chart.title);
-  const title = chart.incomplete
-    ? { title: { text: text || ' ', subtitle: unicodeText(chart.incomplete) } }
-    : text
-      ? { title: text }
-      : {};
+  const lines = [chart.kind === 'heatmap' && chart.summary ? '' : chart.caption, chart.incomplete].flatMap((line) =>
+    line ? unicodeText(line) : [],
+  );
+  const title =
+    lines.length > 0
+      ? { title: { text: text || ' ', subtitle: lines.length > 1 ? lines : lines[0] } }
+      : text
+        ? { title: text }
+        : {};
   if (chart.kind === 'heatmap' && chart.facets)
     return {
       ...title,
@@ -193,6 +198,7 @@ function seriesView(chart: SeriesChartModel): Specification {
   };
   const banded = series.map((one) => ({ ...one, points: one.points.filter(({ low }) => low !== undefined) }));
   const bands = banded.flatMap(rowsOf);
+  const extended = series.flatMap((one) => rowsOf({ ...one, points: [firstExtended(one) ?? []].flat() }));
   const ends = { x: along, y: quantity('low', y), y2: { field: 'high' }, color };
   return {
     layer: [
@@ -213,8 +219,17 @@ function seriesView(chart: SeriesChartModel): Specification {
       ),
       ...layerOf('reference', isGrouped ? { type: 'tick', thickness: 2 } : { type: 'line', strokeDash: [6, 4] }),
       ...layerOf('measured', { type: 'point', tooltip: true }),
+      ...(extended.length > 0
+        ? [
+            {
+              data: { values: extended },
+              mark: { type: 'point', size: 120, ...clip },
+              encoding: { x: along, y: up, color },
+            },
+          ]
+        : []),
       ...verticals.map(({ name, x: at }) => ({
-        data: { values: [{ x: at, name }] },
+        data: { values: [{ x: at, name: unicodeText(name) }] },
         mark: { type: 'rule', strokeDash: [6, 4], tooltip: true },
         encoding: { x: along },
       })),

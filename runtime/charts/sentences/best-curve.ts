@@ -1,62 +1,72 @@
-/** Compares the curves of trainings: which reaches a level first, or ends best. Their samples are never counted. */
-import type { ChartModelAxis, ChartPoint, ChartSeries, SeriesChartModel } from '../../api/report.ts';
-import { formatQuantity, shownUnit } from '../../base/units/format.ts';
+/** Compares the curves of trainings: which reaches a level first, or ends best. All numbers come from their runs. */
+import type { Arrival, ChartModelAxis, ChartPoint, ChartSeries, SeedMean, SeriesChartModel } from '../../api/report.ts';
+import { bestUnit, formatQuantity, shownUnit } from '../../base/units/format.ts';
+import { formatPosition } from '../../base/units/format-progress.ts';
 import type { Goal } from '../drawing/metric-goal.ts';
-import { areEqual, leaders, quoted, ranked } from './ranking.ts';
-
-/** A curve stays at a level if it does not fall behind it by more than this fraction. */
-const STAYS = 0.1;
+import { areEqual, leaders, quoted, ranked, tieWords } from './ranking.ts';
 
 /** A level that runs reach: `a loss of 0.4`. Answers that name a level of one metric say the same. */
 export const levelText = (metric: string, value: string): string =>
   `${/^[aeio]/.test(metric) ? 'an' : 'a'} ${metric} of ${value}`;
 
+/** A mean as a point that can be ranked. */
+export const pointOfMean = ({ mean, ci95 = 0 }: SeedMean, x: ChartPoint['x'] = 0): ChartPoint => ({
+  x,
+  y: mean,
+  low: mean - ci95,
+  high: mean + ci95,
+});
+
 /**
- * `localSgd reaches a loss of 0.4 first, after 31 s; sgd needs 2.8 times as long`. The level is the best that all have
- * reached. If the first only touches it, the last values are compared instead.
+ * `localSgd reaches a loss of 0.4 first, after 31 s; sgd after 87 s`. Where steps were not stored, it gives bounds and no
+ * order. If the first only touches the level, the last values are compared instead.
  */
-export function firstToReach(
+export function compareCurves(
   { x, y }: SeriesChartModel,
   series: readonly ChartSeries[],
   goal: Goal,
 ): string | undefined {
-  if (series.length < 2 || !series.every(({ points }) => points.every((point) => typeof point.x === 'number')))
-    return undefined;
-  const sign = goal === 'low' ? 1 : -1;
-  const cost = (point: ChartPoint): number => sign * point.y;
-  const lowest = series.map(({ points }) =>
-    points.reduce((least, point) => Math.min(least, cost(point)), Number.POSITIVE_INFINITY),
-  );
-  const target = roundedUp(lowest.reduce((a, b) => Math.max(a, b)));
-  const [first, next] = series
-    .map((curve) => ({ ...curve, time: Number(curve.points.find((point) => cost(point) <= target)?.x) }))
-    .sort((a, b) => a.time - b.time);
+  const arrived = series
+    .flatMap(({ name, arrival }) => (arrival ? { name, ...arrival } : []))
+    .sort((a, b) => a.mean - b.mean);
+  const [first, next] = arrived;
+  // Curves from several results can have different levels.
+  if (!next || arrived.length < series.length || arrived.some(({ level }) => level !== first.level))
+    return bestAtEnd(y, series, goal);
   // All of them begin there.
-  if (first.time === 0 || areEqual(first.time, next.time)) return undefined;
-  const lastAbove = first.points.findLastIndex((point) => cost(point) > target + STAYS * Math.abs(target));
-  const staysFrom = first.points[lastAbove + 1]?.x;
-  if (staysFrom === undefined || Number(staysFrom) >= next.time) return bestAtEnd(y, series, goal);
-  const counted = x.label === 'step' ? ' steps' : x.label === 'epochs' ? ' epochs' : ` of ${x.label}`;
-  const after = `${formatQuantity(first.time, shownUnit(x))}${x.unit === '' ? counted : ''}`;
-  const ratio = `${formatQuantity(next.time / first.time, '', 3)} times as ${/bytes/.test(x.label) ? 'much' : 'long'}`;
-  const level = levelText(y.label, formatQuantity(sign * target, shownUnit(y)));
-  return `${quoted(first.name)} reaches ${level} first, after ${after}; ${quoted(next.name)} needs ${ratio}.`;
+  if (first.mean === 0 || areEqual(first.mean, next.mean))
+    return first.isBound ? bestAtEnd(y, series, goal) : undefined;
+  if (first.staysFrom === undefined || first.staysFrom >= next.mean) return bestAtEnd(y, series, goal);
+  const reaches = `${quoted(first.name)} reaches ${levelText(y.label, formatQuantity(first.level, shownUnit(y)))}`;
+  const [when, later] = [first, next].map((arrival) => arrivalText(arrival, x));
+  const average = first.ci95 || next.ci95 ? ' on average' : '';
+  const isUnclear = average !== '' && next.mean - first.mean <= (first.ci95 ?? 0) + (next.ci95 ?? 0);
+  const order = isUnclear || arrived.some(({ isBound }) => isBound) ? '' : ' first,';
+  return `${reaches}${order} ${when}${average}; ${quoted(next.name)} ${later}${isUnclear ? ', which is within the spread of the seeds' : ''}.`;
 }
 
-/** To three significant digits, so that the printed level is one that all curves reach. */
-function roundedUp(value: number): number {
+function arrivalText({ mean, isBound }: Arrival, x: ChartModelAxis): string {
+  if (!isBound) return `after ${formatPosition(mean, x)}`;
+  const factor = bestUnit(mean, shownUnit(x))?.factor ?? 1;
+  const isCount = x.unit === '' && mean >= 100;
+  return `within ${formatPosition(isCount ? Math.ceil(mean) : factor * roundedUp(mean / factor), x)}`;
+}
+
+/** To three significant digits, so that the printed number is still a bound. */
+export function roundedUp(value: number): number {
   const nearest = Number(value.toPrecision(3));
   if (nearest >= value) return nearest;
   return Number((nearest + 10 ** (Math.floor(Math.log10(Math.abs(value))) - 2)).toPrecision(3));
 }
 
 /** `sgd ends with the lowest loss, 0.008; adam has 0.02`. */
-function bestAtEnd(y: ChartModelAxis, series: readonly ChartSeries[], goal: Goal): string {
-  const ends = series.map(({ name, points }) => ({ name, point: points[points.length - 1] }));
+function bestAtEnd(y: ChartModelAxis, series: readonly ChartSeries[], goal: Goal): string | undefined {
+  const ends = series.flatMap(({ name, last }) => (last ? { name, point: pointOfMean(last) } : []));
+  if (ends.length < Math.max(2, series.length)) return undefined;
   const [best, tied] = leaders(ends, goal);
   const next = tied ?? ranked(ends, goal)[1];
   const [value, other] = [best, next].map(({ point }) => formatQuantity(point.y, shownUnit(y), 3));
   if (tied)
-    return `${quoted(best.name)} and ${quoted(next.name)} do not differ clearly in their last ${y.label}: ${value} and ${other}.`;
+    return `${quoted(best.name)} and ${quoted(next.name)} ${tieWords(best.point, next.point)} in their last ${y.label}: ${value} and ${other}.`;
   return `${quoted(best.name)} ends with the ${goal}est ${y.label}, ${value}; ${quoted(next.name)} has ${other}.`;
 }

@@ -11,7 +11,7 @@ export interface Named {
 const EQUAL = 0.01;
 
 export const areEqual = (a: number, b: number): boolean =>
-  Math.abs(a - b) <= EQUAL * Math.max(Math.abs(a), Math.abs(b));
+  Number.isFinite(a - b) && Math.abs(a - b) <= EQUAL * Math.max(Math.abs(a), Math.abs(b));
 
 const hasBand = ({ low, high }: ChartPoint): boolean => low !== high;
 
@@ -20,6 +20,10 @@ const areTied = (a: ChartPoint, b: ChartPoint): boolean =>
   hasBand(a) || hasBand(b)
     ? (a.low ?? a.y) <= (b.high ?? b.y) && (b.low ?? b.y) <= (a.high ?? a.y)
     : areEqual(a.y, b.y);
+
+/** For two points that are tied. */
+export const tieWords = (a: ChartPoint, b: ChartPoint): string =>
+  hasBand(a) || hasBand(b) ? 'do not differ clearly' : a.y === b.y ? 'are equal' : 'differ by at most 1 %';
 
 /** Best first. */
 export const ranked = (all: readonly Named[], goal: Goal): readonly Named[] =>

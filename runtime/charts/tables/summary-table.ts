@@ -28,22 +28,22 @@ export function summaryTable(model: HeatmapModel, summary: TableSummary): Summar
   const { x, y } = model;
   const { groups = [] } = summary;
   const quantities = quantitiesOf(model, summary).map((quantity) => printedQuantity(quantity, x.values.length));
-  const columns = valueHeadings(x, x.values).flatMap((heading, c) =>
+  const columns = (summary.columnLabels ?? valueHeadings(x, x.values)).flatMap((heading, c) =>
     quantities.map(({ title, columns: cells }) => {
       const text = x.label === '' ? title : quantities.length > 1 ? `${heading}: ${title}` : heading;
       return [{ text }, ...cells[c]];
     }),
   );
-  const rows = [axisTitle(y), ...valueHeadings(y, y.values)].map((text, r) => [
+  const rows = [axisTitle(y), ...(summary.rowLabels ?? valueHeadings(y, y.values))].map((text, r) => [
     { text },
     ...columns.map((column) => column[r]),
   ]);
-  const notes = [
-    ...noteOnValues(quantities, summary),
+  const generated = [
+    noteOnValues(quantities, summary),
     noteOnBest(quantities, summary),
     columns.flat().some(({ text }) => text === NO_VALUE) && 'A dash means that a run has no value.',
-    model.incomplete,
   ];
+  const notes = [...(model.caption === undefined ? generated : [model.caption]), model.incomplete];
   const groupStarts = groups.flatMap((group, r) => (r > 0 && group !== groups[r - 1] ? [r + 1] : []));
   return { rows, groupStarts, note: notes.filter(Boolean).join(' ') };
 }
@@ -80,24 +80,30 @@ function printedQuantity({ value, cells, summary }: TableQuantity, nColumns: num
   return { title, columns, summary };
 }
 
-function noteOnValues(quantities: readonly PrintedQuantity[], { nSeeds }: TableSummary): readonly string[] {
+const listed = (texts: readonly string[]): string =>
+  texts.length > 1 ? `${texts.slice(0, -1).join(', ')} and ${texts.at(-1)}` : texts.join('');
+
+function noteOnValues(quantities: readonly PrintedQuantity[], { nSeeds }: TableSummary): string {
   const meaningOf = ({ summary }: PrintedQuantity): string => {
     if (!summary.deviations.flat().some(Boolean)) return '';
-    return `: ${summary.isOfMeans ? 'computed from means ± jackknife' : 'mean ±'} standard deviation over ${nSeeds ?? 'the'} seeds`;
+    return `${summary.isOfMeans ? ', computed from means, ± the jackknife' : ' as mean ±'} standard deviation over ${nSeeds ?? 'the'} seeds`;
   };
-  return [...new Set(quantities.map(meaningOf))].map((meaning) => {
+  const parts = [...new Set(quantities.map(meaningOf))].map((meaning) => {
     const titles = quantities.filter((quantity) => meaningOf(quantity) === meaning).map(({ title }) => title);
-    return `${titles.join(', ')}${meaning}.`;
+    return `${listed(titles)}${meaning}`;
   });
+  return `The table shows ${parts.join(', and ')}.`;
 }
 
 function noteOnBest(quantities: readonly PrintedQuantity[], { groups }: TableSummary): string {
-  const bests = quantities
-    .filter(({ columns }) => columns.flat().some(({ isBest }) => isBest))
-    .map(({ title, summary }) => `the ${summary.best} ${quantities.length > 1 ? title : 'value'}`);
-  return bests.length > 0
-    ? `Best: ${bests.join(', ')} of each column${groups ? ', within each group of rows' : ''}.`
-    : '';
+  const marked = quantities.filter(({ columns }) => columns.flat().some(({ isBest }) => isBest));
+  const isAlike = marked.length === quantities.length && new Set(marked.map(({ summary }) => summary.best)).size === 1;
+  const bests = isAlike
+    ? [`${marked[0].summary.best} value`]
+    : marked.map(({ title, summary }) => `${summary.best} ${title}`);
+  if (bests.length === 0) return '';
+  const where = `${isAlike ? ' of each column' : ''} ${bests.length > 1 ? 'are' : 'is'} marked`;
+  return `The ${listed(bests)}${where}${groups ? ' within each group of rows' : ''}.`;
 }
 
 interface Entry {

@@ -7,17 +7,17 @@ import { type ChartModel, type ExperimentReport, OUTCOME, type ReportColumn } fr
 import { seedMeans, seedsNote } from './seed-means.ts';
 
 export interface TableColumns {
-  /** What the file asks for, and `diverged` if a run has. An empty column among them says that runs have no value. */
+  /** What the file asks for, and `diverged` if a run has. */
   readonly asked: readonly ReportColumn[];
   /** Further metrics that tell rows apart. For a single row, those that are not 0. */
   readonly telling: readonly ReportColumn[];
-  /** Metrics that are constant, empty or 0. */
+  /** Metrics that are constant or 0. */
   readonly folded: readonly ReportColumn[];
 }
 
 /** `lets` are the names of the `let` columns, for reports that do not say what was asked. */
 export function tableColumns(report: ExperimentReport, lets: readonly string[] = []): TableColumns {
-  const { metrics, rows } = report;
+  const { metrics, rows } = withoutEmptyColumns(report);
   const says = ({ name }: ReportColumn): boolean => {
     const first = rows[0]?.[name] ?? null;
     return rows.length < 2 ? first !== null && first !== 0 : rows.some((row) => (row[name] ?? null) !== first);
@@ -32,6 +32,13 @@ export function tableColumns(report: ExperimentReport, lets: readonly string[] =
   const others = metrics.filter((metric) => !asked.includes(metric));
   const telling = others.filter(says);
   return { asked, telling, folded: others.filter((metric) => !telling.includes(metric)) };
+}
+
+/** Leaves out the metrics for which no row has a value. */
+export function withoutEmptyColumns(report: ExperimentReport): ExperimentReport {
+  const { metrics, rows } = report;
+  if (rows.length === 0) return report;
+  return { ...report, metrics: metrics.filter(({ name }) => rows.some((row) => (row[name] ?? null) !== null)) };
 }
 
 /** The axes without `seed` if all rows have the same one. */

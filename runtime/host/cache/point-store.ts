@@ -98,9 +98,11 @@ const familyOfCommand = ({ key }: Resume, family: string): string => `${key}-${f
 const asReused = (result: PointResult): PointResult =>
   result.ok ? { ...result, kept: { ...result.kept, isReused: true } } : result;
 
-/** A run that was stored for an experiment with charts runs again for one without. */
+/** A run that was stored without a course, or with a sparse one, runs again if the experiment needs more. */
 const lacksCourse = (known: PointResult, spec: RunSpec): boolean =>
-  'course' in spec && known.ok && !known.kept?.course && !known.kept?.pipeline;
+  'course' in spec &&
+  known.ok &&
+  (known.kept?.isSparse ? spec.course !== 'sparse' : !known.kept?.course && !known.kept?.pipeline);
 
 /** Whether a finished run is known to have stayed below a limit. */
 function isWithin(limit: RunLimit, result: PointResult): boolean {

@@ -3,6 +3,7 @@ import { defineChart, type SampleGroup } from '../../api/chart.ts';
 import {
   BAND_PARAM,
   besides,
+  CAPTION_PARAM,
   chartAxis,
   chartPlace,
   FACET_PARAM,
@@ -11,6 +12,7 @@ import {
   OVERLAY_PARAM,
   pointsOf,
   REFERENCE_PARAM,
+  REFERENCE_TITLE_PARAM,
   seriesParam,
   TITLE_PARAM,
   TRIALS_PARAM,
@@ -41,6 +43,8 @@ references and measured points are drawn as in a \`line\` chart, with the band a
     ...TRIALS_PARAM,
     ...FACET_PARAM,
     ...Y_LIMIT_PARAMS,
+    ...REFERENCE_TITLE_PARAM,
+    ...CAPTION_PARAM,
   },
   examples: ['bar(x: alg, y: time)'],
   build: ({ x, y, yScale: wantedY, band }, data) => {

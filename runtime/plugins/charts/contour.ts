@@ -1,6 +1,14 @@
 /** Contour lines over two numeric axes. */
 import { defineChart } from '../../api/chart.ts';
-import { chartAxis, FIGURE_PARAMS, scaleParam, sweepScale, sweepScaleParam, TITLE_PARAM } from '../../charts/index.ts';
+import {
+  CAPTION_PARAM,
+  chartAxis,
+  FIGURE_PARAMS,
+  scaleParam,
+  sweepScale,
+  sweepScaleParam,
+  TITLE_PARAM,
+} from '../../charts/index.ts';
 import { contourModel } from './contour/contour-model.ts';
 import { LEVELS_PARAM } from './contour/params.ts';
 import { cellsOf } from './shared/cells.ts';
@@ -29,6 +37,7 @@ loss of a problem behind its particles, use \`scatter\`.`,
     yScale: sweepScaleParam('the vertical axis'),
     ...TITLE_PARAM,
     ...FIGURE_PARAMS,
+    ...CAPTION_PARAM,
   },
   examples: ['contour(x: size, y: latency, value: time, scale: log, xScale: log)'],
   build: ({ x, y, value, scale, levels, xScale, yScale }, data) => {

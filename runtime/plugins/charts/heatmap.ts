@@ -1,6 +1,6 @@
 /** Heatmaps over two axes. */
 import { defineChart } from '../../api/chart.ts';
-import { COLOUR_PARAMS, chartAxis, FIGURE_PARAMS, scaleParam, TITLE_PARAM } from '../../charts/index.ts';
+import { CAPTION_PARAM, COLOUR_PARAMS, chartAxis, FIGURE_PARAMS, scaleParam, TITLE_PARAM } from '../../charts/index.ts';
 import { cellsOf } from './shared/cells.ts';
 
 export const heatmap = defineChart({
@@ -17,6 +17,7 @@ the value depends on further axes, these are fixed at their first value, which t
     ...TITLE_PARAM,
     ...FIGURE_PARAMS,
     ...COLOUR_PARAMS,
+    ...CAPTION_PARAM,
   },
   examples: ['heatmap(x: size, y: alg, value: efficiency)'],
   build: ({ x, y, value, scale }, data) => {

@@ -4,6 +4,7 @@ import {
   BAND_PARAM,
   besides,
   byX,
+  CAPTION_PARAM,
   chartAxis,
   FACET_PARAM,
   FIGURE_PARAMS,
@@ -12,12 +13,14 @@ import {
   placesIn,
   pointsOf,
   REFERENCE_PARAM,
+  REFERENCE_TITLE_PARAM,
   seriesParam,
   sweepScale,
   sweepScaleParam,
   TITLE_PARAM,
   TRIALS_PARAM,
   VERTICAL_PARAM,
+  VERTICAL_TITLE_PARAM,
   valueScale,
   valueScaleParam,
   verticalsOf,
@@ -29,8 +32,7 @@ export const lineChart = defineChart({
   name: 'line',
   summary: 'One line per value of `series`, with a mark per point.',
   doc: `Each value of x has one point per line. If y depends on axes that are neither in x nor in \`series\`, each of their values has its own
-line. With \`measure trace\`, a line over steps, epochs, time or bytes shows the runs of one point of the grid, at the mean
-of their x values. \`y: loss[lr: tuned]\` is the curve of one point, which the final values select.
+line. A line over steps, epochs, time or bytes is the mean of the seeds at [equal values of x](../statistics.md#curves). \`y: loss[lr: tuned]\` is the curve of one point, which the final values select.
 
 **Repeats** y is computed for each seed and then averaged, and the band is its spread. An expression of several points, such as a
 speedup, is computed from their means. If one of the runs failed or has no value, the point is omitted.
@@ -40,7 +42,7 @@ speedup, is computed from their means. If one of the runs failed or has no value
   params: {
     x: {
       kind: 'figure',
-      doc: 'The horizontal quantity, usually an axis. With `measure trace`, the names `step`, `epochs`, `flowTime`, `wallClock`, `bytesSent`, `bytesUploaded`, `bytesDownloaded` and `communicationRounds` draw a curve for each run.',
+      doc: 'The horizontal quantity, usually an axis. The name `step` draws curves. With `measure trace`, or if `series` and `facet` name all axes, so do `epochs`, `flowTime`, `wallClock`, `bytesSent`, `bytesUploaded`, `bytesDownloaded` and `communicationRounds`.',
     },
     y: {
       kind: 'figure',
@@ -61,6 +63,9 @@ speedup, is computed from their means. If one of the runs failed or has no value
     ...FACET_PARAM,
     ...X_LIMIT_PARAMS,
     ...Y_LIMIT_PARAMS,
+    ...REFERENCE_TITLE_PARAM,
+    ...VERTICAL_TITLE_PARAM,
+    ...CAPTION_PARAM,
   },
   examples: [
     'line(x: size, y: busBandwidth, series: alg, xScale: log)',

@@ -1,6 +1,14 @@
 /** Summary tables for papers: methods as rows, data sets as columns. */
 import { defineChart } from '../../api/chart.ts';
-import { chartPlace, summaryModel, TITLE_PARAM, valueHeadings } from '../../charts/index.ts';
+import {
+  CAPTION_PARAM,
+  chartPlace,
+  summaryModel,
+  TITLE_PARAM,
+  textsOf,
+  textsParam,
+  valueHeadings,
+} from '../../charts/index.ts';
 
 export const table = defineChart({
   name: 'table',
@@ -41,11 +49,7 @@ Means that are printed alike are all bold. Bold does not say that a difference i
       doc: 'Significant digits of the means. Up to two are added to show a small deviation.',
     },
     ...TITLE_PARAM,
-    valueTitle: {
-      kind: 'text',
-      optional: true,
-      doc: 'The name of the (first) quantity in the caption, instead of `value`.',
-    },
+    valueTitle: textsParam('The name of the quantity, instead of `value`, or a list with a name for each.'),
     compare: {
       kind: 'choice',
       optional: true,
@@ -55,14 +59,25 @@ Means that are printed alike are all bold. Bold does not say that a difference i
       },
       doc: 'The rows among which the best value is bold.',
     },
+    rowTitle: { kind: 'text', optional: true, doc: 'Heading of the first column, instead of `row`.' },
+    rowLabels: textsParam('A text for each value of `row`, in the order of its `vary` line.'),
+    columnLabels: textsParam('A heading for each value of `column`, in the order of its `vary` line.'),
+    ...CAPTION_PARAM,
   },
   examples: ['table(row: alg, column: size, value: time)'],
-  build: ({ row, column, value, best, digits, valueTitle, compare }, { title, groups }) => {
+  build: (
+    { row, column, value, best, digits, valueTitle, compare, rowTitle, rowLabels, columnLabels },
+    { title, groups },
+  ) => {
     const entries = groups.flatMap(({ name, samples }) =>
       samples.map(({ values, spread, outcome, bounds }) => {
         const place = chartPlace(values.row) ?? '';
+        const order = row.values.indexOf(place);
+        const label = textsOf(rowLabels)[order];
         return {
-          order: row.values.indexOf(place),
+          order,
+          rowLabel: label && [label, name].filter(Boolean).join(', '),
+          columnLabel: textsOf(columnLabels)[column?.values.indexOf(chartPlace(values.column) ?? '') ?? 0],
           row: name === '' ? place : `${valueHeadings(row, [place])[0]}, ${name}`,
           column: chartPlace(values.column) ?? '',
           mean: typeof values.value === 'number' ? values.value : null,
@@ -78,6 +93,11 @@ Means that are printed alike are all bold. Bold does not say that a difference i
       entries.sort((a, b) => a.order - b.order),
       { title, row, column, value, best, digits },
     );
-    return valueTitle ? { ...model, value: { ...model.value, title: valueTitle } } : model;
+    const [name] = textsOf(valueTitle);
+    return {
+      ...model,
+      y: { ...model.y, ...(rowTitle !== undefined && { title: rowTitle }) },
+      value: { ...model.value, ...(name && { title: name }) },
+    };
   },
 });

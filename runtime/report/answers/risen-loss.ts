@@ -1,8 +1,11 @@
 /** Says when the loss of a training has risen, and from where. It needs the history or the trace of the run. */
+import { mean } from 'simple-statistics';
 import type { SummaryRecord } from '../../api/run.ts';
 import { withCommas } from '../../base/units/format.ts';
 import { type FinishedPoint, labelsOf } from '../finished-points.ts';
 import type { Results } from '../results.ts';
+import { curveGrid } from '../statistics/curve-grid.ts';
+import { curveOf, samplesIn, valueOnCurve } from '../statistics/curves.ts';
 import type { Target } from '../training-target.ts';
 import { quoted, rounded } from './words.ts';
 
@@ -17,11 +20,24 @@ interface Sample {
   readonly value: number;
 }
 
-function riseOf({ trace, course, metrics }: SummaryRecord, metric: string): readonly [Sample, Sample] | undefined {
-  const { steps = [], values = {} } = trace ?? course ?? {};
-  const recorded = Object.hasOwn(values, metric) ? values[metric].map((value, k) => ({ step: steps[k], value })) : [];
-  const end = steps.at(-1) === metrics.steps ? [] : [{ step: metrics.steps ?? 0, value: metrics[metric] }];
-  const samples = [...recorded, ...end].filter((one): one is Sample => typeof one.value === 'number');
+/** Of the mean over the seeds. */
+function riseOf(
+  runs: readonly SummaryRecord[],
+  metric: string,
+  results: Results,
+): readonly [Sample, Sample] | undefined {
+  const curves = runs.flatMap((run) => {
+    const curve = curveOf(run);
+    const values = curve && samplesIn(curve, metric);
+    return values
+      ? { steps: curve.steps, positions: curve.steps, isExtended: results.outcomeOf(run) === 'reached', values }
+      : [];
+  });
+  if (curves.length < runs.length) return undefined;
+  const samples = curveGrid(curves).positions.flatMap((step) => {
+    const values = curves.map((curve) => valueOnCurve(curve, curve.values, step));
+    return values.every((value) => value !== null) ? { step, value: mean(values) } : [];
+  });
   if (samples.length < 2) return undefined;
   const lowest = samples.reduce((best, one) => (one.value < best.value ? one : best));
   const bound =
@@ -39,14 +55,14 @@ export function risenLoss(training: {
   if (target.best !== 'low') return undefined;
   const risen = points.flatMap((point) => {
     // A divergence has its own sentence.
-    if (point.runs[0].metrics.diverged) return [];
-    const rise = riseOf(point.runs[0], target.metric);
+    if (point.runs.some(({ metrics }) => metrics.diverged)) return [];
+    const rise = riseOf(point.runs, target.metric, results);
     return rise ? [{ point, rise }] : [];
   });
   if (risen.length === 0) return undefined;
   const [{ point, rise }] = risen;
   const [from, to] = rise.map(({ step, value }) => `${rounded(value, target.unit)} at step ${withCommas(step)}`);
-  const text = `${target.metric} rose from ${from} to ${to}`;
+  const text = `${point.runs.length > 1 ? 'mean ' : ''}${target.metric} rose from ${from} to ${to}`;
   if (results.grid.nPoints === 1) return `The ${text}.`;
   const others =
     risen.length > 1 ? `; it also rose at ${risen.length - 1} other ${risen.length === 2 ? 'point' : 'points'}` : '';

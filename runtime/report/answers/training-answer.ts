@@ -5,6 +5,7 @@ import type { Answer } from '../../api/report.ts';
 import { spreadOf } from '../../base/expr/intervals.ts';
 import { withCommas } from '../../base/units/format.ts';
 import { levelText } from '../../charts/sentences/best-curve.ts';
+import { hasChartOverSteps } from '../chart-samples.ts';
 import { type FinishedPoint, labelsOf, meanOf, type RankedPoint, ranked } from '../finished-points.ts';
 import type { Results } from '../results.ts';
 import { isIncomplete } from '../statistics/outcomes.ts';
@@ -27,7 +28,9 @@ export function trainingAnswer(
   ofChart: string | undefined,
 ): Answer | undefined {
   const training = { experiment, results, points, target: targetOf(experiment) };
-  const risen = risenLoss(training);
+  // Other experiments store curves only for later charts, and their sweeps include bad settings on purpose.
+  const showsCurves = experiment.charts.length === 0 || experiment.trace !== null || hasChartOverSteps(experiment);
+  const risen = showsCurves ? risenLoss(training) : undefined;
   const diverged = [divergence(training), risen].filter(Boolean).join(' ') || undefined;
   if (hasCondition(experiment)) {
     const { text, isWarning } = arrivals(training);
@@ -131,7 +134,8 @@ function lastValues({ points, target, results }: Training): string | undefined {
   const value = rounded(best.value, unit);
   if (results.grid.nPoints === 1) {
     const steps = counted(Math.round(meanOf(best, 'steps') ?? 0), 'step');
-    return `The ${metric} is ${value} after ${steps}${best.runs.length > 1 ? `, as the mean of ${best.runs.length} seeds` : ''}.`;
+    const differ = best.runs.some(({ metrics }) => metrics.steps !== best.runs[0].metrics.steps);
+    return `The ${metric} is ${value} after ${steps}${differ ? ' on average' : ''}${best.runs.length > 1 ? `, as the mean of ${best.runs.length} seeds` : ''}.`;
   }
   const [name, other] = labelsOf(next ? [best, next] : [best], results).map(quoted);
   if (!next) return `${name} ends with ${valueOfMetric(target, best.value)}.`;

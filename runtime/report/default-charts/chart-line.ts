@@ -37,5 +37,11 @@ export function writtenChoice(report: ExperimentReport | null, chart: number, ch
   const line = chartLineOf(model, { ...choice, ...(searched && { x: searched.name }) }, searches !== undefined);
   if (!isHistory(model, choice)) return { chart, choice, line };
   const nSteps = rows.reduce((most, { steps }) => Math.max(most, Number(steps) || 0), 1);
-  return { chart, choice, line, traceEvery: Math.ceil(nSteps / SAMPLES) };
+  // A line over time needs no trace if its series are the only axis.
+  const [series, ...others] = axes.filter(({ name }) => name !== 'seed' && name !== line.args.facet);
+  const args = {
+    ...line.args,
+    ...(line.args.x !== 'step' && series && others.length === 0 && !searches && { series: series.name }),
+  };
+  return { chart, choice, line: { ...line, args }, traceEvery: Math.ceil(nSteps / SAMPLES) };
 }

@@ -1,24 +1,26 @@
 /** The default chart of a training: its loss over time or steps, with the target of `until` as a line. */
 
+import type { Expr } from '../../api/expr.ts';
 import type { Experiment, Figure } from '../../api/plan.ts';
 import type { ChartModel, ChartSeries, SeriesChartModel } from '../../api/report.ts';
-import type { SummaryRecord } from '../../api/run.ts';
+import { namesIn } from '../../base/expr/walk.ts';
 import { formatQuantity } from '../../base/units/format.ts';
-import { scaleFor } from '../../charts/build/series.ts';
-import type { FinishedPoint } from '../finished-points.ts';
+import { byX, type Scale, scaleFor } from '../../charts/build/series.ts';
+import { type FinishedPoint, meanOf } from '../finished-points.ts';
 import { incompleteRuns } from '../incomplete-runs.ts';
 import type { Results } from '../results.ts';
 import { createEstimator } from '../statistics/estimates.ts';
 import { hasCondition, isTimed, limitsOf, targetOf } from '../training-target.ts';
+import { curveChart } from './curve-chart.ts';
 import { drawsCourses } from './draws-courses.ts';
-import { chartOverAxes } from './over-axes.ts';
+import { chartOverAxes, value } from './over-axes.ts';
 
 /** The x axis ends at this multiple of the last arrival. */
 const BEYOND_ARRIVAL = 1.5;
 /** The y axis ends at this multiple of the largest start, so that a diverging run leaves the others readable. */
 export const BEYOND_START = 3;
 
-type Line = { readonly x: number; readonly y: number }[];
+type Line = readonly { readonly x: number; readonly y: number }[];
 
 /** Larger sweeps, and results without a history, get their last values over the axes. */
 export function trainingCharts(
@@ -28,7 +30,7 @@ export function trainingCharts(
 ): readonly ChartModel[] {
   const { metric, unit } = targetOf(experiment);
   const timed = isTimed(points);
-  const hasHistory = points.some(({ runs }) => lineOf(runs[0], metric, timed).length > 0);
+  const hasHistory = hasCurves(points, metric);
   if (drawsCourses(experiment, results.grid.nPoints) && hasHistory) {
     const y = { expr: { op: 'name', name: metric }, label: metric, unit } as const;
     return [historyChart(y, timed, experiment, results, points)];
@@ -37,24 +39,26 @@ export function trainingCharts(
   return chartOverAxes(isRace ? { name: 'wallClock', unit: 's' } : { name: metric, unit }, experiment, results);
 }
 
-/** A line per point, over time if `timed` and else over steps. A metric without a history has only its final value. */
+/** A line per point with the mean of its seeds, over time if `timed` and else over steps. A metric without a history has only its final value. */
 export function historyChart(
-  { expr, label: metric, unit }: Figure,
+  figure: Figure,
   timed: boolean,
   experiment: Experiment,
   results: Results,
   points: readonly FinishedPoint[],
 ): SeriesChartModel {
   const target = targetOf(experiment);
+  const { expr, label: metric, unit } = figure;
   const isTarget = metric === target.metric;
-  const histories = points.map(({ runs }) => lineOf(runs[0], metric, timed));
-  const isFinal = histories.every((line) => line.length === 0);
-  const { centreOf } = createEstimator(results);
-  const lines = isFinal
-    ? points.map(({ point, runs }) => numbers([{ x: endOf(runs[0], timed), y: centreOf(expr, point).value }]))
-    : histories;
+  const isFinal = ![...namesIn(expr)].some((name) => hasCurves(points, name));
+  const draw = (yScale: Scale) => curveChart(figure, timed, experiment, results, { yScale: value(yScale) });
+  // A line for each point of the grid, in its order.
+  const linear = isFinal ? undefined : draw('linear');
+  const lines = (
+    linear ? points.map(({ point }) => linear.series[point].points) : finalValues(expr, timed, results, points)
+  ) as readonly Line[];
   const ends = lines.flatMap((line, i) =>
-    hasCondition(experiment) && results.outcomeOf(points[i].runs[0]) === 'reached' ? (line.at(-1)?.x ?? []) : [],
+    hasCondition(experiment) && results.outcomesAt(points[i].point).includes('reached') ? (line.at(-1)?.x ?? []) : [],
   );
   const right = (!isFinal && BEYOND_ARRIVAL * Math.max(0, ...ends)) || Number.POSITIVE_INFINITY;
   const start = Math.max(...lines.map((line) => line[0]?.y ?? 0));
@@ -68,16 +72,19 @@ export function historyChart(
   const yScale = scaleFor([...all.map(({ y }) => y), ...limits].filter((y) => y !== 0));
   const end = lines.reduce((max, line) => Math.max(max, line.at(-1)?.x ?? 0), 0);
   const last = Math.min(end, right);
+  const drawn = linear && yScale === 'log' ? withZeros(draw('log'), linear) : linear;
   const series: readonly ChartSeries[] = [
-    ...lines.map((line, i) => ({ name: results.describePoint(points[i].point) || metric, points: line })),
+    ...points.map(({ point }, i) => ({
+      ...(drawn?.series[point] ?? { name: '', points: lines[i] }),
+      name: results.describePoint(point) || metric,
+    })),
     ...limits.map((y) => ({
       name: `target ${formatQuantity(y, unit)}`,
       role: 'reference' as const,
       points: [0, last].map((x) => ({ x, y })),
     })),
   ];
-  const seed = points.every(({ runs }) => runs[0].repeat === 0) ? 'first seed' : 'first finished seed';
-  const detail = isFinal ? ', final values only' : results.nRepeats > 1 ? `, with the ${seed}` : '';
+  const detail = isFinal ? ', final values only' : '';
   return {
     kind: 'line',
     title: `${metric} over ${timed ? 'time' : 'steps'}${detail}`,
@@ -89,23 +96,30 @@ export function historyChart(
     },
     y: { label: metric, unit, scale: yScale, ...(leavesTop && { limits: { max: highest } }) },
     series,
+    ...(drawn?.caption && { caption: drawn.caption }),
     ...incompleteRuns(Array(results.grid.nPoints).keys(), results),
     isDefault: true,
   };
 }
 
-/** The samples of a run, and its last step. */
-function lineOf(run: SummaryRecord, metric: string, timed: boolean): Line {
-  const { trace, course, metrics } = run;
-  const { steps = [], values = {} } = trace ?? course ?? {};
-  if (!Object.hasOwn(values, metric)) return [];
-  const places = timed ? (values.wallClock ?? []) : steps;
-  const samples = values[metric].map((y, i) => ({ x: places[i], y }));
-  const end = { x: endOf(run, timed), y: metrics[metric] };
-  return numbers([...samples, ...(steps.at(-1) === metrics.steps ? [] : [end])]);
+export const hasCurves = (points: readonly FinishedPoint[], metric: string): boolean =>
+  points.some(({ runs }) =>
+    runs.some(({ trace, course }) => (trace ?? course)?.values[metric]?.some((y) => y !== null)),
+  );
+
+function finalValues(expr: Expr, timed: boolean, results: Results, points: readonly FinishedPoint[]): readonly Line[] {
+  const { centreOf } = createEstimator(results);
+  return points.map((point) => {
+    const [x, y] = [meanOf(point, timed ? 'elapsedTime' : 'steps'), centreOf(expr, point.point).value];
+    return x !== undefined && typeof y === 'number' ? [{ x, y }] : [];
+  });
 }
 
-const endOf = ({ metrics }: SummaryRecord, timed: boolean) => (timed ? metrics.elapsedTime : metrics.steps);
-
-const numbers = (points: readonly { readonly x: unknown; readonly y: unknown }[]): Line =>
-  points.filter((point): point is Line[number] => typeof point.x === 'number' && typeof point.y === 'number');
+/** Adds the points with the value 0, which a logarithmic chart has left out. */
+function withZeros(chart: SeriesChartModel, linear: SeriesChartModel): SeriesChartModel {
+  const series = chart.series.map((one, i) => ({
+    ...one,
+    points: [...one.points, ...linear.series[i].points.flatMap(({ x, y }) => (y === 0 ? { x, y } : []))].sort(byX),
+  }));
+  return { ...chart, series };
+}

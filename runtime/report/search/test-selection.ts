@@ -1,27 +1,45 @@
-/** Says that a search has selected its best point on the test data, whose metrics are then biased. */
+/** Says that a search or a grid has selected its best point on the test data, whose metrics are then biased. */
+import type { Expr } from '../../api/expr.ts';
 import { isOperation } from '../../api/operations.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { ExperimentReport } from '../../api/report.ts';
-import { namesIn } from '../../base/expr/walk.ts';
+import { namesIn, partsOf } from '../../base/expr/walk.ts';
+import { resultExpressions } from '../asked-columns.ts';
+import type { Results } from '../results.ts';
 
 /** Also matches inside the name of an extreme over the steps. */
 const TEST_METRIC = /\b(?:test|ownTest)[A-Z]\w*/;
 
+/** `goals` are the expressions by which settings were selected. */
 export function withTestSelectionNote(
   report: ExperimentReport,
   { run, search, columns }: Experiment,
+  goals: readonly Expr[],
 ): ExperimentReport {
   const { answer } = report;
-  if (!answer || !search || !isOperation('train', run)) return report;
-  const names = new Set(search.goals.flatMap(({ expr }) => [...namesIn(expr)]));
+  if (!answer || !isOperation('train', run)) return report;
+  const names = new Set(goals.flatMap((expr) => [...namesIn(expr)]));
   for (const name of names) {
     const column = columns.find((one) => one.name === name);
     if (column) for (const read of namesIn(column.expr)) names.add(read);
     const metric = column ? undefined : TEST_METRIC.exec(name)?.[0];
     if (!metric) continue;
     const instead = metric.endsWith('Accuracy') ? 'validationAccuracy' : 'validationLoss';
-    const note = `This result is optimistic, because the search selects on \`${metric}\`: tune on \`${instead}\`, with \`prepared(data, validation: 20%)\` or the key \`val\` in Python.`;
+    const note = `This result is optimistic, because the ${search ? 'search' : 'grid'} selects on \`${metric}\`: tune on \`${instead}\`, with \`prepared(data, validation: 20%)\` or the key \`val\` in Python.`;
     return { ...report, answer: { ...answer, text: `${answer.text} ${note}` } };
   }
   return report;
+}
+
+/** The expressions whose best value a fold over a numeric axis selects, as in `max(testAccuracy, over: lr)`. */
+export function goalsOfGrid(experiment: Experiment, { grid, quantities }: Results): readonly Expr[] {
+  const goalsIn = (expr: Expr): readonly Expr[] => {
+    const inner = partsOf(expr).flatMap(goalsIn);
+    if (expr.op !== 'fold' || expr.over === null) return inner;
+    const values = grid.valuesOf(expr.over);
+    const better = quantities.directionOf(expr.target);
+    const selectsBest = better && expr.fn.endsWith(better === 'lower' ? 'min' : 'max');
+    return selectsBest && values.length > 1 && typeof values[0] === 'number' ? [expr.target, ...inner] : inner;
+  };
+  return resultExpressions(experiment).flatMap(goalsIn);
 }

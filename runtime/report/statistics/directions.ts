@@ -1,6 +1,8 @@
 /** Whether lower or higher values of an expression are better. It is certain if the expression is monotonic in its metrics. */
+
 import type { Expr } from '../../api/expr.ts';
 import type { Direction } from '../../api/run.ts';
+import { asCurveValue } from '../../base/expr/curve-value.ts';
 import { partsOf } from '../../base/expr/walk.ts';
 
 export interface DirectionContext {
@@ -8,6 +10,8 @@ export interface DirectionContext {
   directionOf(metric: string): Direction | undefined;
   /** Whether no value of a metric, an axis or a column of axes is negative. */
   isNonNegative(name: string): boolean;
+  /** Whether it is a metric at the start of the run, such as `loss[step: 0]`. */
+  isStart(expr: Expr): boolean;
 }
 
 /** Functions and folds whose result never falls when an argument rises. */
@@ -28,6 +32,7 @@ export function inferDirection(expr: Expr, context: DirectionContext): Direction
     if (part.op === 'name') return context.isMetric(part.name) ? SIGNS[context.directionOf(part.name) ?? 'unknown'] : 0;
     if (part.op === 'apply' && part.better) return SIGNS[part.better];
     if (part.op === 'at') return signOf(part.target);
+    if (asCurveValue(part)) return signOf(partsOf(part)[0]);
     if (part.op === 'unary') return -signOf(part.value);
     if (part.op === 'binary') return signOfBinary(part);
     const signs = partsOf(part).map(signOf);
@@ -40,7 +45,7 @@ export function inferDirection(expr: Expr, context: DirectionContext): Direction
   }
 
   function signOfBinary({ operator, left, right }: Extract<Expr, { op: 'binary' }>): Sign {
-    // In `time[alg: ring] / time`, the other point is a constant baseline.
+    // In `time[alg: ring] / time` and `loss / loss[step: 0]`, the other value is a constant baseline.
     const a = readsOwnPoint(right) && !readsOwnPoint(left) ? 0 : signOf(left);
     const b = readsOwnPoint(left) && !readsOwnPoint(right) ? 0 : signOf(right);
     if (a === 0 && b === 0) return 0;
@@ -74,13 +79,14 @@ export function inferDirection(expr: Expr, context: DirectionContext): Direction
   function isNonNegative(part: Expr): boolean {
     if (part.op === 'name') return context.isNonNegative(part.name);
     if (part.op === 'at' || (part.op === 'fold' && MONOTONIC.has(part.fn))) return isNonNegative(part.target);
+    if (asCurveValue(part)) return isNonNegative(partsOf(part)[0]);
     if (part.op === 'call') return ['abs', 'sqrt', 'exp'].includes(part.fn);
     const keepsSign = part.op === 'binary' ? part.operator !== '-' : part.op === 'apply' && part.better;
     return keepsSign ? partsOf(part).every(isNonNegative) : constantOf(part) >= 0;
   }
 
   function readsOwnPoint(part: Expr): boolean {
-    if (part.op === 'at' || (part.op === 'fold' && part.over !== null)) return false;
+    if (part.op === 'at' || (part.op === 'fold' && part.over !== null) || context.isStart(part)) return false;
     return part.op === 'name' ? context.isMetric(part.name) : partsOf(part).some(readsOwnPoint);
   }
 

@@ -3,10 +3,17 @@
  * computed for each seed and then averaged. One that combines several points is a function of such means.
  */
 import type { Spread } from '../../api/chart.ts';
-import type { Expr } from '../../api/expr.ts';
+import type { Expr, Value } from '../../api/expr.ts';
 import type { Cell } from '../../api/report.ts';
 import { toAxisValue } from '../../base/expr/axis-values.ts';
-import { EvaluationError, evaluate, type Scope, valuesOf, valuesOfMembers } from '../../base/expr/evaluate.ts';
+import {
+  EvaluationError,
+  evaluate,
+  type FoldExpr,
+  type Scope,
+  valuesOf,
+  valuesOfMembers,
+} from '../../base/expr/evaluate.ts';
 import { exprOfValue } from '../../base/expr/expr-of-value.ts';
 import { foldWithoutInterval, spreadOf } from '../../base/expr/intervals.ts';
 import { OPERATORS } from '../../base/expr/operators.ts';
@@ -30,6 +37,10 @@ export interface Estimator {
   centreOf(expr: Expr, point: number): Estimate;
   /** For an expression whose centre is a number. `undefined` for a single seed, and for statistics such as `median`. */
   spreadOf(expr: Expr, point: number): Spread | undefined;
+  /** `null` if it has no number, or if its centre is not a mean over the seeds. */
+  valueOfSeed(expr: Expr, point: number, repeat: number): number | null;
+  /** The value of the axis that `min`, `max`, `argmin` or `argmax` selects by the means. @throws EvaluationError */
+  selectedBy(fold: FoldExpr, point: number): Value;
 }
 
 export interface EstimatorOptions {
@@ -93,6 +104,15 @@ export function createEstimator(results: Results, { metricOf, pointsRead }: Esti
           outcome: isOwn ? describeOutcomes(results.outcomesAt(missing.point)) : undefined,
         };
       }
+    },
+    valueOfSeed(expr, point, repeat) {
+      const formula = formulaOf(expr);
+      const value = isMean(formula) && valueOrMissing(formula, scopeAt(point, repeat));
+      return typeof value === 'number' && Number.isFinite(value) ? value : null;
+    },
+    selectedBy(fold, point) {
+      const formula = formulaOf(fold) as FoldExpr;
+      return fold.fn.startsWith('arg') ? evaluate(formula, scopeAt(point)) : placeOfExtreme(formula, scopeAt(point));
     },
     spreadOf(expr, point) {
       if (repeatsOf(point).length < 2) return undefined;
@@ -186,10 +206,13 @@ function withSelectedPoints(formula: Expr, scope: Scope): Expr {
   if (formula.op === 'binary' && ['and', 'or'].includes(formula.operator)) return formula;
   if (formula.op !== 'fold' || formula.over === null || !['min', 'max'].includes(formula.fn))
     return withParts(formula, (part) => withSelectedPoints(part, scope)) ?? formula;
-  const extreme = evaluate(formula, scope);
+  return at(formula.target, { [formula.over]: placeOfExtreme(formula, scope) });
+}
+
+function placeOfExtreme(fold: FoldExpr, scope: Scope): Value {
+  const extreme = evaluate(fold, scope);
   // The order of the axis does not decide a tie.
-  const { place } = valuesOfMembers(scope.members?.(formula.over) ?? [], formula)
+  return valuesOfMembers(scope.members?.(fold.over) ?? [], fold)
     .filter(({ value }) => value === extreme)
-    .reduce((a, b) => (toAxisValue(b.place) < toAxisValue(a.place) ? b : a));
-  return at(formula.target, { [formula.over]: place });
+    .reduce((a, b) => (toAxisValue(b.place) < toAxisValue(a.place) ? b : a)).place;
 }

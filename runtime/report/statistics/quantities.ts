@@ -1,7 +1,9 @@
 /** Analyses the expressions of columns, charts and claims: which runs they read, and which of their values are better. */
+
 import type { Expr } from '../../api/expr.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { Direction } from '../../api/run.ts';
+import { asCurveValue } from '../../base/expr/curve-value.ts';
 import { mapParts, namesIn, partsOf } from '../../base/expr/walk.ts';
 import { withDirection } from '../../base/expr/with-direction.ts';
 import { visibleMetrics } from '../visible-metrics.ts';
@@ -34,12 +36,16 @@ export function createQuantities(experiment: Experiment, isNonNegative: (name: s
   const context: DirectionContext = {
     isMetric: (name) => metrics.has(withoutRaw(name)),
     isNonNegative: (name) => isNonNegative(withoutRaw(name)),
+    isStart(expr) {
+      const { amount } = (expr.op === 'name' ? watchOf(expr.name)?.at : asCurveValue(expr)) ?? {};
+      return amount?.op === 'literal' && amount.value === 0;
+    },
     directionOf(metric) {
       const watch = watchOf(metric);
       const { better } = traitsOf(withoutRaw(metric), experiment);
       if (better || !watch) return better;
-      if (!watch.fold) return 'lower';
-      return watch.fold.startsWith('arg') ? undefined : directionOf(watch.condition);
+      if (!watch.fold && !watch.at) return 'lower';
+      return watch.fold?.startsWith('arg') ? undefined : directionOf(watch.condition);
     },
   };
   const directionOf = (expr: Expr): Direction | undefined => inferDirection(resolve(expr), context);

@@ -2,14 +2,14 @@
 
 import type { Chart, ChartArg } from '../../api/plan.ts';
 import type { ChartModel, ChartPoint, HeatmapModel, ReportColumn, SeriesChartModel } from '../../api/report.ts';
-import type { RunRecord } from '../../api/run.ts';
 import { byX, chartPlace, scaleFor, sweepScale } from '../../charts/build/series.ts';
 import { widened } from '../../charts/drawing/axis-limits.ts';
 import { joinFacets } from '../../charts/drawing/facets.ts';
 import { PROGRESS_METRICS } from '../../charts/drawing/progress-metrics.ts';
 import { groupsOf } from '../chart-groups.ts';
 import { createChart, facetsOver } from '../charts.ts';
-import { figure, value } from '../default-charts/over-axes.ts';
+import { curveChart } from '../default-charts/curve-chart.ts';
+import { value } from '../default-charts/over-axes.ts';
 import { BEYOND_START } from '../default-charts/training-chart.ts';
 import { finishedPoints } from '../finished-points.ts';
 import { incompleteRuns } from '../incomplete-runs.ts';
@@ -42,32 +42,10 @@ export function bestCurves(
   const y = best.experiment.metrics.find(({ name }) => name === metric);
   const hasCurve = best.records.some((run) => run.type === 'summary' && (run.trace ?? run.course)?.values[metric]);
   if (!y || !hasCurve) return undefined;
-  const args = {
-    x: figure(timed ? { name: 'wallClock', unit: 's' } : { name: 'step', unit: '' }),
-    y: figure(y),
-    series: axis(method),
-    xScale: value('linear'),
-    yScale: value('auto'),
-    band: value('ci95'),
-    ...(facet && { facet: axis(facet) }),
-  };
-  const chart: Chart = { kind: 'line', title: `${metric} of each ${method.name} at its best settings`, args };
-  const results = resultsOfView({ ...best, records: best.records.map(withLastStep) });
-  // The short history of a run stands in for a trace.
-  const model = createChart(chart, 0, results, { ...best.experiment, trace: { every: 1 } });
-  return { ...(model as SeriesChartModel), isDefault: true };
-}
-
-/** A history can end before the run does. */
-function withLastStep(record: RunRecord): RunRecord {
-  if (record.type !== 'summary' || !record.course) return record;
-  const { course, metrics } = record;
-  if (typeof metrics.steps !== 'number' || course.steps.at(-1) === metrics.steps) return record;
-  const values = Object.entries(course.values).map(([name, curve]) => [
-    name,
-    [...curve, metrics[name === 'wallClock' ? 'elapsedTime' : name] ?? null],
-  ]);
-  return { ...record, course: { steps: [...course.steps, metrics.steps], values: Object.fromEntries(values) } };
+  const args = { series: axis(method), yScale: value('auto'), ...(facet && { facet: axis(facet) }) };
+  const height = { expr: { op: 'name', name: metric }, label: metric, unit: y.unit } as const;
+  const chart = curveChart(height, timed, best.experiment, resultsOfView(best), args);
+  return { ...chart, title: `${metric} of each ${method.name} at its best settings` };
 }
 
 /** The goal over the learning rate, with the best values of the other settings. `curves` show the goal over the steps. */

@@ -23,6 +23,13 @@ export function runLengthOf({ facts, nWorkers }: Training): RunLength {
   return { longFrom: isExternal ? 0 : longWork / stepWork, measureCost: measureWork / stepWork };
 }
 
+/** The fewest samples to which a course is thinned. */
+const MIN_SPARSE_SAMPLES = 20;
+
+/** The stride for further seeds. It is `stride` times a power of two, so that a full course contains all their samples. */
+export const sparseStrideOf = (stride: number, nSteps: number): number =>
+  stride * 2 ** Math.max(0, Math.floor(Math.log2(nSteps / stride / MIN_SPARSE_SAMPLES)));
+
 /**
  * The first stride of a course that is only kept from step `keptFrom` on. A run that is measured at every step doubles
  * its stride as it goes, so its final samples are the same for any `keptFrom`.

@@ -15,12 +15,14 @@ export const MOST_SEEN = 256;
 /** A metric that the loop computes itself. Its description is in `TRAINING_METRICS`. */
 const CONSENSUS_ERROR: ProblemMetric = { name: 'consensusError', unit: '', doc: '', fold: 'last' };
 const FLOW_TIME: ProblemMetric = { name: 'flowTime', unit: '', doc: '', fold: 'last' };
-export const EPOCHS: ProblemMetric = { name: 'epochs', unit: '', doc: '', fold: 'last' };
+const EPOCHS: ProblemMetric = { name: 'epochs', unit: '', doc: '', fold: 'last' };
 const WALL_CLOCK = { name: 'wallClock', unit: 's', doc: '', fold: 'last' } as const satisfies ProblemMetric;
 /** Metrics of runs with simulated time. */
 const OF_CLOCK = [...TIME_METRICS, ...TEAM_METRICS].map((metric) => ({ ...metric, fold: 'last' as const }));
 const TIMED = [WALL_CLOCK, ...OF_CLOCK];
 const OF_PAYLOAD = PAYLOAD_METRICS.map((metric) => ({ ...metric, fold: 'last' as const }));
+/** The axes of progress that a run has only on request. */
+export const COUNTERS: readonly ProblemMetric[] = [EPOCHS, ...OF_PAYLOAD];
 const COST = OF_CLOCK.find(({ name }) => name === 'cost')!;
 
 export interface Observer {

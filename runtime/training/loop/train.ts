@@ -19,8 +19,8 @@ import { createCourseRecorder } from './course-recorder.ts';
 import { type Extreme, trackExtreme } from './extremes.ts';
 import { particlesIn, sampleField } from './keep.ts';
 import type { CurveSource } from './live-curve.ts';
-import { firstStride, runLengthOf } from './long-run.ts';
-import { createObserver, EPOCHS } from './observer.ts';
+import { firstStride, runLengthOf, sparseStrideOf } from './long-run.ts';
+import { COUNTERS, createObserver } from './observer.ts';
 import { type Probe, trackProbe } from './probes.ts';
 import { createProgressLimit, type LastSteps, type ProgressLimit } from './progress-limit.ts';
 import { createRecorder } from './recorder.ts';
@@ -81,7 +81,7 @@ export interface TrainOptions {
   /** Steps between recorded metrics; none are recorded if absent. */
   readonly trace?: { readonly every: number };
   /** Whether the metrics of the problem are recorded at some dozen steps, as in every long run without a trace. */
-  readonly course?: boolean;
+  readonly course?: boolean | 'sparse';
   /** Whether the final iterates are kept. */
   readonly particles?: boolean;
   /** Keeps the field of the problem on a grid with this number of points per side. */
@@ -155,14 +155,15 @@ function runSteps(
   const traced = trace && createRecorder(columns, trace.every);
   const { longFrom, measureCost } = runLengthOf(training);
   const keptFrom = options.course ? 0 : longFrom;
-  const ofCourse = [...options.ofProblem, ...(options.ofOwn ?? []), ...ofBodies, EPOCHS];
+  const ofCourse = [...options.ofProblem, ...(options.ofOwn ?? []), ...ofBodies, ...COUNTERS];
+  const nExpected = expectedSteps(training, stop);
+  const stride = firstStride(training, nExpected, looksAlways, keptFrom);
+  // Measurements are free if each step is measured anyway, and a small share of a long run.
+  const sparseStride = looksAlways || stop.budget || nExpected >= longFrom ? stride : sparseStrideOf(stride, nExpected);
+  const isSparse = options.course === 'sparse' && sparseStride > stride;
   const course =
     stop.steps >= keptFrom && !traced
-      ? createCourseRecorder(
-          columns,
-          ofCourse,
-          firstStride(training, expectedSteps(training, stop), looksAlways, keptFrom),
-        )
+      ? createCourseRecorder(columns, ofCourse, isSparse ? sparseStride : stride)
       : undefined;
   const recorder = traced ?? course;
   const source: CurveSource = { measureCost, recorded: () => ({ ...keptTrace(), ...keptCourse() }), preview };
@@ -297,6 +298,7 @@ function runSteps(
       ...(options.field && problem.field && { field: sampleField(problem.field, options.field.points) }),
       ...(step >= keptFrom && keptCourse()),
       ...(course && step >= longFrom && { isLong: true }),
+      ...(course && step >= keptFrom && sparseStride > stride && { sparseStride, ...(isSparse && { isSparse }) }),
       ...(pruner?.atRungs && { atRungs: pruner.atRungs }),
     };
   }

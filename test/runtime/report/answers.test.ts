@@ -54,7 +54,7 @@ describe('the answer of a training', () => {
     const text = `0 of 2 runs reached a loss of 1e-12; the nearest has ${loss} after 5 steps, with \`rate = 0.5\`.`;
     assert.deepEqual(report.answer, { text, isWarning: true });
     assert.deepEqual(namesOf(chartsOf(report)[0].series), ['rate = 0.1', 'rate = 0.5', 'target 1e-12']);
-    assert.deepEqual(namesOf(tableColumns(report).asked), ['wallClock', 'steps', 'loss', 'outcome']);
+    assert.deepEqual(namesOf(tableColumns(report).asked), ['steps', 'loss', 'outcome']);
     const view = { experiment: 'e', file: '', state: 'done', problem: null, earlier: false, report } as const;
     assert.equal(statusOf([view], 0).text, '$(warning) e: 0 of 2 runs reached a loss of 1e-12');
   });
@@ -137,12 +137,14 @@ describe('the answer of a training', () => {
     assert.deepEqual(chartsOf(report)[0].y.limits, { max: 3 * points[0].y });
   });
 
-  it('keeps a course only without a chart, with the same ids and metrics', async () => {
+  it('keeps fewer samples of a curve that no chart draws, with the same ids and metrics', async () => {
     const lines = [descent('for 1000 steps'), 'vary rate = [0.001]'];
     const [own, charted] = [await runOf(...lines), await runOf(...lines, 'chart bar(x: rate, y: loss)')];
     const [summary] = own.records.filter((record) => record.type === 'summary');
     const { course, ...others } = summary;
-    assert.deepEqual(others, charted.records[1]);
+    const [{ course: sparse, ...same }] = charted.records.filter((record) => record.type === 'summary');
+    assert.deepEqual(others, same);
+    assert.ok(sparse && sparse.steps.length >= 20 && sparse.steps.length <= 40);
     assert.ok(course && course.steps.length > 50 && course.steps.length <= 100);
   });
 

@@ -20,7 +20,7 @@ describe('a summary table of a search', () => {
       [0.5, 0.25],
       [null, null],
     ]);
-    assert.match(reportLatex(report), /\\caption\{lr\. A dash/);
+    assert.match(reportLatex(report), /\\caption\{The table shows lr\. A dash/);
     assert.match(answersOfSearches(report)[4].best, /= 0\.405$/);
   });
 

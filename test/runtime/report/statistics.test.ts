@@ -90,7 +90,7 @@ describe('runs that did not reach their target', () => {
       for (const text of [chartSvg(chart, { isAlone: true }), JSON.stringify(vegaLite([chart], ''))])
         assert.match(text, /0 of 2 reached the target.*2 of 2 diverged/s);
     }
-    assert.match(answerOf(report.charts[3]) ?? '', /^`lr = 0.1.* reaches a loss of 0.00\d+ first/);
+    assert.match(answerOf(report.charts[3]) ?? '', /^`lr = 0.1.* reaches a loss of 0.00\d+ within 20 steps/);
     assert.match(reportLatex(report), /boldmath 63\}.*2 of 2 diverged/s);
     assert.deepEqual(
       seedMeans(report).rows.map(({ steps, outcome }) => [steps, outcome]),
@@ -215,7 +215,7 @@ describe('statistics over seeds', () => {
       'chart table(row: method, column: r, value: suboptimality)',
       'chart table(row: method, column: r, value: loss)',
     );
-    assert.match(report.answer?.text ?? '', /`momentum` clearly has the lowest suboptimality at every r/);
+    assert.match(report.answer?.text ?? '', /`momentum` has the lowest suboptimality at every r/);
     assert.deepEqual(
       tablesOf(report).map((table) => answerBelow(table, report.answer?.text)),
       [undefined, undefined],

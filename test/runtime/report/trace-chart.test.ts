@@ -68,7 +68,7 @@ describe('charts over the steps of a run', () => {
     ]);
   });
 
-  it('can have a time of the runs as x, with its mean', () => {
+  it('can have a time of the runs as x, at equal values of which the seeds are compared', () => {
     const records = WHOLE.map((record, run): RunRecord => {
       if (record.type !== 'summary') return record;
       const flowTime = record.trace!.steps.map((step) => step * (run + 1));
@@ -82,8 +82,8 @@ describe('charts over the steps of a run', () => {
       'lr = 0.1',
       [
         [0, 7],
-        [7.5, 3],
-        [15, 1],
+        [5, 4],
+        [10, 2],
       ],
     ]);
     // Without a trace, or if the time is the vertical axis, the points are those of the grid.

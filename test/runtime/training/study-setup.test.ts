@@ -54,6 +54,7 @@ describe('a validation split', () => {
       const { answer } = withTestSelectionNote(
         { answer: { text: '' } } as ExperimentReport,
         planned!.plan.experiments[0],
+        planned!.plan.experiments[0].search!.goals.map(({ expr }) => expr),
       );
       assert.equal(answer?.text.includes('optimistic'), goal !== 'validationAccuracy', goal);
     }

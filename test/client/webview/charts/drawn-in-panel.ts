@@ -5,6 +5,7 @@ import { seriesConfiguration } from '../../../../client/webview/charts/series-co
 import type { Theme } from '../../../../client/webview/theme.ts';
 import type { ChartModel } from '../../../../runtime/api/report.ts';
 import { withinLimits } from '../../../../runtime/charts/drawing/axis-limits.ts';
+import { chartNote } from '../../../../runtime/charts/drawing/chart-note.ts';
 import { colourScale } from '../../../../runtime/charts/drawing/colour-scale.ts';
 import { facetsOf } from '../../../../runtime/charts/drawing/facets.ts';
 import { heatmapLayout } from '../../../../runtime/charts/drawing/heatmap-layout.ts';
@@ -25,7 +26,12 @@ const PLOT: Plot = {
   line: 16,
 };
 
-export const drawnInPanel = (chart: ChartModel): unknown => [chart.title, titlesOf(chart), plotsOf(chart)];
+export const drawnInPanel = (chart: ChartModel): unknown => [
+  chart.title,
+  titlesOf(chart),
+  chartNote(chart),
+  plotsOf(chart),
+];
 
 function plotsOf(chart: ChartModel): unknown {
   if (chart.kind === 'heatmap') {

@@ -52,12 +52,12 @@ describe('what a chart says in words', () => {
       '`tree` is fastest in every series.',
     ],
     [
-      'no count of the samples of curves',
+      'nothing from the drawn points of curves',
       chart('line', [axis('wallClock', 's'), axis('testAccuracy')], [0, 1, 2], {
         a: [0.1, 0.5, 0.8],
         b: [0.1, 0.8, 0.9],
       }),
-      '`b` reaches a testAccuracy of 0.8 first, after 1 s; `a` needs 2 times as long.',
+      undefined,
     ],
     ['nothing for equal series', chart('line', overSize, sizes, { a: [1, 2, 3, 4], b: [1, 2, 3, 4.01] }), undefined],
     ['nothing for a single line', chart('line', overSize, sizes, { a: [1, 2, 3, 4] }), undefined],
@@ -70,30 +70,6 @@ describe('what a chart says in words', () => {
       'the best bar and the next',
       chart('bar', [axis('rule'), axis('wallClock', 's')], ['sgd', 'localSgd', 'adam'], { wallClock: [86.8, 31, 90] }),
       '`localSgd` is fastest: 31 s; `sgd` needs 2.8 times as long.',
-    ],
-    [
-      'who reaches a loss first, over time',
-      chart('line', [axis('wallClock', 's'), axis('loss')], [0, 10, 20, 30], {
-        sgd: [1, 0.8, 0.6, 0.4],
-        local: [1, 0.4, 0.3, 0.2],
-      }),
-      '`local` reaches a loss of 0.4 first, after 10 s; `sgd` needs 3 times as long.',
-    ],
-    [
-      'the lowest last loss, if the first to reach a loss only dips to it',
-      chart('line', [axis('step'), axis('loss')], [0, 10, 20, 30], {
-        noisy: [1, 0.011, 0.03, 0.02],
-        calm: [1, 0.2, 0.02, 0.008],
-      }),
-      '`calm` ends with the lowest loss, 0.008; `noisy` has 0.02.',
-    ],
-    [
-      'the lowest last loss, if a dip comes before the other curve, but the lasting arrival after it',
-      chart('line', [axis('step'), axis('loss')], [0, 10, 20, 30], {
-        noisy: [1, 0.1, 0.5, 0.1],
-        calm: [1, 0.3, 0.1, 0.05],
-      }),
-      '`calm` ends with the lowest loss, 0.05; `noisy` has 0.1.',
     ],
     [
       'the best row of a heatmap with labels',

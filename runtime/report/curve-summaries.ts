@@ -1,0 +1,65 @@
+/** Adds to the lines of a chart what its sentence needs from their runs: the last values, and who reaches a common level when. */
+import type { Arrival, ChartSeries, SeedMean } from '../api/report.ts';
+import { spreadOf } from '../base/expr/intervals.ts';
+import type { Goal } from '../charts/drawing/metric-goal.ts';
+import { roundedUp } from '../charts/sentences/best-curve.ts';
+import type { CurveFacts, SeedCurve } from './curve-samples.ts';
+
+/** A run stays at a level if it does not fall behind it by more than this fraction. */
+const STAYS = 0.1;
+
+/** `facts` has an entry for each line of runs. Without a `goal`, only their last values are added. */
+export function withCurveSummaries(
+  series: readonly ChartSeries[],
+  facts: readonly (CurveFacts | undefined)[],
+  goal: Goal | undefined,
+): readonly ChartSeries[] {
+  const compared = series.map(({ role, endsEarly, points }, i) =>
+    role || endsEarly || points.length === 0 ? undefined : facts[i],
+  );
+  const arrivals =
+    goal && compared.filter(Boolean).length > 1
+      ? arrivalsOf(
+          compared.map((one) => one?.seeds()),
+          goal,
+        )
+      : [];
+  return series.map((one, i) => {
+    const extendedFrom = one.role ? undefined : facts[i]?.extendedFrom;
+    const { values, spread } = compared[i]?.last() ?? {};
+    return {
+      ...one,
+      ...(extendedFrom !== undefined && { extendedFrom }),
+      ...(typeof values?.y === 'number' && { last: seedMean(values.y, spread?.y?.ci95) }),
+      ...(arrivals[i] && { arrival: arrivals[i] }),
+    };
+  });
+}
+
+const seedMean = (mean: number, ci95 = 0): SeedMean => ({ mean, ...(ci95 > 0 && { ci95 }) });
+
+/** The level is the best value that every seed of every line reaches. */
+function arrivalsOf(
+  lines: readonly (readonly SeedCurve[] | undefined)[],
+  goal: Goal,
+): readonly (Arrival | undefined)[] {
+  const sign = goal === 'low' ? 1 : -1;
+  const costOf = (value: number | null): number => (value === null ? Number.POSITIVE_INFINITY : sign * value);
+  const bestOf = ({ values }: SeedCurve): number =>
+    values.reduce((least: number, value) => Math.min(least, costOf(value)), Number.POSITIVE_INFINITY);
+  const worst = lines
+    .flatMap((seeds) => seeds?.map(bestOf) ?? [])
+    .reduce((a, b) => Math.max(a, b), Number.NEGATIVE_INFINITY);
+  if (!Number.isFinite(worst) || lines.some((seeds) => seeds?.length === 0)) return [];
+  const target = roundedUp(worst);
+  return lines.map((seeds) => {
+    if (!seeds) return undefined;
+    const firsts = seeds.map(({ values }) => values.findIndex((value) => costOf(value) <= target));
+    const { mean, ci95 } = spreadOf(seeds.map(({ positions }, i) => positions[firsts[i]]));
+    const isBound = seeds.some(({ steps }, i) => steps[firsts[i]] !== firsts[i]);
+    const isBehind = (value: number | null): boolean => costOf(value) > target + STAYS * Math.abs(target);
+    const stays = seeds.map(({ values, positions }) => positions[values.findLastIndex(isBehind) + 1]);
+    const staysFrom = stays.every(Number.isFinite) && { staysFrom: spreadOf(stays).mean };
+    return { ...seedMean(mean, ci95), level: sign * target || 0, ...(isBound && { isBound }), ...staysFrom };
+  });
+}
