@@ -87,7 +87,7 @@ its line and what to write instead.
 
 ## Rules
 
-1. An experiment has exactly one line that runs something: \`allreduce SIZE on TOPOLOGY using ALGORITHM\`, \`train PROBLEM with OPTIMIZER for N steps\`, or
+1. An experiment has exactly one line that runs something: \`allreduce SIZE on TOPOLOGY using ALGORITHM\`, \`train PROBLEM with OPTIMIZER for N steps\` (or \`epochs\`, \`rounds\`, \`50 s\`), or
    \`pretrain MODEL with parallel(...) on TOPOLOGY for N tokens\`.
 2. Quantities need their unit: \`64 MiB\`, \`25 GB/s\`, \`400 Gbps\`, \`150 ns\`, \`40%\`. A number without a unit is a count or a real number.
 3. \`vary\` adds an axis, and the experiment runs at every combination. Every name that varies must be used.

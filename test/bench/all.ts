@@ -22,6 +22,7 @@ const FILES = [
   'quick-runs.ts',
   'run.ts',
   'watching.ts',
+  'seed-curves.ts',
   'stored-runs.ts',
   'bodies.ts',
   'written-algorithms.ts',

@@ -26,9 +26,14 @@ export function runLengthOf({ facts, nWorkers }: Training): RunLength {
 /** The fewest samples to which a course is thinned. */
 const MIN_SPARSE_SAMPLES = 20;
 
-/** The stride for further seeds. It is `stride` times a power of two, so that a full course contains all their samples. */
-export const sparseStrideOf = (stride: number, nSteps: number): number =>
-  stride * 2 ** Math.max(0, Math.floor(Math.log2(nSteps / stride / MIN_SPARSE_SAMPLES)));
+/**
+ * The stride for further seeds: a multiple of `stride`, so that a full course contains all their samples. If `nSteps` is only
+ * an estimate, both strides may be doubled later, and the multiple must be a power of two.
+ */
+export function sparseStrideOf(stride: number, nSteps: number, isEstimate: boolean): number {
+  const multiple = Math.max(1, Math.floor(nSteps / stride / (MIN_SPARSE_SAMPLES - 1)));
+  return stride * (isEstimate ? 2 ** Math.floor(Math.log2(multiple)) : multiple);
+}
 
 /**
  * The first stride of a course that is only kept from step `keptFrom` on. A run that is measured at every step doubles
