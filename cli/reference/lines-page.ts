@@ -20,7 +20,10 @@ const FORMS: Readonly<Record<string, readonly Row[]>> = {
     ],
   ],
   train: [
-    ['`train PROBLEM with OPTIMIZER for N steps`', 'an optimizer on one machine; also `for 5 epochs`, `30 rounds`, `50 s` or `10 MB`: [budgets](statistics.md#budgets)'],
+    [
+      '`train PROBLEM with OPTIMIZER for N steps`',
+      'an optimizer on one machine; also `for 5 epochs`, `30 rounds`, `50 s` or `10 MB`: [budgets](statistics.md#budgets)',
+    ],
     [
       '`... until CONDITION within N steps`',
       'stops at the first step that meets the condition, or at the end of its budget, in any unit of `for` (by default ten million steps)',

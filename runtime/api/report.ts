@@ -425,8 +425,8 @@ export interface Arrival extends SeedMean {
   readonly level: number;
   /** `true` if earlier steps were not stored, so that `mean` is an upper bound. */
   readonly isBound?: true;
-  /** The mean x from which the runs stay near the level; absent if one of them falls behind it again. */
-  readonly staysFrom?: number;
+  /** The mean x from which the runs stay near the level. A run that ends behind it counts with its end. */
+  readonly staysFrom: number;
 }
 
 export interface ChartPoint {

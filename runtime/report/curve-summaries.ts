@@ -58,8 +58,14 @@ function arrivalsOf(
     const { mean, ci95 } = spreadOf(seeds.map(({ positions }, i) => positions[firsts[i]]));
     const isBound = seeds.some(({ steps }, i) => steps[firsts[i]] !== firsts[i]);
     const isBehind = (value: number | null): boolean => costOf(value) > target + STAYS * Math.abs(target);
-    const stays = seeds.map(({ values, positions }) => positions[values.findLastIndex(isBehind) + 1]);
-    const staysFrom = stays.every(Number.isFinite) && { staysFrom: spreadOf(stays).mean };
-    return { ...seedMean(mean, ci95), level: sign * target || 0, ...(isBound && { isBound }), ...staysFrom };
+    const stays = seeds.map(
+      ({ values, positions }) => positions[Math.min(values.findLastIndex(isBehind) + 1, positions.length - 1)],
+    );
+    return {
+      ...seedMean(mean, ci95),
+      level: sign * target || 0,
+      ...(isBound && { isBound }),
+      staysFrom: spreadOf(stays).mean,
+    };
   });
 }

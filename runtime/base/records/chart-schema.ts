@@ -46,7 +46,7 @@ const series = v.object({
       ...seedMean,
       level: figure,
       isBound: v.exactOptional(v.literal(true)),
-      staysFrom: v.exactOptional(figure),
+      staysFrom: figure,
     }),
   ),
   facet: v.exactOptional(index),

@@ -36,7 +36,7 @@ export function compareCurves(
   // All of them begin there.
   if (first.mean === 0 || areEqual(first.mean, next.mean))
     return first.isBound ? bestAtEnd(y, series, goal) : undefined;
-  if (first.staysFrom === undefined || first.staysFrom >= next.mean) return bestAtEnd(y, series, goal);
+  if (first.staysFrom >= next.mean) return bestAtEnd(y, series, goal);
   const reaches = `${quoted(first.name)} reaches ${levelText(y.label, formatQuantity(first.level, shownUnit(y)))}`;
   const [when, later] = [first, next].map((arrival) => arrivalText(arrival, x));
   const average = first.ci95 || next.ci95 ? ' on average' : '';

@@ -159,7 +159,10 @@ function runSteps(
   const nExpected = expectedSteps(training, stop);
   const stride = firstStride(training, nExpected, looksAlways, keptFrom);
   // Measurements are free if each step is measured anyway, and a small share of a long run.
-  const sparseStride = looksAlways || stop.budget || nExpected >= longFrom ? stride : sparseStrideOf(stride, nExpected, stop.epochs !== undefined);
+  const sparseStride =
+    looksAlways || stop.budget || nExpected >= longFrom
+      ? stride
+      : sparseStrideOf(stride, nExpected, stop.epochs !== undefined);
   const isSparse = options.course === 'sparse' && sparseStride > stride;
   const course =
     stop.steps >= keptFrom && !traced

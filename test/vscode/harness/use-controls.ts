@@ -219,7 +219,8 @@ export async function useTable(host: PanelHost, valueColumn: string): Promise<vo
     await point.locator('.timeline').or(confirm).waitFor();
     await checkPoint(host, 'a replay', valueColumn);
   }
-  for (const list of await point.locator('.timeline-head select:visible').all()) {
+  // The list of seeds comes first, and closes the timeline.
+  for (const list of (await point.locator('.timeline-head select:visible').all()).reverse()) {
     const other = await otherEntry(list);
     if (other === undefined) continue;
     await list.selectOption(other);
