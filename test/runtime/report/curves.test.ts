@@ -10,7 +10,6 @@ import { chartSvg } from '../../../runtime/charts/files/chart-svg.ts';
 import { reportLatex } from '../../../runtime/charts/files/summary-latex.ts';
 import { isSummary, summaryTable } from '../../../runtime/charts/tables/summary-table.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
-import { expectIssues } from '../../language/marks.ts';
 import { pick, seededStream } from '../../seeded.ts';
 import { cases } from '../../size.ts';
 import { reportOf, runOf } from './report-of.ts';
@@ -83,20 +82,6 @@ describe('a value during a run', () => {
     );
     assertNear(rows[1].base, lossAfter(5, 0.1));
   });
-
-  it('has a position with the right unit', () =>
-    expectIssues(`
-      experiment e {
-        train quadratic([1]) with sgd(0.1) across workers(2, computeTime: 1 s) for 5 steps
-        let a = loss[step: -1]
-                           ^^ value/range cannot be negative
-        let b = loss[wallClock: 60]
-                                ^^ unit/missing
-        let c = loss[step: 1, wallClock: 1 s]
-                              ^^^^^^^^^^^^^^ argument/count
-        chart line(x: steps, y: loss, referenceTitle: "bound")
-                                      ^^^^^^^^^^^^^^^^^^^^^^^ warning chart/unused-text
-      }`));
 });
 
 describe('the curve of several seeds', () => {

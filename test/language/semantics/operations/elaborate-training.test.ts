@@ -77,6 +77,20 @@ describe('a training run', () => {
                                                                  ^ warning metric/no-value needs a problem with a data set
     `));
 
+  it('checks positions in the run, and the texts of its charts', () =>
+    expectIssues(`
+      experiment e {
+        train quadratic([1]) with sgd(0.1) across workers(2, computeTime: 1 s) for 5 steps
+        let a = loss[step: -1]
+                           ^^ value/range cannot be negative
+        let b = loss[wallClock: 60]
+                                ^^ unit/missing
+        let c = loss[step: 1, wallClock: 1 s]
+                              ^^^^^^^^^^^^^^ argument/count
+        chart line(x: steps, y: loss, referenceTitle: "bound")
+                                      ^^^^^^^^^^^^^^^^^^^^^^^ warning chart/unused-text
+      }`));
+
   it('moves a budget out of the target', () =>
     expectFixed(
       `
