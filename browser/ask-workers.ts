@@ -1,8 +1,9 @@
 /** Client side of the workers that read run output and analyse single points. */
 import type { Experiment } from '../runtime/api/plan.ts';
+import type { Judging } from '../runtime/host/records/judge.ts';
 import type { StoredResult } from '../runtime/host/records/read-results.ts';
 import { type Asked, askThread } from '../runtime/host/records/report-answer.ts';
-import type { Judging, RunReaderOptions } from '../runtime/host/records/run-reader.ts';
+import type { RunReaderOptions } from '../runtime/host/records/run-reader.ts';
 import type { StartWorker } from './run-points.ts';
 import type { KeptAnswer, PointAnswer, PointQuestion, ReadAnswer, ReadText, StoredAnswer, Task } from './tasks.ts';
 

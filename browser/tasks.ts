@@ -6,8 +6,9 @@
 import type { Experiment } from '../runtime/api/plan.ts';
 import type { PointQuestion } from '../runtime/api/point-details.ts';
 import type { Underway } from '../runtime/api/report.ts';
+import type { Judging } from '../runtime/host/records/judge.ts';
 import type { ReadAnswer, ReadText, StoredAnswer } from '../runtime/host/records/report-answer.ts';
-import type { Judging, RunReaderOptions } from '../runtime/host/records/run-reader.ts';
+import type { RunReaderOptions } from '../runtime/host/records/run-reader.ts';
 import type { PointResult } from '../runtime/operations/point-result.ts';
 
 /** The part of the worker scope that is used; tests have their own implementation. */
@@ -33,6 +34,8 @@ export type Task =
   | { readonly task: 'stored'; readonly text: string; readonly name: string; readonly judging?: Judging }
   /** Draws charts with other options: `Redraw` in, `ChartModel` out. */
   | { readonly task: 'redraw' }
+  /** Describes stored runs: their records in, `StoredDescription` out. */
+  | { readonly task: 'describe' }
   /** Answers once with `PointAnswer`. */
   | { readonly task: 'point'; readonly experiment: Experiment; readonly question: PointQuestion };
 

@@ -270,7 +270,8 @@ Examples:
 
 const RUNS = `
 The editor records runs in the folder .syncline-runs of the project. \`run\` does so too if that folder exists.
-\`repeat\` runs the stored texts again, and exits with 1 if the numbers differ.
+\`repeat\` runs the stored texts again, and exits with 1 if the numbers differ. \`continue\` reuses the finished points.
+A run with a name, a note or a pin is never removed to make room.
 
 Examples:
   $ syncline runs init

@@ -169,21 +169,27 @@ function addRunCommands(program: Command, host: CommandHost): void {
 
   program
     .command('runs')
-    .description('list, show, stop, repeat or continue the recorded runs of a project')
+    .description('list, show, label, stop, repeat or continue the recorded runs of a project')
     .addArgument(new Argument('[ACTION]', 'what to do').choices(RUNS_ACTIONS).default('list'))
     .argument('[RUN]', 'the name of a run or the start of its id; by default the latest')
+    .argument('[TEXT]', 'the name or the note, for `name` and `annotate`; an empty one removes it')
     .addOption(formatOption(formatNames(host.environment.catalog).filter((name) => name !== 'jsonl')))
-    .addOption(choice('--sort <COLUMN>', 'order of the list', Object.keys(ORDERS)))
-    .option('--filter <WORDS>', 'list only the runs that contain all of these words')
+    .option('--sort <COLUMN>', `order of the list: a setting, or ${Object.keys(ORDERS).join(', ')}`, 'started')
+    .option('--filter <WORDS>', 'list only the runs that match all of these words, such as `adam lr=0.1`')
     .addOption(allOption())
     .addOption(applyOption())
     .addHelpText('after', HELP.runs)
-    .action(async (action, name, options) => {
+    .action(async (action, name, text, options) => {
       // A repeated run loads its own plugins, and the list runs no code.
       const { environment } = host;
       const named = program.opts().plugin ?? [];
       done(
-        await runs(action, name, options, action === 'show' ? await withPlugins(environment, named, []) : environment),
+        await runs(
+          action,
+          [name, text],
+          options,
+          action === 'show' ? await withPlugins(environment, named, []) : environment,
+        ),
       );
     });
 

@@ -6,22 +6,24 @@
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import * as vscode from 'vscode';
+import type { Experiment } from '../runtime/api/plan.ts';
 import { torchFileIn, torchValueIn } from '../runtime/api/torch.ts';
 import { storeOfSettings } from '../runtime/host/cache/cache-folder.ts';
 import { projectKey, resumable } from '../runtime/host/cache/resumable.ts';
 import type { StoreRequest } from '../runtime/host/cache/store-request.ts';
 import type { RunRequest } from '../runtime/host/process/run-request.ts';
 import { streamRun } from '../runtime/host/process/stream-run.ts';
+import { withPythonSources } from '../runtime/host/runs/python-sources.ts';
 import type { TorchHost } from '../runtime/host/torch/torch-host.ts';
 import execArgv from '../server/engine-flags.json' with { type: 'json' };
 import { baseName } from './base-name.ts';
 import { createProjectRuns } from './history/project-runs.ts';
 import { LANGUAGE } from './language-client.ts';
 import { askPointProcess } from './panel/point-process.ts';
-import type { PlannedRun, Platform } from './platform.ts';
+import type { PlannedRun, Platform, Recording } from './platform.ts';
 import { newPlugin } from './plugins/new-plugin.ts';
 import { createPythonSelection, hostOfRun } from './python.ts';
-import { createReportReader, readStored, startRedrawing } from './runs/report-reader.ts';
+import { createReportReader, readStored, startDescribing, startRedrawing } from './runs/report-reader.ts';
 
 /** Number of workers for runs; one core is left for the editor. */
 const JOBS = Math.max(1, availableParallelism() - 1);
@@ -43,7 +45,7 @@ export function createNodePlatform(context: vscode.ExtensionContext): Platform {
   async function withPython<T>(
     request: PlannedRun,
     use: (request: PlannedRun & Pick<RunRequest, 'torch'>) => Promise<T>,
-    onNote?: (note: string) => void,
+    recording?: Recording,
   ): Promise<T> {
     const model = modelOf(request);
     if (model === undefined) return use(request);
@@ -51,13 +53,13 @@ export function createNodePlatform(context: vscode.ExtensionContext): Platform {
     const host = hostOfRun(context.asAbsolutePath('dist'), interpreter, onOutput);
     try {
       if (request.isStored) await refuseChanged(model, host);
-      const sweep = request.isStored
-        ? undefined
-        : request.plan.experiments.find(({ name }) => name === request.experiment);
-      return await use({ ...request, torch: await host.link(sweep) });
+      const sweep = request.isStored ? undefined : experimentOf(request);
+      const result = await use({ ...request, torch: await host.link(sweep) });
+      const source = recording && vscode.Uri.parse(recording.run.source).fsPath;
+      if (source) recording.run = await withPythonSources(recording.run, experimentOf(request), source, host);
+      return result;
     } finally {
-      const measured = host.takeTimes();
-      if (measured) onNote?.(measured);
+      if (recording) recording.measured = host.takeTimes();
       host.close();
     }
   }
@@ -83,27 +85,25 @@ export function createNodePlatform(context: vscode.ExtensionContext): Platform {
       const debug = { ...server, options: { execArgv: [...execArgv, '--inspect=127.0.0.1:6009'] } };
       return new LanguageClient(LANGUAGE, 'Syncline', { run: server, debug }, { ...options, outputChannel: log() });
     },
-    async run(planned, onRecords, signal, onUnderway, onStop, onNote) {
+    async run(planned, onText, signal, onUnderway, onStop, recording) {
       const cache = keptPoints();
-      const own = planned.plan.experiments.filter(({ name }) => name === planned.experiment);
-      const resumed =
-        cache && modelOf(planned) ? resumable(cache, [projectKey(own, ''), planned.experiment]) : undefined;
-      /** The last characters of the records, which count the failed points. */
-      let tail = '';
-      const onText = (text: string): void => {
-        tail = (tail + text).slice(-100);
-        onRecords(text);
-      };
-      const store = resumed?.store ?? cache;
+      const command = [projectKey([experimentOf(planned)], ''), planned.experiment];
+      recording.resumable = cache && modelOf(planned) ? resumable(cache, command) : undefined;
+      const store = recording.resumable?.store ?? cache;
+      const { stopFile, inputLog } = recording.files ?? {};
       const run = (request: PlannedRun): Promise<void> =>
         streamRun(
-          { ...request, jobs: JOBS, asFinished: true, ...(store && { store }) },
+          {
+            ...request,
+            jobs: JOBS,
+            asFinished: true,
+            ...(store && { store }),
+            ...(stopFile && { stopFile, inputLog }),
+          },
           // Without the options of this process, because a debugger port can only be used once.
           { runnerPath: bundle('runner'), onText, onUnderway, onStop, onOutput, signal, execArgv: [] },
         );
-      await withPython(planned, run, onNote);
-      // A rerun retries only the failed points.
-      if (tail.includes('"nFailed":0')) resumed?.forget();
+      await withPython(planned, run, recording);
     },
     debugAdapter: () =>
       new vscode.DebugAdapterExecutable(process.execPath, [bundle('debug-adapter')], {
@@ -115,6 +115,7 @@ export function createNodePlatform(context: vscode.ExtensionContext): Platform {
       createReportReader(bundle('report-thread'), { ...options, ...(address && { store: fileURLToPath(address) }) }),
     readStored: (...asked) => readStored(bundle('report-thread'), ...asked),
     startRedrawing: () => startRedrawing(bundle('report-thread')),
+    startDescribing: () => startDescribing(bundle('report-thread')),
     askOfPoint: (planned, question, token) =>
       withPython({ ...planned, isStored: true }, (request) =>
         askPointProcess(bundle('point-details'), { ...request, question }, onOutput, token),
@@ -122,8 +123,10 @@ export function createNodePlatform(context: vscode.ExtensionContext): Platform {
   };
 }
 
-const modelOf = ({ plan, experiment }: PlannedRun): string | undefined =>
-  torchValueIn(plan.experiments.find(({ name }) => name === experiment));
+const experimentOf = ({ plan, experiment }: PlannedRun): Experiment =>
+  plan.experiments.find(({ name }) => name === experiment) as Experiment;
+
+const modelOf = (planned: PlannedRun): string | undefined => torchValueIn(experimentOf(planned));
 
 /** Python imports the file as it is now, whatever the plan says. */
 async function refuseChanged(model: string, host: TorchHost): Promise<void> {

@@ -10,10 +10,13 @@ import type { PluginRef } from '../runtime/api/plugin.ts';
 import type { PointQuestion } from '../runtime/api/point-details.ts';
 import type { ChartModel, Underway } from '../runtime/api/report.ts';
 import type { OnStop } from '../runtime/api/unfinished.ts';
+import type { Resumable } from '../runtime/host/cache/store-request.ts';
+import type { Judging } from '../runtime/host/records/judge.ts';
 import type { StoredResult } from '../runtime/host/records/read-results.ts';
 import type { Redraw } from '../runtime/host/records/redraw.ts';
 import type { Asked } from '../runtime/host/records/report-answer.ts';
-import type { Judging, RunReaderOptions } from '../runtime/host/records/run-reader.ts';
+import type { RunReaderOptions } from '../runtime/host/records/run-reader.ts';
+import type { StoredDescription } from '../runtime/host/runs/describe-stored.ts';
 import type { PastRun } from '../runtime/host/runs/past-run.ts';
 import type { DetachedTask, RunListeners } from '../runtime/host/runs/run-task.ts';
 import type { RunStore } from './history/run-store.ts';
@@ -24,8 +27,7 @@ export interface Platform {
   /** The client of a language server that is not started yet. Its code is loaded by this call. */
   connect(options: LanguageClientOptions): Promise<BaseLanguageClient>;
   /**
-   * Resolves when the run has ended. Rejects with a sentence if its process crashes or the signal aborts it. `onNote`
-   * gets what was measured beside the records.
+   * Resolves when the run has ended. Rejects with a sentence if its process crashes or the signal aborts it.
    */
   run(
     request: PlannedRun,
@@ -33,7 +35,7 @@ export interface Platform {
     signal: AbortSignal,
     onUnderway: (underway: Underway) => void,
     onStop: OnStop,
-    onNote?: (note: string) => void,
+    recording: Recording,
   ): Promise<void>;
   /** Absent in browsers. */
   readonly python?: PythonSelection;
@@ -50,11 +52,30 @@ export interface Platform {
   readStored(text: string, name: string, judging?: Judging): Promise<readonly StoredResult[]>;
   /** Starts a thread that draws charts with other options. */
   startRedrawing(): Asked<Redraw, ChartModel>;
+  /** Starts a thread that finds the settings and outcomes in the records of runs. */
+  startDescribing(): Asked<string, StoredDescription>;
   askOfPoint(request: PlannedRun, question: PointQuestion, token?: vscode.CancellationToken): Promise<PointAnswer>;
   /** The process of the debugger. Absent in browsers. */
   readonly debugAdapter?: () => vscode.DebugAdapterExecutable;
   /** Asks for a template and a name, and creates a plugin. Absent where plugins cannot be loaded. */
   newPlugin?(pages: Promise<readonly ReferencePage[]>): Promise<vscode.Uri | undefined>;
+}
+
+/** Where a run of the window is in the store of its project. */
+export interface StoredFiles {
+  readonly root: string;
+  readonly id: string;
+  readonly stopFile: string;
+  readonly inputLog: string;
+}
+
+/** What is stored about a run of the window besides its records. `Platform.run` adds to it. */
+export interface Recording {
+  readonly files: StoredFiles | undefined;
+  run: PastRun;
+  /** The measured times of PyTorch's gradients, as a sentence. */
+  measured?: string;
+  resumable?: Resumable;
 }
 
 /** The stores of runs in the workspace, and the processes that write into them. */
@@ -63,7 +84,11 @@ export interface ProjectRuns extends vscode.Disposable {
   /** Fires within a second after any process has written into a store. */
   readonly onDidChange: vscode.Event<void>;
   /** What a run of this file keeps besides its texts. */
-  sourcesOf(uri: vscode.Uri, inputs: PastRun['inputs']): Pick<PastRun, 'modules' | 'versions'>;
+  sourcesOf(uri: vscode.Uri, inputs: PastRun['inputs']): Pick<PastRun, 'modules' | 'versions' | 'host'>;
+  /** Adds a run that ends with this window to its store. `undefined` if the file has no writable project. */
+  beginInWindow(run: PastRun): StoredFiles | undefined;
+  /** Whether another process has asked to end the run. */
+  isCancelled(id: string): boolean;
   /** Starts a process that outlives the window. `false` if the file has no writable project. */
   start(run: PastRun, task: DetachedTask): Promise<boolean>;
   /** Resolves with the ended run; `undefined` if it is gone. */

@@ -19,6 +19,7 @@ import { registerHistoryCommands } from './history/history-commands.ts';
 import { createHistoryView, type HistoryView } from './history/history-view.ts';
 import { registerRunManagement } from './history/manage-runs.ts';
 import { registerRunsTable } from './history/runs-table.ts';
+import { createStoredRows } from './history/stored-rows.ts';
 import { registerImportTraining } from './import-training.ts';
 import { DEBUG_COMMAND, type SynclineLanguage, startLanguage } from './language-client.ts';
 import { registerLogLens } from './log-lens.ts';
@@ -84,7 +85,7 @@ export function startExtension(context: vscode.ExtensionContext, platform: Platf
     onRequest: (results, request) => onRequest(client, runs.history, results, request),
   });
   const ask = createAskOfPoint(runs, client, platform);
-  const serializer = restorePanels(runs);
+  const serializer = restorePanels(runs, platform);
   context.subscriptions.push(plugins, language, claims, statusBar, runs, serializer, followRenames(runs));
   const steps = registerNumberSteps(client, runs);
   context.subscriptions.push(steps, createLiveResults(client, platform, runs, steps));
@@ -101,12 +102,13 @@ export function startExtension(context: vscode.ExtensionContext, platform: Platf
     client.ask<readonly ReferencePage[]>('syncline/reference', { uri: uri && String(uri) });
   context.subscriptions.push(network, registerNetwork(network), registerStart(context.extensionUri, pagesOf));
   const tests = createTestExplorer(language, runs);
-  const history = createHistoryView(runs);
+  const storedRows = createStoredRows(runs, platform);
+  const history = createHistoryView(runs, storedRows);
   context.subscriptions.push(history, registerHistoryCommands(runs, platform));
   context.subscriptions.push(
     registerCommands(),
-    registerRunManagement(runs),
-    registerRunsTable(context.extensionUri, runs, platform),
+    registerRunManagement(runs, context.extension.packageJSON.version),
+    registerRunsTable(context.extensionUri, runs, storedRows),
     vscode.commands.registerCommand('syncline.newPlugin', () =>
       platform.newPlugin
         ? platform.newPlugin(pagesOf(undefined))

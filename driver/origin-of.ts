@@ -13,5 +13,5 @@ export function originOf(file: string, { set = [], quick }: SweepOptions, { vers
 }
 
 /** The spellings of the URL of the file that was run. */
-export const urlsOf = ({ file }: Origin, { cwd }: Environment): readonly string[] =>
+export const urlsOf = ({ file }: Pick<Origin, 'file'>, { cwd }: Environment): readonly string[] =>
   urlSpellings(pathToFileURL(path.resolve(cwd, file)).href);

@@ -1,20 +1,18 @@
 /** Runs one experiment, shows its progress, and returns all results up to its end, cancellation or crash. */
 
 import { availableParallelism } from 'node:os';
-import { operationOf } from '../runtime/api/operations.ts';
-import type { PlannedFile } from '../runtime/api/plan.ts';
+import type { Experiment, PlannedFile } from '../runtime/api/plan.ts';
 import type { PluginRef } from '../runtime/api/plugin.ts';
 import type { ExperimentReport, Underway } from '../runtime/api/report.ts';
-import type { Origin, RunRecord } from '../runtime/api/run.ts';
+import type { Origin, RunRecord, SummaryRecord } from '../runtime/api/run.ts';
 import { usesTorch } from '../runtime/api/torch.ts';
-import { endedAs } from '../runtime/api/unfinished.ts';
-import { inOrderOfRuns } from '../runtime/base/records/in-order.ts';
+import { encodeRecord } from '../runtime/base/records/encode.ts';
+import type { EndedRun } from '../runtime/host/cache/store-request.ts';
 import { usesPlugins } from '../runtime/host/plugins/uses-plugins.ts';
 import { RunCrash, type Runner } from '../runtime/host/process/start-run.ts';
-import { createRunTracker } from '../runtime/host/records/run-tracker.ts';
-import { asStored } from '../runtime/host/records/stored-records.ts';
+import { judge as judgeRecords } from '../runtime/host/records/judge.ts';
+import { createRunLog, type RunnerEnd, type RunSink } from '../runtime/host/records/run-log.ts';
 import type { Shard } from '../runtime/host/shards/division.ts';
-import { createReport } from '../runtime/report/create-report.ts';
 import { createBestSoFar } from '../runtime/report/search/best-so-far.ts';
 import { describeRunning } from '../runtime/report/unfinished/latest-values.ts';
 import { count } from './count.ts';
@@ -22,21 +20,25 @@ import type { Environment } from './environment.ts';
 import { urlsOf } from './origin-of.ts';
 import type { PreparedRun, SkippedClaim } from './prepare-runs.ts';
 import { showProgress } from './progress.ts';
-import { judgeFewerSeeds } from './quick/fewer-seeds.ts';
 
 export interface RunOneOptions {
   /** Stored with the results. */
   readonly origin?: Origin;
+  /** The path of the file, if `origin` names it from another working directory. */
+  readonly file?: string;
   readonly seed?: number;
   readonly jobs?: number;
   /** Runs all points, including stored ones. */
   readonly fresh?: boolean;
   /** Called as runs finish. */
   readonly onRecord?: (record: RunRecord) => void;
-  /** Called with the curves of the trainings in progress. */
-  readonly onUnderway?: (underway: Underway) => void;
+  /** Where the run is recorded. */
+  readonly sinks?: readonly RunSink[];
+  /** The results of an earlier attempt, which are not computed again. */
+  readonly finished?: readonly SummaryRecord[];
   /** See `RunRequest`. */
   readonly stopFile?: string;
+  readonly inputLog?: string;
   /** For a plan that was made with other plugins than those of the environment. */
   readonly plugins?: readonly PluginRef[];
   /** Runs only this part. */
@@ -50,7 +52,7 @@ export interface RunOutcome {
   /** Sorted by run. */
   readonly records: readonly RunRecord[];
   readonly skipped: readonly SkippedClaim[];
-  readonly end: 'finished' | 'cancelled' | 'crashed';
+  readonly end: RunnerEnd;
   /** The reason of a crash, as a sentence. */
   readonly problem?: string;
   /** Whether another try may avoid the crash. */
@@ -71,37 +73,38 @@ export async function runOne(
   const { experiment, claimPlaces, skipped, allSeeds, note } = prepared;
   if (note) stderr.write(`${experiment.name}: ${note}\n`);
   const plan = { ...file, experiments: [experiment] };
-  const records: RunRecord[] = [];
   const progress = showProgress(experiment.name, stderr, createBestSoFar(experiment), (run) =>
     describeRunning(run, experiment),
   );
-  const tracker = createRunTracker(experiment);
-  const { origin, shard } = options;
+  const { origin, shard, sinks = [], finished } = options;
   const place = file.experiments.findIndex(({ name }) => name === experiment.name);
   const part = shard && { shard: { ...shard, place, skipped, ...(allSeeds !== undefined && { allSeeds }) } };
-  const urls = origin ? urlsOf(origin, environment) : [];
-  const source = { origin, plan, claimPlaces, bodies: places.bodies, urls };
-  const keep = (found: RunRecord): void => {
-    const stored = asStored(found, source);
-    const record = origin && stored.type === 'header' ? { ...stored, ...part } : stored;
-    records.push(record);
-    progress.record(record);
-    options.onRecord?.(record);
+  const urls = origin ? urlsOf({ file: options.file ?? origin.file }, environment) : [];
+  const source = { origin, plan, claimPlaces, bodies: places.bodies, urls, ...part };
+  const shown: RunSink = {
+    add(records) {
+      for (const record of records) {
+        progress.record(record);
+        options.onRecord?.(record);
+      }
+    },
+    finish() {},
   };
-  const onRecord = (record: RunRecord): void => tracker.accept(record).forEach(keep);
+  const log = createRunLog(experiment, source, [...sinks, shown], finished);
   let nAnnounced: number | undefined;
   const announceReuse = (): void => {
-    if (!environment.store?.resume?.isContinued || options.fresh || tracker.nReused() === nAnnounced) return;
-    nAnnounced = tracker.nReused();
+    if (!environment.store?.resume?.isContinued || options.fresh || log.nReused() === nAnnounced) return;
+    // A continued run has said what it reuses from its records.
+    if (finished && log.nReused() === 0) return;
+    nAnnounced = log.nReused();
     const reused = `reused ${count(nAnnounced, 'finished run')} of the interrupted command; --fresh runs all again`;
     const none = 'reused nothing: the interrupted command has finished no run with the same inputs';
     stderr.write(`${experiment.name}: ${nAnnounced > 0 ? reused : none}\n`);
   };
   const onUnderway = (underway: Underway): void => {
-    if (tracker.nReused() > 0) announceReuse();
-    tracker.update(underway.records ?? []);
+    if (log.nReused() > 0) announceReuse();
+    log.update(underway);
     progress.underway(underway);
-    options.onUnderway?.({ ...underway, records: tracker.current() });
   };
   const refs = options.plugins ?? (usesPlugins(plan, environment.catalog) ? environment.plugins.refs : []);
   const store = environment.store && { ...environment.store, ...(options.fresh && { fresh: true }) };
@@ -115,9 +118,11 @@ export async function runOne(
     ...(shard && { shard }),
     ...(torch && { torch }),
     ...(options.stopFile && { stopFile: options.stopFile }),
+    ...(options.inputLog && { inputLog: options.inputLog }),
+    ...(finished?.length && { earlierAttempt: finished.map(encodeRecord).join('') }),
   };
   const { end, crash } = await runner
-    .run(request, { signal: interrupt, onRecord, onUnderway })
+    .run(request, { signal: interrupt, onRecord: log.accept, onUnderway })
     .then(
       (ended) => ({ end: ended, crash: undefined }),
       (error: unknown) => {
@@ -127,25 +132,26 @@ export async function runOne(
     )
     .finally(progress.end);
   announceReuse();
-  if (end !== 'finished') endedAs('cancelled', tracker.current()).forEach(keep);
-  const sorted = inOrderOfRuns(records);
+  const sorted = log.finish(end);
   if (crash) stderr.write(`error: ${experiment.name}: ${crash.message}\n`);
   const measured = environment.torch?.takeTimes();
   if (measured) stderr.write(`${experiment.name}: ${measured}\n`);
-  const why = crash && { problem: crash.message, isPassing: crash.isPassing || records.length > 0 };
+  const why = crash && { problem: crash.message, isPassing: crash.isPassing || sorted.length > 0 };
   return { ...judge(prepared, sorted), records: sorted, end, ...why, ...(measured && { measured }) };
 }
 
-/** Creates the report, and adds claims that too few seeds leave undecided to the skipped ones. */
-export function judge(
-  { experiment, claimPlaces, skipped, allSeeds }: PreparedRun,
-  records: readonly RunRecord[],
-): Pick<RunOutcome, 'report' | 'skipped'> {
-  const whole = createReport(experiment, records, claimPlaces);
-  const { isRandom } = operationOf(experiment.run);
-  const { report, undecided } =
-    isRandom && allSeeds !== undefined
-      ? judgeFewerSeeds(whole, experiment.repeat, allSeeds)
-      : { report: whole, undecided: [] };
-  return { report, skipped: [...skipped, ...undecided] };
+/** Creates the report, and moves claims that too few seeds leave undecided to the skipped ones. */
+export function judge(prepared: PreparedRun, records: readonly RunRecord[]): Pick<RunOutcome, 'report' | 'skipped'> {
+  const { report, undecided } = judgeRecords(records, prepared);
+  return {
+    report: { ...report, expectations: report.expectations.filter((claim) => !undecided.has(claim)) },
+    skipped: [...prepared.skipped, ...[...undecided].map(([{ text, line }, reason]) => ({ text, line, reason }))],
+  };
 }
+
+/** For `Resumable.settle`. `experiments` are those of the command. */
+export const endedRun = ({ end, report }: RunOutcome, experiments: readonly Experiment[]): EndedRun => ({
+  isFinished: end === 'finished',
+  failures: report.failures,
+  usesTorch: usesTorch(experiments),
+});

@@ -27,7 +27,7 @@ export async function withPlugins(
   named: readonly string[],
   files: readonly string[],
 ): Promise<Environment> {
-  const { cwd, trust, catalog } = environment;
+  const { cwd, trust } = environment;
   const configs = configsOf(files.length > 0 ? files.map((file) => path.dirname(path.resolve(cwd, file))) : [cwd]);
   const trusted = configs.filter((config) => trust.isTrusted(path.dirname(config.path)));
   const untrusted = configs.filter((config) => !trusted.includes(config) && config.plugins.length > 0);
@@ -37,6 +37,19 @@ export async function withPlugins(
     ...named.map((module) => refOf(module, cwd)),
     ...trusted.flatMap(({ plugins }) => plugins.map(({ ref }) => ref)),
   ]);
+  return withPluginRefs(environment, refs, untrusted);
+}
+
+/**
+ * Adds exactly these plugins. Messages about unknown kinds name the `untrusted` configurations.
+ * @throws UsageError for a plugin that cannot be loaded.
+ */
+export async function withPluginRefs(
+  environment: Environment,
+  refs: readonly PluginRef[],
+  untrusted: readonly PluginConfig[] = [],
+): Promise<Environment> {
+  const { cwd, catalog } = environment;
   if (refs.length === 0 && untrusted.length === 0) return environment;
   const plugins = refs.length > 0 ? await opened(refs, environment.plugins.host()) : [];
   const { catalog: extended, clashes } = catalogWith(catalog, plugins, () => whyMissing(untrusted, cwd));

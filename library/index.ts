@@ -142,7 +142,7 @@ async function runAll(
           ...kept,
         });
       }
-      if (reports.every(({ failures }) => failures.length === 0)) resumed?.forget();
+      resumed?.settle(reports.map(({ failures }) => ({ isFinished: true, failures, usesTorch: true })));
       return reports;
     });
   });

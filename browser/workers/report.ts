@@ -1,19 +1,28 @@
 /** Worker tasks that parse run output and stored results. */
+
+import { encodeRecord } from '../../runtime/base/records/encode.ts';
 import { readAsJudged } from '../../runtime/host/records/read-results.ts';
 import { createRedrawer, type Redraw } from '../../runtime/host/records/redraw.ts';
 import { orProblem, type ReadText, type StoredAnswer } from '../../runtime/host/records/report-answer.ts';
-import { createRunReader, type KeepText, type RunReaderOptions } from '../../runtime/host/records/run-reader.ts';
+import type { RunSink } from '../../runtime/host/records/run-log.ts';
+import { createRunReader, type RunReaderOptions } from '../../runtime/host/records/run-reader.ts';
+import { describeStored } from '../../runtime/host/runs/describe-stored.ts';
 import type { KeptAnswer, TaskPort } from '../tasks.ts';
 
 /** Records are only sent back if `options` name a store. */
 export function readRun(port: TaskPort, options: RunReaderOptions): void {
   let records = '';
   let isWhole = false;
-  const keep: KeepText = (text, replaces) => {
-    records = replaces ? text : records + text;
-    isWhole ||= replaces;
+  const sink: RunSink = {
+    add(added) {
+      records += added.map(encodeRecord).join('');
+    },
+    finish(sorted) {
+      records = sorted.map(encodeRecord).join('');
+      isWhole = true;
+    },
   };
-  const reader = createRunReader(options, options.store === undefined ? undefined : keep);
+  const reader = createRunReader(options, options.store === undefined ? undefined : sink);
   port.addEventListener('message', ({ data: { text, wantsReport, running } }: MessageEvent<ReadText>) => {
     const answer = orProblem(() => reader.read(text, wantsReport, running));
     port.postMessage({ ...answer, records, isWhole } satisfies KeptAnswer);
@@ -30,4 +39,11 @@ export function answerStored(port: TaskPort, ...asked: Parameters<typeof readAsJ
 export function redraw(port: TaskPort): void {
   const draw = createRedrawer();
   port.addEventListener('message', ({ data }: MessageEvent<Redraw>) => port.postMessage(orProblem(() => draw(data))));
+}
+
+/** Finds the settings and outcomes of runs that earlier versions have stored. */
+export function describe(port: TaskPort): void {
+  port.addEventListener('message', ({ data }: MessageEvent<string>) =>
+    port.postMessage(orProblem(() => describeStored(data))),
+  );
 }

@@ -8,21 +8,20 @@ import { exporterNamed, exportText, refuseBytes, SHOWN_FORMATS, takesSeveral } f
 import { formatIssues } from '../../driver/format-issues.ts';
 import { loadFile } from '../../driver/load-file.ts';
 import { originOf } from '../../driver/origin-of.ts';
-import { openJournal } from '../../driver/out/journal.ts';
-import { createLiveCurves } from '../../driver/out/live-curves.ts';
+import { openOutSink } from '../../driver/out/out-sink.ts';
 import { refuseOtherResults } from '../../driver/out/own-results.ts';
 import { noteSource } from '../../driver/out/source-of-results.ts';
 import { refuseUnwritable } from '../../driver/out/write-atomically.ts';
 import { nameEarlierExports, writeExported, writeResults } from '../../driver/out/write-results.ts';
 import { prepareRuns } from '../../driver/prepare-runs.ts';
 import { type RunOutcome, runOne } from '../../driver/run-one.ts';
-import { withPythonSources } from '../../driver/runs/python-sources.ts';
 import { runRecorded } from '../../driver/runs/run-recorded.ts';
 import type { SweepOptions } from '../../driver/sweep-options.ts';
 import { withoutUnusableModels } from '../../driver/with-torch.ts';
 import type { RunRecord } from '../../runtime/api/run.ts';
 import { encodeRecord } from '../../runtime/base/records/encode.ts';
 import type { Runner } from '../../runtime/host/process/start-run.ts';
+import { whyStoreIsIgnored } from '../../runtime/host/runs/project-store.ts';
 import { exitCodeOf, worse } from '../exit-code-of.ts';
 import { formatCharts, formatReport } from '../print/format-report.ts';
 import { importEarlier, readEarlier } from '../results/import-earlier.ts';
@@ -96,9 +95,15 @@ export async function run(
   // Only runs in another process use the store of finished points.
   const ofRunner = earlier.length > 0 ? { ...environment, runsHere: false } : environment;
   const command = { args: [origin, sweep.seed], experiments, out, fresh: sweep.fresh };
-  return withResume(command, environment, (resuming) => withRunner(ofRunner, (runner) => runAll(runner, resuming)));
+  return withResume(command, environment, (resuming, onEnd) =>
+    withRunner(ofRunner, (runner) => runAll(runner, resuming, onEnd)),
+  );
 
-  async function runAll(runner: Runner, resuming: Environment): Promise<ExitCode> {
+  async function runAll(
+    runner: Runner,
+    resuming: Environment,
+    onEnd: (outcome: RunOutcome) => void,
+  ): Promise<ExitCode> {
     let code: ExitCode = loaded.isPartial ? 1 : 0;
     // Exporters that combine all experiments in one text are called at the end.
     const waiting: RunOutcome[] = [];
@@ -106,7 +111,10 @@ export async function run(
     const print = (outcomes: readonly RunOutcome[]): void => {
       if (exporter && isPrinted && outcomes.length > 0) stdout.write(exportText(exporter, outcomes, context));
     };
-    const store = file === '-' ? undefined : storeAbove(path.dirname(path.resolve(environment.cwd, file)));
+    const folder = file === '-' ? undefined : path.dirname(path.resolve(environment.cwd, file));
+    const store = folder === undefined ? undefined : storeAbove(folder);
+    const ignored = folder && whyStoreIsIgnored(folder);
+    if (ignored) stderr.write(`warning: ${ignored}\n`);
     const describe = store || out !== undefined ? describeRuns(loaded, options, resuming) : undefined;
     for (const each of prepared) {
       await importEarlier(
@@ -116,20 +124,15 @@ export async function run(
         runner,
         environment,
       );
-      const place = out === undefined ? undefined : path.resolve(environment.cwd, out, each.experiment.name);
-      const journal = place === undefined ? undefined : await openJournal(`${place}.unfinished`);
-      const curves = place === undefined ? undefined : createLiveCurves(`${place}.curves`);
-      const described = describe?.(each.experiment);
+      const sinks =
+        out === undefined ? [] : [await openOutSink(path.resolve(environment.cwd, out, each.experiment.name))];
       const inOrder = format === 'jsonl';
-      const onRecord = (record: RunRecord): void => {
-        journal?.add(record);
-        curves?.add(record);
-        if (inOrder) stdout.write(encodeRecord(record));
-      };
-      const runWith = (execute: typeof runOne) =>
-        execute(planned, each, { ...sweep, origin, onRecord, onUnderway: curves?.update, inOrder }, runner, resuming);
-      const outcome = await (store && described ? runRecorded(store, described, resuming, runWith) : runWith(runOne));
-      journal?.close();
+      const onRecord = inOrder ? (record: RunRecord): void => void stdout.write(encodeRecord(record)) : undefined;
+      const given = [planned, each, { ...sweep, origin, onRecord, sinks, inOrder }, runner, resuming] as const;
+      const recorded =
+        describe && (await runRecorded(store, describe(each.experiment), resuming, (execute) => execute(...given)));
+      const outcome = recorded ?? (await runOne(...given));
+      onEnd(outcome);
       if (exporter?.writeAll) waiting.push(outcome);
       else if (exporter) print([outcome]);
       else if (format === 'charts') stdout.write(formatCharts(outcome, environment));
@@ -138,18 +141,13 @@ export async function run(
         stdout.write(formatReport(outcome, environment, { all, lets }));
       }
       if (out !== undefined) {
-        const sources =
-          described && outcome.end === 'finished'
-            ? await withPythonSources(described, each.experiment, file, resuming)
-            : described;
         const isStored = await writeResults(
           out,
           outcome,
           environment,
           { experiments: [each.experiment], ...own },
-          sources,
+          recorded?.run,
         );
-        curves?.remove();
         if (exporter && isStored) await writeExported(out, outcome, exporter, context, environment);
         if (isStored) nameEarlierExports(out, each.experiment.name, environment);
       }

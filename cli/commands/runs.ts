@@ -1,52 +1,97 @@
-/** `syncline runs`: lists, shows, stops, repeats and continues the runs in the store of a project. */
+/** `syncline runs`: lists, shows, labels, stops, repeats and continues the runs in the store of a project. */
 import { type Environment, type ExitCode, UsageError } from '../../driver/environment.ts';
 import { plainText } from '../../driver/plain-text.ts';
-import { rerun } from '../../driver/runs/rerun.ts';
-import { formatDuration } from '../../runtime/base/units/time-left.ts';
+import { rerun, wholeRecords } from '../../driver/runs/rerun.ts';
+import { notWritten } from '../../driver/system-errors.ts';
 import { followRun } from '../../runtime/host/runs/follow-run.ts';
-import { newRunLike, type PastRun } from '../../runtime/host/runs/past-run.ts';
-import { openProjectStore, type ProjectStore, STORE_NAME } from '../../runtime/host/runs/project-store.ts';
-import { metricText, outcomeOf, type RunRow, runRows } from '../../runtime/host/runs/run-rows.ts';
-import type { RerunMode } from '../../runtime/host/runs/run-task.ts';
-import { type RunOrder, selectRows } from '../../runtime/host/runs/select-rows.ts';
+import { isKept, type PastRun, type RerunMode, type RunLabels, rerunOf } from '../../runtime/host/runs/past-run.ts';
+import {
+  openProjectStore,
+  type ProjectStore,
+  STORE_NAME,
+  whyStoreIsIgnored,
+} from '../../runtime/host/runs/project-store.ts';
+import { outcomeOf } from '../../runtime/host/runs/run-rows.ts';
 import { exitCodeOf, worse } from '../exit-code-of.ts';
-import { drawTable } from '../print/draw-table.ts';
 import { formatReport } from '../print/format-report.ts';
 import { storeAbove } from '../results/recorded-run.ts';
 import { withRunner } from '../with-runner.ts';
 import { printResults, type ReportOptions } from './report.ts';
+import { type ListOptions, listRuns } from './runs-list.ts';
 
-export const RUNS_ACTIONS = ['list', 'show', 'stop', 'repeat', 'continue', 'init'] as const;
+export const RUNS_ACTIONS = [
+  'list',
+  'show',
+  'stop',
+  'repeat',
+  'continue',
+  'init',
+  'name',
+  'annotate',
+  'pin',
+  'unpin',
+] as const;
 
-export interface RunsOptions extends ReportOptions {
-  readonly sort: RunOrder;
-  readonly filter?: string;
-}
+export type RunsOptions = ReportOptions & ListOptions;
 
+/** `text` is the name or the note for the actions that set one. */
 export async function runs(
   action: (typeof RUNS_ACTIONS)[number],
-  name: string | undefined,
+  [name, text]: readonly [name?: string, text?: string],
   options: RunsOptions,
   environment: Environment,
 ): Promise<ExitCode> {
   const { cwd, stderr } = environment;
+  const takesText = action === 'name' || action === 'annotate';
+  if (takesText && text === undefined)
+    throw new UsageError(`expected a run and a text, as in \`syncline runs ${action} 04aa "first try"\``);
+  if (!takesText && text !== undefined)
+    throw new UsageError(`\`runs ${action}\` takes one run, found also \`${text}\``);
+  const ignored = whyStoreIsIgnored(cwd);
   if (action === 'init') {
-    if (!openProjectStore(cwd).create()) throw new UsageError(`the folder \`${STORE_NAME}\` cannot be written`);
+    if (!openProjectStore(cwd).create())
+      throw new UsageError(ignored ?? `the folder \`${STORE_NAME}\` cannot be written`);
     stderr.write(`runs of files in this folder are recorded in ${STORE_NAME}\n`);
     return 0;
   }
   const store = storeAbove(cwd);
-  if (!store) throw new UsageError('this project has no store of runs; `syncline runs init` creates one');
-  if (action === 'list') return list(store, { filter: name, ...options }, environment);
+  if (!store) throw new UsageError(ignored ?? 'this project has no store of runs; `syncline runs init` creates one');
+  if (ignored) stderr.write(`warning: ${ignored}\n`);
+  if (action === 'list') return listRuns(store, { filter: name, ...options }, environment);
   if (action === 'stop') return stop(store, name, environment);
   const run = runNamed(store.list(), name);
-  if (action !== 'show') return runAgain(store, run, action, environment);
+  if (action === 'show') return show(store, run, options, environment);
+  if (action === 'repeat' || action === 'continue') return runAgain(store, run, action, environment);
+  const labels: RunLabels = takesText
+    ? { [action === 'name' ? 'name' : 'comment']: text?.trim() }
+    : { pinned: action === 'pin' };
+  return label(store, run, labels, environment);
+}
+
+async function show(
+  store: ProjectStore,
+  run: PastRun,
+  options: ReportOptions,
+  environment: Environment,
+): Promise<ExitCode> {
+  const text = wholeRecords(store, run);
   const versions = Object.entries(run.versions ?? {}).map((entry) => entry.join(' '));
   const facts = [run.name, run.file, outcomeOf(run), run.problem, run.note, run.comment, ...versions].filter(Boolean);
-  stderr.write(`${plainText(`run ${run.id}: ${facts.join(', ')}`)}\n`);
-  const text = store.readRecords(run.id, true);
-  if (!text) return 0;
-  return printResults(run.id, [{ file: run.id, text }], undefined, options, environment);
+  environment.stderr.write(`${plainText(`run ${run.id}: ${facts.join(', ')}`)}\n`);
+  return text ? printResults(run.id, [{ file: run.id, text }], undefined, options, environment) : 0;
+}
+
+function label(store: ProjectStore, { id }: PastRun, labels: RunLabels, { stderr }: Environment): ExitCode {
+  try {
+    store.label(id, labels);
+  } catch (error) {
+    throw notWritten(`\`${STORE_NAME}\``, error);
+  }
+  const run = store.find(id);
+  stderr.write(
+    `run ${id} ${run && isKept(run) ? 'is kept until you delete it' : 'may be removed when the store is full'}\n`,
+  );
+  return 0;
 }
 
 /** By its name or the start of its id; the latest one by default. */
@@ -61,48 +106,6 @@ function runNamed(all: readonly PastRun[], name: string | undefined): PastRun {
 }
 
 const idsOf = (some: readonly PastRun[]): string => some.map(({ id }) => id).join(', ');
-
-const COLUMNS: Readonly<Record<string, (row: RunRow) => string>> = {
-  id: ({ id }) => id,
-  run: ({ name, experiment }) => name || experiment,
-  changes: ({ changes }) => changes,
-  'best to worst point': metricText,
-  outcome: ({ outcome }) => outcome,
-  started: ({ started }) => localTime(new Date(started)),
-  duration: ({ seconds }) => formatDuration(1000 * seconds),
-  note: ({ comment = '' }) => comment,
-};
-
-/** `2026-12-21 14:05` */
-const localTime = (date: Date): string =>
-  new Date(date.getTime() - 60_000 * date.getTimezoneOffset()).toJSON()?.slice(0, 16).replace('T', ' ') ?? '';
-
-function list(
-  store: ProjectStore,
-  { sort, filter, format }: RunsOptions,
-  { stdout, stderr, colors }: Environment,
-): ExitCode {
-  if (format !== 'table' && format !== 'json')
-    throw new UsageError(`expected the format table or json for the list of runs, found ${format}`);
-  const rows = selectRows(runRows(store.list()), sort, filter);
-  if (format === 'json') stdout.write(`${JSON.stringify(rows, null, 2)}\n`);
-  else if (rows.length === 0) stderr.write('there are no runs to list\n');
-  else {
-    const columns = Object.entries(COLUMNS).map(([head, cellOf]) => ({
-      head,
-      cells: rows.map(cellOf),
-      align: 'left' as const,
-    }));
-    stdout.write(
-      drawTable(
-        columns.filter(({ cells }) => cells.some(Boolean)),
-        rows.length,
-        colors,
-      ),
-    );
-  }
-  return 0;
-}
 
 async function stop(store: ProjectStore, name: string | undefined, { stderr }: Environment): Promise<ExitCode> {
   const candidates = name === undefined ? store.list() : [runNamed(store.list(), name)];
@@ -124,7 +127,7 @@ async function runAgain(
   environment: Environment,
 ): Promise<ExitCode> {
   if (original.state === 'running') throw new UsageError(`run ${original.id} is still running`);
-  const run = { ...newRunLike(original, new Date()), isFromTerminal: true };
+  const run = { ...rerunOf(original, mode, new Date()), isFromTerminal: true };
   // Only a runner in its own process reads which points are stopped.
   const outcome = await withRunner({ ...environment, runsHere: false }, (runner) =>
     rerun({ store, mode, original, run }, runner, environment),

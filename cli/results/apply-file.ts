@@ -6,8 +6,7 @@ import { addressOf, loadFile } from '../../driver/load-file.ts';
 import { prepareRuns } from '../../driver/prepare-runs.ts';
 import { judge } from '../../driver/run-one.ts';
 import type { RunRecord } from '../../runtime/api/run.ts';
-import { withRelativeAddresses } from '../../runtime/base/files/relative-paths.ts';
-import { hasSamePoints } from '../../runtime/report/same-points.ts';
+import { hasStoredPoints } from '../../runtime/host/runs/has-stored-points.ts';
 import type { StoredResult } from './read-results.ts';
 
 /** `only` selects an experiment. @throws UsageError if the file has an error, or would run other points. */
@@ -35,11 +34,7 @@ export async function applyFile(
       { quick: origin?.quick, isChanged: set.length > 0, reducedAxes },
       environment.catalog,
     );
-    const [ran, edited] = withRelativeAddresses(
-      [plan.experiments[0], prepared.experiment],
-      addressOf(file, environment),
-    );
-    if (!hasSamePoints(ran, edited))
+    if (!hasStoredPoints(plan.experiments[0], prepared.experiment, addressOf(file, environment)))
       throw new UsageError(
         `\`${name}\` in \`${file}\` runs other points or measures other values than these results; run it again`,
       );
@@ -47,7 +42,7 @@ export async function applyFile(
       prepared,
       records.filter(({ experiment }) => experiment === name),
     );
-    results.push({ report, isBare: false, lets: edited.columns.map((column) => column.name) });
+    results.push({ report, isBare: false, lets: prepared.experiment.columns.map((column) => column.name) });
   }
   return results;
 }

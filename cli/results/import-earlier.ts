@@ -9,6 +9,7 @@ import { count } from '../../driver/count.ts';
 import { type Environment, UsageError } from '../../driver/environment.ts';
 import type { ExperimentPlan } from '../../runtime/api/plan.ts';
 import type { RunRecord, SummaryRecord } from '../../runtime/api/run.ts';
+import { headerIn } from '../../runtime/base/records/scan.ts';
 import { idOfCode } from '../../runtime/host/cache/code-id.ts';
 import { type EarlierPoint, earlierPoints, resultOf } from '../../runtime/host/cache/earlier-points.ts';
 import { openStore } from '../../runtime/host/cache/open-store.ts';
@@ -66,8 +67,8 @@ function filesOrNone(place: string, cwd: string): readonly string[] {
 }
 
 function isOfFirstVersion(text: string): boolean {
-  const head = text.slice(0, Math.max(0, text.indexOf('\n')));
-  return head.startsWith('{"type":"header"') && !head.includes('"origin":');
+  const header = headerIn(text.slice(0, text.indexOf('\n') + 1));
+  return header !== undefined && !header.origin;
 }
 
 /** `plan` must contain only this experiment. */

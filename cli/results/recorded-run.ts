@@ -10,7 +10,7 @@ import { withSlashes } from '../../runtime/host/files/with-slashes.ts';
 import { usesPlugins } from '../../runtime/host/plugins/uses-plugins.ts';
 import { newRun, type PastRun } from '../../runtime/host/runs/past-run.ts';
 import { findProject, openProjectStore, type ProjectStore } from '../../runtime/host/runs/project-store.ts';
-import { modulesOf, readSource, versionsOf } from '../../runtime/host/runs/run-sources.ts';
+import { modulesOf, readSource, systemOf } from '../../runtime/host/runs/run-sources.ts';
 
 export function storeAbove(folder: string): ProjectStore | undefined {
   const root = findProject(folder);
@@ -20,11 +20,12 @@ export function storeAbove(folder: string): ProjectStore | undefined {
 /** Reads modules and plugins now, because they may be edited before a later experiment of the command starts. */
 export function describeRuns(
   loaded: LoadedFile,
-  { seed, set, quick }: SweepOptions,
+  { seed, set, quick, out }: SweepOptions & { readonly out?: string },
   environment: Environment,
 ): (experiment: Experiment) => PastRun {
   const { cwd, catalog, plugins, version, store } = environment;
   const file = path.resolve(cwd, loaded.file);
+  const fileText = set?.length ? readSource(file) : undefined;
   const modules = modulesOf(file, loaded.inputs);
   const ofPlugins = (plugins.files ?? []).flatMap((module): RunInput[] => {
     const text = module.split(path.sep).includes('node_modules') ? undefined : readSource(module);
@@ -42,7 +43,10 @@ export function describeRuns(
       inputs: [...(loaded.inputs ?? []), ...(hasPlugins ? ofPlugins : [])],
       plugins: plugins.refs,
       modules,
-      versions: versionsOf(version),
+      ...systemOf(version),
+      fileText,
+      out:
+        out === undefined ? undefined : withSlashes(path.relative(path.dirname(file), path.resolve(cwd, out))) || '.',
       isFromTerminal: true,
       isQuick: quick,
       seed,

@@ -3,11 +3,13 @@ import { existsSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import type { Environment, ExitCode } from '../../driver/environment.ts';
 import { storedRunsOf } from '../../driver/out/stored-runs.ts';
+import { endedRun, type RunOutcome } from '../../driver/run-one.ts';
 import type { Experiment } from '../../runtime/api/plan.ts';
 import { usesTorch } from '../../runtime/api/torch.ts';
 import { DEFAULT_LIMIT } from '../../runtime/host/cache/cache-folder.ts';
-import { projectKey, resumable } from '../../runtime/host/cache/resumable.ts';
+import { projectKey, resumable, settledBy } from '../../runtime/host/cache/resumable.ts';
 import { sha256 } from '../../runtime/host/cache/sha256.ts';
+import type { EndedRun } from '../../runtime/host/cache/store-request.ts';
 
 export interface ResumedCommand {
   /** JSON with the arguments that select its runs. */
@@ -17,14 +19,14 @@ export interface ResumedCommand {
   readonly fresh: boolean | undefined;
 }
 
-/** Exit codes after which the command is expected again. */
-const INTERRUPTED: readonly ExitCode[] = [75, 130];
-
-/** If the cache is off, finished points are kept in a hidden folder in `out` until the command ends. */
+/**
+ * `run` calls `onEnd` after each experiment. If the cache is off, finished points are kept in a hidden folder in `out` until
+ * the command ends.
+ */
 export async function withResume(
   { args, experiments, out, fresh }: ResumedCommand,
   environment: Environment,
-  run: (environment: Environment) => Promise<ExitCode>,
+  run: (environment: Environment, onEnd: (outcome: RunOutcome) => void) => Promise<ExitCode>,
 ): Promise<ExitCode> {
   const { cwd, store: cache } = environment;
   if (fresh) environment.torch?.ignoreCheckpoints();
@@ -32,7 +34,7 @@ export async function withResume(
   const command = [args, experiments.map(({ name }) => name)];
   const hidden = folder && !cache && path.join(folder, `.resume-${sha256(JSON.stringify(command)).slice(0, 8)}`);
   const store = hidden ? { folder: hidden, limit: DEFAULT_LIMIT } : cache;
-  if (!store || (!folder && !usesTorch(experiments))) return run(environment);
+  if (!store || (!folder && !usesTorch(experiments))) return run(environment, () => {});
   // The hidden folder moves with the project, so its results must not depend on where the project is.
   const place =
     folder && hidden
@@ -43,12 +45,15 @@ export async function withResume(
     [...place, command],
     folder !== undefined && (await isInterrupted(folder, experiments)),
   );
-  const forget = (): void =>
-    hidden ? rmSync(hidden, { recursive: true, force: true, maxRetries: 3 }) : resumed.forget();
+  const { forget, settle } = hidden
+    ? settledBy(resumed.store, () => rmSync(hidden, { recursive: true, force: true, maxRetries: 3 }))
+    : resumed;
   if (fresh) forget();
-  const code = await run({ ...environment, store: resumed.store });
-  // A model can fail for a passing reason, and then only its failed points run again.
-  if (!INTERRUPTED.includes(code) && !(code === 1 && usesTorch(experiments))) forget();
+  const ended: EndedRun[] = [];
+  const code = await run({ ...environment, store: resumed.store }, (outcome) =>
+    ended.push(endedRun(outcome, experiments)),
+  );
+  settle(ended);
   return code;
 }
 

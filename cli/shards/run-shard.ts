@@ -7,12 +7,11 @@ import { loadFile } from '../../driver/load-file.ts';
 import { originOf } from '../../driver/origin-of.ts';
 import { mayReplace, storedRunsOf } from '../../driver/out/stored-runs.ts';
 import { refuseUnwritable, writeAtomically } from '../../driver/out/write-atomically.ts';
-import { textOf } from '../../driver/out/write-results.ts';
 import { prepareRuns } from '../../driver/prepare-runs.ts';
-import { runOne } from '../../driver/run-one.ts';
+import { type RunOutcome, runOne } from '../../driver/run-one.ts';
 import type { SweepOptions } from '../../driver/sweep-options.ts';
 import type { RunRecord } from '../../runtime/api/run.ts';
-import { encodeRecord } from '../../runtime/base/records/encode.ts';
+import { encodeInPieces, encodeRecord } from '../../runtime/base/records/encode.ts';
 import type { Runner } from '../../runtime/host/process/start-run.ts';
 import type { Shard } from '../../runtime/host/shards/division.ts';
 import { exitCodeOf, worse } from '../exit-code-of.ts';
@@ -72,7 +71,11 @@ async function runExperiments(
     if (format === 'jsonl') stdout.write(encodeRecord(record));
   };
   const options = { ...sweep, shard, origin, onRecord, inOrder: format === 'jsonl' };
-  const runAll = async (runner: Runner, resuming: Environment): Promise<ExitCode> => {
+  const runAll = async (
+    runner: Runner,
+    resuming: Environment,
+    onEnd: (outcome: RunOutcome) => void,
+  ): Promise<ExitCode> => {
     let code: ExitCode = 0;
     for (const each of prepared) {
       await importEarlier(
@@ -83,6 +86,7 @@ async function runExperiments(
         environment,
       );
       const outcome = await runOne(planned, each, options, runner, resuming);
+      onEnd(outcome);
       code = worse(code, exitCodeOf(outcome));
       if (outcome.end === 'cancelled') break;
       // An incomplete shard is not written. Its finished points are stored, so the next try continues.
@@ -90,15 +94,15 @@ async function runExperiments(
       const written = nameOfShard(each.experiment.name, shard);
       const place = path.resolve(cwd, out, written);
       if (!mayReplace(outcome, await storedRunsOf(place))) continue;
-      await writeAtomically(place, textOf(outcome.records));
+      await writeAtomically(place, encodeInPieces(outcome.records));
       stderr.write(`${each.experiment.name}: wrote ${path.join(out, written)}\n`);
     }
     return code;
   };
   // Shards share their folder, so its files say nothing about this one.
   const command = { args: [origin, sweep.seed, shard, out], experiments, out: undefined, fresh: sweep.fresh };
-  return withResume(command, environment, (resuming) =>
+  return withResume(command, environment, (resuming, onEnd) =>
     // Runs in this process do not support shards.
-    withRunner({ ...environment, runsHere: false }, (runner) => runAll(runner, resuming)),
+    withRunner({ ...environment, runsHere: false }, (runner) => runAll(runner, resuming, onEnd)),
   );
 }

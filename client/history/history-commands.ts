@@ -2,23 +2,24 @@
 
 import * as vscode from 'vscode';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
-import { newRun, type PastRun, summaryOf } from '../../runtime/host/runs/past-run.ts';
-import { runRows } from '../../runtime/host/runs/run-rows.ts';
+import { newRun, type PastRun } from '../../runtime/host/runs/past-run.ts';
+import { summaryOf } from '../../runtime/host/runs/run-summary.ts';
 import { baseName } from '../base-name.ts';
 import type { ResultsView } from '../messages.ts';
 import type { Platform } from '../platform.ts';
-import { endOf } from '../runs/results.ts';
+import { endOf, optionsOf } from '../runs/results.ts';
 import type { RunController } from '../runs/run-controller.ts';
 import { runTextUri } from '../runs/run-texts.ts';
-import { type ComparedRun, joinReports } from './join-reports.ts';
+import { loadComparison } from './load-comparison.ts';
 import { pastIn, pickRun, selectedIn } from './pick-run.ts';
 import { findSimulation } from './real-runs.ts';
-import { momentOf, startOf } from './run-label.ts';
+import { momentOf } from './run-label.ts';
 
 export function registerHistoryCommands(
   runs: RunController,
-  { readStored }: Pick<Platform, 'readStored'>,
+  platform: Pick<Platform, 'readStored' | 'startRedrawing'>,
 ): vscode.Disposable {
+  const { readStored } = platform;
   const register = vscode.commands.registerCommand;
   const { history } = runs;
 
@@ -29,7 +30,8 @@ export function registerHistoryCommands(
   }
 
   async function viewOf(run: PastRun): Promise<ResultsView> {
-    const { id, experiment, file, note, isQuick, started } = run;
+    const { id, experiment, file, isQuick, started } = run;
+    const note = [optionsOf(run), run.note].filter(Boolean).join(', ');
     const from = run.name || `run ${momentOf(new Date(started), new Date())}`;
     const report = await reportOf(run);
     return {
@@ -53,7 +55,9 @@ export function registerHistoryCommands(
       run?.state === 'running' &&
       runs.results().find(({ view }) => view().run === run.id && view().state === 'running');
     if (live) runs.show(live);
-    else if (run?.state === 'running') runs.showWhenStarted(run.id);
+    else if (run?.state === 'damaged')
+      void vscode.window.showErrorMessage(`This run is damaged: ${run.problem?.replaceAll('`', '')}.`);
+    else if (run?.state === 'running') await runs.showWhenStarted(run.id);
     else if (run?.isReal) await openReal(run);
     else if (run) runs.open({ uri: uriOf(run), view: await viewOf(run), source: vscode.Uri.parse(run.source) });
   }
@@ -99,41 +103,14 @@ export function registerHistoryCommands(
     return run;
   }
 
-  /** Opens one table and common charts, in which each run has its name, or else its changes. */
   async function compareAll(chosen: readonly PastRun[]): Promise<void> {
-    const rows = runRows(await history.list())
-      .filter((row) => chosen.some(({ id }) => id === row.id))
-      .reverse();
-    const names = rows.map(
-      (row) => row.name || (/^[^,]*→[^,]*$/.test(row.changes) ? row.changes : startOf(row, new Date())),
+    const comparison = await loadComparison(
+      chosen.map(({ id }) => id),
+      history,
+      platform,
     );
-    const compared: ComparedRun[] = [];
-    const empty: string[] = [];
-    for (const [i, row] of rows.entries()) {
-      const name = names.indexOf(names[i]) === names.lastIndexOf(names[i]) ? names[i] : `${names[i]} (${row.id})`;
-      const report = await reportOf(row);
-      if (report) compared.push({ id: row.id, name, report });
-      else empty.push(name);
-    }
-    if (compared.length === 0) return void vscode.window.showInformationMessage('These runs have no results.');
-    const report = joinReports(compared);
-    const note = empty.length > 0 ? `without results: ${empty.join(', ')}` : undefined;
-    const [{ file, source }] = chosen;
-    runs.open({
-      uri: uriOf(chosen[0], compared.map(({ id }) => id).join()),
-      source: vscode.Uri.parse(source),
-      compared,
-      view: {
-        experiment: report.experiment,
-        file,
-        state: 'done',
-        problem: null,
-        report,
-        earlier: true,
-        from: 'compared',
-        note,
-      },
-    });
+    if (comparison) runs.open(comparison);
+    else void vscode.window.showInformationMessage('These runs have no results.');
   }
 
   async function compare(item: unknown, selected: unknown): Promise<void> {
@@ -141,15 +118,15 @@ export function registerHistoryCommands(
     if (chosen.length > 2) return compareAll(chosen);
     const one = chosen[0] ?? (await pastOf(item, 'Which run do you want to compare?'));
     if (!one) return;
-    const others = (await history.list()).filter(
-      ({ id, experiment }) => id !== one.id && experiment === one.experiment,
-    );
+    const all = (await history.list()).filter(({ experiment }) => experiment === one.experiment);
+    const others = all.filter(({ id }) => id !== one.id);
     const other =
       chosen[1] ??
       (await pickRun(
         others,
         `With which other run of ${one.experiment} do you want to compare it?`,
         `${one.experiment} has run once: run it again to compare.`,
+        all,
       ));
     if (!other) return;
     if (one.isReal !== other.isReal) return one.isReal ? openReal(one, other) : openReal(other, one);
@@ -176,7 +153,8 @@ export function registerHistoryCommands(
       for (const { report } of results) {
         const { experiment, origin, progress } = report;
         const source = origin && (await sourceOf(origin.file));
-        const state = progress.done < progress.total ? 'cancelled' : 'done';
+        const end = /\.(?:unfinished|curves)$/.test(name) ? 'interrupted' : 'cancelled';
+        const state = progress.done < progress.total ? end : 'done';
         const view = { experiment, file: origin?.file ?? name, state, problem: null, report, earlier: true } as const;
         runs.open({ uri: file, view: { ...view, from: `from ${name}` }, ...(source && { source }) });
       }

@@ -5,12 +5,13 @@
 
 import * as vscode from 'vscode';
 import type { PastRun } from '../../runtime/host/runs/past-run.ts';
-import { type RunRow, runRows } from '../../runtime/host/runs/run-rows.ts';
+import { type RunRow, runRows, type Verdict } from '../../runtime/host/runs/run-rows.ts';
 import type { Results } from '../runs/results.ts';
 import type { RunController } from '../runs/run-controller.ts';
 import { outcomeOf as outcomeOfView } from '../runs/status-text.ts';
 import { throttle } from '../throttle.ts';
-import { isSound, runDescription } from './run-label.ts';
+import { runDescription, runTitle, settingsLabels } from './run-label.ts';
+import type { StoredRows } from './stored-rows.ts';
 
 export type HistoryItem = { readonly running: Results } | { readonly past: PastRun };
 
@@ -24,14 +25,17 @@ export interface HistoryView extends vscode.Disposable {
 /** Least ms between updates. */
 const REFRESH_INTERVAL = 500;
 
-export function createHistoryView(runs: RunController): HistoryView {
+export function createHistoryView(runs: RunController, storedRows: StoredRows): HistoryView {
   const changed = new vscode.EventEmitter<void>();
   const refresh = throttle(() => changed.fire(), REFRESH_INTERVAL);
   let rows = new Map<string, RunRow>();
+  let labels: ReadonlyMap<string, string> = new Map();
   const items = async (): Promise<readonly HistoryItem[]> => {
     const running = runs.results().filter((results) => results.view().state === 'running');
     const all = await runs.history.list();
-    rows = new Map(runRows(all).map((row) => [row.id, row]));
+    const stored = await storedRows();
+    rows = new Map(stored.map((row) => [row.id, row]));
+    labels = settingsLabels(stored);
     const past = all.filter(({ state }) => state !== 'running');
     return [
       ...running.map((results) => ({ running: results })),
@@ -44,7 +48,7 @@ export function createHistoryView(runs: RunController): HistoryView {
       onDidChangeTreeData: changed.event,
       getChildren: (item) => (item ? [] : items()) as vscode.ProviderResult<HistoryItem[]>,
       getTreeItem: (item) =>
-        'running' in item ? runningItem(item.running) : pastItem(item.past, rows.get(item.past.id)),
+        'running' in item ? runningItem(item.running) : pastItem(item.past, labels, rows.get(item.past.id)),
     },
   });
   const listeners = vscode.Disposable.from(changed, view, runs.onDidChange(refresh));
@@ -68,17 +72,27 @@ function runningItem({ uri, experiment, view }: Results): vscode.TreeItem {
   return item;
 }
 
-function pastItem(run: PastRun, row = runRows([run])[0]): vscode.TreeItem {
-  const item = new vscode.TreeItem(run.name || [run.experiment, row.changes].filter(Boolean).join(': '));
+const STATE_ICONS: Partial<Record<PastRun['state'], string>> = {
+  cancelled: 'circle-slash',
+  interrupted: 'debug-disconnect',
+};
+
+const VERDICT_ICONS: Readonly<Record<Verdict, readonly [icon: string, color: string]>> = {
+  passed: ['pass', 'testing.iconPassed'],
+  open: ['warning', 'list.warningForeground'],
+  failed: ['error', 'testing.iconFailed'],
+};
+
+function pastItem(run: PastRun, labels: ReadonlyMap<string, string>, row = runRows([run])[0]): vscode.TreeItem {
+  const title = runTitle(row, labels);
+  const item = new vscode.TreeItem(title);
   item.id = run.id;
   item.description = runDescription(row, new Date());
-  const colour = (name: string) => new vscode.ThemeColor(name);
-  if (run.state === 'cancelled') item.iconPath = new vscode.ThemeIcon('circle-slash');
-  else if (run.state === 'interrupted') item.iconPath = new vscode.ThemeIcon('debug-disconnect');
-  else if (isSound(run)) item.iconPath = new vscode.ThemeIcon('pass', colour('testing.iconPassed'));
-  else item.iconPath = new vscode.ThemeIcon('error', colour('testing.iconFailed'));
+  const ofState = STATE_ICONS[run.state];
+  const [icon, color] = VERDICT_ICONS[row.verdict];
+  item.iconPath = ofState ? new vscode.ThemeIcon(ofState) : new vscode.ThemeIcon(icon, new vscode.ThemeColor(color));
   item.contextValue = run.pinned ? 'pinned' : 'past';
-  item.tooltip = [run.experiment, row.changes, item.description, run.problem, run.comment].filter(Boolean).join('\n');
+  item.tooltip = [title, item.description, run.problem, run.comment].filter(Boolean).join('\n');
   item.command = { command: 'syncline.openRun', title: 'Open', arguments: [{ past: run }] };
   return item;
 }

@@ -1,12 +1,15 @@
-/** Joins the reports of several runs into one table and common charts, in which each run has its name. */
-import type { ChartModel, ExperimentReport, ReportColumn, SeriesChartModel } from '../../runtime/api/report.ts';
-
-export interface ComparedRun {
-  readonly id: string;
-  /** Unique among the compared runs. */
-  readonly name: string;
-  readonly report: ExperimentReport;
-}
+/** Joins the reports of compared runs into one table and common charts. */
+import type {
+  Answer,
+  Cell,
+  ChartModel,
+  ExperimentReport,
+  ReportColumn,
+  SeriesChartModel,
+} from '../../runtime/api/report.ts';
+import { formatQuantity } from '../../runtime/base/units/format.ts';
+import { mainMetric } from '../../runtime/host/runs/run-summary.ts';
+import { ABSENT, type ComparedRun, inSweep } from './compared-runs.ts';
 
 /** The chart with the index `place` in the report of a run. */
 export interface ChartOfRun {
@@ -18,38 +21,44 @@ export interface ChartOfRun {
 export function joinReports(runs: readonly ComparedRun[]): ExperimentReport {
   const reports = runs.map(({ report }) => report);
   const all = reports.flatMap(({ axes, metrics }) => [...axes, ...metrics]);
-  const axis = all.some(({ name }) => name === 'run') ? 'stored run' : 'run';
   // One column cannot hold numbers in different units.
   const mixed = new Set(
     all.filter((a) => all.some((b) => a.name === b.name && a.unit !== b.unit)).map(({ name }) => name),
   );
-  const axes = distinct(reports.flatMap((report) => report.axes))
+  const axes = distinct([
+    ...runs[0].place.map(({ name, unit }) => ({ name, unit })),
+    ...reports.flatMap((report) => report.axes),
+  ])
     .map((column) => (mixed.has(column.name) ? { name: column.name, unit: '' } : column))
     .sort((a, b) => Number(a.name === 'seed') - Number(b.name === 'seed'));
   const metrics = distinct(reports.flatMap((report) => report.metrics)).filter(
     ({ name }) => !mixed.has(name) && !axes.some((column) => column.name === name),
   );
-  const noAxes = Object.fromEntries(axes.filter(({ name }) => name !== 'seed').map(({ name }) => [name, '–']));
+  const noAxes = Object.fromEntries(axes.filter(({ name }) => name !== 'seed').map(({ name }) => [name, ABSENT]));
   const noMetrics = Object.fromEntries(metrics.map(({ name }) => [name, null]));
-  const placed = <T extends object>(name: string, values: T) => ({ [axis]: name, ...noAxes, ...values });
+  const placed = <T extends Readonly<Record<string, Cell>>>(run: ComparedRun, own: T) => ({
+    ...noAxes,
+    ...inSweep(run, own),
+  });
   const sum = (of: (report: ExperimentReport) => number): number =>
     reports.reduce((total, report) => total + of(report), 0);
   const seeds = new Set(reports.map(({ progress }) => progress.seeds));
   return {
     experiment: reports[0].experiment,
+    answer: bestRun(runs),
     title: `${runs.length} runs of ${[...new Set(reports.map(({ experiment }) => experiment))].join(', ')}`,
-    axes: [{ name: axis, unit: '' }, ...axes],
+    axes,
     metrics,
     asked: [...new Set(reports.flatMap(({ asked = [] }) => asked))].filter((name) => Object.hasOwn(noMetrics, name)),
     directions: Object.fromEntries(reports.flatMap(({ directions = {} }) => Object.entries(directions))),
     engines: [],
     notes: [...mixed].map((name) => `\`${name}\` has different units in these runs, and is not compared`),
-    rows: runs.flatMap(({ name, report }) => report.rows.map((row) => placed(name, { ...noMetrics, ...row }))),
-    statistics: runs.flatMap(({ name, report }) =>
-      (report.statistics ?? []).map((point) => ({ ...point, axes: placed(name, point.axes) })),
+    rows: runs.flatMap((run) => run.report.rows.map((row) => placed(run, { ...noMetrics, ...row }))),
+    statistics: runs.flatMap((run) =>
+      (run.report.statistics ?? []).map((point) => ({ ...point, axes: placed(run, point.axes) })),
     ),
-    failures: runs.flatMap(({ name, report }) =>
-      report.failures.map((failure) => ({ ...failure, axes: placed(name, failure.axes) })),
+    failures: runs.flatMap((run) =>
+      run.report.failures.map((failure) => ({ ...failure, axes: placed(run, failure.axes) })),
     ),
     expectations: runs.flatMap(({ name, report }) =>
       report.expectations.map(({ failing: _, ...claim }) => ({ ...claim, text: `${name}: ${claim.text}`, line: 0 })),
@@ -62,6 +71,33 @@ export function joinReports(runs: readonly ComparedRun[]): ExperimentReport {
     },
   };
 }
+
+/** Runs are only ranked if each has one point, because the points of two sweeps may have different tasks. */
+function bestRun(runs: readonly ComparedRun[]): Answer | undefined {
+  const ranked = runs.flatMap(({ name, report }) => {
+    const metric = mainMetric(report);
+    return metric ? [{ name, metric }] : [];
+  });
+  if (
+    ranked.length < 2 ||
+    !runs.every(hasOnePoint) ||
+    ranked.some(({ metric }) => metric.name !== ranked[0].metric.name)
+  )
+    return undefined;
+  const { name, unit, isHigherBetter } = ranked[0].metric;
+  const value = (isHigherBetter ? Math.max : Math.min)(...ranked.map(({ metric }) => metric.best));
+  const best = ranked.filter(({ metric }) => metric.best === value).map((run) => `\`${run.name}\``);
+  const quantity = `${runs.some(({ report }) => report.progress.seeds) ? 'mean ' : ''}\`${name}\``;
+  const owners = best.length === runs.length ? 'all runs' : best.join(' and ');
+  const nLeftOut = runs.length - ranked.length;
+  const leftOut =
+    nLeftOut > 0 ? ` ${nLeftOut} of ${runs.length} runs ${nLeftOut === 1 ? 'is' : 'are'} incomplete.` : '';
+  return {
+    text: `The ${isHigherBetter ? 'highest' : 'lowest'} ${quantity} is ${formatQuantity(value, unit)}, for ${owners}.${leftOut}`,
+  };
+}
+
+export const hasOnePoint = ({ report }: ComparedRun): boolean => report.axes.every(({ name }) => name === 'seed');
 
 const distinct = (columns: readonly ReportColumn[]): ReportColumn[] => [
   ...new Map(columns.map((column) => [column.name, column])).values(),

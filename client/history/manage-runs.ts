@@ -1,15 +1,15 @@
 /** Commands that label, delete, restore, repeat and continue stored runs. */
 import * as vscode from 'vscode';
-import { newRunLike, type PastRun, type RunLabels } from '../../runtime/host/runs/past-run.ts';
-import type { RerunMode } from '../../runtime/host/runs/run-task.ts';
+import { isKept, type PastRun, type RerunMode, type RunLabels, rerunOf } from '../../runtime/host/runs/past-run.ts';
+import { otherVersionNotice, restartNotice } from '../../runtime/host/runs/restart-notice.ts';
 import type { RunController } from '../runs/run-controller.ts';
 import { pastIn, pickRun, selectedIn } from './pick-run.ts';
 import { restoreRun } from './restore-run.ts';
 
-export function registerRunManagement(runs: RunController): vscode.Disposable {
+/** `version` is that of the extension. */
+export function registerRunManagement(runs: RunController, version: string): vscode.Disposable {
   const register = vscode.commands.registerCommand;
   const { history, projects } = runs;
-  const deletions: (readonly PastRun[])[] = [];
 
   /** A command for one run. */
   const withRun =
@@ -33,15 +33,32 @@ export function registerRunManagement(runs: RunController): vscode.Disposable {
     const ended = chosen.filter(({ state }) => state !== 'running');
     if (ended.length < chosen.length) void vscode.window.showInformationMessage('Cancel a run before you delete it.');
     if (ended.length === 0) return;
+    if (ended.length > 1 && !(await confirmKept(ended))) return;
     await label(ended, { deletedAt: Date.now() });
-    deletions.push(ended);
-    const message = `Deleted ${ended.length} ${ended.length === 1 ? 'run' : 'runs'}.`;
-    void vscode.window.showInformationMessage(message, 'Undo').then((answer) => answer && undo(ended));
+    const message = `Deleted ${countRuns(ended)}.`;
+    void vscode.window
+      .showInformationMessage(message, 'Undo')
+      .then((answer) => answer && label(ended, { deletedAt: undefined }));
   }
 
-  async function undo(deleted: readonly PastRun[] = []): Promise<void> {
-    if (deletions.includes(deleted)) deletions.splice(deletions.indexOf(deleted), 1);
-    await label(deleted, { deletedAt: undefined });
+  /** Runs that were deleted together have the same time. */
+  async function undo(): Promise<void> {
+    const deleted = await history.deleted();
+    const latest = Math.max(...deleted.map(({ deletedAt = 0 }) => deletedAt));
+    const last = deleted.filter(({ deletedAt }) => deletedAt === latest);
+    await label(last, { deletedAt: undefined });
+    void vscode.window.showInformationMessage(
+      last.length > 0 ? `Brought back ${countRuns(last)}.` : 'There is no deleted run to bring back.',
+    );
+  }
+
+  async function confirmRestart({ id, experiment }: PastRun): Promise<boolean> {
+    const records = (await history.readRecords(id)) ?? '';
+    const notices = [otherVersionNotice(records, version), restartNotice(records)].filter((one) => one !== undefined);
+    if (notices.length === 0) return true;
+    const detail = notices.map((notice) => `${notice[0].toUpperCase()}${notice.slice(1)}.`).join(' ');
+    const message = `Some work of ${experiment} starts again.`;
+    return (await vscode.window.showWarningMessage(message, { modal: true, detail }, 'Continue')) !== undefined;
   }
 
   const rerun = (mode: RerunMode) => async (original: PastRun) => {
@@ -49,10 +66,12 @@ export function registerRunManagement(runs: RunController): vscode.Disposable {
     if (!vscode.workspace.isTrusted) return refuse('Experiments run only in a trusted workspace.');
     if (original.isReal) return refuse('This run was made by train.py, and has no texts to run.');
     if (original.state === 'running') return refuse('This run is still running.');
-    const run = newRunLike(original, new Date());
+    if (original.state === 'damaged') return refuse(`This run is damaged: ${original.problem?.replaceAll('`', '')}.`);
+    if (mode === 'continue' && !(await confirmRestart(original))) return undefined;
+    const run = rerunOf(original, mode, new Date());
     if (!projects || !(await projects.start(run, { mode, original })))
       return refuse('This needs a project folder that can be written. Restore the files of the run, and run them.');
-    runs.showWhenStarted(run.id);
+    await runs.showWhenStarted(run.id);
     const ended = await projects.follow(run.id, {});
     if (ended?.problem) void vscode.window.showErrorMessage(`${run.experiment}: ${ended.problem}`);
     else if (ended?.repeats) {
@@ -60,26 +79,42 @@ export function registerRunManagement(runs: RunController): vscode.Disposable {
       void show(`${run.experiment}: ${ended.note}`);
     }
     // It may have ended before it could be followed.
-    if (ended?.state === 'done' && !runs.results().some(({ view }) => view().run === run.id))
-      await vscode.commands.executeCommand('syncline.openRun', { past: ended });
+    await runs.showWhenStarted(run.id);
     return ended;
   };
 
-  const pin = withRun('pin', (run) => label([run], { pinned: true }));
-  const unpin = withRun('unpin', (run) => label([run], { pinned: false }));
+  /** A command for the selected runs, or else for one. */
+  const withRuns =
+    (verb: string, use: (chosen: readonly PastRun[]) => Promise<unknown>) => (item?: unknown, selected?: unknown) =>
+      selectedIn(selected).length > 0 ? use(selectedIn(selected)) : withRun(verb, (run) => use([run]))(item);
+
   const restore = withRun('restore', (run) => restoreRun(run, projects));
-  const removeOne = withRun('delete', (run) => remove([run]));
   return vscode.Disposable.from(
-    register('syncline.pinRun', pin),
-    register('syncline.unpinRun', unpin),
+    register(
+      'syncline.pinRun',
+      withRuns('pin', (chosen) => label(chosen, { pinned: true })),
+    ),
+    register(
+      'syncline.unpinRun',
+      withRuns('unpin', (chosen) => label(chosen, { pinned: false })),
+    ),
     register('syncline.nameRun', withRun('name', editLabel('name', 'Name of the run'))),
     register('syncline.annotateRun', withRun('annotate', editLabel('comment', 'Note on the run'))),
-    register('syncline.deleteRun', (item?: unknown, selected?: unknown) =>
-      selectedIn(selected).length > 0 ? remove(selectedIn(selected)) : removeOne(item),
-    ),
-    register('syncline.undoDeleteRun', () => undo(deletions.at(-1))),
+    register('syncline.deleteRun', withRuns('delete', remove)),
+    register('syncline.undoDeleteRun', undo),
     register('syncline.restoreRun', restore),
     register('syncline.repeatRun', withRun('repeat', rerun('repeat'))),
     register('syncline.continueRun', withRun('continue', rerun('continue'))),
   );
+}
+
+const countRuns = ({ length }: readonly PastRun[]): string => `${length} ${length === 1 ? 'run' : 'runs'}`;
+
+/** A selection can include a kept run by mistake. */
+async function confirmKept(chosen: readonly PastRun[]): Promise<boolean> {
+  const names = chosen.filter(isKept).map(({ name, experiment }) => name || experiment);
+  if (names.length === 0) return true;
+  const detail = `The selection includes runs with a name, a note or a pin: ${names.join(', ')}.`;
+  const message = `Delete ${countRuns(chosen)}?`;
+  return (await vscode.window.showWarningMessage(message, { modal: true, detail }, 'Delete')) !== undefined;
 }

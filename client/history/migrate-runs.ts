@@ -1,5 +1,5 @@
 /** Moves the runs that versions up to 0.5.0 kept in the storage of the extension into the stores of their projects. */
-import { writePlain } from '../../runtime/host/runs/plain-files.ts';
+import { statOf, writePlain } from '../../runtime/host/files/plain-files.ts';
 import type { ProjectStore } from '../../runtime/host/runs/project-store.ts';
 import type { RunStore } from './run-store.ts';
 
@@ -13,7 +13,8 @@ export async function migrateRuns(
       const store = storeFor(run.source);
       const records = store && (await from.readRecords(run.id));
       if (!store || records === undefined) continue;
-      if (!store.find(run.id)) {
+      // An earlier try may have ended between the two files.
+      if (!statOf(store.fileOf(run.id, 'json'))) {
         writePlain(store.fileOf(run.id, 'jsonl'), records);
         store.put(run);
       }

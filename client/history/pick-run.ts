@@ -2,7 +2,7 @@
 import * as vscode from 'vscode';
 import type { PastRun } from '../../runtime/host/runs/past-run.ts';
 import { runRows } from '../../runtime/host/runs/run-rows.ts';
-import { runDescription } from './run-label.ts';
+import { runDescription, runTitle, settingsLabels } from './run-label.ts';
 
 export function pastIn(item: unknown): PastRun | undefined {
   return typeof item === 'object' && item !== null && 'past' in item ? (item as { past: PastRun }).past : undefined;
@@ -11,22 +11,21 @@ export function pastIn(item: unknown): PastRun | undefined {
 export const selectedIn = (selected: unknown): PastRun[] =>
   Array.isArray(selected) ? selected.flatMap((one) => pastIn(one) ?? []) : [];
 
+/** Settings and their versions are described as among `all` runs. */
 export async function pickRun(
   candidates: readonly PastRun[],
   placeHolder: string,
   ifNone = 'There are no past runs yet.',
-  detailOf?: (run: PastRun) => string,
+  all = candidates,
 ): Promise<PastRun | undefined> {
   if (candidates.length === 0) {
     void vscode.window.showInformationMessage(ifNone);
     return undefined;
   }
-  const items = runRows(candidates).map((row, i) => ({
-    label: row.name || row.experiment,
-    description: runDescription(row, new Date()),
-    detail: detailOf?.(candidates[i]),
-    run: candidates[i],
-  }));
-  return (await vscode.window.showQuickPick(items, { placeHolder, matchOnDescription: true, matchOnDetail: true }))
-    ?.run;
+  const rows = runRows(all);
+  const labels = settingsLabels(rows);
+  const items = rows
+    .map((row, i) => ({ label: runTitle(row, labels), description: runDescription(row, new Date()), run: all[i] }))
+    .filter(({ run }) => candidates.includes(run));
+  return (await vscode.window.showQuickPick(items, { placeHolder, matchOnDescription: true }))?.run;
 }

@@ -3,11 +3,18 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import * as vscode from 'vscode';
 import { isInside } from '../../runtime/host/files/is-inside.ts';
+import { statOf } from '../../runtime/host/files/plain-files.ts';
+import { errorOf } from '../../runtime/host/records/records-file.ts';
 import { followRun } from '../../runtime/host/runs/follow-run.ts';
 import { latestFirst, type PastRun } from '../../runtime/host/runs/past-run.ts';
-import { statOf } from '../../runtime/host/runs/plain-files.ts';
-import { findProject, openProjectStore, type ProjectStore, STORE_NAME } from '../../runtime/host/runs/project-store.ts';
-import { isRestorable, modulesOf, versionsOf } from '../../runtime/host/runs/run-sources.ts';
+import {
+  findProject,
+  openProjectStore,
+  type ProjectStore,
+  STORE_NAME,
+  whyStoreIsIgnored,
+} from '../../runtime/host/runs/project-store.ts';
+import { isRestorable, modulesOf, systemOf } from '../../runtime/host/runs/run-sources.ts';
 import { type DetachedJob, startDetached } from '../../runtime/host/runs/start-detached.ts';
 import type { ProjectRuns } from '../platform.ts';
 import { migrateRuns } from './migrate-runs.ts';
@@ -26,8 +33,9 @@ export interface ProjectRunsOptions {
 
 export function createProjectRuns(fallback: RunStore, options: ProjectRunsOptions): ProjectRuns {
   const opened = new Map<string, ProjectStore>();
-  /** Runs of this window, which have no metadata until their end. `undefined` is the fallback. */
+  /** The stores of new runs, which may have no files yet. `undefined` is the fallback. */
   const assigned = new Map<string, ProjectStore | undefined>();
+  const warnings = new Set<string>();
   const changed = new vscode.EventEmitter<void>();
   const folders = (): string[] =>
     (vscode.workspace.workspaceFolders ?? []).flatMap(({ uri }) => (uri.scheme === 'file' ? uri.fsPath : []));
@@ -54,7 +62,15 @@ export function createProjectRuns(fallback: RunStore, options: ProjectRunsOption
 
   function writableFor(source: string): ProjectStore | undefined {
     const store = vscode.workspace.isTrusted ? storeFor(vscode.Uri.parse(source)) : undefined;
-    return store?.create() ? store : undefined;
+    if (store?.create()) return store;
+    const ignored = store && whyStoreIsIgnored(store.root);
+    if (ignored && !warnings.has(ignored)) {
+      warnings.add(ignored);
+      void vscode.window.showWarningMessage(
+        `Runs are kept in the storage of the extension: ${ignored.replaceAll('`', '')}.`,
+      );
+    }
+    return undefined;
   }
 
   const storeOf = (id: string): ProjectStore | undefined =>
@@ -85,11 +101,9 @@ export function createProjectRuns(fallback: RunStore, options: ProjectRunsOption
       await migrated;
       return storeOf(id)?.find(id) ?? fallback.find(id);
     },
-    async put(run) {
-      const store = storeOf(run.id);
-      await (store ?? fallback).put(run);
-      store?.prune();
-    },
+    deleted: async () => [...(await fallback.deleted()), ...stores().flatMap((store) => store.deleted())],
+    put: async (run) => (storeOf(run.id) ?? fallback).put(run),
+    finish: async (run) => storeOf(run.id)?.end(run) ?? fallback.finish(run),
     label: async (id, labels) => (storeOf(id) ?? fallback).label(id, labels),
     async remove(id) {
       storeOf(id)?.remove(id);
@@ -112,8 +126,21 @@ export function createProjectRuns(fallback: RunStore, options: ProjectRunsOption
     onDidChange: changed.event,
     sourcesOf: (uri, inputs) => ({
       modules: uri.scheme === 'file' ? modulesOf(uri.fsPath, inputs) : undefined,
-      versions: versionsOf(options.version),
+      ...systemOf(options.version),
     }),
+    beginInWindow(run) {
+      const store = writableFor(run.source);
+      const { id } = run;
+      // With a full disk, the storage of the extension may still have room.
+      const hasBegun = store !== undefined && errorOf(() => store.begin(run, process.pid)) === undefined;
+      assigned.set(id, hasBegun ? store : undefined);
+      if (!hasBegun) return undefined;
+      return { root: store.root, id, stopFile: store.fileOf(id, 'stop'), inputLog: store.fileOf(id, 'inputs') };
+    },
+    isCancelled(id) {
+      const store = storeOf(id);
+      return store !== undefined && statOf(store.fileOf(id, 'cancel')) !== undefined;
+    },
     async start(run, task) {
       const store = writableFor(run.source);
       if (!store) return false;

@@ -1,5 +1,6 @@
 /** Runs of an exported `train.py` in the history, and the simulations that they are compared with. */
 import type { RealRun } from '../../runtime/api/run.ts';
+import { scanLines } from '../../runtime/base/records/scan.ts';
 import type { PastRun } from '../../runtime/host/runs/past-run.ts';
 import type { RunStore } from './run-store.ts';
 
@@ -18,7 +19,7 @@ export async function findSimulation(
   for (const run of await history.list()) {
     const records = run.experiment === experiment && !run.isReal && (await history.readRecords(run.id));
     if (!records) continue;
-    if (records.includes(`"${id}"`)) return { run, records };
+    if ([...scanLines(records)].some(([head]) => head.id === id)) return { run, records };
     latest ??= { run, records };
   }
   return latest;

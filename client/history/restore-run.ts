@@ -6,6 +6,7 @@ import { currentText } from '../runs/run-texts.ts';
 
 export async function restoreRun(run: PastRun, projects: ProjectRuns | undefined): Promise<void> {
   if (run.isReal) return void vscode.window.showInformationMessage('This run was made by train.py, and has no texts.');
+  if (run.text === '') return void vscode.window.showInformationMessage('This run is damaged, and has no texts.');
   const source = vscode.Uri.parse(run.source);
   const edit = new vscode.WorkspaceEdit();
   const restored: vscode.Uri[] = [];

@@ -2,6 +2,7 @@
 import { formatDuration } from '../../runtime/base/units/time-left.ts';
 import type { PastRun } from '../../runtime/host/runs/past-run.ts';
 import { metricText, type RunRow } from '../../runtime/host/runs/run-rows.ts';
+import { settingColumns, settingsLabel } from '../../runtime/host/runs/settings/setting-columns.ts';
 
 /** The text after the name of the run. Begins with its results, because a narrow view cuts the end. */
 export function runDescription(row: RunRow, now: Date): string {
@@ -16,21 +17,24 @@ export function startOf(run: Pick<PastRun, 'started'>, now: Date): string {
   return started.toDateString() === now.toDateString() ? started.toLocaleTimeString('en-GB') : momentOf(started, now);
 }
 
-/** Whether the run finished without failed points or claims. */
-export const isSound = ({ state, claims, nFailures }: PastRun): boolean =>
-  state === 'done' && claims.hold === claims.total && nFailures === 0;
-
-/** `run 14:05, compared with run 13:50`; with seconds if the moments look the same. */
-export function comparisonLabel(later: Date, earlier: Date, now: Date): string {
-  const [one, other] = [momentOf(later, now), momentOf(earlier, now)];
-  if (one !== other) return `run ${one}, compared with run ${other}`;
-  const isToday = later.toDateString() === now.toDateString();
-  const day = isToday
-    ? ''
-    : `${later.toLocaleDateString('en-GB', { day: 'numeric', month: 'short', year: 'numeric' })} `;
-  const exact = (moment: Date) => day + moment.toLocaleTimeString('en-GB');
-  return `run ${exact(later)}, compared with run ${exact(earlier)}`;
+/** By id, the settings in which each run differs from the others of its experiment: `adam, lr 0.1`. */
+export function settingsLabels(rows: readonly RunRow[]): ReadonlyMap<string, string> {
+  const groups = new Map<string, RunRow[]>();
+  for (const row of rows) {
+    const key = `${row.experiment} ${row.file}`;
+    if (!groups.get(key)?.push(row)) groups.set(key, [row]);
+  }
+  return new Map(
+    [...groups.values()].flatMap((group) => {
+      const columns = settingColumns(group);
+      return group.map(({ id, settings }) => [id, settingsLabel(settings, columns)] as const);
+    }),
+  );
 }
+
+/** `tune: adam, lr 0.1` */
+export const runTitle = ({ id, name, experiment }: RunRow, labels: ReadonlyMap<string, string>): string =>
+  [name || experiment || id, labels.get(id)].filter(Boolean).join(': ');
 
 /** `14:05`, `21 Dec 14:05`, `21 Dec 2025` */
 export function momentOf(moment: Date, now: Date): string {

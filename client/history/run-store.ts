@@ -4,7 +4,7 @@
  * ends with its window. `project-runs.ts` adds the stores of projects.
  */
 import { latestFirst, type PastRun, type RunLabels, readPastRun } from '../../runtime/host/runs/past-run.ts';
-import { expiredRuns, LIMITS } from '../../runtime/host/runs/retention.ts';
+import { describeEvicted, expiredRuns, LIMITS } from '../../runtime/host/runs/retention.ts';
 import type { RunFolder } from './run-folder.ts';
 
 export interface RunStore {
@@ -13,9 +13,13 @@ export interface RunStore {
   readRecords(id: string): Promise<string | undefined>;
   /** Latest first, without deleted runs. */
   list(): Promise<readonly PastRun[]>;
+  /** The deleted runs that can be brought back. */
+  deleted(): Promise<readonly PastRun[]>;
   find(id: string): Promise<PastRun | undefined>;
   /** Adds or replaces the metadata of a run. */
   put(run: PastRun): Promise<void>;
+  /** Stores a run that has ended, and makes room for it. Returns it with `evicted`. */
+  finish(run: PastRun): Promise<PastRun>;
   label(id: string, labels: RunLabels): Promise<void>;
   /** Cannot be undone, unlike the label `deletedAt`. */
   remove(id: string): Promise<void>;
@@ -45,11 +49,16 @@ export function createRunStore(folder: RunFolder, limits = LIMITS): RunStore {
     const all = await known();
     await folder.write(fileOf(run.id, 'json'), `${JSON.stringify(run)}\n`);
     all.set(run.id, run);
-    const sized = [...all.values()].map(async (one) => ({
+  };
+  const finish = async (run: PastRun) => {
+    await put(run);
+    const sized = [...(await known()).values()].map(async (one) => ({
       run: one,
       bytes: await folder.size(fileOf(one.id, 'jsonl')),
     }));
-    for (const { id } of expiredRuns(await Promise.all(sized), limits, Date.now())) await remove(id);
+    const expired = expiredRuns(await Promise.all(sized), limits, Date.now());
+    for (const { id } of expired) await remove(id);
+    return { ...run, evicted: describeEvicted(expired) };
   };
 
   return {
@@ -58,6 +67,8 @@ export function createRunStore(folder: RunFolder, limits = LIMITS): RunStore {
     list: async () => latestFirst((await known()).values()).filter(({ deletedAt }) => deletedAt === undefined),
     find: async (id) => (await known()).get(id),
     put,
+    finish,
+    deleted: async () => [...(await known()).values()].filter(({ deletedAt }) => deletedAt !== undefined),
     async label(id, labels) {
       const run = (await known()).get(id);
       if (run) await put({ ...run, ...labels });

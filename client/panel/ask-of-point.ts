@@ -4,13 +4,14 @@ import { PLAN_VERSION } from '../../runtime/api/plan.ts';
 import { linesOfBodies, type PointQuestion, type SlowReplay } from '../../runtime/api/point-details.ts';
 import { usesTorch } from '../../runtime/api/torch.ts';
 import { withFileAddresses } from '../../runtime/base/files/file-addresses.ts';
+import { headerIn } from '../../runtime/base/records/scan.ts';
 import { findAbove } from '../history/find-above.ts';
-import { headerIn } from '../history/plan-in-records.ts';
 import type { SynclineLanguage } from '../language-client.ts';
 import type { PlannedRun, Platform, PointAnswer } from '../platform.ts';
 import type { Results } from '../runs/results.ts';
 import type { RunController } from '../runs/run-controller.ts';
 import { currentText, runTextUri } from '../runs/run-texts.ts';
+import { resultsOfPoint } from './results-of-point.ts';
 
 /** Axis values, as in a row of the results. */
 export type PlaceOfPoint = PointQuestion['axes'];
@@ -52,12 +53,11 @@ export function createAskOfPoint(
 
   return async ({ uri, experiment, ...question }, token) => {
     if (!vscode.workspace.isTrusted) return { problem: 'Points can be opened only in a trusted workspace.' };
-    const results = runs.find(uri, experiment);
-    if (results?.compared) return { problem: 'Open one of the compared runs to look at its points.' };
+    const { results, axes } = await resultsOfPoint(runs, uri, experiment, question.axes);
     const ran = results && (results.planned ?? (await storedRun(results).catch(() => undefined)));
     if (!ran)
       return { problem: 'These results do not contain the experiment that was run. Run it again to open a point.' };
-    const hasModel = usesTorch(ran.plan.experiments.find(({ name }) => name === experiment));
+    const hasModel = usesTorch(ran.plan.experiments.find(({ name }) => name === ran.experiment));
     // The plan has the contents of other inputs, or their hash.
     const code = runs
       .changedInputs(results)
@@ -70,6 +70,6 @@ export function createAskOfPoint(
     if (hasModel && question.replay === 'ifQuick')
       return { bytes: new TextEncoder().encode(JSON.stringify({ kind: 'slow' } satisfies SlowReplay)) };
     const { bodies, ...run } = ran;
-    return platform.askOfPoint(run, { ...question, lines: linesOfBodies(bodies) }, token);
+    return platform.askOfPoint(run, { ...question, axes, lines: linesOfBodies(bodies) }, token);
   };
 }

@@ -4,6 +4,7 @@ import type { PointDetails, Replay } from '../../runtime/api/point-details.ts';
 import type { RunController } from '../runs/run-controller.ts';
 import type { AskOfPoint, PlaceOfPoint } from './ask-of-point.ts';
 import { recordsOf } from './records-of.ts';
+import { resultsOfPoint } from './results-of-point.ts';
 import { storedPoint } from './stored-point.ts';
 
 export const DETAILS_COMMAND = '_syncline.lookAtPoint';
@@ -24,9 +25,9 @@ export function registerPointDetails(
       token?: vscode.CancellationToken,
     ): Promise<PointDetails> => {
       onOpenPoint(uri, experiment, axes, replay);
-      const results = replay ? undefined : runs.find(uri, experiment);
-      const records = results && (await recordsOf(results, runs.history));
-      const stored = records && storedPoint(records, experiment, axes, results.running?.());
+      const { results, axes: own } = await resultsOfPoint(runs, uri, experiment, axes);
+      const records = results && !replay && (await recordsOf(results, runs.history));
+      const stored = records && storedPoint(records, results.experiment, own, results.running?.());
       if (stored) return stored;
       const answer = await ask({ uri, experiment, axes, replay: replay ?? 'ifQuick' }, token);
       if ('problem' in answer) return { kind: 'problem', message: answer.problem };

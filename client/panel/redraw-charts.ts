@@ -5,6 +5,7 @@
 import type { ChartChoice } from '../../runtime/api/chart.ts';
 import type { Experiment } from '../../runtime/api/plan.ts';
 import type { ChartModel, ExperimentReport } from '../../runtime/api/report.ts';
+import { completeLines } from '../../runtime/base/records/scan.ts';
 import type { Redraw } from '../../runtime/host/records/redraw.ts';
 import type { Asked } from '../../runtime/host/records/report-answer.ts';
 
@@ -43,8 +44,7 @@ export function createChartRedrawer(start: () => Asked<Redraw, ChartModel>): Cha
   };
   const resultsOf = ({ id, records: text, report }: RedrawnRun): Redraw['results'] => {
     if (text === undefined) return { report };
-    // The last line of a run that goes on may be incomplete.
-    const records = text.slice(0, text.lastIndexOf('\n') + 1);
+    const records = completeLines(text);
     // The records of a finished run are stored again in the order of its runs.
     const isNew = read.id !== id || !records.startsWith(read.text);
     const known = isNew ? 0 : read.text.length;

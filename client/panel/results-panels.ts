@@ -2,8 +2,10 @@
 
 import type * as vscode from 'vscode';
 import type { ChartChoice } from '../../runtime/api/chart.ts';
+import type { ExperimentReport } from '../../runtime/api/report.ts';
 import { bodiesIn } from '../../runtime/bodies/watch/measures-in.ts';
-import { type ChartOfRun, type ComparedRun, chartGroups, joinCharts } from '../history/join-reports.ts';
+import type { ComparedRun } from '../history/compared-runs.ts';
+import { type ChartOfRun, chartGroups, joinCharts } from '../history/join-reports.ts';
 import type { RunStore } from '../history/run-store.ts';
 import type { Platform } from '../platform.ts';
 import { type Entry, keyOf, type Results } from '../runs/results.ts';
@@ -67,7 +69,7 @@ export function createResultsPanels(options: ResultsPanelsOptions): ResultsPanel
         const entry = entries.get(key());
         const { run, report } = entry?.view() ?? {};
         if (!entry || !report) return null;
-        if (entry.compared) return redrawCompared(entry.compared, chart, choice);
+        if (entry.compared) return redrawCompared(entry.compared, report, chart, choice);
         if (other) {
           const records = await history.readRecords(other.run);
           return records
@@ -87,10 +89,22 @@ export function createResultsPanels(options: ResultsPanelsOptions): ResultsPanel
     return ofPanel;
   }
 
-  async function redrawCompared(compared: readonly ComparedRun[], chart: number, choice: ChartChoice) {
+  /** Curves are drawn from the records of each run, and charts over a setting from the joined table. */
+  async function redrawCompared(
+    compared: readonly ComparedRun[],
+    report: ExperimentReport,
+    chart: number,
+    choice: ChartChoice,
+  ) {
+    const charted = chartGroups(compared)[chart];
+    if (!charted || compared[0].place.some(({ name }) => name === choice.x))
+      return charts.draw({ id: '', report }, chart, choice);
+    // The runs have their own series anyway.
+    const isSetting = compared[0].place.some(({ name }) => name === choice.series);
+    const ofRun = isSetting ? { ...choice, series: undefined } : choice;
     const group: ChartOfRun[] = [];
-    for (const { run, place } of chartGroups(compared)[chart] ?? []) {
-      const model = await charts.draw({ ...run, records: await history.readRecords(run.id) }, place, choice);
+    for (const { run, place } of charted) {
+      const model = await charts.draw({ ...run, records: await history.readRecords(run.id) }, place, ofRun);
       if (!model) return null;
       group.push({ run, place, model });
     }

@@ -1,10 +1,9 @@
 /** The charts of a training run from the curves in its record, without computing anything. */
 import type { PointQuestion, TrainingCharts } from '../../runtime/api/point-details.ts';
-import type { RunRecord } from '../../runtime/api/run.ts';
 import type { UnfinishedRecord } from '../../runtime/api/unfinished.ts';
 import { decodeRecords } from '../../runtime/base/records/decode.ts';
+import { headerIn, mayHaveAxes, scanLines } from '../../runtime/base/records/scan.ts';
 import { pointCharts } from '../../runtime/report/point-charts.ts';
-import { headerIn } from '../history/plan-in-records.ts';
 
 /** `records` has one per line. `undefined` if the run has no stored curves. */
 export function storedPoint(
@@ -17,10 +16,11 @@ export function storedPoint(
   if (!header) return undefined;
   const repeat = typeof seed === 'number' ? seed - header.seed : 0;
   const wanted = Object.entries(axes).filter(([, value]) => value !== null);
-  // Only lines that can match are parsed, because a sweep has megabytes of curves.
-  const parts = [`"repeat":${repeat},`, ...wanted.map((entry) => entry.map((one) => JSON.stringify(one)).join(':'))];
-  const lines = records.split('\n').filter((line) => parts.every((part) => line.includes(part)));
-  const candidates: readonly RunRecord[] = [...lines.flatMap(decodeRecords), ...running];
+  const stored = [...scanLines(records)].filter(([head]) => head.repeat === repeat && head.point !== undefined);
+  const candidates = [
+    ...stored.flatMap(([, line]) => (mayHaveAxes(line, wanted) ? decodeRecords(line) : [])),
+    ...running,
+  ];
   const run = candidates
     .filter((record) => 'point' in record)
     .filter((record) => record.experiment === experiment && record.repeat === repeat)

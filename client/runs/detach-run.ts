@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import type { PastRun } from '../../runtime/host/runs/past-run.ts';
 import type { SynclineLanguage } from '../language-client.ts';
 import type { ProjectRuns } from '../platform.ts';
-import type { RunRequest } from './start-run.ts';
+import type { WindowRun } from './show-run.ts';
 
 const SETTING = 'syncline.runs.outliveWindow';
 const WAS_TOLD = 'toldThatRunsOutliveWindow';
@@ -18,15 +18,16 @@ export interface DetachServices {
   readonly projects: ProjectRuns | undefined;
 }
 
+export const mayOutliveWindow = (): boolean => vscode.workspace.getConfiguration().get(SETTING, true);
+
 /** `false` if the window has to run it. */
 export async function detachRun(
-  request: RunRequest,
+  request: WindowRun,
   run: PastRun,
   { context, language, projects }: DetachServices,
 ): Promise<boolean> {
   const { uri, planned, quick, isLive, continued } = request;
-  if (!projects || quick || isLive || continued || !vscode.workspace.getConfiguration().get(SETTING, true))
-    return false;
+  if (!projects || quick || isLive || continued || !mayOutliveWindow()) return false;
   const experiment = planned.plan.experiments.find(({ name }) => name === request.experiment);
   try {
     const seconds = await language.ask<number | null>('syncline/estimate', { uri: String(uri), experiment });

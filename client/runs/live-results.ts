@@ -5,12 +5,10 @@
  */
 
 import type * as vscode from 'vscode';
-import type { Experiment } from '../../runtime/api/plan.ts';
-import { withRelativeAddresses } from '../../runtime/base/files/relative-paths.ts';
+import { headerIn } from '../../runtime/base/records/scan.ts';
+import { hasStoredPoints } from '../../runtime/host/runs/has-stored-points.ts';
 import { isQuickRun } from '../../runtime/host/runs/past-run.ts';
-import { hasSamePoints } from '../../runtime/report/same-points.ts';
 import type { NumberSteps } from '../edits/step-number.ts';
-import { planIn } from '../history/plan-in-records.ts';
 import type { SynclineLanguage } from '../language-client.ts';
 import type { Platform } from '../platform.ts';
 import { isPlanned, type PlannedText, planText } from './plan-text.ts';
@@ -87,10 +85,12 @@ export function createLiveResults(
     const experiment = planned.plan.experiments[index];
     const isRunning = state === 'running';
     const text = (experiment && !isRunning && (await runs.history.readRecords(run))) || '';
-    const plan = isRunning ? results.planned?.plan : planIn(text, results.experiment);
+    const plan = isRunning ? results.planned?.plan : headerIn(text, results.experiment)?.plan;
     const ran = experiment && plan?.experiments.find(({ name }) => name === results.experiment);
-    const asStored = (one: Experiment): Experiment => withRelativeAddresses(one, String(edited.uri));
-    if (!ran || hasOtherCode || !hasSamePoints(asStored(ran), asStored(experiment))) {
+    if (!ran || hasOtherCode || !hasStoredPoints(ran, experiment, String(edited.uri))) {
+      // The values of `--set` are no change of the file.
+      const isUnchanged = !runs.isEdited(results) && runs.changedInputs(results).length === 0;
+      if (isUnchanged && (await runs.sourcesOf(results))?.set) return runs.judge(results, { isOld: false });
       const followsEdit = steps.isStepped(edited.uri) || runs.isLive(results);
       const isReplaced = ran && followsEdit && !results.source && (await runLive(runs, results, edited));
       return isReplaced ? undefined : runs.judge(results, { isOld: true });

@@ -1,7 +1,7 @@
 /** A plan with the text it was made from, and run requests for its experiments. */
 import * as vscode from 'vscode';
 import type { PlanReply, SynclineLanguage } from '../language-client.ts';
-import type { RunRequest } from './start-run.ts';
+import type { WindowRun } from './show-run.ts';
 
 export interface TextReply extends PlanReply {
   readonly uri: vscode.Uri;
@@ -26,7 +26,7 @@ export async function planText(language: SynclineLanguage, uri: vscode.Uri, isQu
   }
 }
 
-export function requestOf(file: PlannedText, experiment: string, shows: RunRequest['shows']): RunRequest {
+export function requestOf(file: PlannedText, experiment: string, shows: WindowRun['shows']): WindowRun {
   const { uri, version, text, planned, plugins } = file;
   const quick = file.quick?.[planned.plan.experiments.findIndex(({ name }) => name === experiment)];
   const inputs = (file.inputs ?? []).filter(({ role }) => role !== 'plugin' || file.usingPlugins?.includes(experiment));

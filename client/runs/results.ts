@@ -3,10 +3,10 @@
 import type * as vscode from 'vscode';
 import type { Experiment } from '../../runtime/api/plan.ts';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
-import type { Judging } from '../../runtime/host/records/run-reader.ts';
+import type { Judging } from '../../runtime/host/records/judge.ts';
 import type { PastRun } from '../../runtime/host/runs/past-run.ts';
 import { baseName } from '../base-name.ts';
-import type { ComparedRun } from '../history/join-reports.ts';
+import type { ComparedRun } from '../history/compared-runs.ts';
 import type { ResultsView } from '../messages.ts';
 import type { PlannedRun } from '../platform.ts';
 import type { RunProgress } from './run-progress.ts';
@@ -97,8 +97,15 @@ export function storedEntry({ uri, view, source, compared }: StoredResults, text
 
 /** How the panel shows the end of a stored run. */
 export function endOf({ state, problem }: PastRun): Pick<ResultsView, 'state' | 'problem'> {
+  if (state === 'damaged') return { state: 'failed', problem: `the run is damaged: ${problem}` };
   return { state: state === 'running' ? 'interrupted' : state, problem };
 }
+
+/** The options by which a run from a terminal differs from its file: `--set lr=0.1 --seed 7`. */
+export const optionsOf = ({ set = [], seed }: PastRun): string =>
+  [...set.map(({ name, value }) => `--set ${name}=${value}`), ...(seed === undefined ? [] : [`--seed ${seed}`])].join(
+    ' ',
+  );
 
 /** Marks the view as out of date if any file has changed. */
 export function withChanges(view: ResultsView, { isEdited, inputs }: Changes): ResultsView {

@@ -20,15 +20,15 @@ import { createResultsPanels, type ResultsPanels } from '../panel/results-panels
 import type { Platform, ProjectRuns } from '../platform.ts';
 import type { ClaimDecorations } from './claim-decorations.ts';
 import { detachRun } from './detach-run.ts';
-import { followOthers, type WindowRuns } from './other-runs.ts';
+import { attemptOf, followOthers, type WindowRuns } from './other-runs.ts';
 import { type Entry, endOf, type Judged, keyOf, type Results, type StoredResults, storedEntry } from './results.ts';
 import type { RunStatusBar } from './run-status-bar.ts';
 import { createRunTexts, type RunSources, type RunTexts, runTextUri } from './run-texts.ts';
-import { type RunRequest, runOf, startRun } from './start-run.ts';
+import { runOf, showRun, type WindowRun } from './show-run.ts';
 
 export interface RunController extends vscode.Disposable {
   /** Resolves with the final view, also for a cancelled run. */
-  run(request: RunRequest): Promise<ResultsView>;
+  run(request: WindowRun): Promise<ResultsView>;
   cancel(results: Results): void;
   show(results: Results): void;
   /** Shows the results with charts of one point. */
@@ -57,19 +57,23 @@ export interface RunController extends vscode.Disposable {
   sourcesOf(results: Results): Promise<RunSources | undefined>;
   /** The imports, data files and plugins of the run that have changed since. */
   changedInputs(results: Results): readonly RunInput[];
+  /** Whether the file of the run has changed since. */
+  isEdited(results: Results): boolean;
   /** Lets results, panels and the history follow renamed files; `to` returns `undefined` for a file that stays. */
   move(to: (uri: vscode.Uri) => vscode.Uri | undefined): Promise<void>;
   readonly history: RunStore;
   /** Absent in browsers. */
   readonly projects: ProjectRuns | undefined;
-  /** Opens the panel of a run of another process, as soon as it has a record. */
-  showWhenStarted(id: string): void;
+  /** Shows a run of another process as soon as it has a record, by default in its panel. */
+  showWhenStarted(id: string, shows?: WindowRun['shows']): Promise<void>;
+  /** Opens the difference between the versions of a body or file that two runs have. */
+  readonly showVersions: RunTexts['showVersions'];
   /** To be called after changes of the history. */
   historyChanged(): void;
   /** Fires when a run starts, progresses or ends, and when the history changes. */
   readonly onDidChange: vscode.Event<void>;
   /** Sets up a restored panel of the previous session. */
-  restore(panel: vscode.WebviewPanel, uri: vscode.Uri, view: ResultsView): void;
+  restore(panel: vscode.WebviewPanel, stored: StoredResults): void;
 }
 
 /** Panel actions that the controller does not handle itself. */
@@ -118,14 +122,16 @@ export function createRunController(options: RunControllerOptions): RunControlle
     changed,
     projects,
     known: new Set(),
-    awaited: new Set(),
+    awaited: new Map(),
     isClosing: false,
   };
-  projects?.onDidChange(() => {
-    changed.fire();
+  const followNew = (): Promise<void> =>
     followOthers(state, (request, other, isAside) => {
       void track(state, request, other, { isDetached: true, isAside });
     }).catch((error: Error) => console.error(error.message));
+  projects?.onDidChange(() => {
+    changed.fire();
+    void followNew();
   });
   const changes = texts.onDidChange((runs) => {
     for (const entry of entries.values()) if (entry.run && runs.includes(entry.run)) panels.update(entry);
@@ -148,17 +154,22 @@ export function createRunController(options: RunControllerOptions): RunControlle
     run: (request) => run(state, request),
     open: (stored) => open(state, stored),
     judge: (results, judged) => judge(state, results, judged),
-    restore: (panel, uri, view) => restore(state, panel, { uri, view }),
+    restore: (panel, stored) => restore(state, panel, stored),
     async sourcesOf({ view }) {
       const { run: id } = view();
       return id === undefined ? undefined : (texts.sourcesOf(id) ?? (await history.find(id)));
     },
     changedInputs: ({ view }) => texts.changesOf(view().run ?? '').inputs,
+    isEdited: ({ view }) => texts.changesOf(view().run ?? '').isEdited,
     move: (to) => move(state, to),
     onDidEdit: texts.onDidEdit,
     history,
     projects,
-    showWhenStarted: (id) => void state.awaited.add(id),
+    showVersions: texts.showVersions,
+    showWhenStarted(id, shows = 'panel') {
+      state.awaited.set(id, shows);
+      return followNew();
+    },
     historyChanged: () => changed.fire(),
     onDidChange: changed.event,
     show,
@@ -193,7 +204,7 @@ export function createRunController(options: RunControllerOptions): RunControlle
   };
 }
 
-async function run(state: State, request: RunRequest): Promise<ResultsView> {
+async function run(state: State, request: WindowRun): Promise<ResultsView> {
   const before = state.entries.get(keyOf(request));
   const age = Date.now() - (before?.startedAt ?? Date.now());
   if (before?.view().state === 'running' && age > WORTH_ASKING) {
@@ -212,7 +223,7 @@ async function run(state: State, request: RunRequest): Promise<ResultsView> {
     }
   }
   const started = runOf(request, state.projects);
-  state.known.add(started.id);
+  state.known.add(attemptOf(started));
   const isDetached = await detachRun(request, started, state);
   return track(state, request, started, { isDetached, isAside: false });
 }
@@ -226,7 +237,7 @@ function setAside(entry: Entry): Entry {
 
 function track(
   state: State,
-  request: RunRequest,
+  request: WindowRun,
   started: PastRun,
   { isDetached, isAside }: { readonly isDetached: boolean; readonly isAside: boolean },
 ): Promise<ResultsView> {
@@ -243,9 +254,9 @@ function track(
   let current: Pick<Results, 'uri' | 'experiment'> = request;
   const isPanelVisible = () => panels.of(current)?.isVisible() === true;
   const { version } = context.extension.packageJSON;
-  const followed = isDetached ? state.projects : undefined;
-  const { entry, ended, keep } = startRun(request, started, {
-    followed,
+  const { entry, ended, keep } = showRun(request, started, {
+    projects: state.projects,
+    isDetached,
     version,
     platform,
     history,
@@ -273,7 +284,7 @@ function track(
     }
     await keep(last);
     // A process on another machine may only have been silent for a while.
-    if (last.state === 'interrupted') state.known.delete(started.id);
+    if (last.state === 'interrupted') state.known.delete(attemptOf(started));
     changed.fire();
     return last;
   });
@@ -282,7 +293,7 @@ function track(
 function open(state: State, stored: StoredResults): void {
   const entry = storedEntry(stored, state.texts);
   state.entries.set(keyOf(entry), entry);
-  void remember(state, entry.run);
+  void rememberAll(state, entry);
   state.panels.show(entry);
   updateContext(state);
 }
@@ -301,7 +312,7 @@ function restore(state: State, panel: vscode.WebviewPanel, stored: StoredResults
   state.panels.adopt(panel, entry);
   updateContext(state);
   const loading = stored.view.report && stored.view.state === 'done' ? Promise.resolve() : loadReport(state, restored);
-  void loading.catch((error: Error) => console.error(error.message)).then(() => remember(state, restored.run));
+  void loading.catch((error: Error) => console.error(error.message)).then(() => rememberAll(state, restored));
 }
 
 /** The state of a panel lacks a large report, and one that has arrived since. The history has both. */
@@ -317,10 +328,12 @@ async function loadReport({ history, platform, entries, panels, texts }: State, 
   panels.update(entry);
 }
 
-/** Loads the text of a past run, to detect changes of the file. */
-async function remember({ history, texts }: State, id: string | undefined): Promise<void> {
-  const past = id === undefined ? undefined : await history.find(id);
-  if (past) texts.keep(past.id, vscode.Uri.parse(past.source), past);
+/** Loads the texts of the past runs in the results, to detect changes of their files. */
+async function rememberAll({ history, texts }: State, { run, compared = [] }: Entry): Promise<void> {
+  for (const id of run === undefined ? compared.map((one) => one.id) : [run]) {
+    const past = await history.find(id);
+    if (past) texts.keep(past.id, vscode.Uri.parse(past.source), past);
+  }
 }
 
 function judge(state: State, results: Results, judged: Judged): void {

@@ -1,5 +1,6 @@
 /** Runs a quick experiment again after an edit, so that its charts follow the text. */
 import * as vscode from 'vscode';
+import { isKept } from '../../runtime/host/runs/past-run.ts';
 import { type PlannedText, requestOf } from './plan-text.ts';
 import type { Results } from './results.ts';
 import type { RunController } from './run-controller.ts';
@@ -23,8 +24,9 @@ export async function runLive(runs: RunController, results: Results, file: Plann
   }
   const ended = runs.run({ ...requestOf(file, results.experiment, 'panel'), isLive: true }).then(async () => {
     // The history keeps the run before the first step, and that of the last one.
-    if (!isLive || before.pinned) return;
-    await runs.history.remove(before.id);
+    const replaced = isLive && (await runs.history.find(before.id));
+    if (!replaced || isKept(replaced)) return;
+    await runs.history.remove(replaced.id);
     runs.historyChanged();
   });
   await new Promise<void>((resolve, reject) => {

@@ -5,8 +5,10 @@
 import type { ExperimentReport, RunsDone, Underway } from '../../runtime/api/report.ts';
 import { type OnStop, pointKey, type UnfinishedRecord } from '../../runtime/api/unfinished.ts';
 import { createTimeLeft } from '../../runtime/base/units/time-left.ts';
+import type { Judging } from '../../runtime/host/records/judge.ts';
 import type { ReadAnswer } from '../../runtime/host/records/report-answer.ts';
-import type { Judging, RunningNews } from '../../runtime/host/records/run-reader.ts';
+import type { RunningNews } from '../../runtime/host/records/run-reader.ts';
+import type { RunSetting } from '../../runtime/host/runs/settings/setting.ts';
 import { withDifference } from '../../runtime/report/difference.ts';
 import type { ResultsView, RunState } from '../messages.ts';
 
@@ -23,6 +25,8 @@ export interface RunSessionOptions {
   readonly reader: TextReader;
   /** Called after changes, at most four times per second, and immediately when the run is cancelled. */
   onChange(view: ResultsView): void;
+  /** Called once, if the reader stores the run. */
+  onSettings?(settings: readonly RunSetting[]): void;
 }
 
 /** Call `read` again only after the previous answer. */
@@ -51,7 +55,14 @@ const CHANGE_INTERVAL = 250;
 /** Creating a report of many points takes time; this limits it to a sixth of the total. */
 const REST_PER_WORK = 5;
 
-export function startRunSession({ experiment, file, start, reader, onChange }: RunSessionOptions): RunSession {
+export function startRunSession({
+  experiment,
+  file,
+  start,
+  reader,
+  onChange,
+  onSettings,
+}: RunSessionOptions): RunSession {
   const abort = new AbortController();
   const timeLeft = createTimeLeft(performance.now());
   let state: RunState = 'running';
@@ -66,6 +77,7 @@ export function startRunSession({ experiment, file, start, reader, onChange }: R
   let wake = () => {};
   let wakesOnText = false;
   let running: readonly UnfinishedRecord[] = [];
+  let pace: RunningNews['pace'];
   let hasProgress = false;
   let stop: ((key: string) => void) | undefined;
   /** Not passed to the reader yet. */
@@ -116,7 +128,9 @@ export function startRunSession({ experiment, file, start, reader, onChange }: R
       hasProgress = false;
       const edited = judging && { judging };
       judging = undefined;
-      let news = await reader.read(text, wantsReport, { runs: running, isOver: isLast, ...edited });
+      const hasDied = state === 'interrupted' || (state === 'running' && death !== undefined);
+      let news = await reader.read(text, wantsReport, { runs: running, pace, isOver: isLast, hasDied, ...edited });
+      if ('settings' in news && news.settings) onSettings?.(news.settings);
       let next: unknown = report;
       while (!('problem' in news)) {
         next = withDifference(next, news.difference);
@@ -162,6 +176,7 @@ export function startRunSession({ experiment, file, start, reader, onChange }: R
     if (state !== 'running' || isOver) return;
     timeLeft.noteUnderway(performance.now(), underway);
     running = underway.records ?? [];
+    pace = { runs: underway.runs, mayEndEarly: underway.mayEndEarly };
     hasProgress = true;
     if (wakesOnText) wake();
   };

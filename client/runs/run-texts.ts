@@ -4,6 +4,7 @@
  */
 import * as vscode from 'vscode';
 import type { RunInput } from '../../runtime/api/run-input.ts';
+import { type PastRun, textsOf } from '../../runtime/host/runs/past-run.ts';
 import { baseName } from '../base-name.ts';
 import { changedInputs } from '../history/changed-inputs.ts';
 import type { SynclineLanguage } from '../language-client.ts';
@@ -19,7 +20,7 @@ export const RUN_SCHEME = 'syncline-run';
 const COMPARE_INTERVAL = 300;
 
 /** What a run was made from. */
-export interface RunSources {
+export interface RunSources extends Pick<PastRun, 'set' | 'fileText'> {
   readonly text: string;
   /** Unknown for runs of versions up to 0.4.0. */
   readonly inputs?: readonly RunInput[];
@@ -51,12 +52,21 @@ export interface RunTexts extends vscode.Disposable {
   readonly onDidEdit: vscode.Event<vscode.Uri>;
   /** Opens a diff of a changed file with its text in the run. Asks which one if several have changed. */
   showDifference(run: string): Promise<void>;
+  /** Opens a diff of the text in which two runs have different versions of the body or file `name`. */
+  showVersions(this: void, before: PastRun, after: PastRun, name: string): Promise<void>;
 }
 
 interface Kept extends RunSources {
   uri: vscode.Uri;
   changes: Changes;
 }
+
+/** Stands for the path of an input in the address of the file as it was, without the values of `--set`. */
+const OWN_FILE = '.';
+
+/** Versions up to 0.6.0 stored only the text with the values of `--set`, which says nothing about edits. */
+const isEdited = ({ text, set, fileText }: RunSources, now: string | undefined): boolean =>
+  set && fileText === undefined ? now === undefined : now !== (fileText ?? text);
 
 const NONE: Changes = { isEdited: false, inputs: [] };
 
@@ -77,7 +87,7 @@ export function createRunTexts(language: Pick<SynclineLanguage, 'inputs' | 'onDi
       const text = await currentText(uri);
       const turned = runsOf(key).filter(([, one]) => {
         const before = one.changes;
-        one.changes = { isEdited: text !== one.text, inputs: inputs ? changedInputs(one.inputs ?? [], inputs) : [] };
+        one.changes = { isEdited: isEdited(one, text), inputs: inputs ? changedInputs(one.inputs ?? [], inputs) : [] };
         return summaryOf(before) !== summaryOf(one.changes);
       });
       if (turned.length > 0) changed.fire(turned.map(([run]) => run));
@@ -89,6 +99,10 @@ export function createRunTexts(language: Pick<SynclineLanguage, 'inputs' | 'onDi
     if (runsOf(String(uri)).length === 0) return;
     touched.add(String(uri));
     compareSoon();
+  };
+  const keep: RunTexts['keep'] = (run, uri, { text, inputs, modules, set, fileText }) => {
+    kept.set(run, { uri, text, inputs, modules, set, fileText, changes: NONE });
+    touch(uri);
   };
   const watcher = vscode.workspace.createFileSystemWatcher('**/*.syncline');
   const listeners = vscode.Disposable.from(
@@ -105,6 +119,7 @@ export function createRunTexts(language: Pick<SynclineLanguage, 'inputs' | 'onDi
         const [run, ...parts] = query.split('/');
         const one = kept.get(run);
         const name = parts.join('/');
+        if (name === OWN_FILE) return one?.fileText ?? one?.text;
         return name ? (one?.inputs?.find(({ path }) => path === name)?.text ?? one?.modules?.[name]) : one?.text;
       },
     }),
@@ -115,9 +130,10 @@ export function createRunTexts(language: Pick<SynclineLanguage, 'inputs' | 'onDi
     onDidEdit: edited.event,
     sourcesOf: (run) => kept.get(run),
     touch,
-    keep(run, uri, { text, inputs, modules }) {
-      kept.set(run, { uri, text, inputs, modules, changes: NONE });
-      touch(uri);
+    keep,
+    async showVersions(before, after, name) {
+      for (const run of [before, after]) if (!kept.has(run.id)) keep(run.id, vscode.Uri.parse(run.source), run);
+      await showVersions(before, after, name);
     },
     forget: (run) => void kept.delete(run),
     move(to) {
@@ -135,14 +151,15 @@ export function createRunTexts(language: Pick<SynclineLanguage, 'inputs' | 'onDi
   };
 }
 
-const summaryOf = ({ isEdited, inputs }: Changes): string => JSON.stringify([isEdited, inputs.map(({ path }) => path)]);
+const summaryOf = (changes: Changes): string =>
+  JSON.stringify([changes.isEdited, changes.inputs.map(({ path }) => path)]);
 
 /** The address of the read-only document with the text of a run. */
 export const runTextUri = (run: string, file: string): vscode.Uri =>
   vscode.Uri.from({ scheme: RUN_SCHEME, path: `/${file}`, query: run });
 
 async function showDifference(run: string, { uri, changes, modules }: Kept): Promise<void> {
-  const own = { label: baseName(uri.path), now: uri, query: run, hasText: true };
+  const own = { label: baseName(uri.path), now: uri, query: `${run}/${OWN_FILE}`, hasText: true };
   const ofInputs = changes.inputs.map(({ path, text }) => ({
     label: path,
     now: vscode.Uri.joinPath(uri, '..', path),
@@ -160,6 +177,32 @@ async function showDifference(run: string, { uri, changes, modules }: Kept): Pro
   if (isThere) await vscode.commands.executeCommand('vscode.diff', asRun, now, `${label} (as run ↔ now)`, place);
   else if (hasText) await vscode.commands.executeCommand('vscode.open', asRun, place, `${label} (as run; now missing)`);
   else void vscode.window.showInformationMessage(`${label} has changed. The run has kept only a hash of its contents.`);
+}
+
+async function showVersions(before: PastRun, after: PastRun, name: string): Promise<void> {
+  const [then, now] = [textsOf(before), textsOf(after)];
+  const pathThen = (path: string): string => (path === after.file ? before.file : path);
+  const changed = [...now].filter(([path, text]) => (then.get(pathThen(path)) ?? text) !== text);
+  // A model includes the modules that it imports, and a body is declared in one of the files.
+  const isSource = ([path, text]: readonly [string, string]): boolean =>
+    name.endsWith('.py')
+      ? path.endsWith('.py')
+      : name.includes('.')
+        ? baseName(path) === name
+        : path.endsWith('.syncline') && text.includes(name);
+  const paths = changed.filter(isSource).map(([path]) => path);
+  if (paths.length === 0)
+    return void vscode.window.showInformationMessage(
+      `These runs differ in ${name}, but have no texts that show how. Of data, a run keeps only a hash.`,
+    );
+  const placeHolder = 'Which changes do you want to see?';
+  const path = paths.length === 1 ? paths[0] : await vscode.window.showQuickPick(paths, { placeHolder });
+  if (path === undefined) return;
+  const [left, right] = [before, after].map(({ id }) =>
+    runTextUri(path === after.file ? id : `${id}/${path}`, baseName(path)),
+  );
+  const title = `${name} (${before.name || before.id} ↔ ${after.name || after.id})`;
+  await vscode.commands.executeCommand('vscode.diff', left, right, title, { viewColumn: vscode.ViewColumn.One });
 }
 
 /** The text in the editor, saved or not; `undefined` for a deleted file. */

@@ -8,7 +8,7 @@ import { sha256 } from '../../runtime/host/cache/sha256.ts';
 import { recordsIn } from '../../runtime/host/records/read-results.ts';
 import { compareRecords } from '../../runtime/host/runs/compare-records.ts';
 import { changedPaths, hashesOf, type PastRun, parseJson, textsOf } from '../../runtime/host/runs/past-run.ts';
-import { readPlain } from '../../runtime/host/runs/plain-files.ts';
+import { readPlain } from '../../runtime/host/files/plain-files.ts';
 import { writeAtomically } from './write-atomically.ts';
 
 const byPath = v.record(v.string(), v.string());

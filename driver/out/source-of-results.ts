@@ -23,12 +23,15 @@ function foldersAbove(file: string): string[] {
 
 /** The source of the results, if it still exists and is not `file`. A file that was moved keeps its results. */
 export function otherSource(results: string, named: string, file: string): string | undefined {
-  const sources = sourcesOf(results, named);
-  return existsSync(file) && sources.includes(realpathSync(file)) ? undefined : sources[0];
+  return isSourceOf(results, named, file) ? undefined : sourcesOf(results, named)[0];
 }
+
+/** Whether a command has prepared this place for the results of `file`. */
+export const isSourceOf = (results: string, named: string, file: string): boolean =>
+  existsSync(file) && sourcesOf(results, named).includes(realpathSync(file));
 
 export function noteSource(results: string, named: string, file: string): void {
   rmSync(noteOf(results), { force: true });
-  if (!existsSync(file) || sourcesOf(results, named).includes(realpathSync(file))) return;
+  if (!existsSync(file) || isSourceOf(results, named, file)) return;
   writeFileSync(noteOf(results), path.relative(path.dirname(results), file));
 }

@@ -1,5 +1,8 @@
 /** What a file of records contains, without parsing all of them, and whether other results may take its place. */
 import { createReadStream } from 'node:fs';
+import { LOST_WITH_WORKER } from '../../runtime/host/cache/resumable.ts';
+import { decodeRecords } from '../../runtime/base/records/decode.ts';
+import { HEAD_LENGTH, headerIn, recordHead } from '../../runtime/base/records/scan.ts';
 import type { RunOutcome } from '../run-one.ts';
 import type { HeaderRecord, RunRecord } from '../../runtime/api/run.ts';
 
@@ -15,9 +18,6 @@ export interface StoredRuns {
   readonly isWhole: boolean;
 }
 
-/** The code of runs that were lost with their worker. Another try may succeed. */
-const LOST = 'run/crashed';
-
 /** `undefined` for a missing file. */
 export async function storedRunsOf(file: string): Promise<StoredRuns | undefined> {
   let header: HeaderRecord | null | undefined;
@@ -28,15 +28,12 @@ export async function storedRunsOf(file: string): Promise<StoredRuns | undefined
   let isReadable = true;
   try {
     for await (const line of linesOf(file)) {
-      if (header === undefined) header = headerOf(line);
-      const isFailure = startsWith(line, '{"type":"failure"');
-      if (isFailure || startsWith(line, '{"type":"summary"')) {
-        nRuns++;
-        const id = /"id":"(\w*)"/.exec(line.toString('latin1', 0, 500))?.[1] ?? '';
-        if (!isFailure) succeeded.add(id);
-      }
-      hasLost ||= isFailure && line.includes(`"code":"${LOST}"`);
-      hasEnd ||= startsWith(line, '{"type":"end"');
+      if (header === undefined) header = headerIn(line.toString()) ?? null;
+      const { type, id = '' } = recordHead(line.toString('latin1', 0, HEAD_LENGTH)) ?? {};
+      if (type === 'summary' || type === 'failure') nRuns++;
+      if (type === 'summary') succeeded.add(id);
+      hasLost ||= type === 'failure' && decodeRecords(line.toString()).some(isLost);
+      hasEnd ||= type === 'end';
     }
   } catch (error) {
     if (['ENOENT', 'ENOTDIR'].includes((error as NodeJS.ErrnoException).code ?? '')) return undefined;
@@ -51,7 +48,7 @@ export async function storedRunsOf(file: string): Promise<StoredRuns | undefined
   };
 }
 
-const startsWith = (line: Buffer, text: string): boolean => line.toString('latin1', 0, text.length) === text;
+const isLost = (record: RunRecord): boolean => record.type === 'failure' && record.code === LOST_WITH_WORKER;
 
 /** Yields the lines as bytes. A file may be larger than a string or a buffer can be. */
 async function* linesOf(file: string): AsyncGenerator<Buffer, void, undefined> {
@@ -69,19 +66,10 @@ async function* linesOf(file: string): AsyncGenerator<Buffer, void, undefined> {
   if (last.length > 0) yield last;
 }
 
-function headerOf(line: Buffer): HeaderRecord | null {
-  try {
-    const first = JSON.parse(line.toString('utf8')) as RunRecord;
-    return first.type === 'header' ? first : null;
-  } catch {
-    return null;
-  }
-}
-
 export type Outcome = Pick<RunOutcome, 'end' | 'records' | 'report'>;
 
 const isWhole = ({ end, report }: Outcome): boolean =>
-  end === 'finished' && report.failures.every(({ code }) => code !== LOST);
+  end === 'finished' && report.failures.every(({ code }) => code !== LOST_WITH_WORKER);
 
 /** What is whole is replaced only by what is whole, and a part only by one with as many runs. */
 export function mayReplace(outcome: Outcome, stored: StoredRuns | undefined): boolean {

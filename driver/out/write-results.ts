@@ -8,7 +8,7 @@ import { exportedReport, exportText } from '../export-results.ts';
 import type { RunOutcome } from '../run-one.ts';
 import type { ExportContext, ExporterDescriptor } from '../../runtime/api/exporter.ts';
 import type { RunRecord } from '../../runtime/api/run.ts';
-import { encodeRecord } from '../../runtime/base/records/encode.ts';
+import { encodeInPieces } from '../../runtime/base/records/encode.ts';
 import { hashesOf, type PastRun, textsOf } from '../../runtime/host/runs/past-run.ts';
 import { keepResultsOfOtherData } from './keep-earlier.ts';
 import { type OwnResults, refuseOther } from './own-results.ts';
@@ -22,6 +22,19 @@ import { writeAtomically } from './write-atomically.ts';
  * @throws UsageError if other results exist, also if another process has written them meanwhile.
  */
 export async function writeResults(
+  out: string,
+  outcome: RunOutcome,
+  environment: Environment,
+  own?: OwnResults,
+  run?: PastRun,
+): Promise<boolean> {
+  const isStored = await writeRecordsAndReport(out, outcome, environment, own, run);
+  // The records contain the last curves.
+  await rm(path.resolve(environment.cwd, out, `${outcome.report.experiment}.curves`), { force: true });
+  return isStored;
+}
+
+async function writeRecordsAndReport(
   out: string,
   outcome: RunOutcome,
   environment: Environment,
@@ -42,7 +55,7 @@ export async function writeResults(
       return false;
     }
     if (stored && run && !isForced) await keepResultsOfOtherData(out, run, records, environment);
-    isWritten = await writeAtomically(`${place}.jsonl`, textOf(records), { isNew: stored === undefined });
+    isWritten = await writeAtomically(`${place}.jsonl`, encodeInPieces(records), { isNew: stored === undefined });
   }
   if (run) await writeAtomically(`${place}.sources`, sourcesText(run));
   else await rm(`${place}.sources`, { force: true });
@@ -55,9 +68,9 @@ export async function writeResults(
 
 /** The content of `<experiment>.sources`. It has no time and no absolute path, so equal runs write equal bytes. */
 function sourcesText(run: PastRun): string {
-  const { file, versions, seed, set, isQuick: quick } = run;
+  const { file, versions, seed, set, isQuick: quick, reusedFrom } = run;
   const texts = Object.fromEntries(textsOf(run));
-  return `${JSON.stringify({ format: 1, file, versions, seed, set, quick, texts, hashes: hashesOf(run) }, null, 2)}\n`;
+  return `${JSON.stringify({ format: 1, file, versions, reusedFrom, seed, set, quick, texts, hashes: hashesOf(run) }, null, 2)}\n`;
 }
 
 /** Keeps those of an earlier run that has finished more. */
@@ -70,24 +83,9 @@ async function writeUnfinished(
   const { records, report } = outcome;
   const file = `${name}.unfinished`;
   const isWritten = mayReplace(outcome, await storedRunsOf(path.resolve(cwd, file)));
-  if (isWritten) await writeAtomically(path.resolve(cwd, file), textOf(records));
+  if (isWritten) await writeAtomically(path.resolve(cwd, file), encodeInPieces(records));
   const own = isWritten ? `; ${file} has the ${count(nRunsIn(records), 'run')} from this run` : '';
   stderr.write(`${report.experiment}: ${name}.jsonl keeps the ${count(nKept, 'run')} from before${own}\n`);
-}
-
-/** Characters of a piece of text. */
-const PIECE = 2 ** 20;
-
-/** The records as lines, in pieces. */
-export function* textOf(records: readonly RunRecord[]): Generator<string, void, undefined> {
-  let piece = '';
-  for (const record of records) {
-    piece += encodeRecord(record);
-    if (piece.length < PIECE) continue;
-    yield piece;
-    piece = '';
-  }
-  yield piece;
 }
 
 /** Exports that are older than the records show other results. */

@@ -4,6 +4,7 @@
  */
 import {
   copyFileSync,
+  cpSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -16,12 +17,13 @@ import {
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { isInside } from '../../runtime/host/files/is-inside.ts';
-import { statOf } from '../../runtime/host/runs/plain-files.ts';
+import { statOf } from '../../runtime/host/files/plain-files.ts';
 import { readSource } from '../../runtime/host/runs/run-sources.ts';
 
 export interface ProjectCopy {
   pathOf(original: string): string;
-  originalOf(copied: string): string;
+  originalOf(this: void, copied: string): string;
+  /** First moves what the run has written in the copy to the project. */
   remove(): void;
 }
 
@@ -49,10 +51,20 @@ export function copyProject(root: string, files: ReadonlyMap<string, string>): P
       // A run that needs the entry reports it as missing.
     }
   }
+  const originalOf = (file: string): string =>
+    isInside(top, file) ? path.join(drive, path.relative(top, file)) : file;
+  const entries = (): string[] => [...folders].map(pathOf).flatMap(entriesOf);
+  const stampOf = (entry: string): unknown => statOf(entry)?.isDirectory() || statOf(entry)?.mtimeMs;
+  const stamps = new Map(entries().map((entry) => [entry, stampOf(entry)]));
+  const isOutput = (entry: string): boolean =>
+    stamps.get(entry) !== stampOf(entry) && !files.has(originalOf(entry)) && path.basename(entry) !== '__pycache__';
   return {
     pathOf,
-    originalOf: (file) => (isInside(top, file) ? path.join(drive, path.relative(top, file)) : file),
-    remove: () => rmSync(top, { recursive: true, force: true, maxRetries: 3 }),
+    originalOf,
+    remove() {
+      for (const entry of entries().filter(isOutput)) cpSync(entry, originalOf(entry), { recursive: true });
+      rmSync(top, { recursive: true, force: true, maxRetries: 3 });
+    },
   };
 }
 

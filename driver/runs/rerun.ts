@@ -1,40 +1,70 @@
 /** Repeats or continues a stored run. Its texts are checked again like any file; its stored plan is never executed. */
-import { existsSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import type { PlannedFile } from '../../runtime/api/plan.ts';
+import { headerIn } from '../../runtime/base/records/scan.ts';
+import { readPlain, writePlain } from '../../runtime/host/files/plain-files.ts';
 import type { Runner } from '../../runtime/host/process/start-run.ts';
 import { recordsIn } from '../../runtime/host/records/read-results.ts';
 import { compareRecords } from '../../runtime/host/runs/compare-records.ts';
-import { changedPaths, hashesOf, type PastRun } from '../../runtime/host/runs/past-run.ts';
-import { readPlain } from '../../runtime/host/runs/plain-files.ts';
+import { damageOfRecords } from '../../runtime/host/runs/damage.ts';
+import { changedPaths, hashesOf, isQuickRun, type PastRun, type RerunMode } from '../../runtime/host/runs/past-run.ts';
 import type { ProjectStore } from '../../runtime/host/runs/project-store.ts';
+import { restartNotice } from '../../runtime/host/runs/restart-notice.ts';
 import { filesOf } from '../../runtime/host/runs/run-sources.ts';
-import type { RerunMode } from '../../runtime/host/runs/run-task.ts';
 import type { TorchHostOptions } from '../../runtime/host/torch/torch-host.ts';
 import { chooseExperiments } from '../choose-experiments.ts';
+import { count } from '../count.ts';
 import { type Environment, UsageError } from '../environment.ts';
-import { loadFile } from '../load-file.ts';
+import { addressOf, loadFile } from '../load-file.ts';
 import { originOf } from '../origin-of.ts';
-import { prepareRuns } from '../prepare-runs.ts';
-import type { runOne } from '../run-one.ts';
-import { withPlugins } from '../with-plugins.ts';
+import { openOutSink } from '../out/out-sink.ts';
+import { nameEarlierExports, writeResults } from '../out/write-results.ts';
+import { type PreparedRun, prepareRuns } from '../prepare-runs.ts';
+import { withPluginRefs, withPlugins } from '../with-plugins.ts';
 import { usingTorch } from '../with-torch.ts';
+import { continuedOut } from './continued-out.ts';
+import { finishedWork, reusedFrom } from './finished-work.ts';
 import { copyProject, type ProjectCopy } from './project-copy.ts';
-import { withPythonSources } from './python-sources.ts';
-import { type RecordedOutcome, runRecorded } from './run-recorded.ts';
+import { type ExecuteRun, type RecordedOutcome, runRecorded } from './run-recorded.ts';
 
 export interface Rerun {
   readonly store: ProjectStore;
   readonly mode: RerunMode;
   readonly original: PastRun;
-  /** The new run; see `newRunLike`. */
+  /** See `rerunOf`. */
   readonly run: PastRun;
   readonly torch?: Partial<TorchHostOptions>;
 }
 
-/** @throws UsageError if the texts have an error, or have code and the project is not trusted. */
+/** A stored run whose texts are planned again, in a copy of the project if they have changed. */
+interface Replanned extends Rerun {
+  /** The records of the original. */
+  readonly text: string;
+  readonly copy: ProjectCopy;
+  /** The path of the file from the project. */
+  readonly file: string;
+  readonly prepared: PreparedRun;
+  /** The inputs as they are now. */
+  readonly inputs: PastRun['inputs'];
+  /** The environment of the copy. */
+  readonly environment: Environment;
+  execute(options: Parameters<ExecuteRun>[2]): Promise<RecordedOutcome>;
+}
+
+/** The records of a run. @throws UsageError if it is damaged. */
+export function wholeRecords(store: ProjectStore, run: PastRun): string {
+  const text = run.state === 'damaged' ? '' : (store.readRecords(run.id, true) ?? '');
+  const damage = run.state === 'damaged' ? run.problem : damageOfRecords(run, text);
+  if (damage) throw new UsageError(`run ${run.id} is damaged: ${damage}`);
+  return text;
+}
+
+/** @throws UsageError if the run is damaged, if its texts have an error, or have code and the project is not trusted. */
 export async function rerun(request: Rerun, runner: Runner, environment: Environment): Promise<RecordedOutcome> {
-  const { store, run, original } = request;
+  const { store, mode, run, original } = request;
+  const text = wholeRecords(store, original);
   if (original.isReal || !run.source.startsWith('file:'))
     throw new UsageError(`run ${original.id} was not made from a file of this project`);
   const hasCode = run.modules !== undefined || (run.plugins ?? []).length > 0;
@@ -42,47 +72,61 @@ export async function rerun(request: Rerun, runner: Runner, environment: Environ
     throw new UsageError(
       `run ${original.id} has Python or plugin code; run \`syncline trust\` in \`${store.root}\` to allow it`,
     );
-  return runRecorded(store, run, environment, async (execute) => {
+  return runRecorded(store, run, environment, async (executeRun) => {
+    copyFileOfRun(request, 'stop');
     const copy = copyProject(store.root, filesOf(run));
+    const file = path.relative(store.root, fileURLToPath(run.source));
+    async function runInCopy(inCopy: Environment): Promise<RecordedOutcome> {
+      const { planned, prepared, inputs } = await planTexts(file, request, inCopy);
+      const execute: Replanned['execute'] = (options) => executeRun(planned, prepared, options, runner, inCopy);
+      const replanned = { ...request, text, copy, file, prepared, inputs, environment: inCopy, execute };
+      return mode === 'repeat' ? repeat(replanned) : resume(replanned, environment);
+    }
     try {
-      const file = path.relative(store.root, fileURLToPath(run.source));
-      const inCopy = await withPlugins(environmentIn(copy, request, environment), [], [file]);
-      return await usingTorch(
-        inCopy,
-        (withPython) => runTexts(file, request, execute, runner, withPython),
-        request.torch,
-      );
+      const inCopy = await environmentIn(copy, file, request, environment);
+      return await usingTorch(inCopy, runInCopy, { ...request.torch, placeOutput: copy.originalOf });
     } finally {
       copy.remove();
     }
   });
 }
 
-function environmentIn(copy: ProjectCopy, { store, run }: Rerun, environment: Environment): Environment {
-  const { trust, plugins } = environment;
-  const moved = (url: string): string =>
-    url.startsWith('file:') ? pathToFileURL(copy.pathOf(fileURLToPath(url))).href : url;
-  const refs = (run.plugins ?? []).map(({ module, from }) => ({ module: moved(module), from: moved(from) }));
-  // The texts come from the store, whichever folder they claim to be in.
-  const isTrusted = (folder: string): boolean =>
-    trust.isTrusted(store.root) && trust.isTrusted(copy.originalOf(folder));
-  return {
-    ...environment,
-    cwd: copy.pathOf(store.root),
-    trust: { ...trust, isTrusted },
-    plugins: { ...plugins, refs },
-  };
+/** Gives a new run a file of its original. */
+function copyFileOfRun({ store, original, run }: Rerun, extension: 'stop' | 'inputs'): void {
+  const text = run.id === original.id ? undefined : readPlain(store.fileOf(original.id, extension));
+  if (text !== undefined) writePlain(store.fileOf(run.id, extension), text);
 }
 
-async function runTexts(
+function environmentIn(
+  copy: ProjectCopy,
   file: string,
-  request: Rerun,
-  execute: typeof runOne,
-  runner: Runner,
+  { store, run }: Rerun,
+  outer: Environment,
+): Promise<Environment> {
+  // The texts come from the store, whichever folder they claim to be in.
+  const isTrusted = (folder: string): boolean =>
+    outer.trust.isTrusted(store.root) && outer.trust.isTrusted(copy.originalOf(folder));
+  const environment = { ...outer, cwd: copy.pathOf(store.root), trust: { ...outer.trust, isTrusted } };
+  // Versions up to 0.4.0 did not store the plugins of a run.
+  if (!run.plugins) return withPlugins(environment, [], [file]);
+  const moved = (url: string): string =>
+    url.startsWith('file:') ? pathToFileURL(copy.pathOf(fileURLToPath(url))).href : url;
+  const refs = run.plugins.map(({ module, from }) => ({ module: moved(module), from: moved(from) }));
+  // A run has no copy of a plugin that it does not use.
+  const isGone = ({ module, from }: (typeof refs)[number]): boolean =>
+    /^(?:\.|file:)/.test(module) && from.startsWith('file:') && !existsSync(new URL(module, from));
+  return withPluginRefs(
+    environment,
+    refs.filter((ref) => !isGone(ref)),
+  );
+}
+
+async function planTexts(
+  file: string,
+  { original, run }: Rerun,
   environment: Environment,
-): Promise<RecordedOutcome> {
-  const { store, mode, original, run } = request;
-  const { set = [], seed, isQuick: quick, experiment } = run;
+): Promise<Pick<Replanned, 'prepared' | 'inputs'> & { readonly planned: PlannedFile }> {
+  const { set = [], isQuick: quick, experiment } = run;
   const { planned, issues, reducedAxes, inputs: found } = await loadFile(file, environment, set, experiment);
   if (!planned) {
     const error = issues.find(({ severity }) => severity === 'error');
@@ -94,25 +138,48 @@ async function runTexts(
   // Data without a stored text are read as they are today.
   const inputs = run.inputs?.map((input) => found?.find((one) => one.hash && one.path === input.path) ?? input);
   const chosen = chooseExperiments(planned.plan.experiments, experiment, file);
-  const [prepared] = prepareRuns(
-    planned,
-    chosen,
-    { quick, isChanged: set.length > 0, reducedAxes },
-    environment.catalog,
-  );
-  const before = recordsIn(store.readRecords(original.id) ?? '', `${original.id}.jsonl`);
-  const fresh = mode === 'repeat';
-  if (fresh) environment.torch?.ignoreCheckpoints();
-  const stopped = readPlain(store.fileOf(original.id, 'stop'))?.split('\n').slice(0, -1) ?? [];
-  for (const key of stopped) store.stopPoint(run.id, key);
-  const origin = originOf(file, { set, quick }, environment);
-  const outcome = await execute(planned, prepared, { origin, seed, fresh }, runner, environment);
-  if (!fresh) return { ...outcome, verdict: { inputs, note: `continues run ${original.id}` } };
+  const changes = { quick, isChanged: set.length > 0, reducedAxes };
+  return { planned, prepared: prepareRuns(planned, chosen, changes, environment.catalog)[0], inputs };
+}
+
+async function repeat({ original, text, file, inputs, environment, execute }: Replanned): Promise<RecordedOutcome> {
+  const { id, set, seed } = original;
+  environment.torch?.ignoreCheckpoints();
+  const origin = originOf(file, { set, quick: isQuickRun(original) }, environment);
+  const outcome = await execute({ origin, seed, fresh: true, facts: { inputs } });
   if (outcome.end !== 'finished') return outcome;
-  const compared = compareRecords(before, outcome.records);
-  const repeated = await withPythonSources({ ...run, inputs }, prepared.experiment, file, environment);
-  const [changed] = changedPaths(hashesOf(original), hashesOf(repeated));
+  const compared = compareRecords(recordsIn(text, `${id}.jsonl`), outcome.records);
+  const [changed] = changedPaths(hashesOf(original), hashesOf(outcome.run));
   const cause = changed ? `; ${changed} has changed` : '';
-  const note = `repeats run ${original.id}: ${compared?.text ?? 'it has no results to compare with'}${cause}`;
-  return { ...outcome, verdict: { inputs, note, repeats: compared && { id: original.id, isSame: compared.isSame } } };
+  const note = `repeats run ${id}: ${compared?.text ?? 'it has no results to compare with'}${cause}`;
+  return { ...outcome, verdict: { note, repeats: compared && { id, isSame: compared.isSame } } };
+}
+
+/** `outer` is the environment of the project itself, where the folder of `--out` is. */
+async function resume(replanned: Replanned, outer: Environment): Promise<RecordedOutcome> {
+  const { store, original, run, text, copy, file, prepared, inputs, environment, execute } = replanned;
+  const { id, set, seed } = original;
+  const { experiment } = prepared;
+  const say = (sentence: string | undefined): void => void (sentence && outer.stderr.write(`run ${id}: ${sentence}\n`));
+  const source = addressOf(file, environment);
+  const asked = { store, original, text, experiment, source, inputs, originalOf: copy.originalOf };
+  const { finished, whyAgain } = await finishedWork(asked, environment);
+  const isReplaced = whyAgain !== undefined && run.id === id;
+  const restart = isReplaced ? `${whyAgain}; the earlier results stay in ${store.keepEarlier(id, 'jsonl')}` : whyAgain;
+  if (finished.length > 0) copyFileOfRun(replanned, 'inputs');
+  else rmSync(store.fileOf(run.id, 'inputs'), { force: true });
+  const others = finished.length > 0 ? reusedFrom(original, outer.version) : undefined;
+  const reuse = `reuses ${count(finished.length, 'result')}${others ? `, computed with ${others.join(' and ')}` : ''}`;
+  for (const sentence of [restart, finished.length > 0 ? reuse : undefined, restartNotice(text)]) say(sentence);
+
+  const named = headerIn(text)?.origin?.file ?? file;
+  const origin = { ...originOf(file, { set, quick: isQuickRun(original) }, environment), file: named };
+  const out = await continuedOut({ root: store.root, original, origin, experiment, source }, outer);
+  const sinks = out === undefined ? [] : [await openOutSink(path.resolve(outer.cwd, out, experiment.name))];
+  const outcome = await execute({ origin, file, seed, finished, sinks, facts: { inputs, reusedFrom: others } });
+  const own = { experiments: [experiment], origin, seed };
+  if (out !== undefined && (await writeResults(out, outcome, outer, own, outcome.run)))
+    nameEarlierExports(out, experiment.name, outer);
+  const notes = [run.id === id ? 'was continued' : `continues run ${id}`, others && reuse, restart];
+  return { ...outcome, verdict: { note: notes.filter(Boolean).join('; ') } };
 }

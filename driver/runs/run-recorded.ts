@@ -1,93 +1,123 @@
 /** Runs an experiment as a run of a project's store, which other processes can follow, stop and cancel. */
 
+import path from 'node:path';
 import type { PlannedFile } from '../../runtime/api/plan.ts';
 import { usesTorch } from '../../runtime/api/torch.ts';
-import { projectKey, type Resumable, resumable, resumableByKey } from '../../runtime/host/cache/resumable.ts';
+import { projectKey, resumable, resumableByKey } from '../../runtime/host/cache/resumable.ts';
+import type { EndedRun, Resumable } from '../../runtime/host/cache/store-request.ts';
 import type { Runner } from '../../runtime/host/process/start-run.ts';
-import { type PastRun, summaryOf } from '../../runtime/host/runs/past-run.ts';
+import { errorOf } from '../../runtime/host/records/records-file.ts';
+import type { PastRun } from '../../runtime/host/runs/past-run.ts';
 import type { ProjectStore } from '../../runtime/host/runs/project-store.ts';
-import { recordRun } from '../../runtime/host/runs/record-run.ts';
-import { versionsOf } from '../../runtime/host/runs/run-sources.ts';
+import { withPythonSources } from '../../runtime/host/runs/python-sources.ts';
+import { systemOf } from '../../runtime/host/runs/run-sources.ts';
+import { summaryOf } from '../../runtime/host/runs/run-summary.ts';
+import { settingsOfPlan } from '../../runtime/host/runs/settings/settings-of-plan.ts';
+import { createStoreSink } from '../../runtime/host/runs/store-sink.ts';
 import type { Environment } from '../environment.ts';
 import type { PreparedRun } from '../prepare-runs.ts';
-import { type RunOneOptions, type RunOutcome, runOne } from '../run-one.ts';
-import { withPythonSources } from './python-sources.ts';
+import { endedRun, type RunOneOptions, type RunOutcome, runOne } from '../run-one.ts';
 
 const STATES = { finished: 'done', cancelled: 'cancelled', crashed: 'failed' } as const;
 
-/** `verdict` is stored with the run. */
-export type RecordedOutcome = RunOutcome & { readonly verdict?: Pick<PastRun, 'repeats' | 'note' | 'inputs'> };
+export interface RecordedOutcome extends RunOutcome {
+  /** The metadata of the run, with what is known about its sources. */
+  readonly run: PastRun;
+  /** Stored with the run. */
+  readonly verdict?: Pick<PastRun, 'repeats' | 'note'>;
+}
 
-/** Calls `use` with a replacement for `runOne`, to be called once. If `use` throws, the run is stored as failed. */
+/** Like `runOne`. `facts` are stored with the run before it starts. */
+export type ExecuteRun = (
+  planned: PlannedFile,
+  prepared: PreparedRun,
+  options: RunOneOptions & { readonly facts?: Pick<PastRun, 'inputs' | 'reusedFrom'> },
+  runner: Runner,
+  environment: Environment,
+) => Promise<RecordedOutcome>;
+
+/**
+ * Calls `use` with a function that executes the run, to be called once. If `use` throws, the run is stored as failed.
+ * Without a store, it is only executed.
+ */
 export async function runRecorded(
-  store: ProjectStore,
+  store: ProjectStore | undefined,
   run: PastRun,
   { version, stderr }: Environment,
-  use: (execute: typeof runOne) => Promise<RecordedOutcome>,
+  use: (execute: ExecuteRun) => Promise<RecordedOutcome>,
 ): Promise<RecordedOutcome> {
-  let described: PastRun = { ...run, versions: versionsOf(version) };
-  const recorder = recordRun(store, described);
-  let { note } = run;
-  let isSearch = false;
+  // A full disk must not end the run. Its end reports the error, if that lasts.
+  errorOf(() => store?.begin(run, process.pid));
+  const sink = store && createStoreSink(store, run.id);
+  let described = run;
 
-  async function execute(
-    planned: PlannedFile,
-    prepared: PreparedRun,
-    options: RunOneOptions,
-    runner: Runner,
-    environment: Environment,
-  ): Promise<RunOutcome> {
-    note ??= prepared.note;
-    isSearch = prepared.experiment.search !== undefined;
+  const execute: ExecuteRun = async (planned, prepared, { facts, ...options }, runner, environment) => {
+    const { experiment } = prepared;
+    const settings = store && settingsOfPlan(experiment, options.seed);
+    described = { ...run, ...systemOf(version), ...facts, settings, note: run.note ?? prepared.note };
+    errorOf(() => store?.put(described));
     const recording: RunOneOptions = {
       ...options,
-      stopFile: store.fileOf(run.id, 'stop'),
-      onRecord(record) {
-        recorder.add(record);
-        options.onRecord?.(record);
-      },
-      onUnderway(underway) {
-        recorder.update(underway);
-        options.onUnderway?.(underway);
-      },
+      sinks: [...(sink ? [sink] : []), ...(options.sinks ?? [])],
+      stopFile: store && path.resolve(store.fileOf(run.id, 'stop')),
+      inputLog: store && path.resolve(store.fileOf(run.id, 'inputs')),
     };
-    const interrupt = AbortSignal.any([environment.interrupt, recorder.signal]);
-    const resumed = options.fresh ? undefined : resumableOf(run, prepared, environment);
+    const interrupt = sink ? AbortSignal.any([environment.interrupt, sink.signal]) : environment.interrupt;
+    const resumed = store && !options.fresh ? resumableOf(run, prepared, environment) : undefined;
     const cache = resumed?.store ?? environment.store;
     const outcome = await runOne(planned, prepared, recording, runner, { ...environment, interrupt, store: cache });
-    if (outcome.end !== 'finished') return outcome;
-    if (resumed && outcome.report.failures.length === 0 && !hasIncompleteSibling(store, run)) resumed.forget();
-    if (options.origin)
-      described = await withPythonSources(described, prepared.experiment, options.origin.file, environment);
-    return outcome;
+    if (store) resumed?.settle([endedRun(outcome, [experiment]), ...siblingsOf(store, run)]);
+    const file = options.file ?? options.origin?.file;
+    if (outcome.end === 'finished' && file !== undefined)
+      described = await withPythonSources(
+        described,
+        experiment,
+        path.resolve(environment.cwd, file),
+        environment.torch,
+      );
+    return { ...outcome, run: described };
+  };
+
+  function end(ended: PastRun): void {
+    sink?.close();
+    // Without all of its records, the run counts as interrupted.
+    const problem =
+      sink?.problem() ??
+      errorOf(() => {
+        const evicted = store?.end(ended).evicted;
+        if (evicted) stderr.write(`warning: ${evicted}\n`);
+      });
+    if (problem) stderr.write(`warning: the run was not recorded in the project: ${problem}\n`);
   }
 
   const outcome = await use(execute).catch((error: Error) => {
-    recorder.finish({ state: 'failed', problem: error.message });
+    end({ ...described, state: 'failed', problem: error.message });
     throw error;
   });
-  const { end, problem = null, report, records, measured, verdict } = outcome;
-  const notes = [note, verdict?.note, measured].filter(Boolean).join(', ');
-  const ended = {
+  const { report, records, measured, verdict } = outcome;
+  end({
     ...described,
-    state: STATES[end],
-    problem,
-    ...summaryOf(report),
+    state: STATES[outcome.end],
+    problem: outcome.problem ?? null,
+    // A continued run without a record still has those of its earlier attempt.
+    ...(records.length > 0 && summaryOf(report)),
     ...verdict,
-    note: notes || undefined,
-  };
-  const why = recorder.finish(ended, isSearch ? undefined : records);
-  if (why) stderr.write(`warning: the run was not recorded in the project: ${why}\n`);
+    note: [described.note, verdict?.note, measured].filter(Boolean).join(', ') || undefined,
+  });
   return outcome;
 }
 
-/** The key of a command also covers the finished points of its other experiments. */
-function hasIncompleteSibling(store: ProjectStore, { resumeKey, experiment }: PastRun): boolean {
+/** The latest runs of the other experiments of its command, whose key also covers their finished points. */
+function siblingsOf(store: ProjectStore, { resumeKey, experiment }: PastRun): readonly EndedRun[] {
   const siblings = resumeKey
     ? store.list().filter((one) => one.resumeKey === resumeKey && one.experiment !== experiment)
     : [];
   const latest = new Map(siblings.toReversed().map((one) => [one.experiment, one]));
-  return [...latest.values()].some(({ state, nFailures }) => state !== 'done' || nFailures > 0);
+  return [...latest.values()].map(({ state, nFailures }) => ({
+    isFinished: state === 'done' && nFailures === 0,
+    failures: [],
+    usesTorch: false,
+  }));
 }
 
 /** Keeps the finished points of a PyTorch model until the run has ended, unless its command does so already. */

@@ -1,66 +1,19 @@
 import assert from 'node:assert/strict';
-import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { joinReports } from '../../client/history/join-reports.ts';
 import type { ExperimentReport, SeriesChartModel } from '../../runtime/api/report.ts';
 import { pointKey } from '../../runtime/api/unfinished.ts';
-import { describeChanges } from '../../runtime/host/runs/describe-changes.ts';
 import { followRun } from '../../runtime/host/runs/follow-run.ts';
 import { curvesIn } from '../../runtime/host/runs/heartbeat.ts';
-import { newRun } from '../../runtime/host/runs/past-run.ts';
-import { openProjectStore, type ProjectStore, STORE_NAME } from '../../runtime/host/runs/project-store.ts';
+import { openProjectStore, STORE_NAME } from '../../runtime/host/runs/project-store.ts';
 import { isRestorable } from '../../runtime/host/runs/run-sources.ts';
 import { startDetached } from '../../runtime/host/runs/start-detached.ts';
 import { bundle } from '../bundles.ts';
 import { analyze } from '../language/marks.ts';
 import { itLong } from '../size.ts';
 import { until } from '../vscode/harness/until.ts';
-import { type Folder, inFolder } from './call-cli.ts';
-
-const study = (lines = '') => `import "./rate.syncline"
-experiment study {
-  train quadratic(dimension: 4, condition: 10) with sgd(lr) across workers(2) for 20 steps
-  ${lines}
-}
-`;
-const FILES = { 'study.syncline': study(), 'rate.syncline': 'let lr = 0.003\n' };
-const ENDLESS = `experiment study {
-  train quadratic(dimension: 2000, condition: 10) with sgd(lr) for 9_000_000 steps
-  vary lr = [0.001, 0.002]
-}`;
-
-const runOf = (root: string, text: string) =>
-  newRun(
-    {
-      source: pathToFileURL(path.join(root, 'study.syncline')).href,
-      file: 'study.syncline',
-      experiment: 'study',
-      text,
-    },
-    new Date(),
-  );
-
-interface Project extends Folder {
-  readonly store: ProjectStore;
-  write(name: string, text: string): void;
-  report(...args: string[]): Promise<ExperimentReport>;
-}
-
-const inProject = (use: (project: Project) => Promise<void>) =>
-  inFolder(FILES, async (folder) => {
-    await folder.call(['runs', 'init']);
-    await use({
-      ...folder,
-      store: openProjectStore(folder.path),
-      write: (name, text) => writeFileSync(path.join(folder.path, name), text),
-      async report(...args) {
-        const { code, stdout, stderr } = await folder.call([...args, '--format', 'json']);
-        assert.equal(code, 0, stderr);
-        return JSON.parse(stdout);
-      },
-    });
-  });
+import { inFolder } from './call-cli.ts';
+import { ENDLESS, FILES, inProject, runOf, study } from './in-project.ts';
 
 describe('the store of runs', () => {
   it('is not created by a run, whose --out keeps its texts', () =>
@@ -121,42 +74,6 @@ describe('the store of runs', () => {
       assert.deepEqual(curves(applied), [curves(await report('run', 'study.syncline'))[0], []]);
       write('rate.syncline', 'let lr = 0.03\n');
       assert.match((await call(['runs', 'show', '--apply', 'study.syncline'])).stderr, /runs other points/);
-    }));
-
-  it('joins compared runs with their own values, and draws a common baseline once', () =>
-    inProject(async ({ report, write }) => {
-      write('study.syncline', study('vary rate = [lr, 0.05]').replace('sgd(lr)', 'sgd(rate)'));
-      const a = await report('run', 'study.syncline');
-      const b = await report('run', 'study.syncline', '--set', 'rate=[0.01, 0.05]');
-      const { rows, charts } = joinReports([
-        { id: '1', name: 'a', report: a },
-        { id: '2', name: 'b', report: b },
-      ]);
-      assert.deepEqual(rows, [
-        ...a.rows.map((row) => ({ ...row, run: 'a' })),
-        ...b.rows.map((row) => ({ ...row, run: 'b' })),
-      ]);
-      const { series } = charts[0] as SeriesChartModel;
-      assert.deepEqual(
-        series.map(({ name }) => name),
-        ['a: rate = 0.003', 'each run: rate = 0.05', 'b: rate = 0.01'],
-      );
-      assert.deepEqual(series[2].points, (b.charts[0] as SeriesChartModel).series[0].points);
-    }));
-
-  it('removes the oldest runs, but no named or running one', () =>
-    inProject(async ({ store }) => {
-      for (const day of [1, 2, 3, 4]) {
-        const run = { ...runOf(store.root, ''), id: `d${day}`, started: `2026-01-0${day}T00:00:00.000Z` };
-        if (day === 1) store.begin(run, process.pid);
-        else store.put({ ...run, state: 'done' });
-      }
-      store.label('d2', { name: 'baseline' });
-      store.prune({ nRuns: 2, bytes: 1e6 });
-      assert.deepEqual(
-        store.list().map(({ id }) => id),
-        ['d4', 'd2', 'd1'],
-      );
     }));
 
   it('of a stranger runs no code without trust, and leads to no write outside of the project', async function () {
@@ -224,21 +141,4 @@ describe('the store of runs', () => {
       );
     }),
   );
-});
-
-describe('the changes between two runs', () => {
-  const cases = [
-    [
-      'vary m = [signum(0.003), adam(0.01)]',
-      'vary m = [signum(0.03), adam(1e-3)]',
-      'signum 0.003 → 0.03, adam 0.01 → 1e-3',
-    ],
-    ['train a with sgd(lr: 1) for 10 steps', 'train a with sgd(lr: 2) for 20 steps', 'lr 1 → 2, steps 10 → 20'],
-    ['train a(n: 1) with sgd(1)', 'train a(n: 1) with adam(1)', 'with sgd → adam'],
-    ['vary n = [1, 2]', 'vary n = [1, 2, 3]', 'n + 3'],
-    ['let a = 1', 'let b = 1', '+ let b = 1, − let a = 1'],
-    ['repeat 2', 'repeat 2', 'no edits'],
-  ];
-  for (const [before, after, expected] of cases)
-    it(expected, () => assert.equal(describeChanges(runOf('/', before), runOf('/', after)), expected));
 });

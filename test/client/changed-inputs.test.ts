@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { changedInputs } from '../../client/history/changed-inputs.ts';
-import { planIn } from '../../client/history/plan-in-records.ts';
 import type { RunInput } from '../../runtime/api/run-input.ts';
 
 const net = (ranks: number, path = 'lib/net.syncline'): RunInput => ({
@@ -28,11 +27,4 @@ describe('the inputs of a run', () => {
     assert.deepEqual(changedInputs([model('a')], [model('b')]), [{ path: 'layers.py', role: 'data', hash: 'a' }]);
     assert.deepEqual(changedInputs([{ ...model('a'), modules: undefined }], [model('a')]), []);
   });
-});
-
-it('the plan of an experiment is found among the records of several', () => {
-  const header = (experiment: string) => JSON.stringify({ type: 'header', experiment, plan: { name: experiment } });
-  const records = [header('a'), '{"type":"summary"}', header('b'), '{"type":"header","exp'].join('\r\n');
-  assert.deepEqual(planIn(records, 'b'), { name: 'b' });
-  assert.equal(planIn(records, 'c'), undefined);
 });

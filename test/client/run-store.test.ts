@@ -64,11 +64,11 @@ describe('store of past runs', () => {
   });
 
   it('removes the oldest runs that are not pinned', async () => {
-    const store = createRunStore(onDisk(folder), { nRuns: 2, bytes: 1e6 });
-    for (const one of [run('a', 1, true), run('b', 2), run('c', 3), run('d', 4)]) await store.put(one);
+    const store = createRunStore(onDisk(folder), { nRuns: 2, bytes: 1e6, nLatest: 2 });
+    for (const one of [run('a', 1, true), run('b', 2), run('c', 3), run('d', 4)]) await store.finish(one);
     assert.deepEqual(await idsOf(), ['d', 'c', 'a']);
     writeFileSync(fileURLToPath(store.recordsOf('c')), 'x'.repeat(2e6));
-    await store.put(run('e', 5));
+    await store.finish(run('e', 5));
     assert.deepEqual(await idsOf(), ['e', 'd', 'a']);
   });
 

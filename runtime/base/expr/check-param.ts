@@ -37,6 +37,9 @@ const KIND_BOUNDS: Partial<Record<ParamKind, Bounds>> = {
   flopRate: { min: 0, max: Number.MAX_VALUE, unit: 'FLOP/s' },
 };
 
+/** The base unit of a parameter's numbers; empty if they have none. */
+export const unitOfParam = ({ kind }: Param): string => KIND_BOUNDS[kind]?.unit ?? '';
+
 /** Returns what is wrong with a value, as the end of a sentence: `must be at least 1, found 0`. */
 export function checkParamValue(param: Param, value: unknown): string | undefined {
   if (param.optional && (value === undefined || value === NOT_GIVEN)) return undefined;

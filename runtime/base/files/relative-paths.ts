@@ -9,11 +9,20 @@ import { withFileAddresses } from './file-addresses.ts';
 const pathPartOf = (url: string): string => url.replace(/^file:(?:\/\/[^/]*)?/, '');
 const parentOf = (url: string): string => url.slice(0, url.lastIndexOf('/'));
 
+/** VS Code, Node and Python escape different characters of a URL, such as parentheses. */
+export function decoded(url: string): string {
+  try {
+    return decodeURIComponent(url);
+  } catch {
+    return url;
+  }
+}
+
 /** A plan, or a part of one, with relative addresses of its models and large data files. */
 export function withRelativeAddresses<T>(plan: T, origin: string): T {
   if (!origin.startsWith('file:')) return plan;
   return withFileAddresses(plan, (address) =>
-    address.startsWith('file:') ? relativePath(pathPartOf(origin), pathPartOf(address)) : address,
+    address.startsWith('file:') ? relativePath(pathPartOf(origin), pathPartOf(address), decoded) : address,
   );
 }
 
@@ -59,19 +68,24 @@ function patternOf(folder: string): RegExp {
   const path = pathOfUrl(folder);
   const isWindows = !/^\/(?!\/)/.test(path);
   const asPath = isWindows ? escaped(path).replaceAll('/', String.raw`(?:/|\\{1,2})`) : escaped(path);
-  const asUrl = escaped(folder).replace(/%3a/i, '(?::|%3a)');
+  const asUrl = [...new Set([folder, encodeURI(decoded(folder))])]
+    .map((url) => escaped(url).replace(/%3a/i, '(?::|%3a)'))
+    .join('|');
   const [start, end] = [String.raw`(?<![\p{L}\p{N}_./\\~-])`, String.raw`(?=[/\\'"\x60)]|$)`];
   return new RegExp(`${start}(?:${asUrl}|${asPath})${end}`, isWindows ? 'giu' : 'gu');
 }
 
-/** The path of `target` from the folder of `file`. Both have forward slashes. A path on another drive stays as it is. */
-function relativePath(file: string, target: string): string {
+/**
+ * The path of `target` from the folder of `file`. Both have forward slashes, and names are compared in their `plain` form.
+ * A path on another drive stays as it is.
+ */
+function relativePath(file: string, target: string, plain = (name: string): string => name): string {
   const [from, to] = [file, target].map((path) =>
     path.replace(/^\/?([a-z])(?::|%3a)/i, (_, drive: string) => `${drive.toUpperCase()}:`).split('/'),
   );
   if (from[0] !== to[0]) return target;
   const folder = from.slice(0, -1);
-  const firstOther = folder.findIndex((name, index) => name !== to[index]);
+  const firstOther = folder.findIndex((name, index) => plain(name) !== plain(to[index] ?? ''));
   const nShared = firstOther < 0 ? folder.length : firstOther;
   return [...folder.slice(nShared).fill('..'), ...to.slice(nShared)].join('/');
 }

@@ -5,3 +5,18 @@ import type { RunRecord } from '../../api/run.ts';
 export function encodeRecord(record: RunRecord): string {
   return `${JSON.stringify(record)}\n`;
 }
+
+/** Characters of a piece of text. */
+const PIECE = 2 ** 20;
+
+/** The records as lines, in pieces. */
+export function* encodeInPieces(records: readonly RunRecord[]): Generator<string, void, undefined> {
+  let piece = '';
+  for (const record of records) {
+    piece += encodeRecord(record);
+    if (piece.length < PIECE) continue;
+    yield piece;
+    piece = '';
+  }
+  yield piece;
+}

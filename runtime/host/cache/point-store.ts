@@ -4,6 +4,8 @@
  * Failures are not stored, so these points run again. A trial of a search that was stopped is stored with its limit as
  * part of the key.
  */
+
+import { fileURLToPath } from 'node:url';
 import { isOperation } from '../../api/operations.ts';
 import type { RunLimit, RunSpec } from '../../api/run.ts';
 import type { TorchInputs } from '../../api/torch.ts';
@@ -11,11 +13,13 @@ import { limitedId } from '../../operations/content-id.ts';
 import type { PointResult } from '../../operations/point-result.ts';
 import type { PointRunner } from '../../operations/run-point.ts';
 import { goalOf } from '../../operations/train/create-pruner.ts';
+import { logInputs } from '../torch/input-log.ts';
+import { hasSavedWeights } from '../torch/saved-weights.ts';
 import { encodeEntry } from './entry.ts';
 import { readPoints } from './read-points.ts';
 import { sha256 } from './sha256.ts';
 import type { Resume } from './store-request.ts';
-import { areUnchanged, torchInputs } from './torch-inputs.ts';
+import { areUnchanged, modelsOf, torchInputs } from './torch-inputs.ts';
 
 /** The part of the store that a run reads and writes. */
 export interface StoreOfRun {
@@ -60,8 +64,10 @@ export function createPointStore(
         const entry = stored.find(family, key) ?? findInterrupted(key);
         if (!entry) return undefined;
         const { inputs, ...found } = entry as PointResult & { readonly inputs?: readonly TorchInputs[] };
-        if (!lacksCourse(found, spec) && areUnchanged(spec, inputs))
+        if (!lacksCourse(found, spec) && !lacksWeights(found, spec) && areUnchanged(spec, inputs)) {
+          if (inputs) logInputs(spec, inputs);
           return resume?.isContinued ? asReused(found) : found;
+        }
         isReplaced = true;
         return undefined;
       };
@@ -103,6 +109,11 @@ const lacksCourse = (known: PointResult, spec: RunSpec): boolean =>
   'course' in spec &&
   known.ok &&
   (known.kept?.isSparse ? spec.course !== 'sparse' : !known.kept?.course && !known.kept?.pipeline);
+
+function lacksWeights(known: PointResult, spec: RunSpec): boolean {
+  const files = known.ok && known.isVolatile ? modelsOf(spec).map(({ uri }) => fileURLToPath(uri)) : [];
+  return known.ok && files.length > 0 && !hasSavedWeights(known.notes, files);
+}
 
 /** Whether a finished run is known to have stayed below a limit. */
 function isWithin(limit: RunLimit, result: PointResult): boolean {

@@ -5,13 +5,23 @@ import type { Experiment } from '../../api/plan.ts';
 import { torchFileIn, torchValueIn } from '../../api/torch.ts';
 import { namesIn, rootOf } from './files.ts';
 import { sha256 } from './sha256.ts';
-import type { StoreRequest } from './store-request.ts';
+import type { EndedRun, Resumable, StoreRequest } from './store-request.ts';
 
-export interface Resumable {
-  readonly store: StoreRequest;
-  /** Deletes the results of the command. To be called when it has ended without an interruption or a failed point. */
-  forget(): void;
-}
+/** The code of runs that were lost with their worker. Another try may succeed. */
+export const LOST_WITH_WORKER = 'run/crashed';
+
+/** A model can fail for a passing reason, and then only its failed points run again. */
+const mayBeResumed = ({ isFinished, failures, usesTorch }: EndedRun): boolean =>
+  !isFinished || failures.some(({ code }) => usesTorch || code === LOST_WITH_WORKER);
+
+/** Adds the rule by which the results of a command are deleted. */
+export const settledBy = (store: StoreRequest, forget: () => void): Resumable => ({
+  store,
+  forget,
+  settle(runs) {
+    if (!runs.some(mayBeResumed)) forget();
+  },
+});
 
 /**
  * Tells the commands of different projects apart. PyTorch models do so by their code, so that their folder can move;
@@ -36,10 +46,7 @@ export function resumableByKey(store: StoreRequest, key: string, wasInterrupted 
         .filter((family) => family.startsWith(key))
         .map((family) => path.join(root, code, family)),
     );
-  return {
-    store: { ...store, resume: { key, isContinued: wasInterrupted || families().length > 0 } },
-    forget() {
-      for (const family of families()) rmSync(family, { recursive: true, force: true, maxRetries: 3 });
-    },
-  };
+  return settledBy({ ...store, resume: { key, isContinued: wasInterrupted || families().length > 0 } }, () => {
+    for (const family of families()) rmSync(family, { recursive: true, force: true, maxRetries: 3 });
+  });
 }

@@ -15,3 +15,18 @@ export interface Resume {
   /** Whether the command was interrupted before. Reused results are then marked. */
   readonly isContinued: boolean;
 }
+
+export interface Resumable {
+  readonly store: StoreRequest;
+  /** Deletes the results of the command. */
+  forget(): void;
+  /** Does so unless another attempt may need them. To be called with all runs of the command, when it has ended. */
+  settle(runs: readonly EndedRun[]): void;
+}
+
+export interface EndedRun {
+  /** `false` if it was cancelled, or its process has died. */
+  readonly isFinished: boolean;
+  readonly failures: readonly { readonly code: string }[];
+  readonly usesTorch: boolean;
+}

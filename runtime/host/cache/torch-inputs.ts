@@ -28,15 +28,17 @@ function unlessFailing<T>(ask: () => T): T | undefined {
 
 interface Model {
   readonly uri: string;
+  readonly hash: string;
   readonly given: TorchArguments;
 }
 
-const modelsOf = (spec: RunSpec): Model[] => (isOperation('train', spec) ? modelsIn(spec.problem) : []);
+export const modelsOf = (spec: RunSpec): Model[] => (isOperation('train', spec) ? modelsIn(spec.problem) : []);
 
 /** Problems such as `pretrained` contain other problems. */
 function modelsIn(value: unknown): Model[] {
   if (typeof value !== 'object' || value === null || !('args' in value)) return [];
   const { args } = value as KindValue;
   if (!isTorchValue(args.file)) return Object.values(args).flatMap(modelsIn);
-  return [{ uri: torchFileIn(args.file).uri, given: pythonArguments(args, fromTorch.params) }];
+  const { uri, hash } = torchFileIn(args.file);
+  return [{ uri, hash, given: pythonArguments(args, fromTorch.params) }];
 }

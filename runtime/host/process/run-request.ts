@@ -33,6 +33,10 @@ export interface RunRequest {
   readonly finished?: string;
   /** The file that lists the points which the user has stopped. */
   readonly stopFile?: string;
+  /** The file that receives the inputs of PyTorch models; see `input-log.ts`. */
+  readonly inputLog?: string;
+  /** Records of finished runs, one per line. These runs are not computed again. */
+  readonly earlierAttempt?: string;
 }
 
 /** The message is for the user. */
@@ -61,21 +65,14 @@ const requestSchema = v.object({
   shard: v.exactOptional(v.object({ index: v.number(), count: v.number() })),
   finished: v.exactOptional(v.string()),
   stopFile: v.exactOptional(v.string()),
+  inputLog: v.exactOptional(v.string()),
+  earlierAttempt: v.exactOptional(v.string()),
 });
 
-export interface ReadRequest {
+export interface ReadRequest extends Omit<RunRequest, 'plan' | 'experiment'> {
   readonly experiment: Experiment;
-  readonly seed?: number;
   readonly jobs: number;
-  readonly cores?: number;
   readonly plugins: readonly PluginRef[];
-  readonly callSeconds?: number;
-  readonly asFinished?: boolean;
-  readonly torch?: TorchLink;
-  readonly store?: StoreRequest;
-  readonly shard?: Shard;
-  readonly finished?: string;
-  readonly stopFile?: string;
 }
 
 /** @throws RequestError for an invalid request, and for an experiment that is not in the plan. */

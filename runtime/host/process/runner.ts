@@ -16,10 +16,12 @@ import { codeId } from '../cache/code-id.ts';
 import { type OpenStore, openStore } from '../cache/open-store.ts';
 import { DataFileError, loadLargeFiles } from '../files/load-large-files.ts';
 import { createGradientThreads, type GradientThreadsOptions } from '../gradients/gradient-threads.ts';
+import { useEarlierAttempt } from '../threads/earlier-attempt.ts';
 import { runInThread } from '../threads/run-in-thread.ts';
 import { runOnWorkers } from '../threads/run-on-workers.ts';
 import { searchOnWorkers } from '../threads/search-on-workers.ts';
 import { sendProgress, useStopFile } from '../threads/send-progress.ts';
+import { loggingInputs, useInputLog } from '../torch/input-log.ts';
 import { connectTorch } from '../torch/torch-link.ts';
 import { answerStream } from './answer-stream.ts';
 import { endWithParent } from './end-with-parent.ts';
@@ -37,11 +39,13 @@ async function main(): Promise<number> {
   sendProgress(writeProgress);
   const cores = new Int32Array(new SharedArrayBuffer(4));
   const gradients = { threadPath: besideThisFile('gradient-thread'), cores };
-  const runPoint = createPointRunner(builtinCatalog, createGradientThreads(gradients));
+  const runPoint = loggingInputs(createPointRunner(builtinCatalog, createGradientThreads(gradients)));
   const code = codeId();
   for await (const line of readLines(process.stdin)) {
     const request = readRunRequest(line);
     useStopFile(request.stopFile);
+    useInputLog(request.inputLog);
+    useEarlierAttempt(request.earlierAttempt);
     if (request.finished === undefined) await loadLargeFiles(request.experiment);
     const store = request.store && code !== undefined ? openStore(request.store, code) : undefined;
     const disconnect = connectTorch(request.torch);
@@ -73,7 +77,7 @@ async function* linesOf(
   }
   const nWorkers = torch ? jobs : Math.min(jobs, countRuns(experiment));
   if (nWorkers <= 1 && !plugins && finished === undefined) {
-    // Without that of this thread.
+    // This thread uses one of the cores.
     gradients.cores[0] = cores - 1;
     yield* runInThread(experiment, { seed, runPoint, store, shard, asFinished, write: (text) => answers.write(text) });
     return;

@@ -38,7 +38,7 @@ export function streamRun(
     });
     readProgress(child, onUnderway);
     const stops = createStopFile();
-    onStop?.(stops.add);
+    if (request.stopFile === undefined) onStop?.(stops.add);
     child.stderr?.on('data', stderr.add);
     child.on('error', (error) => {
       problem ??= error.message;
@@ -50,7 +50,7 @@ export function streamRun(
       if (code === 0) resolve();
       else reject(crashOf(code, killedBy, problem ?? stderr.lastLine(), request));
     });
-    child.stdin?.end(`${JSON.stringify({ ...request, stopFile: stops.path })}\n`);
+    child.stdin?.end(`${JSON.stringify({ stopFile: stops.path, ...request })}\n`);
   });
 }
 

@@ -12,7 +12,7 @@ import { createReport } from '../../report/create-report.ts';
 import { realRunReport } from '../../report/real-run.ts';
 import { readPlan } from '../process/plan-schema.ts';
 import { bareExperiment } from './bare-experiment.ts';
-import { type Judging, judge } from './run-reader.ts';
+import { type Judging, judge } from './judge.ts';
 
 /** The message is for the user. */
 export class ResultsError extends Error {}
@@ -69,7 +69,7 @@ function realResults(records: readonly RunRecord[], name: string): readonly Stor
 export function readAsJudged(text: string, name: string, judging?: Judging): readonly StoredResult[] {
   if (!judging) return readResults(text, name);
   const own = recordsIn(text, name).filter(({ experiment }) => experiment === judging.experiment.name);
-  return [{ report: judge(own, judging), isBare: false }];
+  return [{ report: judge(own, judging).report, isBare: false }];
 }
 
 /** Accepts one report over several lines, or one per line; `undefined` for other texts. */

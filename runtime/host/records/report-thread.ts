@@ -4,11 +4,16 @@
  */
 import { parentPort, workerData } from 'node:worker_threads';
 import { urlSpellings } from '../files/url-spellings.ts';
-import { keepRecords } from './keep-records.ts';
+import { describeStored } from '../runs/describe-stored.ts';
+import { openProjectStore } from '../runs/project-store.ts';
+import { createStoreSink } from '../runs/store-sink.ts';
+import type { Judging } from './judge.ts';
 import { readAsJudged } from './read-results.ts';
+import { createRecordsFile } from './records-file.ts';
 import { createRedrawer } from './redraw.ts';
 import { orProblem, type ReadText, type StoredAnswer } from './report-answer.ts';
-import { createRunReader, type Judging, type RunReaderOptions } from './run-reader.ts';
+import type { RunSink } from './run-log.ts';
+import { createRunReader, type RunReaderOptions } from './run-reader.ts';
 
 /** Used instead of `RunReaderOptions` for stored results. */
 export interface StoredText {
@@ -20,16 +25,27 @@ export interface Redrawing {
   readonly redraws: true;
 }
 
-const given = workerData as RunReaderOptions | StoredText | Redrawing;
+/** Used instead of `RunReaderOptions` to find the settings and outcomes of runs that earlier versions have stored. */
+export interface Describing {
+  readonly describes: true;
+}
+
+const given = workerData as RunReaderOptions | StoredText | Redrawing | Describing;
 
 if ('redraws' in given) answerEach(createRedrawer());
+else if ('describes' in given) answerEach(describeStored);
 else if ('stored' in given) {
   const { text, name, judging } = given.stored;
   parentPort?.postMessage(orProblem((): StoredAnswer => ({ results: readAsJudged(text, name, judging) })));
 } else {
   const options = { ...given, urls: given.urls?.flatMap(urlSpellings) };
-  const reader = createRunReader(options, given.store === undefined ? undefined : keepRecords(given.store));
+  const reader = createRunReader(options, sinkOf(given));
   answerEach(({ text, wantsReport, running }: ReadText) => reader.read(text, wantsReport, running));
+}
+
+function sinkOf({ project, store }: RunReaderOptions): RunSink | undefined {
+  if (project) return createStoreSink(openProjectStore(project.root), project.id);
+  return store === undefined ? undefined : createRecordsFile(store);
 }
 
 function answerEach<Question>(answer: (question: Question) => unknown): void {

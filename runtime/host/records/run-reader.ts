@@ -3,28 +3,17 @@
  * second and creating a report half a second, so an editor does this in a thread (`report-thread.ts`).
  */
 
-import { operationOf } from '../../api/operations.ts';
-import { type BodyPlaces, type Experiment, type ExperimentPlan, PLAN_VERSION, type Place } from '../../api/plan.ts';
-import type { ExperimentReport, RunsDone } from '../../api/report.ts';
-import type { Origin, RunRecord } from '../../api/run.ts';
-import { endedAs, type UnfinishedRecord } from '../../api/unfinished.ts';
+import { type BodyPlaces, type ExperimentPlan, PLAN_VERSION } from '../../api/plan.ts';
+import type { ExperimentReport, RunsDone, Underway } from '../../api/report.ts';
+import type { Origin } from '../../api/run.ts';
+import type { UnfinishedRecord } from '../../api/unfinished.ts';
 import { createRecordReader } from '../../base/records/decode.ts';
-import { encodeRecord } from '../../base/records/encode.ts';
-import { inOrderOfRuns } from '../../base/records/in-order.ts';
-import { createReport } from '../../report/create-report.ts';
 import { type Difference, differenceOf } from '../../report/difference.ts';
 import { piecesOf } from '../../report/pieces-of-difference.ts';
-import { createRunTracker } from './run-tracker.ts';
-import { asStored } from './stored-records.ts';
-
-/** How records are drawn and judged. */
-export interface Judging {
-  readonly experiment: Experiment;
-  /** Source positions of the claims, in order. */
-  readonly claimPlaces: readonly Place[];
-  /** Number of seeds in the file, if fewer are run. Failed claims are then undecided. */
-  readonly allSeeds?: number;
-}
+import type { RunSetting } from '../runs/settings/setting.ts';
+import { settingsOfPlan } from '../runs/settings/settings-of-plan.ts';
+import { type Judging, judge } from './judge.ts';
+import { createRunLog, type RunSink } from './run-log.ts';
 
 export interface RunReaderOptions extends Judging {
   /** Stored in the results. */
@@ -35,6 +24,8 @@ export interface RunReaderOptions extends Judging {
   readonly bodies?: readonly BodyPlaces[] | undefined;
   /** File for the records, in the format of `syncline run --format jsonl`. */
   readonly store?: string;
+  /** Instead of `store`, for a run in the store of a project. */
+  readonly project?: { readonly root: string; readonly id: string };
 }
 
 export interface RunNews {
@@ -48,6 +39,8 @@ export interface RunNews {
   readonly nReused?: number;
   /** The reason why records are not stored. */
   readonly notStored?: string;
+  /** Only in the first answer, if the run is stored. */
+  readonly settings?: readonly RunSetting[];
 }
 
 export interface RunningNews {
@@ -55,6 +48,10 @@ export interface RunningNews {
   readonly runs: readonly UnfinishedRecord[];
   /** Whether the runner has ended. Runs that it has not finished are then stored as cancelled. */
   readonly isOver: boolean;
+  /** Whether its process has died. These runs are then stored as interrupted. */
+  readonly hasDied?: boolean;
+  /** For the time left, which other windows show. */
+  readonly pace?: Omit<Underway, 'records'>;
   /** From now on, reports have the charts, columns and claims of this edited experiment. */
   readonly judging?: Judging | undefined;
 }
@@ -71,100 +68,48 @@ export interface RunReader {
 /** Values in the difference of an answer. Between two answers, an editor handles other events. */
 const MOST_AT_ONCE = 10_000;
 
-/** Stores records, one per line. `isWhole`: instead of those before. */
-export type KeepText = (text: string, isWhole: boolean) => void;
-
-/**
- * `write` stores the records as they arrive, and those of a finished run once more in the order of its runs. If it
- * throws, the error is reported once, and nothing more is stored.
- */
 export function createRunReader(
   { experiment, claimPlaces, origin, urls = [], allSeeds, bodies }: RunReaderOptions,
-  write?: KeepText,
+  sink?: RunSink & { problem?(): string | undefined },
 ): RunReader {
   const reader = createRecordReader();
-  const records: RunRecord[] = [];
+  const plan: ExperimentPlan = { version: PLAN_VERSION, experiments: [experiment] };
+  const log = createRunLog(experiment, { origin, plan, claimPlaces, bodies, urls }, sink ? [sink] : []);
   let report: ExperimentReport | null = null;
-  const tracker = createRunTracker(experiment);
   let judging: Judging = { experiment, claimPlaces, allSeeds };
   let isBehind = false;
+  let isFirst = true;
   /** Parts of the difference that were not returned yet. */
   let parts: Difference[] = [];
-  let nDone = 0;
-  let runs: { readonly total: number; readonly seeds?: number } | undefined;
-  let notStored: string | undefined;
-  const plan: ExperimentPlan = { version: PLAN_VERSION, experiments: [experiment] };
-  const source = { origin, plan, claimPlaces, bodies, urls };
-
-  const keep = (found: readonly RunRecord[]): void => {
-    if (!write || notStored !== undefined || found.length === 0) return;
-    const isWhole = found.at(-1)?.type === 'end' && !experiment.search;
-    try {
-      write((isWhole ? inOrderOfRuns(records) : found).map(encodeRecord).join(''), isWhole);
-    } catch (error) {
-      notStored = (error as Error).message;
-    }
-  };
 
   return {
     read(text, wantsReport, running) {
-      if (running) tracker.update(running.runs);
+      if (running) log.update({ runs: 0, mayEndEarly: false, ...running.pace, records: running.runs });
       if (running?.judging) {
         judging = running.judging;
-        isBehind ||= records.length > 0;
+        isBehind ||= log.records.length > 0;
       }
-      const found = reader
-        .push(text)
-        .flatMap(tracker.accept)
-        .map((record) => asStored(record, source));
+      const found = reader.push(text).flatMap(log.accept);
       isBehind ||= found.length > 0 || (running?.runs.length ?? 0) > 0;
-      if (running?.isOver) {
-        if ((found.at(-1) ?? records.at(-1))?.type !== 'end') found.push(...endedAs('cancelled', tracker.current()));
-        tracker.update([]);
-      }
-      for (const record of found) {
-        records.push(record);
-        if ((record.type === 'summary' || record.type === 'failure') && !record.isFresh) nDone++;
-        if (record.type === 'header') {
-          const { nPoints, nRepeats, nRuns } = record;
-          runs = { total: nRuns ?? nPoints * nRepeats, ...(nRepeats > 1 && !nRuns && { seeds: nRepeats }) };
-        }
-      }
-      keep(found);
+      if (running?.isOver) log.finish(running.hasDied ? 'crashed' : 'cancelled');
       if (parts.length === 0 && wantsReport && isBehind) {
-        const next = judge([...records, ...tracker.current()], judging);
+        const next = judge([...log.records, ...log.current()], judging).report;
         const difference = differenceOf(report, next);
         parts = difference ? [...piecesOf(difference, MOST_AT_ONCE)] : [];
         report = next;
         isBehind = false;
       }
-      const difference = parts.shift();
+      const [runs, notStored, difference] = [log.progress(), sink?.problem?.(), parts.shift()];
+      const settings = isFirst && sink && settingsOfPlan(experiment);
+      isFirst = false;
       return {
-        ...(runs && { runs: { done: nDone, ...runs } }),
-        ...(tracker.nReused() > 0 && { nReused: tracker.nReused() }),
+        ...(runs && { runs }),
+        ...(log.nReused() > 0 && { nReused: log.nReused() }),
         ...(difference && { difference }),
         ...(parts.length > 0 && { isPart: true }),
         ...(notStored !== undefined && { notStored }),
+        ...(settings && { settings }),
       };
     },
   };
-}
-
-export function judge(records: readonly RunRecord[], { experiment, claimPlaces, allSeeds }: Judging): ExperimentReport {
-  const whole = createReport(experiment, records, claimPlaces);
-  const isOfFewer = allSeeds !== undefined && operationOf(experiment.run).isRandom;
-  return isOfFewer ? withFewerSeeds(whole, experiment.repeat, allSeeds) : whole;
-}
-
-function withFewerSeeds(report: ExperimentReport, seeds: number, allSeeds: number): ExperimentReport {
-  const expectations = report.expectations.map((claim) =>
-    claim.passed === false
-      ? {
-          ...claim,
-          passed: null,
-          detail: `needs all ${allSeeds} seeds; with ${seeds} it does not hold ${claim.detail}`,
-        }
-      : claim,
-  );
-  return { ...report, expectations };
 }

@@ -1,6 +1,6 @@
 /** Prepares the records of a run for storage, in the same way for the command line and the editor. */
 import type { BodyPlaces, ExperimentPlan, Place } from '../../api/plan.ts';
-import type { Origin, RunRecord } from '../../api/run.ts';
+import type { Origin, RunRecord, ShardInfo } from '../../api/run.ts';
 import { withRelativeAddresses, withRelativePaths } from '../../base/files/relative-paths.ts';
 import { withLineOfFault } from '../../report/body-faults.ts';
 
@@ -13,9 +13,12 @@ export interface RunSource {
   readonly bodies: readonly BodyPlaces[] | undefined;
   /** The URL of the file that is run, then its other spellings. Results name files by their paths from its folder. */
   readonly urls: readonly string[];
+  readonly shard?: ShardInfo;
 }
 
-export function asStored(record: RunRecord, { origin, plan, claimPlaces, bodies, urls }: RunSource): RunRecord {
+export function asStored(record: RunRecord, { origin, plan, claimPlaces, bodies, urls, shard }: RunSource): RunRecord {
   if (record.type !== 'header') return withRelativePaths(withLineOfFault(record, bodies), urls);
-  return origin ? { ...record, origin, plan: withRelativeAddresses(plan, urls[0] ?? ''), claimPlaces } : record;
+  return origin
+    ? { ...record, origin, plan: withRelativeAddresses(plan, urls[0] ?? ''), claimPlaces, ...(shard && { shard }) }
+    : record;
 }

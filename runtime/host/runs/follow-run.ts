@@ -2,9 +2,9 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import { StringDecoder } from 'node:string_decoder';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { statOf } from '../files/plain-files.ts';
 import { curvesIn } from './heartbeat.ts';
 import type { PastRun } from './past-run.ts';
-import { statOf } from './plain-files.ts';
 import type { ProjectStore } from './project-store.ts';
 import type { RunListeners } from './run-task.ts';
 
@@ -19,23 +19,27 @@ export async function followRun(
   id: string,
   listeners: RunListeners = {},
 ): Promise<PastRun | undefined> {
-  const tails = [tail(store.fileOf(id, 'jsonl'), listeners.onText), tail(store.fileOf(id, 'log'), listeners.onOutput)];
+  const records = tail(store.fileOf(id, 'jsonl'), listeners.onText);
+  const output = tail(store.fileOf(id, 'log'), listeners.onOutput);
   let seenAt: number | undefined;
   let nMisses = 0;
   try {
     for (;;) {
       const run = store.find(id);
       const heartbeat = store.heartbeatOf(id);
-      for (const { read } of tails) read();
       if (heartbeat?.underway && heartbeat.at !== seenAt)
         listeners.onUnderway?.({ ...heartbeat.underway, records: curvesIn(heartbeat) });
       seenAt = heartbeat?.at;
       nMisses = run?.state === 'interrupted' ? nMisses + 1 : 0;
-      if (run?.state === 'interrupted' ? nMisses > MAX_MISSES : run?.state !== 'running') return run;
+      const hasEnded = run?.state === 'interrupted' ? nMisses > MAX_MISSES : run?.state !== 'running';
+      if (hasEnded || !heartbeat?.isBehind) records.read();
+      output.read();
+      if (hasEnded) return run;
       await sleep(INTERVAL);
     }
   } finally {
-    for (const { close } of tails) close();
+    records.close();
+    output.close();
   }
 }
 

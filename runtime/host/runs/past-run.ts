@@ -1,8 +1,7 @@
 /** The stored metadata of a run. Later versions must be able to read this format. */
 import * as v from 'valibot';
-import type { ExperimentReport } from '../../api/report.ts';
 import type { RunInput } from '../../api/run-input.ts';
-import { mainMetric } from './main-metric.ts';
+import { settingSchema } from './settings/setting.ts';
 
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 
@@ -38,8 +37,8 @@ const schema = v.object({
   /** ISO 8601 */
   started: v.pipe(v.string(), v.isoTimestamp()),
   seconds: v.number(),
-  /** `interrupted` is never written: it is a `running` run whose process has died. */
-  state: v.picklist(['running', 'interrupted', 'done', 'cancelled', 'failed']),
+  /** Never written are `interrupted`, a `running` run whose process has died, and `damaged`, one with missing or invalid files. */
+  state: v.picklist(['running', 'interrupted', 'done', 'cancelled', 'failed', 'damaged']),
   /** The reason of a failure, as a sentence. */
   problem: v.nullable(v.string()),
   note: v.optional(v.string()),
@@ -47,8 +46,11 @@ const schema = v.object({
   /** Whether an exported `train.py` has measured it. `source` is then its result file. */
   isReal: v.optional(v.boolean()),
   runs: v.object({ done: count, total: count }),
-  claims: v.object({ hold: count, total: count }),
+  claims: v.object({ hold: count, total: count, undecided: v.optional(count) }),
   nFailures: count,
+  /** How its trainings have ended, if some are incomplete: `1 of 2 diverged`. Absent up to 0.6.0, like `settings`. */
+  incomplete: v.optional(v.string()),
+  settings: v.optional(list(settingSchema)),
   pinned: v.boolean(),
   /** The source text of the run. */
   text: v.string(),
@@ -70,11 +72,31 @@ const schema = v.object({
   /** The id of the run that this one repeats, and whether the results are equal. */
   repeats: v.optional(v.object({ id: v.string(), isSame: v.boolean() })),
   metric: v.optional(
-    v.object({ name: v.string(), unit: v.string(), best: v.number(), worst: v.number(), isHigherBetter: v.boolean() }),
+    v.object({
+      ...{ name: v.string(), unit: v.string(), best: v.number(), worst: v.number(), isHigherBetter: v.boolean() },
+      worstOutcome: v.optional(v.string()),
+    }),
   ),
+  /** The text of the file, if `--set` has changed it. Absent up to 0.6.0, like all below. */
+  fileText: v.optional(v.string()),
+  /** The folder of `--out`, by its path from the folder of `source`. */
+  out: v.optional(v.string()),
+  /** The name of the machine. */
+  host: v.optional(v.string()),
+  /** The size of its records when it ended. */
+  bytes: v.optional(count),
+  /** For a continued run: the part of `seconds` that earlier attempts took. `started` is the start of the last one. */
+  secondsBefore: v.optional(v.number()),
+  /** For a continued run: the other machines and versions of Node that have computed some of its results. */
+  reusedFrom: v.optional(list(v.string())),
+  /** A sentence about the long runs that the store has removed at the end of this one. */
+  evicted: v.optional(v.string()),
 });
 
-export type PastRun = v.InferOutput<typeof schema>;
+export type PastRun = v.InferOutput<typeof schema> & {
+  /** Its labels or its metadata cannot be read, so it may have a name, a note or a pin. Never written. */
+  readonly hasUnknownLabels?: true;
+};
 
 /** Versions up to 0.4.0 stored only the note, which began with these words. */
 export const isQuickRun = ({ isQuick, note }: Pick<PastRun, 'isQuick' | 'note'>): boolean =>
@@ -92,12 +114,12 @@ export function parseJson<S extends v.GenericSchema>(expected: S, text = ''): v.
 
 export const readPastRun = (text: string | undefined): PastRun | undefined => parseJson(schema, text);
 
-type Summary = Pick<PastRun, 'runs' | 'claims' | 'nFailures' | 'metric'>;
+export type RunSummary = Pick<PastRun, 'runs' | 'claims' | 'nFailures' | 'incomplete' | 'metric'>;
 
 /** What is known of a run before it starts. */
 export type RunFacts = Omit<
   PastRun,
-  keyof Summary | keyof RunLabels | 'version' | 'id' | 'started' | 'seconds' | 'state' | 'problem'
+  keyof RunSummary | keyof RunLabels | 'version' | 'id' | 'started' | 'seconds' | 'state' | 'problem'
 >;
 
 /** The id is random, because several processes write into one store. */
@@ -110,28 +132,34 @@ export function newRun(facts: RunFacts, started: Date): PastRun {
     seconds: 0,
     state: 'running',
     problem: null,
-    ...summaryOf(null),
+    runs: { done: 0, total: 0 },
+    claims: { hold: 0, total: 0 },
+    nFailures: 0,
     pinned: false,
   };
 }
 
-/** A new run of the same texts and options. */
-export function newRunLike(run: PastRun, started: Date): PastRun {
-  const { source, file, experiment, text, inputs, plugins, modules, seed, set, resumeKey } = run;
-  const isQuick = isQuickRun(run);
-  return newRun({ source, file, experiment, text, inputs, plugins, modules, seed, set, resumeKey, isQuick }, started);
+/** `repeat` computes all points of a stored run again; `continue` reuses what is finished. */
+export type RerunMode = 'repeat' | 'continue';
+
+/** The run that repeats or continues `run`. An unfinished run continues under its own id. */
+export function rerunOf(run: PastRun, mode: RerunMode, started: Date): PastRun {
+  const { source, file, experiment, text, fileText, inputs, plugins, modules, seed, set, resumeKey, settings } = run;
+  const facts = { source, file, experiment, text, fileText, inputs, plugins, modules, seed, set, resumeKey, settings };
+  const fresh = newRun({ ...facts, isQuick: isQuickRun(run), out: mode === 'continue' ? run.out : undefined }, started);
+  if (mode === 'repeat' || run.state === 'done') return fresh;
+  const { id, runs, claims, nFailures, incomplete, metric, seconds, versions, host, reusedFrom, name, comment } = run;
+  const kept = { id, runs, claims, nFailures, incomplete, metric, seconds, versions, host, reusedFrom, name, comment };
+  return { ...fresh, ...kept, pinned: run.pinned, secondsBefore: seconds };
 }
 
-export function summaryOf(report: ExperimentReport | null): Summary {
-  const claims = report?.expectations ?? [];
-  const metric = report && mainMetric(report);
-  return {
-    runs: { done: report?.progress.done ?? 0, total: report?.progress.total ?? 0 },
-    claims: { hold: claims.filter(({ passed }) => passed === true).length, total: claims.length },
-    nFailures: report?.failures.length ?? 0,
-    ...(metric && { metric }),
-  };
-}
+/** Its duration with all attempts, if it ends at `now`, in ms since 1970. */
+export const secondsAt = ({ started, secondsBefore = 0 }: PastRun, now: number): number =>
+  secondsBefore + Math.max(0, now - Date.parse(started)) / 1000;
+
+/** Whether it has a name, a note or a pin. Only the user removes such a run. */
+export const isKept = ({ pinned, name, comment, hasUnknownLabels }: PastRun): boolean =>
+  Boolean(pinned || name || comment || hasUnknownLabels);
 
 /** All stored texts of a run, by their paths from the folder of its file. */
 export function textsOf({ file, text, inputs = [], modules = {} }: PastRun): ReadonlyMap<string, string> {

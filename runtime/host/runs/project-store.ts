@@ -2,42 +2,59 @@
  * The store of runs in a project's folder; docs/reference/runs.md lists its files. It needs no lock: only the process of
  * a run writes its metadata and records, and labels and requests to stop are in other files.
  */
-import { accessSync, closeSync, constants, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { accessSync, closeSync, constants, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import * as v from 'valibot';
 import { endedAs } from '../../api/unfinished.ts';
-import { encodeRecord } from '../../base/records/encode.ts';
+import { completeLines, withCurves } from '../../base/records/scan.ts';
+import { sha256 } from '../cache/sha256.ts';
 import { isInside } from '../files/is-inside.ts';
+import { appendPlain, openToAppend, readPlain, statOf, writePlain } from '../files/plain-files.ts';
+import { damageOfFile, runWithoutMetadata } from './damage.ts';
 import { curvesIn, type Heartbeat, heartbeatSchema, isAlive, ownerOf } from './heartbeat.ts';
-import { labelsSchema, latestFirst, type PastRun, parseJson, type RunLabels, readPastRun } from './past-run.ts';
-import { openToAppend, readPlain, statOf, writePlain } from './plain-files.ts';
-import { expiredRuns, LIMITS, type StoreLimits } from './retention.ts';
+import {
+  labelsSchema,
+  latestFirst,
+  type PastRun,
+  parseJson,
+  type RunLabels,
+  readPastRun,
+  secondsAt,
+} from './past-run.ts';
+import { describeEvicted, expiredRuns, LIMITS, type StoreLimits } from './retention.ts';
 
 export const STORE_NAME = '.syncline-runs';
 
-const EXTENSIONS = ['json', 'jsonl', 'labels', 'live', 'stop', 'cancel', 'log'] as const;
+type Extension = 'json' | 'jsonl' | 'labels' | 'live' | 'stop' | 'cancel' | 'log' | 'inputs';
 
 export interface ProjectStore {
   /** The absolute path of the project. */
   readonly root: string;
   /** In ms since 1970. */
   readonly clock: { now(): number };
-  fileOf(id: string, extension: (typeof EXTENSIONS)[number]): string;
+  fileOf(id: string, extension: Extension): string;
   /** Creates the store if necessary. `false` if it cannot be written. */
   create(): boolean;
   /** Latest first, without deleted runs. */
   list(): readonly PastRun[];
+  /** The deleted runs that can be brought back. */
+  deleted(): readonly PastRun[];
   find(id: string): PastRun | undefined;
-  /** Adds a running run, which lives as long as the process `pid`. */
+  /** Adds a running run, which lives as long as the process `pid`. A continued run keeps its records for now. */
   begin(run: PastRun, pid: number): void;
   put(run: PastRun): void;
+  /** Stores a run that has ended, and makes room for it. Returns it with `evicted`. */
+  end(run: PastRun): PastRun;
   label(id: string, labels: RunLabels): void;
   remove(id: string): void;
-  /** Deletes the runs beyond the limits. */
-  prune(limits?: StoreLimits): void;
+  /** Removes the runs beyond the limits, and returns them. */
+  prune(limits?: StoreLimits): readonly PastRun[];
+  /** Copies a file of a run before it is replaced, and returns the path of the copy from the project. */
+  keepEarlier(id: string, extension: 'jsonl' | 'labels'): string;
   heartbeatOf(id: string): Heartbeat | undefined;
-  /** Complete lines only. `withCurves` adds the trainings in progress, by default only for an interrupted run. */
-  readRecords(id: string, withCurves?: boolean): string | undefined;
+  /** Complete lines only. `hasCurves` adds the trainings in progress, by default only for an interrupted run. */
+  readRecords(id: string, hasCurves?: boolean): string | undefined;
   /** Asks the process of a run to end it. */
   cancel(id: string): void;
   /** Asks it to stop the point with this `pointKey`. */
@@ -52,35 +69,64 @@ export function findProject(folder: string): string | undefined {
   return path.dirname(folder) === folder ? undefined : findProject(path.dirname(folder));
 }
 
+/** A sentence about a link in the place of a store, from `folder` upwards, if it is nearer than any store. */
+export function whyStoreIsIgnored(folder: string): string | undefined {
+  const place = path.join(folder, STORE_NAME);
+  const stat = statOf(place);
+  if (stat?.isSymbolicLink())
+    return `\`${place}\` is a symbolic link, which a store of runs must not be; replace it by a folder, or mount the other disk there`;
+  return stat?.isDirectory() || path.dirname(folder) === folder ? undefined : whyStoreIsIgnored(path.dirname(folder));
+}
+
 /** Reads and writes nothing yet. If `project` is the path of `root` from the working directory, it follows a move of both. */
 export function openProjectStore(root: string, project = root, clock: ProjectStore['clock'] = Date): ProjectStore {
   const folder = path.join(project, STORE_NAME);
   const base = pathToFileURL(path.join(root, STORE_NAME)).href;
-  const parsed = new Map<string, { readonly stamp: string; readonly run: PastRun | undefined }>();
+  const parsed = new Map<string, { readonly stamps: readonly (string | undefined)[]; readonly run: PastRun }>();
   const exists = (): boolean => statOf(folder)?.isDirectory() === true;
   const fileOf: ProjectStore['fileOf'] = (id, extension) => `${folder}${path.sep}${path.basename(id)}.${extension}`;
   const heartbeatOf = (id: string) => parseJson(heartbeatSchema, readPlain(fileOf(id, 'live')));
-  const labelsOf = (id: string) => parseJson(labelsSchema, readPlain(fileOf(id, 'labels')) ?? '{}');
   const sizeOf = (id: string): number => statOf(fileOf(id, 'jsonl'))?.size ?? 0;
 
-  function ids(): readonly string[] {
+  function names(): readonly string[] {
     try {
-      return exists() ? readdirSync(folder).flatMap((name) => /^([\w-]+)\.json$/.exec(name)?.[1] ?? []) : [];
+      return exists() ? readdirSync(folder) : [];
     } catch {
       return [];
     }
   }
 
+  const ids = (): string[] => [...new Set(names().flatMap((name) => /^([\w-]+)\.jsonl?$/.exec(name)?.[1] ?? []))];
+
+  /** Users also write this file by hand. Whatever it has beyond valid labels may be meant to keep the run. */
+  function labelsOf(id: string): RunLabels & Pick<PastRun, 'hasUnknownLabels'> {
+    if (!statOf(fileOf(id, 'labels'))) return {};
+    const text = readPlain(fileOf(id, 'labels'))?.replace(/^\uFEFF/, '');
+    return (
+      parseJson(v.strictObject(labelsSchema.entries), text) ?? {
+        ...parseJson(labelsSchema, text),
+        hasUnknownLabels: true,
+      }
+    );
+  }
+
+  /** `undefined` if the run has neither metadata nor records. */
   function metadataOf(id: string): PastRun | undefined {
-    const stat = statOf(fileOf(id, 'json'));
-    if (!stat) return undefined;
-    const stamp = `${stat.ino} ${stat.mtimeMs} ${stat.size}`;
-    if (parsed.get(id)?.stamp !== stamp) {
-      const run = readPastRun(readPlain(fileOf(id, 'json')));
-      const resolve = (address: string): string => (URL.canParse(address, base) ? new URL(address, base).href : base);
-      parsed.set(id, { stamp, run: run?.id === id ? withAddresses(run, resolve) : undefined });
-    }
-    return parsed.get(id)?.run;
+    const [metadata, records] = [fileOf(id, 'json'), fileOf(id, 'jsonl')];
+    const stats = [statOf(metadata), statOf(records)];
+    if (stats.every((stat) => !stat)) return undefined;
+    // The records of a running run grow all the time.
+    const stamps = stats.map((stat) => stat && `${stat.ino} ${stat.mtimeMs} ${stat.size}`);
+    const known = parsed.get(id);
+    if (known && known.stamps[0] === stamps[0] && (known.run.state === 'running' || known.stamps[1] === stamps[1]))
+      return known.run;
+    const found = readPastRun(readPlain(metadata));
+    const resolve = (address: string): string => (URL.canParse(address, base) ? new URL(address, base).href : base);
+    const stored = found?.id === id ? withAddresses(found, resolve) : runWithoutMetadata(id, records, metadata, base);
+    const problem = stored.state === 'damaged' ? undefined : damageOfFile(stored, records);
+    const run: PastRun = problem ? { ...stored, state: 'damaged', problem } : stored;
+    parsed.set(id, { stamps, run });
+    return run;
   }
 
   function find(id: string): PastRun | undefined {
@@ -90,19 +136,53 @@ export function openProjectStore(root: string, project = root, clock: ProjectSto
     const state = isAlive(heartbeat, clock.now()) ? 'running' : 'interrupted';
     // The run may have ended between the two reads.
     if (metadataOf(id) !== run) return find(id);
-    const seconds = Math.max(0, ((heartbeat?.at ?? 0) - Date.parse(run.started)) / 1000);
+    const seconds = secondsAt(run, heartbeat?.at ?? 0);
     return { ...run, ...labelsOf(id), state, seconds, runs: heartbeat?.progress ?? run.runs };
   }
 
-  function put({ deletedAt: _, ...run }: PastRun): void {
+  const all = (): PastRun[] => ids().flatMap((id) => find(id) ?? []);
+
+  function put({ deletedAt: _, hasUnknownLabels: __, ...run }: PastRun): void {
+    // The files of a damaged run stay as they are, so that they can be repaired.
+    if (run.state === 'damaged') return;
     const relative = withAddresses(run, (address) => relativeTo(root, address));
     const state = run.state === 'interrupted' ? 'running' : run.state;
     writePlain(fileOf(run.id, 'json'), `${JSON.stringify({ ...relative, state })}\n`);
   }
 
-  function remove(id: string): void {
-    parsed.delete(id);
-    if (exists()) for (const extension of EXTENSIONS) rmSync(fileOf(id, extension), { force: true });
+  function remove(removed: readonly string[]): void {
+    const owners = new Set(removed);
+    for (const id of owners) parsed.delete(id);
+    for (const name of owners.size > 0 ? names() : [])
+      if (owners.has(name.split('.')[0])) rmSync(path.join(folder, name), { force: true });
+  }
+
+  function prune(limits = LIMITS): readonly PastRun[] {
+    const stored = ids();
+    // Reading all metadata takes as long as a short run, so a tenth more runs may gather before it is done.
+    if (stored.length <= 1.1 * limits.nRuns && stored.reduce((sum, id) => sum + sizeOf(id), 0) <= limits.bytes)
+      return [];
+    const sized = all().map((run) => ({ run, bytes: sizeOf(run.id) }));
+    const expired = expiredRuns(sized, limits, clock.now());
+    remove(expired.map(({ id }) => id));
+    return expired;
+  }
+
+  function readRecords(id: string, hasCurves = find(id)?.state === 'interrupted'): string | undefined {
+    const running = hasCurves ? curvesIn(heartbeatOf(id)) : [];
+    const curves =
+      find(id)?.state === 'running'
+        ? running.filter(({ state }) => state === 'running')
+        : endedAs('interrupted', running);
+    const text = readPlain(fileOf(id, 'jsonl'));
+    return text === undefined || metadataOf(id)?.state !== 'running' ? text : withCurves(completeLines(text), curves);
+  }
+
+  function keepEarlier(id: string, extension: 'jsonl' | 'labels'): string {
+    const text = readPlain(fileOf(id, extension)) ?? '';
+    const copy = path.join(STORE_NAME, `${path.basename(id)}.earlier-${sha256(text).slice(0, 8)}.${extension}`);
+    writePlain(path.join(project, copy), text);
+    return copy;
   }
 
   return {
@@ -111,9 +191,13 @@ export function openProjectStore(root: string, project = root, clock: ProjectSto
     fileOf,
     heartbeatOf,
     put,
-    remove,
+    prune,
+    readRecords,
+    keepEarlier,
+    remove: (id) => remove([id]),
     find: (id) => (exists() ? find(id) : undefined),
-    list: () => latestFirst(ids().flatMap((id) => find(id) ?? [])).filter(({ deletedAt }) => deletedAt === undefined),
+    list: () => latestFirst(all()).filter(({ deletedAt }) => deletedAt === undefined),
+    deleted: () => all().filter(({ deletedAt }) => deletedAt !== undefined),
     create() {
       try {
         if (!statOf(folder) && statOf(project)) mkdirSync(folder, { recursive: true });
@@ -126,35 +210,30 @@ export function openProjectStore(root: string, project = root, clock: ProjectSto
       }
     },
     begin(run, pid) {
-      closeSync(openToAppend(fileOf(run.id, 'jsonl')));
-      writePlain(fileOf(run.id, 'live'), JSON.stringify({ at: clock.now(), owner: ownerOf(pid) } satisfies Heartbeat));
+      const { id } = run;
+      // The heartbeat has the curves of an interrupted attempt.
+      if (find(id)?.state === 'interrupted') writePlain(fileOf(id, 'jsonl'), readRecords(id) ?? '');
+      if (find(id)?.state !== 'running') rmSync(fileOf(id, 'cancel'), { force: true });
+      const heartbeat: Heartbeat = { at: clock.now(), owner: ownerOf(pid), isBehind: sizeOf(id) > 0 || undefined };
+      writePlain(fileOf(id, 'live'), JSON.stringify(heartbeat));
       put(run);
+      closeSync(openToAppend(fileOf(id, 'jsonl')));
     },
-    label: (id, labels) => writePlain(fileOf(id, 'labels'), `${JSON.stringify({ ...labelsOf(id), ...labels })}\n`),
-    prune(limits = LIMITS) {
-      const all = ids();
-      // Reading all metadata takes as long as a short run, so a tenth more runs may gather before it is done.
-      if (all.length <= 1.1 * limits.nRuns && all.reduce((sum, id) => sum + sizeOf(id), 0) <= limits.bytes) return;
-      const sized = all.flatMap((id) => find(id) ?? []).map((run) => ({ run, bytes: sizeOf(run.id) }));
-      for (const { id } of expiredRuns(sized, limits, clock.now())) remove(id);
+    end(run) {
+      const seconds = secondsAt(run, clock.now());
+      const ended = { ...run, seconds, bytes: sizeOf(run.id), evicted: describeEvicted(prune()) };
+      put(ended);
+      for (const extension of ['live', 'cancel'] as const) rmSync(fileOf(run.id, extension), { force: true });
+      return ended;
     },
-    readRecords(id, withCurves = find(id)?.state === 'interrupted') {
-      const curves = withCurves ? endedAs('interrupted', curvesIn(heartbeatOf(id))) : [];
-      const text = readPlain(fileOf(id, 'jsonl'));
-      if (text === undefined || metadataOf(id)?.state !== 'running') return text;
-      const lines = text.slice(0, text.lastIndexOf('\n') + 1);
-      const unfinished = curves.filter((curve) => !lines.includes(`"id":"${curve.id}"`));
-      return lines + unfinished.map(encodeRecord).join('');
+    label(id, labels) {
+      const { hasUnknownLabels, ...known } = labelsOf(id);
+      if (hasUnknownLabels) keepEarlier(id, 'labels');
+      const pinned = hasUnknownLabels && { pinned: true };
+      writePlain(fileOf(id, 'labels'), `${JSON.stringify({ ...known, ...pinned, ...labels })}\n`);
     },
     cancel: (id) => writePlain(fileOf(id, 'cancel'), ''),
-    stopPoint(id, key) {
-      const file = openToAppend(fileOf(id, 'stop'));
-      try {
-        writeFileSync(file, `${key}\n`);
-      } finally {
-        closeSync(file);
-      }
-    },
+    stopPoint: (id, key) => appendPlain(fileOf(id, 'stop'), `${key}\n`),
   };
 }
 

@@ -1,7 +1,8 @@
 /** The rows of the table of runs, for the editor and the terminal. */
 import { formatQuantity } from '../../base/units/format.ts';
-import { describeChanges } from './describe-changes.ts';
 import { isQuickRun, type PastRun } from './past-run.ts';
+import { describeChanges } from './settings/setting-columns.ts';
+import { type ShownSettings, shownSettings } from './settings/shown-settings.ts';
 
 export interface RunRow
   extends Pick<
@@ -11,57 +12,90 @@ export interface RunRow
   /** Since the previous run of the experiment: `lr 0.003 → 0.03`. */
   readonly changes: string;
   readonly outcome: string;
+  readonly verdict: Verdict;
+  readonly problem?: string;
+  readonly nFailures: number;
+  readonly settings: ShownSettings;
 }
+
+/** `open`: nothing has failed, but some runs or claims have no result. */
+export type Verdict = 'passed' | 'open' | 'failed';
 
 /** `runs` are sorted, latest first. */
 export function runRows(runs: readonly PastRun[]): readonly RunRow[] {
-  const previous = new Map<string, PastRun>();
-  const rows = runs.toReversed().map((run): RunRow => {
-    const { id, experiment, file, name, comment, started, seconds, state, pinned, metric, claims } = run;
+  const inOrder = runs.toReversed();
+  const allSettings = shownSettings(inOrder);
+  const previous = new Map<string, Pick<RunRow, 'experiment' | 'settings'>>();
+  const rows = inOrder.map((run, i): RunRow => {
+    const { id, experiment, file, name, comment, started, seconds, state, pinned, metric, claims, nFailures } = run;
+    const described = { experiment, settings: allSettings[i] };
     const key = `${experiment} ${run.source}`;
-    const changes = changesOf(run, previous.get(key));
+    const before = previous.get(key);
     // A repeated run says nothing about the edits of the file.
-    if (!run.repeats) previous.set(key, run);
+    if (!run.repeats && run.settings?.length) previous.set(key, described);
     return {
-      id,
-      experiment,
-      file,
-      name,
-      comment,
-      started,
-      seconds,
-      state,
-      pinned,
-      metric,
-      claims,
-      changes,
+      ...{ id, experiment, file, name, comment, started, seconds, state, pinned, metric, claims },
+      changes: repetitionOf(run) ?? (before ? describeChanges(before, described) : ''),
       outcome: outcomeOf(run),
+      verdict: verdictOf(run),
+      problem: run.problem ?? undefined,
+      nFailures,
+      settings: described.settings,
     };
   });
   return rows.reverse();
 }
 
-function changesOf(run: PastRun, before: PastRun | undefined): string {
-  if (run.repeats) return `repeats ${run.repeats.id}: ${run.repeats.isSame ? 'same' : 'different'} results`;
-  return before && !run.isReal ? describeChanges(before, run) : '';
-}
+const repetitionOf = ({ repeats }: PastRun): string | undefined =>
+  repeats && `repeats ${repeats.id}: ${repeats.isSame ? 'same' : 'different'} results`;
 
+const counted = (n: number, noun: string): string => `${n} ${noun}${n === 1 ? '' : 's'}`;
+
+/** `1 of 2 diverged, 1 claim undecided` */
 export function outcomeOf(run: PastRun): string {
-  return `${run.isReal ? 'real run' : resultOf(run)}${isQuickRun(run) ? ', quick run' : ''}`;
+  if (run.state === 'damaged') return 'damaged';
+  const parts = [
+    ...(run.isReal ? ['real run'] : resultsOf(run)),
+    isQuickRun(run) && 'quick run',
+    repetitionOf(run),
+    run.hasUnknownLabels && 'unreadable labels',
+  ];
+  return parts.filter(Boolean).join(', ');
 }
 
-function resultOf({ state, claims, runs, nFailures }: PastRun): string {
-  if (state !== 'done') return `${state}${state === 'running' ? ',' : ' after'} ${runs.done} of ${runs.total} points`;
-  const held =
-    claims.total > 0
-      ? `${claims.hold}/${claims.total} claims hold`
-      : `${runs.total} ${runs.total === 1 ? 'point' : 'points'}`;
-  return nFailures > 0 ? `${held}, ${nFailures} failed` : held;
+function resultsOf({ state, claims, runs, nFailures, incomplete, settings }: PastRun): readonly (string | false)[] {
+  const nSeeds = Number(settings?.find(({ path }) => path === 'seeds')?.values[0] ?? 1);
+  const all = counted(runs.total, nSeeds > 1 ? 'run' : 'point');
+  if (state !== 'done' && runs.total === 0) return [state];
+  if (state !== 'done') return [`${state}${state === 'running' ? ',' : ' after'} ${runs.done} of ${all}`];
+  const { hold, total, undecided = 0 } = claims;
+  const parts = [
+    incomplete ?? (nFailures > 0 && `${nFailures} failed`),
+    total > undecided && `${hold}/${total} claims hold`,
+    undecided > 0 && `${counted(undecided, 'claim')} undecided`,
+  ];
+  return parts.some(Boolean) ? parts : [all];
+}
+
+function verdictOf({ state, claims, nFailures, incomplete, repeats }: PastRun): Verdict {
+  const { hold, total, undecided = 0 } = claims;
+  if (state === 'failed' || state === 'damaged') return 'failed';
+  if (state !== 'done') return 'open';
+  if (nFailures > 0 || hold + undecided < total || repeats?.isSame === false) return 'failed';
+  return undecided > 0 || incomplete ? 'open' : 'passed';
+}
+
+/** The values at the best and at the worst point, or one of them if they look the same. An incomplete point is the worst. */
+export function metricEnds({ metric }: Pick<RunRow, 'metric'>): readonly string[] {
+  if (!metric) return [];
+  const { best, worst, unit, worstOutcome = formatQuantity(worst, unit) } = metric;
+  return [...new Set([formatQuantity(best, unit), worstOutcome])];
 }
 
 /** `loss 0.15 to 0.6`, from the best point to the worst. */
-export function metricText({ metric }: Pick<RunRow, 'metric'>): string {
-  if (!metric) return '';
-  const ends = new Set([metric.best, metric.worst].map((value) => formatQuantity(value, metric.unit)));
-  return `${metric.name} ${[...ends].join(' to ')}`;
+export function metricText(row: Pick<RunRow, 'metric'>): string {
+  const [best, worst] = metricEnds(row);
+  if (!row.metric) return '';
+  const rest = worst === undefined ? '' : row.metric.worstOutcome ? `, worst ${worst}` : ` to ${worst}`;
+  return `${row.metric.name} ${best}${rest}`;
 }

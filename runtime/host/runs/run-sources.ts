@@ -1,12 +1,13 @@
 /** The files of a run on the disk: reads its Python modules, and decides where its texts may be restored. */
 import { readFileSync, realpathSync, statSync } from 'node:fs';
+import { hostname } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { RunInput } from '../../api/run-input.ts';
 import { decodeText } from '../../base/text/decode-text.mjs';
 import { isInside } from '../files/is-inside.ts';
+import { statOf } from '../files/plain-files.ts';
 import { type PastRun, textsOf } from './past-run.ts';
-import { statOf } from './plain-files.ts';
 
 const MAX_BYTES = 1e6;
 
@@ -30,10 +31,10 @@ export function modulesOf(file: string, inputs: readonly RunInput[] = []): PastR
   return entries.length > 0 ? Object.fromEntries(entries) : undefined;
 }
 
-export const versionsOf = (syncline: string): PastRun['versions'] => ({
-  syncline,
-  node: process.versions.node,
-  platform: `${process.platform}-${process.arch}`,
+/** Where a run is computed. */
+export const systemOf = (syncline: string): Pick<PastRun, 'versions' | 'host'> => ({
+  versions: { syncline, node: process.versions.node, platform: `${process.platform}-${process.arch}` },
+  host: hostname(),
 });
 
 /** The stored texts by their absolute paths. */

@@ -1,10 +1,7 @@
 /** What an editor asks of the process of a run, and hears from it. Types only, so that a browser can import them. */
 import type { PlannedFile } from '../../api/plan.ts';
 import type { Underway } from '../../api/report.ts';
-import type { PastRun } from './past-run.ts';
-
-/** `repeat` computes all points of a stored run again; `continue` reuses what is finished. */
-export type RerunMode = 'repeat' | 'continue';
+import type { PastRun, RerunMode } from './past-run.ts';
 
 export type DetachedTask = { readonly planned: PlannedFile } | { readonly mode: RerunMode; readonly original: PastRun };
 

@@ -1,10 +1,10 @@
 /** Starts a run in a process that outlives its caller, and that ends with the run. */
 import { spawn } from 'node:child_process';
-import { closeSync } from 'node:fs';
+import { closeSync, rmSync } from 'node:fs';
 import type { StoreRequest } from '../cache/store-request.ts';
+import { openToAppend } from '../files/plain-files.ts';
 import { lowerPriority } from '../process/stream-run.ts';
 import type { PastRun } from './past-run.ts';
-import { openToAppend } from './plain-files.ts';
 import type { ProjectStore } from './project-store.ts';
 import type { DetachedTask } from './run-task.ts';
 
@@ -22,6 +22,8 @@ export interface DetachedJob {
 
 /** `script` is the bundle of `driver/runs/main.ts`. @throws if the store cannot be written or no process starts. */
 export function startDetached(script: string, store: ProjectStore, job: DetachedJob): void {
+  // Followers print the log from its start.
+  rmSync(store.fileOf(job.run.id, 'log'), { force: true });
   const log = openToAppend(store.fileOf(job.run.id, 'log'));
   const child = spawn(process.execPath, [script], {
     cwd: store.root,

@@ -13,6 +13,7 @@ import { createPointStore } from '../cache/point-store.ts';
 import { sha256 } from '../cache/sha256.ts';
 import { createSendDelay } from '../process/send-delay.ts';
 import { runsOf, type Shard } from '../shards/division.ts';
+import { earlierAttempt } from './earlier-attempt.ts';
 import { createSimilarCost } from './similar-cost.ts';
 
 export interface ThreadOptions {
@@ -56,6 +57,7 @@ export async function* runInThread(
     seed,
     runPoint: stored?.runPoint ?? compute,
     sha256,
+    finishedRecord: earlierAttempt(false),
     runsOf: (nRuns: number) => {
       const runs = runsOf(nRuns, shard);
       if (!asFinished) return runs;

@@ -30,7 +30,9 @@ import { loadKinds } from '../plugins/load-kinds.ts';
 import type { ThreadProgress } from '../process/progress-pipe.ts';
 import { createSendDelay } from '../process/send-delay.ts';
 import { tellMemory } from '../process/tell-memory.ts';
+import { loggingInputs } from '../torch/input-log.ts';
 import { connectTorch, type TorchLink } from '../torch/torch-link.ts';
+import { earlierAttempt } from './earlier-attempt.ts';
 import { sendProgress } from './send-progress.ts';
 import { createSimilarCost } from './similar-cost.ts';
 
@@ -167,7 +169,7 @@ async function start({
         takeSlot(plugins.calls, threadId, (plugin) => cutOff[plugin]),
       )
     : { catalog: builtinCatalog, files: [] };
-  const compute = createPointRunner(catalog, gradients && createGradientThreads(gradients));
+  const compute = loggingInputs(createPointRunner(catalog, gradients && createGradientThreads(gradients)));
   const isAlike = createSimilarCost();
   const runPoint: PointRunner = (spec) => {
     if (!isAlike(spec)) send();
@@ -175,7 +177,8 @@ async function start({
   };
   const contents = store && files && (plugins ? contentsOf(files) : '');
   const stored = store && contents !== undefined ? createPointStore(store, runPoint, contents, keep) : undefined;
-  const options = { seed, runPoint: stored?.runPoint ?? runPoint, sha256 };
+  const finishedRecord = earlierAttempt(experiment.search !== undefined);
+  const options = { seed, runPoint: stored?.runPoint ?? runPoint, sha256, finishedRecord };
   return { catalog, options, ...(!experiment.search && { run: createExperimentRun(experiment, catalog, options) }) };
 }
 

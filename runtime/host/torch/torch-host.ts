@@ -23,6 +23,8 @@ import type { PythonFailure, PythonRequest } from './python-process.ts';
 import { type TorchLink, type TorchReply, VECTOR_REQUEST } from './torch-link.ts';
 
 export interface TorchHostOptions {
+  /** Where an output with this absolute path belongs, if the model is in a temporary copy of its project. */
+  readonly placeOutput?: (file: string) => string;
   /** The folder of the bundles. */
   readonly bundles: string;
   /** The interpreter; by default `SYNCLINE_PYTHON`, or else the one on the PATH. */
@@ -106,10 +108,23 @@ export function createTorchHost(options: TorchHostOptions): TorchHost {
     if (asked.name === 'closeDevice') slot.position = undefined;
     if (asked.name === 'runBatch' && slot.position !== undefined)
       slot.position = (asked.request as TorchCalls['runBatch'][0]).position?.count ?? slot.position;
+    if (asked.name === 'checkFolder' || asked.name === 'saveWeights') return askToWrite(asked, slot);
     if (asked.name !== 'resume') return ask(asked, slot);
     const options = checkpointOptions((asked.request as TorchCalls['resume'][0]).name);
     slot.position = options && 0;
     return options ? ask({ ...asked, request: { ...options, isFresh } }, slot) : null;
+  }
+
+  /** The answer names the output as the experiment does, wherever it is placed. */
+  async function askToWrite(asked: PythonRequest, slot: PythonSlot): Promise<unknown> {
+    const { placeOutput } = options;
+    if (!placeOutput) return ask(asked, slot);
+    const [[field, named]] = Object.entries(asked.request as Readonly<Record<string, string>>);
+    const placed = placeOutput(path.resolve(asked.path, '..', named));
+    const written = await ask({ ...asked, request: { [field]: placed } }, slot);
+    return typeof written === 'string'
+      ? named.slice(0, -path.basename(named).length) + path.basename(written)
+      : written;
   }
 
   /** Each thread of a run has its own socket. */

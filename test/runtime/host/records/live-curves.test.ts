@@ -49,8 +49,11 @@ function watch(
   let stored = '';
   let now = 0;
   const options = { experiment, claimPlaces: [], origin: { syncline: '1', file: 'e' } };
-  const reader = createRunReader(options, (text, isWhole) => {
-    stored = isWhole ? text : stored + text;
+  const reader = createRunReader(options, {
+    add(added) {
+      stored += added.map(encodeRecord).join('');
+    },
+    finish() {},
   });
   let nReadings = 0;
   onStepProgress({

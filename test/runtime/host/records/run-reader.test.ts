@@ -5,7 +5,7 @@ import path from 'node:path';
 import type { RunRecord } from '../../../../runtime/api/run.ts';
 import { decodeRecords } from '../../../../runtime/base/records/decode.ts';
 import { encodeRecord } from '../../../../runtime/base/records/encode.ts';
-import { keepRecords } from '../../../../runtime/host/records/keep-records.ts';
+import { createRecordsFile } from '../../../../runtime/host/records/records-file.ts';
 import { createRunReader } from '../../../../runtime/host/records/run-reader.ts';
 import { runExperiment } from '../../../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
@@ -58,21 +58,21 @@ describe('reading a run', () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'syncline-reader-'));
     try {
       const store = path.join(folder, 'run.jsonl');
-      createRunReader({ experiment: SWEEP, claimPlaces: [], origin }, keepRecords(store)).read(text, false);
+      createRunReader({ experiment: SWEEP, claimPlaces: [], origin }, createRecordsFile(store)).read(text, false);
       const [header, ...others] = decodeRecords(readFileSync(store, 'utf8'));
       assert.deepEqual(header.type === 'header' && [header.origin, header.plan?.experiments], [origin, [SWEEP]]);
       assert.deepEqual(others, decodeRecords(text).slice(1));
       const byArrival = path.join(folder, 'by-arrival.jsonl');
       const pieces = text.split(/(?<=\n)/);
-      const reader = createRunReader({ experiment: SWEEP, claimPlaces: [], origin }, keepRecords(byArrival));
+      const reader = createRunReader({ experiment: SWEEP, claimPlaces: [], origin }, createRecordsFile(byArrival));
       for (const piece of [pieces[0], pieces[4], pieces[2], pieces[1], pieces[3]]) reader.read(piece, false);
       const unsorted = statSync(byArrival).ino;
-      reader.read(pieces[5], false);
+      reader.read(pieces[5], false, { runs: [], isOver: true });
       assert.notEqual(statSync(byArrival).ino, unsorted, 'sorted in place, where a kill would lose records');
       assert.equal(readFileSync(byArrival, 'utf8'), readFileSync(store, 'utf8'));
       const nowhere = createRunReader(
         { experiment: SWEEP, claimPlaces: [], origin },
-        keepRecords(path.join(store, 'in-a-file')),
+        createRecordsFile(path.join(store, 'in-a-file')),
       );
       const news = nowhere.read(text, true);
       assert.match(news.notStored ?? '', /ENOTDIR|EEXIST/);

@@ -1,23 +1,25 @@
 /** Shows one run: starts it and stores it at its end, or follows a process that does both itself. */
 
-import type * as vscode from 'vscode';
+import * as vscode from 'vscode';
 import type { PluginRef } from '../../runtime/api/plugin.ts';
 import type { Origin } from '../../runtime/api/run.ts';
 import type { RunInput } from '../../runtime/api/run-input.ts';
-import { newRun, type PastRun, summaryOf } from '../../runtime/host/runs/past-run.ts';
+import { usesTorch } from '../../runtime/api/torch.ts';
+import { newRun, type PastRun, secondsAt } from '../../runtime/host/runs/past-run.ts';
+import { summaryOf } from '../../runtime/host/runs/run-summary.ts';
 import { baseName } from '../base-name.ts';
 import type { RunStore } from '../history/run-store.ts';
 import type { PlanReply, QuickRun } from '../language-client.ts';
 import type { ResultsView } from '../messages.ts';
-import type { Platform, ProjectRuns } from '../platform.ts';
-import { asJudged, type Entry, withChanges } from './results.ts';
+import type { Platform, ProjectRuns, Recording } from '../platform.ts';
+import { asJudged, type Entry, optionsOf, withChanges } from './results.ts';
 import { storedRequest } from './run-continue.ts';
 import { showRunProgress } from './run-progress.ts';
 import { type RunSessionOptions, startRunSession } from './run-session.ts';
 import type { RunTexts } from './run-texts.ts';
 
 /** A run of one experiment from the plan of a text. */
-export interface RunRequest {
+export interface WindowRun {
   readonly uri: vscode.Uri;
   readonly version: number;
   readonly text: string;
@@ -45,14 +47,15 @@ export interface RunServices {
   readonly platform: Platform;
   readonly history: RunStore;
   readonly texts: RunTexts;
-  /** Present if the run has its own process, which writes into one of these stores. */
-  readonly followed: ProjectRuns | undefined;
+  readonly projects: ProjectRuns | undefined;
+  /** Whether the run has its own process, which writes into one of these stores. */
+  readonly isDetached: boolean;
   isPanelVisible(): boolean;
-  /** Called after each change of the view, never before `startRun` has returned. */
+  /** Called after each change of the view, never before `showRun` has returned. */
   onChange(entry: Entry): void;
 }
 
-export interface StartedRun {
+export interface ShownRun {
   readonly entry: Entry;
   /** The final view, also of a cancelled run. */
   readonly ended: Promise<ResultsView>;
@@ -65,15 +68,16 @@ const HELD_BACK = 1500;
 
 /** The metadata of a run that starts now. */
 export function runOf(
-  { uri, experiment, text, inputs, plugins, quick }: RunRequest,
+  { uri, experiment, text, inputs, plugins, quick }: WindowRun,
   projects: ProjectRuns | undefined,
 ): PastRun {
   const facts = { source: String(uri), file: baseName(uri.path), experiment, text, inputs, plugins };
   return newRun({ ...facts, ...(quick && { isQuick: true }), ...projects?.sourcesOf(uri, inputs) }, new Date());
 }
 
-export function startRun(request: RunRequest, run: PastRun, services: RunServices): StartedRun {
-  const { platform, history, texts, followed } = services;
+export function showRun(request: WindowRun, run: PastRun, services: RunServices): ShownRun {
+  const { platform, history, texts, projects } = services;
+  const followed = services.isDetached ? projects : undefined;
   const { uri, experiment: name, planned, plugins, quick, shows, continued, isLive } = request;
   const index = planned.plan.experiments.findIndex((experiment) => experiment.name === name);
   if (index < 0) throw new Error(`there is no experiment \`${name}\` in this file any more`);
@@ -82,9 +86,12 @@ export function startRun(request: RunRequest, run: PastRun, services: RunService
   texts.keep(id, uri, run);
   const ran = { plan: planned.plan, experiment: name, plugins, isStored: continued !== undefined };
   const stored = followed ? undefined : history.begin(id, storedRequest(request)).catch(() => {});
-  let note = [quick?.note, continued].filter(Boolean).join(', ');
-  const addNote = (measured: string): void => {
-    note = note ? `${note}, ${measured}` : measured;
+  const files = followed ? undefined : projects?.beginInWindow(run);
+  const recording: Recording = { files, run };
+  let settings = run.settings;
+  let note = [quick?.note, continued, optionsOf(run)].filter(Boolean).join(', ');
+  const addNote = (added: string | undefined): void => {
+    note = [note, added].filter(Boolean).join(', ');
   };
   const noted = (view: ResultsView): ResultsView => ({
     ...view,
@@ -97,12 +104,15 @@ export function startRun(request: RunRequest, run: PastRun, services: RunService
 
   let following: Promise<PastRun | undefined> | undefined;
   const start: RunSessionOptions['start'] = async (onText, signal, onUnderway, onStop) => {
-    if (!followed) return platform.run(ran, onText, signal, onUnderway, onStop, addNote);
-    onStop((key) => followed.stopPoint(id, key));
+    if (followed || files) onStop((key) => projects?.stopPoint(id, key));
+    if (!followed)
+      return platform
+        .run(ran, onText, signal, onUnderway, onStop, recording)
+        .finally(() => addNote(recording.measured));
     following = followed.follow(id, { onText, onUnderway });
     const last = await following;
     if (!last) throw new Error('the run is no longer in this folder');
-    if (last.note) addNote(last.note);
+    addNote(last.note);
     if (last.state === 'cancelled') session.cancel();
     if (last.state === 'interrupted') session.cancel('interrupted');
     if (last.problem) throw new Error(last.problem);
@@ -119,10 +129,16 @@ export function startRun(request: RunRequest, run: PastRun, services: RunService
       origin: request.origin ?? { syncline: services.version, file, ...(quick && { quick: true }) },
       urls: [String(uri)],
       ...(quick?.allSeeds !== undefined && { allSeeds: quick.allSeeds }),
-      ...(!followed && { store: history.recordsOf(id, run.source) }),
+      ...(files ? { project: files } : !followed && { store: history.recordsOf(id) }),
     }),
     onChange: () => services.onChange(entry),
+    onSettings(found) {
+      settings = found;
+      if (files) void history.put({ ...run, settings }).catch(() => {});
+    },
   });
+  const requests = files && projects?.onDidChange(() => projects.isCancelled(id) && session.cancel());
+  void session.ended.then(() => requests?.dispose());
   /** Only the user cancels a followed run: a window that fails to read it must not end it. */
   function cancel(): void {
     if (session.view().state === 'running') followed?.cancel(id);
@@ -165,24 +181,21 @@ export function startRun(request: RunRequest, run: PastRun, services: RunService
       void stored?.then(() => history.end(id));
       const source = entry.source ?? entry.uri;
       const place = { source: String(source), file: baseName(source.path) };
-      const ended = {
-        ...run,
-        ...place,
-        state,
-        problem,
-        note,
-        seconds: (Date.now() - startedAt) / 1000,
-        ...summaryOf(report),
-      };
-      const keepFollowed = async (): Promise<void> => {
+      const seconds = secondsAt(run, Date.now());
+      const ended = { ...recording.run, ...place, state, problem, note, seconds, settings, ...summaryOf(report) };
+      const failures = report?.failures ?? [];
+      recording.resumable?.settle([{ isFinished: state === 'done', failures, usesTorch: usesTorch(planned.plan) }]);
+      const keepFollowed = async (): Promise<PastRun | undefined> => {
         const last = await following;
         // Its process does not know that the file was renamed.
         if (last && String(source) !== String(uri)) await history.put({ ...last, ...place });
+        return last;
       };
       // If the disk is full, only the history lacks the run.
-      await (followed ? keepFollowed() : history.put(ended)).catch((error: Error) =>
+      const kept = await (followed ? keepFollowed() : history.finish(ended)).catch((error: Error) =>
         console.error(`the run is not kept: ${error.message}`),
       );
+      if (kept?.evicted) void vscode.window.showWarningMessage(`Syncline: ${kept.evicted}.`);
       // Records are complete now, so that the results can follow edits, also those during the run.
       texts.touch(source);
     },

@@ -1,0 +1,107 @@
+/** Places stored runs in one sweep, whose axes are the settings in which they differ, and finds the run of a point. */
+import type { Cell, ExperimentReport, ReportColumn } from '../../runtime/api/report.ts';
+import type { AxisValue } from '../../runtime/api/run.ts';
+import type { RunRow } from '../../runtime/host/runs/run-rows.ts';
+import { type SettingColumn, settingColumns, settingsLabel } from '../../runtime/host/runs/settings/setting-columns.ts';
+
+export interface ComparedRun {
+  readonly id: string;
+  /** Its entry in legends; unique among the compared runs. */
+  readonly name: string;
+  readonly report: ExperimentReport;
+  /** The axes that the comparison adds, with the values of this run. They are the same axes for all runs. */
+  readonly place: readonly (ReportColumn & { readonly value: AxisValue })[];
+}
+
+type Place = Readonly<Record<string, Cell>>;
+
+interface ReportedRow {
+  readonly row: RunRow;
+  readonly report: ExperimentReport;
+}
+
+/** The value of an axis that a run does not have. */
+export const ABSENT = '–';
+
+/** Rows have their own column for the seed. */
+const SEED_SETTINGS = ['seed', 'seeds'];
+
+export function comparedRuns(runs: readonly ReportedRow[]): readonly ComparedRun[] {
+  const columns = settingColumns(runs.map(({ row }) => row));
+  const labels = runs.map(({ row }) => [row.name, settingsLabel(row.settings, columns)].filter(Boolean).join(': '));
+  const isUnique = (label: string): boolean => label !== '' && labels.indexOf(label) === labels.lastIndexOf(label);
+  const names = labels.map((label, i) => (isUnique(label) ? label : `${label} run ${runs[i].row.id}`.trim()));
+  const axes = columns.filter(({ path }) => !SEED_SETTINGS.includes(path)).map((column) => axisOf(column, runs));
+  const compared = runs.map(({ row, report }, i) => ({
+    id: row.id,
+    name: names[i],
+    report,
+    place: axes.map(({ values, ...axis }) => ({ ...axis, value: values[i] })),
+  }));
+  if (!sharePoints(compared) && !runs.some(({ row }) => row.name)) return compared;
+  const isTaken = runs.some(({ report }) => [...report.axes, ...report.metrics].some(({ name }) => name === 'run'));
+  const runNames = runs.map(({ row }) => row.name || row.id);
+  return compared.map((run, i) => {
+    const isShared = runNames.indexOf(runNames[i]) !== runNames.lastIndexOf(runNames[i]);
+    const value = isShared ? `${runNames[i]} (${run.id})` : runNames[i];
+    return { ...run, place: [{ name: isTaken ? 'stored run' : 'run', unit: '', value }, ...run.place] };
+  });
+}
+
+/** A setting joins the axis or metric with its name only if that has its values, as `lr` or `steps` usually do. */
+function axisOf({ path, name }: SettingColumn, runs: readonly ReportedRow[]): ReportColumn & { values: AxisValue[] } {
+  const settings = runs.map(({ row }) => row.settings[path]);
+  const fits = runs.every(({ report }, i) => {
+    const isAxis = report.axes.some((axis) => axis.name === name);
+    if (!isAxis && !report.metrics.some((metric) => metric.name === name)) return true;
+    const { numbers = [] } = settings[i] ?? {};
+    const cells = report.rows.map((row) => row[name]);
+    const isWithin = (cell: Cell): boolean =>
+      typeof cell === 'number' && cell >= numbers[0] && cell <= Math.max(...numbers);
+    return (isAxis || numbers.length === 1) && cells.every(isWithin);
+  });
+  return {
+    name: fits ? name : `${name} setting`,
+    unit: settings.find((setting) => setting?.unit)?.unit ?? '',
+    values: settings.map((setting) =>
+      setting?.numbers?.length === 1 ? setting.numbers[0] : (setting?.text ?? ABSENT),
+    ),
+  };
+}
+
+/** The place of a point of `run` in the sweep. An axis of the run itself takes precedence over a setting. */
+export function inSweep<T extends Place>({ place, report }: ComparedRun, own: T): T {
+  const added = place.filter(({ name }) => !report.axes.some((axis) => axis.name === name));
+  return { ...own, ...Object.fromEntries(added.map(({ name, value }) => [name, value])) };
+}
+
+/** The axis values of its points, without the seed. */
+function pointsOf(run: ComparedRun): Place[] {
+  const { axes, rows, failures, unfinished = [] } = run.report;
+  const names = axes.map(({ name }) => name).filter((name) => name !== 'seed');
+  const places: Place[] = [...rows, ...[...failures, ...unfinished].map((point) => point.axes)];
+  return places.map((own) => inSweep(run, Object.fromEntries(names.map((name) => [name, own[name]]))));
+}
+
+const keyOf = (place: Place): string =>
+  JSON.stringify(
+    Object.entries(place)
+      .filter(([name, value]) => name !== 'seed' && value !== ABSENT && value !== null)
+      .sort(),
+  );
+
+function sharePoints(runs: readonly ComparedRun[]): boolean {
+  const keys = runs.flatMap((run) => [...new Set(pointsOf(run).map(keyOf))]);
+  return new Set(keys).size < keys.length;
+}
+
+/** The run that has the point with these axis values, and the axis values that it has there. */
+export function runOfPoint(
+  runs: readonly ComparedRun[],
+  axes: Place,
+): { readonly run: ComparedRun; readonly axes: Place } | undefined {
+  const key = keyOf(axes);
+  const run = runs.find((one) => pointsOf(one).some((place) => keyOf(place) === key));
+  const own = Object.entries(axes).filter(([name]) => run?.report.axes.some((axis) => axis.name === name));
+  return run && { run, axes: Object.fromEntries(own) };
+}

@@ -1,0 +1,40 @@
+/** The rows of all stored runs, for the table, the side bar and comparisons. */
+import type { PastRun } from '../../runtime/host/runs/past-run.ts';
+import { type RunRow, runRows } from '../../runtime/host/runs/run-rows.ts';
+import type { Platform } from '../platform.ts';
+import type { RunController } from '../runs/run-controller.ts';
+
+/** Latest first. */
+export type StoredRows = () => Promise<readonly RunRow[]>;
+
+/** Versions up to 0.6.0 stored no settings and outcomes. They are added to such runs in the background, once. */
+export function createStoredRows(runs: RunController, platform: Pick<Platform, 'startDescribing'>): StoredRows {
+  const { history } = runs;
+  const tried = new Set<string>();
+
+  async function describe(older: readonly PastRun[]): Promise<void> {
+    const thread = platform.startDescribing();
+    try {
+      for (const { id } of older) {
+        const found = await thread.ask((await history.readRecords(id)) ?? '');
+        const run = await history.find(id);
+        if ('problem' in found || !run || !lacksSettings(run)) continue;
+        await history.put({ ...run, ...found });
+        runs.historyChanged();
+      }
+    } finally {
+      thread.close();
+    }
+  }
+
+  return async () => {
+    const all = await history.list();
+    const older = all.filter((run) => lacksSettings(run) && !tried.has(run.id));
+    for (const { id } of older) tried.add(id);
+    if (older.length > 0) describe(older).catch((error: Error) => console.error(error.message));
+    return runRows(all);
+  };
+}
+
+const lacksSettings = ({ settings, isReal, state }: PastRun): boolean =>
+  !settings && !isReal && state !== 'running' && state !== 'damaged';

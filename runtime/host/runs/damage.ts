@@ -1,0 +1,59 @@
+/** Finds stored runs whose files are missing or invalid, so that they are listed as damaged instead of hidden. */
+import path from 'node:path';
+import type { RunRecord } from '../../api/run.ts';
+import { decodeRecords } from '../../base/records/decode.ts';
+import { headerIn, recordHead } from '../../base/records/scan.ts';
+import { readPart, readPlain, statOf } from '../files/plain-files.ts';
+import { orProblem } from '../records/report-answer.ts';
+import { newRun, type PastRun } from './past-run.ts';
+
+/** B at the end of a file that contain its end record. */
+const TAIL = 1000;
+
+/** Why the records in `file` are not those of the run. It reads them only if their size has changed. */
+export function damageOfFile(run: PastRun, file: string): string | undefined {
+  if (run.state === 'running' || (run.state !== 'done' && run.runs.done === 0)) return undefined;
+  const stat = statOf(file);
+  if (!stat?.isFile()) return `its records, ${path.basename(file)}, are missing`;
+  if (run.isReal || stat.size === run.bytes) return undefined;
+  const lastLine =
+    readPart(file, Math.max(0, stat.size - TAIL), TAIL)
+      .trimEnd()
+      .split('\n')
+      .at(-1) ?? '';
+  const isCut =
+    run.state === 'done' ? recordHead(lastLine)?.type !== 'end' || !lastLine.endsWith('}') : stat.size === 0;
+  if (isCut) return `its records, ${path.basename(file)}, are incomplete`;
+  return run.bytes === undefined ? undefined : damageOfRecords(run, readPlain(file) ?? '');
+}
+
+/** The same for the text of its records, all of which are parsed. */
+export function damageOfRecords({ id, state, runs, isReal }: PastRun, text: string): string | undefined {
+  const records = orProblem(() => decodeRecords(text));
+  if ('problem' in records) return `its records, ${id}.jsonl, are invalid: ${records.problem}`;
+  const isResult = ({ type }: RunRecord): boolean => type === 'summary' || type === 'failure';
+  const nResults = records.filter(isResult).length;
+  const isSearch = records.some((record) => record.type === 'header' && record.nRuns !== undefined);
+  const hasEnded = state !== 'running' && state !== 'interrupted';
+  if (!hasEnded || isReal || isSearch || nResults >= runs.done) return undefined;
+  return `its records, ${id}.jsonl, have ${nResults} of ${runs.done} results`;
+}
+
+/** B at the start of a file that usually contain its header. */
+const HEAD = 2 ** 18;
+
+/** What its records say about a run whose metadata are missing or invalid. `source` is the URL of its project. */
+export function runWithoutMetadata(id: string, records: string, metadata: string, source: string): PastRun {
+  const header = headerIn(readPart(records, 0, HEAD));
+  const [ofRecords, ofMetadata] = [statOf(records), statOf(metadata)];
+  const facts = {
+    source,
+    file: path.basename(header?.origin?.file ?? ''),
+    experiment: header?.experiment ?? '',
+    text: '',
+  };
+  const hint = header ? `; \`syncline report\` reads its records, ${id}.jsonl` : '';
+  const problem = `its metadata, ${id}.json, are ${ofMetadata ? 'invalid' : 'missing'}${hint}`;
+  const started = (ofRecords ?? ofMetadata)?.mtime as Date;
+  return { ...newRun(facts, started), id, state: 'damaged', problem, hasUnknownLabels: true };
+}

@@ -1,0 +1,15 @@
+/** Compares an experiment with the one in stored results, however the addresses of their files are written. */
+import type { Experiment } from '../../api/plan.ts';
+import { withFileAddresses } from '../../base/files/file-addresses.ts';
+import { decoded } from '../../base/files/relative-paths.ts';
+import { hasSamePoints } from '../../report/same-points.ts';
+
+/** `source` is the URL of the experiment's file, from which relative addresses start. */
+export function hasStoredPoints(stored: Experiment, experiment: Experiment, source: string): boolean {
+  const plain = (address: string): string =>
+    decoded(URL.canParse(address, source) ? new URL(address, source).href : address).replace(
+      /^file:\/\/\/[A-Z]:/,
+      (drive) => drive.toLowerCase(),
+    );
+  return hasSamePoints(withFileAddresses(stored, plain), withFileAddresses(experiment, plain));
+}

@@ -1,0 +1,74 @@
+import assert from 'node:assert/strict';
+import { comparedRuns, runOfPoint } from '../../client/history/compared-runs.ts';
+import { joinReports } from '../../client/history/join-reports.ts';
+import type { SeriesChartModel } from '../../runtime/api/report.ts';
+import { runRows } from '../../runtime/host/runs/run-rows.ts';
+import { inProject, type Project } from '../cli/in-project.ts';
+
+const train = (optimizer: string, lines = ''): string =>
+  `experiment study {\n train quadratic([1]) with ${optimizer} for 3 steps\n ${lines}\n}`;
+
+async function compare({ run, report, store }: Project, ...texts: string[]) {
+  for (const text of texts) await run(text);
+  const reported = [];
+  for (const row of runRows(store.list()).toReversed())
+    reported.push({ row, report: await report('runs', 'show', row.id) });
+  const compared = comparedRuns(reported);
+  const joined = joinReports(compared);
+  const places = joined.rows.map((row) => Object.fromEntries(joined.axes.map(({ name }) => [name, row[name]])));
+  // Each row opens the point that has its values.
+  for (const [i, place] of places.entries()) {
+    const { run: owner, axes } = runOfPoint(compared, place)!;
+    const own = owner.report.rows.find((row) => Object.entries(axes).every(([name, value]) => row[name] === value));
+    assert.equal(own?.loss, joined.rows[i].loss);
+  }
+  return { compared, joined, places, legend: (joined.charts[0] as SeriesChartModel).series.map(({ name }) => name) };
+}
+
+describe('compared runs', () => {
+  it('are one sweep over the settings that differ', () =>
+    inProject(async (project) => {
+      const { joined, places, legend } = await compare(
+        project,
+        train('sgd(0.1)'),
+        train('sgd(0.5)'),
+        train('adam(0.1)'),
+      );
+      assert.deepEqual(places, [
+        { optimizer: 'sgd', lr: 0.1, seed: 0 },
+        { optimizer: 'sgd', lr: 0.5, seed: 0 },
+        { optimizer: 'adam', lr: 0.1, seed: 0 },
+      ]);
+      assert.deepEqual(legend, ['sgd, lr 0.1', 'sgd, lr 0.5', 'adam, lr 0.1']);
+      // The loss of x^2 / 2 after three steps from 1.
+      assert.equal(joined.rows[1].loss, 0.5 ** 6 / 2);
+      assert.match(joined.answer?.text ?? '', /lowest `loss` is 0\.00781\d, for `sgd, lr 0\.5`/);
+    }));
+
+  it('extend the axis of a sweep with the same setting', () =>
+    inProject(async (project) => {
+      const { places, joined } = await compare(project, train('sgd(lr)', 'vary lr = [0.1, 0.2]'), train('sgd(0.5)'));
+      assert.deepEqual(
+        places,
+        [0.1, 0.2, 0.5].map((lr) => ({ lr, seed: 0 })),
+      );
+      assert.equal(joined.answer, undefined);
+    }));
+
+  it('do not mistake an axis for the setting with its name', () =>
+    inProject(async (project) => {
+      const { places } = await compare(project, train('sgd(lr / 10)', 'vary lr = [1, 2]'), train('sgd(0.5)'));
+      assert.deepEqual(places.at(-1), { 'lr setting': 0.5, lr: '–', seed: 0 });
+    }));
+
+  it('are told apart by their ids where they share a point, whose curve is drawn once', () =>
+    inProject(async (project) => {
+      const sweeps = ['0.1', '0.2'].map((lr) => train('sgd(lr)', `vary lr = [${lr}, 0.5]`));
+      const { places, compared, legend } = await compare(project, ...sweeps);
+      assert.deepEqual(
+        places.map(({ run }) => run),
+        compared.flatMap(({ id }) => [id, id]),
+      );
+      assert.equal(legend.length, 3);
+    }));
+});
