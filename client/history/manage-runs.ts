@@ -88,16 +88,12 @@ export function registerRunManagement(runs: RunController, version: string): vsc
     (verb: string, use: (chosen: readonly PastRun[]) => Promise<unknown>) => (item?: unknown, selected?: unknown) =>
       selectedIn(selected).length > 0 ? use(selectedIn(selected)) : withRun(verb, (run) => use([run]))(item);
 
+  const pin = withRuns('pin', (chosen) => label(chosen, { pinned: true }));
+  const unpin = withRuns('unpin', (chosen) => label(chosen, { pinned: false }));
   const restore = withRun('restore', (run) => restoreRun(run, projects));
   return vscode.Disposable.from(
-    register(
-      'syncline.pinRun',
-      withRuns('pin', (chosen) => label(chosen, { pinned: true })),
-    ),
-    register(
-      'syncline.unpinRun',
-      withRuns('unpin', (chosen) => label(chosen, { pinned: false })),
-    ),
+    register('syncline.pinRun', pin),
+    register('syncline.unpinRun', unpin),
     register('syncline.nameRun', withRun('name', editLabel('name', 'Name of the run'))),
     register('syncline.annotateRun', withRun('annotate', editLabel('comment', 'Note on the run'))),
     register('syncline.deleteRun', withRuns('delete', remove)),

@@ -184,13 +184,10 @@ async function showVersions(before: PastRun, after: PastRun, name: string): Prom
   const pathThen = (path: string): string => (path === after.file ? before.file : path);
   const changed = [...now].filter(([path, text]) => (then.get(pathThen(path)) ?? text) !== text);
   // A model includes the modules that it imports, and a body is declared in one of the files.
-  const isSource = ([path, text]: readonly [string, string]): boolean =>
-    name.endsWith('.py')
-      ? path.endsWith('.py')
-      : name.includes('.')
-        ? baseName(path) === name
-        : path.endsWith('.syncline') && text.includes(name);
-  const paths = changed.filter(isSource).map(([path]) => path);
+  const ending = name.endsWith('.py') ? '.py' : name.includes('.') ? name : '.syncline';
+  const sources = changed.filter(([path]) => path.endsWith(ending));
+  const declaring = ending === '.syncline' ? sources.filter(([, text]) => text.includes(name)) : [];
+  const paths = (declaring.length > 0 ? declaring : sources).map(([path]) => path);
   if (paths.length === 0)
     return void vscode.window.showInformationMessage(
       `These runs differ in ${name}, but have no texts that show how. Of data, a run keeps only a hash.`,

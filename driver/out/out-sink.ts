@@ -39,6 +39,8 @@ export async function openOutSink(place: string): Promise<RunSink> {
       held = undefined;
     },
     update({ records = [] }) {
+      // A training in this thread keeps the timer of the file from firing.
+      file.flush();
       if (!header || records.length === 0 || performance.now() - curvesAt < CURVES_INTERVAL) return;
       curvesAt = performance.now();
       const curves = [header, ...endedAs('cancelled', records)];

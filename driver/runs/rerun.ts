@@ -38,16 +38,20 @@ export interface Rerun {
   readonly torch?: Partial<TorchHostOptions>;
 }
 
+interface PlannedTexts {
+  readonly planned: PlannedFile;
+  readonly prepared: PreparedRun;
+  /** The inputs as they are now. */
+  readonly inputs: PastRun['inputs'];
+}
+
 /** A stored run whose texts are planned again, in a copy of the project if they have changed. */
-interface Replanned extends Rerun {
+interface Replanned extends Rerun, PlannedTexts {
   /** The records of the original. */
   readonly text: string;
   readonly copy: ProjectCopy;
   /** The path of the file from the project. */
   readonly file: string;
-  readonly prepared: PreparedRun;
-  /** The inputs as they are now. */
-  readonly inputs: PastRun['inputs'];
   /** The environment of the copy. */
   readonly environment: Environment;
   execute(options: Parameters<ExecuteRun>[2]): Promise<RecordedOutcome>;
@@ -79,7 +83,7 @@ export async function rerun(request: Rerun, runner: Runner, environment: Environ
     async function runInCopy(inCopy: Environment): Promise<RecordedOutcome> {
       const { planned, prepared, inputs } = await planTexts(file, request, inCopy);
       const execute: Replanned['execute'] = (options) => executeRun(planned, prepared, options, runner, inCopy);
-      const replanned = { ...request, text, copy, file, prepared, inputs, environment: inCopy, execute };
+      const replanned = { ...request, text, copy, file, planned, prepared, inputs, environment: inCopy, execute };
       return mode === 'repeat' ? repeat(replanned) : resume(replanned, environment);
     }
     try {
@@ -121,11 +125,7 @@ function environmentIn(
   );
 }
 
-async function planTexts(
-  file: string,
-  { original, run }: Rerun,
-  environment: Environment,
-): Promise<Pick<Replanned, 'prepared' | 'inputs'> & { readonly planned: PlannedFile }> {
+async function planTexts(file: string, { original, run }: Rerun, environment: Environment): Promise<PlannedTexts> {
   const { set = [], isQuick: quick, experiment } = run;
   const { planned, issues, reducedAxes, inputs: found } = await loadFile(file, environment, set, experiment);
   if (!planned) {

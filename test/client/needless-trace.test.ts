@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { withoutNeedlessTrace } from '../../client/edits/needless-trace.ts';
 
-const CURVE = '{"type":"summary","course":{"steps":[0],"values":{"loss":[1]}}}\n';
+const RUN = { type: 'summary', experiment: 'e', point: 0, repeat: 0, id: '', axes: {}, metrics: {} };
+const CURVE = `${JSON.stringify({ ...RUN, course: { steps: [0], values: { loss: [1] } } })}\n`;
 
 describe('a chart that is written into the file', () => {
   it('adds a trace unless all runs have its curve over steps', () => {
@@ -11,6 +12,6 @@ describe('a chart that is written into the file', () => {
     assert.equal(traceOf('step', 'loss', CURVE), undefined);
     assert.equal(traceOf('step', 'bytesSent', CURVE), 2);
     assert.equal(traceOf('wallClock', 'loss', CURVE), 2);
-    assert.equal(traceOf('step', 'loss', `${CURVE}{"type":"summary"}\n`), 2);
+    assert.equal(traceOf('step', 'loss', `${CURVE}${JSON.stringify(RUN)}\n`), 2);
   });
 });

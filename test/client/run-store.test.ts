@@ -22,6 +22,8 @@ const run = (id: string, minute: number, pinned = false): PastRun => ({
   },
 });
 
+const RECORDS = '{"type":"end"}\n';
+
 /** The format of VS Code. */
 function onDisk(folder: string): RunFolder {
   const fileOf = (name: string) => path.join(folder, name);
@@ -78,10 +80,10 @@ describe('store of past runs', () => {
     const store = createRunStore(onDisk(folder));
     for (const one of [inside, run('b', 2)]) {
       await store.put(one);
-      writeFileSync(fileURLToPath(store.recordsOf(one.id)), 'records\n');
+      writeFileSync(fileURLToPath(store.recordsOf(one.id)), RECORDS);
     }
     await migrateRuns(store, (source) => (source === inside.source && project.create() ? project : undefined));
-    assert.deepEqual([project.list(), project.readRecords('a'), await idsOf()], [[inside], 'records\n', ['b']]);
+    assert.deepEqual([project.list(), project.readRecords('a'), await idsOf()], [[inside], RECORDS, ['b']]);
   });
 
   it('ignores other files', async () => {

@@ -1,9 +1,13 @@
-/** After any sequence of edits, failures, kills and moves, results equal a fresh run. `SYNCLINE_ROUNDS=20` tries more. */
+/**
+ * After any sequence of edits, failures, kills, moves, continuations and evictions, results equal a fresh run, and no work is
+ * lost or done twice. `SYNCLINE_ROUNDS=20` tries more.
+ */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
+import { openProjectStore } from '../../runtime/host/runs/project-store.ts';
 import { seeded } from '../authoring/corpus.ts';
 import { bundle } from '../bundles.ts';
 import { trustedFolder } from './run-model.ts';
@@ -53,18 +57,20 @@ describe('stored work of a PyTorch model', () => {
     write(`${project}/runs/slope.txt`, String(values.slope));
     write(`${project}/runs/model.py`, MODEL);
     write(`${project}/runs/a.syncline`, textWith(values.lr));
-    const options = { cwd: inProject(''), env: { ...env, END: end, TEST: String(values.test) } };
-    const child = spawn(
-      process.execPath,
-      [bundle('cli.cjs'), 'run', 'a.syncline', experiment, '--out', 'out'],
-      options,
-    );
+    return call(end, ['run', 'a.syncline', experiment, '--out', 'out']);
+  }
+
+  async function call(end: string, args: readonly string[], cache = env.SYNCLINE_CACHE): Promise<string> {
+    const options = { cwd: inProject(''), env: { ...env, END: end, TEST: String(values.test), SYNCLINE_CACHE: cache } };
+    const child = spawn(process.execPath, [bundle('cli.cjs'), ...args], options);
     const output = Promise.all([child.stdout.toArray(), child.stderr.toArray()]);
     await once(child, 'close');
     return (await output).flat().join('');
   }
   const results = (): string =>
     existsSync(inProject('out/e.jsonl')) ? readFileSync(inProject('out/e.jsonl'), 'utf8') : '';
+  const testLosses = (): number[] =>
+    [...results().matchAll(/"testLoss":(-?[\d.e-]+)/g)].map(([, loss]) => Math.round(Number(loss)) + 0);
 
   it('is reused exactly if no input has changed, and is never lost', async function () {
     this.timeout(N_ROUNDS * 600_000);
@@ -85,10 +91,7 @@ describe('stored work of a PyTorch model', () => {
         if (change !== 'move' && (change !== 'lr' || end !== 'kill')) assert.ok(output.includes(NAMED[change]), output);
         if (whole && end !== 'finish') assert.equal(results(), whole);
       }
-      const losses = [...results().matchAll(/"testLoss":(-?[\d.e-]+)/g)].map(
-        ([, loss]) => Math.round(Number(loss)) + 0,
-      );
-      assert.deepEqual(losses, Array(2).fill(values.test + values.shift - values.lr * values.slope));
+      assert.deepEqual(testLosses(), Array(2).fill(values.test + values.shift - values.lr * values.slope));
     }
     const { texts, versions } = JSON.parse(readFileSync(inProject('out/e.sources'), 'utf8'));
     assert.equal(texts['../src/shift.py'], `SHIFT = ${values.shift}`);
@@ -99,6 +102,58 @@ describe('stored work of a PyTorch model', () => {
     await run('fail');
     assert.equal(results(), whole);
     assert.equal(readdirSync(inProject('w')).length, weights.length + 1);
+  });
+
+  it('is continued from its stored run with another cache, and stays if it is named', async function () {
+    this.timeout(N_ROUNDS * 600_000);
+    const random = seeded(2);
+    mkdirSync(inProject(''), { recursive: true });
+    const store = openProjectStore(inProject(''));
+    store.create();
+    const named = new Set<string>();
+    const saved = new Set<string>();
+    let nCaches = 0;
+    const rerun = (mode: string, id: string, end = 'finish') =>
+      call(end, ['runs', mode, id], path.join(folder, `cache-${nCaches++}`));
+    /** Evicts all that may go, and checks what may not. */
+    function check(output: string): void {
+      for (const [, file] of output.matchAll(/weights: saved as (\S+\.pt)/g)) saved.add(file);
+      store.prune({ nRuns: 1, bytes: 0, nLatest: 1 });
+      for (const file of saved) assert.ok(existsSync(inProject(file)), `${file}: ${output}`);
+      for (const id of named) assert.match(store.readRecords(id) ?? '', /"type":"summary"/);
+    }
+
+    for (let round = 0; round < N_ROUNDS; round++) {
+      const changes = ['text', 'slope', 'weights'];
+      while (changes.length > 0) {
+        const [change] = changes.splice(changes.indexOf(random.pick(changes)), 1);
+        values.lr++;
+        check(await run(change === 'text' ? 'kill' : random.pick(['fail', 'kill'])));
+        const [{ id, state }] = store.list();
+        await call('', ['runs', 'name', id, `${change} ${round}`]);
+        named.add(id);
+        // The stored texts then run in a temporary copy of the project.
+        write(`${project}/runs/a.syncline`, textWith(99));
+        if (change === 'slope') write(`${project}/runs/slope.txt`, String(++values.slope));
+        if (change === 'weights') {
+          rmSync(inProject('w'), { recursive: true });
+          saved.clear();
+        }
+        if (change === 'text') check(await rerun('continue', id, 'kill'));
+        const output = await rerun('continue', id);
+        check(output);
+        assert.equal(output.includes('training 1;'), change !== 'text', `${change}: ${output}`);
+        assert.match(
+          output,
+          { text: /reuses 1 result/, slope: /slope\.txt has changed/, weights: /are missing/ }[change]!,
+        );
+        const [continued] = store.list();
+        assert.deepEqual([continued.id === id, continued.state, continued.nFailures], [state !== 'done', 'done', 0]);
+        assert.equal(results(), store.readRecords(continued.id));
+        check(results());
+        assert.deepEqual(testLosses(), Array(2).fill(values.test + values.shift - values.lr * values.slope));
+      }
+    }
   });
 
   it('has its destination checked before the first step', async () => {

@@ -87,7 +87,7 @@ describe('a project of several files in the user interface', () => {
     await status('bw: 0/1 claims hold');
   });
 
-  it('a comparison of the two runs shows the line of the import', async () => {
+  it('a comparison of the two runs names the setting from the import', async () => {
     // After the palette, the panel would take the focus back, which closes the list.
     await workbench.focusTab('final.syncline');
     await workbench.command('Syncline: Compare Runs');
@@ -96,7 +96,8 @@ describe('a project of several files in the user interface', () => {
       await page.locator(`.quick-input-widget input[placeholder^="${words}"]`).waitFor();
       await rows.first().click();
     }
-    await panel.locator('.edits', { hasText: /in lib\/shared\.syncline.*16 GB\/s.*2 GB\/s/ }).waitFor();
+    await panel.locator('.figures th', { hasText: 'bandwidth' }).first().waitFor();
+    await panel.getByText('bandwidth 2 GB/s').first().waitFor();
     await workbench.shoot('project-4-compared');
   });
 });

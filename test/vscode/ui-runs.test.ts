@@ -96,21 +96,9 @@ describe('testing and comparing in the user interface', () => {
     // By keyboard, because the tooltip of the row under the pointer can cover the row.
     await rows.last().and(page.locator('.focused')).waitFor();
     await page.keyboard.press('Enter');
-    await panel.getByText(/run .* compared with run/).waitFor();
-    await panel.getByText('earlier run').first().waitFor();
-    await panel.getByText('Changed between the two runs').waitFor();
+    await panel.getByText('bandwidth 16 GB/s').first().waitFor();
     await page.locator('.tab', { hasText: 'small compared' }).waitFor();
     await workbench.shoot('runs-4-compared');
-  });
-
-  it('the table of runs shows what has changed, and filters by it', async () => {
-    await workbench.command('Syncline: Show Table of Runs');
-    await workbench.command('View: Close Editors in Other Groups');
-    await until('one page is left', async () => (await page.locator('iframe.webview.ready:visible').count()) === 1);
-    await panel.getByRole('cell', { name: 'bandwidth 16 → 6', exact: true }).waitFor();
-    await panel.getByLabel('Filter').fill('bandwidth');
-    await panel.getByText(/^1 of \d+ runs/).waitFor();
-    await workbench.shoot('runs-table');
   });
 });
 

@@ -116,8 +116,8 @@ describe('tasks of new users', () => {
     await workbench.focusTab('compare-allreduces');
     await person.command('compare runs', 'Syncline: Compare Runs');
     await person.choose('compare');
-    await person.choose('topology cluster = h100(nodes: 4)');
-    await panel.locator('.edits del', { hasText: 'h100(nodes: 4)' }).waitFor();
+    await person.choose('nodes 4');
+    await panel.locator('.figures th', { hasText: 'nodes' }).first().waitFor();
   });
 
   it('saves a chart for a paper', async () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { shareIn } from '../../../client/history/share-of-records.ts';
 
-const HEADER = '{"type":"header","nPoints":4,"nRepeats":2}';
+const HEADER = '{"type":"header","format":1,"experiment":"e","seed":0,"nPoints":4,"nRepeats":2,"axes":[],"metrics":[]}';
 const RUN = '{"type":"summary","point":0}';
 
 describe('the finished share of a run', () => {

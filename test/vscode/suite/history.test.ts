@@ -89,7 +89,7 @@ describe('history of runs', () => {
       nCharts: 1,
     });
     const names = new Set(api.view(uri, 'small')?.report?.rows.map((row) => row.run));
-    assert.deepEqual([...names], ['fast', 'bandwidth 16 → 8', 'again']);
+    assert.deepEqual([...names], ['fast', latest.id, 'again']);
     await call('syncline.deleteRun', { past: repeated });
     await call('syncline.undoDeleteRun');
     assert.equal((await past()).length, 3);

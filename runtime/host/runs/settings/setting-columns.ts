@@ -91,7 +91,8 @@ export function describeChanges(before: Described, after: Described): string {
   if (!(OPERATION in before.settings && OPERATION in after.settings)) return '';
   const changes = settingColumns([before, after]).flatMap(({ path, name }) => {
     const [then, now] = [before.settings[path], after.settings[path]];
-    if (then && now) return `${path.startsWith(FILE_PATH) ? '' : `${name} `}${then.text} → ${now.text}`;
+    if (then && now)
+      return `${path.startsWith(FILE_PATH) || path === POINTS ? '' : `${name} `}${then.text} → ${now.text}`;
     if (now) return `+ ${name} ${now.text}`;
     // The arguments of a kind go with it.
     const parent = parentOf(path);

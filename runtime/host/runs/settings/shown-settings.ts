@@ -1,7 +1,7 @@
 /** Settings as lists of runs show them: with units, and with the versions of bodies and files, such as `heavy v2`. */
 import { formatQuantity } from '../../../base/units/format.ts';
 import { type PastRun, textsOf } from '../past-run.ts';
-import { type RunSetting, shortHash } from './setting.ts';
+import { POINTS, type RunSetting, shortHash } from './setting.ts';
 
 export interface ShownSetting extends Pick<RunSetting, 'unit' | 'isKind' | 'isDefault'> {
   readonly text: string;
@@ -27,7 +27,8 @@ export function shownSettings(runs: readonly PastRun[]): readonly ShownSettings[
   /** By name, the first run with each hash. */
   const histories = new Map<string, Map<string, string>>();
   const historyOf = (run: PastRun, { path }: RunSetting, name: string): Map<string, string> => {
-    const key = `${run.source} ${path} ${name}`;
+    // The combinations of values only have versions among runs with the same values.
+    const key = `${run.source} ${path} ${name} ${path === POINTS ? keyOfValues(run) : ''}`;
     const history = histories.get(key) ?? new Map<string, string>();
     histories.set(key, history);
     return history;
@@ -43,8 +44,13 @@ export function shownSettings(runs: readonly PastRun[]): readonly ShownSettings[
   );
 }
 
+const keyOf = ({ hash, values }: RunSetting): string => hash ?? JSON.stringify(values);
+
+const keyOfValues = ({ settings = [] }: PastRun): string =>
+  String(settings.map((setting) => (setting.path === POINTS ? '' : keyOf(setting))));
+
 function show(setting: RunSetting, historyOf: (name: string) => ReadonlyMap<string, string>): ShownSetting {
-  const { path, values, count, hash, unit, versions, isKind, isDefault } = setting;
+  const { path, values, count, unit, versions, isKind, isDefault } = setting;
   let otherVersion: ShownSetting['otherVersion'];
   const texts = values.map((value) => {
     if (typeof value === 'number') return printNumber(value, unit);
@@ -57,7 +63,7 @@ function show(setting: RunSetting, historyOf: (name: string) => ReadonlyMap<stri
   });
   return {
     text: count ? `${texts.join(' … ')} (${count})` : texts.join(', '),
-    key: hash ?? JSON.stringify(values),
+    key: keyOf(setting),
     numbers: values.every((value) => typeof value === 'number') ? values : undefined,
     ...{ unit, isKind, isDefault, otherVersion },
     isOptional: path.startsWith(FILE_PATH) || undefined,

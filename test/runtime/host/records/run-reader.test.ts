@@ -58,7 +58,10 @@ describe('reading a run', () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'syncline-reader-'));
     try {
       const store = path.join(folder, 'run.jsonl');
-      createRunReader({ experiment: SWEEP, claimPlaces: [], origin }, createRecordsFile(store)).read(text, false);
+      createRunReader({ experiment: SWEEP, claimPlaces: [], origin }, createRecordsFile(store)).read(text, false, {
+        runs: [],
+        isOver: true,
+      });
       const [header, ...others] = decodeRecords(readFileSync(store, 'utf8'));
       assert.deepEqual(header.type === 'header' && [header.origin, header.plan?.experiments], [origin, [SWEEP]]);
       assert.deepEqual(others, decodeRecords(text).slice(1));

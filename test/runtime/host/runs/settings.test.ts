@@ -84,11 +84,7 @@ describe('the settings of runs', () => {
     [heavy('0.9') + train('heavy(1)'), heavy('0.5') + train('heavy(1)'), 'optimizer heavy v1 → heavy v2'],
     [train('sgd(1)'), train('sgd(1) across workers(4)'), '+ workers.count 4'],
     [allreduce('16 GB/s'), allreduce('8 GB/s', 'repeat 2'), 'bandwidth 16 GB/s → 8 GB/s, seeds 1 → 2'],
-    [
-      train('m', 'vary m = [sgd(1), adam(2)]'),
-      train('m', 'vary m = [sgd(2), adam(1)]'),
-      'points 2 points v1 → 2 points v2',
-    ],
+    [train('m', 'vary m = [sgd(1), adam(2)]'), train('m', 'vary m = [sgd(2), adam(1)]'), '2 points v1 → 2 points v2'],
     [
       train('sgd(1)').replace('for 10', 'until loss < 0.5 within 10'),
       train('sgd(1)').replace('for 10', 'until loss < 0.25 within 20'),

@@ -1,0 +1,274 @@
+/** A new user in a small window: makes a first chart, tries twelve variants, and finds the best one in the table of runs. */
+import assert from 'node:assert/strict';
+import { copyFileSync, writeFileSync } from 'node:fs';
+import * as path from 'node:path';
+import type { Frame, Page } from 'playwright-core';
+import { openProjectStore, type ProjectStore } from '../../runtime/host/runs/project-store.ts';
+import { TAKES_SHOTS, type Workbench } from './harness/drive-workbench.ts';
+import { beginScenario } from './harness/scenario.ts';
+import { until } from './harness/until.ts';
+
+const FILE = 'tune.syncline';
+const tune = (optimizer: string, batch = 16, steps = '60'): string => `experiment tune {
+  train softmaxRegression(digits, batch: ${batch})
+    with ${optimizer} for ${steps} steps
+  repeat 3
+  expect testAccuracy > 0.7
+}
+`;
+const heavy = (beta: number): string =>
+  `${tune('heavy(lr: 0.3)')}\noptimizer heavy(lr: real) {\n  state m = 0\n  m = ${beta} * m + gradient\n  x = x - lr * m\n}\n`;
+const GRID = ['momentum', 'adam'].flatMap((name) =>
+  [0.03, 0.1, 0.3].flatMap((lr) => [16, 64].map((batch) => ({ name, lr, batch }))),
+);
+const VARIANTS = GRID.map((_, i) => GRID[(5 * i + 3) % GRID.length]);
+
+describe('the table of runs', () => {
+  let page: Page;
+  let workbench: Workbench;
+  let store: ProjectStore;
+  let table: Frame;
+
+  const frameWith = (selector: string): Promise<Frame> =>
+    until(`a page has ${selector}`, async () => {
+      for (const frame of page.frames())
+        if (
+          await frame
+            .locator(selector)
+            .first()
+            .isVisible()
+            .catch(() => false)
+        )
+          return frame;
+      return undefined;
+    });
+  const findTable = async () => {
+    table = await frameWith('input[placeholder^="Filter, such as"]');
+  };
+  const rows = () => table.locator('tbody tr');
+  const hasRows = (n: number) => until(`the table has ${n} rows`, async () => (await rows().count()) === n);
+  const press = (name: string) => table.locator('header').getByRole('button', { name, exact: true }).click();
+  const sortBy = (name: string) => table.locator('thead').getByRole('button', { name, exact: true }).click();
+  const select = (nth: number, modifiers: 'Shift'[] = []) => rows().nth(nth).getByRole('checkbox').click({ modifiers });
+  const unselect = async () => {
+    await table.getByLabel('Select all').check();
+    await table.getByLabel('Select all').uncheck();
+  };
+  const answer = async (text: string) => {
+    await page.locator('.quick-input-widget input.input').fill(text);
+    await page.keyboard.press('Enter');
+  };
+  const confirm = (name: string) => page.locator('.monaco-dialog-box').getByRole('button', { name }).click();
+
+  async function start(text: string): Promise<string> {
+    const before = store.list()[0]?.id;
+    await page.locator('.editor-instance .view-line').first().click();
+    await page.keyboard.press('Control+a');
+    await page.evaluate((pasted) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text/plain', pasted);
+      document.activeElement?.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
+    }, text);
+    await page.keyboard.press('Control+Home');
+    await page.keyboard.press('Control+s');
+    await page.keyboard.press('F5');
+    return until('the run has started', () => store.list()[0]?.id !== before && store.list()[0].id);
+  }
+
+  async function run(text: string): Promise<string> {
+    const id = await start(text);
+    await until('the run has ended', () => store.find(id)?.state === 'done');
+    assert.equal(store.find(id)?.text, text);
+    return id;
+  }
+
+  async function reload(): Promise<void> {
+    await page.reload();
+    await findTable();
+  }
+
+  before(async () => {
+    const scenario = await beginScenario({ width: 1100, height: 720, settings: { 'workbench.tips.enabled': false } });
+    ({ page, workbench } = scenario);
+    store = openProjectStore(scenario.workspace.folder);
+  });
+
+  afterEach(async function () {
+    if (this.currentTest?.state === 'failed') await workbench.shoot('failure-table');
+  });
+
+  after(async () => {
+    await workbench.command('View: Toggle Panel Visibility');
+    await workbench.command('View: Show Explorer');
+  });
+
+  it('is reached from an empty folder, through a first chart', async () => {
+    await page.locator('.activitybar').getByLabel('Syncline').first().click();
+    await page.getByRole('button', { name: 'New Experiment' }).waitFor();
+    await workbench.shoot('table-0-empty');
+    await page.getByRole('button', { name: 'New Experiment' }).click();
+    await page.locator('.quick-input-list .monaco-list-row').first().click();
+    await page.locator('.codelens-decoration a', { hasText: /run/i }).first().waitFor();
+    await page.getByRole('button', { name: 'Run Experiment', exact: true }).first().click();
+    await frameWith('.badge[data-state="done"]');
+    await frameWith('canvas');
+    await until('the run is stored', () => store.list()[0]?.state === 'done');
+    store.remove(store.list()[0].id);
+    await workbench.command('View: Close All Editors');
+  });
+
+  it('says which of twelve variants wins', async () => {
+    writeFileSync(path.join(store.root, FILE), tune('sgd(1)'));
+    await workbench.openFile(FILE);
+    const losses: number[] = [];
+    for (const { name, lr, batch } of VARIANTS)
+      losses.push(store.find(await run(tune(`${name}(lr: ${lr})`, batch)))!.metric!.best);
+    await workbench.command('Syncline: Show Table of Runs');
+    await findTable();
+    await hasRows(12);
+    await sortBy('loss');
+    const heads = await table.locator('th').allTextContents();
+    assert.deepEqual(heads.slice(1, 7), ['run', 'loss', 'outcome', 'optimizer', 'lr', 'batch']);
+    const best = VARIANTS[losses.indexOf(Math.min(...losses))];
+    assert.deepEqual(await rows().first().locator('.setting').allTextContents(), Object.values(best).map(String));
+    await page
+      .locator('.monaco-list-row', { hasText: `tune: ${best.name}, lr ${best.lr}, batch ${best.batch}` })
+      .waitFor();
+    assert.ok(await page.locator('.view-line', { hasText: 'train' }).isVisible());
+    assert.equal(await table.locator('.actions button:visible').count(), 0);
+    await workbench.shoot('table-1-dark');
+  });
+
+  it('compares the best four as a sweep, whose points open after a reload', async () => {
+    await select(0);
+    await select(3, ['Shift']);
+    await press('Compare');
+    await page.locator('.tab', { hasText: 'tune compared' }).waitFor();
+    await frameWith('text=/The lowest mean loss/');
+    await workbench.shoot('table-2-compared');
+    await reload();
+    await table.getByText('4 selected').waitFor();
+    await page.locator('.tab', { hasText: 'tune compared' }).click();
+    const panel = await frameWith('text=/The lowest mean loss/');
+    await panel.locator('.figures tbody button').first().click();
+    await panel.locator('.point canvas').first().waitFor();
+    await workbench.shoot('table-3-point');
+    if (!TAKES_SHOTS) return;
+    await workbench.setTheme('Light Modern');
+    await workbench.shoot('table-4-light');
+    await workbench.setTheme('Dark Modern');
+  });
+
+  it('names, annotates, pins, opens, restores and repeats a run', async () => {
+    await unselect();
+    await select(0);
+    await press('Name');
+    await answer('winner');
+    await rows().first().getByText('winner').waitFor();
+    await press('Annotate');
+    await answer('for the paper');
+    await rows().first().getByText('for the paper').waitFor();
+    await press('Pin');
+    await table.locator('tr.pinned').waitFor();
+    await workbench.shoot('table-5-selected');
+    await press('Unpin');
+    await table.locator('tr.pinned').waitFor({ state: 'detached' });
+    await press('Open');
+    await page.locator('.tab', { hasText: 'tune winner' }).waitFor();
+    await press('Restore');
+    await page.locator('.notification-toast', { hasText: /Restored|No file was changed/ }).waitFor();
+    await workbench.command('Notifications: Clear All Notifications');
+    await press('Repeat');
+    await table.getByText(/repeats \w+: same results/).waitFor();
+    await workbench.command('Notifications: Clear All Notifications');
+  });
+
+  it('deletes no hidden row, and brings deleted runs back after a reload', async () => {
+    await unselect();
+    await table.getByLabel('Select all').check();
+    await table.getByLabel('Filter').fill('momentum lr<0.3');
+    await hasRows(4);
+    await press('Delete');
+    await table.getByText('No run matches the filter.').waitFor();
+    assert.equal(store.list().length, 9);
+    await table.getByLabel('Filter').fill('');
+    await reload();
+    await workbench.command('Syncline: Undo Delete Run');
+    await hasRows(13);
+    await workbench.command('Notifications: Clear All Notifications');
+  });
+
+  it('opens the difference between two versions of a body', async () => {
+    await workbench.command('View: Close All Editors');
+    await workbench.openFile(FILE);
+    await run(heavy(0.9));
+    await run(heavy(0.5));
+    await sortBy('started');
+    await table.getByRole('button', { name: 'heavy v2' }).click();
+    await page
+      .locator('.monaco-diff-editor .view-line', { hasText: /0\.9\s\*\sm/ })
+      .first()
+      .waitFor();
+    await workbench.shoot('table-6-versions');
+    await workbench.command('View: Close All Editors');
+  });
+
+  it('keeps a named run when live reruns replace the others', async () => {
+    await workbench.openFile(FILE);
+    await run(tune('sgd(lr: 0.3)'));
+    const step = async (): Promise<string> => {
+      const before = store.list()[0].id;
+      await workbench.putCursorBehind('lr: 0.', { line: 'sgd' });
+      await page.keyboard.press('Control+ArrowUp');
+      return until(
+        'it has run again',
+        () => store.list()[0].id !== before && store.list()[0].state === 'done' && store.list()[0].id,
+      );
+    };
+    const named = await step();
+    store.label(named, { name: 'keep this' });
+    const unnamed = await step();
+    await step();
+    await until('the unnamed step is replaced', () => !store.find(unnamed));
+    assert.equal(store.find(named)?.name, 'keep this');
+  });
+
+  it('continues a cancelled run in its row and tab, after saying what starts again', async () => {
+    const id = await start(tune('sgd(lr: 0.01)', 16, '9_000_000'));
+    const cancel = async () => {
+      await until('it trains', () => store.heartbeatOf(id)?.underway?.records);
+      const panel = await frameWith('.badge[data-state="running"]');
+      await panel.getByRole('button', { name: 'Cancel' }).click();
+      await rows().first().getByText('cancelled after 0 of 3 runs').waitFor();
+    };
+    await cancel();
+    const counts = async () => [store.list().length, await page.locator('.tab').count()];
+    const before = await counts();
+    await select(0);
+    await press('Continue');
+    await page.locator('.monaco-dialog-box', { hasText: 'starts again from step 0' }).waitFor();
+    await workbench.shoot('table-7-continue');
+    await confirm('Continue');
+    await rows().first().getByText('running').waitFor();
+    await cancel();
+    assert.deepEqual(await counts(), before);
+  });
+
+  it('shows a hundred of 1,000 runs at a time, and a damaged one as such', async () => {
+    const done = store.list().find(({ state }) => state === 'done')!;
+    await workbench.command('View: Toggle Panel Visibility');
+    for (let i = store.list().length; i < 1000; i++) {
+      copyFileSync(store.fileOf(done.id, 'jsonl'), store.fileOf(`copy${i}`, 'jsonl'));
+      store.put({ ...done, id: `copy${i}` });
+    }
+    writeFileSync(store.fileOf('copy999', 'json'), '{');
+    await workbench.command('Syncline: Show Table of Runs');
+    await findTable();
+    await table.getByText('1000 runs').or(table.getByText('1 selected')).waitFor();
+    await hasRows(100);
+    await table.getByRole('button', { name: 'Show more' }).click();
+    await hasRows(200);
+    await table.getByLabel('Filter').fill('damaged');
+    await hasRows(1);
+  });
+});
