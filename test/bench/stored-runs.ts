@@ -1,6 +1,6 @@
 /** The time to list 1,000 stored runs, and what recording adds to a quick run. Both are whole commands. */
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { openProjectStore } from '../../runtime/host/runs/project-store.ts';
@@ -31,10 +31,15 @@ const store = openProjectStore(recorded);
 store.create();
 quickRun(recorded);
 const [run] = store.list();
+store.label(run.id, { pinned: true });
 
 function fill(nRuns: number): void {
-  for (let i = store.list().length; i < nRuns; i++)
-    store.put({ ...run, id: `${nRuns}-${i}`, text: TEXT.replace('0.5', `0.${i}`) });
+  for (let i = store.list().length; i < nRuns; i++) {
+    const id = `${nRuns}-${i}`;
+    const settings = run.settings?.map((one) => (one.path === 'optimizer.lr' ? { ...one, values: [1 / i] } : one));
+    copyFileSync(store.fileOf(run.id, 'jsonl'), store.fileOf(id, 'jsonl'));
+    store.put({ ...run, id, settings });
+  }
 }
 
 fill(200);

@@ -6,6 +6,7 @@ import type { Body } from '../../../api/body.ts';
 import type { Param } from '../../../api/descriptor.ts';
 import type { Expr, KindValue } from '../../../api/expr.ts';
 import { type Experiment, MOST_STEPS } from '../../../api/plan.ts';
+import { PROGRESS_AXES } from '../../../api/progress.ts';
 import type { TrainSpec } from '../../../api/run.ts';
 import { OPTIONAL_SETTINGS } from '../../../api/settings.ts';
 import { isTorchValue, torchFileIn } from '../../../api/torch.ts';
@@ -148,11 +149,11 @@ function entriesOfSpec(spec: SpecContent, hashes: Map<string, string>): readonly
     add(name, part, takes ? unitOfParam(takes) : UNITS[name], takes);
   }
   if (!stop) return entries;
-  const { maxSteps, until, ...limits } = stop;
+  const { maxSteps, until, epochs, budget } = stop;
   if (until) entries.push(textEntry('until', printCondition(until), until));
-  if (maxSteps !== MOST_STEPS || (!until && Object.keys(limits).length === 0))
-    add(until ? 'within' : 'steps', maxSteps);
-  for (const [name, limit] of Object.entries(limits)) add(name, limit);
+  if (maxSteps !== MOST_STEPS || !(until || epochs || budget)) add(until ? 'within' : 'steps', maxSteps);
+  add('epochs', epochs);
+  if (budget) add(`${budget.axis}Budget`, budget.amount, PROGRESS_AXES[budget.axis].unit);
   const measured = [
     trace && `trace(every: ${trace.every})`,
     particles && 'particles',

@@ -83,6 +83,7 @@ describe('the settings of runs', () => {
     [train('sgd(r)', 'vary r = [1, 2]'), train('sgd(r)', 'vary r = 1 .. 9'), 'lr 1, 2 → 1 … 9 (9)'],
     [heavy('0.9') + train('heavy(1)'), heavy('0.5') + train('heavy(1)'), 'optimizer heavy v1 → heavy v2'],
     [train('sgd(1)'), train('sgd(1) across workers(4)'), '+ workers.count 4'],
+    [train('sgd(1)'), train('sgd(1)').replace('10 steps', '2 epochs'), '− steps 10, + epochs 2'],
     [allreduce('16 GB/s'), allreduce('8 GB/s', 'repeat 2'), 'bandwidth 16 GB/s → 8 GB/s, seeds 1 → 2'],
     [train('m', 'vary m = [sgd(1), adam(2)]'), train('m', 'vary m = [sgd(2), adam(1)]'), '2 points v1 → 2 points v2'],
     [
