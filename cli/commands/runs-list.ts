@@ -103,6 +103,7 @@ function describedRuns(store: ProjectStore): readonly PastRun[] {
       return { ...run, ...describeStored(readPart(file, 0, size)) };
     }
     const start = readPart(file, 0, Math.min(size, HEADER_BYTES));
-    return { ...run, settings: storedSettings(start.includes('\n') ? start : readPart(file, 0, size)) };
+    const [header] = (start.includes('\n') ? start : readPart(file, 0, size)).split('\n', 1);
+    return { ...run, settings: storedSettings(header) };
   });
 }

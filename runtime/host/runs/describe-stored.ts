@@ -1,4 +1,7 @@
 /** Derives from the records of a run what versions up to 0.6.0 have not stored with it: its settings and outcomes. */
+
+import { PLAN_VERSION } from '../../api/plan.ts';
+import type { HeaderRecord } from '../../api/run.ts';
 import { decodeRecords } from '../../base/records/decode.ts';
 import { headerIn } from '../../base/records/scan.ts';
 import { createReport } from '../../report/create-report.ts';
@@ -10,11 +13,13 @@ import { settingsOfPlan } from './settings/settings-of-plan.ts';
 
 export type StoredDescription = Partial<RunSummary> & Required<Pick<PastRun, 'settings'>>;
 
-/** Needs only the header. Empty if it has no plan that this version reads. */
-export function storedSettings(records: string): StoredDescription['settings'] {
-  const header = headerIn(records);
-  const found = header && experimentOf(header);
-  return found ? settingsOfPlan(found.experiment, header.seed) : [];
+/** From the line of the header. It is not validated, which would take longer than the rest; an invalid one has no settings. */
+export function storedSettings(line: string): StoredDescription['settings'] {
+  const settings = orProblem(() => {
+    const { plan, seed } = JSON.parse(line) as HeaderRecord;
+    return plan?.version === PLAN_VERSION ? settingsOfPlan(plan.experiments[0], seed) : [];
+  });
+  return 'problem' in settings ? [] : settings;
 }
 
 export function describeStored(records: string): StoredDescription {

@@ -1,7 +1,7 @@
 /** The stored metadata of a run. Later versions must be able to read this format. */
 import * as v from 'valibot';
 import type { RunInput } from '../../api/run-input.ts';
-import { settingSchema } from './settings/setting.ts';
+import { isRunSetting, type RunSetting } from './settings/setting.ts';
 
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 
@@ -50,7 +50,7 @@ const schema = v.object({
   nFailures: count,
   /** How its trainings have ended, if some are incomplete: `1 of 2 diverged`. Absent up to 0.6.0, like `settings`. */
   incomplete: v.optional(v.string()),
-  settings: v.optional(list(settingSchema)),
+  settings: v.optional(v.custom<readonly RunSetting[]>((value) => Array.isArray(value) && value.every(isRunSetting))),
   pinned: v.boolean(),
   /** The source text of the run. */
   text: v.string(),

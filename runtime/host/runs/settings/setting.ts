@@ -1,26 +1,32 @@
 /** The settings of a stored run: the values of its evaluated plan. Later versions must be able to read this format. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import * as v from 'valibot';
 
-export const settingSchema = v.object({
+export interface RunSetting {
   /** `optimizer`, `optimizer.lr`, `steps` */
-  path: v.string(),
+  readonly path: string;
   /** Its distinct values over all points, sorted; numbers are in base units. Of a long list, only the first and the last. */
-  values: v.array(v.union([v.number(), v.string()])),
+  readonly values: readonly (number | string)[];
   /** The length of a long list. */
-  count: v.optional(v.number()),
+  readonly count?: number;
   /** Identifies the setting if `values` do not. */
-  hash: v.optional(v.string()),
-  unit: v.optional(v.string()),
+  readonly hash?: string;
+  readonly unit?: string;
   /** For values that name a body or a file: the hash of its contents. */
-  versions: v.optional(v.array(v.tuple([v.string(), v.string()]))),
+  readonly versions?: readonly (readonly [name: string, hash: string])[];
   /** Whether the values are names of kinds. */
-  isKind: v.optional(v.boolean()),
-  isDefault: v.optional(v.boolean()),
-});
+  readonly isKind?: boolean;
+  readonly isDefault?: boolean;
+}
 
-export type RunSetting = v.InferOutput<typeof settingSchema>;
+/** Checks what a list relies on. A schema would take a third of the time to list a thousand runs. */
+export function isRunSetting(value: unknown): boolean {
+  const { path, values, unit = '', versions = [] } = (value ?? {}) as Partial<RunSetting>;
+  const isValue = (one: unknown): boolean => typeof one === 'number' || typeof one === 'string';
+  const hasLists =
+    Array.isArray(values) && values.every(isValue) && Array.isArray(versions) && versions.every(Array.isArray);
+  return typeof path === 'string' && typeof unit === 'string' && hasLists;
+}
 
 /** The setting that all others without a parent belong to. */
 export const OPERATION = 'operation';

@@ -159,7 +159,8 @@ function entriesOfSpec(spec: SpecContent, hashes: Map<string, string>): readonly
     particles && 'particles',
     field && `field(points: ${field.points})`,
     ownMetrics && 'own models',
-    ...(optionalMetrics ?? []),
+    // A run always measures the quantity that ends it.
+    ...(optionalMetrics ?? []).filter((name) => name !== (epochs ? 'epochs' : budget?.axis)),
     ...(watches ?? []).map(({ name }) => name),
   ].filter(Boolean);
   if (measured.length > 0) entries.push(textEntry('measure', measured.join(', '), [measured, watches]));

@@ -21,53 +21,69 @@ export type ShownSettings = Readonly<Record<string, ShownSetting>>;
 /** Begins the path of a setting that is a file of its own. */
 export const FILE_PATH = 'file ';
 
+/** The first run with each version of a body or file, by its hash. */
+type History = Map<string, string>;
+
 /** `runs` are in the order of their start, which numbers the versions. */
 export function shownSettings(runs: readonly PastRun[]): readonly ShownSettings[] {
-  const all = runs.map((run) => (run.settings?.length ? [...run.settings, ...filesOutsidePlan(run)] : []));
-  /** By name, the first run with each hash. */
-  const histories = new Map<string, Map<string, string>>();
-  const historyOf = (run: PastRun, { path }: RunSetting, name: string): Map<string, string> => {
-    // The combinations of values only have versions among runs with the same values.
-    const key = `${run.source} ${path} ${name} ${path === POINTS ? keyOfValues(run) : ''}`;
-    const history = histories.get(key) ?? new Map<string, string>();
-    histories.set(key, history);
-    return history;
-  };
-  for (const [i, run] of runs.entries())
-    for (const setting of all[i])
-      for (const [name, hash] of setting.versions ?? []) {
-        const history = historyOf(run, setting, name);
-        if (!history.has(hash)) history.set(hash, run.id);
+  const histories = new Map<string, History>();
+  const versioned: (() => void)[] = [];
+  const all = runs.map((run) => {
+    const shown: Record<string, ShownSetting> = {};
+    let keys = '';
+    for (const setting of run.settings?.length ? [...run.settings, ...filesOutsidePlan(run)] : []) {
+      const { path, versions } = setting;
+      shown[path] = showPlain(setting);
+      // The combinations of values only have versions among runs with the same values. They are the last setting of a plan.
+      const scope = `${run.source} ${path} ${path === POINTS ? keys : ''}`;
+      keys += shown[path].key;
+      if (!versions) continue;
+      for (const [name, hash] of versions) {
+        const history = histories.get(scope + name) ?? new Map();
+        histories.set(scope + name, history.has(hash) ? history : history.set(hash, run.id));
       }
-  return runs.map((run, i) =>
-    Object.fromEntries(all[i].map((one) => [one.path, show(one, (name) => historyOf(run, one, name))])),
-  );
+      // Later runs decide whether there are several versions.
+      versioned.push(() => {
+        shown[path] = { ...shown[path], ...withVersions(setting, (name) => histories.get(scope + name)) };
+      });
+    }
+    return shown;
+  });
+  for (const addVersions of versioned) addVersions();
+  return all;
 }
 
-const keyOf = ({ hash, values }: RunSetting): string => hash ?? JSON.stringify(values);
+const joined = (texts: readonly string[], count: number | undefined): string =>
+  count ? `${texts.join(' … ')} (${count})` : texts.join(', ');
 
-const keyOfValues = ({ settings = [] }: PastRun): string =>
-  String(settings.map((setting) => (setting.path === POINTS ? '' : keyOf(setting))));
-
-function show(setting: RunSetting, historyOf: (name: string) => ReadonlyMap<string, string>): ShownSetting {
-  const { path, values, count, unit, versions, isKind, isDefault } = setting;
-  let otherVersion: ShownSetting['otherVersion'];
-  const texts = values.map((value) => {
-    if (typeof value === 'number') return printNumber(value, unit);
-    const own = versions?.filter(([name]) => name === value) ?? [];
-    const history = own.length > 0 ? [...historyOf(value)] : [];
-    if (history.length <= 1) return value;
-    const places = own.map(([, version]) => history.findIndex(([known]) => known === version));
-    otherVersion ??= { name: value, run: history[places[0] === 0 ? 1 : places[0] - 1][1] };
-    return `${value} ${places.map((place) => `v${place + 1}`).join(' and ')}`;
-  });
+function showPlain({ path, values, count, hash, unit, isKind, isDefault }: RunSetting): ShownSetting {
+  const texts = values.map((value) => (typeof value === 'number' ? printNumber(value, unit) : value));
   return {
-    text: count ? `${texts.join(' … ')} (${count})` : texts.join(', '),
-    key: keyOf(setting),
+    text: joined(texts, count),
+    key: hash ?? JSON.stringify(values),
     numbers: values.every((value) => typeof value === 'number') ? values : undefined,
-    ...{ unit, isKind, isDefault, otherVersion },
+    unit,
+    isKind,
+    isDefault,
     isOptional: path.startsWith(FILE_PATH) || undefined,
   };
+}
+
+function withVersions(
+  { values, count, versions = [] }: RunSetting,
+  historyOf: (name: string) => History | undefined,
+): Pick<ShownSetting, 'text' | 'otherVersion'> {
+  let otherVersion: ShownSetting['otherVersion'];
+  const texts = values.map(String).map((name) => {
+    const history = [...(historyOf(name) ?? [])];
+    const places = versions.flatMap(([own, hash]) =>
+      own === name ? history.findIndex(([known]) => known === hash) : [],
+    );
+    if (history.length <= 1 || places.length === 0) return name;
+    otherVersion ??= { name, run: history[places[0] === 0 ? 1 : places[0] - 1][1] };
+    return `${name} ${places.map((place) => `v${place + 1}`).join(' and ')}`;
+  });
+  return { text: joined(texts, count), otherVersion };
 }
 
 /** With up to 6 digits, because settings that differ must look different. A cache, because runs share most values. */
