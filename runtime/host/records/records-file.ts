@@ -36,7 +36,7 @@ export function createRecordsFile(file: string, clock: { now(): number } = perfo
       const pieces = encodeInPieces(added.slice(nWritten));
       if (nWritten === 0) makeFolder(path.dirname(file));
       // Readers may have opened an empty file already.
-      if (nWritten === 0 && statOf(file)?.size) writePlain(file, pieces);
+      if (nWritten === 0 && statOf(file)?.size !== 0) writePlain(file, pieces);
       else for (const piece of pieces) appendPlain(file, piece);
       nWritten = added.length;
     });
