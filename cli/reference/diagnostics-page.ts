@@ -15,8 +15,8 @@ Everything that the editor and \`syncline check\` report, by its code. An error 
 commas, and a reason may follow:
 
 \`\`\`syncline
-// allow unit/bits-or-bytes: the switch is sold as 100 GB/s
-topology rack = switched(8, bandwidth: 100 GB/s)
+// allow unit/bits-or-bytes: six ports of 100 Gbps
+topology rack = switched(8, bandwidth: 600 Gbps)
 \`\`\`
 
 A quick fix inserts this comment. Errors cannot be silenced, and a comment that silences nothing is reported.

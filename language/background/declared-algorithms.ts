@@ -15,7 +15,7 @@ import { simpleError } from '../semantics/issues.ts';
 import { valueAt } from '../semantics/values/picks.ts';
 import { validKind } from '../semantics/values/valid-kind.ts';
 import { type BackgroundCheck, contentKey, portable } from './background-checks.ts';
-import { pairsOf } from './pairs.ts';
+import { otherPairsOf, pairsOf } from './pairs.ts';
 import type { PortableWork } from './portable-work.ts';
 
 /** The sides of tori, whose rows are nodes. */
@@ -34,7 +34,8 @@ export const proveDeclaredAlgorithms: BackgroundCheck = function* (file, catalog
   if (declared.length === 0) return;
   const used = new Set<string>();
   for (const { plan } of experiments) {
-    for (const { algorithm, collective = 'allReduce' } of yield* pairsOf(plan, catalog)) {
+    const pairs = [...(yield* pairsOf(plan, catalog)), ...(yield* otherPairsOf(plan, catalog))];
+    for (const { algorithm, collective = 'allReduce' } of pairs) {
       if (algorithm.body?.collective === collective) used.add(algorithm.kind);
       for (const name of calledAlgorithms(algorithm)) used.add(name);
     }

@@ -22,8 +22,9 @@ export function mergeByPlace(issues: readonly BackgroundIssue[]): readonly Spott
   return [...places.values()].flatMap((atNode) => [...atNode.values()].map(merged));
 }
 
-function merged([{ among, ...first }, ...others]: readonly BackgroundIssue[]): SpottedIssue {
+function merged(issues: readonly BackgroundIssue[]): SpottedIssue {
+  const { among, ...first } = issues.find(({ severity }) => severity === 'error') ?? issues[0];
   if (among === undefined) return first;
-  const more = others.length === 0 ? '' : `, and ${others.length} more`;
+  const more = issues.length === 1 ? '' : `, and ${issues.length - 1} more`;
   return { ...first, message: `${first.message} (${among}${more})` };
 }

@@ -7,12 +7,13 @@ import type { Catalog } from '../../runtime/api/descriptor.ts';
 import type { KindValue } from '../../runtime/api/expr.ts';
 import type { Finding } from '../../runtime/api/issue.ts';
 import type { Network, NetworkShape } from '../../runtime/api/network.ts';
-import { type ByOperation, byOperation } from '../../runtime/api/operations.ts';
+import { type ByOperation, byOperation, isOperation } from '../../runtime/api/operations.ts';
 import type { Experiment } from '../../runtime/api/plan.ts';
 import type { Schedule } from '../../runtime/api/schedule.ts';
 import { formatQuantity } from '../../runtime/base/units/format.ts';
 import { asFinding } from '../../runtime/bodies/finding.ts';
 import { dependsOnSize } from '../../runtime/bodies/functions/message-size.ts';
+import { bodiesIn } from '../../runtime/bodies/watch/measures-in.ts';
 import { withDelegate } from '../../runtime/bodies/with-delegate.ts';
 import { halvesOf } from '../../runtime/collectives/schedule/collective-refusal.ts';
 import { networkOfGroup, unfitGroups } from '../../runtime/collectives/schedule/in-groups.ts';
@@ -44,8 +45,37 @@ export interface Pair extends Sent {
 }
 
 /** One entry per pair and collective. */
-export const pairsOf = oncePerExperiment(function* (experiment, catalog): Listing<Pair> {
-  const { run, columns, axes } = experiment;
+export const pairsOf = oncePerExperiment((experiment, catalog) => pairsOfRun(experiment, experiment.run, catalog));
+
+/** A pair that an experiment does not measure by itself. */
+export interface OtherPair extends Pair {
+  /** Index of its `beside` line; absent for `train` and `pretrain`. */
+  readonly job?: number;
+}
+
+/** The pairs of `beside` lines, and those of a training whose algorithm is written in the language. */
+export const otherPairsOf = oncePerExperiment(function* (experiment, catalog): Listing<OtherPair> {
+  const { run } = experiment;
+  if (isOperation('train', run) || isOperation('pretrain', run)) {
+    const { topology, algorithm, engine } = run;
+    const isWritten = [...bodiesIn(experiment).keys()].some(({ category }) => category === 'algorithm');
+    if (!topology || !algorithm || !engine || !isWritten) return [];
+    // The sizes of the messages, and the ranks that take part, are only known in the run.
+    const size = { op: 'literal', value: 0 } as const;
+    const pairs = yield* pairsOfRun(experiment, { sentence: 'allreduce', topology, algorithm, engine, size }, catalog);
+    return pairs.filter((pair) => bodiesIn(pair.algorithm).size > 0);
+  }
+  const pairs: OtherPair[] = [];
+  if (!isOperation('allreduce', run)) return pairs;
+  for (const [job, line] of (run.beside ?? []).entries()) {
+    const own = yield* pairsOfRun(experiment, { ...line, sentence: 'allreduce', engine: run.engine }, catalog);
+    pairs.push(...own.map((pair) => ({ ...pair, job })));
+  }
+  return pairs;
+});
+
+function* pairsOfRun(experiment: Experiment, run: Experiment['run'], catalog: Catalog): Listing<Pair> {
+  const { columns, axes } = experiment;
   const read = namesRead(
     [run.topology, run.algorithm].flatMap((expr) => expr ?? []),
     columns,
@@ -98,7 +128,7 @@ export const pairsOf = oncePerExperiment(function* (experiment, catalog): Listin
     pretrain: () => [],
     train: () => [],
   };
-  const all = byOperation(listings, experiment.run);
+  const all = byOperation(listings, run);
   const pairs = new Map<string, Pair>();
   for (const atPoint of all) {
     yield;
@@ -110,7 +140,7 @@ export const pairsOf = oncePerExperiment(function* (experiment, catalog): Listin
     }
   }
   return [...pairs.values()];
-});
+}
 
 /** The smallest message size of a pair that sends nothing. */
 const NOTHING = Number.POSITIVE_INFINITY;

@@ -14,15 +14,16 @@ import { collectiveRefusal, noWayFor } from '../../runtime/collectives/schedule/
 import { partOf } from '../../runtime/collectives/schedule/collective-schedule.ts';
 import { describeGroups, inAllGroups } from '../../runtime/collectives/schedule/in-groups.ts';
 import { faultAs, firstTransfer, verifiedAs } from '../../runtime/collectives/schedule/own-collective.ts';
-import type * as ast from '../generated/ast.ts';
+import * as ast from '../generated/ast.ts';
 import { spotInBody } from '../semantics/bodies/spot-in-body.ts';
+import { isOperation, type Operation } from '../semantics/expectation.ts';
 import { simpleError } from '../semantics/issues.ts';
 import { wholeModel } from '../semantics/names/visible-declarations.ts';
-import { isMeasuredCollective } from '../semantics/operations/collective-words.ts';
+import { besideLines } from '../semantics/operations/collective-words.ts';
 import { validKind } from '../semantics/values/valid-kind.ts';
 import { type BackgroundCheck, contentKey, portable } from './background-checks.ts';
 import type { BackgroundIssue } from './merge-by-place.ts';
-import { buildPair, keyOfPair, type Pair, pairsOf, validShape } from './pairs.ts';
+import { buildPair, keyOfPair, type OtherPair, otherPairsOf, type Pair, pairsOf, validShape } from './pairs.ts';
 import type { PortableWork } from './portable-work.ts';
 import { takesShortWay, tooLargeSchedule } from './too-large.ts';
 
@@ -31,9 +32,11 @@ const MOST_CELLS = 8_000_000;
 
 export const proveAlgorithms: BackgroundCheck = function* ({ experiments }, catalog) {
   for (const { node, plan } of experiments) {
-    const operation = node.statements.find(isMeasuredCollective);
-    if (!operation) continue;
-    for (const pair of yield* pairsOf(plan, catalog)) {
+    const main = node.statements.filter(isOperation).find((line) => !ast.isAllReduce(line) || !line.beside);
+    if (!main) continue;
+    const pairs: readonly OtherPair[] = [...(yield* pairsOf(plan, catalog)), ...(yield* otherPairsOf(plan, catalog))];
+    for (const pair of pairs) {
+      const operation = pair.job === undefined ? main : besideLines(node)[pair.job];
       const { collective = 'allReduce' } = pair;
       yield portable({
         key: contentKey(
@@ -47,7 +50,11 @@ export const proveAlgorithms: BackgroundCheck = function* ({ experiments }, cata
         work: PROOF,
         input: { ...pair, collective },
         catalog,
-        issuesOf: (found) => (found ? [issueOf(found, pair, operation)] : []),
+        issuesOf(found) {
+          // A `pretrain` line runs the algorithm in groups, which may meet its requirements and limits.
+          const applies = found && (!ast.isPretrain(operation) || found.code === 'algorithm/incorrect');
+          return applies ? [issueOf(found, pair, operation)] : [];
+        },
       });
     }
   }
@@ -62,13 +69,19 @@ export const PROOF: PortableWork<Pair & { readonly collective: Collective }, Fin
 function issueOf(
   { code, message, hint, statement, severity = 'error' }: Finding,
   { topology, algorithm, groups, point, isSized, least }: Pair,
-  operation: ast.AllReduce,
+  operation: Operation,
 ): BackgroundIssue {
   const model = wholeModel(operation);
   const spot = model && spotInBody(algorithm, statement, { model });
   const size = isSized && Number.isFinite(least) ? ` for ${formatQuantity(least, 'B')}` : '';
   const among = `\`${algorithm.label}\` on \`${topology.label}\`${groups ? ` ${describeGroups(groups)}` : ''}${point ? ` at ${point}` : ''}${size}`;
-  return { ...simpleError(code, message, hint), severity, spot: spot ?? { node: operation.algorithm }, among };
+  return {
+    ...simpleError(code, message, hint),
+    // A training may never reduce over the whole network, as with `participation`.
+    severity: !ast.isAllReduce(operation) && severity === 'error' ? 'warning' : severity,
+    spot: spot ?? { node: operation.algorithm ?? operation },
+    among,
+  };
 }
 
 /** `undefined` if the pair is correct, too large, or refused for another reason. */

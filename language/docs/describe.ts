@@ -143,7 +143,9 @@ export function describeMetric(metric: MetricInfo): string {
   const needed = Object.entries(METRIC_NEEDS).flatMap(([need, { what }]) =>
     needs.includes(need as never) ? [what] : [],
   );
-  const doc = needed.length > 0 ? `${metric.doc} Needs ${needed.join(' and ')}.` : metric.doc;
+  const { min, max } = metric.range ?? {};
+  const range = min !== undefined && max !== undefined ? ` Ranges from ${min} to ${max}.` : '';
+  const doc = `${metric.doc}${range}${needed.length > 0 ? ` Needs ${needed.join(' and ')}.` : ''}`;
   return `${fence(`${name}${unit ? ` [${unit}]` : ''}`)}\n\n**metric** — ${doc} ${describeKnownNames(metric)}`.trimEnd();
 }
 

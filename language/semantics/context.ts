@@ -3,7 +3,7 @@
 import type { AstNode } from 'langium';
 import type { Body } from '../../runtime/api/body.ts';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
-import type { Expr, Value } from '../../runtime/api/expr.ts';
+import type { Expr, KindExpr, Value } from '../../runtime/api/expr.ts';
 import type { Issue } from '../../runtime/api/issue.ts';
 import type { MetricInfo, WatchSpec } from '../../runtime/api/run.ts';
 import { EMPTY_SCOPE, EvaluationError, evaluate } from '../../runtime/base/expr/evaluate.ts';
@@ -41,6 +41,8 @@ export interface SpottedIssue extends Issue {
   readonly needsSetup?: boolean;
   /** For a value of the wrong type. */
   readonly types?: { readonly expected: Type; readonly found: Type };
+  /** For a topology whose ranks are not connected yet, so that the editor can draw it. */
+  readonly unconnected?: KindExpr;
   /** The exception behind an internal error, for the log. */
   readonly cause?: unknown;
 }
@@ -94,6 +96,8 @@ export interface Context {
   readonly watches: Map<string, WatchSpec & { readonly unit: string }>;
   /** The metrics of link classes that the experiment reads, by name; absent outside of experiments. */
   readonly linkMetrics?: Map<string, MetricInfo>;
+  /** The comparisons that can read results; absent outside of experiments. */
+  readonly comparisons?: Map<ast.Comparison, Extract<Expr, { op: 'binary' }>>;
 }
 
 /** The value of an expression that reads no axis and no result. */

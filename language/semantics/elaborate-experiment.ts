@@ -11,11 +11,15 @@ import { isOperation, type Operation } from './expectation.ts';
 import { simpleError } from './issues.ts';
 import { withTitles } from './lines/chart-titles.ts';
 import { checkAxisValues } from './lines/check-axis-values.ts';
+import { checkChartValues } from './lines/check-chart-values.ts';
 import { checkClaims } from './lines/check-claims.ts';
+import { checkComparisons } from './lines/check-comparisons.ts';
 import { checkDirections } from './lines/check-directions.ts';
 import { checkFolds } from './lines/check-folds.ts';
+import { checkGoals } from './lines/check-goals.ts';
 import { checkOverlays } from './lines/check-overlays.ts';
 import { checkSignificance } from './lines/check-significance.ts';
+import { checkUntil } from './lines/check-target.ts';
 import { checkTrace } from './lines/check-trace.ts';
 import { elaborateChart } from './lines/elaborate-chart.ts';
 import { elaborateClaim } from './lines/elaborate-claim.ts';
@@ -24,6 +28,7 @@ import { elaborateMeasures } from './lines/elaborate-measure.ts';
 import { inOrderOfUse } from './lines/elaborate-search.ts';
 import { elaborateConstant, elaborateOptional, elaborateSetting } from './lines/elaborate-setting.ts';
 import { elaborateVary } from './lines/elaborate-vary.ts';
+import { knownResults } from './lines/known-results.ts';
 import { networkOfCharts } from './lines/network-of-charts.ts';
 import { settingIn } from './lines/setting-in.ts';
 import { measuresOf } from './methods/elaborate-body-measure.ts';
@@ -52,6 +57,7 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
     labelledAxes: new Map(),
     watches: new Map(),
     linkMetrics: new Map(),
+    comparisons: new Map(),
   };
   const context: Context = { ...file, ...tables, phase: 'run' };
   const results: Context = { ...context, phase: 'result' };
@@ -107,6 +113,11 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
   for (const { node, claim } of expected) if (claim) checkSignificance(node, claim, columns, repeat, context);
   checkAxisValues({ operation, run, varied: lines, columns, claims: expected, charts: drawn }, context);
   checkOverlays(drawn, columns, context);
+  const known = knownResults(node, run, lines, columns, measures, context);
+  checkComparisons(expected, known, context);
+  if (ast.isTrain(operation)) checkUntil(operation, run as Train, known, context);
+  for (const { node, chart } of drawn) if (chart) checkChartValues(node, chart.args, known, context);
+  if (search) checkGoals(node, search, run, known, context);
   if (!charts.every(isDefined) || !claims.every(isDefined)) return undefined;
   if (seed === undefined || repeat === undefined || !measured || search === undefined) return undefined;
   checkFolds(node, repeat, context);

@@ -1,5 +1,5 @@
 /**
- * Comments that suppress a warning: `// allow unit/bits-or-bytes: sold as 100 GB/s`. After code they apply to their
+ * Comments that suppress a warning: `// allow unit/bits-or-bytes: six ports of 100 Gbps`. After code they apply to their
  * line, otherwise to the next line of code. They are found without the parser, so that they work in files with syntax
  * errors.
  */

@@ -13,6 +13,9 @@ const ERROR = 1;
 /** `DiagnosticTag.Unnecessary`, which editors show faded. */
 const UNNECESSARY: DiagnosticTag = 1;
 
+/** Earlier versions reported these in more cases, so files have comments that are no longer needed. */
+const NARROWED_CODES: readonly string[] = ['unit/bits-or-bytes', 'optimizer/unstable', 'robust/breakdown'];
+
 export interface SuppressionContext {
   /** All codes of diagnostics. */
   readonly codes: readonly string[];
@@ -76,5 +79,7 @@ function issueOf(
     return { code: 'allow/error', severity: 'warning', message, hint: 'correct the error' };
   }
   const message = `there is no ${quoted(code)} to silence here`;
-  return isKnown ? { code: 'allow/unneeded', severity: 'info', message, hint: 'remove it' } : undefined;
+  return isKnown && !NARROWED_CODES.includes(code)
+    ? { code: 'allow/unneeded', severity: 'info', message, hint: 'remove it' }
+    : undefined;
 }

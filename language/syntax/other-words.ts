@@ -1,7 +1,9 @@
 /** Recognizers of keywords and signs that come from other languages, libraries and papers. */
+import type { Body } from '../../runtime/api/body.ts';
 import { COLLECTIVES } from '../../runtime/api/collective.ts';
 import { SETTINGS } from '../../runtime/api/settings.ts';
-import { code, replaceBy, replaceSafelyBy, simpleError } from '../semantics/issues.ts';
+import { GIVEN_NAMES } from '../../runtime/bodies/methods/given-names.ts';
+import { code, replaceBy, replaceLikelyBy, replaceSafelyBy, simpleError } from '../semantics/issues.ts';
 import { DECLARATIONS, STATEMENTS } from './first-words.ts';
 import type { SyntaxIssue, SyntaxSpot } from './syntax-spot.ts';
 import { isNumber, lineBefore } from './token.ts';
@@ -49,13 +51,27 @@ export function equalsAfterKeyword({ found, previous }: SyntaxSpot): SyntaxIssue
 }
 
 /** `topology pod(n: count) = torus(n, n)` */
-export function aliasWithParameters({ found, text }: SyntaxSpot): SyntaxIssue | undefined {
+export function aliasWithParameters({ found, text, catalog }: SyntaxSpot): SyntaxIssue | undefined {
   const before = found?.image === '=' ? lineBefore(text, found) : '';
-  const head =
-    /^\s*(?:topology|algorithm|workload|problem|optimizer|workers|compressor|aggregator|attack|schedule)\s+(\w+\s*\(.*\))\s*$/.exec(
+  const [, category, head] =
+    /^\s*(topology|algorithm|workload|problem|optimizer|workers|compressor|aggregator|attack|schedule)\s+(\w+\s*\(.*\))\s*$/.exec(
       before,
-    )?.[1];
-  if (head === undefined) return undefined;
+    ) ?? [];
+  if (!found || head === undefined) return undefined;
+  const [line, value] = /^=[ \t]*(.*?)(?=[ \t]*(?:\/\/|$))/m.exec(text.slice(found.startOffset)) ?? ['', ''];
+  const isKind = (word: string): boolean =>
+    catalog.kinds.some((kind) => kind.category === category && kind.name === word) ||
+    new RegExp(`\\b${category}\\s+${word}\\b`).test(text);
+  const setsResult = GIVEN_NAMES[category as Body['category']]?.some(({ name }) => name === 'result');
+  // A formula is no kind, so a function that returns it cannot be used as one.
+  if (setsResult && value !== '' && !value.match(/\w+(?=\()|^\w+$/g)?.some(isKind)) {
+    const body = `{ result = ${value} }`;
+    const hint = `a formula needs a body that sets \`result\`: ${code(body)}`;
+    return {
+      ...simpleError('syntax', 'expected `{` and a body, found `=`', hint, [replaceLikelyBy(body)]),
+      length: line.length,
+    };
+  }
   const hint = `to define a kind with parameters, write a function: ${code(`fn ${head} = …`)}`;
   return simpleError('syntax', 'expected `{` and a body, found `=`', hint);
 }
@@ -103,12 +119,22 @@ const OTHER_BODY_WORDS: Readonly<Record<string, string>> = {
   send: 'copy',
   recv: 'copy',
   move: 'copy',
+  broadcast: 'copy',
+  gather: 'copy',
+  scatter: 'copy',
   add: 'reduce',
+  sum: 'reduce',
   edge: 'link',
   cable: 'link',
   connect: 'link',
   rank: 'node',
   vertex: 'node',
+  host: 'node',
+  gpu: 'node',
+  server: 'node',
+  nodes: 'node',
+  router: 'switch',
+  switches: 'switch',
   assert: 'require',
   const: 'let',
   var: 'let',
@@ -124,12 +150,43 @@ export function bodyWordInOtherWords({ found, previous, rule, wanted }: SyntaxSp
     return { ...simpleError('syntax', `a body has no ${code(word)}`, hint), isBehindPrevious: true };
   }
   if (word === 'return') {
-    const hint = 'a body returns its result through the variables that it assigns';
+    const hint =
+      'a body returns its result through the variables that it assigns: `x` in an optimizer, `loss` in a problem, and otherwise `result`';
     return { ...simpleError('syntax', 'a body has no `return`', hint), isBehindPrevious: true };
   }
   if (!Object.hasOwn(OTHER_BODY_WORDS, word)) return undefined;
-  const hint = `write ${code(OTHER_BODY_WORDS[word])}`;
-  return { ...simpleError('syntax', `no line of a body begins with ${code(word)}`, hint), isBehindPrevious: true };
+  const meant = OTHER_BODY_WORDS[word];
+  const message = `no line of a body begins with ${code(word)}`;
+  const span = [previous!.startOffset, previous!.startOffset + word.length] as const;
+  return { ...simpleError('syntax', message, `write ${code(meant)}`, [replaceBy(meant)]), span };
+}
+
+/** `node gpu[2][4]` */
+export function bracketsPerDimension({ found, previous, text }: SyntaxSpot): SyntaxIssue | undefined {
+  if (found?.image !== '[' || previous?.image !== ']') return undefined;
+  const array = /(?:\bnode|\bswitch|\bas)\s+(\w+\[.*)\]\s*$/.exec(lineBefore(text, found))?.[1];
+  const rest = /^(?:\[[^[\]\n]+\])+/.exec(text.slice(found.startOffset))?.[0];
+  if (!array || !rest) return undefined;
+  const sides = `, ${rest.slice(1).replaceAll('][', ', ')}`;
+  const message = 'the dimensions of an array are in one pair of brackets, found several';
+  const issue = simpleError('syntax', message, `write ${code(array + sides)}`, [replaceSafelyBy(sides)]);
+  return { ...issue, span: [previous.startOffset, found.startOffset + rest.length] };
+}
+
+/** `x - lr * allreduce(gradient)` */
+export function collectiveAsFunction({ found, previous, text }: SyntaxSpot): SyntaxIssue | undefined {
+  if (found?.image !== 'allreduce' || !/^[-+*/=(,]$/.test(previous?.image ?? '')) return undefined;
+  if (text[found.startOffset + found.image.length] !== '(') return undefined;
+  const hint = '`average(v)` is the mean over the workers, and `workers * average(v)` their sum';
+  return simpleError('syntax', '`allreduce` is a line of an experiment, not a function', hint);
+}
+
+/** `within 20 trials` */
+export function runsInOtherWords({ found, text }: SyntaxSpot): SyntaxIssue | undefined {
+  if (!found || !/^(?:trials?|samples|evaluations|iterations|tries)$/.test(found.image)) return undefined;
+  if (!/\b(?:minimize|maximize)\b.*\bwithin\s+\S+\s+$/.test(lineBefore(text, found))) return undefined;
+  const message = `the budget of a search is counted in runs, found ${code(found.image)}`;
+  return simpleError('syntax', message, 'write `runs`', [replaceSafelyBy('runs')]);
 }
 
 /** `link a - b`, `link a -- b` */
@@ -238,6 +295,10 @@ const OTHER_WORDS: Readonly<Record<string, string>> = {
   network: 'topology',
   engine: 'fidelity',
   backend: 'fidelity',
+  routing: 'routes',
+  seeds: 'repeat',
+  trials: 'repeat',
+  repetitions: 'repeat',
 };
 
 export function keywordInOtherWords({ found, message, wanted }: SyntaxSpot): SyntaxIssue | undefined {

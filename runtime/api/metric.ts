@@ -5,7 +5,7 @@
 import type { Kept } from './chart.ts';
 import type { Descriptor, Params, ValuesOf } from './descriptor.ts';
 import type { Operation } from './operations.ts';
-import type { AxisValue, Direction, Field, Metrics, Particles } from './run.ts';
+import type { AxisValue, Direction, Field, MetricRange, Metrics, Particles } from './run.ts';
 import type { Trace } from './training.ts';
 
 /** A successful run, as plain JSON. */
@@ -28,6 +28,7 @@ export interface MetricDescriptor<P extends Params = Params> extends Descriptor<
   /** Base unit of the metric: `s`, `B`, `B/s`, or empty for none. */
   readonly unit: string;
   readonly better?: Direction;
+  readonly range?: MetricRange;
   /** Data that runs must keep for this metric; none if absent. */
   needs?(values: ValuesOf<P>): readonly Kept[];
   /** Returns `null` if the metric has no value for this run. Pure. */

@@ -8,13 +8,16 @@ export const ALLREDUCE_METRICS = [
   {
     name: 'time',
     unit: 's',
+    range: { min: 0 },
     better: 'lower',
     combine: 'sum',
     doc: 'Time from the common start until the last rank holds the full result. For a workload, the sum over its all-reduces: the total communication time, overlapped or not.',
+    calledElsewhere: ['latency', 'duration', 'completion time'],
   },
   {
     name: 'timeLowerBound',
     unit: 's',
+    range: { min: 0 },
     combine: 'sum',
     doc:
       'Lower bound on the time of any all-reduce of size S on this network of n ranks. It is the largest of ' +
@@ -24,19 +27,29 @@ export const ALLREDUCE_METRICS = [
       'not apply. Zero for one rank. Other collectives have bounds of their own, based on the data that ' +
       'each rank must send and receive and that must cross the bisection.',
   },
-  { name: 'efficiency', unit: '', better: 'higher', combine: 'perTime', doc: '`timeLowerBound / time`: 1 is optimal.' },
+  {
+    name: 'efficiency',
+    unit: '',
+    range: { min: 0, max: 1 },
+    better: 'higher',
+    combine: 'perTime',
+    doc: '`timeLowerBound / time`: 1 is optimal.',
+  },
   {
     name: 'algBandwidth',
-    knownAs: ['algbw (nccl-tests)'],
+    knownAs: ['algbw (nccl-tests)', 'collective throughput'],
     unit: 'B/s',
+    range: { min: 0 },
     better: 'higher',
     combine: 'perTime',
     doc: 'Algorithm bandwidth (algbw in nccl-tests): message size divided by time.',
+    calledElsewhere: ['bandwidth'],
   },
   {
     name: 'busBandwidth',
     knownAs: ['busbw (nccl-tests)'],
     unit: 'B/s',
+    range: { min: 0 },
     better: 'higher',
     combine: 'perTime',
     doc: 'Bus bandwidth (busbw in nccl-tests), the algorithm bandwidth times 2(n-1)/n: what each rank sends per second if it sends no byte twice. For an all-gather, a reduce-scatter and an all-to-all, the factor is (n-1)/n; for a broadcast, a reduce and a send and receive it is 1.',
@@ -44,18 +57,21 @@ export const ALLREDUCE_METRICS = [
   {
     name: 'stepsPerPhase',
     unit: '',
+    range: { min: 0 },
     combine: 'first',
     doc: 'Number of steps in one of the two phases of the schedule.',
   },
   {
     name: 'meanLinkUtilization',
     unit: '',
+    range: { min: 0, max: 1 },
     combine: 'perTime',
     doc: 'Fraction of the run during which a directed link is busy, averaged over all links.',
   },
   {
     name: 'maxLinkUtilization',
     unit: '',
+    range: { min: 0, max: 1 },
     combine: 'perTime',
     doc: 'Fraction of the run during which the busiest directed link is busy. The traffic of jobs in `beside` lines is not counted.',
   },
@@ -65,15 +81,22 @@ export type AllReduceMetric = (typeof ALLREDUCE_METRICS)[number]['name'];
 
 /** Additional metrics of one training step of a workload. Its `ALLREDUCE_METRICS` combine all its all-reduces. */
 export const STEP_METRICS = [
-  { name: 'gradientSize', unit: 'B', doc: 'Size of the gradients of all layers, which are reduced in each step.' },
+  {
+    name: 'gradientSize',
+    unit: 'B',
+    range: { min: 0 },
+    doc: 'Size of the gradients of all layers, which are reduced in each step.',
+  },
   {
     name: 'allReduces',
     unit: '',
+    range: { min: 0 },
     doc: 'Number of all-reduces or other collectives per step, as determined by `overlap`.',
   },
   {
     name: 'computeTime',
     unit: 's',
+    range: { min: 0 },
     better: 'lower',
     doc: 'Time of the forward pass, the backward pass and the parameter update in one step on the accelerator.',
   },
@@ -81,6 +104,7 @@ export const STEP_METRICS = [
     name: 'exposedTime',
     aliases: ['exposedCommunication'],
     unit: 's',
+    range: { min: 0 },
     better: 'lower',
     doc: 'Exposed communication: time during which a rank waits for communication instead of computing, mostly after the backward pass.',
   },
@@ -88,6 +112,7 @@ export const STEP_METRICS = [
     name: 'stepTime',
     knownAs: ['iteration time'],
     unit: 's',
+    range: { min: 0 },
     better: 'lower',
     doc: 'Time of one training step: `computeTime + exposedTime`.',
   },
@@ -99,6 +124,7 @@ export type StepMetric = (typeof STEP_METRICS)[number]['name'];
 export const SLOWDOWN_METRIC = {
   name: 'slowdown',
   unit: '',
+  range: { min: 0 },
   better: 'lower',
   doc: 'Time of the first job while the other jobs run, divided by its time alone with the same hashes and link faults.',
 } as const satisfies MetricInfo;
@@ -108,24 +134,28 @@ export const HARDWARE_METRICS = [
   {
     name: 'switches',
     unit: '',
+    range: { min: 0 },
     isOfNetwork: true,
     doc: 'Number of switches in the whole network, including those inside nodes. The striped NVSwitches of a node count as one.',
   },
   {
     name: 'cables',
     unit: '',
+    range: { min: 0 },
     isOfNetwork: true,
     doc: 'Number of cables in the whole network, including the cables to ranks. A cable is a link with its reverse link.',
   },
   {
     name: 'diameter',
     unit: '',
+    range: { min: 0 },
     isOfNetwork: true,
     doc: 'Number of links on the shortest path between the two ranks of the whole network that are farthest apart.',
   },
   {
     name: 'bisectionBandwidth',
     unit: 'B/s',
+    range: { min: 0 },
     better: 'higher',
     isOfNetwork: true,
     doc: 'The least bandwidth from one half of the ranks of the whole network to the other, in one direction; switches may be on either side. It is the narrowest cut that a search finds. Unless `bisectionLowerBound` proves it exact, tables mark it with ≤, and columns that depend on it with ≤, ≥ or ≈. A claim must hold at both bounds; a search uses the upper one. CSV and JSON have both metrics as numbers.',
@@ -133,6 +163,7 @@ export const HARDWARE_METRICS = [
   {
     name: 'bisectionLowerBound',
     unit: 'B/s',
+    range: { min: 0 },
     better: 'higher',
     isOfNetwork: true,
     doc: 'A proved lower bound on the bisection bandwidth, from all cuts of a small network, or from traffic that the network can carry.',

@@ -141,7 +141,7 @@ export interface NetworkAnswer {
   readonly point?: number;
   /** Absent if there is nothing to draw. */
   readonly picture?: NetworkPicture;
-  /** Says in one sentence why there is no picture. */
+  /** Says in one sentence why there is no picture, or why the network in it cannot run. */
   readonly reason?: string;
   /** The error in the text that prevents the network from being drawn. */
   readonly mistake?: NetworkMistake;

@@ -5,6 +5,7 @@ export const OPTIONAL_METRICS = [
   {
     name: 'gradientNorm',
     unit: '',
+    range: { min: 0 },
     better: 'lower',
     doc: 'Euclidean norm of the gradient of `loss` on all training samples; with an `l1` term, of its smallest subgradient. No value if the problem has no full gradient.',
   },
@@ -12,6 +13,7 @@ export const OPTIONAL_METRICS = [
     name: 'suboptimality',
     knownAs: ['optimality gap'],
     unit: '',
+    range: { min: 0 },
     needs: ['convexity'],
     better: 'lower',
     doc: '`loss` minus its minimum, for convex problems. The minimum is computed once by L-BFGS, or by FISTA with an `l1` term; the convexity of a written loss is tested numerically. If the minimum cannot be trusted, there is no value, and the result says why.',
@@ -19,6 +21,7 @@ export const OPTIONAL_METRICS = [
   {
     name: 'epochs',
     unit: '',
+    range: { min: 0 },
     needs: ['data'],
     better: 'lower',
     isCumulative: true,
@@ -34,6 +37,7 @@ export const OPTIONAL_METRICS = [
   {
     name: 'validationAccuracy',
     unit: '',
+    range: { min: 0, max: 1 },
     needs: ['validation', 'classes'],
     better: 'higher',
     doc: 'Fraction of the validation samples that are classified correctly, for tuning.',

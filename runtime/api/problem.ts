@@ -52,8 +52,10 @@ export interface ProblemFacts {
   readonly l1?: number;
   /** `true` if gradients and `batchLoss` follow `LocalData.select`. */
   readonly selectsSamples?: boolean;
-  /** Value of the loss at the optimum. */
+  /** Value of the loss at the optimum. The checker warns of targets below it. */
   readonly optimum?: number;
+  /** Value of the loss at the start, if it is the same in every run. The checker warns of targets that it meets. */
+  readonly initialLoss?: number;
   /** Blocks that some methods scale or compress separately; absent if the iterate is one vector. */
   readonly layers?: readonly Layer[];
   /** Oracles that the problem has in addition to gradients; none if absent. */

@@ -126,12 +126,20 @@ export type Metrics = Readonly<Record<string, number | null>>;
 export const DIRECTIONS = ['lower', 'higher'] as const;
 export type Direction = (typeof DIRECTIONS)[number];
 
+/** The values that a metric can have, in its base unit. Both bounds are included, and an absent one is not known. */
+export interface MetricRange {
+  readonly min?: number;
+  readonly max?: number;
+}
+
 export interface MetricInfo extends OtherNames, Aliased {
   readonly name: string;
   readonly unit: string;
   readonly doc: string;
   /** Absent if neither direction is better, or if it is not known. */
   readonly better?: Direction;
+  /** The checker warns of claims and targets outside of it. */
+  readonly range?: MetricRange;
   /** The metric grows with every step of a training run, so a run that ends early has a low value without being better. */
   readonly isCumulative?: true;
   /** The metric depends only on the topology, so a table needs one row per network. */

@@ -1,6 +1,6 @@
 /** Runs the body of a topology, and returns its ranks, switches and links for the given values. */
 
-import type { Body, BodyStatement } from '../api/body.ts';
+import type { Body, BodyBinding, BodyStatement } from '../api/body.ts';
 import type { AnyValues, BoundKind, TopologyDescriptor } from '../api/descriptor.ts';
 import type { RoutingDescriptor } from '../api/routing.ts';
 import { type BodyRuntime, compile, compileNumber, createSlots, slotOf } from './compile-expr.ts';
@@ -12,7 +12,7 @@ import {
   type PlacedPart,
   type TopologyState,
 } from './compile-parts.ts';
-import { compileStatements } from './compile-statements.ts';
+import { compileLoop, compileStatements } from './compile-statements.ts';
 import { bindNetworkFunctions, bindRandomFunctions } from './functions/bind-functions.ts';
 import { BodyError, type Frame, type Run, runAll } from './interpreter.ts';
 import type { Placeable } from './layout.ts';
@@ -38,6 +38,13 @@ export interface LaidOut extends LinkColumns {
   readonly routing: BoundKind<RoutingDescriptor> | undefined;
   /** The switches of this topology that reduce, as ranges with their first switch and length. */
   readonly reducing: readonly { readonly first: number; readonly count: number }[];
+  /** The loop variables that had no value whenever their loop was reached. */
+  readonly emptyLoops: readonly LoopVariable[];
+}
+
+interface LoopVariable {
+  readonly at: number;
+  readonly binding: BodyBinding;
 }
 
 export interface DeclaredGrid {
@@ -63,7 +70,22 @@ export function runTopology(
   const progress = () => ({ picture: pictureOfLayout(state) });
   const watcher = watchStatements({ body, slots, given: [], bindFunctions: bindNetworkFunctions, kindOf, progress });
   const functions = { ...bindNetworkFunctions(interpreter), ...bindRandomFunctions(interpreter) };
-  const runtime: BodyRuntime = { interpreter, functions, kindOf, statementWatcher: watcher };
+  const loops: (LoopVariable & { isReached: boolean; hasRun: boolean })[] = [];
+  const compileFor: BodyRuntime['compileFor'] = ({ at, bindings }, body) =>
+    bindings.reduceRight<Run>((inner, binding) => {
+      const loop = { at, binding, isReached: false, hasRun: false };
+      loops.push(loop);
+      const iterate: Run = (frame) => {
+        loop.hasRun = true;
+        inner(frame);
+      };
+      const run = compileLoop([binding], iterate, slots, runtime);
+      return (frame) => {
+        loop.isReached = true;
+        run(frame);
+      };
+    }, body);
+  const runtime: BodyRuntime = { interpreter, functions, kindOf, compileFor, statementWatcher: watcher };
   const links = createLinks();
   const inLoops = statementsInLoops(statements);
   const names = new Map<string, Placeable>();
@@ -131,7 +153,8 @@ export function runTopology(
     },
   );
   watcher?.leave(frame);
-  return { ...sizes, ...links.finish(), names, parts, own, interfaces, grid, routes, routing, reducing };
+  const emptyLoops = loops.filter(({ isReached, hasRun }) => isReached && !hasRun);
+  return { ...sizes, ...links.finish(), names, parts, own, interfaces, grid, routes, routing, reducing, emptyLoops };
 }
 
 /** Indices of the statements that may run several times. */

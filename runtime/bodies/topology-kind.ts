@@ -5,6 +5,7 @@ import type { Network } from '../api/network.ts';
 import { describeLinks, isArrangeable } from '../networks/arrange/arrange.ts';
 import { buildNetwork } from '../networks/build/network-builder.ts';
 import { findUnreachablePair } from '../networks/build/reachability.ts';
+import { checkDoubledLinks, checkEmptyLoops, checkUnlinkedSwitches } from './check-links.ts';
 import type { BodyRuntime } from './compile-expr.ts';
 import { checkGrid } from './declared-grid.ts';
 import {
@@ -24,6 +25,9 @@ import { nameOfVertex } from './layout.ts';
 import { type BodyTopology, type LaidOut, runTopology } from './run-topology.ts';
 
 type Values = Readonly<Record<string, unknown>>;
+
+/** Such a network cannot run, but can be built and drawn. */
+export const DISCONNECTED_CODE = 'topology/disconnected';
 
 /** Maximum number of links for the search for unreachable ranks. */
 const MOST_LINKS_SEARCHED = 2_000_000;
@@ -46,7 +50,7 @@ export function topologyFunctions(
   };
   return {
     layout,
-    check: (values) => checkLayout(() => layout(values)),
+    check: (values) => checkLayout(body, () => layout(values)),
     shape: (values) => network(values).shape,
     build: network,
     fabric: (values) => ({ routing: routingOf(layout(values)) }),
@@ -81,7 +85,7 @@ function build(laidOut: LaidOut): Network {
   return parts.length > 0 ? { ...whole, parts } : whole;
 }
 
-function checkLayout(run: () => LaidOut): readonly Finding[] {
+function checkLayout(body: Body, run: () => LaidOut): readonly Finding[] {
   let laidOut: LaidOut;
   try {
     laidOut = run();
@@ -93,12 +97,21 @@ function checkLayout(run: () => LaidOut): readonly Finding[] {
     return [{ code: 'topology/empty', message, hint: 'declare ranks with `node`, or include a topology with `use`' }];
   }
   const unconnected = laidOut.from.length > MOST_LINKS_SEARCHED ? undefined : unconnectedIn(laidOut);
-  if (!unconnected) return [...checkGrid(laidOut), ...checkInterfaces(laidOut), ...checkTimesOfParts(laidOut)];
+  const emptyLoops = checkEmptyLoops(body, laidOut);
+  if (!unconnected) {
+    return [
+      ...checkGrid(laidOut),
+      ...checkInterfaces(laidOut),
+      ...checkTimesOfParts(laidOut),
+      ...checkDoubledLinks(body, laidOut),
+      ...checkUnlinkedSwitches(body, laidOut),
+      ...emptyLoops,
+    ];
+  }
   const [a, b] = unconnected.map((rank) => `\`${nameOfVertex(rank, laidOut.names)}\` (rank ${rank})`);
   const message = `expected a path between all ranks, found none from ${a} to ${b}`;
-  return [
-    { code: 'topology/disconnected', message, hint: 'add the missing `link`; `->` has one direction, `<->` both' },
-  ];
+  const hint = 'add the missing `link`; `->` has one direction, `<->` both';
+  return [{ code: DISCONNECTED_CODE, message, hint }, ...emptyLoops];
 }
 
 /** Two ranks without a path from the first to the second. */

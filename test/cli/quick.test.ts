@@ -22,7 +22,7 @@ experiment seeds {
   vary rate = [0.01, 0.02]
   repeat 20
   seed 5
-  expect loss >= 0
+  expect loss > 0
 }
 `;
 

@@ -1,6 +1,7 @@
 /** Every metric that the checker offers is computed by a run. Metrics of a single kind are tested with that kind. */
 import assert from 'node:assert/strict';
 import { METRIC_GROUPS } from '../../language/semantics/operations/metric-groups.ts';
+import type { MetricInfo } from '../../runtime/api/run.ts';
 import { runOf } from '../runtime/report/report-of.ts';
 
 const NETWORK = 'on switched(4, bandwidth: 1 GB/s) using ring';
@@ -42,6 +43,10 @@ describe('every metric', () => {
         names.filter((name) => typeof summary.metrics[name] !== 'number'),
         [],
       );
+      for (const { name, range: { min = -Infinity, max = Infinity } = {} } of metrics as readonly MetricInfo[]) {
+        const value = Number(summary.metrics[name]);
+        assert.ok(value >= min && value <= max, `\`${name}\` is ${value}`);
+      }
     });
   }
 });

@@ -4,9 +4,9 @@ import type { DiagnosticDoc } from './diagnostic-doc.ts';
 export const BODY_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'algorithm/incorrect',
-    severity: 'error',
+    severity: 'error or warning',
     when: 'an algorithm does not compute an all-reduce when it is executed symbolically on a topology of the file.',
-    why: 'Every rank must end with the contribution of every rank to every chunk, exactly once. The message names the missing or duplicated contribution, its rank and chunk, and the transfer that causes it. An incorrect schedule is never simulated.',
+    why: 'Every rank must end with the contribution of every rank to every chunk, exactly once. The message names the missing or duplicated contribution, its rank and chunk, and the transfer that causes it. An incorrect schedule is never simulated. In a `train` or `pretrain` line this is a warning, because a training may never reduce over the whole network.',
     fix: 'Correct the marked statement. All transfers of a step read the values from before that step.',
     source:
       'The check uses fingerprints in a prime field (lemma of Schwartz, 1980, and Zippel, 1979): ' +
@@ -73,7 +73,7 @@ export const BODY_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   },
   {
     code: 'body/require',
-    severity: 'error',
+    severity: 'error or warning',
     when: 'a `require` of the body fails for the given values.',
     why: 'The author of the body excludes these values.',
     fix: 'Use other values. The message comes from the author of the body.',

@@ -187,6 +187,27 @@ export const EXPERIMENT_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     fix: 'Write `lowerIsBetter(...)` or `higherIsBetter(...)` around the metric (a quick fix does this), or in its `measure` line.',
   },
   {
+    code: 'metric/range',
+    severity: 'warning',
+    when: 'a comparison is always or never true, because of the range of its metrics, the minimum of the problem, or a point that it compares with itself; or a limit of a chart is a percentage without `%`.',
+    why: 'Such a claim tests nothing, and such a target is met at once or never. An accuracy is a fraction, so `testAccuracy >= 75` asks for 7500 %. A claim that restates a range, such as `loss >= 0`, only gets a note.',
+    fix: 'Write `75%` (a quick fix does this), or another value in the range.',
+  },
+  {
+    code: 'metric/target',
+    severity: 'warning',
+    when: 'the target of `until` or `stepsTo` asks for worse values, is met before the first step, needs an exact value, or reads no metric.',
+    why: 'A run with `until loss >= 0.7` stops at step 0, and reports that it has reached its target. One with `until loss == 0.7` passes the target without stopping.',
+    fix: 'Correct the comparison; a quick fix does this. If the run should wait for a metric to get worse, silence the warning.',
+  },
+  {
+    code: 'chart/same-value',
+    severity: 'warning',
+    when: 'a chart has the same value for two of its dimensions, such as `x` and `y`.',
+    why: 'It would show a diagonal, or lines of one point each.',
+    fix: 'Use another axis or metric for one of them.',
+  },
+  {
     code: 'chart/log-scale',
     severity: 'warning',
     when: 'a logarithmic axis of a chart shows an axis of the sweep with a value that is not positive.',
@@ -202,9 +223,9 @@ export const EXPERIMENT_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   },
   {
     code: 'expect/tolerance',
-    severity: 'error',
-    when: 'the condition before `within` is not an equality of two numbers.',
-    why: 'A tolerance is the largest deviation of one number from another.',
+    severity: 'error or warning',
+    when: 'the condition before `within` is not an equality of two numbers, or the tolerance is a plain number above 1.',
+    why: 'A tolerance is the largest deviation of one number from another. Without a unit it is a fraction, so `within 5` allows 500 %.',
     fix: 'Write an equation, such as `time == 5 ms within 1%`, or remove `within`.',
   },
   {

@@ -145,6 +145,27 @@ export const KIND_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     fix: 'Add the missing link, or use settings that keep the network connected.',
   },
   {
+    code: 'topology/doubled-link',
+    severity: 'warning',
+    when: 'a topology body links two nodes with `<->` from both ends, with equal arguments.',
+    why: 'The pair gets two cables, and twice the intended bandwidth. A ring of two ranks is not marked.',
+    fix: 'Link each pair once, as with `if i < j`, or write `lanes: 2` for two cables.',
+  },
+  {
+    code: 'topology/unlinked-switch',
+    severity: 'warning',
+    when: 'a topology body declares a switch that gets no link.',
+    why: 'No traffic can use it, so the network has fewer paths than intended.',
+    fix: 'Add its links, or declare fewer switches.',
+  },
+  {
+    code: 'topology/empty-loop',
+    severity: 'warning',
+    when: 'a loop of a topology body never runs, whatever the parameters are.',
+    why: 'Its links are missing from the network.',
+    fix: 'Correct the bounds: `a .. b` counts upward and includes `b`, and `a ..< b` excludes it.',
+  },
+  {
     code: 'topology/lone-rank',
     severity: 'warning',
     when: 'a collective runs on a network with a single rank, at all points of the experiment.',
@@ -174,7 +195,7 @@ export const KIND_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   },
   {
     code: 'algorithm/requires',
-    severity: 'error',
+    severity: 'error or warning',
     when: 'an algorithm does not support a network: the number of ranks is not a power of two, a side is odd, or the network is not a grid.',
     why: 'The algorithm is not defined there. Its reference page lists the requirements.',
     fix: 'Apply the quick fix that adds the missing argument, if there is one; otherwise use another network.',

@@ -24,6 +24,20 @@ export const SEARCH_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     fix: 'Combine goals, as in `minimize wallClock * price`, or state one of them as a claim.',
   },
   {
+    code: 'search/direction',
+    severity: 'warning',
+    when: 'a search maximizes a value for which lower is better, or the reverse.',
+    why: 'It would report the worst point as the best. Searches for the strongest attack are not marked.',
+    fix: 'Swap `minimize` and `maximize`; a quick fix does this. To look for the worst case, write `maximize higherIsBetter(loss)`.',
+  },
+  {
+    code: 'search/fixed-goal',
+    severity: 'warning',
+    when: 'the goals of a search read no result, or only the `steps` of runs with a fixed length.',
+    why: 'The runs then have no influence on which point is the best.',
+    fix: 'Use a metric of the runs, or end them with `until`.',
+  },
+  {
     code: 'search/budget',
     severity: 'error',
     when: 'the budget of a search is neither a number of runs nor a time, or is given twice.',

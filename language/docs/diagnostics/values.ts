@@ -110,11 +110,10 @@ export const VALUE_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'unit/bits-or-bytes',
     severity: 'warning',
-    when: 'a link has a rate that is usually given in bits but is written in bytes, such as `100 GB/s`, or the reverse, such as `16 Gbps`.',
+    when: 'a NIC has the rate of a port but is written in bytes, such as `networkBandwidth: 400 GB/s`, or a link has the rate of a bus but is written in bits, such as `900 Gbps`.',
     why:
       'NIC and switch ports are specified in Gbps, buses such as PCIe in GB/s. Results that ' +
-      'are wrong by a factor of eight look plausible. `25 GB/s` and `50 GB/s` are accepted: ' +
-      'they are the rates of 200 and 400 Gbps ports and of NVLink.',
+      'are wrong by a factor of eight look plausible. The values of a sweep are not marked.',
     fix: 'Quick fixes convert the rate to the other unit, or replace only the unit. If the rate is right, silence the warning.',
   },
   {

@@ -70,8 +70,11 @@ function ofFunction(call: ast.Call, others: readonly ast.Argument[], catalog: Ca
 function ofSignature(signature: Signature, others: readonly ast.Argument[]): Named[] {
   const given = others.map((other) => paramIn(signature, other));
   const open = signature.params.filter((param) => !given.includes(param));
-  const named = open.filter((param) => param.isNamedOnly || param.default !== undefined);
-  const rank = named.length === open.length ? RANK.local : RANK.function;
+  const named = open.filter(
+    (param) => param.isNamedOnly || param.isUsuallyNamed || param.optional || param.default !== undefined,
+  );
+  // An optional first argument is usually written by position too.
+  const rank = named.length === open.length && (others.length > 0 || !open[0]?.optional) ? RANK.local : RANK.function;
   return named.map((param) => ({
     label: param.name,
     rank,

@@ -45,7 +45,7 @@ export async function answerNetwork(
     ...(experiment !== undefined && { experiment }),
     ...(point !== undefined && { point }),
   };
-  if ('reason' in drawn) return { ...answer, reason: drawn.reason };
+  if (!drawn.picture || drawn.reason) return { ...answer, ...drawn };
   const traffic = await trafficOf(shown, catalog, token);
   return { ...answer, picture: { ...drawn.picture, ...(traffic && { traffic }) } };
 }

@@ -3,7 +3,7 @@
  * Between declarations the one before counts.
  */
 
-import type { LangiumDocument } from 'langium';
+import { AstUtils, type LangiumDocument } from 'langium';
 import type { Position } from 'vscode-languageserver';
 import type { Collective } from '../../../runtime/api/collective.ts';
 import type { Catalog, ParamValue } from '../../../runtime/api/descriptor.ts';
@@ -65,6 +65,20 @@ export function declarationAt(document: LangiumDocument, position: Position): as
 }
 
 function networksOf(declaration: ast.Declaration, file: ElaboratedFile, catalog: Catalog): Shown[] {
+  const valid = validNetworksOf(declaration, file, catalog);
+  if (valid.length > 0) return valid;
+  // Most topologies are unconnected at some time while they are written.
+  const unconnected = file.issues.flatMap(({ unconnected: kind, spot }) => {
+    const isHere =
+      kind &&
+      (kind.kind === declaration.name || AstUtils.hasContainerOfType(spot.node, (node) => node === declaration));
+    const topology = isHere && constantOf(kind);
+    return topology ? [{ topology: topology as KindValue }] : [];
+  });
+  return once(unconnected, catalog);
+}
+
+function validNetworksOf(declaration: ast.Declaration, file: ElaboratedFile, catalog: Catalog): Shown[] {
   if (ast.isExperiment(declaration)) {
     const experiment = file.experiments.find(({ node }) => node === declaration);
     return experiment ? networksOfExperiment(experiment.plan, catalog) : [];

@@ -2,20 +2,25 @@
 
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import type { KindValue } from '../../../runtime/api/expr.ts';
-import type { Network } from '../../../runtime/api/network.ts';
-import type { NetworkPicture } from '../../../runtime/api/network-picture.ts';
+import type { NetworkAnswer } from '../../../runtime/api/network-picture.ts';
+import { boundValues } from '../../../runtime/bodies/bind-kinds.ts';
+import { descriptorIn } from '../../../runtime/bodies/kind-of-value.ts';
+import { DISCONNECTED_CODE } from '../../../runtime/bodies/topology-kind.ts';
 import { MOST_DRAWN_LINKS } from '../../../runtime/networks/routing/cables.ts';
 import { fabricOf, vertexNames } from '../../../runtime/networks/routing/fabric-of.ts';
 import { pictureOfNetwork } from '../../../runtime/networks/routing/picture-of.ts';
-import { isDeferredTopology } from '../../semantics/values/kind-findings.ts';
-import { validKind } from '../../semantics/values/valid-kind.ts';
+import { findingsOf, isDeferredTopology } from '../../semantics/values/kind-findings.ts';
+import { hasValidArguments, validKind } from '../../semantics/values/valid-kind.ts';
 
-export type Drawn = { readonly network: Network; readonly picture: NetworkPicture } | { readonly reason: string };
+/** With both, the network is drawn although it cannot run. */
+export type Drawn = Pick<NetworkAnswer, 'picture' | 'reason'>;
 
 export function pictureOf(topology: KindValue, catalog: Catalog): Drawn {
   if (isDeferredTopology(topology, catalog))
     return { reason: `\`${topology.label}\` takes too long to build while you type; draw it with \`chart network\`` };
-  const kind = validKind('topology', topology, catalog);
+  const valid = validKind('topology', topology, catalog);
+  const unconnected = valid ? undefined : unconnectedKind(topology, catalog);
+  const kind = valid ?? unconnected?.kind;
   if (!kind) return { reason: `\`${topology.label}\` has an error; correct it to see the network` };
   const { descriptor } = kind;
   const values = kind.values;
@@ -35,5 +40,14 @@ export function pictureOf(topology: KindValue, catalog: Catalog): Drawn {
     cables.descriptor.vertexName ? vertexNames(cables) : undefined,
   );
   const jobs = vertices && [{ name: 'placed ranks', ranks: [...vertices.subarray(0, nRanks)] }];
-  return { network, picture: { ...picture, ...(jobs && { jobs }) } };
+  return { picture: { ...picture, ...(jobs && { jobs }) }, ...(unconnected && { reason: unconnected.reason }) };
+}
+
+function unconnectedKind(topology: KindValue, catalog: Catalog) {
+  const { args, body, label } = topology;
+  const descriptor = body && descriptorIn('topology', topology, catalog);
+  if (!descriptor || !hasValidArguments(descriptor, args, catalog)) return undefined;
+  const finding = findingsOf(descriptor, args, catalog).find(({ code }) => code === DISCONNECTED_CODE);
+  const kind = { descriptor, values: boundValues(args, catalog), label };
+  return finding && { kind, reason: `Not connected yet: ${finding.message}` };
 }

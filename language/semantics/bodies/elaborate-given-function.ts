@@ -21,11 +21,11 @@ import { elaborateAs, isDefined, literal } from '../values/elaborate-expression.
 import { bodyAround } from './body-locals.ts';
 import type { GivenFunction } from './given-names.ts';
 import { elaborateListCall, itemTypeOf } from './list-operations.ts';
-import { topologyFirst, weightByName } from './networkx-arguments.ts';
+import { topologyFirst, unnamedWeight, weightByName } from './networkx-arguments.ts';
 
 export function elaborateGivenFunction(node: ast.Call, fn: GivenFunction, context: Context): Elaborated {
   const { name, params } = fn;
-  const issue = topologyFirst(node, fn, context) ?? weightByName(node, fn);
+  const issue = topologyFirst(node, fn, context) ?? weightByName(node, fn) ?? unnamedWeight(node, fn, context);
   if (issue) {
     context.report(issue);
     return { type: fn.gives, expr: undefined };

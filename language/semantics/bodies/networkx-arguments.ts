@@ -35,6 +35,17 @@ export function weightByName(node: ast.Call, fn: Signature): SpottedIssue | unde
   return { ...simpleError('type/mismatch', message, hint, fixes), spot: { node: weight } };
 }
 
+/** `shortestPath(0, 1, costs)` */
+export function unnamedWeight(node: ast.Call, fn: Signature, context: Context): SpottedIssue | undefined {
+  const argument = node.args.find((one) => !one.name && paramIn(fn, one) === OF);
+  if (!argument || !fn.params.includes(WEIGHT)) return undefined;
+  if (elaborate(argument.value, { ...context, report: () => {} }).type.is !== 'list') return undefined;
+  const text = `${WEIGHT.name}: ${sourceText(argument)}`;
+  const message = `the costs of ${code(fn.name)} need the name ${code(WEIGHT.name)}`;
+  const issue = simpleError('argument/unnamed', message, `write ${code(text)}`, [replaceLikelyBy(text, true)]);
+  return { ...issue, spot: { node: argument } };
+}
+
 function isTopology(node: ast.Expression, context: Context): boolean {
   const { type } = elaborate(node, { ...context, report: () => {} });
   if (type.is !== 'unknown') return type.is === 'kind' && type.category === 'topology';

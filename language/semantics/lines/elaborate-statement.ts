@@ -1,10 +1,11 @@
 /** Matches the arguments of `chart line(...)`, `measure trace(...)` and `link` to parameters. */
 import { isRequired, type StatementKind } from '../../../runtime/api/statement-kinds.ts';
 import * as ast from '../../generated/ast.ts';
-import { type Context, constantOf } from '../context.ts';
+import { type Context, constantOf, sourceText } from '../context.ts';
 import { paramOfArgument, type StatementOfKind, statementKindOf, statementKindsOf } from '../expectation.ts';
 import { simpleError, unknownName } from '../issues.ts';
 import { elaborateInPlace } from '../values/elaborate-expression.ts';
+import { paramsCalled } from '../values/other-parameters.ts';
 
 export interface StatementArguments {
   readonly kind: StatementKind;
@@ -54,7 +55,10 @@ export function argumentsOf(node: StatementOfKind, context: Context): StatementA
       const message = `${what} takes at most ${names.length} arguments`;
       wrong({ ...simpleError('argument/too-many', message), spot });
     } else {
-      wrong({ ...unknownName(`parameter of ${what} called`, argument.name, names), spot });
+      const scale = logScaleArgument(argument, names);
+      const meant = scale ? [scale] : paramsCalled(argument.name, kind);
+      const issue = unknownName(`parameter of ${what} called`, argument.name, names, undefined, meant);
+      wrong({ ...issue, spot: scale ? { node: argument } : spot });
     }
   }
   const missing = names.filter((name) => isRequired(kind.params[name]) && !args.has(name));
@@ -67,6 +71,12 @@ export function argumentsOf(node: StatementOfKind, context: Context): StatementA
     });
   }
   return { kind, args, isWhole };
+}
+
+/** `logY: true` as `yScale: log`. */
+function logScaleArgument({ name = '', value }: ast.Argument, params: readonly string[]): string | undefined {
+  const axis = /^(?:log_?([xy])|([xy])_?log)$/i.exec(name)?.slice(1).join('').toLowerCase();
+  return axis && params.includes(`${axis}Scale`) && sourceText(value) === 'true' ? `${axis}Scale: log` : undefined;
 }
 
 /** A text or a choice, as a constant. */

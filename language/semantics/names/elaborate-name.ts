@@ -3,7 +3,8 @@
 import { AstUtils } from 'langium';
 import { nounOf } from '../../../runtime/api/categories.ts';
 import type { Expr, KindExpr } from '../../../runtime/api/expr.ts';
-import { isCalled, knownNamesOf, type OtherNames } from '../../../runtime/api/other-names.ts';
+import { isCalled, knownNamesOf } from '../../../runtime/api/other-names.ts';
+import type { MetricInfo } from '../../../runtime/api/run.ts';
 import { EMPTY_SCOPE, EvaluationError, evaluate, isKindValue } from '../../../runtime/base/expr/evaluate.ts';
 import { exprOfKind, exprOfValue } from '../../../runtime/base/expr/expr-of-value.ts';
 import { LIST_CALLS } from '../../../runtime/base/expr/list-functions.ts';
@@ -34,10 +35,13 @@ import { brokenImport } from './broken-import.ts';
 import { MOST_NESTED, usedInOrder } from './deep-declarations.ts';
 import { definedByItself, openSince } from './defined-by-itself.ts';
 import { isTypoOf, nearest } from './nearest.ts';
+import { nearestOptions } from './nearest-options.ts';
 import { progressAxesAt, progressAxisOf } from './progress-axes.ts';
 import { referredName } from './referred-name.ts';
 import { resolveName } from './resolve.ts';
+import { haveSameWords } from './same-words.ts';
 import { kindsMeantBy, mayBeKind, namesFor } from './suggest-names.ts';
+import { placeOf, withCatalogHint } from './unknown-kind.ts';
 import { visibleDeclarations, wholeModel, wordFor } from './visible-declarations.ts';
 
 export function elaborateName(node: ast.NameReference, context: Context): Elaborated {
@@ -381,11 +385,15 @@ function hiddenMetric(node: ast.NameReference, { catalog }: Context): SpottedIss
 const FIGURES_MEANT = new Map([
   ['time', ['wallClock', 'stepTime']],
   ['fits', ['freeMemory >= 0 B']],
+  ['stepTime', ['elapsedTime / steps']],
+  ['timePerStep', ['stepTime', 'elapsedTime / steps']],
 ]);
 
 /** Also by the noun of a known name: `throughput` for `training throughput`. */
-const mayBeCalled = (metric: OtherNames, name: string): boolean =>
-  isCalled(metric, name) || knownNamesOf(metric).some((known) => known.replace(/^\S+ /, '') === name);
+const mayBeCalled = (metric: MetricInfo, name: string): boolean =>
+  isCalled(metric, name) ||
+  haveSameWords(metric.name, name.replace(/^train(ing)?(?=[A-Z_])/, '')) ||
+  knownNamesOf(metric).some((known) => known.replace(/^\S+ /, '') === name);
 
 function figuresMeant(node: ast.NameReference, { catalog }: Context): readonly string[] {
   const name = referredName(node);
@@ -436,14 +444,13 @@ function unknown(node: ast.NameReference, context: Context): Elaborated {
     const words = Object.keys(expected.type.words);
     // A different letter case is certainly the same word.
     const same = words.find((word) => word.toLowerCase() === name.toLowerCase());
-    const near = nearest(name, [
-      ...words,
-      ...axesOf(AstUtils.getContainerOfType(node, ast.isExperiment)).flatMap((axis) => axis.name ?? []),
-    ]);
+    const axes = axesOf(AstUtils.getContainerOfType(node, ast.isExperiment)).flatMap((axis) => axis.name ?? []);
+    const near = [...nearestOptions(name, expected.type.words), ...nearest(name, axes)];
+    const guess = near.length > 0 && near.length < words.length ? `; did you mean ${orList(near)}?` : '';
     const issue = simpleError(
       'name/unknown',
       `${expected.what} has no option \`${name}\``,
-      same ? `write \`${same}\`` : `expected ${orList(words)}`,
+      same ? `write \`${same}\`` : `expected ${orList(words)}${guess}`,
       same ? [replaceSafelyBy(same)] : [...new Set([...near, ...words])].map(replaceBy),
     );
     context.report({ ...issue, spot: { node } });
@@ -451,13 +458,12 @@ function unknown(node: ast.NameReference, context: Context): Elaborated {
   }
   const category = expected?.type.is === 'kind' ? expected.type.category : undefined;
   const missing = context.catalog.missing?.(name, category);
-  const issue = unknownName(
-    category ? nounOf(category) : 'name',
-    name,
-    candidates,
-    missing,
-    category ? kindsMeantBy(name, category, context.catalog).slice(0, MOST_MEANT) : figuresMeant(node, context),
-  );
+  const meant = category
+    ? kindsMeantBy(name, category, context.catalog).slice(0, MOST_MEANT)
+    : figuresMeant(node, context);
+  const plain = unknownName(category ? nounOf(category) : 'name', name, candidates, missing, meant);
+  const isExplained = !category || missing !== undefined || meant.length > 0;
+  const issue = isExplained ? plain : withCatalogHint(plain, name, placeOf(node, category, context.catalog));
   const other = expected?.type.is === 'kind' ? declaredAs(node, context) : undefined;
   const message = other
     ? `expected ${describeType(expected?.type ?? UNKNOWN)}, found the ${other} \`${name}\``
@@ -465,7 +471,7 @@ function unknown(node: ast.NameReference, context: Context): Elaborated {
   const isModel = category === 'problem' && other === 'workload';
   const hint = isModel
     ? `a workload has no data to learn from: simulate its step with \`allreduce ${name} …\`, or use its gradient size with \`workers(8, gradient: ${name})\``
-    : missing === undefined && !other
+    : missing === undefined && !other && (isExplained || /^(known here|did you mean)/.test(issue.hint ?? ''))
       ? orVaried(node, candidates, issue.hint)
       : issue.hint;
   context.report({ ...issue, message, hint, spot: { node }, needsSetup: missing !== undefined });

@@ -194,6 +194,7 @@ const CREATION: readonly Spelling[] = [
   call('range|arange(stop)', '0 ..< $stop'),
   call('range|arange(start, stop)', '$start ..< $stop'),
   call('range|arange(start, stop, step)', '$start ..< $stop by $step'),
+  call('loguniform|log_uniform(low, high)', '$low .. $high log', guess(OUTSIDE)),
   call('linspace(start, stop, num)', '$start .. $stop in $num', OUTSIDE),
   call('geomspace(start, stop, num)', '$start .. $stop in $num log', OUTSIDE),
   call('logspace(start, stop, num)', '10 ^ $start .. 10 ^ $stop in $num log', OUTSIDE),

@@ -6,7 +6,7 @@
 import { type AstNode, AstUtils } from 'langium';
 import type { AnyDescriptor, Catalog, Category } from '../../../runtime/api/descriptor.ts';
 import { ownMetricsBeside } from '../../../runtime/api/own-metrics.ts';
-import type { MetricInfo } from '../../../runtime/api/run.ts';
+import type { MetricInfo, MetricRange } from '../../../runtime/api/run.ts';
 import { TEAM_METRICS } from '../../../runtime/api/training.ts';
 import * as ast from '../../generated/ast.ts';
 import { declaredKind, kindNamed } from '../bodies/declared-kinds.ts';
@@ -39,6 +39,20 @@ export function metricNamed(node: AstNode, name: string, catalog: Catalog): Metr
 /** All that the runs record. Answers also read hidden ones, such as `gpuMemory` for whether a plan fits. */
 export function metricsOf(experiment: ast.Experiment, catalog: Catalog): readonly MetricInfo[] {
   return knownMetrics(experiment, catalog).all;
+}
+
+/** The range of a metric at all points. Several problems or optimizers can have a metric of the same name. */
+export function rangeOfMetric(experiment: ast.Experiment, metric: MetricInfo, catalog: Catalog): MetricRange {
+  const train = experiment.statements.find(ast.isTrain);
+  const kinds = [
+    ...kindsMeant(train?.problem, 'problem', catalog),
+    ...kindsMeant(train?.optimizer, 'optimizer', catalog),
+  ];
+  const records = [metric, ...kinds.flatMap(({ metrics = [] }) => metrics.filter(({ name }) => name === metric.name))];
+  return {
+    min: Math.min(...records.map(({ range }) => range?.min ?? -Infinity)),
+    max: Math.max(...records.map(({ range }) => range?.max ?? Infinity)),
+  };
 }
 
 interface KnownMetrics {
@@ -97,7 +111,9 @@ export function optionalMetricsOf(experiment: ast.Experiment, catalog: Catalog):
 export function derivedIn(experiment: ast.Experiment, catalog: Catalog): readonly MetricInfo[] {
   return experiment.statements.filter(ast.isMeasure).flatMap(({ kind }) => {
     const metric = kind === undefined ? undefined : catalog.find('metric', kind);
-    return metric ? [{ name: metric.name, unit: metric.unit, better: metric.better, doc: metric.summary }] : [];
+    if (!metric) return [];
+    const { name, unit, better, range, summary: doc } = metric;
+    return [{ name, unit, better, range, doc }];
   });
 }
 

@@ -1,6 +1,6 @@
 /** Copies to the plan what reports need from the records of its metrics. A goal states the direction of a name that has none. */
 import type { Experiment, MetricTraits } from '../../../runtime/api/plan.ts';
-import type { MetricInfo } from '../../../runtime/api/run.ts';
+import type { Direction, MetricInfo } from '../../../runtime/api/run.ts';
 import { NETWORK_METRICS } from '../../../runtime/training/methods/shared-metrics.ts';
 
 export function traitsOfPlan(
@@ -8,11 +8,10 @@ export function traitsOfPlan(
   { columns, measures, search }: Pick<Experiment, 'columns' | 'measures' | 'search'>,
 ): Readonly<Record<string, MetricTraits>> {
   const traits = new Map<string, MetricTraits>();
-  for (const { name, better: stated, isCumulative, isOfNetwork } of metrics) {
+  for (const metric of metrics) {
+    const { name, isCumulative, isOfNetwork } = metric;
     if (columns.some((column) => column.name === name)) continue;
-    // `loss` and `accuracy` mean the same in every problem, including those of plugins.
-    const shared = measures?.includes(name) ? undefined : NETWORK_METRICS.find((metric) => metric.name === name);
-    const better = stated ?? shared?.better;
+    const better = statedDirection(metric, measures);
     const own = {
       ...(better && { better }),
       ...(isCumulative && { isCumulative }),
@@ -25,4 +24,9 @@ export function traitsOfPlan(
     traits.set(expr.name, { better: direction === 'minimize' ? 'lower' : 'higher', ...traits.get(expr.name) });
   }
   return Object.fromEntries(traits);
+}
+
+/** `loss` and `accuracy` mean the same in every problem, including those of plugins, unless a body measures them. */
+export function statedDirection({ name, better }: MetricInfo, measures: readonly string[] = []): Direction | undefined {
+  return better ?? (measures.includes(name) ? undefined : NETWORK_METRICS.find((one) => one.name === name)?.better);
 }

@@ -2,8 +2,8 @@
  * Warns about link rates written in bytes that are sold in bits, or the reverse: a factor of eight that no other check
  * finds. Rates that an all-reduce reaches are not checked; they can be any figure.
  *
- * Ports: IEEE 802.3 (10 to 800 Gb/s) and InfiniBand. Buses: PCI Express of 8 and 16 lanes (16 to 128 GB/s) and NVLink
- * per device (300, 600, 900 GB/s). 25 and 50 GB/s are rates of both: of ports of 200 and 400 Gb/s, and of an NVLink.
+ * Ports: IEEE 802.3 (10 to 800 Gb/s) and InfiniBand. Buses: NVLink per device (300, 600, 900 GB/s).
+ * A round figure such as 400 GB/s is an ordinary rate of a link, and only unusual for a NIC.
  */
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import type { Issue } from '../../../runtime/api/issue.ts';
@@ -22,11 +22,19 @@ interface Habit {
   readonly amounts: ReadonlySet<number>;
   /** The products sold with these amounts. */
   readonly what: string;
+  /** The only parameter to which it applies. */
+  readonly param?: string;
 }
 
 const HABITS: readonly Habit[] = [
-  { written: 'GB/s', usual: 'Gbps', amounts: new Set([10, 40, 100, 200, 400, 800]), what: 'network ports' },
-  { written: 'Gbps', usual: 'GB/s', amounts: new Set([12.5, 16, 32, 64, 128, 300, 600, 900]), what: 'buses' },
+  {
+    written: 'GB/s',
+    usual: 'Gbps',
+    amounts: new Set([200, 400, 800]),
+    what: 'network ports',
+    param: 'networkBandwidth',
+  },
+  { written: 'Gbps', usual: 'GB/s', amounts: new Set([300, 600, 900]), what: 'buses' },
 ];
 
 export function bitsOrBytes(node: ast.Quantity, catalog: Catalog): Issue | undefined {
@@ -34,6 +42,7 @@ export function bitsOrBytes(node: ast.Quantity, catalog: Catalog): Issue | undef
   const habit =
     quantity && HABITS.find(({ written, amounts }) => quantity.unit.symbol === written && amounts.has(quantity.amount));
   if (!quantity || !habit || !isLinkRate(node, catalog)) return undefined;
+  if (habit.param && !(ast.isArgument(node.$container) && node.$container.name === habit.param)) return undefined;
   const { written, usual, what } = habit;
   const meant = `${amountText(node, written)} ${usual}`;
   const same = sameRate(quantity, usual);
@@ -49,12 +58,12 @@ export function bitsOrBytes(node: ast.Quantity, catalog: Catalog): Issue | undef
 }
 
 /**
- * Whether a parameter takes the quantity as a bandwidth, or it is a constant: `let fast = 100 GB/s`. Ends of ranges are
- * round figures, not rates of ports.
+ * Whether a parameter takes the quantity as a bandwidth, or it is a constant: `let fast = 900 Gbps`. The values of a sweep
+ * are round figures, not rates of products.
  */
 function isLinkRate(node: ast.Quantity, catalog: Catalog): boolean {
   const { $container: parent } = node;
-  if (ast.isRange(parent)) return false;
+  if (ast.isRange(parent) || (ast.isList(parent) && parent.items.length > 1)) return false;
   if (ast.isLetDeclaration(parent)) return !ast.isExperiment(parent.$container);
   return expectationAt(node, catalog)?.param?.kind === 'bandwidth';
 }

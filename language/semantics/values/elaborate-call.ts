@@ -17,6 +17,7 @@ import { NOT_GIVEN } from '../../../runtime/base/expr/not-given.ts';
 import { substituted } from '../../../runtime/base/expr/walk.ts';
 import { NUMBER, sameDimension } from '../../../runtime/base/units/dimension.ts';
 import { descriptorOf } from '../../../runtime/bodies/kind-of-value.ts';
+import { DISCONNECTED_CODE } from '../../../runtime/bodies/topology-kind.ts';
 import * as ast from '../../generated/ast.ts';
 import { type DeclaredKind, declaredKind, isDeclared, isOfDeclared, kindNamed } from '../bodies/declared-kinds.ts';
 import { elaborateBody } from '../bodies/elaborate-body.ts';
@@ -52,6 +53,7 @@ import { brokenImport } from '../names/broken-import.ts';
 import { functionOfPython, kindOfModule } from '../names/functions-elsewhere.ts';
 import { resolveName } from '../names/resolve.ts';
 import { calleesFor, mayBeKind } from '../names/suggest-names.ts';
+import { placeOf, withCatalogHint } from '../names/unknown-kind.ts';
 import { wholeModel } from '../names/visible-declarations.ts';
 import { describeType, fits, isNumber, kindType, type Type, typeOfParam } from '../types.ts';
 import { calledChoice } from './called-choice.ts';
@@ -119,13 +121,11 @@ function elaborateAnyCall(node: ast.Call, context: Context): Elaborated {
     const candidates = calleesFor(node, name, context);
     const what = category ? `${nounOf(category)} kind` : 'kind or function';
     const missing = context.catalog.missing?.(name, category);
-    const issue = unknownName(
-      what,
-      name,
-      candidates,
-      missing ?? hintToMeasure(node, context),
-      category || mayBeKind(node) ? kindsCalled(name, category, context.catalog) : [],
-    );
+    const reason = missing ?? hintToMeasure(node, context);
+    const meant = category || mayBeKind(node) ? kindsCalled(name, category, context.catalog) : [];
+    const plain = unknownName(what, name, candidates, reason, meant);
+    const isExplained = !category || reason !== undefined || meant.length > 0;
+    const issue = isExplained ? plain : withCatalogHint(plain, name, placeOf(node, category, context.catalog));
     const other = context.catalog.kinds.find((kind) => kind.name === name)?.category;
     const wanted = category ? `${withArticle(category)} kind` : expected && describeType(expected.type);
     const message = other && wanted ? `expected ${wanted}, found the ${nounOf(other)} \`${name}\`` : issue.message;
@@ -426,7 +426,8 @@ function checkAcross(
     const where = inBody && kind.label !== kind.kind ? ` (in \`${kind.label}\`)` : '';
     const spot = inBody ?? ((param && spots.get(param)) || callee);
     const fixes = ast.isArgument(spot.node) ? withArguments(spot.node, finding, context.catalog) : [];
-    context.report({ ...simpleError(code, message + where, hint, fixes), severity, spot });
+    const drawn = code === DISCONNECTED_CODE && kind.body && { unconnected: kind };
+    context.report({ ...simpleError(code, message + where, hint, fixes), severity, spot, ...drawn });
   }
   return findings.every(({ severity }) => severity === 'warning');
 }

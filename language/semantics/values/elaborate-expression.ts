@@ -277,6 +277,9 @@ function elaborateBinary(node: Binary, context: Context): Elaborated {
     // In a method, a comparison can be one of vectors.
     return { type: ast.isArithmetic(node) || methodAround(node) ? UNKNOWN : BOOLEAN, expr };
   }
+  if (ast.isComparison(node) && expr?.op === 'binary' && isNumber(left.type) && fits(left.type, right.type)) {
+    if (context.phase === 'result' || context.phase === 'step') context.comparisons?.set(node, expr);
+  }
   const componentwise = elaborateComponents(node, left, right, expr, context);
   if (componentwise) return componentwise;
   switch (node.operator) {

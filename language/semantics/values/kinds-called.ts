@@ -5,14 +5,18 @@ import type { Fix, Issue } from '../../../runtime/api/issue.ts';
 import { hasName, isCalled } from '../../../runtime/api/other-names.ts';
 import { modelNamed } from '../../../runtime/workloads/import/model-named.ts';
 import { code, orList, replaceBy, replaceLikelyBy, simpleError } from '../issues.ts';
+import { isKnownAs } from '../names/catalog-lookup.ts';
 import { plainName } from '../names/nearest.ts';
+import { wordsOf } from '../names/same-words.ts';
 
 export function kindsCalled(name: string, category: Category | undefined, catalog: Catalog): readonly string[] {
   const model = !category || category === 'workload' ? modelNamed(name, catalog) : undefined;
   if (model && model.name !== name) return [model.name];
-  return catalog.kinds
-    .filter((kind) => (!category || kind.category === category) && isCalled(kind, name))
-    .map((kind) => kind.name);
+  const kinds = catalog.kinds.filter((kind) => !category || kind.category === category);
+  const called = kinds.filter((kind) => isCalled(kind, name));
+  const isCompound = called.length === 0 && category && wordsOf(name).length > 1;
+  const found = isCompound ? kinds.filter((kind) => kind.name !== name && isKnownAs(kind.name, kind, name)) : called;
+  return found.map((kind) => kind.name);
 }
 
 /** The same for any spelling of a name: `AdamW`, `fat-tree`, `meta-llama/Llama-3.1-8B`. */

@@ -4,39 +4,31 @@ import type { AnyDescriptor, Catalog, Category } from '../../../runtime/api/desc
 import { hasName, isCalled, knownNamesOf } from '../../../runtime/api/other-names.ts';
 import { isRequired } from '../../../runtime/api/statement-kinds.ts';
 import * as ast from '../../generated/ast.ts';
+import { kindNamed } from '../bodies/declared-kinds.ts';
 import { type SpottedIssue, sourceText } from '../context.ts';
+import { findAxis } from '../expectation.ts';
 import { code, replaceLikelyBy, replaceSafelyBy, simpleError, unknownName } from '../issues.ts';
-import { impliedHint, kindsCalled } from './kinds-called.ts';
+import { argumentHint, isKnownAs, kindHint, kindsNear, type Place } from '../names/catalog-lookup.ts';
+import { declarationsNamed } from '../names/declaration-index.ts';
+import { isMisspelling } from '../names/nearest.ts';
+import { referredName } from '../names/referred-name.ts';
+import { abbreviates } from '../names/same-words.ts';
+import { placeOf } from '../names/unknown-kind.ts';
+import { impliedHint } from './kinds-called.ts';
+import { settingElsewhere } from './settings-elsewhere.ts';
 
 /** The parameters that have this name in any spelling, or are called so elsewhere. */
-export function paramsCalled(name: string, { params }: AnyDescriptor): string[] {
+export function paramsCalled(name: string, { params }: Pick<AnyDescriptor, 'params'>): string[] {
   const names = Object.keys(params);
   const same = names.filter((one) => hasName([one], name));
-  return same.length > 0 ? same : names.filter((one) => isCalled(params[one], name));
+  const called = same.length > 0 ? same : names.filter((one) => isCalled(params[one], name));
+  return called.length > 0 ? called : names.filter((one) => isKnownAs(one, params[one], name));
 }
 
-/** Other software has one list of arguments for what these kinds of a line share. */
-const NEIGHBOURS: Partial<Record<Category, readonly Category[]>> = {
-  division: ['workload', 'topology'],
-  workload: ['division'],
-  optimizer: ['problem', 'workers', 'schedule'],
-  problem: ['optimizer'],
-};
-
-/** The hint for an argument that another kind of the line takes. `used` are the names in that line. */
-export function whereElse(
-  name: string,
-  { category }: AnyDescriptor,
-  catalog: Catalog,
-  used: readonly string[] = [],
-): string | undefined {
-  const takers = (NEIGHBOURS[category] ?? [])
-    .flatMap((other) => catalog.kinds.filter((kind) => kind.category === other))
-    .filter((kind) => paramsCalled(name, kind).length > 0);
-  const kind =
-    takers.find((one) => used.includes(one.name)) ??
-    takers.find((one) => !Object.values(one.params).some(isRequired)) ??
-    takers[0];
+/** The hint for an argument that one of these kinds takes. */
+export function whereElse(name: string, kinds: readonly AnyDescriptor[]): string | undefined {
+  const takers = kinds.filter((kind) => paramsCalled(name, kind).length > 0);
+  const kind = takers.find((one) => !Object.values(one.params).some(isRequired)) ?? takers[0];
   if (!kind) return undefined;
   const [param] = paramsCalled(name, kind);
   const call = `${kind.name}(${param}: …)`;
@@ -82,6 +74,12 @@ export function unknownParameter(
     unknownName(`parameter of ${code(kind.name)} called`, name, Object.keys(kind.params), hint, meant);
   const spot = { node: argument, property: 'name' };
   const meant = paramsCalled(name, kind);
+  const elsewhere = settingElsewhere(name, sourceText(argument.value), kind.category);
+  const typo = name.length > 3 && Object.keys(kind.params).some((one) => isMisspelling(name, one));
+  const byValue = !elsewhere && !typo && argumentByValue(argument, kind, catalog);
+  // `rate: cosine(100)` means the schedule, although `rate` is a name of `lr`.
+  if (byValue && !meant.some((one) => byValue.startsWith(`${one}:`)))
+    return { ...issueWith(`write ${code(byValue)}`), fixes: [replaceLikelyBy(byValue)], spot: { node: argument } };
   if (meant.length > 0) {
     const issue = issueWith(undefined, meant);
     // `calledElsewhere` also has related subjects.
@@ -118,16 +116,37 @@ export function unknownParameter(
       spot: { node: call },
     };
   }
-  const used = sourceText(call.$container).match(/\w+/g) ?? [];
-  return {
-    ...issueWith(impliedHint(kind, name) ?? ownKind(name, kind, catalog) ?? whereElse(name, kind, catalog, used)),
-    spot,
-  };
+  const implied = impliedHint(kind, name);
+  if (implied || typo) return { ...issueWith(implied), spot };
+  return { ...issueWith(elsewhere ?? otherKindHint(name, kind, placeOf(call, kind.category, catalog))), spot };
 }
 
-/** The hint for a parameter of other software that is a kind of its own here. */
-function ownKind(param: string, { category, name: own }: AnyDescriptor, catalog: Catalog): string | undefined {
-  const [name] = kindsCalled(param, category, catalog).filter((other) => other !== own);
-  const kind = catalog.kinds.find((one) => one.name === name);
-  return kind && `this is a separate kind, as in ${code(kind.examples[0])}`;
+/** The hint for an argument that is a kind of its own here, or belongs to another kind. */
+function otherKindHint(name: string, own: AnyDescriptor, place: Place): string | undefined {
+  const isOther = (kind: AnyDescriptor): boolean => kind !== own;
+  const isSibling = (kind: AnyDescriptor): boolean => isOther(kind) && kind.category === own.category;
+  const usedKinds = kindsNear(place).filter((kind) => place.used.includes(kind.name));
+  return (
+    // `ring(bidirectional: true)`
+    kindHint(`${name} ${own.name}`, place, isSibling) ??
+    kindHint(name, place, isSibling) ??
+    whereElse(name, usedKinds) ??
+    kindHint(name, place, isOther) ??
+    argumentHint(name, place)
+  );
+}
+
+/** `mode: async`: the argument for the only parameter that takes the kind or option in the value. */
+function argumentByValue({ value }: ast.Argument, kind: AnyDescriptor, catalog: Catalog): string | undefined {
+  const callee = ast.isCall(value) ? value.callee : value;
+  if (!ast.isNameReference(callee)) return undefined;
+  const word = referredName(callee);
+  const rest = sourceText(value).slice(word.length);
+  const isDeclared = declarationsNamed(callee, word).length > 0 || findAxis(callee, word) !== undefined;
+  const texts = Object.entries(kind.params).flatMap(([name, { of, choices = {} }]) => {
+    if (Object.hasOwn(choices, word) || (of && kindNamed(callee, word, of, catalog))) return `${name}: ${word}${rest}`;
+    const meant = !isDeclared && catalog.kinds.find((one) => one.category === of && abbreviates(word, one.name));
+    return meant ? `${name}: ${meant.name}${rest}` : [];
+  });
+  return texts.length === 1 ? texts[0] : undefined;
 }

@@ -3,6 +3,7 @@ import type { AnyDescriptor, Catalog } from '../../../runtime/api/descriptor.ts'
 import type { Issue } from '../../../runtime/api/issue.ts';
 import type { Arguments } from '../../../runtime/api/program.ts';
 import { code, replaceLikelyBy, simpleError } from '../issues.ts';
+import { kindsNear } from '../names/catalog-lookup.ts';
 import { impliedHint } from './kinds-called.ts';
 import { paramsCalled, whereElse } from './other-parameters.ts';
 
@@ -22,7 +23,8 @@ export function explainFlags(text: string, kind: AnyDescriptor | undefined, cata
   const found = flags.map(([written, name, value]) => argumentsFor(written, name, value, taker, catalog));
   const unknown = flags[found.findIndex((args) => args.length === 0)]?.[1];
   if (unknown) {
-    const hint = impliedHint(taker, unknown) ?? whereElse(unknown, taker, catalog);
+    const hint =
+      impliedHint(taker, unknown) ?? whereElse(unknown, kindsNear({ category: taker.category, used: [], catalog }));
     return simpleError(
       'name/unknown',
       message,

@@ -23,6 +23,8 @@ export interface FunctionParam extends Pick<Param, 'doc' | 'min' | 'max' | 'choi
   readonly default?: number | boolean;
   /** Whether its argument must have a name, as `over:` does. */
   readonly isNamedOnly?: true;
+  /** Whether its argument is required, but usually written with its name, as `from:` is. */
+  readonly isUsuallyNamed?: true;
   /** Whether it also takes all further arguments. */
   readonly isVariadic?: true;
   /** What to write instead of a value outside the range. */

@@ -1,6 +1,7 @@
 /** A statement of a plan as it could be written, for messages of runs, which do not have the text of the file. */
-import { type Body, type BodyStatement, statementsIn } from '../../api/body.ts';
+import { type Body, type BodyBinding, type BodyStatement, statementsIn } from '../../api/body.ts';
 import type { Expr } from '../../api/expr.ts';
+import { OMITTED } from './words/word.ts';
 import { wordNamed } from './words/words.ts';
 
 /** Characters after which a text is cut. */
@@ -28,11 +29,14 @@ function headOf(statement: BodyStatement): string {
     case 'require':
       return `${statement.do} ${textOf(statement.condition)}`;
     case 'for':
-      return `for ${statement.bindings.map(({ name, values }) => `${name} in ${textOf(values)}`).join(', ')}`;
+      return loopText(statement.bindings);
     default:
       return statement.do === 'each' ? `for each ${statement.part}` : statement.do;
   }
 }
+
+const loopText = (bindings: readonly BodyBinding[]): string =>
+  `for ${bindings.map(({ name, values }) => `${name} in ${textOf(values)}`).join(', ')}`;
 
 /** Operators, loosest first. */
 const LEVELS = ['or', 'and', 'not', '== != < <= > >=', 'xor', '+ -', '* / mod div @', 'negated', '^'];
@@ -68,7 +72,9 @@ function textOf(expr: Expr, least = 0): string {
     case 'index':
       return `${textOf(expr.target, LEVELS.length + 1)}[${listed(expr.indices)}]`;
     case 'span':
-      return `${textOf(expr.from)} ${expr.inclusive ? '..' : '..<'} ${textOf(expr.to)}`;
+      return `${textOf(expr.from)} ${expr.inclusive ? '..' : '..<'} ${textOf(expr.to)}${expr.by ? ` by ${textOf(expr.by)}` : ''}`;
+    case 'comprehension':
+      return `[${textOf(expr.item)} ${loopText(expr.bindings)}${expr.filter ? ` if ${textOf(expr.filter)}` : ''}]`;
     case 'if':
       return at(0, `if ${textOf(expr.condition)} then ${textOf(expr.whenTrue)} else ${textOf(expr.whenFalse)}`);
     case 'apply':
@@ -85,8 +91,9 @@ function callText({ fn, args }: Extract<Expr, { op: 'call' }>): string {
   const [name, axis] = fn.split(' over ');
   const texts = args.flatMap((arg, i) => {
     const param = word?.params[i];
-    if (param?.default === undefined) return [textOf(arg)];
-    return arg.op === 'literal' && arg.value === param.default ? [] : [`${param.name}: ${textOf(arg)}`];
+    if (!param || (param.default === undefined && !param.optional)) return [textOf(arg)];
+    const isOmitted = arg.op === 'literal' && (arg.value === OMITTED || arg.value === param.default);
+    return isOmitted ? [] : [`${param.name}: ${textOf(arg)}`];
   });
   return `${name}(${[...texts, ...(axis ? [`over: ${axis}`] : [])].join(', ')})`;
 }

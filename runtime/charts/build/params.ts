@@ -41,6 +41,7 @@ export const seriesParam = (what: string) =>
     kind: 'axis',
     optional: true,
     doc: `The axis whose values are drawn as separate ${what}, one colour per value.`,
+    calledElsewhere: ['color', 'colour', 'hue', 'group', 'legend', 'by'],
   }) as const;
 
 export const BAND_PARAM = {

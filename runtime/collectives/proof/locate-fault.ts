@@ -17,10 +17,12 @@ interface ChunkTransfer {
 export function locateFault(schedule: Schedule, rank: number, chunk: number): ScheduleFault {
   const steps = transfersOf(schedule, chunk);
   const nParticipants = schedule.nRanks + (schedule.nSwitches ?? 0);
-  const counts = countContributions(schedule.nRanks, nParticipants, steps, rank);
+  const { rows, completions } = countContributions(schedule.nRanks, nParticipants, steps);
+  const counts = rows[rank];
   const contributor = counts.findIndex((times) => times !== 1);
   if (contributor < 0) throw new Error(`expected a wrong count in chunk ${chunk} of rank ${rank}, found none`);
-  const cause = findCause(nParticipants, steps, rank, contributor);
+  const found = findCause(nParticipants, steps, rank, contributor);
+  const cause = (found?.how === 'stranded' && findSkipped(steps, rank, completions)) || found;
   return countFault(rank, Math.floor(chunk / (schedule.chunkSplit ?? 1)), contributor, counts[contributor], cause);
 }
 
@@ -44,26 +46,51 @@ function transfersOf(schedule: Schedule, chunk: number): readonly (readonly Chun
   return steps;
 }
 
-/** How often the contribution of each rank is counted in the result of `rank`. Counts can grow like 2^steps, therefore doubles. */
+/** A copy that gives a rank the complete sum. */
+type Completion = Omit<Cause, 'how'>;
+
+/** How often the contribution of each rank is counted in the result of each participant. Counts can grow like 2^steps, therefore doubles. */
 function countContributions(
   nRanks: number,
   nParticipants: number,
   steps: readonly (readonly ChunkTransfer[])[],
-  rank: number,
-): Float64Array {
+): { readonly rows: readonly Float64Array[]; readonly completions: readonly Completion[] } {
+  const completions: Completion[] = [];
   const rows = Array.from({ length: nParticipants }, (_, r) => {
     const row = new Float64Array(nRanks);
     if (r < nRanks) row[r] = 1;
     return row;
   });
-  for (const transfers of steps) {
+  for (const [step, transfers] of steps.entries()) {
     const read = transfers.map(({ src }) => rows[src].slice());
-    transfers.forEach(({ copies, dst }, i) => {
+    transfers.forEach(({ copies, src, dst, index }, i) => {
+      if (copies && read[i].every((times) => times === 1)) completions.push({ step, src, dst, index });
       if (copies) rows[dst] = read[i];
       else for (let r = 0; r < nRanks; r++) rows[dst][r] += read[i][r];
     });
   }
-  return rows[rank];
+  return { rows, completions };
+}
+
+/**
+ * Follows the value of `rank` back through its copies to the first rank that lacks the sum. Its peers are the ranks that first send in the same
+ * step as it does, such as the other leaders of nodes. The copy that completes a peer should have had a counterpart.
+ */
+function findSkipped(
+  steps: readonly (readonly ChunkTransfer[])[],
+  rank: number,
+  completions: readonly Completion[],
+): Cause | undefined {
+  let origin = rank;
+  for (let step = steps.length - 1; step >= 0; step--) {
+    const received = steps[step].find(({ dst }) => dst === origin);
+    if (received && !received.copies) break;
+    origin = received?.src ?? origin;
+  }
+  const peers = new Set(steps.find((transfers) => transfers.some(({ src }) => src === origin))?.map(({ src }) => src));
+  const lastReceipt = steps.findLastIndex((transfers) => transfers.some(({ dst }) => dst === origin));
+  const copy = completions.find(({ step, dst }) => step > lastReceipt && peers.has(dst));
+  return copy && { ...copy, how: 'skipped', skipped: { rank: origin, lastReceipt } };
 }
 
 /** Follows one contribution through the schedule to the first transfer that makes its count at `rank` wrong. */

@@ -32,10 +32,13 @@ export interface Cause {
   /**
    * `early`: it sent the chunk before the contribution arrived at its source, in step `arrival`. `lost`: it replaced the last value that contained
    * the contribution. `stranded`: it was the last to bring the contribution to a new rank. `unsent`: the contribution never leaves its
-   * rank, and this is the last reduction of the chunk.
+   * rank, and this is the last reduction of the chunk. `skipped`: it brought the complete sum to a peer of the rank `skipped`, which never
+   * gets it.
    */
-  readonly how: 'doubled' | 'replaced' | 'early' | 'lost' | 'stranded' | 'unsent';
+  readonly how: 'doubled' | 'replaced' | 'early' | 'lost' | 'stranded' | 'unsent' | 'skipped';
   readonly arrival?: number;
+  /** `lastReceipt` is the last step in which the rank receives the chunk; -1 if it never does. */
+  readonly skipped?: { readonly rank: number; readonly lastReceipt: number };
   /** Index within the step. */
   readonly index: number;
   readonly step: number;
@@ -97,7 +100,13 @@ export function countFault(
   };
 }
 
-function reasonOf({ how, step, src, dst, arrival }: Cause, contributor: number): string {
+function reasonOf({ how, step, src, dst, arrival, skipped }: Cause, contributor: number): string {
+  if (skipped) {
+    const { rank, lastReceipt } = skipped;
+    const since =
+      lastReceipt < 0 ? 'never receives this chunk' : `does not receive this chunk after step ${lastReceipt}`;
+    return `because rank ${rank} ${since}: step ${step} sends the sum from rank ${src} to rank ${dst}, but not to rank ${rank}`;
+  }
   const transfer = `the transfer from rank ${src} to rank ${dst}`;
   if (how === 'stranded') return `because it stops at rank ${dst}, which receives it from rank ${src} in step ${step}`;
   if (how === 'unsent')

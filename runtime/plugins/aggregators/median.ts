@@ -29,6 +29,7 @@ The breakdown point is then a fraction of the total weight.
     },
   ],
   params: {},
+  calledElsewhere: ['coordinate median', 'coordinate-wise median'],
   examples: ['median'],
   takesWeights: true,
   breakdown: () => 0.5,

@@ -55,6 +55,12 @@ the same on its RingxRing of 2 x 4, 4 x 4 and 8 x 8 within 0.15 % (1 MiB to 1 Gi
     },
   },
   knownAs: ['two-level all-reduce'],
+  implied: [
+    {
+      names: ['intra', 'inter', 'intranode', 'internode', 'inner', 'outer', 'local', 'global'],
+      hint: 'both levels are rings; to combine other algorithms, write an `algorithm` body with lines such as `run reducescatter 0 ..< g on nodeOf(r) using ring`',
+    },
+  ],
   examples: ['hierarchical', 'hierarchical(group: 8)'],
   keepsNumbers: ({ group }) => group > 0,
   requires: needsLevels,

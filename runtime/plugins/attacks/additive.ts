@@ -28,7 +28,7 @@ noise that a paper calls N(0, 100), use \`deviation: 10\`.
     },
   },
   examples: ['additive', 'additive(deviation: 1)'],
-  calledElsewhere: ['gaussian', 'noise'],
+  calledElsewhere: ['gaussian noise', 'random noise', 'gaussian', 'noise'],
   changes: 'gradients',
   onDevice: 'build',
   build: ({ deviation }, { nCorrupted, dimension, random }) => {

@@ -31,6 +31,7 @@ with step size lr / n.
   ],
   params: {},
   knownAs: ['ASP'],
+  calledElsewhere: ['hogwild', 'downpour'],
   examples: ['asynchronous'],
   rule: () => ({ waitsFor: 'nobody', ahead: Number.POSITIVE_INFINITY }),
 });

@@ -76,6 +76,7 @@ with \`share: 100%\` it changes nothing.`,
     },
     count: COUNT_PARAM,
   },
+  calledElsewhere: ['sparsify', 'sparsification'],
   examples: [
     'topK(share: 0.1)',
     'topK(share: 0.01)',

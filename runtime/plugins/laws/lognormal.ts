@@ -25,6 +25,7 @@ export const lognormal = defineLaw({
       suggestions: ['0.01', '0.1', '0.2'],
     },
   },
+  calledElsewhere: ['normal', 'gaussian'],
   examples: ['lognormal(10 ms)', 'lognormal(100 ms, sigma: 0.2)'],
   mean: ({ mean }) => mean,
   build:

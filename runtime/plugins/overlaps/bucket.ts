@@ -30,6 +30,7 @@ earlier.
       suggestions: ['25 MB', '1 MB'],
     },
   },
+  calledElsewhere: ['bucket size', 'bucket cap'],
   examples: ['bucket(25 MB)', 'bucket'],
   messages: (gradients, { size }) => fillBuckets(gradients, size),
 });

@@ -54,6 +54,7 @@ narrow circles the mean radius is \`(sum of R^2 + width^2) / (sum of R)\`: 6.708
     {
       name: 'circleError',
       unit: '',
+      range: { min: 0, max: 1 },
       better: 'lower',
       fold: 'last',
       doc: 'Total variation distance between the fractions of particles nearest to each circle and the weights of the circles: 0 if they match.',

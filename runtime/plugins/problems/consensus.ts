@@ -47,6 +47,7 @@ ring.
     {
       name: 'relativeError',
       unit: '',
+      range: { min: 0 },
       better: 'lower',
       fold: 'last',
       doc: 'Sum over the workers of the squared distance to the mean of the initial values, relative to this sum at the start. No value if all workers start with the same values.',
@@ -60,6 +61,7 @@ ring.
     {
       name: 'worstError',
       unit: '',
+      range: { min: 0 },
       better: 'lower',
       fold: 'last',
       doc: 'Largest Euclidean distance of a worker to the mean of the initial values.',

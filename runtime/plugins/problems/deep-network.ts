@@ -78,7 +78,14 @@ variance 1 / inputs, biases 0. **Available to optimizers**: labels, the data, an
     'deepNetwork(data: blobs(samples: 20))',
   ],
   metrics: [
-    { name: 'loss', unit: '', better: 'lower', fold: 'last', doc: 'Mean cross-entropy over all training samples.' },
+    {
+      name: 'loss',
+      unit: '',
+      range: { min: 0 },
+      better: 'lower',
+      fold: 'last',
+      doc: 'Mean cross-entropy over all training samples.',
+    },
     ...ACCURACY_METRICS,
   ],
   check: ({ data }) => checkData('deepNetwork', data, 'classes'),

@@ -65,6 +65,7 @@ trapezoidal rule within 1e-6. With good particles, \`logDensity\` is close to it
     {
       name: 'modeError',
       unit: '',
+      range: { min: 0, max: 1 },
       better: 'lower',
       fold: 'last',
       doc: 'Total variation distance between the fractions of particles at each Gaussian and the weights: 0 if they match, towards 1 if modes are missed.',

@@ -83,6 +83,7 @@ the sampler too.
     {
       name: 'separation',
       unit: '',
+      range: { min: 0, max: 1 },
       better: 'higher',
       fold: 'last',
       doc: 'Fraction of the pairs of an image of `data` and one of `others` in which the first has less energy: the area under the ROC curve, 0.5 for guessing.',
@@ -90,6 +91,7 @@ the sampler too.
     {
       name: 'turnedSeparation',
       unit: '',
+      range: { min: 0, max: 1 },
       better: 'higher',
       fold: 'last',
       doc: 'The area under the ROC curve for separating `data` from `others` by energy, with all images rotated by 90, 180 or 270 degrees.',

@@ -65,6 +65,7 @@ and \`E A H^-1 A <= k H\`, where A is the mean of \`a a^T\` over a batch.
     {
       name: 'loss',
       unit: '',
+      range: { min: 0 },
       better: 'lower',
       fold: 'last',
       doc: 'Half the mean squared residual over all training samples.',
@@ -72,6 +73,7 @@ and \`E A H^-1 A <= k H\`, where A is the mean of \`a a^T\` over a batch.
     {
       name: 'distance',
       unit: '',
+      range: { min: 0 },
       better: 'lower',
       fold: 'last',
       doc: 'Euclidean distance to the optimum of the mean over all samples. No value where it is not known.',
@@ -79,6 +81,7 @@ and \`E A H^-1 A <= k H\`, where A is the mean of \`a a^T\` over a batch.
     {
       name: 'testLoss',
       unit: '',
+      range: { min: 0 },
       better: 'lower',
       fold: 'last',
       doc: 'Half the mean squared residual over the test samples.',

@@ -60,6 +60,7 @@ separated: the loss goes to zero as the weights grow.
     {
       name: 'loss',
       unit: '',
+      range: { min: 0 },
       better: 'lower',
       fold: 'last',
       doc: 'Mean logistic loss over all training samples, plus the regularization.',
@@ -67,6 +68,7 @@ separated: the loss goes to zero as the weights grow.
     {
       name: 'accuracy',
       unit: '',
+      range: { min: 0, max: 1 },
       better: 'higher',
       fold: 'last',
       doc: 'Fraction of the training samples that are classified correctly.',
@@ -74,6 +76,7 @@ separated: the loss goes to zero as the weights grow.
     {
       name: 'testAccuracy',
       unit: '',
+      range: { min: 0, max: 1 },
       better: 'higher',
       fold: 'last',
       doc: 'Fraction of the test samples that are classified correctly.',
@@ -88,6 +91,7 @@ separated: the loss goes to zero as the weights grow.
       role: 'minimum',
       selectsSamples: true,
       isConvex: true,
+      initialLoss: Math.LN2,
       ...(l1 > 0 && { l1 }),
       ...(regularization > 0 && { strongConvexity: regularization }),
       nClasses: 2,

@@ -79,6 +79,7 @@ sqrt(batch)\`.
     {
       name: 'meanError',
       unit: '',
+      range: { min: 0 },
       better: 'lower',
       fold: 'last',
       doc: 'Euclidean distance between the mean that the generator has learnt and the mean of all data.',
@@ -87,6 +88,7 @@ sqrt(batch)\`.
     {
       name: 'distance',
       unit: '',
+      range: { min: 0 },
       better: 'lower',
       fold: 'last',
       doc: 'Euclidean distance of the mean iterate to the equilibrium, both players together.',
@@ -94,6 +96,7 @@ sqrt(batch)\`.
     {
       name: 'rowDistance',
       unit: '',
+      range: { min: 0 },
       better: 'lower',
       fold: 'last',
       doc: 'Root mean square, over the workers, of the distance of their iterates to the equilibrium.',

@@ -111,7 +111,7 @@ rounding. Random layers such as \`dropout\` then make the same choices in all wo
     'network([dense(49, 16, biases: true), activation, dense(16, 10, biases: true)], data: digits, batch: 32)',
     'network([convolution(3, channels: 1, filters: 4, input: 7), activation, dense(100, 10)], data: digits, batch: 16)',
   ],
-  metrics: NETWORK_METRICS,
+  metrics: NETWORK_METRICS.map((metric) => ({ range: { min: 0 }, ...metric })),
   check: ({ layers, data, batch, split, draws }): readonly Finding[] => {
     if (draws === 'together' && (batch === 0 || split !== 'shared')) {
       const message = '`draws: together` needs a `batch` from shared samples';

@@ -67,7 +67,7 @@ start; each thread computes it once.
     const { dimension, gradientWork = dimension, startWork = 0 } = earlier;
     const stepWork =
       rule.descriptor.facts(rule.values).stepWork?.(earlier, 1, gradientWork) ?? gradientWork + dimension;
-    const { metrics: _, ...own } = factsOf(problem);
+    const { metrics: _, initialLoss: __, ...own } = factsOf(problem);
     return { ...own, ...(earlier.isVolatile && { isVolatile: true }), startWork: startWork + steps * stepWork };
   },
   build: ({ problem, rule, steps, before = problem }, setting) => {

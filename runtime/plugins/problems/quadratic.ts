@@ -97,21 +97,30 @@ constant, so the metrics stay those of f. Use them to test a method: equal worke
     {
       name: 'loss',
       unit: '',
+      range: { min: 0 },
       better: 'lower',
       fold: 'last',
       doc: 'Expected loss, half the sum of hi xi^2, without noise.',
     },
-    { name: 'distance', unit: '', better: 'lower', fold: 'last', doc: 'Euclidean distance to the minimum.' },
+    {
+      name: 'distance',
+      unit: '',
+      range: { min: 0 },
+      better: 'lower',
+      fold: 'last',
+      doc: 'Euclidean distance to the minimum.',
+    },
     {
       name: 'gradientNorm',
       unit: '',
+      range: { min: 0 },
       better: 'lower',
       fold: 'last',
       doc: 'Euclidean norm of the expected gradient, without noise.',
     },
   ],
   check: ({ curvatures, dimension, condition }) => checkShape(curvatures, dimension, condition),
-  facts: ({ curvatures, dimension, condition, noise, minimumSpread, curvatureSpread }) => {
+  facts: ({ curvatures, dimension, condition, noise, start, minimumSpread, curvatureSpread }) => {
     const { h, largest: smoothness, smallest: strongConvexity } = spreadCurvatures(curvatures, dimension, condition);
     return {
       dimension: h.length,
@@ -122,7 +131,9 @@ constant, so the metrics stay those of f. Use them to test a method: equal worke
       strongConvexity,
       stiffness: smoothness,
       optimum: 0,
-      ...(minimumSpread || curvatureSpread ? { hasLocalObjectives: true } : {}),
+      ...(minimumSpread || curvatureSpread
+        ? { hasLocalObjectives: true }
+        : start === 'ones' && { initialLoss: h.reduce((sum, curvature) => sum + curvature, 0) / 2 }),
       ...(h.length === 2 && { offers: ['field' as const] }),
       ...(noise > 0 && { residualNoise: h.length * noise ** 2 }),
     };

@@ -117,6 +117,7 @@ samples still have the density q.
     {
       name: 'loss',
       unit: '',
+      range: { min: 0 },
       better: 'lower',
       fold: 'last',
       doc: 'Expected loss of a sample, including wrong labels and noise.',
@@ -124,6 +125,7 @@ samples still have the density q.
     {
       name: 'error',
       unit: '',
+      range: { min: 0 },
       better: 'lower',
       fold: 'last',
       doc: 'Fraction of the samples where the function has the wrong sign; times 1 - 2 flips, it is the excess error above the label noise. No value in a regression.',
@@ -131,6 +133,7 @@ samples still have the density q.
     {
       name: 'rmse',
       unit: '',
+      range: { min: 0 },
       better: 'lower',
       fold: 'last',
       doc: 'Root mean squared error of the function. No value in a classification.',

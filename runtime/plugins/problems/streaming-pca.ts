@@ -84,6 +84,7 @@ error within 8 % of the formula at h = 0.001 and the same for momentum 0, 0.5 an
     {
       name: 'error',
       unit: '',
+      range: { min: 0 },
       better: 'lower',
       fold: 'last',
       doc: 'Sum of vi^2 over all coordinates except the first, not divided by the length of v: about the squared sine of the angle to the solution.',
@@ -97,6 +98,7 @@ error within 8 % of the formula at h = 0.001 and the same for momentum 0, 0.5 an
     {
       name: 'radialError',
       unit: '',
+      range: { min: 0 },
       better: 'lower',
       fold: 'last',
       doc: 'Distance of v from the unit sphere, `| |v| - 1 |`. It is the first metric to grow if a delay is too long.',
@@ -104,6 +106,7 @@ error within 8 % of the formula at h = 0.001 and the same for momentum 0, 0.5 an
     {
       name: 'odeError',
       unit: '',
+      range: { min: 0 },
       better: 'lower',
       fold: 'max',
       doc: 'Largest distance, over all steps, to the solution of the differential equation that starts at the same point. Not useful after a start at a saddle, because that solution stays there.',

@@ -118,6 +118,7 @@ four features.
     {
       name: 'loss',
       unit: '',
+      range: { min: 0 },
       better: 'lower',
       fold: 'last',
       doc: 'The objective with the penalty: expected, or over the samples.',
@@ -125,6 +126,7 @@ four features.
     {
       name: 'error',
       unit: '',
+      range: { min: 0 },
       better: 'lower',
       fold: 'last',
       doc: 'Half the expected squared difference between student and teacher.',
@@ -132,6 +134,7 @@ four features.
     {
       name: 'massError',
       unit: '',
+      range: { min: 0 },
       better: 'lower',
       fold: 'last',
       doc: 'Largest difference in mass between a neuron of the teacher and the neurons of the student that are nearest to it.',

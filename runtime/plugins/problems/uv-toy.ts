@@ -42,7 +42,14 @@ label noise of standard deviation sigma, it decays by the factor \`exp(-lr^2 sig
   },
   examples: ['uvToy(2, residual: -0.6)', 'uvToy(1.5, residual: 0.5, target: 2, batch: 4)'],
   metrics: [
-    { name: 'loss', unit: '', better: 'lower', fold: 'last', doc: 'Half the squared residual, with the true label.' },
+    {
+      name: 'loss',
+      unit: '',
+      range: { min: 0 },
+      better: 'lower',
+      fold: 'last',
+      doc: 'Half the squared residual, with the true label.',
+    },
     { name: 'sharpness', unit: '', fold: 'last', doc: 'Trace of the Hessian, u^2 + v^2.' },
     {
       name: 'imbalance',

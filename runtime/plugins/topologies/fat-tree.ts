@@ -48,6 +48,7 @@ leaves take r times as long.`,
       min: 1,
       doc: 'Number k of downlinks, and of uplinks, of each switch. With two levels, there are k leaf switches with k ranks each.',
       suggestions: ['4', '8', '16'],
+      calledElsewhere: ['k', 'radix'],
     },
     levels: {
       kind: 'count',

@@ -32,6 +32,12 @@ Links of different dimensions may differ in bandwidth and latency.
     dims: dimsParam('mesh'),
     ...GRID_LINK_PARAMS,
   },
+  implied: [
+    {
+      names: ['rows', 'cols', 'columns', 'width', 'height', 'x', 'y', 'z'],
+      hint: 'write the sides first, without names: `mesh(4, 4, …)`',
+    },
+  ],
   examples: [
     'mesh(8, 8, bandwidth: 16 GB/s, latency: 150 ns)',
     'mesh(6, bandwidth: 25 GB/s)',

@@ -34,6 +34,12 @@ is the sum of the formulas for its dimensions.`,
     dims: dimsParam('torus'),
     ...GRID_LINK_PARAMS,
   },
+  implied: [
+    {
+      names: ['rows', 'cols', 'columns', 'width', 'height', 'x', 'y', 'z'],
+      hint: 'write the sides first, without names: `torus(4, 4, …)`',
+    },
+  ],
   examples: [
     'torus(8, 8, bandwidth: 16 GB/s, latency: 150 ns)',
     'torus(4, 4, 4, bandwidth: 50 GB/s)',

@@ -18,11 +18,11 @@ import { MONOTONIC } from './directions.ts';
 import { RAW } from './quantities.ts';
 
 export type Comparison = Extract<Expr, { op: 'binary' }>;
-type Bounds = readonly [low: number, high: number];
+export type Bounds = readonly [low: number, high: number];
 type Sides = readonly [left: number, right: number];
 
 const INFINITY = Number.POSITIVE_INFINITY;
-const ANY: Bounds = [-INFINITY, INFINITY];
+export const ANY: Bounds = [-INFINITY, INFINITY];
 
 /** The values of both sides of `<`, `<=`, `>` or `>=` that are least favourable to it, if it holds even for them. */
 function provenSides({ operator, left, right }: Comparison, scope: Scope): Sides | undefined {
@@ -127,7 +127,7 @@ const atBothEnds = (all: readonly Bounds[], apply: (values: number[]) => number)
   apply(all.map(([, high]) => high)),
 ];
 
-function boundsOfOperator(operator: string, a: Bounds, b: Bounds): Bounds {
+export function boundsOfOperator(operator: string, a: Bounds, b: Bounds): Bounds {
   if (operator === '+') return [a[0] + b[0], a[1] + b[1]];
   if (operator === '-') return [a[0] - b[1], a[1] - b[0]];
   if (operator === '*') return product(a, b);

@@ -92,6 +92,18 @@ export function problemRules(kind: ProblemDescriptor): ConformanceRule[] {
       }
     }),
 
+    rule('has metrics within their ranges at the start, and the initial loss that it states', () => {
+      for (const { label, facts, build } of cases()) {
+        const problem = build();
+        const values = measured(problem, kind, startOf(problem));
+        kind.metrics.forEach(({ name, range: { min = -Infinity, max = Infinity } = {} }, i) => {
+          assert(!(values[i] < min || values[i] > max), `${label}: \`${name}\` is ${values[i]}`);
+          if (name !== 'loss' || facts.initialLoss === undefined) return;
+          assert(Math.abs(values[i] - facts.initialLoss) <= 1e-6 * Math.abs(values[i]), `${label}: \`initialLoss\``);
+        });
+      }
+    }),
+
     rule('has gradients whose mean is the derivative of the loss, or of the negative log-density', () => {
       const loss = kind.metrics.findIndex(({ name }) => name === 'loss' || name === 'logDensity');
       const sign = kind.metrics[loss]?.name === 'logDensity' ? -1 : 1;

@@ -84,6 +84,7 @@ const descriptor = v.looseObject({
         aliases: v.optional(texts),
         combine: v.optional(v.picklist(['sum', 'perTime', 'first'])),
         better: v.optional(v.picklist(DIRECTIONS)),
+        range: v.optional(v.looseObject({ min: v.optional(v.number()), max: v.optional(v.number()) })),
       }),
     ),
   ),

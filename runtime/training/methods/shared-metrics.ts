@@ -6,6 +6,7 @@ export const ACCURACY_METRICS = [
   {
     name: 'accuracy',
     unit: '',
+    range: { min: 0, max: 1 },
     needs: ['classes'],
     better: 'higher',
     fold: 'last',
@@ -14,6 +15,7 @@ export const ACCURACY_METRICS = [
   {
     name: 'testAccuracy',
     unit: '',
+    range: { min: 0, max: 1 },
     needs: ['classes'],
     better: 'higher',
     fold: 'last',

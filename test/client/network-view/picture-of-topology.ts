@@ -16,6 +16,6 @@ export async function pictureOfTopology(topology: string): Promise<NetworkPictur
   );
   const spec = createExpansion(planned!.plan.experiments[0]).specAt(0, 0);
   const drawn = pictureOf((spec as { topology: KindValue }).topology, builtinCatalog);
-  assert.ok('picture' in drawn);
+  assert.ok(drawn.picture);
   return drawn.picture;
 }

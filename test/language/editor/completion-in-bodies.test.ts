@@ -135,3 +135,14 @@ describe('completion in bodies', () => {
     assert.ok((await labels(`${at(RACK, '')}topology big = server(|)`)).includes('gpus'));
   });
 });
+
+describe('completion of the arguments of a function', () => {
+  it('offers optional parameters that have no default', async () => {
+    const offered = [
+      ...(await labels('optimizer o { x = x - gradientAt(x, |) }')),
+      ...(await labels('optimizer o { x = receive(x, |) }')),
+      ...(await labels('algorithm a { let b = bandwidth(0, 1, |) }')),
+    ];
+    for (const name of ['batch', 'samples', 'from', 'of']) assert.ok(offered.includes(name), name);
+  });
+});

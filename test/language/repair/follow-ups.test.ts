@@ -13,7 +13,7 @@ describe('consequences of a syntax error are not reported', () => {
         vary size = [1 MiB]
         vary alg = [ring, direct]
         let faster = time[alg: ring] / time
-        expect faster > 1
+        expect faster >= 1
       }
     `));
 
@@ -28,7 +28,7 @@ describe('consequences of a syntax error are not reported', () => {
         vary size = [1 MiB]
         vary alg = [ring, direct]
         let faster = time[alg: ring] / time
-        expect faster > 1
+        expect faster >= 1
       }
 
       experiment other {

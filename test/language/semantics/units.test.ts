@@ -3,23 +3,24 @@ import { expectFixed, expectIssues } from '../marks.ts';
 describe('a bandwidth in bytes instead of bits, or the reverse', () => {
   it('is found by typical values: of ports in bytes, of buses in bits', () =>
     expectIssues(`
-      topology a = ring(4, bandwidth: 100 GB/s)
-                                      ^^^^^^^^ warning unit/bits-or-bytes \`100 GB/s\` is 800 Gbps: network ports with that number are usually specified in Gbps; did you mean \`100 Gbps\`?
-      topology b = ring(4, bandwidth: 16Gbps)
-                                      ^^^^^^ warning unit/bits-or-bytes \`16Gbps\` is 2 GB/s: buses with that number are usually specified in GB/s; did you mean \`16 GB/s\`?
-      let fast = 400 GB/s
+      topology a = h100(2, networkBandwidth: 400 GB/s)
+                                             ^^^^^^^^ warning unit/bits-or-bytes \`400 GB/s\` is 3200 Gbps: network ports with that number are usually specified in Gbps; did you mean \`400 Gbps\`?
+      topology b = ring(4, bandwidth: 600Gbps)
+                                      ^^^^^^^ warning unit/bits-or-bytes \`600Gbps\` is 75 GB/s: buses with that number are usually specified in GB/s; did you mean \`600 GB/s\`?
+      let fast = 900 Gbps
                  ^^^^^^^^ warning unit/bits-or-bytes
-      experiment e {
-        allreduce 1 MiB on ring(4, bandwidth: rate) using ring
-        vary rate = [16 GB/s, 40 GB/s]
-                              ^^^^^^^ warning unit/bits-or-bytes
-      }
     `));
 
-  it('is not reported for values that are typical of both, for other units and for results', () =>
+  it('is not reported for ordinary rates, for sweeps, for other units and for results', () =>
     expectIssues(`
       topology a = ring(4, bandwidth: 25 GB/s)
-      topology b = ring(4, bandwidth: 50 GB/s)
+      topology b = ring(4, bandwidth: 100 GB/s)
+      // allow unit/bits-or-bytes: needed by earlier versions
+      topology f = ring(4, bandwidth: 400 GB/s)
+      experiment sweep {
+        allreduce 1 MiB on ring(4, bandwidth: rate) using ring
+        vary rate = [200 Gbps, 400 Gbps, 600 Gbps]
+      }
       topology c = ring(4, bandwidth: 100 Gbps)
       topology d = ring(4, bandwidth: 100 GiB/s)
       experiment e {
@@ -32,14 +33,14 @@ describe('a bandwidth in bytes instead of bits, or the reverse', () => {
   it('can be converted or allowed by a quick fix', async () => {
     await expectFixed(
       `
-      topology a = ring(4, bandwidth: 100 GB/s)
+      topology a = ring(4, bandwidth: 900 Gbps)
                                       ^^^^^^^^ warning unit/bits-or-bytes
     `,
-      'topology a = ring(4, bandwidth: 800 Gbps)',
+      'topology a = ring(4, bandwidth: 112.5 GB/s)',
     );
     await expectIssues(`
-      // allow unit/bits-or-bytes: eight ports of 100 Gbps
-      topology a = ring(4, bandwidth: 100 GB/s)
+      // allow unit/bits-or-bytes: nine ports of 100 Gbps
+      topology a = ring(4, bandwidth: 900 Gbps)
     `);
   });
 });

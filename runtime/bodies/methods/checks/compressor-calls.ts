@@ -102,18 +102,29 @@ function compressedForm(program: Program, own: ReadonlySet<Instruction>, compres
     if (part && base) sums.push({ target: one.target, base, part });
   }
   const sum = sums.find(({ target }) => target === send.args[0]) ?? sums.at(-1);
-  if (!sum) return `compress last: pass the compressor's output to \`${name}\`, at most multiplied by a scalar`;
+  const lastWrite = allIn(program.instructions).findLast((one) => one.do === 'set' && one.target === sum?.base);
+  const isLocal = lastWrite !== undefined && own.has(lastWrite);
+  const hasOptions = send.source.op === 'call' && send.source.args.length > 1;
+  // A running total is wrong for a mean whose workers or weights can change.
+  if (!sum || (isLocal && hasOptions))
+    return `compress last: pass the compressor's output to \`${name}\`, at most multiplied by a scalar`;
   const base = sum.base.written;
   const part = sum.part.written || 'change';
-  const sent = `${name}(${part}${send.source.op === 'call' && send.source.args.length > 1 ? ', …' : ''})`;
-  const start = sum.part.written ? '' : `store the compressor's output with \`let ${part} = …\`, `;
-  const lastWrite = allIn(program.instructions).findLast((one) => one.do === 'set' && one.target === sum.base);
-  if (!lastWrite || !own.has(lastWrite))
-    return `${start}send only \`${part}\`, and add the rest afterwards: \`${base} + ${sent}\``;
-  const state = `${start}keep \`${name}(${base})\` in a \`state total\``;
-  return sum.target === sum.base
-    ? `${state}, and update it as \`${base}\` is updated: \`total = total + ${sent}\``
-    : `${state}, and use \`total + received\` with \`let received = ${sent}\`; update \`total\` from \`received\` as \`${base}\` is updated from \`${part}\``;
+  const sent = `${name}(${part}${hasOptions ? ', …' : ''})`;
+  const start = sum.part.written ? '' : `store the compressor's output with \`let ${part} = …\`; `;
+  const state = `keep \`${name}(${base})\` in a \`state total\``;
+  const linear = !isLocal
+    ? `send only \`${part}\`, and add the rest afterwards: \`${base} + ${sent}\``
+    : sum.target === sum.base
+      ? `${state}, and update it as \`${base}\` is updated: \`total = total + ${sent}\``
+      : `${state}, and use \`total + received\` with \`let received = ${sent}\`; update \`total\` from \`received\` as \`${base}\` is updated from \`${part}\``;
+  // The median of sums is not the sum of medians.
+  const hint = `${start}only if the workers have no \`aggregator\` and no \`attack\`, ${linear}`;
+  if (send.word.sends !== 'average' || hasOptions) return hint;
+  const all = isLocal
+    ? `keep every worker's \`${base}\` in a list, update it from \`gather(${part})\`, and pass it`
+    : `pass \`${base} + gather(${part})\``;
+  return `${hint}; for a robust method, ${all} to a parameter of the type \`aggregator\``;
 }
 
 /** The calls that send a compressor's output inside a dense vector. */

@@ -48,6 +48,7 @@ export const WRITTEN_PROBLEM_METRICS: readonly ProblemMetric[] = [
   {
     name: 'gradientNorm',
     unit: '',
+    range: { min: 0 },
     better: 'lower',
     fold: 'last',
     doc: 'The norm of the gradient of this mean. It is 0 at a minimum, and at the equilibrium of a game.',

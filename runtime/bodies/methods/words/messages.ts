@@ -205,7 +205,10 @@ export const MESSAGE_WORDS: readonly Word[] = [
     isPointToPoint: true,
     check: ([, from]: unknown[], nWorkers) => checkIndex(nWorkers, from, 'a worker'),
     doc: 'The value that the worker `from` has. Each worker gets one message, over the path between the two, or none from itself.',
-    params: [SENT_PARAM, { name: 'from', takes: 'count', doc: 'The index of the sender, below `workers`.' }],
+    params: [
+      SENT_PARAM,
+      { name: 'from', takes: 'count', isUsuallyNamed: true, doc: 'The index of the sender, below `workers`.' },
+    ],
     sends: 'neighbours',
     place: () => 'own',
     startAll: (site) =>

@@ -141,6 +141,7 @@ export const DIVIDING_PARAMS = {
       zeroBubble: 'Like 1F1B, with weight gradients computed in the pipeline bubble (ZB-H1).',
       allForwardFirst: 'All forward passes, then all backward passes (GPipe).',
     },
+    calledElsewhere: ['schedule'],
   },
   sequence: {
     knownAs: ['SP', '--sequence-parallel (Megatron-LM)'],

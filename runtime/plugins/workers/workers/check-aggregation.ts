@@ -18,6 +18,7 @@ export function checkBreakdown(
       message: `\`${label}\` tolerates ${bears}, found ${nCorrupted} of ${nWorkers} workers`,
       hint: hint ?? 'at or above its breakdown point, corrupted workers can change the result arbitrarily',
       param: 'corrupted',
+      isBaseline: breakdown === 0,
     },
   ];
 }

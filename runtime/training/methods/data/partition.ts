@@ -7,10 +7,10 @@ import { dealByDirichlet, drawDirichlet, groupsOf, shuffle } from './deal-sample
 
 export const SPLITS = {
   shared: 'Every worker draws from all samples.',
-  dealt: 'Samples are assigned round-robin: worker v of n has the samples v, v + n, and so on.',
+  dealt: 'Samples are assigned round-robin: worker v of n has the samples v, v + n, and so on, so the data are IID.',
   sorted: 'Samples are sorted by label and split into equal parts, so workers have different (non-IID) data.',
   dirichlet:
-    'Workers have equally many samples, each with its own random mixture of classes; `concentration` says how much the mixtures differ.',
+    'Workers have equally many samples, each with its own random (non-IID) mixture of classes; `concentration` says how much the mixtures differ.',
   unequal:
     'Workers have the same mixture of classes but unequal numbers of samples (quantity skew), drawn from a Dirichlet distribution with `concentration` for each worker.',
   byClass:

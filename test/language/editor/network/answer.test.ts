@@ -48,6 +48,24 @@ describe('the network at the cursor', () => {
     assert.equal(picture.traffic, undefined);
   });
 
+  it('is drawn before its ranks are connected, with the reason why it cannot run', async () => {
+    const racks = (k: string) => `topology racks(k: count${k}) {
+      node gpu[4 * k]
+      switch top[k]
+      for g in 0 ..< 4 * k { link gpu[g] <-> top[g div 4] (bandwidth: 800 Gbps) }
+    }`;
+    const used = `${racks('')}\nexperiment e { allreduce 1 MB on racks(3) using ring }`;
+    for (const [place, text] of [
+      ['node', racks(' = 3')],
+      ['node', used],
+      ['allreduce', used],
+    ]) {
+      const { picture, reason, mistake } = await ask(place, undefined, text);
+      assert.deepEqual([picture?.nRanks, picture?.nSwitches, picture?.nLinks, mistake], [12, 3, 24, undefined]);
+      assert.match(reason ?? '', /none from `gpu\[0\]`/);
+    }
+  });
+
   it('is one of those of the experiment, with the traffic of its algorithm on each link', async () => {
     const first = await ask('vary alg');
     assert.deepEqual(first.variants, ['mine on pod', 'multitree on pod']);

@@ -29,7 +29,7 @@ describe('a claim without a point', () => {
   it('is not reported if a point can fulfil `where`', () =>
     expectIssues(
       around(`expect time > 0 s where n > 2 and size < 2 MiB
-        expect time > 0 s where efficiency > 2
+        expect time > 0 s where efficiency > 0.99
         expect time > 0 s where n > 4 or efficiency > 0.5
         expect time > 0 s where speedup > 9`),
     ));

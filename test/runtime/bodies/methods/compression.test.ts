@@ -126,6 +126,27 @@ describe('a method as its paper prints it', () => {
     });
   }
 
+  it('shows another form for a robust aggregator, which keeps its results', async () => {
+    const listed = optimizer(
+      'listed(combine: aggregator)',
+      ...states,
+      'state all = [0 * x for w in 0 ..< workers]',
+      change,
+      'let received = gather(change)',
+      'for w in 0 ..< workers { all[w] = all[w] + ofWorker(received, w) }',
+      'known = known + change',
+      'x = x - 0.1 * combine(all)',
+    );
+    const file = COMMON + optimizer('printed', ...states, ...cases[0].printed) + listed;
+    const [dense] = await trainEach(file, RING.replace('team', 'workers(8, gradient: 100 MB, aggregator: median)'), [
+      'printed',
+    ]);
+    assert.match(dense.notes.join(), /only if the workers have no `aggregator`.*update it from `gather\(change\)`/);
+    const [compressed] = await trainEach(file, RING, ['listed(median)']);
+    assertSameWeights(compressed, dense);
+    assertNear(compressed.metrics.bytesSent, 10 * 56 * SIGN_BYTES, 'bytes', 1e-6);
+  });
+
   it('uploads as much as the built-in EF21 in the suggested form', async () => {
     const file = COMMON + optimizer('suggested', ...states, ...cases[0].suggested);
     const [written, builtIn] = await trainEach(file, SERVER, ['suggested', 'ef21(sgd(0.1), signs)']);

@@ -206,6 +206,14 @@ describe('a failure in a body', () => {
     assert.equal((report.charts[0] as SeriesChartModel).series[0].points.length >= 2, true);
   });
 
+  it('quotes a call with the arguments that were written', async () => {
+    const { report } = await run(
+      'optimizer mine {\nx = x - gradientAt(x, samples: 1000)\n}',
+      'train softmaxRegression(iris) with mine for 1 steps',
+    );
+    assert.match(report.failures[0].message, /`x = x - gradientAt\(x, samples: 1000\)`/);
+  });
+
   it('is the statement whose NaN has reached the weights, also in a body that a built-in kind calls', async () => {
     const body =
       'optimizer mine {\nstate v = 1\nlet harmless = min(1 / zeros(), 1 + 1 / step)\nv = sqrt(v - 0.6)\nlet d = v * 0\nx = x - d * gradient\n}';

@@ -196,6 +196,13 @@ describe('the proof of schedules with random changes', () => {
         assert.ok(timesAt(size, steps.slice(0, step + 1), fault, dst) > 0, message);
         return;
       }
+      const [, skipped] = /but not to rank (\d+)/.exec(message) ?? [];
+      if (skipped) {
+        assert.ok(message.includes(`step ${step} sends the sum from rank ${src} to rank ${dst}`), message);
+        assert.equal(timesAt(size, steps.slice(0, step + 1), fault, dst), 1, message);
+        assert.equal(timesAt(size, steps, fault, Number(skipped)), 0, message);
+        return;
+      }
       assert.ok(message.includes(`the transfer from rank ${src} to rank ${dst}`), message);
       if (message.includes('has not left')) {
         assert.equal(op, 'reduce');
