@@ -2,8 +2,8 @@
 import path from 'node:path';
 import { type Environment, type ExitCode, UsageError } from '../../driver/environment.ts';
 import { exporterNamed, exportText, refuseBytes, SHOWN_FORMATS, takesSeveral } from '../../driver/export-results.ts';
-import { writeExported, writeResults } from '../../driver/out/write-results.ts';
 import type { PreparedRun } from '../../driver/prepare-runs.ts';
+import { writeExported, writeResults } from '../../driver/results/write-results.ts';
 import { judge, type RunOutcome } from '../../driver/run-one.ts';
 import { encodeRecord } from '../../runtime/base/records/encode.ts';
 import { readPlan } from '../../runtime/host/process/plan-schema.ts';

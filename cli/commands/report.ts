@@ -7,7 +7,7 @@ import { exportContext } from '../../driver/export-context.ts';
 import { exporterNamed, exportText, refuseBytes, SHOWN_FORMATS, takesSeveral } from '../../driver/export-results.ts';
 import { formatIssues } from '../../driver/format-issues.ts';
 import { loadFile, textOf } from '../../driver/load-file.ts';
-import { withLiveCurves } from '../../driver/out/out-sink.ts';
+import { withLiveCurves } from '../../driver/results/out-sink.ts';
 import { nearest } from '../../language/semantics/names/nearest.ts';
 import { readText } from '../../runtime/host/files/read-text.ts';
 import { formatCharts, formatReport } from '../print/format-report.ts';

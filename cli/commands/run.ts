@@ -8,12 +8,12 @@ import { exporterNamed, exportText, refuseBytes, SHOWN_FORMATS, takesSeveral } f
 import { formatIssues } from '../../driver/format-issues.ts';
 import { loadFile } from '../../driver/load-file.ts';
 import { originOf } from '../../driver/origin-of.ts';
-import { openOutSink } from '../../driver/out/out-sink.ts';
-import { refuseOtherResults } from '../../driver/out/own-results.ts';
-import { noteSource } from '../../driver/out/source-of-results.ts';
-import { refuseUnwritable } from '../../driver/out/write-atomically.ts';
-import { nameEarlierExports, writeExported, writeResults } from '../../driver/out/write-results.ts';
 import { prepareRuns } from '../../driver/prepare-runs.ts';
+import { openOutSink } from '../../driver/results/out-sink.ts';
+import { refuseOtherResults } from '../../driver/results/own-results.ts';
+import { noteSource } from '../../driver/results/source-of-results.ts';
+import { refuseUnwritable } from '../../driver/results/write-atomically.ts';
+import { nameEarlierExports, writeExported, writeResults } from '../../driver/results/write-results.ts';
 import { type RunOutcome, runOne } from '../../driver/run-one.ts';
 import { runRecorded } from '../../driver/runs/run-recorded.ts';
 import type { SweepOptions } from '../../driver/sweep-options.ts';

@@ -14,7 +14,7 @@ import { count } from '../../driver/count.ts';
 import { type Environment, type ExitCode, TryAgainError, UsageError } from '../../driver/environment.ts';
 import { formatIssues } from '../../driver/format-issues.ts';
 import { loadFile } from '../../driver/load-file.ts';
-import { writeAtomically } from '../../driver/out/write-atomically.ts';
+import { writeAtomically } from '../../driver/results/write-atomically.ts';
 import type { Setting } from '../../language/override.ts';
 import type { Experiment } from '../../runtime/api/plan.ts';
 import { type TorchInputs, torchFileIn, torchValueIn } from '../../runtime/api/torch.ts';

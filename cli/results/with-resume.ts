@@ -2,7 +2,7 @@
 import { existsSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import type { Environment, ExitCode } from '../../driver/environment.ts';
-import { storedRunsOf } from '../../driver/out/stored-runs.ts';
+import { storedRunsOf } from '../../driver/results/stored-runs.ts';
 import { endedRun, type RunOutcome } from '../../driver/run-one.ts';
 import type { Experiment } from '../../runtime/api/plan.ts';
 import { usesTorch } from '../../runtime/api/torch.ts';

@@ -5,9 +5,9 @@ import { type Environment, type ExitCode, UsageError } from '../../driver/enviro
 import { formatIssues } from '../../driver/format-issues.ts';
 import { loadFile } from '../../driver/load-file.ts';
 import { originOf } from '../../driver/origin-of.ts';
-import { mayReplace, storedRunsOf } from '../../driver/out/stored-runs.ts';
-import { refuseUnwritable, writeAtomically } from '../../driver/out/write-atomically.ts';
 import { prepareRuns } from '../../driver/prepare-runs.ts';
+import { mayReplace, storedRunsOf } from '../../driver/results/stored-runs.ts';
+import { refuseUnwritable, writeAtomically } from '../../driver/results/write-atomically.ts';
 import { type RunOutcome, runOne } from '../../driver/run-one.ts';
 import type { SweepOptions } from '../../driver/sweep-options.ts';
 import type { RunRecord } from '../../runtime/api/run.ts';

@@ -9,10 +9,10 @@ import { hasStoredPoints } from '../../runtime/host/runs/has-stored-points.ts';
 import type { PastRun } from '../../runtime/host/runs/past-run.ts';
 import { isRestorable } from '../../runtime/host/runs/run-sources.ts';
 import { type Environment, UsageError } from '../environment.ts';
-import { refuseOtherResults } from '../out/own-results.ts';
-import { isSourceOf } from '../out/source-of-results.ts';
-import { storedRunsOf } from '../out/stored-runs.ts';
-import { refuseUnwritable } from '../out/write-atomically.ts';
+import { refuseOtherResults } from '../results/own-results.ts';
+import { isSourceOf } from '../results/source-of-results.ts';
+import { storedRunsOf } from '../results/stored-runs.ts';
+import { refuseUnwritable } from '../results/write-atomically.ts';
 
 export interface ContinuedOut {
   /** The project. */

@@ -6,7 +6,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { createReportReader } from '../../client/runs/report-reader.ts';
 import { startRunSession } from '../../client/runs/run-session.ts';
-import { withLiveCurves } from '../../driver/out/out-sink.ts';
+import { withLiveCurves } from '../../driver/results/out-sink.ts';
 import manifest from '../../package.json' with { type: 'json' };
 import type { PlannedFile } from '../../runtime/api/plan.ts';
 import { decodeRecords } from '../../runtime/base/records/decode.ts';

@@ -1,9 +1,9 @@
 /** Protects results in the folder of `--out` from those of another file or of other settings. */
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { type Environment, UsageError } from '../environment.ts';
 import type { Experiment } from '../../runtime/api/plan.ts';
 import type { HeaderRecord, Origin } from '../../runtime/api/run.ts';
+import { type Environment, UsageError } from '../environment.ts';
 import { otherSource } from './source-of-results.ts';
 import { type StoredRuns, storedRunsOf } from './stored-runs.ts';
 

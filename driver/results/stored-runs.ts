@@ -1,10 +1,10 @@
 /** What a file of records contains, without parsing all of them, and whether other results may take its place. */
 import { createReadStream } from 'node:fs';
-import { LOST_WITH_WORKER } from '../../runtime/host/cache/resumable.ts';
+import type { HeaderRecord, RunRecord } from '../../runtime/api/run.ts';
 import { decodeRecords } from '../../runtime/base/records/decode.ts';
 import { HEAD_LENGTH, headerIn, recordHead } from '../../runtime/base/records/scan.ts';
+import { LOST_WITH_WORKER } from '../../runtime/host/cache/resumable.ts';
 import type { RunOutcome } from '../run-one.ts';
-import type { HeaderRecord, RunRecord } from '../../runtime/api/run.ts';
 
 export interface StoredRuns {
   /** `null` for a file that Syncline did not write, and for an empty one. */

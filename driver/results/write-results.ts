@@ -2,14 +2,13 @@
 import { readdirSync, statSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import path from 'node:path';
+import type { ExportContext, ExporterDescriptor } from '../../runtime/api/exporter.ts';
+import { encodeInPieces } from '../../runtime/base/records/encode.ts';
+import { hashesOf, type PastRun, textsOf } from '../../runtime/host/runs/past-run.ts';
 import { count } from '../count.ts';
 import type { Environment } from '../environment.ts';
 import { exportedReport, exportText } from '../export-results.ts';
 import type { RunOutcome } from '../run-one.ts';
-import type { ExportContext, ExporterDescriptor } from '../../runtime/api/exporter.ts';
-import type { RunRecord } from '../../runtime/api/run.ts';
-import { encodeInPieces } from '../../runtime/base/records/encode.ts';
-import { hashesOf, type PastRun, textsOf } from '../../runtime/host/runs/past-run.ts';
 import { keepResultsOfOtherData } from './keep-earlier.ts';
 import { type OwnResults, refuseOther } from './own-results.ts';
 import { mayReplace, nRunsIn, storedRunsOf } from './stored-runs.ts';

@@ -2,13 +2,13 @@
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
-import type { Environment } from '../environment.ts';
 import type { RunRecord } from '../../runtime/api/run.ts';
 import { sha256 } from '../../runtime/host/cache/sha256.ts';
+import { readPlain } from '../../runtime/host/files/plain-files.ts';
 import { recordsIn } from '../../runtime/host/records/read-results.ts';
 import { compareRecords } from '../../runtime/host/runs/compare-records.ts';
 import { changedPaths, hashesOf, type PastRun, parseJson, textsOf } from '../../runtime/host/runs/past-run.ts';
-import { readPlain } from '../../runtime/host/files/plain-files.ts';
+import type { Environment } from '../environment.ts';
 import { writeAtomically } from './write-atomically.ts';
 
 const byPath = v.record(v.string(), v.string());
