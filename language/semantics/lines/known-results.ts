@@ -43,9 +43,9 @@ export function knownResults(
   varied: readonly Varied[],
   columns: readonly Column[],
   measures: readonly string[],
-  { catalog, watches }: Context,
+  { catalog, watches, linkMetrics }: Context,
 ): KnownResults {
-  const metrics = metricsAt(node, catalog);
+  const metrics = [...metricsAt(node, catalog), ...(linkMetrics?.values() ?? [])];
   const metricNamed = (name: string) => metrics.find((metric) => metric.name === name);
   const ranges = new Map<string, MetricRange>();
   const named: readonly Column[] = [

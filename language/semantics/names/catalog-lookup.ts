@@ -26,7 +26,7 @@ const NEIGHBOURS: Partial<Record<Category, readonly Category[]>> = {
   workload: ['division'],
   optimizer: ['problem', 'workers', 'schedule'],
   problem: ['optimizer', 'workers'],
-  workers: ['optimizer', 'problem', 'topology'],
+  workers: ['optimizer', 'problem'],
   topology: ['routing'],
   algorithm: ['overlap', 'engine'],
 };
@@ -63,7 +63,8 @@ export function kindsNear({ category, used, catalog }: Place): readonly AnyDescr
   );
   const isUsed = ({ name }: AnyDescriptor): boolean => used.includes(name);
   const inner = argumentsOf(own.filter(isUsed));
-  return [...new Set([...neighbours.filter(isUsed), ...inner, ...neighbours, ...own, ...argumentsOf(neighbours)])];
+  const inLine = catalog.kinds.filter((kind) => kind.category !== category && isUsed(kind));
+  return [...new Set([...neighbours.filter(isUsed), ...inLine, ...inner, ...neighbours, ...own, ...argumentsOf(neighbours)])];
 }
 
 /** A call of a kind where it can stand: `workers(…, barrier: asynchronous)`, or the line `overlap bucket(25 MB)`. */

@@ -381,12 +381,13 @@ function hiddenMetric(node: ast.NameReference, { catalog }: Context): SpottedIss
   return { ...simpleError('name/duplicate', message, 'give the column another name'), spot };
 }
 
-/** Words that users take for a metric, with what they mean where an experiment has the metric that it begins with. */
+/** Words that users take for a metric, with what they mean where an experiment has their first metric. */
 const FIGURES_MEANT = new Map([
   ['time', ['wallClock', 'stepTime']],
   ['fits', ['freeMemory >= 0 B']],
-  ['stepTime', ['elapsedTime / steps']],
-  ['timePerStep', ['stepTime', 'elapsedTime / steps']],
+  ['stepTime', ['(elapsedTime / steps)']],
+  ['testError', ['(1 - testAccuracy)']],
+  ['timePerStep', ['stepTime', '(elapsedTime / steps)']],
 ]);
 
 /** Also by the noun of a known name: `throughput` for `training throughput`. */
@@ -400,7 +401,7 @@ function figuresMeant(node: ast.NameReference, { catalog }: Context): readonly s
   const metrics = metricsAt(node, catalog).map((metric) => metric.name);
   const figures = [
     ...metricsAt(node, catalog).flatMap((metric) => (mayBeCalled(metric, name) ? metric.name : [])),
-    ...(FIGURES_MEANT.get(name) ?? []).filter((text) => metrics.includes(text.split(' ')[0])),
+    ...(FIGURES_MEANT.get(name) ?? []).filter((text) => metrics.includes(/[a-z]\w*/.exec(text)?.[0] ?? '')),
   ];
   const isOpen = figures.length === 0 && !expectationAt(node, catalog)?.param && mayBeKind(node);
   return isOpen ? kindsMeantBy(name, undefined, catalog).slice(0, MOST_MEANT) : figures;

@@ -107,6 +107,8 @@ export function unknownParameter(
   }
   if (kind.category === 'optimizer' && name === 'maximize')
     return { ...issueWith('optimizers always minimize; negate the `loss` of the problem instead'), spot };
+  const implied = impliedHint(kind, name);
+  if (implied) return { ...issueWith(implied), spot };
   const wider = widerKind(call, kind, catalog);
   if (wider) {
     const text = written(call.args, wider);
@@ -116,8 +118,7 @@ export function unknownParameter(
       spot: { node: call },
     };
   }
-  const implied = impliedHint(kind, name);
-  if (implied || typo) return { ...issueWith(implied), spot };
+  if (typo) return { ...issueWith(), spot };
   return { ...issueWith(elsewhere ?? otherKindHint(name, kind, placeOf(call, kind.category, catalog))), spot };
 }
 

@@ -18,6 +18,7 @@ const ELSEWHERE: readonly Elsewhere[] = [
   { names: ['steps', 'max steps', 'iterations'], in: TRAINING, hint: 'end the `train` line with `for $ steps`' },
   { names: ['topology', 'network', 'graph'], in: TRAINING, hint: 'add `on $` to the `train` line' },
   { names: ['algorithm', 'allreduce', 'collective'], in: TRAINING, hint: 'add `on … using $` to the `train` line' },
+  { names: ['bandwidth', 'latency'], in: TRAINING, hint: 'set it on the topology of the `train` line, after `on`' },
   { names: ['workers', 'clients', 'world size'], in: TRAINING, hint: 'add `across workers($)` to the `train` line' },
   { names: ['seeds', 'repeats', 'trials'], in: TRAINING, hint: 'add the line `repeat $`' },
   {

@@ -36,7 +36,7 @@ encodes zeros with fewer bits.
       suggestions: ['1', '4', '16', '256'],
     },
   },
-  calledElsewhere: ['quantize', 'quantization', 'quantized', 'int8', 'int4', 'terngrad'],
+  calledElsewhere: ['quantize', 'quantization', 'quantized', 'int8', 'int4'],
   examples: ['qsgd', 'qsgd(levels: 1)', 'qsgd(levels: 256)'],
   unbiased: () => true,
   addsUp: false,

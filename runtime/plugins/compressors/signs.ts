@@ -31,6 +31,7 @@ diverges.
   ],
   params: {},
   knownAs: ['1-bit compression'],
+  calledElsewhere: ['signsgd', 'sign'],
   examples: ['signs'],
   unbiased: () => false,
   addsUp: false,

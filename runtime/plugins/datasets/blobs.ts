@@ -34,6 +34,7 @@ class have standard deviation 1.
       default: 0,
     },
   },
+  calledElsewhere: ['synthetic'],
   examples: ['blobs', 'blobs(samples: 100, features: 10, classes: 5)'],
   check: ({ samples, features }) =>
     samples * features <= 10_000_000

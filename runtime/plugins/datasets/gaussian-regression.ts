@@ -52,6 +52,7 @@ that are independent and, without noise, standard normal.
       default: 0,
     },
   },
+  calledElsewhere: ['synthetic'],
   examples: [
     'gaussianRegression',
     'gaussianRegression(samples: 50, features: 8, condition: 10, noise: 0.1)',

@@ -69,6 +69,7 @@ classes are renumbered from 0. Test samples are prepared in the same way; all te
       suggestions: ['20%'],
     },
   },
+  calledElsewhere: ['split', 'subset', 'holdout'],
   examples: [
     'prepared(digits, classes: [0, 1])',
     'prepared(digits, samples: 100, scale: equalLength)',

@@ -53,6 +53,7 @@ within 0.1 %, and equal \`analytic\` exactly if messages never share a link.`,
       },
     },
   },
+  calledElsewhere: ['fluid'],
   examples: ['flow', 'flow(calls: blocking)'],
   /** Each start and each end computes rates, which takes longer if messages share long paths. */
   eventsOf: (_bytes, _values, { nTransfers, contention }) => {

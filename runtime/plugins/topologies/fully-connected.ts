@@ -30,6 +30,7 @@ ASTRA-sim by at most 0.15 %.`,
     ...LINK_PARAMS,
   },
   knownAs: ['full mesh'],
+  calledElsewhere: ['complete graph', 'complete', 'clique'],
   examples: [
     'fullyConnected(8, bandwidth: 50 GB/s, latency: 500 ns)',
     'fullyConnected(16, bandwidth: 25 GB/s, interfaces: 1)',

@@ -38,6 +38,7 @@ Links of different dimensions may differ in bandwidth and latency.
       hint: 'write the sides first, without names: `mesh(4, 4, …)`',
     },
   ],
+  calledElsewhere: ['grid'],
   examples: [
     'mesh(8, 8, bandwidth: 16 GB/s, latency: 150 ns)',
     'mesh(6, bandwidth: 25 GB/s)',

@@ -67,6 +67,7 @@ without a cable are drawn instead; d = 2 gives a random ring.
       suggestions: ['0', '1'],
     },
   },
+  calledElsewhere: ['random graph', 'expander', 'jellyfish'],
   examples: [
     'randomRegular(16, 4, bandwidth: 16 GB/s, latency: 500 ns)',
     'randomRegular(64, degree: 6, bandwidth: 100 Gbps, seed: 7)',

@@ -71,6 +71,7 @@ const SILENT = [
   `${COMPARED}\nlet speedup = time[alg: ring] / time\nexpect speedup[alg: direct] > 1.2 and max(speedup, over: alg) > 1`,
   `${COMPARED}\nexpect time > 1 us and time < 2 ms\nchart bar(x: alg, y: efficiency, series: alg, yMax: 1.1)`,
   `${TRAIN} across workers(5, corrupted: 20%, attack: signFlip, aggregator: a) for 5 steps\nvary a = [mean, median]`,
+  'allreduce 1 MB on switched(4, bandwidth: 16 GB/s) using chain(c)\nsearch c = 1 .. 99\nminimize linkBytes("host")',
   `${SEARCH}\nmaximize -loss`,
   `${SEARCH}\nmaximize higherIsBetter(loss)`,
   `${TRAIN} across workers(5, corrupted: 20%, attack: signFlip(s), aggregator: median) for 5 steps

@@ -24,6 +24,8 @@ const GUESSES: readonly (readonly [string, string])[] = [
   [withOptimizer('adam(0.1, rate: cosine(5))'), '`schedule: cosine(5)`'],
   [withProblem('softmaxRegression(iris, validation: 20%)'), '`softmaxRegression(…, data: prepared(…, validation: '],
   [withProblem('softmaxRegression(iris, partition: sorted)'), '`split: sorted`'],
+  [withWorkers('compressor: errorFeedback(signs)'), '`across workers(…, errorFeedback: '],
+  [withOptimizer('sgd(0.1, decay: 0.99)'), '`weightDecay`'],
   [withWorkers('mode: async'), '`barrier: asynchronous`'],
   [withWorkers('accumulate: 4'), 'multiply `batch` of the problem by 4'],
   [withWorkers('overlap: bucket(5 MB)'), '`overlap bucket(5 MB)`'],
