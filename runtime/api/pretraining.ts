@@ -373,8 +373,8 @@ export const TOKEN_METRICS = [
     range: { min: 0 },
     better: 'lower',
     doc: 'Duration of the whole training run in days. It includes failures only if the parallel layout sets a failure rate.',
-calledElsewhere: ['training time', 'total time'],
-},
+    calledElsewhere: ['training time', 'total time'],
+  },
   {
     name: 'dollars',
     aliases: ['cost'],

@@ -114,8 +114,8 @@ export const TIME_METRICS = [
     better: 'lower',
     isCumulative: true,
     doc: 'Bytes that all workers together have sent.',
-calledElsewhere: ['communication bytes', 'communication volume', 'total bytes'],
-},
+    calledElsewhere: ['communication bytes', 'communication volume', 'total bytes'],
+  },
 ] as const satisfies readonly MetricInfo[];
 
 /** Communication as papers count it, for runs that name workers or a network. */

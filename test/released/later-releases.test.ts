@@ -215,10 +215,10 @@ describe('compatibility with version 0.6.0', () => {
     inFolder({}, (place) => {
       cpSync(`${folder}/project`, place.path, { recursive: true });
       cpSync(`${folder}/results/store`, path.join(place.path, '.syncline-runs'), { recursive: true });
-      cpSync(`${folder}/results/out`, path.join(place.path, 'out'), { recursive: true });
+      cpSync(`${folder}/results/saved`, path.join(place.path, 'out'), { recursive: true });
       return use(place, async (...args) => JSON.parse((await place.call([...args, '--format', 'json'])).stdout));
     });
-  const rowsOf = (file: string): unknown => JSON.parse(before(`out/${file}`)).rows;
+  const rowsOf = (file: string): unknown => JSON.parse(before(`saved/${file}`)).rows;
 
   it('the store of runs opens, with labels and an interrupted run', () =>
     inProject(async (_, json) => {

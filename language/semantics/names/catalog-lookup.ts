@@ -64,7 +64,9 @@ export function kindsNear({ category, used, catalog }: Place): readonly AnyDescr
   const isUsed = ({ name }: AnyDescriptor): boolean => used.includes(name);
   const inner = argumentsOf(own.filter(isUsed));
   const inLine = catalog.kinds.filter((kind) => kind.category !== category && isUsed(kind));
-  return [...new Set([...neighbours.filter(isUsed), ...inLine, ...inner, ...neighbours, ...own, ...argumentsOf(neighbours)])];
+  return [
+    ...new Set([...neighbours.filter(isUsed), ...inLine, ...inner, ...neighbours, ...own, ...argumentsOf(neighbours)]),
+  ];
 }
 
 /** A call of a kind where it can stand: `workers(…, barrier: asynchronous)`, or the line `overlap bucket(25 MB)`. */

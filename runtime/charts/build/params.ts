@@ -124,15 +124,18 @@ export const TRIALS_PARAM = {
 
 /** For a figure in a paper. `runtime/report/charts.ts` applies them to the charts of all kinds. */
 export const FIGURE_PARAMS = {
-  xTitle: { kind: 'text', optional: true, doc: 'Text at the horizontal axis, instead of `x`. The unit is added.',
-calledElsewhere: ['xlabel'],
-},
+  xTitle: {
+    kind: 'text',
+    optional: true,
+    doc: 'Text at the horizontal axis, instead of `x`. The unit is added.',
+    calledElsewhere: ['xlabel'],
+  },
   yTitle: {
     kind: 'text',
     optional: true,
     doc: 'Text at the vertical axis, instead of `y`. The unit is added. All labels can have formulas, such as `"$x_i^2$"`.',
-calledElsewhere: ['ylabel'],
-},
+    calledElsewhere: ['ylabel'],
+  },
   columns: {
     kind: 'count',
     max: 2,

@@ -30,6 +30,12 @@ a is twice the largest eigenvalue. With a constant staleness D and no decay, the
   ],
   params: { lr: LR_PARAM, weightDecay: WEIGHT_DECAY_PARAM, schedule: SCHEDULE_PARAM },
   calledElsewhere: ['gd', 'gradient descent', 'minibatch sgd', 'sync sgd', 'fedsgd'],
+  implied: [
+    {
+      names: ['decay', 'lrdecay'],
+      hint: 'write `weightDecay` for the decay of the weights, or a `schedule` such as `stepDecay` for the decay of the rate',
+    },
+  ],
   examples: ['sgd(lr: 0.1)', 'sgd(lr: 0.001)', 'sgd(lr: 0.05, weightDecay: 0.01, schedule: inverseTime(offset: 1000))'],
   written: `/** SGD with coupled weight decay. */
 optimizer writtenSgd(lr: positive, weightDecay: real = 0, lrSchedule: schedule = constantRate) {

@@ -14,6 +14,7 @@ export const OPTIONAL_SHARE_PARAM = {
   optional: true,
   isAdded: true,
   isUsual: true,
+  calledElsewhere: ['ratio', 'density', 'fraction'],
 } as const satisfies Param;
 
 export const COUNT_PARAM = {
@@ -23,6 +24,7 @@ export const COUNT_PARAM = {
   optional: true,
   isAdded: true,
   suggestions: ['1', '32'],
+  calledElsewhere: ['k'],
 } as const satisfies Param;
 
 export function checkSparsity(name: string, { share, count }: Sparsity): readonly Finding[] {

@@ -130,8 +130,8 @@ export const DIVIDING_PARAMS = {
     min: 1,
     doc: 'Virtual pipeline stages (model chunks) per rank, for the interleaved schedule.',
     suggestions: ['2', '4'],
-calledElsewhere: ['virtual stages', 'vpp'],
-},
+    calledElsewhere: ['virtual stages', 'vpp'],
+  },
   order: {
     knownAs: ['pipeline schedule', '--parallelism.pipeline_parallel_schedule (torchtitan)'],
     kind: 'choice',
