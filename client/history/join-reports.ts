@@ -3,6 +3,7 @@ import type {
   Answer,
   Cell,
   ChartModel,
+  ChartSeries,
   ExperimentReport,
   ReportColumn,
   SeriesChartModel,
@@ -124,12 +125,14 @@ export function chartGroups(runs: readonly ComparedRun[]): readonly (readonly Ch
 export function joinCharts(group: readonly ChartOfRun[]): ChartModel {
   const models = group.map(({ model }) => model);
   if (!models.every(isJoinable)) return { ...models[0], title: `${group[0].run.name}: ${models[0].title}` };
-  const contents = models.map((model) => new Set(model.series.map((one) => JSON.stringify(one))));
+  // An arrival depends on the other series of its chart.
+  const contentOf = (one: ChartSeries): string => JSON.stringify({ ...one, arrival: undefined });
+  const contents = models.map((model) => new Set(model.series.map(contentOf)));
   const isSingle =
     new Set(models.flatMap((model) => model.series.flatMap(({ name, role }) => (role ? [] : name)))).size === 1;
   const series = models.flatMap((model, i) =>
     model.series.flatMap((one) => {
-      const content = JSON.stringify(one);
+      const content = contentOf(one);
       // A baseline that has not changed is drawn once.
       if (models.length > 1 && contents.every((all) => all.has(content)))
         return i > 0 ? [] : { ...one, name: one.role ? one.name : `each run: ${one.name}` };

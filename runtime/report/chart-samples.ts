@@ -3,6 +3,8 @@
  * each particle if one reads `particle`. Points with unfinished or failed runs have no samples.
  */
 
+import { samplesIn } from './statistics/curves.ts';
+import { visibleMetrics } from './visible-metrics.ts';
 import type { Sample } from '../api/chart.ts';
 import type { Value } from '../api/expr.ts';
 import type { Chart, Experiment, Figure } from '../api/plan.ts';
@@ -46,6 +48,19 @@ export function sampledOver(
   const placed = namesOf(Object.hasOwn(figures, PLACE) ? [figures[PLACE]] : []);
   const growing = kind === 'line' ? PROGRESS_METRICS : CLOCKS;
   return read.has(STEP) || ((trace || drawsCurves) && growing.some((name) => placed.has(name))) ? 'steps' : 'points';
+}
+
+/** Without a trace, a line over `wallClock` shows final values if the runs have no curve of one of its metrics. */
+export function withStoredCurves(chart: Chart, experiment: Experiment, { finished, quantities }: Results): Chart {
+  const { drawsCurves, ...plain } = chart;
+  const figures = [chart.args[PLACE], chart.args.y].flatMap((arg) => (arg?.is === 'figure' ? arg.figure : []));
+  if (!drawsCurves || experiment.trace) return chart;
+  const read = new Set(figures.flatMap(({ expr }) => [...namesIn(quantities.resolve(expr))].map(withoutRaw)));
+  const isLacking = ({ name }: { readonly name: string }): boolean =>
+    read.has(name) &&
+    !experiment.watches.some((watch) => watch.name === name) &&
+    !finished.some((run) => run?.course && samplesIn(run.course, name));
+  return visibleMetrics(experiment).some(isLacking) ? plain : chart;
 }
 
 /** Whether a chart draws curves, which all runs then have to keep. */

@@ -25,7 +25,7 @@ import { networkDetail } from '../charts/network/network-detail.ts';
 import { CHART_KINDS } from '../plugins/chart-kinds.ts';
 import { distinguishingAxes, type Group, groupsOf, PLACE } from './chart-groups.ts';
 import { networksIn, noteOnBisection, withNetworkColumns } from './chart-networks.ts';
-import { type SampledOver, sampledOver, samplesOf } from './chart-samples.ts';
+import { type SampledOver, sampledOver, samplesOf, withStoredCurves } from './chart-samples.ts';
 import type { CurveFacts } from './curve-samples.ts';
 import { withCurveSummaries } from './curve-summaries.ts';
 import { withNote } from './empty-note.ts';
@@ -274,7 +274,7 @@ export function chartData(
     axes,
     Object.keys(figures).filter((param) => kind.params[param]?.spread),
   );
-  const over = sampledOver(figures, experiment, chart);
+  const over = sampledOver(figures, experiment, withStoredCurves(chart, experiment, results));
   const context: Sampling = { chart, over, results, experiment, pointsRead, curves };
   const unitOfAxis = (figure: Figure | undefined): string =>
     experiment.axes.flatMap(({ axes: both }) => both).find(({ name }) => name === figure?.label)?.unit ?? '';

@@ -51,9 +51,11 @@ export function curveSamples(
   // Some of them may have diverged early.
   const point = points.reduce((a, b) => (lengthAt(b, results) > lengthAt(a, results) ? b : a));
   const drawn = drawnPoint(Object.values(heights)[0]?.expr, point, results);
-  pointsRead.add(drawn);
   const runs = runsAt(drawn, results);
-  if (lengthAt(drawn, results) < 0) return { samples: [] };
+  if (lengthAt(drawn, results) < 0) {
+    pointsRead.add(drawn);
+    return { samples: [] };
+  }
 
   const reader = createCurveReader(results, experiment);
   const onAxis = x && runs.map((run) => reader.placed(run, x.expr));

@@ -122,6 +122,18 @@ describe('the curve of several seeds', () => {
     assert.match(chart.caption ?? '', /A line ends with its first seed .* of up to/);
   });
 
+  it('needs no trace over time, unless the metric has no stored curve', async () => {
+    const { charts } = await reportOf(
+      `${NOISY} across workers(2, computeTime: t) for 10 steps`,
+      'vary t = [1 s, 2 s]',
+      ...['loss, series: t', 'idleShare, series: t', 'loss'].map((y) => `chart line(x: wallClock, y: ${y})`),
+    );
+    assert.deepEqual(
+      (charts as SeriesChartModel[]).map(({ series }) => series.map(({ points }) => points.length)),
+      [[11, 11], [1, 1], [2]],
+    );
+  });
+
   it('is the default chart, which ends at the mean of the table', async () => {
     const { experiment, records } = await runOf(`${NOISY} for 300 steps`, 'repeat 5');
     const report = createReport(experiment, records);
