@@ -1,4 +1,4 @@
-/** A written chart over steps needs no `measure trace`, and so no new run, if all runs have stored its curve. */
+/** A written chart over steps or time needs no `measure trace`, and so no new run, if all runs have stored its curve. */
 
 import type { RunRecord } from '../../runtime/api/run.ts';
 import type { WrittenChoice } from '../../runtime/api/write-request.ts';
@@ -6,9 +6,13 @@ import { scanRecords } from '../../runtime/base/records/scan.ts';
 
 export function withoutNeedlessTrace(written: WrittenChoice, records = ''): WrittenChoice {
   const { traceEvery, ...plain } = written;
-  const { x, y } = written.line?.args ?? {};
-  if (traceEvery === undefined || x !== 'step' || y === undefined) return written;
+  const { x, y, series, facet } = written.line?.args ?? {};
+  if (traceEvery === undefined || y === undefined) return written;
   const runs = [...scanRecords(records, ({ type }) => type === 'summary')];
-  const hasCurve = (run: RunRecord): boolean => 'point' in run && Object.hasOwn(run.course?.values ?? {}, y);
+  const hasCurve = (run: RunRecord): boolean =>
+    'point' in run &&
+    Object.hasOwn(run.course?.values ?? {}, y) &&
+    // Otherwise a line over time connects the ends of several runs.
+    (x === 'step' || Object.keys(run.axes).every((axis) => axis === series || axis === facet));
   return runs.length > 0 && runs.every(hasCurve) ? plain : written;
 }

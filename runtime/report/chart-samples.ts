@@ -3,8 +3,6 @@
  * each particle if one reads `particle`. Points with unfinished or failed runs have no samples.
  */
 
-import { samplesIn } from './statistics/curves.ts';
-import { visibleMetrics } from './visible-metrics.ts';
 import type { Sample } from '../api/chart.ts';
 import type { Value } from '../api/expr.ts';
 import type { Chart, Experiment, Figure } from '../api/plan.ts';
@@ -18,8 +16,10 @@ import { type Asked, STEP, sampleAt, valuesAt } from './point-samples.ts';
 import type { Results } from './results.ts';
 import { cellOf } from './rows.ts';
 import { createBoundFinder } from './statistics/bisection-bounds.ts';
+import { samplesIn } from './statistics/curves.ts';
 import { createEstimator } from './statistics/estimates.ts';
 import { withoutRaw } from './statistics/quantities.ts';
+import { visibleMetrics } from './visible-metrics.ts';
 
 /** The name that only charts have for the coordinates of a particle. */
 const PARTICLE = 'particle';

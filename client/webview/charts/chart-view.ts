@@ -12,6 +12,7 @@ import { withHidden, type Zoom, zoomed } from '../../../runtime/charts/drawing/s
 import { smoothed } from '../../../runtime/charts/drawing/smooth.ts';
 import { stacksOf } from '../../../runtime/charts/drawing/stacked-bars.ts';
 import { unicodeText } from '../../../runtime/charts/drawing/text-spans.ts';
+import { isSummary } from '../../../runtime/charts/tables/summary-table.ts';
 import type { ChartSettings } from '../../messages.ts';
 import { element } from '../element.ts';
 import { createPointsTable } from '../table/points-table.ts';
@@ -81,6 +82,7 @@ export function createChartView(actions?: ChartActions, settings: ChartSettings 
   const titles = createAxisTitles();
   const table = createPointsTable();
   const note = element('p', { class: 'chart-note', role: 'status', hidden: true });
+  const caption = element('p', { class: 'chart-caption', hidden: true });
   const editor = createChartEditor(settings, {
     onChange(choice) {
       actions?.onToggle();
@@ -112,6 +114,7 @@ export function createChartView(actions?: ChartActions, settings: ChartSettings 
     titles.above,
     plot.element,
     titles.below,
+    caption,
     offer,
     smoothing,
     table.element,
@@ -179,8 +182,11 @@ export function createChartView(actions?: ChartActions, settings: ChartSettings 
     if (series) legend.show(series, theme, hidden);
     levels.show(series ?? {}, theme);
     titles.show(titlesOf(shown));
-    note.textContent = problem ?? unicodeText(chartNote(shown));
+    note.textContent = problem ?? chartNote({ ...shown, caption: undefined });
     note.hidden = note.textContent === '';
+    // A table has its caption in its own note.
+    caption.textContent = isSummary(shown) ? '' : unicodeText(shown.caption ?? '');
+    caption.hidden = caption.textContent === '';
     body.classList.toggle('is-empty', series?.note !== undefined);
     body.classList.toggle('is-plane', series?.isPlane === true);
     card.element.classList.toggle('is-brief', isBrief(chosen));
