@@ -55,7 +55,7 @@ export const drawChartAlone = (chart: ChartModel, { colors, width }: TextOptions
   linesOf(chart, width, createPaint(colors)).join('\n');
 
 /** The sentences of a caption about marks that text does not have. */
-const NOT_DRAWN = /(?:^| )(?:Bands|Error bars|Circles) [^.]*\./g;
+const NOT_DRAWN = /(?:^| )(?:Bands|Error bars|Open circles) [^.]*\./g;
 
 function linesOf(chart: ChartModel, width: number, paint: Paint): readonly string[] {
   // Bars mark the places that were not reached themselves.

@@ -56,10 +56,11 @@ export function withStoredCurves(chart: Chart, experiment: Experiment, { finishe
   const figures = [chart.args[PLACE], chart.args.y].flatMap((arg) => (arg?.is === 'figure' ? arg.figure : []));
   if (!drawsCurves || experiment.trace) return chart;
   const read = new Set(figures.flatMap(({ expr }) => [...namesIn(quantities.resolve(expr))].map(withoutRaw)));
+  const curves = finished.flatMap((run) => run?.trace ?? run?.course ?? []);
   const isLacking = ({ name }: { readonly name: string }): boolean =>
     read.has(name) &&
     !experiment.watches.some((watch) => watch.name === name) &&
-    !finished.some((run) => run?.course && samplesIn(run.course, name));
+    !curves.some((curve) => samplesIn(curve, name));
   return visibleMetrics(experiment).some(isLacking) ? plain : chart;
 }
 

@@ -22,7 +22,7 @@ export function figureCaption(model: SeriesChartModel, data: DrawnData, results:
   const isExtended = model.series.some(({ extendedFrom }) => extendedFrom !== undefined);
   const sentences = [
     bandSentence(model, data, results),
-    isExtended && 'Seeds that have reached the target keep their last value. Circles mark the first arrival.',
+    isExtended && 'Seeds that have reached the target keep their last value. Open circles mark the first arrival.',
     cutSentence(model, data),
   ];
   return sentences.filter(Boolean).join(' ');
