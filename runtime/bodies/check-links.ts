@@ -8,6 +8,8 @@ import type { LaidOut } from './run-topology.ts';
 
 type LinkStatement = Extract<BodyStatement, { do: 'link' }>;
 
+const isOne = (expr: Expr): boolean => expr.op === 'literal' && expr.value === 1;
+
 const linksIn = (statements: readonly BodyStatement[]): readonly LinkStatement[] =>
   statementsIn(statements).filter((statement) => statement.do === 'link');
 
@@ -65,7 +67,7 @@ function indicesOf(at: number, statements: readonly BodyStatement[]): readonly E
 function wrapsAround(expr: Expr): boolean {
   if (expr.op === 'apply' && wrapsAround(expr.body)) return true;
   const dividend = expr.op === 'binary' && expr.operator === 'mod' && expr.left;
-  const isNext = dividend && partsOf(dividend).some((part) => part.op === 'literal' && part.value === 1);
+  const isNext = dividend && partsOf(dividend).some(isOne);
   return isNext || partsOf(expr).some(wrapsAround);
 }
 
@@ -104,6 +106,8 @@ export function checkUnlinkedSwitches({ statements }: Body, { from, to, names, o
 export function checkEmptyLoops({ params }: Body, { emptyLoops }: LaidOut): readonly Finding[] {
   return emptyLoops.flatMap(({ at, binding: { name, values } }): Finding[] => {
     const end = values.op === 'span' ? values.to : values;
+    // `1 ..< racks` is rightly empty if a constant of the file says that there is one rack.
+    if (values.op === 'span' && [values.from, end].every(isOne) && !values.inclusive) return [];
     const hasEqualBounds = values.op === 'span' && JSON.stringify(values.from) === JSON.stringify(end);
     if (Object.keys(params).length > 0 && namesIn(end).size > 0 && !hasEqualBounds) return [];
     return [

@@ -6,6 +6,7 @@ import { NO_CLIENT } from '../../../../language/editor/client-abilities.ts';
 import { SynclineCodeActionProvider } from '../../../../language/editor/code-actions.ts';
 import { answerNetwork, answerSchedule } from '../../../../language/editor/network/answer.ts';
 import type { PointKinds } from '../../../../runtime/api/network-picture.ts';
+import { placeNetwork } from '../../../../runtime/charts/network/layout/place-network.ts';
 import { createExpansion } from '../../../../runtime/operations/expand.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { atCursor, services } from '../editor-harness.ts';
@@ -63,6 +64,18 @@ describe('the network at the cursor', () => {
       const { picture, reason, mistake } = await ask(place, undefined, text);
       assert.deepEqual([picture?.nRanks, picture?.nSwitches, picture?.nLinks, mistake], [12, 3, 24, undefined]);
       assert.match(reason ?? '', /none from `gpu\[0\]`/);
+    }
+  });
+
+  it('has a position for each vertex before it is connected', async () => {
+    const star = 'for g in 0 ..< 4 { link gpu[g] <-> top[g div 2] (bandwidth: 1 GB/s) }';
+    for (const links of ['', star, 'link gpu[0] <-> gpu[1] (bandwidth: 1 GB/s)']) {
+      const { picture } = await ask('node', undefined, `topology t { node gpu[4]  switch top[3]  ${links} }`);
+      assert.ok(picture, links);
+      const points = placeNetwork(picture);
+      // Without a regular form, forces place the vertices.
+      if (points)
+        assert.equal(new Set(points.filter((point) => point.every(Number.isFinite)).map(String)).size, 7, links);
     }
   });
 

@@ -51,6 +51,12 @@ describe('the links of a topology body', () => {
 
   it('may lack a tier for some parameters', () =>
     expectIssues(`
+      let rows = 1
+      topology row {
+        node h[rows, 2]
+        link h[0, 0] <-> h[0, 1] (bandwidth: 25 GB/s)
+        for r in 1 ..< rows { link h[r - 1, 0] <-> h[r, 0] (bandwidth: 25 GB/s) }
+      }
       topology racks(k: count = 1) {
         node h[k, 2]
         switch tor[k]
