@@ -37,7 +37,8 @@ import { withoutEchoes } from './semantics/elaborate-file.ts';
 import { finishedWithPauses } from './semantics/estimates/run-steps.ts';
 import { ownFault } from './semantics/own-fault.ts';
 import { spanOfSpot } from './semantics/span.ts';
-import { suppressWarnings } from './suppression/suppress-warnings.ts';
+import { withDeclaredArguments } from './semantics/usage/declared-arguments.ts';
+import { suppressWarnings, UNNECESSARY } from './suppression/suppress-warnings.ts';
 import { divisionComments } from './syntax/division-comments.ts';
 import { type Section, sectionsOf } from './syntax/sections.ts';
 import { type MarkedIssue, syntaxErrors } from './syntax/syntax-errors.ts';
@@ -84,7 +85,8 @@ async function issuesOf(
   try {
     const { issues } = await finishedWithPauses(elaboration(document, catalogs(document)), token);
     await finishedWithPauses(background.listTasks(document), token);
-    return withoutEchoes([...issues, ...background.issuesOf(document)]);
+    const all = withoutEchoes([...issues, ...background.issuesOf(document)]);
+    return withDeclaredArguments(all, document.parseResult.value as Model);
   } catch (error) {
     if (isOperationCancelled(error)) throw error;
     const model = document.parseResult.value as Model;
@@ -98,7 +100,7 @@ export function messageOf({ message, hint }: Pick<SpottedIssue, 'message' | 'hin
 }
 
 function infoOf(issue: SpottedIssue): DiagnosticInfo<AstNode> {
-  const { spot, code, message: text, hint, fixes, related = [], needsSetup } = issue;
+  const { spot, code, message: text, hint, fixes, related = [], needsSetup, isFaded } = issue;
   const data: DiagnosticData = { code, hint, fixes: fixes ?? [], ...(needsSetup && { needsSetup }) };
   const relatedInformation = related.flatMap(({ node, message }) => {
     const range = (GrammarUtils.findNodeForProperty(node.$cstNode, 'name') ?? node.$cstNode)?.range;
@@ -115,7 +117,7 @@ function infoOf(issue: SpottedIssue): DiagnosticInfo<AstNode> {
   }
   const { start, end } = spanOfSpot(spot);
   const range = rangeOfOffsets(AstUtils.getDocument(spot.node), start, end);
-  return { node: spot.node, range, code, data, relatedInformation };
+  return { node: spot.node, range, code, data, relatedInformation, ...(isFaded && { tags: [UNNECESSARY] }) };
 }
 
 // Node and browsers have this.

@@ -8,6 +8,7 @@ import type { TrainSpec } from '../../runtime/api/run.ts';
 import { exprOfKind } from '../../runtime/base/expr/expr-of-value.ts';
 import { checkedBody } from '../../runtime/bodies/methods/checks/check-body.ts';
 import { prepareKind, prepareNetwork } from '../../runtime/operations/prepare.ts';
+import { withRunLengths } from '../../runtime/operations/train/run-length.ts';
 import { EXPORTED_SETTINGS, HARDWARE_SETTINGS } from '../../runtime/plugins/exported-kinds.ts';
 import { graphOf } from '../../runtime/training/methods/gossip/graph-of.ts';
 import { argumentText, builtIn, exportedKind, isDefault, type KindTexts, weightDifferences } from './built-in-kinds.ts';
@@ -37,8 +38,11 @@ export interface ExportedMethod {
 export type MethodExport = ExportedMethod | { readonly refusals: readonly string[] };
 
 /** `origin` is the first line of the file's docstring. */
-export function exportMethod(spec: TrainSpec, origin: string, sources: ExportSources): MethodExport {
+export function exportMethod(given: TrainSpec, origin: string, sources: ExportSources): MethodExport {
   const { catalog, support } = sources;
+  const complete = withRunLengths(catalog, given);
+  if (!complete.ok) return { refusals: [complete.failure.message] };
+  const spec = complete.value;
   const { method, maxNorm } = withoutClipping(exprOfKind(spec.optimizer), sources);
   const workers = spec.workers ? exprOfKind(spec.workers) : undefined;
   const params = (workers && catalog.find('workers', workers.kind)?.params) ?? {};

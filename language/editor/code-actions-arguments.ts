@@ -17,6 +17,14 @@ import { metricsAt } from '../semantics/operations/metrics-of.ts';
 import { impliedHint } from '../semantics/values/kinds-called.ts';
 import { insertAfter, type Marked, type QuickFix, quote, removeItem, replaceNode } from './code-actions-edits.ts';
 
+/** Only for a marked argument with a name, because later positional ones would move. */
+export function removeUnusedArgument(marked: Marked): QuickFix[] {
+  const argument = AstUtils.getContainerOfType(marked.node, ast.isArgument);
+  const start = argument?.$cstNode?.range.start;
+  const isMarked = start?.line === marked.range.start.line && start.character === marked.range.start.character;
+  return argument?.name !== undefined && isMarked ? removeArgument(marked) : [];
+}
+
 export function removeArgument({ node }: Marked): QuickFix[] {
   const argument = AstUtils.getContainerOfType(node, ast.isArgument);
   return argument

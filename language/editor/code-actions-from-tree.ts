@@ -12,7 +12,7 @@ import * as ast from '../generated/ast.ts';
 import { sourceText } from '../semantics/context.ts';
 import { descriptorOfCall, isOperation, type Operation, paramOfArgument } from '../semantics/expectation.ts';
 import type { DiagnosticData } from '../validator.ts';
-import { addArguments, removeArgument, removeImplied } from './code-actions-arguments.ts';
+import { addArguments, removeArgument, removeImplied, removeUnusedArgument } from './code-actions-arguments.ts';
 import { declareChunks, declareName, declareState, varyNamedPart } from './code-actions-declare.ts';
 import {
   insertAfter,
@@ -33,6 +33,7 @@ const QUICK_FIXES: Readonly<Record<string, QuickFixesOf>> = {
   ...Object.fromEntries(SETTING_DIAGNOSTICS.map(({ code }) => [code, removeStatement])),
   'algorithm/incorrect': declareChunks,
   'argument/duplicate': removeArgument,
+  'argument/no-effect': removeUnusedArgument,
   'argument/too-many': removeArgument,
   'argument/missing': addArguments,
   'axis/not-on-grid': addValue,
@@ -48,6 +49,7 @@ const QUICK_FIXES: Readonly<Record<string, QuickFixesOf>> = {
     [varyNamedPart, declareName, declareState, removeImplied].flatMap((fixesOf) => fixesOf(marked)),
   'search/goals': removeStatement,
   'search/nothing': searchInstead,
+  'train/no-effect': removeUnusedArgument,
   'train/no-end': addEnd,
   'type/mismatch': varyList,
   'vary/form': writeList,

@@ -39,6 +39,10 @@ export interface SpottedIssue extends Issue {
   readonly stops?: AstNode;
   /** Whether the text may be correct, but a data set, a plugin or PyTorch is not available on this machine. */
   readonly needsSetup?: boolean;
+  /** Whether the marked text has no effect, so that editors fade it. */
+  readonly isFaded?: boolean;
+  /** For an argument without an effect that stands in a declaration; `spot` is then the use of that declaration. */
+  readonly declaredArgument?: ast.Argument;
   /** For a value of the wrong type. */
   readonly types?: { readonly expected: Type; readonly found: Type };
   /** For a topology whose ranks are not connected yet, so that the editor can draw it. */

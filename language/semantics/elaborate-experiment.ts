@@ -47,6 +47,7 @@ import { elaborateTraining } from './operations/elaborate-training.ts';
 import { recordedMetrics } from './operations/recorded-metrics.ts';
 import { traitsOfPlan } from './operations/traits-of-plan.ts';
 import { unitOfType } from './types.ts';
+import { checkUsage } from './usage/check-usage.ts';
 import { checkOptional } from './values/check-amount.ts';
 import { isDefined } from './values/elaborate-expression.ts';
 
@@ -102,12 +103,12 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
   checkRunCount(node, size, context);
   const lines = varied as { vary: ast.Vary; group: AxisGroup }[];
   checkOptional(node, run, lines, columns, context);
-  if (ast.isTrain(operation)) {
-    const points = checkTraining(operation, run as Train, lines, columns, context);
+  const points = ast.isTrain(operation) ? checkTraining(operation, run as Train, lines, columns, context) : undefined;
+  if (points) {
     checkMetrics(points, expected, context);
     if (measured?.trace) checkTrace(node, run as Train, measured.trace.every, lines, columns, context);
   } else if (ast.isPretrain(operation)) checkPretraining(operation, run as Pretrain, lines, columns, context);
-  else checkNetworks(operation, run as AllReduce | WorkloadStep, lines, columns, context);
+  else checkNetworks(operation as ast.AllReduce, run as AllReduce | WorkloadStep, lines, columns, context);
   checkFabric(operation, run, lines, columns, context);
   checkClaims(expected, lines, columns, context);
   for (const { node, claim } of expected) if (claim) checkSignificance(node, claim, columns, repeat, context);
@@ -125,6 +126,7 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
   const title = node.title ?? node.name;
   const watches = [...context.watches.values()];
   const { metrics: named, ...requested } = recordedMetrics(node, { run, axes: groups }, context.catalog);
+  checkUsage(operation, { run, ...requested }, lines, columns, context, points);
   const metrics = [...named, ...tables.linkMetrics.values()];
   const traits = traitsOfPlan(metrics, { columns, measures, ...(search && { search }) });
   if (ast.isTrain(operation)) checkDirections(node, traits, context);

@@ -11,7 +11,7 @@ import { type Allowed, allowancesIn } from './allow-comments.ts';
 
 const ERROR = 1;
 /** `DiagnosticTag.Unnecessary`, which editors show faded. */
-const UNNECESSARY: DiagnosticTag = 1;
+export const UNNECESSARY: DiagnosticTag = 1;
 
 /** Earlier versions reported these in more cases, so files have comments that are no longer needed. */
 const NARROWED_CODES: readonly string[] = ['unit/bits-or-bytes', 'optimizer/unstable', 'robust/breakdown'];
@@ -32,14 +32,23 @@ export function suppressWarnings(
 ): Diagnostic[] {
   const allowances = allowancesIn(document.getText());
   if (allowances.length === 0) return [...diagnostics];
+  // An unused argument can also be allowed where it is used or varied.
+  const linesOf = ({ range, tags, relatedInformation = [] }: Diagnostic): readonly number[] => [
+    range.start.line,
+    ...(tags?.includes(UNNECESSARY) ? relatedInformation : [])
+      .filter(({ location }) => location.uri === document.uri)
+      .map(({ location }) => location.range.start.line),
+  ];
   const isOf = ({ code, line }: Allowed, diagnostic: Diagnostic) =>
-    diagnostic.code === code && diagnostic.range.start.line === line;
+    diagnostic.code === code && linesOf(diagnostic).some((marked) => marked === line);
   const used = new Set<Allowed>();
   const left = diagnostics.filter((diagnostic) => {
     if (diagnostic.severity === ERROR) return true;
-    const allowance = allowances.find((allowed) => isOf(allowed, diagnostic));
-    if (allowance) used.add(allowance);
-    return !allowance;
+    const matching = allowances.filter((allowed) => isOf(allowed, diagnostic));
+    // A second comment for the same line is not needed.
+    for (const allowed of matching)
+      if (matching.find(({ line }) => line === allowed.line) === allowed) used.add(allowed);
+    return matching.length === 0;
   });
   // An error skips later checks, so a comment that seems unneeded may still be needed.
   const isKnown = diagnostics.every(({ severity }) => severity !== ERROR) && isComplete();

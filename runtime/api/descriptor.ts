@@ -35,6 +35,7 @@ import type {
   ScheduleDescriptor,
   WorkersDescriptor,
 } from './team.ts';
+import type { UnusedArguments, Usage } from './usage.ts';
 import type { AcceleratorDescriptor, LayerDescriptor, OverlapDescriptor, WorkloadDescriptor } from './workload.ts';
 
 /**
@@ -115,6 +116,8 @@ export interface Param extends OtherNames, Aliased {
    * their ids.
    */
   readonly isAdded?: boolean;
+  /** For an `optional` count: if it is omitted, a run passes the number of steps that the kind takes. */
+  readonly defaultsToRunLength?: boolean;
   /** For `fraction`: the count parameter of which it is a part, so that a quick fix can convert a count. */
   readonly fractionOf?: string;
   /** Minimum length of a list. */
@@ -333,6 +336,18 @@ export interface Descriptor<P extends Params = Params> extends OtherNames {
   readonly metrics?: readonly MetricInfo[];
   /** Checks across parameters. Types and ranges are checked before and need no code here. */
   check?(values: ValuesOf<P>): readonly Finding[];
+  /**
+   * The parameters whose values cannot change any result, given the other arguments and the experiment. The editor warns
+   * of one that is written, and that is unused at every point.
+   */
+  unused?(values: ValuesOf<P>, usage: Usage): readonly UnusedArguments[];
+  /** Warnings for step numbers among the arguments that do not fit `usage.length`. Only called if that is known. */
+  checkLength?(values: ValuesOf<P>, usage: Usage): readonly Finding[];
+  /**
+   * The usage of the kinds among the arguments, by parameter. Without an entry, nothing is known about an optimizer,
+   * problem, topology, algorithm or kind of the same category, and other kinds share the usage of this one.
+   */
+  innerUsage?(values: ValuesOf<P>, usage: Usage): Readonly<Record<string, Usage>>;
 }
 
 export interface TopologyDescriptor<P extends Params = Params> extends Descriptor<P> {

@@ -290,8 +290,10 @@ export interface OptimizerFacts {
   readonly appliesProx?: boolean;
   /** Whether it can weight workers by their numbers of samples. Otherwise all workers count equally. */
   readonly weightsSamples?: boolean;
-  /** Its parameters that have no effect with these arguments. */
+  /** @deprecated Use `unused` of the descriptor. */
   readonly unusedSettings?: readonly UnusedSetting[];
+  /** Gradients that each worker computes in every step; 1 if absent, `null` if their number varies. */
+  readonly gradientsPerStep?: number | null;
   /** Whether it reads `Problem.gradientOrigin`. */
   readonly readsOrigin?: boolean;
   /** For `neighbours`: whether a step is a meeting of two neighbours instead of a step of all workers. */

@@ -27,6 +27,8 @@ export interface Layer {
   readonly columns: number;
   /** `true` if each row belongs to an input. Otherwise each row belongs to an output, as in PyTorch. */
   readonly isTransposed?: boolean;
+  /** `true` if the last column holds the biases of the outputs, instead of a layer of their own. */
+  readonly endsWithBiases?: boolean;
 }
 
 /** Properties of a problem that are known without a run, for diagnostics, bounds and hover. */

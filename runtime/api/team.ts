@@ -216,17 +216,6 @@ export interface UnusedSetting {
   readonly isNoted?: boolean;
 }
 
-/** What decides whether the settings of workers have an effect. */
-export interface RunContext {
-  readonly problem: ProblemFacts;
-  readonly optimizer: OptimizerFacts;
-  readonly hasNetwork: boolean;
-  /** Whether the experiment reads `bytesUploaded` or `bytesDownloaded`. */
-  readonly countsPayload?: boolean;
-  /** Whether the experiment has an `overlap` line. */
-  readonly overlaps: boolean;
-}
-
 export interface TeamFacts {
   readonly nWorkers: number;
   readonly nCorrupted: number;
@@ -270,7 +259,6 @@ export interface TeamFacts {
   readonly keptVectors?: number;
   /** The `work` of the compressors, the attack and the aggregator in a step; none if absent. */
   readonly aggregationWork?: (dimension: number, layers?: readonly Layer[]) => number;
-  readonly unusedSettings?: (run: RunContext) => readonly UnusedSetting[];
   /** Whether a run has simulated time even without a network; unknown if absent. */
   readonly takesTime?: (problem: ProblemFacts) => boolean;
   /** `false` if the workers certainly cost nothing. */

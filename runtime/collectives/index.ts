@@ -11,7 +11,7 @@ export {
   wayThroughNode,
 } from './build/channels.ts';
 export { type Dimension, dimensionsOf, emitSweepStep, type Sweep, sweepSteps } from './build/dimension-rings.ts';
-export { emitFold, emitUnfold, FOLD_PARAM, foldOnto, needsPowerOfTwo } from './build/fold.ts';
+export { emitFold, emitUnfold, FOLD_PARAM, foldOnto, needsPowerOfTwo, unusedFold } from './build/fold.ts';
 export { depthsOf, forestSchedule, type RankTree } from './build/forest-schedule.ts';
 export { emitHalvingStep, planHalving } from './build/halving.ts';
 export { createPathList } from './build/path-list.ts';

@@ -12,7 +12,13 @@ export { keepOfNcclLog } from './logs/read-tables.ts';
 export { clusterTime } from './model/cluster-time.ts';
 export { FITTED as NCCL_CONSTANTS } from './model/constants.ts';
 export { type Conditions, PAYLOAD, protocolsOf, SHARES } from './model/costs.ts';
-export { NCCL_MACHINE_PARAMS, NCCL_PROTOCOL_PARAM, type NcclValues, ncclSettings } from './model/library-params.ts';
+export {
+  NCCL_MACHINE_PARAMS,
+  NCCL_PROTOCOL_PARAM,
+  type NcclValues,
+  ncclSettings,
+  unusedTransport,
+} from './model/library-params.ts';
 export { linkPlaces } from './model/link-places.ts';
 export { machineOfNetwork } from './model/machine-of-network.ts';
 export { type NcclProtocol, RING_STEPS, TREE_STEPS } from './model/nccl-latencies.ts';

@@ -18,7 +18,16 @@ export { buildDragonfly, type Dragonfly, dragonflyShape } from './families/drago
 export { buildExponential, exponentialShape } from './families/exponential.ts';
 export { buildFatTree, type FatTree, fatTreeShape } from './families/fat-tree.ts';
 export { AHN_HYPERX, buildHyperX, hyperXShape } from './families/hyper-x.ts';
-export { buildPod, checkUnits, nameInPod, type PodSizes, partsOfPod, podShape, UNIT_PARAMS } from './families/pod.ts';
+export {
+  buildPod,
+  checkUnits,
+  nameInPod,
+  type PodSizes,
+  partsOfPod,
+  podShape,
+  UNIT_PARAMS,
+  unusedBetweenNodes,
+} from './families/pod.ts';
 export { defineNetworkFormat, type NetworkFormat } from './files/define-network-format.ts';
 export { GRAPH_FORMATS, readGraphFile } from './files/formats.ts';
 export type { Graph, GraphLink } from './files/graph.ts';

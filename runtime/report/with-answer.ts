@@ -13,6 +13,7 @@ import { isSummary } from '../charts/tables/summary-table.ts';
 import { chartAnswer } from './answers/chart-answer.ts';
 import { COLLECTIVE, STEP, type Timed, timeAnswer } from './answers/collective-answer.ts';
 import { withFabric } from './answers/fabric-answer.ts';
+import { withIdenticalPoints } from './answers/identical-points.ts';
 import { withBusiestLink, withOverloadWarning } from './answers/link-answer.ts';
 import { planAnswer } from './answers/plan-answer.ts';
 import { divergence, trainingAnswer } from './answers/training-answer.ts';
@@ -85,7 +86,8 @@ export function withAnswer(
     ? withFabric(found, results, points)
     : withBusiestLink(found, results, points);
   const goals = [...goalsOfGrid(experiment, results), ...(tuning ? [tuning.goal.expr] : [])];
-  return withTestSelectionNote(completed(report, experiment, answer, charts), experiment, goals);
+  const whole = completed(report, experiment, withIdenticalPoints(answer, experiment, results), charts);
+  return withTestSelectionNote(whole, experiment, goals);
 }
 
 /** The same for a search. One over the divisions of a model is answered like any other list of plans. */

@@ -189,6 +189,14 @@ export type {
   TrainedLayer,
 } from '../api/trained-layer.ts';
 export { TEAM_METRICS, TIME_METRICS, TRAINING_METRICS, UNFINISHED_METRIC } from '../api/training.ts';
+export {
+  checkStepIsReached,
+  type OptimizerUsage,
+  type RunLength,
+  type UnusedArguments,
+  type Usage,
+  unusedIf,
+} from '../api/usage.ts';
 export type {
   AcceleratorDescriptor,
   LayerDescriptor,

@@ -33,6 +33,7 @@ export { dataOwnerOf } from './methods/data/partition.ts';
 export { drawSample } from './methods/data/reshuffling.ts';
 export { sparseDataset } from './methods/data/sparse-dataset.ts';
 export { splitSamples, subsetOf, testRows } from './methods/data/split-samples.ts';
+export { unusedSampling } from './methods/data/unused-sampling.ts';
 export {
   checkDensity,
   DENSITY_PARAM,
@@ -43,7 +44,7 @@ export {
   type Shares,
   sharesOf,
 } from './methods/densities/density-of.ts';
-export { densityStart, START_PARAMS } from './methods/densities/density-start.ts';
+export { densityStart, START_PARAMS, unusedStart } from './methods/densities/density-start.ts';
 export { randomPlaces } from './methods/densities/random-places.ts';
 export { createAcceleratedGossip } from './methods/gossip/accelerated-gossip.ts';
 export { cacheByGraph } from './methods/gossip/cache-by-graph.ts';
@@ -65,13 +66,14 @@ export {
   type MixingValues,
   mixingFigures,
   mixingOn,
+  unusedMixing,
 } from './methods/gossip/mixing-params.ts';
 export { checkEdgeCount, checkPerEdge, type PerEdge, perEdgeParam } from './methods/gossip/per-edge.ts';
 export { gradientMethod, layersOf, prefixState, startGradientMethod } from './methods/gradient-method.ts';
 export { countKept, topKIndices } from './methods/largest.ts';
 export { layerOf, layerSize, normOfLayer, trustRatio } from './methods/layer-norms.ts';
 export { writeMeasured } from './methods/measured-figures.ts';
-export { checkPieces, pieceAt } from './methods/pieces.ts';
+export { checkMilestones, checkPieces, pieceAt } from './methods/pieces.ts';
 export { SHARE_PARAM } from './methods/share-param.ts';
 export { ACCURACY_METRICS, LOG_DENSITY_METRICS, NETWORK_METRICS } from './methods/shared-metrics.ts';
 export { startRows } from './methods/start-rows.ts';
@@ -105,6 +107,7 @@ export {
 export type { MessageParts } from './methods/workers/messages.ts';
 export { plainSource, rowViews } from './methods/workers/plain-source.ts';
 export { isSameVector } from './methods/workers/remember-gradient.ts';
+export { checkPeriod, lengthInRounds, localUsage, unusedInRounds } from './methods/workers/round-usage.ts';
 export {
   createRounds,
   PARTICIPATION_PARAM,

@@ -11,6 +11,7 @@ import csv
 import os
 import re
 import tempfile
+from collections.abc import Iterable
 
 import jax
 import numpy as np
@@ -257,7 +258,7 @@ CASES = [
         "optax.contrib.schedule_free_adamw(0.1, eps=0.01, weight_decay=0.1)",
         [BOWL, IRIS],
     ),
-    ("muon(lr: 0.1, weightDecay: 0.1)", "Muon(x, lr=0.1, weight_decay=0.1)", [IRIS]),
+    ("muon(lr: 0.1, weightDecay: 0.1)", "MuonAndAdamW(x, lr=0.1, weight_decay=0.1)", [IRIS]),
     (
         "sgd(lr: 0.1, schedule: piecewise(at: [10, 30], values: [1, 0.5, 0.25]))",
         "MultiStepLR(SGD(x, lr=0.1), milestones=[10, 30], gamma=0.5)",
@@ -283,9 +284,26 @@ def losses_of(problem, step, gradient_of=None, value=None):
     return losses
 
 
+class MuonAndAdamW:
+    """Muon for a matrix without its last column, and AdamW for that column, which holds the biases."""
+
+    def __init__(self, parameters: Iterable[torch.Tensor], lr: float, weight_decay: float) -> None:
+        (self.whole,) = parameters
+        self.weights = self.whole.detach()[:, :-1]
+        self.biases = self.whole.detach()[:, -1]
+        self.muon = Muon([self.weights], lr=lr, weight_decay=weight_decay)
+        self.adamw = AdamW([self.biases], lr=lr, betas=(0.9, 0.95), eps=1e-10, weight_decay=weight_decay)
+
+    def step(self) -> None:
+        self.weights.grad = self.whole.grad[:, :-1].clone()
+        self.biases.grad = self.whole.grad[:, -1].clone()
+        self.muon.step()
+        self.adamw.step()
+
+
 def with_torch(problem, call):
     made = eval(call, globals(), {"x": problem.parameters()})
-    if isinstance(made, torch.optim.Optimizer):
+    if isinstance(made, (torch.optim.Optimizer, MuonAndAdamW)):
         return losses_of(problem, made.step)
 
     def step():

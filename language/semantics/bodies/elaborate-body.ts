@@ -3,15 +3,18 @@
  * findings of a run back to the text.
  */
 import type { AstNode } from 'langium';
-import { BODY_CATEGORIES, type Body, isMethodCategory } from '../../../runtime/api/body.ts';
+import { BODY_CATEGORIES, type Body, isMethodCategory, statementsIn } from '../../../runtime/api/body.ts';
 import { withArticle } from '../../../runtime/api/categories.ts';
 import type { Params } from '../../../runtime/api/descriptor.ts';
+import { missingLength } from '../../../runtime/bodies/with-run-length.ts';
 import type * as ast from '../../generated/ast.ts';
 import type { Context, SpottedIssue } from '../context.ts';
 import { replaceBy, simpleError, unknownName, warning } from '../issues.ts';
 import { checkEffect, checkProgram } from '../methods/check-method.ts';
 import { checkLets, checkUnused } from '../methods/check-unused.ts';
+import { findOmittedLength } from '../usage/omitted-length.ts';
 import { collectiveOfBody } from './body-collective.ts';
+import { checkUnread } from './check-unread.ts';
 import { givenMeaning } from './declare-local.ts';
 import { elaborateBlock } from './elaborate-body-statements.ts';
 import { elaborateDefault } from './elaborate-parameter.ts';
@@ -71,12 +74,23 @@ export function elaborateBody(
   if (undefinedVariables.length > 0) isWhole = false;
   checkEffect(declaration, category, context);
   checkLets(nodes, isWhole, context);
+  checkOmittedLength(statements, nodes, context);
   if (!isWhole) return undefined;
   const body: Body = { category, params: paramsOf(declaration), statements, ...(collective && { collective }) };
   sources.set(body, { declaration, nodes });
   if (isMethodCategory(category)) checkProgram(body, { declaration, nodes }, context);
   if (isMethodCategory(category) && isWhole) checkUnused(body, { declaration, nodes }, context);
+  if (isWhole) checkUnread(declaration, context);
   return isWhole ? body : undefined;
+}
+
+/** A body does not know the length of the run, so the kinds that it creates cannot default to it. */
+function checkOmittedLength(statements: Body['statements'], nodes: readonly AstNode[], context: Context): void {
+  const omitted = findOmittedLength(statements, context.catalog);
+  if (!omitted) return;
+  const innermost = statementsIn(statements).findLast((one) => findOmittedLength(one, context.catalog));
+  const { code, message, hint } = missingLength(omitted.kind, omitted.param);
+  context.report({ ...simpleError(code, message, hint), spot: { node: nodes[innermost?.at ?? 0] } });
 }
 
 /** Without documentation, so that editing a comment does not change the id of a run. */

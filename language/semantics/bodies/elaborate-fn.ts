@@ -6,6 +6,7 @@ import type * as ast from '../../generated/ast.ts';
 import { BROKEN, type Context, constantOf, type Elaborated } from '../context.ts';
 import { outOfRange, simpleError, unknownName } from '../issues.ts';
 import { elaborate, elaborateAs, isDefined } from '../values/elaborate-expression.ts';
+import { checkUnread } from './check-unread.ts';
 import { checkParameters } from './elaborate-body.ts';
 import { elaborateDefault } from './elaborate-parameter.ts';
 import { parameterOf } from './parameter-of.ts';
@@ -18,6 +19,7 @@ const MOST_PARTS = 20_000;
 export function elaborateFnBody(declaration: ast.FnDeclaration, context: Context): Elaborated {
   checkParameters(declaration, context);
   const found = elaborate(declaration.value, context);
+  if (found.expr) checkUnread(declaration, context);
   if (!found.expr || sizeOf(found.expr) <= MOST_PARTS) return found;
   const message = `nested function calls in \`${declaration.name}\` expand to more than ${MOST_PARTS} expression nodes`;
   context.report({ ...simpleError('fn/too-large', message), spot: { node: declaration, property: 'name' } });

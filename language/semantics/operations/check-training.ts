@@ -23,13 +23,14 @@ import type { Context } from '../context.ts';
 import { trainingSeconds } from '../estimates/estimate-training.ts';
 import { EPOCH_COUNT } from '../expectation.ts';
 import { settingIn } from '../lines/setting-in.ts';
+import { withDefaultLengths } from '../usage/default-length.ts';
+import { findOmittedLength } from '../usage/omitted-length.ts';
 import { BUDGET, checkAmount, MOST_STEPS, STEPS } from '../values/check-amount.ts';
 import { createContentCache } from '../values/content-cache.ts';
 import { combinations, oncePerValues, type Pick, picksOf, scopeOf, type Varied, valueAt } from '../values/picks.ts';
 import { checkBodies } from './check-bodies.ts';
 import { checkCheckpoints } from './check-checkpoints.ts';
 import { checkEngine } from './check-networks.ts';
-import { unusedSettingsCheck } from './check-unused.ts';
 import {
   type CheckedKind,
   FEW_MODELS,
@@ -39,7 +40,7 @@ import {
   placed,
   reportFindings,
 } from './findings-at-points.ts';
-import { stepLimitAt, type TrainingPoints } from './training-points.ts';
+import { lengthExpressions, stepLimitAt, type TrainingPoints } from './training-points.ts';
 
 /** The parts of the operation that are kinds. */
 const PARTS = ['problem', 'optimizer', 'workers', 'topology', 'algorithm'] as const satisfies readonly Category[];
@@ -64,8 +65,9 @@ export function checkTraining(
   if (budget && written) checkAmount({ node: written, expr: budget.amount }, BUDGET, varied, columns, context);
   checkEngine(operation, run.engine, varied, columns, context);
   const named = PARTS.filter((part) => run[part] !== null);
+  const needsLength = findOmittedLength([run, varied.map(({ group }) => group)], context.catalog) !== undefined;
   const names = namesRead(
-    named.map((part) => run[part] as Expr),
+    [...named.map((part) => run[part] as Expr), ...(needsLength ? lengthExpressions(run) : [])],
     columns,
   );
   const kinds = named.map((part) => {
@@ -84,10 +86,10 @@ export function checkTraining(
       if (!found) return undefined;
       parts.set(part, found);
     }
-    return parts;
+    if (!needsLength || [...parts.values()].some(({ findings }) => findings.some(isError))) return parts;
+    return withDefaultLengths(parts, trainedParts(parts), { run, pick, columns }, context);
   };
   const picks = [...picksOf(varied, names)];
-  const unusedAt = unusedSettingsCheck(operation, picks, kindsAt, context);
   const fitAt = oncePerValues(names, (pick) => {
     const parts = kindsAt(pick);
     return parts && { parts, found: partFindings(parts, pick, { keepsField, overlaps }, context) };
@@ -98,7 +100,7 @@ export function checkTraining(
     const isHarmless = ({ finding: { stepRatio } }: Placed): boolean =>
       stepRatio !== undefined &&
       isStabilizedBySchedule(boundPart(parts, 'optimizer')!, stepRatio, stepLimitAt(run, pick, columns));
-    return [...found.filter((one) => !isHarmless(one)), ...unusedAt(pick)];
+    return found.filter((one) => !isHarmless(one));
   };
   reportFindings(varied, context, picks, findingsAt, hasManyProblems ? FEW_MODELS : undefined);
   const at = oncePerValues(names, (pick) => {

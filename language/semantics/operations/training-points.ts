@@ -1,6 +1,9 @@
 /** What the checks of a `train` line know about each of its points. */
+
+import type { Expr } from '../../../runtime/api/expr.ts';
 import type { Column, Train } from '../../../runtime/api/plan.ts';
 import type { TrainedParts } from '../../../runtime/training/methods/check-fit.ts';
+import type { StatedLength } from '../../../runtime/training/methods/training-usage.ts';
 import type * as ast from '../../generated/ast.ts';
 import { type Pick, type Varied, valueAt } from '../values/picks.ts';
 import type { CheckedKind } from './findings-at-points.ts';
@@ -26,4 +29,17 @@ export function stepLimitAt({ stop }: Train, pick: Pick, columns: readonly Colum
   const limit = stop.form === 'until' ? stop.within : stop.form === 'steps' ? stop.count : null;
   const value = limit && valueAt(limit, pick, columns);
   return typeof value === 'number' ? value : undefined;
+}
+
+/** The expressions from which the number of steps follows. */
+export function lengthExpressions({ stop }: Train): readonly Expr[] {
+  if (stop.form === 'steps' || stop.form === 'epochs') return [stop.count];
+  return stop.form === 'until' && stop.within ? [stop.within] : [];
+}
+
+export function statedLengthAt(run: Train, pick: Pick, columns: readonly Column[]): StatedLength {
+  const { stop } = run;
+  const epochs = stop.form === 'epochs' ? valueAt(stop.count, pick, columns) : undefined;
+  const steps = stepLimitAt(run, pick, columns);
+  return { isLimit: stop.form === 'until', ...(typeof epochs === 'number' && { epochs }), ...(steps && { steps }) };
 }

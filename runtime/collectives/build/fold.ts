@@ -5,6 +5,7 @@
 import type { Finding } from '../../api/issue.ts';
 import type { NetworkShape } from '../../api/network.ts';
 import type { TransferSink } from '../../api/schedule.ts';
+import { type UnusedArguments, type Usage, unusedIf } from '../../api/usage.ts';
 
 /** The parameter `fold` of these algorithms. */
 export const FOLD_PARAM = {
@@ -53,3 +54,12 @@ export function needsPowerOfTwo(algorithm: string, { nRanks }: NetworkShape): re
     },
   ];
 }
+
+/** For `unused` of a descriptor with `FOLD_PARAM`. */
+export const unusedFold = (_values: unknown, { shape, collectives }: Usage): readonly UnusedArguments[] =>
+  unusedIf(
+    collectives && shape ? Number.isInteger(Math.log2(shape.nRanks)) : false,
+    ['fold'],
+    'the number of ranks is a power of two',
+    'it matters for other numbers of ranks',
+  );

@@ -1,5 +1,6 @@
 /** The parameters with which the algorithm `nccl` and the engine `ncclCosts` adapt the model to a machine. */
 import type { ValuesOf } from '../../api/descriptor.ts';
+import { type UnusedArguments, type Usage, unusedIf } from '../../api/usage.ts';
 import type { Software } from './cluster-time.ts';
 import { FITTED } from './constants.ts';
 import { type Conditions, DELAYS } from './costs.ts';
@@ -66,3 +67,12 @@ export function ncclSettings(values: NcclValues): { readonly software: Software;
     conditions: { ...(protocol !== 'auto' && { protocol }), overhead, speed, constants: { ...FITTED, reach } },
   };
 }
+
+/** For `unused` of a descriptor with these parameters. */
+export const unusedTransport = (_values: unknown, { shape, collectives }: Usage): readonly UnusedArguments[] =>
+  unusedIf(
+    collectives && shape ? (shape.groups?.size ?? shape.nRanks) === shape.nRanks : false,
+    ['transport'],
+    'all ranks are in one node',
+    'use a network with several nodes, such as `h100(nodes: 2)`',
+  );

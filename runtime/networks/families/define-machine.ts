@@ -3,7 +3,16 @@ import { type Citation, defineTopology, type Param, type TopologyDescriptor } fr
 import type { NetworkShape } from '../../api/network.ts';
 import { formatQuantity } from '../../base/units/format.ts';
 import { LINK_PARAMS } from '../build/link-params.ts';
-import { buildPod, checkUnits, nameInPod, type PodValues, partsOfPod, podShape, UNIT_PARAMS } from './pod.ts';
+import {
+  buildPod,
+  checkUnits,
+  nameInPod,
+  type PodValues,
+  partsOfPod,
+  podShape,
+  UNIT_PARAMS,
+  unusedBetweenNodes,
+} from './pod.ts';
 
 export interface MachineSpec {
   readonly name: string;
@@ -107,6 +116,7 @@ overhead of that library.
     accelerator,
     ...(machine.gpuNames && { gpuNames: machine.gpuNames }),
     check: (values) => checkUnits(name, podOf(machine, values)),
+    unused: ({ nodes }) => unusedBetweenNodes(nodes),
     vertexName: (values, vertex) => nameInPod(podOf(machine, values), vertex),
     firstRanks: ({ gpus: used, ...values }, nRanks) => {
       if (typeof values.nodesPerUnit === 'number' && values.nodesPerUnit > 0) return undefined;

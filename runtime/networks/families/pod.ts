@@ -2,6 +2,7 @@
 import type { Params } from '../../api/descriptor.ts';
 import type { Finding } from '../../api/issue.ts';
 import type { Network, NetworkShape } from '../../api/network.ts';
+import { type UnusedArguments, unusedIf } from '../../api/usage.ts';
 import { addCable } from '../build/cable.ts';
 import { buildNetwork } from '../build/network-builder.ts';
 import { reductionShape } from '../build/switch-params.ts';
@@ -126,6 +127,15 @@ export function checkUnits(kind: string, form: PodSizes): readonly Finding[] {
   }
   return [];
 }
+
+/** For `unused` of a descriptor: the parameters of the network between nodes, if there is only one node. */
+export const unusedBetweenNodes = (nodes: number): readonly UnusedArguments[] =>
+  unusedIf(
+    nodes === 1,
+    ['networkBandwidth', 'networkLatency', 'nodesPerUnit', 'oversubscription'],
+    'a single node has no network between nodes',
+    'use at least 2 `nodes`',
+  );
 
 /** The name of a switch; `undefined` for a rank. */
 export function nameInPod(form: PodSizes, vertex: number): string | undefined {

@@ -3,6 +3,7 @@ import type { Params } from '../../api/descriptor.ts';
 import type { Finding } from '../../api/issue.ts';
 import { checkSize } from '../../api/limits.ts';
 import type { Network, NetworkShape } from '../../api/network.ts';
+import { type UnusedArguments, unusedIf } from '../../api/usage.ts';
 import { findingOf } from '../../base/files/file-error.ts';
 import { describeLinks } from '../arrange/arrange.ts';
 import { LINK_PARAMS } from '../build/link-params.ts';
@@ -42,6 +43,7 @@ interface Values extends Partial<Speeds> {
 
 export interface GraphTopology {
   check(values: Values): readonly Finding[];
+  unused(values: Values): readonly UnusedArguments[];
   shape(values: Values): NetworkShape;
   build(values: Values): Network;
 }
@@ -50,14 +52,18 @@ export interface GraphTopology {
 export function topologyOfGraph(read: (text: string, speeds: Speeds) => GraphFile): GraphTopology {
   // The last results are cached, because check, shape and build are called with the same values.
   let last:
-    | (Speeds & Pick<Values, 'file' | 'mergeSwitches'> & { readonly found: GraphFile & { shape: NetworkShape } })
+    | (Speeds &
+        Pick<Values, 'file' | 'mergeSwitches'> & {
+          readonly found: GraphFile & { shape: NetworkShape; canMerge: boolean };
+        })
     | undefined;
   let lastBuilt: { readonly values: Values; readonly network: Network } | undefined;
   const fileIn = ({ file, cycle = CYCLE, nvlink = 0, mergeSwitches = true }: Values) => {
     if (last?.file !== file || last.cycle !== cycle || last.nvlink !== nvlink || last.mergeSwitches !== mergeSwitches) {
       const found = read(file, { cycle, nvlink });
       const graph = (!mergeSwitches && found.graph.unmerged) || found.graph;
-      last = { file, cycle, nvlink, mergeSwitches, found: { ...found, graph, shape: shapeOf(graph) } };
+      const canMerge = found.graph.unmerged !== undefined;
+      last = { file, cycle, nvlink, mergeSwitches, found: { ...found, graph, shape: shapeOf(graph), canMerge } };
     }
     return last.found;
   };
@@ -81,6 +87,10 @@ export function topologyOfGraph(read: (text: string, speeds: Speeds) => GraphFil
       } catch (error) {
         return [findingOf(error, 'topology/file')];
       }
+    },
+    unused(values) {
+      const file = fileIn(values);
+      return unusedWith(file, file.canMerge);
     },
     shape(values) {
       const { shape } = fileIn(values);
@@ -130,24 +140,19 @@ function findingsIn(file: GraphFile, values: Values): readonly Finding[] {
   }
   return [
     ...withoutEffect(file, values),
-    ...unused(file, values),
     ...notes.map((message): Finding => ({ code: 'topology/file', severity: 'warning', message, param: 'file' })),
   ];
 }
 
-/** Warns about arguments for links if the file specifies the links itself. */
-function unused({ graph: { links }, takes }: GraphFile, values: Values): readonly Finding[] {
-  if (links.length === 0) return [];
-  return (['bandwidth', 'latency'] as const)
-    .filter((param) => values[param] > 0 && (param === 'bandwidth' || takes.includes(param)))
-    .filter((param) => links.every((link) => link[param] !== undefined))
-    .map((param) => ({
-      code: 'topology/file',
-      severity: 'warning',
-      message: `\`${param}\` has no effect: every link of the file has its own value`,
-      hint: `remove \`${param}\``,
-      param,
-    }));
+function unusedWith({ graph, takes, format }: GraphFile, canMerge: boolean): readonly UnusedArguments[] {
+  const { links } = graph;
+  const stated = (['bandwidth', 'latency'] as const).filter((name) => links.every((link) => link[name] !== undefined));
+  const foreign = (['cycle', 'nvlink'] as const).filter((name) => !takes.includes(name));
+  return [
+    { names: stated, reason: 'every link of the file has its own value', hint: 'remove it', code: 'topology/file' },
+    { names: foreign, reason: `${format} does not use it`, hint: 'remove it' },
+    ...unusedIf(!canMerge, ['mergeSwitches'], 'the file has nothing to merge', 'remove it'),
+  ];
 }
 
 /** Warns about parameters that the format does not use, because results would be the same for any value. */

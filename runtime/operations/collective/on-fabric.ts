@@ -18,6 +18,7 @@ import { fabricOf, hasLayers, vertexNames } from '../../networks/routing/fabric-
 import { linksBetween, type Routing } from '../../networks/routing/fabric-router.ts';
 import { sprayedFlows } from '../../networks/routing/next-links.ts';
 import { contentId, kindContent } from '../content-id.ts';
+import { notesOnLateFaults } from '../late-faults.ts';
 import { failed, type PointResult } from '../point-result.ts';
 import { type Prepared, prepareKind } from '../prepare.ts';
 import { busiestLink } from './busiest-link.ts';
@@ -151,8 +152,16 @@ export function createFabricRunner(catalog: Catalog, collectives: Collectives): 
     const busiest =
       routing?.descriptor.isRandom && !spec.isPart && busiestLink(cables, all, vertexNames(fabric.cables));
     const even = busiest && timeWithoutCollisions(spec, setup);
+    // A collective of a step or a training does not start at 0 s.
+    const late = spec.isPart
+      ? []
+      : notesOnLateFaults(
+          faults.map(({ after }) => after),
+          time,
+        );
     return {
       ...result,
+      ...(late.length > 0 && { notes: [...(result.notes ?? []), ...late] }),
       metrics: { ...result.metrics, ...slowdown },
       ...(isChosen && { chosen: candidate.label ?? candidate.algorithm.label }),
       ...(routes && { routes }),

@@ -46,6 +46,8 @@ export interface NetworkHistory {
   readonly phases: readonly Phase[];
   /** With the vertices of the topology. */
   readonly faults: readonly LinkFault[];
+  /** The times in s at which a cable becomes slow or breaks. */
+  readonly faultStarts: readonly number[];
   /** Whether it has neither faults nor changes. */
   readonly isHealthy: boolean;
   readonly routing?: Routing;
@@ -103,6 +105,7 @@ export function networkHistory(
     changes,
     phases,
     faults,
+    faultStarts: [...faults.map(({ after }) => after), ...(change ? [change.at] : [])],
     isHealthy: changes.length === 0 && faults.length === 0,
     routing: seeded(catalog, routes ? required(prepareKind(catalog, 'routing', routes)) : fabric.routing, seed),
     disconnected(between) {

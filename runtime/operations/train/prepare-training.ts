@@ -6,18 +6,20 @@
 import type { Catalog } from '../../api/descriptor.ts';
 import type { Network } from '../../api/network.ts';
 import type { TrainSpec } from '../../api/run.ts';
+import { describeUnused, reviewKind } from '../../bodies/review-kind.ts';
 import type { TrainingParts } from '../../training/loop/start-training.ts';
 import { UNUSED_COMPRESSION_CODE } from '../../training/methods/check-compression.ts';
-import { fitFindings, ONE_WAY_CODE, workersOf } from '../../training/methods/check-fit.ts';
+import { fitFindings, ONE_WAY_CODE, type TrainedParts, workersOf } from '../../training/methods/check-fit.ts';
 import { MEMORY_CODE } from '../../training/methods/check-memory.ts';
 import { IGNORED_WEIGHTS_CODE } from '../../training/methods/check-senders.ts';
 import { checkGraphSize, graphOf } from '../../training/methods/gossip/graph-of.ts';
-import { describeUnused, unusedSettingsOf } from '../../training/methods/unused-settings.ts';
+import { trainingUsage, unusedLines } from '../../training/methods/training-usage.ts';
 import { failed } from '../point-result.ts';
 import { firstError, type Prepared, prepareKind, prepareNetwork } from '../prepare.ts';
+import { statedLength, withRunLengths } from './run-length.ts';
 
 type Kinds = Pick<TrainSpec, 'problem' | 'optimizer' | 'workers' | 'topology' | 'algorithm'> &
-  Partial<Pick<TrainSpec, 'field' | 'overlap'>>;
+  Partial<Pick<TrainSpec, 'field' | 'overlap' | 'stop'>>;
 
 export interface PreparedTraining {
   readonly parts: TrainingParts;
@@ -25,6 +27,8 @@ export interface PreparedTraining {
   readonly network?: Network;
   /** Warnings that change how the results must be read, as sentences. */
   readonly notes: readonly string[];
+  /** The number of steps that a schedule takes as its default, if one does. */
+  readonly assumedSteps?: number;
 }
 
 const NOTED_CODES: readonly string[] = [ONE_WAY_CODE, IGNORED_WEIGHTS_CODE, UNUSED_COMPRESSION_CODE];
@@ -38,6 +42,7 @@ const READ: readonly ((kinds: Kinds) => unknown)[] = [
   ({ algorithm }) => algorithm,
   ({ field }) => field != null,
   ({ overlap }) => overlap !== undefined,
+  ({ stop }) => JSON.stringify(statedLength(stop)),
 ];
 
 /** Keeps the last preparation, because the repeats of a point have their kinds in common, as the same objects. */
@@ -50,7 +55,10 @@ export function createTrainingPreparation(catalog: Catalog): (kinds: Kinds) => P
   };
 }
 
-export function prepareTraining(catalog: Catalog, kinds: Kinds): Prepared<PreparedTraining> {
+export function prepareTraining(catalog: Catalog, given: Kinds): Prepared<PreparedTraining> {
+  const complete = withRunLengths(catalog, given);
+  if (!complete.ok) return complete;
+  const { assumedSteps, ...kinds } = complete.value;
   const problem = prepareKind(catalog, 'problem', kinds.problem);
   if (!problem.ok) return problem;
   const optimizer = prepareKind(catalog, 'optimizer', kinds.optimizer);
@@ -84,12 +92,27 @@ export function prepareTraining(catalog: Catalog, kinds: Kinds): Prepared<Prepar
   const notes = findings
     .filter(({ code }) => NOTED_CODES.includes(code))
     .map(({ message, hint }) => `${message}; ${hint}`);
-  const unused = unusedSettingsOf(asked, { hasNetwork: shape !== undefined });
-  notes.push(...unused.filter(({ isSet, isNoted }) => isSet && isNoted).map(describeUnused));
+  notes.push(...notesOnUnused(asked));
   return {
     ok: true,
-    value: { parts: { ...parts, workers: workersOf(parts), shape, graph }, network: network.value, notes },
+    value: {
+      parts: { ...parts, workers: workersOf(parts), shape, graph },
+      network: network.value,
+      notes,
+      assumedSteps,
+    },
   };
+}
+
+/** Settings without an effect that would bias a comparison with points at which they have one. */
+function notesOnUnused(parts: TrainedParts): readonly string[] {
+  const { workers, overlaps } = parts;
+  const unused = workers ? [...reviewKind(workers, trainingUsage(parts, { isLimit: true })).unused] : [];
+  const isSet = (name: string): boolean => workers?.values[name] !== workers?.descriptor.params[name]?.default;
+  return [
+    ...unused.filter(([name, { isNoted }]) => isNoted && isSet(name)).map(([name, why]) => describeUnused(name, why)),
+    ...(overlaps ? unusedLines(parts).map((why) => describeUnused('overlap', why)) : []),
+  ];
 }
 
 const NOT_NAMED = { ok: true, value: undefined } as const;

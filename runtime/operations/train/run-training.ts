@@ -18,11 +18,13 @@ import type { TrainingParts } from '../../training/loop/start-training.ts';
 import { describeData } from '../../training/methods/data/describe-samples.ts';
 import type { SharesGradients } from '../../training/methods/expected-gradients.ts';
 import { describePlacement } from '../../training/methods/placement.ts';
+import { notesOnLateFaults } from '../late-faults.ts';
 import { failed, type PointResult } from '../point-result.ts';
 import { createPruner } from './create-pruner.ts';
 import { busiestLinkOf, noteOnOverload } from './link-usage.ts';
 import type { NetworkHistory } from './network-history.ts';
 import type { createTrainingPreparation } from './prepare-training.ts';
+import { checkAssumedSteps } from './run-length.ts';
 import type { SiteSteps } from './site-step.ts';
 import { createTraffic } from './traffic.ts';
 import { trainBodies } from './train-bodies.ts';
@@ -106,6 +108,8 @@ export function runTraining(
   const { traffic, trained } = 'needsRepeat' in first.trained ? attempt(tracer) : first;
   if ('failure' in trained) return { ok: false, failure: trained.failure };
   const { metrics, divergence, isNotFinite, linkUsage, notes: ofMeasures = [], ...kept } = trained;
+  const misjudged = checkAssumedSteps(prepared.value.assumedSteps, spec, metrics);
+  if (misjudged) return failed(misjudged);
   const { history } = traffic;
   const busiestLink = linkUsage && history && busiestLinkOf(history, linkUsage);
   if (linkUsage && history) tracer?.onLinkUsage?.(linkUsage, history);
@@ -122,6 +126,7 @@ export function runTraining(
     ...describePlacement(parts),
     ...notesOnComputation(spec, parts, metrics),
     ...prepared.value.notes,
+    ...notesOnLateFaults(history?.faultStarts ?? [], metrics.wallClock),
     ...traffic.notes,
     ...(site.value ? [site.value.note] : []),
   ];

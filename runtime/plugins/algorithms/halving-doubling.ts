@@ -10,6 +10,7 @@ import {
   foldOnto,
   needsPowerOfTwo,
   planHalving,
+  unusedFold,
 } from '../../collectives/index.ts';
 import { pairsPart } from './shared/cluster-parts.ts';
 import { roundsOf } from './shared/cluster-runs.ts';
@@ -53,6 +54,7 @@ receive the result at the end. These are two more steps with S bytes each.
   },
   knownAs: ['Rabenseifner'],
   examples: ['halvingDoubling', 'halvingDoubling(fold: true)'],
+  unused: unusedFold,
   requires: (shape, { fold }) => (fold ? [] : needsPowerOfTwo('halvingDoubling', shape)),
   onCluster: (cluster, _values, message) => {
     if (!roundsOf(message)) return undefined;

@@ -17,6 +17,7 @@ import {
   ncclProtocol,
   ncclSettings,
   protocolsOf,
+  unusedTransport,
   type Way,
   waysOf,
 } from '../../nccl/index.ts';
@@ -80,6 +81,7 @@ export const nccl = defineOrderingAlgorithm({
   calledElsewhere: ['rccl', 'tree', 'nvls', 'auto'],
   byLinks: 'oneForm',
   hasLibraryCosts: true,
+  unused: unusedTransport,
   requires: ({ reduces, nSwitches }, { algorithm }) => {
     if (algorithm !== 'NVLS' || (reduces && nSwitches > 0)) return [];
     return [

@@ -2,6 +2,7 @@
 import { defineAlgorithm } from '../../api/descriptor.ts';
 import type { Finding } from '../../api/issue.ts';
 import type { NetworkShape } from '../../api/network.ts';
+import { unusedIf } from '../../api/usage.ts';
 
 export const parameterServer = defineAlgorithm({
   name: 'parameterServer',
@@ -66,6 +67,21 @@ same time.
     const message = `\`at\` must name a different rank for each of the \`servers\`, found ${at.length} for ${servers}`;
     return [{ code: 'value/range', message, param: 'at' }];
   },
+  unused: (_, { operation, isAsynchronous }) => [
+    ...unusedIf(
+      operation !== undefined && !isAsynchronous,
+      ['colocated'],
+      'it only places the servers of asynchronous workers',
+      'remove it, or train with `barrier: asynchronous` in the workers',
+    ),
+    ...unusedIf(isAsynchronous, ['eager'], 'asynchronous workers always upload as soon as they are ready', 'remove it'),
+    ...unusedIf(
+      operation !== undefined && operation !== 'train',
+      ['eager'],
+      'all ranks of a collective are ready at the same time',
+      'it applies to the clients of a `train` line',
+    ),
+  ],
   requires: needsRanksToServe,
   servers: ranksOf,
   sharesMachines: ({ colocated }) => colocated,

@@ -1,4 +1,6 @@
 /** One algorithm for each collective of a training step. */
+
+import type { Collective } from '../../api/collective.ts';
 import { defineAlgorithm } from '../../api/descriptor.ts';
 
 const ALGORITHM = { kind: 'kind', of: 'algorithm' } as const;
@@ -33,10 +35,19 @@ export const perCollective = defineAlgorithm({
   ],
   params: PARAMS,
   examples: ['perCollective(allgather: bruck, alltoall: bruck)'],
-  delegateFor: (collective) => {
-    const word = collective === 'sendReceive' ? 'sendrecv' : collective.toLowerCase();
-    return word in PARAMS ? word : 'allreduce';
-  },
+  delegateFor,
+  unused: (_, { collectives }) =>
+    collectives
+      ? Object.keys(PARAMS)
+          .filter((name) => !collectives.map(delegateFor).includes(name))
+          .map((name) => ({ names: [name], reason: `the experiment runs no \`${name}\``, hint: 'remove it' }))
+      : [],
+  innerUsage: (_, usage) => Object.fromEntries(Object.keys(PARAMS).map((name) => [name, usage])),
   requires: (shape, { allreduce }) => allreduce.descriptor.requires(shape, allreduce.values),
   build: (network, { allreduce }) => allreduce.descriptor.build(network, allreduce.values),
 });
+
+function delegateFor(collective: Collective): string {
+  const word = collective === 'sendReceive' ? 'sendrecv' : collective.toLowerCase();
+  return word in PARAMS ? word : 'allreduce';
+}

@@ -1,7 +1,7 @@
 /** Recursive doubling: pairs of ranks exchange the whole message, and the distance doubles in each step. */
 
 import { defineAlgorithm } from '../../api/descriptor.ts';
-import { emitFold, emitUnfold, FOLD_PARAM, foldOnto, needsPowerOfTwo } from '../../collectives/index.ts';
+import { emitFold, emitUnfold, FOLD_PARAM, foldOnto, needsPowerOfTwo, unusedFold } from '../../collectives/index.ts';
 import { pairsPart } from './shared/cluster-parts.ts';
 
 export const recursiveDoubling = defineAlgorithm({
@@ -33,6 +33,7 @@ receive the result at the end: two more steps. Other ranks start immediately, so
   params: { fold: FOLD_PARAM },
   knownAs: ['butterfly all-reduce'],
   examples: ['recursiveDoubling', 'recursiveDoubling(fold: true)'],
+  unused: unusedFold,
   requires: (shape, { fold }) => (fold ? [] : needsPowerOfTwo('recursiveDoubling', shape)),
   onCluster: (cluster, _values, { collective, size }) => {
     const nRounds = Math.log2(cluster.nodes * cluster.gpus);

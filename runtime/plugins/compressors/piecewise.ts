@@ -2,7 +2,7 @@
 import type { BoundKind } from '../../api/descriptor.ts';
 import type { Finding } from '../../api/issue.ts';
 import { type CompressorDescriptor, defineCompressor } from '../../api/team.ts';
-import { checkPieces, pieceAt, prefixState } from '../../training/index.ts';
+import { checkMilestones, checkPieces, pieceAt, prefixState } from '../../training/index.ts';
 
 type Compressors = readonly BoundKind<CompressorDescriptor>[];
 
@@ -48,6 +48,7 @@ gradient is compressed before it is added to the momentum.
   },
   examples: ['piecewise(at: [1000], values: [uncompressed, signs])'],
   check: ({ at, values }) => [...checkPieces(at, values), ...checkNesting(values as Compressors)],
+  checkLength: ({ at }, usage) => checkMilestones(at, usage),
   unbiased: ({ values }) => (values as Compressors).every(({ descriptor, values: own }) => descriptor.unbiased(own)),
   bits: ({ values }, dimension, layers, trained) =>
     Math.max(

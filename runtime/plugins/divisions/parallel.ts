@@ -2,10 +2,18 @@
 import type { Finding } from '../../api/issue.ts';
 import type { Placed } from '../../api/pretraining.ts';
 import { defineDivision } from '../../api/pretraining.ts';
+import { unusedIf } from '../../api/usage.ts';
 import { divisionsOf } from './parallel/divisions-of.ts';
 import { DIVIDING_PARAMS } from './parallel/params.ts';
 import { PROGRAM_PARAMS } from './parallel/program-params.ts';
-import { betweenSites, checkTraining, sitesOf, TRAINING_PARAMS, trainingOf } from './parallel/training.ts';
+import {
+  betweenSites,
+  checkTraining,
+  sitesOf,
+  TRAINING_PARAMS,
+  trainingOf,
+  unusedInTraining,
+} from './parallel/training.ts';
 
 /**
  * Tokens of a step if the file names no batch. Published trainings of models with 7 to 70 billion weights have 2 to 8
@@ -169,6 +177,13 @@ the pipeline; see \`docs/evidence/plans.md\`.`,
   ],
   alternatives: divisionsOf,
   layout: ['tensor', 'context', 'pipeline'],
+  unused: (values, { hasExperts }) => [
+    ...unusedIf(values.pipeline === 1, ['ends'], 'there is only one pipeline stage', 'raise `pipeline`'),
+    ...unusedIf(values.tensor === 1, ['sequence', 'tensorOverlap'], 'there is no tensor parallelism', 'raise `tensor`'),
+    ...unusedIf(values.lora === undefined, ['loraTargets'], 'there are no LoRA adapters', 'add `lora: 16`'),
+    ...unusedIf(hasExperts === false, ['imbalance', 'expertTensor'], 'the model has no experts', 'remove it'),
+    ...unusedInTraining(values),
+  ],
   divide: (values, nRanks, tokens) => {
     const { tensor, context, pipeline, microBatch, interleaved, zero, weights, gradients, messages, placement } =
       values;

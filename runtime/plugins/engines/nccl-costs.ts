@@ -1,6 +1,12 @@
 /** The engine with which any algorithm pays the costs of NCCL, so that it can be compared with that library. */
 import { defineEngine } from '../../api/engine.ts';
-import { NCCL_MACHINE_PARAMS, NCCL_PROTOCOL_PARAM, ncclSettings, timeWithNcclCosts } from '../../nccl/index.ts';
+import {
+  NCCL_MACHINE_PARAMS,
+  NCCL_PROTOCOL_PARAM,
+  ncclSettings,
+  timeWithNcclCosts,
+  unusedTransport,
+} from '../../nccl/index.ts';
 import { auto } from './auto.ts';
 
 export const ncclCosts = defineEngine({
@@ -25,6 +31,7 @@ compared with implementations on GPUs.`,
   cites: [],
   params: { protocol: NCCL_PROTOCOL_PARAM, ...NCCL_MACHINE_PARAMS },
   examples: ['ncclCosts', 'ncclCosts(transport: efa)'],
+  unused: unusedTransport,
   simulate: (network, runnable, size, values, limit) => {
     const simulate = (on: typeof network, within?: number) => auto.simulate(on, runnable, size, {}, within);
     if (runnable.nTransfers === 0) return simulate(network);

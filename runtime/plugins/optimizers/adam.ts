@@ -1,5 +1,6 @@
 /** Adam: each coordinate is scaled by the magnitude of its past gradients. */
 import { defineOptimizer } from '../../api/method.ts';
+import { checkStepIsReached } from '../../api/usage.ts';
 import { gradientMethod, LR_PARAM, scheduled, WEIGHT_DECAY_PARAM } from '../../training/index.ts';
 import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
 import {
@@ -85,6 +86,7 @@ optimizer writtenAdam(
 }`,
   metrics: [],
   check: checkMoments,
+  checkLength: ({ frozenFrom }, usage) => checkStepIsReached('frozenFrom', frozenFrom, usage),
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),
   bounds: () => ({}),
   requires: () => [],

@@ -1,5 +1,6 @@
 /** Adam with decoupled weight decay. */
 import { defineOptimizer } from '../../api/method.ts';
+import { checkStepIsReached, unusedIf } from '../../api/usage.ts';
 import { gradientMethod, LR_PARAM, scheduled } from '../../training/index.ts';
 import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
 import {
@@ -81,6 +82,8 @@ optimizer writtenAdamw(
 }`,
   metrics: [],
   check: checkMoments,
+  unused: ({ weightDecay }) => unusedIf(weightDecay === 0, ['decayScale'], '`weightDecay` is 0', 'raise `weightDecay`'),
+  checkLength: ({ frozenFrom }, usage) => checkStepIsReached('frozenFrom', frozenFrom, usage),
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),
   bounds: () => ({}),
   requires: () => [],

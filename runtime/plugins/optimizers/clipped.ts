@@ -64,6 +64,7 @@ optimizer writtenClipped(rule: optimizer, maxNorm: positive) {
   ],
   metrics: [],
   check: ({ rule }) => checkRule(rule),
+  innerUsage: (_, usage) => ({ rule: usage }),
   facts: ({ rule }) => ({ ...factsOf(rule), effectiveStep: null }),
   bounds: () => ({}),
   requires: (facts, { rule }, around) =>

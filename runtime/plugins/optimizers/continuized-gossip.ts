@@ -2,6 +2,7 @@
 import type { Graph } from '../../api/graph.ts';
 import type { Finding } from '../../api/issue.ts';
 import { defineOptimizer, type Surroundings } from '../../api/method.ts';
+import { unusedIf } from '../../api/usage.ts';
 import {
   createAcceleratedGossip,
   createEdgeClock,
@@ -96,6 +97,7 @@ optimizer acceleratedPairs(connectivity: positive, resistance: positive) {
   examples: ['continuizedGossip', 'continuizedGossip(rates: metropolis)'],
   metrics: EDGE_CLOCK_METRICS,
   check: checkEdgeClock,
+  unused: ({ edgeRates }) => unusedIf(edgeRates.length > 0, ['rates'], '`edgeRates` replaces it', 'remove one of them'),
   facts: () => edgeGossipFacts(true),
   bounds: (_problem, values, { graph }) => {
     const used = graph && constantsOn(graph, values);

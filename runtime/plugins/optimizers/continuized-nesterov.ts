@@ -1,6 +1,7 @@
 /** Nesterov acceleration in continuous time: gradients at random times, and two variables that mix between them. */
 
 import { defineOptimizer } from '../../api/method.ts';
+import { unusedIf } from '../../api/usage.ts';
 import { convexShares, stronglyConvexShares } from './continuized-nesterov/mixing-between-jumps.ts';
 import { checkConstants, constantsOf, gainsOf } from './continuized-nesterov/regimes.ts';
 import { NEEDS_SYNCHRONOUS_WORKERS } from './shared/written-differences.ts';
@@ -98,6 +99,15 @@ optimizer randomTimes(smoothness: positive, strongConvexity: positive) {
       unit: '',
       doc: 'Part of the guarantee on the loss in the strongly convex regime that comes from noise at the solution, sigma^2 / sqrt(mu L). No value in other regimes.',
     },
+  ],
+  unused: ({ regime }) => [
+    ...unusedIf(regime === 'convex', ['strongConvexity'], '`regime: convex` does not use it', 'remove one of them'),
+    ...unusedIf(
+      regime !== 'multiplicativeNoise',
+      ['condition'],
+      'the noise is not multiplicative',
+      'add `regime: multiplicativeNoise`',
+    ),
   ],
   facts: () => ({ effectiveStep: null, hasFlowTime: true, accepts: ['minimum'] }),
   bounds: (problem, values) => {

@@ -2,6 +2,7 @@
 import type { Finding } from '../../api/issue.ts';
 import { defineOptimizer } from '../../api/method.ts';
 import type { ProblemFacts } from '../../api/problem.ts';
+import { unusedIf } from '../../api/usage.ts';
 import {
   checkMixing,
   checkMixingOn,
@@ -13,6 +14,7 @@ import {
   mixingOn,
   rowViews,
   startRows,
+  unusedMixing,
 } from '../../training/index.ts';
 
 export const dadam3 = defineOptimizer({
@@ -143,6 +145,15 @@ optimizer optimisticAdam(lr: positive, beta1: fraction = 0, beta2: fraction = 0.
   ],
   metrics: MIXING_METRICS,
   check: (values) => [...checkMixing(values), ...checkDecays(values)],
+  unused: (values) => [
+    ...unusedMixing(values),
+    ...unusedIf(
+      values.secondMoment === 'none',
+      ['beta2', 'beta3', 'epsilon', 'scaleStart'],
+      'the steps are not scaled',
+      'remove `secondMoment: none`',
+    ),
+  ],
   facts: ({ lr, secondMoment, rounds }) => ({
     effectiveStep: secondMoment === 'none' ? lr : null,
     talks: 'neighbours',

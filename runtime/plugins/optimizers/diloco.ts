@@ -17,15 +17,19 @@ import {
   type Surroundings,
 } from '../../api/method.ts';
 import type { GradientOrigin, ProblemFacts } from '../../api/problem.ts';
+import { unusedIf } from '../../api/usage.ts';
 import {
   COMBINES,
+  checkPeriod,
   checkRoundsUnder,
   checkRule,
   checkRuleOn,
   combineChanges,
   createRounds,
   factsOfRule,
+  lengthInRounds,
   localSteps,
+  localUsage,
   PARTICIPATION_PARAM,
   PERIOD_PARAM,
   type Period,
@@ -34,6 +38,7 @@ import {
   reductionsOf,
   rowViews,
   startServedRounds,
+  unusedInRounds,
 } from '../../training/index.ts';
 import { checkOuterStep } from './diloco/check-outer-step.ts';
 import { fragmentsOf, mostWholeFragments } from './diloco/fragments.ts';
@@ -211,7 +216,18 @@ optimizer streamingSteps(
     ...checkDelay(delay, period),
     ...checkFragments(fragments, period, participation),
   ],
-  facts: ({ inner, outer, period, delay, keep, fragments, participation }) => {
+  unused: ({ delay }, usage) => [
+    ...unusedIf(delay === 0, ['keep'], 'no outer step is delayed', 'add `delay: 1`'),
+    ...unusedInRounds(usage),
+  ],
+  // With fragments, the first ones are synchronized before a whole period has passed.
+  checkLength: ({ period, fragments }, usage) => (fragments === 1 ? checkPeriod(period, localUsage(usage)) : []),
+  innerUsage: ({ period, fragments, delay }, usage) => ({
+    inner: localUsage(usage),
+    period: localUsage(usage),
+    outer: fragments === 1 && delay === 0 ? { length: lengthInRounds(period, usage) } : {},
+  }),
+  facts: ({ inner, outer, period, delay, fragments, participation }) => {
     const { accepts = ['minimum'], ...ofInner } = factsOfRule(inner);
     const ofOuter = factsOfRule(outer);
     // A worker that has skipped a round needs the whole model.
@@ -234,17 +250,6 @@ optimizer streamingSteps(
       outerProducts: ofOuter.updateProducts,
       ...(typeof period === 'number' && { roundLength: period }),
       applies: [...COMBINES, 'barrier'],
-      unusedSettings:
-        delay > 0
-          ? []
-          : [
-              {
-                name: 'keep',
-                isSet: keep !== DEFAULT_KEEP,
-                reason: 'no outer step is delayed',
-                hint: 'add `delay: 1`',
-              },
-            ],
     };
   },
   bounds: () => ({}),

@@ -112,6 +112,7 @@ optimizer steinContrast(rule: optimizer, lr: positive, bandwidth: positive, grou
     },
   ],
   check: ({ rule, sampler }) => [...checkRule(rule), ...checkSampler(sampler)],
+  innerUsage: (_, { length }) => ({ rule: { length } }),
   facts: ({ rule, sampler, sweeps }) => ({
     ...factsOf(rule),
     needs: ['energy'],

@@ -65,6 +65,7 @@ optimizer compressedChanges(rule: optimizer, compressor: compressor) {
   examples: ['ef21(sgd(lr: 0.1), topK(25%))', 'ef21(adam(lr: 0.01), topK(50%))'],
   metrics: [],
   check: ({ rule }) => checkRule('rule', rule),
+  innerUsage: (_, usage) => ({ rule: usage }),
   facts: ({ rule, compressor }) => {
     // The rule runs once, on the server.
     const { stepWork, memory, reply } = rule.descriptor.facts(rule.values);

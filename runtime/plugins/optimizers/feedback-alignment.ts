@@ -3,6 +3,7 @@ import type { Finding } from '../../api/issue.ts';
 import { defineOptimizer } from '../../api/method.ts';
 import type { Problem } from '../../api/problem.ts';
 import type { RandomStream } from '../../api/random.ts';
+import { unusedIf } from '../../api/usage.ts';
 import { formatRounded } from '../../base/index.ts';
 import { checkStep, hasExactGradients, LR_PARAM, scheduled, startGradientMethod } from '../../training/index.ts';
 import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
@@ -122,6 +123,7 @@ optimizer outerDecay(lr: positive, decay: real = 0, decaySteps: count = 0) {
       doc: 'Cosine of the angle between the outer weights and the feedback weights.',
     },
   ],
+  unused: ({ decay }) => unusedIf(decay === 0, ['decaySteps'], 'there is no decay', 'add a `decay`'),
   facts: ({ lr }) => ({ effectiveStep: lr, needs: ['feedback'], accepts: ['minimum'] }),
   bounds: ({ outerKernel }, { lr }, around) =>
     outerKernel && hasExactGradients(around)

@@ -16,6 +16,7 @@ import {
   hasExactGradients,
   LOCAL_RULE_PARAM,
   localSteps,
+  localUsage,
   MIXING_METRICS,
   MIXING_PARAMS,
   type MixingValues,
@@ -26,6 +27,7 @@ import {
   rowViews,
   smallestMixingEigenvalue,
   startRows,
+  unusedMixing,
 } from '../../training/index.ts';
 import { exchangeIterates } from './shared/exchange-iterates.ts';
 import { averageWith, checkPeers, PEERS_PARAM, peersFigures, sendersOn } from './shared/peers.ts';
@@ -162,6 +164,8 @@ optimizer neighbourSteps(lr: positive) {
   ],
   calledElsewhere: ['sgp', 'choco', 'chocosgd', 'clippedgossip'],
   metrics: MIXING_METRICS,
+  unused: unusedMixing,
+  innerUsage: (_, usage) => ({ lr: localUsage(usage) }),
   facts: ({ lr, order, peers }) => ({
     ...factsOfRule(lr),
     talks: 'neighbours',

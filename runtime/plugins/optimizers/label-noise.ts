@@ -4,6 +4,7 @@ import { defineOptimizer } from '../../api/method.ts';
 import type { Relabel } from '../../api/oracles.ts';
 import type { ProblemFacts } from '../../api/problem.ts';
 import type { RandomStream } from '../../api/random.ts';
+import { unusedIf } from '../../api/usage.ts';
 import {
   checkMomentum,
   LR_PARAM,
@@ -132,6 +133,15 @@ problem flippedLabels(data: dataset, hidden: count = 16, batch: count = 0, flip:
     },
   ],
   check: ({ momentum }) => checkMomentum(momentum),
+  unused: ({ sigma }, { problem }) => [
+    ...unusedIf(
+      problem !== undefined && problem.nClasses !== null,
+      ['sigma', 'noise'],
+      'the problem has no real labels',
+      'use `flip` for classes',
+    ),
+    ...unusedIf(sigma === 0, ['noise'], '`sigma` is 0', 'raise `sigma`'),
+  ],
   facts: ({ lr, momentum }) => ({ effectiveStep: lr / (1 - momentum), needs: ['labels'], accepts: ['minimum'] }),
   bounds: (problem, { lr, sigma, momentum }, around) => {
     const { nWorkers } = around;

@@ -14,6 +14,7 @@ import {
   trustRatio,
 } from '../../training/index.ts';
 import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
+import { unusedMomentum } from './shared/unused-momentum.ts';
 
 export const lars = defineOptimizer({
   name: 'lars',
@@ -85,6 +86,7 @@ optimizer writtenLars(
 }`,
   metrics: [],
   check: ({ momentum }) => checkMomentum(momentum),
+  unused: unusedMomentum,
   facts: () => ({ effectiveStep: null, accepts: ['minimum'] }),
   bounds: () => ({}),
   requires: () => [],

@@ -8,6 +8,7 @@ import { defineOptimizer } from '../../api/method.ts';
 import type { ScheduleDescriptor } from '../../api/team.ts';
 import {
   COMBINES,
+  checkPeriod,
   checkRoundsUnder,
   checkRule,
   checkRuleOn,
@@ -17,6 +18,7 @@ import {
   LOCAL_RULE_PARAM,
   type LocalRule,
   localSteps,
+  localUsage,
   PARTICIPATION_PARAM,
   PERIOD_PARAM,
   reductionsOf,
@@ -26,6 +28,7 @@ import {
   startRows,
   startServedRounds,
   stepBoundOf,
+  unusedInRounds,
 } from '../../training/index.ts';
 import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
 import { sgd } from './sgd.ts';
@@ -126,6 +129,9 @@ optimizer localSteps(lr: positive, period: count = 8, lrSchedule: schedule = con
   ],
   metrics: [STEP_BOUND_METRIC],
   check: ({ lr, schedule }) => [...checkRule('lr', lr), ...checkSchedule(lr, schedule)],
+  unused: ({ proximal }, usage) => unusedInRounds(usage, proximal === 0),
+  checkLength: ({ period }, usage) => checkPeriod(period, localUsage(usage)),
+  innerUsage: (_, usage) => ({ lr: localUsage(usage), period: localUsage(usage), schedule: localUsage(usage) }),
   facts: ({ lr, period, participation }) => ({
     ...factsOfRule(lr),
     talks: 'everyone',

@@ -1,6 +1,7 @@
 /** Trains a network without gradients: solves for one layer after the other, from the last to the first. */
 import type { Finding } from '../../api/issue.ts';
 import { defineOptimizer } from '../../api/method.ts';
+import { unusedIf } from '../../api/usage.ts';
 import { vectorWork } from '../../base/index.ts';
 import { createLearner, type LearnerSettings } from './manifold-network/epoch.ts';
 
@@ -117,6 +118,13 @@ optimizer solvedLayers(data: dataset, regularization: positive = 0.3, active: fr
   examples: ['manifoldNetwork', 'manifoldNetwork(decision: ridge)', 'manifoldNetwork(regularization: 1, active: 0.5)'],
   metrics: [],
   check: checkIgnored,
+  unused: ({ decision }) =>
+    unusedIf(
+      decision === 'ridge',
+      ['active', 'rounds'],
+      'the last layer is a ridge regression',
+      'remove `decision: ridge`',
+    ),
   facts: ({ decision, rounds }) => ({
     effectiveStep: null,
     accepts: ['minimum'],

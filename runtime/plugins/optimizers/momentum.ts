@@ -16,6 +16,7 @@ import {
 } from '../../training/index.ts';
 import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
 import { checkMomentumLimit, momentumLimit } from './shared/step-limits.ts';
+import { unusedMomentum } from './shared/unused-momentum.ts';
 
 interface Settings {
   readonly momentum: number;
@@ -105,6 +106,7 @@ optimizer writtenMomentum(
 }`,
   metrics: [STEP_BOUND_METRIC],
   check: (values) => [...checkMomentum(values.momentum), ...checkDampening(values)],
+  unused: unusedMomentum,
   facts: ({ lr, momentum, dampening }) => ({ effectiveStep: (lr * (1 - dampening)) / (1 - momentum) }),
   bounds: (problem, values, around) => ({ stepBound: momentumLimit(problem, values, around) }),
   requires: (problem, values, around) => {

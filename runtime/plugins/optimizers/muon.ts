@@ -1,6 +1,7 @@
 /** Muon: momentum whose steps are orthogonalized for each matrix of weights. */
 import { defineOptimizer } from '../../api/method.ts';
 import type { Layer } from '../../api/problem.ts';
+import { unusedIf } from '../../api/usage.ts';
 import { vectorWork } from '../../base/index.ts';
 import {
   checkMomentum,
@@ -30,7 +31,7 @@ weightDecay) x - lr s O(u)\`. \`O(u)\` is close to the nearest matrix with ortho
 is a factor for its size (\`scale\`).
 
 **Vectors** such as biases are updated by Adam with the step size \`vectorLr\`, \`beta1 = 0.9\` and \`beta2 = 0.95\`. A problem without matrices
-is a single vector. With \`matrices: hidden\`, the first and last layers of a network use Adam too, as recommended for the embedding and
+is a single vector. \`deepNetwork\` and \`softmaxRegression\` keep their biases in the last column of each matrix; that column is a vector too. With \`matrices: hidden\`, the first and last layers of a network use Adam too, as recommended for the embedding and
 the output of a language model.
 
 **Cost** \`2 n m k + k^3\` multiplications per iteration and matrix, with \`k = min(n, m)\`; they are included in the simulated time if the accelerator is
@@ -79,6 +80,12 @@ optimizer orthogonalSteps(
     }
   }
 }`,
+  writtenDifferences: [
+    {
+      in: 'weights',
+      doc: 'The text orthogonalizes whole layers. In `deepNetwork` and `softmaxRegression` these include the biases, so use `network` to compare both.',
+    },
+  ],
   cites: [
     {
       authors: 'K. Jordan, Y. Jin, V. Boza, J. You, F. Cesista, L. Newhouse, J. Bernstein',
@@ -159,6 +166,27 @@ optimizer orthogonalSteps(
   ],
   metrics: [],
   check: ({ momentum }) => checkMomentum(momentum),
+  unused: ({ matrices }, { problem, shape }) => {
+    const weights = matricesOf(problem?.layers ?? [], matrices).map(weightsOf);
+    const nOrthogonalized = weights.reduce((sum, layer) => sum + layerSize(layer), 0);
+    return [
+      ...unusedIf(
+        problem && nOrthogonalized === 0,
+        ['momentum', 'nesterov', 'scale', 'iterations', 'state'],
+        'no matrix is orthogonalized, so Adam updates all weights',
+        matrices === 'hidden'
+          ? 'use a network with at least three layers'
+          : 'use a problem with matrices, such as `network`',
+      ),
+      ...unusedIf(
+        nOrthogonalized === problem?.dimension,
+        ['vectorLr'],
+        'all layers are matrices',
+        'it applies to biases, and to the outer layers with `matrices: hidden`',
+      ),
+      ...unusedIf(shape === null, ['state'], 'the run has no network', 'add workers, and `on` with a topology'),
+    ];
+  },
   facts: ({ iterations, matrices, state }) => ({
     effectiveStep: null,
     accepts: ['minimum'],
@@ -168,10 +196,11 @@ optimizer orthogonalSteps(
         (sum, { rows, columns }) => sum + vectorWork(3 * iterations * rows * columns * Math.min(rows, columns)),
         0,
       ),
-    updateProducts: (blocks) => orthogonalProducts(matricesOf(blocks, matrices), iterations),
+    updateProducts: (blocks) => orthogonalProducts(matricesOf(blocks, matrices).map(weightsOf), iterations),
     ...(state === 'divided' && {
       gatheredShare: ({ dimension, layers = [] }) =>
-        (HALF_PRECISION * matricesOf(layers, matrices).reduce((sum, layer) => sum + layerSize(layer), 0)) / dimension,
+        (HALF_PRECISION * matricesOf(layers, matrices).reduce((sum, layer) => sum + layerSize(weightsOf(layer)), 0)) /
+        dimension,
     }),
   }),
   bounds: () => ({}),
@@ -190,39 +219,43 @@ optimizer orthogonalSteps(
         : 0.2 * Math.sqrt(Math.max(rows, columns));
     let matrices: readonly { readonly layer: Layer; readonly factor: number; orthogonalize(x: Float64Array): void }[] =
       [];
-    let vectors: readonly Layer[] = [];
+    let vectors: readonly StridedVector[] = [];
     let direction = new Float64Array(0);
     return gradientMethod({
       init(dimension, layers) {
         const chosen = matricesOf(layers, which);
         matrices = chosen.map((layer) => ({
           layer,
-          factor: factorOf(layer),
+          factor: factorOf(weightsOf(layer)),
           orthogonalize: createOrthogonalizer(layer, iterations),
         }));
-        vectors = layers.filter((layer) => !chosen.includes(layer));
+        vectors = layers.flatMap((layer) => vectorsIn(layer, chosen.includes(layer)));
         direction = new Float64Array(dimension);
         return createMoments(dimension);
       },
       update(state, x, gradient, step) {
         const { mean } = state;
         const rate = rateAt(step);
+        const vectorRate = vectorRateAt(step);
+        const [bias1, bias2] = [biasOf(VECTORS.beta1, step), biasOf(VECTORS.beta2, step)];
         for (const { layer, factor, orthogonalize } of matrices) {
-          const end = layer.offset + layerSize(layer);
-          for (let i = layer.offset; i < end; i++) {
-            mean[i] = momentum * mean[i] + (1 - momentum) * gradient[i];
-            direction[i] = nesterov ? (1 - momentum) * gradient[i] + momentum * mean[i] : mean[i];
+          const { offset, rows, columns } = layer;
+          // The direction of the biases stays 0, and a column of zeros does not change how the others are orthogonalized.
+          const nWeights = layer.endsWithBiases ? columns - 1 : columns;
+          for (let first = offset; first < offset + rows * columns; first += columns) {
+            for (let i = first; i < first + nWeights; i++) {
+              mean[i] = momentum * mean[i] + (1 - momentum) * gradient[i];
+              direction[i] = nesterov ? (1 - momentum) * gradient[i] + momentum * mean[i] : mean[i];
+            }
           }
           orthogonalize(direction);
           const kept = 1 - rate * weightDecay;
-          for (let i = layer.offset; i < end; i++) x[i] = kept * x[i] - rate * factor * direction[i];
+          for (let first = offset; first < offset + rows * columns; first += columns) {
+            for (let i = first; i < first + nWeights; i++) x[i] = kept * x[i] - rate * factor * direction[i];
+          }
         }
-        if (vectors.length === 0) return;
-        const vectorRate = vectorRateAt(step);
-        const [bias1, bias2] = [biasOf(VECTORS.beta1, step), biasOf(VECTORS.beta2, step)];
-        for (const layer of vectors) {
-          const end = layer.offset + layerSize(layer);
-          for (let i = layer.offset; i < end; i++) {
+        for (const { offset, count, stride } of vectors) {
+          for (let i = offset; i < offset + count * stride; i += stride) {
             const change = normalized(state as Moments, i, gradient[i], VECTORS, bias1, bias2);
             x[i] = (1 - vectorRate * weightDecay) * x[i] - vectorRate * change;
           }
@@ -232,8 +265,24 @@ optimizer orthogonalSteps(
   },
 });
 
+interface StridedVector {
+  readonly offset: number;
+  readonly count: number;
+  readonly stride: number;
+}
+
+/** What Adam updates of a layer: all of it, or only the biases of an orthogonalized matrix. */
+function vectorsIn(layer: Layer, isOrthogonalized: boolean): readonly StridedVector[] {
+  const { offset, rows, columns, endsWithBiases } = layer;
+  if (!isOrthogonalized) return [{ offset, count: rows * columns, stride: 1 }];
+  return endsWithBiases ? [{ offset: offset + columns - 1, count: rows, stride: columns }] : [];
+}
+
+/** The shape of a layer without its biases. */
+const weightsOf = (layer: Layer): Layer => (layer.endsWithBiases ? { ...layer, columns: layer.columns - 1 } : layer);
+
 function matricesOf(blocks: readonly Layer[], which: 'all' | 'hidden'): readonly Layer[] {
-  const all = blocks.filter(({ rows, columns }) => rows > 1 && columns > 1);
+  const all = blocks.filter((block) => block.rows > 1 && weightsOf(block).columns > 1);
   if (which === 'all') return all;
   return all.filter((block) => layerOf(block) !== layerOf(blocks[0]) && layerOf(block) !== layerOf(blocks.at(-1)!));
 }

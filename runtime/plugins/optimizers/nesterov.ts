@@ -4,6 +4,7 @@
 import type { Finding } from '../../api/issue.ts';
 import { defineOptimizer } from '../../api/method.ts';
 import type { ProblemFacts } from '../../api/problem.ts';
+import { unusedIf } from '../../api/usage.ts';
 import { formatRounded } from '../../base/index.ts';
 import {
   checkMomentum,
@@ -75,6 +76,8 @@ optimizer writtenNesterov(
 }`,
   metrics: [STEP_BOUND_METRIC],
   check: ({ momentum }) => checkMomentum(momentum),
+  unused: ({ momentumLaw }) =>
+    unusedIf(momentumLaw === 'growing', ['momentum'], '`momentumLaw: growing` sets the momentum', 'remove one of them'),
   facts: ({ lr, momentum, momentumLaw }) => ({
     effectiveStep: momentumLaw === 'fixed' ? lr / (1 - momentum) : null,
     accepts: momentumLaw === 'fixed' ? ['minimum', 'eigenvector'] : ['minimum'],

@@ -1,5 +1,6 @@
 /** Randomized gossip: one pair of neighbours averages at a time. */
 import { defineOptimizer } from '../../api/method.ts';
+import { unusedIf } from '../../api/usage.ts';
 import { createEdgeClock, startRows, withLoop } from '../../training/index.ts';
 import { edgeGossipFacts } from './shared/edge-gossip-facts.ts';
 import {
@@ -45,6 +46,7 @@ optimizer writtenRandomizedGossip {
 }`,
   metrics: EDGE_CLOCK_METRICS,
   check: checkEdgeClock,
+  unused: ({ edgeRates }) => unusedIf(edgeRates.length > 0, ['rates'], '`edgeRates` replaces it', 'remove one of them'),
   facts: () => edgeGossipFacts(false),
   bounds: (_problem, values, { graph }) => {
     const figures = edgeClockFigures(graph, values);

@@ -2,6 +2,7 @@
 import { defineOptimizer } from '../../api/method.ts';
 import {
   COMBINES,
+  checkPeriod,
   combineChanges,
   createRounds,
   LR_PARAM,
@@ -10,6 +11,7 @@ import {
   PERIOD_PARAM,
   rowViews,
   startRows,
+  unusedInRounds,
 } from '../../training/index.ts';
 import { controlMessages } from './scaffold/control-messages.ts';
 import { withCorrection } from './shared/corrected-gradients.ts';
@@ -77,6 +79,8 @@ optimizer correctedSteps(lr: positive, period: count = 8) {
   examples: ['scaffold(lr: 0.05)', 'scaffold(lr: 0.05, period: 20, participation: 50%)'],
   metrics: [],
   // Both all-reduces are reported to the clock.
+  unused: ({ server, proximal }, usage) => unusedInRounds(usage, server === 1 && proximal === 0),
+  checkLength: ({ period }, usage) => checkPeriod(period, usage),
   facts: ({ lr, participation }) => ({
     effectiveStep: lr,
     talks: 'everyone',

@@ -2,7 +2,16 @@
 
 import type { BoundKind } from '../../api/descriptor.ts';
 import { defineOptimizer, type OptimizerDescriptor } from '../../api/method.ts';
-import { checkRule, checkRuleOn, PERIOD_PARAM, type Period, SHARE_PARAM } from '../../training/index.ts';
+import { unusedIf } from '../../api/usage.ts';
+import {
+  checkPeriod,
+  checkRule,
+  checkRuleOn,
+  localUsage,
+  PERIOD_PARAM,
+  type Period,
+  SHARE_PARAM,
+} from '../../training/index.ts';
 import { BITS_PARAM, checkBits, topK } from '../compressors/top-k.ts';
 import { constantRate } from '../schedules/constant-rate.ts';
 import { diloco } from './diloco.ts';
@@ -85,10 +94,17 @@ optimizer writtenSparseLoCo(
   writtenDifferences: [NEEDS_SYNCHRONOUS_WORKERS, PASSES_ONE_GRADIENT],
   metrics: [],
   check: ({ inner, bits }) => [...checkRule('inner', inner), ...checkBits(bits)],
+  unused: ({ period }, usage) =>
+    unusedIf(
+      checkPeriod(period, localUsage(usage)).length > 0,
+      ['share', 'outerLr', 'decay', 'chunk', 'bits'],
+      'the run ends before the first exchange',
+      'shorten the `period`, or train longer',
+    ),
+  checkLength: ({ period }, usage) => checkPeriod(period, localUsage(usage)),
+  innerUsage: (_, usage) => ({ inner: localUsage(usage), period: localUsage(usage) }),
   facts: ({ share, chunk, bits, decay, ...values }) => ({
     ...diloco.facts(ofDiloco(values)),
-    // The settings that DiLoCo leaves unused are not parameters here.
-    unusedSettings: [],
     compression: {
       compressor: { descriptor: topK, values: { share, chunk, bits, domain: 'coordinates' }, label: topK.name },
       feedback: 'omitted',

@@ -7,6 +7,7 @@ import type { GroupDescriptor } from '../../api/group.ts';
 import type { Finding } from '../../api/issue.ts';
 import { defineOptimizer, type Setting } from '../../api/method.ts';
 import type { ProblemFacts } from '../../api/problem.ts';
+import { unusedIf } from '../../api/usage.ts';
 import { LR_PARAM, rowViews, scheduled } from '../../training/index.ts';
 import { formatSymmetry } from '../groups/words/format-symmetry.ts';
 import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
@@ -143,6 +144,13 @@ optimizer steinImages(lr: positive, bandwidth: positive, group: group = trivial)
     },
   ],
   check: ({ kernel, group }) => checkIgnored(kernel, group),
+  unused: ({ group }) =>
+    unusedIf(
+      group.descriptor.size(group.values) === 1,
+      ['kernel', 'images'],
+      'there is no symmetry group',
+      'add one, such as `group: cyclic(4)`',
+    ),
   facts: ({ lr, particles, trueSamples, kernel, group }) => ({
     effectiveStep: lr,
     stepWork: ({ dimension }, _, gradientWork) => {

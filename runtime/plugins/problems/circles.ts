@@ -1,7 +1,7 @@
 /** Concentric circles: a density that is invariant under all rotations of the plane. */
 import type { Finding } from '../../api/issue.ts';
 import { defineProblem } from '../../api/problem.ts';
-import { densityStart, LOG_DENSITY_METRICS, START_PARAMS } from '../../training/index.ts';
+import { densityStart, LOG_DENSITY_METRICS, START_PARAMS, unusedStart } from '../../training/index.ts';
 import { createRings } from './circles/rings.ts';
 import { densityField } from './shared/density-field.ts';
 
@@ -61,6 +61,7 @@ narrow circles the mean radius is \`(sum of R^2 + width^2) / (sum of R)\`: 6.708
     },
   ],
   check: ({ radii }) => checkRadii(radii),
+  unused: unusedStart,
   facts: () => ({ dimension: 2, role: 'density', symmetries: [{ group: 'SO2' }], offers: ['samples', 'field'] }),
   build: (values, { random }) => {
     const rings = createRings(values.radii, values.width);

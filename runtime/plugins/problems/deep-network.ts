@@ -17,6 +17,7 @@ import {
   OBJECTIVE_PARAM,
   SAMPLE_ORDER_PARAM,
   SAMPLING_PARAMS,
+  unusedSampling,
   workOnSamples,
 } from '../../training/index.ts';
 import { BLOCK, createStack, layersOf } from './deep-network/layers.ts';
@@ -89,6 +90,7 @@ variance 1 / inputs, biases 0. **Available to optimizers**: labels, the data, an
     ...ACCURACY_METRICS,
   ],
   check: ({ data }) => checkData('deepNetwork', data, 'classes'),
+  unused: unusedSampling,
   facts: ({ widths, data, batch, split, activation }) => {
     const { nSamples, nFeatures, nClasses } = datasetShape(data);
     const layers = layersOf([nFeatures, ...widths, nClasses ?? 1]);

@@ -13,6 +13,7 @@ import {
   SAMPLE_ORDER_PARAM,
   SAMPLING_PARAMS,
   samplesPerGradient,
+  unusedSampling,
   workOnSamples,
 } from '../../training/index.ts';
 import { curvaturesAt, logDeterminantAt, traceAt } from './diagonal-linear-network/curvatures.ts';
@@ -97,6 +98,7 @@ the sparse weights, without noise they do not.`,
   ],
   isRegression: true,
   check: ({ data }) => checkData('diagonalLinearNetwork', regressionData(data), 'real labels'),
+  unused: unusedSampling,
   facts: ({ data: given, batch, split }) => {
     const data = regressionData(given);
     const { nSamples, nFeatures } = datasetShape(data);

@@ -3,7 +3,7 @@
  * samplers.
  */
 import { defineProblem } from '../../api/problem.ts';
-import { densityStart, START_PARAMS } from '../../training/index.ts';
+import { densityStart, START_PARAMS, unusedStart } from '../../training/index.ts';
 
 export const doubleWellCluster = defineProblem({
   name: 'doubleWellCluster',
@@ -83,6 +83,7 @@ group.
     { name: 'pairDistance', unit: '', fold: 'last', doc: 'Mean distance between two points.' },
     { name: 'nearestDistance', unit: '', fold: 'last', doc: 'Mean distance of a point to its nearest neighbour.' },
   ],
+  unused: unusedStart,
   facts: ({ points }) => ({
     dimension: 2 * points,
     gradientWork: 10 * points * points,

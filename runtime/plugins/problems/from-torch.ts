@@ -11,6 +11,7 @@ import {
   OBJECTIVE_PARAM,
   SAMPLING_PARAMS,
   samplesPerGradient,
+  unusedSampling,
 } from '../../training/index.ts';
 import { checkArguments, checkSampling, describedModel, measuredCount } from './from-torch/described-model.ts';
 import { torchProblem } from './from-torch/torch-problem.ts';
@@ -143,6 +144,7 @@ and the loss predicts it from scores or \`logits\`.
     const hint = 'remove `vectors: host`, or freeze parameters';
     return [...findings, { code: 'python/large', severity: 'warning', message, hint, param: 'file' }];
   },
+  unused: unusedSampling,
   facts: (values) => {
     const { batch, split, device, measured, version, accumulation = 1, vectors = 'auto', save } = values;
     const model = describedModel(values, fromTorch.params);

@@ -14,6 +14,7 @@ import {
   MIXTURE_PARAMS,
   productsOf,
   SAMPLING_PARAMS,
+  unusedSampling,
 } from '../../training/index.ts';
 import { activation } from '../layers/activation.ts';
 import { dense } from '../layers/dense.ts';
@@ -108,6 +109,7 @@ classes of generated samples over its maximum, where a sample is assigned to the
       ...checkChain('discriminator', discriminatorOf(discriminator as Layers, nFeatures), nFeatures, 1),
     ];
   },
+  unused: unusedSampling,
   facts: ({ generator, discriminator, data, noise, batch, split }) => {
     const { nSamples, nFeatures } = datasetShape(data);
     const first = networkOf(generator as Layers, noise);

@@ -1,7 +1,8 @@
 /** Normal distributions around a circle: a density whose symmetry can be selected, and broken. */
 import type { Finding } from '../../api/issue.ts';
 import { defineProblem } from '../../api/problem.ts';
-import { densityStart, LOG_DENSITY_METRICS, START_PARAMS } from '../../training/index.ts';
+import { unusedIf } from '../../api/usage.ts';
+import { densityStart, LOG_DENSITY_METRICS, START_PARAMS, unusedStart } from '../../training/index.ts';
 import { createMixture, shiftOrder } from './gaussian-mixture/mixture.ts';
 import { densityField } from './shared/density-field.ts';
 
@@ -73,6 +74,10 @@ trapezoidal rule within 1e-6. With good particles, \`logDensity\` is close to it
     { name: 'meanRadius', unit: '', fold: 'last', doc: 'Mean distance of the particles from the origin.' },
   ],
   check: ({ modes, weights }) => checkWeights(modes, weights),
+  unused: (values) => [
+    ...unusedStart(values),
+    ...unusedIf(values.weights.length > 0, ['modes'], '`weights` sets the number of Gaussians', 'remove one of them'),
+  ],
   facts: ({ modes, weights }) => ({
     dimension: 2,
     // One exponential function per component.

@@ -15,6 +15,7 @@ import {
   SAMPLING_PARAMS,
   type ScoredSamples,
   samplesPerGradient,
+  unusedSampling,
   workOnSamples,
 } from '../../training/index.ts';
 import { MOST_SOLVED, normalEquations } from './least-squares/normal-equations.ts';
@@ -89,6 +90,7 @@ and \`E A H^-1 A <= k H\`, where A is the mean of \`a a^T\` over a batch.
   ],
   isRegression: true,
   check: ({ data }) => checkData('leastSquares', regressionData(data), 'real labels'),
+  unused: unusedSampling,
   facts: ({ data: given, batch, split, l1 = 0 }) => {
     const data = regressionData(given);
     const { nSamples, nFeatures, nStored = nFeatures } = datasetShape(data);

@@ -15,6 +15,7 @@ import {
   SAMPLE_ORDER_PARAM,
   SAMPLING_PARAMS,
   type ScoredSamples,
+  unusedSampling,
   workOnSamples,
 } from '../../training/index.ts';
 import { L1_PARAM, withL1 } from './shared/l1-term.ts';
@@ -83,6 +84,7 @@ separated: the loss goes to zero as the weights grow.
     },
   ],
   check: ({ data }) => checkData('logisticRegression', data, 'two classes'),
+  unused: unusedSampling,
   facts: ({ data, batch, split, regularization, l1 = 0 }) => {
     const { nSamples, nFeatures, nStored = nFeatures } = datasetShape(data);
     return {

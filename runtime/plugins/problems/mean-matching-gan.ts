@@ -1,5 +1,6 @@
 /** The smallest generative adversarial network: the generator shifts noise, and the critic is linear. */
 import { defineProblem } from '../../api/problem.ts';
+import { unusedIf } from '../../api/usage.ts';
 import { createStream } from '../../base/index.ts';
 import { modesOfPair } from './min-max/modes-of-pair.ts';
 
@@ -102,6 +103,7 @@ sqrt(batch)\`.
       doc: 'Root mean square, over the workers, of the distance of their iterates to the equilibrium.',
     },
   ],
+  unused: ({ spread }) => unusedIf(spread === 0, ['dataSeed'], 'all workers have the same mean', 'add a `spread`'),
   facts: ({ dimension, deviation, batch, penalty }) => ({
     dimension: 2 * dimension,
     role: 'saddle',

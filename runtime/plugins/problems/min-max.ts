@@ -1,5 +1,6 @@
 /** Quadratic two-player games with a known equilibrium, bilinear or convex-concave. */
 import { defineProblem } from '../../api/problem.ts';
+import { unusedIf } from '../../api/usage.ts';
 import { createStream } from '../../base/index.ts';
 import { drawGames } from './min-max/draw-games.ts';
 import { modesOfPair } from './min-max/modes-of-pair.ts';
@@ -132,6 +133,20 @@ of the mean game vanishes at the equilibrium.`,
       fold: 'last',
       doc: 'Euclidean norm of the expected field of the mean game at the mean iterate: how far it is from first-order stationary.',
     },
+  ],
+  unused: ({ spread, mismatch }, { nWorkers }) => [
+    ...unusedIf(
+      nWorkers === 1,
+      ['mismatch'],
+      'there is only one worker',
+      'add several workers, as in `across workers(8)`',
+    ),
+    ...unusedIf(
+      spread === 0 && mismatch === 0,
+      ['gameSeed'],
+      'all workers play the same game',
+      'add a `spread` or a `mismatch`',
+    ),
   ],
   facts: ({ couplings, convexity, concavity, noise }) => ({
     dimension: 2 * couplings.length,

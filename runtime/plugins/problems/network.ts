@@ -23,6 +23,7 @@ import {
   ShapeError,
   samplesPerGradient,
   sizeOfShape,
+  unusedSampling,
   workOnSamples,
 } from '../../training/index.ts';
 import { createCommonSampler } from './network/common-sampler.ts';
@@ -136,6 +137,7 @@ rounding. Random layers such as \`dropout\` then make the same choices in all wo
       return [{ code: 'problem/layers', message: error.message, param: 'layers' }];
     }
   },
+  unused: unusedSampling,
   facts: ({ layers, data, batch, split, draws, precision, measured }) => {
     const { nSamples, nFeatures, nClasses } = datasetShape(data);
     const { parameters, blocks, isRandom, memory } = chainOf(layers as Layers, { positions: 1, channels: nFeatures });

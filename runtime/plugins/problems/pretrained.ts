@@ -62,6 +62,11 @@ start; each thread computes it once.
     const message = `expected ${now.dimension} weights in the pretraining problem, found ${earlier.dimension}`;
     return [{ code: 'problem/layers', message, hint: 'give both problems the same layers', param: 'before' }];
   },
+  innerUsage: ({ steps, before }, usage) => ({
+    rule: { length: { steps, isExact: true }, nWorkers: 1, isAsynchronous: false },
+    // Without `before`, the pretraining optimizer uses the problem too.
+    problem: before ? usage : { nWorkers: usage.nWorkers, requestedMetrics: usage.requestedMetrics },
+  }),
   facts: ({ problem, rule, steps, before = problem }) => {
     const earlier = factsOf(before);
     const { dimension, gradientWork = dimension, startWork = 0 } = earlier;

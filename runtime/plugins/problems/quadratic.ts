@@ -1,6 +1,7 @@
 /** A quadratic function with noisy gradients, for which closed forms are known for all optimizers. */
 import type { Finding } from '../../api/issue.ts';
 import { defineProblem } from '../../api/problem.ts';
+import { unusedIf } from '../../api/usage.ts';
 import { addDiagonalProduct } from '../../base/index.ts';
 import { localQuadratics } from './quadratic/local-quadratics.ts';
 import { spreadCurvatures } from './quadratic/spread-curvatures.ts';
@@ -120,6 +121,15 @@ constant, so the metrics stay those of f. Use them to test a method: equal worke
     },
   ],
   check: ({ curvatures, dimension, condition }) => checkShape(curvatures, dimension, condition),
+  unused: ({ curvatures }, { nWorkers }) => [
+    ...unusedIf(curvatures.length > 0, ['dimension', 'condition'], 'the `curvatures` are listed', 'remove one of them'),
+    ...unusedIf(
+      nWorkers === 1,
+      ['minimumSpread', 'curvatureSpread'],
+      'there is only one worker',
+      'add several workers, as in `across workers(8)`',
+    ),
+  ],
   facts: ({ curvatures, dimension, condition, noise, start, minimumSpread, curvatureSpread }) => {
     const { h, largest: smoothness, smallest: strongConvexity } = spreadCurvatures(curvatures, dimension, condition);
     return {

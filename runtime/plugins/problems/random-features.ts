@@ -5,6 +5,7 @@
 import type { GridOracle, Relabel } from '../../api/oracles.ts';
 import { defineProblem } from '../../api/problem.ts';
 import type { RandomStream } from '../../api/random.ts';
+import { unusedIf } from '../../api/usage.ts';
 import { cumulatedOf, drawIndex, logisticDerivative, logisticLoss } from '../../training/index.ts';
 import { checkTask, MOST_POINTS, type Values } from './random-features/check-task.ts';
 import { DENSITIES, densityOf, TARGETS, targetOf } from './random-features/grid-task.ts';
@@ -140,6 +141,15 @@ samples still have the density q.
     },
   ],
   check: checkTask,
+  unused: ({ density }, { optimizer }) => [
+    ...unusedIf(density !== 'clouds', ['width'], 'the samples do not form clouds', 'add `density: clouds`'),
+    ...unusedIf(
+      optimizer && !optimizer.needs?.includes('grid'),
+      ['kernel', 'gamma', 'unlabelled'],
+      'the optimizer does not use the kernel',
+      'train with `optimizedFeatures`',
+    ),
+  ],
   facts: (values) => {
     const grid = gridOf(values);
     const largest = grid.density.reduce((a, b) => Math.max(a, b));

@@ -16,6 +16,7 @@ import {
   OBJECTIVE_PARAM,
   SAMPLE_ORDER_PARAM,
   SAMPLING_PARAMS,
+  unusedSampling,
   workOnSamples,
 } from '../../training/index.ts';
 import { L1_PARAM, withL1 } from './shared/l1-term.ts';
@@ -78,6 +79,7 @@ difference of the rows.`,
     ...ACCURACY_METRICS,
   ],
   check: ({ data }) => checkData('softmaxRegression', data, 'classes'),
+  unused: unusedSampling,
   facts: ({ data, batch, split, regularization, l1 = 0 }) => {
     const { nSamples, nFeatures, nClasses, nStored } = datasetShape(data);
     const [rows, columns] = [nClasses ?? 0, nFeatures + 1];
@@ -96,7 +98,7 @@ difference of the rows.`,
       ...(nClasses && { initialLoss: Math.log(nClasses) }),
       ...(l1 > 0 && { l1 }),
       ...(regularization > 0 && { strongConvexity: regularization }),
-      layers: [{ name: 'weights', offset: 0, rows, columns }],
+      layers: [{ name: 'weights', offset: 0, rows, columns, endsWithBiases: true }],
       nClasses,
       offers: ['labels', 'data'],
     };

@@ -1,6 +1,7 @@
 /** Streaming PCA with Oja's rule: finds the top eigenvector of a covariance, with one new sample per step. */
 import type { Finding } from '../../api/issue.ts';
 import { defineProblem } from '../../api/problem.ts';
+import { unusedIf } from '../../api/usage.ts';
 import { createOjaFlow } from './streaming-pca/oja-flow.ts';
 import { LAWS, ojaGradient } from './streaming-pca/oja-gradient.ts';
 import { STARTS, type StartValues, startOn } from './streaming-pca/start-on-sphere.ts';
@@ -113,6 +114,13 @@ error within 8 % of the formula at h = 0.001 and the same for momentum 0, 0.5 an
     },
   ],
   check: (values) => [...checkSpectrum(values.eigenvalues), ...checkStart(values)],
+  unused: ({ start }) =>
+    unusedIf(
+      start !== 'eigenvector',
+      ['eigenvector', 'angle'],
+      'the run does not start at an eigenvector',
+      'add `start: eigenvector`',
+    ),
   facts: ({ eigenvalues }) => ({
     dimension: eigenvalues.length,
     role: 'eigenvector',

@@ -8,6 +8,7 @@ import {
   SAMPLE_ORDER_PARAM,
   SAMPLING_PARAMS,
   samplesPerGradient,
+  unusedSampling,
   workOnSamples,
 } from '../../training/index.ts';
 import { createExpectedError } from './teacher-student/expected-error.ts';
@@ -147,6 +148,7 @@ four features.
     },
   ],
   check: (values) => checkShape(values),
+  unused: unusedSampling,
   facts: ({ students, teachers, features, samples, batch, split }) => {
     const perGradient = samples > 0 ? samplesPerGradient({ batch, split }, samples) : undefined;
     return {

@@ -14,6 +14,7 @@ import {
   SAMPLE_ORDER_PARAM,
   SAMPLING_PARAMS,
   samplesPerGradient,
+  unusedSampling,
   workOnSamples,
 } from '../../training/index.ts';
 import { ACTIVATIONS } from './two-layer-network/activations.ts';
@@ -126,6 +127,7 @@ the gradient.`,
     },
   ],
   check: ({ data }) => checkData('twoLayerNetwork', data, 'labels'),
+  unused: unusedSampling,
   facts: ({ data, hidden, activation, parametrization, batch, split, reduction }) => {
     const { nSamples, nFeatures, nClasses } = datasetShape(data);
     const outputs = nClasses ?? 1;

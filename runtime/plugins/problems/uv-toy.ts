@@ -1,5 +1,6 @@
 /** The product of two numbers: the smallest problem with minima of different flatness. */
 import { defineProblem } from '../../api/problem.ts';
+import { unusedIf } from '../../api/usage.ts';
 
 export const uvToy = defineProblem({
   name: 'uvToy',
@@ -58,6 +59,13 @@ label noise of standard deviation sigma, it decays by the factor \`exp(-lr^2 sig
       doc: 'The difference u^2 - v^2; 0 at the flattest minimum.',
     },
   ],
+  unused: (_, { optimizer, altersMessages }) =>
+    unusedIf(
+      optimizer && !optimizer.needs?.includes('labels') && !altersMessages,
+      ['batch'],
+      'all samples are equal without label noise',
+      'train with `labelNoise`',
+    ),
   facts: ({ target, batch }) => ({
     dimension: 2,
     role: 'minimum',

@@ -1,5 +1,6 @@
 /** Megatron-LM of today, with Transformer Engine, as in NVIDIA's recipes. */
 import { defineProgram } from '../../api/program.ts';
+import { unusedIf } from '../../api/usage.ts';
 import { programBehavior } from '../../workloads/index.ts';
 import { isInMegatron, megatronFlags } from './megatron/flags.ts';
 import { readMegatron } from './megatron/read.ts';
@@ -34,6 +35,8 @@ lines, scripts and logs.
     },
   },
   examples: ['megatron', 'megatron(recomputeExperts: true)'],
+  unused: (_, { hasExperts }) =>
+    unusedIf(hasExperts === false, ['recomputeExperts'], 'the model has no experts', 'remove it'),
   behavior: ({ loss, recomputeExperts }, gpu) => ({ ...programBehavior(gpu), loss, recomputeExperts }),
   memorySavers: {
     layout: ['zero', 'microBatch', 'tensor', 'expert', 'recompute', 'pipeline', 'lora'],

@@ -1,6 +1,7 @@
 /** The step size decreases along half a cosine, after an optional warm-up. */
 import { defineSchedule } from '../../api/team.ts';
-import { checkWarmUp, DECAY_PARAMS, withWarmUp } from './warm-up-params.ts';
+import { checkDecayLength, checkWarmUpLength } from './check-length.ts';
+import { checkWarmUp, DECAY_PARAMS, requireSteps, unusedWarmUp, withWarmUp } from './warm-up-params.ts';
 
 export const cosine = defineSchedule({
   name: 'cosine',
@@ -26,9 +27,12 @@ the middle, \`end\` at the end.`,
   examples: ['cosine(steps: 1000)', 'cosine(steps: 100, end: 0.1, warmup: 10)'],
   calledElsewhere: ['get_cosine_schedule_with_warmup', 'cosine_decay_schedule'],
   check: checkWarmUp,
+  unused: unusedWarmUp,
+  checkLength: ({ steps, end, warmup }, usage) =>
+    [...checkWarmUpLength('warmup', warmup, usage), ...checkDecayLength(steps, end, usage)].slice(0, 1),
   build: (values) => {
     const { steps, end, warmup } = values;
-    const length = steps - warmup;
+    const length = requireSteps(steps) - warmup;
     return withWarmUp(values, (step) => end + ((1 - end) * (1 + Math.cos(Math.PI * Math.min(1, step / length)))) / 2);
   },
 });

@@ -1,5 +1,8 @@
 /** The step size rises from a small value and then falls below it, both along half a cosine. */
 import { defineSchedule } from '../../api/team.ts';
+import { endsBefore, unusedIf } from '../../api/usage.ts';
+import { checkDecayLength } from './check-length.ts';
+import { requireSteps, STEPS_PARAM } from './warm-up-params.ts';
 
 export const oneCycle = defineSchedule({
   name: 'oneCycle',
@@ -21,7 +24,7 @@ its end one step later.
     },
   ],
   params: {
-    steps: { kind: 'count', min: 2, doc: 'Total number of steps.', suggestions: ['1000', '10000'] },
+    steps: { ...STEPS_PARAM, min: 2 },
     rise: {
       kind: 'fraction',
       doc: 'Fraction of the steps in which the step size rises, below 1.',
@@ -46,7 +49,16 @@ its end one step later.
   calledElsewhere: ['superconvergence'],
   check: ({ rise }) =>
     rise < 1 ? [] : [{ code: 'value/range', message: `\`rise\` must be below 1, found ${rise}`, param: 'rise' }],
-  build: ({ steps, rise, start, end }) => {
+  unused: ({ steps, rise }, usage) =>
+    unusedIf(
+      steps !== undefined && endsBefore(usage, rise * steps),
+      ['end'],
+      'the run ends while the learning rate still rises',
+      'lower `steps`, or train longer',
+    ),
+  checkLength: ({ steps, end }, usage) => checkDecayLength(steps, end, usage),
+  build: ({ steps: given, rise, start, end }) => {
+    const steps = requireSteps(given);
     const peak = rise * steps - 1;
     const last = steps - 1;
     return (step) =>

@@ -1,6 +1,7 @@
 /** Constant values between given steps. */
 import { defineSchedule } from '../../api/team.ts';
-import { checkPieces, pieceAt } from '../../training/index.ts';
+import { checkMilestones, checkPieces, pieceAt } from '../../training/index.ts';
+import { checkMilestoneUnit } from './check-length.ts';
 
 export const piecewise = defineSchedule({
   name: 'piecewise',
@@ -47,6 +48,11 @@ next one.
   examples: ['piecewise(at: [1000], values: [1, 0.1])', 'piecewise(at: [300, 600], values: [1, 0.1, 0.01])'],
   calledElsewhere: ['piecewise_constant_schedule', 'piecewiseconstant', 'milestones'],
   check: ({ at, values }) => checkPieces(at, values),
+  checkLength: ({ at, values }, usage) => [
+    ...checkMilestones(at, usage),
+    // Rising values are a warm-up or a growing period, which may end early.
+    ...(values[values.length - 1] < values[0] ? checkMilestoneUnit('at', at[at.length - 1], usage) : []),
+  ],
   build:
     ({ at, values }) =>
     (step) =>

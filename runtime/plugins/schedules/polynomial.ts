@@ -1,6 +1,7 @@
 /** The step size decreases linearly, or with another power of the remaining steps, after an optional warm-up. */
 import { defineSchedule } from '../../api/team.ts';
-import { checkWarmUp, DECAY_PARAMS, withWarmUp } from './warm-up-params.ts';
+import { checkDecayLength, checkWarmUpLength } from './check-length.ts';
+import { checkWarmUp, DECAY_PARAMS, requireSteps, unusedWarmUp, withWarmUp } from './warm-up-params.ts';
 
 export const polynomial = defineSchedule({
   name: 'polynomial',
@@ -38,9 +39,12 @@ zero)\`. Without a warm-up, it is \`PolynomialLR(total_iters=steps)\` of PyTorch
     'get_polynomial_decay_schedule_with_warmup',
   ],
   check: checkWarmUp,
+  unused: unusedWarmUp,
+  checkLength: ({ steps, end, warmup }, usage) =>
+    [...checkWarmUpLength('warmup', warmup, usage), ...checkDecayLength(steps, end, usage)].slice(0, 1),
   build: (values) => {
     const { steps, end, warmup, power } = values;
-    const length = steps - warmup;
+    const length = requireSteps(steps) - warmup;
     return withWarmUp(values, (step) => end + (1 - end) * Math.max(0, 1 - step / length) ** power);
   },
 });

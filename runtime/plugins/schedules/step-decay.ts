@@ -1,5 +1,7 @@
 /** The step size decreases by a factor after every so many steps. */
 import { defineSchedule } from '../../api/team.ts';
+import { checkStepIsReached, endsBefore, unusedIf } from '../../api/usage.ts';
+import { checkMilestoneUnit } from './check-length.ts';
 
 export const stepDecay = defineSchedule({
   name: 'stepDecay',
@@ -38,6 +40,18 @@ within 1e-9.`,
   knownAs: ['StepLR (PyTorch)', 'ExponentialLR (PyTorch)'],
   examples: ['stepDecay(every: 100)', 'stepDecay(every: 10, factor: 0.9)', 'stepDecay(every: 1, factor: 0.999)'],
   calledElsewhere: ['exponential', 'exponentialdecay', 'exponential_decay'],
+  unused: ({ every }, usage) =>
+    unusedIf(
+      endsBefore(usage, every),
+      ['factor'],
+      'the run ends before the first reduction',
+      'lower `every`, or train longer',
+    ),
+  // A factor near 1 is an exponential decay, whose interval is short on purpose.
+  checkLength: ({ every, factor }, usage) => [
+    ...checkStepIsReached('every', every, usage),
+    ...(factor <= 0.5 ? checkMilestoneUnit('every', every, usage) : []),
+  ],
   build:
     ({ every, factor }) =>
     (step) =>

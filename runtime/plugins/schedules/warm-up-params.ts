@@ -1,6 +1,7 @@
 /** Linear growth of the step size at the start, with the parameters that schedules have for it. */
 import type { Params } from '../../api/descriptor.ts';
 import type { Finding } from '../../api/issue.ts';
+import { type UnusedArguments, unusedIf } from '../../api/usage.ts';
 
 const FIRST_STEP = {
   kind: 'choice',
@@ -24,14 +25,24 @@ export const WARM_UP_PARAMS = {
   firstStep: FIRST_STEP,
 } as const satisfies Params;
 
+export const STEPS_PARAM = {
+  kind: 'count',
+  min: 1,
+  optional: true,
+  defaultsToRunLength: true,
+  doc: 'Total number of steps, including the warm-up. By default the length of the run, if that is known before it starts.',
+  suggestions: ['1000', '10000'],
+} as const satisfies Params[string];
+
+/** The value of `STEPS_PARAM` in `build`. Runs fill it in before, but the checks of bodies may not know it. */
+export function requireSteps(steps: number | undefined): number {
+  if (steps === undefined) throw new Error('the schedule needs `steps`, because the length of the run is not known');
+  return steps;
+}
+
 /** For schedules that decay over a given number of steps. */
 export const DECAY_PARAMS = {
-  steps: {
-    kind: 'count',
-    min: 1,
-    doc: 'Total number of steps, including the warm-up.',
-    suggestions: ['1000', '10000'],
-  },
+  steps: STEPS_PARAM,
   end: { kind: 'fraction', doc: 'Step size at the end, relative to `lr`.', default: 0, suggestions: ['0', '0.1'] },
   ...WARM_UP_PARAMS,
 } as const satisfies Params;
@@ -48,8 +59,11 @@ export function withWarmUp({ warmup, firstStep }: WarmUp, after: (step: number) 
   return (step) => (step < warmup ? (step + first) / warmup : after(step - warmup));
 }
 
-export function checkWarmUp({ steps, warmup }: { steps: number; warmup: number }): readonly Finding[] {
-  if (warmup < steps) return [];
+export function checkWarmUp({ steps, warmup }: { steps: number | undefined; warmup: number }): readonly Finding[] {
+  if (steps === undefined || warmup < steps) return [];
   const message = `\`warmup\` must be below the ${steps} steps, found ${warmup}`;
   return [{ code: 'value/range', message, param: 'warmup' }];
 }
+
+export const unusedWarmUp = ({ warmup }: WarmUp): readonly UnusedArguments[] =>
+  unusedIf(warmup === 0, ['firstStep'], 'there is no warm-up', 'add a `warmup`');

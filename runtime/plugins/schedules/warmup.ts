@@ -1,5 +1,7 @@
 /** A linear warm-up before any other schedule. */
 import { defineSchedule } from '../../api/team.ts';
+import { endsBefore, unusedIf } from '../../api/usage.ts';
+import { checkWarmUpLength } from './check-length.ts';
 import { SCHEDULE_PARAM } from './schedule-param.ts';
 import { WARM_UP_PARAMS, withWarmUp } from './warm-up-params.ts';
 
@@ -47,5 +49,19 @@ with its own step 0.
   knownAs: ['LinearLR (PyTorch)'],
   examples: ['warmup(100)', 'warmup(100, next: inverseTime(offset: 100, power: 0.5))'],
   calledElsewhere: ['constantwithwarmup', 'get_constant_schedule_with_warmup', 'get_inverse_sqrt_schedule'],
+  unused: ({ steps }, usage) =>
+    unusedIf(
+      endsBefore(usage, steps),
+      ['next'],
+      'the run ends during the warm-up',
+      'shorten the warm-up, or train longer',
+    ),
+  checkLength: ({ steps }, usage) => checkWarmUpLength('steps', steps, usage),
+  innerUsage: ({ steps }, { length }) => ({
+    // If the warm-up takes the whole run, `next` is never called, and any length will do.
+    next: length
+      ? { length: { steps: length.steps > steps ? length.steps - steps : length.steps, isExact: length.isExact } }
+      : {},
+  }),
   build: ({ steps, next, firstStep }) => withWarmUp({ warmup: steps, firstStep }, next.descriptor.build(next.values)),
 });

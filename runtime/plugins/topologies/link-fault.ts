@@ -1,6 +1,7 @@
 /** A network with a cable that slows down or fails during a run, and may recover. */
 import { defineTopology } from '../../api/descriptor.ts';
 import type { Finding } from '../../api/issue.ts';
+import { unusedIf } from '../../api/usage.ts';
 import { formatQuantity } from '../../base/index.ts';
 import { withAllSwitches } from '../../networks/index.ts';
 import { builtOf, CABLE_PARAMS, checkEnds, lostPath, shapeOf } from './shared/faulty-cable.ts';
@@ -69,6 +70,13 @@ latencies of the library.
   fabric: ({ from, to, speed, after, until = Number.POSITIVE_INFINITY, reroute }) => ({
     fault: { from, to, speed, after, until, reroute },
   }),
+  unused: ({ speed }, { routing }) =>
+    unusedIf(
+      speed > 0 && routing === null,
+      ['reroute'],
+      'the routing only reacts to a broken cable',
+      'write `speed: 0`, or add the line `routes spray`',
+    ),
   shape: ({ network }) => shapeOf(withAllSwitches(network)),
   build: ({ network }) => builtOf(withAllSwitches(network)),
 });

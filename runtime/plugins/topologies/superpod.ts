@@ -9,6 +9,7 @@ import {
   podShape,
   REDUCTION_PARAM,
   UNIT_PARAMS,
+  unusedBetweenNodes,
 } from '../../networks/index.ts';
 
 export const superpod = defineTopology({
@@ -103,6 +104,7 @@ l + S/(g b)) + 2 (m-1) (2 L + S/(n B))\`, with l and b inside nodes, L and B on 
     const reduces = values.inNetworkReduction;
     return { nodes, gpus, inside: 'switch', ...links, reduces, railsReduce: reduces, ...units };
   },
+  unused: ({ nodes }) => unusedBetweenNodes(nodes),
   shape: (values) => podShape(values),
   vertexName: nameInPod,
   build: (values) => buildPod(values),

@@ -3,6 +3,7 @@
 import { defineTopology } from '../../api/descriptor.ts';
 import type { Finding } from '../../api/issue.ts';
 import type { NetworkShape } from '../../api/network.ts';
+import { unusedIf } from '../../api/usage.ts';
 import { buildNetwork, linksBetween } from '../../networks/index.ts';
 import { builtOf, CABLE_PARAMS, checkEnds, type Inner, lostPath, otherLinks, shapeOf } from './shared/faulty-cable.ts';
 
@@ -45,6 +46,13 @@ With \`noticed: false\`, or if it becomes slow \`after\` the start, they keep th
     const wrong = checkEnds(network, from, to);
     return wrong.length > 0 || speed > 0 ? wrong : checkWays(network, from, to, after);
   },
+  unused: ({ after }, { operation }) =>
+    unusedIf(
+      after > 0 && operation === 'allreduce',
+      ['speed', 'noticed'],
+      'a single collective uses the network as it is at 0 s, which is before `after`',
+      'remove `after`, or use `linkFault` for a fault during the collective',
+    ),
   shape: ({ network, from, to, speed, after }) =>
     speed > 0 || after > 0
       ? shapeOf(network)

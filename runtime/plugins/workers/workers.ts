@@ -11,7 +11,6 @@ import {
   type AttackDescriptor,
   type CompressorDescriptor,
   defineWorkers,
-  type UnusedSetting,
 } from '../../api/team.ts';
 import { TEAM_METRICS, UNFINISHED_METRIC } from '../../api/training.ts';
 import { layersOf, type MessageParts, teamSource } from '../../training/index.ts';
@@ -342,6 +341,7 @@ without compression. The times of the slowest of n workers, of backup workers, o
       delay: isDefault('delay', values.delay) ? undefined : values.delay.label,
     }),
   ],
+  unused: (values, usage) => unusedSettings({ ...values, nCorrupted: nCorruptedOf(values) }, usage),
   facts: (values) => {
     const { count, attack, aggregator, barrier, gradient, accelerator } = values;
     const rule = barrier.descriptor.rule(barrier.values, count);
@@ -381,7 +381,6 @@ without compression. The times of the slowest of n workers, of backup workers, o
           dimension * (aggregator.descriptor.work?.(aggregator.values, count, sized) ?? 0)
         );
       },
-      unusedSettings: (run): readonly UnusedSetting[] => unusedSettings({ ...values, nCorrupted }, workers.params, run),
       takesTime: (problem) => rule.waitsFor === 'nobody' || workOf(values, problem).takesTime,
       hasPrice: values.price > 0 || values.site !== undefined,
       notes: notesOnCompression(values),

@@ -2,8 +2,9 @@
 import type { ValuesOf } from '../../api/descriptor.ts';
 import type { Finding } from '../../api/issue.ts';
 import type { Blocks, LanguageModel } from '../../api/language-model.ts';
+import { unusedIf } from '../../api/usage.ts';
 import { defineWorkload } from '../../api/workload.ts';
-import { latentAttention, plainAttention, timedModel } from '../../workloads/index.ts';
+import { latentAttention, plainAttention, timedModel, unusedInPlans } from '../../workloads/index.ts';
 import { PARAMS } from './transformer/params.ts';
 import { readModelConfig } from './transformer/read-config.ts';
 
@@ -63,6 +64,28 @@ tied. With \`keyHeads\`, several query heads share one key-value head (grouped-q
     ...(expertsInTotal === 0 || expertsInTotal >= experts
       ? []
       : [unfit('expertsInTotal', 'at least the number of experts per token', expertsInTotal, experts)]),
+  ],
+  unused: ({ experts, keyRank, window }, usage) => [
+    ...unusedInPlans(usage),
+    ...unusedIf(
+      experts === 0,
+      ['imbalance', 'expertsInTotal', 'expertInner', 'sharedInner', 'denseLayers'],
+      'the model has no experts',
+      'set `experts` to the number of experts per token',
+    ),
+    ...unusedIf(
+      usage.operation === 'pretrain',
+      ['imbalance'],
+      'a plan takes it from the parallel layout',
+      'move it to `parallel(…)`',
+    ),
+    ...unusedIf(
+      keyRank === undefined,
+      ['queryRank', 'rotaryWidth', 'valueWidth'],
+      'the attention is not latent',
+      'add `keyRank`',
+    ),
+    ...unusedIf(window === undefined, ['fullLayers'], 'all layers have full attention', 'add `window`'),
   ],
   read: readModelConfig,
   model: (values) => modelOf(values),

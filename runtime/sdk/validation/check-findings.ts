@@ -27,3 +27,14 @@ export function checkFindings(result: unknown): void {
   if (!issues) return;
   throw new PluginFault(`expected ${describeIssue(issues[0], `a list of at most ${MOST} findings`)}`);
 }
+
+const unusedArguments = v.pipe(
+  v.array(v.looseObject({ names: v.array(text), reason: text, hint: text, code: v.optional(text) })),
+  v.maxLength(MOST),
+);
+
+export function checkUnusedArguments(result: unknown): void {
+  const { issues } = v.safeParse(unusedArguments, result);
+  if (!issues) return;
+  throw new PluginFault(`expected ${describeIssue(issues[0], 'a list of `{ names, reason, hint }`')}`);
+}

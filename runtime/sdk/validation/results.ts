@@ -7,7 +7,7 @@ import type { Barrier } from '../../api/barrier.ts';
 import type { Category } from '../../api/descriptor.ts';
 import type { EngineRun } from '../../api/engine.ts';
 import { checkSuspicion } from './check-cause.ts';
-import { checkFindings } from './check-findings.ts';
+import { checkFindings, checkUnusedArguments } from './check-findings.ts';
 import { checkNetwork, checkShape } from './check-network.ts';
 import { checkDivision, checkGpu, checkModel } from './check-pretraining.ts';
 import { checkBehavior, checkCondition, checkFlags, checkSettings } from './check-program.ts';
@@ -22,6 +22,9 @@ import type { Described, Rule } from './rule.ts';
 const USUAL: Readonly<Record<string, Rule>> = {
   check: checkFindings,
   requires: checkFindings,
+  unused: checkUnusedArguments,
+  checkLength: checkFindings,
+  innerUsage: checkBuilt,
   facts: (result) => checkFigures(result),
   bounds: checkBounds,
   build: checkBuilt,

@@ -1,5 +1,6 @@
 /** Values that hold from given steps on, for schedules. */
 import type { Finding } from '../../api/issue.ts';
+import { checkStepIsReached, type Usage } from '../../api/usage.ts';
 
 /** Index of the value that applies at a step: the number of elements of `at`, which ascend, that it has reached. */
 export function pieceAt(at: readonly number[], step: number): number {
@@ -17,3 +18,7 @@ export function checkPieces(at: readonly number[], values: readonly unknown[]): 
   const message = `${at.length} steps in \`at\` need ${at.length + 1} values, found ${values.length}`;
   return [{ code: 'value/range', message, param: 'values' }];
 }
+
+/** For `checkLength` of such a descriptor: warns of the first step in `at` that the run does not reach. */
+export const checkMilestones = (at: readonly number[], usage: Usage): readonly Finding[] =>
+  at.flatMap((step) => checkStepIsReached('at', step, usage)).slice(0, 1);

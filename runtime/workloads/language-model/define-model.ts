@@ -3,7 +3,7 @@ import type { Citation } from '../../api/descriptor.ts';
 import type { Attention, Blocks, LanguageModel } from '../../api/language-model.ts';
 import { spellNumber } from '../../api/limits.ts';
 import { defineWorkload, type WorkloadDescriptor } from '../../api/workload.ts';
-import { WORKLOAD_PARAMS } from '../step/workload-params.ts';
+import { unusedInPlans, WORKLOAD_PARAMS } from '../step/workload-params.ts';
 import { countWeights } from './count-weights.ts';
 import { timedModel } from './timed-model.ts';
 
@@ -63,6 +63,7 @@ of experts are not reduced, because each rank holds different experts.`,
       ...WORKLOAD_PARAMS,
     },
     examples: [name, `${name}(context: 2048, accelerator: throughput(989 TFLOP/s), precision: fp16)`],
+    unused: (_, usage) => unusedInPlans(usage),
     model: ({ context }) => modelOf(known, context),
     build: (values) => timedModel(modelOf(known, values.context), values),
   });

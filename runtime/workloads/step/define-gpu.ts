@@ -1,5 +1,6 @@
 /** GPUs that are known by name: published speeds, and the shares of them that training reaches. */
 import type { Citation } from '../../api/descriptor.ts';
+import { unusedIf } from '../../api/usage.ts';
 import { type AcceleratorDescriptor, defineAccelerator, type Product } from '../../api/workload.ts';
 import { formatQuantity } from '../../base/units/format.ts';
 import { productTime, updateTime } from '../pretraining/block-times.ts';
@@ -145,6 +146,20 @@ a \`calibrate\` line.
       },
     },
     examples: [name, `${name}(efficiency: 60%, price: 2)`],
+    unused: (_, { operation }) => [
+      ...unusedIf(
+        operation === 'pretrain',
+        ['samples'],
+        'a plan takes its batch from the parallel layout',
+        'set `batch` or `microBatch` of `parallel(…)`',
+      ),
+      ...unusedIf(
+        operation === 'step',
+        ['memory', 'launch', 'price', 'power', 'messageShare'],
+        'only `pretrain` lines use it',
+        'remove it',
+      ),
+    ],
     time: ({ forward, backward }, { peak, efficiency = known.efficiency, memoryBandwidth, samples }) => {
       const rates = { peak, efficiency, memoryRate: memoryBandwidth * SHARES.memoryRate };
       const secondsOf = (products: readonly Product[]): number =>

@@ -23,9 +23,13 @@ import { statementText } from '../statement-text.ts';
 import { shapeText } from '../tensor.ts';
 import { MatrixError } from '../words/matrices.ts';
 import { selectsSamples } from '../words/word.ts';
+import { gradientsPerStep, innerUsageOf } from './inner-usage.ts';
 import { startOptimizer } from './start-optimizer.ts';
 
-type Functions = Pick<OptimizerDescriptor, 'metrics' | 'check' | 'facts' | 'bounds' | 'requires' | 'build'>;
+type Functions = Pick<
+  OptimizerDescriptor,
+  'metrics' | 'check' | 'innerUsage' | 'facts' | 'bounds' | 'requires' | 'build'
+>;
 
 export function optimizerFunctions(body: Body, kindOf: KindOf): Functions {
   const checked = checkedBody(body);
@@ -35,6 +39,7 @@ export function optimizerFunctions(body: Body, kindOf: KindOf): Functions {
       ...calledWith(checked, values, 'optimizer').flatMap(([name, kind]) => checkRule(name, kind as never)),
       ...checkLimits(checked, values, kindOf),
     ],
+    innerUsage: (_, usage) => innerUsageOf(checked.program, usage),
     facts: (values) => factsOf(checked, values, kindOf),
     bounds: () => ({}),
     requires: (problem, values, around) => [
@@ -81,7 +86,7 @@ function factsOf(checked: CheckedBody, values: Values, kindOf: KindOf): Optimize
     ...(needs.length > 0 && { needs }),
     ...(words.some(({ evaluates }) => evaluates === 'loss' || evaluates === 'meanLoss') && { readsLoss: true }),
     // `measure` lines and the debugger can ask for it too.
-    ...(!own && { readsOrigin: true }),
+    ...(own ? { gradientsPerStep: gradientsPerStep(program) } : { readsOrigin: true }),
     ...(!own && replyCallOfRule(program) && { reply: (problem) => replyOfRule(program, { values, kindOf, problem }) }),
     ...(words.some((word) => word.calls === 'compressor') && {
       compressorCalls: (problem, nWorkers) => compressorCallsOf(checked, { values, kindOf, problem, nWorkers }),

@@ -8,6 +8,7 @@ import type { Layer, LocalData, ProblemDescriptor, ProblemMetric } from '../../.
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { createLruCache } from '../../../base/numbers/lru-cache.ts';
 import { createStream } from '../../../base/random/random-stream.ts';
+import { unusedSampling } from '../../../training/methods/data/unused-sampling.ts';
 import {
   addScaled,
   fingerprint,
@@ -55,7 +56,7 @@ export const WRITTEN_PROBLEM_METRICS: readonly ProblemMetric[] = [
   },
 ];
 
-type Functions = Pick<ProblemDescriptor, 'params' | 'metrics' | 'check' | 'facts' | 'build'>;
+type Functions = Pick<ProblemDescriptor, 'params' | 'metrics' | 'check' | 'unused' | 'facts' | 'build'>;
 
 /** Whether the loss reads samples of a data set. */
 export const drawsBatches = (body: Body): boolean =>
@@ -102,6 +103,12 @@ export function problemFunctions(body: Body, kindOf: KindOf): Functions {
         return [cause instanceof Error ? { ...finding, message: cause.message } : finding];
       }
     },
+    // The body decides on its batches, and its own parameters can have these names.
+    unused: (values, usage) =>
+      unusedSampling({ ...splittingOf(body.params, values), batch: 1 }, usage).map((unused) => ({
+        ...unused,
+        names: unused.names.filter((name) => !Object.hasOwn(body.params, name)),
+      })),
     facts(values) {
       const layers = layersOf(values);
       const dimension = sizeOf(layers);

@@ -3,6 +3,7 @@ import type { Params, ValuesOf } from '../../../api/descriptor.ts';
 import type { KindValue } from '../../../api/expr.ts';
 import type { Finding } from '../../../api/issue.ts';
 import type { BetweenSites, Interruptions, TrainingChoices } from '../../../api/pretraining.ts';
+import { type UnusedArguments, unusedIf } from '../../../api/usage.ts';
 
 const added = { optional: true, isAdded: true } as const;
 
@@ -159,22 +160,20 @@ export function checkTraining(values: Values & { readonly batch: number }): read
   if (nRanks !== undefined && nRanks !== sites)
     ofSites('sites', `\`between\` has ${nRanks} ranks for ${sites} sites`, { hint: 'remove `sites`' });
   if (batch % sites !== 0) ofSites('batch', `a global batch size of ${batch} is not divisible by ${sites} sites`);
-  const idle = (['restartTime', 'checkpointTime', 'checkpointEvery'] as const).find(
-    (name) => values[name] !== undefined,
-  );
-  if (idle && values.failures === undefined && values.timeToFailure === undefined) {
-    const [message, hint] = [
-      `\`${idle}\` has no effect, because no failure rate is set`,
-      'add `failures: llama3`, or `timeToFailure`',
-    ];
-    found.push({
-      code: 'pretrain/failures',
-      severity: 'warning',
-      param: idle,
-      message,
-      hint,
-      addArgument: { name: 'failures', text: 'llama3' },
-    });
-  }
   return found;
+}
+
+export function unusedInTraining(values: Values): readonly UnusedArguments[] {
+  const neverFails = values.failures === undefined && values.timeToFailure === undefined;
+  const ofFailures = unusedIf(
+    neverFails,
+    ['restartTime', 'checkpointTime', 'checkpointEvery'],
+    'no failure rate is set',
+    'add `failures: llama3`, or `timeToFailure`',
+  );
+  const addArgument = { name: 'failures', text: 'llama3' };
+  return [
+    ...ofFailures.map((unused) => ({ ...unused, code: 'pretrain/failures', addArgument })),
+    ...unusedIf(sitesOf(values) === 1, ['between', 'betweenUsing'], 'there is only one site', 'add `sites: 2`'),
+  ];
 }

@@ -7,7 +7,7 @@ import { ACTIVATION_FUNCTIONS, type Activation } from '../two-layer-network/acti
 export function layersOf(widths: readonly number[]): readonly Layer[] {
   let offset = 0;
   return widths.slice(1).map((rows, i) => {
-    const layer = { name: `layer${i + 1}`, offset, rows, columns: widths[i] + 1 };
+    const layer = { name: `layer${i + 1}`, offset, rows, columns: widths[i] + 1, endsWithBiases: true };
     offset += rows * layer.columns;
     return layer;
   });

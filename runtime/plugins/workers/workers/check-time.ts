@@ -21,7 +21,7 @@ export function checkTime(values: Checked): readonly Finding[] {
     const message = `\`${barrier.label}\` ignores all ${count} workers, so a step has no gradients`;
     return [{ code: 'value/range', message, param: 'barrier' }];
   }
-  return rule.waitsFor === 'nobody' ? [...checkServed(values), ...checkUnused(values)] : checkUnused(values);
+  return rule.waitsFor === 'nobody' ? [...checkServed(values), ...checkProgress(values)] : checkProgress(values);
 }
 
 /**
@@ -50,63 +50,23 @@ function checkServed({ barrier, aggregator, delay }: Checked): readonly Finding[
   ];
 }
 
-/** Warnings instead of errors, because a sweep may include values that need these settings and others that do not. */
-function checkUnused(values: Checked): readonly Finding[] {
-  const { count, barrier, serverTime, computeTime, drawn, timeToFailure, restart, checkpointEvery, checkpointTime } =
-    values;
-  const unused = (param: string, message: string, hint: string): Finding => ({
-    code: 'workers/settings',
-    severity: 'warning',
-    message,
-    hint,
-    param,
-  });
+function checkProgress(values: Checked): readonly Finding[] {
+  const { count, checkpointEvery } = values;
   const failures = expectedFailures(values);
-  const isServed = barrier.descriptor.rule(barrier.values, count).waitsFor === 'nobody';
+  if (!(failures > MANY_FAILURES)) return [];
+  const subject = count === 1 ? 'a worker fails' : `${count} workers fail`;
+  const interval = checkpointEvery > 0 ? 'before the next checkpoint' : 'during one gradient';
   return [
-    ...(serverTime !== 0 && !isServed
-      ? [unused('serverTime', '`serverTime` only applies to asynchronous workers', 'add `barrier: asynchronous`')]
-      : []),
-    ...(drawn !== 'perGradient' && (typeof computeTime === 'number' || Array.isArray(computeTime))
-      ? [
-          unused(
-            'drawn',
-            '`drawn` sets how often a distribution is sampled, found no distribution',
-            'give `computeTime` a distribution, such as `lognormal(10 ms)`',
-          ),
-        ]
-      : []),
-    ...(restart > 0 && timeToFailure === 0
-      ? [
-          unused(
-            'restart',
-            '`restart` has no effect, because the workers never fail',
-            'set their failure rate with `timeToFailure`',
-          ),
-        ]
-      : []),
-    ...(checkpointTime > 0 && checkpointEvery === 0
-      ? [
-          unused(
-            'checkpointTime',
-            '`checkpointTime` needs a checkpoint interval, found no `checkpointEvery`',
-            'add `checkpointEvery: 30 min`',
-          ),
-        ]
-      : []),
-    ...(failures > MANY_FAILURES
-      ? [
-          unused(
-            'timeToFailure',
-            `${count === 1 ? 'a worker fails' : `${count} workers fail`} ${roughly(failures)} times on average ${
-              checkpointEvery > 0 ? 'before the next checkpoint' : 'during one gradient'
-            }`,
-            checkpointEvery > 0
-              ? 'save checkpoints more often with `checkpointEvery`, or increase `timeToFailure`'
-              : 'increase `timeToFailure`',
-          ),
-        ]
-      : []),
+    {
+      code: 'workers/settings',
+      severity: 'warning',
+      message: `${subject} ${roughly(failures)} times on average ${interval}`,
+      hint:
+        checkpointEvery > 0
+          ? 'save checkpoints more often with `checkpointEvery`, or increase `timeToFailure`'
+          : 'increase `timeToFailure`',
+      param: 'timeToFailure',
+    },
   ];
 }
 

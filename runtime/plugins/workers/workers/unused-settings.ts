@@ -1,6 +1,8 @@
 /** The settings of workers that cannot affect a run, each with its reason. */
-import type { BoundKind, Params } from '../../../api/descriptor.ts';
-import type { RunContext, UnusedSetting } from '../../../api/team.ts';
+import type { BoundKind } from '../../../api/descriptor.ts';
+import type { ProblemFacts } from '../../../api/problem.ts';
+import { PAYLOAD_METRICS } from '../../../api/training.ts';
+import type { UnusedArguments, Usage } from '../../../api/usage.ts';
 import { type Compressing, compressionTimesOf, NO_COMPRESSOR } from './compression.ts';
 import type { Paced } from './pace.ts';
 
@@ -11,24 +13,64 @@ interface Settings extends Omit<Paced, 'compressionTimes'>, Compressing {
   readonly nCorrupted: number;
 }
 
-interface Rule extends Omit<UnusedSetting, 'name' | 'isSet'> {
-  readonly names: readonly string[];
+interface Rule extends UnusedArguments {
   readonly holds: boolean;
 }
 
-export function unusedSettings(values: Settings, params: Params, run: RunContext): readonly UnusedSetting[] {
-  const found = new Map<string, UnusedSetting>();
-  for (const { names, holds, ...why } of [...rulesOfTime(values, run), ...rulesOfMessages(values, run)]) {
-    for (const name of holds ? names : []) {
-      const isSet = values[name as keyof Settings] !== params[name].default;
-      if (!found.has(name)) found.set(name, { name, isSet, ...why });
-    }
-  }
-  return [...found.values()];
+/** The usage of workers is always a training. */
+type Training = Usage & Required<Pick<Usage, 'problem' | 'optimizer'>>;
+
+export function unusedSettings(values: Settings, usage: Usage): readonly UnusedArguments[] {
+  const { problem, optimizer } = usage;
+  const run = problem && optimizer && { ...usage, problem, optimizer };
+  const rules = [...(run ? [...rulesOfTime(values, run), ...rulesOfMessages(values, run)] : []), ...ownRules(values)];
+  return rules.flatMap(({ holds, ...unused }) => (holds ? unused : []));
+}
+
+/** The rules that do not depend on the experiment. */
+function ownRules(values: Settings): readonly Rule[] {
+  const { count, barrier, computeTime } = values;
+  const code = 'workers/settings';
+  return [
+    {
+      names: ['serverTime'],
+      holds: barrier.descriptor.rule(barrier.values, count).waitsFor !== 'nobody',
+      reason: 'it only applies to asynchronous workers',
+      hint: 'add `barrier: asynchronous`',
+      code,
+    },
+    {
+      names: ['drawn'],
+      holds: typeof computeTime === 'number' || Array.isArray(computeTime),
+      reason: '`computeTime` is not a distribution',
+      hint: 'give it one, such as `lognormal(10 ms)`',
+      code,
+    },
+    {
+      names: ['restart'],
+      holds: values.timeToFailure === 0,
+      reason: 'the workers never fail',
+      hint: 'set their failure rate with `timeToFailure`',
+      code,
+    },
+    {
+      names: ['checkpointTime'],
+      holds: values.checkpointEvery === 0,
+      reason: 'the workers save no checkpoints',
+      hint: 'add `checkpointEvery: 30 min`',
+      code,
+    },
+    {
+      names: ['dataOwners'],
+      holds: values.nCorrupted === 0,
+      reason: 'no worker is corrupted',
+      hint: 'add `corrupted` and an `attack`',
+    },
+  ];
 }
 
 /** What takes simulated time on a worker. */
-export function workOf(values: Omit<Settings, 'nCorrupted'>, problem: RunContext['problem']) {
+export function workOf(values: Omit<Settings, 'nCorrupted'>, problem: ProblemFacts) {
   const { computeTime, gradient, accelerator } = values;
   const timesLayers = gradient === 0 && problem.works !== undefined;
   const computes = computeTime !== 0 || typeof gradient === 'object' || (timesLayers && accelerator !== undefined);
@@ -36,13 +78,14 @@ export function workOf(values: Omit<Settings, 'nCorrupted'>, problem: RunContext
   return { timesLayers, computes, takesTime };
 }
 
-function rulesOfTime(values: Settings, { problem, optimizer, hasNetwork, overlaps }: RunContext): readonly Rule[] {
+function rulesOfTime(values: Settings, { problem, optimizer, shape, overlaps }: Training): readonly Rule[] {
+  const hasNetwork = shape !== null;
   const { count, barrier, computeTime, gradient, stragglers, nCorrupted, checkpointEvery } = values;
   const rule = barrier.descriptor.rule(barrier.values, count);
   const isAsynchronous = rule.waitsFor === 'nobody';
   const nDropped = rule.waitsFor === 'first' ? count - rule.count : 0;
   const { timesLayers, computes, takesTime } = workOf(values, problem);
-  const isBusy = takesTime || (optimizer.compression ?? optimizer.compressorCalls) !== undefined;
+  const isBusy = takesTime || optimizer.compresses;
   const addTime = 'add a `computeTime`';
   return [
     {
@@ -119,8 +162,10 @@ function rulesOfTime(values: Settings, { problem, optimizer, hasNetwork, overlap
   ];
 }
 
-function rulesOfMessages(values: Settings, { optimizer, hasNetwork, countsPayload }: RunContext): readonly Rule[] {
-  const { compression, compressorCalls, talks, sendsItself, exchanges = 1 } = optimizer;
+function rulesOfMessages(values: Settings, { optimizer, shape, requestedMetrics }: Training): readonly Rule[] {
+  const hasNetwork = shape !== null;
+  const countsPayload = PAYLOAD_METRICS.some(({ name }) => requestedMetrics?.includes(name) ?? true);
+  const { compresses, talks, sendsItself, exchanges = 1 } = optimizer;
   const hasCompressor = values.compressor.descriptor.name !== NO_COMPRESSOR;
   return [
     {
@@ -132,9 +177,7 @@ function rulesOfMessages(values: Settings, { optimizer, hasNetwork, countsPayloa
     {
       // A workload also gives a compute time, and a size the time of compression.
       names: [
-        ...(typeof values.gradient === 'number' && !(hasCompressor || compression || compressorCalls)
-          ? ['gradient']
-          : []),
+        ...(typeof values.gradient === 'number' && !(hasCompressor || compresses) ? ['gradient'] : []),
         ...(hasCompressor || !values.compressionTime ? ['compressedSize'] : []),
       ],
       holds: !hasNetwork && !countsPayload,
@@ -145,7 +188,7 @@ function rulesOfMessages(values: Settings, { optimizer, hasNetwork, countsPayloa
       names: ['errorFeedback', 'feedback', 'feedbackDecay'],
       holds: !hasCompressor,
       reason: 'the workers have no `compressor`',
-      hint: (compression ?? compressorCalls) ? "remove it; it does not apply to the optimizer's compressor" : 'add one',
+      hint: compresses ? "remove it; it does not apply to the optimizer's compressor" : 'add one',
     },
     {
       names: ['feedback', 'feedbackDecay'],
@@ -168,7 +211,7 @@ function rulesOfMessages(values: Settings, { optimizer, hasNetwork, countsPayloa
     },
     {
       names: ['compressionTime'],
-      holds: !hasCompressor && values.compressedSize === 0 && !compression && !compressorCalls,
+      holds: !hasCompressor && values.compressedSize === 0 && !compresses,
       reason: 'nothing is compressed',
       hint: 'add a `compressor`',
     },

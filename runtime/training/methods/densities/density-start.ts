@@ -1,6 +1,7 @@
 /** Parameters of densities for the initial positions of particles. */
 import type { Params } from '../../../api/descriptor.ts';
 import type { RandomStream } from '../../../api/random.ts';
+import { type UnusedArguments, unusedIf } from '../../../api/usage.ts';
 
 export const START_PARAMS = {
   start: {
@@ -50,3 +51,7 @@ export function densityStart({ start, spread, cloudVariance }: StartValues, dime
     }
   };
 }
+
+/** For `unused` of a descriptor with `START_PARAMS`. */
+export const unusedStart = ({ start }: { readonly start: string }): readonly UnusedArguments[] =>
+  unusedIf(start !== 'cloud', ['cloudVariance'], 'the particles do not start as a cloud', 'add `start: cloud`');

@@ -3,6 +3,7 @@ import type { Params } from '../../../api/descriptor.ts';
 import type { Graph } from '../../../api/graph.ts';
 import type { Finding } from '../../../api/issue.ts';
 import type { MetricInfo, Metrics } from '../../../api/run.ts';
+import { type UnusedArguments, unusedIf } from '../../../api/usage.ts';
 import { formatRounded } from '../../../base/text/format-rounded.ts';
 import { cacheByGraph } from './cache-by-graph.ts';
 import {
@@ -99,3 +100,7 @@ export function checkMixingOn(graph: Graph | null, values: MixingValues): readon
     },
   ];
 }
+
+/** For `unused` of a descriptor with `MIXING_PARAMS`. */
+export const unusedMixing = ({ edgeWeights }: Pick<MixingValues, 'edgeWeights'>): readonly UnusedArguments[] =>
+  unusedIf(edgeWeights.length > 0, ['weights'], '`edgeWeights` replaces it', 'remove one of them');

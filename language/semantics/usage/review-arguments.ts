@@ -1,0 +1,130 @@
+/**
+ * Warns of arguments that have no effect at any point of an experiment, and of step numbers that do not fit the length
+ * of its runs. Kinds report both through their descriptors; this file finds the arguments in the text.
+ */
+import type { Catalog, Param } from '../../../runtime/api/descriptor.ts';
+import type { Finding } from '../../../runtime/api/issue.ts';
+import type { UnusedArguments } from '../../../runtime/api/usage.ts';
+import { describeUnused, type KindReview } from '../../../runtime/bodies/review-kind.ts';
+import * as ast from '../../generated/ast.ts';
+import { type SpottedIssue, sourceText } from '../context.ts';
+import { warning } from '../issues.ts';
+import { referredAxis } from '../lines/labelled-axis.ts';
+import { describePick, type Pick, type Varied } from '../values/picks.ts';
+import { withArguments } from '../values/with-argument.ts';
+import { argumentsOf, type WrittenCall, writtenCalls } from './written-calls.ts';
+
+/** A part of the experiment's lines at one point. */
+export interface ReviewedPart {
+  readonly node: ast.Expression;
+  readonly review: KindReview;
+  /** Present if the run ignores the whole part. */
+  readonly ignored?: { readonly word: string; readonly why: UnusedArguments };
+}
+
+export interface ReviewSetting {
+  readonly catalog: Catalog;
+  readonly varied: readonly Varied[];
+  /** The code of warnings about arguments without an effect. */
+  readonly code: string;
+}
+
+/** What is found at one place in the text. It is reported only if it is found at every visit, unless `isCertain`. */
+interface Candidate {
+  readonly issue: SpottedIssue;
+  readonly isCertain: boolean;
+}
+
+/** `partsAt` returns `undefined` for a point with an error, at which any argument may matter. */
+export function* reviewArguments(
+  picks: readonly Pick[],
+  partsAt: (pick: Pick) => readonly ReviewedPart[] | undefined,
+  setting: ReviewSetting,
+): Generator<void, readonly SpottedIssue[], void> {
+  const { catalog, varied, code } = setting;
+  /** By argument or ignored part; `null` once it has had an effect. */
+  const unused = new Map<ast.Argument | ast.Expression, SpottedIssue | null>();
+  /** By call or name of a kind; `null` once it has fitted the run. */
+  const misfits = new Map<ast.Expression, Candidate | null>();
+  const knownArguments = new Map<ast.Call, Map<string, ReturnType<typeof argumentsOf>>>();
+
+  function cachedArguments(call: ast.Call, name: string): ReturnType<typeof argumentsOf> {
+    const byName = knownArguments.get(call) ?? new Map();
+    knownArguments.set(call, byName);
+    if (!byName.has(name)) byName.set(name, argumentsOf(call, name, catalog));
+    return byName.get(name);
+  }
+
+  function recordUse(place: ast.Argument | ast.Expression, issue: (() => SpottedIssue) | undefined): void {
+    if (!issue) unused.set(place, null);
+    else if (!unused.has(place)) unused.set(place, issue());
+  }
+
+  function recordFit(place: ast.Expression, finding: Finding | undefined, issueOf: (found: Finding) => SpottedIssue) {
+    const before = misfits.get(place);
+    if (before?.isCertain) return;
+    if (finding && (!finding.isBaseline || before === undefined))
+      misfits.set(place, { issue: issueOf(finding), isCertain: !finding.isBaseline });
+    else if (!finding) misfits.set(place, null);
+  }
+
+  function visit(node: ast.Expression, review: KindReview, pick: Pick, outer: ast.Expression | undefined): void {
+    const calls = writtenCalls(node, review.name, pick, catalog);
+    const [finding] = review.lengthFindings;
+    const lengthIssue = (found: Finding): SpottedIssue => {
+      const [written] = calls.length === 1 && !outer && !calls[0].usedAt ? calls : [];
+      const argument = written && cachedArguments(written.call, review.name).find(({ name }) => name === found.param);
+      const marked = argument?.argument ?? written?.call.callee ?? outer ?? node;
+      const point = found.isBaseline ? '' : describePick(pick, varied, undefined);
+      const issue = warning(found.code, point ? `${found.message} (at ${point})` : found.message, found.hint);
+      // A value that fits one point would not fit the others.
+      const fixes = argument && !point ? withArguments(argument.argument, found, catalog) : [];
+      return { ...issue, fixes, spot: { node: marked } };
+    };
+    recordFit(node, finding, lengthIssue);
+    for (const { call, usedAt } of calls) visitCall({ call, usedAt: outer ?? usedAt }, review, pick);
+  }
+
+  function visitCall({ call, usedAt }: WrittenCall, review: KindReview, pick: Pick): void {
+    for (const { argument, name, param } of cachedArguments(call, review.name)) {
+      const why = review.unused.get(name);
+      const isReported = why && !isSwitchedOff(argument, param);
+      recordUse(argument, isReported ? () => unusedIssue(argument, name, why, usedAt, setting) : undefined);
+      if (!why) for (const inner of review.inner.get(name) ?? []) visit(argument.value, inner, pick, usedAt);
+    }
+  }
+
+  for (const pick of picks) {
+    yield;
+    const parts = partsAt(pick);
+    if (!parts) return [];
+    for (const { node, review, ignored } of parts) {
+      const issue = ignored && warning(code, describeUnused(ignored.word, ignored.why), ignored.why.hint);
+      recordUse(node, issue && (() => ({ ...issue, isFaded: true, spot: { node } })));
+      if (!ignored) visit(node, review, pick, undefined);
+    }
+  }
+  const ofLength = [...misfits.values()].flatMap((candidate) => candidate?.issue ?? []);
+  return [...ofLength, ...[...unused.values()].flatMap((issue) => issue ?? [])];
+}
+
+/** Whether an argument restates a default that leaves a feature out, such as `jitter: 0` or `split: shared`. */
+function isSwitchedOff({ value }: ast.Argument, param: Param): boolean {
+  if (param.default === 0) return Number.parseFloat(sourceText(value)) === 0 && !ast.isArithmetic(value);
+  return typeof param.default !== 'number' && !referredAxis(value) && sourceText(value) === String(param.default);
+}
+
+function unusedIssue(
+  argument: ast.Argument,
+  name: string,
+  why: UnusedArguments,
+  usedAt: ast.Expression | undefined,
+  { catalog, code }: ReviewSetting,
+): SpottedIssue {
+  const issue = warning(why.code ?? code, describeUnused(name, why), why.hint);
+  if (usedAt) return { ...issue, spot: { node: usedAt }, declaredArgument: argument };
+  const axis = referredAxis(argument.value);
+  const related = axis ? [{ node: axis, message: 'varied here' }] : [];
+  const fixes = withArguments(argument, { ...issue, param: name, addArgument: why.addArgument }, catalog);
+  return { ...issue, isFaded: true, fixes, related, spot: { node: argument } };
+}
