@@ -53,6 +53,7 @@ receive the result at the end. These are two more steps with S bytes each.
     fold: FOLD_PARAM,
   },
   knownAs: ['Rabenseifner'],
+  calledElsewhere: ['recursive halving', 'recursive halving doubling', 'rhd'],
   examples: ['halvingDoubling', 'halvingDoubling(fold: true)'],
   unused: unusedFold,
   requires: (shape, { fold }) => (fold ? [] : needsPowerOfTwo('halvingDoubling', shape)),

@@ -61,6 +61,7 @@ same time.
       doc: 'Whether each client of a synchronous training uploads as soon as it is ready. By default, uploads start when the last client is ready.',
     },
   },
+  calledElsewhere: ['ps'],
   examples: ['parameterServer', 'parameterServer(servers: 4)', 'parameterServer(2, at: [0, 1])'],
   check: ({ servers, at }) => {
     if (at.length === 0 || (at.length === servers && new Set(at).size === servers)) return [];

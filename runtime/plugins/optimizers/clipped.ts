@@ -70,6 +70,8 @@ optimizer writtenClipped(rule: optimizer, maxNorm: positive) {
   requires: (facts, { rule }, around) =>
     rule.descriptor
       .requires(facts, rule.values, around)
+      // Steps of a bounded length cannot diverge.
+      .filter(({ code }) => code !== 'optimizer/unstable')
       .map(({ addArgument: _, ...finding }) => ({ ...finding, param: 'rule' })),
   onDevice: 'build',
   build: ({ rule, maxNorm }) => ({

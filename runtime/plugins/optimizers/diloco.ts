@@ -168,18 +168,21 @@ optimizer streamingSteps(
       of: 'optimizer',
       doc: 'The optimizer of each worker between two outer steps.',
       suggestions: ['adamw(lr: 1e-3)', 'sgd(lr: 0.1)'],
+      calledElsewhere: ['inner optimizer'],
     },
     outer: {
       kind: 'kind',
       of: 'optimizer',
       doc: 'The optimizer that applies the mean change of the workers.',
       suggestions: ['momentum(lr: 0.7, momentum: 0.9, nesterov: true)', 'sgd(lr: 1)'],
+      calledElsewhere: ['outer optimizer', 'server optimizer'],
     },
     period: {
       ...PERIOD_PARAM,
       default: 100,
       doc: `${PERIOD_PARAM.doc} The outer optimizer takes one step per average.`,
       suggestions: ['8', '32', '100', '500'],
+      calledElsewhere: ['steps', 'h'],
     },
     delay: {
       kind: 'count',
@@ -208,7 +211,7 @@ optimizer streamingSteps(
     'diloco(inner: sgd(lr: 0.1), outer: sgd(lr: 1), period: 10, delay: 2)',
     'diloco(sgd(lr: 0.1), sgd(lr: 1), period: 12, fragments: 4)',
   ],
-  calledElsewhere: ['streamingdiloco', 'opendiloco'],
+  calledElsewhere: ['fedadam', 'fedopt', 'fedavgm', 'streamingdiloco', 'opendiloco'],
   metrics: [],
   check: ({ inner, outer, period, delay, fragments, participation }) => [
     ...checkRule('inner', inner),

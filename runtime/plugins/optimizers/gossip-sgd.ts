@@ -162,7 +162,7 @@ optimizer neighbourSteps(lr: positive) {
     'gossipSgd(lr: 0.1, peers: onePeerExponential)',
     'gossipSgd(lr: 0.1, peers: randomMatching)',
   ],
-  calledElsewhere: ['sgp', 'choco', 'chocosgd', 'clippedgossip'],
+  calledElsewhere: ['dsgd', 'dgd', 'gossip', 'sgp', 'choco', 'chocosgd', 'clippedgossip'],
   metrics: MIXING_METRICS,
   unused: unusedMixing,
   innerUsage: (_, usage) => ({ lr: localUsage(usage) }),

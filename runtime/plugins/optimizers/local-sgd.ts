@@ -107,7 +107,7 @@ optimizer localSteps(lr: positive, period: count = 8, lrSchedule: schedule = con
   ],
   params: {
     lr: LOCAL_RULE_PARAM,
-    period: { ...PERIOD_PARAM, default: 8 },
+    period: { ...PERIOD_PARAM, default: 8, calledElsewhere: ['h', 'steps', 'tau', 'k', 'sync every', 'local epochs'] },
     schedule: SCHEDULE_PARAM,
     participation: PARTICIPATION_PARAM,
     proximal: {
@@ -116,6 +116,7 @@ optimizer localSteps(lr: positive, period: count = 8, lrSchedule: schedule = con
       doc: 'Strength of the proximal term toward the last average, which is added to each gradient (FedProx).',
       default: 0,
       suggestions: ['0', '0.1'],
+      calledElsewhere: ['mu'],
     },
   },
   knownAs: ['FedAvg', 'FedProx'],

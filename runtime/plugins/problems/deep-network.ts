@@ -59,6 +59,7 @@ variance 1 / inputs, biases 0. **Available to optimizers**: labels, the data, an
       doc: 'Neurons of each hidden layer, from the input on; an empty list for a linear classifier.',
       default: [],
       suggestions: ['32', '64, 32'],
+      calledElsewhere: ['hidden', 'hidden sizes', 'hidden layers', 'hidden dim', 'layers', 'width'],
     },
     data: { ...DATA_PARAM, suggestions: ['blobs', 'iris', 'digits'] },
     activation: {
@@ -72,6 +73,7 @@ variance 1 / inputs, biases 0. **Available to optimizers**: labels, the data, an
     objective: OBJECTIVE_PARAM,
     sampling: SAMPLE_ORDER_PARAM,
   },
+  knownAs: ['MLP', 'multilayer perceptron'],
   examples: [
     'deepNetwork(6, 5, data: blobs(samples: 30, features: 4, classes: 3))',
     'deepNetwork(4, data: blobs(samples: 20, features: 3), activation: tanh, batch: 4)',

@@ -128,6 +128,7 @@ and the loss predicts it from scores or \`logits\`.
   },
   otherArguments: 'A keyword argument for `model()` or `data()` of the Python file.',
   knownAs: ['PyTorch model', 'nn.Module (PyTorch)', 'torchvision', 'Hugging Face'],
+  calledElsewhere: ['resnet18', 'resnet20', 'vgg', 'vit'],
   examples: ['fromTorch("./model.py")', 'fromTorch("./model.py", batch: 128, split: dirichlet)'],
   metrics: NETWORK_METRICS,
   check: (values): readonly Finding[] => {

@@ -10,7 +10,16 @@ export const linkFault = defineTopology({
   name: 'linkFault',
   since: '0.5.0',
   summary: 'Another network with a cable that slows down or fails during a collective, and may recover.',
-  calledElsewhere: ['linkfailure', 'linkdown', 'flap', 'fault'],
+  calledElsewhere: [
+    'with failure',
+    'failed link',
+    'broken link',
+    'dead link',
+    'linkfailure',
+    'linkdown',
+    'flap',
+    'fault',
+  ],
   doc: `From the time \`after\` until the time \`until\`, the links between \`from\` and \`to\` keep the fraction \`speed\` of their bandwidth in both
 directions. Ranks are numbered from 0, switches after the last rank. Algorithms plan for the healthy network; \`weakLink\` models a fault that they know about.
 

@@ -38,6 +38,7 @@ With \`noticed: false\`, or if it becomes slow \`after\` the start, they keep th
       doc: 'Whether algorithms build their rings and trees knowing about the degraded cable, rather than for the healthy network.',
     },
   },
+  calledElsewhere: ['slow link', 'degraded link'],
   examples: [
     'weakLink(ring(8, bandwidth: 16 GB/s), from: 0, to: 1)',
     'weakLink(torus(4, 4, bandwidth: 16 GB/s), from: 0, to: 1, speed: 0)',

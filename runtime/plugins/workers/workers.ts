@@ -94,6 +94,7 @@ without compression. The times of the slowest of n workers, of backup workers, o
       max: 1_000_000,
       doc: 'Number of workers.',
       suggestions: ['1', '8', '16', '20'],
+      calledElsewhere: ['n', 'workers', 'clients'],
     },
     aggregator: {
       kind: 'kind',
@@ -103,7 +104,7 @@ without compression. The times of the slowest of n workers, of backup workers, o
     },
     corrupted: {
       knownAs: ['Byzantine workers'],
-      calledElsewhere: ['byzantine'],
+      calledElsewhere: ['malicious', 'attackers', 'adversaries', 'byzantine'],
       kind: 'fraction',
       fractionOf: 'count',
       doc: 'Fraction of the workers that are corrupted, rounded down to whole workers. They are the first ones, as stragglers are by default; `attack` says what they send.',
@@ -141,6 +142,7 @@ without compression. The times of the slowest of n workers, of backup workers, o
       doc: 'Time that a worker needs to compute one gradient: a fixed time, a distribution, or a list with a time for each worker, such as `[sqrt(i) * 1 s for i in 1 .. 8]`. 0 takes the time of the workload in `gradient`; without one, `wallClock` only includes communication time.',
       default: 0,
       suggestions: ['10 ms', '100 ms'],
+      calledElsewhere: ['step time', 'compute', 'time per step'],
     },
     jitter: {
       kind: 'real',
@@ -217,6 +219,7 @@ without compression. The times of the slowest of n workers, of backup workers, o
       doc: 'Mean time between failures (MTBF) of a worker, with an exponential distribution; 0 for no failures.',
       default: 0,
       suggestions: ['50000 h'],
+      calledElsewhere: ['failure rate', 'mtbf'],
     },
     restart: {
       knownAs: ['MTTR'],
@@ -314,6 +317,16 @@ without compression. The times of the slowest of n workers, of backup workers, o
     'failures and price': ['timeToFailure', 'restart', 'checkpointEvery', 'checkpointTime', 'price'],
     'sites with many GPUs': ['site', 'division'],
   },
+  implied: [
+    {
+      names: ['dropout', 'dropoutrate'],
+      hint: 'set `participation` of a method such as `localSgd` to leave workers out of rounds, or `timeToFailure` for failures',
+    },
+    {
+      names: ['staleness', 'maxstaleness', 'tau'],
+      hint: 'write `barrier: boundedStaleness(4)` to limit it, or `delay: fixed(4)` for a constant one',
+    },
+  ],
   examples: [
     'workers(8)',
     'workers(20, corrupted: 0.4, attack: signFlip, aggregator: median)',
