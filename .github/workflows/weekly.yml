@@ -19,6 +19,9 @@ jobs:
       - run: npx mocha test/conformance/pairs.test.ts
         env:
           SYNCLINE_PAIRS: 1
+      - run: npx mocha test/conformance/settings.test.ts
+        env:
+          SYNCLINE_SETTINGS: all
 
   hugging-face:
     runs-on: ubuntu-latest

@@ -45,8 +45,10 @@ export function elaborateBody(
 ): Body | undefined {
   const category = BODY_CATEGORIES.find((one) => one === declaration.category);
   let isWhole = true;
+  let hasIssue = false;
   const report = (issue: SpottedIssue): void => {
     if (issue.severity === 'error') isWhole = false;
+    hasIssue ||= issue.severity !== 'info';
     file.report(issue);
   };
   const context: Context = { ...file, phase: 'body', report };
@@ -80,7 +82,8 @@ export function elaborateBody(
   sources.set(body, { declaration, nodes });
   if (isMethodCategory(category)) checkProgram(body, { declaration, nodes }, context);
   if (isMethodCategory(category) && isWhole) checkUnused(body, { declaration, nodes }, context);
-  if (isWhole) checkUnread(declaration, context);
+  // After another issue, an unread parameter is probably its consequence.
+  if (!hasIssue) checkUnread(declaration, context);
   return isWhole ? body : undefined;
 }
 

@@ -3,9 +3,11 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { AnyDescriptor, TopologyDescriptor } from '../../../../runtime/api/descriptor.ts';
+import { createAnalyzer } from '../../../../language/analyze.ts';
+import type { AnyDescriptor, Catalog, TopologyDescriptor } from '../../../../runtime/api/descriptor.ts';
 import { proveAllReduce } from '../../../../runtime/collectives/proof/prove.ts';
 import type { OpenPlugin, PluginHost } from '../../../../runtime/host/plugins/plugin-host.ts';
+import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { withFaultsAsFindings } from '../../../../runtime/sdk/validation/faults-as-findings.ts';
 import type { FaultData } from '../../../../runtime/sdk/validation/plugin-fault.ts';
 import { atFixture, FIXTURES, fixture, hostFromBundles } from '../../../bundles.ts';
@@ -53,6 +55,33 @@ describe('plugins in separate processes', () => {
     const line = readFileSync('test/fixtures/plugins/star.ts', 'utf8').split('\n').indexOf("  name: 'star',") + 1;
     assert.deepEqual(topology(plugin, 'star').source, { url: `${FIXTURES}/star.ts`, line, column: 3 });
     assert.deepEqual(plugin.files, [`${FIXTURES}/star.ts`, `${FIXTURES}/star/count-links.ts`]);
+    plugin.close();
+  });
+
+  it('say which arguments have no effect in an experiment', async () => {
+    const plugin = await written(
+      `import { defineSchedule, unusedIf } from 'syncline/plugin';
+      const late = defineSchedule({
+        name: 'late', summary: 'Late.', doc: 'Late.', cites: [], examples: ['late(2)'],
+        params: { factor: { kind: 'positive', doc: 'From step 100 on.' } },
+        unused: (_, { length }) => unusedIf(length && length.steps <= 100, ['factor'], 'the run is short', 'train longer'),
+        build: ({ factor }) => (step) => (step < 100 ? 1 : factor),
+      });
+      export default { name: 'late', apiVersion: 1, kinds: [late] };`,
+      'late.ts',
+    );
+    assert.equal(plugin.fault, undefined);
+    const kinds = [...builtinCatalog.kinds, ...(plugin.kinds ?? [])];
+    const find = (category: string, name: string) =>
+      kinds.find((one) => one.category === category && one.name === name);
+    const analyze = createAnalyzer({ kinds, find } as Catalog, async () => undefined);
+    const messagesAfter = async (steps: number): Promise<readonly string[]> => {
+      const line = `train quadratic(2, 1) with sgd(0.1, schedule: late(0.5)) for ${steps} steps`;
+      const { issues } = await analyze(`experiment e { ${line} }`, 'memory:/late.syncline');
+      return issues.map(({ message }) => message);
+    };
+    assert.deepEqual(await messagesAfter(100), ['`factor` has no effect, because the run is short']);
+    assert.deepEqual(await messagesAfter(101), []);
     plugin.close();
   });
 

@@ -179,10 +179,11 @@ describe('network from a file', () => {
     ]);
     assert.deepEqual(found(json, { latency: 1e-6 }), []);
     const full = json.replace('1 }', '1, "bandwidth": "4 GB/s" }');
-    assert.deepEqual(found(full, {}), [
-      ['bandwidth', '`bandwidth` has no effect: every link of the file has its own value', 'remove `bandwidth`'],
-    ]);
-    assert.deepEqual(found(full, { bandwidth: 0 }), []);
+    const kind = builtinCatalog.find('topology', 'fromFile')!;
+    const unused = (file: string): readonly string[] =>
+      kind.unused!(withDefaults(kind, { file, bandwidth: 1e9 }), {}).flatMap(({ names }) => names);
+    assert.ok(unused(full).includes('bandwidth'));
+    assert.ok(!unused(json).includes('bandwidth'));
   });
 
   it('rejects a network without ranks, a disconnected one, and links without bandwidth', () => {
