@@ -106,7 +106,9 @@ export function argumentHint(word: string, place: Place): string | undefined {
   const near = kindsNear(place);
   for (const kind of near) {
     const name = Object.keys(kind.params).find((one) => isKnownAs(one, kind.params[one], word));
-    if (name) return useOfArgument(kind, `${name}: ${kind.params[name].suggestions?.[0] ?? '…'}`, place);
+    if (!name) continue;
+    const { suggestions, default: usual } = kind.params[name];
+    return useOfArgument(kind, `${name}: ${suggestions?.find((text) => text !== String(usual)) ?? '…'}`, place);
   }
   for (const kind of near) {
     for (const [name, { choices = {} }] of Object.entries(kind.params)) {

@@ -110,7 +110,7 @@ describe('other habits of other tools', () => {
     [layout, 'gradient_accumulation_steps: 4', 'set `batch`'],
     [model, 'llama3_8b(tp: 2)', '`parallel(tensor: …)`'],
     [optimizer, 'adam(lr: 0.1, batch_size: 32)', '`softmaxRegression(batch: …)`'],
-    [optimizer, 'adam(lr: 0.1, warmup_steps: 32)', '`schedule: cosine(warmup: …)`'],
+    [optimizer, 'adam(lr: 0.1, warmup_steps: 32)', '`adam(…, schedule: cosine(…, warmup: 100))`'],
     [optimizer, 'adam(lr: 0.1, max_grad_norm: 1)', '`clipped('],
     [(text) => experiment(`train ${text} with sgd(lr: 0.1) for 10 steps`), 'mlp(mnist)', '`network`'],
     [value, 'np.cumsum(g)', '`syncline list function`'],
