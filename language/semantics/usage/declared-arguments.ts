@@ -24,13 +24,14 @@ function issuesAbout(
   model: ast.Model,
 ): readonly SpottedIssue[] {
   const related = [{ node: argument, message: 'the argument' }];
-  if (wholeModel(argument) !== model) return found.map((issue) => ({ ...issue, related }));
+  const declaring = wholeModel(argument) ?? model;
   const ignoring = new Set(found.map(({ spot }) => topLevelOf(spot.node)));
   const dependsOnArgument = createErrorOf([{ error: true, nodes: [argument] }]);
-  const hasOtherUsers = model.declarations
+  const hasOtherUsers = [...model.declarations, ...declaring.declarations]
     .filter(ast.isExperiment)
     .some((experiment) => !ignoring.has(experiment) && dependsOnArgument(experiment));
   if (hasOtherUsers) return found.map((issue) => ({ ...issue, severity: 'info', related }));
+  if (declaring !== model) return found.map((issue) => ({ ...issue, related }));
   const uses = found.map(({ spot }) => ({ node: spot.node, message: 'used here' }));
   return [{ ...found[0], isFaded: true, related: uses, spot: { node: argument } }];
 }
