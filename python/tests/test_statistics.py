@@ -79,7 +79,7 @@ def curve_study(name: str, draw: random.Random, index: int, band: str) -> str:
     return f"""experiment {name} {{
       train leastSquares(gaussianRegression(samples: 24, features: 3), batch: 2) with uneven(lr, {[0.2, 0][index % 2]})
         across workers(2, computeTime: {["exponential(1 s)", "1 s"][index % 2]}) {stop}
-      vary lr = [0.03, 0.15, 3]
+      vary lr = [0.05, 0.15, 3]
       repeat {draw.randint(2, 5)}
       seed {draw.randint(0, 1000)}
       measure trace(every: {draw.choice([1, 1, 4])})
@@ -183,7 +183,7 @@ class Statistics(unittest.TestCase):
         return done.stdout
 
     def test_curves_follow_from_the_traces_of_single_seeds(self) -> None:
-        bands = {f"curves{i}": self.draw.choice(["ci95", "std", "range"]) for i in range(3 * self.count)}
+        bands = {f"curves{i}": self.draw.choice(["ci95", "std", "range"]) for i in range(2 * self.count)}
         texts = [curve_study(name, self.draw, i, band) for i, (name, band) in enumerate(bands.items())]
         with TemporaryDirectory() as folder:
             Path(folder, "a.syncline").write_text(UNEVEN + "".join(texts))

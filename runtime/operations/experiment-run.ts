@@ -8,6 +8,7 @@ import { operationOf } from '../api/operations.ts';
 import type { Experiment } from '../api/plan.ts';
 import type { EndRecord, FailureRecord, HeaderRecord, Metrics, RunSpec, SummaryRecord } from '../api/run.ts';
 import type { Course } from '../api/training.ts';
+import { withLastStep } from '../report/statistics/curves.ts';
 import { announceRun } from '../training/loop/step-progress.ts';
 import { createDeriver } from './derive-metrics.ts';
 import { createExpansion, type ExpandOptions } from './expand.ts';
@@ -126,7 +127,7 @@ function withWantedCourse(result: PointResult, spec: RunSpec): PointResult {
   if (!result.ok || !(result.kept?.course || result.kept?.pipeline)) return result;
   const { course: stored, pipeline, isLong, sparseStride, isSparse: _, ...kept } = result.kept;
   const isThinned = stored && sparseStride && 'course' in spec && spec.course === 'sparse';
-  const course = isThinned ? thinned(stored, sparseStride) : stored;
+  const course = isThinned ? withLastStep(thinned(stored, sparseStride), result.metrics) : stored;
   const wanted =
     (isLong || 'course' in spec) && (course?.steps.length ? { course } : pipeline?.rows.length && { pipeline });
   return { ...result, kept: { ...kept, ...(wanted || {}) } };

@@ -1,28 +1,27 @@
 /** Reads the curve of a run on any axis of progress. Charts, columns, claims and sentences all use `valueOnCurve`. */
 import { exceeds, type Progress } from '../../api/progress.ts';
-import type { SummaryRecord } from '../../api/run.ts';
+import type { Metrics, SummaryRecord } from '../../api/run.ts';
 import type { Course } from '../../api/training.ts';
 
 export type Samples = readonly (number | null)[];
 
 const curves = new WeakMap<SummaryRecord, Course>();
 
-/** The stored samples of a run, followed by its last step unless it has diverged. */
+/** The stored samples of a run, with its last step. */
 export function curveOf(run: SummaryRecord): Course | undefined {
   const stored = run.trace ?? run.course;
-  const { metrics } = run;
-  if (!stored || metrics.diverged || !(Number(metrics.steps) > Number(stored.steps.at(-1)))) return stored;
-  const curve = curves.get(run) ?? {
-    steps: [...stored.steps, Number(metrics.steps)],
-    values: Object.fromEntries(
-      Object.entries(stored.values).map(([name, samples]) => [
-        name,
-        [...samples, metrics[name === 'wallClock' ? 'elapsedTime' : name] ?? null],
-      ]),
-    ),
-  };
-  curves.set(run, curve);
-  return curve;
+  if (stored && !curves.has(run)) curves.set(run, withLastStep(stored, run.metrics));
+  return curves.get(run);
+}
+
+/** Adds the final `metrics` as a sample, unless the curve has that step or the run has diverged. */
+export function withLastStep(curve: Course, metrics: Metrics): Course {
+  if (metrics.diverged || !(Number(metrics.steps) > Number(curve.steps.at(-1)))) return curve;
+  const columns = Object.entries(curve.values).map(([name, samples]) => [
+    name,
+    [...samples, metrics[name === 'wallClock' ? 'elapsedTime' : name] ?? null],
+  ]);
+  return { steps: [...curve.steps, Number(metrics.steps)], values: Object.fromEntries(columns) };
 }
 
 /** `undefined` if the curve lacks the metric. */

@@ -23,7 +23,7 @@ export function runLengthOf({ facts, nWorkers }: Training): RunLength {
   return { longFrom: isExternal ? 0 : longWork / stepWork, measureCost: measureWork / stepWork };
 }
 
-/** The fewest samples to which a course is thinned. */
+/** The fewest samples to which a course is thinned, with the first and the last step. */
 const MIN_SPARSE_SAMPLES = 20;
 
 /**
@@ -31,7 +31,7 @@ const MIN_SPARSE_SAMPLES = 20;
  * an estimate, both strides may be doubled later, and the multiple must be a power of two.
  */
 export function sparseStrideOf(stride: number, nSteps: number, isEstimate: boolean): number {
-  const multiple = Math.max(1, Math.floor(nSteps / stride / (MIN_SPARSE_SAMPLES - 1)));
+  const multiple = Math.max(1, Math.ceil(nSteps / stride / (MIN_SPARSE_SAMPLES - 2)) - 1);
   return stride * (isEstimate ? 2 ** Math.floor(Math.log2(multiple)) : multiple);
 }
 

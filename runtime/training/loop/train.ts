@@ -169,6 +169,9 @@ function runSteps(
       ? createCourseRecorder(columns, ofCourse, isSparse ? sparseStride : stride)
       : undefined;
   const recorder = traced ?? course;
+  // Nobody has asked for these steps, so a `measure` line that fails in one of them gets no note.
+  const previewed = measures && { ...measures, read: (name: string) => measures.read(name, true) };
+  const recorded = traced ? measures : previewed;
   const source: CurveSource = { measureCost, recorded: () => ({ ...keptTrace(), ...keptCourse() }), preview };
   const reached = new Map<string, number>();
   const { pruner } = stop;
@@ -194,7 +197,7 @@ function runSteps(
     const isWatched = reached.size < watches.length;
     if (looksAlways || isTraced || isWatched || isLast || isProbed || budget?.mayBeLast || step === prunedAt) {
       observer.measure(step);
-      if (isTraced) recorder?.add(step, measures ? valuesWith(observer.values, measures) : observer.values);
+      if (isTraced) recorder?.add(step, recorded ? valuesWith(observer.values, recorded) : observer.values);
       if (isWatched && !hasDiverged) watch(step);
       addTo(isTraced || !trace ? extremes : followers, step);
       if (isProbed) for (const probe of probes) probe.add(step, figures(step));
@@ -239,7 +242,6 @@ function runSteps(
   function measurePreview(step: number): Course {
     if (!looksAlways) observer.measure(step, true);
     const single = createCourseRecorder(columns, ofCourse, 1);
-    const previewed = measures && { ...measures, read: (name: string) => measures.read(name, true) };
     single.add(step, previewed ? valuesWith(observer.values, previewed) : observer.values);
     return withoutEmptyRanges(single.course(), measures);
   }
