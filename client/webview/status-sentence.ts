@@ -12,6 +12,7 @@ export function statusSentence(view: ResultsView): string {
   const nStopped = view.report.unfinished?.filter(({ state }) => state === 'stopped').length ?? 0;
   if (nStopped > 0) parts.push(`${nStopped} stopped`);
   if (expectations.length > 0 && view.state !== 'running') parts.push(verdictsOf(expectations, view.changed));
+  if (view.state === 'interrupted' && view.run) parts.push('Continue Run computes the other points');
   if (view.note) parts.push(view.note.replaceAll('`', ''));
   if (view.left) parts.push(view.left);
   return parts.join(', ');

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { comparedRuns, runOfPoint } from '../../client/history/compared-runs.ts';
 import { joinReports } from '../../client/history/join-reports.ts';
 import type { SeriesChartModel } from '../../runtime/api/report.ts';
+import { readReport } from '../../runtime/base/records/report-schema.ts';
 import { runRows } from '../../runtime/host/runs/run-rows.ts';
 import { inProject, type Project } from '../cli/in-project.ts';
 
@@ -16,6 +17,7 @@ async function compare({ run, report, store }: Project, ...texts: string[]) {
   const compared = comparedRuns(reported);
   const joined = joinReports(compared);
   const places = joined.rows.map((row) => Object.fromEntries(joined.axes.map(({ name }) => [name, row[name]])));
+  assert.ok(readReport(JSON.parse(JSON.stringify(joined))), 'a reload would close its panel');
   // Each row opens the point that has its values.
   for (const [i, place] of places.entries()) {
     const { run: owner, axes } = runOfPoint(compared, place)!;

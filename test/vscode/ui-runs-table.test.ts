@@ -1,11 +1,12 @@
 /** A new user in a small window: makes a first chart, tries twelve variants, and finds the best one in the table of runs. */
 import assert from 'node:assert/strict';
-import { copyFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { openProjectStore, type ProjectStore } from '../../runtime/host/runs/project-store.ts';
 import { TAKES_SHOTS, type Workbench } from './harness/drive-workbench.ts';
 import { beginScenario } from './harness/scenario.ts';
+import { storedState } from './harness/stored-state.ts';
 import { until } from './harness/until.ts';
 
 const FILE = 'tune.syncline';
@@ -62,15 +63,15 @@ describe('the table of runs', () => {
 
   async function start(text: string): Promise<string> {
     const before = store.list()[0]?.id;
-    await page.locator('.editor-instance .view-line').first().click();
+    await workbench.focusTab(FILE);
     await page.keyboard.press('Control+a');
-    await page.evaluate((pasted) => {
-      const clipboardData = new DataTransfer();
-      clipboardData.setData('text/plain', pasted);
-      document.activeElement?.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
-    }, text);
+    await page.evaluate((pasted) => navigator.clipboard.writeText(pasted), text);
+    await page.keyboard.press('Control+v');
+    await until('the text is saved', async () => {
+      await page.keyboard.press('Control+s');
+      return readFileSync(path.join(store.root, FILE), 'utf8') === text;
+    });
     await page.keyboard.press('Control+Home');
-    await page.keyboard.press('Control+s');
     await page.keyboard.press('F5');
     return until('the run has started', () => store.list()[0]?.id !== before && store.list()[0].id);
   }
@@ -78,11 +79,23 @@ describe('the table of runs', () => {
   async function run(text: string): Promise<string> {
     const id = await start(text);
     await until('the run has ended', () => store.find(id)?.state === 'done');
-    assert.equal(store.find(id)?.text, text);
     return id;
   }
 
-  async function reload(): Promise<void> {
+  /** `saved` match the state of the workbench once that has been stored. */
+  async function reload(...saved: RegExp[]): Promise<void> {
+    await until('the workbench has stored its state', async (nTries) => {
+      // It does so whenever the window loses the focus.
+      await page.evaluate(
+        (hasFocus) => {
+          document.hasFocus = () => hasFocus;
+          window.dispatchEvent(new Event(hasFocus ? 'focus' : 'blur'));
+        },
+        nTries % 4 > 1,
+      );
+      const state = await storedState(page);
+      return saved.every((pattern) => pattern.test(state));
+    });
     await page.reload();
     await findTable();
   }
@@ -90,11 +103,13 @@ describe('the table of runs', () => {
   before(async () => {
     const scenario = await beginScenario({ width: 1100, height: 720, settings: { 'workbench.tips.enabled': false } });
     ({ page, workbench } = scenario);
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     store = openProjectStore(scenario.workspace.folder);
   });
 
   afterEach(async function () {
-    if (this.currentTest?.state === 'failed') await workbench.shoot('failure-table');
+    if (this.currentTest?.state === 'failed')
+      await workbench.shoot(`failure-table-${this.currentTest.title.split(' ')[0]}`);
   });
 
   after(async () => {
@@ -146,7 +161,7 @@ describe('the table of runs', () => {
     await page.locator('.tab', { hasText: 'tune compared' }).waitFor();
     await frameWith('text=/The lowest mean loss/');
     await workbench.shoot('table-2-compared');
-    await reload();
+    await reload(/from[\\"]+:[\\"]+compared/, /selected[\\"]+:\[[^\]]{48}/);
     await table.getByText('4 selected').waitFor();
     await page.locator('.tab', { hasText: 'tune compared' }).click();
     const panel = await frameWith('text=/The lowest mean loss/');
@@ -154,6 +169,7 @@ describe('the table of runs', () => {
     await panel.locator('.point canvas').first().waitFor();
     await workbench.shoot('table-3-point');
     if (!TAKES_SHOTS) return;
+    await workbench.focusTab(FILE);
     await workbench.setTheme('Light Modern');
     await workbench.shoot('table-4-light');
     await workbench.setTheme('Dark Modern');
@@ -192,7 +208,7 @@ describe('the table of runs', () => {
     await table.getByText('No run matches the filter.').waitFor();
     assert.equal(store.list().length, 9);
     await table.getByLabel('Filter').fill('');
-    await reload();
+    await reload(/filter[\\"]+:[\\"]+,[\\"]+selected[\\"]+:\[\]/);
     await workbench.command('Syncline: Undo Delete Run');
     await hasRows(13);
     await workbench.command('Notifications: Clear All Notifications');
@@ -213,27 +229,8 @@ describe('the table of runs', () => {
     await workbench.command('View: Close All Editors');
   });
 
-  it('keeps a named run when live reruns replace the others', async () => {
-    await workbench.openFile(FILE);
-    await run(tune('sgd(lr: 0.3)'));
-    const step = async (): Promise<string> => {
-      const before = store.list()[0].id;
-      await workbench.putCursorBehind('lr: 0.', { line: 'sgd' });
-      await page.keyboard.press('Control+ArrowUp');
-      return until(
-        'it has run again',
-        () => store.list()[0].id !== before && store.list()[0].state === 'done' && store.list()[0].id,
-      );
-    };
-    const named = await step();
-    store.label(named, { name: 'keep this' });
-    const unnamed = await step();
-    await step();
-    await until('the unnamed step is replaced', () => !store.find(unnamed));
-    assert.equal(store.find(named)?.name, 'keep this');
-  });
-
   it('continues a cancelled run in its row and tab, after saying what starts again', async () => {
+    await workbench.openFile(FILE);
     const id = await start(tune('sgd(lr: 0.01)', 16, '9_000_000'));
     const cancel = async () => {
       await until('it trains', () => store.heartbeatOf(id)?.underway?.records);

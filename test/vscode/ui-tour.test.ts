@@ -116,8 +116,8 @@ describe('tasks of new users', () => {
     await workbench.focusTab('compare-allreduces');
     await person.command('compare runs', 'Syncline: Compare Runs');
     await person.choose('compare');
-    await person.choose('nodes 4');
-    await panel.locator('.figures th', { hasText: 'nodes' }).first().waitFor();
+    await person.choose('compare: h100');
+    await panel.locator('.figures th', { hasText: 'topology' }).first().waitFor();
   });
 
   it('saves a chart for a paper', async () => {

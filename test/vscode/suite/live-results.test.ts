@@ -100,5 +100,28 @@ describe('results of a file that is edited', () => {
       assert.match(document.getText(), /15 GB\/s/);
       assert.equal(run(), before);
     });
+
+    it('stay in the history if they have a name or a note', async () => {
+      const stored = async (id: string | undefined) =>
+        (await api.history.items()).find((item) => 'past' in item && item.past.id === id);
+      async function increase(speed: number) {
+        const before = run();
+        await step(`${speed} GB/s`, 'increase');
+        return until('the new run is stored', () => run() !== before && isDrawn() && stored(run()));
+      }
+      await settings().update('seconds', 600, true);
+      await replace(document, '15 GB/s', '16 GB/s');
+      await until('the results are current', isDrawn);
+      const kept: (string | undefined)[] = [];
+      for (const [i, command] of ['syncline.nameRun', 'syncline.annotateRun'].entries()) {
+        await vscode.commands.executeCommand(command, await increase(16 + i), 'keep this');
+        kept.push(run());
+      }
+      await increase(18);
+      const unnamed = run();
+      await increase(19);
+      await until('the unnamed step is replaced', async () => !(await stored(unnamed)));
+      for (const id of kept) assert.ok(await stored(id));
+    });
   });
 });
