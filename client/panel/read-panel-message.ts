@@ -40,7 +40,7 @@ const schema = v.variant('type', [
   v.strictObject({ type: v.literal('ready'), drawsFirst: v.optional(v.boolean()) }),
   v.strictObject({
     type: v.literal('drawn'),
-    state: v.picklist(['running', 'done', 'cancelled', 'failed']),
+    state: v.picklist(['running', 'done', 'cancelled', 'interrupted', 'failed']),
     nRows: count,
     nCharts: count,
   }),
