@@ -8,6 +8,8 @@ import type { LaidOut } from './run-topology.ts';
 
 type LinkStatement = Extract<BodyStatement, { do: 'link' }>;
 
+export const UNLINKED_SWITCH_CODE = 'topology/unlinked-switch';
+
 const isOne = (expr: Expr): boolean => expr.op === 'literal' && expr.value === 1;
 
 const linksIn = (statements: readonly BodyStatement[]): readonly LinkStatement[] =>
@@ -90,7 +92,7 @@ export function checkUnlinkedSwitches({ statements }: Body, { from, to, names, o
       unlinked.length > 1 ? `${first} and ${unlinked.length - 1} more of these switches have` : `${first} has`;
     return [
       {
-        code: 'topology/unlinked-switch',
+        code: UNLINKED_SWITCH_CODE,
         severity: 'warning',
         message: `${subject} no links`,
         hint: 'add the missing `link`, or declare fewer switches',

@@ -205,6 +205,20 @@ export const BODY_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     fix: 'Use `step + 1`.',
   },
   {
+    code: 'method/ascent',
+    severity: 'warning',
+    when: 'the only update of an optimizer adds a positive multiple of the gradient to `x`.',
+    why: 'The gradient points uphill, so the loss increases.',
+    fix: 'Subtract the step. For gradient ascent, silence the warning.',
+  },
+  {
+    code: 'method/remainder',
+    severity: 'warning',
+    when: 'a condition compares a remainder with its divisor, as in `step mod 4 == 4`.',
+    why: 'The remainder is between 0 and 3, so the branch never runs.',
+    fix: 'Write `(step + 1) mod 4 == 0`.',
+  },
+  {
     code: 'method/gathered',
     severity: 'error',
     when: 'gathered values of all workers are used where a single value is needed, or vice versa.',

@@ -174,7 +174,7 @@ export const TRAINING_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'train/run-length',
     severity: 'warning',
-    when: 'a warm-up, milestone or period lies beyond the end of the run, a decay takes at least twice as long as the run, or the learning rate has decayed long before its end.',
+    when: 'a warm-up, milestone, period or trace interval lies beyond the end of the run, a decay takes at least twice as long as the run, or the learning rate has decayed long before its end.',
     why: 'Schedules count steps, even if the run is given in epochs. A run with a learning rate of 0 no longer learns.',
     fix: 'Omit `steps` of the schedule, so that it takes the length of the run, or correct the number.',
   },

@@ -29,6 +29,7 @@ export function checkComparisons(
     const issue =
       withKnownOutcome(compared, line?.node, known) ??
       contradiction(compared, earlier) ??
+      (line && withFixedSteps(compared, known)) ??
       (isTarget(node) ? wrongTarget(compared, known) : undefined);
     if (issue) context.report({ ...issue, spot: { node } });
     else earlier.push(compared);
@@ -76,6 +77,21 @@ function withKnownOutcome(compared: Compared, claim: ast.Expect | undefined, kno
     return issueWith('compare with a value in this range');
   const hint = 'that is the minimum of this problem; `suboptimality` is the distance from it';
   return issueWith(hint, `suboptimality ${operator} ${limitText}`);
+}
+
+/** `expect steps < 5` after `for 10 steps` */
+function withFixedSteps({ operator, result, sides, isComplete }: Compared, known: KnownResults): Issue | undefined {
+  if (result.op !== 'name' || result.name !== 'steps' || !known.metricNamed('steps') || !isComplete) return undefined;
+  const isDecided = sides.every(({ pick, limit }) => {
+    const steps = known.fixedSteps(pick);
+    if (steps === undefined) return false;
+    // A claim that only divergence can break, such as `steps == 10`, is a test of stability.
+    return certainResult(operator, [steps, steps], limit) === false || certainResult(operator, [0, steps], limit);
+  });
+  if (!isDecided) return undefined;
+  const message = `\`for\` sets the number of steps, so \`steps\` is ${known.fixedSteps(sides[0].pick)} unless the run diverges`;
+  const hint = 'end the run with `until`, or write `stepsTo(loss <= 0.1)`; `diverged` tells whether a run diverged';
+  return warning('metric/range', message, hint);
 }
 
 function describeBounds([low, high]: Bounds, unit: string): string {

@@ -48,5 +48,7 @@ export function checkGoals(
   });
 }
 
-const namesInAttacks = (expr: Expr): readonly string[] =>
-  expr.op === 'kind' && expr.category === 'attack' ? [...namesIn(expr)] : partsOf(expr).flatMap(namesInAttacks);
+function namesInAttacks(expr: Expr): readonly string[] {
+  const attack = expr.op === 'kind' && (expr.category === 'attack' ? expr : expr.args.attack);
+  return attack ? [...namesIn(attack)] : partsOf(expr).flatMap(namesInAttacks);
+}

@@ -1,4 +1,5 @@
 /** Finds targets of `until` and `stepsTo` that stop a run at once, or that it can hardly meet. */
+import { AstUtils } from 'langium';
 import type { Issue } from '../../../runtime/api/issue.ts';
 import type { Train } from '../../../runtime/api/plan.ts';
 import { formatQuantity } from '../../../runtime/base/units/format.ts';
@@ -35,7 +36,7 @@ export function wrongTarget(compared: Compared, known: KnownResults): Issue | un
   const isBudget = metrics.some(({ isCumulative }) => isCumulative);
   const better = isBudget ? result.op === 'name' && 'higher' : known.directionOf(result);
   // Beside a target, a budget is a constraint: `stepsTo(loss < 0.1 and wallClock < 1 s)`.
-  const isAlone = !ast.isLogical(outermostConjunction(node));
+  const isAlone = !AstUtils.streamAst(outermostConjunction(node)).some(ast.isLogical);
   if (!better || operator === '!=' || (isBudget && !isAlone)) return undefined;
   const expected = `${better === 'lower' ? '<' : '>'}${operator.endsWith('=') ? '=' : ''}`;
   const corrected = `${resultText} ${expected} ${limitText}`;
@@ -66,7 +67,8 @@ export function wrongTarget(compared: Compared, known: KnownResults): Issue | un
   }
   const large = metrics.some(({ name }) => /loss$/i.test(name)) ? BLOW_UP.loss : BLOW_UP.others;
   const awaitsGrowth = better === 'lower' && sides.every(({ limit }) => limit[0] >= large);
-  if (!isReversed || awaitsGrowth || holdsAtStart.includes(false)) return undefined;
+  // Beside another condition, a reversed one is a constraint: `until accuracy >= 80% and loss >= 0.1`.
+  if (!isReversed || !isAlone || awaitsGrowth || holdsAtStart.includes(false)) return undefined;
   return withFix(
     `this target asks for a ${better === 'lower' ? 'higher' : 'lower'} ${code(resultText)}, but ${better} is better`,
   );

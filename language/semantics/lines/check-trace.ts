@@ -1,10 +1,11 @@
-/** Refuses traces that a run cannot store. */
+/** Refuses traces that a run cannot store, and warns if the run ends before the second sample. */
 import { checkTraceLength } from '../../../runtime/api/limits.ts';
 import type { Column, Train } from '../../../runtime/api/plan.ts';
+import { describeLength, RUN_LENGTH_CODE } from '../../../runtime/api/usage.ts';
 import * as ast from '../../generated/ast.ts';
 import { namesRead } from '../check-experiment.ts';
 import type { Context } from '../context.ts';
-import { replaceLikelyBy, simpleError } from '../issues.ts';
+import { replaceLikelyBy, simpleError, warning } from '../issues.ts';
 import { picksOf, type Varied, valueAt } from '../values/picks.ts';
 
 /**
@@ -25,6 +26,10 @@ export function checkTrace(
   for (const pick of picksOf(varied, namesRead([stop.count], columns))) {
     const value = valueAt(stop.count, pick, columns);
     if (typeof value === 'number') nSteps = Math.max(nSteps, value);
+  }
+  if (nSteps > 0 && every > nSteps) {
+    const message = `\`every\` is ${every}, but the run has ${describeLength({ steps: nSteps, isExact: true })}`;
+    context.report({ ...warning(RUN_LENGTH_CODE, message, 'lower `every`, or train longer'), spot: { node: line } });
   }
   const finding = checkTraceLength(nSteps, every);
   if (!finding) return;

@@ -14,7 +14,7 @@ import { metricsAt, rangeOfMetric } from '../operations/metrics-of.ts';
 import { statedDirection } from '../operations/traits-of-plan.ts';
 import { combinations, oncePerValues, type Pick, type Varied, valueAt } from '../values/picks.ts';
 import { validKind } from '../values/valid-kind.ts';
-import { countsSteps, type RangeScope } from './value-ranges.ts';
+import { countsSteps, type RangeScope, valueBeforeRun } from './value-ranges.ts';
 
 export interface KnownResults {
   readonly varied: readonly Varied[];
@@ -27,6 +27,8 @@ export interface KnownResults {
   scopeAt(pick: Pick): RangeScope;
   /** The value of a metric at step 0, where it is known. */
   initialValue(metric: string, pick: Pick): number | undefined;
+  /** The number of steps of a run that does not diverge, if `for` states it. */
+  fixedSteps(pick: Pick): number | undefined;
   /** Goals are not considered. */
   directionOf(expr: Expr): Direction | undefined;
 }
@@ -53,6 +55,7 @@ export function knownResults(
     ...[...watches.values()].map(({ name, unit, condition }) => ({ name, unit, expr: condition })),
   ];
   const problem = 'problem' in run && !measures.includes('loss') ? run.problem : undefined;
+  const stepCount = 'stop' in run && run.stop.form === 'steps' ? run.stop.count : undefined;
   const problemAxes = namesRead(problem ? [problem] : [], columns);
   const hasFacts = combinations(varied, problemAxes) <= FEW_MODELS;
   const lossAt = oncePerValues(problemAxes, (pick) => {
@@ -100,6 +103,10 @@ export function knownResults(
     initialValue(name, pick) {
       const metric = metricNamed(name);
       return metric?.isCumulative ? 0 : metric && name === 'loss' ? lossAt(pick).initialLoss : undefined;
+    },
+    fixedSteps(pick) {
+      const steps = stepCount && valueBeforeRun(stepCount, { pick, columns, watches, rangeOf });
+      return typeof steps === 'number' ? steps : undefined;
     },
     directionOf: (expr) =>
       inferDirection(inlined(expr), {

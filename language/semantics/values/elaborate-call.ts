@@ -23,6 +23,7 @@ import { type DeclaredKind, declaredKind, isDeclared, isOfDeclared, kindNamed } 
 import { elaborateBody } from '../bodies/elaborate-body.ts';
 import { elaborateGivenFunction } from '../bodies/elaborate-given-function.ts';
 import { elaborateDefault } from '../bodies/elaborate-parameter.ts';
+import { isLinkedFromOutside } from '../bodies/linked-from-outside.ts';
 import { spotInBody } from '../bodies/spot-in-body.ts';
 import {
   BROKEN,
@@ -51,6 +52,7 @@ import { methodAround } from '../methods/method-around.ts';
 import { unknownWord } from '../methods/unknown-word.ts';
 import { brokenImport } from '../names/broken-import.ts';
 import { functionOfPython, kindOfModule } from '../names/functions-elsewhere.ts';
+import { withVariantHint } from '../names/kind-variants.ts';
 import { resolveName } from '../names/resolve.ts';
 import { calleesFor, mayBeKind } from '../names/suggest-names.ts';
 import { placeOf, withCatalogHint } from '../names/unknown-kind.ts';
@@ -125,7 +127,8 @@ function elaborateAnyCall(node: ast.Call, context: Context): Elaborated {
     const meant = category || mayBeKind(node) ? kindsCalled(name, category, context.catalog) : [];
     const plain = unknownName(what, name, candidates, reason, meant);
     const isExplained = !category || reason !== undefined || meant.length > 0;
-    const issue = isExplained ? plain : withCatalogHint(plain, name, placeOf(node, category, context.catalog));
+    const found = isExplained ? plain : withCatalogHint(plain, name, placeOf(node, category, context.catalog));
+    const issue = withVariantHint(found, name, category);
     const other = context.catalog.kinds.find((kind) => kind.name === name)?.category;
     const wanted = category ? `${withArticle(category)} kind` : expected && describeType(expected.type);
     const message = other && wanted ? `expected ${wanted}, found the ${nounOf(other)} \`${name}\`` : issue.message;
@@ -421,6 +424,7 @@ function checkAcross(
   const findings = values && asked ? findingsOf(asked, values, context.catalog) : [];
   if (findings.includes(DEFERRED)) return true;
   for (const finding of findings) {
+    if (isLinkedFromOutside(finding, kind.body, callee.node)) continue;
     const { code, severity = 'error', message, hint, param, statement } = finding;
     const inBody = statement === undefined ? undefined : spotInBody(kind, statement, context);
     const where = inBody && kind.label !== kind.kind ? ` (in \`${kind.label}\`)` : '';

@@ -60,6 +60,10 @@ export const parallel = defineDivision({
       names: ['gpus', 'numgpus', 'ngpus', 'worldsize'],
       hint: 'the topology sets the number of GPUs, as in `on h100(nodes: 4)`; remove it',
     },
+    {
+      names: ['precision', 'dtype', 'mixedprecision'],
+      hint: 'plans use bf16 mixed precision by default; `products`, `weights` and `gradients` set other data types',
+    },
     { names: ['bf16', 'fp16'], hint: 'plans use 16-bit mixed precision by default; remove it' },
     {
       names: ['gradientaccumulationsteps', 'gradientaccumulation', 'gradaccum', 'nummicrobatches', 'microbatches'],
@@ -178,7 +182,13 @@ the pipeline; see \`docs/evidence/plans.md\`.`,
   alternatives: divisionsOf,
   layout: ['tensor', 'context', 'pipeline'],
   unused: (values, { hasExperts }) => [
-    ...unusedIf(values.pipeline === 1, ['ends'], 'there is only one pipeline stage', 'raise `pipeline`'),
+    // `recomputeBlocks` counts layers per virtual stage, so the division into virtual stages then matters.
+    ...unusedIf(
+      values.pipeline === 1 && (values.interleaved === 1 || !values.recomputeBlocks),
+      values.recomputeBlocks ? ['ends'] : ['ends', 'interleaved'],
+      'there is only one pipeline stage',
+      'raise `pipeline`',
+    ),
     ...unusedIf(values.tensor === 1, ['sequence', 'tensorOverlap'], 'there is no tensor parallelism', 'raise `tensor`'),
     ...unusedIf(values.lora === undefined, ['loraTargets'], 'there are no LoRA adapters', 'add `lora: 16`'),
     ...unusedIf(hasExperts === false, ['imbalance', 'expertTensor'], 'the model has no experts', 'remove it'),

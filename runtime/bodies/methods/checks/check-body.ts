@@ -12,6 +12,7 @@ import { constantsOf, isGivenArgument } from '../words/word.ts';
 import { checkAsynchrony } from './asynchrony.ts';
 import { checkDenseMessages } from './compressor-calls.ts';
 import { checkFirstStep } from './first-step.ts';
+import { checkAscent, checkRemainders } from './update-rule.ts';
 
 export interface CheckedBody {
   readonly body: Body;
@@ -61,6 +62,8 @@ export function checkBody(body: Body, startsApart: boolean): CheckedBody {
     ...checkCategory(body, instructions),
     ...checkAsynchrony(program),
     ...checkFirstStep(program),
+    ...checkAscent(body),
+    ...checkRemainders(body),
     ...checkLoops(instructions, false),
     ...checkSelections(instructions),
     ...(places ? checkDenseMessages({ program, own: places.own }) : []),

@@ -49,6 +49,21 @@ describe('the links of a topology body', () => {
         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning topology/empty-loop \`s\` has no values
       }`));
 
+  it('can be left to the topology that includes it', () =>
+    expectIssues(`
+      topology box {
+        node gpu[2]
+        switch nic
+        switch spare
+        ^^^^^^^^^^^^ warning topology/unlinked-switch
+        link gpu[0] <-> gpu[1] (bandwidth: 25 GB/s)
+      }
+      topology pair {
+        use box as b[2]
+        for i in 0 ..< 2 { link b[i].gpu[0] <-> b[i].nic (bandwidth: 25 GB/s) }
+        link b[0].nic <-> b[1].nic (bandwidth: 25 GB/s)
+      }`));
+
   it('may lack a tier for some parameters', () =>
     expectIssues(`
       let rows = 1

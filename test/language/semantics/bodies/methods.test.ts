@@ -66,6 +66,39 @@ describe('the body of a method', () => {
       }
     `));
 
+  it('finds an update that increases the loss', () =>
+    expectIssues(`
+      optimizer plain(lr: positive) { x = x + lr * gradient }
+                                      ^^^^^^^^^^^^^^^^^^^^^ warning method/ascent
+      optimizer buffered(lr: positive, beta: fraction) {
+        state m = 0
+        m = beta * m + (1 - beta) * average(gradientAt(x))
+        x = x + lr * m
+        ^^^^^^^^^^^^^^ warning method/ascent
+      }
+      optimizer velocity(lr: positive) {
+        state v = 0
+        v = 0.9 * v - lr * gradient
+        x = x + v
+      }
+      optimizer signed(scale: real) { x = x + scale * gradient }
+      optimizer sharpnessAware(lr: positive) {
+        let start = x
+        x = x + 0.05 * gradientAt(x)
+        x = start - lr * average(gradientAt(x))
+      }
+    `));
+
+  it('finds a period that never ends', () =>
+    expectIssues(`
+      optimizer a(period: count) {
+        x = x - gradientAt(x)
+        if step mod period == period { x = average(x) }
+           ^^^^^^^^^^^^^^^^^^^^^^^^^ warning method/remainder
+        if step mod period == period - 1 { x = average(x) }
+      }
+    `));
+
   it('gets hints from the words of bodies', async () => {
     const issues = await expectIssues(`
       optimizer a {
