@@ -301,7 +301,13 @@ const OTHER_WORDS: Readonly<Record<string, string>> = {
   repetitions: 'repeat',
 };
 
-export function keywordInOtherWords({ found, message, wanted }: SyntaxSpot): SyntaxIssue | undefined {
+export function keywordInOtherWords({ found, message, wanted, text }: SyntaxSpot): SyntaxIssue | undefined {
+  // The trials of a search are its budget, not its seeds.
+  if (found?.image === 'trials' && wanted === 'statement' && /^\s*search\b/m.test(text)) {
+    const hint =
+      'the budget of a search follows its goal, as in `minimize loss within 20 runs`; `repeat` sets the seeds';
+    return simpleError('syntax', message, hint);
+  }
   const isLine = wanted === 'statement';
   const meant = Object.hasOwn(OTHER_WORDS, found?.image ?? '') ? OTHER_WORDS[found!.image] : '';
   const known = isLine ? STATEMENTS : wanted === 'declaration' ? DECLARATIONS : [];

@@ -34,6 +34,7 @@ import { unknownBoolean } from './boolean-spellings.ts';
 import { brokenImport } from './broken-import.ts';
 import { MOST_NESTED, usedInOrder } from './deep-declarations.ts';
 import { definedByItself, openSince } from './defined-by-itself.ts';
+import { withVariantHint } from './kind-variants.ts';
 import { isTypoOf, nearest } from './nearest.ts';
 import { nearestOptions } from './nearest-options.ts';
 import { progressAxesAt, progressAxisOf } from './progress-axes.ts';
@@ -464,7 +465,8 @@ function unknown(node: ast.NameReference, context: Context): Elaborated {
     : figuresMeant(node, context);
   const plain = unknownName(category ? nounOf(category) : 'name', name, candidates, missing, meant);
   const isExplained = !category || missing !== undefined || meant.length > 0;
-  const issue = isExplained ? plain : withCatalogHint(plain, name, placeOf(node, category, context.catalog));
+  const found = isExplained ? plain : withCatalogHint(plain, name, placeOf(node, category, context.catalog));
+  const issue = withVariantHint(found, name, category);
   const other = expected?.type.is === 'kind' ? declaredAs(node, context) : undefined;
   const message = other
     ? `expected ${describeType(expected?.type ?? UNKNOWN)}, found the ${other} \`${name}\``

@@ -13,6 +13,8 @@ export function intendedKind(call: ast.Call, category: Category, catalog: Catalo
   if (!ast.isNameReference(callee) && !ast.isMember(callee)) return undefined;
   const name = referredName(callee);
   const spelled = kindsSpelled(name, category, catalog);
+  // The compressor `qsgd` is no typo of the optimizer `sgd`.
+  if (spelled.length === 0 && catalog.kinds.some((kind) => kind.name === name)) return undefined;
   const similar = [...catalog.kinds, ...visibleDeclarations(call).filter(ast.isKindDeclaration)]
     .filter((kind) => kind.category === category && isMisspelling(name, kind.name))
     .map((kind) => kind.name);

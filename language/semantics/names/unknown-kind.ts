@@ -18,8 +18,10 @@ export function placeOf(node: AstNode, category: Category, catalog: Catalog): Pl
 /** Keeps the suggestions of `issue` if they are typos or other names. Otherwise the whole catalog is searched. */
 export function withCatalogHint(issue: Issue, name: string, place: Place): Issue {
   const { fixes = [], hint } = issue;
-  if (fixes.some(({ replacement, isLikely, isCertain }) => isLikely || isCertain || isTypoOf(name, replacement)))
-    return issue;
+  // The compressor `qsgd` is no typo of the optimizer `sgd`.
+  const isKind = place.catalog.kinds.some((kind) => kind.name === name);
+  const isTypo = fixes.some((fix) => fix.isLikely || fix.isCertain || isTypoOf(name, fix.replacement));
+  if (isTypo && !isKind) return issue;
   const found = unknownKindHint(
     name,
     place,

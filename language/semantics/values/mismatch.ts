@@ -37,6 +37,10 @@ export function mismatch(
   const issue = wrongType(what, type, found, param?.suggestions?.[0]);
   const ofVector = vectorHint(node, type, found, owner);
   if (ofVector) return { ...issue, hint: ofVector };
+  if (type.is === 'list' && found.is === 'number' && fits(found, type.item)) {
+    const text = `[${sourceText(node)}]`;
+    return { ...issue, hint: `write \`${text}\``, fixes: [replaceLikelyBy(text)] };
+  }
   if (type.is === 'kind' && type.category === 'workers' && found.is === 'number') {
     const text = `workers(${sourceText(node)})`;
     return { ...issue, hint: `write \`${text}\``, fixes: [replaceSafelyBy(text)] };

@@ -37,6 +37,12 @@ encodes zeros with fewer bits.
     },
   },
   calledElsewhere: ['quantize', 'quantization', 'quantized', 'int8', 'int4'],
+  implied: [
+    {
+      names: ['bits', 'nbits', 'numbits'],
+      hint: 'b bits per value, including the sign, are `2 ^ (b - 1) - 1` levels: write `levels: 127` for 8 bits',
+    },
+  ],
   examples: ['qsgd', 'qsgd(levels: 1)', 'qsgd(levels: 256)'],
   unbiased: () => true,
   addsUp: false,

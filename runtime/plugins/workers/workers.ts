@@ -317,7 +317,16 @@ without compression. The times of the slowest of n workers, of backup workers, o
     'failures and price': ['timeToFailure', 'restart', 'checkpointEvery', 'checkpointTime', 'price'],
     'sites with many GPUs': ['site', 'division'],
   },
+  calledElsewhere: ['clients'],
   implied: [
+    {
+      names: ['fraction', 'clientfraction', 'fractionfit', 'clientsperround'],
+      hint: 'set the fraction of the workers in each round on the method, as in `localSgd(…, participation: 10%)`',
+    },
+    {
+      names: ['bucketsize', 'bucketcapmb'],
+      hint: 'add the line `overlap bucket(25 MB)`, with a workload as the `gradient` of the workers',
+    },
     {
       names: ['dropout', 'dropoutrate'],
       hint: 'set `participation` of a method such as `localSgd` to leave workers out of rounds, or `timeToFailure` for failures',

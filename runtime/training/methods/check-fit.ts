@@ -251,7 +251,9 @@ function checkNetwork(
   }
   if ((talks === 'server' || talks === 'everyone') && hasNetwork && !reduces) {
     const message = `\`${name}\` needs an all-reduce algorithm to communicate over this network, found none`;
-    return [{ code, message, hint: 'add `using` and an algorithm, or choose an optimizer that gossips' }];
+    const hint =
+      'add `using ring`, or `using parameterServer` for asynchronous workers, or choose an optimizer that gossips';
+    return [{ code, message, hint }];
   }
   if (talks === 'none' && hasNetwork) {
     return [{ code, message: `\`${name}\` is not distributed, so it cannot use a network`, hint: 'remove `on`' }];

@@ -29,6 +29,7 @@ export const SAMPLING_PARAMS = {
     doc: 'How samples are distributed over the workers.',
     default: 'shared',
     choices: SPLITS,
+    calledElsewhere: ['iid', 'noniid', 'heterogeneity'],
   },
 } as const satisfies Params;
 
