@@ -19,7 +19,7 @@ export function fileWith(category: Category, call: string): string {
     return `experiment a { allreduce ncf on ring(4, bandwidth: 1 GB/s) using ring overlap ${call} }`;
   }
   if (category === 'division') {
-    const [model, machine] = call.includes('expert')
+    const [model, machine] = /expert/i.test(call)
       ? ['mixtral8x7b', 'h100(nodes: 16)']
       : ['llama3_8b', 'h100(nodes: 16)'];
     return `experiment a { pretrain ${model} with ${call} on ${machine} }`;
@@ -34,11 +34,12 @@ export function fileWith(category: Category, call: string): string {
   if (category === 'routing')
     return `experiment a { alltoall 1 MiB on ring(4, bandwidth: 1 GB/s) using direct routes ${call} }`;
   if (category === 'engine') {
-    return `experiment a { allreduce 1 MiB on ring(4, bandwidth: 1 GB/s) using ring fidelity ${call} }`;
+    const run = call.includes('transport') ? 'h100(nodes: 2) using nccl' : 'ring(4, bandwidth: 1 GB/s) using ring';
+    return `experiment a { allreduce 1 MiB on ${run} fidelity ${call} }`;
   }
   // In a constant, these names would mean the schedule `piecewise` and the measurement `fromCsv`.
   if (category === 'compressor' && call.startsWith('piecewise')) {
-    return `experiment a { train quadratic(4, 1) with sgd(0.1) across workers(4, compressor: ${call}, errorFeedback: true) for 10 steps }`;
+    return `experiment a { train quadratic(4, 1) with sgd(0.1) across workers(4, compressor: ${call}, errorFeedback: true) for 2000 steps }`;
   }
   if (category === 'dataset' && call.includes('fromCsv')) return `problem a = softmaxRegression(${call})`;
   if (category === 'law') {

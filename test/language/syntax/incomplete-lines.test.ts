@@ -9,7 +9,7 @@ describe('incomplete lines', () => {
       }
       experiment f {
         train quadratic(1, 4) with sgd(0.1) for 10
-                                                 ^ syntax expected \`steps\`, found the end of the line; the line is
+                                                ^^ unit/missing expected \`steps\`, \`epochs\`, \`rounds\` or a unit after \`10\`
       }
     `));
 

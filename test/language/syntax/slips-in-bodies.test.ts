@@ -92,7 +92,7 @@ describe('syntax errors in a body', () => {
     expectIssues(`
       optimizer own(lr positive = 0.1) {
                     ^^ syntax expected \`:\` between \`lr\` and \`positive\`
-        x = x - 0.1 * gradient
+        x = x - lr * gradient
       }
     `));
 });

@@ -39,8 +39,8 @@ describe('charts', () => {
               ^^^^ argument/missing needs \`x\` and \`y\`
         chart line(x: size, y: time, x: size)
                                      ^ argument/duplicate \`x\` of the chart is given twice
-        chart heatmap(size, alg, time, log, "a", "b", "c", 1, 8, alg, "e", 1s, 2s, "d")
-                                                                                   ^^^ argument/too-many
+        chart heatmap(size, alg, time, log, "a", "b", "c", 1, 8, alg, "e", 1s, 2s, "d", "f")
+                                                                                        ^^^ argument/too-many
       `),
     ));
 
