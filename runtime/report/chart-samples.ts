@@ -50,17 +50,22 @@ export function sampledOver(
   return read.has(STEP) || ((trace || drawsCurves) && growing.some((name) => placed.has(name))) ? 'steps' : 'points';
 }
 
-/** Without a trace, a line over `wallClock` shows final values if the runs have no curve of one of its metrics. */
+/**
+ * Without a trace, a line over `wallClock` shows final values if the runs have no curve of one of its metrics, or if y
+ * cannot change during a run, such as an axis or `max(accuracy, over: step)`.
+ */
 export function withStoredCurves(chart: Chart, experiment: Experiment, { finished, quantities }: Results): Chart {
   const { drawsCurves, ...plain } = chart;
-  const figures = [chart.args[PLACE], chart.args.y].flatMap((arg) => (arg?.is === 'figure' ? arg.figure : []));
   if (!drawsCurves || experiment.trace) return chart;
-  const read = new Set(figures.flatMap(({ expr }) => [...namesIn(quantities.resolve(expr))].map(withoutRaw)));
+  const [ofX, ofY] = [chart.args[PLACE], chart.args.y].map((arg) =>
+    arg?.is === 'figure' ? [...namesIn(quantities.resolve(arg.figure.expr))].map(withoutRaw) : [],
+  );
+  const read = new Set([...ofX, ...ofY]);
   const curves = finished.flatMap((run) => run?.trace ?? run?.course ?? []);
+  const hasCurve = (name: string): boolean => curves.some((curve) => samplesIn(curve, name));
+  if (curves.length > 0 && !ofY.some(hasCurve)) return plain;
   const isLacking = ({ name }: { readonly name: string }): boolean =>
-    read.has(name) &&
-    !experiment.watches.some((watch) => watch.name === name) &&
-    !curves.some((curve) => samplesIn(curve, name));
+    read.has(name) && !experiment.watches.some((watch) => watch.name === name) && !hasCurve(name);
   return visibleMetrics(experiment).some(isLacking) ? plain : chart;
 }
 

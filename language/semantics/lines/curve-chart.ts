@@ -1,4 +1,5 @@
 /** Recognizes the `chart` lines that draw runs over their progress. */
+import { toAxisValue } from '../../../runtime/base/expr/axis-values.ts';
 import { PROGRESS_METRICS } from '../../../runtime/charts/drawing/progress-metrics.ts';
 import * as ast from '../../generated/ast.ts';
 import { nodesIn } from '../../syntax/walk-tree.ts';
@@ -9,9 +10,11 @@ import { metricNamed } from '../operations/metrics-of.ts';
 const argumentOf = ({ args }: ast.Chart, name: string): ast.Expression | undefined =>
   args.find((argument) => argument.name === name)?.value;
 
+const horizontalOf = (chart: ast.Chart): ast.Expression | undefined => argumentOf(chart, 'x') ?? chart.args[0]?.value;
+
 /** Whether it is a line whose x reads `step`, or a metric such as `wallClock`. */
 export function isOverProgress(chart: ast.Chart, { catalog }: Context): boolean {
-  const x = chart.kind === 'line' ? (argumentOf(chart, 'x') ?? chart.args[0]?.value) : undefined;
+  const x = chart.kind === 'line' ? horizontalOf(chart) : undefined;
   return (x ? [x, ...nodesIn(x)] : []).filter(ast.isNameReference).some((node) => {
     if (node.target?.ref) return false;
     const name = referredName(node);
@@ -22,9 +25,20 @@ export function isOverProgress(chart: ast.Chart, { catalog }: Context): boolean 
 /** Without a trace, a line over `wallClock` connects the ends of runs. If it has only one point per line, it draws their curves. */
 export function drawsStoredCurves(chart: ast.Chart, { statements }: ast.Experiment, context: Context): boolean {
   if (!statements.some(ast.isTrain) || !isOverProgress(chart, context)) return false;
+  // A formula such as `wallClock[n: 2] / wallClock` need not grow during a run.
+  if (!ast.isNameReference(horizontalOf(chart))) return false;
   const shown = ['series', 'facet']
     .map((name) => argumentOf(chart, name))
     .filter(ast.isNameReference)
     .map(referredName);
-  return statements.filter(ast.isVary).every(({ axes }) => axes.some(({ name }) => shown.includes(name)));
+  return statements.filter(ast.isVary).every((vary) => separatesPoints(shown, vary, context));
+}
+
+/** Whether the `shown` axes of a line have other values at each of its points. In `vary (a, b)`, a value of `a` can repeat. */
+function separatesPoints(shown: readonly string[], { axes }: ast.Vary, { axisValues }: Context): boolean {
+  const lists = axes.filter(({ name }) => shown.includes(name)).map(({ name }) => axisValues.get(name) ?? []);
+  if (lists.length === 0) return false;
+  if (lists.length === axes.length) return true;
+  const keys = lists[0].map((_, k) => JSON.stringify(lists.map((values) => toAxisValue(values[k]))));
+  return keys.length > 0 && new Set(keys).size === keys.length;
 }
