@@ -208,7 +208,13 @@ export interface Trace {
 }
 
 /** A history of the problem's metrics and `wallClock` at a few dozen steps, for the default chart of an experiment. */
-export type Course = Omit<Trace, 'every'>;
+export type Course = Omit<Trace, 'every'> & {
+  /** The run is short, and no chart draws this curve. It is stored only for charts that are added later. */
+  readonly isUnused?: true;
+};
+
+/** Rounds a sample of a `Course`. A chart needs no more digits. */
+export const roundSample = (value: number): number => Number(value.toPrecision(6));
 
 /** The names under which a trace has the lowest and highest value of a body's metric, if workers differ in it. */
 export const rangeNames = (metric: string): readonly [string, string] => [`${metric}.low`, `${metric}.high`];

@@ -72,7 +72,7 @@ export function createExperimentRun(
       announceRun(() => ({ experiment: name, point, repeat, id: spec.id, axes: usedAxes(axesAt(point)) }));
       // All-reduces are deterministic: all repeats have the results of the first one.
       if (isRandom || last?.point !== point)
-        last = { point, result: derive(withWantedCourse(resultOf(spec), spec), axesAt(point)) };
+        last = { point, result: derive(withWantedCourse(resultOf(spec), spec, experiment), axesAt(point)) };
       return { id: spec.id, result: last.result };
     } catch (error) {
       // The operation has no value at this point, so there is no content to hash.
@@ -123,11 +123,14 @@ export function createExperimentRun(
 }
 
 /** A stored result may have the course that another experiment asked for. Records must not depend on that. */
-function withWantedCourse(result: PointResult, spec: RunSpec): PointResult {
+function withWantedCourse(result: PointResult, spec: RunSpec, { charts }: Experiment): PointResult {
   if (!result.ok || !(result.kept?.course || result.kept?.pipeline)) return result;
   const { course: stored, pipeline, isLong, sparseStride, isSparse: _, ...kept } = result.kept;
-  const isThinned = stored && sparseStride && 'course' in spec && spec.course === 'sparse';
-  const course = isThinned ? withLastStep(thinned(stored, sparseStride), result.metrics) : stored;
+  const wantsSparse = 'course' in spec && spec.course === 'sparse';
+  const samples =
+    stored && sparseStride && wantsSparse ? withLastStep(thinned(stored, sparseStride), result.metrics) : stored;
+  const course =
+    samples && wantsSparse && !isLong && charts.length > 0 ? { ...samples, isUnused: true as const } : samples;
   const wanted =
     (isLong || 'course' in spec) && (course?.steps.length ? { course } : pipeline?.rows.length && { pipeline });
   return { ...result, kept: { ...kept, ...(wanted || {}) } };

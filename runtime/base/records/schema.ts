@@ -23,12 +23,13 @@ const figure = v.nullable(finite);
 const particles = v.object({ rows: v.array(v.array(finite)) });
 const ends = v.tuple([finite, finite]);
 const field = v.object({ label: text, x: ends, y: ends, values: v.array(v.array(figure)) });
-const course = v.object({ steps: v.array(index), values: valuesByName(v.array(figure)) });
+const samples = { steps: v.array(index), values: valuesByName(v.array(figure)) };
+const course = v.object({ ...samples, isUnused: v.optional(v.literal(true)) });
 const pipeline = v.object({
   rows: v.array(v.object({ rank: index, waiting: finite, spans: v.array(v.tuple([index, finite, finite])) })),
   cuts: v.array(ends),
 });
-const trace = v.object({ every: index, ...course.entries });
+const trace = v.object({ every: index, ...samples });
 
 export const recordSchema: v.GenericSchema<unknown, RunRecord> = v.variant('type', [
   v.object({

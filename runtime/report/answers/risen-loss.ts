@@ -56,13 +56,19 @@ export function risenLoss(training: {
   const risen = points.flatMap((point) => {
     // A divergence has its own sentence.
     if (point.runs.some(({ metrics }) => metrics.diverged)) return [];
-    const rise = riseOf(point.runs, target.metric, results);
-    return rise ? [{ point, rise }] : [];
+    // Sweeps of short runs include bad settings on purpose.
+    if (point.runs.every(({ course }) => course?.isUnused)) return [];
+    // Results of earlier versions may have only the curve of the first seed.
+    const runs = point.runs.slice(1).some(curveOf) ? point.runs : point.runs.slice(0, 1);
+    const rise = riseOf(runs, target.metric, results);
+    return rise ? [{ point, rise, nSeeds: runs.length }] : [];
   });
   if (risen.length === 0) return undefined;
-  const [{ point, rise }] = risen;
+  const [{ point, rise, nSeeds }] = risen;
   const [from, to] = rise.map(({ step, value }) => `${rounded(value, target.unit)} at step ${withCommas(step)}`);
-  const text = `${point.runs.length > 1 ? 'mean ' : ''}${target.metric} rose from ${from} to ${to}`;
+  const subject =
+    nSeeds > 1 ? `mean ${target.metric}` : `${target.metric}${point.runs.length > 1 ? ' of the first seed' : ''}`;
+  const text = `${subject} rose from ${from} to ${to}`;
   if (results.grid.nPoints === 1) return `The ${text}.`;
   const others =
     risen.length > 1 ? `; it also rose at ${risen.length - 1} other ${risen.length === 2 ? 'point' : 'points'}` : '';

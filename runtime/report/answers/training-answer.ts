@@ -5,7 +5,6 @@ import type { Answer } from '../../api/report.ts';
 import { spreadOf } from '../../base/expr/intervals.ts';
 import { withCommas } from '../../base/units/format.ts';
 import { levelText } from '../../charts/sentences/best-curve.ts';
-import { hasChartOverSteps } from '../chart-samples.ts';
 import { type FinishedPoint, labelsOf, meanOf, type RankedPoint, ranked } from '../finished-points.ts';
 import type { Results } from '../results.ts';
 import { isIncomplete } from '../statistics/outcomes.ts';
@@ -28,9 +27,7 @@ export function trainingAnswer(
   ofChart: string | undefined,
 ): Answer | undefined {
   const training = { experiment, results, points, target: targetOf(experiment) };
-  // Other experiments store curves only for later charts, and their sweeps include bad settings on purpose.
-  const showsCurves = experiment.charts.length === 0 || experiment.trace !== null || hasChartOverSteps(experiment);
-  const risen = showsCurves ? risenLoss(training) : undefined;
+  const risen = risenLoss(training);
   const diverged = [divergence(training), risen].filter(Boolean).join(' ') || undefined;
   if (hasCondition(experiment)) {
     const { text, isWarning } = arrivals(training);

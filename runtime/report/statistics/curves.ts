@@ -1,7 +1,7 @@
 /** Reads the curve of a run on any axis of progress. Charts, columns, claims and sentences all use `valueOnCurve`. */
 import { exceeds, type Progress } from '../../api/progress.ts';
 import type { Metrics, SummaryRecord } from '../../api/run.ts';
-import type { Course } from '../../api/training.ts';
+import { type Course, roundSample } from '../../api/training.ts';
 
 export type Samples = readonly (number | null)[];
 
@@ -88,5 +88,12 @@ export function valueAtProgress(
   const positions = curve && samplesIn(curve, axis);
   const samples = curve && samplesIn(curve, metric === 'steps' ? 'step' : metric);
   if (!curve || !samples || !positions || positions[0] === null || Number.isNaN(amount)) return null;
-  return valueOnCurve({ steps: curve.steps, positions: positions as readonly number[], isExtended }, samples, amount);
+  const placed = { steps: curve.steps, positions: positions as readonly number[], isExtended };
+  return valueOnCurve(placed, samples, run.trace || axis === 'step' ? amount : asStored(amount, placed.positions));
+}
+
+/** Without a trace, positions are rounded. Returns the one that stands for `position`, or else `position` itself. */
+function asStored(position: number, positions: readonly number[]): number {
+  const rounded = roundSample(position);
+  return positions.includes(rounded) ? rounded : position;
 }

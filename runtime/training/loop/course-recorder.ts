@@ -1,6 +1,6 @@
 /** Records the course of a run of unknown length at a bounded number of steps, and at a bounded share of its work. */
 import type { ProblemMetric } from '../../api/problem.ts';
-import type { Course } from '../../api/training.ts';
+import { type Course, roundSample } from '../../api/training.ts';
 import { MOST_SAMPLES } from '../methods/history-stride.ts';
 import { finiteOrNull } from './folds.ts';
 import type { Recorder } from './recorder.ts';
@@ -26,11 +26,8 @@ export function createCourseRecorder(
     course: () => ({
       steps: samples.map(({ step }) => step),
       values: Object.fromEntries(
-        kept.map(([, { name }], k) => [name, samples.map(({ values }) => finiteOrNull(shortened(values[k])))]),
+        kept.map(([, { name }], k) => [name, samples.map(({ values }) => finiteOrNull(roundSample(values[k])))]),
       ),
     }),
   };
 }
-
-/** A chart needs no more digits. */
-const shortened = (value: number): number => Number(value.toPrecision(6));

@@ -74,6 +74,19 @@ describe('a value during a run', () => {
     assertNear(rows[1].equalTime, lossAfter(13, 0.01));
   });
 
+  it('is not moved to another step by the rounding of stored times', async () => {
+    const { rows } = await reportOf(
+      'train quadratic([1, 2]) with sgd(0.1) across workers(2, computeTime: 1 s / n) for 20 steps',
+      'vary n = [3, 6, 7, 9, 11]',
+      'let atEnd = loss[wallClock: wallClock]',
+      'let atHalf = loss[wallClock: wallClock / 2]',
+    );
+    for (const { atEnd, atHalf } of rows) {
+      assertNear(atEnd, lossAfter(20, 0.1), 1e-5);
+      assertNear(atHalf, lossAfter(10, 0.1), 1e-5);
+    }
+  });
+
   it('leaves an axis of the file its meaning', async () => {
     const { rows } = await reportOf(
       'train quadratic([1, 2]) with sgd(step) for 5 steps',
@@ -131,6 +144,22 @@ describe('the curve of several seeds', () => {
     assert.deepEqual(
       (charts as SeriesChartModel[]).map(({ series }) => series.map(({ points }) => points.length)),
       [[11, 11], [1, 1], [2]],
+    );
+  });
+
+  it('does not replace final values that a line connects, or that have no curve', async () => {
+    const { charts } = await reportOf(
+      'train quadratic([1, 2]) with sgd(lr) across workers(2, computeTime: t) for 10 steps',
+      'vary (lr, t) = [(0.1, 1 s), (0.1, 2 s), (0.2, 3 s)]',
+      'chart line(x: wallClock, y: loss, series: lr)',
+      'chart line(x: wallClock, y: lr, series: t)',
+      'chart line(x: wallClock, y: min(loss, over: step), series: t)',
+      'chart line(x: max(wallClock, over: t) / wallClock, y: loss, series: t)',
+      'chart line(x: wallClock, y: loss, series: t)',
+    );
+    assert.deepEqual(
+      (charts as SeriesChartModel[]).map(({ series }) => series.map(({ points }) => points.length).join()),
+      ['2,1', '1,1,1', '1,1,1', '1,1,1', '11,11,11'],
     );
   });
 
@@ -203,6 +232,31 @@ describe('a sentence', () => {
       }
     }
     assert.deepEqual([...seen].sort(), ['after', 'ends', 'within']);
+  });
+
+  it('says that the loss of a long run rose, even if no chart shows it', async () => {
+    const answerAfter = async (nSteps: number, lr: number) =>
+      (
+        await reportOf(
+          `train quadratic([1]) with sgd(lr) across workers(500) for ${nSteps} steps`,
+          `vary lr = [${lr}]`,
+          'chart table(row: lr, value: loss)',
+        )
+      ).answer?.text;
+    // The loss is 1.001 ^ (2 k) / 2.
+    assert.match((await answerAfter(1000, 2.001)) ?? '', /^The loss rose from 0.5 at step 0 to 3.69 at step 1,000\./);
+    assert.doesNotMatch((await answerAfter(10, 2.1)) ?? '', /rose/);
+  });
+
+  it('says that the loss of the first seed rose, if the results have no other curve', async () => {
+    const { experiment, records } = await runOf('train quadratic([1]) with sgd(2.1) for 10 steps', 'repeat 2');
+    const earlier = records.map((run) =>
+      run.type === 'summary' && run.repeat > 0 ? { ...run, course: undefined } : run,
+    );
+    assert.match(
+      createReport(experiment, earlier).answer?.text ?? '',
+      /^The loss of the first seed rose from 0.5 at step 0 to 3.36 /,
+    );
   });
 
   it('has no verdict about medians, and says "clearly" only with a spread', async () => {
