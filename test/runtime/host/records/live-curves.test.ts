@@ -188,12 +188,13 @@ describe('a training that is watched', () => {
   });
 
   it('keeps its curve if it is long, whatever the file draws', async () => {
+    // Sweeps of up to 16 points store all curves.
     const lines =
-      'train quadratic([1]) with sgd(lr: 1e-6) for n steps\nvary n = [10, 600000]\nchart bar(x: n, y: loss)';
+      'train quadratic([1]) with sgd(lr: 1e-6) for n steps\nvary n = [if k < 17 then k else 600000 for k in 1 .. 17]\nchart bar(x: n, y: loss)';
     const runs = [...recordsOf((await planOf(lines))!)].filter((record) => record.type === 'summary');
     assert.deepEqual(
       runs.map(({ course }) => course !== undefined),
-      [false, true],
+      [...Array(16).fill(false), true],
     );
   });
 
