@@ -57,7 +57,7 @@ describe('the data of a training', () => {
     expectIssues(`
       experiment e {
                  ^ warning experiment/too-many-runs
-        train network([dense(49, 20_000), dense(20_000, 10)], batch: 1) with localSgd(0.1)
+        train network([dense(49, 20_000), dense(20_000, 10)], batch: 1) with localSgd(0.1, period: 1)
           across workers(1_000_000) for 1 steps
                  ^^^^^^^^^^^^^^^^^^ warning train/memory at least 9.44 TB of memory, mostly for 1,000,001 copies
       }
