@@ -166,7 +166,7 @@ describe('the table of runs', () => {
     await page.locator('.tab', { hasText: 'tune compared' }).click();
     const panel = await frameWith('text=/The lowest mean loss/');
     await panel.locator('.figures tbody button').first().click();
-    await panel.locator('.point canvas').first().waitFor();
+    await panel.locator('.point .chart').first().waitFor();
     await workbench.shoot('table-3-point');
     if (!TAKES_SHOTS) return;
     await workbench.focusTab(FILE);
