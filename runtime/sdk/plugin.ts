@@ -188,10 +188,13 @@ export type {
   TensorShape as Form,
   TrainedLayer,
 } from '../api/trained-layer.ts';
-export { TEAM_METRICS, TIME_METRICS, TRAINING_METRICS, UNFINISHED_METRIC } from '../api/training.ts';
+export { PAYLOAD_METRICS, TEAM_METRICS, TIME_METRICS, TRAINING_METRICS, UNFINISHED_METRIC } from '../api/training.ts';
 export {
   checkStepIsReached,
+  describeLength,
+  endsBefore,
   type OptimizerUsage,
+  RUN_LENGTH_CODE,
   type RunLength,
   type UnusedArguments,
   type Usage,

@@ -112,7 +112,7 @@ describe('other habits of other tools', () => {
     [optimizer, 'adam(lr: 0.1, batch_size: 32)', '`softmaxRegression(batch: …)`'],
     [optimizer, 'adam(lr: 0.1, warmup_steps: 32)', '`adam(…, schedule: cosine(…, warmup: 100))`'],
     [optimizer, 'adam(lr: 0.1, max_grad_norm: 1)', '`clipped('],
-    [(text) => experiment(`train ${text} with sgd(lr: 0.1) for 10 steps`), 'mlp(mnist)', '`network`'],
+    [(text) => experiment(`train ${text} with sgd(lr: 0.1) for 10 steps`), 'mlp(mnist)', '`deepNetwork`'],
     [value, 'np.cumsum(g)', '`syncline list function`'],
     [body, 'for k in 0 ..< 3:', 'in braces'],
     [(text) => text, 'experiment: test\n  topology: h100\n  nodes: 4\n  size: 64MB\n', '`experiment test { allreduce'],

@@ -21,9 +21,9 @@ describe('the issues of a PyTorch model', () => {
   it('tell the memory on the device, or what keeps the vectors on the host', () =>
     expectIssues(`
       problem large = fromTorch("./large.py", device: "cuda")
-      experiment a { train large with diloco(adam(0.1), sgd(1)) across workers(2) for 1 steps }
+      experiment a { train large with diloco(adam(0.1), sgd(1), 1) across workers(2) for 1 steps }
                            ^^^^^ info python/device-memory about 12 copies
-      experiment b { train large with scaffold(0.1) across workers(2) for 1 steps }
+      experiment b { train large with scaffold(0.1, 1) across workers(2) for 1 steps }
                            ^^^^^ warning python/host-vectors \`scaffold\` does not run on a device
     `));
 

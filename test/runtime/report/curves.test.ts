@@ -189,7 +189,8 @@ describe('a sentence', () => {
   it('has only numbers that equal or bound those of a trace of every step', async () => {
     const random = seededStream('sentences');
     const seen = new Set<string>();
-    for (let i = 0; i < Math.max(16, cases(60)); i++) {
+    // A reduced run continues until it has seen every form of sentence.
+    for (let i = 0; i < cases(60) || (seen.size < 3 && i < 200); i++) {
       const x = pick(random, ['step', 'epochs', 'wallClock', 'communicationRounds', 'bytesUploaded']);
       const study = [
         `train leastSquares(gaussianRegression(samples: 60, features: 3, noise: ${i % 2}), batch: 4) with sgd(lr) across workers(2, computeTime: exponential(1 s)) for ${pick(random, ['47 steps', '230 steps', '90 s', '9 epochs'])}`,

@@ -24,6 +24,7 @@ describe('quadratic', () => {
       strongConvexity: 1,
       stiffness: 4,
       optimum: 0,
+      initialLoss: (2 + 1 + 4) / 2,
     });
     assert.deepEqual(gradientAt([1, -2, 0.5]).mean, [2, -2, 2]);
   });
