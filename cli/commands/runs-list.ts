@@ -2,6 +2,7 @@
 import { type Environment, type ExitCode, UsageError } from '../../driver/environment.ts';
 import { formatDuration } from '../../runtime/base/units/time-left.ts';
 import { readPart, statOf } from '../../runtime/host/files/plain-files.ts';
+import { damageOfRecords } from '../../runtime/host/runs/damage.ts';
 import { describeStored, storedSettings } from '../../runtime/host/runs/describe-stored.ts';
 import type { PastRun } from '../../runtime/host/runs/past-run.ts';
 import type { ProjectStore } from '../../runtime/host/runs/project-store.ts';
@@ -13,6 +14,7 @@ import {
   ORDERS,
   type Order,
   type RunOrder,
+  unknownSettings,
 } from '../../runtime/host/runs/select-rows.ts';
 import { type SettingColumn, settingColumns } from '../../runtime/host/runs/settings/setting-columns.ts';
 import { drawTable } from '../print/draw-table.ts';
@@ -55,7 +57,7 @@ export function listRuns(
   const settings = settingColumns(rows);
   rows.sort(orderNamed(sort, settings, all));
   if (format === 'json') stdout.write(`${JSON.stringify(rows.map(asJson), null, 2)}\n`);
-  else if (rows.length === 0) stderr.write('there are no runs to list\n');
+  else if (rows.length === 0) stderr.write(`${whyEmpty(all, filter)}\n`);
   else {
     const ofSettings = settings.map(({ path, name }): Column => [name, (row) => row.settings[path]?.text ?? '']);
     const ofFiles: Column[] = new Set(rows.map(({ file }) => file)).size > 1 ? [['file', ({ file }) => file]] : [];
@@ -65,6 +67,12 @@ export function listRuns(
     stdout.write(drawTable(columns, rows.length, colors));
   }
   return 0;
+}
+
+function whyEmpty(all: readonly RunRow[], filter: string | undefined): string {
+  if (all.length === 0) return 'there are no runs to list';
+  const [unknown] = unknownSettings(all, filter);
+  return `no run matches the filter${unknown ? `; none has a setting \`${unknown}\`` : ''}`;
 }
 
 function orderNamed(name: string, columns: readonly SettingColumn[], rows: readonly RunRow[]): Order {
@@ -100,7 +108,9 @@ function describedRuns(store: ProjectStore): readonly PastRun[] {
     if (run.state === 'done' && left.nRuns > 0 && size <= left.bytes) {
       left.nRuns--;
       left.bytes -= size;
-      return { ...run, ...describeStored(readPart(file, 0, size)) };
+      const records = readPart(file, 0, size);
+      const problem = damageOfRecords(run, records);
+      return problem ? { ...run, state: 'damaged', problem } : { ...run, ...describeStored(records) };
     }
     const start = readPart(file, 0, Math.min(size, HEADER_BYTES));
     const [header] = (start.includes('\n') ? start : readPart(file, 0, size)).split('\n', 1);

@@ -61,6 +61,14 @@ describe('a stored run', () => {
         }
       }));
 
+  it('is damaged without one of its results, also if an earlier version has stored it', () =>
+    inProject(async ({ run, list, store }) => {
+      const { id } = await run(study());
+      for (const one of store.list()) store.put({ ...one, settings: undefined, bytes: undefined });
+      dropResult(store.fileOf(id, 'jsonl'));
+      assert.equal((await list())[0].outcome, 'damaged');
+    }));
+
   it('has the outcomes of its trainings, also if an earlier version has stored it', () =>
     inProject(async ({ call, run, list, store }) => {
       const sweep = (end: string): string =>

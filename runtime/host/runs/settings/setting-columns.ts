@@ -14,7 +14,7 @@ interface Described {
 }
 
 /** Names that say nothing without their parent. */
-const VAGUE = /^(?:count|file|\d+)$/;
+const VAGUE = /^(?:count|file|mean|\d+)$/;
 
 const parentOf = (path: string): string => (path.includes('.') ? path.slice(0, path.lastIndexOf('.')) : OPERATION);
 

@@ -9,6 +9,8 @@ export interface RunSetting {
   readonly values: readonly (number | string)[];
   /** The length of a long list. */
   readonly count?: number;
+  /** The other values of a long list, which filters search. */
+  readonly between?: readonly (number | string)[];
   /** Identifies the setting if `values` do not. */
   readonly hash?: string;
   readonly unit?: string;
@@ -21,11 +23,11 @@ export interface RunSetting {
 
 /** Checks what a list relies on. A schema would take a third of the time to list a thousand runs. */
 export function isRunSetting(value: unknown): boolean {
-  const { path, values, unit = '', versions = [] } = (value ?? {}) as Partial<RunSetting>;
+  const { path, values, unit = '', versions = [], between = [] } = (value ?? {}) as Partial<RunSetting>;
   const isValue = (one: unknown): boolean => typeof one === 'number' || typeof one === 'string';
   const hasLists =
     Array.isArray(values) && values.every(isValue) && Array.isArray(versions) && versions.every(Array.isArray);
-  return typeof path === 'string' && typeof unit === 'string' && hasLists;
+  return typeof path === 'string' && typeof unit === 'string' && hasLists && Array.isArray(between);
 }
 
 /** The setting that all others without a parent belong to. */

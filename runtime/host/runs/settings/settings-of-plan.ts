@@ -26,8 +26,10 @@ import { OPERATION, POINTS, type RunSetting, shortHash } from './setting.ts';
 
 /** Of a larger grid, this many points are evaluated, and one more for each value of an axis. */
 const MAX_POINTS = 2000;
-/** Values of a setting that are stored. */
+/** Values of a setting that are shown. */
 const MAX_VALUES = 4;
+/** Further values that are stored for filters. */
+const MAX_BETWEEN = 100;
 /** Characters of a value. */
 const MAX_LENGTH = 40;
 
@@ -52,9 +54,15 @@ export function settingsOfPlan(experiment: Experiment, seed = experiment.seed): 
     ...searchEntries(experiment),
   ];
   const byPath = new Map<string, Map<string, Entry>>();
-  for (const entry of [...points.flat(), ...ofRun])
-    byPath.set(entry.path, (byPath.get(entry.path) ?? new Map()).set(keyOf(entry), entry));
-  const distinct = new Set(points.map((entries) => String(entries.map((one) => one.path + keyOf(one)).sort())));
+  function collect(entry: Entry): string {
+    const key = keyOf(entry);
+    const known = byPath.get(entry.path);
+    if (known) known.set(key, entry);
+    else byPath.set(entry.path, new Map<string, Entry>().set(key, entry));
+    return entry.path + key;
+  }
+  const distinct = new Set(points.map((entries) => String(entries.map(collect).sort())));
+  for (const entry of ofRun) collect(entry);
   const count = nPoints > MAX_POINTS ? nPoints : distinct.size;
   const hash = shortHash(String([count, ...[...distinct].sort()]));
   const text = `${count} ${count === 1 ? 'point' : 'points'}`;
@@ -76,7 +84,7 @@ function settingOf(byKey: ReadonlyMap<string, Entry>): RunSetting {
   return {
     path,
     values: isLong ? [values[0], values[values.length - 1]] : values,
-    ...(isLong && { count: values.length }),
+    ...(isLong && { count: values.length, between: values.slice(1, -1).slice(0, MAX_BETWEEN) }),
     ...((isLong || entries.some(({ key }) => key)) && { hash: shortHash(String([...byKey.keys()].sort())) }),
     ...(unit && { unit }),
     ...(versions.length > 0 && { versions }),
@@ -117,7 +125,7 @@ function entriesOfSpec(spec: SpecContent, hashes: Map<string, string>): readonly
 
   function add(path: string, value: unknown, unit?: string, param?: Param, owner?: KindValue): void {
     if (value === undefined || value === null || value === NOT_GIVEN) return;
-    const isDefault = param?.default !== undefined && canonicalJson(param.default) === canonicalJson(value);
+    const isDefault = !isKind(value) && param?.default !== undefined && isSame(param.default, value);
     if (isKind(value)) addKind(path, value, param);
     else if (typeof value === 'string' && (param?.kind === 'file' || isTorchValue(value))) {
       const version = hashes.get(value) ?? shortHash(withoutDetails(value));
@@ -166,6 +174,9 @@ function entriesOfSpec(spec: SpecContent, hashes: Map<string, string>): readonly
   if (measured.length > 0) entries.push(textEntry('measure', measured.join(', '), [measured, watches]));
   return entries;
 }
+
+const isSame = (a: unknown, b: unknown): boolean =>
+  isObject(a) && isObject(b) ? canonicalJson(a) === canonicalJson(b) : a === b;
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 const isKind = (value: unknown): value is KindValue => isObject(value) && 'category' in value && 'args' in value;

@@ -3,7 +3,7 @@ import { formatQuantity } from '../../../base/units/format.ts';
 import { type PastRun, textsOf } from '../past-run.ts';
 import { POINTS, type RunSetting, shortHash } from './setting.ts';
 
-export interface ShownSetting extends Pick<RunSetting, 'unit' | 'isKind' | 'isDefault'> {
+export interface ShownSetting extends Pick<RunSetting, 'unit' | 'between' | 'isKind' | 'isDefault'> {
   readonly text: string;
   /** Equal for equal settings. */
   readonly key: string;
@@ -56,12 +56,13 @@ export function shownSettings(runs: readonly PastRun[]): readonly ShownSettings[
 const joined = (texts: readonly string[], count: number | undefined): string =>
   count ? `${texts.join(' … ')} (${count})` : texts.join(', ');
 
-function showPlain({ path, values, count, hash, unit, isKind, isDefault }: RunSetting): ShownSetting {
+function showPlain({ path, values, count, between, hash, unit, isKind, isDefault }: RunSetting): ShownSetting {
   const texts = values.map((value) => (typeof value === 'number' ? printNumber(value, unit) : value));
   return {
     text: joined(texts, count),
     key: hash ?? JSON.stringify(values),
     numbers: values.every((value) => typeof value === 'number') ? values : undefined,
+    between,
     unit,
     isKind,
     isDefault,

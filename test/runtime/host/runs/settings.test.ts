@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { newRun } from '../../../../runtime/host/runs/past-run.ts';
 import { runRows } from '../../../../runtime/host/runs/run-rows.ts';
-import { filterRows } from '../../../../runtime/host/runs/select-rows.ts';
+import { filterRows, unknownSettings } from '../../../../runtime/host/runs/select-rows.ts';
 import { settingColumns, settingsLabel } from '../../../../runtime/host/runs/settings/setting-columns.ts';
 import { settingsOfPlan } from '../../../../runtime/host/runs/settings/settings-of-plan.ts';
 import { expand } from '../../../../runtime/operations/expand.ts';
@@ -120,6 +120,32 @@ describe('the settings of runs', () => {
       'r2,r3',
       'r0',
     ]);
+  });
+
+  it('are filtered with units, by inequality, and by any value of a long sweep', async () => {
+    const rows = await rowsOf(
+      allreduce('100 Gbps'),
+      allreduce('25 GB/s'),
+      train('sgd(r)', 'vary r = 1 .. 9'),
+      train('m', 'vary m = [adam(10), lion(10), momentum(10), sgd(10), signSgd(10)]'),
+    );
+    const expected = {
+      'bandwidth >= 20 GB/s': 'r1',
+      'bandwidth<20gb/s': 'r0',
+      'bandwidth == 200 Gbps size=1024 KiB': 'r1',
+      'size=1048576 bandwidth>20 GB/s': 'r1',
+      'bandwidth>1 ms': '',
+      'bandwidth != 25 GB/s': 'r0',
+      'lr=5': 'r2',
+      'lr=5.5': '',
+      'lr!=5': 'r3',
+      'lr=10 momentum': 'r3',
+      'optimizer=adam optimizer=lion optimizer=signSgd': 'r3',
+      'optimizer!=lion': 'r2',
+    };
+    for (const [filter, ids] of Object.entries(expected))
+      assert.equal(String(filterRows(rows, filter).map(({ id }) => id)), ids, filter);
+    assert.deepEqual(unknownSettings(rows, 'adam lr>1 rate = 2'), ['rate']);
   });
 
   it('number the versions of a body by their first run', async () => {
