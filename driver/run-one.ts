@@ -149,7 +149,7 @@ export function judge(prepared: PreparedRun, records: readonly RunRecord[]): Pic
   };
 }
 
-/** For `Resumable.settle`. `experiments` are those of the command. */
+/** For `Resumable.settle`. `experiments` are the command's experiments. */
 export const endedRun = ({ end, report }: RunOutcome, experiments: readonly Experiment[]): EndedRun => ({
   isFinished: end === 'finished',
   failures: report.failures,

@@ -6,7 +6,7 @@ import type { RunController } from '../runs/run-controller.ts';
 import { pastIn, pickRun, selectedIn } from './pick-run.ts';
 import { restoreRun } from './restore-run.ts';
 
-/** `version` is that of the extension. */
+/** `version` is the version of the extension. */
 export function registerRunManagement(runs: RunController, version: string): vscode.Disposable {
   const register = vscode.commands.registerCommand;
   const { history, projects } = runs;

@@ -1,4 +1,4 @@
-/** Finds the results that have a point. In a comparison, they are those of one of its runs. */
+/** Finds the results that have a point. In a comparison, they belong to one of its runs. */
 import * as vscode from 'vscode';
 import { runOfPoint } from '../history/compared-runs.ts';
 import type { Results } from '../runs/results.ts';

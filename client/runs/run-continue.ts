@@ -1,5 +1,5 @@
 /**
- * Runs that end with their window, unlike those of `detach-run.ts`, go on by themselves after a reload. One in the store of
+ * Runs that end with their window, unlike the runs of `detach-run.ts`, go on by themselves after a reload. One in the store of
  * a project is continued like any interrupted run. Others start again from their stored plan, with the points in the cache.
  */
 import * as v from 'valibot';

@@ -99,7 +99,7 @@ export async function runRecorded(
     ...described,
     state: STATES[outcome.end],
     problem: outcome.problem ?? null,
-    // A continued run without a record still has those of its earlier attempt.
+    // A continued run without a record still has the records of its earlier attempt.
     ...(records.length > 0 && summaryOf(report)),
     ...verdict,
     note: [described.note, verdict?.note, measured].filter(Boolean).join(', ') || undefined,

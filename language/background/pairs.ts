@@ -53,7 +53,7 @@ export interface OtherPair extends Pair {
   readonly job?: number;
 }
 
-/** The pairs of `beside` lines, and those of a training whose algorithm is written in the language. */
+/** The pairs of `beside` lines, and the pairs of a training whose algorithm is written in the language. */
 export const otherPairsOf = oncePerExperiment(function* (experiment, catalog): Listing<OtherPair> {
   const { run } = experiment;
   if (isOperation('train', run) || isOperation('pretrain', run)) {

@@ -34,17 +34,17 @@ export function checkNames(experiment: ast.Experiment, context: Context): void {
 }
 
 /**
- * `choices` are those of searched axes, which may read others. An axis that the operation does not read only repeats
- * runs; usually its name is misspelt where it is used.
+ * `others` are the choices of searched axes, and positions such as `k` in `loss[step: k]`. An axis that nothing reads
+ * only repeats runs; usually its name is misspelt where it is used.
  */
 export function checkAxesAreUsed(
   experiment: ast.Experiment,
   run: Experiment['run'],
   columns: readonly Column[],
-  choices: readonly Expr[],
+  others: readonly Expr[],
   context: Context,
 ): void {
-  const read = namesRead([...expressionsOf(run), ...choices], columns);
+  const read = namesRead([...expressionsOf(run), ...others], columns);
   // Of axes that vary together, one that is read suffices: the others are data that belong to it.
   const lines = experiment.statements.filter(ast.isVary).filter(({ axes }) => !axes.some(({ name }) => read.has(name)));
   for (const axis of lines.flatMap(({ axes }) => axes)) {

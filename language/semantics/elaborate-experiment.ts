@@ -98,7 +98,8 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
 
   if (!operation || !run || !engine || !groups.every(isDefined) || !columns.every(isDefined)) return undefined;
   const choices = groups.flatMap(({ searched }) => (searched?.form === 'values' ? (searched.choices ?? []) : []));
-  checkAxesAreUsed(node, run, columns, choices.flat(), context);
+  const positions = [...context.watches.values()].flatMap(({ at }) => at?.amount ?? []);
+  checkAxesAreUsed(node, run, columns, [...choices.flat(), ...positions], context);
   const size = { axes: groups, run, columns, repeat: repeat ?? 1, ...(search && { search }) };
   checkRunCount(node, size, context);
   const lines = varied as { vary: ast.Vary; group: AxisGroup }[];

@@ -26,7 +26,7 @@ export function traitsOfPlan(
   return Object.fromEntries(traits);
 }
 
-/** `loss` and `accuracy` mean the same in every problem, including those of plugins, unless a body measures them. */
+/** `loss` and `accuracy` mean the same in every problem, including the problems of plugins, unless a body measures them. */
 export function statedDirection({ name, better }: MetricInfo, measures: readonly string[] = []): Direction | undefined {
   return better ?? (measures.includes(name) ? undefined : NETWORK_METRICS.find((one) => one.name === name)?.better);
 }

@@ -19,7 +19,7 @@ export interface RecordsFile extends RunSink {
   problem(): string | undefined;
 }
 
-/** The first records replace those of an earlier attempt in one step. `clock` is in ms. */
+/** The first records replace an earlier attempt's records in one step. `clock` is in ms. */
 export function createRecordsFile(file: string, clock: { now(): number } = performance): RecordsFile {
   const added: RunRecord[] = [];
   let nWritten = 0;

@@ -10,7 +10,7 @@ import { newRun, type PastRun } from './past-run.ts';
 /** B at the end of a file that contain its end record. */
 const TAIL = 1000;
 
-/** Why the records in `file` are not those of the run. It reads them only if their size has changed. */
+/** Why the records in `file` do not belong to the run. It reads them only if their size has changed. */
 export function damageOfFile(run: PastRun, file: string): string | undefined {
   if (run.state === 'running' || (run.state !== 'done' && run.runs.done === 0)) return undefined;
   const stat = statOf(file);

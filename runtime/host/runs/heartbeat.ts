@@ -15,7 +15,7 @@ export const heartbeatSchema = v.object({
   progress: v.optional(v.object({ done: v.number(), total: v.number() })),
   /** See `Underway`. `records` are JSON Lines. */
   underway: v.optional(v.object({ runs: v.number(), mayEndEarly: v.boolean(), records: v.string() })),
-  /** Whether the file of records is still that of an earlier attempt, and will be replaced. */
+  /** Whether the file of records still belongs to an earlier attempt, and will be replaced. */
   isBehind: v.optional(v.boolean()),
 });
 

@@ -1,4 +1,4 @@
-/** The arguments with which a kind is tried: those of its examples, and other values for one parameter. */
+/** The arguments with which a kind is tried: its examples, and other values for one parameter. */
 import type { AnyDescriptor, BoundKind, Param } from '../../../runtime/api/descriptor.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 import { argumentsOf, examplesOf } from '../../../runtime/sdk/testing/example-values.ts';

@@ -115,7 +115,7 @@ const neural = (layers: string): string =>
   train(`network([${layers}], data: digits, batch: 4, measured: 20)`, 'sgd(0.1)', '', 3);
 const CONVOLUTION = 'convolution(2, channels: 1, filters: 4, input: 7)';
 
-/** An experiment, and arguments that replace or extend those of the first example of a kind. */
+/** An experiment, and arguments that replace or extend the first example of a kind. */
 export interface Trial {
   readonly in?: string;
   readonly with?: Readonly<Record<string, string>>;

@@ -46,6 +46,14 @@ describe('arguments without an effect', () => {
       }
       experiment function { allreduce 1 GB on machine(1) using ring }`));
 
+  it('are not claimed for an axis that is a position in the run', () =>
+    expectIssues(`
+      experiment e {
+        train quadratic(2, 1) with sgd(0.1) for 10 steps
+        vary k = [1, 5]
+        let early = loss[step: k]
+      }`));
+
   const PROBLEM = 'problem p = softmaxRegression(iris, split: sorted)';
   const alone = (name: string): string => `experiment ${name} { train p with sgd(0.1) for 5 steps }`;
 
