@@ -19,6 +19,8 @@ export interface RunSetting {
   /** Whether the values are names of kinds. */
   readonly isKind?: boolean;
   readonly isDefault?: boolean;
+  /** A default that other arguments override at all points, such as `dimension` beside a list of curvatures. */
+  readonly isUnused?: boolean;
 }
 
 /** Checks what a list relies on. A schema would take a third of the time to list a thousand runs. */

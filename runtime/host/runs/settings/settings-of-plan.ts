@@ -37,7 +37,7 @@ const MAX_LENGTH = 40;
 const UNITS: Readonly<Record<string, string>> = { size: 'B', time: 's' };
 
 /** A setting at one point. */
-interface Entry extends Pick<RunSetting, 'path' | 'unit' | 'isKind' | 'isDefault'> {
+interface Entry extends Pick<RunSetting, 'path' | 'unit' | 'isKind' | 'isDefault' | 'isUnused'> {
   readonly value: number | string;
   /** Identifies the value, if it does not do so itself. */
   readonly key?: string;
@@ -57,7 +57,7 @@ export function settingsOfPlan(experiment: Experiment, seed = experiment.seed): 
   function collect(entry: Entry): string {
     const key = keyOf(entry);
     const known = byPath.get(entry.path);
-    if (known) known.set(key, entry);
+    if (known) known.set(key, entry.isUnused ? (known.get(key) ?? entry) : entry);
     else byPath.set(entry.path, new Map<string, Entry>().set(key, entry));
     return entry.path + key;
   }
@@ -90,6 +90,7 @@ function settingOf(byKey: ReadonlyMap<string, Entry>): RunSetting {
     ...(versions.length > 0 && { versions }),
     ...(isKind && { isKind }),
     ...(entries.every(({ isDefault }) => isDefault) && { isDefault: true }),
+    ...(entries.every(({ isUnused }) => isUnused) && { isUnused: true }),
   };
 }
 
@@ -146,9 +147,14 @@ function entriesOfSpec(spec: SpecContent, hashes: Map<string, string>): readonly
     entries.push({ path, value: kind, isKind: true, isDefault, ...(version && { key: kind + version, version }) });
     const descriptor = body ? undefined : builtinCatalog.find(category, kind);
     const params = body?.params ?? descriptor?.params ?? {};
-    for (const [name, arg] of Object.entries(descriptor ? valuesOf(descriptor, value) : value.args)) {
+    const args = descriptor ? valuesOf(descriptor, value) : value.args;
+    const unused = orUndefined(() => descriptor?.unused?.(args as never, {})) ?? [];
+    for (const [name, arg] of Object.entries(args)) {
       const ofArg: Param | undefined = params[name];
       add(`${path}.${name}`, arg, ofArg && unitOfParam(ofArg), ofArg, value);
+      const last = entries[entries.length - 1];
+      if (last.isDefault && unused.some(({ names }) => names.includes(name)) && last.path === `${path}.${name}`)
+        entries[entries.length - 1] = { ...last, isUnused: true };
     }
   }
 

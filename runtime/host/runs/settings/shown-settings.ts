@@ -56,12 +56,13 @@ export function shownSettings(runs: readonly PastRun[]): readonly ShownSettings[
 const joined = (texts: readonly string[], count: number | undefined): string =>
   count ? `${texts.join(' … ')} (${count})` : texts.join(', ');
 
-function showPlain({ path, values, count, between, hash, unit, isKind, isDefault }: RunSetting): ShownSetting {
+function showPlain(setting: RunSetting): ShownSetting {
+  const { path, values, count, between, hash, unit, isKind, isDefault, isUnused } = setting;
   const texts = values.map((value) => (typeof value === 'number' ? printNumber(value, unit) : value));
   return {
-    text: joined(texts, count),
+    text: isUnused ? 'unused' : joined(texts, count),
     key: hash ?? JSON.stringify(values),
-    numbers: values.every((value) => typeof value === 'number') ? values : undefined,
+    numbers: !isUnused && values.every((value) => typeof value === 'number') ? values : undefined,
     between,
     unit,
     isKind,

@@ -72,7 +72,9 @@ describe('the settings of runs', () => {
     assert.ok(new Set(found.map(({ ids }) => ids)).size < found.length - 10, 'too few runs have the same points');
   });
 
+  const quadratic = (args: string): string => `experiment e { train quadratic(${args}) with sgd(0.1) for 1 steps }`;
   const changes = [
+    [quadratic('[1, 2]'), quadratic('dimension: 3'), 'curvatures [1, 2] → [], dimension unused → 3'],
     [
       train('sgd(0.1)'),
       `let a = 0.1\n${train('sgd( lr: a )')}${allreduce('1 GB/s').replace(' e ', ' f ')}`,
