@@ -1,4 +1,5 @@
 /** The rows of all stored runs, for the table, the side bar and comparisons. */
+import type { StoredDescription } from '../../runtime/host/runs/describe-stored.ts';
 import type { PastRun } from '../../runtime/host/runs/past-run.ts';
 import { type RunRow, runRows } from '../../runtime/host/runs/run-rows.ts';
 import type { Platform } from '../platform.ts';
@@ -18,7 +19,7 @@ export function createStoredRows(runs: RunController, platform: Pick<Platform, '
       for (const { id } of older) {
         const found = await thread.ask((await history.readRecords(id)) ?? '');
         const run = await history.find(id);
-        if ('problem' in found || !run || !lacksSettings(run)) continue;
+        if ('problem' in found || !run || !lacksSettings(run) || hasLostResults(run, found)) continue;
         await history.put({ ...run, ...found });
         runs.historyChanged();
       }
@@ -38,3 +39,7 @@ export function createStoredRows(runs: RunController, platform: Pick<Platform, '
 
 const lacksSettings = ({ settings, isReal, state }: PastRun): boolean =>
   !settings && !isReal && state !== 'running' && state !== 'damaged';
+
+/** The stored count of results is the only evidence of such damage, so it must not be replaced. A search has no fixed count. */
+const hasLostResults = (run: PastRun, { runs = run.runs, settings }: StoredDescription): boolean =>
+  run.state === 'done' && runs.done < run.runs.done && !settings.some(({ path }) => path === 'search');
