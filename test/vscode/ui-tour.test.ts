@@ -201,7 +201,7 @@ describe('tasks of new users', () => {
     await lens(/Run \(/).waitFor();
     await person.press('F5');
     await done();
-    await panel.getByText(/reaches a loss of .* first, after .* s; /).waitFor();
+    await panel.getByText(/period = 16 reaches a loss of .* within .* s; /).waitFor();
   });
 
   it('mends a mistake by a quick fix, and steps a number', async () => {
