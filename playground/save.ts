@@ -10,7 +10,7 @@ import type { ExporterDescriptor } from '../runtime/api/exporter.ts';
 import type { Experiment } from '../runtime/api/plan.ts';
 import type { ExperimentReport } from '../runtime/api/report.ts';
 import { withoutEarlierRun } from '../runtime/charts/drawing/without-earlier-run.ts';
-import { formatsOf, widthsOf } from '../runtime/charts/files/chart-formats.ts';
+import { choicesToSave, widthsOf } from '../runtime/charts/files/chart-formats.ts';
 import { markUnfinished } from '../runtime/charts/files/mark-unfinished.ts';
 import { exportersFor } from '../runtime/plugins/exporters.ts';
 import { choose } from './choose.ts';
@@ -57,9 +57,9 @@ async function saveData(exporter: ExporterDescriptor, { report, source, experime
 
 async function saveChart(index: number, { experiment, report, shown }: SaveRequest) {
   const chart = (await shown.models())?.[index];
-  const model = chart && markUnfinished(withoutEarlierRun(chart), report);
-  const format = model && (await choose('Save the chart as', formatsOf(model)));
-  if (!model || !format) return;
+  const choice = chart && (await choose('Save the chart as', choicesToSave(markUnfinished(chart, report))));
+  if (!choice) return;
+  const { format, model } = choice;
   const { write, extension, isPicture } = format;
   const widths = widthsOf(model);
   const figure = isPicture && widths.length > 1 ? (await choose('Width of the figure', widths))?.chart : model;

@@ -8,7 +8,7 @@ import { defaultsOf } from '../../runtime/api/descriptor.ts';
 import type { ExporterDescriptor } from '../../runtime/api/exporter.ts';
 import type { ChartModel, ExperimentReport } from '../../runtime/api/report.ts';
 import { withoutEarlierRun } from '../../runtime/charts/drawing/without-earlier-run.ts';
-import { type ChartFormat, formatOfFile, formatsOf, widthsOf } from '../../runtime/charts/files/chart-formats.ts';
+import { choicesToSave, formatOfFile, type SaveChoice, widthsOf } from '../../runtime/charts/files/chart-formats.ts';
 import { markUnfinished } from '../../runtime/charts/files/mark-unfinished.ts';
 import { EXPORTERS, exportersFor } from '../../runtime/plugins/exporters.ts';
 import type { Results } from '../runs/results.ts';
@@ -100,13 +100,9 @@ export async function saveChart(
   return write(bytes, target ?? (await askForFile(results, name, { [format.name]: [format.extension] })));
 }
 
-async function chooseFormat(onScreen: ChartModel): Promise<{ format: ChartFormat; model: ChartModel } | undefined> {
-  const model = withoutEarlierRun(onScreen);
-  const items = formatsOf(model).map((format) => ({ label: format.name, detail: format.summary, format, model }));
-  const withEarlier = items
-    .filter(({ format }) => model !== onScreen && format.isPicture && format.write)
-    .map(({ format }) => ({ label: `${format.name} with the earlier run`, format, model: onScreen }));
-  return vscode.window.showQuickPick([...items, ...withEarlier], { placeHolder: 'Save the chart as' });
+async function chooseFormat(onScreen: ChartModel): Promise<SaveChoice | undefined> {
+  const items = choicesToSave(onScreen).map((choice) => ({ ...choice, label: choice.name, detail: choice.summary }));
+  return vscode.window.showQuickPick(items, { placeHolder: 'Save the chart as' });
 }
 
 async function chooseWidth(model: ChartModel): Promise<ChartModel | undefined> {

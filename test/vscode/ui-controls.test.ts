@@ -261,7 +261,7 @@ for (const [where, start] of [
       assert.match(await until('the error is reported', () => takePageErrors()[0]), /^TypeError/);
     });
 
-    it('lets an open point follow the next run, and saves the earlier run with the chart', async () => {
+    it('lets an open point follow the next run, and saves the earlier run with the chart on request', async () => {
       await run(SWEEP);
       await host.panel.locator('.figures tbody button').first().click();
       const place = await checkPoint(host, 'a click on a row', 'time');
@@ -277,11 +277,12 @@ for (const [where, start] of [
         before.map(([name, ...cells]) => [`earlier run: ${name}`, ...cells]),
       );
       await charts().first().locator('.legend-item').first().click();
-      const svg = await host.save(charts().first().locator('.tool[title^="Save"]'), 'SVG', 'One column');
-      assert.deepEqual(svg.match(/>(ring|halvingDoubling|earlier run)<\/text>/g), [
-        '>halvingDoubling</text>',
-        '>earlier run</text>',
-      ]);
+      const legendOf = async (format: string) =>
+        (await host.save(charts().first().locator('.tool[title^="Save"]'), format, 'One column')).match(
+          />(ring|halvingDoubling|earlier run)<\/text>/g,
+        );
+      assert.deepEqual(await legendOf('SVG'), ['>halvingDoubling</text>']);
+      assert.deepEqual(await legendOf('SVG with the earlier run'), ['>halvingDoubling</text>', '>earlier run</text>']);
       await shoot('earlier');
       await host.run(textOf(SWEEP).replace('256 KiB', '1 MiB'));
       await host.panel.locator('.point').waitFor({ state: 'hidden' });

@@ -1,6 +1,7 @@
 /** File formats for a single chart. */
 
 import type { ChartModel } from '../../api/report.ts';
+import { withoutEarlierRun } from '../drawing/without-earlier-run.ts';
 import { chartCsv } from './chart-csv.ts';
 import { chartsPdf } from './chart-pdf.ts';
 import { chartSvg } from './chart-svg.ts';
@@ -78,4 +79,21 @@ export function widthsOf(chart: ChartModel): readonly { name: string; summary: s
 /** The format for a file name; an image if the extension is unknown. */
 export function formatOfFile(file: string, chart: ChartModel): ChartFormat {
   return formatsOf(chart).find(({ extension }) => file.endsWith(`.${extension}`)) ?? PNG;
+}
+
+export interface SaveChoice {
+  readonly name: string;
+  readonly summary: string;
+  readonly format: ChartFormat;
+  readonly model: ChartModel;
+}
+
+/** What a dialog offers for a chart on the screen. Only the last choices include an earlier run, if it shows one. */
+export function choicesToSave(onScreen: ChartModel): readonly SaveChoice[] {
+  const model = withoutEarlierRun(onScreen);
+  const choices = formatsOf(model).map((format) => ({ name: format.name, summary: format.summary, format, model }));
+  const withEarlier = choices
+    .filter(({ format }) => model !== onScreen && format.isPicture && format.write)
+    .map((choice) => ({ ...choice, name: `${choice.name} with the earlier run`, model: onScreen }));
+  return [...choices, ...withEarlier];
 }
