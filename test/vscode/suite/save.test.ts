@@ -30,7 +30,7 @@ describe('saving results', () => {
     assert.match(lines[1], /^32768,ring,[\d.e-]+,/);
   });
 
-  it('past runs and comparisons are saved with the text that was run', async () => {
+  it('past runs are saved with the text that was run', async () => {
     const past = async () =>
       (await api.history.items()).filter((item) => 'past' in item && item.past.file === 'save.syncline');
     const [kept] = await until('the run is stored', async () => (await past()).length === 1 && past());
@@ -44,7 +44,8 @@ describe('saving results', () => {
       vscode.Uri.from({ scheme: 'syncline-run', path: '/save.syncline', query: pastOf(item).id, fragment: beside });
     const pages = [
       [uriOf(kept), 'Sixteen ranks'],
-      [uriOf(items[0], pastOf(items[1]).id), 'Another text'],
+      // A comparison has several texts, and must not present one of them as its source.
+      [uriOf(items[1], `${pastOf(items[1]).id},${pastOf(items[0]).id}`), undefined],
       [document.uri, 'Another text'],
     ] as const;
     await replace(document, 'Another text', 'Not run yet');
@@ -52,7 +53,11 @@ describe('saving results', () => {
       const file = target('page.html');
       await vscode.commands.executeCommand('syncline.saveData', uri, 'small', file);
       const page = (await read(file)).toString('utf8');
-      assert.deepEqual(page.match(/Sixteen ranks|Another text|Not run yet/g), [expected], String(uri));
+      assert.deepEqual(
+        page.match(/Sixteen ranks|Another text|Not run yet/g) ?? [],
+        expected ? [expected] : [],
+        String(uri),
+      );
     }
   });
 
@@ -63,11 +68,18 @@ describe('saving results', () => {
     await vscode.commands.executeCommand('syncline.runExperiment', document.uri, 'small');
     const items = await until('the third run is stored', async () => (await past()).length === 3 && past());
     await vscode.commands.executeCommand('syncline.compareRuns', items[0], items.slice(0, 2));
-    const [query, fragment] = items.map((item) => (item as { past: PastRun }).past.id);
-    const uri = vscode.Uri.from({ scheme: 'syncline-run', path: '/save.syncline', query, fragment });
+    const [latest, query] = items.map((item) => (item as { past: PastRun }).past.id);
+    const uri = vscode.Uri.from({
+      scheme: 'syncline-run',
+      path: '/save.syncline',
+      query,
+      fragment: `${query},${latest}`,
+    });
+    await until('the comparison is drawn', () => api.drawn(uri, 'small'));
     await vscode.commands.executeCommand('syncline.saveChart', uri, 'small', 0, target('both.csv'));
     const lines = (await read(target('both.csv'))).toString('utf8').split('\r\n');
-    assert.equal(lines.filter((line) => line.startsWith('earlier run: ')).length, 12);
+    for (const bandwidth of ['16 GB/s', '8 GB/s'])
+      assert.equal(lines.filter((line) => line.includes(bandwidth)).length, 12, lines.join('\n'));
   });
 
   it('a chart is saved as a picture, larger than on the screen', async () => {
