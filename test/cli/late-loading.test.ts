@@ -32,7 +32,7 @@ const written = (value: unknown): unknown =>
 
 /** Modules that start a process or thread when they are evaluated. */
 const ENTRIES =
-  /(?:(?:debug|runs).main|host.(?:runner|worker|debuggee|report-thread|point-details|gradients.gradient-thread|torch.torch-bridge|plugins.(?:bridge|plugin-process)))\.ts$/;
+  /(?:(?:debug|runs).main|host.(?:(?:process|threads|records).(?:runner|worker|debuggee|report-thread|point-details)|gradients.gradient-thread|torch.torch-bridge|plugins.(?:bridge|plugin-process)))\.ts$/;
 
 interface Bundle {
   readonly builtinCatalog: Catalog;
