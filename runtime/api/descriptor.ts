@@ -295,6 +295,8 @@ export interface Descriptor<P extends Params = Params> extends OtherNames {
    * For a kind with many parameters: their names by subject, in the order in which completion and reference list them.
    */
   readonly subjects?: Readonly<Record<string, readonly string[]>>;
+  /** Methods that are this kind with particular arguments, by their names in lower case: `{ fsdp: 'zero: 3' }`. */
+  readonly variants?: Readonly<Record<string, string>>;
   /** Valid calls, as a user would write them. */
   readonly examples: readonly string[];
   /**

@@ -466,7 +466,7 @@ function unknown(node: ast.NameReference, context: Context): Elaborated {
   const plain = unknownName(category ? nounOf(category) : 'name', name, candidates, missing, meant);
   const isExplained = !category || missing !== undefined || meant.length > 0;
   const found = isExplained ? plain : withCatalogHint(plain, name, placeOf(node, category, context.catalog));
-  const issue = withVariantHint(found, name, category);
+  const issue = withVariantHint(found, name, category, context.catalog);
   const other = expected?.type.is === 'kind' ? declaredAs(node, context) : undefined;
   const message = other
     ? `expected ${describeType(expected?.type ?? UNKNOWN)}, found the ${other} \`${name}\``

@@ -128,7 +128,7 @@ function elaborateAnyCall(node: ast.Call, context: Context): Elaborated {
     const plain = unknownName(what, name, candidates, reason, meant);
     const isExplained = !category || reason !== undefined || meant.length > 0;
     const found = isExplained ? plain : withCatalogHint(plain, name, placeOf(node, category, context.catalog));
-    const issue = withVariantHint(found, name, category);
+    const issue = withVariantHint(found, name, category, context.catalog);
     const other = context.catalog.kinds.find((kind) => kind.name === name)?.category;
     const wanted = category ? `${withArticle(category)} kind` : expected && describeType(expected.type);
     const message = other && wanted ? `expected ${wanted}, found the ${nounOf(other)} \`${name}\`` : issue.message;

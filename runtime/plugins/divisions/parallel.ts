@@ -150,6 +150,7 @@ the pipeline; see \`docs/evidence/plans.md\`.`,
     failures: ['failures', 'timeToFailure', 'restartTime', 'checkpointTime', 'checkpointEvery'],
   },
   knownAs: ['3D parallelism', '4D parallelism', 'parallel layout'],
+  variants: { fsdp: 'zero: 3', hsdp: 'zero: 3, shard: 8', lora: 'lora: 16', qlora: 'lora: 16, weights: nf4' },
   examples: [
     'parallel(zero: 3)',
     'parallel(tensor: 8, pipeline: 4, batch: 1024)',

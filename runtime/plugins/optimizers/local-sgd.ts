@@ -120,6 +120,7 @@ optimizer localSteps(lr: positive, period: count = 8, lrSchedule: schedule = con
     },
   },
   knownAs: ['FedAvg', 'FedProx'],
+  variants: { fedprox: 'proximal: 0.01' },
   examples: [
     'localSgd(lr: 0.1)',
     'localSgd(lr: 0.05, period: 4)',
