@@ -183,11 +183,6 @@ describe('compatibility with version 0.2.0: the package', () => {
       contributes.views = Object.values<{ id: string }[]>(contributes.views).flatMap((views) =>
         views.map(({ id }) => id),
       );
-    // An empty view keeps offering its commands, in any words.
-    for (const { contributes } of [manifest, released])
-      contributes.viewsWelcome = contributes.viewsWelcome.flatMap((welcome: { view: string; contents: string }) =>
-        (welcome.contents.match(/command:[\w.]+/g) ?? []).map((command) => `${welcome.view} ${command}`),
-      );
     contains(manifest, withoutWording(JSON.stringify(released)), 'manifest');
     contains(await capabilities(), JSON.parse(before('capabilities.json')), 'capabilities');
   });
