@@ -36,7 +36,7 @@ type Kinds = Readonly<Record<string, BoundKind | undefined>>;
 /** The words of the parts that a whole run can ignore. */
 const WORDS: Readonly<Record<string, string>> = { overlap: 'overlap', engine: 'fidelity', algorithm: 'using' };
 
-/** With more points, the check runs in the background. */
+/** With more points of a collective, the check runs in the background. */
 const FEW_POINTS = 100;
 
 const known = createContentCache<readonly { review: KindReview; ignored?: UnusedArguments }[]>();
@@ -92,7 +92,7 @@ export function checkUsage(
   const picks = [...picksOf(varied, names)];
   const code = isTraining ? 'train/no-effect' : 'argument/no-effect';
   const steps = () => reviewArguments(picks, partsAt, { catalog, varied, code });
-  if (picks.length > (isOperation('allreduce', run) || isTraining ? FEW_POINTS : FEW_MODELS)) context.defer(steps);
+  if (picks.length > (isOperation('allreduce', run) ? FEW_POINTS : FEW_MODELS)) context.defer(steps);
   else for (const issue of finished(steps())) context.report(issue);
 }
 
