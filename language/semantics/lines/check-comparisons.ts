@@ -8,21 +8,35 @@ import type { Claim } from '../../../runtime/api/plan.ts';
 import { formatQuantity } from '../../../runtime/base/units/format.ts';
 import type { Bounds } from '../../../runtime/report/statistics/bounds.ts';
 import * as ast from '../../generated/ast.ts';
-import type { Context } from '../context.ts';
+import type { Context, SpottedIssue } from '../context.ts';
+import { finished } from '../estimates/run-steps.ts';
 import { code, replaceBy, warning } from '../issues.ts';
-import { describePick } from '../values/picks.ts';
+import { FEW_MODELS } from '../operations/findings-at-points.ts';
+import { combinations, describePick } from '../values/picks.ts';
 import { isTarget, wrongTarget } from './check-target.ts';
 import { type Compared, comparedResult, outermostConjunction } from './compared-result.ts';
 import type { KnownResults } from './known-results.ts';
 import { certainResult, isPercentage } from './value-ranges.ts';
 
-export function checkComparisons(
-  claims: readonly { readonly node: ast.Expect; readonly claim: Claim | undefined }[],
+type Claims = readonly { readonly node: ast.Expect; readonly claim: Claim | undefined }[];
+
+/** With many points, the check runs in the background. */
+export function checkComparisons(claims: Claims, known: KnownResults, context: Context): void {
+  const axes = new Set(known.varied.flatMap(({ group }) => group.axes.map(({ name }) => name)));
+  const steps = () => comparisonIssues(claims, known, context);
+  if (combinations(known.varied, axes) > FEW_MODELS) context.defer(steps);
+  else for (const issue of finished(steps())) context.report(issue);
+}
+
+function* comparisonIssues(
+  claims: Claims,
   known: KnownResults,
   context: Context,
-): void {
+): Generator<void, readonly SpottedIssue[], void> {
+  const issues: SpottedIssue[] = [];
   const earlier: Compared[] = [];
   for (const [node, expr] of context.comparisons ?? []) {
+    yield;
     const line = claims.find((one) => one.node.condition === outermostConjunction(node));
     const compared = line && !line.claim ? undefined : comparedResult(node, expr, line?.claim?.where, known);
     if (!compared) continue;
@@ -31,9 +45,10 @@ export function checkComparisons(
       contradiction(compared, earlier) ??
       (line && withFixedSteps(compared, known)) ??
       (isTarget(node) ? wrongTarget(compared, known) : undefined);
-    if (issue) context.report({ ...issue, spot: { node } });
+    if (issue) issues.push({ ...issue, spot: { node } });
     else earlier.push(compared);
   }
+  return issues;
 }
 
 /** `claim` is given if it needs the comparison to hold. */
