@@ -44,7 +44,7 @@ interface Entry extends Pick<RunSetting, 'path' | 'unit' | 'isKind' | 'isDefault
   readonly version?: string;
 }
 
-/** `seed` replaces that of the experiment. Empty if the grid is invalid. */
+/** `seed` replaces the seed of the experiment. Empty if the grid is invalid. */
 export function settingsOfPlan(experiment: Experiment, seed = experiment.seed): readonly RunSetting[] {
   const { nPoints, points } = evaluatePoints(experiment, seed);
   if (points.length === 0) return [];
@@ -118,7 +118,7 @@ function orUndefined<T>(evaluate: () => T): T | undefined {
   }
 }
 
-/** `hashes` caches those of files, by their contents. */
+/** `hashes` caches the content hashes of files. */
 function entriesOfSpec(spec: SpecContent, hashes: Map<string, string>): readonly Entry[] {
   const { seed: _, sentence, stop, ...others } = spec as Partial<TrainSpec> & Pick<SpecContent, 'sentence'>;
   const { trace, particles, field, watches, ownMetrics, optionalMetrics, ...parts } = others;
