@@ -86,9 +86,7 @@ export async function saveChart(
   if (index === undefined) return charts.length === 0 ? say(missing) : undefined;
   const onScreen = charts[index] && markUnfinished(charts[index], report);
   if (!onScreen) return say(missing);
-  const chosen = target
-    ? { format: formatOfFile(target.path, onScreen), model: withoutEarlierRun(onScreen) }
-    : await chooseFormat(onScreen);
+  const chosen = target ? choiceForFile(target, onScreen) : await chooseFormat(onScreen);
   if (!chosen) return undefined;
   const { format, model } = chosen;
   const figure = target || !format.isPicture ? model : await chooseWidth(model);
@@ -98,6 +96,11 @@ export async function saveChart(
   if (!bytes) return say(missing);
   const name = chartFileName(results.experiment, model.title, index, format.extension);
   return write(bytes, target ?? (await askForFile(results, name, { [format.name]: [format.extension] })));
+}
+
+function choiceForFile(file: vscode.Uri, onScreen: ChartModel): SaveChoice | undefined {
+  const { extension } = formatOfFile(file.path, onScreen);
+  return choicesToSave(onScreen).find(({ format }) => format.extension === extension);
 }
 
 async function chooseFormat(onScreen: ChartModel): Promise<SaveChoice | undefined> {

@@ -88,12 +88,20 @@ export interface SaveChoice {
   readonly model: ChartModel;
 }
 
-/** What a dialog offers for a chart on the screen. Only the last choices include an earlier run, if it shows one. */
+/**
+ * What a dialog offers for a chart on the screen. If the chart shows an earlier run, a figure includes it only in the
+ * last choices. A CSV file always equals the table of the chart.
+ */
 export function choicesToSave(onScreen: ChartModel): readonly SaveChoice[] {
-  const model = withoutEarlierRun(onScreen);
-  const choices = formatsOf(model).map((format) => ({ name: format.name, summary: format.summary, format, model }));
+  const figure = withoutEarlierRun(onScreen);
+  const choices = formatsOf(figure).map((format) => ({
+    name: format.name,
+    summary: format.summary,
+    format,
+    model: format.extension === 'csv' ? onScreen : figure,
+  }));
   const withEarlier = choices
-    .filter(({ format }) => model !== onScreen && format.isPicture && format.write)
+    .filter(({ format, model }) => model !== onScreen && format.write)
     .map((choice) => ({ ...choice, name: `${choice.name} with the earlier run`, model: onScreen }));
   return [...choices, ...withEarlier];
 }
