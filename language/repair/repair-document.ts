@@ -41,14 +41,14 @@ const MAX_LENGTH = 12_000;
 /** A text with more errors is probably in another language. */
 const MAX_ERRORS = 16;
 /** Of all trials together, so that diagnostics appear within a second. */
-const MAX_PARSED_CHARACTERS = 40_000;
+const MAX_TRIAL_CHARACTERS = 40_000;
 
 /** The issues of the sections with syntax errors. `undefined` if these are too long, or too broken. */
 export function* repairDocument(
   services: Omit<TrialContext, 'budget'>,
   sections: readonly Section[],
 ): Generator<void, Repaired | undefined, void> {
-  const context = { ...services, budget: { characters: MAX_PARSED_CHARACTERS } };
+  const context = { ...services, budget: { characters: MAX_TRIAL_CHARACTERS } };
   const {
     original,
     parser: { Lexer: lexer },

@@ -11,7 +11,7 @@ export interface TrialContext {
   readonly original: LangiumDocument;
   readonly parser: LangiumCoreServices['parser'];
   readonly catalog: Catalog;
-  /** What the trials of the document may still parse. */
+  /** What the trials of the document may still parse or check. Both take about the same time per character. */
   readonly budget: { characters: number };
 }
 
@@ -39,7 +39,9 @@ export function trialOf({ original, parser, catalog, budget }: TrialContext, tex
     document: scratchDocument(parseResult.value, original, { parseResult, textDocument }),
     unread: Math.max(-1, ...errors.map((offset) => text.length - offset)),
     *check() {
-      issues ??= (yield* elaborateFile(parseResult.value, catalog)).issues;
+      if (issues) return issues;
+      budget.characters -= text.length;
+      issues = (yield* elaborateFile(parseResult.value, catalog)).issues;
       return issues;
     },
   };
