@@ -14,6 +14,8 @@ import { examplesOf } from './example-values.ts';
 const ANY: TensorShape = { positions: 16, channels: 2, side: 4 };
 const COUNT = 2;
 const STEP = 1e-5;
+/** Relative to the largest gradient. */
+const TOLERANCE = 1e-5;
 /** Number of inputs and of weights that are compared. */
 const COMPARED = 20;
 /** Larger examples take too long. */
@@ -62,20 +64,38 @@ export function trainedLayerRules(kind: LayerDescriptor): ConformanceRule[] {
         if (!nTokens) compared.push([inputs, back.slice()]);
         for (const [numbers, expected] of compared) {
           const scale = expected.reduce((most, slope) => Math.max(most, Math.abs(slope)), 1);
-          for (let k = 0; k < Math.min(COMPARED, numbers.length); k++) {
-            const i = Math.floor((k * numbers.length) / Math.min(COMPARED, numbers.length));
-            const own = numbers[i];
-            numbers[i] = own + STEP;
-            const above = value();
-            numbers[i] = own - STEP;
-            const slope = (above - value()) / (2 * STEP);
-            numbers[i] = own;
-            assert(Math.abs(slope - expected[i]) < 1e-5 * scale, `${label}: number ${i}: ${expected[i]}, not ${slope}`);
+          const count = Math.min(COMPARED, numbers.length);
+          const indices = Array.from({ length: count }, (_, k) => Math.floor((k * numbers.length) / count));
+          // One random direction tests all indices with two passes. Single indices then locate a difference.
+          const direction = indices.map((i): Component => [i, 1 + random.uniform()]);
+          const expectedSlope = direction.reduce((sum, [i, size]) => sum + size * expected[i], 0);
+          if (Math.abs(slopeAlong(direction, numbers, value) - expectedSlope) < TOLERANCE * scale) continue;
+          for (const i of indices) {
+            const slope = slopeAlong([[i, 1]], numbers, value);
+            const message = `${label}: number ${i}: ${expected[i]}, not ${slope}`;
+            assert(Math.abs(slope - expected[i]) < TOLERANCE * scale, message);
           }
         }
       }
     }),
   ];
+}
+
+/** One entry of a sparse vector. */
+type Component = readonly [index: number, size: number];
+
+/** The central difference of `value`, which reads `numbers`. */
+function slopeAlong(direction: readonly Component[], numbers: Numbers, value: () => number): number {
+  const original = direction.map(([i]) => numbers[i]);
+  const moveBy = (step: number): void => {
+    for (const [k, [i, size]] of direction.entries()) numbers[i] = original[k] + step * size;
+  };
+  moveBy(STEP);
+  const above = value();
+  moveBy(-STEP);
+  const below = value();
+  moveBy(0);
+  return (above - below) / (2 * STEP);
 }
 
 function dotProduct(a: Numbers, b: Numbers): number {
