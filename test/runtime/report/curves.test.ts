@@ -186,7 +186,7 @@ describe('a sentence', () => {
   const ENDS = /^`(.+?)` (?:ends with the lowest loss, (\S+); `(.+?)` has|and `(.+?)` .* loss: (\S+) and) (\S+)\.$/;
   const FACTORS: Readonly<Record<string, number>> = { ms: 1e-3, kB: 1000, KiB: 1024 };
 
-  it('has only numbers that equal or bound those of a trace of every step', async () => {
+  it('has only numbers that equal or bound the values in a trace of every step', async () => {
     const random = seededStream('sentences');
     const seen = new Set<string>();
     // A reduced run continues until it has seen every form of sentence.

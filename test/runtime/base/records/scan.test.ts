@@ -5,7 +5,7 @@ describe('the scanner of records', () => {
   const header = (experiment: string) =>
     JSON.stringify({ type: 'header', format: 1, experiment, seed: 0, nPoints: 1, axes: [], metrics: [] });
 
-  it('finds the header of an experiment among those of several, and skips half a line', () => {
+  it('finds the header of one experiment among several headers, and skips half a line', () => {
     const text = [header('a'), '{"type":"summary"}', header('b'), '{"type":"header","exp'].join('\r\n');
     assert.deepEqual(
       ['b', 'c', undefined].map((name) => headerIn(text, name)?.experiment),
