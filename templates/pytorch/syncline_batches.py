@@ -8,7 +8,8 @@ from collections.abc import Iterator
 from typing import Any
 
 import torch
-from syncline_data import Batches, Data, UsageError, seed_all, to_device
+from syncline_data import Batches, Data, UsageError, to_device
+from syncline_random import seed_all
 from syncline_torch.xorshift import Xorshift, seedWords
 
 
@@ -84,4 +85,4 @@ class RankBatches:
         return self
 
     def __next__(self) -> list[tuple[Any, int]]:
-        return to_device(self.source.draw(self.rank, self.advance(), self.device.type), self.device)
+        return to_device(self.source.draw(self.rank, self.advance()), self.device)

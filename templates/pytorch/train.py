@@ -12,6 +12,7 @@ from __future__ import annotations
 import argparse
 import ast
 import contextlib
+import functools
 import importlib.util
 import math
 import os
@@ -24,9 +25,11 @@ from typing import Any
 import torch
 import torch.distributed as dist
 from syncline_batches import RankBatches, simulated_seeds
-from syncline_data import EVALUATED_SAMPLES, Data, UsageError, arguments_for, seed_all, to_device
-from syncline_loss import Loss
+from syncline_data import EVALUATED_SAMPLES, Batches, Data, UsageError, tensors_in, to_device
+from syncline_model import ModelFile, UserModel
+from syncline_random import seed_all
 from syncline_results import RunLog
+from syncline_state import ModelState
 
 HERE = Path(__file__).resolve().parent
 METHOD = "method.py"
@@ -88,16 +91,22 @@ def start_ranks(name: str) -> torch.device:
     return device
 
 
-def load(path: Path, name: str) -> ModuleType:
-    """Imports a file, which then runs in its own folder."""
-    spec = importlib.util.spec_from_file_location(name, path)
+def import_method() -> ModuleType:
+    path = HERE / METHOD
+    spec = importlib.util.spec_from_file_location("exported_method", path)
     if spec is None or spec.loader is None or not path.is_file():
         sys.exit(f"there is no Python file {path}")
-    os.chdir(path.parent)
     sys.path.insert(0, str(path.parent))
-    module = sys.modules[name] = importlib.util.module_from_spec(spec)
+    module = sys.modules[spec.name] = importlib.util.module_from_spec(spec)
     spec.loader.exec_module(module)
     return module
+
+
+def import_model(path: str, device_seed: int | None = None) -> ModelFile:
+    if not os.path.isfile(path):
+        sys.exit(f"there is no Python file {path}")
+    sys.path.insert(0, os.path.dirname(path))
+    return ModelFile(path, device_seed)
 
 
 def read_checkpoint(file: Path, ranks: int, device: torch.device) -> dict[str, Any]:
@@ -139,6 +148,19 @@ def refuse_other_run(saved: dict[str, Any], settings: dict[str, Any], optimizer:
             sys.exit(f"cannot resume from {folder}: that run has {found}; name another folder in `--checkpoint`")
 
 
+def has_unseeded_data(saved: dict[str, Any], path: str, data: Data, device: torch.device) -> bool:
+    """Scripts of Syncline 0.6 and earlier saved no `state`, and seeded no GPU if they trained on the CPU."""
+    if "state" in saved or device.type != "cpu":
+        return False
+
+    def first_samples(source: Data) -> list[torch.Tensor]:
+        seed_all(0)
+        return tensors_in(next(source.train.fixed_batches(0, range(min(16, source.train.size or 16)))))
+
+    other = import_model(path, device_seed=1).load_data(ARGUMENTS)
+    return not all(map(torch.equal, first_samples(data), first_samples(other)))
+
+
 def save(value: Any, file: Path, on_all_ranks: bool = False) -> None:
     file.parent.mkdir(parents=True, exist_ok=True)
     torch.save(value, file.with_suffix(".tmp"))
@@ -148,35 +170,57 @@ def save(value: Any, file: Path, on_all_ranks: bool = False) -> None:
 
 
 @contextlib.contextmanager
-def mean_model(model: torch.nn.Module, worker: Any) -> Iterator[None]:
-    """In this block, the model has the mean weights and buffers of the ranks, which the simulation evaluates too."""
-    tensors = [*model.buffers(), *([] if worker.isReplicated else worker.weights.params)]
-    own = [(one.data, one.detach().clone()) for one in tensors if one.is_floating_point() and worker.count > 1]
-    for tensor, value in own:
+def mean_model(state: ModelState, worker: Any, local_samples: int | None) -> Iterator[None]:
+    """In this block, rank 0 has the mean weights and state of the ranks, which the simulation evaluates too."""
+    local_state = state.capture()
+    gathered = worker.ranks.gatherObjects((to_device(local_state, "cpu"), local_samples or 1), 0)
+    weights = [] if worker.isReplicated or worker.count == 1 else worker.weights.params
+    local_weights = [(one.data, one.detach().clone()) for one in weights]
+    for tensor, value in local_weights:
         total = value.to(worker.x.dtype).contiguous() / worker.count
         dist.all_reduce(total)
         tensor.copy_(total)
+    if gathered:
+        states, counts = zip(*gathered)
+        state.load(state.mean([state.placed(one, worker.x.device) for one in states], counts))
     yield
-    for tensor, value in own:
+    for tensor, value in local_weights:
         tensor.copy_(value)
+    state.accept_rounding()
+    state.load(local_state)
 
 
-def evaluate(model: torch.nn.Module, loss: Loss, data: Data, size: int, worker: Any) -> dict[str, float]:
+def evaluate(model: UserModel, training: Batches) -> dict[str, float]:
     """On `MEASURED` evenly spaced training samples, and on all test samples."""
-    device = worker.x.device
-    modes = [(module, module.training) for module in model.modules()]
+    data = model.data
     metrics = {}
     for samples in [data.train] if data.test.size == 0 else [data.train, data.test]:
         is_test = samples is data.test
         total = samples.size or MEASURED or EVALUATED_SAMPLES
         count = total if is_test else min(total, MEASURED or total)
-        seed_all(int(is_test and samples.is_stream), device.type)
-        batches = samples.fixed_batches(size, [k * total // count for k in range(count)], worker.count)
-        for name, value in loss.evaluate(model, ((to_device(batch, device), n) for batch, n in batches)).items():
+        batches = model.evaluation_batches(samples, [k * total // count for k in range(count)], training)
+        for name, value in model.evaluate(batches).items():
             metrics[f"test{name[0].upper()}{name[1:]}" if is_test else name] = value
-    for module, is_training in modes:
-        module.training = is_training
     return metrics
+
+
+def training_loss(model: UserModel, optimizer: Any, parts: list[tuple[Any, int]]) -> Any:
+    """A layer that the forward pass unfreezes joins an update rule in this step, and other methods in the next."""
+    loss = model.training_loss(parts)
+    worker = optimizer.worker
+    unfrozen = [name for name, p in model.frozen.items() if p.requires_grad]
+    if not unfrozen or not torch.is_grad_enabled():
+        return loss
+    trained = set(worker.weights.params)
+    added = [name for name in unfrozen if model.frozen[name] not in trained]
+    if added and worker.isSynchronous:
+        if torch.is_tensor(loss):
+            loss.backward()
+            loss = loss.item()
+        worker.include(optimizer.parameters())
+    elif added and worker.rank == 0:
+        print(f"warning: `{added[0]}` was unfrozen during a step, and is trained from the next one", file=sys.stderr)
+    return loss
 
 
 def changed_settings(args: argparse.Namespace, ranks: int) -> list[str]:
@@ -193,36 +237,31 @@ def changed_settings(args: argparse.Namespace, ranks: int) -> list[str]:
 
 def train(args: argparse.Namespace, device: torch.device) -> None:
     rank, ranks = (dist.get_rank(), dist.get_world_size()) if dist.is_initialized() else (0, 1)
-    seed_all(0, device.type)  # all ranks get the same data, as in the simulation
-    method = load(HERE / METHOD, "exported_method")
-    user = load(Path(args.model), "user_model")
-    data = Data(user, ARGUMENTS)
+    method = import_method()
+    user = import_model(args.model)
+    data = user.load_data(ARGUMENTS)
     for message, hint in data.warnings if rank == 0 else []:
         print(f"warning: {message}; {hint}", file=sys.stderr)
-    loss = Loss(user)
     batches = RankBatches(data, SPLIT, args, ACCUMULATION, rank, ranks, device)
     steps = math.ceil(EPOCHS * batches.steps_per_epoch() - 1e-9) if args.steps is None else args.steps
 
-    seed_all(next(simulated_seeds(args.seed, "start")) if args.replay else args.seed, device.type)
-    model = user.model(**arguments_for(user.model, ARGUMENTS))
-    if any(map(torch.nn.parameter.is_lazy, model.parameters())):
-        loss(model.eval(), next(data.train.fixed_batches(1))[0])
-        model.train()
-    optimizer = method.Optimizer(model.to(device), args.lr, seed=args.seed, local_samples=batches.local_samples)
+    seed = next(simulated_seeds(args.seed, "start")) if args.replay else args.seed
+    model = UserModel(user, data, ARGUMENTS, seed, device)
+    optimizer = method.Optimizer(model.module, args.lr, seed=args.seed, local_samples=batches.local_samples)
+    state = ModelState(model.module, lambda: model.module)
     log = RunLog(optimizer.worker.ranks)
-
-    def loss_of(parts: list[tuple[Any, int]]) -> Any:
-        return loss(model, parts[0][0]) if len(parts) == 1 else loss.accumulate(model, parts)
+    loss_of = functools.partial(training_loss, model, optimizer)
 
     def record(step: int) -> None:
         log.gather_times()
-        with mean_model(model, optimizer.worker):
+        with mean_model(state, optimizer.worker, batches.local_samples):
             if rank == 0:
-                log.add(step, evaluate(model, loss, data, args.batch, optimizer.worker))
+                log.add(step, evaluate(model, batches.source))
                 about = {**SIMULATION, "steps": steps, "changes": changed_settings(args, ranks)}
                 log.write(Path(args.results), args.seed, about)
             if rank == 0 and step >= steps:
-                save(to_device(model.state_dict(), "cpu"), Path(args.weights))
+                with model.weights_to_save() as weights:
+                    save(weights, Path(args.weights))
         if ranks > 1:
             dist.barrier()  # waiting for the evaluation is no part of the next step
 
@@ -232,7 +271,16 @@ def train(args: argparse.Namespace, device: torch.device) -> None:
     settings = settings_of(args)
     if start > 0:
         refuse_other_run(saved, settings, optimizer, args.checkpoint)
-        model.load_state_dict(saved.pop("model"))
+    if start > 0 and has_unseeded_data(saved, args.model, data, device):
+        start = 0
+        if rank == 0:
+            print(f"starting at step 0: the data of {args.checkpoint} were drawn without a seed", file=sys.stderr)
+    if start > 0:
+        if "state" not in saved and rank == 0 and model.module.training and not model.initial_modes[0][1]:
+            print(f"warning: an earlier script trained the first {start} steps in `eval` mode", file=sys.stderr)
+        state.buffer_names.update(saved.get("buffer_names", []))
+        state.load(state.placed(saved.pop("state", {}), device))
+        model.module.load_state_dict(saved.pop("model"))
         optimizer.load_state_dict(saved.pop("optimizer"))
         optimizer._releaseLoaded()  # the evaluation below replaces the weights on purpose
         batches.skip(saved.get("batches", start))
@@ -254,8 +302,11 @@ def train(args: argparse.Namespace, device: torch.device) -> None:
                     "batches": batches.count,
                     "log": log.state,
                     "settings": settings,
+                    "state": state.capture(),
+                    "buffer_names": sorted(state.buffer_names),
                 }
-                save({"model": model.state_dict(), "optimizer": optimizer.state_dict(), **progress}, file, True)
+                states = {"model": model.module.state_dict(), "optimizer": optimizer.state_dict()}
+                save({**states, **progress}, file, True)
     if rank == 0:
         print(log.summary(), f"written: {args.weights}", f"written: {args.results}", sep="\n")
 

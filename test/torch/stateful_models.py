@@ -1,10 +1,7 @@
-"""Models with state besides their trained weights. As a script, it prints the losses of a plain loop."""
+"""Models with state besides their trained weights."""
 
 import collections
 import copy
-import io
-import json
-import sys
 
 import torch
 from torch import Tensor, nn
@@ -28,6 +25,30 @@ class Warmup(nn.Module):
         return 0.1 * self.count * x + self.total * sum(self.history)
 
 
+class Adapter(nn.Linear):
+    """As in loralib's layers.py, `train(False)` merges it into the frozen weight, and returns nothing."""
+
+    def __init__(self, width: int, has_flag: bool) -> None:
+        super().__init__(width, width)
+        self.requires_grad_(False)
+        self.down = nn.Parameter(torch.randn(2, width) / 2)
+        self.up = nn.Parameter(torch.randn(width, 2) / 2)
+        self.has_flag = has_flag
+        self.flag = False
+
+    def is_merged(self) -> bool:
+        return self.flag if self.has_flag else not self.training
+
+    def train(self, mode: bool = True) -> None:
+        if mode == self.is_merged():
+            self.weight.data += (-1 if mode else 1) * (self.up @ self.down).detach()
+        self.flag = self.has_flag and not mode
+        super().train(mode)
+
+    def forward(self, x: Tensor) -> Tensor:
+        return super().forward(x) + (0 if self.is_merged() else x @ self.down.T @ self.up.T)
+
+
 class Net(nn.Module):
     def __init__(self, kind: str, width: int) -> None:
         super().__init__()
@@ -38,15 +59,25 @@ class Net(nn.Module):
         self.norm = nn.BatchNorm1d(width).train(kind != "frozenNorm")
         self.last = nn.Linear(width, 3)
         self.warmup = torch.jit.script(Warmup()) if kind == "script" else nn.Identity()
+        self.adapter = Adapter(4, kind != "flaglessAdapter") if kind.endswith("Adapter") else nn.Identity()
+        self.adapter.train(kind != "mergedAdapter")
+        self.first.requires_grad_(kind != "unfreezing")
+        self.lazy = nn.LazyBatchNorm1d(affine=False) if kind == "lazy" else nn.Identity()
         self.register_buffer("center", None)
         self.count = 0
         self.queue: collections.deque[Tensor] = collections.deque(maxlen=3)
+
+    def train(self, mode: bool = True) -> nn.Module | None:
+        super().train(mode)
+        if self.kind == "modeFreezing":
+            self.last.requires_grad_(mode)
+        return None if self.kind.endswith("Adapter") else self
 
     @torch.no_grad()
     def update(self, mean: Tensor) -> None:
         global calls
         calls += self.kind == "global"
-        self.count += self.kind == "counter"
+        self.count += self.kind in ("counter", "freezing", "unfreezing")
         if self.kind in ("teacher", "dataTeacher"):
             (self.teacher.weight if self.kind == "teacher" else self.teacher.weight.data).lerp_(self.first.weight, 0.1)
         if self.kind == "lateBuffer":
@@ -59,7 +90,9 @@ class Net(nn.Module):
             self.last.weight.data.clamp_(-0.45, 0.45)
 
     def forward(self, x: Tensor) -> Tensor:
-        x = self.warmup(x)
+        if self.training and self.count == 2 and self.kind in ("freezing", "unfreezing"):
+            self.first.requires_grad_(self.kind == "unfreezing")
+        x = self.lazy(self.adapter(self.warmup(x)))
         hidden = self.first(x)
         if self.training:
             self.update(hidden.mean(0))
@@ -67,8 +100,11 @@ class Net(nn.Module):
         return self.last(torch.tanh(self.norm(hidden) + self.teacher(x) - shift)) / (1 + 0.1 * self.count)
 
 
-def model(kind: str = "plain", width: int = 6) -> nn.Module:
-    return Net(kind, width)
+def model(kind: str = "plain", width: int = 6, evaluating: bool = False) -> nn.Module:
+    net = Net(kind, width)
+    if evaluating:  # as after `from_pretrained`
+        net.eval()
+    return net
 
 
 def data() -> tuple[Tensor, Tensor]:
@@ -82,42 +118,3 @@ def loss(model: nn.Module, batch: tuple[Tensor, Tensor]) -> Tensor:
     if model.kind == "penalty":
         return value + torch.autograd.grad(value, x, create_graph=True)[0].square().sum()
     return value
-
-
-def plain_loop(kind: str) -> float:
-    net = model(kind)
-    optimizer = torch.optim.SGD(net.parameters(), 0.5)
-    for _ in range(8):
-        optimizer.zero_grad()
-        loss(net, data()).backward()
-        optimizer.step()
-    return loss(net.eval(), data()).item()
-
-
-def resumed(kind: str) -> float:
-    """Two workers, whose model is created again from a checkpoint after each step."""
-    from syncline_device.model import DeviceModel
-    from syncline_source import Source, UserFile
-
-    source = Source(UserFile(__file__), {"kind": kind})
-    options = {"seed": 0, "device": "cpu", "batch": 0, "accumulation": 1, "workers": 2, "parts": None}
-    run = DeviceModel(source, **options)
-    x = nn.utils.parameters_to_vector(run.parameters).detach()
-    for step in range(8):
-        total = torch.zeros_like(x)
-        for worker in range(2):
-            run.call("gradient", {"worker": worker, "seed": step}, x, total, True, False)
-        x -= 0.25 * total
-        assert "teacher.bias" not in run.buffers[0], "a constant parameter was copied"
-        file = io.BytesIO()
-        torch.save(run.state_dict(), file)
-        run = DeviceModel(source, **options)
-        run.load_state_dict(torch.load(io.BytesIO(file.getvalue()), weights_only=True))
-    return run.call("evaluate", {"is_test": False}, x, None, False, False)["loss"]
-
-
-if __name__ == "__main__":
-    kinds = sys.argv[1:]
-    losses = [plain_loop(kind) for kind in kinds]
-    torch.testing.assert_close([resumed(kind) for kind in kinds], losses, rtol=0, atol=1e-12)
-    print(json.dumps(losses))

@@ -1,18 +1,48 @@
-/** Workers with identical batches equal one worker and a plain PyTorch loop, whatever state the model has. */
+/**
+ * Whatever state and modes a model has, the simulation, the exported script and a plain PyTorch loop give the same loss,
+ * also with several workers that have identical batches, and after resuming.
+ */
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { runPython } from './export/python-tests.ts';
 import { trustedFolder } from './run-model.ts';
 
 const MODEL = readFileSync('test/torch/stateful_models.py', 'utf8');
-const KINDS = ['teacher', 'dataTeacher', 'lateBuffer', 'newBuffer', 'counter', 'queue', 'frozenNorm', 'script'];
-const TEXT = `experiment all {
-  train fromTorch("./net.py", batch: 0, kind: kind, vectors: place) with sgd(0.5) across workers(n) for 8 steps
-  vary kind = ${JSON.stringify(KINDS)}
+const STATEFUL = ['teacher', 'dataTeacher', 'lateBuffer', 'newBuffer', 'counter', 'queue', 'script', 'lazy'];
+const SWITCHING = ['flagAdapter', 'flaglessAdapter', 'modeFreezing', 'freezing'];
+/** By the name of the Python file. Only `net` has `keep_modes = True`. */
+const CASES = {
+  net: { kinds: [...STATEFUL, ...SWITCHING, 'frozenNorm', 'mergedAdapter'], evaluating: false },
+  pretrained: { kinds: [...STATEFUL, ...SWITCHING], evaluating: true },
+};
+const TEXT = Object.entries(CASES).map(
+  ([name, { kinds, evaluating }]) => `experiment ${name} {
+  train fromTorch("./${name}.py", batch: 0, kind: kind, evaluating: ${evaluating}, vectors: place) with sgd(0.5)
+    across workers(n) for 8 steps
+  vary kind = ${JSON.stringify(kinds)}
   vary (n, place) = [(1, host), (3, host), (3, device)]
-}`;
-const WARNED = ['frozenNorm', 'clamped', 'global', 'penalty'];
-const WARNINGS = `${WARNED.map((kind) => `experiment ${kind} { train fromTorch("./${kind}.py") with sgd(0.1) for 1 steps }`).join('\n')}
+  measure trace(every: 3)
+}`,
+);
+const DRAWN = `import sys, torch
+sys.path.append(${JSON.stringify(path.resolve('test/torch/device'))})
+import mock_gpu
+def draw(*shape): return torch.randn(shape, device="mock", dtype=torch.float64).cpu()
+TRUTH = draw(2, 1)
+def model(size=20):
+    layer = torch.nn.Linear(2, 1, bias=False).double()
+    layer.weight.data = draw(1, 2)
+    return layer
+def data(size=20):
+    x = draw(size, 2)
+    return x, x @ TRUTH + draw(size, 1)
+def loss(model, batch): return (model(batch[0]) - batch[1]).square().mean()
+`;
+TEXT.push('experiment drawn { train fromTorch("./drawn.py", batch: 0, size: 30) with sgd(0.5) for 60 steps }');
+const WARNED = ['frozenNorm', 'clamped', 'global', 'penalty', 'unfreezing'];
+const WARNINGS = `${WARNED.map((kind) => `experiment ${kind} { train fromTorch("./${kind}.py") with sgd(0.1) for 3 steps }`).join('\n')}
 experiment widths {
   train fromTorch("./net.py", width: w) with sgd(0.5) for 1 steps
   search w = 4 .. 16
@@ -20,22 +50,33 @@ experiment widths {
 }`;
 
 describe('the state of a model', () => {
-  const { folder, env, run } = trustedFolder({
+  const { folder, run, start } = trustedFolder({
     'net.py': `keep_modes = True\n${MODEL}`,
     ...Object.fromEntries(WARNED.map((kind) => [`${kind}.py`, MODEL.replace('= "plain"', `= "${kind}"`)])),
-    'all.syncline': TEXT,
+    'pretrained.py': MODEL,
+    'drawn.py': DRAWN,
+    'cases.json': JSON.stringify(CASES),
+    'method.syncline': 'experiment e { train quadratic([1]) with sgd(0.5) for 8 steps }',
+    'all.syncline': TEXT.join('\n'),
     'warnings.syncline': WARNINGS,
   });
 
-  it('belongs to each worker, and to its checkpoint', async () => {
-    const options = { env: { ...env, PYTHONPATH: 'runtime/host/torch' }, encoding: 'utf8' } as const;
-    const expected: number[] = JSON.parse(
-      execFileSync(env.SYNCLINE_PYTHON ?? '', [`${folder}/net.py`, ...KINDS], options),
-    );
-    const { summaries, stderr } = await run('all.syncline');
+  it('gives the losses of a plain loop in the simulation and in the exported script', async () => {
+    await once(start('export', 'method.syncline', '--write', 'method.py', '--script', 'script.py'), 'close');
+    const simulated = run('all.syncline');
+    runPython('test/torch/same_losses.py', folder);
+    const expected: Record<string, number> = JSON.parse(readFileSync(path.join(folder, 'losses.json'), 'utf8'));
+    const { summaries, stderr, code } = await simulated;
+    assert.equal(code, 0, stderr);
     assert.doesNotMatch(stderr, /warning/);
-    const losses = summaries('all').map(({ metrics }) => Number(metrics.loss).toFixed(10));
-    assert.deepEqual(losses.sort(), expected.flatMap((loss) => Array(3).fill(loss.toFixed(10))).sort(), stderr);
+    for (const [name, { kinds }] of Object.entries(CASES)) {
+      assert.equal(summaries(name).length, 3 * kinds.length);
+      for (const { axes, metrics } of summaries(name)) {
+        const error = Number(metrics.loss) - expected[`${name} ${String(axes.kind).replaceAll('"', '')}`];
+        assert.ok(Math.abs(error) < 1e-10, `${name} ${JSON.stringify(axes)}: ${error}`);
+      }
+    }
+    assert.ok(Math.abs(Number(summaries('drawn')[0].metrics.loss) - expected.drawn) < 1e-10);
   });
 
   it('has a message where a run would differ from a plain loop', async () => {
@@ -45,5 +86,6 @@ describe('the state of a model', () => {
     assert.match(stderr, /changes `calls`, which all workers share/);
     assert.match(stderr, /`4 \.\. 16 by 1`/);
     assert.match(JSON.stringify(failures('penalty')), /torch.enable_grad/);
+    assert.match(failures('unfreezing')[0].message, /`first.weight` was unfrozen during the run/);
   });
 });

@@ -4,14 +4,13 @@ from __future__ import annotations
 
 import inspect
 import itertools
-import random
-import sys
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 import torch
 import torch.utils.data as torch_data
+from syncline_random import seed_all
 
 # In the order of preference.
 VALIDATION_KEYS = ("validation", "val", "valid", "eval", "dev")
@@ -29,14 +28,6 @@ class UsageError(Exception):
     def __init__(self, message: str, hint: str, function: str = "") -> None:
         super().__init__(message)
         self.hint, self.function = hint, function
-
-
-def seed_all(seed: int, device: str = "cpu") -> None:
-    # `torch.manual_seed` also visits every kind of accelerator, which takes longer than a small gradient.
-    (torch.default_generator if device == "cpu" else torch).manual_seed(seed)
-    random.seed(seed)
-    if "numpy" in sys.modules:
-        sys.modules["numpy"].random.seed(seed % 2**32)
 
 
 def to_device(value: Any, device: str | torch.device) -> Any:
@@ -304,15 +295,15 @@ class Batches:
             if is_empty:
                 raise UsageError("the `IterableDataset` has ended", "let `__iter__` start again each time", "data")
 
-    def draw(self, worker: int, seed: int, device: str = "cpu") -> list[tuple[Any, int]]:
+    def draw(self, worker: int, seed: int) -> list[tuple[Any, int]]:
         """The micro-batches of one gradient, each with its number of samples. The seed also decides dropout."""
-        seed_all(seed, device)
+        seed_all(seed)
         samples = self.samples
         if samples.is_function:
             return [(samples.sample(self.size, worker, self.workers), self.size) for _ in range(self.accumulation)]
         if samples.is_stream:
             items = self.next_items(worker, seed)
-            seed_all(seed + 1, device)
+            seed_all(seed + 1)
         else:
             own = self.parts[worker] if self.parts else range(len(samples.source))
             count = self.size * self.accumulation

@@ -19,7 +19,8 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 import torch
-from syncline_data import Samples, seed_all, tensors_in
+from syncline_data import Samples, tensors_in
+from syncline_random import seed_all
 from syncline_state import is_plain
 from torch.utils import data as torch_data
 

@@ -124,12 +124,12 @@ class Loss:
         return total / total_weight if total_weight else math.nan
 
     def evaluate(self, model: Any, batches: Iterable[tuple[Any, int]]) -> dict[str, float]:
-        """`loss`, the user's metrics, and `accuracy` for a classifier. It leaves the model in `eval` mode."""
+        """`loss`, the user's metrics, and `accuracy` for a classifier."""
         sums = {"loss": 0.0}
         weights = {"loss": 0.0}
         with torch.no_grad():
             for batch, count in batches:
-                for name, (value, weight) in self.evaluate_batch(model.eval(), batch, count).items():
+                for name, (value, weight) in self.evaluate_batch(model, batch, count).items():
                     sums[name] = sums.get(name, 0.0) + (value * weight if weight else 0.0)
                     weights[name] = weights.get(name, 0.0) + weight
         return {name: value / weights[name] if weights[name] else math.nan for name, value in sums.items()}

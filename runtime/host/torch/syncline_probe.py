@@ -6,10 +6,11 @@ import contextlib
 import io
 import random
 import types
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from typing import Any
 
 import torch
+from syncline_model import UserModel
 from syncline_state import MAX_ITEMS, SCALARS, attributes_of, is_plain, is_separable
 from torch import nn
 
@@ -17,25 +18,13 @@ from torch import nn
 MAX_ELEMENTS = 1_000_000
 
 
-def training_modes(model: nn.Module, user: Any) -> dict[nn.Module, bool]:
-    """The mode of each layer during a gradient. `model` is as `model()` has returned it."""
-    return {module: module.training for module in model.modules()} if getattr(user, "keep_modes", None) is True else {}
-
-
-def set_training(model: nn.Module, modes: Mapping[nn.Module, bool]) -> nn.Module:
-    model.train()
-    for module, is_training in modes.items():
-        module.training = is_training
-    return model
-
-
-def check_modes(model: nn.Module, user: Any) -> list[tuple[str, str]]:
+def check_modes(model: UserModel, user: Any) -> list[tuple[str, str]]:
     """A model that is wholly in `eval` mode, as after `from_pretrained`, is meant to be switched."""
-    if not model.training or isinstance(getattr(user, "keep_modes", None), bool):
+    was_training = dict(model.initial_modes)
+    if not was_training[model.module] or isinstance(getattr(user, "keep_modes", None), bool):
         return []
-    evaluating = {name: module for name, module in model.named_modules() if not module.training}
-    model.train()
-    switched = [name for name, module in evaluating.items() if module.training]
+    layers = model.module.named_modules()
+    switched = [name for name, layer in layers if layer.training and was_training.get(layer) is False]
     hint = "write `keep_modes = True` in the Python file to keep the modes, or `keep_modes = False` to confirm this"
     return [(f"`{name}` is in `eval` mode, and Syncline switches it to training", hint) for name in switched[:1]]
 

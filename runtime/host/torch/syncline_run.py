@@ -13,12 +13,11 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 import torch
-from syncline_data import Batches, Samples, UsageError, seed_all, to_device
+from syncline_data import Batches, Samples, UsageError
 from syncline_device.checkpoint import save_atomically
 from syncline_inputs import READ_FILES, hash_of_tensors
 from syncline_loss import labels_in, with_labels
-from syncline_probe import set_training, training_modes
-from syncline_source import Source, trained_parameters
+from syncline_source import Source
 from syncline_state import ModelState
 
 
@@ -67,9 +66,8 @@ class Run:
         self.device = device
         self.batches = Batches(source.data.train, batch, accumulation, workers, parts)
         self.model = source.create_model(seed, device)
-        self.parameters = list(trained_parameters(self.model).values())
-        self.modes = training_modes(self.model, source.module)
-        self.state = ModelState(self.model, lambda: source.create_model(seed, None))
+        self.parameters = list(self.model.trained.values())
+        self.state = ModelState(self.model.module, lambda: source.create_model(seed, None).module)
         # By worker: the state that differs from the initial one, and the seed of the batch that changed it last.
         self.buffers: dict[int, dict[str, Any]] = {}
         self.last_seeds: dict[int, int] = {}
@@ -102,20 +100,16 @@ class Run:
         """Over the workers that have computed a gradient, weighted by their samples. Counters come from the first."""
         parts = self.batches.parts
         counts = [len(parts[worker]) if parts else 1 for worker in sorted(self.buffers)]
-        weights = [count * len(counts) / sum(counts) for count in counts]
-        return self.state.mean([self.buffers[worker] for worker in sorted(self.buffers)], weights)
+        return self.state.mean([self.buffers[worker] for worker in sorted(self.buffers)], counts)
 
     def draw(self, worker: int, seed: int, labels: Sequence[float] | None = None) -> list[tuple[Any, int]]:
-        batches = self.batches.draw(worker, seed, self.device)
+        batches = self.batches.draw(worker, seed)
         if labels is not None:
             rest = iter(labels)
             batches = [
                 (with_labels(one, list(itertools.islice(rest, labels_in(one).numel()))), n) for one, n in batches
             ]
-        return [(self.on_device(batch), count) for batch, count in batches]
-
-    def on_device(self, batch: Any) -> Any:
-        return batch if self.device == "cpu" else to_device(batch, self.device)
+        return [(self.model.on_device(batch), count) for batch, count in batches]
 
     def now(self) -> float:
         if self.device != "cpu":
@@ -126,19 +120,19 @@ class Run:
 
     def start(self, seed: int) -> None:
         is_own = seed == self.seed and not self.buffers
-        self.store(self.parameters if is_own else trained_parameters(self.source.create_model(seed, None)).values())
+        self.store(self.parameters if is_own else self.source.create_model(seed, None).trained.values())
 
     def save_weights(self, file: str) -> str:
         """Returns the path, which gets a suffix if the file has the weights of a run with other inputs."""
         self.load(self.mean_buffers())
-        weights = to_device(self.model.state_dict(), "cpu")
-        if os.path.exists(file) and hash_of_saved(file) != (digest := hash_of_tensors(weights)):
-            file = f"{os.path.splitext(file)[0]}-{digest[:8]}.pt"
-        save_atomically(weights, file)
+        with self.model.weights_to_save() as weights:
+            if os.path.exists(file) and hash_of_saved(file) != (digest := hash_of_tensors(weights)):
+                file = f"{os.path.splitext(file)[0]}-{digest[:8]}.pt"
+            save_atomically(weights, file)
         return file
 
     def batch_labels(self, worker: int, seed: int) -> Any:
-        batches = self.batches.draw(worker, seed, self.device)
+        batches = self.batches.draw(worker, seed)
         return [float(label) for batch, _ in batches for label in labels_in(batch).flatten().tolist()]
 
     def backward(self, loss: torch.Tensor) -> None:
@@ -147,13 +141,13 @@ class Run:
     def gradient(self, worker: int, seed: int, labels: Sequence[float] | None = None) -> float:
         self.load(self.buffers.get(worker, {}))
         batches = self.draw(worker, seed, labels)
-        set_training(self.model, self.modes).zero_grad(set_to_none=True)
+        self.model.module.zero_grad(set_to_none=True)
         begin = self.now()
-        if len(batches) == 1:
-            self.backward(self.source.loss(self.model, batches[0][0]))
-        else:
-            self.source.loss.accumulate(self.model, batches)
+        loss = self.model.training_loss(batches)
+        if torch.is_tensor(loss):
+            self.backward(loss)
         seconds = self.now() - begin
+        self.refuse_unfrozen()
         self.store(parameter.grad for parameter in self.parameters)
         # A second gradient on the same batch does not count it twice.
         if self.last_seeds.get(worker) != seed:
@@ -161,23 +155,22 @@ class Run:
             self.buffers[worker] = self.state.capture()
         return seconds
 
+    def refuse_unfrozen(self) -> None:
+        for name, parameter in self.model.frozen.items():
+            if parameter.grad is not None:
+                message = f"`{name}` was unfrozen during the run, but the trained weights are fixed at its start"
+                hint = "let `model()` return it with `requires_grad=True`, and freeze it in the first forward passes"
+                raise UsageError(message, hint, "model")
+
     def loss(self, worker: int, seed: int) -> float | None:
         self.load(self.buffers.get(worker, {}))
-        set_training(self.model, self.modes)
+        self.model.train()
         with torch.no_grad():
-            return finite_or_none(self.source.loss.accumulate(self.model, self.draw(worker, seed)))
+            return finite_or_none(self.model.loss.accumulate(self.model.module, self.draw(worker, seed)))
 
     def fixed_batches(self, samples: Samples, chosen: Sequence[int] | None, worker: int | None) -> Iterator[Any]:
         self.load(self.mean_buffers() if worker is None else self.buffers.get(worker, {}))
-        data = self.source.data
-        part = 0 if samples is data.train else 1 if samples is data.test else 2
-        # One random stream can serve for training, testing and validation.
-        seed_all(part if samples.is_stream else 0, self.device)
-        size = self.batches.size
-        if size == 0 and self.batches.accumulation > 1:
-            size = math.ceil(len(self.source.data.train.source) / self.batches.accumulation)
-        batches = samples.fixed_batches(size, chosen, self.batches.workers, worker)
-        return ((self.on_device(batch), count) for batch, count in batches)
+        return self.model.evaluation_batches(samples, chosen, self.batches, worker)
 
     def evaluate(
         self,
@@ -192,11 +185,11 @@ class Run:
             return {}
         if is_validation and part.size:
             samples = None
-        found = self.source.loss.evaluate(self.model, self.fixed_batches(part, samples, worker))
+        found = self.model.evaluate(self.fixed_batches(part, samples, worker))
         return {name: finite_or_none(value) for name, value in found.items()}
 
     def full_gradient(self, samples: Sequence[int], worker: int | None = None) -> float | None:
         batches = self.fixed_batches(self.source.data.train, samples, worker)
-        loss = self.source.loss.accumulate(self.model.eval(), batches)
+        loss = self.model.evaluate_gradient(batches)
         self.store(parameter.grad for parameter in self.parameters)
         return finite_or_none(loss)

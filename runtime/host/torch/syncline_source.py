@@ -2,23 +2,22 @@
 
 from __future__ import annotations
 
-import codecs
 import hashlib
 import inspect
 import json
 import math
 import os
-import random
 import sys
-import types
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 import torch
-from syncline_data import Data, UsageError, argument_names, arguments_for, seed_all, to_device
+from syncline_data import Data, UsageError, argument_names, arguments_for
 from syncline_inputs import READ_FILES, hash_of_samples
-from syncline_loss import Loss, labels_in, scores_in
-from syncline_probe import check_modes, check_shared_state, set_training
+from syncline_loss import labels_in, scores_in
+from syncline_model import ModelFile, UserModel
+from syncline_probe import check_modes, check_shared_state
+from syncline_random import seed_all
 from syncline_state import is_plain
 
 # The number of samples whose labels tell classes from real numbers.
@@ -29,6 +28,9 @@ PROBED_SAMPLES = 5
 COMPARED_ELEMENTS = 16
 # The factor by which the weights grow for a forward pass in training mode.
 PROBED_SCALE = 16
+# Marks the inputs of work for which all devices were seeded. Syncline 0.6 and earlier seeded only the CPU for a check.
+SEEDED = "the seeded devices"
+WEIGHTS = "the initial weights"
 HERE = os.path.dirname(os.path.abspath(__file__))
 
 
@@ -51,52 +53,16 @@ def vector_type(parameters: Any) -> Any:
     return torch.float64 if any(p.dtype == torch.float64 for p in parameters) else torch.float32
 
 
-def trained_parameters(model: Any) -> dict[str, Any]:
-    """A tied parameter is listed once, and a frozen one not at all."""
-    return {name: p for name, p in model.named_parameters() if p.requires_grad and p.numel() > 0}
-
-
-class UserFile:
-    """A user's file. It is imported once."""
+class UserFile(ModelFile):
+    """A user's file with its descriptions and inputs. It is imported once."""
 
     def __init__(self, path: str) -> None:
-        self.path, self.folder = path, os.path.dirname(path)
-        self.dtype = torch.float32
-        self.enter()
-        seed_all(0)
-        name = os.path.splitext(os.path.basename(path))[0]
-        self.module = types.ModuleType(name if name not in sys.modules else f"syncline_{name}")
-        self.module.__file__ = path
-        sys.modules[self.module.__name__] = self.module
-        with open(path, "rb") as file:
-            code = file.read()
-        if code.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-            raise UsageError("the file is encoded as UTF-16, which Python cannot read", "save it as UTF-8")
-        exec(compile(code, path, "exec", dont_inherit=True), vars(self.module))
-        for function in ("model", "data", "loss"):
-            found = getattr(self.module, function, None)
-            if not callable(found) or isinstance(found, torch.nn.Module):
-                hint = "define `model()`, `data()` and `loss(model, batch)`"
-                raise UsageError(f"the file has no function `{function}`", hint)
-        for function in ("model", "data"):
-            for one in inspect.signature(getattr(self.module, function)).parameters.values():
-                if one.default is one.empty and one.kind not in (one.VAR_POSITIONAL, one.VAR_KEYWORD):
-                    message = f"the argument `{one.name}` of `{function}()` has no default"
-                    raise UsageError(message, "give it one, with which the file is checked", function)
-        # `data()` continues from here for all arguments, so that their order does not matter.
-        self.random_state = random_state()
+        super().__init__(path)
         self.loaded: tuple[dict[str, Any], Data] | None = None
         self.descriptions: dict[str, dict[str, Any]] = {}
         self.labels: dict[bool, list[float]] = {}
         # By the arguments of `data()`.
         self.data_hashes: dict[str, dict[str, str]] = {}
-        self.dtype = torch.get_default_dtype()
-
-    def enter(self) -> None:
-        """Sets the global state in which the code of this file runs."""
-        os.chdir(self.folder)
-        sys.path[0], sys.argv = self.folder, [self.path]
-        torch.set_default_dtype(self.dtype)
 
     def data(self, arguments: Mapping[str, Any]) -> Data:
         """Only the data of the latest arguments are kept."""
@@ -104,14 +70,12 @@ class UserFile:
         if self.loaded is None or self.loaded[0] != own:
             self.loaded = None
             self.labels = {}
-            restore_random_state(self.random_state)
-            self.loaded = (own, Data(self.module, own))
-            self.dtype = torch.get_default_dtype()
+            self.loaded = (own, self.load_data(own))
         return self.loaded[1]
 
     def inputs(self, arguments: Mapping[str, Any]) -> dict[str, str]:
         """What the work so far depends on; see `syncline_inputs.py`."""
-        return {**self.computed_inputs(arguments), **READ_FILES.inputs(self.folder)}
+        return {**self.computed_inputs(arguments), SEEDED: "all", **READ_FILES.inputs(self.folder)}
 
     def computed_inputs(self, arguments: Mapping[str, Any]) -> dict[str, str]:
         key = json.dumps(arguments_for(self.module.data, arguments), sort_keys=True)
@@ -127,13 +91,31 @@ class UserFile:
         return {
             "the version of PyTorch": str(torch.__version__),
             **self.data_hashes[key],
-            "the initial weights": weights,
+            WEIGHTS: weights,
         }
 
     def changed_input(self, arguments: Mapping[str, Any], stored: Mapping[str, str]) -> str | None:
         """The name of an input that differs from the stored ones. A file comes first, because it is the cause."""
         computed = [name for name, value in self.computed_inputs(arguments).items() if stored.get(name) != value]
-        return READ_FILES.changed(stored, self.folder) or next(iter(computed), None)
+        changed = READ_FILES.changed(stored, self.folder) or next(iter(computed), None)
+        if SEEDED in stored or WEIGHTS not in stored:
+            return changed
+        if changed == WEIGHTS and self.explains_earlier_weights(arguments, stored[WEIGHTS]):
+            return None
+        if changed in computed and changed.endswith(" data"):
+            return f"{changed}, which earlier versions did not seed if they are drawn on a GPU"
+        return changed
+
+    def explains_earlier_weights(self, arguments: Mapping[str, Any], stored: str) -> bool:
+        """Syncline 0.6 hashed weights without a call of `train()`, and without the seed that its runs had on a GPU."""
+
+        def hash_for(device_seed: int) -> str:
+            module = self.create_module(arguments, 0, device_seed)
+            module.eval()
+            return identity_of("", filter(is_plain, module.parameters()))
+
+        first = hash_for(0)
+        return first == stored or first != hash_for(1)
 
     def describe(self, arguments: Mapping[str, Any]) -> dict[str, Any]:
         key = json.dumps(arguments, sort_keys=True)
@@ -151,30 +133,15 @@ class Source:
         self.arguments = arguments
         self.data = file.data(arguments)
         self.labels = file.labels
-        self.loss = Loss(file.module)
+        self.loss = file.loss
 
     def spaced(self, count: int) -> Sequence[int]:
         """The indices of evenly spaced training samples."""
         size = self.data.train.size or count
         return [k * size // min(count, size) for k in range(min(count, size))]
 
-    def example(self, model: Any, count: int) -> Any:
-        """A batch on the device that `model()` has chosen."""
-        batch, _ = next(self.data.train.fixed_batches(0, self.spaced(count)))
-        return beside(model, batch)
-
-    def create_model(self, seed: int, device: str | None = "cpu") -> Any:
-        """Without a device, the model stays where `model()` has put it."""
-        seed_all(seed, device or "cpu")
-        model = self.module.model(**arguments_for(self.module.model, self.arguments))
-        if not isinstance(model, torch.nn.Module):
-            raise UsageError(f"`model()` returned a `{type(model).__name__}`", "return a `torch.nn.Module`", "model")
-        if any(map(torch.nn.parameter.is_lazy, model.parameters())):
-            modes = {module: module.training for module in model.modules()}
-            with torch.no_grad():
-                self.loss(model.eval(), self.example(model, 1))
-            set_training(model, modes)
-        return model.to(device) if device else model
+    def create_model(self, seed: int, device: str | None) -> UserModel:
+        return UserModel(self.file, self.data, self.arguments, seed, device)
 
     def all_labels(self, is_test: bool) -> list[float]:
         if is_test not in self.labels:
@@ -211,17 +178,19 @@ class Source:
     def describe(self) -> dict[str, Any]:
         model = self.create_model(0, None)
         mode_warnings = check_modes(model, self.module)
-        parameters = trained_parameters(model.eval())
+        parameters = model.trained
         if not parameters or any(p.is_complex() for p in parameters.values()):
             found = "complex parameters" if parameters else "no parameter that requires a gradient"
             raise UsageError(f"the model has {found}", "Syncline trains real parameters", "model")
         data = self.data
-        norms = norms_of(parameters)
-        evaluated = self.evaluate_examples(model, 0)
-        warnings = [*data.warnings, *check_unchanged(parameters, norms), *self.check_means(model, evaluated)]
-        with torch.no_grad():
-            metrics = list(self.loss.metrics(model, self.example(model, 2)))
-            scores, multiplications, activation_bytes = self.probe(model)
+        with model.evaluating():
+            norms = norms_of(parameters)
+            evaluated = self.evaluate_examples(model, 0)
+            warnings = [*data.warnings, *check_unchanged(parameters, norms), *self.check_means(model, evaluated)]
+            with torch.no_grad():
+                metrics = list(self.loss.metrics(model.module, model.example(self.spaced(2))))
+                scores, multiplications, activation_bytes = self.probe(model)
+            initial_weights = identity_of("", filter(is_plain, model.module.parameters()))
         is_classifier = "accuracy" in evaluated or (scores is not None and scores.dim() > 2)
         samples = [batch for batch, _ in data.train.fixed_batches(1, self.spaced(PROBED_LABELS))]
         labels = self.describe_labels(samples, scores if is_classifier else None)
@@ -239,12 +208,11 @@ class Source:
             **labels,
             "metrics": metrics,
             "multiplications": max(multiplications, sum(p.numel() for p in parameters.values())),
-            "parameterBytes": sum(p.numel() * p.element_size() for p in model.parameters()),
+            "parameterBytes": sum(p.numel() * p.element_size() for p in model.module.parameters()),
             "activationBytes": activation_bytes,
         }
         width = vector_type(parameters.values()).itemsize
         implied_width = 8 if described["parameterBytes"] == 8 * sum(p.numel() for p in parameters.values()) else 4
-        initial_weights = identity_of("", filter(is_plain, model.parameters()))
         advice = {
             "warnings": [one for one in [*mode_warnings, *self.check_training(model)] if one not in warnings],
             "integerArguments": integer_arguments(self.module),
@@ -265,29 +233,30 @@ class Source:
             "initialWeights": initial_weights,
         }
 
-    def check_training(self, model: Any) -> list[tuple[str, str]]:
+    def check_training(self, model: UserModel) -> list[tuple[str, str]]:
         """The weights are enlarged for this, because a constraint often has no effect on the initial ones."""
-        parameters = trained_parameters(model)
-        batch = self.example(model, 2)
+        parameters = model.trained
+        batch = model.example(self.spaced(2))
         # `model()` may return the same module, or the same tensors, again.
-        originals = [(tensor, tensor.data) for tensor in [*parameters.values(), *model.buffers()] if is_plain(tensor)]
+        tensors = [*parameters.values(), *model.module.buffers()]
+        originals = [(tensor, tensor.data) for tensor in tensors if is_plain(tensor)]
         for tensor, data in originals:
             tensor.data = data * PROBED_SCALE if tensor.requires_grad else data.clone()
         norms = norms_of(parameters)
-        shared = check_shared_state(model, self.module, lambda: self.loss(model.train(), batch))
+        shared = check_shared_state(model.module, self.module, lambda: model.training_loss([(batch, 2)]))
         constrained = check_unchanged(parameters, norms)
         for tensor, data in originals:
             tensor.data = data
         return [*shared, *constrained]
 
-    def probe(self, model: Any) -> tuple[Any, int, int]:
+    def probe(self, model: UserModel) -> tuple[Any, int, int]:
         """The output, the multiplications and the bytes of the activations of one sample."""
         scores, multiplications, activation_bytes = None, 0, 0
 
         def count(module: Any, _inputs: Any, output: Any) -> None:
             nonlocal scores, multiplications, activation_bytes
             result = scores_in(output)
-            if module is model:
+            if module is model.module:
                 scores = result
             if result is None or result.dim() == 0:
                 return
@@ -299,29 +268,29 @@ class Source:
                     multiplications += weight.numel() * result.numel() // max(1, width) if weight.dim() > 1 else 0
 
         try:
-            for module in model.modules():
+            for module in model.module.modules():
                 module.register_forward_hook(count)
-            self.loss(model, self.example(model, 1))
+            self.loss(model.module, model.example(self.spaced(1)))
         except Exception:
             # The loss may need a GPU or a larger batch. If it is wrong, the runs report that.
             pass
         return scores, multiplications, activation_bytes
 
-    def evaluate_examples(self, model: Any, size: int, seed: int = 0) -> dict[str, float]:
+    def evaluate_examples(self, model: UserModel, size: int, seed: int = 0) -> dict[str, float]:
         seed_all(0)
         batches = list(self.data.train.fixed_batches(size, self.spaced(PROBED_SAMPLES)))
         seed_all(seed)
         try:
-            return self.loss.evaluate(model, [(beside(model, batch), count) for batch, count in batches])
+            return model.metrics([(model.beside_weights(batch), count) for batch, count in batches])
         except Exception:
             # As in `probe`.
             return {}
 
-    def check_means(self, model: Any, whole: Mapping[str, float]) -> list[tuple[str, str]]:
+    def check_means(self, model: UserModel, whole: Mapping[str, float]) -> list[tuple[str, str]]:
         """Warns of values that change if the same samples are evaluated in smaller batches."""
         if self.data.train.is_function:
             return []
-        tolerance = max(1e-5, *(4 * torch.finfo(p.dtype).eps for p in trained_parameters(model).values()))
+        tolerance = max(1e-5, *(4 * torch.finfo(p.dtype).eps for p in model.trained.values()))
         names = [
             name
             for name, value in self.evaluate_examples(model, 3).items()
@@ -365,20 +334,3 @@ def check_unchanged(parameters: Mapping[str, Any], before: Mapping[str, float]) 
         return []
     message = f"the forward pass changes `{changed[0]}`, and Syncline discards this change after each batch"
     return [(message, "use a parametrization, or constrain the weights in the optimizer")]
-
-
-def beside(model: Any, batch: Any) -> Any:
-    device = next(model.parameters()).device
-    return batch if device.type == "cpu" else to_device(batch, device)
-
-
-def random_state() -> tuple[Any, Any, Any]:
-    numpy = sys.modules.get("numpy")
-    return torch.get_rng_state(), random.getstate(), numpy and numpy.random.get_state()
-
-
-def restore_random_state(state: tuple[Any, Any, Any]) -> None:
-    torch.set_rng_state(state[0])
-    random.setstate(state[1])
-    if state[2]:
-        sys.modules["numpy"].random.set_state(state[2])

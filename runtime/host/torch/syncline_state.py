@@ -1,7 +1,7 @@
 """The state of a model besides its trained weights: buffers, frozen parameters, and attributes such as counters.
 
 All workers of a run take turns on one module. Each keeps only the values that differ from the initial ones, so a frozen
-backbone exists once.
+backbone exists once. Exported training scripts include this code, for their checkpoints and evaluations.
 """
 
 from __future__ import annotations
@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
 import torch
+from syncline_data import tensors_in, to_device
 from torch import Tensor, nn
 
 SCALARS = (bool, int, float, str, type(None))
@@ -21,6 +22,8 @@ MAX_ITEMS = 10_000
 MAX_DEPTH = 4
 MODULE_FIELDS = frozenset(vars(nn.Module()))
 ABSENT = object()
+# The entry of a state that lists the parameters which were frozen or unfrozen after the start.
+TOGGLED = "toggled parameters"
 
 
 def is_plain(tensor: Tensor) -> bool:
@@ -106,6 +109,8 @@ class ModelState:
         attributes = dict(attributes_of(self.modules))
         self.initial = {name: copy_of(value) for name, value in attributes.items() if is_separable(value)}
         self.originals = {name: attributes[name] for name in self.initial}
+        self.trainability = {name: (p, p.requires_grad) for name, p in model.named_parameters()}
+        self.initial[TOGGLED] = []
         self.shared = attributes.keys() - self.initial.keys()
         self.buffer_names = {name for name, _ in model.named_buffers()}
         # The names whose values differ from the initial ones; `None` if the model may have run since.
@@ -124,6 +129,8 @@ class ModelState:
                 self.buffer_names.update([name] if key in module._buffers else [])
             if (name in self.buffer_names or is_separable(value)) and not is_equal(value, initial):
                 found[name] = value
+        if toggled := [name for name, (p, initial) in self.trainability.items() if p.requires_grad != initial]:
+            found[TOGGLED] = toggled
         constant = {name: p for name, p in self.frozen.items() if name not in self.initial}
         moved = [name for name, checksum in checksums(constant).items() if checksum != self.checksums[name]]
         if moved:
@@ -146,12 +153,26 @@ class ModelState:
             self.assign(name, state.get(name, self.initial.get(name, ABSENT)))
         self.changed = None
 
+    def placed(self, state: Mapping[str, Any], device: str | torch.device) -> dict[str, Any]:
+        """Moves a state from a file or another rank to where the model has its values, and new values to `device`."""
+        current = {**dict(attributes_of(self.modules)), **self.frozen}
+        devices = {name: [one.device for one in tensors_in(current.get(name))] or [device] for name in state}
+        return {name: to_device(value, devices[name][0]) for name, value in state.items()}
+
+    def accept_rounding(self) -> None:
+        """Frozen parameters still count as constant after `eval()` and `train()` have merged and split an adapter."""
+        self.checksums = checksums(self.frozen)
+
     def locate(self, name: str) -> tuple[nn.Module, str]:
         path, _, key = name.rpartition(".")
         return self.modules[path], key
 
     def assign(self, name: str, value: Any) -> None:
         """Writes in place where other objects, such as hooks, may refer to the same value."""
+        if name == TOGGLED:
+            for key, (parameter, initial) in self.trainability.items():
+                parameter.requires_grad = initial != (key in value)
+            return
         module, key = self.locate(name)
         # The current value may be a view of the data or of a weight, if the forward pass has assigned it.
         original: Any = self.originals.get(name)
@@ -170,8 +191,9 @@ class ModelState:
         else:
             setattr(module, key, copy_of(value))
 
-    def mean(self, states: Sequence[Mapping[str, Any]], weights: Sequence[float]) -> dict[str, Any]:
-        """Floating-point tensors are averaged with weights whose mean is 1. Other values come from the first state."""
+    def mean(self, states: Sequence[Mapping[str, Any]], counts: Sequence[int]) -> dict[str, Any]:
+        """Floating-point tensors are averaged, weighted by `counts`. Other values come from the first state."""
+        weights = [count * len(counts) / sum(counts) for count in counts]
         means = {}
         for name in dict.fromkeys(name for state in states for name in state):
             values = [state.get(name, self.initial.get(name, ABSENT)) for state in states]

@@ -42,6 +42,20 @@ struct Random : CPUGeneratorImpl {
   void set_current_seed(uint64_t seed) override { host.set_current_seed(seed); }
 };
 
+// The default generator starts with a random seed, as in getDefaultCUDAGenerator of PyTorch's CUDAGeneratorImpl.cpp.
+// The CPU's kernels only know the CPU's default generator, so the two exchange their states around each draw.
+extern "C" void swap_generators() {
+  static Generator device = at::detail::createCPUGenerator(c10::detail::getNonDeterministicRandom());
+  Generator host = at::detail::getDefaultCPUGenerator();
+  Tensor state = host.get_state();
+  host.set_state(device.get_state());
+  device.set_state(state);
+}
+struct DeviceGenerator {
+  DeviceGenerator() { swap_generators(); }
+  ~DeviceGenerator() { swap_generators(); }
+};
+
 struct Hooks : PrivateUse1HooksInterface {
   bool isBuilt() const override { return true; }
   bool isAvailable() const override { return true; }
@@ -93,6 +107,8 @@ static void kernel(const c10::OperatorHandle& op, torch::jit::Stack* stack) {
       if (v->isTensor() && v->toTensor().defined()) *v = onHost(v->toTensor());
   ++kernels;
   for (auto one : {"aten::_local_scalar_dense", "aten::nonzero", "aten::equal", "aten::bincount"}) waits += name == one;
+  optional<DeviceGenerator> generator;
+  if (!depth && op.hasTag(Tag::nondeterministic_seeded)) generator.emplace();
   struct Inside { Inside() { ++depth; } ~Inside() { --depth; } } inside;
   native::cpu_fallback(op, stack, true);
 }

@@ -3,7 +3,7 @@
 The first import compiles device.cpp with g++ into the cache folder. `kernels` counts kernels, and `waits` the calls in
 which the host would wait for a GPU. `like_mps.value = 1` refuses float64.
 Not covered: streams, speed, convolutions, autocast, sparse tensors, torch.save, and kernels that a real device lacks.
-The device shares the default generator of the CPU, so that results can be compared.
+The device has its own default generator, which starts with a random seed.
 """
 
 import contextlib
@@ -13,7 +13,7 @@ import os
 import subprocess
 import sys
 import types
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
@@ -34,13 +34,24 @@ if not built.exists():
 library = ctypes.CDLL(str(built))
 kernels, waits, like_mps = (ctypes.c_long.in_dll(library, name) for name in ("kernels", "waits", "like_mps"))
 
+
+def with_device_generator(function: Callable[..., Any], *args: Any) -> Any:
+    """Applies a method of the CPU's default generator to the device's."""
+    library.swap_generators()
+    try:
+        return function(*args)
+    finally:
+        library.swap_generators()
+
+
 module = types.ModuleType("mock")
 module.is_available = module.is_initialized = lambda: True
 module.device_count, module.current_device, module._is_in_bad_fork = lambda: 1, lambda: 0, lambda: False
-module.synchronize = module.set_device = module.manual_seed_all = lambda *_: None
+module.synchronize = module.set_device = lambda *_: None
+module.manual_seed_all = lambda seed: with_device_generator(torch.default_generator.manual_seed, seed)
 module.get_amp_supported_dtype = lambda: [torch.float16, torch.bfloat16]
-module.get_rng_state = lambda *_: torch.get_rng_state()
-module.set_rng_state = lambda state, *_: torch.set_rng_state(state)
+module.get_rng_state = lambda *_: with_device_generator(torch.get_rng_state)
+module.set_rng_state = lambda state, *_: with_device_generator(torch.set_rng_state, state)
 torch.utils.rename_privateuse1_backend("mock")
 torch._register_device_module("mock", module)
 torch.utils.generate_methods_for_privateuse1_backend()

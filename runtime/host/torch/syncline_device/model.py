@@ -7,7 +7,8 @@ import functools
 from collections.abc import Iterable
 from typing import Any
 
-from syncline_data import seed_all, tensors_in
+from syncline_data import tensors_in
+from syncline_random import seed_all
 from syncline_run import Run
 from syncline_source import Source, identity_of, vector_type
 from torch import Tensor
@@ -69,7 +70,7 @@ class DeviceModel(Run):
         self.started = set(range(len(self.results)) if adds else [])
         before = dict(self.buffers), dict(self.last_seeds)
         answer = getattr(self, name)(**options)
-        self.model.zero_grad(set_to_none=True)
+        self.model.module.zero_grad(set_to_none=True)
         self.views = self.results = []
         if is_probe:
             self.buffers, self.last_seeds = before
@@ -85,7 +86,8 @@ class DeviceModel(Run):
         source = self.source
         code = source.file.describe(source.arguments)["model"]["hash"]
         seed_all(0)
-        return identity_of(code, [*tensors_in(source.example(self.model, COMPARED)), *self.model.parameters()])
+        samples = tensors_in(self.model.example(source.spaced(COMPARED)))
+        return identity_of(code, [*samples, *self.model.module.parameters()])
 
     def state_dict(self) -> dict[str, Any]:
         return {
@@ -96,8 +98,8 @@ class DeviceModel(Run):
         }
 
     def load_state_dict(self, state: dict[str, Any]) -> None:
-        self.buffers = self.on_device(state["buffers"])
+        self.buffers = {worker: self.state.placed(one, self.device) for worker, one in state["buffers"].items()}
         self.state.buffer_names.update(state.get("buffer_names", []))
         self.last_seeds = state["last_seeds"]
         for worker, seed in state["draws"]:
-            self.batches.draw(worker, seed, self.device)
+            self.batches.draw(worker, seed)

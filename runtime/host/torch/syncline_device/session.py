@@ -9,6 +9,7 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 import torch
+from syncline_data import to_device
 from torch import Tensor
 
 from . import formulas, functions, kernels
@@ -97,7 +98,7 @@ class Session:
         saved = None if is_fresh else self.checkpoint.read()
         if saved is None:
             return None
-        self.tensors = self.model.on_device(saved["tensors"])
+        self.tensors = to_device(saved["tensors"], self.model.device)
         self.model.load_state_dict(saved["model"])
         self.answers = json.loads(saved["answers"])
         print(f"continuing from the checkpoint {path}", file=sys.stderr)

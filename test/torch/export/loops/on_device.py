@@ -21,6 +21,14 @@ def test_the_mock_device_refuses_what_a_gpu_refuses() -> None:
     assert bool(x.sum() > 0) and mock_gpu.waits.value == 1
 
 
+def test_the_mock_device_has_its_own_generator() -> None:
+    torch.manual_seed(0)
+    first = torch.rand(3, device="mock").cpu()
+    torch.default_generator.manual_seed(0)
+    assert not torch.equal(torch.rand(3, device="mock").cpu(), first)
+    assert torch.equal(torch.rand(3), first)
+
+
 def test_transposed_buffers_are_broadcast() -> None:
     model = nn.Linear(2, 2).to("mock")
     model.register_buffer("table", torch.full((2, 3), dist.get_rank(), dtype=torch.int16, device="mock").T)
