@@ -5,7 +5,7 @@
  */
 
 import { createHash } from 'node:crypto';
-import { readFileSync, renameSync } from 'node:fs';
+import { renameSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
@@ -14,10 +14,9 @@ import { count } from '../../driver/count.ts';
 import { type Environment, type ExitCode, TryAgainError, UsageError } from '../../driver/environment.ts';
 import { formatIssues } from '../../driver/format-issues.ts';
 import { loadFile } from '../../driver/load-file.ts';
-import { writeAtomically } from '../../driver/results/write-atomically.ts';
 import type { Setting } from '../../language/override.ts';
 import type { Experiment } from '../../runtime/api/plan.ts';
-import { type TorchInputs, torchFileIn, torchValueIn } from '../../runtime/api/torch.ts';
+import { torchFileIn, torchValueIn } from '../../runtime/api/torch.ts';
 import { withRelativeAddresses } from '../../runtime/base/files/relative-paths.ts';
 import { withSlashes } from '../../runtime/host/files/with-slashes.ts';
 import { devicesOf } from '../../runtime/host/torch/placement.ts';
@@ -25,8 +24,9 @@ import { canonicalJson } from '../../runtime/operations/content-id.ts';
 import { findShards } from '../shards/find-shards.ts';
 import { readShards } from '../shards/read-shards.ts';
 import { countParts, refuseSearches } from '../shards/refuse-searches.ts';
-import { arrayScript, mergeScript, type SiteOptions } from '../slurm/scripts.ts';
-import { largestArray, statesOf, submitScript } from '../slurm/slurm.ts';
+import { arrayScript, clustersOf, mergeScript, quoted, type SiteOptions } from '../slurm/scripts.ts';
+import { largestArray, onCluster, statesOf } from '../slurm/slurm.ts';
+import { findSubmission, queueJobs, type Submission } from '../slurm/submission.ts';
 import { merge } from './merge.ts';
 
 export interface SubmitOptions extends SiteOptions {
@@ -42,18 +42,6 @@ export interface SubmitOptions extends SiteOptions {
   readonly quick?: boolean;
   /** Plugin modules from the command line. */
   readonly plugin?: readonly string[];
-}
-
-/** The submitted jobs, stored to be found by the next call. */
-interface Submission {
-  /** Hash of everything that is run. */
-  readonly content: string;
-  readonly tasks: number;
-  /** Slurm job ids. */
-  readonly array: string;
-  readonly merge: string;
-  /** Of the PyTorch model of each experiment, for the defaults of its arguments. */
-  readonly inputs?: readonly TorchInputs[];
 }
 
 export async function submit(
@@ -74,8 +62,12 @@ export async function submit(
 
   const { out = path.join('results', path.basename(file, '.syncline')) } = options;
   const folder = path.resolve(cwd, out);
-  const state = path.join(folder, 'slurm', 'submitted.json');
-  let submission = options.dryRun ? undefined : readSubmission(state);
+  const slurmFolder = path.join(folder, 'slurm');
+  const clusters = clustersOf(options);
+  const onlyCluster = clusters.length === 1 ? clusters[0] : undefined;
+  let submission = options.dryRun ? undefined : await findSubmission(slurmFolder);
+  // Syncline 0.6 and earlier did not record the cluster.
+  if (submission && submission.cluster === undefined) submission = { ...submission, cluster: onlyCluster };
   const gpus = options.gpus ?? gpusOf(experiments);
   // A task without work would still wait for its GPU.
   const isLimited = gpus > 0 || experiments.some(({ search }) => search);
@@ -98,7 +90,7 @@ export async function submit(
     ...options,
     gpus,
     name: `syncline-${path.basename(file, '.syncline')}`,
-    folder: withSlashes(path.join(folder, 'slurm')),
+    folder: withSlashes(slurmFolder),
     cwd: withSlashes(cwd),
   };
   const scripts = (missing: readonly number[]) => ({
@@ -123,6 +115,11 @@ export async function submit(
     throw new UsageError(
       `\`${out}\` holds a submission of a different file or with different settings; choose another folder with --out`,
     );
+  const mergeCommand = ['syncline', 'merge', shards, '--out', withSlashes(out)].map(quoted).join(' ');
+  const when = options.detach
+    ? 'when it has ended, repeat this command'
+    : 'this command merges its results when it has ended';
+  const howToMerge = `${out}: the array is queued or running, without a merge job; ${when}, or run \`${mergeCommand}\`\n`;
   const isRunning = submission && (await isThere(submission));
   if (!isRunning) {
     const models = experiments.flatMap((one) => torchValueIn(one) ?? []).map((value) => torchFileIn(value).uri);
@@ -133,24 +130,20 @@ export async function submit(
     }
     const missing = await shardsMissing(shards, experiments.length, all, cwd);
     if (missing.length > 0) {
-      const largest = await largestArray();
+      const largest = await largestArray(onlyCluster);
       if (tasks > largest)
         throw new UsageError(`this Slurm cluster allows arrays of at most ${largest} tasks, found ${tasks}`);
-      const { array, merge: second } = scripts(missing);
-      const [arrayFile, mergeFile] = ['array.sh', 'merge.sh'].map((script) => path.join(folder, 'slurm', script));
-      await writeAtomically(arrayFile, array);
-      await writeAtomically(mergeFile, second);
       const inputs = await Promise.all(
         models.map(async (uri) => (await environment.torch?.call(uri, 'inputs', {})) ?? {}),
       );
-      const id = await submitScript(arrayFile);
-      submission = { content, tasks, inputs, array: id, merge: await submitScript(mergeFile, id) };
-      await writeAtomically(state, `${JSON.stringify(submission)}\n`);
-      stderr.write(
-        `${out}: submitted ${count(missing.length, 'task')} as job ${id}, merged by job ${submission.merge}\n`,
-      );
+      const jobs = { ...scripts(missing), name: job.name, clusters };
+      const queued = await queueJobs(slurmFolder, { content, tasks, inputs }, jobs, submission);
+      submission = queued.submission;
+      const merged = submission.merge ? `, merged by job ${submission.merge}` : '';
+      stderr.write(`${out}: submitted ${count(missing.length, 'task')} as job ${submission.array}${merged}\n`);
+      if (queued.refusal) stderr.write(`warning: the merge job was not accepted: ${queued.refusal}\n${howToMerge}`);
     }
-  } else stderr.write(`${out}: job ${submission?.array} was already submitted\n`);
+  } else stderr.write(`${out}: job ${submission?.array} was already submitted\n${submission?.merge ? '' : howToMerge}`);
   if (options.detach) return 0;
   if (submission && !(await followed(submission, out, environment))) return 130;
   if (findShards(shards, cwd).size === 0)
@@ -177,8 +170,12 @@ async function haveChanged(
   return (await Promise.all(changes)).some(Boolean);
 }
 
-const isThere = async ({ array, merge: last }: Submission): Promise<boolean> =>
-  (await statesOf(array)) !== undefined || (await statesOf(last)) !== undefined;
+async function isThere(submission: Submission): Promise<boolean> {
+  for (const id of idsOf(submission)) if (await statesOf(id, submission.cluster)) return true;
+  return false;
+}
+
+const idsOf = ({ array, merge: last }: Submission): string[] => (last ? [array, last] : [array]);
 
 async function shardsMissing(
   shards: string,
@@ -192,21 +189,6 @@ async function shardsMissing(
     .filter(({ records }) => records.some((one) => one.type === 'failure' && /^run\/(python|crashed)$/.test(one.code)))
     .map(({ header }) => header.shard.index);
   return all.filter((index) => (there.get(index) ?? 0) < nExperiments || failed.includes(index));
-}
-
-function readSubmission(file: string): Submission | undefined {
-  try {
-    const {
-      content,
-      tasks,
-      inputs,
-      array,
-      merge: last,
-    } = JSON.parse(readFileSync(file, 'utf8')) as Partial<Submission>;
-    return content && tasks && array && last ? { content, tasks, inputs, array, merge: last } : undefined;
-  } catch {
-    return undefined;
-  }
 }
 
 /** s between queries; clusters limit their rate. */
@@ -225,8 +207,9 @@ async function followed(submission: Submission, out: string, environment: Enviro
     try {
       await setTimeout(1000 * pause, undefined, { signal: interrupt });
     } catch {
+      const cancel = ['scancel', ...onCluster(submission.cluster), ...idsOf(submission)].join(' ');
       stderr.write(
-        `${out}: the jobs keep running; repeat the command to follow them, or cancel them with \`scancel ${submission.array} ${submission.merge}\`\n`,
+        `${out}: the jobs keep running; repeat the command to follow them, or cancel them with \`${cancel}\`\n`,
       );
       return false;
     }
@@ -234,10 +217,10 @@ async function followed(submission: Submission, out: string, environment: Enviro
 }
 
 /** `undefined` if both jobs have ended. */
-async function progressOf({ array, merge: last, tasks }: Submission): Promise<string | undefined> {
+async function progressOf({ array, merge: last, cluster, tasks }: Submission): Promise<string | undefined> {
   try {
-    const states = await statesOf(array);
-    if (!states) return (await statesOf(last)) && 'merging';
+    const states = await statesOf(array, cluster);
+    if (!states) return last && (await statesOf(last, cluster)) && 'merging';
     const running = states.get('RUNNING') ?? 0;
     const waiting = [...states.values()].reduce((a, b) => a + b, 0) - running;
     return `${tasks - running - waiting} of ${count(tasks, 'task')} finished, ${running} running, ${waiting} waiting`;

@@ -53,7 +53,15 @@ export function arrayScript(
   );
 }
 
-const ONLY_FOR_TASKS = /^(-[GC]|--(gres|tres|constraint|exclusive|signal|[a-z-]*gpu))/;
+/** GPUs, whole nodes and signals. A site may require any other option of every job, such as `--constraint`. */
+const ONLY_FOR_TASKS =
+  /^(-G|--((gres|tres[a-z-]*)[= ].*(gpu|shard|mps)|gres-flags|tres-bind|exclusive|signal|[a-z-]*gpu))/;
+
+/** The clusters that the options of `sbatch` name. Its environment takes precedence over the script. */
+export function clustersOf({ sbatch = [] }: SiteOptions, env = process.env): readonly string[] {
+  const inScript = sbatch.flatMap((option) => /^(?:--clusters?[= ]|-M[= ]?)(.+)$/.exec(option)?.[1] ?? []).at(-1);
+  return (env.SBATCH_CLUSTERS || env.SLURM_CLUSTERS || inScript)?.split(',') ?? [];
+}
 
 export function mergeScript({ cpus: _, atOnce: __, ...job }: JobOptions, command: readonly string[]): string {
   // Not 75: some clusters restart such jobs, and waiting does not add missing shards.

@@ -16,6 +16,12 @@ describe('the resources of a Slurm job', () => {
     assert.doesNotMatch(mergeScript(own, ['merge']), /gpu/);
   });
 
+  it('keep for the merge what a site may require of every job', () => {
+    const kept = ['--constraint=cpu', '-C cpu', '--gres=scratch:1', '--clusters=second'];
+    const script = mergeScript({ ...job, sbatch: [...kept, '--gres=shard:1', '--gpus=1', '--exclusive'] }, ['merge']);
+    assert.deepEqual(script.match(/(?<=^#SBATCH ).*/gm)?.slice(5), kept);
+  });
+
   it('follow the devices of the models, also from an axis', async () => {
     const devices = async (device: string, line = ''): Promise<readonly string[]> => {
       const { planned } = await analyze(

@@ -1,9 +1,8 @@
 import assert from 'node:assert/strict';
-import { chmodSync } from 'node:fs';
-import path from 'node:path';
 import { statesOf } from '../../cli/slurm/slurm.ts';
 import { inFolder } from './call-cli.ts';
 import { RINGS } from './sample-files.ts';
+import { withCommands } from './with-commands.ts';
 
 /** Answers of `squeue` for an array job. */
 const ANSWERS: readonly (readonly [states: string, expected: Record<string, number> | undefined])[] = [
@@ -43,15 +42,3 @@ describe('the state of a Slurm job', () => {
       },
     ));
 });
-
-/** Calls `use` while these files of the folder are the commands of Slurm. */
-async function withCommands<T>(folder: string, names: readonly string[], use: () => Promise<T>): Promise<T> {
-  for (const name of names) chmodSync(path.join(folder, name), 0o755);
-  const { PATH } = process.env;
-  process.env.PATH = `${folder}:${PATH}`;
-  try {
-    return await use();
-  } finally {
-    process.env.PATH = PATH;
-  }
-}

@@ -11,6 +11,7 @@ import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout } from 'node:timers/promises';
 import { bundle } from '../bundles.ts';
+import { withCommands } from '../cli/with-commands.ts';
 
 const SWEEP = `topology pod = torus(4, 4, bandwidth: 16 GB/s, latency: 150 ns)
 
@@ -128,6 +129,41 @@ describe('syncline submit --slurm', () => {
     const many = await syncline(['submit', 'my sweep.syncline', '--slurm', '--tasks', '2000']);
     assert.deepEqual([many.code, many.stdout], [2, '']);
     assert.match(many.stderr, /this Slurm cluster allows arrays of at most 1001 tasks, found 2000/);
+  });
+});
+
+describe('a site with its own rules', () => {
+  /** Runs `use` with a shell script in front of the real `sbatch`, like a site's `cli_filter` plugin. */
+  async function withFilter(script: string, use: () => Promise<void>): Promise<void> {
+    const bin = await mkdtemp(path.join(folder, 'bin-'));
+    writeFileSync(path.join(bin, 'sbatch'), `#!/bin/sh\nPATH=\${PATH#*:}\n${script}\n`);
+    await withCommands(bin, ['sbatch'], use);
+  }
+  const held = (out: string) => [...SUBMIT.slice(0, 3), '--tasks', '1', '--out', out, '--sbatch=--hold', '--detach'];
+  const queued = (format: string): string[] => slurm('squeue', '--noheader', `--format=${format}`).trim().split('\n');
+
+  it('gets one array and gives results if it refuses the merge job', () =>
+    withFilter('case "$*" in *merge.sh) set -- --constraint=absent "$@" ;; esac\nexec sbatch "$@"', async () => {
+      assert.match((await syncline(held('refused'))).stderr, /merge job was not accepted.*Invalid feature/);
+      assert.match((await syncline(held('refused'))).stderr, /was already submitted/);
+      const [array, ...others] = queued('%F');
+      assert.deepEqual(others, []);
+      slurm('scontrol', 'release', array);
+      assert.equal((await syncline(held('refused').slice(0, -1))).code, 0);
+      assert.ok(existsSync(path.join(folder, 'refused/rings.jsonl')));
+    }));
+
+  it('gets one array if its answer is lost, and both jobs keep a constraint', async () => {
+    await withFilter('sbatch "$@" >/dev/null\necho "Socket timed out on send/recv operation" >&2\nexit 1', async () =>
+      assert.equal((await syncline(held('lost'))).code, 75),
+    );
+    assert.match((await syncline(held('lost'))).stderr, /was already submitted/);
+    slurm('scancel', ...queued('%F'));
+    await jobsAreOver();
+    await syncline([...held('lost'), '--sbatch=--constraint=fast']);
+    assert.deepEqual(queued('%f'), ['fast', 'fast']);
+    slurm('scancel', ...queued('%F'));
+    await jobsAreOver();
   });
 });
 
