@@ -26,6 +26,7 @@ import { answerExport } from './answer-export.ts';
 import { answerHints } from './answer-hints.ts';
 import { answerImport, IMPORT_REQUEST, type ImportQuestion } from './answer-import.ts';
 import { answerLog, DIAGNOSE_REQUEST, type LogQuestion } from './answer-log.ts';
+import { fitToClient } from './fit-to-client.ts';
 import { createIdleScheduler } from './idle-scheduler.ts';
 import { keepUriSpelling } from './keep-uri-spelling.ts';
 import { PacedUpdateHandler, type WatchFiles } from './paced-updates.ts';
@@ -55,6 +56,7 @@ export interface ServerHost {
 export function prepareServer(host: ServerHost): { readonly services: SynclineServices; start(): void } {
   const { connection, files, catalogs, watch, nWorkers, delegate } = host;
   keepUriSpelling(connection);
+  fitToClient(connection);
   const scheduler = createIdleScheduler();
   const services = createSynclineServices(
     { connection, fileSystemProvider: () => files },
