@@ -6,6 +6,7 @@ import type { Collisions, Metrics } from '../api/run.ts';
 import type { KeptOfRun } from '../api/training.ts';
 import { STOPPED_BY_USER } from '../api/unfinished.ts';
 import { EvaluationError } from '../base/expr/evaluate.ts';
+import { totalArrayLimit, USE_NODE } from '../base/numbers/array-limits.ts';
 import { TooLargeError } from '../collectives/schedule/size-limit.ts';
 import { RunStopped } from '../training/loop/step-progress.ts';
 
@@ -61,7 +62,8 @@ export function failureOf(error: unknown): RunFailure {
   if (error instanceof EvaluationError || error instanceof TooLargeError || error instanceof TrafficError)
     return { code: error.code, message: error.message };
   if (error instanceof RangeError && NO_MEMORY.test(error.message)) {
-    return { code: 'run/memory', message: `the run needs more memory than is available (${error.message})` };
+    const advice = Number.isFinite(totalArrayLimit()) ? `; desktop VS Code limits arrays, so ${USE_NODE}` : '';
+    return { code: 'run/memory', message: `the run needs more memory than is available (${error.message})${advice}` };
   }
   return { code: 'run/failed', message: error instanceof Error ? error.message : String(error) };
 }

@@ -1,5 +1,6 @@
 /** Tells what the vectors of a PyTorch model cost, on its device or on the host. */
 import type { Finding } from '../../api/issue.ts';
+import { totalArrayLimit, USE_NODE } from '../../base/numbers/array-limits.ts';
 import { memoryOfMachine } from '../../base/numbers/machine-memory.ts';
 import { formatQuantity } from '../../base/units/format.ts';
 import type { RunFacts } from './check-memory.ts';
@@ -9,6 +10,8 @@ import type { Placement } from './placement.ts';
 const MIN_REPORTED = 1e9;
 /** s that Node takes for each weight and worker in a step, measured with ResNet-18. */
 const HOST_TIME_PER_WEIGHT = 2e-8;
+
+export const USE_DEVICE = 'keep the vectors in PyTorch with `vectors: device`';
 
 export const roughly = (value: number, unit = 'B'): string => formatQuantity(Number(value.toPrecision(3)), unit);
 
@@ -53,6 +56,13 @@ export function checkPlacement({ isOnDevice, hostOnly }: Placement, facts: RunFa
       severity: 'warning',
       message: `a run probably needs ${roughly(bytes)} of memory, for ${copies}, and this machine has ${roughly(memoryOfMachine())}`,
       hint: 'use fewer workers, or train a smaller model and set the full message size with `gradient:`',
+    });
+  } else if (!used && bytes - memory > totalArrayLimit()) {
+    findings.push({
+      code: 'python/large',
+      severity: 'warning',
+      message: `a run probably needs ${roughly(bytes - memory)} for ${copies}, and desktop VS Code gives it at most ${roughly(totalArrayLimit())}`,
+      hint: hostOnly ? USE_NODE : `${USE_DEVICE}; or ${USE_NODE}`,
     });
   } else if (used && bytes >= MIN_REPORTED) {
     const message = `a run probably needs ${roughly(bytes)} on \`${used.name}\`, for the model and ${copies}`;
