@@ -8,16 +8,20 @@ import shutil
 import signal
 import subprocess
 import sys
+import time
+from concurrent.futures import Future, wait
 from contextlib import suppress
 from pathlib import Path
-from threading import Lock
-from typing import Any, Dict, Optional
+from threading import Lock, Thread
+from typing import IO, Any, Dict, Optional
 
 from .errors import Issue, SynclineError
 
 FOLDER = Path(__file__).parent
 #: How long an interrupted run may take to finish its step and write a checkpoint.
 CHECKPOINT_SECONDS = 120
+#: On Windows, Jupyter interrupts with `interrupt_main`, which ends no blocking call. So none blocks longer than this.
+POLL_SECONDS = 0.1
 HOW_TO_GET_NODE = (
     "Syncline runs in Node.js 20.10 or newer. Get it from https://nodejs.org/en/download, "
     "or with `conda install -c conda-forge nodejs`, then call again."
@@ -37,6 +41,29 @@ def environment() -> Dict[str, str]:
     return {**os.environ, "SYNCLINE_PYTHON": os.environ.get("SYNCLINE_PYTHON") or sys.executable}
 
 
+def read_line(stream: IO[str]) -> str:
+    """Like `readline`, but it can be interrupted without a signal."""
+    line: Future[str] = Future()
+
+    def read() -> None:
+        try:
+            line.set_result(stream.readline())
+        except BaseException as error:
+            line.set_exception(error)
+
+    Thread(target=read, daemon=True).start()
+    while not line.done():
+        wait([line], POLL_SECONDS)
+    return line.result()
+
+
+def wait_for_exit(process: subprocess.Popen[str], seconds: float) -> None:
+    deadline = time.monotonic() + seconds
+    while process.poll() is None and time.monotonic() < deadline:
+        with suppress(subprocess.TimeoutExpired):
+            process.wait(POLL_SECONDS)
+
+
 class Library:
     """The process with the library. It starts at the first call, and again after an interrupt or a change of `os.environ`."""
 
@@ -54,13 +81,14 @@ class Library:
             try:
                 process.stdin.write(f"{request}\n")
                 process.stdin.flush()
-                line = process.stdout.readline()
+                line = read_line(process.stdout)
             except BaseException:
                 # After Ctrl-C, the answer would be mistaken for the answer to the next call.
                 try:
                     # Closing the input stops the run. A second interrupt ends the wait for its checkpoints.
-                    with suppress(subprocess.TimeoutExpired):
-                        process.communicate(timeout=CHECKPOINT_SECONDS if name == "run" else 0)
+                    with suppress(OSError):
+                        process.stdin.close()
+                    wait_for_exit(process, CHECKPOINT_SECONDS if name == "run" else 0)
                 finally:
                     self._end()
                 raise

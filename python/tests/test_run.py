@@ -7,10 +7,11 @@ import sys
 import time
 import unittest
 import warnings
+from _thread import interrupt_main
 from contextlib import suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from threading import Thread
+from threading import Thread, Timer
 from unittest.mock import patch
 
 import numpy as np
@@ -89,6 +90,19 @@ class Run(unittest.TestCase):
                     continue
             return
         self.fail("the runner goes on")
+
+    def test_an_interrupt_needs_no_signal(self) -> None:
+        """On Windows, ipykernel calls `interrupt_main`, which ends no blocking read (IPython pull request 12137)."""
+        library = Library()
+        process = library._running()
+        Timer(0.5, interrupt_main).start()
+        killed = []
+        watchdog = Timer(60, lambda: (killed.append(True), process.kill()))
+        watchdog.start()
+        with self.assertRaises(KeyboardInterrupt):
+            library.call("run", {"text": TRAINING.replace("for 5 ", "for 1e11 ")}, {})
+        watchdog.cancel()
+        self.assertFalse(killed, "the interrupt had no effect")
 
     def test_errors_have_a_line(self) -> None:
         with self.assertRaises(syncline.SynclineError) as caught:
