@@ -98,7 +98,8 @@ export async function runOne(
     if (finished && log.nReused() === 0) return;
     nAnnounced = log.nReused();
     const reused = `reused ${count(nAnnounced, 'finished run')} of the interrupted command; --fresh runs all again`;
-    const none = 'reused nothing: the interrupted command has finished no run with the same inputs';
+    const none =
+      'reused nothing: the interrupted command has finished no run with the same inputs and version of Syncline';
     stderr.write(`${experiment.name}: ${nAnnounced > 0 ? reused : none}\n`);
   };
   const onUnderway = (underway: Underway): void => {

@@ -29,11 +29,13 @@ const TEXT = `experiment sweep {
 }`;
 
 describe('an interrupted sweep of a PyTorch model', () => {
-  const { folder, start, write } = trustedFolder({
+  const { folder, env, start, write } = trustedFolder({
     'model.py': MODEL,
     'a.syncline': TEXT,
     'default.txt': '1',
     'given.txt': '1',
+    // An update of VS Code changes V8, and a terminal has another version.
+    'other-engine.cjs': `Object.defineProperty(process.versions, 'v8', { value: '99.0' });`,
   });
   const read = (name: string): string =>
     existsSync(path.join(folder, name)) ? readFileSync(path.join(folder, name), 'utf8') : '';
@@ -58,10 +60,12 @@ describe('an interrupted sweep of a PyTorch model', () => {
     return stderr;
   }
 
-  it('runs no finished point twice, and reuses nothing after the model has changed', async () => {
+  it('runs no finished point twice, also under another Node, and reuses nothing after the model has changed', async () => {
     for (const delay of fc.sample(fc.noBias(fc.nat(450)), { numRuns: N_KILLS, seed: 1 }))
       await run('killed', 'SIGKILL', delay);
+    env.NODE_OPTIONS = `--require ${JSON.stringify(path.join(folder, 'other-engine.cjs'))}`;
     assert.match(await run('killed'), /sweep: reused \d+ finished runs? of the interrupted command/);
+    delete env.NODE_OPTIONS;
     assert.deepEqual(readdirSync(path.join(folder, 'killed')).sort(), ['sweep.json', 'sweep.jsonl', 'sweep.sources']);
 
     write('model.py', MODEL.replace('.mean()', '.mean() + 5'));

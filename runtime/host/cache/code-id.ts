@@ -1,10 +1,12 @@
 /**
  * A hash of the program and of the JavaScript engine, whose mathematical functions may differ in the last bit. Finished
- * points are only reused with the same hash.
+ * points are only reused with the same hash, except by an interrupted command, for which only the program must be equal.
  */
 import { createHash } from 'node:crypto';
 import { closeSync, fstatSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
+import path from 'node:path';
 import { CONTENT_MARK, MARK_LENGTH } from '../process/load-compiled.ts';
+import { namesIn } from './files.ts';
 
 /** Version of the format of stored entries. */
 const FORMAT = 2;
@@ -20,12 +22,18 @@ export function codeId(): string | undefined {
 
 /** `file` is the bundle that a process will run. */
 export function idOfCode(file: string): string {
-  const engine = [FORMAT, process.versions.v8, process.arch].join(' ');
-  return createHash('sha256')
-    .update(engine)
-    .update(markOf(file) ?? readFileSync(file))
-    .digest('hex')
-    .slice(0, 16);
+  const program = createHash('sha256')
+    .update(String(FORMAT))
+    .update(markOf(file) ?? readFileSync(file));
+  const engine = createHash('sha256').update(`${process.versions.v8} ${process.arch}`);
+  return `${program.digest('hex').slice(0, 16)}-${engine.digest('hex').slice(0, 8)}`;
+}
+
+/** The folders beside `folder` in which the same program has stored points under other engines. */
+export function foldersOfOtherEngines(folder: string): string[] {
+  const id = path.basename(folder);
+  const others = namesIn(path.dirname(folder)).filter((name) => name !== id && name.split('-')[0] === id.split('-')[0]);
+  return others.map((name) => path.join(path.dirname(folder), name));
 }
 
 /** The last line of a bundle, which contains the hash of its content and so saves hashing megabytes at each start. */

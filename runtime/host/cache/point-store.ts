@@ -15,6 +15,7 @@ import type { PointRunner } from '../../operations/run-point.ts';
 import { goalOf } from '../../operations/train/create-pruner.ts';
 import { logInputs } from '../torch/input-log.ts';
 import { hasSavedWeights } from '../torch/saved-weights.ts';
+import { foldersOfOtherEngines } from './code-id.ts';
 import { encodeEntry } from './entry.ts';
 import { readPoints } from './read-points.ts';
 import { sha256 } from './sha256.ts';
@@ -48,15 +49,19 @@ export function createPointStore(
   keep: (entry: NewEntry) => void,
 ): PointStore {
   const stored = readPoints(folder);
+  // An update of VS Code changes the engine, and a terminal has another one.
+  const ofAllEngines = [stored, ...(resume?.isContinued ? foldersOfOtherEngines(folder).map(readPoints) : [])];
   const familyOf = createFamilies(plugins);
   return {
-    close: stored.close,
+    close() {
+      for (const one of ofAllEngines) one.close();
+    },
     runPoint(spec) {
       const family = familyOf(spec);
       const id = plugins === '' ? spec.id : idWithLabels(spec);
       const findInterrupted = (key: string): unknown => {
         const own = resume?.isContinued ? familyOfCommand(resume, family) : undefined;
-        return own && stored.find(own, key);
+        return own && ofAllEngines.reduce<unknown>((found, one) => found ?? one.find(own, key), undefined);
       };
       let isReplaced = fresh;
       const find = (key: string): PointResult | undefined => {
@@ -72,15 +77,17 @@ export function createPointStore(
         return undefined;
       };
       const save = (key: string, result: PointResult): void => {
-        const own = result.ok && result.isVolatile ? resume && familyOfCommand(resume, family) : family;
-        const inputs = own && torchInputs(spec);
-        if (!own || !inputs) return;
-        const entry = encodeEntry(
-          key,
-          inputs.length > 0 ? { ...result, inputs } : result,
-          isReplaced ? stored.editionOf(own, key) + 1 : 0,
-        );
-        if (entry) keep({ family: own, entry });
+        const isVolatile = result.ok && result.isVolatile;
+        // A model's cached points are also kept for the command, which may continue under another engine.
+        const ofCommand = resume && (isVolatile || modelsOf(spec).length > 0) ? [familyOfCommand(resume, family)] : [];
+        const families = isVolatile ? ofCommand : [family, ...ofCommand];
+        const inputs = families.length > 0 && torchInputs(spec);
+        if (!inputs) return;
+        for (const own of families) {
+          const edition = isReplaced ? stored.editionOf(own, key) + 1 : 0;
+          const entry = encodeEntry(key, inputs.length > 0 ? { ...result, inputs } : result, edition);
+          if (entry) keep({ family: own, entry });
+        }
       };
       const limit = isOperation('train', spec) ? spec.limit : undefined;
       const whole = find(id);

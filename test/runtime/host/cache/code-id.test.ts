@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { idOfCode } from '../../../../runtime/host/cache/code-id.ts';
+import { foldersOfOtherEngines, idOfCode } from '../../../../runtime/host/cache/code-id.ts';
 import { CONTENT_MARK } from '../../../../runtime/host/process/load-compiled.ts';
 
 describe('the id of a bundle', () => {
@@ -19,6 +19,11 @@ describe('the id of a bundle', () => {
         ids.map((id) => ids.indexOf(id)),
         [0, 1, 2, 3, 4, 0],
       );
+
+      // An update of VS Code changes V8, and with it the last part of the id.
+      const [program] = ids[0].split('-');
+      for (const id of [ids[0], ids[1], `${program}-other`]) mkdirSync(path.join(folder, id));
+      assert.deepEqual(foldersOfOtherEngines(path.join(folder, ids[0])), [path.join(folder, `${program}-other`)]);
     } finally {
       rmSync(folder, { recursive: true });
     }
