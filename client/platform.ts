@@ -81,6 +81,8 @@ export interface Recording {
 /** The stores of runs in the workspace, and the processes that write into them. */
 export interface ProjectRuns extends vscode.Disposable {
   readonly history: RunStore;
+  /** The operating system of the runs, as in `process.platform`. */
+  readonly platform: string;
   /** Fires within a second after any process has written into a store. */
   readonly onDidChange: vscode.Event<void>;
   /** What a run of this file keeps besides its texts. */

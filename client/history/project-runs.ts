@@ -123,6 +123,7 @@ export function createProjectRuns(fallback: RunStore, options: ProjectRunsOption
 
   return {
     history,
+    platform: process.platform,
     onDidChange: changed.event,
     sourcesOf: (uri, inputs) => ({
       modules: uri.scheme === 'file' ? modulesOf(uri.fsPath, inputs) : undefined,

@@ -3,6 +3,7 @@ import * as vscode from 'vscode';
 import type { PastRun } from '../../runtime/host/runs/past-run.ts';
 import type { SynclineLanguage } from '../language-client.ts';
 import type { ProjectRuns } from '../platform.ts';
+import { outliveNotice } from './outlive-notice.ts';
 import type { WindowRun } from './show-run.ts';
 
 const SETTING = 'syncline.runs.outliveWindow';
@@ -42,12 +43,12 @@ export async function detachRun(
 
 async function tellOnce(
   { globalState }: vscode.ExtensionContext,
-  { history }: ProjectRuns,
+  { history, platform }: ProjectRuns,
   run: PastRun,
 ): Promise<void> {
-  if (globalState.get(WAS_TOLD) || (await history.find(run.id))?.state !== 'running') return;
-  await globalState.update(WAS_TOLD, true);
-  const message = `${run.experiment} keeps running if you close this window. The next window shows it again.`;
+  const { place, message } = outliveNotice(run.experiment, vscode.env.remoteName, platform);
+  if (globalState.get(WAS_TOLD + place) || (await history.find(run.id))?.state !== 'running') return;
+  await globalState.update(WAS_TOLD + place, true);
   if (await vscode.window.showInformationMessage(message, 'Open Setting'))
     await vscode.commands.executeCommand('workbench.action.openSettings', SETTING);
 }

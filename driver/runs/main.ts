@@ -7,6 +7,7 @@ import path from 'node:path';
 import { json } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { createRunner, type Runner } from '../../runtime/host/process/start-run.ts';
+import { markAsUsed } from '../../runtime/host/runs/program-copy.ts';
 import { openProjectStore } from '../../runtime/host/runs/project-store.ts';
 import type { DetachedJob } from '../../runtime/host/runs/start-detached.ts';
 import { HOW_TO_SELECT_IN_EDITOR } from '../../runtime/host/torch/torch-host.ts';
@@ -20,6 +21,8 @@ import { runRecorded } from './run-recorded.ts';
 
 /** ms between checks that the run is still in its store. Without it, nobody could see or cancel the run. */
 const CHECK_INTERVAL = 2000;
+/** ms between marks that keep the copy of the program from being deleted. */
+const MARK_INTERVAL = 600_000;
 
 async function main(): Promise<void> {
   const job = (await json(process.stdin)) as DetachedJob;
@@ -27,6 +30,8 @@ async function main(): Promise<void> {
   process.on('SIGHUP', () => {}).once('SIGTERM', () => interrupt.abort());
   const metadata = openProjectStore(job.root, '.').fileOf(job.run.id, 'json');
   setInterval(() => existsSync(metadata) || interrupt.abort(), CHECK_INTERVAL).unref();
+  const bundles = path.dirname(process.argv[1]);
+  setInterval(markAsUsed, MARK_INTERVAL, bundles).unref();
   const { stdout, stderr } = process;
   const caller = {
     stdout,
@@ -36,7 +41,7 @@ async function main(): Promise<void> {
     colors: false,
     interrupt: interrupt.signal,
   };
-  const bare = createEnvironment(caller, path.dirname(process.argv[1]));
+  const bare = createEnvironment(caller, bundles);
   const whyUntrusted = howToTrust(bare.trust, { isTrusted: true, folders: job.trusted });
   const trust = { ...bare.trust, isTrusted: (folder: string) => whyUntrusted(folder) === undefined };
   const runner = createRunner({ runnerPath: bare.runnerPath, execArgv: [], onOutput: (text) => stdout.write(text) });

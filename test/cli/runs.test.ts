@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, symlinkSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import type { ExperimentReport, SeriesChartModel } from '../../runtime/api/report.ts';
 import { pointKey } from '../../runtime/api/unfinished.ts';
@@ -105,6 +105,23 @@ describe('the store of runs', () => {
       );
     });
   });
+
+  // After an update, `deleteExtensionsMarkedForRemoval` of VS Code deletes the folder of the old version.
+  itLong('gets a detached run whose extension is deleted', () =>
+    inProject(async ({ store, path: root }) => {
+      const extension = path.join(root, 'extension');
+      for (const name of ['detached-run.cjs', 'engine.cjs', 'runner.cjs', 'worker.cjs', 'pool-worker.cjs'])
+        cpSync(bundle(name), path.join(extension, name));
+      const text = ENDLESS.replace('9_000_000', '9');
+      const run = runOf(root, text);
+      const task = { planned: (await analyze(text)).planned! };
+      const job = { root, run, task, cache: undefined, python: undefined, trusted: [] };
+      startDetached(path.join(extension, 'detached-run.cjs'), store, job);
+      rmSync(extension, { recursive: true });
+      assert.equal((await followRun(store, run.id))?.state, 'finished');
+      assert.equal(store.readRecords(run.id)?.match(/"type":"summary"/g)?.length, 2);
+    }),
+  );
 
   itLong('takes two detached runs and a command at once; stopped, cancelled and killed runs keep their curves', () =>
     inProject(async ({ call, report, store, path: root }) => {

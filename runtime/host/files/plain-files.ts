@@ -13,10 +13,23 @@ import {
 import { renameOver } from './rename-over.ts';
 import { temporaryNameOf } from './temporary-files.ts';
 
+const MAX_STALE_ATTEMPTS = 4;
+
+/** On NFS, access to a file that another machine has replaced fails with ESTALE. Opening it again finds the new file. */
+export function retryIfStale<T>(access: () => T): T {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return access();
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'ESTALE' || attempt === MAX_STALE_ATTEMPTS) throw error;
+    }
+  }
+}
+
 /** `undefined` if there is no such entry, or it cannot be reached. */
 export function statOf(file: string): Stats | undefined {
   try {
-    return lstatSync(file, { throwIfNoEntry: false });
+    return retryIfStale(() => lstatSync(file, { throwIfNoEntry: false }));
   } catch {
     return undefined;
   }
@@ -25,7 +38,7 @@ export function statOf(file: string): Stats | undefined {
 /** `undefined` for anything but a readable regular file. */
 export function readPlain(file: string): string | undefined {
   try {
-    return statOf(file)?.isFile() ? readFileSync(file, 'utf8') : undefined;
+    return statOf(file)?.isFile() ? retryIfStale(() => readFileSync(file, 'utf8')) : undefined;
   } catch {
     return undefined;
   }
@@ -68,12 +81,14 @@ export function readPart(file: string, start: number, length: number): string {
   try {
     if (!statOf(file)?.isFile()) return '';
     const buffer = Buffer.allocUnsafe(length);
-    const opened = openSync(file, 'r');
-    try {
-      return buffer.toString('utf8', 0, readSync(opened, buffer, 0, length, start));
-    } finally {
-      closeSync(opened);
-    }
+    return retryIfStale(() => {
+      const opened = openSync(file, 'r');
+      try {
+        return buffer.toString('utf8', 0, readSync(opened, buffer, 0, length, start));
+      } finally {
+        closeSync(opened);
+      }
+    });
   } catch {
     return '';
   }

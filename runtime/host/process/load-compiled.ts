@@ -167,7 +167,7 @@ function sizeOf(file: string): number {
 }
 
 /** `undefined` if nothing is stored. */
-function compiledFolder(): string | undefined {
+export function compiledFolder(): string | undefined {
   const named = process.env[FOLDER_VARIABLE];
   if (named) return path.resolve(named);
   const caches = cachesFolder(process.env, process.platform);

@@ -5,6 +5,7 @@ import type { StoreRequest } from '../cache/store-request.ts';
 import { openToAppend } from '../files/plain-files.ts';
 import { lowerPriority } from '../process/stream-run.ts';
 import type { PastRun } from './past-run.ts';
+import { inProgramCopy } from './program-copy.ts';
 import type { ProjectStore } from './project-store.ts';
 import type { DetachedTask } from './run-task.ts';
 
@@ -25,7 +26,7 @@ export function startDetached(script: string, store: ProjectStore, job: Detached
   // Followers print the log from its start.
   rmSync(store.fileOf(job.run.id, 'log'), { force: true });
   const log = openToAppend(store.fileOf(job.run.id, 'log'));
-  const child = spawn(process.execPath, [script], {
+  const child = spawn(process.execPath, [inProgramCopy(script)], {
     cwd: store.root,
     detached: true,
     windowsHide: true,

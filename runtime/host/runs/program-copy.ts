@@ -1,0 +1,65 @@
+/** Copies the bundles for a run that outlives its window, because VS Code deletes an extension's folder after an update. */
+import { cpSync, mkdirSync, mkdtempSync, renameSync, rmSync, statSync, utimesSync } from 'node:fs';
+import path from 'node:path';
+import { cachesFolder } from '../cache/caches-folder.ts';
+import { namesIn } from '../cache/files.ts';
+import { sha256 } from '../cache/sha256.ts';
+import { statOf } from '../files/plain-files.ts';
+import { compiledFolder } from '../process/load-compiled.ts';
+import { errorOf } from '../records/records-file.ts';
+
+const PROGRAMS = 'programs';
+/** ms after its last use at which a copy is deleted. */
+const MAX_UNUSED = 7 * 86_400_000;
+
+const isForRuns = (name: string): boolean =>
+  /\.(cjs|mjs|py)$|^syncline_device$/.test(name) && !/^(cli|language-client|library|mcp)/.test(name);
+
+/** Returns the path of `script` in a copy of its folder, which all runs of one build share; `script` if none can be made. */
+export function inProgramCopy(script: string): string {
+  const bundles = path.dirname(script);
+  // A run must survive even if results are not cached.
+  const caches = compiledFolder() ?? cachesFolder({ ...process.env, SYNCLINE_CACHE: '' }, process.platform);
+  if (caches === undefined) return script;
+  const copies = path.join(caches, PROGRAMS);
+  try {
+    const names = namesIn(bundles).filter(isForRuns);
+    const stamps = names.map((name) => statSync(path.join(bundles, name))).map(({ size, mtimeMs }) => [size, mtimeMs]);
+    const copy = path.join(copies, sha256(JSON.stringify([bundles, names, stamps])).slice(0, 16));
+    // Cleaners of caches may have deleted single files.
+    if (!names.every((name) => statOf(path.join(copy, name)))) createCopy(bundles, names, copy);
+    markAsUsed(copy);
+    removeUnused(copies);
+    return path.join(copy, path.basename(script));
+  } catch {
+    return script;
+  }
+}
+
+/** Keeps a copy from being deleted. Other folders are left alone. */
+export function markAsUsed(folder: string): void {
+  const now = new Date();
+  if (path.basename(path.dirname(folder)) === PROGRAMS) errorOf(() => utimesSync(folder, now, now));
+}
+
+/** Other windows see each file whole or not at all. */
+function createCopy(bundles: string, names: readonly string[], copy: string): void {
+  mkdirSync(copy, { recursive: true });
+  const partial = mkdtempSync(`${copy}-`);
+  try {
+    for (const name of names.filter((one) => !statOf(path.join(copy, one)))) {
+      cpSync(path.join(bundles, name), path.join(partial, name), { recursive: true, dereference: true });
+      renameSync(path.join(partial, name), path.join(copy, name));
+    }
+  } finally {
+    rmSync(partial, { recursive: true, force: true });
+  }
+}
+
+function removeUnused(copies: string): void {
+  for (const name of namesIn(copies)) {
+    const copy = path.join(copies, name);
+    const usedAt = statOf(copy)?.mtimeMs ?? Date.now();
+    if (Date.now() - usedAt > MAX_UNUSED) errorOf(() => rmSync(copy, { recursive: true }));
+  }
+}
