@@ -109,10 +109,15 @@ export interface TorchCalls {
     request: { readonly arguments?: TorchArguments },
     answer: { readonly model: TorchModel; readonly sources: readonly string[] },
   ];
-  /** The number of devices of a type, PyTorch's default number of threads, and the memory of the process with its data. */
+  /** PyTorch's default number of threads, the memory of the process with its data, and the devices of a type. */
   resources: [
     { readonly device: string },
-    { readonly nDevices: number; readonly threads: number; readonly residentBytes: number },
+    {
+      readonly threads: number;
+      readonly residentBytes: number;
+      /** The environment variable that selects a device, and its value for each. Absent for the CPU. */
+      readonly devices?: { readonly variable: string; readonly names: readonly string[] };
+    },
   ];
   /** What the work so far depends on. */
   inputs: [{ readonly arguments?: TorchArguments }, TorchInputs];

@@ -9,6 +9,7 @@ import { trustedFolder } from './run-model.ts';
 const MODEL = `import glob, os, signal, sys, time, torch
 sys.path.append(${JSON.stringify(path.resolve('test/torch/device'))})
 import mock_gpu
+os.environ["MOCK_VISIBLE_DEVICES"] = "1,3,4,6"
 visible = os.environ["MOCK_VISIBLE_DEVICES"].split(",")
 torch.mock.device_count = lambda: len(visible)
 def model(): return torch.nn.Linear(2, 1)
@@ -32,9 +33,9 @@ experiment cpus {
 
 describe('a sweep of a PyTorch model', () => {
   const { folder, env, run } = trustedFolder({ 'model.py': MODEL, 'a.syncline': TEXT });
-  env.MOCK_VISIBLE_DEVICES = '1,3,4,6';
+  env.MOCK_VISIBLE_DEVICES = '0';
 
-  it('uses all visible GPUs at once, and equals a serial run', async () => {
+  it('uses all GPUs that its file makes visible at once, and equals a serial run', async () => {
     const parallel = await run('a.syncline', 'gpus');
     assert.equal(parallel.summaries('gpus').length, 8, parallel.stderr);
     for (const gpu of [1, 3, 4, 6]) assert.ok(existsSync(path.join(folder, `gpu-${gpu}`)));

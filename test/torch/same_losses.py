@@ -14,12 +14,11 @@ from typing import Any
 import script
 import torch
 import torch.distributed as dist
+from environments import check_environments
 from launch import launch
+from syncline_device.model import DeviceModel
+from syncline_source import SEEDED, WEIGHTS, Source, UserFile
 from torch import nn
-
-sys.path.append(str(Path(__file__).parents[2] / "runtime/host/torch"))
-from syncline_device.model import DeviceModel  # noqa: E402
-from syncline_source import SEEDED, WEIGHTS, Source, UserFile  # noqa: E402
 
 FOLDER = Path.cwd()
 RUN = {"seed": 0, "device": "cpu", "batch": 0, "accumulation": 1, "workers": 2, "parts": None}
@@ -156,6 +155,7 @@ def main() -> None:
         if arguments["kind"] != "unfreezing":
             assert_equal(resumed_simulation(name, arguments), expected, name, arguments)
     check_gradient_of_adapter()
+    check_environments()
     errors = "".join(one.get("error", "") for of_rank in launch(2, on_ranks) for one in of_rank)
     assert not errors, errors
     losses["drawn"] = drawn_on_device()

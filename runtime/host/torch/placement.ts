@@ -1,5 +1,5 @@
 /** How many Python processes run the points of an experiment, and on which GPUs. */
-import { freemem } from 'node:os';
+import { freemem, totalmem } from 'node:os';
 import type { Expr } from '../../api/expr.ts';
 import type { Experiment } from '../../api/plan.ts';
 import { type TorchCalls, type TorchModel, usesTorch } from '../../api/torch.ts';
@@ -10,6 +10,8 @@ export interface Placement {
   readonly environments: readonly NodeJS.ProcessEnv[];
   /** Of each process; PyTorch's default if absent. */
   readonly threads?: number;
+  /** A sentence, if the memory looks short. */
+  readonly warning?: string;
 }
 
 export const SINGLE_PROCESS: Placement = { environments: [{}] };
@@ -37,6 +39,16 @@ export function devicesOf(experiment: Experiment): readonly string[] {
 const nodesIn = (part: unknown): Expr[] =>
   typeof part === 'object' && part !== null ? [part as Expr, ...Object.values(part).flatMap(nodesIn)] : [];
 
+/** On macOS, `freemem` counts only the unused pages, which the file cache keeps near zero (libuv issue 3897). */
+function availableMemory(): number {
+  const available = process.platform === 'darwin' ? totalmem() : freemem();
+  return Math.min(available, process.constrainedMemory() || Number.POSITIVE_INFINITY);
+}
+
+/** The tasks of `submit` set `--jobs` to their cores, which the user has not chosen as a number of processes. */
+const isTaskOfSubmit = (env: NodeJS.ProcessEnv): boolean =>
+  env.SLURM_ARRAY_TASK_ID !== undefined && env.SLURM_JOB_NAME?.startsWith('syncline-') === true;
+
 /** `jobs` is the number that the user has asked for. Without it, all GPUs are used, and one process has all cores. */
 export async function placementOf(
   experiment: Experiment,
@@ -48,23 +60,26 @@ export async function placementOf(
   const [device, ...others] = devicesOf(experiment);
   const nRuns = experiment.search ? Number.POSITIVE_INFINITY : countPoints(experiment.axes) * experiment.repeat;
   const limit = Math.min(nRuns, jobs ?? (device === 'cpu' ? 1 : nRuns));
-  if (device === undefined || others.length > 0 || limit <= 1) return SINGLE_PROCESS;
-  // Several backends follow the convention of CUDA. A device with an index, such as `cuda:1`, has no such variable.
-  const variable = `${device.toUpperCase()}_VISIBLE_DEVICES`;
-  if (device !== 'cpu' && device !== 'cuda' && env[variable] === undefined) return SINGLE_PROCESS;
-  const { nDevices, threads, residentBytes } = await resourcesOf(device);
+  if (device === undefined || others.length > 0 || device.includes(':') || limit <= 1) return SINGLE_PROCESS;
+  const { devices, threads, residentBytes } = await resourcesOf(device);
+  const wanted = Math.min(limit, devices?.names.length ?? limit);
   const ofRun = device === 'cpu' ? PARAMETER_COPIES * model.parameterBytes + BATCH * model.activationBytes : 0;
-  const available = Math.min(freemem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
   // The first process is running already.
-  const fitting = Math.floor((available + residentBytes) / (residentBytes + ofRun));
-  const count = Math.min(limit, fitting, device === 'cpu' ? limit : nDevices);
-  if (count <= 1) return SINGLE_PROCESS;
-  const visible = env[variable]?.split(',');
+  const fitting = Math.max(1, Math.floor((availableMemory() + residentBytes) / (residentBytes + ofRun)));
+  const isObeyed = jobs !== undefined && !isTaskOfSubmit(env);
+  const count = isObeyed ? wanted : Math.min(wanted, fitting);
+  const shortage = `the available memory is probably enough for only ${fitting} of ${wanted} Python processes`;
+  const consequence = isObeyed ? 'if points fail, lower `--jobs`' : `starting ${count}`;
+  const warning = fitting < wanted ? { warning: `${shortage}; ${consequence}` } : {};
+  if (count <= 1) return { ...SINGLE_PROCESS, ...warning };
   return {
-    // The first process sees all devices, and uses the first.
+    // The first process sees all devices, and uses the first. `syncline_gpus.py` reads the second variable.
     environments: Array.from({ length: count }, (_, index) =>
-      device === 'cpu' || index === 0 ? {} : { [variable]: visible?.[index].trim() ?? String(index) },
+      devices && index > 0
+        ? { [devices.variable]: devices.names[index], SYNCLINE_PINNED_VARIABLE: devices.variable }
+        : {},
     ),
     ...(!env.OMP_NUM_THREADS && { threads: Math.max(1, Math.floor(threads / count)) }),
+    ...warning,
   };
 }

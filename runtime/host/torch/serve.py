@@ -25,6 +25,7 @@ if TYPE_CHECKING:
     import syncline_data
     import syncline_device.model
     import syncline_device.session
+    import syncline_gpus
     import syncline_inputs
     import syncline_run
     import syncline_source
@@ -111,7 +112,7 @@ class Server:
         if (threads or own) != current:
             torch.set_num_threads(threads or own)
 
-    def resources(self, device: str) -> dict[str, int]:
+    def resources(self, device: str) -> dict[str, Any]:
         torch = sys.modules["torch"]
         resident_bytes = 2**30
         if os.name == "posix":
@@ -120,9 +121,9 @@ class Server:
             peak = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
             resident_bytes = peak * {"darwin": 1}.get(sys.platform, 1024)
         return {
-            "nDevices": 1 if device == "cpu" else getattr(torch, device).device_count(),
             "threads": self.own_threads or torch.get_num_threads(),
             "residentBytes": resident_bytes,
+            **({} if device == "cpu" else {"devices": syncline_gpus.visible_devices(device)}),
         }
 
     def end(self, code: int) -> None:
@@ -175,7 +176,7 @@ def read_requests(stream: BinaryIO, requests: queue.SimpleQueue[bytes], folder: 
 
 
 def main(folder: str, vector: str = "vector") -> None:
-    global syncline_data, syncline_device, syncline_inputs, syncline_run, syncline_source
+    global syncline_data, syncline_device, syncline_gpus, syncline_inputs, syncline_run, syncline_source
     # The user's code gets an empty input, and prints to standard error.
     incoming, outgoing = os.fdopen(os.dup(0), "rb"), os.fdopen(os.dup(1), "wb")
     os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
@@ -196,9 +197,12 @@ def main(folder: str, vector: str = "vector") -> None:
         import syncline_data
         import syncline_device.model
         import syncline_device.session
+        import syncline_gpus
         import syncline_inputs
         import syncline_run
         import syncline_source
+
+        syncline_gpus.keep_assigned_device()
     except Exception as error:
         found = "has no PyTorch" if importlib.util.find_spec("torch") is None else f"cannot import PyTorch: {error}"
         unusable = {"message": f"the Python at `{sys.executable}` {found}".splitlines()[0], "isMissing": True}

@@ -36,13 +36,28 @@ HASHED_STREAM_SAMPLES = 64
 MISSING = "missing"
 FILE = "the file "
 HERE = os.path.dirname(os.path.abspath(__file__))
-SYSTEM = ("/proc", "/sys", "/dev", "/etc", "/usr/lib", "/usr/share", sysconfig.get_path("stdlib"))
+SYSTEM = ("/proc/", "/sys/", "/dev/", "/etc/", "/usr/lib/", "/usr/share/")
+
+
+def real_path(path: str) -> str:
+    """One spelling of a path: Homebrew reaches Python through links, and Windows has both `Lib` and `lib`."""
+    return os.path.normcase(os.path.realpath(path))
+
+
+STANDARD_LIBRARY = tuple(
+    os.path.join(real_path(folder), "") for folder in (sysconfig.get_path("stdlib"), os.path.dirname(os.__file__))
+)
+
+
+def is_standard(path: str) -> bool:
+    # Environments of Nix and Spack are folders of links to single files, so the file's own link is not followed.
+    return os.path.join(real_path(os.path.dirname(path)), "").startswith(STANDARD_LIBRARY)
 
 
 def is_users(path: str) -> bool:
     is_ours = path.startswith((os.path.join(HERE, "syncline_"), os.path.join(HERE, "torch-server")))
     is_installed = "site-packages" in path or "dist-packages" in path or "torchinductor_" in path
-    return not (is_ours or is_installed or path.startswith(tuple(os.path.join(one, "") for one in SYSTEM)))
+    return not (is_ours or is_installed or path.startswith(SYSTEM) or is_standard(path))
 
 
 class ReadFiles:
@@ -72,7 +87,7 @@ class ReadFiles:
             return
         with contextlib.suppress(ValueError):
             path = importlib.util.source_from_cache(path)
-        if path not in self.hashes and is_users(path) and (len(self.hashes) < MAX_FILES or path.endswith(".py")):
+        if path not in self.hashes and (len(self.hashes) < MAX_FILES or path.endswith(".py")) and is_users(path):
             self.hashes[path] = self.hash_of(path)
 
     def hash_of(self, path: str) -> str:

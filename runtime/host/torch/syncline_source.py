@@ -13,7 +13,7 @@ from typing import Any
 
 import torch
 from syncline_data import Data, UsageError, argument_names, arguments_for
-from syncline_inputs import READ_FILES, hash_of_samples
+from syncline_inputs import READ_FILES, hash_of_samples, is_standard
 from syncline_loss import labels_in, scores_in
 from syncline_model import ModelFile, UserModel
 from syncline_probe import check_modes, check_shared_state
@@ -44,7 +44,7 @@ def local_modules(folder: str) -> dict[str, str]:
         for name, path in own.items()
         if isinstance(path, str) and path.startswith(inside) and name != "__main__"
         if not (name.startswith("syncline_") and path.startswith(HERE))
-        if "site-packages" not in path and not path.startswith(environments)
+        if "site-packages" not in path and not path.startswith(environments) and not is_standard(path)
     }
 
 

@@ -192,6 +192,7 @@ export function createTorchHost(options: TorchHostOptions): TorchHost {
       const resourcesOf = (device: string) => call(model.uri, 'resources', { device });
       // The runs report what is wrong with the model.
       const placement = await placementOf(experiment, model, jobs, resourcesOf).catch(() => SINGLE_PROCESS);
+      if (placement.warning) onOutput(`warning: ${placement.warning}\n`);
       if (!isClosed) pool.place(placement);
       return { ...(await link), nProcesses: placement.environments.length };
     },

@@ -5,9 +5,15 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { exportAll } from '../../driver/pytorch/export-all.ts';
 
-const IMPORTED = ['test/torch/export', 'test/torch/export/loops', 'test/torch/device', 'templates/pytorch'];
+const IMPORTED = [
+  'test/torch/export',
+  'test/torch/export/loops',
+  'test/torch/device',
+  'templates/pytorch',
+  'runtime/host/torch',
+];
 
-/** The script runs in `folder`, and can import its modules, the test helpers and the support package. */
+/** The script runs in `folder`, and can import its modules, the test helpers, the support package and the simulation's modules. */
 export function runPython(script: string, folder: string): void {
   const PYTHONPATH = [folder, ...IMPORTED].map((one) => path.resolve(one)).join(path.delimiter);
   const env = { ...process.env, PYTHONPATH };
