@@ -31,7 +31,7 @@ async function main(): Promise<void> {
   const metadata = openProjectStore(job.root, '.').fileOf(job.run.id, 'json');
   setInterval(() => existsSync(metadata) || interrupt.abort(), CHECK_INTERVAL).unref();
   const bundles = path.dirname(process.argv[1]);
-  setInterval(markAsUsed, MARK_INTERVAL, bundles).unref();
+  setInterval(() => markAsUsed(bundles, Date.now()), MARK_INTERVAL).unref();
   const { stdout, stderr } = process;
   const caller = {
     stdout,

@@ -118,7 +118,7 @@ describe('the store of runs', () => {
       const job = { root, run, task, cache: undefined, python: undefined, trusted: [] };
       startDetached(path.join(extension, 'detached-run.cjs'), store, job);
       rmSync(extension, { recursive: true });
-      assert.equal((await followRun(store, run.id))?.state, 'finished');
+      assert.equal((await followRun(store, run.id))?.state, 'done');
       assert.equal(store.readRecords(run.id)?.match(/"type":"summary"/g)?.length, 2);
     }),
   );

@@ -38,7 +38,7 @@ describe('the source of a plugin', () => {
           await server.request('initialize', {
             processId: process.pid,
             rootUri: uriOf('.'),
-            capabilities: {},
+            capabilities: { textDocument: { definition: { linkSupport: true } } },
             initializationOptions: { trusted: true },
           });
           server.notify('initialized', {});

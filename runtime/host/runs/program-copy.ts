@@ -15,8 +15,11 @@ const MAX_UNUSED = 7 * 86_400_000;
 const isForRuns = (name: string): boolean =>
   /\.(cjs|mjs|py)$|^syncline_device$/.test(name) && !/^(cli|language-client|library|mcp)/.test(name);
 
-/** Returns the path of `script` in a copy of its folder, which all runs of one build share; `script` if none can be made. */
-export function inProgramCopy(script: string): string {
+/**
+ * Returns the path of `script` in a copy of its folder, which all runs of one build share; `script` if none can be made.
+ * `now` is in ms since 1970.
+ */
+export function inProgramCopy(script: string, now: number): string {
   const bundles = path.dirname(script);
   // A run must survive even if results are not cached.
   const caches = compiledFolder() ?? cachesFolder({ ...process.env, SYNCLINE_CACHE: '' }, process.platform);
@@ -28,8 +31,8 @@ export function inProgramCopy(script: string): string {
     const copy = path.join(copies, sha256(JSON.stringify([bundles, names, stamps])).slice(0, 16));
     // Cleaners of caches may have deleted single files.
     if (!names.every((name) => statOf(path.join(copy, name)))) createCopy(bundles, names, copy);
-    markAsUsed(copy);
-    removeUnused(copies);
+    markAsUsed(copy, now);
+    removeUnused(copies, now);
     return path.join(copy, path.basename(script));
   } catch {
     return script;
@@ -37,9 +40,8 @@ export function inProgramCopy(script: string): string {
 }
 
 /** Keeps a copy from being deleted. Other folders are left alone. */
-export function markAsUsed(folder: string): void {
-  const now = new Date();
-  if (path.basename(path.dirname(folder)) === PROGRAMS) errorOf(() => utimesSync(folder, now, now));
+export function markAsUsed(folder: string, now: number): void {
+  if (path.basename(path.dirname(folder)) === PROGRAMS) errorOf(() => utimesSync(folder, now / 1000, now / 1000));
 }
 
 /** Other windows see each file whole or not at all. */
@@ -56,10 +58,10 @@ function createCopy(bundles: string, names: readonly string[], copy: string): vo
   }
 }
 
-function removeUnused(copies: string): void {
+function removeUnused(copies: string, now: number): void {
   for (const name of namesIn(copies)) {
     const copy = path.join(copies, name);
-    const usedAt = statOf(copy)?.mtimeMs ?? Date.now();
-    if (Date.now() - usedAt > MAX_UNUSED) errorOf(() => rmSync(copy, { recursive: true }));
+    const usedAt = statOf(copy)?.mtimeMs ?? now;
+    if (now - usedAt > MAX_UNUSED) errorOf(() => rmSync(copy, { recursive: true }));
   }
 }

@@ -26,7 +26,7 @@ export function startDetached(script: string, store: ProjectStore, job: Detached
   // Followers print the log from its start.
   rmSync(store.fileOf(job.run.id, 'log'), { force: true });
   const log = openToAppend(store.fileOf(job.run.id, 'log'));
-  const child = spawn(process.execPath, [inProgramCopy(script)], {
+  const child = spawn(process.execPath, [inProgramCopy(script, store.clock.now())], {
     cwd: store.root,
     detached: true,
     windowsHide: true,

@@ -14,15 +14,19 @@ describe('the memory check', () => {
     const { issues } = await analyze(
       `optimizer listing { state old = [zeros() for k in 1 .. 800]\nx = x - old[0] }\nexperiment e { train ${line} for 2 steps }`,
     );
+    assert.deepEqual(
+      issues.filter(({ severity }) => severity === 'error'),
+      [],
+    );
     const found = issues.find(({ code }) => code === 'train/memory');
     return found ? `${found.message}; ${found.hint}` : '';
   }
   const oneArray = (nWorkers: number) =>
-    `quadratic(dimension: 1_000_000) with localSgd(0.1) across workers(${nWorkers})`;
-  const manyArrays = 'quadratic(dimension: 1_000_000) with listing';
+    `quadratic(dimension: 1_000_000) with localSgd(0.1, period: 2) across workers(${nWorkers})`;
+  const manyArrays = (dimension: number) => `quadratic(dimension: ${dimension}) with listing`;
 
   it('allows large arrays in Node', async () => {
-    assert.deepEqual([await warningOf(oneArray(300)), await warningOf(manyArrays)], ['', '']);
+    assert.deepEqual([await warningOf(oneArray(400)), await warningOf(manyArrays(999_000))], ['', '']);
   });
 
   // PartitionAlloc stops at about 2 GiB (Electron pull request 52923), and the allocator of V8's sandbox at 8 GiB.
@@ -30,6 +34,9 @@ describe('the memory check', () => {
     process.versions.electron = '37.0.0';
     assert.equal(await warningOf(oneArray(260)), '');
     assert.match(await warningOf(oneArray(300)), /one array of 2.4 GB.*at most 2.15 GB.*`syncline run` in a terminal/);
-    assert.match(await warningOf(manyArrays), /VS Code gives a run at most 8.59 GB.*`syncline run` in a terminal/);
+    assert.match(
+      await warningOf(manyArrays(1_000_000)),
+      /VS Code gives a run at most 8.59 GB.*`syncline run` in a terminal/,
+    );
   });
 });
