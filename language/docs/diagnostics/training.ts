@@ -90,8 +90,8 @@ export const TRAINING_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'train/memory',
     severity: 'warning',
-    when: 'the parameters of all workers, the activations of a batch or the training samples need more memory than this machine has.',
-    why: 'The run would fail immediately on this machine, but may succeed on a larger one.',
+    when: 'the parameters of all workers, the activations of a batch or the training samples need more memory than this machine has, or than desktop VS Code allows.',
+    why: 'The run would fail immediately here, but may succeed on a larger machine. Desktop VS Code limits one array to 2 GiB and all arrays to 8 GiB; `syncline run` in a terminal does not.',
     fix: 'Use fewer workers, a smaller problem or fewer samples. `gradient` gives a small problem the message size of a large one.',
   },
   {

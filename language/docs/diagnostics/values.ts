@@ -189,7 +189,7 @@ export const VALUE_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'python/large',
     severity: 'warning',
-    when: 'a PyTorch model has more than 30 million weights and `vectors: host`, or its run probably needs more memory than this machine has.',
+    when: 'a PyTorch model has more than 30 million weights and `vectors: host`, or its run probably needs more memory than this machine has or desktop VS Code allows.',
     why: 'On the host, Syncline keeps several float64 copies of the weights per worker, and updates them on one core.',
     fix: 'Freeze parameters, use fewer workers, or train a smaller model with `gradient:` of `workers` for the real message size.',
   },

@@ -104,7 +104,9 @@ function shortage(
     const { inOneArray = 0 } = share;
     const limit = exceededArrayLimit(inOneArray);
     if (!limit) continue;
-    const message = `a run needs one array of ${roughly(inOneArray)} for ${share.what()}, and an array can hold at most ${roughly(limit.bytes)}${limit.isOfNode ? '' : ' in desktop VS Code and in browsers'}`;
+    const where = limit.isOfNode ? '' : ' in desktop VS Code and in browsers';
+    const array = `one array of ${roughly(inOneArray)}, but an array can hold at most ${roughly(limit.bytes)}${where}`;
+    const message = needs(array);
     return { share, message, isOfProcess: !limit.isOfNode };
   }
   if (total - externalBytes <= totalArrayLimit()) return undefined;
