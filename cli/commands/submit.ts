@@ -64,10 +64,7 @@ export async function submit(
   const folder = path.resolve(cwd, out);
   const slurmFolder = path.join(folder, 'slurm');
   const clusters = clustersOf(options);
-  const onlyCluster = clusters.length === 1 ? clusters[0] : undefined;
-  let submission = options.dryRun ? undefined : await findSubmission(slurmFolder);
-  // Syncline 0.6 and earlier did not record the cluster.
-  if (submission && submission.cluster === undefined) submission = { ...submission, cluster: onlyCluster };
+  let submission = options.dryRun ? undefined : await findSubmission(slurmFolder, clusters);
   const gpus = options.gpus ?? gpusOf(experiments);
   // A task without work would still wait for its GPU.
   const isLimited = gpus > 0 || experiments.some(({ search }) => search);
@@ -130,7 +127,7 @@ export async function submit(
     }
     const missing = await shardsMissing(shards, experiments.length, all, cwd);
     if (missing.length > 0) {
-      const largest = await largestArray(onlyCluster);
+      const largest = await largestArray(clusters.length === 1 ? clusters[0] : undefined);
       if (tasks > largest)
         throw new UsageError(`this Slurm cluster allows arrays of at most ${largest} tasks, found ${tasks}`);
       const inputs = await Promise.all(

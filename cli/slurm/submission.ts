@@ -7,7 +7,7 @@ import type { TorchInputs } from '../../runtime/api/torch.ts';
 import { makeFolder } from '../../runtime/host/files/make-folder.ts';
 import { statOf } from '../../runtime/host/files/plain-files.ts';
 import { hasEnded, ownProcessName } from '../../runtime/host/process/process-name.ts';
-import { findArray, submitArray, submitMerge } from './slurm.ts';
+import { findArray, statesOf, submitArray, submitMerge } from './slurm.ts';
 
 export interface Work {
   /** Hash of everything that is run. */
@@ -22,7 +22,7 @@ export interface Submission extends Work {
   /** Slurm job ids. There is no merge job if Slurm has refused it. */
   readonly array: string;
   readonly merge?: string;
-  /** Absent for the default cluster. */
+  /** Empty for the default cluster. Syncline 0.6 and earlier did not record it. */
   readonly cluster?: string;
 }
 
@@ -71,19 +71,28 @@ function readSubmission(folder: string): Submission | undefined {
 const record = (folder: string, submission: Submission): Promise<unknown> =>
   writeAtomically(filesIn(folder).submission, `${JSON.stringify(submission)}\n`);
 
+/** `clusters` are searched for the jobs of a submission that has not recorded its cluster. */
+export async function findSubmission(folder: string, clusters: readonly string[]): Promise<Submission | undefined> {
+  await settleAttempt(folder);
+  const submission = readSubmission(folder);
+  if (!submission || submission.cluster !== undefined) return submission;
+  for (const cluster of clusters) if (await statesOf(submission.array, cluster)) return { ...submission, cluster };
+  return submission;
+}
+
 /** Slurm may have accepted an array although `sbatch` timed out or the command was killed. It is then recorded now. */
-export async function findSubmission(folder: string): Promise<Submission | undefined> {
+async function settleAttempt(folder: string): Promise<void> {
   const files = filesIn(folder);
   const attemptedAt = statOf(files.attempt)?.mtimeMs;
-  if (attemptedAt === undefined) return readSubmission(folder);
+  if (attemptedAt === undefined) return;
   const { work, name, clusters = [], owner } = readJson<Attempt>(files.attempt);
   const isRecent = Date.now() - attemptedAt < MAX_ATTEMPT_TIME;
   if (owner && isRecent && !hasEnded(owner)) throw busy(folder);
   const job = work && name ? await findArray(name, files.array, clusters) : undefined;
   const known = readSubmission(folder);
-  if (work && job && job.id !== known?.array) await record(folder, { ...work, array: job.id, cluster: job.cluster });
+  if (work && job && job.id !== known?.array)
+    await record(folder, { ...work, array: job.id, cluster: job.cluster ?? '' });
   rmSync(files.attempt, { force: true });
-  return readSubmission(folder);
 }
 
 /**
@@ -114,7 +123,7 @@ export async function queueJobs(
       isUncertain = error instanceof TryAgainError;
       throw error;
     });
-    const withoutMerge: Submission = { ...work, array: array.id, cluster: array.cluster };
+    const withoutMerge: Submission = { ...work, array: array.id, cluster: array.cluster ?? '' };
     await record(folder, withoutMerge);
     isUncertain = false;
     const merge = await submitMerge(files.merge, array).catch((error: Error) => error);

@@ -6,30 +6,32 @@ import os
 from typing import Any
 
 import torch
+from syncline_random import is_initialized
 
 # Names the variable with which Syncline has selected the GPU of this process.
 PINNED = "SYNCLINE_PINNED_VARIABLE"
 
 
 def visible_devices(kind: str) -> dict[str, Any]:
-    """The variable that selects devices of a kind, and its current items. Call it after the user's file has run.
+    """The variable that selects devices of a kind, and its items to choose from.
 
-    The rules are those of `torch.cuda._parse_visible_devices`: under ROCm, `HIP_VISIBLE_DEVICES` takes precedence, and
+    It follows `torch.cuda._parse_visible_devices`: under ROCm, `HIP_VISIBLE_DEVICES` takes precedence, and
     counts among the devices that `ROCR_VISIBLE_DEVICES` leaves.
     """
-    backend = getattr(torch, kind)
     variable = f"{kind.upper()}_VISIBLE_DEVICES"
     listed = os.environ.get(variable)
     if kind == "cuda" and torch.version.hip:
         variable = "HIP_VISIBLE_DEVICES"
         listed = os.environ.get(variable, None if "ROCR_VISIBLE_DEVICES" in os.environ else listed)
-    names = [str(k) for k in range(backend.device_count())]
-    if listed is not None:
-        names = [name.strip() for name in listed.split(",")][: len(names)]
-    # Other backends follow the convention of CUDA only if the variable is set. A file may also select one GPU itself.
-    is_selectable = kind == "cuda" or listed is not None
-    has_selected = is_selectable and backend.is_initialized() and backend.current_device() != 0
-    return {"variable": variable, "names": names if is_selectable and not has_selected else names[:1]}
+    # Other backends follow the convention of CUDA only if the variable is set.
+    if kind != "cuda" and listed is None:
+        return {"variable": variable, "names": []}
+    backend = getattr(torch, kind)
+    if is_initialized(backend) and backend.current_device() != 0:  # the file has selected one GPU itself
+        return {"variable": variable, "names": []}
+    count = backend.device_count()
+    names = [str(k) for k in range(count)] if listed is None else [name.strip() for name in listed.split(",")]
+    return {"variable": variable, "names": names[:count]}
 
 
 def keep_assigned_device() -> None:

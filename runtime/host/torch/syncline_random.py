@@ -29,7 +29,7 @@ def seed_all(seed: int, device_seed: int | None = None) -> None:
         sys.modules["numpy"].random.seed(seed % 2**32)
 
 
-@functools.cache
+@functools.lru_cache(maxsize=None)
 def seed_later_backends() -> None:
     """Gives the current seed to a backend that the user's code imports, such as `torch_npu`, when it registers."""
     register = torch._register_device_module
@@ -42,6 +42,11 @@ def seed_later_backends() -> None:
     torch._register_device_module = register_and_seed
 
 
+def is_initialized(backend: Any) -> bool:
+    """A backend without lazy initialization is ready if it is available."""
+    return bool(backend.is_initialized() if hasattr(backend, "is_initialized") else backend.is_available())
+
+
 class RandomState:
     """The current state of all global generators. It initializes no GPU, which would fix the visible devices."""
 
@@ -51,15 +56,17 @@ class RandomState:
         self.cpu = torch.get_rng_state()
         self.python = random.getstate()
         self.numpy = numpy and numpy.random.get_state()
+        self.mps = torch.mps.get_rng_state() if hasattr(torch, "mps") and torch.backends.mps.is_available() else None
         self.devices: list[tuple[Any, int, torch.Tensor]] = []
         # A backend that is not initialized has drawn nothing, and has queued the last call that seeded it.
         self.queued_seeds: list[tuple[Any, Any]] = []
-        for name in ("cuda", "xpu", "mps", torch._C._get_privateuse1_backend_name()):
+        for name in ("cuda", "xpu", getattr(torch._C, "_get_privateuse1_backend_name", str)()):
             backend: Any = getattr(torch, name, None)
-            if hasattr(backend, "get_rng_state") and getattr(backend, "is_initialized", backend.is_available)():
+            if hasattr(backend, "get_rng_state") and is_initialized(backend):
                 self.devices += [(backend, k, backend.get_rng_state(k)) for k in range(backend.device_count())]
             elif hasattr(backend, "_lazy_seed_tracker"):
-                self.queued_seeds += [(backend, call[0]) for call in backend._lazy_seed_tracker.get_calls()[-1:]]
+                calls = backend._lazy_seed_tracker.get_calls()
+                self.queued_seeds += [(backend, call[0]) for call in calls[-1:] if call]
 
     def restore(self) -> None:
         seed_all(self.seed)
@@ -67,6 +74,8 @@ class RandomState:
         random.setstate(self.python)
         if self.numpy:
             sys.modules["numpy"].random.set_state(self.numpy)
+        if self.mps is not None:
+            torch.mps.set_rng_state(self.mps)
         for backend, index, state in self.devices:
             backend.set_rng_state(state, index)
         for backend, call in self.queued_seeds:
