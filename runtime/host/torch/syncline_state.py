@@ -1,7 +1,7 @@
 """The state of a model besides its trained weights: buffers, frozen parameters, and attributes such as counters.
 
-All workers of a run take turns on one module. Each keeps only the values that differ from the initial ones, so a frozen
-backbone exists once. Exported training scripts include this code, for their checkpoints and evaluations.
+All workers of a run take turns on one module. Each keeps only the values that differ from the initial ones, so a
+frozen backbone exists once. Exported training scripts include this code, for their checkpoints and evaluations.
 """
 
 from __future__ import annotations
