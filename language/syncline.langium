@@ -21,14 +21,14 @@ TypeName: name=Word ('<' item=TypeName '>')?;
 
 LetDeclaration: 'let' name=Name '=' value=Expression;
 
-// fn half(k: count) = k div 2
-FnDeclaration: 'fn' name=Name '(' (parameters+=Parameter (',' parameters+=Parameter)*)? ')' '=' value=Expression;
+// fn half(k: count) = k div 2   fn half(k: count) { return k div 2 }
+FnDeclaration: 'fn' name=Name '(' (parameters+=Parameter (',' parameters+=Parameter)*)? ')' ('=' value=Expression | body=Block);
 
 // Bodies. One list of statements for all categories: which of them fits where is said by the checker, in better words.
 Block: {infer Block} '{' statements+=BodyStatement* '}';
 
 BodyStatement: NodeDeclaration | Link | Use | Interfaces | Grid | Routes | Chunks | Step | Transfer | ScheduleMode | State | Require
-  | BodyMeasure | RunCollective | Break
+  | BodyMeasure | RunCollective | Break | Return
   | For | ForEach | While | If | LetDeclaration | Assignment;
 
 // node gpu[8]   switch spine[2, 4]   switch nvlink reduces
@@ -81,6 +81,8 @@ Span: start=Expression (operator=('..' | '..<') end=Expression ('by' by=Expressi
 While: 'while' condition=Expression body=Block;
 
 Break: {infer Break} 'break';
+
+Return: 'return' value=Expression;
 
 If: 'if' condition=Expression whenTrue=Block ('else' (whenFalse=Block | elseIf=If))?;
 
@@ -185,7 +187,7 @@ type Importable = KindDeclaration | LetDeclaration | FnDeclaration;
 Name returns string: ID | 'compressor' | 'aggregator' | 'attack' | 'each'
   | 'on' | 'using' | 'by' | 'in' | 'log' | 'where' | 'with' | 'across' | 'for' | 'steps' | 'until' | 'within' | 'from'
   | 'to' | 'as' | 'then' | 'step' | 'chunks' | 'interfaces' | 'dataflow' | 'lockstep' | 'workers'
-  | 'reduces' | 'while' | 'grid' | 'wraps' | 'beside' | 'maximizes' | 'epochs' | 'rounds' | 'via' | 'run' | 'break'
+  | 'reduces' | 'while' | 'grid' | 'wraps' | 'beside' | 'maximizes' | 'epochs' | 'rounds' | 'via' | 'run' | 'break' | 'return'
   | FreeCollectiveWord | FreeSettingWord | 'search' | 'runs' | GoalWord | 'pretrain' | 'tokens' | 'at' | 'calibrate' | 'significantly' | 'halving';
 Word returns string: Name | 'topology' | 'algorithm' | 'workload' | 'problem' | 'optimizer' | 'let' | 'experiment' | 'import' | 'allreduce' | 'train' | 'vary'
   | 'fidelity' | 'overlap' | 'repeat' | 'seed' | 'measure' | 'chart' | 'expect' | 'fn' | 'if' | 'else' | 'node' | 'switch' | 'link' | 'use' | 'reduce' | 'copy'

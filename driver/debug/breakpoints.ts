@@ -24,7 +24,7 @@ export function bindBreakpoint(
   const place = file.placeAt(uriOf(path), line);
   if (!place) return refused('Breakpoints stop in bodies and functions; this line is in none.');
   const source = file.sources[place.source];
-  if ('statements' in source && !bodiesIn(point.experiment).has(source)) {
+  if ('category' in source && 'statements' in source && !bodiesIn(point.experiment).has(source)) {
     return refused(`The experiment ${point.experiment.name} does not use this body.`);
   }
   try {

@@ -2,7 +2,9 @@
  * The translation of each operator and elementary function. Python's own are used where they cannot raise an
  * exception, and otherwise the functions of `scalars.py`.
  */
+
 import type { BinaryOperator } from '../../runtime/api/expr.ts';
+import { listCallName } from '../../runtime/base/expr/call-names.ts';
 import {
   asCondition,
   asInt,
@@ -143,7 +145,20 @@ const extreme =
 const maximum = extreme('maximum', 'max');
 const minimum = extreme('minimum', 'min');
 
-/** By the names of `FUNCTIONS`. */
+/** A list with the items of others. */
+const rearranged = (text: string, lists: readonly Code[]): Code => ({
+  ...number(text),
+  form: lists.some(({ form }) => form === 'vectors') ? 'vectors' : 'plain',
+  shares: 'mutable',
+  compressed: lists.find(({ compressed }) => compressed)?.compressed,
+});
+
+const indexOfExtreme =
+  (name: string): OfCodes =>
+  ([list]) =>
+    integer(`${name}(enumerate(${list.text}), key=lambda pair: pair[1])[0]`);
+
+/** By the names of calls in plans. */
 export const FUNCTION_TRANSLATIONS: Readonly<Record<string, OfCodes>> = {
   ...Object.fromEntries(['sqrt', 'log2', 'log', 'exp', 'sin', 'cos', 'tanh'].map((name) => [name, elementwise(name)])),
   max: maximum,
@@ -157,4 +172,11 @@ export const FUNCTION_TRANSLATIONS: Readonly<Record<string, OfCodes>> = {
   length: ([list]) => integer(`len(${list.text})`),
   sum: ([list]) => number(`sum(${list.text})`),
   contains: ([list, item]) => truthValue(infix(item, 'in', list, BINDS.compare), []),
+  [listCallName('+')]: (lists) => rearranged(`[${lists.map((list) => `*${operand(list)}`).join(', ')}]`, lists),
+  [listCallName('reversed')]: ([list]) => rearranged(`${operand(list)}[::-1]`, [list]),
+  [listCallName('sort')]: ([list]) => rearranged(`sorted(${list.text})`, [list]),
+  [listCallName('min')]: ([list]) => rearranged(`min(${list.text})`, [list]),
+  [listCallName('max')]: ([list]) => rearranged(`max(${list.text})`, [list]),
+  [listCallName('argmin')]: indexOfExtreme('min'),
+  [listCallName('argmax')]: indexOfExtreme('max'),
 };

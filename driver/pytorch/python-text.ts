@@ -6,13 +6,13 @@ export const KEYWORDS = words(`False None True and as assert async await break c
 finally for from global if import in is lambda nonlocal not or pass raise return try while with yield`);
 
 /** Built-in names that translated bodies call. */
-export const CALLED_BUILTINS = words('abs enumerate float int len list max min range sum');
+export const CALLED_BUILTINS = words('abs enumerate float int len list max min range sorted sum');
 
 /** A top-level definition with one of these names could break the support code. */
 export const BUILTINS = [
   ...CALLED_BUILTINS,
   ...words(`all any bool bytes callable dict divmod filter frozenset getattr hasattr id isinstance iter map next object pow
-NotImplemented print property repr reversed round set setattr slice sorted staticmethod str super tuple type vars zip`),
+NotImplemented print property repr reversed round set setattr slice staticmethod str super tuple type vars zip`),
 ];
 
 /** `wanted`, or a similar identifier that is not taken. Leading underscores have a meaning in Python. */

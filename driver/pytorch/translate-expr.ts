@@ -1,6 +1,8 @@
 /** Translates the expressions of a body to Python. */
+
 import type { BodyBinding } from '../../runtime/api/body.ts';
 import type { Expr } from '../../runtime/api/expr.ts';
+import { isPluginCall, writtenName } from '../../runtime/base/expr/call-names.ts';
 import { partsOf } from '../../runtime/base/expr/walk.ts';
 import { readOnce } from '../../runtime/bodies/methods/lower-expr.ts';
 import type { Word } from '../../runtime/bodies/methods/words/word.ts';
@@ -198,7 +200,7 @@ export function translateCall(source: Of<'call'>, args: readonly Code[], scope: 
     source.fn,
     args.map(({ form }) => form),
   );
-  if (!word) return FUNCTION_TRANSLATIONS[source.fn](args);
+  if (!word) return FUNCTION_TRANSLATIONS[source.fn]?.(args) ?? refuseCall(source, scope);
   scope.unit.words.add(word);
   const takesAll = (position: number): boolean => word.params[position]?.isGathered === true;
   const translation =
@@ -214,6 +216,14 @@ export function translateCall(source: Of<'call'>, args: readonly Code[], scope: 
     translation({ source, word, args: single, scope, given: (param) => single[givenAt(word, param, source)] }),
   );
   return { mayBeTensor: code.form === 'plain' && !code.isInt && !translation.isUniform, ...code };
+}
+
+function refuseCall(call: Of<'call'>, scope: Scope): Code {
+  const reason = call.definition
+    ? 'a `fn` with statements or recursion is not exported; write it as one expression, or move its statements into the body'
+    : `${isPluginCall(call) ? 'a function of a plugin' : 'this function'} has no Python version; compute it at the top level, and pass the result`;
+  refuseIn(scope, `\`${writtenName(call.fn)}\``, reason);
+  return NOTHING;
 }
 
 /** The position of an argument; -1 if it is the default. */

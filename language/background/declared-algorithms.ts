@@ -53,10 +53,10 @@ export const proveDeclaredAlgorithms: BackgroundCheck = function* (file, catalog
       input: algorithm,
       catalog,
       issuesOf: (findings) =>
-        findings.map(({ code, message, hint, statement, severity = 'error' }) => ({
+        findings.map(({ code, message, hint, severity = 'error', ...place }) => ({
           ...simpleError(code, message, hint),
           severity,
-          spot: spotInBody({ body }, statement, { model }) ?? { node: declaration, property: 'name' },
+          spot: spotInBody({ body }, place, { model }) ?? { node: declaration, property: 'name' },
         })),
     });
   }

@@ -67,12 +67,12 @@ export const PROOF: PortableWork<Pair & { readonly collective: Collective }, Fin
 };
 
 function issueOf(
-  { code, message, hint, statement, severity = 'error' }: Finding,
+  { code, message, hint, severity = 'error', ...place }: Finding,
   { topology, algorithm, groups, point, isSized, least }: Pair,
   operation: Operation,
 ): BackgroundIssue {
   const model = wholeModel(operation);
-  const spot = model && spotInBody(algorithm, statement, { model });
+  const spot = model && spotInBody(algorithm, place, { model });
   const size = isSized && Number.isFinite(least) ? ` for ${formatQuantity(least, 'B')}` : '';
   const among = `\`${algorithm.label}\` on \`${topology.label}\`${groups ? ` ${describeGroups(groups)}` : ''}${point ? ` at ${point}` : ''}${size}`;
   return {

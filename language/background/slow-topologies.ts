@@ -31,10 +31,10 @@ export const checkSlowTopologies: BackgroundCheck = function* (file, catalog) {
         input: topology,
         catalog,
         issuesOf: (findings) =>
-          findings.map(({ code, message, hint, statement, severity = 'error' }) => ({
+          findings.map(({ code, message, hint, severity = 'error', ...place }) => ({
             ...simpleError(code, message, hint),
             severity,
-            spot: spotInBody(topology, statement, file) ?? { node, property: 'name' },
+            spot: spotInBody(topology, place, file) ?? { node, property: 'name' },
             among: `\`${topology.label}\``,
           })),
       });

@@ -1,15 +1,17 @@
 /** A checked file for the debugger: its experiments, and the lines of its bodies and functions, also of imported ones. */
+
 import { type AstNode, AstUtils, type LangiumDocument } from 'langium';
 import { AT_END, type CodePlace, type DebuggedPoint } from '../../runtime/api/debug.ts';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 import { isOperation } from '../../runtime/api/operations.ts';
 import type { Experiment, Place } from '../../runtime/api/plan.ts';
-import { FUNCTIONS } from '../../runtime/base/expr/functions.ts';
 import { elaborated } from '../document-analysis.ts';
 import * as ast from '../generated/ast.ts';
 import { sourceOfBody } from '../semantics/bodies/elaborate-body.ts';
-import { givenAt } from '../semantics/bodies/given-names.ts';
+import { definitionOf } from '../semantics/bodies/elaborate-fn.ts';
+import { statementsOfFn } from '../semantics/bodies/fn-results.ts';
 import { sourceRange } from '../semantics/elaborate-file.ts';
+import { functionsAt } from '../semantics/functions/lookup.ts';
 import { createExpressionReader, type ReadExpression, variablesAt } from './read-expression.ts';
 
 export interface DebuggedFile {
@@ -44,8 +46,9 @@ export function debuggedFile(document: LangiumDocument, catalog: Catalog, experi
     if (source) sources.set(body, source);
   }
   for (const [declaration, found] of file.declarations) {
-    if (ast.isFnDeclaration(declaration) && found !== 'open' && found.expr)
-      sources.set(found.expr, { declaration, nodes: [] });
+    if (!ast.isFnDeclaration(declaration) || found === 'open' || !found.expr) continue;
+    const definition = definitionOf(declaration, found.expr);
+    sources.set(definition ?? found.expr, { declaration, nodes: definition ? statementsOfFn(declaration) : [] });
   }
   const all = [...sources.values()];
   const uriOf = ({ declaration }: Source): string => String(AstUtils.getDocument(declaration).uri);
@@ -56,11 +59,11 @@ export function debuggedFile(document: LangiumDocument, catalog: Catalog, experi
 
   function nodeAt({ source, at }: CodePlace): AstNode {
     const { declaration, nodes } = all[source];
-    return ast.isFnDeclaration(declaration) ? declaration : (nodes[at] ?? declaration.body);
+    return declaration.body ? (nodes[at] ?? declaration.body) : declaration;
   }
 
   function rangeOf({ declaration, nodes }: Source, at: number): Place {
-    if (ast.isFnDeclaration(declaration)) return sourceRange(declaration.value);
+    if (declaration.value) return sourceRange(declaration.value);
     if (at !== AT_END) return sourceRange(nodes[at]);
     const whole = sourceRange(declaration);
     return { ...whole, startLine: whole.endLine, startCharacter: whole.endCharacter - 1 };
@@ -85,7 +88,7 @@ export function debuggedFile(document: LangiumDocument, catalog: Catalog, experi
     read: (text, place, isCondition = false) => read(text, nodeAt(place), isCondition, metrics),
     completionsAt(place) {
       const node = nodeAt(place);
-      const functions = [...FUNCTIONS, ...givenAt(node).functions, ...model.declarations.filter(ast.isFnDeclaration)];
+      const functions = [...functionsAt(node, catalog), ...model.declarations.filter(ast.isFnDeclaration)];
       const constants = model.declarations.filter(ast.isLetDeclaration).map(({ name }) => name);
       const types = new Map<string, Completion['type']>();
       for (const { name } of functions) types.set(name, 'function');

@@ -8,7 +8,7 @@ import type { Expr } from '../../runtime/api/expr.ts';
 import * as ast from '../generated/ast.ts';
 import { createPlainServices } from '../plain-services.ts';
 import { localsAround } from '../semantics/bodies/body-locals.ts';
-import { givenAt } from '../semantics/bodies/given-names.ts';
+import { givenNamesAt } from '../semantics/bodies/given-names.ts';
 import type { Context } from '../semantics/context.ts';
 import type { ElaboratedFile } from '../semantics/elaborate-file.ts';
 import { declarationsNamed } from '../semantics/names/declaration-index.ts';
@@ -27,7 +27,7 @@ const EVERYWHERE = ['step', 'worker'];
 /** The parameters, locals and predefined names that are in scope. */
 export function variablesAt(place: AstNode): readonly string[] {
   const declared = ast.isFnDeclaration(place) ? place.parameters : localsAround({ $type: 'Block', $container: place });
-  return [...declared, ...givenAt(place).names].map(({ name }) => name);
+  return [...declared, ...givenNamesAt(place)].map(({ name }) => name);
 }
 
 export function createExpressionReader(model: ast.Model, file: ElaboratedFile, catalog: Catalog): ReadExpression {

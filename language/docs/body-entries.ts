@@ -1,15 +1,16 @@
-/** Reference entries for the functions and variables that bodies and charts have without declaring them. */
+/** Reference entries for functions, and for the variables that bodies and charts have without declaring them. */
+
 import { METHOD_CATEGORIES } from '../../runtime/api/body.ts';
-import { LIST_FUNCTIONS } from '../../runtime/base/expr/list-functions.ts';
+import type { Catalog } from '../../runtime/api/descriptor.ts';
 import { MESSAGE_SIZE } from '../../runtime/bodies/functions/message-size.ts';
-import { NETWORK_FUNCTIONS, NETWORK_NAMES } from '../../runtime/bodies/functions/network-names.ts';
-import { RANDOM_FUNCTIONS } from '../../runtime/bodies/functions/random-functions.ts';
+import { NETWORK_NAMES } from '../../runtime/bodies/functions/network-names.ts';
 import { GIVEN_NAMES } from '../../runtime/bodies/methods/given-names.ts';
 import { WORDS } from '../../runtime/bodies/methods/words/words.ts';
 import { OF_CHARTS } from '../semantics/bodies/given-names.ts';
-import { type Signature, signatureOfWord } from '../semantics/functions/signatures.ts';
+import type { Signature } from '../semantics/functions/signatures.ts';
+import { allOverloads, type Overload, PLACES } from '../semantics/functions/table.ts';
 import { orList } from '../semantics/issues.ts';
-import { describeFunction, fence } from './describe.ts';
+import { describeOverload, fence } from './describe.ts';
 import type { Entry } from './reference-entries.ts';
 
 const inBodies = (categories: readonly string[]): string => `Available in the body of ${orList(categories)}.`;
@@ -24,25 +25,45 @@ function variableEntry({ name, doc }: Pick<Signature, 'name' | 'doc'>, of: strin
   };
 }
 
-function functionEntry(signature: Signature, of: string, where: string): Entry {
-  const { name, doc } = signature;
-  return { category: 'function', name, summary: doc, of, markdown: `${describeFunction(signature)}\n\n${where}` };
-}
-
-export const bodyEntries = (): Entry[] => [
-  ...WORDS.filter(({ shown }) => !shown).map((word) => {
-    const where = inBodies(word.in ?? METHOD_CATEGORIES);
-    return word.isName ? variableEntry(word, 'methods', where) : functionEntry(signatureOfWord(word), 'methods', where);
-  }),
+export const variableEntries = (): Entry[] => [
+  ...WORDS.filter(({ isName }) => isName).map((word) =>
+    variableEntry(word, 'methods', inBodies(word.in ?? METHOD_CATEGORIES)),
+  ),
   ...Object.entries(GIVEN_NAMES).flatMap(([category, names]) =>
     names.map((given) => variableEntry(given, `${category}s`, inBodies([category]))),
   ),
   ...[...NETWORK_NAMES, MESSAGE_SIZE].map((given) => variableEntry(given, 'algorithms', inBodies(['algorithm']))),
-  ...[...NETWORK_FUNCTIONS, ...RANDOM_FUNCTIONS].map((fn) =>
-    functionEntry(fn, 'algorithms', inBodies(['algorithm', 'topology', 'fn'])),
-  ),
-  ...LIST_FUNCTIONS.map((fn) =>
-    functionEntry(fn, 'lists', 'Available in algorithms, topologies, functions and constants.'),
-  ),
-  ...OF_CHARTS.names.map((given) => variableEntry(given, 'charts', 'Available in a `chart` line.')),
+  ...OF_CHARTS.map((given) => variableEntry(given, 'charts', 'Available in a `chart` line.')),
 ];
+
+/** The groups of the reference, in its order. */
+const GROUPS: Readonly<Record<Overload['is'], string>> = {
+  math: '',
+  fold: '',
+  primitive: 'methods',
+  network: 'algorithms',
+  flow: 'algorithms',
+  random: 'algorithms',
+  list: 'lists',
+  plugin: 'plugins',
+};
+
+export function functionEntries(catalog: Catalog): Entry[] {
+  const overloads = allOverloads(catalog);
+  return Object.keys(GROUPS)
+    .flatMap((is) => overloads.filter((one) => one.is === is))
+    .map((overload) => ({
+      category: overload.is === 'fold' ? 'fold' : 'function',
+      name: overload.name,
+      summary: overload.doc,
+      of: GROUPS[overload.is],
+      markdown: [describeOverload(overload), describePlaces(overload)].filter(Boolean).join('\n\n'),
+    }));
+}
+
+/** Empty for a function that is allowed everywhere, and for a fold, whose description says it. */
+function describePlaces({ is, places }: Overload): string {
+  if (is === 'network' || is === 'flow') return 'Outside of an algorithm, the call must name its graph.';
+  if (is === 'fold' || places.length === PLACES.length) return '';
+  return inBodies(places.filter((place) => place !== 'vectorFn'));
+}

@@ -1,10 +1,12 @@
 /** Words that start a line of a body, with their category, snippet and documentation. */
-import { type Body, METHOD_CATEGORIES } from '../../runtime/api/body.ts';
+
+import { METHOD_CATEGORIES } from '../../runtime/api/body.ts';
+import type { BlockOwner } from '../semantics/bodies/elaborate-body-statements.ts';
 import type { KeywordDoc } from './keyword-doc.ts';
 
 export interface BodyWord extends KeywordDoc {
   /** Absent for the words of all bodies. */
-  readonly category?: Body['category'] | readonly Body['category'][];
+  readonly category?: BlockOwner | readonly BlockOwner[];
   /** Whether the word is allowed only inside a `step` (`true`), only outside (`false`), or in both. */
   readonly inStep?: boolean;
 }
@@ -133,17 +135,25 @@ export const BODY_WORDS: readonly BodyWord[] = [
   },
   {
     word: 'while',
-    category: ['topology', 'algorithm'],
-    summary: 'In a topology or an algorithm: repeats the lines in braces as long as the condition holds.',
+    category: ['topology', 'algorithm', 'fn'],
+    summary: 'In a topology, an algorithm or a function: repeats the lines in braces as long as the condition holds.',
     example: 'while reached < n { … }',
     snippet: 'while ${1:condition} {\n  $0\n}',
   },
   {
     word: 'break',
-    category: ['topology', 'algorithm'],
+    category: ['topology', 'algorithm', 'fn'],
     summary: 'Ends the innermost `while` or `for` statement, with all its loop variables.',
     example: 'for r in 0 ..< n { if r > 3 { break } }',
     snippet: 'break',
+  },
+  {
+    word: 'return',
+    isUsual: true,
+    category: ['fn', 'vectorFn'],
+    summary: 'Ends a function with a result. A tuple such as `(value, path)` returns several values.',
+    example: 'return total / length(list)',
+    snippet: 'return $0',
   },
   {
     word: 'if',

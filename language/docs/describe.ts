@@ -2,20 +2,22 @@
 
 import { withArticle } from '../../runtime/api/categories.ts';
 import type { AnyDescriptor, Catalog, Citation, Param, ParamKind, PlainValue } from '../../runtime/api/descriptor.ts';
+import type { FunctionParam } from '../../runtime/api/function.ts';
 import { METRIC_NEEDS } from '../../runtime/api/metric-needs.ts';
 import { type OtherNames, partsOfKnownName } from '../../runtime/api/other-names.ts';
 import { PROGRESS_AXES, type ProgressAxis } from '../../runtime/api/progress.ts';
 import type { MetricInfo } from '../../runtime/api/run.ts';
 import type { StatementKind } from '../../runtime/api/statement-kinds.ts';
 import { describeRange } from '../../runtime/base/expr/check-param.ts';
-import { type FoldInfo, paramsOfFold } from '../../runtime/base/expr/folds.ts';
-import { asKindParam, type FunctionParam } from '../../runtime/base/expr/function-param.ts';
+import type { FoldInfo } from '../../runtime/base/expr/folds.ts';
+import { asKindParam } from '../../runtime/base/expr/function-param.ts';
 import { baseUnitOf, nameOfDimension } from '../../runtime/base/units/dimension.ts';
 import { formatNumber, formatQuantity, otherSpellings } from '../../runtime/base/units/format.ts';
 import { parseQuantity } from '../../runtime/base/units/quantity.ts';
 import { argumentFor, headsOf } from '../../runtime/bodies/written-heads.ts';
 import { usageOf } from '../semantics/functions/param-types.ts';
 import type { Signature } from '../semantics/functions/signatures.ts';
+import type { Overload } from '../semantics/functions/table.ts';
 import type { KeywordDoc } from './keyword-doc.ts';
 import { exampleOf } from './keywords.ts';
 import { paramsBySubject } from './params-by-subject.ts';
@@ -157,6 +159,7 @@ export function describeFunction({ name, params, doc }: Signature, category = 'f
 const FUNCTION_TYPE_NAMES: Partial<Record<FunctionParam['takes'], string>> = {
   value: 'vector or number',
   numbers: 'list of numbers',
+  matrix: 'list of lists of numbers',
 };
 
 /** Meaning, type, range and default of a parameter of a built-in function. */
@@ -180,8 +183,6 @@ export function describeStatementKind(kind: StatementKind, keyword: string): str
   return [head, example, params.join('\n')].filter((part) => part !== '').join('\n\n');
 }
 
-export const foldUsage = (fold: FoldInfo): string => usageOf(fold.name, paramsOfFold(fold));
-
 const FOLDED: Readonly<Record<FoldInfo['over'], string>> = {
   nothing: 'It aggregates nothing.',
   both: 'Aggregates over the repeats of a point, or with `over:` over an axis.',
@@ -190,9 +191,9 @@ const FOLDED: Readonly<Record<FoldInfo['over'], string>> = {
   steps: 'Evaluated at every step of a run.',
 };
 
-export function describeFold(fold: FoldInfo): string {
-  const doc = `${fold.doc} ${FOLDED[fold.over]}`;
-  return describeFunction({ name: fold.name, params: paramsOfFold(fold), doc }, 'fold');
+export function describeOverload(overload: Overload): string {
+  if (overload.is !== 'fold') return describeFunction(overload);
+  return describeFunction({ ...overload, doc: `${overload.doc} ${FOLDED[overload.record.over]}` }, 'fold');
 }
 
 /** A quantity in base units and in other common units. */

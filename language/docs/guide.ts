@@ -8,7 +8,7 @@ import type { MetricInfo } from '../../runtime/api/run.ts';
 import { FOLDS } from '../../runtime/base/expr/folds.ts';
 import { FUNCTIONS } from '../../runtime/base/expr/functions.ts';
 import { METRIC_GROUPS } from '../semantics/operations/metric-groups.ts';
-import { bodyEntries } from './body-entries.ts';
+import { functionEntries, variableEntries } from './body-entries.ts';
 import { signatureOf } from './describe.ts';
 
 /**
@@ -47,13 +47,13 @@ Functions: ${FUNCTIONS.map(nameOf).join(', ')}. Folds over seeds, or with \`over
 
 ## Names in bodies
 
-${bodyNames()}
+${bodyNames(catalog)}
 `;
 }
 
 /** A line for each kind of body; functions are followed by brackets. */
-function bodyNames(): string {
-  const entries = bodyEntries();
+function bodyNames(catalog: Catalog): string {
+  const entries = [...functionEntries(catalog), ...variableEntries()].filter(({ of }) => of !== '');
   return [...new Set(entries.map(({ of }) => of))]
     .map((of) => {
       const names = entries

@@ -85,8 +85,9 @@ export const DECLARATION_WORDS: readonly KeywordDoc[] = [
   },
   {
     word: 'fn',
-    summary: 'Declares a function.',
-    example: 'fn next(r: count, n: count) = (r + 1) mod n',
+    summary: 'Declares a function: one expression, or statements that end with `return`. It can call itself.',
+    example:
+      'fn next(r: count, n: count) = (r + 1) mod n\nfn bits(k: count) {\n  let count = 0\n  while 2 ^ count <= k { count = count + 1 }\n  return count\n}',
     snippet: 'fn ${1:name}(${2:x}: ${3:count}) = $0',
   },
   {

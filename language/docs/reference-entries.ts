@@ -6,11 +6,9 @@
 import type { AnyDescriptor, Catalog } from '../../runtime/api/descriptor.ts';
 import type { Aliased, OtherNames } from '../../runtime/api/other-names.ts';
 import { MEASURE_KINDS } from '../../runtime/api/statement-kinds.ts';
-import { FOLDS } from '../../runtime/base/expr/folds.ts';
-import { FUNCTIONS } from '../../runtime/base/expr/functions.ts';
 import { TYPE_INFOS } from '../semantics/bodies/type-names.ts';
 import { METRIC_GROUPS, type MetricGroup } from '../semantics/operations/metric-groups.ts';
-import { bodyEntries } from './body-entries.ts';
+import { functionEntries, variableEntries } from './body-entries.ts';
 import { BODY_INNER_WORDS, BODY_WORDS } from './body-words.ts';
 import * as docs from './describe.ts';
 import { DECLARATION_WORDS, INNER_WORDS, STATEMENT_WORDS } from './keywords.ts';
@@ -45,9 +43,8 @@ export function entriesOf(catalog: Catalog): Entry[] {
     ...catalog.kinds.map((kind) => ({ ...named(kind.category, kind), markdown: pageOfKind(kind), record: kind })),
     ...Object.values(METRIC_GROUPS).flatMap(metricEntries),
     ...catalog.kinds.flatMap(({ name, metrics = [] }) => metricEntries({ of: name, where: `\`${name}\``, metrics })),
-    ...FUNCTIONS.map((fn) => ({ ...named('function', fn, fn.doc), markdown: docs.describeFunction(fn) })),
-    ...FOLDS.map((fold) => ({ ...named('fold', fold, fold.doc), markdown: docs.describeFold(fold) })),
-    ...bodyEntries(),
+    ...functionEntries(catalog),
+    ...variableEntries(),
     ...MEASURE_KINDS.map((kind) => ({
       ...named('measure', kind),
       markdown: docs.describeStatementKind(kind, 'measure'),

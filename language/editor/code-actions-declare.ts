@@ -6,7 +6,7 @@ import { isMethodCategory } from '../../runtime/api/body.ts';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 import { baseUnitOf } from '../../runtime/base/units/dimension.ts';
 import * as ast from '../generated/ast.ts';
-import { bodyAround } from '../semantics/bodies/body-locals.ts';
+import { blockOwnerAround, bodyAround } from '../semantics/bodies/body-locals.ts';
 import { isAssigned } from '../semantics/bodies/undeclared-variable.ts';
 import { sourceText } from '../semantics/context.ts';
 import { type Expectation, expectationAt, isOperation } from '../semantics/expectation.ts';
@@ -67,7 +67,7 @@ export function declareName({ node, document, catalog }: Marked): QuickFix[] {
 
 /** Inserts a line at the start of the body around a node. */
 function insertFirstLine(line: string, { node, document }: Marked): QuickFix[] {
-  const block = bodyAround(node)?.body;
+  const block = blockOwnerAround(node)?.body;
   const start = block?.statements[0]?.$cstNode?.range.start;
   if (!start) return [];
   const isOneLine = start.line === block.$cstNode?.range.start.line;

@@ -88,13 +88,9 @@ function placeOfName(node: ast.NameReference, catalog: Catalog): PagePlace | und
     case 'metric':
       return { category: 'metric', name: meaning.metric.name };
     case 'function':
-      return { category: 'function', name: meaning.fn.name };
+      return { category: meaning.overload.is === 'fold' ? 'fold' : 'function', name: meaning.overload.name };
     case 'given':
       return { category: 'variable', name: meaning.given.name };
-    case 'givenFunction':
-      return { category: 'function', name: meaning.given.name };
-    case 'fold':
-      return { category: 'fold', name: meaning.fold.name };
     case 'choice': {
       const argument = AstUtils.getContainerOfType(node, ast.isArgument);
       return argument && placeOfArgument(argument, catalog);

@@ -38,7 +38,13 @@ export const describeGiven = ({ name, doc, type }: GivenName): string =>
   paragraphs(docs.fence(name), `**${describeType(type)}** — ${doc}`);
 
 export const describeFn = (declaration: ast.FnDeclaration): string =>
-  paragraphs(docs.fence(sourceText(declaration)), docOf(declaration));
+  paragraphs(docs.fence(textOfFn(declaration)), docOf(declaration));
+
+/** Without its statements. */
+const textOfFn = (declaration: ast.FnDeclaration): string =>
+  declaration.body
+    ? `fn ${declaration.name}(${declaration.parameters.map(sourceText).join(', ')})`
+    : sourceText(declaration);
 
 /** A declaration with a body: its documentation as for any kind, and its size with default arguments. */
 export function describeDeclared(

@@ -121,9 +121,10 @@ function readsOf(node: ast.Expression, catalog: Catalog): Reads {
       // Names that the expression declares itself do not prevent the extraction.
       return ancestors(declared).includes(node) ? [] : ['local'];
     }
-    const meaning = resolveName(name, catalog)?.is;
-    if (meaning === 'metric' || meaning === 'fold') return ['result'];
-    return meaning === 'given' || meaning === 'givenFunction' ? ['local'] : [];
+    const meaning = resolveName(name, catalog);
+    const use = meaning?.is === 'function' ? meaning.overload.is : meaning?.is;
+    if (use === 'metric' || use === 'fold') return ['result'];
+    return ['given', 'primitive', 'network', 'flow', 'random'].includes(use ?? '') ? ['local'] : [];
   });
   return { reads: new Set(reads), locals };
 }

@@ -120,8 +120,6 @@ function hoverName(document: LangiumDocument, node: ast.NameReference, catalog: 
       return describeLocal(meaning.local, elaborated(document, catalog));
     case 'given':
       return describeGiven(meaning.given);
-    case 'givenFunction':
-      return describeCalled(node, catalog);
     case 'ownFunction':
       return describeFn(meaning.declaration);
     case 'choice':
@@ -131,9 +129,8 @@ function hoverName(document: LangiumDocument, node: ast.NameReference, catalog: 
     case 'kind':
       return [describeDataAt(node, catalog), docs.describeKind(meaning.descriptor)].filter(Boolean).join('\n\n');
     case 'function':
-      return describeCalled(node, catalog) ?? docs.describeFunction(meaning.fn);
-    case 'fold':
-      return methodAround(node) ? describeCalled(node, catalog) : docs.describeFold(meaning.fold);
+      if (meaning.overload.is === 'fold' && !methodAround(node)) return docs.describeOverload(meaning.overload);
+      return describeCalled(node, catalog) ?? docs.describeOverload(meaning.overload);
   }
 }
 

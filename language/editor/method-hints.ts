@@ -6,7 +6,7 @@ import type { Catalog } from '../../runtime/api/descriptor.ts';
 import type { KindValue } from '../../runtime/api/expr.ts';
 import { isKindValue } from '../../runtime/base/expr/evaluate.ts';
 import { boundKind } from '../../runtime/bodies/bind-kinds.ts';
-import { descriptorOf } from '../../runtime/bodies/kind-of-value.ts';
+import { createKindOf } from '../../runtime/bodies/kind-of-value.ts';
 import { costsOfCalls, type Usage } from '../../runtime/bodies/methods/checks/call-costs.ts';
 import { checkedBody } from '../../runtime/bodies/methods/checks/check-body.ts';
 import { MEAN_GRADIENT } from '../../runtime/bodies/methods/lower-body.ts';
@@ -67,7 +67,7 @@ const meanGradientIn = (statement: AstNode): AstNode | undefined =>
 
 /** With the arguments and sizes of the first experiment that uses the body, otherwise with its defaults. */
 function costsOn(body: Body, declaration: ast.KindDeclaration, file: ElaboratedFile, catalog: Catalog) {
-  const kindOf = (kind: Parameters<typeof descriptorOf>[0]) => descriptorOf(kind, catalog) as never;
+  const kindOf = createKindOf(catalog);
   const defaults = declaration.parameters.map((parameter) => {
     const found = file.declarations.get(parameter);
     const value = found && found !== 'open' ? constantOf(found.expr) : undefined;

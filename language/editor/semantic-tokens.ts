@@ -13,13 +13,11 @@ const TYPE_OF: Readonly<Record<Resolution['is'], SemanticTokenTypes>> = {
   declaration: SemanticTokenTypes.struct,
   local: SemanticTokenTypes.variable,
   given: SemanticTokenTypes.variable,
-  givenFunction: SemanticTokenTypes.function,
   ownFunction: SemanticTokenTypes.function,
   choice: SemanticTokenTypes.enumMember,
   metric: SemanticTokenTypes.property,
   kind: SemanticTokenTypes.class,
   function: SemanticTokenTypes.function,
-  fold: SemanticTokenTypes.function,
 };
 
 export class SynclineSemanticTokenProvider extends AbstractSemanticTokenProvider {
@@ -82,14 +80,7 @@ const typeOf = (meaning: Resolution): SemanticTokenTypes =>
   meaning.is === 'local' && ast.isParameter(meaning.local) ? SemanticTokenTypes.parameter : TYPE_OF[meaning.is];
 
 function modifierOf({ is }: Resolution): SemanticTokenModifiers | undefined {
-  if (
-    is === 'kind' ||
-    is === 'metric' ||
-    is === 'function' ||
-    is === 'fold' ||
-    is === 'given' ||
-    is === 'givenFunction'
-  )
+  if (is === 'kind' || is === 'metric' || is === 'function' || is === 'given')
     return SemanticTokenModifiers.defaultLibrary;
   return is === 'let' ? SemanticTokenModifiers.readonly : undefined;
 }

@@ -7,7 +7,7 @@ import * as ast from '../generated/ast.ts';
 import type { ElaboratedFile } from '../semantics/elaborate-file.ts';
 import { docOf } from '../semantics/names/doc-comment.ts';
 import { referredName } from '../semantics/names/referred-name.ts';
-import { resolveName } from '../semantics/names/resolve.ts';
+import { primitiveOf, resolveName } from '../semantics/names/resolve.ts';
 import { type Averaging, averagingLines, withAveraging } from './averaging.ts';
 import { meanFormula, ofOtherWorker } from './call-formula.ts';
 import { formula, iterationFormula, spanFormula } from './formula.ts';
@@ -59,7 +59,7 @@ export function algorithmBox(
   const statements = declaration.body?.statements ?? [];
   const lines = [
     ...(inputs.length > 0 ? [`\\Require ${inputs.join(', ')}`] : []),
-    ...definitions.map((one) => `\\Statex \\textbf{define} $${definitionFormula(one, notation)}$`),
+    ...definitions.flatMap((one) => definitionLines(one, notation)),
     ...(averaging ? averagingLines(averaging, notation) : []),
     ...(isOptimizer ? trainingLoop(statements, notation) : statements.flatMap((one) => linesOf(one, notation))),
   ];
@@ -90,10 +90,10 @@ export const referencesIn = (node: AstNode): readonly ast.NameReference[] =>
 const namesWorkers = (declaration: ast.KindDeclaration, catalog: Catalog): boolean =>
   referencesIn(declaration).some((reference) => {
     const found = resolveName(reference, catalog);
-    if (found?.is !== 'given' && found?.is !== 'givenFunction') return false;
+    if (found?.is !== 'given' && !primitiveOf(found)) return false;
     const [name, call] = [referredName(reference), reference.$container];
     if (name === 'average') return ast.isCall(call) && call.args.length > 1;
-    return name === 'worker' || name === 'ofWorker' || found.given.word?.sends !== undefined;
+    return name === 'worker' || name === 'ofWorker' || primitiveOf(found)?.sends !== undefined;
   });
 
 /** The functions and constants of the file that a reader needs, also indirectly. */
@@ -114,11 +114,17 @@ function definitionsUsedBy({ body }: ast.KindDeclaration, catalog: Catalog): rea
 const defaultFormula = ({ default: value }: ast.Parameter, notation: BodyNotation): string =>
   value ? ` = ${formula(value, notation)}` : '';
 
-function definitionFormula(definition: Definition, notation: BodyNotation): string {
-  const head = ast.isFnDeclaration(definition)
-    ? `\\operatorname{${escapeName(definition.name)}}(${definition.parameters.map((one) => notation.symbol(one.name) + defaultFormula(one, notation)).join(', ')})`
-    : notation.symbol(definition.name);
-  return `${head} = ${formula(definition.value, notation)}`;
+function definitionLines(definition: Definition, notation: BodyNotation): string[] {
+  const define = (head: string, value: ast.Expression): string[] => [
+    `\\Statex \\textbf{define} $${head} = ${formula(value, notation)}$`,
+  ];
+  if (ast.isLetDeclaration(definition)) return define(notation.symbol(definition.name), definition.value);
+  const { name, parameters, value, body } = definition;
+  const params = parameters.map((one) => notation.symbol(one.name) + defaultFormula(one, notation)).join(', ');
+  const operator = `\\operatorname{${escapeName(name)}}`;
+  if (value) return define(`${operator}(${params})`, value);
+  const lines = body?.statements.flatMap((one) => linesOf(one, notation)) ?? [];
+  return [`\\Function{$${operator}$}{${params && `$${params}$`}}`, ...indented(lines), '\\EndFunction'];
 }
 
 function trainingLoop(statements: readonly ast.BodyStatement[], notation: BodyNotation): string[] {
@@ -208,6 +214,8 @@ function linesOf(node: ast.BodyStatement, notation: BodyNotation): string[] {
       return state(
         `\\textbf{${node.collective}} chunks $${spanFormula(node.chunks, notation)}$ on ranks $${spanFormula(node.ranks, notation)}$ using ${math(node.algorithm)}`,
       );
+    case 'Return':
+      return state(`\\Return ${math(node.value)}`);
     case 'Break':
       return state('\\textbf{break}');
     default:

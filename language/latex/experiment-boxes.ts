@@ -11,7 +11,7 @@ import { createAnalyzer } from '../analyze.ts';
 import { elaborated } from '../document-analysis.ts';
 import type * as ast from '../generated/ast.ts';
 import type { ElaboratedFile } from '../semantics/elaborate-file.ts';
-import { resolveName } from '../semantics/names/resolve.ts';
+import { primitiveOf, resolveName } from '../semantics/names/resolve.ts';
 import { algorithmBox, type BodyUse, printableBodies, referencesIn } from './algorithm-box.ts';
 import type { Averaging } from './averaging.ts';
 import { givenArguments, kindText, methodsOf, type UsedArgument, type UsedKind } from './methods-of-experiment.ts';
@@ -132,7 +132,7 @@ function differencesOf(
 const onlyAverages = ({ declaration }: Source, catalog: Catalog): boolean =>
   referencesIn(declaration).every((reference) => {
     const found = resolveName(reference, catalog);
-    return found?.is !== 'givenFunction' || (found.given.word?.sends ?? 'average') === 'average';
+    return (primitiveOf(found)?.sends ?? 'average') === 'average';
   });
 
 const compresses = ({ declaration, file }: Source): boolean =>

@@ -6,10 +6,12 @@ import { checkedBody } from '../../runtime/bodies/methods/checks/check-body.ts';
 import { allIn } from '../../runtime/bodies/methods/program.ts';
 import * as ast from '../generated/ast.ts';
 import { sourceOfBody } from '../semantics/bodies/elaborate-body.ts';
+import { resultOf } from '../semantics/bodies/fn-results.ts';
 import type { ElaboratedFile } from '../semantics/elaborate-file.ts';
 import { paramIn, signaturesOfCall } from '../semantics/functions/signatures.ts';
+import { methodAround } from '../semantics/methods/method-around.ts';
 import { referredName } from '../semantics/names/referred-name.ts';
-import { resolveName } from '../semantics/names/resolve.ts';
+import { primitiveOf, resolveName } from '../semantics/names/resolve.ts';
 import type { Notation } from './formula.ts';
 import { createSymbols, type SymbolOf } from './symbols.ts';
 
@@ -50,12 +52,18 @@ export function createNotation(
     const { callee, args } = node;
     if (ast.isNameReference(callee) && !args.some(({ name }) => name === 'over')) {
       const found = resolveName(callee, catalog);
-      if (found?.is === 'ownFunction') return isVector(found.declaration.value);
+      if (found?.is === 'ownFunction') return returnsVector(found.declaration);
       if (args.length === 1 && REDUCTIONS.includes(referredName(callee))) return false;
-      const gives = found?.is === 'givenFunction' && found.given.word?.gives;
+      const gives = primitiveOf(found)?.gives;
       if (gives && gives !== 'same') return gives === 'vector';
     }
     return args.some(({ value }) => isVector(value));
+  }
+
+  function returnsVector(declaration: ast.FnDeclaration): boolean {
+    const result = resultOf(declaration);
+    // A function without vector parameters can be recursive.
+    return methodAround(declaration) !== undefined && result !== undefined && isVector(result);
   }
 
   return {
@@ -73,7 +81,7 @@ export function createNotation(
       return Object.fromEntries([...(signature?.params ?? []).map(({ name }) => [name, undefined]), ...given]);
     },
     hasMatmul: names.includes('matrixPower') || nodes.some((node) => ast.isArithmetic(node) && node.operator === '@'),
-    isBuiltIn: (name) => ['given', 'givenFunction', 'function'].includes(resolveName(name, catalog)?.is ?? ''),
+    isBuiltIn: (name) => ['given', 'function'].includes(resolveName(name, catalog)?.is ?? ''),
     isLocal(name) {
       const found = resolveName(name, catalog);
       if (!locals) return false;

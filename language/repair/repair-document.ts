@@ -2,15 +2,15 @@
  * Repairs the syntax errors of a document one after the other, and checks the repaired text. So one mistake gives one
  * message, and the other mistakes of its declaration are still found.
  */
+
 import { AstUtils } from 'langium';
 import type { Range } from 'vscode-languageserver';
 import { MEASURE_KINDS } from '../../runtime/api/statement-kinds.ts';
-import { FOLDS } from '../../runtime/base/expr/folds.ts';
-import { FUNCTIONS } from '../../runtime/base/expr/functions.ts';
 import { WORDS } from '../../runtime/bodies/methods/words/words.ts';
 import * as ast from '../generated/ast.ts';
 import type { SpottedIssue } from '../semantics/context.ts';
 import { isOperation } from '../semantics/expectation.ts';
+import { allOverloads } from '../semantics/functions/table.ts';
 import { simpleError } from '../semantics/issues.ts';
 import { spanOfSpot } from '../semantics/span.ts';
 import { topLevelOf } from '../semantics/unaffected-experiments.ts';
@@ -162,7 +162,7 @@ function survivesSkipping({ code, spot }: SpottedIssue): boolean {
 /** Built-in names, and words that the file has elsewhere. */
 function knownWords({ original, catalog }: TrialContext): BrokenText['isKnown'] {
   const builtIn = new Set(
-    [...catalog.kinds, ...MEASURE_KINDS, ...FUNCTIONS, ...FOLDS, ...WORDS].map(({ name }) => name),
+    [...catalog.kinds, ...MEASURE_KINDS, ...allOverloads(catalog), ...WORDS].map(({ name }) => name),
   );
   const counts = new Map<string, number>();
   for (const word of original.textDocument.getText().match(/\w+/g) ?? []) counts.set(word, (counts.get(word) ?? 0) + 1);

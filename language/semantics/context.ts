@@ -5,10 +5,12 @@ import type { Body } from '../../runtime/api/body.ts';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 import type { Expr, KindExpr, Value } from '../../runtime/api/expr.ts';
 import type { Issue } from '../../runtime/api/issue.ts';
+import type { ComputedCall } from '../../runtime/api/plan.ts';
 import type { MetricInfo, WatchSpec } from '../../runtime/api/run.ts';
 import { EMPTY_SCOPE, EvaluationError, evaluate } from '../../runtime/base/expr/evaluate.ts';
 import { namesIn } from '../../runtime/base/expr/walk.ts';
 import type * as ast from '../generated/ast.ts';
+import { NEEDS, needsOf } from './functions/needs.ts';
 import { spanOf } from './span.ts';
 import { type Type, UNKNOWN } from './types.ts';
 
@@ -100,14 +102,18 @@ export interface Context {
   readonly watches: Map<string, WatchSpec & { readonly unit: string }>;
   /** The metrics of link classes that the experiment reads, by name; absent outside of experiments. */
   readonly linkMetrics?: Map<string, MetricInfo>;
+  /** The calls that each run evaluates, by the name of their metric; absent outside of experiments. */
+  readonly computed?: Map<string, ComputedCall>;
+  /** The `fn` that is being elaborated, and what a call of itself gives, without its arguments. */
+  readonly recursion?: { readonly declaration: ast.FnDeclaration; readonly call: Elaborated };
   /** The comparisons that can read results; absent outside of experiments. */
   readonly comparisons?: Map<ast.Comparison, Extract<Expr, { op: 'binary' }>>;
 }
 
-/** The value of an expression that reads no axis and no result. */
+/** The value of an expression that reads no axis and no result, and that is certain to be quick. */
 export function constantOf(expr: Expr | undefined): Value | undefined {
   // Most expressions that are not constant read a name; checking that is much cheaper than a failed evaluation.
-  if (!expr || namesIn(expr).size > 0) return undefined;
+  if (!expr || namesIn(expr).size > 0 || needsOf(expr) > NEEDS.nothing) return undefined;
   try {
     return evaluate(expr, EMPTY_SCOPE);
   } catch (error) {

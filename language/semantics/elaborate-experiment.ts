@@ -1,7 +1,15 @@
 /** Checks an experiment and elaborates it into its plan: operation, axes, columns, charts and claims. */
 
 import { operationOf } from '../../runtime/api/operations.ts';
-import type { AllReduce, AxisGroup, Column, Experiment, Train, WorkloadStep } from '../../runtime/api/plan.ts';
+import type {
+  AllReduce,
+  AxisGroup,
+  Column,
+  ComputedCall,
+  Experiment,
+  Train,
+  WorkloadStep,
+} from '../../runtime/api/plan.ts';
 import type { Pretrain } from '../../runtime/api/pretraining.ts';
 import { rowsOf } from '../../runtime/base/expr/axis-values.ts';
 import * as ast from '../generated/ast.ts';
@@ -58,6 +66,7 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
     labelledAxes: new Map(),
     watches: new Map(),
     linkMetrics: new Map(),
+    computed: new Map<string, ComputedCall>(),
     comparisons: new Map(),
   };
   const context: Context = { ...file, ...tables, phase: 'run' };
@@ -129,6 +138,7 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
   const { metrics: named, ...requested } = recordedMetrics(node, { run, axes: groups }, context.catalog);
   checkUsage(operation, { run, ...requested }, lines, columns, context, points);
   const metrics = [...named, ...tables.linkMetrics.values()];
+  const computed = [...tables.computed.values()];
   const traits = traitsOfPlan(metrics, { columns, measures, ...(search && { search }) });
   if (ast.isTrain(operation)) checkDirections(node, traits, context);
   return {
@@ -138,10 +148,11 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
     seed,
     repeat,
     run,
-    metrics: [...metrics, ...watches].map(({ name, unit }) => ({ name, unit })),
+    metrics: [...metrics, ...watches, ...computed].map(({ name, unit }) => ({ name, unit })),
     traits,
     ...(measures.length > 0 && { measures }),
     ...requested,
+    ...(computed.length > 0 && { computed }),
     ...measured,
     ...networkOfCharts(drawn, run, context),
     watches: watches.map(({ unit: _, ...watch }) => watch),

@@ -9,14 +9,13 @@ import { isCalled } from '../../runtime/api/other-names.ts';
 import { PROGRESS_AXES } from '../../runtime/api/progress.ts';
 import { settingNamed } from '../../runtime/api/settings.ts';
 import { LINK_KIND, MEASURE_KINDS, type StatementKind } from '../../runtime/api/statement-kinds.ts';
-import { FOLDS } from '../../runtime/base/expr/folds.ts';
 import { parseQuantity } from '../../runtime/base/units/quantity.ts';
 import * as ast from '../generated/ast.ts';
 import { nodesIn } from '../syntax/walk-tree.ts';
 import { kindNamed } from './bodies/declared-kinds.ts';
 import { expectedInBody, expectedOfParameter } from './bodies/expected-in-body.ts';
-import { givenFunctionAt } from './bodies/given-names.ts';
 import { parameterOf } from './bodies/parameter-of.ts';
+import { resolveCall } from './functions/lookup.ts';
 import { paramIn } from './functions/signatures.ts';
 import { calledAxis } from './lines/axis-items.ts';
 import { calledValue } from './methods/called-value.ts';
@@ -263,10 +262,10 @@ function expectedInArgument(argument: ast.Argument, catalog: Catalog, seen: Seen
     return parameter && { ...expectedOfParameter(parameter), what: `\`${parameter.name}\` of \`${fn.name}\`` };
   }
   const descriptor = descriptorOfCall(owner, catalog, seen) ?? intendedKindOfCall(owner, catalog, seen);
-  const given = descriptor ? undefined : givenFunctionAt(owner, calleeName(owner) ?? '');
+  const given = descriptor ? undefined : resolveCall(owner, catalog);
   if (given && paramIn(given, argument)?.takes === 'topology')
     return { type: kindType('topology'), what: `\`of\` of \`${given.name}\`` };
-  if (!descriptor && isFirstStep(owner)) return { type: BOOLEAN, what: `\`${calleeName(owner)}\`` };
+  if (given?.is === 'fold' && given.record.over === 'steps') return { type: BOOLEAN, what: `\`${calleeName(owner)}\`` };
   if (!descriptor && argument.name === 'over') return { type: { is: 'unknown' }, what: '`over`', axisName: true };
   const match = descriptor && (paramOfArgument(descriptor, owner, argument) ?? misspeltParam(descriptor, argument));
   if (!match) return undefined;
@@ -385,18 +384,12 @@ export function calleeName(call: ast.Call): string | undefined {
   return ast.isNameReference(call.callee) ? referredName(call.callee) : undefined;
 }
 
-/** Whether the call is a fold over steps, such as `stepsTo`, which takes a condition. */
-function isFirstStep(call: ast.Call): boolean {
-  const name = calleeName(call);
-  return FOLDS.some((fold) => fold.name === name && fold.over === 'steps');
-}
-
 /** The kind that a call creates: of the category that its place expects, otherwise the first with that name. */
 export function descriptorOfCall(call: ast.Call, catalog: Catalog, seen: Seen = NO_AXES): AnyDescriptor | undefined {
   const name = calleeName(call);
   if (!name || calledValue(call)) return undefined;
   const expected = expectedIn(call, catalog, seen);
-  if (expected?.type.is !== 'kind' && givenFunctionAt(call, name)?.word) return undefined;
+  if (expected?.type.is !== 'kind' && resolveCall(call, catalog)?.is === 'primitive') return undefined;
   const category = expected && categoryFor(expected);
   // The first kind of a called axis stands for all in completion and hover.
   const first = calledAxis(call, catalog)?.kinds[0];

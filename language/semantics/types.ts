@@ -22,7 +22,7 @@ export type Type =
   /** The path of a file; the value is the text of the file. */
   | { readonly is: 'file' }
   /** One component per trained parameter, in bodies of optimizers. */
-  | { readonly is: 'vector' }
+  | { readonly is: 'vector'; readonly isSortedList?: true }
   /** A node or a nested topology, in bodies of topologies. */
   | { readonly is: 'node' }
   | { readonly is: 'choice'; readonly words: Readonly<Record<string, string>> }
@@ -77,6 +77,14 @@ export function fits(found: Type, expected: Type): boolean {
     return (found.items ?? [found.item]).every((item, i) => fits(item, expected.items?.[i] ?? expected.item));
   }
   return found.is === expected.is;
+}
+
+/** Of two types that fit each other, the one that says more: a list of numbers rather than the type of `[]`. */
+export function moreSpecific(a: Type, b: Type): Type {
+  if (a.is === 'vector' && b.is === 'vector') return a.isSortedList ? b : a;
+  if (a.is !== 'list' || b.is !== 'list') return a.is === 'unknown' ? b : a;
+  const item = moreSpecific(a.item, b.item);
+  return a.items ? tupleOf(a.items.map((one, i) => moreSpecific(one, b.items?.[i] ?? b.item))) : { is: 'list', item };
 }
 
 export function tupleOf(items: readonly Type[]): Type {

@@ -28,7 +28,6 @@ import {
 import {
   aliasWithParameters,
   bodyWordInOtherWords,
-  bracesOfFunction,
   bracketsPerDimension,
   choiceAfterValue,
   collectiveAsFunction,
@@ -147,7 +146,6 @@ const HABITS: readonly Habit[] = [
   missingValues,
   marksOfLines,
   aliasWithParameters,
-  bracesOfFunction,
   equalsAfterKeyword,
   numberOfWorkers,
   stateWithoutStart,

@@ -22,6 +22,8 @@ const GOES_ON = new Set([...BEHIND, 'and', 'or', 'where', 'then', 'within', 'sig
 /** Optional last words of statements in bodies, which would otherwise consume the target of the next assignment. */
 const LAST_WORDS = new Set(['maximizes', 'reduces', 'wraps', 'break']);
 const AFTER_TARGET = new Set(['=', '[']);
+/** Keywords that a list can follow. */
+const BEFORE_LISTS = new Set(['via', 'return']);
 
 export class SynclineLexer extends DefaultLexer {
   private readonly reserved: ReadonlySet<string>;
@@ -39,7 +41,7 @@ export class SynclineLexer extends DefaultLexer {
       const isRead = this.reserved.has(token.image)
         ? isName(result.tokens[index - 1], token, behind)
         : (LAST_WORDS.has(token.image) && AFTER_TARGET.has(behind?.image)) ||
-          (token.image === 'via' && isAssigned(result.tokens, index));
+          (BEFORE_LISTS.has(token.image) && isAssigned(result.tokens, index));
       if (!isRead) continue;
       token.tokenType = name;
       token.tokenTypeIdx = name.tokenTypeIdx as number;

@@ -76,12 +76,6 @@ export function aliasWithParameters({ found, text, catalog }: SyntaxSpot): Synta
   return simpleError('syntax', 'expected `{` and a body, found `=`', hint);
 }
 
-/** `fn half(x: real) { return x / 2 }` */
-export function bracesOfFunction({ found, rule }: SyntaxSpot): SyntaxIssue | undefined {
-  if (found?.image !== '{' || rule !== 'FnDeclaration') return undefined;
-  return simpleError('syntax', 'expected `=`, found `{`', 'a function is one expression: `fn half(x: real) = x / 2`');
-}
-
 /** `state v`, without the number with which it starts */
 export function stateWithoutStart({ previous, rule, wanted }: SyntaxSpot): SyntaxIssue | undefined {
   if (rule !== 'State' || wanted !== '=') return undefined;
@@ -148,11 +142,6 @@ export function bodyWordInOtherWords({ found, previous, rule, wanted }: SyntaxSp
   if (/^(?:print|println|printf|console|echo|breakpoint|debugger)$/.test(word)) {
     const hint = 'record a value with `measure name = …`, or print it with a logpoint of the debugger';
     return { ...simpleError('syntax', `a body has no ${code(word)}`, hint), isBehindPrevious: true };
-  }
-  if (word === 'return') {
-    const hint =
-      'a body returns its result through the variables that it assigns: `x` in an optimizer, `loss` in a problem, and otherwise `result`';
-    return { ...simpleError('syntax', 'a body has no `return`', hint), isBehindPrevious: true };
   }
   if (!Object.hasOwn(OTHER_BODY_WORDS, word)) return undefined;
   const meant = OTHER_BODY_WORDS[word];

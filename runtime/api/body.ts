@@ -25,6 +25,14 @@ export interface Body {
   readonly collective?: Collective;
 }
 
+/** A `fn` with statements, which read only its parameters. A recursive expression is one `return` statement. */
+export interface FunctionDefinition {
+  readonly params: readonly string[];
+  /** Reports average numbers over the repeats of a point. */
+  readonly returnsNumber: boolean;
+  readonly statements: readonly BodyStatement[];
+}
+
 /**
  * `at` is the index of a statement in the order of the text, from 0. Findings refer to it, so that the editor can mark
  * the statement.
@@ -34,7 +42,7 @@ interface Placed {
 }
 
 export type BodyStatement = Placed &
-  (AnyStatement | LoopStatement | TopologyStatement | AlgorithmStatement | OptimizerStatement);
+  (AnyStatement | LoopStatement | ReturnStatement | TopologyStatement | AlgorithmStatement | OptimizerStatement);
 
 type AnyStatement =
   | { readonly do: 'let'; readonly name: string; readonly value: Expr }
@@ -50,10 +58,12 @@ type AnyStatement =
   /** If the condition is false, the body cannot be used with these values; `message` says what it needs. */
   | { readonly do: 'require'; readonly condition: Expr; readonly message: string };
 
-/** For topologies and algorithms. `break` ends the innermost `while` or `for` statement, with all its bindings. */
+/** For topologies, algorithms and functions. `break` ends the innermost `while` or `for` statement, with all its bindings. */
 type LoopStatement =
   | { readonly do: 'while'; readonly condition: Expr; readonly body: readonly BodyStatement[] }
   | { readonly do: 'break' };
+
+type ReturnStatement = { readonly do: 'return'; readonly value: Expr };
 
 export type TopologyStatement =
   /** A rank or switch, or an array of them with the side lengths `dims`. The last index varies fastest. */
@@ -142,3 +152,6 @@ export const statementsIn = (statements: readonly BodyStatement[]): readonly Bod
     one,
     ...statementsIn(one.do === 'if' ? [...one.whenTrue, ...one.whenFalse] : 'body' in one ? one.body : []),
   ]);
+
+export const hasReturn = (statements: readonly BodyStatement[]): boolean =>
+  statementsIn(statements).some((one) => one.do === 'return');

@@ -1,5 +1,5 @@
 /** Messages between the debug adapter, which has the text of a file, and the thread that runs one point of it. */
-import type { Body } from './body.ts';
+import type { Body, FunctionDefinition } from './body.ts';
 import type { Expr } from './expr.ts';
 import type { NetworkPicture } from './network-picture.ts';
 import type { Experiment } from './plan.ts';
@@ -9,8 +9,8 @@ import type { Metrics } from './run.ts';
 export interface DebuggedPoint {
   readonly experiment: Experiment;
   readonly axes: PointQuestion['axes'];
-  /** The bodies and the expressions of functions: the same objects as in `experiment`. */
-  readonly sources: readonly (Body | Expr)[];
+  /** The bodies and the expressions or definitions of functions: the same objects as in `experiment`. */
+  readonly sources: readonly (Body | Expr | FunctionDefinition)[];
 }
 
 /** `at` of the closing brace of a body, and of the expression of a function. */

@@ -12,6 +12,7 @@ import type { DatasetDescriptor } from './dataset.ts';
 import type { EngineDescriptor, Protocol } from './engine.ts';
 import type { ExporterDescriptor } from './exporter.ts';
 import type { KindValue } from './expr.ts';
+import type { FunctionDescriptor } from './function.ts';
 import type { GroupDescriptor } from './group.ts';
 import type { Finding } from './issue.ts';
 import type { LawDescriptor } from './law.ts';
@@ -531,6 +532,8 @@ export function defineAlgorithm<const P extends Params>(
 export interface Catalog {
   readonly kinds: readonly AnyDescriptor[];
   find<C extends Category>(category: C, name: string): KindsByCategory[C] | undefined;
+  /** The functions of plugins. */
+  readonly functions?: readonly FunctionDescriptor[];
   /**
    * For a name that is not in the catalog because its plugin is not loaded: one sentence that says why and what to do.
    */

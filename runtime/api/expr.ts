@@ -3,7 +3,7 @@
  * and runs use the same evaluator.
  */
 
-import type { Body } from './body.ts';
+import type { Body, FunctionDefinition } from './body.ts';
 import type { Category, ParamValue } from './descriptor.ts';
 import type { Direction } from './run.ts';
 
@@ -23,7 +23,14 @@ export type Expr =
       readonly right: Expr;
       readonly unit?: string;
     }
-  | { readonly op: 'call'; readonly fn: string; readonly args: readonly Expr[] }
+  /** `runtime/base/expr/call-names.ts` describes `fn`. */
+  | {
+      readonly op: 'call';
+      readonly fn: string;
+      readonly args: readonly Expr[];
+      /** For a `fn` that has statements or is recursive, except where it calls itself. */
+      readonly definition?: FunctionDefinition;
+    }
   /** An item of a list or of nested lists. Indices start at 0. */
   | { readonly op: 'index'; readonly target: Expr; readonly indices: readonly Expr[] }
   /** `from .. to by step` as a list. `inclusive`: the list may end with `to` itself. */
@@ -42,7 +49,7 @@ export type Expr =
       readonly filter: Expr | null;
     }
   | { readonly op: 'if'; readonly condition: Expr; readonly whenTrue: Expr; readonly whenFalse: Expr }
-  /** A call of a function that the file defines. `body` reads only the names in `params`. */
+  /** A call of a `fn` that is one expression and not recursive. `body` reads only the names in `params`. */
   | {
       readonly op: 'apply';
       readonly params: readonly string[];

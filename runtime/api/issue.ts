@@ -39,6 +39,8 @@ export interface Finding {
   readonly hint?: string;
   /** Index of the statement that causes the problem, in a body written in the language. */
   readonly statement?: number;
+  /** The `fn` in which that statement has failed, and the index of the function's own statement. */
+  readonly inFunction?: { readonly name: string; readonly statement: number };
   /** The setting is a usual baseline, so that it is only reported if every point of a sweep has such a finding. */
   readonly isBaseline?: boolean;
   /** For an unstable step size: its ratio to the largest stable one, which a schedule can lower. */

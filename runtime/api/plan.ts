@@ -53,6 +53,8 @@ export interface Experiment {
   readonly watches: readonly WatchSpec[];
   /** `measure tailMean(of: "loss")`: further metrics, computed from the results of each run. */
   readonly derived: readonly DerivedMetric[];
+  /** Function calls in columns, charts and claims that each run evaluates, and records as metrics. */
+  readonly computed?: readonly ComputedCall[];
   /** One group per `vary` line, in order. The last one varies fastest. */
   readonly axes: readonly AxisGroup[];
   /** For quick runs, which skip points: the axes with all values. */
@@ -285,4 +287,9 @@ export interface StoppedExperiment {
 export interface PlannedFile {
   readonly plan: ExperimentPlan;
   readonly places: PlanPlaces;
+}
+
+export interface ComputedCall extends Column {
+  /** Whether the call is in a branch. An error then gives no value, and does not fail the run. */
+  readonly isOptional?: true;
 }

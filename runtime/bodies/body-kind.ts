@@ -2,11 +2,9 @@
 
 import type { Body } from '../api/body.ts';
 import type { AlgorithmDescriptor, AnyDescriptor, AnyValues, Catalog } from '../api/descriptor.ts';
-import type { KindExpr } from '../api/expr.ts';
-import { EvaluationError } from '../base/expr/evaluate.ts';
 import { sharedWithChecks } from '../base/numbers/recent-results.ts';
 import { dependsOnSize, SIZE_ARGUMENT } from './functions/message-size.ts';
-import { descriptorOf } from './kind-of-value.ts';
+import { createKindOf } from './kind-of-value.ts';
 import { hostOnlyIn } from './methods/device/host-only.ts';
 import { optimizerFunctions } from './methods/kinds/optimizer.ts';
 import { problemFunctions } from './methods/kinds/problem.ts';
@@ -21,11 +19,7 @@ import { topologyFunctions } from './topology-kind.ts';
 import { currentMonitor } from './watch/monitor.ts';
 
 export function bodyFunctions(body: Body, catalog: Catalog): Partial<AnyDescriptor> {
-  const descriptorOfKind = (kind: KindExpr): AnyDescriptor => {
-    const descriptor = descriptorOf(kind, catalog);
-    if (!descriptor) throw new EvaluationError(`expected a known ${kind.category}, found \`${kind.kind}\``);
-    return descriptor;
-  };
+  const descriptorOfKind = createKindOf(catalog);
   const placement = { onDevice: 'build', hostOnly: () => hostOnlyIn(body, descriptorOfKind) } as const;
   switch (body.category) {
     case 'topology':

@@ -2,7 +2,8 @@
 
 import type { BodyStatement } from '../api/body.ts';
 import type { Expr } from '../api/expr.ts';
-import { asList, listCallName } from '../base/expr/list-functions.ts';
+import { listCallName } from '../base/expr/call-names.ts';
+import { asList } from '../base/expr/list-functions.ts';
 import { negativeIndexHint } from '../base/expr/lists.ts';
 import { findCall } from '../base/expr/walk.ts';
 import { type BodyRuntime, type Compiled, checkListLength, compile, type Slots, slotOf } from './compile-expr.ts';

@@ -4,18 +4,23 @@
  */
 
 import type { BodyStatement } from '../api/body.ts';
-import type { AnyDescriptor, BoundKind, BoundValue } from '../api/descriptor.ts';
+import type { BoundKind, BoundValue } from '../api/descriptor.ts';
 import type { BinaryOperator, Expr, KindExpr, Value } from '../api/expr.ts';
+import { isDeclaredCall } from '../base/expr/call-names.ts';
 import { arithmetic, callFunction, EvaluationError } from '../base/expr/evaluate.ts';
 import { FUNCTIONS } from '../base/expr/functions.ts';
-import { asList, LIST_CALLS } from '../base/expr/list-functions.ts';
+import { applyListFunction, asList, LIST_CALLS } from '../base/expr/list-functions.ts';
 import { itemAt, spanLength } from '../base/expr/lists.ts';
 import { NOT_GIVEN } from '../base/expr/not-given.ts';
 import { modulo, OPERATORS, type Operator } from '../base/expr/operators.ts';
 import { sameValue } from '../base/expr/same-value.ts';
+import type { CallExpr } from '../base/expr/walk.ts';
+import { type CompiledFunction, compileDeclaredCall } from './compile-function.ts';
+import { bindCatalogFunction } from './functions/bind-functions.ts';
 import { type Filter, generateFilter } from './generated-filter.ts';
 import { type Frame, type Interpreter, type Run, spend } from './interpreter.ts';
-import type { StatementWatcher } from './watch/watch-statements.ts';
+import type { KindOf } from './kind-of-value.ts';
+import type { CallWatcher } from './watch/watch-calls.ts';
 
 export type Compiled = (frame: Frame) => unknown;
 export type CompiledNumber = (frame: Frame) => number;
@@ -24,9 +29,11 @@ export type CompiledNumber = (frame: Frame) => number;
 export interface BodyRuntime {
   readonly interpreter: Interpreter;
   readonly functions: Readonly<Record<string, (...args: never[]) => unknown>>;
-  kindOf(kind: KindExpr): AnyDescriptor;
-  /** For topologies and algorithms under the debugger. */
-  readonly statementWatcher?: StatementWatcher | undefined;
+  readonly kindOf: KindOf;
+  /** Present under the debugger. */
+  readonly statementWatcher?: CallWatcher | undefined;
+  /** The function whose statements are being compiled. */
+  readonly enclosingFunction?: CompiledFunction;
   /** A fast path for the loop over `name` with this body, if the category has one. */
   readonly compileBlocks?: (name: string, body: readonly BodyStatement[]) => RunBlocks | undefined;
   /** Variables that the enclosing loops iterate over. Their lists must not grow in place. */
@@ -88,7 +95,7 @@ export function compile(expr: Expr, slots: Slots, runtime: BodyRuntime): Compile
       return compileBinary(expr.operator, left, right, i, j);
     }
     case 'call':
-      return compileCall(expr.fn, expr.args.map(inner), runtime);
+      return compileCall(expr, expr.args.map(inner), runtime);
     case 'index':
       return compileIndex(expr, slots, runtime);
     case 'span':
@@ -197,16 +204,20 @@ function exclusiveOr(x: unknown, y: unknown): unknown {
 
 const isSmall = (x: number): boolean => x >= 0 && (x | 0) === x;
 
-function compileCall(name: string, args: readonly Compiled[], { functions, interpreter }: BodyRuntime): Compiled {
-  const own = Object.hasOwn(functions, name) ? (functions[name] as (...args: unknown[]) => unknown) : undefined;
-  if (own) return (frame) => own(...args.map((arg) => arg(frame)));
+function compileCall(call: CallExpr, args: readonly Compiled[], runtime: BodyRuntime): Compiled {
+  if (isDeclaredCall(call)) return compileDeclaredCall(call, args, runtime);
+  const { fn: name } = call;
+  const { functions, interpreter } = runtime;
+  const own = Object.hasOwn(functions, name) ? functions[name] : bindCatalogFunction(call, runtime);
+  if (own) return (frame) => own(...(args.map((arg) => arg(frame)) as never[]));
   const ofLists = LIST_CALLS.get(name);
   if (ofLists) {
     return (frame) => {
-      const lists = args.map((arg) => asList(arg(frame), ofLists.name));
-      for (const list of lists) spend(interpreter, list.length);
-      checkListLength(lists[0].length + (lists[1]?.length ?? 0));
-      return ofLists.apply(...lists);
+      const values = args.map((arg) => arg(frame));
+      const length = values.reduce<number>((sum, value) => sum + (Array.isArray(value) ? value.length : 0), 0);
+      spend(interpreter, length);
+      checkListLength(length);
+      return applyListFunction(ofLists, values);
     };
   }
   const fn = FUNCTIONS.find((known) => known.name === name);

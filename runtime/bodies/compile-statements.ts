@@ -2,7 +2,7 @@
  * Compiles the statements that all categories share to closures. Statements of a single category are passed to `own`.
  */
 
-import type { BodyBinding, BodyStatement } from '../api/body.ts';
+import { type BodyBinding, type BodyStatement, hasReturn } from '../api/body.ts';
 import { findCall, namesIn } from '../base/expr/walk.ts';
 import { assignedNames, hasBreak } from './assigned-names.ts';
 import { compileAssignment, copied } from './compile-assignment.ts';
@@ -58,6 +58,13 @@ export function compileStatements(
         return () => {
           interpreter.isBreaking = true;
         };
+      case 'return': {
+        const value = compile(statement.value, slots, runtime);
+        return (frame) => {
+          interpreter.returned = value(frame);
+          interpreter.isBreaking = true;
+        };
+      }
       case 'while': {
         const continues = compileWhileCondition(statement, slots, runtime);
         const body = inner(statement.body);
@@ -98,6 +105,7 @@ export function compileWhileCondition(
   const assigned = assignedNames(body);
   const isConstant =
     !hasBreak(body) &&
+    !hasReturn(body) &&
     !findCall(condition, isRandomCall) &&
     ![...namesIn(condition)].some((name) => assigned.has(name));
   return (frame) => {
@@ -118,10 +126,10 @@ export function compileWhileCondition(
   };
 }
 
-/** Ends a pending `break`, and returns whether there was one. */
+/** Returns whether a `break` or `return` is pending, and ends the `break`. */
 export function consumeBreak(interpreter: Interpreter): boolean {
   const { isBreaking } = interpreter;
-  interpreter.isBreaking = false;
+  interpreter.isBreaking = interpreter.returned !== undefined;
   return isBreaking;
 }
 

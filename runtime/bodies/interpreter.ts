@@ -3,8 +3,10 @@
  * closures over one array of values, because the innermost lines of a schedule for a thousand ranks run millions of
  * times.
  */
+
 import { spellNumber } from '../api/limits.ts';
 import { EvaluationError } from '../base/expr/evaluate.ts';
+import { FunctionError } from '../base/expr/evaluation-error.ts';
 
 /** Values by slot: numbers, booleans, lists, kinds, and data of the category. */
 export type Frame = unknown[];
@@ -19,12 +21,23 @@ export interface Interpreter {
   readonly limit: number;
   /** `true` from a `break` until its loop has ended. */
   isBreaking: boolean;
+  /** The value of a `return`, which breaks all loops of its function. */
+  returned: unknown;
+  /** Number of running calls of functions with a definition. */
+  depth: number;
 }
 
 /** Limit that takes some seconds at most. */
 export const MOST_STATEMENTS = 200_000_000;
 
-export const createInterpreter = (limit: number): Interpreter => ({ at: 0, left: limit, limit, isBreaking: false });
+export const createInterpreter = (limit: number): Interpreter => ({
+  at: 0,
+  left: limit,
+  limit,
+  isBreaking: false,
+  returned: undefined,
+  depth: 0,
+});
 
 /** An error in a body with these values: a message, and the statement that caused it. */
 export class BodyError extends Error {
@@ -65,6 +78,8 @@ export function runAll<T>(interpreter: Interpreter, run: () => T, onError?: (err
     return run();
   } catch (error) {
     onError?.(error);
+    if (error instanceof FunctionError)
+      throw new BodyError(error.code, interpreter.at, error.message, undefined, { cause: error });
     if (error instanceof EvaluationError) throw new BodyError('body/value', interpreter.at, error.message);
     throw error;
   }

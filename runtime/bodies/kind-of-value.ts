@@ -2,9 +2,11 @@
  * Finds the descriptor of a kind in a plan: in the catalog, or created from its body. All code uses this function, so
  * that kinds in the language and built-in kinds are handled in the same way.
  */
+
 import type { Body } from '../api/body.ts';
 import type { AnyDescriptor, Catalog, Category, KindsByCategory, ParamValue } from '../api/descriptor.ts';
 import type { KindExpr, KindValue } from '../api/expr.ts';
+import { EvaluationError } from '../base/expr/evaluation-error.ts';
 import { bodyFunctions } from './body-kind.ts';
 
 type Named = Pick<KindValue | KindExpr, 'category' | 'kind' | 'body'>;
@@ -26,7 +28,22 @@ export function descriptorOf({ category, kind, body }: Named, catalog: Catalog):
   return descriptor;
 }
 
-/** The same for a value of a given category. */
+/** How a running body reads the catalog. */
+export interface KindOf {
+  (kind: KindExpr): AnyDescriptor;
+  readonly functions?: Catalog['functions'];
+}
+
+export function createKindOf(catalog: Catalog): KindOf {
+  const kindOf = (kind: KindExpr): AnyDescriptor => {
+    const descriptor = descriptorOf(kind, catalog);
+    if (!descriptor) throw new EvaluationError(`expected a known ${kind.category}, found \`${kind.kind}\``);
+    return descriptor;
+  };
+  return Object.assign(kindOf, { functions: catalog.functions });
+}
+
+/** The same as `descriptorOf` for a value of a given category. */
 export function descriptorIn<C extends Category>(
   category: C,
   value: Named,

@@ -13,10 +13,11 @@ import { createSpecAt } from './spec-at-point.ts';
 
 /** For each of `runs` that later ones equal, these later ones. */
 export function equalRuns(experiment: Experiment, runs: readonly number[]): ReadonlyMap<number, readonly number[]> {
-  const { run: operation, columns, derived, repeat: nRepeats } = experiment;
+  const { run: operation, columns, derived, computed, repeat: nRepeats } = experiment;
   const copies = new Map<number, number[]>();
-  // Derived metrics receive the values of all axes.
-  if (!isOperation('train', operation) || derived.length > 0 || !hasCondition([operation, columns])) return copies;
+  // Derived metrics and computed calls receive the values of all axes.
+  if (!isOperation('train', operation) || derived.length > 0 || computed || !hasCondition([operation, columns]))
+    return copies;
   const keyAt = createKeys(experiment);
   const keys: string[] = [];
   const firsts = new Map<string, number>();

@@ -10,6 +10,7 @@ import type { EndRecord, FailureRecord, HeaderRecord, Metrics, RunSpec, SummaryR
 import type { Course } from '../api/training.ts';
 import { withLastStep } from '../report/statistics/curves.ts';
 import { announceRun } from '../training/loop/step-progress.ts';
+import { createCallComputer } from './compute-calls.ts';
 import { createDeriver } from './derive-metrics.ts';
 import { createExpansion, type ExpandOptions } from './expand.ts';
 import { createMixedCostsNote } from './mixed-costs.ts';
@@ -49,6 +50,7 @@ export function createExperimentRun(
   const nRuns = nPoints * nRepeats;
   const { runPoint = createPointRunner(catalog), finishedRecord } = options;
   const derive = createDeriver(experiment, catalog);
+  const computeCalls = createCallComputer(experiment, catalog);
   const { isRandom } = operationOf(experiment.run);
   const mixedCostsAt = createMixedCostsNote(experiment, catalog);
   const withNetwork = createNetworkResults(experiment, catalog);
@@ -85,6 +87,13 @@ export function createExperimentRun(
     const { code, message, kept } = failure;
     return { type: 'failure', experiment: name, point, repeat, id, axes: axesAt(point), code, message, ...kept };
   };
+  const withCalls = (run: number, record: SummaryRecord): RunRecordOfPoint => {
+    try {
+      return computeCalls(record);
+    } catch (error) {
+      return failureAt(run, record.id, failureOf(error));
+    }
+  };
 
   return {
     header: { type: 'header', format: 1, experiment: name, seed, nPoints, nRepeats, axes, metrics },
@@ -92,13 +101,13 @@ export function createExperimentRun(
     recordAt: (run) => {
       const { point, repeat } = pointAndRepeat(run);
       const finished = finishedRecord?.(idAt(point, repeat), point);
-      if (finished) return { ...finished, point, axes: axesAt(point) };
+      if (finished) return withCalls(run, { ...finished, point, axes: axesAt(point) });
       const { id, result } = resultAt(point, repeat);
       if (!result.ok) return failureAt(run, id, result.failure);
       const figures = inOrder(result.metrics, metrics);
       const place = { experiment: name, point, repeat, id, axes: axesAt(point) };
       const { engine, chosen, notes, collisions, network, kept } = result;
-      return {
+      return withCalls(run, {
         type: 'summary',
         ...place,
         metrics: figures,
@@ -108,7 +117,7 @@ export function createExperimentRun(
         ...(network && repeat === 0 && { network }),
         ...(collisions && { collisions }),
         ...kept,
-      };
+      });
     },
     copyAt: (run, record) => {
       const { point } = pointAndRepeat(run);

@@ -1,4 +1,5 @@
 /** Checker, `describe`, completion and the guide for language models know the same names. */
+
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -8,7 +9,8 @@ import { guidePage } from '../../language/docs/guide.ts';
 import { entriesOf } from '../../language/docs/reference-entries.ts';
 import * as ast from '../../language/generated/ast.ts';
 import { SynclineGrammar } from '../../language/generated/grammar.ts';
-import { givenAt } from '../../language/semantics/bodies/given-names.ts';
+import { givenNamesAt } from '../../language/semantics/bodies/given-names.ts';
+import { functionsAt } from '../../language/semantics/functions/lookup.ts';
 import { metricsOf } from '../../language/semantics/operations/metrics-of.ts';
 import { partsOfKnownName } from '../../runtime/api/other-names.ts';
 import { FOLDS } from '../../runtime/base/expr/folds.ts';
@@ -38,9 +40,11 @@ experiment j { train g with c across workers(2) on a }`;
 /** The metrics, functions and variables that the checker accepts in these places. */
 async function acceptedNames(): Promise<string[]> {
   const nodes = AstUtils.streamAst((await documentOf(PLACES)).parseResult.value).toArray();
-  const given = nodes.filter(ast.isNumberLiteral).map(givenAt);
+  const given = nodes
+    .filter(ast.isNumberLiteral)
+    .flatMap((node) => [...givenNamesAt(node), ...functionsAt(node, builtinCatalog)]);
   return [
-    ...namesOf([...FUNCTIONS, ...FOLDS, ...given.flatMap(({ names, functions }) => [...names, ...functions])]),
+    ...namesOf([...FUNCTIONS, ...FOLDS, ...given]),
     ...nodes.filter(ast.isExperiment).flatMap((one) => metricsOf(one, builtinCatalog).map(({ name }) => name)),
   ];
 }

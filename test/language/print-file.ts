@@ -24,7 +24,8 @@ function printDeclaration(node: ast.Declaration): string {
   }
   if (ast.isLetDeclaration(node)) return `let ${node.name} = ${printExpression(node.value)}`;
   const parameters = node.parameters.map(printParameter).join(', ');
-  if (ast.isFnDeclaration(node)) return `fn ${node.name}(${parameters}) = ${printExpression(node.value)}`;
+  if (ast.isFnDeclaration(node))
+    return `fn ${node.name}(${parameters}) ${node.value ? `= ${printExpression(node.value)}` : printBlock(node.body)}`;
   const head = `${node.category} ${node.name}`;
   if (node.value) return `${head} = ${printExpression(node.value)}`;
   return `${head}(${parameters})${node.collective ? ` for ${node.collective}` : ''} ${printBlock(node.body)}`;
@@ -75,6 +76,7 @@ function printInBody(node: ast.BodyStatement): string {
   if (ast.isFor(node)) return `for ${printIterations(node.iterations)} ${printBlock(node.body)}`;
   if (ast.isWhile(node)) return `while ${print(node.condition)} ${printBlock(node.body)}`;
   if (ast.isIf(node)) return printIf(node);
+  if (ast.isReturn(node)) return `return ${print(node.value)}`;
   if (ast.isLetDeclaration(node)) return printDeclaration(node);
   return `${print(node.target)} = ${print(node.value)}`;
 }

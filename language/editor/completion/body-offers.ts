@@ -7,11 +7,11 @@ import { BODY_WORDS } from '../../docs/body-words.ts';
 import * as docs from '../../docs/describe.ts';
 import * as ast from '../../generated/ast.ts';
 import { bodyAround, isInLoop, type Local, localsAround } from '../../semantics/bodies/body-locals.ts';
-import { type GivenFunction, type GivenName, givenAt } from '../../semantics/bodies/given-names.ts';
+import { type GivenName, givenNamesAt } from '../../semantics/bodies/given-names.ts';
 import { partsBefore } from '../../semantics/bodies/part-names.ts';
 import { TYPE_INFOS } from '../../semantics/bodies/type-names.ts';
 import { sourceText } from '../../semantics/context.ts';
-import { usageOf } from '../../semantics/functions/param-types.ts';
+import { placeOf } from '../../semantics/functions/lookup.ts';
 import { docOf } from '../../semantics/names/doc-comment.ts';
 import { describeType } from '../../semantics/types.ts';
 import { WHAT_LOCAL } from '../describe-local.ts';
@@ -19,7 +19,7 @@ import { keywordOffer, type Offer, RANK } from './offer.ts';
 
 /** Statements that are valid at the place, and variables that an assignment can begin with. */
 export function bodyStatementOffers(node: AstNode, catalog: Catalog): Offer[] {
-  const category = bodyAround(node)?.category;
+  const category = bodyAround(node)?.category ?? placeOf(node);
   const isInStep = AstUtils.hasContainerOfType(node, ast.isStep);
   const words = BODY_WORDS.filter(
     (word) =>
@@ -28,7 +28,7 @@ export function bodyStatementOffers(node: AstNode, catalog: Catalog): Offer[] {
       (word.inStep === undefined || word.inStep === isInStep),
   );
   const locals = localsAround(node).filter((one) => ast.isLetDeclaration(one) || ast.isState(one));
-  const given = givenAt(node).names.filter(({ isSet }) => isSet);
+  const given = givenNamesAt(node).filter(({ isSet }) => isSet);
   const assignment = (offer: Offer, rank: number, order: number): Offer => ({
     ...offer,
     snippet: `${offer.label} = $0`,
@@ -60,15 +60,6 @@ export const givenOffer = ({ name, doc, type, word }: GivenName): Offer => ({
   type,
   detail: describeType(type),
   documentation: doc,
-});
-
-export const givenFunctionOffer = ({ name, doc, params }: GivenFunction): Offer => ({
-  label: name,
-  kind: CompletionItemKind.Function,
-  rank: RANK.function,
-  detail: usageOf(name, params),
-  documentation: () => docs.describeFunction({ name, doc, params }),
-  snippet: `${name}($0)`,
 });
 
 /** Ends of links take only nodes; all other places take everything else. */

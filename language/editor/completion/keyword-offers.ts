@@ -2,15 +2,16 @@
  * The keywords that continue a statement. The grammar lists them; this module leaves out those that the checker would
  * refuse, so a new keyword is offered without a change here.
  */
+
 import { type AstNode, AstUtils } from 'langium';
 import { CompletionItemKind } from 'vscode-languageserver';
+import { isMethodCategory } from '../../../runtime/api/body.ts';
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import { innerKeywordDoc } from '../../docs/keywords.ts';
 import * as ast from '../../generated/ast.ts';
 import { bodyAround } from '../../semantics/bodies/body-locals.ts';
 import { expectationAt } from '../../semantics/expectation.ts';
 import { PARTS_OF_MODELS } from '../../semantics/methods/elaborate-state.ts';
-import { methodAround } from '../../semantics/methods/method-around.ts';
 import { isCallee } from '../../semantics/names/resolve.ts';
 import { fits, PURE_NUMBER } from '../../semantics/types.ts';
 import type { NextToken } from '../../syntax/parser-state.ts';
@@ -82,7 +83,7 @@ function makesSense(rule: string, word: string, place: Continuation, catalog: Ca
     case 'CalibrateLoss to':
       return /^calibrate\s+loss\b/.test(around(ast.isStatement)?.$cstNode?.text ?? '') === (word === 'to');
     case 'ForEach each':
-      return methodAround(node) !== undefined;
+      return isMethodCategory(bodyAround(node)?.category);
     case 'Range log':
       return around(ast.isVary)?.searched === true || around(ast.isRange)?.count !== undefined;
     case 'Goal with':

@@ -5,17 +5,17 @@ import type { AnyDescriptor, Catalog, Param } from '../../../runtime/api/descrip
 import { type Aliased, type OtherNames, otherNamesOf } from '../../../runtime/api/other-names.ts';
 import type { MetricInfo } from '../../../runtime/api/run.ts';
 import { isRequired, MEASURE_KINDS, type StatementKind } from '../../../runtime/api/statement-kinds.ts';
-import type { FoldInfo } from '../../../runtime/base/expr/folds.ts';
-import type { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
 import * as docs from '../../docs/describe.ts';
 import type { KeywordDoc } from '../../docs/keyword-doc.ts';
 import * as ast from '../../generated/ast.ts';
 import { sourceText } from '../../semantics/context.ts';
 import { expectedOfAxis } from '../../semantics/expectation.ts';
 import { usageOf } from '../../semantics/functions/param-types.ts';
+import type { Overload } from '../../semantics/functions/table.ts';
 import { docOf } from '../../semantics/names/doc-comment.ts';
 import { describeType, numberOf, type Type } from '../../semantics/types.ts';
 import { dimensionOfUnit } from '../../semantics/values/unit-dimension.ts';
+import { describeFn } from '../describe-local.ts';
 
 /** The groups of a list, in their order. */
 export const RANK = {
@@ -125,7 +125,7 @@ export function fnOffer(declaration: ast.FnDeclaration): Offer {
     kind: CompletionItemKind.Function,
     rank: 1,
     detail: 'function of this file',
-    documentation: [docs.fence(sourceText(declaration)), docOf(declaration)].filter(Boolean).join('\n\n'),
+    documentation: describeFn(declaration),
     snippet: `${declaration.name}($0)`,
   };
 }
@@ -142,22 +142,16 @@ export const metricOffer = (metric: MetricInfo, order?: number): Offer => ({
   filter: filterOf(metric.name, metric),
 });
 
-export const functionOffer = (fn: (typeof FUNCTIONS)[number]): Offer => ({
-  label: fn.name,
+export const functionOffer = (overload: Overload): Offer => ({
+  label: overload.name,
   kind: CompletionItemKind.Function,
   rank: RANK.function,
-  detail: usageOf(fn.name, fn.params),
-  documentation: () => docs.describeFunction(fn),
-  snippet: `${fn.name}($0)`,
-});
-
-export const foldOffer = (fold: FoldInfo): Offer => ({
-  label: fold.name,
-  kind: CompletionItemKind.Function,
-  rank: RANK.function,
-  detail: docs.foldUsage(fold),
-  documentation: () => docs.describeFold(fold),
-  snippet: fold.over === 'axis' ? `${fold.name}($1, over: $0)` : `${fold.name}($0)`,
+  detail: usageOf(overload.name, overload.params),
+  documentation: () => docs.describeOverload(overload),
+  snippet:
+    overload.is === 'fold' && overload.record.over === 'axis'
+      ? `${overload.name}($1, over: $0)`
+      : `${overload.name}($0)`,
 });
 
 /** Chart kinds belong to the catalog and have a reference page. */

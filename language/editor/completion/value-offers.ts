@@ -5,14 +5,15 @@ import { CompletionItemKind } from 'vscode-languageserver';
 import { CATEGORY_NAMES } from '../../../runtime/api/categories.ts';
 import type { Catalog, Category } from '../../../runtime/api/descriptor.ts';
 import { STEP_FOLDS } from '../../../runtime/api/run.ts';
-import { FOLDS, LINK_CLASS_PARAM } from '../../../runtime/base/expr/folds.ts';
-import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
+import { LINK_CLASS_PARAM } from '../../../runtime/base/expr/folds.ts';
 import * as ast from '../../generated/ast.ts';
 import { isLocal } from '../../semantics/bodies/body-locals.ts';
 import { kindNamed } from '../../semantics/bodies/declared-kinds.ts';
-import { givenAt } from '../../semantics/bodies/given-names.ts';
+import { resultsOf } from '../../semantics/bodies/fn-results.ts';
+import { givenNamesAt } from '../../semantics/bodies/given-names.ts';
 import { sourceText } from '../../semantics/context.ts';
 import { axesOf, calleeName, type Expectation } from '../../semantics/expectation.ts';
+import { functionsAt, placeOf } from '../../semantics/functions/lookup.ts';
 import { typeOfFunctionParam } from '../../semantics/functions/param-types.ts';
 import { functionParamAt } from '../../semantics/functions/signatures.ts';
 import { isCallable } from '../../semantics/methods/called-value.ts';
@@ -22,7 +23,7 @@ import { localsOf } from '../../semantics/names/scope-provider.ts';
 import { visibleDeclarations } from '../../semantics/names/visible-declarations.ts';
 import { metricsAt } from '../../semantics/operations/metrics-of.ts';
 import { fits, type Type } from '../../semantics/types.ts';
-import { givenFunctionOffer, givenOffer, isLinkEnd, localFitsPlace, localOffer } from './body-offers.ts';
+import { givenOffer, isLinkEnd, localFitsPlace, localOffer } from './body-offers.ts';
 import { kindsThatFit } from './kinds-that-fit.ts';
 import { linkClassOffers } from './link-class-offers.ts';
 import {
@@ -30,7 +31,6 @@ import {
   choiceOffers,
   declarationOffer,
   fnOffer,
-  foldOffer,
   functionOffer,
   kindOffer,
   letOffer,
@@ -113,20 +113,17 @@ function constantOffers(node: ast.NameReference, wanted: Type | undefined, catal
 
 /** Metrics, predefined names and functions. */
 function formulaOffers(node: ast.NameReference, catalog: Catalog): Offer[] {
-  const given = givenAt(node);
   const part = AstUtils.getContainerOfType(node, ast.isForEach)?.part;
-  const names = given.names.filter(({ word }) => !word?.within || word.within === part || methodAround(node) === 'fn');
-  const isResult = readsResults(node);
+  const names = givenNamesAt(node).filter(
+    ({ word }) => !word?.within || word.within === part || methodAround(node) === 'fn',
+  );
+  const isResult = placeOf(node) === 'result';
   const isStopCondition = AstUtils.hasContainerOfType(node, (one) => one.$containerProperty === 'until');
   return [
     ...(isResult || isStopCondition ? metricsAt(node, catalog).map(metricOffer) : []),
     ...visibleDeclarations(node).filter(ast.isFnDeclaration).map(fnOffer),
     ...names.map((name, order) => ({ ...givenOffer(name), order: name.word ? undefined : order })),
-    ...given.functions.map(givenFunctionOffer),
-    ...FUNCTIONS.map(functionOffer),
-    ...FOLDS.filter(({ over }) => isResult || (over === 'nothing' && ast.isBodyMeasure(node.$container))).map(
-      foldOffer,
-    ),
+    ...functionsAt(node, catalog).map(functionOffer),
   ];
 }
 
@@ -165,7 +162,9 @@ function kindOffers(node: ast.NameReference, category: Category | undefined, cat
   const declared = declarations.filter(ast.isKindDeclaration).filter((one) => isOfCategory(one) && !isSame(own, one));
   const functions = declarations
     .filter(ast.isFnDeclaration)
-    .filter(({ value }) => ast.isCall(value) && kindNamed(node, calleeName(value) ?? '', category, catalog));
+    .filter((fn) =>
+      resultsOf(fn).some((value) => ast.isCall(value) && kindNamed(node, calleeName(value) ?? '', category, catalog)),
+    );
   const kinds = catalog.kinds.filter(isOfCategory).filter(kindsThatFit(node));
   return [
     ...declared.map(declarationOffer),
@@ -210,14 +209,4 @@ function isLaterItem(node: ast.NameReference): boolean {
   const argument = node.$container;
   if (!ast.isArgument(argument) || argument.name !== undefined) return false;
   return argument.$container.args.indexOf(argument) > 0;
-}
-
-function readsResults(node: ast.NameReference): boolean {
-  const statement = AstUtils.getContainerOfType(node, ast.isStatement);
-  return (
-    ast.isExpect(statement) ||
-    ast.isChart(statement) ||
-    ast.isGoal(statement) ||
-    (ast.isLetDeclaration(statement) && ast.isExperiment(statement.$container))
-  );
 }

@@ -2,15 +2,16 @@
  * Types for the order of completion items. They extend `expectationAt` by guesses, which may be wrong: an item that does
  * not fit is listed last, not left out.
  */
+
 import { type AstNode, AstUtils } from 'langium';
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import { parseQuantity } from '../../../runtime/base/units/quantity.ts';
 import * as ast from '../../generated/ast.ts';
-import { bodyAround } from '../../semantics/bodies/body-locals.ts';
-import { givenFunctionAt } from '../../semantics/bodies/given-names.ts';
+import { blockOwnerAround } from '../../semantics/bodies/body-locals.ts';
 import { typeOfName } from '../../semantics/bodies/type-names.ts';
-import { calleeName, expectationAt, expectedOfAxis } from '../../semantics/expectation.ts';
-import { typeOfFunctionParam } from '../../semantics/functions/param-types.ts';
+import { expectationAt, expectedOfAxis } from '../../semantics/expectation.ts';
+import { resolveCall } from '../../semantics/functions/lookup.ts';
+import { resultTypeOf, typeOfFunctionParam } from '../../semantics/functions/param-types.ts';
 import { functionParamAt } from '../../semantics/functions/signatures.ts';
 import { resolveName } from '../../semantics/names/resolve.ts';
 import {
@@ -58,7 +59,7 @@ export function likelyAt(node: ast.Expression, catalog: Catalog): (type: Type) =
   const parent = node.$container;
   const isOperand = ast.isArithmetic(parent) || ast.isPower(parent);
   const isScalar = isOperand && wantedType(parent, catalog)?.is === 'number';
-  const isBody = bodyAround(node) !== undefined;
+  const isBody = blockOwnerAround(node) !== undefined;
   const isLikely = (type: Type): boolean => {
     if (type.is === 'unknown') return true;
     // Bodies mostly read their lists by index.
@@ -93,8 +94,9 @@ export function likelyType(node: AstNode | undefined, catalog: Catalog, depth = 
   if (ast.isGroup(node) && node.items.length === 1) return of(node.items[0]);
   if (ast.isConditional(node)) return of(node.whenTrue);
   if (ast.isCall(node)) {
-    const given = givenFunctionAt(node, calleeName(node) ?? '');
-    return given?.word?.gives === 'same' ? of(node.args[0]?.value) : (given?.gives ?? UNKNOWN);
+    const overload = resolveCall(node, catalog);
+    if (overload?.is === 'primitive' && overload.record.gives === 'same') return of(node.args[0]?.value);
+    return overload ? resultTypeOf(overload) : UNKNOWN;
   }
   if (ast.isAxis(node)) return expectedOfAxis(node, catalog)?.type ?? UNKNOWN;
   if (ast.isIndex(node) && node.axes[0]?.axis) return of(node.target);

@@ -39,7 +39,7 @@ export function furtherBreaks(pieces: readonly Piece[], gaps: readonly Gap[]): r
 }
 
 /** Names that begin a statement if they begin a line. */
-const BEGINNINGS: ReadonlySet<string> = new Set([...STATEMENTS, 'grid', 'while', 'run', 'break']);
+const BEGINNINGS: ReadonlySet<string> = new Set([...STATEMENTS, 'grid', 'while', 'run', 'break', 'return']);
 
 /** Lower levels are better places for a break between two pieces; `undefined` is none. */
 function levelOf(before: Piece, piece: Piece, depth: number): number | undefined {

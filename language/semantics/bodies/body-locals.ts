@@ -21,7 +21,7 @@ export function localsAround(node: AstNode, name?: string): Local[] {
     else if (ast.isFor(at) || ast.isList(at)) {
       const seen = ast.isIteration(inner) ? before(at.iterations, inner) : at.iterations;
       found.push(...seen.flatMap(({ names }) => names));
-    } else if (ast.isFnDeclaration(at) && inner === at.value) found.push(...at.parameters);
+    } else if (ast.isFnDeclaration(at) && (inner === at.value || inner === at.body)) found.push(...at.parameters);
     else if (ast.isKindDeclaration(at) && inner === at.body) found.push(...at.parameters);
     else if (ast.isKindDeclaration(at) && ast.isParameter(inner) && inner !== node) {
       // A default reads earlier parameters, unless the file declares the same name.
@@ -38,6 +38,14 @@ export function bodyAround(node: AstNode): (ast.KindDeclaration & { readonly bod
     if (ast.isKindDeclaration(at)) return at.body ? (at as ast.KindDeclaration & { body: ast.Block }) : undefined;
   }
   return undefined;
+}
+
+/** The declaration of a kind or a function whose statements contain the node. */
+export function blockOwnerAround(
+  node: AstNode,
+): ((ast.KindDeclaration | ast.FnDeclaration) & { readonly body: ast.Block }) | undefined {
+  const fn = AstUtils.getContainerOfType(node, ast.isFnDeclaration);
+  return fn?.body ? (fn as ast.FnDeclaration & { body: ast.Block }) : bodyAround(node);
 }
 
 export const isLoop = (node: unknown): node is ast.For | ast.While => ast.isFor(node) || ast.isWhile(node);

@@ -5,7 +5,7 @@ import { simpleError } from '../issues.ts';
 import { lineOf } from '../lines/line-of.ts';
 import type { Type } from '../types.ts';
 import { isDeclaredAround, type Local, localsAround } from './body-locals.ts';
-import { givenAt } from './given-names.ts';
+import { givenNamesAt } from './given-names.ts';
 
 export function declareLocal(node: Local, type: Type, context: Context): void {
   context.locals.set(node, type);
@@ -27,6 +27,6 @@ export function declareLocal(node: Local, type: Type, context: Context): void {
 
 /** The meaning of a predefined name that the local has too. */
 export function givenMeaning(node: Local): string | undefined {
-  const doc = givenAt(node).names.find(({ name, word, isCall }) => name === node.name && !word && !isCall)?.doc;
+  const doc = givenNamesAt(node).find(({ name, word, isCall }) => name === node.name && !word && !isCall)?.doc;
   return doc && doc.charAt(0).toLowerCase() + doc.slice(1).replace(/\.$/, '');
 }

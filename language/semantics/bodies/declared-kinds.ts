@@ -5,12 +5,11 @@
 
 import type { AstNode } from 'langium';
 import type { AnyDescriptor, Catalog, Category, Param, PlainValue } from '../../../runtime/api/descriptor.ts';
-import { FOLDS } from '../../../runtime/base/expr/folds.ts';
-import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
 import { splitParamsBeside } from '../../../runtime/bodies/methods/kinds/problem-samples.ts';
 import type * as ast from '../../generated/ast.ts';
 import { isCall, isKindDeclaration } from '../../generated/ast.ts';
 import { sourceText } from '../context.ts';
+import { precedesCatalog } from '../functions/lookup.ts';
 import { declarationsNamed } from '../names/declaration-index.ts';
 import { docOf } from '../names/doc-comment.ts';
 import { METRIC_GROUPS } from '../operations/metric-groups.ts';
@@ -82,8 +81,7 @@ export function kindNamed(
   if (declared) return declaredKind(declared as ast.KindDeclaration);
   if (category) return catalog.find(category, name);
   // Where no category is expected, `mean(error)` is the fold and not the aggregator.
-  const isFigure = FOLDS.some((fold) => fold.name === name) || FUNCTIONS.some((fn) => fn.name === name);
-  if (isFigure) return undefined;
+  if (precedesCatalog(name) || catalog.functions?.some((fn) => fn.name === name)) return undefined;
   return kindByArguments(name, isCall(node) ? node.args.map((argument) => argument.name) : [], catalog);
 }
 

@@ -24,14 +24,19 @@ import { elaborateIndices, elaborateIteration } from './elaborate-lists.ts';
 import { elaborateTarget } from './elaborate-target.ts';
 import { inferItemType } from './list-operations.ts';
 
+/** `vectorFn` is a `fn` with a `vector` parameter, which is a part of the methods that call it. */
+export type BlockOwner = Body['category'] | 'fn' | 'vectorFn';
+
 export interface BodyWalk {
   readonly context: Context;
-  readonly category: Body['category'];
+  readonly category: BlockOwner;
   readonly collective?: Body['collective'];
   /** The node of each statement, by its number. */
   readonly nodes: AstNode[];
   /** Declarations without a value. Their error can be elsewhere, such as in a constant of the file. */
   readonly undefinedVariables: AstNode[];
+  /** In a function: the values of its `return` statements. */
+  readonly results?: { readonly node: ast.Expression; readonly type: Type }[];
   readonly isInStep: boolean;
   /** Whether the lines are inside of a `for each`. */
   readonly isInPart?: true;
@@ -40,7 +45,7 @@ export interface BodyWalk {
 }
 
 /** Categories and keyword of the statements that not all bodies have. */
-const OWN: Readonly<Record<string, readonly [readonly Body['category'][], string]>> = {
+const OWN: Readonly<Record<string, readonly [readonly BlockOwner[], string]>> = {
   NodeDeclaration: [['topology'], 'node'],
   Link: [['topology'], 'link'],
   Use: [['topology'], 'use'],
@@ -49,14 +54,26 @@ const OWN: Readonly<Record<string, readonly [readonly Body['category'][], string
   Routes: [['topology'], 'routes'],
   Chunks: [['algorithm'], 'chunks'],
   Step: [['algorithm'], 'step'],
-  While: [['topology', 'algorithm'], 'while'],
-  Break: [['topology', 'algorithm'], 'break'],
+  While: [['topology', 'algorithm', 'fn'], 'while'],
+  Break: [['topology', 'algorithm', 'fn'], 'break'],
+  Return: [['fn', 'vectorFn'], 'return'],
   RunCollective: [['algorithm'], 'run'],
   Transfer: [['algorithm'], 'reduce'],
   ScheduleMode: [['algorithm', 'optimizer'], 'schedule'],
   State: [['optimizer', 'compressor', 'aggregator', 'attack', 'problem'], 'state'],
   BodyMeasure: [METHOD_CATEGORIES, 'measure'],
   ForEach: [['optimizer', 'compressor', 'aggregator', 'attack'], 'for each'],
+};
+
+export function describeOwner(owner: BlockOwner): string {
+  if (owner === 'vectorFn') return 'a function with a `vector` parameter';
+  return owner === 'fn' ? 'a function' : withArticle(owner);
+}
+
+const HINTS: Readonly<Record<string, string>> = {
+  While: 'limit the iterations, as in `for k in 1 .. 20 { if condition { … } }`',
+  Return:
+    'a body returns its result through the variables that it assigns: `x` in an optimizer, `loss` in a problem, and otherwise `result`',
 };
 
 /** Leaves out statements with errors; the body is not used then. */
@@ -69,18 +86,18 @@ function elaborateStatement(node: ast.BodyStatement, walk: BodyWalk): BodyStatem
   if (own && !own[0].includes(walk.category)) {
     const word = ast.isTransfer(node) ? node.operation : ast.isNodeDeclaration(node) ? node.kind : own[1];
     const message = `\`${word}\` is only valid in ${own[0]
-      .map(withArticle)
+      .filter((owner) => owner !== 'vectorFn')
+      .map(describeOwner)
       .join(', ')
-      .replace(/, (?!.*, )/, ' or ')}, found it in ${withArticle(walk.category)}`;
-    const hint = ast.isWhile(node)
-      ? 'limit the iterations, as in `for k in 1 .. 20 { if condition { … } }`'
-      : undefined;
+      .replace(/, (?!.*, )/, ' or ')}, found it in ${describeOwner(walk.category)}`;
+    const hint = HINTS[node.$type];
     walk.context.report({ ...simpleError('body/wrong-statement', message, hint), spot: { node } });
     return undefined;
   }
   const at = walk.nodes.push(node) - 1;
   const elaborated = elaborateByType(node, walk);
-  if (!elaborated && (ast.isState(node) || ast.isLetDeclaration(node))) walk.undefinedVariables.push(node);
+  if (!elaborated && (ast.isState(node) || ast.isLetDeclaration(node) || walk.results))
+    walk.undefinedVariables.push(node);
   return elaborated && { at, ...elaborated };
 }
 
@@ -114,6 +131,11 @@ function elaborateByType(node: ast.BodyStatement, walk: BodyWalk): WithoutPlace 
         spot: { node },
       });
       return undefined;
+    case 'Return': {
+      const { type, expr } = elaborate(node.value, context);
+      walk.results?.push({ node: node.value, type });
+      return expr && { do: 'return', value: expr };
+    }
     case 'If': {
       const condition = value(node.condition);
       const inner = { ...walk, depth: walk.depth + 1 };

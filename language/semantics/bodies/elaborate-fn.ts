@@ -1,13 +1,16 @@
-/** Functions of a file: their bodies are expressions of their parameters, and each call contains the body. */
+/** Functions of a file. Each call contains the expression or the statements of its function. */
+import type { FunctionDefinition } from '../../../runtime/api/body.ts';
 import type { Expr } from '../../../runtime/api/expr.ts';
+import { declaredCallName } from '../../../runtime/base/expr/call-names.ts';
 import { checkParamValue } from '../../../runtime/base/expr/check-param.ts';
-import { partsOf } from '../../../runtime/base/expr/walk.ts';
+import { calledExprs, partsOf } from '../../../runtime/base/expr/walk.ts';
 import type * as ast from '../../generated/ast.ts';
 import { BROKEN, type Context, constantOf, type Elaborated } from '../context.ts';
 import { outOfRange, simpleError, unknownName } from '../issues.ts';
 import { elaborate, elaborateAs, isDefined } from '../values/elaborate-expression.ts';
 import { checkUnread } from './check-unread.ts';
 import { checkParameters } from './elaborate-body.ts';
+import { elaborateDefinition, isRecursive } from './elaborate-definition.ts';
 import { elaborateDefault } from './elaborate-parameter.ts';
 import { parameterOf } from './parameter-of.ts';
 import { paramOfType, typeOfName } from './type-names.ts';
@@ -15,10 +18,13 @@ import { paramOfType, typeOfName } from './type-names.ts';
 /** Limit of the expression nodes of a function: functions that call functions multiply. */
 const MOST_PARTS = 20_000;
 
-/** Type and body of a function; the caller caches them. */
+/** The result type of a function, and its expression or its call without arguments. The caller caches them. */
 export function elaborateFnBody(declaration: ast.FnDeclaration, context: Context): Elaborated {
   checkParameters(declaration, context);
-  const found = elaborate(declaration.value, context);
+  const found =
+    declaration.body || isRecursive(declaration)
+      ? elaborateDefinition(declaration, context)
+      : elaborate(declaration.value, context);
   if (found.expr) checkUnread(declaration, context);
   if (!found.expr || sizeOf(found.expr) <= MOST_PARTS) return found;
   const message = `nested function calls in \`${declaration.name}\` expand to more than ${MOST_PARTS} expression nodes`;
@@ -26,13 +32,16 @@ export function elaborateFnBody(declaration: ast.FnDeclaration, context: Context
   return BROKEN;
 }
 
+/** `expr` is the elaborated function. `undefined` if it is one expression and not recursive. */
+export const definitionOf = ({ name }: ast.FnDeclaration, expr: Expr): FunctionDefinition | undefined =>
+  expr.op === 'call' && expr.fn === declaredCallName(name) ? expr.definition : undefined;
+
 const sizes = new WeakMap<Expr, number>();
 
 function sizeOf(expr: Expr): number {
   const known = sizes.get(expr);
   if (known !== undefined) return known;
-  const inner = expr.op === 'apply' ? sizeOf(expr.body) : 0;
-  const size = partsOf(expr).reduce((sum, part) => sum + sizeOf(part), 1 + inner);
+  const size = [...partsOf(expr), ...calledExprs(expr)].reduce((sum, part) => sum + sizeOf(part), 1);
   sizes.set(expr, size);
   return size;
 }
@@ -79,5 +88,7 @@ export function elaborateFnCall(
   const silent: Context = { ...context, report: () => {} };
   const args = parameters.map((one) => (given.has(one) ? given.get(one) : elaborateDefault(one, silent).expr));
   if (!isWhole || !fn.expr || !args.every(isDefined)) return { type: fn.type, expr: undefined };
+  if (fn.expr.op === 'call' && fn.expr.fn === declaredCallName(name))
+    return { type: fn.type, expr: { ...fn.expr, args } };
   return { type: fn.type, expr: { op: 'apply', params: parameters.map((one) => one.name), args, body: fn.expr } };
 }

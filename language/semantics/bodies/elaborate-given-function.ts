@@ -1,111 +1,112 @@
-/** Elaborates calls of the functions of topologies and algorithms, such as `neighbors(r)`, and checks where they are used. */
+/** Elaborates calls of network functions, random functions and the functions of plugins, and checks where they are used. */
 
 import { AstUtils } from 'langium';
 import type { Expr } from '../../../runtime/api/expr.ts';
-import { LIST_CALLS, LIST_FUNCTIONS } from '../../../runtime/base/expr/list-functions.ts';
+import type { FunctionParam, Signature } from '../../../runtime/api/function.ts';
+import { pluginCallName } from '../../../runtime/base/expr/call-names.ts';
 import { NOT_GIVEN } from '../../../runtime/base/expr/not-given.ts';
 import { type CallExpr, findCall } from '../../../runtime/base/expr/walk.ts';
-import { NETWORK_FUNCTIONS } from '../../../runtime/bodies/functions/network-names.ts';
+import { CAPACITY, EDGES } from '../../../runtime/bodies/functions/flow-functions.ts';
+import { OF } from '../../../runtime/bodies/functions/graph-functions.ts';
+import { readsOwnNetwork } from '../../../runtime/bodies/functions/network-names.ts';
 import { isRandomCall } from '../../../runtime/bodies/functions/random-functions.ts';
 import * as ast from '../../generated/ast.ts';
-import { BROKEN, type Context, type Elaborated, sourceText } from '../context.ts';
+import { type Context, type Elaborated, type SpottedIssue, sourceText } from '../context.ts';
+import { argumentsByParam } from '../functions/arguments-by-param.ts';
 import { checkConstantArguments } from '../functions/check-constant-arguments.ts';
-import { orderedArguments } from '../functions/ordered-arguments.ts';
-import { typeOfFunctionParam, usageOf } from '../functions/param-types.ts';
+import { hidesKinds, placeOf } from '../functions/lookup.ts';
+import { flowType, resultTypeOf, typeOfFunctionParam } from '../functions/param-types.ts';
 import { paramIn } from '../functions/signatures.ts';
-import { simpleError, unknownName } from '../issues.ts';
+import type { OverloadOf } from '../functions/table.ts';
+import { simpleError } from '../issues.ts';
 import { nodeOfCall } from '../methods/elaborate-word.ts';
 import { methodAround } from '../methods/method-around.ts';
-import { adviceForCall } from '../names/functions-elsewhere.ts';
+import { type Type, UNKNOWN } from '../types.ts';
 import { elaborateAs, isDefined, literal } from '../values/elaborate-expression.ts';
-import { bodyAround } from './body-locals.ts';
-import type { GivenFunction } from './given-names.ts';
-import { elaborateListCall, itemTypeOf } from './list-operations.ts';
+import { itemTypeOf } from './list-operations.ts';
 import { topologyFirst, unnamedWeight, weightByName } from './networkx-arguments.ts';
+import { GIVEN_TYPES } from './type-names.ts';
 
-export function elaborateGivenFunction(node: ast.Call, fn: GivenFunction, context: Context): Elaborated {
+export function elaborateBySignature(
+  node: ast.Call,
+  fn: OverloadOf<'network' | 'flow' | 'random' | 'plugin'>,
+  context: Context,
+): Elaborated {
   const { name, params } = fn;
-  const issue = topologyFirst(node, fn, context) ?? weightByName(node, fn) ?? unnamedWeight(node, fn, context);
+  const broken = { type: resultTypeOf(fn), expr: undefined };
+  const issue =
+    topologyFirst(node, fn, context) ??
+    weightByName(node, fn) ??
+    unnamedWeight(node, fn, context) ??
+    twoGraphs(node, fn);
   if (issue) {
     context.report(issue);
-    return { type: fn.gives, expr: undefined };
+    return broken;
   }
-  const values = argumentsByParam(node, fn, context)?.map((argument, i) => {
+  const values = argumentsByParam(node, fn, context, !hidesKinds(node, fn))?.map((argument, i) => {
     const expected = { type: typeOfFunctionParam(params[i]), what: `\`${params[i].name}\` of \`${name}\`` };
     return argument && elaborateAs(argument.value, expected, context);
   });
-  if (!values) return { type: fn.gives, expr: undefined };
-  const [first = BROKEN] = values;
-  const ofList = LIST_FUNCTIONS.find((one) => one.name === name);
-  if (ofList) return elaborateListCall(node, ofList, first, context);
+  if (!values) return broken;
   checkConstantArguments(
     node,
     fn,
     values.map((value, i) => (params[i].takes === 'topology' ? undefined : value?.expr)),
     context,
   );
-  const args = values.map((value) => (value ? value.expr : literal(NOT_GIVEN)));
-  const expr: Expr | undefined = args.every(isDefined) ? { op: 'call', fn: name, args } : undefined;
-  return {
-    type: fn.gives.is === 'unknown' ? itemTypeOf(first.type) : fn.gives,
-    expr: expr && checkAvailable(node, expr, context) ? expr : undefined,
-  };
+  const args = (fn.is === 'plugin' ? params : params.slice(0, values.length)).map((param, i) =>
+    values[i] ? values[i].expr : literal(param.default ?? NOT_GIVEN),
+  );
+  const callName = fn.is === 'plugin' ? pluginCallName(name) : name;
+  const expr: Expr | undefined = args.every(isDefined) ? { op: 'call', fn: callName, args } : undefined;
+  const typeOf = (param: FunctionParam): Type | undefined => values[params.indexOf(param)]?.type;
+  const type =
+    fn.is === 'flow'
+      ? flowType(fn.record, capacityType(typeOf(CAPACITY), typeOf(EDGES)))
+      : broken.type.is === 'unknown'
+        ? itemTypeOf(values[0]?.type ?? UNKNOWN)
+        : broken.type;
+  return { type, expr: expr && checkAvailable(node, expr, context) ? expr : undefined };
 }
 
-/** Up to the last parameter that has an argument; `undefined` after an error. */
-function argumentsByParam(
-  node: ast.Call,
-  fn: GivenFunction,
-  context: Context,
-): readonly (ast.Argument | undefined)[] | undefined {
-  const { name, params } = fn;
-  const required = params.filter(({ optional }) => !optional);
-  const hasOption = fn.yieldsToKinds && node.args.some((argument) => paramIn(fn, argument)?.optional);
-  if (node.args.length === required.length && !hasOption)
-    return orderedArguments(node, { ...fn, params: required }, context);
-  const unknown = node.args.find((argument) => argument.name && !paramIn(fn, argument));
-  if (unknown?.name) {
-    const issue = unknownName(
-      `parameter of \`${name}\` called`,
-      unknown.name,
-      params.map((param) => param.name),
-    );
-    const advice = adviceForCall(node);
-    context.report({ ...issue, ...advice, spot: advice ? { node } : { node: unknown, property: 'name' } });
-    return undefined;
-  }
-  const matched = params.map((param) => node.args.find((argument) => paramIn(fn, argument) === param));
-  if (matched.filter(isDefined).length === node.args.length && required.every((_, i) => matched[i]))
-    return matched.slice(0, matched.findLastIndex(isDefined) + 1);
-  const count = node.args.filter((argument) => !(argument.name && paramIn(fn, argument)?.optional)).length;
-  const message = `\`${name}\` takes ${required.length} ${required.length === 1 ? 'argument' : 'arguments'}, found ${count}`;
-  context.report({ ...simpleError('argument/count', message, `\`${usageOf(name, params)}\``), spot: { node } });
-  return undefined;
+function capacityType(capacities: Type | undefined, edges: Type | undefined): Type {
+  if (!edges) return capacities ? itemTypeOf(capacities) : GIVEN_TYPES.bandwidth;
+  const edge = itemTypeOf(edges);
+  return (edge.is === 'list' && edge.items?.[2]) || itemTypeOf(edge);
+}
+
+function twoGraphs(node: ast.Call, fn: Signature): SpottedIssue | undefined {
+  const argumentOf = (param: FunctionParam): ast.Argument | undefined =>
+    node.args.find((one) => paramIn(fn, one) === param);
+  const other = argumentOf(EDGES) && (argumentOf(CAPACITY) ?? argumentOf(OF));
+  const message = '`edges` already describes the graph and its capacities';
+  return other && { ...simpleError('argument/too-many', message, 'remove this argument'), spot: { node: other } };
 }
 
 /** Reports a call, directly or through a `fn`, of a function that has no meaning at `node`. */
 export function checkAvailable(node: ast.Call, expr: Expr, context: Context): boolean {
-  const isInMethod = methodAround(node) !== undefined;
-  if (!isInMethod && AstUtils.hasContainerOfType(node, ast.isFnDeclaration)) return true;
-  const category = AstUtils.hasContainerOfType(node, ast.isParameter) ? undefined : bodyAround(node)?.category;
-  if (category === 'algorithm') return true;
+  // The default of a parameter is a constant, also in the head of a body.
+  const place =
+    placeOf(node) !== 'fn' && AstUtils.hasContainerOfType(node, ast.isParameter) ? 'constant' : placeOf(node);
+  if (place === 'fn' || place === 'algorithm') return true;
   const reasonAgainst = (call: CallExpr): string | undefined => {
-    const ofList = LIST_CALLS.get(call.fn);
-    if (ofList) return isInMethod ? `\`${ofList.name}\` of lists is not available in training methods` : undefined;
-    const ofNetwork = NETWORK_FUNCTIONS.find(({ name }) => name === call.fn);
-    if (category === 'topology') {
-      const lacksTopology = ofNetwork && call.args.length < ofNetwork.params.length;
-      return lacksTopology
+    if (readsOwnNetwork(call)) {
+      return place === 'topology'
         ? `in a topology, \`${call.fn}\` reads another topology and needs the argument \`of\``
-        : undefined;
+        : `outside of an algorithm, \`${call.fn}\` needs the argument \`of\` with a topology`;
     }
-    return ofNetwork || isRandomCall(call) ? `\`${call.fn}\` needs the body of an algorithm or a topology` : undefined;
+    return place !== 'topology' && isRandomCall(call)
+      ? `\`${call.fn}\` needs the body of an algorithm or a topology`
+      : undefined;
   };
   const call = findCall(expr, (one) => !nodeOfCall(one) && reasonAgainst(one) !== undefined);
   if (!call) return true;
   const callee = sourceText(node.callee);
   const message = `${callee === call.fn ? '' : `\`${callee}\` cannot be called here: `}${reasonAgainst(call)}`;
-  const hint = isInMethod ? 'a `fn` with a `vector` parameter has the functions of training methods' : undefined;
+  const hint =
+    methodAround(node) && isRandomCall(call)
+      ? 'a `fn` with a `vector` parameter has the functions of training methods'
+      : undefined;
   context.report({ ...simpleError('body/place', message, hint), spot: { node } });
   return false;
 }

@@ -1,9 +1,11 @@
 /** Lists in bodies, constants and columns: ranges, comprehensions and items. */
+
 import type { Expr } from '../../../runtime/api/expr.ts';
 import * as ast from '../../generated/ast.ts';
 import { BROKEN, type Context, constantOf, type Elaborated, sourceText } from '../context.ts';
 import { replaceBy, simpleError, warning } from '../issues.ts';
 import { withoutAxis } from '../lines/figure-at-point.ts';
+import { asList } from '../methods/conversions.ts';
 import { resolveName } from '../names/resolve.ts';
 import { BOOLEAN, describeType, fits, NUMBERS, PURE_NUMBER, type Type, UNKNOWN } from '../types.ts';
 import { elaborate, elaborateAs, elaborateInPlace, isDefined, literal } from '../values/elaborate-expression.ts';
@@ -68,7 +70,7 @@ export function elaborateIndices(
 function elaborateSequence(node: ast.Span | undefined, what: string, context: Context): Elaborated {
   if (!node) return BROKEN;
   if (!node.operator) {
-    const found = elaborate(node.start, context);
+    const found = asList(elaborate(node.start, context));
     if (found.type.is === 'list' || found.type.is === 'unknown') return found;
     const message = `${what} takes a range or a list, found ${describeType(found.type)}`;
     const text = sourceText(node.start);

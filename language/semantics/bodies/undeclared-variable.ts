@@ -1,4 +1,5 @@
 /** The issue for an assignment to a name that the body has not declared, as in Python. */
+
 import { type AstNode, AstUtils } from 'langium';
 import { isMethodCategory } from '../../../runtime/api/body.ts';
 import type { Issue } from '../../../runtime/api/issue.ts';
@@ -6,20 +7,21 @@ import * as ast from '../../generated/ast.ts';
 import { nodesIn } from '../../syntax/walk-tree.ts';
 import { code, replaceLikelyBy, unknownName } from '../issues.ts';
 import { referredName } from '../names/referred-name.ts';
-import { bodyAround, localsAround } from './body-locals.ts';
-import { givenAt } from './given-names.ts';
+import { blockOwnerAround, bodyAround, localsAround } from './body-locals.ts';
+import { givenNamesAt } from './given-names.ts';
 
 export function undeclaredVariable(node: ast.NameReference): Issue {
   const name = referredName(node);
   const locals = localsAround(node).filter((local) => ast.isLetDeclaration(local) || ast.isState(local));
-  const given = givenAt(node).names.filter(({ isSet }) => isSet);
+  const given = givenNamesAt(node).filter(({ isSet }) => isSet);
   const issue = unknownName(
     'variable',
     name,
     [...locals, ...given].map((one) => one.name),
   );
   const body = bodyAround(node);
-  const references = body ? nodesIn(body).filter(ast.isNameReference) : [];
+  const owner = blockOwnerAround(node);
+  const references = owner ? nodesIn(owner).filter(ast.isNameReference) : [];
   const uses = references.filter((one) => one !== node && !one.target?.ref && referredName(one) === name);
   // A name that is used again is no typo.
   if (issue.fixes?.length && uses.length === 0) return issue;
@@ -45,7 +47,7 @@ export const isAssigned = (node: AstNode): boolean =>
 
 /** Whether the body around a name assigns it without declaring it. */
 export function isAssignedInBody(node: ast.NameReference): boolean {
-  const body = bodyAround(node);
+  const body = blockOwnerAround(node);
   const targets = body ? nodesIn(body).filter(isAssigned).filter(ast.isNameReference) : [];
   return targets.some((one) => !one.target?.ref && referredName(one) === referredName(node));
 }

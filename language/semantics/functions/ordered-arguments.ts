@@ -5,8 +5,9 @@ import type { Context } from '../context.ts';
 import { code, replaceBy, warning } from '../issues.ts';
 import { adviceForCall } from '../names/functions-elsewhere.ts';
 import { nearest } from '../names/nearest.ts';
+import { overloadsAt } from './lookup.ts';
 import { usageOf } from './param-types.ts';
-import { paramIn, type Signature, signaturesNamed } from './signatures.ts';
+import { paramIn, type Signature } from './signatures.ts';
 
 /** In the order of the parameters. If the names do not match those, arguments count by position, with a warning. */
 export function orderedArguments(node: ast.Call, signature: Signature, context: Context): readonly ast.Argument[] {
@@ -20,7 +21,7 @@ export function orderedArguments(node: ast.Call, signature: Signature, context: 
   const message = `the name ${code(argument.name ?? '')} is ignored: this argument is ${code(params[position].name)} of ${code(name)}`;
   const issue = warning('argument/ignored-name', message, code(usageOf(name, params)));
   // `over` belongs to another form of `min` and `max`.
-  const names = signaturesNamed(node, name).flatMap((form) => form.params.map((param) => param.name));
+  const names = overloadsAt(node, name).flatMap((form) => form.params.map((param) => param.name));
   const [meant = params[position].name] = nearest(
     argument.name ?? '',
     names.filter((one) => one !== argument.name),

@@ -1,58 +1,33 @@
-/**
- * One form for the signatures of all built-in functions: those of expressions, folds, the primitives of methods, the
- * functions of algorithms, and kinds that a method calls, as in `inner(x, g)`.
- */
-import type { AstNode } from 'langium';
+/** The signatures of a call: the overloads of a function, or a kind that a method calls, as in `inner(x, g)`. */
+
 import type { Catalog, Category } from '../../../runtime/api/descriptor.ts';
-import { FOLDS, type FoldInfo, paramsOfFold } from '../../../runtime/base/expr/folds.ts';
-import type { FunctionParam, Signature } from '../../../runtime/base/expr/function-param.ts';
-import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
-import { FOLD_NAMES, OVER_PARAM } from '../../../runtime/bodies/methods/words/folds.ts';
+import type { FunctionParam, Signature } from '../../../runtime/api/function.ts';
 import { callOf } from '../../../runtime/bodies/methods/words/kind-calls.ts';
-import type { Word } from '../../../runtime/bodies/methods/words/word.ts';
-import { ALSO_FUNCTIONS, wordNamed } from '../../../runtime/bodies/methods/words/words.ts';
+import { wordNamed } from '../../../runtime/bodies/methods/words/words.ts';
 import * as ast from '../../generated/ast.ts';
-import { givenFunctionAt } from '../bodies/given-names.ts';
 import { sourceText } from '../context.ts';
-import { calleeName, descriptorOfCall } from '../expectation.ts';
+import { descriptorOfCall } from '../expectation.ts';
 import { methodAround } from '../methods/method-around.ts';
 import { resolveName } from '../names/resolve.ts';
+import { overloadsAt } from './lookup.ts';
+import type { Overload } from './table.ts';
 
 export type { Signature };
-
-export const signatureOfFold = (fold: FoldInfo): Signature => ({
-  name: fold.name,
-  doc: fold.doc,
-  params: paramsOfFold(fold),
-});
-
-export const signatureOfWord = ({ name, doc, params }: Word): Signature => ({
-  name,
-  doc,
-  params: FOLD_NAMES.includes(name) ? [...params, OVER_PARAM] : params,
-});
-
-/** The built-in functions of this name at a node. Some have two forms: `max(a, b)` and `max(time, over: size)`. */
-export function signaturesNamed(node: AstNode, name: string): readonly Signature[] {
-  const given = givenFunctionAt(node, name);
-  if (given) return [given.word ? signatureOfWord(given.word) : given];
-  const functions = FUNCTIONS.filter((fn) => fn.name === name);
-  const folds = FOLDS.filter((fold) => fold.name === name);
-  const statesDirection = ast.isBodyMeasure(node.$container) && folds.some(({ better }) => better);
-  if (!methodAround(node) || statesDirection) return [...functions, ...folds.map(signatureOfFold)];
-  const word = ALSO_FUNCTIONS.includes(name) ? wordNamed(name) : undefined;
-  return word ? [signatureOfWord(word), ...functions] : functions;
-}
 
 /** The forms of the called function; the first fits the arguments best. Empty for a `fn`, and for creating a kind. */
 export function signaturesOfCall(call: ast.Call, catalog: Catalog): readonly Signature[] {
   const category = appliedCategory(call, catalog);
   const word = category && wordNamed(callOf(category));
   if (word) return [{ name: sourceText(call.callee), doc: word.doc, params: word.params.slice(1) }];
-  const meaning = ast.isNameReference(call.callee) ? resolveName(call.callee, catalog)?.is : undefined;
-  if (meaning !== 'function' && meaning !== 'fold' && meaning !== 'givenFunction') return [];
+  const meaning = ast.isNameReference(call.callee) ? resolveName(call.callee, catalog) : undefined;
+  if (meaning?.is !== 'function') return [];
+  const { overload } = meaning;
   const unmatched = (signature: Signature): number => call.args.filter((one) => !paramIn(signature, one)).length;
-  return signaturesNamed(call, calleeName(call) ?? '').toSorted((a, b) => unmatched(a) - unmatched(b));
+  // The overload for lists is first if the call has a list, and otherwise last.
+  const penalty = (one: Overload): number =>
+    one.is !== 'list' ? unmatched(one) : one === overload ? -1 : call.args.length + 1;
+  const allowed = overloadsAt(call, overload.name, catalog);
+  return allowed.length > 0 ? allowed.toSorted((a, b) => penalty(a) - penalty(b)) : [overload];
 }
 
 /** The parameter that an argument sets, by its name or position. */

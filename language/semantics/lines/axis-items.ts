@@ -1,9 +1,9 @@
 /** What the syntax tree says about the items of a `vary` or `search` line, before names are linked. */
+
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
-import { FOLDS } from '../../../runtime/base/expr/folds.ts';
-import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
 import * as ast from '../../generated/ast.ts';
 import { calleeName, findAxis } from '../expectation.ts';
+import { precedesCatalog } from '../functions/lookup.ts';
 import { declarationsNamed } from '../names/declaration-index.ts';
 
 /** The value of an axis in a row of its line: the item itself, or a part of its tuple. */
@@ -30,6 +30,6 @@ export function calledAxis(call: ast.Call, catalog: Catalog): CalledAxis | undef
   if (!axis) return undefined;
   const kinds = itemsOfAxis(axis);
   if (kinds.length === 0 || !kinds.every(ast.isNameReference)) return undefined;
-  const others = [...catalog.kinds, ...FUNCTIONS, ...FOLDS, ...declarationsNamed(call, axis.name)];
-  return others.some((other) => other.name === name) ? undefined : { axis, kinds };
+  const others = [...catalog.kinds, ...declarationsNamed(call, axis.name)];
+  return precedesCatalog(axis.name) || others.some((other) => other.name === name) ? undefined : { axis, kinds };
 }

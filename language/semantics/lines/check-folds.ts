@@ -11,7 +11,8 @@ export function checkFolds(experiment: ast.Experiment, repeat: number, context: 
   if (experiment.statements.some(ast.isGoal)) return;
   for (const node of nodesIn(experiment).filter(ast.isCall)) {
     const fold = foldOfCall(node);
-    if (!fold?.needsSeveral || resolveName(node.callee as ast.NameReference, context.catalog)?.is !== 'fold') continue;
+    if (!fold?.needsSeveral || resolveName(node.callee as ast.NameReference, context.catalog)?.is !== 'function')
+      continue;
     const report = (message: string, hint: string): void =>
       context.report({ ...warning('metric/no-value', `${code(fold.name)} ${message}`, hint), spot: { node } });
     const axis = sourceText(node.args.find(({ name }) => name === 'over')?.value);

@@ -1,4 +1,5 @@
 /** What methods accept in the place of a number or a vector, as papers do. */
+import type { Expr } from '../../../runtime/api/expr.ts';
 import type { Elaborated } from '../context.ts';
 import { fits, NUMBERS, PURE_NUMBER, type Type, VECTOR } from '../types.ts';
 
@@ -27,4 +28,24 @@ export function meanOfList(list: Elaborated): Elaborated | undefined {
   );
   const body = { op: 'binary', operator: '/', left, right } as const;
   return { type: type.item, expr: expr && { op: 'apply', params: ['list'], args: [expr], body } };
+}
+
+/** A list that is neither a vector nor gathered vectors, such as times or tuples. */
+export const isListWithoutVector = (type: Type): boolean =>
+  type.is === 'list' && !isVectorList(type) && !fits(type, NUMBERS);
+
+/** In a method, `sort` of a list of numbers is a vector, which also stands for a list. */
+export const SORTED_LIST: Type = { is: 'vector', isSortedList: true };
+
+export const isSortedList = (type: Type): boolean => type.is === 'vector' && type.isSortedList === true;
+
+/** Converts a `SORTED_LIST` to the list of its components. */
+export function asList(found: Elaborated): Elaborated {
+  if (!isSortedList(found.type)) return found;
+  const vector: Expr = { op: 'name', name: 'vector' };
+  const to: Expr = { op: 'call', fn: 'length', args: [vector] };
+  const values: Expr = { op: 'span', from: { op: 'literal', value: 0 }, to, by: null, inclusive: false };
+  const item: Expr = { op: 'index', target: vector, indices: [{ op: 'name', name: 'i' }] };
+  const body: Expr = { op: 'comprehension', item, bindings: [{ name: 'i', values }], filter: null };
+  return { type: NUMBERS, expr: found.expr && { op: 'apply', params: ['vector'], args: [found.expr], body } };
 }

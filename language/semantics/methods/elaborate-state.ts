@@ -1,11 +1,10 @@
 /** Elaborates the statements that only methods have: `state` and `for each`. */
 
 import type { OptimizerStatement } from '../../../runtime/api/body.ts';
-import { withArticle } from '../../../runtime/api/categories.ts';
 import * as ast from '../../generated/ast.ts';
 import { declareLocal } from '../bodies/declare-local.ts';
 import { checkType } from '../bodies/elaborate-body.ts';
-import { type BodyWalk, elaborateBlock } from '../bodies/elaborate-body-statements.ts';
+import { type BodyWalk, describeOwner, elaborateBlock } from '../bodies/elaborate-body-statements.ts';
 import { typeOfName } from '../bodies/type-names.ts';
 import { simpleError, unknownName } from '../issues.ts';
 import { type Type, VECTOR } from '../types.ts';
@@ -45,7 +44,7 @@ export function elaborateState(
     );
   }
   if (node.maximizes && category !== 'problem') {
-    const message = `\`maximizes\` is only valid in a problem, found it in ${withArticle(category)}`;
+    const message = `\`maximizes\` is only valid in a problem, found it in ${describeOwner(category)}`;
     const hint = 'mark the state of the problem instead; optimizers then receive its gradient with the opposite sign';
     context.report({ ...simpleError('body/wrong-statement', message, hint), spot: { node, property: 'maximizes' } });
     return undefined;
@@ -76,7 +75,7 @@ export function elaborateForEach(node: ast.ForEach, walk: BodyWalk): OptimizerSt
     ? '`for each` cannot be nested'
     : part === 'neuron' &&
       category !== 'optimizer' &&
-      `${withArticle(category)} can loop over layers, but not over neurons`;
+      `${describeOwner(category)} can loop over layers, but not over neurons`;
   if (fault) context.report({ ...simpleError('body/place', fault), spot });
   return fault ? undefined : { do: 'each', part, body };
 }

@@ -7,11 +7,12 @@ import { callOf } from '../../../runtime/bodies/methods/words/kind-calls.ts';
 import { OMITTED, type Word, type WordParam } from '../../../runtime/bodies/methods/words/word.ts';
 import { wordNamed } from '../../../runtime/bodies/methods/words/words.ts';
 import * as ast from '../../generated/ast.ts';
+import { elaborateListCall } from '../bodies/list-operations.ts';
 import { BROKEN, type Context, type Elaborated, sourceText } from '../context.ts';
 import { calleeName, descriptorOfCall } from '../expectation.ts';
 import { checkConstantArguments } from '../functions/check-constant-arguments.ts';
+import { listOverloadOf } from '../functions/lookup.ts';
 import { typeOfFunctionParam, usageOf } from '../functions/param-types.ts';
-import { signatureOfWord } from '../functions/signatures.ts';
 import { orList, replaceBy, simpleError, unknownName } from '../issues.ts';
 import { adviceForCall } from '../names/functions-elsewhere.ts';
 import { nearest } from '../names/nearest.ts';
@@ -21,7 +22,15 @@ import { kindWithDefaults } from '../values/elaborate-call.ts';
 import { conform, elaborate, isDefined, isPureNumber, literal } from '../values/elaborate-expression.ts';
 import { productAsCall } from '../values/missing-product.ts';
 import { calledValue, isCallable } from './called-value.ts';
-import { asNumber, asVector, isVectorList, meanOfList } from './conversions.ts';
+import {
+  asNumber,
+  asVector,
+  isListWithoutVector,
+  isSortedList,
+  isVectorList,
+  meanOfList,
+  SORTED_LIST,
+} from './conversions.ts';
 import { methodAround } from './method-around.ts';
 
 const nodes = new WeakMap<Expr, AstNode>();
@@ -29,7 +38,7 @@ const nodes = new WeakMap<Expr, AstNode>();
 /** The text of a call in a body, for findings and hints. */
 export const nodeOfCall = (expr: Expr | undefined): AstNode | undefined => expr && nodes.get(expr);
 
-/** `undefined` for a call that means the same as outside of methods. */
+/** `undefined` for a call of a function, and for a call that creates a kind. */
 export function elaborateMethodCall(node: ast.Call, context: Context): Elaborated | undefined {
   if (!methodAround(node)) return undefined;
   const { callee, args } = node;
@@ -46,12 +55,14 @@ export function elaborateMethodCall(node: ast.Call, context: Context): Elaborate
     return elaborateApplied(node, value, context);
   }
   const name = calleeName(node) ?? '';
-  const over = args.find((argument) => argument.name === 'over');
-  if (over && FOLD_NAMES.includes(name)) return elaborateFoldOver(node, name, over, context);
-  if (FOLD_NAMES.includes(name) && reportsOtherAxis(node, name, context)) return BROKEN;
-  const isOfOne = (name === 'max' || name === 'min') && args.length === 1;
-  const word = isOfOne ? wordNamed(name) : meaning?.is === 'givenFunction' ? meaning.given.word : undefined;
-  return word && elaborateWord(node, word, word.params, args, context);
+  const hasOver = args.some((argument) => argument.name === 'over');
+  return FOLD_NAMES.includes(name) && !hasOver && reportsOtherAxis(node, name, context) ? BROKEN : undefined;
+}
+
+export function elaboratePrimitive(node: ast.Call, word: Word, context: Context): Elaborated {
+  const over = node.args.find((argument) => argument.name === 'over');
+  if (over && FOLD_NAMES.includes(word.name)) return elaborateFoldOver(node, word.name, over, context);
+  return elaborateWord(node, word, word.params, node.args, context);
 }
 
 /** `sum(a, axis: 0)`, or a misspelt `over`. `max(v, dim: 0)` is valid, with a warning, as `max(v, 0)`. */
@@ -102,12 +113,16 @@ function elaborateWord(
   const usage = `\`${usageOf(name, params)}\``;
   const given: (Elaborated | undefined)[] = [];
   let isWhole = true;
+  let isOfList = false;
   for (const [position, argument] of args.entries()) {
     const place = argument.name === undefined ? position : params.findIndex((param) => param.name === argument.name);
     const value = place < 0 ? BROKEN : elaborate(argument.value, context);
     const mean = word.name === 'mean' && args.length === 1 && place === 0 ? meanOfList(value) : undefined;
     if (word.name === 'vector' && args.length === 1 && isVectorList(value.type)) return value;
     if (mean) return mean;
+    const ofLists = position === 0 && place === 0 && isListWithoutVector(value.type) && listOverloadOf(word.name);
+    if (ofLists) return elaborateListCall(node, ofLists.record, context, value);
+    isOfList ||= value.type.is === 'list' || isSortedList(value.type);
     if (params[place] && !given[place]) {
       given[place] = conformed(argument.value, value, params[place], name, context);
       continue;
@@ -117,7 +132,7 @@ function elaborateWord(
       const message = `\`${params[place].name}\` of \`${name}\` is given twice`;
       context.report({ ...simpleError('argument/duplicate', message), spot: { node: argument } });
     } else if (argument.name !== undefined) {
-      const names = signatureOfWord({ ...word, params }).params.map((param) => param.name);
+      const names = [...params, ...(FOLD_NAMES.includes(word.name) ? [OVER_PARAM] : [])].map((param) => param.name);
       const issue = unknownName(`parameter of \`${name}\` called`, argument.name, names);
       context.report({ ...issue, spot: { node: argument, property: 'name' } });
     }
@@ -132,7 +147,8 @@ function elaborateWord(
   }
   const first = given[0]?.type ?? VECTOR;
   const same = isVectorList(first) && !word.givesGathered ? VECTOR : first;
-  const type = word.gives === 'same' ? same : word.gives === 'vector' ? VECTOR : PURE_NUMBER;
+  const vector = word.name === 'sort' && isOfList ? SORTED_LIST : VECTOR;
+  const type = word.gives === 'same' ? same : word.gives === 'vector' ? vector : PURE_NUMBER;
   const endsWithOptional = params[given.length - 1]?.optional;
   const exprs = Array.from(given, (value, i) =>
     value ? value.expr : literal(endsWithOptional ? OMITTED : (params[i].default ?? 0)),

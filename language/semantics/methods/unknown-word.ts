@@ -1,14 +1,15 @@
 /**
  * The issue for a name that a method does not have. Its suggestions are the words of bodies, not topologies and models.
  */
+
 import { withArticle } from '../../../runtime/api/categories.ts';
-import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
 import { wordNamed } from '../../../runtime/bodies/methods/words/words.ts';
 import * as ast from '../../generated/ast.ts';
 import { localsAround } from '../bodies/body-locals.ts';
-import { givenAt } from '../bodies/given-names.ts';
+import { givenNamesAt } from '../bodies/given-names.ts';
 import type { Context, SpottedIssue } from '../context.ts';
 import { expectationAt } from '../expectation.ts';
+import { functionsAt } from '../functions/lookup.ts';
 import { unknownName } from '../issues.ts';
 import { adviceForName, functionOfPython } from '../names/functions-elsewhere.ts';
 import { referredName } from '../names/referred-name.ts';
@@ -25,9 +26,12 @@ export function unknownWord(node: ast.NameReference | ast.Call, { catalog }: Con
   if (!place && !adviceForName(named)) return undefined;
   const hint = place && hintFor(name, place);
   if (!hint && ast.isCall(node) && functionOfPython(node)) return undefined;
-  const { names, functions } = givenAt(node);
   const declared = visibleDeclarations(node).filter(ast.isCall(node) ? ast.isFnDeclaration : ast.isLetDeclaration);
-  const candidates = [...localsAround(node), ...(ast.isCall(node) ? [...functions, ...FUNCTIONS] : names), ...declared];
+  const candidates = [
+    ...localsAround(node),
+    ...(ast.isCall(node) ? functionsAt(node, catalog) : givenNamesAt(node)),
+    ...declared,
+  ];
   const issue = unknownName(
     ast.isCall(node) ? 'function' : 'name',
     name,

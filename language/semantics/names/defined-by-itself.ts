@@ -1,6 +1,6 @@
 /** Declarations that depend on themselves: the members of the cycle, also in other files, and the message. */
 import { AstUtils } from 'langium';
-import type * as ast from '../../generated/ast.ts';
+import * as ast from '../../generated/ast.ts';
 import type { Context, SpottedIssue } from '../context.ts';
 import { simpleError } from '../issues.ts';
 import { wholeModel } from './visible-declarations.ts';
@@ -22,5 +22,8 @@ export function definedByItself(cycle: readonly ast.Importable[]): Omit<SpottedI
   };
   const through = others.length > 0 ? `, through ${others.map(spell).join(' and ')}` : '';
   const related = cycle.map((node) => ({ node, message: `\`${node.name}\` is declared here` }));
-  return { ...simpleError('name/cycle', `\`${first.name}\` depends on itself${through}`), related };
+  const hint = cycle.every(ast.isFnDeclaration)
+    ? 'a function can only call itself directly; merge these functions into one'
+    : undefined;
+  return { ...simpleError('name/cycle', `\`${first.name}\` depends on itself${through}`, hint), related };
 }

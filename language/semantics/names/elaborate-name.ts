@@ -96,9 +96,7 @@ export function elaborateName(node: ast.NameReference, context: Context): Elabor
       if (isFigurePlace(node)) return { type, expr: undefined };
       return { type, expr: kindWithDefaults(meaning.descriptor, node, context) };
     }
-    case 'fold':
     case 'ownFunction':
-    case 'givenFunction':
     case 'function': {
       const unit = unitBehindSlash(node);
       if (unit) {
@@ -180,7 +178,7 @@ const WITH_ONE_VALUE: readonly Expr['op'][] = ['unary', 'binary', 'if', 'call', 
  * a billion parts.
  */
 function calculated(expr: Expr): Expr {
-  // Training methods can read the constant, but have no list functions.
+  // A body that reads the constant would otherwise sort or join its lists again at each use.
   const ofLists = findCall(expr, ({ fn }) => LIST_CALLS.has(fn)) && constantOf(expr);
   if (ofLists !== undefined) return exprOfValue(ofLists);
   const value = WITH_ONE_VALUE.includes(expr.op) ? constantOf(expr) : undefined;
@@ -214,6 +212,7 @@ function readsResults(
   const experiment = declaration.$container as ast.Experiment;
   for (const name of namesIn(expr)) {
     if (seen.has(name)) continue;
+    if (context.computed?.has(name)) return true;
     seen.add(name);
     const column = experiment.statements.filter(ast.isLetDeclaration).find((c) => c.name === name);
     const known = column && context.declarations.get(column);

@@ -3,10 +3,10 @@
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import type { Issue } from '../../../runtime/api/issue.ts';
 import * as ast from '../../generated/ast.ts';
-import { hasNetworkFunctions } from '../bodies/given-names.ts';
+import { isGraphCode } from '../bodies/given-names.ts';
 import { type SpottedIssue, sourceText } from '../context.ts';
 import { calleeName, expectationAt } from '../expectation.ts';
-import { signaturesNamed } from '../functions/signatures.ts';
+import { overloadsAt } from '../functions/lookup.ts';
 import { code, orList, replaceLikelyBy, simpleError } from '../issues.ts';
 import { methodAround } from '../methods/method-around.ts';
 import { kindsSpelled } from '../values/kinds-called.ts';
@@ -41,7 +41,7 @@ function isModule(node: ast.Expression): boolean {
 
 function spellingsAt(node: ast.Expression, name: string): readonly Spelling[] {
   const place = methodAround(node) ?? 'outside';
-  const isHere = (one: string): boolean => one === place || (one === 'network' && hasNetworkFunctions(node));
+  const isHere = (one: string): boolean => one === place || (one === 'network' && isGraphCode(node));
   return SPELLINGS.filter((one) => one.names.includes(name.toLowerCase()) && (one.in?.some(isHere) ?? true));
 }
 
@@ -110,7 +110,7 @@ function translateCall(node: ast.Call): readonly Translation[] {
   const lower = name.toLowerCase();
   // A function of the language with the same name may have other parameters, or another meaning.
   const mayBeOwn = ast.isMember(callee) ? spellingsAt(node, name).length === 0 : lower !== name;
-  if (!mayBeOwn || signaturesNamed(node, lower).length === 0) return translate(node, name, 'call', args);
+  if (!mayBeOwn || overloadsAt(node, lower).length === 0) return translate(node, name, 'call', args);
   const texts = args.map(({ name, value }) => `${name ? `${name}: ` : ''}${translateArgument(value).text}`);
   return [{ text: `${lower}(${texts.join(', ')})`, isCertain: false }];
 }
@@ -180,7 +180,7 @@ export function attributeOfPython(node: ast.Member): SpottedIssue | undefined {
   const name = referredName(node);
   const translations = isModule(node.target)
     ? translate(node, name, 'constant', [])
-    : methodAround(node) || hasNetworkFunctions(node)
+    : methodAround(node) || isGraphCode(node)
       ? translate(node, name, 'attribute', [{ value: node.target }])
       : [];
   const advice = adviceFor(node, translations);

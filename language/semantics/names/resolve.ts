@@ -3,12 +3,13 @@
 import { collectiveSpelled } from '../../../runtime/api/collective.ts';
 import type { AnyDescriptor, Catalog } from '../../../runtime/api/descriptor.ts';
 import type { MetricInfo } from '../../../runtime/api/run.ts';
-import { FOLDS, type FoldInfo } from '../../../runtime/base/expr/folds.ts';
-import { FUNCTIONS, type FunctionInfo } from '../../../runtime/base/expr/functions.ts';
+import type { Word } from '../../../runtime/bodies/methods/words/word.ts';
 import * as ast from '../../generated/ast.ts';
 import { isLocal, type Local } from '../bodies/body-locals.ts';
-import { type GivenFunction, type GivenName, givenAt, givenFunctionAt } from '../bodies/given-names.ts';
+import { type GivenName, givenNamesAt } from '../bodies/given-names.ts';
 import { categoryFor, descriptorOfCall, expectationAt } from '../expectation.ts';
+import { hidesKinds, overloadsAt, resolveCall } from '../functions/lookup.ts';
+import type { Overload } from '../functions/table.ts';
 import { calledValue } from '../methods/called-value.ts';
 import { metricNamed } from '../operations/metrics-of.ts';
 import { kindByArguments } from '../values/kind-by-arguments.ts';
@@ -21,16 +22,15 @@ export type Resolution =
   | { readonly is: 'declaration'; readonly declaration: ast.KindDeclaration }
   /** A name declared in a body, a function or a list. */
   | { readonly is: 'local'; readonly local: Local }
-  /** A name or function that is predefined in bodies of a category. */
+  /** A name that is predefined in bodies of a category. */
   | { readonly is: 'given'; readonly given: GivenName }
-  | { readonly is: 'givenFunction'; readonly given: GivenFunction }
   /** A function declared in the file. */
   | { readonly is: 'ownFunction'; readonly declaration: ast.FnDeclaration }
   | { readonly is: 'choice'; readonly word: string; readonly doc: string }
   | { readonly is: 'metric'; readonly metric: MetricInfo }
   | { readonly is: 'kind'; readonly descriptor: AnyDescriptor }
-  | { readonly is: 'function'; readonly fn: FunctionInfo }
-  | { readonly is: 'fold'; readonly fold: FoldInfo };
+  /** A built-in function, or one of a plugin. */
+  | { readonly is: 'function'; readonly overload: Overload };
 
 export function isCallee(node: ast.NameReference): boolean {
   return ast.isCall(node.$container) && node.$container.callee === node;
@@ -45,16 +45,12 @@ export function resolveName(node: ast.NameReference, catalog: Catalog): Resoluti
     if (value) return { is: 'local', local: value };
     const own = declarationsNamed(node, name).find(ast.isFnDeclaration);
     if (own) return { is: 'ownFunction', declaration: own };
-    const given = givenFunctionAt(node, name);
-    const takesKind = given?.word && expectationAt(node.$container as ast.Call, catalog)?.type.is === 'kind';
-    const isHidden = given?.yieldsToKinds && descriptorOfCall(node.$container as ast.Call, catalog);
-    if (given && !takesKind && !isHidden) return { is: 'givenFunction', given };
-    const fn = FUNCTIONS.find((f) => f.name === name);
-    const descriptor = descriptorOfCall(node.$container as ast.Call, catalog);
+    const call = node.$container as ast.Call;
+    const overload = resolveCall(call, catalog);
+    const descriptor = overload && hidesKinds(call, overload) ? undefined : descriptorOfCall(call, catalog);
     if (descriptor) return { is: 'kind', descriptor };
-    const fold = FOLDS.find((f) => f.name === name);
-    const isFold = !fn || (node.$container as ast.Call).args.some((argument) => argument.name === 'over');
-    return fold && isFold ? { is: 'fold', fold } : fn && { is: 'function', fn };
+    const takesKind = overload?.is === 'primitive' && expectationAt(call, catalog)?.type.is === 'kind';
+    return overload && !takesKind ? { is: 'function', overload } : undefined;
   }
   const declared = node.target?.ref;
   if (ast.isAxis(declared)) return { is: 'axis', axis: declared };
@@ -62,7 +58,7 @@ export function resolveName(node: ast.NameReference, catalog: Catalog): Resoluti
   if (ast.isFnDeclaration(declared)) return { is: 'ownFunction', declaration: declared };
   if (ast.isLetDeclaration(declared)) return { is: 'let', declaration: declared };
   if (ast.isKindDeclaration(declared)) return { is: 'declaration', declaration: declared };
-  const given = givenAt(node).names.find((one) => one.name === name);
+  const given = givenNamesAt(node).find((one) => one.name === name);
   const expectation = expectationAt(node, catalog);
   const expected = expectation?.type;
   if (given && !((given.word || given.isCall) && (expected?.is === 'choice' || expected?.is === 'kind')))
@@ -77,6 +73,12 @@ export function resolveName(node: ast.NameReference, catalog: Catalog): Resoluti
   const category = expectation && categoryFor(expectation);
   const descriptor = category ? catalog.find(category, name) : kindByArguments(name, [], catalog);
   if (descriptor) return { is: 'kind', descriptor };
-  const fn = FUNCTIONS.find((f) => f.name === name);
-  return fn && expected?.is !== 'kind' ? { is: 'function', fn } : undefined;
+  const overload = overloadsAt(node, name, catalog).find(({ is }) => is === 'math' || is === 'plugin');
+  return overload && expected?.is !== 'kind' ? { is: 'function', overload } : undefined;
+}
+
+/** The primitive of methods that a name means, with or without arguments. */
+export function primitiveOf(meaning: Resolution | undefined): Word | undefined {
+  if (meaning?.is === 'given') return meaning.given.word;
+  return meaning?.is === 'function' && meaning.overload.is === 'primitive' ? meaning.overload.record : undefined;
 }

@@ -1,12 +1,12 @@
 /** The names that may stand at a place, for suggestions after an unknown one. */
+
 import { type AstNode, AstUtils } from 'langium';
 import type { AnyDescriptor, Catalog, Category } from '../../../runtime/api/descriptor.ts';
-import { FOLDS } from '../../../runtime/base/expr/folds.ts';
-import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
 import * as ast from '../../generated/ast.ts';
-import { givenAt } from '../bodies/given-names.ts';
+import { givenNamesAt } from '../bodies/given-names.ts';
 import type { Context } from '../context.ts';
 import { categoryFor, expectationAt, expectedOfAxis } from '../expectation.ts';
+import { functionsAt } from '../functions/lookup.ts';
 import { metricsAt } from '../operations/metrics-of.ts';
 import type { Type } from '../types.ts';
 import { kindsCalled } from '../values/kinds-called.ts';
@@ -34,7 +34,7 @@ export function namesFor(node: ast.NameReference, context: Context): string[] {
   const metrics = readsResults(context) && expected?.is !== 'kind' ? metricsAt(node, catalog) : [];
   const kinds = kindsAt(node, referredName(node), catalog);
   // Unfinished declarations have no name.
-  return [...locals, ...givenAt(node).names, ...declared, ...metrics, ...kinds].map(({ name }) => name).filter(Boolean);
+  return [...locals, ...givenNamesAt(node), ...declared, ...metrics, ...kinds].map(({ name }) => name).filter(Boolean);
 }
 
 /** For the name of a call. */
@@ -47,9 +47,7 @@ export function calleesFor(call: ast.Call, name: string, context: Context): stri
       ? one.body && (category ? one.category === category : mayBeKind(call))
       : ast.isFnDeclaration(one),
   );
-  const functions = takesKind
-    ? []
-    : [...givenAt(call).functions, ...FUNCTIONS, ...(readsResults(context) ? FOLDS : [])];
+  const functions = takesKind ? [] : functionsAt(call, context.catalog);
   return [...kindsAt(call, name, context.catalog), ...declared, ...functions].map((one) => one.name).filter(Boolean);
 }
 
@@ -69,7 +67,13 @@ export function mayBeKind(node: AstNode): boolean {
   if (ast.isList(parent) || ast.isGroup(parent) || ast.isConditional(parent)) return mayBeKind(parent);
   if (ast.isLetDeclaration(parent)) return ast.isModel(parent.$container);
   if (ast.isArgument(parent)) return ast.isCall(parent.$container);
-  return ast.isRange(parent) || ast.isFnDeclaration(parent) || ast.isUse(parent) || ast.isSpan(parent);
+  return (
+    ast.isRange(parent) ||
+    ast.isFnDeclaration(parent) ||
+    ast.isReturn(parent) ||
+    ast.isUse(parent) ||
+    ast.isSpan(parent)
+  );
 }
 
 function suits(local: ast.Named, expected: Type | undefined, catalog: Catalog): boolean {

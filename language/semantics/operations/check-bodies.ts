@@ -2,7 +2,7 @@
 
 import { isMethodCategory } from '../../../runtime/api/body.ts';
 import { expressionsOf } from '../../../runtime/api/operations.ts';
-import { descriptorOf } from '../../../runtime/bodies/kind-of-value.ts';
+import { createKindOf } from '../../../runtime/bodies/kind-of-value.ts';
 import { type TracedFinding, traceTraining } from '../../../runtime/bodies/methods/checks/trace-training.ts';
 import { statementText } from '../../../runtime/bodies/methods/statement-text.ts';
 import { bodiesIn } from '../../../runtime/bodies/watch/measures-in.ts';
@@ -34,12 +34,10 @@ export function checkBodies(points: TrainingPoints, context: Context): void {
     if (!point) return [];
     const nSteps = stepsAt(points, point, pick);
     const inputs = [...[...point.kinds.values()].map(({ value }) => value), nSteps];
-    const found = known(catalog, inputs, () =>
-      traceTraining(point.parts, nSteps, (kind) => descriptorOf(kind, catalog) as never),
-    );
+    const found = known(catalog, inputs, () => traceTraining(point.parts, nSteps, createKindOf(catalog)));
     return found.map(({ part, body, finding: { param: _, ...finding } }) => {
       const kind = point.kinds.get(part) as CheckedKind;
-      const inBody = spotInBody({ body }, finding.statement, context);
+      const inBody = spotInBody({ body }, finding, context);
       if (inBody) return { finding, node: kind.node, inBody, isOfExperiment: true };
       const message = `${finding.message} (\`${statementText(body, finding.statement ?? 0)}\`)`;
       return placed({ ...finding, message, param: body.category }, kind, pick, context);

@@ -252,7 +252,7 @@ export function placed(finding: AdvisedFinding, at: Part | KindPart, pick: Pick,
     'value' in at &&
     !finding.param &&
     (isOfExperiment || [...LIMIT_CODES, UNUSED_COMPRESSION_CODE].includes(finding.code));
-  const inBody = isOfStatement && finding.statement !== undefined && spotInBody(at.value, finding.statement, context);
+  const inBody = isOfStatement && finding.statement !== undefined && spotInBody(at.value, finding, context);
   if (inBody) return { finding, node: part, inBody, isOfExperiment };
   const item = expr.op === 'name' ? pick.nodes[expr.name] : undefined;
   const axis = expr.op === 'name' && item ? expr.name : undefined;

@@ -10,6 +10,7 @@ import type { MetricInfo, MetricRange } from '../../../runtime/api/run.ts';
 import { TEAM_METRICS } from '../../../runtime/api/training.ts';
 import * as ast from '../../generated/ast.ts';
 import { declaredKind, kindNamed } from '../bodies/declared-kinds.ts';
+import { resultsOf } from '../bodies/fn-results.ts';
 import { calledAxis } from '../lines/axis-items.ts';
 import { settingIn } from '../lines/setting-in.ts';
 import { measuresOf, metricOfMeasure } from '../methods/elaborate-body-measure.ts';
@@ -215,7 +216,7 @@ function callsMeant(
     if (calledAxis(node, catalog)) return callsMeant(node.callee, category, catalog, within);
     const called = referredName(node.callee);
     const fn = declarationsNamed(node, called).find(ast.isFnDeclaration);
-    if (fn) return callsMeant(fn.value, category, catalog, within);
+    if (fn) return resultsOf(fn).flatMap((result) => callsMeant(result, category, catalog, within));
     const kind = kindNamed(node, called, category, catalog);
     return kind ? [{ kind, call: node }] : [];
   }

@@ -12,7 +12,6 @@ import type {
 } from '../../../runtime/api/descriptor.ts';
 import type { Expr, KindExpr } from '../../../runtime/api/expr.ts';
 import { checkParamValue } from '../../../runtime/base/expr/check-param.ts';
-import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
 import { NOT_GIVEN } from '../../../runtime/base/expr/not-given.ts';
 import { substituted } from '../../../runtime/base/expr/walk.ts';
 import { NUMBER, sameDimension } from '../../../runtime/base/units/dimension.ts';
@@ -21,7 +20,6 @@ import { DISCONNECTED_CODE } from '../../../runtime/bodies/topology-kind.ts';
 import * as ast from '../../generated/ast.ts';
 import { type DeclaredKind, declaredKind, isDeclared, isOfDeclared, kindNamed } from '../bodies/declared-kinds.ts';
 import { elaborateBody } from '../bodies/elaborate-body.ts';
-import { elaborateGivenFunction } from '../bodies/elaborate-given-function.ts';
 import { elaborateDefault } from '../bodies/elaborate-parameter.ts';
 import { isLinkedFromOutside } from '../bodies/linked-from-outside.ts';
 import { spotInBody } from '../bodies/spot-in-body.ts';
@@ -62,8 +60,7 @@ import { calledChoice } from './called-choice.ts';
 import { canonicalText } from './canonical-text.ts';
 import { startsWithDeclaredName } from './dashed-name.ts';
 import { conform, elaborate, elaborateAs, literal } from './elaborate-expression.ts';
-import { elaborateFold, foldOfCall } from './elaborate-fold.ts';
-import { elaborateFunction, elaborateOwnFunction } from './elaborate-function.ts';
+import { elaborateOverload, elaborateOwnFunction } from './elaborate-function.ts';
 import { DEFERRED, findingsOf } from './kind-findings.ts';
 import { kindsCalled } from './kinds-called.ts';
 import { productAsCall } from './missing-product.ts';
@@ -83,7 +80,7 @@ function elaborateAnyCall(node: ast.Call, context: Context): Elaborated {
   if (ofMethod) return ofMethod;
   const own = ast.isNameReference(node.callee) ? resolveName(node.callee, context.catalog) : undefined;
   if (own?.is === 'ownFunction') return elaborateOwnFunction(node, own.declaration, context);
-  if (own?.is === 'givenFunction') return elaborateGivenFunction(node, own.given, context);
+  if (own?.is === 'function') return elaborateOverload(node, own.overload, context);
   const choice = calledChoice(node, context.catalog);
   if (choice) {
     context.report(choice);
@@ -95,11 +92,7 @@ function elaborateAnyCall(node: ast.Call, context: Context): Elaborated {
   if (descriptor) {
     return { type: kindType(descriptor.category), expr: elaborateKind(node, descriptor, context) };
   }
-  const fold = foldOfCall(node);
-  if (fold) return elaborateFold(node, fold, context);
   const name = calleeName(node);
-  const fn = FUNCTIONS.find((f) => f.name === name);
-  if (fn) return elaborateFunction(node, fn, context);
   // `gradient(x)` is a call in Python, but `gradient (x - 1)` is a product.
   const isApart = /^\s/.test(sourceText(node).slice(sourceText(node.callee).length));
   const isCall = !isApart && (functionOfPython(node) ?? figureAsFunction(node, context));
@@ -426,7 +419,7 @@ function checkAcross(
   for (const finding of findings) {
     if (isLinkedFromOutside(finding, kind.body, callee.node)) continue;
     const { code, severity = 'error', message, hint, param, statement } = finding;
-    const inBody = statement === undefined ? undefined : spotInBody(kind, statement, context);
+    const inBody = statement === undefined ? undefined : spotInBody(kind, finding, context);
     const where = inBody && kind.label !== kind.kind ? ` (in \`${kind.label}\`)` : '';
     const spot = inBody ?? ((param && spots.get(param)) || callee);
     const fixes = ast.isArgument(spot.node) ? withArguments(spot.node, finding, context.catalog) : [];

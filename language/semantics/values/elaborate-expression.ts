@@ -9,14 +9,15 @@ import { parseNumber, parseQuantity } from '../../../runtime/base/units/quantity
 import { PRODUCT } from '../../../runtime/bodies/methods/words/matrices.ts';
 import * as ast from '../../generated/ast.ts';
 import { elaborateComprehension, elaborateItem } from '../bodies/elaborate-lists.ts';
-import { hasNetworkFunctions } from '../bodies/given-names.ts';
+import { isGraphCode } from '../bodies/given-names.ts';
 import { isItem } from '../bodies/items.ts';
 import { elaborateConcatenation, repeatedList, slicedList } from '../bodies/list-operations.ts';
 import { BROKEN, type Context, constantOf, type Elaborated, sourceText } from '../context.ts';
 import { calleeName, type Expectation, expectationAt } from '../expectation.ts';
+import { precomputed } from '../functions/precompute.ts';
 import { replaceBy, simpleError, wrongType } from '../issues.ts';
 import { labelAt } from '../lines/labelled-axis.ts';
-import { asNumber } from '../methods/conversions.ts';
+import { asList, asNumber, isSortedList } from '../methods/conversions.ts';
 import { called } from '../methods/elaborate-word.ts';
 import { methodAround } from '../methods/method-around.ts';
 import { elaborateIndex, elaborateName } from '../names/elaborate-name.ts';
@@ -29,6 +30,8 @@ import {
   fits,
   isNumber,
   kindType,
+  moreSpecific,
+  NUMBERS,
   numberOf,
   PURE_NUMBER,
   TEXT,
@@ -49,7 +52,10 @@ import { warnOfSplitNumbers } from './split-number.ts';
 
 /** A missing expression elaborates to `BROKEN` without an issue: the parser has reported it. */
 export function elaborate(node: ast.Expression | undefined, context: Context): Elaborated {
-  if (!node) return BROKEN;
+  return node ? precomputed(node, elaborateByType(node, context), context) : BROKEN;
+}
+
+function elaborateByType(node: ast.Expression, context: Context): Elaborated {
   switch (node.$type) {
     case 'NumberLiteral':
       return reportsOdd(node, context) ? BROKEN : { type: PURE_NUMBER, expr: literal(parseNumber(node.value ?? '')) };
@@ -119,6 +125,7 @@ export function conform(
   context: Context,
 ): Elaborated {
   if (!node || fits(found.type, expected.type)) return found;
+  if (isSortedList(found.type) && fits(NUMBERS, expected.type)) return asList(found);
   if (expected.param?.or && fits(found.type, kindType(expected.param.or))) return found;
   if (expected.param?.per && fits(found.type, { is: 'list', item: expected.type })) return found;
   const types = { expected: expected.type, found: found.type };
@@ -158,10 +165,11 @@ function mayBeTuple(node: ast.Group): boolean {
   if (ast.isList(parent)) return parent.iterations.length > 0 || !ast.isRange(parent.$container);
   if (ast.isSpan(parent)) return !parent.operator && ast.isTransfer(parent.$container);
   if (ast.isGroup(parent)) return parent.items.length > 1;
-  if (ast.isArgument(parent))
-    return ast.isCall(parent.$container) && calleeName(parent.$container) === 'contains' && !methodAround(node);
+  if (ast.isArgument(parent)) return ast.isCall(parent.$container) && calleeName(parent.$container) === 'contains';
+  if (ast.isReturn(parent) || ast.isFnDeclaration(parent)) return !methodAround(node);
   return (
-    hasNetworkFunctions(node) && [ast.isLetDeclaration, ast.isAssignment, ast.isComparison].some((is) => is(parent))
+    isGraphCode(node) &&
+    [ast.isLetDeclaration, ast.isAssignment, ast.isComparison, ast.isConditional].some((is) => is(parent))
   );
 }
 
@@ -199,7 +207,7 @@ function elaborateConditional(node: ast.Conditional, context: Context): Elaborat
   const [whenTrue, whenFalse] = [branch(node.whenTrue, first, '`then`'), branch(node.whenFalse, second, '`else`')];
   const isWhole = condition.expr && whenTrue.expr && whenFalse.expr;
   return {
-    type: whenTrue.type.is === 'unknown' ? whenFalse.type : whenTrue.type,
+    type: moreSpecific(whenTrue.type, whenFalse.type),
     expr: isWhole
       ? { op: 'if', condition: condition.expr!, whenTrue: whenTrue.expr!, whenFalse: whenFalse.expr! }
       : undefined,
@@ -262,10 +270,12 @@ function elaborateBinary(node: Binary, context: Context): Elaborated {
     found.type.is === 'boolean' && ['+', '-', '*'].includes(node.operator) && methodAround(node)
       ? asNumber(found)
       : found;
-  const left = operand(labelAt(node.left, context) ?? elaborate(node.left, context));
-  const right = operand(labelAt(node.right, context) ?? rightSide(node.right, left.type, context));
+  const first = operand(labelAt(node.left, context) ?? elaborate(node.left, context));
+  const second = operand(labelAt(node.right, context) ?? rightSide(node.right, first.type, context));
+  const hasList = first.type.is === 'list' || second.type.is === 'list';
+  const [left, right] = hasList ? [first, second].map(asList) : [first, second];
   if (node.operator === '@') return elaborateProduct(node, left, right, context);
-  if (node.operator === '+' && (left.type.is === 'list' || right.type.is === 'list') && !methodAround(node))
+  if (node.operator === '+' && hasList && left.type.is !== 'vector' && right.type.is !== 'vector')
     return elaborateConcatenation(node, left, right, context);
   const repeated = ast.isArithmetic(node) && repeatedList(node);
   if (repeated) {

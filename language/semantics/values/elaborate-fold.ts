@@ -3,15 +3,16 @@
 import { AstUtils } from 'langium';
 import type { Expr } from '../../../runtime/api/expr.ts';
 import { STEP_FOLDS } from '../../../runtime/api/run.ts';
-import { FOLDS, type FoldInfo, paramsOfFold } from '../../../runtime/base/expr/folds.ts';
-import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
+import { type FoldInfo, paramsOfFold } from '../../../runtime/base/expr/folds.ts';
 import { withDirection } from '../../../runtime/base/expr/with-direction.ts';
 import * as ast from '../../generated/ast.ts';
-import { BROKEN, type Context, type Elaborated, sourceText } from '../context.ts';
-import { axesOf, calleeName, findAxis } from '../expectation.ts';
+import { elaborateListCall } from '../bodies/list-operations.ts';
+import { BROKEN, type Context, type Elaborated, type SpottedIssue, sourceText } from '../context.ts';
+import { axesOf, findAxis } from '../expectation.ts';
 import { checkConstantArguments } from '../functions/check-constant-arguments.ts';
+import { listOverloadOf, resolveCall } from '../functions/lookup.ts';
 import { usageOf } from '../functions/param-types.ts';
-import { signatureOfFold } from '../functions/signatures.ts';
+import type { OverloadOf } from '../functions/table.ts';
 import { simpleError, unknownName } from '../issues.ts';
 import { namedAxis } from '../lines/named-axis.ts';
 import { referredName } from '../names/referred-name.ts';
@@ -22,18 +23,26 @@ import { elaborateLinkMetric } from './elaborate-link-metric.ts';
 
 /** `min(a, b)` is a function, `min(a, over: x)` a fold. */
 export function foldOfCall(call: ast.Call): FoldInfo | undefined {
-  const name = calleeName(call);
-  const fold = FOLDS.find((f) => f.name === name);
-  const isFunction = FUNCTIONS.some((f) => f.name === name);
-  return fold && (!isFunction || call.args.some((argument) => argument.name === 'over')) ? fold : undefined;
+  const overload = resolveCall(call);
+  return overload?.is === 'fold' ? overload.record : undefined;
 }
 
-export function elaborateFold(node: ast.Call, fold: FoldInfo, context: Context): Elaborated {
-  if (context.phase !== 'result') {
+export function elaborateFold(
+  node: ast.Call,
+  { record: fold, ...signature }: OverloadOf<'fold'>,
+  context: Context,
+): Elaborated {
+  const ofLists = node.args.some(({ name }) => name === 'over') ? undefined : listOverloadOf(fold.name);
+  const issues: SpottedIssue[] = [];
+  const first = ofLists && elaborate(node.args[0]?.value, { ...context, report: (issue) => issues.push(issue) });
+  const isOfList = ofLists && first?.type.is === 'list';
+  if (!isOfList && context.phase !== 'result') {
     const message = `\`${fold.name}\` aggregates results of the run, which are not available here`;
     context.report({ ...simpleError('name/not-yet', message), spot: { node } });
     return BROKEN;
   }
+  for (const issue of issues) context.report(issue);
+  if (isOfList) return elaborateListCall(node, ofLists.record, context, first);
   if (fold.over === 'links') return elaborateLinkMetric(node, fold.name, context);
   if (fold.over === 'steps') return elaborateFirstStep(node, fold, context);
   const over = node.args.find((argument) => argument.name === 'over' && fold.over !== 'nothing');
@@ -61,13 +70,13 @@ export function elaborateFold(node: ast.Call, fold: FoldInfo, context: Context):
     return BROKEN;
   }
   if (over && isStepOfRun(over)) return elaborateOverSteps(node, fold, figure, context);
-  const target = elaborate(figure.value, context);
+  const target = first ?? elaborate(figure.value, context);
   const args = rest.map((argument, index) =>
     elaborateAs(argument.value, { type: PURE_NUMBER, what: `\`${extraParams[index].name}\`` }, context),
   );
   checkConstantArguments(
     node,
-    signatureOfFold(fold),
+    signature,
     [target, ...args].map(({ expr }) => expr),
     context,
   );

@@ -1,27 +1,34 @@
 /** Elaborates calls of functions: built in, or declared in the file. */
 
+import { AstUtils } from 'langium';
 import type { Expr } from '../../../runtime/api/expr.ts';
-import { FOLDS } from '../../../runtime/base/expr/folds.ts';
 import type { FunctionInfo } from '../../../runtime/base/expr/functions.ts';
-import { LIST_OVERLOADS } from '../../../runtime/base/expr/list-functions.ts';
 import { NUMBER, powerOfDimension } from '../../../runtime/base/units/dimension.ts';
 import { ALSO_FUNCTIONS } from '../../../runtime/bodies/methods/words/words.ts';
-import type * as ast from '../../generated/ast.ts';
-import { bodyAround } from '../bodies/body-locals.ts';
+import * as ast from '../../generated/ast.ts';
+import { blockOwnerAround } from '../bodies/body-locals.ts';
 import { elaborateFnCall } from '../bodies/elaborate-fn.ts';
-import { checkAvailable } from '../bodies/elaborate-given-function.ts';
+import { checkAvailable, elaborateBySignature } from '../bodies/elaborate-given-function.ts';
 import { elaborateListCall } from '../bodies/list-operations.ts';
 import { BROKEN, type Context, type Elaborated, sourceText } from '../context.ts';
 import { checkConstantArguments } from '../functions/check-constant-arguments.ts';
+import { listOverloadOf } from '../functions/lookup.ts';
 import { orderedArguments } from '../functions/ordered-arguments.ts';
 import { usageOf } from '../functions/param-types.ts';
+import { functionTable, type Overload } from '../functions/table.ts';
 import { simpleError } from '../issues.ts';
+import { asList } from '../methods/conversions.ts';
+import { elaboratePrimitive } from '../methods/elaborate-word.ts';
 import { methodAround } from '../methods/method-around.ts';
 import { elaborateFn, imported } from '../names/elaborate-name.ts';
 import { BOOLEAN, describeType, fits, isNumber, numberOf, PURE_NUMBER, type Type, UNKNOWN, VECTOR } from '../types.ts';
 import { elaborate, isDefined, isPureNumber } from './elaborate-expression.ts';
+import { elaborateFold } from './elaborate-fold.ts';
 
 export function elaborateOwnFunction(node: ast.Call, declaration: ast.FnDeclaration, context: Context): Elaborated {
+  const recursion = context.recursion?.declaration === declaration ? context.recursion : undefined;
+  if (recursion && AstUtils.getContainerOfType(node, ast.isFnDeclaration) === declaration)
+    return elaborateFnCall(node, declaration, recursion.call, context);
   const callee = node.callee as ast.NameReference;
   const found = elaborateFn(declaration, callee, context);
   const fn = imported(declaration, callee, context, found);
@@ -29,20 +36,39 @@ export function elaborateOwnFunction(node: ast.Call, declaration: ast.FnDeclarat
   return elaborateFnCall(node, declaration, fn, context);
 }
 
-export function elaborateFunction(node: ast.Call, fn: FunctionInfo, context: Context): Elaborated {
+export function elaborateOverload(node: ast.Call, overload: Overload, context: Context): Elaborated {
+  switch (overload.is) {
+    case 'primitive':
+      return elaboratePrimitive(node, overload.record, context);
+    case 'math':
+      return elaborateMath(node, overload.record, context);
+    case 'fold':
+      return elaborateFold(node, overload, context);
+    case 'list':
+      return elaborateListCall(node, overload.record, context);
+    default:
+      return elaborateBySignature(node, overload, context);
+  }
+}
+
+function elaborateMath(node: ast.Call, fn: FunctionInfo, context: Context): Elaborated {
   const args = orderedArguments(node, fn, context).map((argument) => ({
     node: argument.value,
     ...elaborate(argument.value, context),
   }));
-  const overload = args.length === 1 && LIST_OVERLOADS.find(({ name }) => name === fn.name);
-  if (overload && (args[0].type.is === 'list' || (args[0].type.is === 'unknown' && bodyAround(node))))
-    return elaborateListCall(node, overload, args[0], context);
+  const ofLists = args.length === 1 && listOverloadOf(fn.name);
+  if (ofLists && (args[0].type.is === 'list' || (args[0].type.is === 'unknown' && blockOwnerAround(node))))
+    return elaborateListCall(node, ofLists.record, context, args[0]);
   const count = fn.params.length;
   const isVariadic = fn.params.some((param) => param.isVariadic);
   if (isVariadic ? args.length < count : args.length !== count) {
     const needed = isVariadic ? `at least ${count}` : `${count}`;
     const message = `\`${fn.name}\` takes ${needed} ${count === 1 ? 'argument' : 'arguments'}, found ${args.length}`;
-    const isFold = args.length === 1 && FOLDS.some(({ name }) => name === fn.name);
+    const isFold =
+      args.length === 1 &&
+      functionTable()
+        .get(fn.name)
+        ?.some(({ is }) => is === 'fold');
     const overAxis = isFold ? `, or over an axis \`${fn.name}(${sourceText(args[0].node)}, over: …)\`` : '';
     context.report({
       ...simpleError('argument/count', message, `\`${usageOf(fn.name, fn.params)}\`${overAxis}`),
@@ -88,10 +114,11 @@ function elaborateListFunction(
   args: readonly (Elaborated & { readonly node: ast.Expression })[],
   context: Context,
 ): Elaborated {
-  const [list, item] = args;
-  if (list.type.is === 'vector' && ALSO_FUNCTIONS.includes(fn.name)) {
-    return { type: PURE_NUMBER, expr: list.expr && { op: 'call', fn: fn.name, args: [list.expr] } };
+  const [first, item] = args;
+  if (first.type.is === 'vector' && ALSO_FUNCTIONS.includes(fn.name)) {
+    return { type: PURE_NUMBER, expr: first.expr && { op: 'call', fn: fn.name, args: [first.expr] } };
   }
+  const list = { ...first, ...asList(first) };
   if (list.type.is !== 'list') {
     const message = `\`${fn.name}\` takes a list, found ${describeType(list.type)}`;
     context.report({ ...simpleError('type/mismatch', message), spot: { node: list.node } });
@@ -103,6 +130,6 @@ function elaborateListFunction(
     return BROKEN;
   }
   const type = fn.dimensions === 'item' ? list.type.item : fn.dimensions === 'contains' ? BOOLEAN : PURE_NUMBER;
-  const exprs = args.map(({ expr }) => expr);
+  const exprs = args.with(0, list).map(({ expr }) => expr);
   return { type, expr: exprs.every(isDefined) ? { op: 'call', fn: fn.name, args: exprs } : undefined };
 }

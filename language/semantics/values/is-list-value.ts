@@ -1,10 +1,14 @@
 /** Whether an expression is a list, from the syntax tree alone, because linking needs to match arguments to parameters. */
+
 import { type AstNode, AstUtils } from 'langium';
 import * as ast from '../../generated/ast.ts';
 import { localsAround } from '../bodies/body-locals.ts';
-import { givenAt, givenFunctionAt } from '../bodies/given-names.ts';
+import { resultOf } from '../bodies/fn-results.ts';
+import { givenNamesAt } from '../bodies/given-names.ts';
 import { indicesOf } from '../bodies/items.ts';
 import { typeOfName } from '../bodies/type-names.ts';
+import { overloadsAt } from '../functions/lookup.ts';
+import { resultTypeOf } from '../functions/param-types.ts';
 import { declarationsNamed } from '../names/declaration-index.ts';
 import { referredName } from '../names/referred-name.ts';
 import type { Type } from '../types.ts';
@@ -35,7 +39,9 @@ function nestingOf(node: AstNode | undefined, seen: Set<AstNode>): number {
   if (ast.isCall(node) && ast.isNameReference(node.callee)) {
     const name = referredName(node.callee);
     const [declared] = declarationsNamed(node, name).filter((one) => !ast.isLetDeclaration(one));
-    return declared ? of(declared.value) : nestingOfType(givenFunctionAt(node, name)?.gives);
+    if (declared) return of(ast.isFnDeclaration(declared) ? resultOf(declared) : declared.value);
+    const [overload] = overloadsAt(node, name);
+    return nestingOfType(overload && resultTypeOf(overload));
   }
   if (!ast.isNameReference(node)) return 0;
   const name = referredName(node);
@@ -47,5 +53,5 @@ function nestingOf(node: AstNode | undefined, seen: Set<AstNode>): number {
       .flatMap(({ axes }) => axes)
       .find((axis) => axis.name === name) ??
     [...lines, ...declarationsNamed(node, name)].find((one) => ast.isLetDeclaration(one) && one.name === name);
-  return definition ? of(definition) : nestingOfType(givenAt(node).names.find((one) => one.name === name)?.type);
+  return definition ? of(definition) : nestingOfType(givenNamesAt(node).find((one) => one.name === name)?.type);
 }

@@ -3,10 +3,14 @@
  * types of the arguments tell which one is meant. Names are looked up in the text, because linking asks for this order
  * too.
  */
+
 import { AstUtils } from 'langium';
 import type { AnyDescriptor, Param } from '../../../runtime/api/descriptor.ts';
-import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
 import * as ast from '../../generated/ast.ts';
+import { resultOf } from '../bodies/fn-results.ts';
+import { resolveCall } from '../functions/lookup.ts';
+import { resultTypeOf } from '../functions/param-types.ts';
+import type { Overload } from '../functions/table.ts';
 import { declarationsNamed } from '../names/declaration-index.ts';
 import { referredName } from '../names/referred-name.ts';
 
@@ -44,7 +48,7 @@ function isNumber(value: ast.Expression | undefined, depth = 0): boolean | undef
   if (ast.isCall(value)) {
     const name = ast.isNameReference(value.callee) ? referredName(value.callee) : '';
     const own = declarationsNamed(value, name).find(ast.isFnDeclaration);
-    return own ? isNumber(own.value, depth + 1) : FUNCTIONS.some((fn) => fn.name === name);
+    return own ? isNumber(resultOf(own), depth + 1) : returnsNumber(resolveCall(value));
   }
   if (!ast.isNameReference(value)) return ast.isText(value) || ast.isFlag(value) ? false : undefined;
   const name = referredName(value);
@@ -69,3 +73,6 @@ function firstValueOfAxis(node: ast.Expression, name: string): ast.Expression | 
   }
   return undefined;
 }
+
+const returnsNumber = (overload: Overload | undefined): boolean =>
+  overload !== undefined && (overload.is === 'math' || resultTypeOf(overload).is === 'number');

@@ -1,9 +1,10 @@
 /** Checks the arguments of built-in functions and operators, as far as their values are known before a run. */
 import type { Expr } from '../../api/expr.ts';
+import type { Signature } from '../../api/function.ts';
 import type { Finding } from '../../api/issue.ts';
 import { checkParamValue } from './check-param.ts';
 import { FOLDS } from './folds.ts';
-import { asKindParam, type Signature } from './function-param.ts';
+import { asKindParam } from './function-param.ts';
 import { FUNCTIONS } from './functions.ts';
 import { namesIn, partsOf } from './walk.ts';
 

@@ -5,7 +5,10 @@
 
 import { nounOf } from '../../api/categories.ts';
 import type { BinaryOperator, Expr, KindValue, Value } from '../../api/expr.ts';
+import { callDeclared, type FunctionCall } from './call-declared.ts';
+import { isDeclaredCall } from './call-names.ts';
 import { asCurveValue, curveValueName } from './curve-value.ts';
+import { EvaluationError } from './evaluation-error.ts';
 import { FOLDS } from './folds.ts';
 import { FUNCTIONS, type FunctionInfo } from './functions.ts';
 import { LIST_CALLS } from './list-functions.ts';
@@ -25,6 +28,8 @@ export interface Scope {
   members?(over: string | null): readonly FoldMember[];
   /** Number of list items that may still be created. Nested comprehensions share it. */
   readonly budget?: { left: number };
+  /** The running call of a `fn` with a definition. */
+  readonly caller?: FunctionCall | undefined;
 }
 
 export interface FoldMember {
@@ -33,16 +38,7 @@ export interface FoldMember {
   readonly place: Value;
 }
 
-/** The message is for the user. */
-export class EvaluationError extends Error {
-  /** Code of the failure if the error ends a run. */
-  readonly code: string = 'run/expression';
-
-  /** Whether a fold leaves out the point with this error. */
-  isSkippedBy(_fold: FoldExpr): boolean {
-    return false;
-  }
-}
+export { EvaluationError };
 
 export const EMPTY_SCOPE: Scope = {
   lookup: (name) => {
@@ -81,6 +77,7 @@ export function evaluate(expr: Expr, scope: Scope): Value {
         const { metric, axis, amount } = onCurve;
         return scope.lookup(curveValueName(metric, { axis, amount: asNumber(evaluate(amount, scope), axis) }));
       }
+      if (isDeclaredCall(expr)) return callDeclared(expr, scope);
       const ofLists = LIST_CALLS.get(expr.fn);
       if (ofLists)
         return callListFunction(

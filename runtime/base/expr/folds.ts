@@ -4,9 +4,9 @@
  */
 
 import { linearRegression, max, mean, median, min, quantile, sampleStandardDeviation } from 'simple-statistics';
+import type { FunctionParam } from '../../api/function.ts';
 import { LINK_CLASSES, LINK_METRICS } from '../../api/link-metrics.ts';
 import { DIRECTIONS, type Direction } from '../../api/run.ts';
-import type { FunctionParam } from './function-param.ts';
 import { intervalOfMean } from './intervals.ts';
 
 export interface FoldInfo {
@@ -31,6 +31,15 @@ export interface FoldInfo {
   apply(values: readonly number[], places: readonly number[], args: readonly number[]): number;
 }
 
+export const QUANTILE_PARAM: FunctionParam = {
+  name: 'q',
+  takes: 'fraction',
+  doc: 'The fraction of the values: 0.5 gives the median.',
+};
+
+export const standardDeviation = (values: readonly number[]): number =>
+  values.length < 2 ? 0 : sampleStandardDeviation([...values]);
+
 export const FOLDS: readonly FoldInfo[] = [
   {
     name: 'mean',
@@ -52,7 +61,7 @@ export const FOLDS: readonly FoldInfo[] = [
     doc: 'The sample standard deviation (n - 1); 0 for a single value.',
     over: 'both',
     gives: 'same',
-    apply: (values) => (values.length < 2 ? 0 : sampleStandardDeviation([...values])),
+    apply: standardDeviation,
   },
   {
     name: 'ci95',
@@ -66,7 +75,7 @@ export const FOLDS: readonly FoldInfo[] = [
     name: 'quantile',
     doc: 'The value that a fraction q of all values does not exceed: `quantile(error, 0.9)`.',
     over: 'both',
-    extraParams: [{ name: 'q', takes: 'fraction', doc: 'The fraction of the values: 0.5 gives the median.' }],
+    extraParams: [QUANTILE_PARAM],
     gives: 'same',
     apply: (values, _places, [q]) => quantile([...values], q),
   },

@@ -1,7 +1,7 @@
 /** Functions in expressions. Evaluation, differentiation, type checks, completion and hover use this table. */
 
 import type { Value } from '../../api/expr.ts';
-import type { FunctionParam, Signature } from './function-param.ts';
+import type { FunctionParam, Signature } from '../../api/function.ts';
 import { sameValue } from './same-value.ts';
 
 type PartialDerivative = (result: number, ...args: number[]) => number;

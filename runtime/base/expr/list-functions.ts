@@ -1,22 +1,27 @@
-/** Functions that order and join lists. Training methods have their own functions of these names, for vectors. */
+/** Functions that order, join and summarize lists. Some have overloads for numbers, for vectors and for results. */
+import { quantile } from 'simple-statistics';
 import type { Value } from '../../api/expr.ts';
-import { describeValue, EvaluationError } from './evaluate.ts';
-import type { FunctionParam, Signature } from './function-param.ts';
+import type { FunctionParam, Signature } from '../../api/function.ts';
+import { listCallName } from './call-names.ts';
+import { asNumber, describeValue, EvaluationError } from './evaluate.ts';
+import { QUANTILE_PARAM, standardDeviation } from './folds.ts';
 
 type List = readonly Value[];
 
 export interface ListFunction extends Signature {
-  readonly gives: 'list' | 'item' | 'number';
-  /** Whether the items must be numbers, or lists or tuples of numbers. */
-  readonly isOrdering: boolean;
-  apply(...lists: List[]): Value;
+  /** `product`: a number with the product of the units of two lists. */
+  readonly gives: 'list' | 'item' | 'number' | 'product';
+  /** `ordered`: numbers, or lists or tuples of numbers. */
+  readonly items: 'any' | 'ordered' | 'numbers';
+  apply(...args: never[]): Value;
 }
 
 const LIST: FunctionParam = { name: 'list', takes: 'list', doc: 'A list of any values.' };
 const ORDERING = {
   params: [{ ...LIST, doc: 'Numbers, or tuples such as `(key, value)`, which are compared from left to right.' }],
-  isOrdering: true,
-};
+  items: 'ordered',
+} as const;
+const NUMBERS: FunctionParam = { ...LIST, doc: 'Numbers with the same dimension.' };
 
 export const LIST_FUNCTIONS: readonly ListFunction[] = [
   {
@@ -24,58 +29,101 @@ export const LIST_FUNCTIONS: readonly ListFunction[] = [
     name: 'sort',
     gives: 'list',
     doc: 'The items in ascending order.',
-    apply: (list) => list.toSorted(compare),
+    apply: (list: List) => list.toSorted(compare),
   },
   {
     ...ORDERING,
     name: 'argmin',
     gives: 'number',
     doc: 'The index of the first smallest item.',
-    apply: (list) => indexOfExtreme(list, -1),
+    apply: (list: List) => indexOfExtreme(list, -1),
   },
   {
     ...ORDERING,
     name: 'argmax',
     gives: 'number',
     doc: 'The index of the first largest item.',
-    apply: (list) => indexOfExtreme(list, 1),
+    apply: (list: List) => indexOfExtreme(list, 1),
   },
   {
     name: 'reversed',
     params: [LIST],
-    isOrdering: false,
+    items: 'any',
     gives: 'list',
     doc: 'The items in reverse order.',
-    apply: (list) => list.toReversed(),
+    apply: (list: List) => list.toReversed(),
   },
-];
-
-/** What functions and operators of numbers mean for lists. */
-export const LIST_OVERLOADS: readonly ListFunction[] = [
   {
     ...ORDERING,
     name: 'min',
     gives: 'item',
     doc: 'The smallest item.',
-    apply: (list) => list[indexOfExtreme(list, -1)],
+    apply: (list: List) => list[indexOfExtreme(list, -1)],
   },
-  { ...ORDERING, name: 'max', gives: 'item', doc: 'The largest item.', apply: (list) => list[indexOfExtreme(list, 1)] },
   {
-    name: '+',
-    params: [LIST, LIST],
-    isOrdering: false,
-    gives: 'list',
-    doc: 'Concatenates two lists.',
-    apply: (a, b) => a.concat(b),
+    ...ORDERING,
+    name: 'max',
+    gives: 'item',
+    doc: 'The largest item.',
+    apply: (list: List) => list[indexOfExtreme(list, 1)],
+  },
+  statistic(
+    'mean',
+    'The mean of the items.',
+    (values) => values.reduce((sum, value) => sum + value, 0) / values.length,
+  ),
+  statistic('median', 'The median of the items.', (values) => {
+    const sorted = Float64Array.from(values).sort();
+    return (sorted[(sorted.length - 1) >> 1] + sorted[sorted.length >> 1]) / 2;
+  }),
+  statistic('std', 'The sample standard deviation (n - 1) of the items; 0 for a single item.', standardDeviation),
+  statistic(
+    'quantile',
+    'The value that a fraction q of the items does not exceed.',
+    (values, q) => {
+      if (q >= 0 && q <= 1) return quantile([...values], q);
+      throw new EvaluationError(`\`q\` of \`quantile\` must be from 0 to 1, found ${q}`);
+    },
+    QUANTILE_PARAM,
+  ),
+  {
+    name: 'norm',
+    params: [NUMBERS],
+    items: 'numbers',
+    gives: 'item',
+    doc: 'The Euclidean norm of the items.',
+    apply: (list: List) => Math.sqrt(dot(numbersIn(list, 'norm'), list as number[])),
+  },
+  {
+    name: 'dot',
+    params: [
+      { ...NUMBERS, name: 'a' },
+      { ...NUMBERS, name: 'b', doc: 'As many numbers as in `a`.' },
+    ],
+    items: 'numbers',
+    gives: 'product',
+    doc: 'The sum of a_i b_i over all items.',
+    apply: (a: List, b: List) => dot(numbersIn(a, 'dot'), numbersIn(b, 'dot')),
   },
 ];
 
-/** The name of a list function in plans, where it must differ from the function for numbers or vectors. */
-export const listCallName = (name: string): string => `list.${name}`;
+/** `a + b` */
+const CONCATENATION: ListFunction = {
+  name: '+',
+  params: [LIST, LIST],
+  items: 'any',
+  gives: 'list',
+  doc: 'Concatenates two lists.',
+  apply: (a: List, b: List) => a.concat(b),
+};
 
 export const LIST_CALLS: ReadonlyMap<string, ListFunction> = new Map(
-  [...LIST_FUNCTIONS, ...LIST_OVERLOADS].map((fn) => [listCallName(fn.name), fn]),
+  [...LIST_FUNCTIONS, CONCATENATION].map((fn) => [listCallName(fn.name), fn]),
 );
+
+/** Checks the arguments, and applies the function. */
+export const applyListFunction = ({ name, params, apply }: ListFunction, args: readonly unknown[]): Value =>
+  apply(...(args.map((arg, i) => (params[i].takes === 'list' ? asList(arg, name) : arg)) as never[]));
 
 /** The checker does not know the item type of a list that began as `[]`. */
 export function asList(value: unknown, what: string): List {
@@ -102,4 +150,25 @@ function indexOfExtreme(list: List, sign: 1 | -1): number {
   let best = 0;
   for (let i = 1; i < list.length; i++) if (sign * compare(list[i], list[best]) > 0) best = i;
   return best;
+}
+
+const numbersIn = (list: List, what: string): readonly number[] => list.map((item) => asNumber(item, what));
+
+/** A function that is not defined for an empty list. */
+function statistic(
+  name: string,
+  doc: string,
+  compute: (values: readonly number[], argument: number) => number,
+  ...params: readonly FunctionParam[]
+): ListFunction {
+  const apply = (list: List, argument: number): number => {
+    if (list.length === 0) throw new EvaluationError(`\`${name}\` needs at least one item, found an empty list`);
+    return compute(numbersIn(list, name), argument);
+  };
+  return { name, doc, params: [NUMBERS, ...params], items: 'numbers', gives: 'item', apply };
+}
+
+function dot(a: readonly number[], b: readonly number[]): number {
+  if (a.length === b.length) return a.reduce((sum, value, i) => sum + value * b[i], 0);
+  throw new EvaluationError(`\`dot\` takes lists of equal length, found ${a.length} and ${b.length} items`);
 }

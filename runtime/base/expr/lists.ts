@@ -2,7 +2,7 @@
 
 import type { Expr, Value } from '../../api/expr.ts';
 import { asBoolean, asNumber, describeValue, EvaluationError, evaluate, type Scope } from './evaluate.ts';
-import { asList, type ListFunction } from './list-functions.ts';
+import { applyListFunction, type ListFunction } from './list-functions.ts';
 
 /** An item of a list by its index, from 0. */
 export function itemAt(list: Value, index: Value): Value {
@@ -21,8 +21,8 @@ export function negativeIndexHint(index: number): string {
 /** Maximum number of items that one list expression may create, including the lists inside it. */
 export const MOST_ITEMS = 1_000_000;
 
-export function callListFunction({ name, apply }: ListFunction, args: readonly Value[]): Value {
-  const result = apply(...args.map((arg) => asList(arg, name)));
+export function callListFunction(fn: ListFunction, args: readonly Value[]): Value {
+  const result = applyListFunction(fn, args);
   if (Array.isArray(result) && result.length > MOST_ITEMS)
     throw new EvaluationError(`expected a list of at most ${MOST_ITEMS} items, found more`);
   return result;
@@ -38,6 +38,7 @@ export function withNames(scope: Scope, names: ReadonlyMap<string, Value>): Scop
       members: (over) => members.call(scope, over).map((one) => ({ ...one, scope: withNames(one.scope, names) })),
     }),
     budget: scope.budget ?? { left: MOST_ITEMS },
+    caller: scope.caller,
   };
 }
 

@@ -1,4 +1,5 @@
 /** Traverses expression trees: subexpressions, and the names that they read. */
+import { type BodyStatement, statementsIn } from '../../api/body.ts';
 import type { Expr } from '../../api/expr.ts';
 
 /** The direct subexpressions. */
@@ -91,14 +92,29 @@ export function namesIn(expr: Expr, names: Set<string> = new Set()): Set<string>
 
 export type CallExpr = Extract<Expr, { op: 'call' }>;
 
-/** The first matching call of a built-in function, also inside the functions of the file that the expression calls. */
+/** The expressions of a statement that a function can have, without the expressions of its blocks. */
+export function exprsOfStatement(statement: BodyStatement): readonly Expr[] {
+  if (statement.do === 'for') return statement.bindings.map(({ values }) => values);
+  if (statement.do === 'assign') return [...statement.indices, statement.value];
+  if ('value' in statement) return [statement.value];
+  return 'condition' in statement ? [statement.condition] : [];
+}
+
+/** The expressions in the `fn` that an expression calls. */
+export function calledExprs(expr: Expr): readonly Expr[] {
+  if (expr.op === 'apply') return [expr.body];
+  return expr.op === 'call' && expr.definition
+    ? statementsIn(expr.definition.statements).flatMap(exprsOfStatement)
+    : [];
+}
+
+/** The first matching call, also inside the functions of the file that the expression calls. */
 export function findCall(expr: Expr, matches: (call: CallExpr) => boolean): CallExpr | undefined {
   // Constants share their subexpressions, so each is visited once.
   const queue = new Set([expr]);
   for (const one of queue) {
     if (one.op === 'call' && matches(one)) return one;
-    if (one.op === 'apply') queue.add(one.body);
-    for (const part of partsOf(one)) queue.add(part);
+    for (const part of [...calledExprs(one), ...partsOf(one)]) queue.add(part);
   }
   return undefined;
 }

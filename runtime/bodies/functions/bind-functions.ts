@@ -1,16 +1,21 @@
-/** Binds the network functions and the random functions to one run of a topology or an algorithm. */
+/** Binds network functions, random functions and the functions of plugins to one run of a body. */
+
 import type { BoundKind, TopologyDescriptor } from '../../api/descriptor.ts';
 import type { Network } from '../../api/network.ts';
 import type { RandomStream } from '../../api/random.ts';
+import { isPluginCall, writtenName } from '../../base/expr/call-names.ts';
 import { EvaluationError } from '../../base/expr/evaluate.ts';
 import { NOT_GIVEN } from '../../base/expr/not-given.ts';
+import type { CallExpr } from '../../base/expr/walk.ts';
 import { createStream } from '../../base/random/random-stream.ts';
 import type { BodyRuntime } from '../compile-expr.ts';
 import { type Interpreter, spend } from '../interpreter.ts';
 import { kindKey } from '../kind-key.ts';
+import type { KindOf } from '../kind-of-value.ts';
 import { partOf } from '../part-of-topology.ts';
+import { bindFlowFunction, FLOW_FUNCTIONS } from './flow-functions.ts';
 import { Graph } from './graph.ts';
-import { NETWORK_FUNCTIONS } from './network-names.ts';
+import { isNetworkCall, NETWORK_FUNCTIONS } from './network-names.ts';
 import { RANDOM_FUNCTIONS } from './random-functions.ts';
 
 type Functions = BodyRuntime['functions'];
@@ -32,8 +37,10 @@ export function bindNetworkFunctions(interpreter: Interpreter, ownNetwork: () =>
     graphs.set(key, graph);
     return graph;
   };
-  return Object.fromEntries(
-    NETWORK_FUNCTIONS.map(({ name, params, on }) => {
+  const flows = FLOW_FUNCTIONS.map((fn) => [fn.name, bindFlowFunction(fn, graphOf, interpreter)]);
+  return Object.fromEntries([
+    ...flows,
+    ...NETWORK_FUNCTIONS.map(({ name, params, on }) => {
       const bound = new Map<Graph, ReturnType<typeof on>>();
       const call = (...args: unknown[]): unknown => {
         const graph = graphOf(args[params.length - 1] as Topology | undefined);
@@ -42,8 +49,34 @@ export function bindNetworkFunctions(interpreter: Interpreter, ownNetwork: () =>
       };
       return [name, call];
     }),
-  );
+  ]);
 }
+
+const networkFunctions = new WeakMap<Interpreter, Functions>();
+
+/** A function of a plugin, or a network function in a body that has no network. `undefined` for other calls. */
+export function bindCatalogFunction(
+  call: CallExpr,
+  { interpreter, kindOf }: BodyRuntime,
+): Functions[string] | undefined {
+  if (isPluginCall(call)) return bindPluginFunction(writtenName(call.fn), kindOf, interpreter);
+  if (!isNetworkCall(call)) return undefined;
+  const functions = networkFunctions.get(interpreter) ?? bindNetworkFunctions(interpreter);
+  networkFunctions.set(interpreter, functions);
+  return functions[call.fn];
+}
+
+function bindPluginFunction(name: string, { functions }: KindOf, interpreter: Interpreter): Functions[string] {
+  const fn = functions?.find((one) => one.name === name);
+  return (...args: unknown[]) => {
+    if (!fn) throw new EvaluationError(`there is no function \`${name}\`, because its plugin is not loaded`);
+    spend(interpreter, PLUGIN_CALL_COST);
+    return fn.apply(...(args.map((arg) => (arg === NOT_GIVEN ? undefined : arg)) as never[]));
+  };
+}
+
+/** In statements. In a check, each call is a message to another process. */
+const PLUGIN_CALL_COST = 5000;
 
 function noNetwork(): never {
   throw new EvaluationError('expected a topology to read, as in `edges(of: other)`, found none');

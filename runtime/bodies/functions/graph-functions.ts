@@ -1,6 +1,7 @@
 /** Functions that read the links and paths of a network, with the names of NetworkX. */
+
+import type { FunctionParam, Signature } from '../../api/function.ts';
 import { EvaluationError } from '../../base/expr/evaluate.ts';
-import type { FunctionParam, Signature } from '../../base/expr/function-param.ts';
 import type { Graph } from './graph.ts';
 
 export interface NetworkFunction extends Signature {

@@ -1,9 +1,11 @@
 /** Names and functions for the ranks of a network, its grid and its nodes. Checker, editor and runs use these tables. */
 
+import type { FunctionParam } from '../../api/function.ts';
 import type { Network } from '../../api/network.ts';
 import { EvaluationError } from '../../base/expr/evaluate.ts';
-import type { FunctionParam } from '../../base/expr/function-param.ts';
+import type { CallExpr } from '../../base/expr/walk.ts';
 import { arranged, inverse } from '../../networks/arrange/arrange.ts';
+import { EDGES, FLOW_FUNCTIONS } from './flow-functions.ts';
 import { GRAPH_FUNCTIONS, type NetworkFunction, OF } from './graph-functions.ts';
 
 export interface NetworkName {
@@ -125,6 +127,16 @@ export const RANK_FUNCTIONS: readonly NetworkFunction[] = [
 ];
 
 export const NETWORK_FUNCTIONS: readonly NetworkFunction[] = [...RANK_FUNCTIONS, ...GRAPH_FUNCTIONS];
+
+const NETWORK_CALLS = new Map([...NETWORK_FUNCTIONS, ...FLOW_FUNCTIONS].map(({ name, params }) => [name, params]));
+
+export const isNetworkCall = ({ fn }: CallExpr): boolean => NETWORK_CALLS.has(fn);
+
+/** Whether a call reads the network that an algorithm runs on, because it has neither `of` nor `edges`. */
+export function readsOwnNetwork({ fn, args }: CallExpr): boolean {
+  const params = NETWORK_CALLS.get(fn);
+  return params !== undefined && !args.some((_, i) => params[i] === OF || params[i] === EDGES);
+}
 
 /** Ranks of the file by their place in the order of its nodes or its grid, and back. */
 function placesOf(network: Network) {

@@ -1,7 +1,8 @@
 /** Random choices in topologies and algorithms. Each run of a body starts the same streams, so checks, runs and exports agree. */
+
+import type { FunctionParam, Signature } from '../../api/function.ts';
 import type { RandomStream } from '../../api/random.ts';
 import { EvaluationError } from '../../base/expr/evaluate.ts';
-import type { FunctionParam, Signature } from '../../base/expr/function-param.ts';
 import { asList } from '../../base/expr/list-functions.ts';
 import { MOST_ITEMS } from '../../base/expr/lists.ts';
 import type { CallExpr } from '../../base/expr/walk.ts';

@@ -1,4 +1,5 @@
 /** Collects the variables, instructions and findings of a program while a body is converted to it. */
+import type { FunctionDefinition } from '../../api/body.ts';
 import type { Expr } from '../../api/expr.ts';
 import type { Mark } from '../watch/monitor.ts';
 import type { BodyFinding, Form, Instruction, Variable } from './program.ts';
@@ -22,6 +23,10 @@ export interface Builder {
   readonly isMarked: boolean;
   /** The mark of the function that is being written out. */
   inFunction: Mark | undefined;
+  /** The function whose statements are being inlined. They count as the statement of the body that calls it. */
+  inlined?:
+    | { readonly definition: FunctionDefinition; readonly caller: Mark | undefined; storeResult(value: Lowered): void }
+    | undefined;
   variable(written: string, form: Form, isGathered?: boolean): Variable;
   add(instruction: Unplaced): void;
   /** Returns the instructions that `work` adds, as a block of their own, and its result. */

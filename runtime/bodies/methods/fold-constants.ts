@@ -2,11 +2,12 @@
  * Specializes the text of a built-in optimizer for known arguments, so that options that are switched off cost no
  * time and no memory. It assumes finite values (`0 * v` is dropped), and is therefore not applied to users' bodies.
  */
+
 import { type Body, type BodyStatement, statementsIn } from '../../api/body.ts';
 import type { Expr } from '../../api/expr.ts';
 import { EMPTY_SCOPE, evaluate } from '../../base/expr/evaluate.ts';
 import { exprOfValue } from '../../base/expr/expr-of-value.ts';
-import { namesIn, partsOf, withParts } from '../../base/expr/walk.ts';
+import { exprsOfStatement, namesIn, partsOf, withParts } from '../../base/expr/walk.ts';
 
 type Known = ReadonlyMap<string, Expr>;
 type Binary = Extract<Expr, { op: 'binary' }>;
@@ -23,7 +24,7 @@ export function foldConstants(body: Body, known: Known, rewrite: Rewrite): Body 
     const values = new Map(outer);
     return statements.flatMap((written): readonly BodyStatement[] => {
       const one = mapExprs(written, (expr) => foldExpr(expr, values, rewrite));
-      const hasChanged = exprsOf(written).some((expr) => readsAny(expr, values));
+      const hasChanged = exprsOfStatement(written).some((expr) => readsAny(expr, values));
       if (one.do === 'let' && hasChanged && !assigned.has(one.name) && isFixed(one.value)) {
         values.set(one.name, one.value);
         return [];
@@ -48,20 +49,11 @@ function mapExprs(one: BodyStatement, map: (expr: Expr) => Expr): BodyStatement 
   return 'condition' in one ? { ...one, condition: map(one.condition) } : one;
 }
 
-function exprsOf(statement: BodyStatement): readonly Expr[] {
-  const exprs: Expr[] = [];
-  mapExprs(statement, (expr) => {
-    exprs.push(expr);
-    return expr;
-  });
-  return exprs;
-}
-
 function withoutUnusedStates(statements: readonly BodyStatement[]): readonly BodyStatement[] {
   const used = new Set<string>();
   for (const one of statementsIn(statements)) {
     if (one.do === 'assign') used.add(one.name);
-    for (const expr of exprsOf(one)) namesIn(expr, used);
+    for (const expr of exprsOfStatement(one)) namesIn(expr, used);
   }
   return statements.filter((one) => one.do !== 'state' || used.has(one.name));
 }

@@ -6,6 +6,7 @@ import { namesIn } from '../../base/expr/walk.ts';
 import { type Mark, writtenBy } from '../watch/monitor.ts';
 import { type Builder, createBuilder, type Lowered, type Names, read } from './builder.ts';
 import { GIVEN_NAMES } from './given-names.ts';
+import { markInlined } from './inline-function.ts';
 import { lowerCall, lowerExpr, lowerLoops, readOnce, single } from './lower-expr.ts';
 import { allIn, type Block, callsIn, type Program, type Variable } from './program.ts';
 import { readBy } from './reads.ts';
@@ -94,7 +95,7 @@ function meanGradient(own: Block, inputs: Names, builder: Builder): Block {
   return builder.block(set)[0];
 }
 
-function lowerStatements(
+export function lowerStatements(
   statements: readonly BodyStatement[],
   outer: Names,
   builder: Builder,
@@ -107,14 +108,17 @@ function lowerStatements(
   const block = (body: readonly BodyStatement[]): Block =>
     builder.block(() => lowerStatements(body, names, builder))[0];
   for (const statement of statements) {
-    builder.at = statement.at;
-    if (builder.isMarked) follows = markStatement(statement, follows, names, builder);
+    if (builder.inlined) markInlined(statement, names, builder);
+    else {
+      builder.at = statement.at;
+      if (builder.isMarked) follows = markStatement(statement, follows, names, builder);
+    }
     switch (statement.do) {
       case 'measure':
         break;
       case 'let': {
         const { expr, form, isGathered } = lower(statement.value);
-        const target = builder.variable(statement.name, form, isGathered);
+        const target = builder.variable(builder.inlined ? '' : statement.name, form, isGathered);
         builder.add({ do: 'set', target, value: expr, declares: true });
         names.set(statement.name, target);
         break;
@@ -164,13 +168,16 @@ function lowerStatements(
         builder.add({ do: 'require', condition, message: statement.message });
         break;
       }
+      case 'return':
+        builder.inlined?.storeResult(lower(statement.value));
+        break;
       case 'schedule':
         break;
       default:
         throw new Error(`expected a statement of a method, found \`${statement.do}\``);
     }
   }
-  if (builder.isMarked) builder.add({ do: 'mark', mark: { at: around, is: end, follows }, names });
+  if (builder.isMarked && !builder.inlined) builder.add({ do: 'mark', mark: { at: around, is: end, follows }, names });
 }
 
 function markStatement(statement: BodyStatement, follows: Mark | undefined, names: Names, builder: Builder): Mark {

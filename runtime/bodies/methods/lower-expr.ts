@@ -1,7 +1,9 @@
 /** Converts an expression of a body to instructions for its calls and lists, and an expression for the rest. */
+
 import type { Expr } from '../../api/expr.ts';
 import { withParts } from '../../base/expr/walk.ts';
 import { type Builder, type Lowered, type Names, read } from './builder.ts';
+import { canInline, inlineFunction } from './inline-function.ts';
 import type { Form, Variable } from './program.ts';
 import { COMPONENT, ITEM } from './words/vectors.ts';
 import { OMITTED, type Word } from './words/word.ts';
@@ -34,11 +36,15 @@ export function lowerExpr(expr: Expr, names: Names, builder: Builder): Lowered {
       const known = names.get(readOnce(expr.fn));
       if (known) return read(known);
       const args = expr.args.map(inner);
+      if (expr.definition && canInline(expr.definition)) return inlineFunction(expr, expr.definition, args, builder);
       const word = wordOfCall(
         expr.fn,
         args.map(({ form }) => form),
       );
-      return word ? lowerCall(word, args, expr, builder) : joined({ ...expr, args: args.map(exprOf) }, args);
+      if (word) return lowerCall(word, args, expr, builder);
+      const call = joined({ ...expr, args: args.map(exprOf) }, args);
+      // A copy, because `list = reversed(list)` would overwrite vectors that it still reads.
+      return call.form === 'vectors' ? read(builder.stored(call)) : call;
     }
     case 'if':
       return lowerChoice(inner(expr.condition), [() => inner(expr.whenTrue), () => inner(expr.whenFalse)], builder);

@@ -1,6 +1,8 @@
 /** A statement of a plan as it could be written, for messages of runs, which do not have the text of the file. */
+
 import { type Body, type BodyBinding, type BodyStatement, statementsIn } from '../../api/body.ts';
 import type { Expr } from '../../api/expr.ts';
+import { listCallName, writtenName } from '../../base/expr/call-names.ts';
 import { OMITTED } from './words/word.ts';
 import { wordNamed } from './words/words.ts';
 
@@ -88,7 +90,8 @@ function callText({ fn, args }: Extract<Expr, { op: 'call' }>): string {
   const word = wordNamed(fn);
   if (word?.isName) return fn;
   if (fn.startsWith('call ')) return `${textOf(args[0])}(${listed(args.slice(1))})`;
-  const [name, axis] = fn.split(' over ');
+  if (fn === listCallName('+')) return args.map((arg) => textOf(arg)).join(' + ');
+  const [name, axis] = writtenName(fn).split(' over ');
   const texts = args.flatMap((arg, i) => {
     const param = word?.params[i];
     if (!param || (param.default === undefined && !param.optional)) return [textOf(arg)];

@@ -4,7 +4,7 @@
  * Bodies start deep inside of descriptors, also inside of those of plugins, which pass nothing on. So the monitor is
  * set around a run, which is synchronous, and a body reads it when it starts. Without one, nothing is compiled for it.
  */
-import type { Body, BodyStatement } from '../../api/body.ts';
+import type { Body, BodyStatement, FunctionDefinition } from '../../api/body.ts';
 import type { Expr } from '../../api/expr.ts';
 import type { NetworkPicture } from '../../api/network-picture.ts';
 import type { GradientOrigin, Layer } from '../../api/problem.ts';
@@ -20,8 +20,10 @@ export interface Mark {
   readonly writes?: string;
   /** The statement before it in its block. */
   readonly follows?: Mark;
-  /** The expression of the function. */
-  readonly fn?: Expr;
+  /** The expression or the statements of the function. */
+  readonly fn?: Expr | FunctionDefinition;
+  /** The statement of the function. */
+  readonly statement?: number;
   /** The function that calls this one. */
   readonly caller?: Mark;
 }

@@ -1,6 +1,8 @@
 /** Connects the running body of a method to the monitor of its run. */
+
 import { isOnDevice, toHost } from '../../api/device/vectors.ts';
 import type { Expr } from '../../api/expr.ts';
+import { createInterpreter, MOST_STATEMENTS } from '../interpreter.ts';
 import type { CheckedBody } from '../methods/checks/check-body.ts';
 import type { InstructionOf, Variable } from '../methods/program.ts';
 import type { Machine } from '../methods/run/machine.ts';
@@ -9,10 +11,13 @@ import type { Host, Training } from '../methods/words/word.ts';
 import { hasMeasures, measureNames } from './measures-in.ts';
 import { type ByWorker, currentMonitor, type RunningBody, type Snapshot, type TrainingStep } from './monitor.ts';
 import { createProbe, FIRST_ITERATE, lowerProbe } from './probe.ts';
+import { type CallWatcher, evaluateInSnapshot, type Tell, watchCalls } from './watch-calls.ts';
 
 type MarkInstruction = InstructionOf<'mark'>;
 
 export interface MethodWatcher {
+  /** For the functions that are called instead of being inlined. Absent without a follower. */
+  readonly calls: CallWatcher | undefined;
   /** `workers` are the frames that have reached the mark. */
   reach(instruction: MarkInstruction, workers: readonly number[]): void;
   /** Runs the body once. `worker` is the one that it runs for, if the caller knows it. */
@@ -126,7 +131,22 @@ export function watchMethod({ body }: Pick<CheckedBody, 'body'>, machine: Machin
     };
   }
 
+  const tell: Tell = (mark, variables) => {
+    const { step } = training;
+    if (!step) return;
+    const worker = running.worker();
+    const take = (): Snapshot => {
+      const values = new Map(variables().map(([name, value]) => [name, [value]]));
+      const evaluate = (expr: Expr): ByWorker => [
+        evaluateInSnapshot(expr, values, { interpreter: createInterpreter(MOST_STATEMENTS), functions: {}, kindOf }),
+      ];
+      return { body, mark, workers: worker === undefined ? undefined : [worker], values, evaluate };
+    };
+    follower?.reach(mark, take, step);
+  };
+
   return {
+    calls: follower && { ...watchCalls(tell, () => machine.interpreter.at), reach: () => {} },
     reach(instruction, workers) {
       const { step } = training;
       if (!step) return;

@@ -1,21 +1,15 @@
 /** Connects the running body of a topology or an algorithm to the follower of its run. */
 
-import { type Body, type BodyStatement, statementsIn } from '../../api/body.ts';
-import type { Expr } from '../../api/expr.ts';
-import { EvaluationError } from '../../base/expr/evaluate.ts';
-import { namesIn } from '../../base/expr/walk.ts';
+import { type Body, statementsIn } from '../../api/body.ts';
 import { copied } from '../compile-assignment.ts';
-import { type BodyRuntime, compile, createSlots, type Slots, slotOf } from '../compile-expr.ts';
+import { type BodyRuntime, type Slots, slotOf } from '../compile-expr.ts';
 import { bindRandomFunctions } from '../functions/bind-functions.ts';
 import { MESSAGE_SIZE } from '../functions/message-size.ts';
 import { createInterpreter, type Frame, type Interpreter, MOST_STATEMENTS } from '../interpreter.ts';
-import { currentMonitor, type Mark, type Snapshot, withMonitor, writtenBy } from './monitor.ts';
+import { currentMonitor, type Mark, type Snapshot, writtenBy } from './monitor.ts';
+import { type CallWatcher, evaluateInSnapshot, visitScopes, watchCalls } from './watch-calls.ts';
 
-export interface StatementWatcher {
-  /** Before a statement. */
-  reach(at: number, frame: Frame): void;
-  /** Runs the expression of a function whose arguments are in `frame`. */
-  call(fn: Extract<Expr, { op: 'apply' }>, places: readonly number[], frame: Frame, work: () => unknown): unknown;
+export interface StatementWatcher extends CallWatcher {
   enter(): void;
   /** After the last statement. */
   leave(frame: Frame): void;
@@ -44,7 +38,9 @@ export function watchStatements(watched: WatchedBody): StatementWatcher | undefi
   if (!follower) return undefined;
   const { body, slots, given, progress } = watched;
   const scopes = new Map<number, Scope>();
-  const atEnd = addScopes(body.statements, [...Object.keys(body.params), ...given], scopes);
+  const atEnd = visitScopes(body.statements, [...Object.keys(body.params), ...given], (one, names) =>
+    scopes.set(one.at, { mark: { at: one.at, is: 'statement', writes: writtenBy(one) }, names }),
+  );
   /** Assignments can change lists in place. */
   const changing = new Set(statementsIn(body.statements).flatMap((one) => (one.do === 'assign' ? [one.name] : [])));
   const messageSize = watched.bindFunctions(createInterpreter(MOST_STATEMENTS))?.[MESSAGE_SIZE.name]?.();
@@ -62,7 +58,7 @@ export function watchStatements(watched: WatchedBody): StatementWatcher | undefi
         mark,
         values,
         picture,
-        evaluate: (expr) => [withMonitor({}, () => evaluate(expr, values, watched))],
+        evaluate: (expr) => [evaluateInSnapshot(expr, values, runtimeForDebugger(watched))],
       };
     };
     follower?.reach(mark, take, undefined);
@@ -74,14 +70,7 @@ export function watchStatements(watched: WatchedBody): StatementWatcher | undefi
 
   return {
     reach: (at, frame) => tellScope(scopes.get(at) as Scope, frame),
-    call({ params, body: fn }, places, frame, work) {
-      const outer = current;
-      current = { at: outer?.at ?? 0, is: 'function', fn, caller: outer };
-      tell(current, () => params.map((name, i) => [name, frame[places[i]]]));
-      const result = work();
-      current = outer;
-      return result;
-    },
+    ...watchCalls(tell, () => current?.at ?? 0),
     enter: () => follower.enter({ worker: () => undefined }),
     leave(frame) {
       tellScope({ mark: { at: 0, is: 'exit' }, names: atEnd }, frame);
@@ -91,27 +80,7 @@ export function watchStatements(watched: WatchedBody): StatementWatcher | undefi
   };
 }
 
-/** Returns the names in scope after the statements. */
-function addScopes(statements: readonly BodyStatement[], outer: readonly string[], scopes: Map<number, Scope>) {
-  let names = outer;
-  for (const one of statements) {
-    scopes.set(one.at, { mark: { at: one.at, is: 'statement', writes: writtenBy(one) }, names });
-    const inside = one.do === 'for' ? [...names, ...one.bindings.map(({ name }) => name)] : names;
-    const blocks = one.do === 'if' ? [one.whenTrue, one.whenFalse] : 'body' in one ? [one.body] : [];
-    for (const block of blocks) addScopes(block, inside, scopes);
-    if (one.do === 'let') names = [...names, one.name];
-  }
-  return names;
-}
-
-function evaluate(expr: Expr, values: Snapshot['values'], { bindFunctions, kindOf }: WatchedBody): unknown {
-  const [slots, frame]: [Slots, Frame] = [createSlots(), []];
-  for (const name of namesIn(expr)) {
-    const value = values.get(name);
-    if (!value) throw new EvaluationError(`\`${name}\` has no value here`);
-    frame[slotOf(slots, name)] = value[0];
-  }
+function runtimeForDebugger({ bindFunctions, kindOf }: WatchedBody): BodyRuntime {
   const interpreter = createInterpreter(MOST_STATEMENTS);
-  const functions = { ...bindFunctions(interpreter), ...bindRandomFunctions(interpreter) };
-  return compile(expr, slots, { interpreter, functions, kindOf })(frame);
+  return { interpreter, functions: { ...bindFunctions(interpreter), ...bindRandomFunctions(interpreter) }, kindOf };
 }

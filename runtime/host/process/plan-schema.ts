@@ -58,7 +58,12 @@ const expr: v.GenericSchema<unknown, Expr> = v.lazy(() =>
         right: expr,
         unit: v.optional(text),
       }),
-      v.object({ op: v.literal('call'), fn: text, args: v.array(expr) }),
+      v.object({
+        op: v.literal('call'),
+        fn: text,
+        args: v.array(expr),
+        definition: v.exactOptional(v.object({ params: v.array(text), returnsNumber: v.boolean(), statements })),
+      }),
       v.object({ op: v.literal('index'), target: expr, indices: v.array(expr) }),
       v.object({ op: v.literal('span'), from: expr, to: expr, by: v.nullable(expr), inclusive: v.boolean() }),
       v.object({ op: v.literal('comprehension'), item: expr, bindings, filter: v.nullable(expr) }),
@@ -135,6 +140,7 @@ const statements: v.GenericSchema<unknown, readonly BodyStatement[]> = v.lazy(()
           algorithm: expr,
         }),
         v.object({ at, do: v.literal('break') }),
+        v.object({ at, do: v.literal('return'), value: expr }),
         v.object({
           at,
           do: v.literal('state'),
@@ -309,6 +315,9 @@ const experiment = v.object({
   particles: v.boolean(),
   field: v.nullable(v.object({ points: count })),
   derived: v.array(v.object({ name: text, unit: text, kind: expr })),
+  computed: v.exactOptional(
+    v.array(v.object({ name: text, unit: text, expr, isOptional: v.exactOptional(v.literal(true)) })),
+  ),
   network: v.exactOptional(v.picklist(['cables', 'traffic'])),
   watches: v.array(
     v.object({

@@ -32,7 +32,7 @@ export function createInspector(cursor: Moment, timeline: Timeline, sources: Rea
     );
     const own = named.map(([name, values]) => ({ ...ofWorkers(name, values, worker, snapshot), evaluateName: name }));
     const { fn } = snapshot.mark;
-    const result = fn && attempt(() => snapshot.evaluate(fn));
+    const result = fn && 'op' in fn && attempt(() => snapshot.evaluate(fn));
     return result ? [...own, ofWorkers('returns', result, worker, snapshot)] : own;
   }
 
@@ -132,7 +132,7 @@ function inlineValues({ moment, worker }: Frame, timeline: Timeline): ReturnType
   };
   const listed = (names: readonly string[]): string =>
     names.flatMap((name) => shown(name, values.get(name))).join(', ');
-  if (mark.is === 'function') return [{ at: AT_END, text: listed([...values.keys()]) }];
+  if (mark.is === 'function') return [{ at: mark.statement ?? AT_END, text: listed([...values.keys()]) }];
   const statements = new Map(statementsIn(body.statements).map((one) => [one.at, one]));
   const texts = new Map<number, string>(mark.is === 'statement' ? [[mark.at, listed(operandsOf(body, mark.at))]] : []);
   let later = moment.snapshot;

@@ -8,7 +8,10 @@ import type { Moment } from '../../bodies/watch/tracer.ts';
 export type Stop = Omit<DebugStop, 'nWorkers' | 'hasServer' | 'picture'>;
 
 export function placeOf({ snapshot: { body, mark } }: Moment, sources: ReadonlyMap<object, number>): CodePlace {
-  return { source: sources.get(mark.fn ?? body) ?? -1, at: mark.is === 'statement' ? mark.at : AT_END };
+  return {
+    source: sources.get(mark.fn ?? body) ?? -1,
+    at: mark.is === 'statement' ? mark.at : (mark.statement ?? AT_END),
+  };
 }
 
 export const isOnServer = ({ step, snapshot, caller }: Moment): boolean =>

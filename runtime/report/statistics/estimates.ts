@@ -2,6 +2,7 @@
  * The centre and the spread of an expression over the seeds, for all tables and charts. An expression of one run is
  * computed for each seed and then averaged. One that combines several points is a function of such means.
  */
+
 import type { Spread } from '../../api/chart.ts';
 import type { Expr, Value } from '../../api/expr.ts';
 import type { Cell } from '../../api/report.ts';
@@ -16,9 +17,10 @@ import {
 } from '../../base/expr/evaluate.ts';
 import { exprOfValue } from '../../base/expr/expr-of-value.ts';
 import { foldWithoutInterval, spreadOf } from '../../base/expr/intervals.ts';
+import { LIST_CALLS } from '../../base/expr/list-functions.ts';
 import { OPERATORS } from '../../base/expr/operators.ts';
 import { createPointScopes, type MetricAt, type Missing, NoValue, type ScopeAt } from '../../base/expr/point-scope.ts';
-import { mapParts, namesIn, withParts } from '../../base/expr/walk.ts';
+import { type CallExpr, mapParts, namesIn, withParts } from '../../base/expr/walk.ts';
 import type { FigureOf, Results } from '../results.ts';
 import { boundsOf, valueOrMissing } from './bounds.ts';
 import { type MetricOfRun, meansWithout, withCachedMeans } from './means.ts';
@@ -177,9 +179,18 @@ function createFormulas({ quantities, grid }: Results) {
         return isNumeric(expr.body);
       case 'at':
         return isNumeric(expr.target);
+      case 'call':
+        return returnsNumber(expr);
       default:
-        return 'fn' in expr && expr.fn !== 'contains';
+        return expr.op === 'fold';
     }
+  }
+
+  /** Lists and conditions are not averaged. */
+  function returnsNumber(call: CallExpr): boolean {
+    if (call.definition) return call.definition.returnsNumber;
+    const ofLists = LIST_CALLS.get(call.fn);
+    return ofLists ? ofLists.gives !== 'list' : call.fn !== 'contains';
   }
 
   function formulaOf(expr: Expr): Expr {

@@ -1,21 +1,14 @@
 import assert from 'node:assert/strict';
-import { signatureOfFold, signatureOfWord } from '../../../language/semantics/functions/signatures.ts';
+import { allOverloads } from '../../../language/semantics/functions/table.ts';
 import { checkArguments } from '../../../runtime/base/expr/check-arguments.ts';
-import { FOLDS } from '../../../runtime/base/expr/folds.ts';
-import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
-import { NETWORK_FUNCTIONS } from '../../../runtime/bodies/functions/network-names.ts';
 import { WORDS } from '../../../runtime/bodies/methods/words/words.ts';
+import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 import { hover } from '../editor/editor-harness.ts';
 import { analyze, expectFixed, expectIssues } from '../marks.ts';
 
 describe('the parameters of built-in functions', () => {
   it('have a description, and a default within their range', () => {
-    for (const signature of [
-      ...FUNCTIONS,
-      ...FOLDS.map(signatureOfFold),
-      ...WORDS.map(signatureOfWord),
-      ...NETWORK_FUNCTIONS,
-    ]) {
+    for (const signature of [...allOverloads(builtinCatalog), ...WORDS]) {
       for (const { name, doc } of signature.params) assert.match(doc, /^[A-Z`].*\.$/, `${name} of ${signature.name}`);
       assert.equal(
         checkArguments(

@@ -65,7 +65,7 @@ export function applied(name: string, ...args: readonly Formula[]): Formula {
 
 export interface Split {
   readonly formula: Formula;
-  /** Its operands with components: names, and in problems also items and sums of lists. */
+  /** Its operands with components: names, and in problems also items of lists and other calls. */
   readonly vectors: readonly Expr[];
   /** Its largest parts without vectors, which are computed once before the loop. */
   readonly numbers: readonly Expr[];
@@ -76,11 +76,7 @@ export function splitFormula(whole: Expr, isVector: (name: string) => boolean): 
   const numbers: Expr[] = [];
   const formulaOf = (expr: Expr): Formula => {
     if (![...namesIn(expr)].some(isVector)) return { number: numbers.push(expr) - 1 };
-    if (
-      expr.op === 'name' ||
-      expr.op === 'index' ||
-      (expr.op === 'call' && FUNCTIONS.some(({ name, ofList }) => ofList && name === expr.fn))
-    ) {
+    if (expr.op === 'name' || expr.op === 'index' || (expr.op === 'call' && !operationIn(expr))) {
       const known = vectors.findIndex((one) => one.op === 'name' && expr.op === 'name' && one.name === expr.name);
       return { vector: known >= 0 ? known : vectors.push(expr) - 1 };
     }

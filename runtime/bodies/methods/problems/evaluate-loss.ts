@@ -4,7 +4,11 @@
  */
 
 import type { Expr } from '../../../api/expr.ts';
+import { writtenName } from '../../../base/expr/call-names.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
+import { FUNCTIONS } from '../../../base/expr/functions.ts';
+import { applyListFunction, LIST_CALLS } from '../../../base/expr/list-functions.ts';
+import type { CallExpr } from '../../../base/expr/walk.ts';
 import { BodyError, MOST_STATEMENTS, spend } from '../../interpreter.ts';
 import type { Block, Instruction, InstructionOf, Variable } from '../program.ts';
 import { variablesIn } from '../reads.ts';
@@ -90,11 +94,24 @@ export function createEvaluator(machine: Machine): (block: Block, evaluation: Ev
     if (expr.op === 'name' || !entry.slots.some(holdsTensor)) return entry.compute(frame);
     if (expr.op === 'call' && expr.fn === 'length') return plainValue(expr);
     if (expr.op === 'call' && expr.fn === 'sum') return sumOf(evaluated(expr.args[0], tape) as unknown[], tape);
+    if (expr.op === 'call' && !FUNCTIONS.some(({ name }) => name === expr.fn)) return evaluatedCall(expr, tape);
     const formula = formulaOf(expr, entry);
     return formula.apply(
       formula.vectors.map((part) => asTensor(evaluated(part, tape))),
       formula.numbers.map((part) => Number(plainValue(part))),
       tape,
+    );
+  }
+
+  /** A call that is not differentiated by a formula, with arguments that depend on the weights. */
+  function evaluatedCall(call: CallExpr, tape: Tape): unknown {
+    const args = call.args.map((arg) => evaluated(arg, tape));
+    const ofLists = LIST_CALLS.get(call.fn);
+    if (ofLists?.items === 'any') return applyListFunction(ofLists, args);
+    const isOnTape = (value: unknown): boolean => (Array.isArray(value) ? value.some(isOnTape) : tape.has(value));
+    if (ofLists?.gives === 'number' || !args.some(isOnTape)) return plainValue(call);
+    throw new EvaluationError(
+      `\`${writtenName(call.fn)}\` has no derivative here; use the functions of vectors, or a \`fn\` without recursion, \`while\` and \`break\``,
     );
   }
 

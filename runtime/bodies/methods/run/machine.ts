@@ -60,7 +60,8 @@ export function createMachine(program: Program, values: Values, host: Host, kind
     worker: undefined,
     watcher: undefined,
     slot: ({ name }) => slotOf(slots, name),
-    compile: (expr) => compile(expr, slots, machine),
+    compile: (expr) =>
+      compile(expr, slots, machine.watcher?.calls ? { ...machine, statementWatcher: machine.watcher.calls } : machine),
   };
   for (const variable of program.variables.values()) {
     const initial = emptyValues(variable, machine);

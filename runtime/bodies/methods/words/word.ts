@@ -3,11 +3,11 @@
 import type { Body } from '../../../api/body.ts';
 import type { Category } from '../../../api/descriptor.ts';
 import type { Expr } from '../../../api/expr.ts';
+import type { FunctionParam, Signature } from '../../../api/function.ts';
 import type { Setting } from '../../../api/method.ts';
 import type { OracleName } from '../../../api/oracles.ts';
 import type { GradientOrigin, Layer, ProblemFacts, SampleSelection } from '../../../api/problem.ts';
 import type { RandomStream } from '../../../api/random.ts';
-import type { FunctionParam, Signature } from '../../../base/expr/function-param.ts';
 import type { Shape, Tensor } from '../tensor.ts';
 import type { Batch, Data } from './samples.ts';
 

@@ -1,0 +1,23 @@
+/** The statements of a `fn` and the expressions that it returns, from the syntax tree alone. */
+import { type AstNode, AstUtils } from 'langium';
+import * as ast from '../../generated/ast.ts';
+import { nodesIn } from '../../syntax/walk-tree.ts';
+
+export function resultsOf({ value, body }: ast.FnDeclaration): readonly ast.Expression[] {
+  const returned = body
+    ? nodesIn(body)
+        .filter(ast.isReturn)
+        .map((one) => one.value)
+    : [value];
+  // An unfinished line has no value.
+  return returned.filter((one) => one !== undefined);
+}
+
+/** The first of them, which is usually the base case of a recursion. All have the same type. */
+export const resultOf = (declaration: ast.FnDeclaration): ast.Expression | undefined => resultsOf(declaration)[0];
+
+/** By the statement numbers of a definition. A function that is one expression has only this expression. */
+export const statementsOfFn = ({ value, body }: ast.FnDeclaration): readonly AstNode[] =>
+  body ? AstUtils.streamAllContents(body).filter(ast.isBodyStatement).toArray().sort(byOffset) : value ? [value] : [];
+
+const byOffset = (a: AstNode, b: AstNode): number => (a.$cstNode?.offset ?? 0) - (b.$cstNode?.offset ?? 0);

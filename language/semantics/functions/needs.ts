@@ -1,0 +1,29 @@
+/** What the evaluation of an expression needs beyond the values of its names. */
+import type { Expr } from '../../../runtime/api/expr.ts';
+import { isDeclaredCall, isPluginCall } from '../../../runtime/base/expr/call-names.ts';
+import { calledExprs, partsOf } from '../../../runtime/base/expr/walk.ts';
+import { isNetworkCall } from '../../../runtime/bodies/functions/network-names.ts';
+
+/**
+ * `time`: it calls a `fn` with statements or recursion, which may never end. `catalog`: it calls a network function or
+ * a plugin, which only the checker and the workers of a run can do.
+ */
+export const NEEDS = { nothing: 0, time: 1, catalog: 2 } as const;
+
+const known = new WeakMap<Expr, number>();
+
+export function needsOf(expr: Expr): number {
+  if (expr.op === 'literal' || expr.op === 'name') return NEEDS.nothing;
+  let needs = known.get(expr);
+  if (needs !== undefined) return needs;
+  needs = ownNeeds(expr);
+  for (const part of [...partsOf(expr), ...calledExprs(expr)]) needs = Math.max(needs, needsOf(part));
+  known.set(expr, needs);
+  return needs;
+}
+
+function ownNeeds(expr: Expr): number {
+  if (expr.op !== 'call') return NEEDS.nothing;
+  if (isPluginCall(expr) || isNetworkCall(expr)) return NEEDS.catalog;
+  return isDeclaredCall(expr) ? NEEDS.time : NEEDS.nothing;
+}

@@ -1,0 +1,120 @@
+/**
+ * Outside of bodies, replaces calls that need the catalog or can take long, so that reports and editors can evaluate
+ * every plan quickly and without plugins. A call becomes its value, a table of its values over the axes, or a metric that
+ * each run computes. Only a `fn` that needs no catalog can stay in the plan, if its arguments are not known yet.
+ */
+
+import { type AstNode, AstUtils } from 'langium';
+import type { Expr } from '../../../runtime/api/expr.ts';
+import type { Finding } from '../../../runtime/api/issue.ts';
+import { spellNumber } from '../../../runtime/api/limits.ts';
+import { CURVE_VALUE } from '../../../runtime/base/expr/curve-value.ts';
+import { namesIn, partsOf } from '../../../runtime/base/expr/walk.ts';
+import * as ast from '../../generated/ast.ts';
+import { localsAround } from '../bodies/body-locals.ts';
+import { valueOfLocal } from '../bodies/elaborate-lists.ts';
+import { spotInFunction } from '../bodies/spot-in-body.ts';
+import { BROKEN, type Context, type Elaborated, sourceText } from '../context.ts';
+import { code, simpleError } from '../issues.ts';
+import { lineOf } from '../lines/line-of.ts';
+import { unitOfType } from '../types.ts';
+import { canonicalText } from '../values/canonical-text.ts';
+import { literal } from '../values/elaborate-expression.ts';
+import { NEEDS, needsOf } from './needs.ts';
+import { CHECK_BUDGET, tabulate, withColumns } from './tabulate.ts';
+
+/** Expressions that have exceeded the budget of the checker. The expressions around them are not tried again. */
+const slow = new WeakSet<Expr>();
+
+export function precomputed(node: ast.Expression, found: Elaborated, context: Context): Elaborated {
+  const { expr } = found;
+  if (!expr || needsOf(expr) === NEEDS.nothing || !isOutsideOfBodies(node) || readsLoopVariable(expr, node))
+    return found;
+  const outcome = partsOf(expr).some((part) => slow.has(part))
+    ? 'slow'
+    : readsOtherRuns(expr)
+      ? 'unknown'
+      : tabulate(expr, node, context);
+  if (typeof outcome === 'object' && 'op' in outcome) return { ...found, expr: outcome };
+  // A branch may never be taken with the arguments that fail. The conditional is tried as a whole.
+  if (typeof outcome === 'object') return isInBranch(node) ? found : reportFailure(node, outcome, context);
+  if (outcome === 'unknown' && needsOf(expr) < NEEDS.catalog) return found;
+  if (outcome === 'slow') slow.add(expr);
+  const metric = asMetric(node, { ...found, expr }, context);
+  if (metric) return metric;
+  // The expression around a list can still be a number.
+  if (expressionAround(node) && found.type.is === 'list') return found;
+  const issue =
+    outcome === 'slow'
+      ? simpleError(
+          'fn/too-slow',
+          `${code(sourceText(node))} takes more than ${spellNumber(CHECK_BUDGET)} statements, the limit for a value that is needed before the run`,
+          'check that its loops and recursion end; a column or a body can take longer',
+        )
+      : simpleError(
+          'fn/unknown-arguments',
+          `${code(sourceText(node))} calls a network function or a plugin, whose arguments must be constants or axes of \`vary\` here`,
+          'a column can also pass the metrics of its own run, and a body can pass any value',
+        );
+  context.report({ ...issue, spot: { node } });
+  return BROKEN;
+}
+
+const isOutsideOfBodies = (node: AstNode): boolean =>
+  !AstUtils.hasContainerOfType(
+    node,
+    (one) => ast.isBlock(one) || (one.$containerProperty === 'value' && ast.isFnDeclaration(one.$container)),
+  );
+
+function expressionAround({ $container: parent }: AstNode): ast.Expression | undefined {
+  return AstUtils.getContainerOfType(parent, ast.isExpression);
+}
+
+/** The variable of a comprehension has no value before the whole comprehension is evaluated. */
+function readsLoopVariable(expr: Expr, node: ast.Expression): boolean {
+  const variables = localsAround(node).filter(ast.isBinding);
+  if (variables.length === 0) return false;
+  const names = namesIn(expr);
+  return variables.some((variable) => [...namesIn(valueOfLocal(variable))].some((name) => names.has(name)));
+}
+
+const isInBranch = (node: AstNode): boolean =>
+  AstUtils.hasContainerOfType(node, ({ $container: parent, $containerProperty: property }) =>
+    ast.isConditional(parent) ? property !== 'condition' : ast.isLogical(parent) && property === 'right',
+  );
+
+const readsOtherRuns = (expr: Expr): boolean =>
+  expr.op === 'at' ||
+  expr.op === 'fold' ||
+  (expr.op === 'call' && expr.fn === CURVE_VALUE) ||
+  partsOf(expr).some(readsOtherRuns);
+
+/** A number or a condition of a column, a chart or a claim, which each run then computes. */
+function asMetric(
+  node: ast.Expression,
+  { type, expr }: Elaborated & { readonly expr: Expr },
+  context: Context,
+): Elaborated | undefined {
+  if (context.phase !== 'result' || !context.computed || (type.is !== 'number' && type.is !== 'boolean'))
+    return undefined;
+  if (readsOtherRuns(withColumns(expr, node, context))) return undefined;
+  const name = canonicalText(node);
+  context.computed.set(name, { name, unit: unitOfType(type), expr, ...(isInBranch(node) && { isOptional: true }) });
+  const metric: Expr = { op: 'name', name };
+  return {
+    type,
+    expr: type.is === 'number' ? metric : { op: 'binary', operator: '==', left: metric, right: literal(1) },
+  };
+}
+
+function reportFailure(
+  node: ast.Expression,
+  { code: errorCode, message, hint, inFunction }: Finding,
+  context: Context,
+): Elaborated {
+  const spot = inFunction && spotInFunction(inFunction, node, context.model);
+  const call = spot ? ` (for ${code(sourceText(node))} on line ${lineOf(node)})` : '';
+  const stops = spot && AstUtils.getContainerOfType(node, ast.isExperiment);
+  context.report({ ...simpleError(errorCode, message + call, hint), spot: spot ?? { node }, ...(stops && { stops }) });
+  return BROKEN;
+}

@@ -1,0 +1,48 @@
+/** The errors of all evaluators of expressions. */
+import type { FunctionDefinition } from '../../api/body.ts';
+import type { Expr } from '../../api/expr.ts';
+
+/** The message is for the user. */
+export class EvaluationError extends Error {
+  /** Code of the failure if the error ends a run. */
+  readonly code: string = 'run/expression';
+
+  /** Whether a fold leaves out the point with this error. */
+  isSkippedBy(_fold: Extract<Expr, { op: 'fold' }>): boolean {
+    return false;
+  }
+}
+
+/** A statement of a `fn`. */
+export interface FunctionPlace {
+  readonly name: string;
+  readonly definition: FunctionDefinition;
+  readonly at: number;
+}
+
+/** An error at a statement of a `fn`. Its callers pass it on unchanged. */
+export class FunctionError extends EvaluationError {
+  override readonly code: string;
+  readonly place: FunctionPlace;
+
+  constructor(code: string, message: string, place: FunctionPlace) {
+    super(`in \`${place.name}\`: ${message}`);
+    this.code = code;
+    this.place = place;
+  }
+}
+
+/** Maximum number of nested calls, as in Python. */
+export const MAX_CALL_DEPTH = 1000;
+
+export function recursionError(place: FunctionPlace): FunctionError {
+  const message = `the recursion is too deep (at most ${MAX_CALL_DEPTH} nested calls); check its base case, or use a loop`;
+  return new FunctionError('fn/recursion', message, place);
+}
+
+/** Adds the place to an error. The stack of JavaScript can end before `MAX_CALL_DEPTH`, if each call nests many blocks. */
+export function inFunction(error: unknown, place: FunctionPlace): unknown {
+  if (error instanceof FunctionError) return error;
+  if (error instanceof EvaluationError) return new FunctionError('body/value', error.message, place);
+  return error instanceof Error && /call stack|too much recursion/.test(error.message) ? recursionError(place) : error;
+}

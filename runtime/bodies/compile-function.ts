@@ -1,0 +1,70 @@
+/** Compiles calls of a `fn` that has statements or is recursive. Each call gets a new frame. */
+import type { FunctionDefinition } from '../api/body.ts';
+import { writtenName } from '../base/expr/call-names.ts';
+import { FunctionError, inFunction, MAX_CALL_DEPTH, recursionError } from '../base/expr/evaluation-error.ts';
+import type { CallExpr } from '../base/expr/walk.ts';
+import { type BodyRuntime, type Compiled, createSlots, slotOf } from './compile-expr.ts';
+import { compileStatements } from './compile-statements.ts';
+import { BodyError, type Frame, type Interpreter, type Run, spend } from './interpreter.ts';
+
+/** Its frame begins with the arguments. */
+export interface CompiledFunction {
+  readonly definition: FunctionDefinition;
+  run: Run;
+}
+
+/** A call takes about as long as this number of statements. */
+const STATEMENTS_PER_CALL = 4;
+
+const compiled = new WeakMap<Interpreter, Map<FunctionDefinition, CompiledFunction>>();
+
+export function compileDeclaredCall(call: CallExpr, args: readonly Compiled[], runtime: BodyRuntime): Compiled {
+  const { interpreter } = runtime;
+  const name = writtenName(call.fn);
+  const fn = call.definition
+    ? compileFunction(call.definition, runtime)
+    : (runtime.enclosingFunction as CompiledFunction);
+  const { definition } = fn;
+  return (frame) => {
+    const inner: Frame = [];
+    for (let i = 0; i < args.length; i++) inner.push(args[i](frame));
+    const { at, depth } = interpreter;
+    if (depth >= MAX_CALL_DEPTH && !call.definition) throw recursionError({ name, definition, at });
+    spend(interpreter, STATEMENTS_PER_CALL);
+    interpreter.depth = depth + 1;
+    try {
+      fn.run(inner);
+      return interpreter.returned;
+    } catch (error) {
+      const place = { name, definition, at: interpreter.at };
+      if (!(error instanceof BodyError)) throw inFunction(error, place);
+      // The budget belongs to the calling body.
+      if (interpreter.left < 0) throw new BodyError(error.code, at, error.message, error.hint);
+      throw new FunctionError(error.code, error.message, place);
+    } finally {
+      interpreter.at = at;
+      interpreter.depth = depth;
+      interpreter.isBreaking = false;
+      interpreter.returned = undefined;
+    }
+  };
+}
+
+function compileFunction(definition: FunctionDefinition, caller: BodyRuntime): CompiledFunction {
+  const { interpreter, functions, kindOf } = caller;
+  const known = compiled.get(interpreter) ?? new Map<FunctionDefinition, CompiledFunction>();
+  compiled.set(interpreter, known);
+  const cached = known.get(definition);
+  if (cached) return cached;
+  const fn: CompiledFunction = { definition, run: () => {} };
+  const slots = createSlots();
+  for (const name of definition.params) slotOf(slots, name);
+  const watcher = caller.statementWatcher?.watchFunction(definition, slots);
+  const runtime = { interpreter, functions, kindOf, statementWatcher: watcher, enclosingFunction: fn };
+  const run = compileStatements(definition.statements, slots, runtime, (statement) => {
+    throw new Error(`expected a statement of a function, found \`${statement.do}\``);
+  });
+  fn.run = watcher ? (frame) => watcher.run(() => run(frame)) : run;
+  known.set(definition, fn);
+  return fn;
+}

@@ -1,0 +1,46 @@
+/** Evaluates an expression outside of bodies with the compiler of bodies, so that it can call every pure function. */
+
+import type { BoundKind, Catalog } from '../api/descriptor.ts';
+import type { Expr, KindValue, Value } from '../api/expr.ts';
+import { isKindValue } from '../base/expr/evaluate.ts';
+import { NOT_GIVEN } from '../base/expr/not-given.ts';
+import { namesIn } from '../base/expr/walk.ts';
+import { boundKind } from './bind-kinds.ts';
+import { compile, createSlots, slotOf } from './compile-expr.ts';
+import { type Frame, type Interpreter, runAll } from './interpreter.ts';
+import { bodyOfDescriptor, createKindOf } from './kind-of-value.ts';
+import { withMonitor } from './watch/monitor.ts';
+
+/**
+ * `expr` must not read other points or runs. `lookup` gives the values of its names.
+ * @throws BodyError
+ */
+export function computeValue(
+  expr: Expr,
+  lookup: (name: string) => Value,
+  catalog: Catalog,
+  interpreter: Interpreter,
+): Value {
+  const slots = createSlots();
+  const frame: Frame = [];
+  for (const name of namesIn(expr)) frame[slotOf(slots, name)] = bound(lookup(name), catalog);
+  const runtime = { interpreter, functions: {}, kindOf: createKindOf(catalog) };
+  return unbound(withMonitor({}, () => runAll(interpreter, () => compile(expr, slots, runtime)(frame))));
+}
+
+function bound(value: Value, catalog: Catalog): unknown {
+  if (Array.isArray(value)) return value.map((item) => bound(item, catalog));
+  return isKindValue(value) ? boundKind(value, catalog) : value;
+}
+
+function unbound(value: unknown): Value {
+  if (Array.isArray(value)) return value.map(unbound);
+  if (typeof value !== 'object') return value as Value;
+  const { descriptor, values, label } = value as BoundKind;
+  const body = bodyOfDescriptor(descriptor);
+  const args = Object.entries(descriptor.params).flatMap(([name, { isAdded }]) =>
+    isAdded && values[name] === undefined ? [] : [[name, unbound(values[name] ?? NOT_GIVEN)]],
+  );
+  const { category, name: kind } = descriptor;
+  return { category, kind, label, args: Object.fromEntries(args) as KindValue['args'], ...(body && { body }) };
+}

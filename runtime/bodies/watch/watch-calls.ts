@@ -1,0 +1,89 @@
+/** Tells the debugger of the functions that a running body calls, and of their statements. */
+import type { BodyStatement, FunctionDefinition } from '../../api/body.ts';
+import type { Expr } from '../../api/expr.ts';
+import { EvaluationError } from '../../base/expr/evaluate.ts';
+import { namesIn } from '../../base/expr/walk.ts';
+import { copied } from '../compile-assignment.ts';
+import { type BodyRuntime, compile, createSlots, type Slots, slotOf } from '../compile-expr.ts';
+import type { Frame } from '../interpreter.ts';
+import { type Mark, type Snapshot, withMonitor } from './monitor.ts';
+
+export interface CallWatcher {
+  /** Before a statement. */
+  reach(at: number, frame: Frame): void;
+  /** Runs the expression of a function whose arguments are in `frame`. */
+  call(fn: Extract<Expr, { op: 'apply' }>, places: readonly number[], frame: Frame, work: () => unknown): unknown;
+  /** The watcher for the statements of a function. Its `run` encloses each call. */
+  watchFunction(definition: FunctionDefinition, slots: Slots): CallWatcher & { run(work: () => void): void };
+}
+
+/** `variables` is only valid during the call. */
+export type Tell = (mark: Mark, variables: () => readonly (readonly [name: string, value: unknown])[]) => void;
+
+/** `statementOfBody` returns the index of the body's current statement. */
+export function watchCalls(tell: Tell, statementOfBody: () => number): Omit<CallWatcher, 'reach'> {
+  let current: Mark | undefined;
+  let caller: Mark | undefined;
+
+  function run<T>(work: () => T): T {
+    const outer = caller;
+    caller = current;
+    try {
+      return work();
+    } finally {
+      current = caller;
+      caller = outer;
+    }
+  }
+  function stopAt(place: Pick<Mark, 'fn' | 'statement'>, variables: Parameters<Tell>[1]): void {
+    current = { at: caller?.at ?? statementOfBody(), is: 'function', ...place, caller };
+    tell(current, variables);
+  }
+
+  const watcher: Omit<CallWatcher, 'reach'> = {
+    call: ({ params, body: fn }, places, frame, work) =>
+      run(() => {
+        stopAt({ fn }, () => params.map((name, i) => [name, copied(frame[places[i]])]));
+        return work();
+      }),
+    watchFunction(fn, slots) {
+      const scopes = new Map<number, readonly string[]>();
+      visitScopes(fn.statements, fn.params, ({ at }, names) => scopes.set(at, names));
+      const reach = (statement: number, frame: Frame): void =>
+        stopAt({ fn, statement }, () =>
+          (scopes.get(statement) ?? []).map((name) => [name, copied(frame[slotOf(slots, name)])]),
+        );
+      return { ...watcher, run, reach };
+    },
+  };
+  return watcher;
+}
+
+/** Visits each statement with the names in scope before it. Returns the names in scope after the statements. */
+export function visitScopes(
+  statements: readonly BodyStatement[],
+  outer: readonly string[],
+  visit: (statement: BodyStatement, names: readonly string[]) => void,
+): readonly string[] {
+  let names = outer;
+  for (const one of statements) {
+    visit(one, names);
+    const inside = one.do === 'for' ? [...names, ...one.bindings.map(({ name }) => name)] : names;
+    const blocks = one.do === 'if' ? [one.whenTrue, one.whenFalse] : 'body' in one ? [one.body] : [];
+    for (const block of blocks) visitScopes(block, inside, visit);
+    if (one.do === 'let') names = [...names, one.name];
+  }
+  return names;
+}
+
+/** Evaluates an expression of the debugger. `runtime` must not use the budget of the run. */
+export function evaluateInSnapshot(expr: Expr, values: Snapshot['values'], runtime: BodyRuntime): unknown {
+  const slots = createSlots();
+  const frame: Frame = [];
+  for (const name of namesIn(expr)) {
+    const value = values.get(name);
+    if (!value) throw new EvaluationError(`\`${name}\` has no value here`);
+    frame[slotOf(slots, name)] = value[0];
+  }
+  return withMonitor({}, () => compile(expr, slots, runtime)(frame));
+}
