@@ -65,9 +65,14 @@ export async function withPluginRefs(
 
 async function opened(refs: readonly PluginRef[], host: PluginHost) {
   const all = await Promise.all(refs.map(async (ref) => ({ ref, ...(await host.open(ref)) })));
-  return all.map(({ ref, kinds, fault, files = [] }) => {
+  return all.map(({ ref, kinds, functions, fault, files = [] }) => {
     if (!kinds) throw refusal(ref, fault ?? { message: 'it did not respond' });
-    return { key: ref, kinds: kinds.map(withFaultsAsFindings), files: files.map((url) => fileURLToPath(url)) };
+    return {
+      key: ref,
+      kinds: kinds.map(withFaultsAsFindings),
+      functions,
+      files: files.map((url) => fileURLToPath(url)),
+    };
   });
 }
 

@@ -14,6 +14,7 @@ import { NOT_GIVEN } from '../../runtime/base/expr/not-given.ts';
 import { specializeText } from '../../runtime/bodies/methods/specialize-text.ts';
 import { argumentFor, headsOf } from '../../runtime/bodies/written-heads.ts';
 import { EXPORTED_KINDS, type ExportedKind } from '../../runtime/plugins/exported-kinds.ts';
+import { isFromPlugin, pluginTextOf, readPluginText } from './plugin-texts.ts';
 
 /** The bodies of the texts of each built-in kind. */
 export type KindTexts = ReadonlyMap<AnyDescriptor, readonly Body[]>;
@@ -38,7 +39,9 @@ export async function readKindTexts(catalog: Catalog, analyze: Analyze): Promise
 }
 
 async function analyzeTexts(catalog: Catalog, analyze: Analyze): Promise<KindTexts> {
-  const texts = catalog.kinds.flatMap((kind) => exportedTexts(kind).map((text) => ({ kind, text })));
+  for (const kind of catalog.kinds) if (isFromPlugin(kind, catalog)) await readPluginText(kind, catalog, analyze);
+  const builtIns = catalog.kinds.filter((kind) => !isFromPlugin(kind, catalog));
+  const texts = builtIns.flatMap((kind) => exportedTexts(kind).map((text) => ({ kind, text })));
   // With their own names, the texts would hide each other and the built-in kinds.
   const file = texts.map(({ text }, i) =>
     text.replace(/^(optimizer|compressor|aggregator|schedule) \w+/m, `$1 text${i}`),
@@ -94,6 +97,7 @@ export type BuiltIn =
 
 export function builtIn({ category, kind, args }: KindExpr, catalog: Catalog, texts: KindTexts): BuiltIn {
   const descriptor = catalog.find(category, kind);
+  if (descriptor && isFromPlugin(descriptor, catalog)) return fromPlugin(descriptor, args);
   const {
     python,
     countsWorkers,
@@ -125,4 +129,15 @@ export function builtIn({ category, kind, args }: KindExpr, catalog: Catalog, te
   return {
     refused: `${listed} of \`${kind}\`: ${python ? 'it has no encoder' : 'only the built-in implementation has this option'}; write it as a body`,
   };
+}
+
+function fromPlugin(descriptor: AnyDescriptor, args: KindExpr['args']): BuiltIn {
+  const { category, name: kind, params } = descriptor;
+  const text = pluginTextOf(descriptor);
+  if ('refused' in text) return { refused: `the ${category} \`${kind}\`: ${text.refused}` };
+  const covered = Object.keys(text.body.params).map(argumentFor);
+  const unfit = Object.keys(args).filter((name) => !covered.includes(name) && !isDefault(args[name], params[name]));
+  if (unfit.length === 0) return { body: text.body };
+  const listed = unfit.map((name) => argumentText(name, args[name])).join(' and ');
+  return { refused: `${listed} of \`${kind}\`: \`written\` in its plugin has no such parameter` };
 }

@@ -158,7 +158,7 @@ const indexOfExtreme =
   ([list]) =>
     integer(`${name}(enumerate(${list.text}), key=lambda pair: pair[1])[0]`);
 
-/** By the names of calls in plans. */
+/** By the names of `FUNCTIONS`. */
 export const FUNCTION_TRANSLATIONS: Readonly<Record<string, OfCodes>> = {
   ...Object.fromEntries(['sqrt', 'log2', 'log', 'exp', 'sin', 'cos', 'tanh'].map((name) => [name, elementwise(name)])),
   max: maximum,
@@ -172,6 +172,10 @@ export const FUNCTION_TRANSLATIONS: Readonly<Record<string, OfCodes>> = {
   length: ([list]) => integer(`len(${list.text})`),
   sum: ([list]) => number(`sum(${list.text})`),
   contains: ([list, item]) => truthValue(infix(item, 'in', list, BINDS.compare), []),
+};
+
+/** By the names of calls in plans. Methods compute the statistics of a list as a vector, so these are omitted. */
+export const LIST_TRANSLATIONS: Readonly<Record<string, OfCodes>> = {
   [listCallName('+')]: (lists) => rearranged(`[${lists.map((list) => `*${operand(list)}`).join(', ')}]`, lists),
   [listCallName('reversed')]: ([list]) => rearranged(`${operand(list)}[::-1]`, [list]),
   [listCallName('sort')]: ([list]) => rearranged(`sorted(${list.text})`, [list]),

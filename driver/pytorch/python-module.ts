@@ -9,6 +9,7 @@ import { partsOf } from '../../runtime/base/expr/walk.ts';
 import { argumentFor } from '../../runtime/bodies/written-heads.ts';
 import { type BuiltIn, builtIn, exportedKind, type KindTexts, weightDifferences } from './built-in-kinds.ts';
 import { withComments } from './comments.ts';
+import { pluginTextOf } from './plugin-texts.ts';
 import { BUILTINS, bracketed, CALLED_BUILTINS, freeName } from './python-text.ts';
 import { type Module, readsLoss } from './scope.ts';
 import type { SupportCode } from './support-code.ts';
@@ -43,7 +44,8 @@ export function createModule({
   method,
 }: ModuleParts): PythonModule {
   const declared = new Map<Expr, ast.FnDeclaration | ast.LetDeclaration>();
-  for (const [node, found] of declarations) {
+  const ofPlugins = catalog.kinds.map(pluginTextOf).flatMap((text) => ('body' in text ? [text] : []));
+  for (const [node, found] of [...declarations, ...ofPlugins.flatMap((text) => [...text.declarations])]) {
     const isNamed = ast.isFnDeclaration(node) || (ast.isLetDeclaration(node) && ast.isModel(node.$container));
     if (isNamed && found !== 'open' && found.expr && !declared.has(found.expr)) declared.set(found.expr, node);
   }
@@ -63,8 +65,9 @@ export function createModule({
     names.set(key, names.get(key) ?? newName(wanted));
     return names.get(key) as string;
   }
-  /** The only functions without a declaration in a body are those that compute the mean of a list. */
-  const nameOfExpr = (expr: Expr): string => nameOf(expr, declared.get(expr)?.name ?? 'meanOfList');
+  /** Functions without a declaration compute the mean of a list, or list the components of a sorted one. */
+  const nameOfExpr = (expr: Expr): string =>
+    nameOf(expr, declared.get(expr)?.name ?? (expr.op === 'comprehension' ? 'components' : 'meanOfList'));
   const resolved = (kind: KindExpr): BuiltIn => (kind.body ? { body: kind.body } : builtIn(kind, catalog, texts));
 
   function translated(kind: KindExpr): TranslatedBody | undefined {
@@ -72,7 +75,9 @@ export function createModule({
     if (!('body' in found)) return undefined;
     if (!bodies.has(found.body)) {
       const position = definitions.push([]) - 1;
-      const body = translateBody(found.body, nameOf(found.body, kind.kind), kind, module);
+      // The text of a plugin is translated like a body of the file.
+      const source = ofPlugins.some((text) => text.body === found.body) ? { ...kind, body: found.body } : kind;
+      const body = translateBody(found.body, nameOf(found.body, kind.kind), source, module);
       bodies.set(found.body, body);
       definitions[position] = body.lines;
     }
@@ -90,6 +95,10 @@ export function createModule({
     const found = resolved(kind);
     const { note } = kind.body ? { note: undefined } : exportedKind(kind.category, kind.kind);
     if (note) notes.add(note);
+    if ('body' in found && ofPlugins.some((text) => text.body === found.body))
+      notes.add(
+        `\`${kind.kind}\` is exported through \`written\` of its plugin, while the simulation runs its \`build\``,
+      );
     for (const { doc, arguments: names } of weightDifferences(kind, catalog)) {
       if (names) notes.add(`\`${kind.kind}\` is exported through its text. ${doc}`);
     }

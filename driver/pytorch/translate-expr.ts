@@ -23,7 +23,7 @@ import {
   operand,
   vector,
 } from './code.ts';
-import { BINARY_TRANSLATIONS, FUNCTION_TRANSLATIONS, UNARY_TRANSLATIONS } from './operators.ts';
+import { BINARY_TRANSLATIONS, FUNCTION_TRANSLATIONS, LIST_TRANSLATIONS, UNARY_TRANSLATIONS } from './operators.ts';
 import { bracketed, indented, literal } from './python-text.ts';
 import { innerScope, localName, type Pass, refuseIn, type Scope, siteOf, type Variable } from './scope.ts';
 import { WORD_TRANSLATIONS } from './words.ts';
@@ -200,7 +200,8 @@ export function translateCall(source: Of<'call'>, args: readonly Code[], scope: 
     source.fn,
     args.map(({ form }) => form),
   );
-  if (!word) return FUNCTION_TRANSLATIONS[source.fn]?.(args) ?? refuseCall(source, scope);
+  if (!word)
+    return (FUNCTION_TRANSLATIONS[source.fn] ?? LIST_TRANSLATIONS[source.fn])?.(args) ?? refuseCall(source, scope);
   scope.unit.words.add(word);
   const takesAll = (position: number): boolean => word.params[position]?.isGathered === true;
   const translation =

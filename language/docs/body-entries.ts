@@ -42,7 +42,7 @@ const GROUPS: Readonly<Record<Overload['is'], string>> = {
   fold: '',
   primitive: 'methods',
   network: 'algorithms',
-  flow: 'algorithms',
+  maxFlow: 'algorithms',
   random: 'algorithms',
   list: 'lists',
   plugin: 'plugins',
@@ -63,7 +63,7 @@ export function functionEntries(catalog: Catalog): Entry[] {
 
 /** Empty for a function that is allowed everywhere, and for a fold, whose description says it. */
 function describePlaces({ is, places }: Overload): string {
-  if (is === 'network' || is === 'flow') return 'Outside of an algorithm, the call must name its graph.';
+  if (is === 'network' || is === 'maxFlow') return 'Outside of an algorithm, the call must name its graph.';
   if (is === 'fold' || places.length === PLACES.length) return '';
   return inBodies(places.filter((place) => place !== 'vectorFn'));
 }

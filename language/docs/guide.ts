@@ -227,7 +227,7 @@ experiment own {
 
 ## Compare with a formula or with measurements
 
-\`fn\` declares a function with types. \`expect a == b within 1%\` has a tolerance. With \`repeat\`,
+\`fn\` declares a function with types; it can call itself, and have statements in braces that end with \`return\`. \`expect a == b within 1%\` has a tolerance. With \`repeat\`,
 \`expect a < b significantly\` fails if the difference is within the noise of the seeds.
 
 \`\`\`syncline

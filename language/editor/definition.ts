@@ -111,7 +111,9 @@ function placeOfArgument(argument: ast.Argument, catalog: Catalog): PagePlace | 
 function sourceOf({ category, name, param }: PagePlace, catalog: Catalog): Location | undefined {
   if (param !== undefined) return undefined;
   const wanted = category === 'measure' ? 'metric' : category;
-  const source = catalog.kinds.find((kind) => kind.name === name && kind.category === wanted)?.source;
+  const source = [...catalog.kinds, ...(catalog.functions ?? [])].find(
+    (one) => one.name === name && one.category === wanted,
+  )?.source;
   const start = source && { line: source.line - 1, character: source.column - 1 };
   return source && start && { uri: source.url, range: { start, end: start } };
 }

@@ -124,7 +124,7 @@ function readsOf(node: ast.Expression, catalog: Catalog): Reads {
     const meaning = resolveName(name, catalog);
     const use = meaning?.is === 'function' ? meaning.overload.is : meaning?.is;
     if (use === 'metric' || use === 'fold') return ['result'];
-    return ['given', 'primitive', 'network', 'flow', 'random'].includes(use ?? '') ? ['local'] : [];
+    return ['given', 'primitive', 'network', 'maxFlow', 'random'].includes(use ?? '') ? ['local'] : [];
   });
   return { reads: new Set(reads), locals };
 }

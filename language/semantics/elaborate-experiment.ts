@@ -16,6 +16,7 @@ import * as ast from '../generated/ast.ts';
 import { checkAxesAreUsed, checkNames, checkRunCount } from './check-experiment.ts';
 import type { Context } from './context.ts';
 import { isOperation, type Operation } from './expectation.ts';
+import { pluginFunctionsOf } from './functions/plugin-functions.ts';
 import { simpleError } from './issues.ts';
 import { withTitles } from './lines/chart-titles.ts';
 import { checkAxisValues } from './lines/check-axis-values.ts';
@@ -139,6 +140,7 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
   checkUsage(operation, { run, ...requested }, lines, columns, context, points);
   const metrics = [...named, ...tables.linkMetrics.values()];
   const computed = [...tables.computed.values()];
+  const pluginFunctions = pluginFunctionsOf(node, context.catalog);
   const traits = traitsOfPlan(metrics, { columns, measures, ...(search && { search }) });
   if (ast.isTrain(operation)) checkDirections(node, traits, context);
   return {
@@ -153,6 +155,7 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
     ...(measures.length > 0 && { measures }),
     ...requested,
     ...(computed.length > 0 && { computed }),
+    ...(pluginFunctions.length > 0 && { pluginFunctions }),
     ...measured,
     ...networkOfCharts(drawn, run, context),
     watches: watches.map(({ unit: _, ...watch }) => watch),

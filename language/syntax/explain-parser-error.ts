@@ -307,10 +307,12 @@ function beginsAssignment(text: string, equals: Token): boolean {
   return /^\s*\w+\s*$/.test(line ?? '') && line.search(/\S/) <= above.search(/\S/) && /\([^)]*$/.test(above);
 }
 
-function colonForEquals({ found, message, wanted, text }: SyntaxSpot): SyntaxIssue | undefined {
+function colonForEquals({ found, message, rule, wanted, text }: SyntaxSpot): SyntaxIssue | undefined {
   const type =
-    found?.image === ':' ? /^:\s*\w+(?:<[\w<>]+>)?(?=\s*=[^=])/.exec(text.slice(found.startOffset))?.[0] : undefined;
-  if (type !== undefined && wanted === '=') {
+    found?.image === ':'
+      ? /^:\s*\w+(?:<[\w<>]+>)?(?=\s*(?:=[^=]|\{))/.exec(text.slice(found.startOffset))?.[0]
+      : undefined;
+  if (type !== undefined && (wanted === '=' || rule === 'FnDeclaration')) {
     const fix = { title: 'Remove the type', replacement: '', isCertain: true };
     const issue = simpleError(
       'syntax',

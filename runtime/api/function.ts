@@ -81,8 +81,6 @@ export interface FunctionDescriptor extends Omit<Signature, 'checkTogether'> {
   readonly params: readonly DataParam[];
   /** The type of the result. Several types describe a tuple, which `apply` returns as an array. */
   readonly gives: DataType | readonly DataType[];
-  /** Calls in the language, which the conformance tests evaluate. */
-  readonly examples?: readonly string[];
   /** Set by the loader. */
   readonly source?: SourcePlace;
   /**
@@ -110,7 +108,7 @@ type ResultOf<G> = G extends readonly unknown[] ? { readonly [K in keyof G]: Val
 
 /** Derives the types of the arguments and the result of `apply` from `params` and `gives`. */
 export function defineFunction<const P extends readonly DataParam[], const G extends FunctionDescriptor['gives']>(
-  descriptor: Pick<FunctionDescriptor, 'name' | 'doc' | 'examples'> & {
+  descriptor: Pick<FunctionDescriptor, 'name' | 'doc'> & {
     readonly params: P;
     readonly gives: G;
     apply(...args: ArgumentsOf<P>): ResultOf<G>;

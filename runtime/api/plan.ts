@@ -55,6 +55,8 @@ export interface Experiment {
   readonly derived: readonly DerivedMetric[];
   /** Function calls in columns, charts and claims that each run evaluates, and records as metrics. */
   readonly computed?: readonly ComputedCall[];
+  /** The functions of plugins that it depends on. The plan can contain their values instead of the calls. */
+  readonly pluginFunctions?: readonly string[];
   /** One group per `vary` line, in order. The last one varies fastest. */
   readonly axes: readonly AxisGroup[];
   /** For quick runs, which skip points: the axes with all values. */

@@ -1,5 +1,7 @@
-/** A plugin: a module with kinds, and the version of the interface that it was written for. */
+/** A plugin: a module with kinds and functions, and the version of the interface that it was written for. */
+
 import type { AnyDescriptor } from './descriptor.ts';
+import type { FunctionDescriptor } from './function.ts';
 
 /** Increases with incompatible changes only, not with new optional fields. */
 export const PLUGIN_API_VERSION = 1;
@@ -11,6 +13,7 @@ export const CONFIG_NAME = 'syncline.config.json';
 export interface Plugin {
   readonly apiVersion: typeof PLUGIN_API_VERSION;
   readonly kinds: readonly AnyDescriptor[];
+  readonly functions?: readonly FunctionDescriptor[];
 }
 
 /** Where a plugin is loaded from, as JSON. */

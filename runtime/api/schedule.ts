@@ -99,7 +99,7 @@ export interface Schedule {
   readonly nSwitches?: number;
   readonly nChunks: number;
   readonly nSteps: number;
-  /** Steps of one phase (reduce-scatter or all-gather, reduce or broadcast): nSteps / 2. */
+  /** Steps of one phase (reduce-scatter or all-gather, reduce or broadcast): nSteps / 2, or nSteps if every step reduces. */
   readonly stepsPerPhase: number;
   /**
    * The steps form this many rounds with the same traffic. The packet engine then simulates only the first round and

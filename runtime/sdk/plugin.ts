@@ -64,6 +64,7 @@ export { defineEngine, type EngineDescriptor, type EngineRun, type RunnableSched
 export type { ExportContext } from '../api/exporter.ts';
 export { defineExporter, type ExporterDescriptor } from '../api/exporter.ts';
 export type { KindValue } from '../api/expr.ts';
+export { type DataParam, type DataType, defineFunction, type FunctionDescriptor } from '../api/function.ts';
 export type { Graph } from '../api/graph.ts';
 export { type Action, defineGroup, type GroupDescriptor, type Symmetry } from '../api/group.ts';
 export type { Finding, Severity } from '../api/issue.ts';
@@ -226,7 +227,6 @@ export {
 export { besides, byX, chartAxis, fitsScale, nameOfGroup, pointsOf, verticalsOf } from '../charts/build/series.ts';
 export { LINK_PARAMS, type LinkValues } from '../networks/build/link-params.ts';
 export { type AddLink, buildNetwork } from '../networks/build/network-builder.ts';
-export { gradientMethod } from '../training/methods/gradient-method.ts';
 export { LR_PARAM, MOMENTUM_PARAM, WEIGHT_DECAY_PARAM } from '../training/methods/step-params.ts';
 export {
   ShapeError,
@@ -235,11 +235,12 @@ export {
 } from '../training/neural/shape.ts';
 export { convolutionWork, denseWork, type NamedLayer } from '../workloads/step/layer-work.ts';
 export { PRECISION_PARAM, timedLayers } from '../workloads/step/timed-layers.ts';
+export { gradientMethod } from './checked-gradient-method.ts';
 export * from './params.ts';
 
 /** Creates the default export of the module of a plugin. */
-export function definePlugin(plugin: Plugin): Plugin {
-  return plugin;
+export function definePlugin(plugin: Omit<Plugin, 'kinds'> & Partial<Pick<Plugin, 'kinds'>>): Plugin {
+  return { kinds: [], ...plugin };
 }
 export { COLLECTIVES } from '../api/collective.ts';
 export type {

@@ -30,7 +30,10 @@ import { assertClaims } from ${JSON.stringify(path.resolve('test/examples/assert
 ${kinds.map((name) => `import ${name} from './${packageOf(name)}/src/${name}.ts';`).join('\n')}
 
 const plugins = { ${kinds.join(', ')} };
-const catalog = createCatalog([...builtinCatalog.kinds, ...Object.values(plugins).flatMap(({ kinds }) => kinds)]);
+const catalog = {
+  ...createCatalog([...builtinCatalog.kinds, ...Object.values(plugins).flatMap(({ kinds }) => kinds)]),
+  functions: Object.values(plugins).flatMap(({ functions = [] }) => functions),
+};
 const analyze = createAnalyzer(catalog, readImported);
 const files = ${JSON.stringify(kinds.map((name) => path.join(folder, packageOf(name), `examples/${name}.syncline`)))};
 

@@ -36,6 +36,10 @@ for (const kind of algorithms) {
       }
     });
 
+    it('has two phases with the same number of steps', () => {
+      for (const { name, schedule } of accepted) assert.equal(schedule().nSteps, 2 * schedule().stepsPerPhase, name);
+    });
+
     for (const { title, check } of algorithmRules(
       kind,
       () => networks,

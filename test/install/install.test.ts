@@ -120,6 +120,7 @@ describe('the package', function () {
     await works(fromGit);
     beginsPlugin(fromFile);
     testsPluginInJavaScript(fromFile);
+    solvesLinearPrograms(source, fromGit);
   });
 
   /** A block of docs/guides/plugins.md that begins with `start`. */
@@ -144,6 +145,29 @@ describe('the package', function () {
     execute('npm', ['pack', '--silent'], { cwd });
     assert.ok(readdirSync(cwd).some((name) => name.endsWith('.tgz')));
     assert.ok(readdirSync(path.join(cwd, 'dist')).includes('moebius.js'));
+  }
+
+  /** Packs the example package, installs it, and uses its function in a check and in a run. */
+  function solvesLinearPrograms(source: string, cwd: string): void {
+    const example = path.join(source, 'examples/plugins/linear-programs');
+    const tarball = execute('npm', ['pack', '--silent', '--pack-destination', folder], { cwd: example }).trim();
+    const solver = path.join(cwd, 'solver');
+    // In its own folder, because npm would install Syncline from Git again.
+    mkdirSync(solver);
+    writeFileSync(path.join(solver, 'package.json'), '{ "private": true }');
+    execute('npm', ['install', ...QUIET, path.join(folder, tarball)], { cwd: solver });
+    const paper = readFileSync(path.join(example, 'direct-connect.syncline'), 'utf8');
+    // Each rank of the complete bipartite graph receives 2 shards over 2 links, and then 1 shard over both.
+    const experiment = `experiment e {
+      allgather 1 MiB on bipartite(2) using bfb
+      expect time == 2 * alpha + 1.5 * 1 MiB / 4 / (B / d) within 0.001%
+      expect linprog([-1, -1], [[1, 2], [3, 1]], [4, 6])[0] == -2.8 within 0.001%
+      expect linprog([-1, -1], [[1, 2], [3, 1]], [4, 6], integers: [0, 1])[0] == -2
+      expect linprog([-1])[0] == -1 / 0 and linprog([1], [[1]], [-1])[0] == 1 / 0
+    }`;
+    writeFileSync(path.join(solver, 'x.syncline'), paper.slice(0, paper.indexOf('fn mooreSteps')) + experiment);
+    const args = ['test', '--plugin', 'syncline-plugin-linear-programs', 'x.syncline'];
+    assert.match(execute(commandOf(cwd, 'syncline'), args, { cwd: solver }), /4 passed|4 passing/);
   }
 
   /** The same topology as one file, tested without a compiler. */

@@ -37,6 +37,7 @@ const GROUPS: Readonly<Record<string, readonly Case[]>> = {
     ['schedule s = cosine(9)', 'schedule s = cosine(9)'],
     ['let a = 1 + 2 * 3', 'let a = (1 + (2 * 3))'],
     ['fn f() = 1', 'fn f() = 1'],
+    ['fn f() { return = 1 return[0] = 2 return [return] }', 'fn f() { return = 1; return[0] = 2; return [return] }'],
     [
       'fn f(x: count, y: list<list<bandwidth>> = [1 GB/s]) = x + y',
       'fn f(x: count, y: list<list<bandwidth>> = [1 GB/s]) = (x + y)',

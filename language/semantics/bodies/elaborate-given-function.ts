@@ -29,7 +29,7 @@ import { GIVEN_TYPES } from './type-names.ts';
 
 export function elaborateBySignature(
   node: ast.Call,
-  fn: OverloadOf<'network' | 'flow' | 'random' | 'plugin'>,
+  fn: OverloadOf<'network' | 'maxFlow' | 'random' | 'plugin'>,
   context: Context,
 ): Elaborated {
   const { name, params } = fn;
@@ -61,7 +61,7 @@ export function elaborateBySignature(
   const expr: Expr | undefined = args.every(isDefined) ? { op: 'call', fn: callName, args } : undefined;
   const typeOf = (param: FunctionParam): Type | undefined => values[params.indexOf(param)]?.type;
   const type =
-    fn.is === 'flow'
+    fn.is === 'maxFlow'
       ? flowType(fn.record, capacityType(typeOf(CAPACITY), typeOf(EDGES)))
       : broken.type.is === 'unknown'
         ? itemTypeOf(values[0]?.type ?? UNKNOWN)

@@ -50,9 +50,9 @@ export function elaborateListCall(node: ast.Call, fn: ListFunction, context: Con
   const exprs = values.map(({ expr }) => expr);
   if (fn.params.some(({ takes }) => takes !== 'list')) checkConstantArguments(node, fn, exprs, context);
   const [item, other = item] = items;
-  const product =
+  const itemProduct =
     isNumber(item) && isNumber(other) ? numberOf(timesDimension(item.dimension, other.dimension, 1)) : UNKNOWN;
-  const types = { list: { is: 'list', item }, item, number: PURE_NUMBER, product } as const;
+  const types = { list: { is: 'list', item }, item, number: PURE_NUMBER, itemProduct } as const;
   return {
     type: types[fn.gives],
     expr: exprs.every(isDefined) ? { op: 'call', fn: listCallName(fn.name), args: exprs } : undefined,

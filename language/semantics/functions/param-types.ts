@@ -41,11 +41,11 @@ export function resultTypeOf({ is, record }: Overload): Type {
     case 'primitive':
       return record.gives === 'number' ? PURE_NUMBER : VECTOR;
     case 'list':
-      return record.gives === 'product' ? UNKNOWN : GIVEN_TYPES[record.gives];
+      return record.gives === 'itemProduct' ? UNKNOWN : GIVEN_TYPES[record.gives];
     case 'network':
     case 'random':
       return GIVEN_TYPES[record.gives];
-    case 'flow':
+    case 'maxFlow':
       return flowType(record, UNKNOWN);
     case 'plugin': {
       const typeOf = (takes: DataType): Type => typeOfFunctionParam({ name: '', doc: '', takes });

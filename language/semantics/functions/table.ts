@@ -40,7 +40,7 @@ type Implementation =
   | { readonly is: 'fold'; readonly record: FoldInfo }
   | { readonly is: 'list'; readonly record: ListFunction }
   | { readonly is: 'network'; readonly record: NetworkFunction }
-  | { readonly is: 'flow'; readonly record: FlowFunction }
+  | { readonly is: 'maxFlow'; readonly record: FlowFunction }
   | { readonly is: 'random'; readonly record: RandomFunction }
   | { readonly is: 'plugin'; readonly record: FunctionDescriptor };
 
@@ -80,7 +80,7 @@ const BUILT_IN_OVERLOADS: readonly Overload[] = [
   ...FOLDS.map(fold),
   ...LIST_FUNCTIONS.map((record) => overload({ is: 'list', record })),
   ...NETWORK_FUNCTIONS.map((record) => overload({ is: 'network', record })),
-  ...FLOW_FUNCTIONS.map((record) => overload({ is: 'flow', record })),
+  ...FLOW_FUNCTIONS.map((record) => overload({ is: 'maxFlow', record })),
   // The callers of a `fn` are checked.
   ...RANDOM_FUNCTIONS.map((record) => overload({ is: 'random', record }, ['topology', 'algorithm', 'fn'])),
 ];

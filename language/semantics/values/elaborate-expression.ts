@@ -52,10 +52,7 @@ import { warnOfSplitNumbers } from './split-number.ts';
 
 /** A missing expression elaborates to `BROKEN` without an issue: the parser has reported it. */
 export function elaborate(node: ast.Expression | undefined, context: Context): Elaborated {
-  return node ? precomputed(node, elaborateByType(node, context), context) : BROKEN;
-}
-
-function elaborateByType(node: ast.Expression, context: Context): Elaborated {
+  if (!node) return BROKEN;
   switch (node.$type) {
     case 'NumberLiteral':
       return reportsOdd(node, context) ? BROKEN : { type: PURE_NUMBER, expr: literal(parseNumber(node.value ?? '')) };
@@ -68,23 +65,23 @@ function elaborateByType(node: ast.Expression, context: Context): Elaborated {
     case 'NameReference':
       return elaborateName(node, context);
     case 'Call':
-      return elaborateCall(node, context);
+      return precomputed(node, elaborateCall(node, context), context);
     case 'Index': {
-      if (isItem(node)) return elaborateItem(node, context);
+      if (isItem(node)) return precomputed(node, elaborateItem(node, context), context);
       const slice = slicedList(node);
       if (slice) context.report(slice);
       return slice ? BROKEN : elaborateIndex(node, context);
     }
     case 'Group':
-      return elaborateGroup(node, context);
+      return precomputed(node, elaborateGroup(node, context), context);
     case 'List':
-      return elaborateList(node, context);
+      return precomputed(node, elaborateList(node, context), context);
     case 'Unary':
       return elaborateUnary(node, context);
     case 'Power':
       return elaboratePower(node, context);
     case 'Conditional':
-      return elaborateConditional(node, context);
+      return precomputed(node, elaborateConditional(node, context), context);
     case 'Member': {
       const ofPython = attributeOfPython(node);
       if (ofPython) {
@@ -100,7 +97,7 @@ function elaborateByType(node: ast.Expression, context: Context): Elaborated {
     default: {
       const dashed = dashedName(node, context.catalog);
       if (dashed) context.report(dashed);
-      return dashed ? BROKEN : elaborateBinary(node, context);
+      return dashed ? BROKEN : precomputed(node, elaborateBinary(node, context), context);
     }
   }
 }

@@ -9,8 +9,8 @@ import { QUANTILE_PARAM, standardDeviation } from './folds.ts';
 type List = readonly Value[];
 
 export interface ListFunction extends Signature {
-  /** `product`: a number with the product of the units of two lists. */
-  readonly gives: 'list' | 'item' | 'number' | 'product';
+  /** `itemProduct`: a number with the product of the units of two lists. */
+  readonly gives: 'list' | 'item' | 'number' | 'itemProduct';
   /** `ordered`: numbers, or lists or tuples of numbers. */
   readonly items: 'any' | 'ordered' | 'numbers';
   apply(...args: never[]): Value;
@@ -101,7 +101,7 @@ export const LIST_FUNCTIONS: readonly ListFunction[] = [
       { ...NUMBERS, name: 'b', doc: 'As many numbers as in `a`.' },
     ],
     items: 'numbers',
-    gives: 'product',
+    gives: 'itemProduct',
     doc: 'The sum of a_i b_i over all items.',
     apply: (a: List, b: List) => dot(numbersIn(a, 'dot'), numbersIn(b, 'dot')),
   },

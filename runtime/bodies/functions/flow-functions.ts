@@ -101,12 +101,17 @@ function fromGraph({ network }: Graph, capacities: readonly unknown[] | undefine
 }
 
 function fromEdges(list: readonly unknown[], ends: readonly number[]): FlowNetwork {
-  if (!list.every((edge) => Array.isArray(edge) && edge.length >= 3))
-    throw new EvaluationError('expected `(source, target, capacity)` for each item of `edges`');
-  const [from, to, capacities] = [0, 1, 2].map((k) => (list as readonly number[][]).map((edge) => edge[k]));
-  let last = 0;
-  for (const vertices of [from, to, ends]) {
-    for (const vertex of vertices) last = Math.max(last, checkVertex(vertex, MAX_VERTICES));
+  const from: number[] = [];
+  const to: number[] = [];
+  const capacities: number[] = [];
+  let last = Math.max(...ends.map((vertex) => checkVertex(vertex, MAX_VERTICES)));
+  for (const edge of list) {
+    if (!Array.isArray(edge) || edge.length < 3)
+      throw new EvaluationError('expected `(source, target, capacity)` for each item of `edges`');
+    from.push(checkVertex(edge[0], MAX_VERTICES));
+    to.push(checkVertex(edge[1], MAX_VERTICES));
+    capacities.push(edge[2]);
+    last = Math.max(last, edge[0], edge[1]);
   }
   return { nVertices: last + 1, from, to, capacities };
 }

@@ -1,12 +1,15 @@
-/** Extends a catalog by the kinds of plugins, and by the reasons why others are missing. */
+/** Extends a catalog by the kinds and functions of plugins, and by the reasons why others are missing. */
+
 import { CATEGORIES } from '../../api/categories.ts';
 import type { AnyDescriptor, Catalog, Category } from '../../api/descriptor.ts';
+import type { FunctionDescriptor } from '../../api/function.ts';
 import { createCatalog } from '../../plugins/catalog.ts';
 import { PluginFault } from '../../sdk/validation/plugin-fault.ts';
 
 export interface KindsOfPlugin<K> {
   readonly key: K;
   readonly kinds: readonly AnyDescriptor[];
+  readonly functions?: readonly FunctionDescriptor[] | undefined;
 }
 
 export interface ExtendedCatalog<K> {
@@ -26,23 +29,28 @@ export function catalogWith<K>(
 ): ExtendedCatalog<K> {
   const ofPlugins = new Set(plugins.flatMap(({ kinds: own }) => own.map(nameOf)));
   const kinds = base.kinds.filter((kind) => kind.since === undefined || !ofPlugins.has(nameOf(kind)));
-  const taken = new Set(kinds.map(nameOf));
+  const taken = new Set([...kinds, ...(base.functions ?? [])].map(nameOf));
   const clashes: { key: K; fault: PluginFault }[] = [];
-  for (const { key, kinds: own } of plugins) {
-    for (const kind of own) {
+  const functions: FunctionDescriptor[] = [...(base.functions ?? [])];
+  for (const { key, kinds: own, functions: ownFunctions = [] } of plugins) {
+    for (const kind of [...own, ...ownFunctions]) {
       if (taken.has(nameOf(kind))) {
         const { category, name } = kind;
         const message = `there is already a ${category} \`${name}\``;
-        const hint = `names of ${CATEGORIES[category].plural} must differ: give it another name`;
+        const hint = `names of ${category === 'function' ? 'functions' : CATEGORIES[category].plural} must differ: give it another name`;
         clashes.push({ key, fault: new PluginFault(message, { hint, kind: name }) });
         continue;
       }
       taken.add(nameOf(kind));
+      if (kind.category === 'function') functions.push(kind);
       // A changed copy of a built-in kind must run its own code, and not the original's text or kernels.
-      kinds.push(kind.onDevice ? { ...kind, onDevice: undefined } : kind);
+      else kinds.push(kind.onDevice ? { ...kind, onDevice: undefined } : kind);
     }
   }
-  return { catalog: { ...createCatalog(kinds), ...(missing && { missing }) }, clashes };
+  return {
+    catalog: { ...createCatalog(kinds), ...(functions.length > 0 && { functions }), ...(missing && { missing }) },
+    clashes,
+  };
 }
 
-const nameOf = ({ category, name }: AnyDescriptor): string => `${category} ${name}`;
+const nameOf = ({ category, name }: AnyDescriptor | FunctionDescriptor): string => `${category} ${name}`;

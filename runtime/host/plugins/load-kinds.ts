@@ -1,10 +1,10 @@
 /** The catalog of a run: built-in kinds, and those of its plugins, whose calls are monitored. */
-import type { AnyDescriptor, Catalog } from '../../api/descriptor.ts';
+import type { Catalog } from '../../api/descriptor.ts';
 import type { PluginRef } from '../../api/plugin.ts';
 import { builtinCatalog } from '../../plugins/catalog.ts';
-import { guarded, type Watch } from '../../sdk/validation/guard.ts';
+import { guarded, guardedFunction, type Watch } from '../../sdk/validation/guard.ts';
 import { PluginFault } from '../../sdk/validation/plugin-fault.ts';
-import { catalogWith } from './catalog-with.ts';
+import { catalogWith, type KindsOfPlugin } from './catalog-with.ts';
 import { createPluginLoader } from './load-plugin.ts';
 import { pluginPaths } from './plugin-paths.ts';
 
@@ -18,12 +18,16 @@ export interface LoadedKinds {
 export async function loadKinds(refs: readonly PluginRef[], watch: Watch): Promise<LoadedKinds> {
   const loader = createPluginLoader(pluginPaths());
   const reasons: string[] = [];
-  const plugins: { key: PluginRef; kinds: AnyDescriptor[] }[] = [];
+  const plugins: KindsOfPlugin<PluginRef>[] = [];
   for (const ref of refs) {
     try {
       watch.enter(ref.module, 'loading it');
-      const kinds = await loader.load(ref);
-      plugins.push({ key: ref, kinds: kinds.map((kind) => guarded(kind, ref.module, watch)) });
+      const { kinds, functions } = await loader.load(ref);
+      plugins.push({
+        key: ref,
+        kinds: kinds.map((kind) => guarded(kind, ref.module, watch)),
+        functions: functions.map((fn) => guardedFunction(fn, ref.module, watch)),
+      });
     } catch (error) {
       if (!(error instanceof PluginFault)) throw error;
       reasons.push(`plugin \`${ref.module}\`: ${error.message}`);

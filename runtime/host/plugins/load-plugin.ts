@@ -1,10 +1,9 @@
-/** Loads the module of a plugin in the current thread, and returns its kinds. */
+/** Loads the module of a plugin in the current thread, and returns its kinds and functions. */
 
 import { MessageChannel, receiveMessageOnPort } from 'node:worker_threads';
-import type { AnyDescriptor } from '../../api/descriptor.ts';
 import type { PluginRef } from '../../api/plugin.ts';
 import { ENTRIES } from '../../sdk/entries.ts';
-import { checkPlugin } from '../../sdk/validation/check-plugin.ts';
+import { checkPlugin, type PluginContent } from '../../sdk/validation/check-plugin.ts';
 import { type FaultPlace, PluginFault, thrownText } from '../../sdk/validation/plugin-fault.ts';
 import { withSlashes } from '../files/with-slashes.ts';
 import { type HooksData, SCHEME, urlOfRef } from './hooks-data.ts';
@@ -26,7 +25,7 @@ export interface PluginPaths {
 
 export interface PluginLoader {
   /** @throws PluginFault */
-  load(ref: PluginRef): Promise<readonly AnyDescriptor[]>;
+  load(ref: PluginRef): Promise<PluginContent>;
   /** URLs of the files that were read for plugins so far, without those of packages. */
   files(): readonly string[];
   /** The same, including the files of packages. */
@@ -51,9 +50,9 @@ export function createPluginLoader({ hooks, testing, own }: PluginPaths): Plugin
   process.stderr.write = process.stdout.write.bind(process.stdout) as typeof process.stderr.write;
   return {
     async load(ref) {
-      const kinds = checkPlugin(await importPlugin(ref, (url) => files().includes(url)));
+      const content = checkPlugin(await importPlugin(ref, (url) => files().includes(url)));
       lookAtSharedObjects();
-      return kinds;
+      return content;
     },
     files,
     allFiles,

@@ -2,11 +2,15 @@
  * Plugins for checks of files, each in its own process. Their kinds have ordinary descriptors, whose functions send a
  * request to that process and block until the answer or the time limit. Errors are PluginFaults.
  */
+
 import type { Worker } from 'node:worker_threads';
 import type { AnyDescriptor } from '../../api/descriptor.ts';
+import type { FunctionDescriptor } from '../../api/function.ts';
 import type { PluginRef } from '../../api/plugin.ts';
 import { checkDescriptor } from '../../sdk/validation/check-descriptor.ts';
-import { guarded } from '../../sdk/validation/guard.ts';
+import { checkFunction } from '../../sdk/validation/check-function.ts';
+import type { PluginContent } from '../../sdk/validation/check-plugin.ts';
+import { guarded, guardedFunction } from '../../sdk/validation/guard.ts';
 import { type FaultData, PluginFault } from '../../sdk/validation/plugin-fault.ts';
 import { createBlockingCalls } from './blocking-calls.ts';
 import type { BridgeData, Budgets, FromBridge, Reply, ToBridge } from './bridge.ts';
@@ -29,6 +33,7 @@ export interface PluginHostOptions {
 export interface OpenPlugin {
   /** Absent if the plugin could not be loaded. */
   readonly kinds?: readonly AnyDescriptor[];
+  readonly functions?: readonly FunctionDescriptor[];
   readonly fault?: FaultData;
   /** URLs of its files. */
   readonly files: readonly string[];
@@ -71,10 +76,10 @@ export function createPluginHost(options: PluginHostOptions): PluginHost {
     options.onCutOff?.(plugin.ref, fault);
   };
 
-  /** The kinds of a plugin, with functions that call its process. */
-  const kindsOf = (id: number, ref: PluginRef, described: readonly KindData[]): AnyDescriptor[] => {
+  /** The kinds and functions of a plugin, which call its process. */
+  const contentOf = (id: number, ref: PluginRef, described: Extract<Reply, { op: 'loaded' }>): PluginContent => {
     const known = new Map<string, unknown>();
-    const ask = (kind: AnyDescriptor, fn: string, args: readonly unknown[]): unknown => {
+    const ask = (kind: AnyDescriptor | FunctionDescriptor, fn: string, args: readonly unknown[]): unknown => {
       const gone = cutOffs.get(id)?.fault;
       if (gone)
         throw new PluginFault(`the plugin was stopped: ${gone.message}`, {
@@ -94,13 +99,17 @@ export function createPluginHost(options: PluginHostOptions): PluginHost {
       known.set(key, answer);
       return answer;
     };
-    return described.map(({ data, functions }) => {
+    const remoteOf = ({ data, functions }: KindData): unknown => {
       const remote = { ...data } as unknown as AnyDescriptor;
       const asked = functions.map((fn) => [fn, (...args: unknown[]) => ask(remote, fn, args)]);
-      const kind = guarded(checkDescriptor(Object.assign(remote, Object.fromEntries(asked))), ref.module);
-      refs.set(kind, ref);
-      return kind;
-    });
+      return Object.assign(remote, Object.fromEntries(asked));
+    };
+    const kinds = described.kinds.map((one) => guarded(checkDescriptor(remoteOf(one)), ref.module));
+    for (const kind of kinds) refs.set(kind, ref);
+    return {
+      kinds,
+      functions: described.functions.map((one) => guardedFunction(checkFunction(remoteOf(one)), ref.module)),
+    };
   };
 
   return {
@@ -123,7 +132,7 @@ export function createPluginHost(options: PluginHostOptions): PluginHost {
       }
       cutOffs.set(id, { ref });
       try {
-        return { kinds: kindsOf(id, ref, reply.kinds), files: reply.files, close };
+        return { ...contentOf(id, ref, reply), files: reply.files, close };
       } catch (error) {
         if (!(error instanceof PluginFault)) throw error;
         return { fault: error, files: reply.files, close };

@@ -3,16 +3,28 @@
  * a time. The parent kills it after the time limit. Its heap is limited by an option at the start, its other memory
  * here.
  */
+
 import { writeSync } from 'node:fs';
 import { serialize } from 'node:v8';
 import type { AnyDescriptor } from '../../api/descriptor.ts';
+import type { FunctionDescriptor } from '../../api/function.ts';
 import { builtinCatalog } from '../../plugins/catalog.ts';
+import { checkedResult } from '../../sdk/validation/check-function.ts';
+import type { PluginContent } from '../../sdk/validation/check-plugin.ts';
 import { dataOfFault, PluginFault, threw, thrownText } from '../../sdk/validation/plugin-fault.ts';
 import { loadLargeFiles } from '../files/load-large-files.ts';
 import { endWithParent } from '../process/end-with-parent.ts';
 import { createPluginLoader } from './load-plugin.ts';
 import { pluginPaths } from './plugin-paths.ts';
-import { type Call, dataOfKind, type FindKind, type FromProcess, type ToProcess, unpacked } from './protocol.ts';
+import {
+  type Call,
+  dataOfKind,
+  type FindKind,
+  type FromProcess,
+  type KindData,
+  type ToProcess,
+  unpacked,
+} from './protocol.ts';
 import { createSourceFinder } from './source-of-kind.ts';
 import { transitOf } from './transit.ts';
 
@@ -23,31 +35,34 @@ const LONGEST_ANSWER = 8_000_000;
 const MOST_BUFFERS = 256_000_000;
 
 const loader = createPluginLoader(pluginPaths());
-let kinds: readonly AnyDescriptor[] = [];
+let content: PluginContent = { kinds: [], functions: [] };
 
 const find: FindKind = async (category, name, ref) => {
   const isIt = (kind: AnyDescriptor): boolean => kind.category === category && kind.name === name;
-  const known = ref ? (await loader.load(ref)).find(isIt) : (kinds.find(isIt) ?? builtinCatalog.find(category, name));
+  const known = ref
+    ? (await loader.load(ref)).kinds.find(isIt)
+    : (content.kinds.find(isIt) ?? builtinCatalog.find(category, name));
   if (!known) throw new PluginFault(`expected a known ${category}, found \`${name}\``);
   return known;
 };
 
 async function answer(message: ToProcess): Promise<FromProcess> {
   if (message.op === 'call') return { op: 'result', value: await called(message.call) };
-  kinds = await loader.load(message.ref);
+  content = await loader.load(message.ref);
   const sourceOf = createSourceFinder(loader.allFiles());
-  const described = kinds.map((kind) => dataOfKind({ ...kind, source: sourceOf(kind) }));
+  const describe = (one: AnyDescriptor | FunctionDescriptor): KindData => dataOfKind({ ...one, source: sourceOf(one) });
+  const described = { kinds: content.kinds.map(describe), functions: content.functions.map(describe) };
   const size = sizeOf(described, 'its kinds');
   if (size > LONGEST_DESCRIPTION) {
     throw new PluginFault(
       `expected at most ${LONGEST_DESCRIPTION / 1e6} MB of text about its kinds, found ${megabytes(size)}`,
     );
   }
-  return { op: 'loaded', kinds: described, files: loader.files() };
+  return { op: 'loaded', ...described, files: loader.files() };
 }
 
 async function called({ category, kind, fn, args }: Call): Promise<unknown> {
-  const descriptor = await find(category, kind);
+  const descriptor = category === 'function' ? functionNamed(kind) : await find(category, kind);
   await loadLargeFiles(args);
   const given = (await unpacked(args, find)) as unknown[];
   const sent = run(descriptor, fn, given);
@@ -56,7 +71,13 @@ async function called({ category, kind, fn, args }: Call): Promise<unknown> {
   return sent;
 }
 
-function run(descriptor: AnyDescriptor, fn: string, args: readonly unknown[]): unknown {
+/** Its result is checked here, because a promise or a typed array cannot be sent as it is. */
+function functionNamed(name: string): FunctionDescriptor {
+  const fn = content.functions.find((one) => one.name === name) as FunctionDescriptor;
+  return { ...fn, apply: (...args) => checkedResult(fn, fn.apply(...args)) };
+}
+
+function run(descriptor: AnyDescriptor | FunctionDescriptor, fn: string, args: readonly unknown[]): unknown {
   try {
     const functions = descriptor as unknown as Record<string, (...args: unknown[]) => unknown>;
     return transitOf({ category: descriptor.category, fn }).send(() => functions[fn](...args));

@@ -77,7 +77,7 @@ export function createPluginSet({ base, host, entries, hint, onChange }: PluginS
   let loading: Promise<unknown> = Promise.resolve();
 
   const combine = (): void => {
-    const loaded = members.map((member) => ({ key: member, kinds: member.kinds }));
+    const loaded = members.map((member) => ({ key: member, kinds: member.kinds, functions: member.open?.functions }));
     const extended = catalogWith(base, loaded, (name, category) => whyMissing(members, hint, name, category));
     catalog = extended.catalog;
     clashes = extended.clashes.map(({ key, fault }) => problemOf(key, dataOfFault(fault)));
@@ -137,7 +137,7 @@ export function createPluginSet({ base, host, entries, hint, onChange }: PluginS
       ...members.flatMap((member) => (member.fault ? [problemOf(member, member.fault)] : [])),
       ...clashes,
     ],
-    refs: () => members.filter(({ kinds }) => kinds.length > 0).map(({ entry }) => entry.ref),
+    refs: () => members.filter(isLoaded).map(({ entry }) => entry.ref),
     files: () => members.flatMap(filesOf),
     async settled() {
       // Includes plugins that begin to load meanwhile.
@@ -162,9 +162,11 @@ export function createPluginSet({ base, host, entries, hint, onChange }: PluginS
   };
 }
 
+const isLoaded = ({ open }: Member): boolean => open?.kinds !== undefined;
+
 /** Why the catalog lacks a kind, if a plugin may be the reason. */
 function whyMissing(members: readonly Member[], hint: string, name: string, category?: Category): string | undefined {
-  const absent = members.filter(({ kinds }) => kinds.length === 0);
+  const absent = members.filter((member) => !isLoaded(member));
   const declaring = absent.find(({ entry }) => declares(entry, name, category));
   // The kinds of a plugin are usually only known after loading.
   const loading = [declaring, ...absent].find((member) => member?.isLoading);

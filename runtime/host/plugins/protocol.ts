@@ -1,5 +1,7 @@
 /** Messages between the language server and the process of a plugin. */
+
 import type { AnyDescriptor, BoundKind, Category } from '../../api/descriptor.ts';
+import type { FunctionDescriptor } from '../../api/function.ts';
 import type { PluginRef } from '../../api/plugin.ts';
 import type { FaultData } from '../../sdk/validation/plugin-fault.ts';
 
@@ -10,7 +12,7 @@ export interface KindData {
 }
 
 export interface Call {
-  readonly category: Category;
+  readonly category: Category | 'function';
   readonly kind: string;
   readonly fn: string;
   readonly args: readonly unknown[];
@@ -21,11 +23,16 @@ export type ToProcess = { readonly op: 'load'; readonly ref: PluginRef } | { rea
 export type FromProcess =
   /** The process is ready to load the plugin, and its time limit begins. */
   | { readonly op: 'ready' }
-  | { readonly op: 'loaded'; readonly kinds: readonly KindData[]; readonly files: readonly string[] }
+  | {
+      readonly op: 'loaded';
+      readonly kinds: readonly KindData[];
+      readonly functions: readonly KindData[];
+      readonly files: readonly string[];
+    }
   | { readonly op: 'result'; readonly value: unknown }
   | { readonly op: 'fault'; readonly fault: FaultData; readonly files: readonly string[] };
 
-export function dataOfKind(kind: AnyDescriptor): KindData {
+export function dataOfKind(kind: AnyDescriptor | FunctionDescriptor): KindData {
   const entries = Object.entries(kind);
   return {
     data: Object.fromEntries(entries.filter(([, value]) => typeof value !== 'function')),

@@ -1,6 +1,6 @@
 /** Finds the line that defines a kind in the files of its plugin, for Go to Definition. */
 import { fileURLToPath } from 'node:url';
-import type { AnyDescriptor, SourcePlace } from '../../api/descriptor.ts';
+import type { SourcePlace } from '../../api/descriptor.ts';
 import { readTextSync } from '../files/read-text.ts';
 import { PLUGIN_TEMPLATES } from './starting-point.ts';
 
@@ -8,7 +8,9 @@ import { PLUGIN_TEMPLATES } from './starting-point.ts';
 const MOST_FILES = 200;
 
 /** `files` are URLs, the module of the plugin first. A kind whose name is computed gets the start of this module. */
-export function createSourceFinder(files: readonly string[]): (kind: AnyDescriptor) => SourcePlace | undefined {
+export function createSourceFinder(
+  files: readonly string[],
+): (kind: { readonly category: string; readonly name: string }) => SourcePlace | undefined {
   const sources = files
     .filter((url) => /\.m?[jt]s$/.test(url))
     .slice(0, MOST_FILES)

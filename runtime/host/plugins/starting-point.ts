@@ -10,13 +10,14 @@ import type { Category } from '../../api/descriptor.ts';
 export interface PluginTemplate {
   readonly name: string;
   /** The category of its kind. */
-  readonly category: Category;
+  readonly category: Category | 'function';
   readonly summary: string;
 }
 
-/** One per category, and those whose kind is derived from a few facts. */
+/** One per category, one for a function, and the templates whose kind is derived from a few facts. */
 export const PLUGIN_TEMPLATES: readonly PluginTemplate[] = [
   ...CATEGORY_NAMES.map((name) => ({ name, category: name, summary: CATEGORIES[name].summary })),
+  { name: 'function', category: 'function', summary: 'a function for expressions, such as a solver' },
   { name: 'machine', category: 'topology', summary: 'nodes of GPUs, from their data sheet' },
   { name: 'gpu', category: 'accelerator', summary: 'a GPU, from its data sheet' },
   { name: 'model', category: 'workload', summary: 'a language model, from its sizes' },

@@ -15,6 +15,7 @@ export function usesPlugins({ experiments }: ExperimentPlan, catalog: Catalog): 
   // A machine names its GPU in its descriptor, so the plan does not show that it is used.
   if (added.some(({ category, name }) => category === 'accelerator' && builtinCatalog.find(category, name)))
     return true;
-  const text = added.length > 0 ? JSON.stringify(experiments) : '';
-  return added.some(({ name }) => text.includes(name));
+  const named = [...added, ...(catalog.functions ?? [])];
+  const text = named.length > 0 ? JSON.stringify(experiments) : '';
+  return named.some(({ name }) => text.includes(name));
 }

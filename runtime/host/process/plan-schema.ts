@@ -318,6 +318,7 @@ const experiment = v.object({
   computed: v.exactOptional(
     v.array(v.object({ name: text, unit: text, expr, isOptional: v.exactOptional(v.literal(true)) })),
   ),
+  pluginFunctions: v.exactOptional(v.array(text)),
   network: v.exactOptional(v.picklist(['cables', 'traffic'])),
   watches: v.array(
     v.object({

@@ -129,10 +129,13 @@ export function algorithmRules(
       }
     }),
 
-    rule('has two phases with the same number of steps', () => {
+    rule('has a first phase of at least one step, and at most all steps', () => {
       for (const { name, schedule } of accepted()) {
         const { nSteps, stepsPerPhase } = schedule();
-        assert(nSteps === 2 * stepsPerPhase, `${name}: found ${nSteps} steps, and ${stepsPerPhase} per phase`);
+        assert(
+          stepsPerPhase >= Math.min(1, nSteps) && stepsPerPhase <= nSteps,
+          `${name}: found ${nSteps} steps, and ${stepsPerPhase} per phase`,
+        );
       }
     }),
 

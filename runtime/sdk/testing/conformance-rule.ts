@@ -2,6 +2,8 @@
 export interface ConformanceRule {
   /** A phrase that forms a sentence with the name of the kind: `is connected`. */
   readonly title: string;
+  /** Whether it concerns only the style of the documentation, which a plugin may ignore. */
+  readonly isAdvice?: true;
   /** @throws AssertionError if the kind does not satisfy the rule. */
   check(): void;
 }
@@ -19,6 +21,24 @@ export const rule = (title: string, check: () => void): ConformanceRule => ({
     }
   },
 });
+
+export const advice = (title: string, check: () => void): ConformanceRule => ({
+  ...rule(title, check),
+  isAdvice: true,
+});
+
+/** The rule for a plugin: advice is printed, and does not fail. */
+export function forPlugin(original: ConformanceRule): ConformanceRule {
+  if (!original.isAdvice) return original;
+  const check = (): void => {
+    try {
+      original.check();
+    } catch (error) {
+      console.warn(`advice: ${(error as Error).message}`);
+    }
+  };
+  return { title: `advice: ${original.title}`, isAdvice: true, check };
+}
 
 /** Prepares an error for the output of Mocha. */
 function readable(error: Error & { readonly actual?: unknown; showDiff?: boolean }): Error {

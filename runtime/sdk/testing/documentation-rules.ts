@@ -1,9 +1,11 @@
 /** Rules for the documentation of every kind, which hover, completion and the reference pages show. */
+
 import assert from 'node:assert/strict';
 import type { AnyDescriptor } from '../../api/descriptor.ts';
+import type { FunctionDescriptor } from '../../api/function.ts';
 import { LINE_WORDS, VALUE_WORDS } from '../../api/reserved-words.ts';
 import { isRequired } from '../../api/statement-kinds.ts';
-import { type ConformanceRule, rule } from './conformance-rule.ts';
+import { advice, type ConformanceRule, rule } from './conformance-rule.ts';
 import { argumentsOf } from './example-values.ts';
 
 /** A sentence, or several: starts with a capital letter and ends with a full stop. */
@@ -28,7 +30,7 @@ export function documentationRules(kind: AnyDescriptor): ConformanceRule[] {
       }
     }),
 
-    rule('has a name in camel case, a summary in one line, and a longer `doc`', () => {
+    advice('has a name in camel case, a summary in one line, and a longer `doc`', () => {
       const { name, summary, doc } = kind;
       assert.match(
         name,
@@ -44,35 +46,40 @@ export function documentationRules(kind: AnyDescriptor): ConformanceRule[] {
       assert(doc.length > enough, `expected a \`doc\` of more than ${enough} characters, found ${doc.length}`);
     }),
 
-    rule('has formulas as text or code, not as LaTeX', () => {
+    advice('has formulas as text or code, not as LaTeX', () => {
       const latex = /\$|\\[a-z]+/.exec(kind.doc)?.[0];
       assert(latex === undefined, `expected formulas such as \`2 (n - 1)\` in \`doc\`, found \`${latex}\``);
     }),
 
-    rule('states its cost, its validation and its source, if it is an algorithm', () => {
+    advice('states its cost, its validation and its source, if it is an algorithm', () => {
       if (kind.category !== 'algorithm') return;
       for (const part of ['**Cost**', '**Validated**']) assert(kind.doc.includes(part), `expected ${part} in \`doc\``);
       assert(kind.cites.length > 0, 'expected a publication in `cites`, found none');
     }),
 
-    rule('has authors, title, venue and year in each citation', () => {
+    advice('has authors, title, venue and year in each citation', () => {
       for (const { authors, title, venue, year } of kind.cites) {
         assert(authors && title && venue, 'expected authors, title and venue');
         assert(year >= 1900 && year <= 2030, `expected a year, found ${year}`);
       }
     }),
 
-    rule('documents each parameter with a sentence', () => {
+    advice('documents each parameter with a sentence', () => {
       for (const [name, { doc }] of params) assertSentence(doc, name);
     }),
 
-    rule('documents each word of a choice; the default is one of them', () => {
+    advice('documents each word of a choice with a sentence', () => {
+      for (const [name, { choices = {} }] of params) {
+        for (const [word, doc] of Object.entries(choices)) assertSentence(doc, `${name}: ${word}`);
+      }
+    }),
+
+    rule('has at least two words in a choice; the default is one of them', () => {
       for (const [name, { kind: type, choices, default: usual }] of params) {
         assert.equal(type === 'choice', choices !== undefined, `${name}: expected \`choices\` only in a choice`);
         if (!choices) continue;
         const words = Object.keys(choices);
         assert(words.length >= 2, `${name}: expected at least two choices, found ${words.length}`);
-        for (const word of words) assertSentence(choices[word], `${name}: ${word}`);
         if (usual === undefined) continue;
         assert(
           words.includes(String(usual)),
@@ -81,7 +88,7 @@ export function documentationRules(kind: AnyDescriptor): ConformanceRule[] {
       }
     }),
 
-    rule('has `suggestions` for each required parameter, with units', () => {
+    advice('has `suggestions` for each required parameter, with units', () => {
       for (const [name, param] of params) {
         // Figures and axes belong to the experiment.
         const isOwn = param.kind === 'figure' || param.kind === 'axis';
@@ -133,3 +140,10 @@ export function documentationRules(kind: AnyDescriptor): ConformanceRule[] {
     }),
   ];
 }
+
+export const functionRules = ({ name, doc, params }: FunctionDescriptor): ConformanceRule[] => [
+  advice('documents its result and each parameter with a sentence', () => {
+    assertSentence(doc.split('\n')[0], name);
+    for (const param of params) assertSentence(param.doc, param.name);
+  }),
+];

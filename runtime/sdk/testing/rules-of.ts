@@ -5,7 +5,7 @@ import type { ProblemDescriptor } from '../../api/problem.ts';
 import { builtinCatalog } from '../../plugins/catalog.ts';
 import { algorithmRules } from './algorithm-rules.ts';
 import { causeRules } from './cause-rules.ts';
-import type { ConformanceRule } from './conformance-rule.ts';
+import { type ConformanceRule, forPlugin } from './conformance-rule.ts';
 import { divisionRules } from './division-rules.ts';
 import { documentationRules } from './documentation-rules.ts';
 import { engineRules } from './engine-rules.ts';
@@ -25,7 +25,7 @@ import { acceleratorRules, layerRules, overlapRules, workloadRules } from './wor
 
 /** `beside` are kinds of the same plugin, which are tested together too. */
 export function conformanceRulesOf(kind: AnyDescriptor, beside: readonly AnyDescriptor[] = []): ConformanceRule[] {
-  return [...documentationRules(kind), ...ownRules(kind, [...builtinCatalog.kinds, ...beside])];
+  return [...documentationRules(kind).map(forPlugin), ...ownRules(kind, [...builtinCatalog.kinds, ...beside])];
 }
 
 function ownRules(kind: AnyDescriptor, all: readonly AnyDescriptor[]): ConformanceRule[] {

@@ -7,9 +7,12 @@
  *
  *     conformance(plugin);
  */
+
 import type { Plugin } from '../../api/plugin.ts';
 import { checkPlugin } from '../validation/check-plugin.ts';
 import { guarded } from '../validation/guard.ts';
+import { forPlugin } from './conformance-rule.ts';
+import { functionRules } from './documentation-rules.ts';
 import { conformanceRulesOf } from './rules-of.ts';
 
 export { proveAllReduce } from '../../collectives/proof/prove.ts';
@@ -26,17 +29,24 @@ interface Runner {
 }
 
 /**
- * Registers one test per conformance rule for each kind of the plugin.
+ * Registers one test per conformance rule for each kind and function of the plugin. Advice on the style of
+ * documentation is printed, and fails no test.
  * @throws PluginFault if it is not a plugin for this version.
  */
 export function conformance(plugin: Plugin): void {
   const { describe, it } = globalThis as Runner;
   if (!describe || !it) throw new Error('expected `describe` and `it`, found none: call this in a test file of mocha');
   // Includes the validation of a run, so that its errors are found here too.
-  const kinds = checkPlugin({ default: plugin }).map((kind) => guarded(kind, ''));
+  const content = checkPlugin({ default: plugin });
+  const kinds = content.kinds.map((kind) => guarded(kind, ''));
   for (const kind of kinds) {
     describe(`${kind.category} ${kind.name}`, () => {
       for (const { title, check } of conformanceRulesOf(kind, kinds)) it(title, check);
+    });
+  }
+  for (const fn of content.functions) {
+    describe(`function ${fn.name}`, () => {
+      for (const { title, check } of functionRules(fn).map(forPlugin)) it(title, check);
     });
   }
 }

@@ -70,6 +70,7 @@ const descriptor = v.looseObject({
   cites: v.array(v.looseObject({ authors: text, title: text, venue: text, year: v.number() })),
   params: v.record(text, param),
   examples: texts,
+  written: v.optional(text),
   implied: v.optional(v.array(v.looseObject({ names: texts, hint: text }))),
   calledElsewhere: v.optional(texts),
   knownAs: v.optional(texts),
@@ -160,7 +161,7 @@ const UNITS_OF_METRICS: readonly string[] = ['', 's', 'B', 'B/s'];
 const NAME = /^[a-z][A-Za-z0-9]*(?:(?<=\d)_\d[A-Za-z0-9]*)*$/;
 
 /** Checks a name. Names are keys of objects, so those that every object already has are rejected. */
-function checkName(name: unknown, what: string, kind?: string): void {
+export function checkName(name: unknown, what: string, kind?: string): void {
   if (typeof name === 'string' && name.length <= 64 && NAME.test(name) && !(name in Object.prototype)) return;
   const hint = 'names are words in camel case, such as `fatTree`';
   throw new PluginFault(`expected a name of ${what}, found ${describeFound(name)}`, { hint, ...(kind && { kind }) });

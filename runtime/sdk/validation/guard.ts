@@ -2,8 +2,13 @@
  * Wraps the descriptor of a plugin: every call is reported while it lasts, exceptions become one sentence that names
  * the plugin, and results are checked. Returned schedules and problems are wrapped too.
  */
+
 import type { AnyDescriptor } from '../../api/descriptor.ts';
+import type { FunctionDescriptor } from '../../api/function.ts';
+import { createLruCache } from '../../base/numbers/lru-cache.ts';
 import { ShapeError } from '../../training/neural/shape.ts';
+import { checkedArguments, checkedResult } from './check-function.ts';
+import { checkedInPlace } from './check-in-place.ts';
 import { PluginFault, threw } from './plugin-fault.ts';
 import { ruleFor } from './results.ts';
 import type { Described } from './rule.ts';
@@ -36,6 +41,27 @@ export function guarded(descriptor: AnyDescriptor, plugin: string, watch: Watch 
     ];
   });
   return Object.fromEntries(wrapped) as AnyDescriptor;
+}
+
+/** Number of cached results of a function. A symmetric network asks the same question for many ranks. */
+const MAX_CACHED_RESULTS = 1000;
+
+/** The same for a function. The plugin gets copies of the lists, which are variables of the calling body. */
+export function guardedFunction(fn: FunctionDescriptor, plugin: string, watch: Watch = NO_WATCH): FunctionDescriptor {
+  const source = { plugin, kind: fn.name, what: `\`${fn.name}\`` };
+  const call = guardedCall((...args) => checkedResult(fn, fn.apply(...(args as never[]))), source, watch);
+  const results = createLruCache<{ readonly value: unknown; readonly weight: number }>(
+    MAX_CACHED_RESULTS,
+    ({ weight }) => weight,
+  );
+  const apply = (...given: unknown[]): unknown => {
+    const args = checkedArguments(fn, given);
+    const key = JSON.stringify(args, (_, value) =>
+      typeof value === 'number' && !Number.isFinite(value) ? `${value}` : value,
+    );
+    return results.get(key, () => ({ value: call(...args), weight: 1 + key.length / 10_000 })).value;
+  };
+  return { ...fn, apply };
 }
 
 /** The called function, for messages. */
@@ -101,7 +127,7 @@ function guardedMethods(built: object, plugin: string, kind: string, watch: Watc
   if (names.size === 0) return built;
   const methods = [...names].map((name) => {
     const method = (built as Record<string, AnyFunction>)[name].bind(built);
-    const call = guardedCall(method, { plugin, kind, what: `\`${name}\` of \`${kind}\`` }, watch);
+    const call = guardedCall(checkedInPlace(name, method), { plugin, kind, what: `\`${name}\` of \`${kind}\`` }, watch);
     // Starting a method returns its run, whose steps are wrapped too.
     return [name, (...args: unknown[]) => watched(call(...args), plugin, kind, watch)];
   });

@@ -67,6 +67,36 @@ describe('syncline dap', () => {
     assert.match(client.output(), /The run has ended: loss = /);
   });
 
+  itLong('steps through the statements of an imported, recursive function', async () => {
+    const library = 'fn total(k: count) {\n  if k == 0 { return 0 }\n  let rest = total(k - 1)\n  return k + rest\n}\n';
+    const text = `import "./library.syncline"\n${SETUP}algorithm a {\n  let sum = total(2)\n  run allreduce 0 on 0 ..< n using direct\n}
+      experiment e { allreduce 1 MiB on pod using a }`;
+    client = startAdapter(text, { 'library.syncline': library });
+    await client.start([{ at: 'let sum' }]);
+    assert.match(await client.move('stepIn'), /total.*if k == 0/);
+    assert.match(await client.move('next'), /let rest/);
+    await client.move('stepIn');
+    assert.deepEqual(await client.variables('Variables'), { k: '1' });
+    assert.match(await client.move('stepOut'), /return k \+ rest/);
+    assert.equal(await client.evaluate('10 * k + rest + total(3)'), '27');
+    assert.match(await client.move('next'), /run allreduce/);
+  });
+
+  itLong('stops in the functions of a method, whether they are inlined or called', async () => {
+    const functions = `fn halved(v: vector) {\n  let half = v / 2\n  return half\n}
+      fn bits(k: count) {\n  let count = 0\n  while 2 ^ count <= k { count = count + 1 }\n  return count\n}
+      optimizer o { x = x - 0.1 * average(halved(gradientAt(x))) / bits(step + 1) }\n`;
+    client = startAdapter(SETUP + functions + train('o'));
+    const stop = await client.start([
+      { at: 'return half', condition: 'step == 0 and worker == 2' },
+      { at: 'return count', condition: 'k == 4' },
+    ]);
+    assert.match(stop, /worker 2, halved/);
+    assert.equal(await client.evaluate('half[0]'), '-1');
+    assert.match(await client.move('continue'), /bits \(step 3\)/);
+    assert.deepEqual(await client.variables('Variables'), { k: '4', count: '3' });
+  });
+
   itLong('shows an asynchronous server as a thread, and reads, completes and copies values', async () => {
     const text = (steps: number): string => `optimizer damped {
       let scale = 1 / (1 + staleness)

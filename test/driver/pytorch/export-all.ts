@@ -7,16 +7,18 @@ import { createAnalyzer } from '../../../language/analyze.ts';
 import { elaborated } from '../../../language/document-analysis.ts';
 import type { TrainSpec } from '../../../runtime/api/run.ts';
 import { readTemplates } from '../../../runtime/base/files/python-templates.ts';
-import { builtinCatalog as catalog } from '../../../runtime/plugins/catalog.ts';
+import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 
 export const pythonTemplates = () => readTemplates((file) => readFileSync(`templates/pytorch/${file}`, 'utf8'));
 
-const analyze = createAnalyzer(catalog);
+const analyzeBuiltIn = createAnalyzer(builtinCatalog);
 
 /** In the order of the text, each at its first point. */
 export async function exportAll(
   text: string,
+  catalog = builtinCatalog,
 ): Promise<readonly { readonly exported: MethodExport; readonly spec: TrainSpec }[]> {
+  const analyze = catalog === builtinCatalog ? analyzeBuiltIn : createAnalyzer(catalog);
   let declarations: ExportSources['declarations'] = new Map();
   const { planned, issues } = await analyze(text, 'file:///mine.syncline', (document) => {
     ({ declarations } = elaborated(document, catalog));

@@ -294,12 +294,12 @@ describe('syntax errors in a line', () => {
       `),
     ));
 
-  it('a kind with parameters and no body, and a function with one', () =>
+  it('a kind with parameters and no body, and a function without `return`', () =>
     expectIssues(`
       topology pod(n: count) = torus(n, n, bandwidth: 1 GB/s)
                              ^ syntax expected \`{\` and a body, found \`=\`; to define a kind with parameters, write a function: \`fn pod(n: count) = …\`
       fn half(x: real) { x / 2 }
-                       ^ syntax a function is one expression
+                         ^ syntax expected \`return\`
     `));
 
   it('a chart without brackets', () =>

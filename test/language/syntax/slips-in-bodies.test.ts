@@ -31,7 +31,7 @@ describe('syntax errors in a body', () => {
     expectIssues(`
       optimizer own {
         while norm(x) > 1 { x = x / 2 }
-        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ body/wrong-statement \`while\` is only valid in a topology or an algorithm, found it in an optimizer; limit the iterations
+        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ body/wrong-statement \`while\` is only valid in a topology, an algorithm or a function, found it in an optimizer; limit the iterations
         x = x - gradient
       }
       algorithm other {
@@ -68,7 +68,7 @@ describe('syntax errors in a body', () => {
       optimizer plain {
         x = x - gradient
         return x
-             ^ syntax a body has no \`return\`
+        ^^^^^^^^ body/wrong-statement through the variables that it assigns
       }
       optimizer averaged {
         average = gradient

@@ -66,7 +66,7 @@ fn least() = min([2, 1])
 let ordered = sort([2] + [least()])
 ${marked('let a = size()', 'body/place', 'size()')}
 ${marked('topology t { node v[size()] }', 'body/place `of`', 'size()')}
-${marked('optimizer o { x = x - least() * ordered[0] * gradient }', 'body/place', 'least()')}`));
+${marked('optimizer o { x = x - least() * ordered[0] * size() * gradient }', 'body/place', 'size()')}`));
 
   it('can use the new words as names', () =>
     expectIssues(`topology links(k: count) { use ring(k, bandwidth: 1 GB/s) as run }

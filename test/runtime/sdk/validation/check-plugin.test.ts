@@ -33,13 +33,13 @@ function faultOf(exports: Parts): PluginFault {
 describe('the exports of a plugin module', () => {
   it('are a list of kinds for this version', () => {
     assert.deepEqual(
-      checkPlugin(pluginOf(kind())).map(({ name }) => name),
+      checkPlugin(pluginOf(kind())).kinds.map(({ name }) => name),
       ['odd'],
     );
   });
 
   it('can be every built-in kind', () => {
-    assert.equal(checkPlugin(pluginOf(...builtinCatalog.kinds)).length, builtinCatalog.kinds.length);
+    assert.equal(checkPlugin(pluginOf(...builtinCatalog.kinds)).kinds.length, builtinCatalog.kinds.length);
   });
 
   for (const [what, exports, message, hint] of [

@@ -1,0 +1,115 @@
+/** What the author of a first plugin writes: short documentation, unusual but correct kinds, and common mistakes. */
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import type { AnyDescriptor, Catalog } from '../../../runtime/api/descriptor.ts';
+import type { Transform } from '../../../runtime/api/method.ts';
+import { catalogWith } from '../../../runtime/host/plugins/catalog-with.ts';
+import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
+import { defineAlgorithm, defineOptimizer, gradientMethod, LR_PARAM } from '../../../runtime/sdk/plugin.ts';
+import { conformanceRulesOf } from '../../../runtime/sdk/testing/rules-of.ts';
+import { guarded } from '../../../runtime/sdk/validation/guard.ts';
+import { inFolder } from '../../cli/call-cli.ts';
+import { exportAll } from '../../driver/pytorch/export-all.ts';
+import { reportsOfText } from '../../language/semantics/functions/reports-of-text.ts';
+
+const TERSE = { summary: 'Mine.', doc: 'Mine.', cites: [] };
+const catalogOf = (kind: AnyDescriptor): Catalog =>
+  catalogWith(builtinCatalog, [{ key: 0, kinds: [guarded(kind, 'mine')] }]).catalog;
+
+const heavy = (update: Transform['update'], written?: string): AnyDescriptor =>
+  defineOptimizer({
+    ...TERSE,
+    name: 'heavy',
+    params: { lr: LR_PARAM },
+    examples: ['heavy(0.1)'],
+    metrics: [],
+    written,
+    facts: () => ({ effectiveStep: null }),
+    bounds: () => ({}),
+    requires: () => [],
+    build: () => gradientMethod({ init: () => ({}), update }),
+  });
+
+const TRAINING = 'experiment e { train quadratic([1, 4]) with heavy(0.1) for 3 steps }';
+
+describe('a first plugin', () => {
+  it('passes the conformance rules with short documentation and a one-step all-reduce', () => {
+    const pairwise = defineAlgorithm({
+      ...TERSE,
+      name: 'pairwise',
+      params: {},
+      examples: ['pairwise'],
+      requires: ({ nRanks }) =>
+        nRanks === 2
+          ? []
+          : [
+              {
+                code: 'algorithm/requires',
+                message: `\`pairwise\` needs 2 ranks, found ${nRanks}`,
+                hint: 'use `ring`',
+              },
+            ],
+      build: () => ({
+        ...{ nRanks: 2, nChunks: 1, nSteps: 1, stepsPerPhase: 1 },
+        emit(_, out) {
+          out.reduce(0, 0, 1);
+          out.reduce(0, 1, 0);
+        },
+      }),
+    });
+    const { warn } = console;
+    const advice: string[] = [];
+    console.warn = (text) => advice.push(text);
+    try {
+      for (const { check } of conformanceRulesOf(pairwise)) check();
+    } finally {
+      console.warn = warn;
+    }
+    assert.match(advice.join('\n'), /^advice: expected a `summary`/);
+  });
+
+  it('is told when it returns a vector that it must write', async () => {
+    const failureOf = async (kind: AnyDescriptor, text: string): Promise<string | undefined> =>
+      (await reportsOfText(text, { catalog: catalogOf(kind), mayFail: true }))[0].failures[0]?.message;
+    const returning = heavy((_, x, gradient) => x.map((value, i) => value - 0.1 * gradient[i]));
+    assert.match((await failureOf(returning, TRAINING)) ?? '', /`update` returned a new vector and left `x` unchanged/);
+    assert.equal(
+      await failureOf(
+        heavy((_, x) => x.fill(0.5).slice()),
+        TRAINING,
+      ),
+      undefined,
+    );
+    const copying = {
+      ...builtinCatalog.find('compressor', 'signs'),
+      name: 'copying',
+      build: () => ({ compress: (v: Float64Array) => v.slice() }),
+    };
+    const compressed =
+      'experiment e { train quadratic([1, 4]) with sgd(0.1) across workers(2, compressor: copying) for 3 steps }';
+    assert.match((await failureOf(copying as never, compressed)) ?? '', /`compress` returned a new vector/);
+  });
+
+  it('exports its optimizer through its text, or learns what is wrong with it', async () => {
+    const exported = async (written?: string): Promise<string> =>
+      JSON.stringify((await exportAll(TRAINING, catalogOf(heavy(() => {}, written))))[0].exported);
+    const text = '  fn unit(v: vector) = v / norm(v)\n  optimizer other(lr: positive) { x = x - lr * unit(gradient) }';
+    assert.match(await exported(text), /def unit\(.*def heavy\(.*lr=0\.1/);
+    assert.match(await exported(), /its plugin gives no text in the language; add `written`/);
+    assert.match(
+      await exported(text.replace('unit(gradient)', 'unit(grad)')),
+      /line 2 of `written` in its plugin has an error/,
+    );
+    assert.match(await exported(text.replaceAll('lr', 'rate')), /has the parameter `rate`, which `params` lacks/);
+  });
+
+  it('leaves the build of the checkout alone when npm links to it', () =>
+    inFolder({ 'checkout/dist/cli.cjs': 'mine', 'plugin/package.json': '{}' }, async ({ path: folder }) => {
+      const env = { ...process.env, npm_command: 'install', npm_config_local_prefix: path.join(folder, 'plugin') };
+      const cwd = path.join(folder, 'checkout');
+      const { status } = spawnSync(process.execPath, [path.resolve('scripts/prepare.mjs')], { cwd, env });
+      assert.deepEqual([status, readFileSync(path.join(cwd, 'dist/cli.cjs'), 'utf8')], [0, 'mine']);
+    }));
+});
