@@ -1,8 +1,11 @@
 /** Compiles calls of a `fn` that has statements or is recursive. Each call gets a new frame. */
+
 import type { FunctionDefinition } from '../api/body.ts';
 import { writtenName } from '../base/expr/call-names.ts';
 import { FunctionError, inFunction, MAX_CALL_DEPTH, recursionError } from '../base/expr/evaluation-error.ts';
 import type { CallExpr } from '../base/expr/walk.ts';
+import { assignedNames } from './assigned-names.ts';
+import { copied } from './compile-assignment.ts';
 import { type BodyRuntime, type Compiled, createSlots, slotOf } from './compile-expr.ts';
 import { compileStatements } from './compile-statements.ts';
 import { BodyError, type Frame, type Interpreter, type Run, spend } from './interpreter.ts';
@@ -64,7 +67,14 @@ function compileFunction(definition: FunctionDefinition, caller: BodyRuntime): C
   const run = compileStatements(definition.statements, slots, runtime, (statement) => {
     throw new Error(`expected a statement of a function, found \`${statement.do}\``);
   });
-  fn.run = watcher ? (frame) => watcher.run(() => run(frame)) : run;
+  const assigned = assignedNames(definition.statements);
+  const changed = definition.params.flatMap((name, slot) => (assigned.has(name) ? [slot] : []));
+  const runOnCopies: Run = (frame) => {
+    for (const slot of changed) frame[slot] = copied(frame[slot]);
+    run(frame);
+  };
+  const plain = changed.length > 0 ? runOnCopies : run;
+  fn.run = watcher ? (frame) => watcher.run(() => plain(frame)) : plain;
   known.set(definition, fn);
   return fn;
 }

@@ -10,7 +10,7 @@ import type { Results } from './results.ts';
 import { isIncomplete } from './statistics/outcomes.ts';
 import { readsOtherRuns } from './statistics/quantities.ts';
 import { createSeedColumns } from './statistics/seed-columns.ts';
-import { takenNames, visibleMetrics } from './visible-metrics.ts';
+import { shownMetrics, takenNames } from './visible-metrics.ts';
 
 export type Row = Readonly<Record<string, Cell>>;
 
@@ -45,13 +45,13 @@ export function outcomeColumn(results: Results, experiment: Experiment): ReportC
 
 /** Metrics and columns; metrics are hidden by axes and columns of the same name. */
 export function figuresOf(experiment: Experiment): { readonly name: string; readonly unit: string }[] {
-  return [...visibleMetrics(experiment), ...experiment.columns].map(({ name, unit }) => ({ name, unit }));
+  return [...shownMetrics(experiment), ...experiment.columns].map(({ name, unit }) => ({ name, unit }));
 }
 
 /** Rows in grid order, repeats by seed; only for successful runs. */
 export function rowsOfResults(results: Results, experiment: Experiment): Row[] {
   const hasSeed = showsSeed(experiment);
-  const metrics = visibleMetrics(experiment).map(({ name }) => name);
+  const metrics = shownMetrics(experiment).map(({ name }) => name);
   const axes = results.grid.axes.map(({ name }) => name);
   const chosen = chosenColumn(results, experiment).map(({ name }) => name);
   const outcome = outcomeColumn(results, experiment).map(({ name }) => name);

@@ -7,6 +7,7 @@ import { BODY_WORDS } from '../../docs/body-words.ts';
 import * as docs from '../../docs/describe.ts';
 import * as ast from '../../generated/ast.ts';
 import { bodyAround, isInLoop, type Local, localsAround } from '../../semantics/bodies/body-locals.ts';
+import { isVariable } from '../../semantics/bodies/elaborate-target.ts';
 import { type GivenName, givenNamesAt } from '../../semantics/bodies/given-names.ts';
 import { partsBefore } from '../../semantics/bodies/part-names.ts';
 import { TYPE_INFOS } from '../../semantics/bodies/type-names.ts';
@@ -27,7 +28,7 @@ export function bodyStatementOffers(node: AstNode, catalog: Catalog): Offer[] {
       (word.word !== 'break' || isInLoop(node)) &&
       (word.inStep === undefined || word.inStep === isInStep),
   );
-  const locals = localsAround(node).filter((one) => ast.isLetDeclaration(one) || ast.isState(one));
+  const locals = localsAround(node).filter(isVariable);
   const given = givenNamesAt(node).filter(({ isSet }) => isSet);
   const assignment = (offer: Offer, rank: number, order: number): Offer => ({
     ...offer,

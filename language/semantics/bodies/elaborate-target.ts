@@ -8,6 +8,7 @@ import { referredName } from '../names/referred-name.ts';
 import { resolveName } from '../names/resolve.ts';
 import { describeType, PURE_NUMBER, type Type, UNKNOWN } from '../types.ts';
 import { elaborateInPlace, isDefined } from '../values/elaborate-expression.ts';
+import type { Local } from './body-locals.ts';
 import { indicesOf, isItem } from './items.ts';
 import { undeclaredVariable } from './undeclared-variable.ts';
 
@@ -44,7 +45,7 @@ export function elaborateTarget(node: ast.Expression | undefined, context: Conte
   const name = referredName(node);
   const meaning = resolveName(node, context.catalog);
   if (meaning?.is === 'given' && meaning.given.isSet) return { name, indices: [], type: meaning.given.type };
-  if (meaning?.is === 'local' && (ast.isLetDeclaration(meaning.local) || ast.isState(meaning.local))) {
+  if (meaning?.is === 'local' && isVariable(meaning.local)) {
     return { name, indices: [], type: context.locals.get(meaning.local) ?? UNKNOWN };
   }
   // A variable can have the name of a built-in kind or function.
@@ -60,6 +61,10 @@ export function elaborateTarget(node: ast.Expression | undefined, context: Conte
   context.report({ ...undeclaredVariable(node), spot: { node } });
   return undefined;
 }
+
+/** The parameters of a function hold copies of its arguments. */
+export const isVariable = (local: Local): boolean =>
+  ast.isLetDeclaration(local) || ast.isState(local) || ast.isFnDeclaration(local.$container);
 
 function refuse(node: ast.Expression, message: string, context: Context): void {
   context.report({ ...simpleError('body/not-settable', message), spot: { node } });

@@ -20,6 +20,7 @@ import { labelAt } from '../lines/labelled-axis.ts';
 import { asList, asNumber, isSortedList } from '../methods/conversions.ts';
 import { called } from '../methods/elaborate-word.ts';
 import { methodAround } from '../methods/method-around.ts';
+import { declarationsNamed } from '../names/declaration-index.ts';
 import { elaborateIndex, elaborateName } from '../names/elaborate-name.ts';
 import { attributeOfPython } from '../names/functions-elsewhere.ts';
 import { referredName } from '../names/referred-name.ts';
@@ -162,7 +163,10 @@ function mayBeTuple(node: ast.Group): boolean {
   if (ast.isList(parent)) return parent.iterations.length > 0 || !ast.isRange(parent.$container);
   if (ast.isSpan(parent)) return !parent.operator && ast.isTransfer(parent.$container);
   if (ast.isGroup(parent)) return parent.items.length > 1;
-  if (ast.isArgument(parent)) return ast.isCall(parent.$container) && calleeName(parent.$container) === 'contains';
+  if (ast.isArgument(parent)) {
+    const name = (ast.isCall(parent.$container) && calleeName(parent.$container)) || '';
+    return name === 'contains' || declarationsNamed(node, name).some(ast.isFnDeclaration);
+  }
   if (ast.isReturn(parent) || ast.isFnDeclaration(parent)) return !methodAround(node);
   return (
     isGraphCode(node) &&

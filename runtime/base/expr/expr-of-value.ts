@@ -8,6 +8,9 @@ export function exprOfKind({ args, ...kind }: KindValue): KindExpr {
 }
 
 export function exprOfValue(value: Value): Expr {
+  // JSON has no infinite numbers and no NaN.
+  if (typeof value === 'number' && !Number.isFinite(value))
+    return { op: 'binary', operator: '/', left: exprOfValue(Math.sign(value) || 0), right: exprOfValue(0) };
   if (typeof value !== 'object') return { op: 'literal', value };
   return isKindValue(value) ? exprOfKind(value) : { op: 'list', items: value.map(exprOfValue) };
 }

@@ -2,10 +2,12 @@
  * Inlines a `fn` with statements into the program of a method, so that it can use vectors, send messages and be
  * differentiated. A program has no jumps, so a flag skips the statements after a `return`.
  */
+
 import { type BodyStatement, type FunctionDefinition, hasReturn, statementsIn } from '../../api/body.ts';
 import type { Expr } from '../../api/expr.ts';
 import { isRecursiveCall, writtenName } from '../../base/expr/call-names.ts';
 import { type CallExpr, exprsOfStatement, partsOf } from '../../base/expr/walk.ts';
+import { assignedNames } from '../assigned-names.ts';
 import { type Builder, type Lowered, type Names, read } from './builder.ts';
 import { lowerStatements } from './lower-body.ts';
 import type { Variable } from './program.ts';
@@ -30,7 +32,15 @@ export function inlineFunction(
   args: readonly Lowered[],
   builder: Builder,
 ): Lowered {
-  const params = new Map(definition.params.map((name, i) => [name, builder.stored(args[i])]));
+  const assigned = assignedNames(definition.statements);
+  const copyOf = ({ expr, form, isGathered }: Lowered): Variable => {
+    const copy = builder.variable('', form, isGathered);
+    builder.add({ do: 'set', target: copy, value: expr, declares: true });
+    return copy;
+  };
+  const params = new Map(
+    definition.params.map((name, i) => [name, (assigned.has(name) ? copyOf : builder.stored)(args[i])]),
+  );
   const { inlined: outer, inFunction: caller } = builder;
   let target: Variable | undefined;
   const storeResult = ({ expr, form, isGathered }: Lowered): void => {

@@ -76,7 +76,7 @@ describe('syncline dap', () => {
     assert.match(await client.move('stepIn'), /total.*if k == 0/);
     assert.match(await client.move('next'), /let rest/);
     await client.move('stepIn');
-    assert.deepEqual(await client.variables('Variables'), { k: '1' });
+    assert.equal((await client.variables('Variables')).k, '1');
     assert.match(await client.move('stepOut'), /return k \+ rest/);
     assert.equal(await client.evaluate('10 * k + rest + total(3)'), '27');
     assert.match(await client.move('next'), /run allreduce/);

@@ -85,7 +85,7 @@ describe('a first plugin', () => {
     const copying = {
       ...builtinCatalog.find('compressor', 'signs'),
       name: 'copying',
-      build: () => ({ compress: (v: Float64Array) => v.slice() }),
+      build: () => ({ state: {}, compress: (v: Float64Array) => v.slice() }),
     };
     const compressed =
       'experiment e { train quadratic([1, 4]) with sgd(0.1) across workers(2, compressor: copying) for 3 steps }';

@@ -43,6 +43,15 @@ describe('a `fn` with statements', () => {
       }
       experiment e { allreduce 1 MiB on pod using ring expect cleared([[7]]) == [0, 7] and cleared([[time / time]]) == [0, 1] }`));
 
+  it('can assign its parameters, which are copies', () =>
+    reportsOfText(`${RING}
+      fn doubled(v: vector) { v = 2 * v return v }
+      fn first(pair: list<real>) { pair[1] = pair[0] return pair[1] }
+      topology t { let pair = [2, 9] node gpu[first(pair)] require pair == [2, 9] link gpu[0] <-> gpu[1] (bandwidth: 1 GB/s) }
+      optimizer o { let twice = doubled(x) require norm(twice - 2 * x) == 0 x = x - 0.1 * gradient }
+      experiment a { allreduce 1 MiB on t using ring expect first((time / time, 5)) == 1 }
+      experiment b { train quadratic([1]) with o for 2 steps }`));
+
   it('can return a kind', async () => {
     const text = `fn network(nRanks: count) {
         if nRanks > 4 { return torus(2, nRanks div 2, bandwidth: 1 GB/s) }

@@ -47,6 +47,7 @@ const KNOWN: readonly (readonly [expression: string, value: string])[] = [
   ['argmax([(1, 2), (1, 3)])', '1'],
   ['max([1 s, 2 s])', '2 s'],
   ['gcd(12, 18)', '6'],
+  ['[gcd(1, 1) / 0, reversed([-1 / 0])[0]]', 'reversed([-1 / 0, 1 / 0])'],
   ['primesBelow(12)', '[2, 3, 5, 7, 11]'],
   ['indexOf([4, 5, 6], 5)', '1'],
   ['maximumFlowValue(0, 2, edges: [(0, 1, 5), (1, 2, 3), (0, 2, 1)])', '4'],
