@@ -22,7 +22,7 @@ import { usesTorch } from '../runtime/api/torch.ts';
 import { chartSvg as drawChart } from '../runtime/charts/files/chart-svg.ts';
 import { projectKey, resumable } from '../runtime/host/cache/resumable.ts';
 import { SEED, showsSeed } from '../runtime/report/rows.ts';
-import { visibleMetrics } from '../runtime/report/visible-metrics.ts';
+import { shownMetrics } from '../runtime/report/visible-metrics.ts';
 import { borrowRunner, inSession, onOutput } from './session.ts';
 import { tracesOf } from './traces-of.ts';
 import type { Chart, CheckOptions, FinishedRun, FoundIssue, Report, Row, RunOptions, Source } from './types.ts';
@@ -151,7 +151,7 @@ async function runAll(
 /** Converts the records of an experiment to finished runs. */
 function followRuns(experiment: Experiment, onRun: (run: FinishedRun) => void): (record: RunRecord) => void {
   const hasSeed = showsSeed(experiment);
-  const metrics = visibleMetrics(experiment);
+  const metrics = shownMetrics(experiment);
   let [done, total, firstSeed] = [0, 0, 0];
   return (record) => {
     if (record.type === 'header') [total, firstSeed] = [record.nRuns ?? record.nPoints * record.nRepeats, record.seed];
