@@ -10,6 +10,7 @@ import { readImported, readImportedBytes } from '../../driver/read-imported.ts';
 import { modelsOf } from '../../driver/with-torch.ts';
 import { createAnalyzer } from '../../language/analyze.ts';
 import { streamRun } from '../../runtime/host/process/stream-run.ts';
+import { inProgramCopy } from '../../runtime/host/runs/program-copy.ts';
 import { createTorchHost } from '../../runtime/host/torch/torch-host.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { bundle } from '../bundles.ts';
@@ -77,7 +78,8 @@ describe('a run on a device', () => {
       output += piece;
       if (output.includes('<waiting>')) cancel.abort();
     };
-    const runnerPath = bundle('runner.cjs');
+    // A run that outlives its window has only the files of this copy.
+    const runnerPath = inProgramCopy(bundle('runner.cjs'), Date.now());
     const torch = createTorchHost({ bundles: path.dirname(runnerPath), howToTrust: () => undefined, onOutput });
     process.env.INTERRUPTION = env.INTERRUPTION;
     process.env.SYNCLINE_CHECKPOINTS = path.join(folder, 'cache', 'checkpoints');

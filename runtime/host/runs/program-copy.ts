@@ -1,10 +1,12 @@
 /** Copies the bundles for a run that outlives its window, because VS Code deletes an extension's folder after an update. */
-import { cpSync, mkdirSync, mkdtempSync, renameSync, rmSync, statSync, utimesSync } from 'node:fs';
+import { copyFileSync, mkdirSync, rmSync, statSync, utimesSync } from 'node:fs';
 import path from 'node:path';
 import { cachesFolder } from '../cache/caches-folder.ts';
 import { namesIn } from '../cache/files.ts';
 import { sha256 } from '../cache/sha256.ts';
 import { statOf } from '../files/plain-files.ts';
+import { renameOver } from '../files/rename-over.ts';
+import { temporaryNameOf } from '../files/temporary-files.ts';
 import { compiledFolder } from '../process/load-compiled.ts';
 import { errorOf } from '../records/records-file.ts';
 
@@ -12,8 +14,14 @@ const PROGRAMS = 'programs';
 /** ms after its last use at which a copy is deleted. */
 const MAX_UNUSED = 7 * 86_400_000;
 
-const isForRuns = (name: string): boolean =>
-  /\.(cjs|mjs|py)$|^syncline_device$/.test(name) && !/^(cli|language-client|library|mcp)/.test(name);
+/** The relative paths of the bundles that a run can load, and of the Python modules and packages. */
+function filesForRuns(bundles: string): string[] {
+  const names = namesIn(bundles).filter((name) => !/^(cli|client|language-client|library|mcp)\b/.test(name));
+  const inPackages = names
+    .filter((name) => name.startsWith('syncline_'))
+    .flatMap((folder) => namesIn(path.join(bundles, folder)).map((name) => path.join(folder, name)));
+  return [...names, ...inPackages].filter((name) => /\.(cjs|mjs|py)$/.test(name));
+}
 
 /**
  * Returns the path of `script` in a copy of its folder, which all runs of one build share; `script` if none can be made.
@@ -26,7 +34,7 @@ export function inProgramCopy(script: string, now: number): string {
   if (caches === undefined) return script;
   const copies = path.join(caches, PROGRAMS);
   try {
-    const names = namesIn(bundles).filter(isForRuns);
+    const names = filesForRuns(bundles);
     const stamps = names.map((name) => statSync(path.join(bundles, name))).map(({ size, mtimeMs }) => [size, mtimeMs]);
     const copy = path.join(copies, sha256(JSON.stringify([bundles, names, stamps])).slice(0, 16));
     // Cleaners of caches may have deleted single files.
@@ -46,15 +54,13 @@ export function markAsUsed(folder: string, now: number): void {
 
 /** Other windows see each file whole or not at all. */
 function createCopy(bundles: string, names: readonly string[], copy: string): void {
-  mkdirSync(copy, { recursive: true });
-  const partial = mkdtempSync(`${copy}-`);
-  try {
-    for (const name of names.filter((one) => !statOf(path.join(copy, one)))) {
-      cpSync(path.join(bundles, name), path.join(partial, name), { recursive: true, dereference: true });
-      renameSync(path.join(partial, name), path.join(copy, name));
-    }
-  } finally {
-    rmSync(partial, { recursive: true, force: true });
+  for (const name of names) {
+    const target = path.join(copy, name);
+    if (statOf(target)) continue;
+    const partial = temporaryNameOf(target);
+    mkdirSync(path.dirname(target), { recursive: true });
+    copyFileSync(path.join(bundles, name), partial);
+    renameOver(partial, target);
   }
 }
 
