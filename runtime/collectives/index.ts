@@ -16,6 +16,7 @@ export { depthsOf, forestSchedule, type RankTree } from './build/forest-schedule
 export { emitHalvingStep, planHalving } from './build/halving.ts';
 export { createPathList } from './build/path-list.ts';
 export { type LinkTree, pipelinedTrees } from './build/pipelined-trees.ts';
+export { reversedNetwork } from './build/reversed-network.ts';
 export { emitRingPlaces, emitRingStep, type Ring, ringSteps } from './build/ring-around.ts';
 export { isRankOrder, nextByNumber, RING_ORDER_PARAM, ringOrder } from './build/ring-order.ts';
 export { rootAtVertex } from './build/root-trees.ts';

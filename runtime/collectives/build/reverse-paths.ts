@@ -30,6 +30,21 @@ export function withReversePaths(network: Network, { start, links }: Paths): Two
   return { paths: { start: allStart, links: allLinks.subarray(0, end) }, back };
 }
 
+/** The same for paths of the reversed network: `back` has the number of each of `ofReversed`, with its links in the opposite order. */
+export function withPathsBackwards({ start, links }: Paths, ofReversed: Paths): TwoWayPaths {
+  const back = ofReversed.start.subarray(1).map((_, p) => start.length - 1 + p);
+  const allStart = new Int32Array(start.length + back.length);
+  const allLinks = new Int32Array(links.length + ofReversed.links.length);
+  allStart.set(start);
+  allLinks.set(links);
+  allLinks.set(ofReversed.links, links.length);
+  for (const [p, path] of back.entries()) {
+    allStart[path + 1] = links.length + ofReversed.start[p + 1];
+    allLinks.subarray(allStart[path], allStart[path + 1]).reverse();
+  }
+  return { paths: { start: allStart, links: allLinks }, back };
+}
+
 /**
  * Maps each link to the opposite one: the k-th link from a to b to the k-th link from b to a, so that two links never share one. -1 if
  * there is none; the network then routes the message.

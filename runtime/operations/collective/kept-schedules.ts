@@ -14,6 +14,7 @@ import type { BuiltSchedule } from '../../collectives/schedule/collective-refusa
 import { inAllGroups, networkOfGroup } from '../../collectives/schedule/in-groups.ts';
 import { unlessSimulatedInRanges } from '../../collectives/schedule/range-limit.ts';
 import { checkMessages, checkScheduleSize, TooLargeError } from '../../collectives/schedule/size-limit.ts';
+import { spreadOverLanes } from '../../collectives/schedule/spread-over-lanes.ts';
 import { countTraffic, type Traffic } from '../../collectives/schedule/write-out.ts';
 import type { JobSchedule } from '../../engines/fabric/job.ts';
 import { writeSchedule } from '../../engines/written-schedule.ts';
@@ -86,7 +87,8 @@ export function createKeptSchedules(catalog: Catalog): (request: ScheduleRequest
       const whole = groups ? inAllGroups(schedule.value, groups, on.shape.nRanks, algorithm.label) : schedule.value;
       if ('code' in whole) return failed(whole);
       const placed = keepsNumbers ? inNewNumbers(whole, order) : whole;
-      return { ok: true, value: runnableOf(placed, keepsNumbers ? order.network : on) };
+      const network = keepsNumbers ? order.network : on;
+      return { ok: true, value: runnableOf(spreadOverLanes(placed, network), network) };
     };
     const find = (): Prepared<CountedSchedule> => {
       if (keepsNumbers) return make(written);

@@ -5,6 +5,7 @@ import type { RoutingDescriptor } from '../../api/routing.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
 import { descriptorIn } from '../../bodies/kind-of-value.ts';
 import { checkRankCount, unfitEngine } from '../../collectives/schedule/fabric-limits.ts';
+import { beforeLanes } from '../../collectives/schedule/spread-over-lanes.ts';
 import { fabricRun, type Surroundings } from '../../engines/fabric/fabric-run.ts';
 import { type Job, jobOf } from '../../engines/fabric/job.ts';
 import { hasOnePathEach, linkShares, type RoutedJob, routeJob, withPaths } from '../../engines/fabric/routed-job.ts';
@@ -54,12 +55,15 @@ export function planJob(
   const keepsPaths = !fabric.vertices && !spec.messages;
 
   const asJob = (candidate: CandidateInForm): Prepared<CandidateJob> => {
-    const runnable = collective.runnableOf(candidate);
-    if (!runnable.ok) return runnable;
+    const found = collective.runnableOf(candidate);
+    if (!found.ok) return found;
     const { network, vertices, links } = collective.orderOf(candidate);
+    // A routing chooses among parallel links itself.
+    const original = routing && beforeLanes(found.value.schedule);
+    const runnable = original ? runnableOf(original, network) : found.value;
     const inFabric = vertices?.map((vertex) => fabric.vertices?.[vertex] ?? vertex) ?? fabric.vertices;
-    const job = jobOf(runnable.value, { network, vertices: inFabric, links, keepsPaths }, routing !== undefined);
-    return { ok: true, value: { collective, candidate, runnable: runnable.value, job } };
+    const job = jobOf(runnable, { network, vertices: inFabric, links, keepsPaths }, routing !== undefined);
+    return { ok: true, value: { collective, candidate, runnable, job } };
   };
   const seeds = routing?.descriptor.isRandom ? TRIAL_SEEDS : [0];
   const routedWith = (job: Job, seed: number) => routeJob(job, 0, cables, seeded(catalog, routing, seed));

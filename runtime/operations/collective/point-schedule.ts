@@ -9,6 +9,7 @@ import type { Schedule } from '../../api/schedule.ts';
 import { descriptorIn } from '../../bodies/kind-of-value.ts';
 import { withDelegate } from '../../bodies/with-delegate.ts';
 import { checkScheduleSize } from '../../collectives/schedule/size-limit.ts';
+import { spreadOverLanes } from '../../collectives/schedule/spread-over-lanes.ts';
 import { arranged } from '../../networks/arrange/arrange.ts';
 import { inNumbersOfFile } from '../../networks/arrange/renumber-schedule.ts';
 import { failed } from '../point-result.ts';
@@ -47,6 +48,7 @@ export function pointSchedule(catalog: Catalog, given: AllReduceSpec): Prepared<
   if (!schedule.ok) return schedule;
   const tooLarge = checkScheduleSize(schedule.value, 'when every message is inspected', 1);
   if (tooLarge) return failed(tooLarge);
+  const onLanes = spec.routes ? schedule.value : spreadOverLanes(schedule.value, order.network);
   const name = label ?? algorithm.label;
   return {
     ok: true,
@@ -54,7 +56,7 @@ export function pointSchedule(catalog: Catalog, given: AllReduceSpec): Prepared<
       algorithm: name,
       title: `${name} on ${topology.label}`,
       network: job.vertices ? written.value : (protocol?.on(network) ?? network),
-      schedule: inNumbersOfFile(inNumbersOfFile(schedule.value, order), job),
+      schedule: inNumbersOfFile(inNumbersOfFile(onLanes, order), job),
       size: bytesOfChunks(size, collective, imbalance, network) * (schedule.value.bufferFactor ?? 1),
     },
   };

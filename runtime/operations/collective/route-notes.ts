@@ -5,6 +5,7 @@ import type { Network } from '../../api/network.ts';
 import type { Schedule, TransferSink } from '../../api/schedule.ts';
 import { boundValues } from '../../bodies/bind-kinds.ts';
 import { descriptorIn, valuesOf } from '../../bodies/kind-of-value.ts';
+import { beforeLanes } from '../../collectives/schedule/spread-over-lanes.ts';
 
 const TRY = 'try `routes ecmp` for switches that hash, or `routes spray`';
 
@@ -14,6 +15,7 @@ const OF_TORUS =
   'messages use dimension-ordered torus routing, and all take the same direction when both directions are equally long; `routes spray` uses all shortest paths';
 const OF_GRID = 'messages use dimension-ordered routing; `routes spray` uses all shortest paths';
 const OWN_PATHS = `messages take the routes that the algorithm has planned; ${TRY}`;
+const ON_LANES = `messages take fixed routes, and those that are in flight together are spread over parallel cables; ${TRY}`;
 const PINNED_PATHS = 'messages take the paths that the algorithm names; the network routes any others';
 export const DETOUR =
   'a path that the algorithm names has a cable that fails; once rerouted, its messages take a detour';
@@ -39,6 +41,8 @@ export function noteOnRoutes(network: Network, pairs: () => Iterable<Pair>, sche
   const isTree = nLinks <= 2 * (nRanks + nSwitches - 1) && !network.shape.oneWay;
   // Which GPU forwards a message to another rail is no choice of the switches.
   if (complete || isTree || (groups?.rails && !spread) || !hasChoice(network, pairs())) return undefined;
+  const original = beforeLanes(schedule);
+  if (original && !original.paths) return ON_LANES;
   if (schedule.paths) return schedule.hasPinnedPaths ? PINNED_PATHS : OWN_PATHS;
   if (grid && !grid.routed) return grid.wrap && !grid.complete ? OF_TORUS : OF_GRID;
   return spread ? FIXED_ROUTES : FIRST_PATH;

@@ -4,7 +4,7 @@ import type { Finding } from '../../api/issue.ts';
 import type { Network, NetworkShape } from '../../api/network.ts';
 import type { Schedule } from '../../api/schedule.ts';
 import { cacheRecent, runToEnd } from '../../base/index.ts';
-import { treeSchedule } from '../../collectives/index.ts';
+import { reversedNetwork, treeSchedule } from '../../collectives/index.ts';
 import { defineOrderingAlgorithm } from '../../networks/index.ts';
 import { type GrowOptions, treesInSlices } from './multitree/grow-trees.ts';
 import { translatedTrees } from './multitree/translated-trees.ts';
@@ -21,7 +21,7 @@ export const multitree = defineOrderingAlgorithm({
   doc: `The message of S bytes is split into n chunks; chunk r is reduced along a spanning tree to its root, rank r, and the result is sent back
 along the tree. The n trees are built together, step by step: in each step, a link is used by at most one tree, and a rank can only have
 children after the step in which it was added. The trees take turns and add one rank at a time. The reduce-scatter uses the steps in
-reverse, so an all-reduce has twice as many steps as building the trees.
+reverse, so an all-reduce has twice as many steps as building the trees. With one-way links, it has its own trees, built on the reversed graph.
 
 **Cost** about \`2 T S / (n B)\` for large messages, with message size S, bandwidth B of a link and T steps per phase; latencies add at
 most \`2 T L\`, along chains of transfers that wait for each other. T is at least \`n (n - 1) / links\` and at least \`(n - 1) / links of the
@@ -48,7 +48,7 @@ BiGraphs of 2 x 4 and 4 x 8, 2-ary and 4-ary fat-trees), and the steps per phase
 uses and loads on fat-trees of 16 and 64 and BiGraphs of 32 and 64 ranks. Simulated times lie between the communication time and the total time that the authors' simulator reports. At 64 MiB, the time is up to 10 % above \`2 T S / (n B)\` on tori and up to 20 % above on meshes from 3 x 3 to 12 x 12: links transmit
 messages as soon as they are ready, without synchronized steps.
 
-**Written form** The algorithm below has the same transfers in every step as the default rule, on networks without switches whose ranks can use
+**Written form** The algorithm below has the same transfers in every step as the default rule, on networks without switches or one-way links whose ranks can use
 all their links at once. \`examples/algorithms.syncline\` claims that the times are equal. \`examples/topology-aware.syncline\` has a faster form that also handles switches.`,
   written: `/**
  * MultiTree (Huang and others, 2021) on a network without switches: one spanning tree per rank. In each time step, the
@@ -133,9 +133,12 @@ interface Values {
 
 function* buildInSlices(network: Network, { rule }: Values): Generator<void, Schedule, void> {
   const options: GrowOptions = { rule, sortRoots: rule === 'paper' };
-  const symmetric = translatedTrees(network, options);
+  const reversed = reversedNetwork(network);
+  const symmetric = reversed ? undefined : translatedTrees(network, options);
+  const gathering = symmetric ?? (yield* treesInSlices(network, options));
+  const reducing = reversed && (yield* treesInSlices(reversed, options));
   return {
-    ...treeSchedule(network, symmetric ?? (yield* treesInSlices(network, options))),
+    ...treeSchedule(network, gathering, reducing),
     ...(symmetric && { symmetry: symmetric.symmetry }),
     isContentionFree: true,
   };

@@ -3,7 +3,7 @@
 import type { Finding } from '../../api/issue.ts';
 import type { Network, NetworkShape } from '../../api/network.ts';
 import { cacheRecent } from '../../base/index.ts';
-import { treeSchedule } from '../../collectives/index.ts';
+import { reversedNetwork, treeSchedule } from '../../collectives/index.ts';
 import { defineOrderingAlgorithm } from '../../networks/index.ts';
 import { fastRegions } from './synthesized/fast-regions.ts';
 import { leastTime } from './synthesized/least-time.ts';
@@ -20,7 +20,7 @@ export const synthesized = defineOrderingAlgorithm({
   summary: 'Assigns chunks greedily to free links, for any network.',
   doc: `The message of S bytes is split into n chunks, one per rank. An all-gather is constructed event by event: at every moment each link that is free takes a
 chunk that its source has and its destination neither has nor awaits, choosing the chunk that the fewest ranks have. The reduce-scatter is the same
-schedule in reverse. This is TACOS's matching on the time-expanded network; where TACOS chooses at random, here the rarest chunk goes first, and the
+schedule in reverse; if the two directions of the links differ, it is constructed on the reversed graph. This is TACOS's matching on the time-expanded network; where TACOS chooses at random, here the rarest chunk goes first, and the
 same network always gives the same schedule. Four variants are tried and the fastest is taken: links choose in index order, or those with the fewest
 candidate chunks first; and a link is free again once a chunk has been sent, or once it has arrived. Where links differ, the same is tried with all of
 them as slow as the slowest, and with slow links that prefer chunks which no rank behind them can supply over fast links.
@@ -65,20 +65,27 @@ GB/s and 150 ns it takes \`2 T (L + S / (n B))\` within 3 % on these meshes and 
     values.size > 0 || size <= UNKNOWN_SIZE ? values : { ...values, size: nearestPower(size) },
   build: cacheRecent((network, { size }: { readonly size: number }) => {
     const chunkSize = (size || UNKNOWN_SIZE) / network.shape.nRanks;
-    let best: Matching | undefined;
-    for (const each of [network, ...asSlowest(network)]) {
-      for (const rule of rulesFor(each)) {
-        // If links are free before a chunk has arrived, ranks are not synchronized.
-        const least = { time: leastTime(each, chunkSize, rule), isLockstep: rule.freeAfter === 'arrival' };
-        if (best && expected(least) >= expected(best)) continue;
-        const found = matchLinks(each, chunkSize, rule);
-        if (!best || expected(found) < expected(best)) best = found;
-      }
-    }
-    const { trees, isLockstep } = best as Matching;
-    return { ...treeSchedule(network, trees), lockstep: isLockstep };
+    const gathering = fastestMatching(network, chunkSize);
+    const reversed = reversedNetwork(network, true);
+    const reducing = reversed && fastestMatching(reversed, chunkSize);
+    const lockstep = gathering.isLockstep && (reducing?.isLockstep ?? true);
+    return { ...treeSchedule(network, gathering.trees, reducing?.trees), lockstep };
   }),
 });
+
+function fastestMatching(network: Network, chunkSize: number): Matching {
+  let best: Matching | undefined;
+  for (const each of [network, ...asSlowest(network)]) {
+    for (const rule of rulesFor(each)) {
+      // If links are free before a chunk has arrived, ranks are not synchronized.
+      const least = { time: leastTime(each, chunkSize, rule), isLockstep: rule.freeAfter === 'arrival' };
+      if (best && expected(least) >= expected(best)) continue;
+      const found = matchLinks(each, chunkSize, rule);
+      if (!best || expected(found) < expected(best)) best = found;
+    }
+  }
+  return best as Matching;
+}
 
 /** A training step has messages of many sizes. They share one schedule per power of two. */
 const nearestPower = (size: number): number => 2 ** Math.round(Math.log2(size));

@@ -9,7 +9,7 @@ export const inTurn = defineRouting({
   calledElsewhere: ['static', 'pinned', 'roundrobin'],
   doc: `Among the messages to one destination that pass a vertex, the equally short and equally fast links are assigned in turn. The ranks of a leaf
 therefore use different spines, and rings and other regular patterns never collide on a fat-tree. A rank with several planes distributes its
-destinations over them. This is the default for topologies with switches that are written in a file.
+destinations over them, and the channels of a connection take parallel cables in turn. This is the default for topologies with switches that are written in a file.
 
 It represents routes that are planned for the job. For switches that hash, use \`ecmp\`.`,
   cites: [],
@@ -18,6 +18,16 @@ It represents routes that are planned for the job. For switches that hash, use \
   isMinimal: true,
   create: (network) => {
     const route = routerByRule(network, 'inTurn');
-    return (src, dst) => [{ links: route(src, dst) }];
+    const { from, to, outStart, outLinks, rated = network.bandwidth } = network;
+    function laneOf(link: number, connection: number): number {
+      const lanes = outLinks
+        .subarray(outStart[from[link]], outStart[from[link] + 1])
+        .filter((other) => to[other] === to[link] && rated[other] === rated[link]);
+      return lanes[(lanes.indexOf(link) + connection) % lanes.length];
+    }
+    return (src, dst, connection) => {
+      const links = route(src, dst);
+      return [{ links: connection > 0 ? links.map((link) => laneOf(link, connection)) : links }];
+    };
   },
 });
