@@ -122,7 +122,8 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
   else checkNetworks(operation as ast.AllReduce, run as AllReduce | WorkloadStep, lines, columns, context);
   checkFabric(operation, run, lines, columns, context);
   checkClaims(expected, lines, columns, context);
-  for (const { node, claim } of expected) if (claim) checkSignificance(node, claim, columns, repeat, context);
+  for (const { node, claim } of expected)
+    if (claim) checkSignificance(node, claim, columns, repeat, mayBeRandom, context);
   checkAxisValues({ operation, run, varied: lines, columns, claims: expected, charts: drawn }, context);
   checkOverlays(drawn, columns, context);
   const known = knownResults(node, run, lines, columns, measures, context);

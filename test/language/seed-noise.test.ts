@@ -61,6 +61,13 @@ describe('a comparison over seeds', () => {
         expect loss == 1 significantly
                          ^^^^^^^^^^^^^ expect/significance
       }
+      experiment hashed {
+        alltoall 16 MB on leafSpine(4, 4, spines, bandwidth: 1 GB/s) using direct
+        routes ecmp
+        repeat 10
+        vary spines = [3, 4]
+        expect time[spines: 4] < time[spines: 3] significantly
+      }
       experiment exact {
         allreduce 1 MiB on h100(1) using ring
         expect time < 1 s significantly

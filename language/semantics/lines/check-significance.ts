@@ -1,4 +1,4 @@
-/** Checks that a claim with `significantly` can be tested: it compares means of a training over several seeds. */
+/** Checks that a claim with `significantly` can be tested: it compares means over several seeds. */
 import type { Expr } from '../../../runtime/api/expr.ts';
 import type { Claim, Column } from '../../../runtime/api/plan.ts';
 import { foldWithoutInterval } from '../../../runtime/base/expr/intervals.ts';
@@ -9,12 +9,13 @@ import { settingIn } from './setting-in.ts';
 
 const SEEDS = 'repeat 10';
 
-/** `repeat` is absent after an error. */
+/** `repeat` is absent after an error. `isRandom`: whether the results depend on the seed. */
 export function checkSignificance(
   node: ast.Expect,
   { condition }: Claim,
   columns: readonly Column[],
   repeat: number | undefined,
+  isRandom: boolean,
   context: Context,
 ): void {
   if (!node.significant) return;
@@ -24,8 +25,8 @@ export function checkSignificance(
   };
   const experiment = node.$container;
   const fold = foldWithoutInterval(condition, columns);
-  if (!experiment.statements.some(ast.isTrain)) {
-    report('needs a `train` line, because only training runs depend on a seed', 'remove it');
+  if (!isRandom) {
+    report('needs results that depend on the seed, as with a `train` line or `routes ecmp`', 'remove it');
   } else if (fold) {
     report(`compares means over seeds, found ${code(fold)}`, `compare the metrics without ${code(fold)}`);
   } else if (!node.tolerance && !hasOrder(condition, columns)) {
