@@ -111,6 +111,8 @@ export interface Pace {
   readonly afterReduction?: number;
   /** Which workers a step waits for; all if absent. */
   readonly barrier?: Barrier;
+  /** Whether the collectives of one group and fragment can overlap. By default, they queue. */
+  readonly concurrentCollectives?: boolean;
   /** Time in s that a server needs to process one gradient of asynchronous workers. Each call draws a new value. */
   readonly update?: () => number;
   /** Cost per second for all workers together. */

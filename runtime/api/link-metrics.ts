@@ -23,7 +23,7 @@ export const LINK_METRICS = [
     name: 'linkBytes',
     unit: 'B',
     better: 'lower',
-    doc: 'Payload that a collective or a workload sends over the links of a class, in both directions: `linkBytes("global") / size`. A message counts once for each such link on its path. Jobs in `beside` lines are not counted.',
+    doc: 'Payload that a collective, a workload or a training sends over the links of a class, in both directions: `linkBytes("global") / size`. A message counts once for each such link on its path. Jobs in `beside` lines are not counted. In a training, the cables of a server beside a rank count too, and work that is repeated after a failure does not.',
   },
 ] as const satisfies readonly MetricInfo[];
 
@@ -36,6 +36,12 @@ export interface LinkMetric {
 
 export const linkMetricName = (fn: string, linkClass: string | undefined): string =>
   `${fn}(${linkClass === undefined ? '' : `"${linkClass}"`})`;
+
+/** In the `optionalMetrics` of a training run, it asks for the bytes on each link. */
+export const LINK_BYTES = 'linkBytes';
+
+export const countsLinkBytes = ({ optionalMetrics }: { readonly optionalMetrics?: readonly string[] }): boolean =>
+  optionalMetrics?.includes(LINK_BYTES) === true;
 
 export function linkMetricsIn(metrics: readonly { readonly name: string }[]): readonly LinkMetric[] {
   return metrics.flatMap(({ name }) => {

@@ -28,6 +28,15 @@ export const OPTIONAL_METRICS = [
     doc: 'Samples that the gradients of all workers have used, divided by the number of training samples. No value for problems without a data set.',
   },
   {
+    name: 'admittedShare',
+    knownAs: ['participation rate'],
+    unit: '',
+    range: { min: 0, max: 1 },
+    needs: ['workers'],
+    better: 'higher',
+    doc: 'Fraction of the updates that were in time, in all rounds with a `deadline` or with backup workers; 1 without such rounds. Workers that `participation` or `weight: 0` leave out are not counted.',
+  },
+  {
     name: 'validationLoss',
     unit: '',
     needs: ['validation'],

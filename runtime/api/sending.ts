@@ -47,6 +47,8 @@ export interface Participants {
   readonly senders?: readonly number[];
   /** The members of each group that runs its own collective. Default: the workers in `among`. */
   readonly groups?: readonly (readonly number[])[];
+  /** The indices of the components that are sent, if they are only a fragment of the value. */
+  readonly components?: readonly number[];
 }
 
 /** Reports one kind of message to the clock. */
@@ -75,6 +77,8 @@ export interface Dependency {
   readonly at: number;
   /** How long the messages take that lead to it since the last computation. */
   readonly sending: number;
+  /** How much of the time until `at` is caused by the queues of communicators. */
+  readonly queued?: number;
   /** At most one for each call. */
   readonly missed: readonly MissedMean[];
 }

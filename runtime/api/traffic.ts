@@ -25,6 +25,14 @@ export interface Load {
   readonly busy: readonly number[];
   /** The duration without other traffic. */
   readonly time: number;
+  /** Present if the run counts the bytes on its links. */
+  readonly payload?: LinkPayload;
+}
+
+/** B on each of some links, without protocol overheads. A link can be listed several times. */
+export interface LinkPayload {
+  readonly links: readonly number[];
+  readonly bytes: readonly number[];
 }
 
 export interface Transfer {
@@ -112,6 +120,8 @@ export interface ServerTraffic {
 export interface LinkUsage {
   /** By id: its bytes divided by its bandwidth at their time. */
   readonly busy: Float64Array;
+  /** By id: the B of all messages that have been started, if their loads have a `payload`. */
+  readonly bytes: Float64Array;
   /** The time of the run without checkpoints and repeated work, whose messages are not counted. */
   readonly time: number;
   /** The whole time of the run. */

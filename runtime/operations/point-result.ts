@@ -28,6 +28,8 @@ export type PointResult =
       readonly sent?: number;
       /** For the collectives of a training: returns `EngineRun.linkBusy` for the links of the topology. */
       readonly linkBusy?: () => Float64Array;
+      /** For a training and its collectives, on request: the B on each link of the topology. */
+      readonly linkBytes?: readonly number[];
       /** The cache must not keep it, because its inputs can change unnoticed. */
       readonly isVolatile?: true;
     }

@@ -2,6 +2,7 @@
 
 import { withArticle } from '../api/categories.ts';
 import type { Expr, KindValue } from '../api/expr.ts';
+import { LINK_BYTES, linkMetricsIn } from '../api/link-metrics.ts';
 import { type ByOperation, byOperation } from '../api/operations.ts';
 import { type Experiment, type Job, MOST_STEPS, type Stop } from '../api/plan.ts';
 import type { Progress } from '../api/progress.ts';
@@ -72,7 +73,9 @@ const SPECS: ByOperation<Experiment['run'], SpecContent, [AtPoint, Experiment, N
       }),
     };
   },
-  train: (run, { scope, seed, settings }, { trace, particles, field, watches, ownMetrics, optionalMetrics }, names) => {
+  train: (run, { scope, seed, settings }, experiment, names) => {
+    const { trace, particles, field, watches, ownMetrics } = experiment;
+    const optionalMetrics = optionalMetricsOf(experiment);
     const { sentence, problem, optimizer, workers, topology, algorithm, engine, overlap, stop } = run;
     return {
       seed,
@@ -159,4 +162,10 @@ function asKind(expr: Expr, category: KindValue['category'], scope: Scope): Kind
     throw new EvaluationError(`expected ${withArticle(category)}, found ${describeValue(value)}`);
   if (fixed === undefined) fixedKinds.set(expr, namesIn(expr).size === 0 ? value : null);
   return value;
+}
+
+/** A training counts the bytes on its links while it runs, if a metric or a chart needs them. */
+function optionalMetricsOf({ optionalMetrics, metrics, network }: Experiment): readonly string[] | undefined {
+  const needsBytes = network === 'traffic' || linkMetricsIn(metrics).some(({ fn }) => fn === LINK_BYTES);
+  return needsBytes ? [...(optionalMetrics ?? []), LINK_BYTES] : optionalMetrics;
 }

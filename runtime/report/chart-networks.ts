@@ -25,10 +25,11 @@ function firstRun(point: number, { finished, nRepeats }: Results) {
 /** One per topology. Traffic has one per point, except that only the last message size is taken. */
 export function networksIn(detail: NetworkDetail, results: Results, { run }: Experiment): ChartData['networks'] {
   const { grid } = results;
-  const hasTraffic = detail === 'traffic' && isOperation('allreduce', run);
+  const hasTraffic = detail === 'traffic';
   const named = hasTraffic ? grid.axes : axesRead([run.topology], results);
   const ofKinds = axesRead([run.topology, run.algorithm], results);
-  const ofSize = hasTraffic ? axesRead([run.size], results).filter((axis) => !ofKinds.includes(axis)) : [];
+  const hasSize = hasTraffic && isOperation('allreduce', run);
+  const ofSize = hasSize ? axesRead([run.size], results).filter((axis) => !ofKinds.includes(axis)) : [];
   const distinguishing = named.filter((axis) => !ofSize.includes(axis));
   return groupsBy(results, distinguishing, []).flatMap(({ points }) =>
     points

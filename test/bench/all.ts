@@ -23,6 +23,7 @@ const FILES = [
   'run.ts',
   'watching.ts',
   'seed-curves.ts',
+  'clock-cost.ts',
   'stored-runs.ts',
   'bodies.ts',
   'written-algorithms.ts',

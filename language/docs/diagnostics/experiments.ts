@@ -140,9 +140,9 @@ export const EXPERIMENT_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'metric/no-network',
     severity: 'error',
-    when: 'an experiment reads `cableCount` without a network, or `linkBytes` without a collective.',
-    why: 'Bytes per link are counted from the schedules of collectives and workloads.',
-    fix: 'Add `on` and a topology. In a training, read `bytesSent`.',
+    when: 'an experiment reads `cableCount` without a network, or `linkBytes` with a `pretrain` line.',
+    why: 'Bytes per link are counted from the messages of collectives, workloads and `train` lines.',
+    fix: 'Add `on` and a topology, or measure one collective of the step.',
   },
   {
     code: 'metric/unknown-class',
@@ -231,7 +231,7 @@ export const EXPERIMENT_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'expect/significance',
     severity: 'error',
-    when: 'a claim with `significantly` is not about a training run with several seeds, is an equality, or compares values other than means.',
+    when: 'a claim with `significantly` is not about a result that depends on the seed, has only one seed, is an equality, or compares values other than means.',
     why: 'The significance test needs the variance of a difference of means across seeds.',
     fix: 'Add `repeat 10` and compare means with `<` or `>`, or remove `significantly`.',
   },

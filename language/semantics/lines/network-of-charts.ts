@@ -19,9 +19,9 @@ export function networkOfCharts(
     const report = (message: string, hint: string): void =>
       context.report({ ...simpleError('chart/no-network', message, hint), spot: { node, property: 'kind' } });
     if (!run.topology) report('this chart needs a network, found none', 'add `on` and a topology');
-    else if (detail === 'traffic' && !isOperation('allreduce', run)) {
+    else if (detail === 'traffic' && !isOperation('allreduce', run) && !isOperation('train', run)) {
       report(
-        'the load of cables is only drawn for a single collective',
+        'the load of cables is only drawn for a single collective or a training',
         'remove `color`, or write a collective with a message size',
       );
     } else if (network !== 'traffic') network = detail;

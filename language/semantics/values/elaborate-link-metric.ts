@@ -21,8 +21,8 @@ export function elaborateLinkMetric(node: ast.Call, fn: string, context: Context
   const experiment = AstUtils.getContainerOfType(node, ast.isExperiment);
   if (!experiment || !hasNetwork(experiment))
     return refuse('metric/no-network', 'needs a network', 'add `on` and a topology');
-  if (!metric.isOfNetwork && !experiment.statements.some(isMeasuredCollective)) {
-    return refuse('metric/no-network', 'needs a collective such as `allreduce`, found a training');
+  if (!metric.isOfNetwork && !experiment.statements.some((line) => isMeasuredCollective(line) || ast.isTrain(line))) {
+    return refuse('metric/no-network', 'needs a collective such as `allreduce` or a `train` line, found `pretrain`');
   }
   const [argument, ...others] = node.args;
   const usage = `\`${fn}("global")\``;

@@ -20,6 +20,9 @@ export interface LinkTraffic {
   readonly bytes: Float64Array;
 }
 
+/** The start of a note, which the reason follows. */
+export const NOT_COUNTED = 'the bytes on links are not counted';
+
 const REROUTED = 'a link fault changes the routes during the run';
 
 /** A collective is simulated again only if its routes or its algorithm are chosen in the run. */

@@ -2,7 +2,7 @@
  * Adds what an experiment reads of its network to the result of a run: metrics of the hardware, bytes per class of
  * links, and the data of its drawing. These are not cached with the results of points.
  */
-import type { Catalog } from '../../api/descriptor.ts';
+import type { BoundKind, Catalog, TopologyDescriptor } from '../../api/descriptor.ts';
 import { spellNumber } from '../../api/limits.ts';
 import { linkMetricsIn } from '../../api/link-metrics.ts';
 import { HARDWARE_METRICS } from '../../api/metrics.ts';
@@ -18,7 +18,7 @@ import type { PointResult } from '../point-result.ts';
 import { type Prepared, prepareKind } from '../prepare.ts';
 import { runStep } from '../step/run-step.ts';
 import { hardwareOf } from './hardware-metrics.ts';
-import { createTrafficCounter, type LinkTraffic } from './link-traffic.ts';
+import { createTrafficCounter, type LinkTraffic, NOT_COUNTED } from './link-traffic.ts';
 import { MAX_RECORDED_LINKS, recordedNetwork } from './recorded-network.ts';
 
 type Success = Extract<PointResult, { ok: true }>;
@@ -41,7 +41,7 @@ export function createNetworkResults(
   const runCollective = createAllReduceRunner(catalog);
 
   function bytesPerClass(traffic: Prepared<LinkTraffic>): Addition {
-    if (!traffic.ok) return { notes: [`the bytes on links are not counted: ${traffic.failure.message}`] };
+    if (!traffic.ok) return { notes: [`${NOT_COUNTED}: ${traffic.failure.message}`] };
     const { network, bytes } = traffic.value;
     const sumOf = (only: string | undefined): number =>
       bytes.reduce((sum, own, link) => (only === undefined || network.linkClass?.[link] === only ? sum + own : sum), 0);
@@ -64,7 +64,10 @@ export function createNetworkResults(
     if (!topology.ok) return result;
     const key = `${spec.topology.label} ${kindContent(spec.topology)}`;
     const additions: Addition[] = [hardware.get(key, () => ({ metrics: hardwareOf(topology.value, metrics) }))];
-    const traffic = needsTraffic && isOperation('allreduce', spec) ? trafficOf(spec) : undefined;
+    const traffic =
+      needsTraffic && isOperation('allreduce', spec)
+        ? trafficOf(spec)
+        : trafficOfTraining(spec, topology.value, result);
     if (traffic) additions.push(bytesPerClass(traffic));
     if (needsTraffic && isOperation('step', spec)) additions.push(bytesOfStep(spec));
     if (detail) {
@@ -77,13 +80,24 @@ export function createNetworkResults(
               network: recordedNetwork(
                 sent?.network ?? descriptor.build(values),
                 sent?.bytes,
-                result.metrics.time ?? 0,
+                (isOperation('train', spec) ? result.metrics.elapsedTime : result.metrics.time) ?? 0,
               ),
             },
       );
     }
     return additions.reduce(merged, result);
   };
+}
+
+/** The run has counted the bytes itself, on the network that `networkHistory` builds. */
+function trafficOfTraining(
+  spec: RunSpec,
+  topology: BoundKind<TopologyDescriptor>,
+  { linkBytes }: Success,
+): Prepared<LinkTraffic> | undefined {
+  if (!isOperation('train', spec) || !linkBytes) return undefined;
+  const { descriptor, values } = spec.routes ? withAllSwitches(topology) : topology;
+  return { ok: true, value: { network: descriptor.build(values), bytes: Float64Array.from(linkBytes) } };
 }
 
 /** A metric of the run hides an added one of the same name. */

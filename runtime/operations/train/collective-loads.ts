@@ -1,13 +1,16 @@
 /** Converts the busy times of a simulated collective to its load on the links of the whole network. */
 import type { Network } from '../../api/network.ts';
-import type { Load, Pair, Paths } from '../../api/traffic.ts';
+import type { LinkPayload, Load, Pair, Paths } from '../../api/traffic.ts';
 import { cablesOf } from '../../networks/routing/cables.ts';
 import { speedsUnder } from '../../networks/routing/fabric-router.ts';
 import type { Cabling, NetworkHistory } from './network-history.ts';
 import type { Placement, StandIns } from './placements.ts';
 import { subnetworksOf } from './subnetwork.ts';
 
-/** `linkOf` returns the new id of a link, or -1 to leave it out. `busyOf` returns the new time at an index. */
+/**
+ * `linkOf` returns the new id of a link, or `~id` for its copy at a client beside a server. That copy only counts as
+ * payload, because it is never busier than the cable of the server. `busyOf` returns the new time at an index.
+ */
 function mapLoad(load: Load, linkOf: (link: number) => number, busyOf = (i: number): number => load.busy[i]): Load {
   const links: number[] = [];
   const busy: number[] = [];
@@ -17,7 +20,11 @@ function mapLoad(load: Load, linkOf: (link: number) => number, busyOf = (i: numb
     links.push(link);
     busy.push(busyOf(i));
   }
-  return { links, busy, time: load.time };
+  const payload = load.payload && {
+    links: load.payload.links.map(linkOf).map((link) => (link < 0 ? ~link : link)),
+    bytes: load.payload.bytes,
+  };
+  return { links, busy, time: load.time, payload };
 }
 
 /** `load` has the links of the placement's topology. */
@@ -31,10 +38,7 @@ export function onWholeNetwork({ ids }: NetworkHistory, { network }: Cabling, pl
   return mapLoad(placed, idOf, (i) => placed.busy[i] / (sharing?.[placed.links[i]] ?? 1));
 }
 
-/**
- * On a symmetric network, moves the load of the simulated ranks to the actual ones. The cable of a client
- * beside a server is left out, because it is never busier than the cable of the server.
- */
+/** On a symmetric network, moves the load of the simulated ranks to the actual ones. */
 export function onOtherRanks(network: Network, load: Load, { simulated, actual }: StandIns): Load {
   const { from, to, shape } = network;
   const { linkBetween } = subnetworksOf(network);
@@ -44,7 +48,10 @@ export function onOtherRanks(network: Network, load: Load, { simulated, actual }
   return mapLoad(load, (link) => {
     const tail = vertexOf(from[link]);
     const head = vertexOf(to[link]);
-    return tail < 0 || head < 0 ? -1 : linkBetween(tail, head);
+    if (tail >= 0 && head >= 0) return linkBetween(tail, head);
+    const [source, target] = [tail, head].map((vertex) => (vertex < 0 ? ~vertex : vertex));
+    // In a complete graph, the cable between a server and the client beside it has no original.
+    return ~(source === target ? network.outLinks[network.outStart[source]] : linkBetween(source, target));
   });
 }
 
@@ -63,7 +70,7 @@ export function withInterfaces({ first, ids }: NetworkHistory, load: Load, ranks
       ports.set(id, Math.min(load.time, (ports.get(id) ?? 0) + load.busy[i] / interfaces));
     }
   }
-  return { links: [...load.links, ...ports.keys()], busy: [...load.busy, ...ports.values()], time: load.time };
+  return { ...load, links: [...load.links, ...ports.keys()], busy: [...load.busy, ...ports.values()] };
 }
 
 /** By link: the number of these messages that it carries. */
@@ -104,8 +111,21 @@ export function withOtherReply(network: Network, paths: Paths, uploads: readonly
     longestUpload > 0 && !hasEqualDirections(network) ? longestUpload / (longestUpload + longestReply) : 0.5;
   const longest = [...busy.values()].reduce((a, b) => Math.max(a, b), 0);
   const time = share * up.time + (1 - share) * back.time;
-  return { links: [...busy.keys()], busy: [...busy.values()], time: longest > time * (1 + 1e-9) ? longest : time };
+  const payload = up.payload &&
+    back.payload && {
+      links: [...up.payload.links, ...back.payload.links],
+      bytes: [...partOf(up.payload, uploadShareOf), ...partOf(back.payload, (link) => 1 - uploadShareOf(link))],
+    };
+  return {
+    links: [...busy.keys()],
+    busy: [...busy.values()],
+    time: longest > time * (1 + 1e-9) ? longest : time,
+    payload,
+  };
 }
+
+const partOf = ({ links, bytes }: LinkPayload, shareOf: (link: number) => number): readonly number[] =>
+  links.map((link, i) => bytes[i] * shareOf(link));
 
 const equalDirections = new WeakMap<Network, boolean>();
 
@@ -153,7 +173,16 @@ export function loadsOfGroups(
       loads[group].busy.push(joint.busy[i] / users.length);
     }
   }
-  return loads;
+  if (!joint.payload) return loads;
+  const payloads = groups.map(() => ({ links: [] as number[], bytes: [] as number[] }));
+  for (const [i, link] of joint.payload.links.entries()) {
+    const users = usersOf(link);
+    for (const group of users) {
+      payloads[group].links.push(link);
+      payloads[group].bytes.push(joint.payload.bytes[i] / users.length);
+    }
+  }
+  return loads.map((load, group) => ({ ...load, payload: payloads[group] }));
 }
 
 /**

@@ -30,7 +30,7 @@ import { type Bucket, bucketsOf, type MeasuredReduction, type ReductionParts, ti
 import { subnetworksOf } from './subnetwork.ts';
 import { withFaults } from './unlisted-kinds.ts';
 
-export interface CollectiveParts extends Placing, Pick<ReductionParts, 'overlap' | 'runAllReduce'> {
+export interface CollectiveParts extends Placing, Pick<ReductionParts, 'overlap' | 'runAllReduce' | 'countBytes'> {
   readonly history: NetworkHistory;
   readonly paths: Paths;
   /** Receive the algorithms that ran if these are not the named one, and sentences for the results. */
@@ -51,7 +51,7 @@ const SHARED_LINKS =
   'groups that use the same link each get an equal share of it, even while the others are not sending';
 
 export function collectiveTimes(parts: CollectiveParts, message: CollectiveMessage): CollectiveTraffic {
-  const { catalog, history, paths, algorithm, runAllReduce, chosen, notes } = parts;
+  const { catalog, history, paths, algorithm, runAllReduce, countBytes, chosen, notes } = parts;
   const { first, phases, changes } = history;
   const { nRanks } = first.network.shape;
   const serversOf = (count: number) => algorithm.descriptor.servers?.(algorithm.values, count);
@@ -68,7 +68,7 @@ export function collectiveTimes(parts: CollectiveParts, message: CollectiveMessa
     const key = [bucket.size, bucket.sending.isGathered, groups?.size, kindContent(used), kindContent(topology)].join();
     return simulations.get(key, () => {
       const spec = { ...parts.spec, engine, topology, algorithm: used, ...(groups && { groups }) };
-      const found = timeBucket(catalog, bucket, { nRanks: placement.nRanks, spec, runAllReduce });
+      const found = timeBucket(catalog, bucket, { nRanks: placement.nRanks, spec, runAllReduce, countBytes });
       const isCut = !found.ok && found.failure.code === 'topology/disconnected' && faults.length > 0;
       const measured = isCut ? NEVER : required(found);
       const ran = substitution ? used.label : measured.chosen;

@@ -19,6 +19,17 @@ export function busiestLinkOf(history: NetworkHistory, { busy, time, elapsed }: 
   };
 }
 
+/** B, by link of the first network. Copies at a machine beside a rank count for their originals. */
+export function bytesOnLinks({ ids, first }: NetworkHistory, usage: LinkUsage): readonly number[] {
+  const bytes = Array.from(first.network.from, () => 0);
+  for (const [id, own] of usage.bytes.entries()) {
+    const resource = own > 0 ? ids.resourceOf(id) : undefined;
+    if (resource?.kind === 'link' && resource.link < bytes.length) bytes[resource.link] += own;
+  }
+  // Messages are counted piece by piece, which leaves rounding errors.
+  return bytes.map((own) => Number(own.toPrecision(12)));
+}
+
 export const noteOnOverload = ({ name }: BusiestLink): string =>
   `the times of this run are impossible: ${name} has carried more than its bandwidth allows`;
 

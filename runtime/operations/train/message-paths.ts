@@ -11,7 +11,12 @@ type Separate = Parameters<Paths>[2];
 const MAX_CACHED = 2 ** 15;
 
 /** `reached`: the achieved fraction of the bandwidth. `routerOf` gives the paths of a run without a routing. */
-export function messagePaths(history: NetworkHistory, reached: number, routerOf: (network: Network) => Router): Paths {
+export function messagePaths(
+  history: NetworkHistory,
+  reached: number,
+  routerOf: (network: Network) => Router,
+  countsBytes: boolean,
+): Paths {
   const { first, phases, ids } = history;
   const { interfaces, shape } = first.network;
   const byPhase: PhaseRoutes[] = [];
@@ -39,7 +44,9 @@ export function messagePaths(history: NetworkHistory, reached: number, routerOf:
       ];
     }
     const busy = hops.map(({ share, bandwidth }) => share / bandwidth);
-    return { links: hops.map(({ link }) => link), busy, time: busy.reduce((a, b) => Math.max(a, b), 0), hops, latency };
+    const links = hops.map(({ link }) => link);
+    const payload = countsBytes ? { links, bytes: hops.map(({ share }) => share) } : undefined;
+    return { links, busy, time: busy.reduce((a, b) => Math.max(a, b), 0), payload, hops, latency };
   }
 
   return (from, to, separate) => {

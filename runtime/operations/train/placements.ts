@@ -25,7 +25,7 @@ export interface Placement extends Pick<AllReduceSpec, 'topology' | 'algorithm' 
   readonly sharesLinks?: boolean;
   /** By link: among how many groups its bandwidth is divided; 1 if absent. */
   readonly sharing?: readonly number[];
-  /** The link of the whole network for each link of `topology`, or -1; the same if absent. */
+  /** The link of the whole network for each link of `topology`, as `~link` for a copy; the same if absent. */
   readonly linkOf?: readonly number[];
   readonly standIns?: StandIns;
 }

@@ -12,6 +12,7 @@ import type { Message, OverlapDescriptor } from '../../api/workload.ts';
 import { formatQuantity } from '../../base/units/format.ts';
 import { descriptorIn } from '../../bodies/kind-of-value.ts';
 import { backwardPass } from '../../workloads/step/backward-pass.ts';
+import { type LinkTraffic, NOT_COUNTED } from '../network/link-traffic.ts';
 import type { PointResult } from '../point-result.ts';
 import type { Prepared } from '../prepare.ts';
 import { concatenating, type MessageRunner } from './unlisted-kinds.ts';
@@ -21,6 +22,8 @@ export interface ReductionParts {
   readonly spec: Pick<AllReduceSpec, 'id' | 'seed' | 'topology' | 'algorithm' | 'engine' | 'groups'>;
   readonly overlap?: BoundKind<OverlapDescriptor>;
   readonly runAllReduce: MessageRunner;
+  /** Present if the run counts the bytes on its links. */
+  readonly countBytes?: (spec: AllReduceSpec) => Prepared<LinkTraffic>;
 }
 
 /** One of the consecutive collectives that carry a message. */
@@ -64,13 +67,18 @@ export function bucketsOf(
 export function timeBucket(
   catalog: Catalog,
   bucket: Bucket,
-  { nRanks, spec, runAllReduce }: ReductionParts,
+  { nRanks, spec, runAllReduce, countBytes }: ReductionParts,
 ): Prepared<MeasuredReduction> {
   const { size, model = size, reached = 1, isGathered, replyShare } = bucket.sending;
   /** Messages that reach a part of the bandwidth take as long as larger ones at full speed. */
   const run = (bytes: number, collective?: 'allGather', algorithm = spec.algorithm): PointResult => {
-    const found = runAllReduce({ ...spec, algorithm, sentence: 'allreduce', collective, size: bytes / reached });
-    return found.ok ? { ...found, sent: (found.sent ?? 0) * reached } : found;
+    const whole: AllReduceSpec = { ...spec, algorithm, sentence: 'allreduce', collective, size: bytes / reached };
+    const found = runAllReduce(whole);
+    if (!found.ok) return found;
+    const traffic = countBytes?.(whole);
+    if (traffic?.ok === false) notes.add(`${NOT_COUNTED}: ${traffic.failure.message}`);
+    const linkBytes = traffic?.ok ? Array.from(traffic.value.bytes, (own) => own * reached) : undefined;
+    return { ...found, sent: (found.sent ?? 0) * reached, linkBytes };
   };
   const nSenders = spec.groups?.size ?? nRanks;
   const notes = new Set<string>();
@@ -115,11 +123,13 @@ export function timeBucket(
 
 const lacksAllGather = (result: PointResult): boolean => !result.ok && result.failure.code === 'algorithm/collective';
 
-function loadOf({ metrics, linkBusy }: Extract<PointResult, { ok: true }>): Load {
+function loadOf({ metrics, linkBusy, linkBytes }: Extract<PointResult, { ok: true }>): Load {
   const all = linkBusy?.() ?? [];
   const links: number[] = [];
   for (let link = 0; link < all.length; link++) if (all[link] > 0) links.push(link);
-  return { links, busy: links.map((link) => all[link]), time: metrics.time ?? 0 };
+  const used = linkBytes && [...linkBytes.keys()].filter((link) => linkBytes[link] > 0);
+  const payload = used && { links: used, bytes: used.map((link) => linkBytes[link]) };
+  return { links, busy: links.map((link) => all[link]), time: metrics.time ?? 0, payload };
 }
 
 /** The algorithm that runs where the named one cannot. Communication libraries use a ring then. */

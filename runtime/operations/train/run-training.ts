@@ -5,6 +5,7 @@
 
 import type { Catalog } from '../../api/descriptor.ts';
 import type { Expr, KindValue, Value } from '../../api/expr.ts';
+import { countsLinkBytes } from '../../api/link-metrics.ts';
 import type { Metrics, TrainSpec, WatchSpec } from '../../api/run.ts';
 import { usesTorch } from '../../api/torch.ts';
 import type { LinkUsage } from '../../api/traffic.ts';
@@ -19,9 +20,10 @@ import { describeData } from '../../training/methods/data/describe-samples.ts';
 import type { SharesGradients } from '../../training/methods/expected-gradients.ts';
 import { describePlacement } from '../../training/methods/placement.ts';
 import { notesOnLateFaults } from '../late-faults.ts';
+import { NOT_COUNTED } from '../network/link-traffic.ts';
 import { failed, type PointResult } from '../point-result.ts';
 import { createPruner } from './create-pruner.ts';
-import { busiestLinkOf, noteOnOverload } from './link-usage.ts';
+import { busiestLinkOf, bytesOnLinks, noteOnOverload } from './link-usage.ts';
 import type { NetworkHistory } from './network-history.ts';
 import type { createTrainingPreparation } from './prepare-training.ts';
 import { checkAssumedSteps } from './run-length.ts';
@@ -130,9 +132,11 @@ export function runTraining(
     ...traffic.notes,
     ...(site.value ? [site.value.note] : []),
   ];
+  const hasLinkBytes = countsLinkBytes(spec) && !notes.some((note) => note.startsWith(NOT_COUNTED));
   return {
     ok: true,
     metrics,
+    ...(hasLinkBytes && linkUsage && history && { linkBytes: bytesOnLinks(history, linkUsage) }),
     kept: busiestLink ? { ...kept, busiestLink } : kept,
     ...(usesTorch(spec.problem) && isVolatile(parts) && { isVolatile: true }),
     ...(chosen.length > 0 && { chosen: chosen.join(', ') }),

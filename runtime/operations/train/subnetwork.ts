@@ -19,7 +19,7 @@ export interface Subnetworks {
   compareLinks(a: number, b: number): number;
   /**
    * `ranks` get the numbers from 0 on. `~rank` stands for a second machine beside that rank. `numberOf` has the new
-   * number of each vertex, or -1. `linkOf` has the original of each link, or -1 at a second machine.
+   * number of each vertex, or -1. `linkOf` has the original of each link, as `~link` at a second machine.
    */
   of(ranks: readonly number[]): {
     readonly listed: ListedNetwork;
@@ -113,7 +113,7 @@ function createSubnetworks(network: Network): Subnetworks {
         ...(rated && { rated: kept.map(([, , link]) => rated[link]) }),
         ...(shape.reduces && { reducers: switches.map(canReduce) }),
       };
-      const linkOf = kept.map(([tail, head, link]) => (vertices[tail] < 0 || vertices[head] < 0 ? -1 : link));
+      const linkOf = kept.map(([tail, head, link]) => (vertices[tail] < 0 || vertices[head] < 0 ? ~link : link));
       return { listed, numberOf, linkOf };
     },
   };

@@ -1,5 +1,6 @@
 /** Connects the clock of a training run to its network. No message is timed before it is sent. */
 import type { Catalog } from '../../api/descriptor.ts';
+import { countsLinkBytes } from '../../api/link-metrics.ts';
 import type { Network } from '../../api/network.ts';
 import type { TrainSpec } from '../../api/run.ts';
 import type { ServerTraffic, Traffic } from '../../api/traffic.ts';
@@ -7,6 +8,7 @@ import { shapeOfRanks } from '../../collectives/schedule/participants.ts';
 import { createRouter } from '../../networks/routing/routing.ts';
 import type { TrainingParts } from '../../training/loop/start-training.ts';
 import { wholeStepOnly } from '../../training/methods/check-fit.ts';
+import { createTrafficCounter } from '../network/link-traffic.ts';
 import { TrafficError } from '../point-result.ts';
 import { firstError, prepareKind } from '../prepare.ts';
 import { collectiveTimes } from './collective-times.ts';
@@ -14,7 +16,7 @@ import { memoized } from './memoized.ts';
 import { messagePaths } from './message-paths.ts';
 import { type NetworkHistory, networkHistory, required } from './network-history.ts';
 import { createDirectRouter } from './phase-routes.ts';
-import type { MessageRunner } from './unlisted-kinds.ts';
+import { type MessageRunner, withUnlistedKinds } from './unlisted-kinds.ts';
 
 /** Both sets are filled during the run. */
 export interface RunTraffic extends Traffic {
@@ -43,8 +45,9 @@ export function createTraffic(
   if (spec.routes && !oneWay && nLinks === 2 * (nRanks + nSwitches - 1)) {
     notes.add('`routes` has no paths to choose from, because the network is a tree');
   }
-  const directPaths = memoized((reached: number) => messagePaths(history, reached, createDirectRouter));
-  const routedPaths = memoized((reached: number) => messagePaths(history, reached, createRouter));
+  const countsBytes = countsLinkBytes(spec);
+  const directPaths = memoized((reached: number) => messagePaths(history, reached, createDirectRouter, countsBytes));
+  const routedPaths = memoized((reached: number) => messagePaths(history, reached, createRouter, countsBytes));
   const traffic: RunTraffic = {
     chosen,
     notes,
@@ -88,6 +91,7 @@ export function createTraffic(
     paths: routedPaths(1),
     hasFaults: history.faults.length > 0,
     runAllReduce,
+    countBytes: countsBytes ? createTrafficCounter(withUnlistedKinds(catalog)) : undefined,
     chosen,
     notes,
   };

@@ -10,7 +10,7 @@ export const networkChart = defineChart({
   since: '0.6.0',
   summary: 'Draws the ranks, switches and cables of each network, coloured by class or by load.',
   doc: `The layout is the same as in the network view: ranks keep their \`grid\`, and the switches of rows and columns stand at their ends.
-Parallel cables are one line, and one-way links have an arrow. Loads have one plot per network and algorithm, at the last message size and the first seed, all on one colour scale.
+Parallel cables are one line, and one-way links have an arrow. Loads have one plot per network and algorithm, at the last message size and the first seed, all on one colour scale. A training has one plot per point.
 At most ${MAX_PLOTS} plots are drawn. The terminal prints a summary, and the table of the chart lists every cable.`,
   cites: [],
   params: {
@@ -19,8 +19,8 @@ At most ${MAX_PLOTS} plots are drawn. The terminal prints a summary, and the tab
       default: 'class',
       choices: {
         class: 'The class of the links, such as "global".',
-        load: 'The bytes that the collective sends over a cable, in its busier direction.',
-        utilization: 'The load divided by the bandwidth of the cable and the time of the collective.',
+        load: 'The bytes that the collective or the training sends over a cable, in its busier direction.',
+        utilization: 'The load divided by the bandwidth of the cable and the time of the collective or the training.',
       },
       doc: 'What the colours of the cables show.',
     },

@@ -307,11 +307,17 @@ without compression. The times of the slowest of n workers, of backup workers, o
           'The honest workers own all data. Each corrupted worker computes on the part of an honest one, which `epochs` does not count.',
       },
     },
+    concurrentCollectives: {
+      kind: 'boolean',
+      optional: true,
+      isAdded: true,
+      doc: 'Whether the collectives of one group can be in flight together, as if each had its own NCCL communicator. By default, they queue behind each other. It matters for `average` with a `delay`, and under `schedule dataflow`.',
+    },
   },
   subjects: {
     computing: ['count', 'computeTime', 'accelerator', 'jitter', 'stragglers', 'slowdown', 'stragglerRanks', 'drawn'],
     messages: ['gradient', 'reachedBandwidth'],
-    waiting: ['barrier', 'delay', 'serverTime'],
+    waiting: ['barrier', 'delay', 'serverTime', 'concurrentCollectives'],
     compression: ['compressor', 'compressedSize', 'compressionTime', 'errorFeedback', 'feedback', 'feedbackDecay'],
     attacks: ['aggregator', 'corrupted', 'attack', 'dataOwners'],
     'failures and price': ['timeToFailure', 'restart', 'checkpointEvery', 'checkpointTime', 'price'],

@@ -32,9 +32,10 @@ export const admitWithin =
 export const admitAllBut =
   (nDropped: number): AdmissionRule =>
   (workers, arrivals) => {
-    const order = [...workers.keys()].sort((a, b) => arrivals[a] - arrivals[b] || a - b);
-    const last = order[order.length - 1 - nDropped];
-    const close = arrivals[last];
-    const first = workers.filter((_, k) => arrivals[k] < close || (arrivals[k] === close && k <= last));
+    const sorted = new Float64Array(arrivals).sort();
+    const count = workers.length - nDropped;
+    const close = sorted[count - 1];
+    let nAtClose = count - sorted.indexOf(close);
+    const first = workers.filter((_, k) => arrivals[k] < close || (arrivals[k] === close && nAtClose-- > 0));
     return { workers: first, close, isTimedOut: false };
   };

@@ -48,6 +48,8 @@ export function createAllReduces(parts: ChannelParts, pace: Pace, declared: Decl
   /** Ticks, by fragment: end and duration of the all-reduce that `send` has started. */
   const sent = new Float64Array(fragments.length);
   const durations = new Float64Array(fragments.length);
+  /** Ticks, by fragment: see `Timing.queued`. */
+  const queued = new Float64Array(fragments.length);
   /** The fragments that are sent and received next. */
   const turns = new Float64Array(2);
   const isPartial = nSenders < now.length;
@@ -69,9 +71,9 @@ export function createAllReduces(parts: ChannelParts, pace: Pace, declared: Decl
       );
     const message = { sending: sendingAt(fragments[turns[SENT]], parts.step()), gatheredAfter };
     const compression = ticksOf(pace.beforeReduction?.(parts.step()) ?? 0);
+    const queueEnd = parts.communicators.busyUntil(everyone, componentsOf(turns[SENT]));
     const arrivals: Arrivals = {
-      readyAt: (worker) =>
-        Math.max(doneAt[worker] + compression, serverRounds.replyArrival(worker), parts.delayedUntil),
+      readyAt: (worker) => Math.max(doneAt[worker] + compression, serverRounds.replyArrival(worker), queueEnd),
       computedAt: (worker) =>
         doneAt[worker] < Infinity ? doneAt[worker] - Math.max(0, resultArrival(worker) - now[worker]) : Infinity,
     };
@@ -79,6 +81,11 @@ export function createAllReduces(parts: ChannelParts, pace: Pace, declared: Decl
     served = { candidates: workers, admitted: admission.workers };
     return admission;
   }
+
+  /** The fragments are disjoint, so the index of each stands for its components. */
+  const componentsOf = (turn: number): Participants['components'] => (fragments.length > 1 ? [turn] : undefined);
+  const inFragment = (who: Participants, turn: number): Participants =>
+    fragments.length > 1 ? { ...who, components: componentsOf(turn) } : who;
 
   function nextTurn(of: number): number {
     const turn = turns[of];
@@ -136,20 +143,25 @@ export function createAllReduces(parts: ChannelParts, pace: Pace, declared: Decl
     },
     reduce() {
       const who = participants();
-      ofFragments[nextTurn(SENT)].reduce(who);
+      const turn = nextTurn(SENT);
+      ofFragments[turn].reduce(inFragment(who, turn));
       update(who.senders);
     },
     send() {
       isDelayed = true;
       const who = participants();
       const turn = nextTurn(SENT);
-      const [collective] = ofFragments[turn].start(who, true);
+      const [collective] = ofFragments[turn].start(inFragment(who, turn), true);
       sent[turn] = collective?.end ?? 0;
+      queued[turn] = collective?.queued ?? 0;
       durations[turn] = collective ? (collective.senders.length / now.length) * collective.total : 0;
     },
     receive() {
       const turn = nextTurn(RECEIVED);
-      for (const worker of everyone) ledger.receive(worker, sent[turn], durations[turn], null);
+      for (const worker of everyone) {
+        ledger.queueDelays.wait(worker, sent[turn], queued[turn]);
+        ledger.receive(worker, sent[turn], durations[turn], null);
+      }
       update(selected ?? (isPartial ? everyone.slice(0, nSenders) : undefined));
     },
   };

@@ -4,6 +4,7 @@ import type { Channel, Dependency } from '../../api/sending.ts';
 import type { Sending } from '../../api/team.ts';
 import type { Paths, Traffic } from '../../api/traffic.ts';
 import { createCollectives } from './collectives.ts';
+import type { Communicators } from './communicators.ts';
 import { AVAILABLE, joined, type RunDataflow } from './dataflow.ts';
 import type { DeferredDowntime, Downtime } from './failures.ts';
 import type { Journal } from './journal.ts';
@@ -30,8 +31,7 @@ export interface ChannelParts {
   readonly compressed: Float64Array;
   /** By worker. */
   readonly nGradients: Float64Array;
-  /** Ticks, the end of the delayed averages. Collectives run in the order of their calls, whatever links they use. */
-  delayedUntil: number;
+  readonly communicators: Communicators;
   /** Present with backup workers that can fail. */
   readonly downtime?: Downtime;
   readonly deferred?: DeferredDowntime;
@@ -41,6 +41,8 @@ export interface ChannelParts {
   dataflow?: RunDataflow;
   /** Receives sentences for the results. */
   readonly notes: Set<string>;
+  /** Whether a link has made a client miss a round although it had computed in time. */
+  readonly lateness: { isCausedByLink: boolean };
   step(): number;
   /** A worker computes for `ticks`, during which it can fail. */
   work(worker: number, ticks: number, name: string): void;
@@ -86,7 +88,10 @@ export function createChannel(parts: ChannelParts, carried: Carried): Channel {
   }
 
   /** Returns what each receiver has to wait for. */
-  function inBackground(flights: readonly Flight[], { values }: RunDataflow): ReadonlyMap<number, Dependency> {
+  function inBackground(
+    flights: readonly Flight[],
+    { values, readyWithoutQueue }: RunDataflow,
+  ): ReadonlyMap<number, Dependency> {
     const last = new Map<number, Flight>();
     for (const flight of flights) {
       const other = last.get(flight.path.to);
@@ -96,9 +101,11 @@ export function createChannel(parts: ChannelParts, carried: Carried): Channel {
     for (const [worker, flight] of last) {
       const at = arrivalOf(flight);
       const duration = flight.duration - (flight.begin - flight.start);
-      ledger.communicate(duration, 0);
+      ledger.communicate(duration);
       ledger.tracer?.add(worker, 'sending', at - duration, at);
-      results.set(worker, { at, sending: values[flight.path.from].sending + duration, missed: AVAILABLE.missed });
+      const { from } = flight.path;
+      const queued = flight.start - readyWithoutQueue(from);
+      results.set(worker, { at, sending: values[from].sending + duration, queued, missed: AVAILABLE.missed });
     }
     return results;
   }

@@ -8,16 +8,18 @@ import type { Graph } from '../../api/graph.ts';
 import type { Channel } from '../../api/sending.ts';
 import type { LinkUsage, Traffic } from '../../api/traffic.ts';
 import type { TEAM_METRICS } from '../../api/training.ts';
+import { noteOnLateClients, noteOnQueue } from '../../base/text/measured-notes.ts';
 import { prefixState } from '../methods/gradient-method.ts';
+import { createActivityLog } from './activity-log.ts';
 import { createAllReduces } from './all-reduces.ts';
 import { type Carried, type ChannelParts, createChannel, neighboursOf } from './channels.ts';
+import { createCommunicators, WITHOUT_QUEUE } from './communicators.ts';
 import { createDataflow, type RunDataflow } from './dataflow.ts';
 import { createDowntime, createRecovery, type Downtime, deferDowntime } from './failures.ts';
 import { createFreeRunning } from './free-running.ts';
-import { createIntervalLog } from './interval-log.ts';
 import { createJournal } from './journal.ts';
 import { createLedger, type Ledger, type TimeMetrics, type Tracer } from './ledger.ts';
-import { minOf } from './links/exchange-table.ts';
+import { maxOf, minOf } from './links/exchange-table.ts';
 import { Occupancy, type OccupancyParts } from './links/occupancy.ts';
 import { createTransport } from './links/transport.ts';
 import { createMatmulClock } from './matmul-clock.ts';
@@ -53,7 +55,7 @@ export interface ClockParts {
 export interface RunClock extends Clock {
   /** Whether the run has simulated time. */
   readonly isRunning: boolean;
-  readonly ledger: Pick<Ledger, 'now' | 'sent' | 'payload' | 'onSent' | 'tracer'>;
+  readonly ledger: Pick<Ledger, 'now' | 'sent' | 'payload' | 'admittedShare' | 'onSent' | 'tracer'>;
   /** Must be called before each step if the workers change what they send during the run. */
   begin(step: number): void;
   /** Whether no worker has computed since the last call. */
@@ -80,9 +82,14 @@ export interface RunClock extends Clock {
   elapsed(): number;
   /** For the end of a run; `undefined` without a network. */
   linkUsage(): LinkUsage | undefined;
+  /** For the end of a run: the notes that state a measured value. */
+  measuredNotes(): readonly string[];
 }
 
 export type ClockMetrics = TimeMetrics & Record<'wallClock' | (typeof TEAM_METRICS)[number]['name'], number>;
+
+/** A queue that costs a smaller share of the run gets no note. */
+const MIN_NOTED_SHARE = 1e-3;
 
 export function createClock(parts: ClockParts): RunClock {
   const { nWorkers, declared, pace = {}, traffic = {}, graph, defers, tracer, notes = new Set() } = parts;
@@ -103,9 +110,7 @@ export function createClock(parts: ClockParts): RunClock {
 
   // The server of asynchronous workers has the model, so the failure of a worker causes no rollback.
   const rollsBack = failures?.checkpoints !== undefined && !isAsynchronous;
-  let mayHaveDeadline = false;
-  const mayInterrupt = (): boolean => nDropped > 0 || (deferred !== undefined && mayHaveDeadline);
-  const drawn = failures && !rollsBack ? createDowntime(failures, nWorkers, mayInterrupt) : undefined;
+  const drawn = failures && !rollsBack ? createDowntime(failures, nWorkers) : undefined;
   const compressesAfterGradient = pace.beforeReduction !== undefined && !isAsynchronous && nDropped === 0;
   const deferred = drawn && (defers || compressesAfterGradient) ? deferDowntime(drawn, ledger) : undefined;
   const downtime: Downtime | undefined = deferred ?? drawn;
@@ -120,6 +125,7 @@ export function createClock(parts: ClockParts): RunClock {
   const last = new Float64Array(nWorkers);
   const compressed = new Float64Array(nWorkers);
   const nGradients = new Float64Array(nWorkers);
+  const lateness = { isCausedByLink: false };
   const ofChannels: ChannelParts = {
     ledger,
     traffic,
@@ -136,7 +142,8 @@ export function createClock(parts: ClockParts): RunClock {
     deferred,
     journal,
     notes,
-    delayedUntil: 0,
+    lateness,
+    communicators: pace.concurrentCollectives ? WITHOUT_QUEUE : createCommunicators(nWorkers, nLinkIds),
     step: () => step,
     work,
     onReduced: () => {
@@ -195,7 +202,7 @@ export function createClock(parts: ClockParts): RunClock {
     work(worker, draw(worker));
   }
   function computeAll(): Int32Array {
-    if (race) return race.step(ofChannels.everyone);
+    if (race) return race.step();
     for (let worker = 0; worker < nWorkers; worker++) compute(worker);
     return everyone;
   }
@@ -206,6 +213,15 @@ export function createClock(parts: ClockParts): RunClock {
     hasExchanged = true;
     messages.exchange(pattern, early ? before : now);
     before.set(now);
+  }
+
+  /** s. Even without a queue, the run lasts as long as its busiest link and its busiest worker need. */
+  function queueCost(): number {
+    const cost = secondsOf(ledger.queueCost());
+    if (cost === 0) return 0;
+    const end = ledger.latest();
+    const computed = ledger.computing.map((ticks, worker) => ticks - ledger.abandoned[worker]);
+    return Math.min(cost, secondsOf(end) - Math.max(maxOf(occupancy.busyUntil(end)), secondsOf(maxOf(computed))));
   }
 
   const free = createFreeRunning(ledger, (worker) => {
@@ -255,8 +271,7 @@ export function createClock(parts: ClockParts): RunClock {
     matmuls,
     track(overlaps, hasDeadline) {
       // A plugin can use deadlines without passing `hasDeadline`.
-      mayHaveDeadline ||= hasDeadline ?? true;
-      if (hasDeadline) ledger.waits ??= createIntervalLog(nWorkers);
+      if (hasDeadline ?? true) ledger.log ??= createActivityLog(nWorkers);
       ofChannels.dataflow = createDataflow(ofChannels, overlaps);
       return ofChannels.dataflow;
     },
@@ -297,7 +312,8 @@ export function createClock(parts: ClockParts): RunClock {
       const one = server.serve(rounds);
       ledger.compute(one.worker, one.computed, 0, null);
       now[one.worker] = one.at;
-      ledger.communicate(one.waited, one.waited);
+      ledger.communicate(one.waited);
+      ledger.expose(one.worker, one.at, one.waited);
       const { size, model = size } = sending();
       ledger.addPayload(size, model);
       ledger.send(one.sent);
@@ -319,7 +335,20 @@ export function createClock(parts: ClockParts): RunClock {
     linkUsage() {
       if (nLinkIds === 0) return undefined;
       const end = ledger.latest();
-      return { busy: occupancy.busyUntil(end), time: secondsOf(end), elapsed: secondsOf(end + network.delay()) };
+      return {
+        busy: occupancy.busyUntil(end),
+        bytes: occupancy.bytes,
+        time: secondsOf(end),
+        elapsed: secondsOf(end + network.delay()),
+      };
+    },
+    measuredNotes() {
+      const cost = queueCost();
+      const elapsed = secondsOf(ledger.latest() + network.delay());
+      return [
+        ...(cost > MIN_NOTED_SHARE * elapsed ? [noteOnQueue(cost, elapsed)] : []),
+        ...(lateness.isCausedByLink ? [noteOnLateClients(ledger.admittedShare())] : []),
+      ];
     },
     measure() {
       const times = ledger.measure(recovery?.delay());

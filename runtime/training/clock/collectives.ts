@@ -4,21 +4,12 @@ import type { Reduction } from '../../api/traffic.ts';
 import { type Admission, type AdmissionRule, admitAll, admitWithin } from './admission.ts';
 import type { Carried, ChannelParts } from './channels.ts';
 import { AVAILABLE, joined } from './dataflow.ts';
-import { createIntervalLog, type IntervalLog } from './interval-log.ts';
-import { type Block, bookReduction } from './links/book-reduction.ts';
 import { byStage, resultSize } from './payload.ts';
+import { runCollective, type Timing } from './run-collective.ts';
 import { type Arrivals, createServerRounds, type ServerRounds } from './server-rounds.ts';
 import { ticksOf } from './ticks.ts';
 
 type Groups = readonly (readonly number[])[];
-
-/** In ticks. */
-export interface Timing {
-  readonly end: number;
-  readonly total: number;
-  /** The part of `total` after the last sender was ready. An `overlap` line hides the rest behind the gradient. */
-  readonly exposed: number;
-}
 
 /** The collective of one group. */
 interface Collective extends Timing {
@@ -40,9 +31,9 @@ export function createCollectives(
   serverRounds: ServerRounds | undefined = parts.traffic.servers && createServerRounds(parts, parts.traffic.servers),
 ): Collectives {
   const { among, isMasked, isGather, gatheredAfter = 0, compression, isInEveryStep } = carried;
-  const { ledger, traffic, everyone, last, compressed, nGradients, deferred, dataflow, journal } = parts;
+  const { ledger, traffic, everyone, last, compressed, nGradients, deferred, dataflow, communicators } = parts;
   const { occupancy } = parts.transport;
-  const { now, computing, abandoned } = ledger;
+  const { now, computing, queueDelays } = ledger;
   const overlaps = dataflow?.overlaps === true;
   const name = carried.sending.isGathered ? 'all-gather' : 'all-reduce';
   const stageNow = byStage(carried.sending, parts.step, (sending) => ({
@@ -68,17 +59,10 @@ export function createCollectives(
   const returnedAt: number[] = [];
   /** Ticks, by worker: until when it waits for late workers. */
   const deadlines = new Float64Array(now.length);
-  /** Those of the ledger at the previous call. */
-  const [computedBefore, abandonedBefore] = [new Float64Array(now.length), new Float64Array(now.length)];
-  const computedSinceCall = (worker: number): number =>
-    computing[worker] - computedBefore[worker] - (abandoned[worker] - abandonedBefore[worker]);
-  /** With a deadline: the computations before earlier calls. A worker that did not send can still be busy with them. */
-  let earlierWork: IntervalLog | undefined;
+  /** `ledger.computing` at the previous call. */
+  const computedBefore = new Float64Array(now.length);
   function endCall(): void {
-    if (!dataflow) return;
-    if (earlierWork) for (const worker of everyone) earlierWork.add(worker, now[worker], computedSinceCall(worker));
-    computedBefore.set(computing);
-    abandonedBefore.set(abandoned);
+    if (dataflow) computedBefore.set(computing);
   }
 
   const sendersOf = (groups: Participants['groups'] = usual, senders?: readonly number[]) => {
@@ -128,59 +112,43 @@ export function createCollectives(
     return stage.usual;
   }
 
-  /** The collective of one group, which starts when its last sender is ready. */
-  function runCollective(
-    members: readonly number[],
-    senders: readonly number[],
-    reductions: readonly Reduction[],
-    readyTimes: ArrayLike<number>,
-    isDelayed: boolean,
-  ): Timing {
-    for (let i = 0; i < reductions.length; i++) ledger.send(reductions[i].bytes);
-    if (isDelayed && reductions.some(({ left }) => left > 0)) parts.notes.add(NOT_OVERLAPPED);
-    const slowest = latestOf(readyTimes, senders);
-    const followsGradient = !isDelayed && readyTimes[slowest] === now[slowest];
-    const computed = followsGradient ? last[slowest] + (isInEveryStep ? compressed[slowest] : 0) : 0;
-    const ready = Math.max(readyTimes[slowest], deadlines[slowest], parts.delayedUntil);
-    const isBlocking = !isDelayed && !overlaps;
-    const { tracer } = ledger;
-    const timing = timeReductions(reductions, computed, ready, (reduction, at) => {
-      const block = bookReduction(occupancy, reduction, at, overlaps ? senders : undefined);
-      tracer?.onReduction?.({ ...block, senders, start: at, bytes: reduction.bytes }, isBlocking);
-      return block;
-    });
-    journal?.add({
-      entries: [{ senders, receivers: members }],
-      start: ready,
-      isExact: isBlocking && ready === now[latestOf(now, senders)],
-      repeat: (on, [from]) => [
-        timeReductions(reductions, computed, from, (reduction, at) => bookReduction(on.occupancy, reduction, at)).end,
-      ],
-    });
-    if (tracer)
-      for (const worker of senders) tracer.add(worker, 'sending', timing.end - timing.total, timing.end, name);
-    return timing;
+  /** By worker: when it can upload. Separate uploads queue behind the delayed means of their group. */
+  function afterQueue({ groups = usual, components }: Participants, ready: (worker: number) => number) {
+    const queueEnds = new Float64Array(now.length);
+    for (const members of overlaps ? [] : groups) {
+      const end = communicators.busyUntil(members, components);
+      if (end > 0) for (const worker of members) queueEnds[worker] = end;
+    }
+    return (worker: number): number => Math.max(ready(worker), queueEnds[worker]);
   }
 
-  const uploadsAt = (worker: number): number => Math.max(readyAt(worker), parts.delayedUntil);
-
   /** By group; `undefined` unless servers receive separate uploads in this round. */
-  function runServerRounds(groups: Groups, sending: Groups, isDelayed: boolean): readonly Timing[] | undefined {
-    if (serverRounds?.isOpen === false && traffic.servers?.isEager) {
+  function runServerRounds(participants: Participants, sending: Groups, isDelayed: boolean): Timing[] | undefined {
+    if (!serverRounds || !(serverRounds.isOpen || traffic.servers?.isEager)) return undefined;
+    const uploadsAt = afterQueue(participants, readyAt);
+    if (!serverRounds.isOpen)
       serverRounds.open(stageNow(), sending, { readyAt: uploadsAt, computedAt: uploadsAt }, admitAll);
-    }
-    return serverRounds?.isOpen ? serverRounds.finish(uploadsAt, groups, !isDelayed && !overlaps) : undefined;
+    if (!serverRounds.isOpen) return undefined;
+    const lastOf = (group: number, time: (worker: number) => number): number =>
+      sending[group].reduce((last, worker) => Math.max(last, time(worker)), 0);
+    return serverRounds
+      .finish(uploadsAt, participants.groups ?? usual, !isDelayed && !overlaps)
+      .map((timing, group) => ({ ...timing, queued: lastOf(group, uploadsAt) - lastOf(group, readyAt) }));
   }
 
   /** Opens a round whose deadline counts arrivals at the servers; `undefined` without servers. */
-  function admitAtServers(sending: Groups, rule: AdmissionRule): readonly Admission[] | undefined {
+  function admitAtServers(
+    participants: Participants,
+    sending: Groups,
+    rule: AdmissionRule,
+  ): readonly Admission[] | undefined {
     if (!serverRounds) return undefined;
     const ticks = compressionTicks();
     const waits = everyone.map((worker) => dataflow?.downloads.takeWait(worker) ?? 0);
     const compressedAt = (worker: number) =>
       ticks > 0 ? Math.max(readyAt(worker), now[worker]) + ticks : readyAt(worker);
     const arrivals: Arrivals = {
-      readyAt: (worker) => (waits[worker] < Infinity ? Math.max(compressedAt(worker), parts.delayedUntil) : Infinity),
+      readyAt: afterQueue(participants, (worker) => (waits[worker] < Infinity ? compressedAt(worker) : Infinity)),
       computedAt: (worker) => compressedAt(worker) - (waits[worker] < Infinity ? waits[worker] : 0),
     };
     return serverRounds.open(stageNow(), sending, arrivals, rule);
@@ -189,13 +157,18 @@ export function createCollectives(
   /** A late worker stops the computations that have delayed it. */
   function stop(worker: number, deadline: number): void {
     if (now[worker] <= deadline || readyAt(worker) !== now[worker]) return;
-    const computed = computedSinceCall(worker);
-    const unfinished = deferred?.interrupt(worker, deadline) ?? computed;
-    const earlier = earlierWork?.takeAfter(worker, deadline) ?? 0;
-    ledger.abandon(worker, deadline, earlier + Math.max(0, Math.min(computed, unfinished)));
-    // The earlier part must not reduce `computedSinceCall`.
-    abandonedBefore[worker] += earlier;
-    dataflow?.downloads.stopWaiting(worker, deadline);
+    const at = Math.max(deadline, ledger.log?.knownFrom(worker) ?? 0);
+    if (at > deadline) parts.notes.add(FORGOTTEN);
+    const undone = ledger.cut(worker, at);
+    deferred?.interrupt(worker, at, undone);
+    if (deferred && deferred.downUntil[worker] > at) ledger.tracer?.onRelease?.([worker], deferred.downUntil[worker]);
+  }
+
+  function lastReadyWithoutQueue(senders: readonly number[]): number {
+    let last = 0;
+    for (const worker of senders)
+      last = Math.max(last, dataflow?.readyWithoutQueue(worker) ?? now[worker] - queueDelays.ticks[worker]);
+    return last;
   }
 
   function missedBy(
@@ -215,7 +188,7 @@ export function createCollectives(
   }
 
   function start(participants: Participants, isDelayed: boolean): readonly Collective[] {
-    const { senders: all = everyone, groups = usual } = participants;
+    const { senders: all = everyone, groups = usual, components } = participants;
     if (all.length === 0) return [];
     const sending = sendersOf(groups, participants.senders);
     if (parts.countsPayload) countPayload(groups, sending);
@@ -223,7 +196,7 @@ export function createCollectives(
     dataflow?.prepare(all);
     if (compression) compress(all);
     deferred?.settle();
-    const served = runServerRounds(groups, sending, isDelayed);
+    const served = runServerRounds(participants, sending, isDelayed);
     const byGroup = served ? undefined : reductionsOf(sending, groups.length > 1);
     const readyTimes = dataflow ? everyone.map(readyAt) : now;
     round++;
@@ -232,16 +205,33 @@ export function createCollectives(
       const members = groups[group];
       const senders = sending[group];
       if (senders.length === 0) continue;
-      const { end, total, exposed } =
-        served?.[group] ?? runCollective(members, senders, byGroup?.[group] ?? NO_REDUCTIONS, readyTimes, isDelayed);
+      const slowest = latestOf(readyTimes, senders);
+      const delayOfStart = readyTimes[slowest] - lastReadyWithoutQueue(senders);
+      const followsGradient = !isDelayed && readyTimes[slowest] === now[slowest];
+      const { end, total, exposed, queued } =
+        served?.[group] ??
+        runCollective(parts, {
+          name,
+          members,
+          senders,
+          components,
+          reductions: byGroup?.[group] ?? NO_REDUCTIONS,
+          ready: Math.max(readyTimes[slowest], deadlines[slowest]),
+          computed: followsGradient ? last[slowest] + (isInEveryStep ? compressed[slowest] : 0) : 0,
+          isDelayed,
+        });
+      if (overlaps || isDelayed)
+        for (const one of communicators.of(members, components)) one.busyUntil = Math.max(one.busyUntil, end);
       const missed = senders.length < members.length ? missedBy(senders, end, sending, isDelayed) : AVAILABLE.missed;
-      collectives.push({ members, senders, end, total, exposed, missed });
+      collectives.push({ members, senders, end, total, exposed, queued: queued + delayOfStart, missed });
     }
     if (dataflow) deadlines.fill(0);
     lateClients = undefined;
-    if (isDelayed && !overlaps)
-      for (const { end } of collectives) parts.delayedUntil = Math.max(parts.delayedUntil, end);
     return collectives;
+  }
+
+  function followQueue({ members, end, queued }: Collective): void {
+    for (const worker of members) queueDelays.wait(worker, end, queued);
   }
 
   /** Sets what the results wait for. */
@@ -251,9 +241,9 @@ export function createCollectives(
     const { values } = dataflow;
     const before = values.slice();
     if (!isMasked) values.fill(AVAILABLE);
-    for (const { members, senders, end, total, missed } of collectives) {
+    for (const { members, senders, end, total, queued, missed } of collectives) {
       const sending = senders.reduce((most, worker) => Math.max(most, before[worker].sending), 0) + total;
-      const result = { at: end, sending: overlaps ? sending : 0, missed: AVAILABLE.missed };
+      const result = overlaps ? { at: end, sending, queued, missed: AVAILABLE.missed } : { ...AVAILABLE, at: end };
       const [ofOthers, sent] = [{ ...result, missed }, new Set(senders)];
       for (const worker of members) values[worker] = joined(values[worker], sent.has(worker) ? result : ofOthers);
     }
@@ -261,18 +251,19 @@ export function createCollectives(
 
   return {
     start,
-    inTime({ senders = everyone, groups }, seconds) {
+    inTime(participants, seconds) {
+      const { senders = everyone, groups = usual } = participants;
       if (!parts.isRunning) parts.notes.add('`deadline` has no effect, because the run has no simulated time');
-      earlierWork ??= createIntervalLog(now.length);
       if (senders.length === 0) return senders;
       dataflow?.prepare(senders);
       deferred?.settle();
       const sending = sendersOf(groups, senders);
       const rule = admitWithin(ticksOf(seconds));
-      const atServers = admitAtServers(sending, rule);
+      const atServers = admitAtServers(participants, sending, rule);
       const admissions = atServers ?? sending.map((own) => rule(own, own.map(readyAt)));
       const inTime = new Set(admissions.flatMap(({ workers }) => workers));
       for (const [group, { close, isTimedOut }] of admissions.entries()) {
+        if (isTimedOut) ledger.tracer?.onRelease?.(groups[group], close);
         for (const worker of isTimedOut ? sending[group] : []) {
           if (inTime.has(worker)) deadlines[worker] = close;
           else {
@@ -281,17 +272,19 @@ export function createCollectives(
           }
         }
       }
-      const earliest = everyone.reduce((first, worker) => Math.min(first, readyAt(worker), now[worker]), Infinity);
-      for (const log of [earlierWork, ledger.waits]) log?.forgetUntil(earliest);
+      ledger.countUpdates(senders.length, inTime.size);
       lateClients = atServers && senders.filter((worker) => !inTime.has(worker));
       return [...inTime];
     },
     reduce(participants = {}) {
       const collectives = start(participants, false);
-      for (const { members, senders, end, total, exposed } of collectives) {
-        if (!overlaps) waitUntil(now, members, end);
-        ledger.communicate(senders.length * total, overlaps ? 0 : senders.length * exposed);
-        if (ledger.waits && !overlaps) for (const worker of senders) ledger.waits.add(worker, end, exposed);
+      for (const collective of collectives) {
+        const { members, senders, end, total, exposed } = collective;
+        ledger.communicate(senders.length * total);
+        if (overlaps) continue;
+        followQueue(collective);
+        ledger.exposeAll(senders, end, exposed);
+        waitUntil(now, members, end);
       }
       deliver(collectives);
       endCall();
@@ -308,9 +301,11 @@ export function createCollectives(
       endCall();
       if (!isMasked) dataflow?.values.fill(AVAILABLE);
       return () => {
-        for (const { members, senders, end, total } of collectives) {
-          if (overlaps) ledger.communicate(senders.length * total, 0);
+        for (const collective of collectives) {
+          const { members, senders, end, total } = collective;
+          if (overlaps) ledger.communicate(senders.length * total);
           else {
+            followQueue(collective);
             for (const worker of senders) ledger.receive(worker, end, total, null);
             waitUntil(now, members, end);
           }
@@ -323,7 +318,8 @@ export function createCollectives(
   };
 }
 
-const NOT_OVERLAPPED = '`overlap` splits a delayed average into buckets, but does not start it earlier';
+const FORGOTTEN =
+  'a deadline was so far behind some workers that they stopped later than it; their times are upper bounds';
 const NO_REDUCTIONS: readonly Reduction[] = [];
 
 /** The first of the workers with the latest time. */
@@ -335,26 +331,4 @@ function latestOf(times: ArrayLike<number>, workers: readonly number[]): number 
 
 function waitUntil(now: Float64Array, workers: readonly number[], end: number): void {
   for (let i = 0; i < workers.length; i++) if (now[workers[i]] < end) now[workers[i]] = end;
-}
-
-/**
- * Times consecutive reductions, each of which starts when its gradients are ready. The gradient took `computed`
- * and is complete at `ready`. All times are in ticks.
- */
-function timeReductions(
-  reductions: readonly Reduction[],
-  computed: number,
-  ready: number,
-  book: (reduction: Reduction, start: number) => Block,
-): Timing {
-  let total = 0;
-  let end = Number.NEGATIVE_INFINITY;
-  for (let i = 0; i < reductions.length; i++) {
-    const start = Math.max(end, -reductions[i].left * computed);
-    const { duration, queued } = book(reductions[i], ready + start);
-    total += duration - queued;
-    end = start + duration;
-  }
-  const exposed = Math.max(0, end);
-  return { end: ready + exposed, total, exposed: Math.min(exposed, total) };
 }

@@ -6,6 +6,7 @@ import type { Dataflow, Dependency, MissedMean } from '../../api/sending.ts';
 import type { ChannelParts } from './channels.ts';
 import { createDownloads, type Downloads } from './downloads.ts';
 import { minOf } from './links/exchange-table.ts';
+import { withoutQueue } from './queue-delays.ts';
 import { toleranceAt } from './ticks.ts';
 
 export const AVAILABLE: Dependency = { at: 0, sending: 0, missed: [] };
@@ -16,8 +17,10 @@ export function joined(a: Dependency, b: Dependency): Dependency {
   if (a === AVAILABLE) return b;
   const last = b.at > a.at ? b : a;
   const missed = latestOfEachCall(a.missed, b.missed);
-  if (missed === b.missed && b.at === last.at && b.sending === last.sending) return b;
-  return missed === last.missed ? last : { at: last.at, sending: last.sending, missed };
+  const queued = last.at - Math.max(withoutQueue(a), withoutQueue(b));
+  if (queued < (last.queued ?? 0)) return { at: last.at, sending: last.sending, queued, missed };
+  if (missed === b.missed && b.at === last.at && b.sending === last.sending && b.queued === last.queued) return b;
+  return missed === last.missed ? last : { at: last.at, sending: last.sending, queued: last.queued, missed };
 }
 
 /** One download replaces all earlier means of the same call, as a client downloads the current model of its server. */
@@ -38,6 +41,8 @@ export interface RunDataflow extends Dataflow {
   newCall(): MissedMean['call'];
   /** Ticks, the time from which a worker can send the arguments of the current call. */
   readyAt(worker: number): number;
+  /** The same if collectives did not queue; see `QueueDelays`. */
+  readyWithoutQueue(worker: number): number;
   /**
    * The workers are about to send the arguments of the current call: they download the means that they have missed. If
    * calls block, they also wait for messages that were still on their way when a deadline stopped them.
@@ -53,6 +58,8 @@ export function createDataflow(parts: ChannelParts, overlaps: boolean): RunDataf
   const values = Array.from(now, () => AVAILABLE);
   /** Ticks, when each worker began the step. No call of the step starts earlier. */
   const begun = new Float64Array(now.length);
+  const delays = ledger.queueDelays.ticks;
+  const delaysAtBegin = new Float64Array(now.length);
   const downloads = createDownloads(parts, values, overlaps ? begun : now);
   let nCalls = 0;
   if (overlaps) transport.occupancy.keepFrom(() => minOf(begun));
@@ -66,11 +73,10 @@ export function createDataflow(parts: ChannelParts, overlaps: boolean): RunDataf
     // A message keeps travelling while its receiver restarts.
     if (deferred && workers.some(mustWait)) deferred.settle();
     for (const worker of workers) {
+      const { at, sending, queued = 0 } = values[worker];
+      if (overlaps) ledger.queueDelays.wait(worker, at, queued);
       if (!mustWait(worker)) continue;
-      const { at, sending } = values[worker];
-      const exposed = Math.min(at - now[worker], sending);
-      ledger.communicate(0, exposed);
-      ledger.waits?.add(worker, at, exposed);
+      ledger.expose(worker, at, Math.min(at - now[worker], sending));
       now[worker] = at;
     }
   }
@@ -82,6 +88,13 @@ export function createDataflow(parts: ChannelParts, overlaps: boolean): RunDataf
     newCall: () => nCalls++,
     readyAt: (worker) =>
       Math.max(overlaps ? Math.max(begun[worker], values[worker].at) : now[worker], deferred?.downUntil[worker] ?? 0),
+    readyWithoutQueue: (worker) =>
+      Math.max(
+        overlaps
+          ? Math.max(begun[worker] - delaysAtBegin[worker], withoutQueue(values[worker]))
+          : now[worker] - delays[worker],
+        (deferred?.downUntil[worker] ?? 0) - delays[worker],
+      ),
     prepare(workers) {
       downloads.fetch(workers);
       if (!overlaps) wait(workers);
@@ -94,11 +107,13 @@ export function createDataflow(parts: ChannelParts, overlaps: boolean): RunDataf
     computed(workers) {
       if (!overlaps) return;
       deferred?.settle();
-      for (const worker of workers) values[worker] = { at: now[worker], sending: 0, missed: values[worker].missed };
+      for (const worker of workers)
+        values[worker] = { at: now[worker], sending: 0, queued: delays[worker], missed: values[worker].missed };
     },
     beginStep() {
       begun.set(now);
-      deferred?.forgetUntil(minOf(begun));
+      delaysAtBegin.set(delays);
+      ledger.log?.forgetUntil(minOf(begun));
     },
     endStep(iterates) {
       if (overlaps) ledger.expect(iterates);

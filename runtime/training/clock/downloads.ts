@@ -9,8 +9,6 @@ export interface Downloads {
   fetch(workers: readonly number[]): void;
   /** Returns for how long a worker has waited for downloads since the previous call; infinite if one never arrives. */
   takeWait(worker: number): number;
-  /** A worker no longer waits for its downloads after `time`. They continue, but not as its communication time. */
-  stopWaiting(worker: number, time: number): void;
   /** Stops the downloads of a worker that have not arrived at `time`. */
   cancel(worker: number, time: number): void;
 }
@@ -21,7 +19,6 @@ interface Download {
   readonly previous: number;
   /** One from each server. */
   flights: Flight[];
-  waited: number;
 }
 
 const ONLY_IN_BODIES =
@@ -51,14 +48,10 @@ export function createDownloads(parts: ChannelParts, values: readonly Dependency
     }
     if (paths.length === 0) return;
     const size = first.size / (servers?.length ?? 1);
-    const flights = transport.send(paths, size, starts);
+    const flights = (servers ? transport.serve : transport.send)(paths, size, starts);
     const finite = first.isCancellable ? flights.filter(({ duration }) => duration < Infinity) : arriving(flights);
     for (const flight of flights) latest[flight.path.to][call].flights.push(flight);
-    for (const to of means.keys()) {
-      const download = latest[to][call];
-      download.waited = Math.max(0, lastArrivalOf(download.flights) - now[to]);
-      waits[to] += download.waited;
-    }
+    for (const to of means.keys()) waits[to] += Math.max(0, lastArrivalOf(latest[to][call].flights) - now[to]);
     notes.add(ONLY_IN_BODIES);
     ledger.record(flights, 'download', true);
     journal?.addFlights(finite, size, false);
@@ -69,22 +62,11 @@ export function createDownloads(parts: ChannelParts, values: readonly Dependency
   function waitAgain(worker: number, download: Download): void {
     const arrival = lastArrivalOf(download.flights);
     if (arrival <= now[worker] || arrival === Infinity) return;
-    download.waited = arrival - now[worker];
-    const ticks = waitAfter(download, now[worker]);
-    ledger.communicate(ticks, ticks);
-    ledger.waits?.add(worker, arrival, ticks);
+    const last = download.flights.find((flight) => arrivalOf(flight) === arrival) as Flight;
+    const ticks = Math.min(last.duration, arrival - now[worker]);
+    ledger.communicate(ticks);
+    ledger.expose(worker, arrival, ticks, 'download');
     now[worker] = arrival;
-  }
-
-  const pendingAt = (worker: number, time: number): Download[] =>
-    latest[worker].filter(({ flights }) => lastArrivalOf(flights) > time);
-
-  function stopWaiting(worker: number, time: number): void {
-    for (const download of pendingAt(worker, time)) {
-      const saved = waitAfter(download, time);
-      if (saved < Infinity) ledger.communicate(-saved, 0);
-      download.waited = 0;
-    }
   }
 
   const lacksMean = (worker: number): boolean =>
@@ -109,7 +91,7 @@ export function createDownloads(parts: ChannelParts, values: readonly Dependency
           // The new mean replaces one that has not arrived yet.
           if (before && lastArrivalOf(before.flights) > neededAt)
             ledger.send(-transport.cancel(before.flights, neededAt));
-          latest[worker][call] = { round, previous: before?.round ?? 0, flights: [], waited: 0 };
+          latest[worker][call] = { round, previous: before?.round ?? 0, flights: [] };
           // A restart includes loading the current model.
           if (deferred && deferred.downUntil[worker] > now[worker]) continue;
           needs[call] ??= new Map();
@@ -123,19 +105,12 @@ export function createDownloads(parts: ChannelParts, values: readonly Dependency
       waits[worker] = 0;
       return wait;
     },
-    stopWaiting,
     cancel(worker, time) {
-      for (const download of pendingAt(worker, time)) {
+      for (const download of latest[worker].filter(({ flights }) => lastArrivalOf(flights) > time)) {
         ledger.send(-transport.cancel(download.flights, time));
         download.round = download.previous;
         download.flights = [];
       }
     },
   };
-}
-
-/** The part of the wait for a download that counts as communication and lies after `time`. */
-function waitAfter({ flights, waited }: Download, time: number): number {
-  const last = flights.reduce((a, b) => (arrivalOf(b) > arrivalOf(a) ? b : a));
-  return Math.min(last.duration, waited, arrivalOf(last) - time);
 }

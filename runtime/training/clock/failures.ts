@@ -1,6 +1,7 @@
 /** The cost of worker failures: the time until a worker is back or, with checkpoints, the work that all repeat. */
 import type { Failures } from '../../api/clock.ts';
 import type { State } from '../../api/method.ts';
+import type { ActivityLog, Interval } from './activity-log.ts';
 import type { Journal } from './journal.ts';
 import type { Ledger } from './ledger.ts';
 import { ticksOf } from './ticks.ts';
@@ -13,81 +14,52 @@ export interface Downtime {
   readonly state: State;
   /** By worker: when it is back, if the others went on without it while it was down. */
   readonly downUntil: Float64Array;
-  /** Returns the delay that failures cause for a worker that is to compute for `ticks`, from `start` on. */
-  during(worker: number, ticks: number, start: number): number;
   /**
-   * The others go on without this worker at `at`. If it is down then, it stays down; later failures have not happened
-   * yet. Returns the compute time that it has not done.
+   * Returns the delay that failures cause for a worker that computes for `ticks`, from `start` on. They are entered in
+   * `log`, which must end with this computation.
    */
-  interrupt(worker: number, at: number): number;
-  /** No later interruption is before `time`. */
-  forgetUntil(time: number): void;
+  during(worker: number, ticks: number, start: number, log?: ActivityLog): number;
+  /**
+   * The others go on without this worker at `at`, and `undone` has been cut from its history. If it is down then, it
+   * stays down; later failures have not happened yet.
+   */
+  interrupt(worker: number, at: number, undone: readonly Interval[]): void;
 }
 
-/** A worker computes from `from` to `to`, and may then be down until `back`. */
-interface Stint {
-  readonly from: number;
-  to: number;
-  back: number | undefined;
-}
-
-/**
- * Failures without checkpoints. A worker only fails while it is busy, because a waiting worker loses nothing.
- * `interrupt` only knows the computations during which `mayInterrupt` was true.
- */
-export function createDowntime({ until, restart }: Failures, nWorkers: number, mayInterrupt: () => boolean): Downtime {
+/** Failures without checkpoints. A worker only fails while it is busy, because a waiting worker loses nothing. */
+export function createDowntime({ until, restart }: Failures, nWorkers: number): Downtime {
   /** By worker: busy time until its next failure. */
   const left = Float64Array.from({ length: nWorkers }, () => ticksOf(until()));
   const downUntil = new Float64Array(nWorkers);
   const down = ticksOf(restart);
-  const stints: Stint[][] = [];
-
-  function record(worker: number, from: number, to: number, back?: number): void {
-    stints[worker] ??= [];
-    const last = stints[worker].at(-1);
-    if (last?.to === from && last.back === undefined) {
-      last.to = to;
-      last.back = back;
-    } else stints[worker].push({ from, to, back });
-  }
 
   return {
     state: { left, downUntil },
     downUntil,
-    during(worker, ticks, start) {
-      const records = mayInterrupt();
+    during(worker, ticks, start, log) {
       let late = Math.max(0, downUntil[worker] - start);
-      let from = start + late;
+      if (late > 0) log?.postpone(worker, start, late);
       left[worker] -= ticks;
       for (let n = 1; left[worker] < 0; n++) {
         if (n > MOST_FAILURES) throw endless(`worker ${worker} fails`, 'while it computes one gradient');
-        const failure = start + late + ticks + left[worker];
-        if (records) record(worker, from, failure, failure + down);
-        from = failure + down;
+        log?.addFailure(worker, start + late + ticks + left[worker], down);
         late += down;
         left[worker] += ticksOf(until());
       }
-      if (records) record(worker, from, start + late + ticks);
       return late;
     },
-    interrupt(worker, at) {
+    interrupt(worker, at, undone) {
       let unfinished = 0;
-      let untilFailure: number | undefined;
-      // The earlier parts stay, because the deadline of an overlapping call can be earlier still.
-      const kept = stints[worker] ?? [];
-      const affected = kept.splice(kept.findLastIndex(({ to, back }) => (back ?? to) < at) + 1);
-      for (const { from, to, back } of affected) {
-        if (from < at) kept.push({ from, to: Math.min(to, at), back: to < at ? back : undefined });
-        unfinished += Math.max(0, to - Math.max(from, at));
-        if (back === undefined) continue;
-        if (to < at) downUntil[worker] = Math.max(downUntil[worker], back > at ? back : 0);
-        else untilFailure ??= unfinished;
+      for (const { kind, from, to } of undone) {
+        if (kind === 'computing') unfinished += to - from;
+        if (kind !== 'down') continue;
+        if (from >= at) {
+          left[worker] = unfinished;
+          return;
+        }
+        downUntil[worker] = Math.max(downUntil[worker], to);
       }
-      left[worker] = untilFailure ?? left[worker] + unfinished;
-      return unfinished;
-    },
-    forgetUntil(time) {
-      for (const kept of stints) while (kept?.length > 0 && (kept[0].back ?? kept[0].to) <= time) kept.shift();
+      left[worker] += unfinished;
     },
   };
 }
@@ -108,8 +80,9 @@ export function deferDowntime(downtime: Downtime, ledger: Ledger): DeferredDownt
       return 0;
     },
     settle() {
-      for (const [worker, ticks] of busy.entries()) {
-        if (ticks > 0) ledger.compute(worker, 0, downtime.during(worker, ticks, now[worker] - ticks));
+      for (let worker = 0; worker < busy.length; worker++) {
+        const ticks = busy[worker];
+        if (ticks > 0) ledger.compute(worker, 0, downtime.during(worker, ticks, now[worker] - ticks, ledger.log));
       }
       busy.fill(0);
     },

@@ -2,10 +2,12 @@
 
 import type { State } from '../../api/method.ts';
 import type { Dependency } from '../../api/sending.ts';
+import type { Reduction } from '../../api/traffic.ts';
 import type { TIME_METRICS } from '../../api/training.ts';
-import type { IntervalLog } from './interval-log.ts';
+import { type ActivityLog, type Interval, ticksIn } from './activity-log.ts';
 import type { Block } from './links/book-reduction.ts';
 import { arrivalOf, type Flight } from './links/transport.ts';
+import { createQueueDelays, type QueueDelays } from './queue-delays.ts';
 import { secondsOf } from './ticks.ts';
 
 export type Activity = 'computing' | 'sending' | 'waiting';
@@ -27,15 +29,23 @@ export interface Tracer {
    */
   onMessage?(flight: Flight, role: MessageRole, isBlocking: boolean): void;
   onReduction?(reduction: TracedReduction, isBlocking: boolean): void;
+  /** For audits: a deadline, a barrier, a server or a restart lets these workers continue at `at`. */
+  onRelease?(workers: readonly number[], at: number): void;
 }
 
 /** A `reply` returns the result of a synchronous round, and a `download` fetches a model that exists already. */
 export type MessageRole = 'exchange' | 'upload' | 'reply' | 'download';
 
 export interface TracedReduction extends Block {
+  readonly reduction: Reduction;
+  readonly members: readonly number[];
   readonly senders: readonly number[];
+  /** See `Participants`. */
+  readonly components?: readonly number[];
+  /** When the last sender was ready, and by how much earlier the gradients of this bucket were. */
+  readonly ready: number;
+  readonly lead: number;
   readonly start: number;
-  readonly bytes: number;
 }
 
 export type TimeMetrics = Record<(typeof TIME_METRICS)[number]['name'], number>;
@@ -50,25 +60,34 @@ export interface Ledger {
   /** Ticks, by worker: the arrival of the last message that it has received. */
   readonly arrivals: Float64Array;
   readonly tracer?: Tracer;
-  /** Set in runs with a deadline: the waits that count as exposed communication. */
-  waits?: IntervalLog;
+  /** Set in runs with a deadline. Other runs need only the totals. */
+  log?: ActivityLog;
   /** Adds a computation of `ticks`, and a delay of `late`. `name` is for the tracer, which does not see it for `null`. */
   compute(worker: number, ticks: number, late: number, name?: string | null): void;
-  /** A worker stops at the earlier time `at`. At most `ticks` of the time that it saves were computation. */
-  abandon(worker: number, at: number, ticks: number): void;
+  /** Stops a worker at the earlier time `at`. Returns the part of `log` that no longer counts. */
+  cut(worker: number, at: number): readonly Interval[];
+  /** A worker has waited until `at`, and for the last `ticks` of that, its message was on its way. */
+  expose(worker: number, at: number, ticks: number, kind?: 'message' | 'download'): void;
+  exposeAll(workers: readonly number[], at: number, ticks: number): void;
+  /** Counts the updates of a round with a deadline or backup workers. */
+  countUpdates(nOffered: number, nAdmitted: number): void;
+  admittedShare(): number;
+  readonly queueDelays: QueueDelays;
+  /** Ticks by which the queues of communicators have delayed the end of the run, if links are no limit. */
+  queueCost(): number;
   /** A worker waits for a message that arrives at `at` after a transfer of `duration`. Any longer wait counts as waiting for the sender. */
   receive(worker: number, at: number, duration: number, name?: string | null): void;
   /**
    * The same for a message that is ready at `start`, and takes `duration` from `begin` on. Its wait for a link counts as
    * communication while its receiver waits too.
    */
-  receiveQueued(worker: number, start: number, begin: number, duration: number, name?: string): void;
+  receiveQueued(worker: number, start: number, begin: number, duration: number, name?: 'download'): void;
   /** Each receiver waits for the last of its messages, which must be consecutive. */
-  receiveLast(flights: readonly Flight[], name?: string): void;
+  receiveLast(flights: readonly Flight[], name?: 'download'): void;
   /** The run is not over before these values exist, one for each worker. Replaces those of the previous call. */
   expect(values: readonly Dependency[]): void;
-  /** Adds `ticks` of communication of one worker, of which it has waited for `exposed`. */
-  communicate(ticks: number, exposed: number): void;
+  /** Adds `ticks` of communication of one worker, whether it waits for it or not. */
+  communicate(ticks: number): void;
   /** Counts bytes on the network. */
   send(bytes: number): void;
   /** Counts the bytes of messages, and reports them to the observers; see `Tracer.onMessage`. */
@@ -100,11 +119,17 @@ export function createLedger(nWorkers: number, tracer?: Tracer): Ledger {
   const [computing, abandoned] = [new Float64Array(nWorkers), new Float64Array(nWorkers)];
   const arrivals = new Float64Array(nWorkers);
   const payload = new Float64Array(2);
+  const queueDelays = createQueueDelays(now);
+  /** Offered and admitted. */
+  const updates = new Float64Array(2);
   let expected: readonly Dependency[] = [];
 
-  function communicate(ticks: number, exposed: number): void {
+  function communicate(ticks: number): void {
     totals[SENDING] += ticks;
-    totals[EXPOSED] += exposed;
+  }
+  function expose(worker: number, at: number, ticks: number, kind: 'message' | 'download' = 'message'): void {
+    totals[EXPOSED] += ticks;
+    ledger.log?.add(worker, kind, at - ticks, at);
   }
   function addPayload(uploaded: number, downloaded: number): void {
     payload[0] += uploaded;
@@ -116,24 +141,23 @@ export function createLedger(nWorkers: number, tracer?: Tracer): Ledger {
     for (const { at } of expected) if (at > most) most = at;
     return most;
   }
-  function receive(worker: number, at: number, duration: number, name?: string | null): void {
-    if (tracer && name !== null) tracer.add(worker, 'sending', at - duration, at, name);
+  function receive(worker: number, at: number, duration: number, kind?: 'download'): void {
     const waited = Math.max(0, at - now[worker]);
-    communicate(duration, Math.min(waited, duration));
-    ledger.waits?.add(worker, at, Math.min(waited, duration));
+    communicate(duration);
+    expose(worker, at, Math.min(waited, duration), kind);
     now[worker] += waited;
     arrivals[worker] = at;
   }
-  function receiveQueued(worker: number, start: number, begin: number, duration: number, name?: string): void {
+  function receiveQueued(worker: number, start: number, begin: number, duration: number, name?: 'download'): void {
     const queued = begin > start ? Math.max(0, begin - Math.max(start, now[worker])) : 0;
     if (tracer) {
       tracer.add(worker, 'waiting', begin - queued, begin, `its ${name ?? 'message'} is queued behind others`);
       tracer.add(worker, 'sending', begin, begin + duration, name);
     }
-    receive(worker, begin + duration, queued + duration, null);
+    receive(worker, begin + duration, queued + duration, name);
   }
   const ledger: Ledger = {
-    state: { now, timeTotals: totals, payload },
+    state: { now, timeTotals: totals, payload, updates },
     payload,
     addPayload,
     now,
@@ -146,19 +170,39 @@ export function createLedger(nWorkers: number, tracer?: Tracer): Ledger {
         tracer.add(worker, 'computing', now[worker], now[worker] + ticks, name);
         tracer.add(worker, 'waiting', now[worker] + ticks, now[worker] + ticks + late, 'restart after a failure');
       }
+      ledger.log?.add(worker, 'computing', now[worker], now[worker] + ticks);
       now[worker] += ticks + late;
       computing[worker] += ticks;
       totals[COMPUTING] += ticks;
     },
-    abandon(worker, at, ticks) {
-      const saved = Math.min(ticks, now[worker] - at);
-      abandoned[worker] += saved;
-      totals[COMPUTING] -= saved;
-      totals[EXPOSED] -= ledger.waits?.takeAfter(worker, at) ?? 0;
+    cut(worker, at) {
+      const undone = ledger.log?.cut(worker, at) ?? [];
+      const unfinished = ticksIn(undone, 'computing');
+      const downloading = ticksIn(undone, 'download');
+      abandoned[worker] += unfinished;
+      totals[COMPUTING] -= unfinished;
+      totals[SENDING] -= downloading;
+      totals[EXPOSED] -= downloading + ticksIn(undone, 'message');
       now[worker] = at;
       tracer?.cut(worker, at);
+      return undone;
     },
-    receive,
+    expose,
+    exposeAll(workers, at, ticks) {
+      totals[EXPOSED] += workers.length * ticks;
+      if (ledger.log) for (const worker of workers) ledger.log.add(worker, 'message', at - ticks, at);
+    },
+    queueDelays,
+    queueCost: () => latest() - queueDelays.endWithoutQueue(expected),
+    countUpdates(nOffered, nAdmitted) {
+      updates[0] += nOffered;
+      updates[1] += nAdmitted;
+    },
+    admittedShare: () => (updates[0] === 0 ? 1 : updates[1] / updates[0]),
+    receive(worker, at, duration, name) {
+      if (tracer && name !== null) tracer.add(worker, 'sending', at - duration, at, name);
+      receive(worker, at, duration);
+    },
     receiveQueued,
     receiveLast(flights, name) {
       for (let k = 0; k < flights.length; ) {

@@ -3,6 +3,7 @@
  * workers finish in time. The others stop when the last of these has arrived.
  */
 import type { State } from '../../api/method.ts';
+import { createActivityLog, ticksIn } from './activity-log.ts';
 import { type Admission, admitAllBut } from './admission.ts';
 import type { AllReduces } from './all-reduces.ts';
 import type { Downtime } from './failures.ts';
@@ -13,7 +14,7 @@ export interface Race {
   /** See `Clock.race`. */
   begin(workers: Int32Array, nGradients: number): Int32Array;
   /** See `Clock.computeAll`. */
-  step(everyone: readonly number[]): Int32Array;
+  step(): Int32Array;
   /** Adds the next equal share of its round to a worker's time. Returns `false` if the worker is not in a round. */
   advance(worker: number): boolean;
 }
@@ -39,6 +40,17 @@ export function createRace(
   const [gradients, ticks, lost] = [0, 1, 2].map(() => new Float64Array(now.length));
   const doneAt = new Float64Array(now.length);
   const rule = admitAllBut(nDropped);
+  /** The ledger only gets a round once it is known where the round ends. */
+  const planned = downtime && createActivityLog(now.length);
+  const everyone = [...now.keys()];
+
+  /** Returns the compute time that a worker with failures has not done at the end of the round. */
+  function stop(worker: number, close: number): number {
+    if (!downtime || !planned) return 0;
+    const undone = planned.cut(worker, close);
+    downtime.interrupt(worker, close, undone);
+    return ticksIn(undone, 'computing');
+  }
 
   function begin(workers: readonly number[], nGradients: number): Admission {
     if (workers.length * nGradients > MAX_DRAWS) throw tooLong(workers.length * nGradients);
@@ -47,28 +59,31 @@ export function createRace(
       gradients[worker] = nGradients;
       ticks[worker] = 0;
       for (let k = 0; k < nGradients; k++) ticks[worker] += draw(worker);
-      lost[worker] = downtime && start < Infinity ? downtime.during(worker, ticks[worker], start) : 0;
+      planned?.add(worker, 'computing', start, start + ticks[worker]);
+      lost[worker] = downtime && start < Infinity ? downtime.during(worker, ticks[worker], start, planned) : 0;
       doneAt[worker] = start + ticks[worker] + lost[worker];
     }
     const admission = admit(workers, doneAt, rule);
     const { close } = admission;
+    ledger.countUpdates(workers.length, admission.workers.length);
+    ledger.tracer?.onRelease?.(everyone, close);
     for (const worker of workers) {
       const start = Math.min(resultArrival(worker), close);
       if (start > now[worker]) ledger.receive(worker, start, start - now[worker], 'download from the server');
-      const unfinished = downtime?.interrupt(worker, close) ?? 0;
+      const unfinished = stop(worker, close);
       if (doneAt[worker] <= close) continue;
       const available = Math.max(0, close - now[worker]);
       ticks[worker] = Math.min(lost[worker] > 0 ? ticks[worker] - unfinished : ticks[worker], available);
       lost[worker] = Math.min(lost[worker], available - ticks[worker]);
     }
-    downtime?.forgetUntil(close);
+    planned?.forgetUntil(close);
     return admission;
   }
 
   return {
     state: { gradients, ticks, lost },
     begin: (workers, nGradients) => Int32Array.from(begin([...workers], nGradients).workers),
-    step(everyone) {
+    step() {
       // An earlier gradient of the same step may have had no all-reduce.
       if (hasServers) now.fill(ledger.latest());
       const { workers, close } = begin(everyone, 1);

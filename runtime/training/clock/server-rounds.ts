@@ -5,9 +5,9 @@
 import type { CollectiveMessage, Path, ServerTraffic } from '../../api/traffic.ts';
 import type { Admission, AdmissionRule } from './admission.ts';
 import type { ChannelParts } from './channels.ts';
-import type { Timing } from './collectives.ts';
 import { arriving, bytesOf, type Flight, lastArrivalOf, type Transport } from './links/transport.ts';
 import { resultSize } from './payload.ts';
+import type { Timing } from './run-collective.ts';
 import { toleranceAt } from './ticks.ts';
 
 type Groups = readonly (readonly number[])[];
@@ -58,15 +58,14 @@ interface Group {
   deadline: number;
 }
 
-const LATE_BY_LINK =
-  'a link made some clients late that had computed in time: the server counts their arrivals, so the network has changed which updates are used';
+const NO_FLIGHTS: readonly Flight[] = [];
 
 const withoutEffect = (line: string): string =>
   `\`${line}\` has no effect on rounds in which the server receives separate uploads`;
 
 /** `getsLateReply`: whether a late client is sent the reply too. Otherwise it downloads it when it needs it. */
 export function createServerRounds(
-  { ledger, transport, journal, notes, everyone }: ChannelParts,
+  { ledger, transport, journal, notes, lateness, everyone }: ChannelParts,
   traffic: ServerTraffic,
   getsLateReply: (worker: number, at: number) => boolean = () => false,
 ): ServerRounds {
@@ -85,7 +84,7 @@ export function createServerRounds(
     const isPartial = isOnly && servers.length + nOthers < everyone.length;
     const clients = workers.map((worker): Client => {
       const isSeparate = isPartial && servers.includes(worker);
-      return { worker, isSeparate, ready: readyAt(worker), uploads: [], isAdmitted: false };
+      return { worker, isSeparate, ready: readyAt(worker), uploads: NO_FLIGHTS, isAdmitted: false };
     });
     return { servers, clients, deadline: 0 };
   }
@@ -103,7 +102,8 @@ export function createServerRounds(
       }
     }
     const flights = transport.serve(paths, uploadSize(message), starts);
-    for (const [k, client] of groups.flatMap(({ clients }) => clients).entries()) client.uploads = sliceOf(flights, k);
+    let k = 0;
+    for (const { clients } of groups) for (const client of clients) client.uploads = sliceOf(flights, k++);
   }
 
   function withdraw(groups: readonly Group[]): void {
@@ -122,7 +122,7 @@ export function createServerRounds(
       client.isAdmitted = admitted.has(client.worker);
       if (client.isAdmitted) arriving(client.uploads);
     }
-    if (rule(workers, workers.map(computedAt)).workers.some((worker) => !admitted.has(worker))) notes.add(LATE_BY_LINK);
+    lateness.isCausedByLink ||= rule(workers, workers.map(computedAt)).workers.some((worker) => !admitted.has(worker));
     if (admission.isTimedOut) group.deadline = admission.close;
     return admission;
   }
@@ -133,7 +133,9 @@ export function createServerRounds(
 
   /** Returns when the last admitted upload has arrived, and when the servers reply. */
   function close({ clients, deadline }: Group): { readonly arrived: number; readonly at: number } {
-    const arrived = lastArrivalOf(arriving(clients.flatMap(({ uploads, isAdmitted }) => (isAdmitted ? uploads : []))));
+    let arrived = 0;
+    for (const { uploads, isAdmitted } of clients)
+      if (isAdmitted) arrived = Math.max(arrived, lastArrivalOf(arriving(uploads)));
     const at = Math.max(arrived, deadline);
     for (const { worker, uploads, isAdmitted } of clients) {
       if (!isAdmitted) {
@@ -164,9 +166,9 @@ export function createServerRounds(
     const late = clients.filter(({ isAdmitted }) => !isAdmitted);
     const receivers = [...admitted, ...late.filter(({ worker }) => getsLateReply(worker, closed.at))];
     const pathOf = traffic.paths(message.sending);
-    const paths = receivers.flatMap(({ worker, isSeparate }) =>
-      servers.map((server) => pathOf(server, worker, isSeparate ? 'to' : undefined)),
-    );
+    const paths: Path[] = [];
+    for (const { worker, isSeparate } of receivers)
+      for (const server of servers) paths.push(pathOf(server, worker, isSeparate ? 'to' : undefined));
     const size = (resultSize(message.sending, admitted.length) + (message.gatheredAfter ?? 0)) / servers.length;
     const sendAll = (on: Transport, start: number) =>
       on.serve(
@@ -179,7 +181,9 @@ export function createServerRounds(
     const flights = sendAll(transport, closed.at);
     const end = endOf(flights);
     ledger.record(flights, 'reply', isBlocking);
-    for (const [k, { worker, isAdmitted }] of receivers.entries()) {
+    ledger.tracer?.onRelease?.(members, end);
+    for (let k = ledger.tracer ? 0 : admitted.length; k < receivers.length; k++) {
+      const { worker, isAdmitted } = receivers[k];
       const own = sliceOf(flights, k);
       if (isAdmitted) trace(worker, own, 'download from the server');
       else {
@@ -203,7 +207,7 @@ export function createServerRounds(
     }
     const lastReady = admitted.reduce((last, { ready }) => Math.max(last, ready), 0);
     const total = closed.arrived - lastReady + (end - closed.at);
-    return { end, total, exposed: total };
+    return { end, total, exposed: total, queued: 0 };
   }
 
   return {
@@ -224,11 +228,9 @@ export function createServerRounds(
       const { message, groups } = current;
       current = undefined;
       // A failure, or work that was not known when the round was opened, can delay a client.
-      const moved = groups
-        .flatMap(({ clients }) => clients)
-        .filter(
-          ({ worker, ready, isAdmitted }) => isAdmitted && Math.abs(readyAt(worker) - ready) > toleranceAt(ready),
-        );
+      const hasMoved = ({ worker, ready, isAdmitted }: Client): boolean =>
+        isAdmitted && Math.abs(readyAt(worker) - ready) > toleranceAt(ready);
+      const moved = groups.flatMap(({ clients }) => clients.filter(hasMoved));
       if (moved.length > 0) {
         for (const client of moved) client.ready = readyAt(client.worker);
         withdraw(groups);
@@ -237,6 +239,6 @@ export function createServerRounds(
       const closed = groups.map(close);
       return groups.map((group, k) => reply(message, group, closed[k], members[k], isBlocking));
     },
-    replyArrival: (worker) => lastArrivalOf(lateReplies.get(worker) ?? []),
+    replyArrival: (worker) => lastArrivalOf(lateReplies.get(worker) ?? NO_FLIGHTS),
   };
 }

@@ -129,6 +129,7 @@ export function createServer({
     doing[worker] = RECEIVES;
     events.set(worker, at);
     beginning.push(worker);
+    tracer?.onRelease?.([worker], at);
   }
   /** Ticks, for the gradients of the worker's next message, and for compressing the result of a round. */
   function computeTicks(worker: number, rounds: ServedRounds | undefined): number {
@@ -164,6 +165,7 @@ export function createServer({
       server[FREE] += ticks;
       served.at = server[FREE];
       for (const next of beginning) events.set(next, served.at);
+      tracer?.onRelease?.(beginning, served.at);
       return served;
     },
     extendRound(worker, ticks) {

@@ -70,12 +70,14 @@ export function measureTraining(
   const trained = train(observed?.(training) ?? training, stop, {
     ...options,
     hasEpochs,
+    hasAdmittedShare: requested.includes('admittedShare'),
     ofProblem: measured.metrics,
     ofMethod: optimizer.descriptor.metrics.filter(isMeasured),
     ...(ownMetrics && { ofOwn: ofOwn.map((metric) => ({ ...metric, fold: 'last' as const })) }),
     known: Object.fromEntries(Object.entries(bounds).map(([name, bound]) => [name, orNull(bound)])),
   });
   notes.unshift(...measured.notes);
+  notes.push(...started.clock.measuredNotes());
   if (stop.budget && trained.metrics.steps === 0 && !stop.until) notes.push(NO_STEP_FITS);
   if (sumsSeparateMessages(parts, started)) notes.push(COMPRESSED_ALONE);
   return notes.length > 0 ? withoutDisprovedMinimum({ ...trained, notes }) : trained;

@@ -16,6 +16,7 @@ export const MOST_SEEN = 256;
 const CONSENSUS_ERROR: ProblemMetric = { name: 'consensusError', unit: '', doc: '', fold: 'last' };
 const FLOW_TIME: ProblemMetric = { name: 'flowTime', unit: '', doc: '', fold: 'last' };
 const EPOCHS: ProblemMetric = { name: 'epochs', unit: '', doc: '', fold: 'last' };
+const ADMITTED_SHARE: ProblemMetric = { name: 'admittedShare', unit: '', doc: '', fold: 'last' };
 const WALL_CLOCK = { name: 'wallClock', unit: 's', doc: '', fold: 'last' } as const satisfies ProblemMetric;
 /** Metrics of runs with simulated time. */
 const OF_CLOCK = [...TIME_METRICS, ...TEAM_METRICS].map((metric) => ({ ...metric, fold: 'last' as const }));
@@ -51,7 +52,7 @@ export interface Observer {
 
 export function createObserver(
   training: Training,
-  { ofProblem, ofMethod, ofOwn = [], known, measures, hasEpochs }: TrainOptions,
+  { ofProblem, ofMethod, ofOwn = [], known, measures, hasEpochs, hasAdmittedShare }: TrainOptions,
 ): Observer {
   const { problem, optimizerRun, gradients, clock } = training;
   const { x: rows, nRows } = optimizerRun;
@@ -62,7 +63,14 @@ export function createObserver(
     : [WALL_CLOCK];
   for (const name of measures?.names ?? []) taken.add(name);
   const ofPayload = training.measurePayload ? OF_PAYLOAD.map((metric) => withFreeName(metric, taken)) : [];
-  const metrics = [...ofIterates, FLOW_TIME, ...ofClock, ...ofPayload, ...(hasEpochs ? [EPOCHS] : [])];
+  const metrics = [
+    ...ofIterates,
+    FLOW_TIME,
+    ...ofClock,
+    ...ofPayload,
+    ...(hasAdmittedShare ? [ADMITTED_SHARE] : []),
+    ...(hasEpochs ? [EPOCHS] : []),
+  ];
   const values = new Float64Array(metrics.length);
   const valuesOfProblem = values.subarray(0, ofProblem.length);
   const valuesOfMethod = values.subarray(ofProblem.length, ofProblem.length + ofMethod.length);
@@ -111,6 +119,7 @@ export function createObserver(
       values[flow] = standing.flowTime;
       if (clock.isRunning) writeByName(clock.measure(), TIMED, values, wall);
       else values[wall] = Number.NaN;
+      if (hasAdmittedShare) values[wall + ofClock.length + ofPayload.length] = clock.ledger.admittedShare();
       if (hasEpochs) values[values.length - 1] = training.epochs?.read() ?? Number.NaN;
       if (training.measurePayload)
         writeByName(training.measurePayload(step), OF_PAYLOAD, values, wall + ofClock.length);

@@ -72,6 +72,7 @@ export interface TrainOptions {
   readonly known?: Metrics;
   /** Whether the run has the metric `epochs`. */
   readonly hasEpochs?: boolean;
+  readonly hasAdmittedShare?: boolean;
   readonly watches?: readonly Watch[];
   /** They see the steps of the trace and the last step; without a trace, every step. */
   readonly extremes?: readonly Extreme[];

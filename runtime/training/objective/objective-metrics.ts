@@ -105,7 +105,8 @@ export function withObjectiveMetrics(
     }
     return measured;
   }
-  const added = OPTIONAL_METRICS.filter(({ name }) => name !== 'epochs' && requested.includes(name));
+  const isOfLoop = (name: string): boolean => name === 'epochs' || name === 'admittedShare';
+  const added = OPTIONAL_METRICS.filter(({ name }) => !isOfLoop(name) && requested.includes(name));
   const metrics = [...own, ...added.map((metric) => ({ ...metric, fold: 'last' as const }))];
   return { problem: { ...problem, measure }, metrics, notes };
 }

@@ -12,7 +12,7 @@ describe('link metrics and network charts', () => {
       }
     `));
 
-  it('need a network, and a collective for traffic', () =>
+  it('need a network, and messages for traffic', () =>
     expectIssues(`
       experiment e {
         train quadratic([1, 2]) with sgd(0.1) for 2 steps
@@ -20,7 +20,7 @@ describe('link metrics and network charts', () => {
               ^^^^^^^ chart/no-network
       }
       experiment f {
-        train quadratic([1, 2]) with sgd(0.1) across workers(4, computeTime: 1 ms) on ring(4, bandwidth: 1 GB/s) using ring for 2 steps
+        pretrain llama3_8b with parallel(zero: 3) on h100(nodes: 1)
         let sent = linkBytes()
                    ^^^^^^^^^^^ metric/no-network
       }

@@ -175,13 +175,15 @@ function createAverage(outbox: Outbox): (argsOf: Args, places: Means['places']) 
       if (weights[worker] < 0) throw new EvaluationError(`\`weight\` must be at least 0, found ${weights[worker]}`);
     }
     if (channel && first[DEADLINE] !== 0) {
-      const inTime = new Set(channel.inTime({ senders: sendersNow(), groups }, Number(first[DEADLINE])));
+      const inTime = new Set(
+        channel.inTime({ senders: sendersNow(), groups, components: places }, Number(first[DEADLINE])),
+      );
       for (const worker of everyone) if (!inTime.has(worker)) weights[worker] = 0;
     }
     const division = groups ? divided(groups) : consecutive;
     combine(division.groups, weights, means);
     release(rows);
-    const participants = { senders: sendersNow(), groups };
+    const participants = { senders: sendersNow(), groups, components: places };
     if (first[DELAY] === 0) channel?.reduce(participants);
     return { means: division.ofWorkers, places, wait: first[DELAY] === 0 ? undefined : channel?.send(participants) };
   };

@@ -21,6 +21,7 @@ export interface Paced extends ComputeTimes, Failing {
   readonly count: number;
   readonly barrier: BoundKind<BarrierDescriptor>;
   readonly serverTime: TimeOrLaw;
+  readonly concurrentCollectives?: boolean;
   /** The layers that a worker trains, if they are known. */
   readonly workload?: Workload;
   /** The step of a worker that is a site of many ranks. */
@@ -61,6 +62,7 @@ export function paceOf(values: Paced, stream: Streams, optimizer?: OptimizerFact
     ...(compressesRounds && { beforeReduction: (at: number) => sentShare * compressionAt(compressionTimes, at) }),
     afterReduction: talks === 'server' ? update : sentShare * outer,
     barrier: barrier.descriptor.rule(barrier.values, count),
+    concurrentCollectives: values.concurrentCollectives,
     update: ofMessage > 0 ? () => ofMessage + (ofServer?.() ?? 0) : ofServer,
     price: price > 0 ? (price * count) / 3600 : undefined,
     matmuls,

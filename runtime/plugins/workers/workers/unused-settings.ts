@@ -169,10 +169,16 @@ function rulesOfMessages(values: Settings, { optimizer, shape, requestedMetrics 
   const hasCompressor = values.compressor.descriptor.name !== NO_COMPRESSOR;
   return [
     {
-      names: ['reachedBandwidth'],
+      names: ['reachedBandwidth', 'concurrentCollectives'],
       holds: !hasNetwork,
       reason: 'the run has no network',
       hint: 'add `on` and a topology',
+    },
+    {
+      names: ['concurrentCollectives'],
+      holds: !sendsItself && talks !== 'everyone',
+      reason: 'the optimizer never has two collectives in flight',
+      hint: 'remove it; it applies to `average` with a `delay`, and to `schedule dataflow`',
     },
     {
       // A workload also gives a compute time, and a size the time of compression.

@@ -3,34 +3,18 @@
  * flow engine, that bandwidth changes with every earlier booking. Times are in ticks.
  */
 import type { Load, Transfer } from '../../../api/traffic.ts';
-import { secondsOf, ticksOf, toleranceAt } from '../ticks.ts';
-import { appendPiece, type Booking } from './book-transfer.ts';
-import type { Occupancy, Piece } from './occupancy.ts';
-import { type Profile, UTILIZATION_TOLERANCE } from './profile.ts';
+import type { Booking } from './book-transfer.ts';
+import type { Flow, SharedLink } from './bundles.ts';
+import { FairRates } from './fair-rates.ts';
+import { MinHeap } from './min-heap.ts';
+import type { Occupancy } from './occupancy.ts';
+import { SharedBooking, SharedCall } from './shared-booking.ts';
 
-interface SharedLink {
-  readonly profile: Profile;
-  /** The fraction that is not yet assigned. */
-  free: number;
-  /** The flows without a rate: their number, and the sum of their s per B. */
-  nOpen: number;
-  demand: number;
-  /** B/s, the rate of these flows that would fill it. */
-  level: number;
-  isBottleneck: boolean;
-}
+/** A link with more flows never acts through caps, because each of its events would change all of them. */
+const MAX_CAPPED_FLOWS = 32;
 
-interface Flow {
-  readonly pieces: Piece[];
-  end: number;
-  readonly transfer: Transfer;
-  readonly start: number;
-  load: Load;
-  links: readonly SharedLink[];
-  /** B, and B/s. */
-  remaining: number;
-  rate: number;
-}
+/** By id. They are reused, because most calls have the same links. */
+const knownLinks = new WeakMap<Occupancy, SharedLink[]>();
 
 /** All messages have `size` B, which must be positive, and at least one link. */
 export function bookFairly(
@@ -39,112 +23,122 @@ export function bookFairly(
   size: number,
   starts: readonly number[],
 ): readonly Booking[] {
-  const known = new Map<number, SharedLink>();
-  function linkOf(id: number): SharedLink {
-    let link = known.get(id);
-    if (!link) {
-      link = { profile: occupancy.profileOf(id), free: 1, nOpen: 0, demand: 0, level: 0, isBottleneck: false };
-      known.set(id, link);
-    }
-    return link;
+  const call = new SharedCall();
+  const known = knownLinks.get(occupancy) ?? new Array<SharedLink>(occupancy.busy.length);
+  knownLinks.set(occupancy, known);
+  const flows: Flow[] = [];
+  const begins: number[] = [];
+  for (let k = 0; k < transfers.length; k++) {
+    const load = transfers[k].loadIn(occupancy.phaseAt(starts[k]));
+    const flow = newFlow(call, load, size);
+    begins.push(occupancy.open(starts[k], load));
+    flow.links = linksOf(flow, known, call);
+    flows.push(flow);
   }
-  const flows = transfers.map((transfer, k): Flow => {
-    const load = transfer.loadIn(occupancy.phaseAt(starts[k]));
-    const start = occupancy.open(starts[k], load);
-    const links = load.links.map(linkOf);
-    return { transfer, start, load, links, remaining: size, rate: 0, pieces: [], end: Infinity };
-  });
-  const waiting = flows.filter(({ start }) => start < Infinity).sort((a, b) => b.start - a.start);
-  const nextStart = (): number => waiting.at(-1)?.start ?? Infinity;
-  let active: Flow[] = [];
-  let now = nextStart();
+  const maxCapped = Math.min(MAX_CAPPED_FLOWS, Math.sqrt(flows.length));
+  for (const { links } of flows) for (const link of links) link.isCap = link.flows.length <= maxCapped;
+
+  const rates = new FairRates();
+  const waiting = new MinHeap<number>();
+  for (let k = 0; k < begins.length; k++) waiting.push(begins[k], k);
+  /** Links by the time at which their free bandwidth changes. */
+  const changing = new MinHeap<SharedLink>();
+  let now = waiting.minKey();
   let phase = occupancy.phaseAt(now);
+
+  function readFree(link: SharedLink): void {
+    const profile = occupancy.profileOf(link.id);
+    const segment = profile.segmentAt(now);
+    link.free = 1 - profile.used[segment];
+    link.freeUntil = profile.endOf(segment);
+    if (link.freeUntil < Infinity) changing.push(link.freeUntil, link);
+    rates.invalidate(link);
+  }
+  /** During an outage, the flow stays inactive until the next phase. */
+  function start(k: number): void {
+    const flow = flows[k];
+    const load = transfers[k].loadIn(phase);
+    if (load !== flow.load) {
+      occupancy.open(now, load);
+      flow.load = load;
+      flow.links = linksOf(flow, known, call);
+    }
+    if (load.time === Infinity) return;
+    for (const link of flow.links) if (link.freeUntil <= now) readFree(link);
+    rates.start(flow);
+  }
+
   while (now < Infinity) {
-    while (nextStart() <= now) active.push(waiting.pop() as Flow);
-    for (; occupancy.endOfPhase(phase) <= now; phase++) {
-      for (const flow of active) {
-        flow.load = flow.transfer.loadIn(phase + 1);
-        flow.links = flow.load.links.map(linkOf);
+    if (occupancy.endOfPhase(phase) <= now) {
+      while (occupancy.endOfPhase(phase) <= now) phase++;
+      for (const [k, flow] of flows.entries()) {
+        if (flow.isActive) rates.stop(flow);
+        if (begins[k] < now && flow.booking.end === Infinity) start(k);
       }
     }
-    let until = Math.min(nextStart(), occupancy.endOfPhase(phase), assignRates(active, now));
-    let shortest = Infinity;
-    for (const { remaining, rate } of active) shortest = Math.min(shortest, remaining / rate);
-    until = Math.min(until, now + ticksOf(shortest));
-    active = advance(active, now, until);
-    now = active.length > 0 ? until : nextStart();
+    while (waiting.minKey() <= now) start(waiting.pop());
+    while (changing.minKey() <= now) {
+      const link = changing.pop();
+      if (link.freeUntil <= now && link.flows.some(({ isActive }) => isActive)) readFree(link);
+    }
+    const until = Math.min(rates.assign(now), waiting.minKey(), changing.minKey(), occupancy.endOfPhase(phase));
+    if (until < Infinity) rates.advance(until);
+    now = until;
   }
-  return flows.map(({ pieces, end }) => {
-    // Pieces are many, and a barrier often follows, so that nothing else meets them.
-    if (pieces.length > 0)
-      occupancy.defer({ end: pieces[pieces.length - 1].to, weight: pieces.length, pieces: () => pieces });
-    for (const { load, amount } of pieces) occupancy.addBusy(load, amount);
-    return { pieces, begin: pieces[0]?.from ?? end, end };
-  });
-}
 
-/** Returns the flows that are still active at `until`. */
-function advance(flows: readonly Flow[], now: number, until: number): Flow[] {
-  const seconds = secondsOf(until - now);
-  const withTolerance = seconds + secondsOf(toleranceAt(until));
-  return flows.filter((flow) => {
-    const { rate, remaining } = flow;
-    if (rate === 0) return true;
-    const isDone = remaining <= rate * withTolerance;
-    const sent = isDone ? remaining : rate * seconds;
-    appendPiece(flow.pieces, now, until, flow.load, rate, sent);
-    flow.remaining -= sent;
-    if (isDone) flow.end = until;
-    return !isDone;
-  });
-}
-
-/** Progressive filling. Returns the time at which the free bandwidth of one of the links changes. */
-function assignRates(flows: readonly Flow[], now: number): number {
-  let until = Infinity;
-  let open: Flow[] = [];
   for (const flow of flows) {
-    flow.rate = 0;
-    if (flow.load.time === Infinity) continue;
-    open.push(flow);
-    for (let i = 0; i < flow.links.length; i++) {
-      const link = flow.links[i];
-      if (link.nOpen++ === 0) {
-        const segment = link.profile.segmentAt(now);
-        until = Math.min(until, link.profile.endOf(segment));
-        link.free = 1 - link.profile.used[segment];
-        link.demand = 0;
-      }
-      link.demand += flow.load.busy[i];
-    }
+    if (flow.isActive) rates.stop(flow);
+    for (const { load, amount } of flow.booking.spans) occupancy.addBusy(load, amount);
   }
-  while (open.length > 0) open = fillBottlenecks(open);
-  return until;
+  occupancy.deferCall(call, flows.length);
+  return call.bookings;
 }
 
-/**
- * A link is a bottleneck if none of its flows has a lower limit elsewhere. Fixes the rates of the flows of all such
- * links, and returns the other flows.
- */
-function fillBottlenecks(open: readonly Flow[]): Flow[] {
-  for (const flow of open) {
-    flow.rate = Infinity;
-    for (const link of flow.links) {
-      link.level = link.free < UTILIZATION_TOLERANCE ? 0 : link.free / link.demand;
-      link.isBottleneck = true;
-      if (link.level < flow.rate) flow.rate = link.level;
-    }
+/** The links of the flow's current load. A link that it has used in an earlier phase lists it only once. */
+function linksOf(flow: Flow, known: SharedLink[], call: SharedCall): readonly SharedLink[] {
+  const ids = flow.load.links;
+  const isFirstRoute = flow.links === NO_LINKS;
+  const links = new Array<SharedLink>(ids.length);
+  for (let i = 0; i < ids.length; i++) {
+    known[ids[i]] ??= newLink(ids[i]);
+    const link = known[ids[i]];
+    if (link.call !== call) {
+      link.call = call;
+      link.flows = [flow];
+      link.isCap = false;
+      link.freeUntil = -Infinity;
+      link.isOutdated = false;
+      link.isUnchecked = false;
+    } else if (isFirstRoute || !link.flows.includes(flow)) link.flows.push(flow);
+    links[i] = link;
   }
-  for (const { links, rate } of open) {
-    for (const link of links) if (rate < link.level * (1 - 1e-12)) link.isBottleneck = false;
-  }
-  return open.filter(({ links, load, rate }) => {
-    if (!links.some(({ isBottleneck }) => isBottleneck)) return true;
-    for (let i = 0; i < links.length; i++) {
-      links[i].free -= rate * load.busy[i];
-      links[i].demand -= load.busy[i];
-      links[i].nOpen--;
-    }
-    return false;
-  });
+  return links;
 }
+
+const NO_LINKS: readonly SharedLink[] = [];
+
+const newFlow = (call: SharedCall, load: Load, size: number): Flow => ({
+  booking: new SharedBooking(call),
+  load,
+  links: NO_LINKS,
+  isActive: false,
+  remaining: size,
+  span: undefined,
+  nMoves: 0,
+  movedAt: -Infinity,
+});
+
+const newLink = (id: number): SharedLink => ({
+  id,
+  call: undefined,
+  flows: [],
+  isCap: false,
+  free: 1,
+  freeUntil: -Infinity,
+  level: Infinity,
+  isOutdated: false,
+  isUnchecked: false,
+  unassigned: 0,
+  demand: 0,
+  isBottleneck: false,
+});

@@ -5,7 +5,7 @@
 import type { Load, Reduction } from '../../../api/traffic.ts';
 import { durationOver } from '../phases.ts';
 import { secondsOf, snapped, ticksOf, toleranceAt } from '../ticks.ts';
-import { bookTransfer } from './book-transfer.ts';
+import { bookTransfer, planTransfer } from './book-transfer.ts';
 import type { Occupancy, Piece } from './occupancy.ts';
 
 export interface Block {
@@ -18,15 +18,21 @@ export interface Block {
 const INTERPOLATED =
   'the network changed during a collective, whose time is interpolated between its times before and after the change';
 
-/** `serialized`: workers that take part in one collective at a time. */
+/** The block that a reduction would get on the links alone. Nothing is booked. */
+export function planReduction(occupancy: Occupancy, reduction: Reduction, ready: number): Block {
+  const { pieces, begin, end } = planTransfer(occupancy, reduction, 1, ready);
+  return { duration: end - ready, queued: begin - ready, pieces };
+}
+
+/** `streams`: ids that the reduction needs for itself; see `Communicators.streamsOf`. */
 export function bookReduction(
   occupancy: Occupancy,
   reduction: Reduction,
   ready: number,
-  serialized?: readonly number[],
+  streams?: readonly number[],
 ): Block {
   const { changing } = reduction;
-  const extended = (load: Load): Load => (serialized ? withStreams(occupancy, load, serialized) : load);
+  const extended = (load: Load): Load => (streams ? withStreams(load, streams) : load);
   const isIdle = occupancy.isIdleFrom(ready);
   const start = isIdle ? ready : firstUnblocked(occupancy, extended(reduction.loadIn(occupancy.phaseAt(ready))), ready);
   const queued = start - ready;
@@ -59,14 +65,11 @@ export function bookReduction(
 const piecesOf = (load: Load, from: number): readonly Piece[] =>
   load.time > 0 ? [{ from, to: from + ticksOf(load.time), load, rate: 1 / load.time, amount: 1 }] : [];
 
-function withStreams(occupancy: Occupancy, load: Load, workers: readonly number[]): Load {
+function withStreams(load: Load, streams: readonly number[]): Load {
   const { links, busy, time } = load;
-  if (time === 0) return load;
-  return {
-    links: links.concat(workers.map((worker) => occupancy.streamOf(worker))),
-    busy: busy.concat(workers.map(() => time)),
-    time,
-  };
+  return time === 0
+    ? load
+    : { ...load, links: links.concat(streams), busy: busy.concat(streams.map(() => time)), time };
 }
 
 /** The first time from `ready` on at which none of the links is fully used. */

@@ -11,10 +11,37 @@ export interface Booking {
   /** When its first and its last byte are sent; infinite if that never happens. */
   readonly begin: number;
   readonly end: number;
+  /** Releases the links from `time` on, and returns the amount that has been sent until then. */
+  cancel(occupancy: Occupancy, time: number): number;
 }
 
-/** `amount`: multiples of the load. `minTimeIn` limits the rate, in s per load and by phase. */
-export function bookTransfer(
+class SingleBooking implements Booking {
+  readonly pieces: Piece[];
+  readonly begin: number;
+  readonly end: number;
+
+  constructor(pieces: Piece[], end: number) {
+    this.pieces = pieces;
+    this.begin = pieces.length > 0 ? pieces[0].from : end;
+    this.end = end;
+  }
+
+  cancel(occupancy: Occupancy, time: number): number {
+    occupancy.cancel(this.pieces, time);
+    return amountOf(this.pieces);
+  }
+}
+
+export const amountOf = (pieces: readonly Piece[]): number => pieces.reduce((sum, { amount }) => sum + amount, 0);
+
+export const bookTransfer: typeof planTransfer = (occupancy, transfer, amount, start, minTimeIn) => {
+  const booking = planTransfer(occupancy, transfer, amount, start, minTimeIn);
+  occupancy.book(booking.pieces);
+  return booking;
+};
+
+/** Books nothing. `amount`: multiples of the load. `minTimeIn` limits the rate, in s per load and by phase. */
+export function planTransfer(
   occupancy: Occupancy,
   transfer: Transfer,
   amount: number,
@@ -22,12 +49,12 @@ export function bookTransfer(
   minTimeIn?: (phase: number) => number,
 ): Booking {
   const pieces: Piece[] = [];
-  if (amount === 0 || start === Infinity) return { pieces, begin: start, end: start };
+  if (amount === 0 || start === Infinity) return new SingleBooking(pieces, start);
   let phase = occupancy.phaseAt(start);
   let now = occupancy.open(start, transfer.loadIn(phase));
   let remaining = amount;
   while (remaining > 0 && now < Infinity) {
-    while (occupancy.endOfPhase(phase) <= now) phase++;
+    while (occupancy.endOfPhase(phase) <= now) occupancy.open(now, transfer.loadIn(++phase));
     const load = transfer.loadIn(phase);
     const { links, busy } = load;
     let time = minTimeIn ? minTimeIn(phase) : load.time;
@@ -53,12 +80,11 @@ export function bookTransfer(
     }
     now = until;
   }
-  occupancy.book(pieces);
-  return { pieces, begin: pieces.length > 0 ? pieces[0].from : now, end: now };
+  return new SingleBooking(pieces, now);
 }
 
 /** Extends the last piece if the transfer continues at its rate. */
-export function appendPiece(pieces: Piece[], from: number, to: number, load: Load, rate: number, amount: number): void {
+function appendPiece(pieces: Piece[], from: number, to: number, load: Load, rate: number, amount: number): void {
   const last = pieces.length > 0 ? pieces[pieces.length - 1] : undefined;
   if (last?.to === from && last.load === load && Math.abs(last.rate - rate) <= 1e-12 * rate) {
     last.to = to;

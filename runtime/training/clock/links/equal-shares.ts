@@ -1,10 +1,10 @@
 /** The rates of messages if each link is divided equally among all messages of their call, whenever they are sent. */
 import type { Path } from '../../../api/traffic.ts';
 
-/** Fair rates take quadratic time. If more messages of one call share links, they get equal shares. */
-export const MAX_FAIRLY_SHARING = 256;
+/** Fair rates take quadratic time in the number of different sets of shared links. */
+const MAX_LINK_SETS = 256;
 
-export const EQUAL_SHARES = `more than ${MAX_FAIRLY_SHARING} messages of one call share links, so they get equal shares even if some do not use theirs; their times are upper bounds`;
+export const EQUAL_SHARES = `the messages of one call share links in more than ${MAX_LINK_SETS} combinations, so they get equal shares even if some do not use theirs; their times are upper bounds`;
 
 export interface EqualShares {
   /** s per B, by message. */
@@ -13,6 +13,8 @@ export interface EqualShares {
   readonly nSharing: number;
   /** By message: 1 if it is one of these. */
   readonly isSharing: Uint8Array;
+  /** Whether the messages share links in too many combinations for fair rates. */
+  readonly isDense: boolean;
   /** Whether the shares are the max-min fair rates if all messages leave together. */
   readonly isFair: boolean;
   /** Whether they are so for any departures, because each message is limited by a link that only its sender uses. */
@@ -69,13 +71,24 @@ export function createEqualShares(nLinkIds: number): (paths: PathList, phase: nu
     let isAlwaysFair = true;
     for (let k = 0; k < paths.length && isFair; k++) {
       if (!isSharing[k]) continue;
-      const filled = links
-        .slice(firstHop[k], firstHop[k + 1])
-        .filter((link) => fastest[link] >= ALMOST * slowest[link]);
-      isFair = filled.length > 0;
-      isAlwaysFair &&= filled.some((link) => senders[link] !== SEVERAL);
+      let fillsOwnLink = false;
+      isFair = false;
+      for (let i = firstHop[k]; i < firstHop[k + 1]; i++) {
+        if (fastest[links[i]] < ALMOST * slowest[links[i]]) continue;
+        isFair = true;
+        fillsOwnLink ||= senders[links[i]] !== SEVERAL;
+      }
+      isAlwaysFair &&= fillsOwnLink;
+    }
+    /** Hashes; a collision only makes fair rates a little more likely. */
+    const linkSets = new Set<number>();
+    for (let k = 0; nSharing > MAX_LINK_SETS && k < paths.length && linkSets.size <= MAX_LINK_SETS; k++) {
+      let hash = 0;
+      for (let i = firstHop[k]; i < firstHop[k + 1]; i++)
+        if (counts[links[i]] > 1) hash = Math.imul(hash ^ (links[i] + 1), 0x01000193) >> 1;
+      if (isSharing[k]) linkSets.add(hash);
     }
     for (const link of links) counts[link] = 0;
-    return { perByte, nSharing, isSharing, isFair, isAlwaysFair };
+    return { perByte, nSharing, isSharing, isDense: linkSets.size > MAX_LINK_SETS, isFair, isAlwaysFair };
   };
 }

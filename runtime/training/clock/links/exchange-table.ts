@@ -7,7 +7,7 @@ import type { Graph } from '../../../api/graph.ts';
 import type { Load, Path, Paths } from '../../../api/traffic.ts';
 import type { Ledger } from '../ledger.ts';
 import { ticksOf, toleranceAt } from '../ticks.ts';
-import { EQUAL_SHARES, MAX_FAIRLY_SHARING } from './equal-shares.ts';
+import { EQUAL_SHARES } from './equal-shares.ts';
 import type { Piece } from './occupancy.ts';
 import type { Transport } from './transport.ts';
 
@@ -33,17 +33,25 @@ export function createExchangeTable(
   const pathOf = (k: number) => paths(neighbours[k], receivers[k]);
   const latencies = new Float64Array(length);
   const totals = new Map<number, number>();
+  const shares = new Map<number, number>();
   /** Finding a path takes most of the time, so one pass fills all tables. */
   function tabulate(k: number): Path {
     const path = pathOf(k);
-    const { links, busy, latency } = path.loadIn(0);
+    const { links, busy, latency, payload } = path.loadIn(0);
     latencies[k] = latency;
     for (let i = 0; i < links.length; i++) totals.set(links[i], (totals.get(links[i]) ?? 0) + busy[i]);
+    if (payload)
+      for (const [i, link] of payload.links.entries()) shares.set(link, (shares.get(link) ?? 0) + payload.bytes[i]);
     return path;
   }
-  const { perByte, nSharing, isFair, isAlwaysFair } = equalShares({ length, at: tabulate }, 0);
+  const { perByte, isDense, isFair, isAlwaysFair } = equalShares({ length, at: tabulate }, 0);
   if (length === 0 || perByte.includes(Infinity)) return () => () => false;
-  const total: Load = { links: [...totals.keys()], busy: [...totals.values()], time: maxOf(perByte) };
+  const total: Load = {
+    links: [...totals.keys()],
+    busy: [...totals.values()],
+    time: maxOf(perByte),
+    payload: { links: [...shares.keys()], bytes: [...shares.values()] },
+  };
   const allReceive = start.every((first, worker) => worker === 0 || first > start[worker - 1]);
   const areAlike = allReceive && areEqual(perByte) && areEqual(latencies);
   /** When the previous message on each edge was completely sent, or on all edges. */
@@ -97,7 +105,7 @@ export function createExchangeTable(
       if (size === 0 || !occupancy.isIdleFrom(first, total)) return false;
       const leaveTogether = lastEnd <= first + toleranceAt(first) && areEqual(departures);
       if (!isAlwaysFair && !(isFair && leaveTogether)) {
-        if (nSharing <= MAX_FAIRLY_SHARING) return false;
+        if (!isDense) return false;
         occupancy.notes.add(EQUAL_SHARES);
       }
       if (leaveTogether && areAlike) receiveTogether(first);
@@ -117,7 +125,7 @@ export function minOf(values: Float64Array): number {
   return min;
 }
 
-const maxOf = (values: Float64Array): number => values.reduce((a, b) => Math.max(a, b), 0);
+export const maxOf = (values: Float64Array): number => values.reduce((a, b) => Math.max(a, b), 0);
 
 function areEqual(values: Float64Array): boolean {
   for (let i = 1; i < values.length; i++) if (values[i] !== values[0]) return false;

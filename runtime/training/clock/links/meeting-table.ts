@@ -31,9 +31,9 @@ export function createMeetingTable(
     durations[k] = ticksOf(route.latency + seconds[k]);
   }
   const { now } = ledger;
-  const { busy } = occupancy;
+  const { busy, bytes } = occupancy;
   /** By link: when its last message was completely sent. */
-  const free = new Float64Array(occupancy.streamOf(0));
+  const free = new Float64Array(busy.length);
   let isAlone = true;
   occupancy.defer({
     end: Infinity,
@@ -53,6 +53,7 @@ export function createMeetingTable(
     const begin = free[link] > departure + toleranceAt(departure) ? free[link] : departure;
     free[link] = begin + sending[k];
     busy[link] += seconds[k];
+    bytes[link] += size;
     ledger.receiveQueued(ends[k], departure, begin, durations[k]);
   }
 

@@ -6,6 +6,7 @@
 import type { Load } from '../../../api/traffic.ts';
 import { phaseAt } from '../phases.ts';
 import { secondsOf, toleranceAt } from '../ticks.ts';
+import { type DeferredCall, DeferredCalls } from './deferred-calls.ts';
 import { Profile } from './profile.ts';
 
 /** An interval in which a transfer runs at a constant rate. */
@@ -45,18 +46,26 @@ const MAX_HISTORY = 4096;
 const DISCARDED =
   'some messages were ready so long before others on their links that they were delayed; their times are upper bounds';
 
+const CANCELLED =
+  'a cancelled message has freed links that other messages were already waiting for; they are not timed again, so their times are upper bounds';
+
 export class Occupancy {
   readonly changes: readonly number[];
   readonly notes: Set<string>;
   readonly delay: () => number;
   /** s, by link: its bytes divided by its bandwidth. Complete after `busyUntil`. */
   readonly busy: Float64Array;
+  /** B, by link: see `LinkUsage.bytes`. Complete after `busyUntil`. */
+  readonly bytes: Float64Array;
+  readonly deferredCalls = new DeferredCalls(this);
   private readonly nWorkers: number;
   private readonly maxHistory: number;
   private profiles: (Profile | undefined)[] = [];
   /** Amounts that `busy` does not include yet. Most runs repeat a few loads. */
   private readonly uncounted = new Map<Load, number>();
   private deferred: DeferredBooking[] = [];
+  /** Since the last booking: the links of cancelled messages, and the intervals for which they had booked them. */
+  private readonly freed: { readonly links: readonly number[]; readonly from: number; readonly to: number }[] = [];
   private deferredEnd = -Infinity;
   private addedWeight = 0;
   /** Deferred bookings that end until then have been discarded. */
@@ -75,12 +84,8 @@ export class Occupancy {
     this.delay = delay;
     this.nWorkers = nWorkers;
     this.maxHistory = MAX_HISTORY + 4 * nWorkers;
-    this.busy = new Float64Array(nLinkIds + nWorkers);
-  }
-
-  /** An id that is booked like a link, for the collectives of a worker that must run one at a time. */
-  streamOf(worker: number): number {
-    return this.busy.length - this.nWorkers + worker;
+    this.busy = new Float64Array(nLinkIds);
+    this.bytes = new Float64Array(nLinkIds);
   }
 
   /** `horizon` returns a time before which the caller will start no more transfers. The past before all is discarded. */
@@ -102,21 +107,16 @@ export class Occupancy {
     return (owner && owner === this.owner ? this.endOfOthers : this.end) <= time + toleranceAt(time);
   }
 
-  /** The same for the links of one load. */
-  isIdleFor(load: Load, time: number): boolean {
-    if (this.isIdleFrom(time)) return true;
-    const from = time + toleranceAt(time);
-    return (
-      this.open(time, load) === time && load.links.every((link) => this.profileOf(link).peak(from, Infinity) === 0)
-    );
-  }
-
   /** Must be called before profiles are read for a transfer that is ready at `start`. Returns when it may start. */
   open(start: number, { links }: Load): number {
     if (links.length === 0) return start;
+    if (this.freed.length > 0) this.checkFreed();
     this.enterDeferred(start);
-    let known = this.knownFrom;
-    for (let i = 0; i < links.length; i++) known = Math.max(known, this.profileOf(links[i]).knownFrom);
+    let known = Math.max(this.knownFrom, this.deferredCalls.knownFrom);
+    for (let i = 0; i < links.length; i++) {
+      this.deferredCalls.enter(links[i], start);
+      known = Math.max(known, this.profileOf(links[i]).knownFrom);
+    }
     if (known <= start + toleranceAt(start)) return start;
     this.notes.add(DISCARDED);
     return known;
@@ -150,6 +150,23 @@ export class Occupancy {
     }
   }
 
+  /** A message has been cancelled at `from`, and would have used these links until `to`. */
+  reportFreed(links: readonly number[], from: number, to: number): void {
+    if (from < to && !this.notes.has(CANCELLED)) this.freed.push({ links, from, to });
+  }
+
+  /** Messages are cancelled in batches, so what remains on their links is only known before the next booking. */
+  private checkFreed(): void {
+    for (const { links, from, to } of this.freed.splice(0)) {
+      const start = from + toleranceAt(from);
+      this.enterDeferred(from);
+      for (const link of links) {
+        this.deferredCalls.enter(link, from);
+        if (this.profileOf(link).peak(start, to + toleranceAt(to)) > 0) this.notes.add(CANCELLED);
+      }
+    }
+  }
+
   /** The caller counts its load with `addBusy` or `count`. */
   defer(booking: DeferredBooking): void {
     this.addedWeight += booking.weight;
@@ -157,6 +174,22 @@ export class Occupancy {
     this.deferred.push(booking);
     this.deferredEnd = Math.max(this.deferredEnd, booking.end);
     this.extend(booking.end, booking.owner);
+  }
+
+  /** The same for `nMessages` messages that have shared links. */
+  deferCall(call: DeferredCall, nMessages: number): void {
+    this.deferredCalls.add(call, this.horizon(nMessages));
+    this.extend(call.end, undefined);
+  }
+
+  /** Adds to the utilization of a link in an interval. */
+  use(link: number, from: number, to: number, utilization: number): void {
+    const profile = this.profileOf(link);
+    profile.add(from, to, utilization);
+    const { length } = profile.times;
+    if (length <= 2 * profile.nKept + MIN_HISTORY) return;
+    const needed = profile.segmentAt(this.horizon(length));
+    profile.discardBefore(Math.max(needed, length - this.maxHistory));
   }
 
   /** The same as `addBusy`, for a large load that is probably repeated. */
@@ -168,9 +201,11 @@ export class Occupancy {
   /** s, by link, without what is still to be sent at `time`. */
   busyUntil(time: number): Float64Array {
     this.countAll();
-    const busy = this.busy.slice(0, this.streamOf(0));
+    this.checkFreed();
+    const busy = this.busy.slice();
     if (this.isIdleFrom(time)) return busy;
     this.enterDeferred(time);
+    for (let link = 0; link < busy.length; link++) this.deferredCalls.enter(link, time);
     return busy.map((total, link) => Math.max(0, total - secondsOf(this.profiles[link]?.busyAfter(time) ?? 0)));
   }
 
@@ -180,8 +215,10 @@ export class Occupancy {
     if (end > this.end) this.end = end;
   }
 
-  addBusy({ links, busy }: Load, amount: number): void {
-    for (let i = 0; i < links.length; i++) this.busy[links[i]] += amount * busy[i];
+  addBusy({ links, busy, payload }: Load, amount: number): void {
+    if (payload) for (const [i, link] of payload.links.entries()) this.bytes[link] += amount * payload.bytes[i];
+    // Larger ids are the streams of communicators.
+    for (let i = 0; i < links.length && links[i] < this.busy.length; i++) this.busy[links[i]] += amount * busy[i];
   }
 
   private countAll(): void {
@@ -190,14 +227,7 @@ export class Occupancy {
   }
 
   private enter({ from, to, load: { links, busy }, rate }: Piece): void {
-    for (let i = 0; i < links.length; i++) {
-      const profile = this.profileOf(links[i]);
-      profile.add(from, to, rate * busy[i]);
-      const { length } = profile.times;
-      if (length <= 2 * profile.nKept + MIN_HISTORY) continue;
-      const needed = profile.segmentAt(this.horizon(length));
-      profile.discardBefore(Math.max(needed, length - this.maxHistory));
-    }
+    for (let i = 0; i < links.length; i++) this.use(links[i], from, to, rate * busy[i]);
   }
 
   /** Enters the deferred bookings that last beyond `time`. */

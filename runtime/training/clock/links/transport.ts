@@ -2,17 +2,10 @@
 import type { Path } from '../../../api/traffic.ts';
 import { durationOver } from '../phases.ts';
 import { secondsOf, snapped, ticksOf, toleranceAt } from '../ticks.ts';
-import { bookAtBottleneck } from './book-bottleneck.ts';
 import { bookFairly } from './book-fairly.ts';
-import { type Booking, bookTransfer } from './book-transfer.ts';
-import {
-  createEqualShares,
-  EQUAL_SHARES,
-  type EqualShares,
-  MAX_FAIRLY_SHARING,
-  type PathList,
-} from './equal-shares.ts';
-import type { Occupancy, Piece } from './occupancy.ts';
+import { amountOf, type Booking, bookTransfer } from './book-transfer.ts';
+import { createEqualShares, EQUAL_SHARES, type EqualShares, type PathList } from './equal-shares.ts';
+import type { Occupancy } from './occupancy.ts';
 
 export interface Flight {
   readonly path: Path;
@@ -45,17 +38,13 @@ export interface Transport {
   readonly occupancy: Occupancy;
   equalShares(paths: PathList, phase: number): EqualShares;
   sendOne(path: Path, size: number, start: number): Flight;
-  /** The messages share their links fairly, or equally if they are too many. */
+  /** The messages share their links fairly, or equally if they are dense; see `EqualShares`. */
   send(paths: readonly Path[], size: number, starts: readonly number[]): readonly Flight[];
-  /** The same for the uploads or replies of a round. If they are too many, earlier ones have priority. */
+  /** For messages to or from servers, which always share their links fairly. */
   serve: Transport['send'];
   /** Stops the messages that have not arrived at `time`. Returns the bytes that are not sent. */
   cancel(flights: readonly Flight[], time: number): number;
 }
-
-const MAX_FAIRLY_SERVED = 1024;
-
-const IN_ORDER = `more than ${MAX_FAIRLY_SERVED.toLocaleString('en')} messages of one round share links, so they are served in the order in which they are ready`;
 
 export function createTransport(occupancy: Occupancy): Transport {
   const changes = occupancy.changes.map(secondsOf);
@@ -98,28 +87,31 @@ export function createTransport(occupancy: Occupancy): Transport {
   const sendOne: Transport['sendOne'] = (path, size, start) =>
     flightOf(path, size, start, bookTransfer(occupancy, path, size, start), (phase) => path.loadIn(phase).time);
 
-  /** `undefined` if more than `limit` messages share links, and no fast path applies. */
-  function sendFairly(
-    paths: readonly Path[],
-    size: number,
-    starts: readonly number[],
-    limit: number,
-  ): readonly Flight[] | undefined {
+  const sendFairly: Transport['send'] = (paths, size, starts) => {
     const { isSharing, nSharing } = equalShares(paths, 0);
     // After a change, other messages may have a link in common.
-    const includesAll = changes.length > 0 && paths.length <= limit;
+    const includesAll = changes.length > 0;
     if (size === 0 || (nSharing === 0 && !includesAll)) return paths.map((path, k) => sendOne(path, size, starts[k]));
-    const shares = (_: unknown, k: number): boolean => (includesAll ? paths[k].loadIn(0).time > 0 : isSharing[k] === 1);
-    const sharing = [occupancy, paths.filter(shares), size, starts.filter(shares)] as const;
-    const bookings = bookAtBottleneck(...sharing) ?? (nSharing <= limit ? bookFairly(...sharing) : undefined);
-    if (!bookings) return undefined;
-    let next = 0;
-    return paths.map((path, k) =>
-      shares(path, k)
-        ? flightOf(path, size, starts[k], bookings[next++], (phase) => equalShares(paths, phase).perByte[k])
-        : sendOne(path, size, starts[k]),
-    );
-  }
+    const shares = (k: number): boolean => (includesAll ? paths[k].loadIn(0).time > 0 : isSharing[k] === 1);
+    const sharing: Path[] = [];
+    const sharingStarts: number[] = [];
+    for (let k = 0; k < paths.length; k++) {
+      if (!shares(k)) continue;
+      sharing.push(paths[k]);
+      sharingStarts.push(starts[k]);
+    }
+    const bookings = bookFairly(occupancy, sharing, size, sharingStarts);
+    const flights: Flight[] = [];
+    const perByteIn = (phase: number): number => equalShares(paths, phase).perByte[flights.length];
+    for (let k = 0, next = 0; k < paths.length; k++) {
+      flights.push(
+        shares(k)
+          ? flightOf(paths[k], size, starts[k], bookings[next++], perByteIn)
+          : sendOne(paths[k], size, starts[k]),
+      );
+    }
+    return flights;
+  };
 
   const sendEqually: Transport['send'] = (paths, size, starts) => {
     const begins = paths.map(({ from, to }, k) => Math.max(starts[k], previousEnds.get(from * nLinkIds + to) ?? 0));
@@ -136,29 +128,25 @@ export function createTransport(occupancy: Occupancy): Transport {
     });
   };
 
-  const sendInOrder: Transport['send'] = (paths, size, starts) => {
-    occupancy.notes.add(IN_ORDER);
-    const flights = new Array<Flight>(paths.length);
-    const order = [...paths.keys()].sort((a, b) => starts[a] - starts[b] || a - b);
-    for (const k of order) flights[k] = sendOne(paths[k], size, starts[k]);
-    return flights;
-  };
-
   return {
     occupancy,
     equalShares,
     sendOne,
-    send: (...call) => sendFairly(...call, MAX_FAIRLY_SHARING) ?? sendEqually(...call),
-    serve: (...call) => sendFairly(...call, MAX_FAIRLY_SERVED) ?? sendInOrder(...call),
+    send: (paths, size, starts) =>
+      (size > 0 && equalShares(paths, 0).isDense ? sendEqually : sendFairly)(paths, size, starts),
+    serve: sendFairly,
     cancel(flights, time) {
       let unsent = 0;
       for (const flight of flights) {
         if (arrivalOf(flight) <= time) continue;
         const { path, start, bytes } = flight;
-        const { pieces } = flight.booking;
-        occupancy.cancel(pieces, time);
-        previousEnds.delete(path.from * nLinkIds + path.to);
-        flight.bytes = amountOf(pieces);
+        // A message that is withdrawn as a whole is about to be sent again.
+        if (time > -Infinity && start < Infinity) {
+          const from = Math.max(time, start);
+          occupancy.reportFreed(path.loadIn(occupancy.phaseAt(from)).links, from, flight.booking.end);
+        }
+        if (previousEnds.size > 0) previousEnds.delete(path.from * nLinkIds + path.to);
+        flight.bytes = flight.booking.cancel(occupancy, time);
         flight.duration = Math.max(0, time - start);
         flight.isCancelled = true;
         unsent += bytes - flight.bytes;
@@ -167,5 +155,3 @@ export function createTransport(occupancy: Occupancy): Transport {
     },
   };
 }
-
-const amountOf = (pieces: readonly Piece[]): number => pieces.reduce((sum, { amount }) => sum + amount, 0);

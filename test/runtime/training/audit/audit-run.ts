@@ -1,25 +1,15 @@
-/** Runs a training point, and hands its messages and the speeds of its links to the audit of `physics.ts`. */
+/** Runs a training point, and audits it: nothing may be faster than physics allows, or wait without a reason. */
 import type { Catalog } from '../../../../runtime/api/descriptor.ts';
 import type { RunSpec } from '../../../../runtime/api/run.ts';
 import type { Route } from '../../../../runtime/api/traffic.ts';
 import type { PointResult } from '../../../../runtime/operations/point-result.ts';
 import { createPointRunner } from '../../../../runtime/operations/run-point.ts';
-import type { NetworkHistory } from '../../../../runtime/operations/train/network-history.ts';
-import type { TrainingTracer } from '../../../../runtime/operations/train/run-training.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
-import type { MessageRole, TracedReduction } from '../../../../runtime/training/clock/ledger.ts';
-import type { Flight } from '../../../../runtime/training/clock/links/transport.ts';
 import { secondsOf } from '../../../../runtime/training/clock/ticks.ts';
 import { type AuditedNetwork, auditedNetwork } from './audited-network.ts';
+import { needlessWaits } from './needless-waits.ts';
 import { type AuditedLink, type AuditedMessage, type Use, violationsOfPhysics } from './physics.ts';
-
-/** Times are in ticks of the ledger; the run is later by `delay`. */
-export type RunEvent = { readonly step: number; readonly statement?: number; readonly delay: number } & Happening;
-
-type Happening =
-  | { readonly kind: 'message'; readonly flight: Flight; readonly role: MessageRole; readonly isBlocking: boolean }
-  | { readonly kind: 'reduction'; readonly reduction: TracedReduction; readonly isBlocking: boolean }
-  | { readonly kind: 'gradient' | 'stop'; readonly worker: number; readonly at: number };
+import { arrivalIn, createRecorder, type RunEvent } from './run-events.ts';
 
 export interface Audit {
   readonly result: PointResult;
@@ -39,12 +29,14 @@ const TIME_METRICS = ['elapsedTime', 'communicationTime', 'exposedCommunication'
 export function auditRun(spec: RunSpec, { catalog = () => builtinCatalog, usesIn }: AuditOptions = {}): Audit {
   const { tracer, recorded } = createRecorder();
   const result = createPointRunner(catalog(), undefined, tracer)(spec);
-  const { events, history } = recorded();
+  const { events, history, nWorkers } = recorded();
   if (!result.ok || !history) return { result, violations: [], nMessages: 0 };
   const network = auditedNetwork(history);
   const messages = events.flatMap((event) => messageOf(event, network, history.changes.length > 0) ?? []);
   const uses = [...blockingUses(events), ...(usesIn?.(events) ?? [])];
   const violations = [...violationsOfPhysics({ messages, uses, bytesSent: result.metrics.bytesSent ?? 0 })];
+  const hasQueue = !('workers' in spec && spec.workers?.args.concurrentCollectives);
+  violations.push(...needlessWaits(events, nWorkers, history, { notes: result.notes ?? [], hasQueue }));
   const [computing, exposed, communicating, elapsed] = [
     'computeTime',
     'exposedCommunication',
@@ -54,6 +46,9 @@ export function auditRun(spec: RunSpec, { catalog = () => builtinCatalog, usesIn
   const tolerance = 1e-8 * elapsed + 1e-11;
   if (Math.min(computing, exposed, communicating) < -tolerance || computing + exposed > elapsed + tolerance)
     violations.push(`workers compute for ${computing} s and wait for ${exposed} s of ${elapsed} s`);
+  const traced = tracedComputeTime(events, nWorkers);
+  if (traced !== undefined && Math.abs(traced - computing) > tolerance)
+    violations.push(`workers compute for ${traced} s, but computeTime is ${computing} s`);
   const usual = createPointRunner(catalog())(spec);
   for (const name of TIME_METRICS) {
     const [found, expected] = [usual.ok ? usual.metrics[name] : undefined, result.metrics[name]].map(Number);
@@ -65,40 +60,19 @@ export function auditRun(spec: RunSpec, { catalog = () => builtinCatalog, usesIn
   return { result, violations, nMessages: messages.length };
 }
 
-function createRecorder() {
-  const events: RunEvent[] = [];
-  let history: NetworkHistory | undefined;
-  let locate: (() => number | undefined) | undefined;
-  let [step, delay, nRuns] = [0, 0, 0];
-  // A run that diverges is repeated to find the cause.
-  const add = (event: Happening) => nRuns === 1 && events.push({ ...event, step, delay, statement: locate?.() });
-  const tracer: TrainingTracer = {
-    start: () => nRuns++,
-    locate(statementNow) {
-      locate = statementNow;
-    },
-    endStep(_, total) {
-      step++;
-      delay = total;
-    },
-    add: (worker, activity, at, end, name) =>
-      activity === 'computing' && !name && end > at && add({ kind: 'gradient', worker, at }),
-    cut: (worker, at) => add({ kind: 'stop', worker, at }),
-    onMessage: (flight, role, isBlocking) => add({ kind: 'message', flight, role, isBlocking }),
-    onReduction: (reduction, isBlocking) => add({ kind: 'reduction', reduction, isBlocking }),
-    onLinkUsage(_, ofRun) {
-      history = ofRun;
-    },
-  };
-  return { tracer, recorded: () => ({ events, history }) };
-}
-
-/** The name of a message or a collective, and its arrival in s. */
-export function arrivalIn(event: RunEvent & { kind: 'message' | 'reduction' }): Use['message'] {
-  const { start, duration } = event.kind === 'message' ? event.flight : event.reduction;
-  const what =
-    event.kind === 'message' ? `${event.role} ${event.flight.path.from} → ${event.flight.path.to}` : 'collective';
-  return { name: `the ${what} of step ${event.step}`, arrived: secondsOf(start + duration) };
+/**
+ * s, the mean over the workers of their computations before the deadlines that stopped them. `undefined` without such a
+ * deadline, and with failures, which the events do not place within a computation.
+ */
+function tracedComputeTime(events: readonly RunEvent[], nWorkers: number): number | undefined {
+  if (!events.some(({ kind }) => kind === 'stop') || events.some((event) => 'isRestart' in event)) return undefined;
+  const nextStops = new Array<number>(nWorkers).fill(Infinity);
+  let ticks = 0;
+  for (const event of events.toReversed()) {
+    if (event.kind === 'stop') nextStops[event.worker] = Math.min(nextStops[event.worker], event.at);
+    if (event.kind === 'computation') ticks += Math.max(0, Math.min(event.end, nextStops[event.worker]) - event.at);
+  }
+  return secondsOf(ticks) / nWorkers;
 }
 
 /** On a network that never changes, checkpoints and repeated work are cut out of the time. */
@@ -106,7 +80,8 @@ function messageOf(event: RunEvent, network: AuditedNetwork, isChanging: boolean
   if (event.kind !== 'message' && event.kind !== 'reduction') return undefined;
   const delay = isChanging ? event.delay : 0;
   const timeOf = (ticks: number): number => secondsOf(ticks + delay);
-  const { start, duration, bytes } = event.kind === 'message' ? event.flight : event.reduction;
+  const { start, duration } = event.kind === 'message' ? event.flight : event.reduction;
+  const { bytes } = event.kind === 'message' ? event.flight : event.reduction.reduction;
   const { pieces } = event.kind === 'message' ? event.flight.booking : event.reduction;
   const carried = new Map<AuditedLink, number>();
   const add = (link: AuditedLink | undefined, part: number) =>
@@ -165,7 +140,7 @@ function blockingUses(events: readonly RunEvent[]): readonly Use[] {
       if (event.role === 'upload') keepLatest(uploaded, path.to, arrivalIn(event));
       if (event.isBlocking) keepLatest(awaited, path.to, arrivalIn(event));
     } else if (event.kind === 'stop') awaited.delete(event.worker);
-    else use(awaited, event.worker, event.at);
+    else if (event.kind === 'computation' && !event.name) use(awaited, event.worker, event.at);
   }
   return uses;
 }

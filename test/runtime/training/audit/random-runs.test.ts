@@ -60,7 +60,13 @@ const settings = fc.record({
     ', timeToFailure: 2 s, restart: 1 s',
     ', timeToFailure: 300 s, restart: 1 s, checkpointEvery: 2 s',
   ),
-  algorithm: fc.constantFrom('ring', 'parameterServer', 'parameterServer(eager: true)', 'parameterServer(2)'),
+  algorithm: fc.constantFrom(
+    'ring',
+    'parameterServer',
+    'parameterServer(eager: true)',
+    'parameterServer(2)',
+    'parameterServer(3, eager: true)',
+  ),
 });
 type Settings = typeof settings extends fc.Arbitrary<infer T> ? T : never;
 
@@ -116,9 +122,10 @@ const METHODS: readonly Method[] = [
   builtIn('localSgd(0.1, period: 2, participation: 70%)', 20, { barrier: 'backupWorkers(1)' }),
   builtIn('scaffold(0.1, period: 2, participation: 50%)', 20),
   builtIn('diloco(sgd(0.1), sgd(1), period: 4, fragments: 2, delay: 1)', 20),
+  builtIn('diloco(sgd(0.1), sgd(1), period: 4, fragments: 4, delay: 3)', 20),
 ];
 
-describe('the messages of random runs are physically possible', function () {
+describe('the messages of random runs are physically possible, and never wait without a reason', function () {
   this.timeout(600_000);
   const numRuns = Number(process.env.SYNCLINE_BODIES ?? cases(40));
 

@@ -1,8 +1,8 @@
 /** Follows the variables of a random body to find the messages on which each gradient and each sent value depends. */
 import { secondsOf } from '../../../../runtime/training/clock/ticks.ts';
 import type { Line } from '../clock/reference-clock.ts';
-import { arrivalIn, type RunEvent } from './audit-run.ts';
 import type { Use } from './physics.ts';
+import { arrivalIn, type RunEvent } from './run-events.ts';
 
 /** By worker: the last message to arrive. */
 type Value = Use['message'][];
@@ -28,7 +28,7 @@ export function valueUses(
     const use = (worker: number, ticks: number) =>
       uses.push({ worker, at: secondsOf(ticks), message: argument[worker] });
     for (const event of ofCall) {
-      if (event.kind === 'gradient') use(event.worker, event.at);
+      if (event.kind === 'computation' && !event.name) use(event.worker, event.at);
       if (event.kind === 'reduction') {
         for (const worker of event.reduction.senders) {
           use(worker, event.reduction.start);

@@ -1,9 +1,28 @@
 import assert from 'node:assert/strict';
 import { createStream } from '../../../../runtime/base/random/random-stream.ts';
 import { failureTimes } from '../../../../runtime/plugins/workers/workers/failure-times.ts';
+import { createActivityLog, ticksIn } from '../../../../runtime/training/clock/activity-log.ts';
 import { createDowntime, createRecovery } from '../../../../runtime/training/clock/failures.ts';
 
 const HOUR = 3600;
+
+/** `compute` returns the delay by failures, and `stop` the compute time that is left undone. */
+function failingWorker(timeToFailure: number, restart: number) {
+  const downtime = createDowntime({ until: () => timeToFailure, restart }, 1);
+  const log = createActivityLog(1);
+  return {
+    downtime,
+    compute(ticks: number, start: number): number {
+      log.add(0, 'computing', start, start + ticks);
+      return downtime.during(0, ticks, start, log);
+    },
+    stop(at: number): number {
+      const undone = log.cut(0, at);
+      downtime.interrupt(0, at, undone);
+      return ticksIn(undone, 'computing');
+    },
+  };
+}
 
 describe('failures', () => {
   it('with checkpoints reduce the useful time as the formula predicts', () => {
@@ -22,26 +41,26 @@ describe('failures', () => {
   });
 
   it('without checkpoints delay the failed worker by the restart', () => {
-    const downtime = createDowntime({ until: () => 10, restart: 3 }, 2, () => false);
+    const downtime = createDowntime({ until: () => 10, restart: 3 }, 2);
     const late = Array.from({ length: 6 }, () => downtime.during(0, 4e12, 0) / 1e12);
     assert.deepEqual(late, [0, 0, 3, 0, 0, 3]);
   });
 
   it('are remembered when a second, earlier deadline stops the same computation', () => {
     // The worker is down from 10 s to 13 s, and from 23 s to 26 s. It would finish at 31 s.
-    const downtime = createDowntime({ until: () => 10, restart: 3 }, 1, () => true);
-    downtime.during(0, 25e12, 0);
-    assert.equal(downtime.interrupt(0, 20e12), 8e12);
-    assert.equal(downtime.interrupt(0, 11e12), 7e12);
+    const { downtime, compute, stop } = failingWorker(10, 3);
+    compute(25e12, 0);
+    assert.equal(stop(20e12), 8e12);
+    assert.equal(stop(11e12), 7e12);
     assert.equal(downtime.downUntil[0], 13e12);
     assert.equal(downtime.during(0, 9e12, 13e12), 0);
   });
 
   it('are all undone after a deadline, however many there are', () => {
-    const downtime = createDowntime({ until: () => 1, restart: 1 }, 1, () => true);
-    const late = downtime.during(0, 500e12, 0);
-    downtime.during(0, 500e12, 500e12 + late);
-    assert.equal(downtime.interrupt(0, 1.5e12), 999e12);
+    const { downtime, compute, stop } = failingWorker(1, 1);
+    const late = compute(500e12, 0);
+    compute(500e12, 500e12 + late);
+    assert.equal(stop(1.5e12), 999e12);
     assert.equal(downtime.downUntil[0], 2e12);
   });
 
@@ -85,7 +104,7 @@ describe('failures', () => {
     const until = () => -Math.log1p(-random.uniform()) * 60;
     const recovery = createRecovery({ until, restart: 1, checkpoints: { every: HOUR, storing: 1 } }, 8);
     assert.throws(() => recovery.until(HOUR * 1e12), /without reaching the next checkpoint/);
-    const downtime = createDowntime({ until: () => 0, restart: 1 }, 1, () => false);
+    const downtime = createDowntime({ until: () => 0, restart: 1 }, 1);
     assert.throws(() => downtime.during(0, 1, 0), /worker 0 fails 100,000 times/);
   });
 });

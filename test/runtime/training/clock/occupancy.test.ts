@@ -1,13 +1,9 @@
-/** The fast path for one bottleneck, and the memory of the record of link occupancy. */
+/** The memory of the record of link occupancy. */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
 import type { Transfer } from '../../../../runtime/api/traffic.ts';
-import { bookAtBottleneck } from '../../../../runtime/training/clock/links/book-bottleneck.ts';
-import { bookFairly } from '../../../../runtime/training/clock/links/book-fairly.ts';
 import { bookTransfer } from '../../../../runtime/training/clock/links/book-transfer.ts';
 import { Occupancy } from '../../../../runtime/training/clock/links/occupancy.ts';
 import { ticksOf } from '../../../../runtime/training/clock/ticks.ts';
-import { assertNear } from '../../bodies/methods/run-file.ts';
 
 const idleLinks = () => new Occupancy({ nLinkIds: 20, nWorkers: 2, changes: [], notes: new Set(), delay: () => 0 });
 
@@ -18,20 +14,6 @@ function uploadOver(link: number): Transfer {
 }
 
 describe('the record of link occupancy', () => {
-  it('gets the same bookings from the fast path for one bottleneck as from max-min rates', () =>
-    fc.assert(
-      fc.property(fc.array(fc.nat(40).map(ticksOf), { minLength: 2, maxLength: 12 }), (starts) => {
-        const uploads = starts.map((_, k) => uploadOver(1 + (k >> 1)));
-        const [fast, general] = [bookAtBottleneck, bookFairly].map((book) => {
-          const occupancy = idleLinks();
-          const bookings = book(occupancy, uploads, 3, starts)!;
-          occupancy.cancel(bookings[0].pieces, starts[0] + ticksOf(1));
-          return [...bookings, bookTransfer(occupancy, uploads[0], 17.3, 0)].map(({ end }) => end);
-        });
-        for (const [k, end] of fast.entries()) assertNear(end, general[k], `message ${k}`, 1e-9);
-      }),
-    ));
-
   it('discards the past, but keeps its busy time and never books it twice', () => {
     const occupancy = idleLinks();
     const upload = uploadOver(1);

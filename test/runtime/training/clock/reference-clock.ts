@@ -90,7 +90,9 @@ export function simulate(scenario: Scenario) {
       { queue: [] as Value[][], computed: new Set<number>(), fetched: workers.map(() => -1) },
     ]),
   );
-  let [bytes, begun, delayedUntil] = [0, [...now], 0];
+  let [bytes, begun] = [0, [...now]];
+  /** By communicator: the end of its delayed means. */
+  const delayedUntil = new Map<string, number>();
 
   const timeOf = (value: Value): number => Math.max(0, ...value.filter((event) => typeof event === 'number'));
   const readyAt = (value: Value, worker: number) =>
@@ -184,11 +186,7 @@ export function simulate(scenario: Scenario) {
       if (groups.length > 1) return own.map((worker): Message => [worker, own[0]]);
       return own.map((worker): Message => [worker || (withServer(own) === workers ? 0 : 0.5), 0]);
     });
-    const ends = send(
-      uploads.flat(),
-      each,
-      groups.flat().map((worker) => Math.max(readyOf(worker), delayedUntil)),
-    );
+    const ends = send(uploads.flat(), each, groups.flat().map(readyOf));
     return uploads.map((own, group) => {
       const { close, counts } = choose(ends.splice(0, own.length));
       for (const message of own) bytes -= occupancy.cancel(message, close);
@@ -235,6 +233,8 @@ export function simulate(scenario: Scenario) {
     const whole = only ? size / 2 : size;
     const up = compressed ? whole / 2 : whole;
     const back = reply ? whole / 2 : up;
+    const communicatorOf = (worker: number) => `${groups.find((members) => members.includes(worker))} ${only === true}`;
+    const queueEndOf = (worker: number): number => delayedUntil.get(communicatorOf(worker)) ?? 0;
     prepare(willing, of);
     const result = only && !delay ? [...of] : nothing();
     const [ends, senders] = [workers.map(() => 0), new Set<number>()];
@@ -245,7 +245,7 @@ export function simulate(scenario: Scenario) {
         ? openRounds(
             candidates,
             up,
-            (worker) => readyAt(of[worker], worker),
+            (worker) => Math.max(readyAt(of[worker], worker), queueEndOf(worker)),
             (arrivals) => {
               const close = Math.min(Math.min(...arrivals) + deadline, Math.max(...arrivals));
               return { close, counts: (k) => arrivals[k] <= close + EPSILON };
@@ -279,11 +279,11 @@ export function simulate(scenario: Scenario) {
       const isInterpolated = algorithm === 'parameterServer' && up !== back;
       const block: Block = {
         loads,
-        streams: dataflow ? own.map((worker) => `stream ${worker}`) : [],
+        streams: dataflow ? own.map((worker) => `stream ${worker} of ${communicatorOf(worker)}`) : [],
         timeAt: (time) => flowTime(flows, time, users, true),
         timeFrom: isInterpolated ? undefined : (start) => flowTime(flows, start, users),
       };
-      return occupancy.run(block, Math.max(ready, delayedUntil));
+      return occupancy.run(block, Math.max(ready, queueEndOf(own[0])));
     }
     for (const one of planned) {
       const { members, own, round } = one;
@@ -304,7 +304,8 @@ export function simulate(scenario: Scenario) {
       if (!dataflow) for (const worker of workers) now[worker] = Math.max(now[worker], ends[worker]);
       return result;
     }
-    if (!dataflow) delayedUntil = Math.max(delayedUntil, ...ends);
+    for (const worker of dataflow ? [] : workers)
+      delayedUntil.set(communicatorOf(worker), Math.max(queueEndOf(worker), ends[worker]));
     queue.push(result);
     if (queue.length <= delay) return only ? [...of] : nothing();
     const due = queue.shift()!;

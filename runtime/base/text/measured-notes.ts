@@ -1,0 +1,21 @@
+/** Notes of a run that state a measured share. A report shows each kind once, for the run that it affects most. */
+import { formatNumber, formatQuantity } from '../units/format.ts';
+
+const QUEUE = 'collectives queued behind earlier ones of their group, as on one NCCL communicator';
+const LATE_CLIENTS = 'a link made some clients late that had computed in time';
+
+const percent = (share: number): string => `${formatNumber(100 * share, 3)} %`;
+
+/** Both times are in s. */
+export const noteOnQueue = (cost: number, elapsed: number): string =>
+  `${QUEUE}, which cost about ${formatQuantity(Number(cost.toPrecision(3)), 's')} (${percent(cost / elapsed)} of the run); \`concurrentCollectives: true\` in \`workers\` lets them overlap`;
+
+export const noteOnLateClients = (admittedShare: number): string =>
+  `${LATE_CLIENTS}, and the server admitted ${percent(admittedShare)} of the updates (\`admittedShare\`): it counts their arrivals, so the network has changed which updates are used`;
+
+/** `undefined` for other notes, and for those of earlier versions. `severity` is comparable within a kind. */
+export function measuredNoteOf(note: string): { readonly kind: string; readonly severity: number } | undefined {
+  const kind = [QUEUE, LATE_CLIENTS].find((start) => note.startsWith(start));
+  const share = Number(/([\d.e-]+) %/.exec(note)?.[1]);
+  return kind && !Number.isNaN(share) ? { kind, severity: kind === QUEUE ? share : -share } : undefined;
+}

@@ -1,0 +1,79 @@
+/**
+ * The recent history of each worker: when it computes, waits for a message, or is down. It is kept while a deadline or
+ * a barrier can still stop the worker in the past. Times are in ticks.
+ */
+
+/** Unlike other messages, a download only counts as communication while its worker waits for it. */
+export type IntervalKind = 'computing' | 'message' | 'download' | 'down';
+
+export interface Interval {
+  readonly kind: IntervalKind;
+  from: number;
+  to: number;
+}
+
+export interface ActivityLog {
+  add(worker: number, kind: IntervalKind, from: number, to: number): void;
+  /** Moves everything from `time` on later by `ticks`. */
+  postpone(worker: number, time: number, ticks: number): void;
+  /** The same for a failure at `time`, after which the worker is down for `ticks`. */
+  addFailure(worker: number, time: number, ticks: number): void;
+  /**
+   * Stops a worker, and returns what it has not done, in the order of time. A worker that is down stays down, so that
+   * interval is returned with its start before `time`.
+   */
+  cut(worker: number, time: number): readonly Interval[];
+  /** The earliest time at which a worker can still be stopped. */
+  knownFrom(worker: number): number;
+  /** No later cut is before `time`. */
+  forgetUntil(time: number): void;
+}
+
+/** For each worker. It is only reached if another worker falls behind without bound, such as one that never computes. */
+const MAX_INTERVALS = 1024;
+
+export const ticksIn = (intervals: readonly Interval[], kind: IntervalKind): number =>
+  intervals.reduce((sum, interval) => sum + (interval.kind === kind ? interval.to - interval.from : 0), 0);
+
+export function createActivityLog(nWorkers: number): ActivityLog {
+  const byWorker = Array.from({ length: nWorkers }, (): Interval[] => []);
+  const knownFrom = new Float64Array(nWorkers);
+
+  /** Removes the parts from `time` on, and returns them. */
+  function split(worker: number, time: number): Interval[] {
+    const intervals = byWorker[worker];
+    let first = intervals.length;
+    while (first > 0 && (intervals[first - 1].to > time || intervals[first - 1].from >= time)) first--;
+    return intervals.splice(first).map((interval) => {
+      if (interval.from >= time) return interval;
+      if (interval.kind === 'down') {
+        intervals.push(interval);
+        return interval;
+      }
+      intervals.push({ ...interval, to: time });
+      return { ...interval, from: time };
+    });
+  }
+
+  function postpone(worker: number, time: number, ticks: number, failure?: Interval): void {
+    const later = split(worker, time).filter(({ from }) => from >= time);
+    if (failure) byWorker[worker].push(failure);
+    for (const { kind, from, to } of later) byWorker[worker].push({ kind, from: from + ticks, to: to + ticks });
+  }
+
+  return {
+    add(worker, kind, from, to) {
+      if (to <= from) return;
+      const intervals = byWorker[worker];
+      intervals.push({ kind, from, to });
+      while (intervals.length > MAX_INTERVALS) knownFrom[worker] = (intervals.shift() as Interval).to;
+    },
+    postpone,
+    addFailure: (worker, time, ticks) => postpone(worker, time, ticks, { kind: 'down', from: time, to: time + ticks }),
+    cut: split,
+    knownFrom: (worker) => knownFrom[worker],
+    forgetUntil(time) {
+      for (const intervals of byWorker) while (intervals.length > 0 && intervals[0].to <= time) intervals.shift();
+    },
+  };
+}
