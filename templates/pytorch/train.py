@@ -12,7 +12,6 @@ from __future__ import annotations
 import argparse
 import ast
 import contextlib
-import functools
 import importlib.util
 import math
 import os
@@ -172,22 +171,21 @@ def save(value: Any, file: Path, on_all_ranks: bool = False) -> None:
 @contextlib.contextmanager
 def mean_model(state: ModelState, worker: Any, local_samples: int | None) -> Iterator[None]:
     """In this block, rank 0 has the mean weights and state of the ranks, which the simulation evaluates too."""
-    local_state = state.capture()
-    gathered = worker.ranks.gatherObjects((to_device(local_state, "cpu"), local_samples or 1), 0)
     weights = [] if worker.isReplicated or worker.count == 1 else worker.weights.params
     local_weights = [(one.data, one.detach().clone()) for one in weights]
     for tensor, value in local_weights:
         total = value.to(worker.x.dtype).contiguous() / worker.count
         dist.all_reduce(total)
         tensor.copy_(total)
-    if gathered:
-        states, counts = zip(*gathered)
-        state.load(state.mean([state.placed(one, worker.x.device) for one in states], counts))
-    yield
+    with state.preserved() as local_state:
+        gathered = worker.ranks.gatherObjects((to_device(local_state, "cpu"), local_samples or 1), 0)
+        if gathered:
+            states, counts = zip(*gathered)
+            state.load(state.mean([state.placed(one, worker.x.device) for one in states], counts))
+        yield
+        state.accept_rounding()
     for tensor, value in local_weights:
         tensor.copy_(value)
-    state.accept_rounding()
-    state.load(local_state)
 
 
 def evaluate(model: UserModel, training: Batches) -> dict[str, float]:
@@ -204,23 +202,45 @@ def evaluate(model: UserModel, training: Batches) -> dict[str, float]:
     return metrics
 
 
-def training_loss(model: UserModel, optimizer: Any, parts: list[tuple[Any, int]]) -> Any:
-    """A layer that the forward pass unfreezes joins an update rule in this step, and other methods in the next."""
-    loss = model.training_loss(parts)
-    worker = optimizer.worker
-    unfrozen = [name for name, p in model.frozen.items() if p.requires_grad]
-    if not unfrozen or not torch.is_grad_enabled():
+class TrainingLoss:
+    """The loss for `optimizer.step`. As in the simulation, only the first gradient of a batch changes the state."""
+
+    def __init__(self, model: UserModel, state: ModelState, optimizer: Any) -> None:
+        self.model = model
+        self.state = state
+        self.optimizer = optimizer
+        self.last_batch: Any = None
+
+    def __call__(self, parts: list[tuple[Any, int]]) -> Any:
+        if torch.is_grad_enabled() and parts is not self.last_batch:
+            self.last_batch = parts
+            return self.include_unfrozen(self.model.training_loss(parts))
+        with self.state.preserved():
+            return after_backward(self.model.training_loss(parts))
+
+    def include_unfrozen(self, loss: Any) -> Any:
+        """A layer that the forward pass unfreezes joins an update rule in this step, and other methods in the next."""
+        worker = self.optimizer.worker
+        unfrozen = {name: p for name, p in self.model.frozen.items() if p.requires_grad}
+        if not unfrozen:
+            return loss
+        self.state.exclude(unfrozen.values())
+        trained = set(worker.weights.params)
+        name = next((name for name, p in unfrozen.items() if p not in trained), None)
+        if name and worker.isSynchronous:
+            loss = after_backward(loss)
+            worker.include(self.optimizer.parameters())
+        elif name and worker.rank == 0:
+            print(f"warning: `{name}` was unfrozen during a step, and is trained from the next one", file=sys.stderr)
         return loss
-    trained = set(worker.weights.params)
-    added = [name for name in unfrozen if model.frozen[name] not in trained]
-    if added and worker.isSynchronous:
-        if torch.is_tensor(loss):
-            loss.backward()
-            loss = loss.item()
-        worker.include(optimizer.parameters())
-    elif added and worker.rank == 0:
-        print(f"warning: `{added[0]}` was unfrozen during a step, and is trained from the next one", file=sys.stderr)
-    return loss
+
+
+def after_backward(loss: Any) -> Any:
+    """The optimizer takes a number for a loss whose gradient has been computed."""
+    if not torch.is_tensor(loss) or not torch.is_grad_enabled():
+        return loss
+    loss.backward()
+    return loss.item()
 
 
 def changed_settings(args: argparse.Namespace, ranks: int) -> list[str]:
@@ -248,9 +268,9 @@ def train(args: argparse.Namespace, device: torch.device) -> None:
     seed = next(simulated_seeds(args.seed, "start")) if args.replay else args.seed
     model = UserModel(user, data, ARGUMENTS, seed, device)
     optimizer = method.Optimizer(model.module, args.lr, seed=args.seed, local_samples=batches.local_samples)
-    state = ModelState(model.module, lambda: model.module)
+    state = ModelState(model.module, lambda: UserModel(user, data, ARGUMENTS, seed, None).module)
     log = RunLog(optimizer.worker.ranks)
-    loss_of = functools.partial(training_loss, model, optimizer)
+    loss_of = TrainingLoss(model, state, optimizer)
 
     def record(step: int) -> None:
         log.gather_times()
@@ -279,9 +299,12 @@ def train(args: argparse.Namespace, device: torch.device) -> None:
         if "state" not in saved and rank == 0 and model.module.training and not model.initial_modes[0][1]:
             print(f"warning: an earlier script trained the first {start} steps in `eval` mode", file=sys.stderr)
         state.buffer_names.update(saved.get("buffer_names", []))
-        state.load(state.placed(saved.pop("state", {}), device))
+        state.load(state.placed(saved.get("state", {}), device))
         model.module.load_state_dict(saved.pop("model"))
+        if saved.pop("state", None) is not None:
+            state.accept_rounding()
         optimizer.load_state_dict(saved.pop("optimizer"))
+        state.exclude(optimizer.worker.weights.params)
         optimizer._releaseLoaded()  # the evaluation below replaces the weights on purpose
         batches.skip(saved.get("batches", start))
         log.state = saved.get("log", log.state)

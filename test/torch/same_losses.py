@@ -1,4 +1,4 @@
-"""Compares the exported script and resumed runs with plain loops, whose losses it writes for worker-state.test.ts."""
+"""Compares the exported script and resumed runs with plain loops, and writes losses for worker-state.test.ts."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ import sys
 from pathlib import Path
 from typing import Any
 
+import repeated
 import script
 import torch
 import torch.distributed as dist
@@ -23,7 +24,8 @@ from torch import nn
 FOLDER = Path.cwd()
 RUN = {"seed": 0, "device": "cpu", "batch": 0, "accumulation": 1, "workers": 2, "parts": None}
 # Compiling the method takes longer than these runs.
-script.import_method = functools.cache(script.import_method)
+for exported in (script, repeated):
+    exported.import_method = functools.cache(exported.import_method)
 
 
 def assert_equal(found: float, expected: float, *case: Any) -> None:
@@ -66,17 +68,18 @@ def resumed_simulation(name: str, arguments: dict[str, Any]) -> float:
     return run.call("evaluate", {"is_test": False}, x, None, False, False)["loss"]
 
 
-def run_script(name: str, arguments: dict[str, Any], *options: str) -> str:
+def run_script(name: str, arguments: dict[str, Any], *options: str, module: Any = script) -> str:
     """Returns its messages."""
-    script.ARGUMENTS = arguments
-    sys.argv[1:] = ["--model", f"{name}.py", "--batch", "0", "--replay", "--device", "cpu", "--points", "3", *options]
+    module.ARGUMENTS = arguments
+    files = ["--model", f"{name}.py", "--results", "real.jsonl", "--weights", "real.pt"]
+    sys.argv[1:] = [*files, "--batch", "0", "--replay", "--device", "cpu", "--points", "2", *options]
     with contextlib.redirect_stdout(io.StringIO()), contextlib.redirect_stderr(io.StringIO()) as messages:
-        script.train(script.parse_arguments(), torch.device("cpu"))
+        module.train(module.parse_arguments(), torch.device("cpu"))
     return messages.getvalue()
 
 
 def script_loss() -> float:
-    records = map(json.loads, Path("e-real.jsonl").read_text().splitlines())
+    records = map(json.loads, Path("real.jsonl").read_text().splitlines())
     return next(one for one in records if one["type"] == "summary")["metrics"]["loss"]
 
 
@@ -88,7 +91,7 @@ def check_resumed_script(name: str, arguments: dict[str, Any], expected: float) 
         if arguments["kind"].endswith("Adapter"):
             user = importlib.import_module(name)
             net = user.model(**arguments)
-            net.load_state_dict(torch.load("e-real.pt"))
+            net.load_state_dict(torch.load("real.pt"))
             assert_equal(evaluated(user, net), expected, "saved weights", name, arguments)
 
 
@@ -142,9 +145,10 @@ def check_inputs_drawn_on_device() -> None:
 
 
 def main() -> None:
+    given = json.loads(Path("cases.json").read_text())
     cases = [
         (name, {"kind": kind, "evaluating": of_file["evaluating"]})
-        for name, of_file in json.loads(Path("cases.json").read_text()).items()
+        for name, of_file in given["files"].items()
         for kind in [*of_file["kinds"], "unfreezing"]
     ]
     losses = {}
@@ -158,6 +162,9 @@ def main() -> None:
     check_environments()
     errors = "".join(one.get("error", "") for of_rank in launch(2, on_ranks) for one in of_rank)
     assert not errors, errors
+    for kind in given["repeated"]:
+        run_script("net", {"kind": kind}, module=repeated)
+        losses[f"repeated {kind}"] = script_loss()
     losses["drawn"] = drawn_on_device()
     check_inputs_drawn_on_device()
     Path("losses.json").write_text(json.dumps(losses))

@@ -22,7 +22,7 @@ const TEXT = Object.entries(CASES).map(
   train fromTorch("./${name}.py", batch: 0, kind: kind, evaluating: ${evaluating}, vectors: place) with sgd(0.5)
     across workers(n) for 8 steps
   vary kind = ${JSON.stringify(kinds)}
-  vary (n, place) = [(1, host), (3, host), (3, device)]
+  vary (n, place) = [${evaluating ? '(2, host)' : '(1, host), (3, host), (3, device)'}]
   measure trace(every: 3)
 }`,
 );
@@ -41,6 +41,21 @@ def data(size=20):
 def loss(model, batch): return (model(batch[0]) - batch[1]).square().mean()
 `;
 TEXT.push('experiment drawn { train fromTorch("./drawn.py", batch: 0, size: 30) with sgd(0.5) for 60 steps }');
+/** Evaluates each batch three times, which must change the state of the model once. */
+const REPEATING = `optimizer repeating {
+  let before = lossAt(x)
+  let g = average(gradientAt(x))
+  x = x - 0.3 * before * average(gradientAt(x - 0.1 * g))
+}`;
+const REPEATED = ['teacher', 'counter', 'queue'];
+TEXT.push(`${REPEATING}
+experiment repeated {
+  train fromTorch("./net.py", batch: 0, kind: kind) with repeating across workers(1) for 8 steps
+  vary kind = ${JSON.stringify(REPEATED)}
+}`);
+const METHODS = `${REPEATING}
+experiment script { train quadratic([1]) with sgd(0.5) for 8 steps }
+experiment repeated { train quadratic([1]) with repeating across workers(1) for 8 steps }`;
 const WARNED = ['frozenNorm', 'clamped', 'global', 'penalty', 'unfreezing'];
 const WARNINGS = `${WARNED.map((kind) => `experiment ${kind} { train fromTorch("./${kind}.py") with sgd(0.1) for 3 steps }`).join('\n')}
 experiment widths {
@@ -55,22 +70,26 @@ describe('the state of a model', () => {
     ...Object.fromEntries(WARNED.map((kind) => [`${kind}.py`, MODEL.replace('= "plain"', `= "${kind}"`)])),
     'pretrained.py': MODEL,
     'drawn.py': DRAWN,
-    'cases.json': JSON.stringify(CASES),
-    'method.syncline': 'experiment e { train quadratic([1]) with sgd(0.5) for 8 steps }',
+    'cases.json': JSON.stringify({ files: CASES, repeated: REPEATED }),
+    'method.syncline': METHODS,
     'all.syncline': TEXT.join('\n'),
     'warnings.syncline': WARNINGS,
   });
 
   it('gives the losses of a plain loop in the simulation and in the exported script', async () => {
-    await once(start('export', 'method.syncline', '--write', 'method.py', '--script', 'script.py'), 'close');
+    for (const name of ['script', 'repeated']) {
+      const files = ['--write', `${name}_method.py`, '--script', `${name}.py`];
+      await once(start('export', 'method.syncline', name, ...files), 'close');
+    }
     const simulated = run('all.syncline');
     runPython('test/torch/same_losses.py', folder);
     const expected: Record<string, number> = JSON.parse(readFileSync(path.join(folder, 'losses.json'), 'utf8'));
     const { summaries, stderr, code } = await simulated;
     assert.equal(code, 0, stderr);
     assert.doesNotMatch(stderr, /warning/);
-    for (const [name, { kinds }] of Object.entries(CASES)) {
-      assert.equal(summaries(name).length, 3 * kinds.length);
+    const counts = { net: 3 * CASES.net.kinds.length, pretrained: CASES.pretrained.kinds.length, repeated: 3 };
+    for (const [name, count] of Object.entries(counts)) {
+      assert.equal(summaries(name).length, count);
       for (const { axes, metrics } of summaries(name)) {
         const error = Number(metrics.loss) - expected[`${name} ${String(axes.kind).replaceAll('"', '')}`];
         assert.ok(Math.abs(error) < 1e-10, `${name} ${JSON.stringify(axes)}: ${error}`);

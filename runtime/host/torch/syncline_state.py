@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import collections
 import contextlib
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 import torch
@@ -153,11 +153,24 @@ class ModelState:
             self.assign(name, state.get(name, self.initial.get(name, ABSENT)))
         self.changed = None
 
+    @contextlib.contextmanager
+    def preserved(self) -> Iterator[dict[str, Any]]:
+        """Gives the current state, and discards what the block changes."""
+        state = self.capture()
+        self.changed = None
+        yield state
+        self.load(state)
+
     def placed(self, state: Mapping[str, Any], device: str | torch.device) -> dict[str, Any]:
         """Moves a state from a file or another rank to where the model has its values, and new values to `device`."""
         current = {**dict(attributes_of(self.modules)), **self.frozen}
         devices = {name: [one.device for one in tensors_in(current.get(name))] or [device] for name in state}
         return {name: to_device(value, devices[name][0]) for name, value in state.items()}
+
+    def exclude(self, trained: Iterable[Tensor]) -> None:
+        """A parameter that an optimizer has started to train is no longer a part of the state."""
+        ids = set(map(id, trained))
+        self.frozen = {name: p for name, p in self.frozen.items() if id(p) not in ids}
 
     def accept_rounding(self) -> None:
         """Frozen parameters still count as constant after `eval()` and `train()` have merged and split an adapter."""
