@@ -65,13 +65,13 @@ export async function withPluginRefs(
 
 async function opened(refs: readonly PluginRef[], host: PluginHost) {
   const all = await Promise.all(refs.map(async (ref) => ({ ref, ...(await host.open(ref)) })));
-  return all.map(({ ref, kinds, functions, fault, files = [] }) => {
+  return all.map(({ ref, kinds, functions, fault, files = [], packageFiles = [] }) => {
     if (!kinds) throw refusal(ref, fault ?? { message: 'it did not respond' });
     return {
       key: ref,
       kinds: kinds.map(withFaultsAsFindings),
       functions,
-      files: files.map((url) => fileURLToPath(url)),
+      files: [...files, ...packageFiles].map((url) => fileURLToPath(url)),
     };
   });
 }

@@ -1,12 +1,13 @@
 /** What `syncline run` keeps about the origin of a run, in the store of its project and in `--out`. */
+
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Environment } from '../../driver/environment.ts';
 import type { LoadedFile } from '../../driver/load-file.ts';
 import type { SweepOptions } from '../../driver/sweep-options.ts';
 import { type Experiment, PLAN_VERSION } from '../../runtime/api/plan.ts';
-import type { RunInput } from '../../runtime/api/run-input.ts';
 import { withSlashes } from '../../runtime/host/files/with-slashes.ts';
+import { pluginInputs } from '../../runtime/host/plugins/plugin-inputs.ts';
 import { usesPlugins } from '../../runtime/host/plugins/uses-plugins.ts';
 import { newRun, type PastRun } from '../../runtime/host/runs/past-run.ts';
 import { findProject, openProjectStore, type ProjectStore } from '../../runtime/host/runs/project-store.ts';
@@ -27,12 +28,7 @@ export function describeRuns(
   const file = path.resolve(cwd, loaded.file);
   const fileText = set?.length ? readSource(file) : undefined;
   const modules = modulesOf(file, loaded.inputs);
-  const ofPlugins = (plugins.files ?? []).flatMap((module): RunInput[] => {
-    const text = module.split(path.sep).includes('node_modules') ? undefined : readSource(module);
-    return text === undefined
-      ? []
-      : [{ path: withSlashes(path.relative(path.dirname(file), module)), role: 'plugin', text }];
-  });
+  const ofPlugins = pluginInputs(plugins.files ?? [], path.dirname(file));
   return (experiment) => {
     const hasPlugins = usesPlugins({ version: PLAN_VERSION, experiments: [experiment] }, catalog);
     const facts = {

@@ -1,10 +1,12 @@
 /** Repeats or continues a stored run. Its texts are checked again like any file; its stored plan is never executed. */
+
 import { existsSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { PlannedFile } from '../../runtime/api/plan.ts';
 import { headerIn } from '../../runtime/base/records/scan.ts';
 import { readPlain, writePlain } from '../../runtime/host/files/plain-files.ts';
+import { pluginInputs } from '../../runtime/host/plugins/plugin-inputs.ts';
 import type { Runner } from '../../runtime/host/process/start-run.ts';
 import { recordsIn } from '../../runtime/host/records/read-results.ts';
 import { compareRecords } from '../../runtime/host/runs/compare-records.ts';
@@ -135,8 +137,12 @@ async function planTexts(file: string, { original, run }: Rerun, environment: En
     const cause = missing ? `\`${missing}\` is missing` : error?.message;
     throw new UsageError(`the texts of run ${original.id} cannot be run: ${cause}`);
   }
-  // Data without a stored text are read as they are today.
-  const inputs = run.inputs?.map((input) => found?.find((one) => one.hash && one.path === input.path) ?? input);
+  // Data without a stored text, and installed plugins, are read as they are today.
+  const today = [
+    ...(found ?? []),
+    ...pluginInputs(environment.plugins.files ?? [], path.dirname(path.resolve(environment.cwd, file))),
+  ];
+  const inputs = run.inputs?.map((input) => today.find((one) => one.hash && one.path === input.path) ?? input);
   const chosen = chooseExperiments(planned.plan.experiments, experiment, file);
   const changes = { quick, isChanged: set.length > 0, reducedAxes };
   return { planned, prepared: prepareRuns(planned, chosen, changes, environment.catalog)[0], inputs };

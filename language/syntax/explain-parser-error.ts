@@ -43,6 +43,7 @@ import {
   plainLine,
   pointsOfLine,
   remainder,
+  returnWithoutValue,
   runsInOtherWords,
   stateWithoutStart,
   stepsInOtherWords,
@@ -167,6 +168,7 @@ const HABITS: readonly Habit[] = [
   squareBrackets,
   missingComma,
   changeInPlace,
+  returnWithoutValue,
   missingType,
   missingQuotes,
   missingName,
@@ -309,8 +311,8 @@ function beginsAssignment(text: string, equals: Token): boolean {
 
 function colonForEquals({ found, message, rule, wanted, text }: SyntaxSpot): SyntaxIssue | undefined {
   const type =
-    found?.image === ':'
-      ? /^:\s*\w+(?:<[\w<>]+>)?(?=\s*(?:=[^=]|\{))/.exec(text.slice(found.startOffset))?.[0]
+    found?.image === ':' || found?.image === '->'
+      ? /^(?::|->)\s*\w+(?:<[\w<>]+>)?(?=\s*(?:=[^=]|\{))/.exec(text.slice(found.startOffset))?.[0]
       : undefined;
   if (type !== undefined && (wanted === '=' || rule === 'FnDeclaration')) {
     const fix = { title: 'Remove the type', replacement: '', isCertain: true };

@@ -76,6 +76,12 @@ export function aliasWithParameters({ found, text, catalog }: SyntaxSpot): Synta
   return simpleError('syntax', 'expected `{` and a body, found `=`', hint);
 }
 
+/** `return }` */
+export function returnWithoutValue({ found, text }: SyntaxSpot): SyntaxIssue | undefined {
+  if (!found || !/^return\s*\}/.test(text.slice(found.startOffset))) return undefined;
+  return simpleError('syntax', 'expected a value after `return`', 'only a `fn` has `return`, and it needs a result');
+}
+
 /** `state v`, without the number with which it starts */
 export function stateWithoutStart({ previous, rule, wanted }: SyntaxSpot): SyntaxIssue | undefined {
   if (rule !== 'State' || wanted !== '=') return undefined;

@@ -167,7 +167,7 @@ describe('the package', function () {
     }`;
     writeFileSync(path.join(solver, 'x.syncline'), paper.slice(0, paper.indexOf('fn mooreSteps')) + experiment);
     const args = ['test', '--plugin', 'syncline-plugin-linear-programs', 'x.syncline'];
-    assert.match(execute(commandOf(cwd, 'syncline'), args, { cwd: solver }), /4 passed|4 passing/);
+    assert.match(execute(commandOf(cwd, 'syncline'), args, { cwd: solver }), /4 passed/);
   }
 
   /** The same topology as one file, tested without a compiler. */

@@ -79,6 +79,7 @@ describe('words and units of other programs', () => {
   it('types of constants and functions, and signs after keywords', async () => {
     assert.equal(await fixed('let n: count = 10'), 'let n = 10');
     assert.equal(await fixed('fn twice(n: count): count = 2 * n'), 'fn twice(n: count) = 2 * n');
+    assert.equal(await fixed('fn twice(n: count) -> count { return 2 * n }'), 'fn twice(n: count)  { return 2 * n }');
     const step = `allreduce resnet50 ${ON}`;
     assert.equal(await fixed(experiment(step, 'overlap = none')), experiment(step, 'overlap  none'));
   });

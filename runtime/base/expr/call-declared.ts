@@ -17,7 +17,7 @@ export interface FunctionCall {
   readonly definition: FunctionDefinition;
   readonly depth: number;
   readonly variables: Map<string, Value>;
-  /** Statements and list items that are left for the outermost call. */
+  /** Blocks and list items that are left for the outermost call. */
   readonly budget: { left: number };
   /** The current statement. */
   at: number;
@@ -27,6 +27,9 @@ type FunctionScope = Scope & { readonly caller: FunctionCall };
 
 /** How a block has ended, if it has ended early. */
 type Exit = 'break' | { readonly value: Value } | undefined;
+
+/** A call takes about as long as this number of blocks. */
+const CALL_COST = 10;
 
 const MAX_CACHED_CALLS = 10_000;
 
@@ -58,7 +61,8 @@ function runFunction(expr: CallExpr, args: readonly Value[], caller: FunctionCal
   const variables = new Map(definition.params.map((name, i) => [name, args[i]]));
   const budget = caller?.budget ?? { left: MOST_ITEMS };
   const call = { name: writtenName(expr.fn), definition, depth: (caller?.depth ?? 0) + 1, variables, budget, at: 0 };
-  const scope = { ...EMPTY_SCOPE, lookup: (name: string) => variables.get(name) as Value, budget, caller: call };
+  const scope = { lookup: (name: string) => variables.get(name) as Value, at: EMPTY_SCOPE.at, budget, caller: call };
+  budget.left -= CALL_COST;
   try {
     // The checker has verified that every path ends with `return`.
     return (runBlock(definition.statements, scope) as { readonly value: Value }).value;
@@ -69,7 +73,9 @@ function runFunction(expr: CallExpr, args: readonly Value[], caller: FunctionCal
 
 function runBlock(statements: readonly BodyStatement[], scope: FunctionScope): Exit {
   if (--scope.caller.budget.left < 0)
-    throw new EvaluationError(`expected at most ${MOST_ITEMS} blocks and list items in this call, found more`);
+    throw new EvaluationError(
+      'the call takes too long for arguments from results or a search; check that its loops and recursion end',
+    );
   for (const statement of statements) {
     scope.caller.at = statement.at;
     const exit = runStatement(statement, scope);

@@ -35,8 +35,11 @@ export class FunctionError extends EvaluationError {
 /** Maximum number of nested calls, as in Python. */
 export const MAX_CALL_DEPTH = 1000;
 
-export function recursionError(place: FunctionPlace): FunctionError {
-  const message = `the recursion is too deep (at most ${MAX_CALL_DEPTH} nested calls); check its base case, or use a loop`;
+export function recursionError(
+  place: FunctionPlace,
+  reason = `more than ${MAX_CALL_DEPTH} nested calls`,
+): FunctionError {
+  const message = `the recursion is too deep (${reason}); check its base case, or use a loop`;
   return new FunctionError('fn/recursion', message, place);
 }
 
@@ -44,5 +47,7 @@ export function recursionError(place: FunctionPlace): FunctionError {
 export function inFunction(error: unknown, place: FunctionPlace): unknown {
   if (error instanceof FunctionError) return error;
   if (error instanceof EvaluationError) return new FunctionError('body/value', error.message, place);
-  return error instanceof Error && /call stack|too much recursion/.test(error.message) ? recursionError(place) : error;
+  return error instanceof Error && /call stack|too much recursion/.test(error.message)
+    ? recursionError(place, 'its calls and nested blocks have filled the stack')
+    : error;
 }

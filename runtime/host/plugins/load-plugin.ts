@@ -28,7 +28,7 @@ export interface PluginLoader {
   load(ref: PluginRef): Promise<PluginContent>;
   /** URLs of the files that were read for plugins so far, without those of packages. */
   files(): readonly string[];
-  /** The same, including the files of packages. */
+  /** The same, followed by the files of packages. */
   allFiles(): readonly string[];
 }
 

@@ -37,6 +37,8 @@ export interface OpenPlugin {
   readonly fault?: FaultData;
   /** URLs of its files. */
   readonly files: readonly string[];
+  /** URLs of the files that it has loaded from installed packages. They are not watched. */
+  readonly packageFiles?: readonly string[];
   close(): void;
 }
 
@@ -132,7 +134,7 @@ export function createPluginHost(options: PluginHostOptions): PluginHost {
       }
       cutOffs.set(id, { ref });
       try {
-        return { ...contentOf(id, ref, reply), files: reply.files, close };
+        return { ...contentOf(id, ref, reply), files: reply.files, packageFiles: reply.packageFiles, close };
       } catch (error) {
         if (!(error instanceof PluginFault)) throw error;
         return { fault: error, files: reply.files, close };

@@ -58,7 +58,8 @@ async function answer(message: ToProcess): Promise<FromProcess> {
       `expected at most ${LONGEST_DESCRIPTION / 1e6} MB of text about its kinds, found ${megabytes(size)}`,
     );
   }
-  return { op: 'loaded', ...described, files: loader.files() };
+  const files = loader.files();
+  return { op: 'loaded', ...described, files, packageFiles: loader.allFiles().slice(files.length) };
 }
 
 async function called({ category, kind, fn, args }: Call): Promise<unknown> {

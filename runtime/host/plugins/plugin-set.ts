@@ -36,7 +36,7 @@ export interface PluginSet {
   problems(): readonly PluginProblem[];
   /** The loaded plugins, which runs of these files need. */
   refs(): readonly PluginRef[];
-  /** Paths of the modules of all plugins. */
+  /** Paths of the modules of all plugins, including installed packages. */
   files(): readonly string[];
   /** Resolves when all current plugins are loaded or have failed. */
   settled(): Promise<void>;
@@ -138,7 +138,11 @@ export function createPluginSet({ base, host, entries, hint, onChange }: PluginS
       ...clashes,
     ],
     refs: () => members.filter(isLoaded).map(({ entry }) => entry.ref),
-    files: () => members.flatMap(filesOf),
+    files: () =>
+      members.flatMap((member) => [
+        ...filesOf(member),
+        ...(member.open?.packageFiles ?? []).map((url) => fileURLToPath(url)),
+      ]),
     async settled() {
       // Includes plugins that begin to load meanwhile.
       for (let before: unknown; before !== loading; ) {

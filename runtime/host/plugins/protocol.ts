@@ -27,6 +27,7 @@ export type FromProcess =
       readonly op: 'loaded';
       readonly kinds: readonly KindData[];
       readonly functions: readonly KindData[];
+      readonly packageFiles: readonly string[];
       readonly files: readonly string[];
     }
   | { readonly op: 'result'; readonly value: unknown }

@@ -2,6 +2,7 @@
  * Conformance rules for algorithms, on every given network that they accept. The most important one is that the
  * schedule is an all-reduce.
  */
+
 import assert from 'node:assert/strict';
 import type { AlgorithmDescriptor } from '../../api/descriptor.ts';
 import type { Network } from '../../api/network.ts';
@@ -11,7 +12,7 @@ import { proveAllReduce } from '../../collectives/proof/prove.ts';
 import { writeOut } from '../../collectives/schedule/write-out.ts';
 import { simulateAnalytic, simulateWritten } from '../../engines/analytic.ts';
 import { writeSchedule } from '../../engines/written-schedule.ts';
-import { type ConformanceRule, once, rule } from './conformance-rule.ts';
+import { advice, type ConformanceRule, once, rule } from './conformance-rule.ts';
 import { allTransfers, assertAllReduce } from './reference-executor.ts';
 import { describe as label, type SmallNetwork, smallValues, spread, type Values } from './small-values.ts';
 
@@ -75,6 +76,9 @@ export function algorithmRules(
   networks: () => readonly SmallNetwork[],
   accepted = once(() => acceptedNetworks(kind, networks())),
 ): ConformanceRule[] {
+  const rejections = once(() =>
+    smallValues(kind).flatMap((values) => networks().flatMap(({ network }) => kind.requires(network.shape, values))),
+  );
   return [
     rule('accepts several small networks', () => {
       const n = new Set(accepted().map(({ network }) => network)).size;
@@ -84,17 +88,18 @@ export function algorithmRules(
       );
     }),
 
-    rule('explains why it rejects a network', () => {
-      for (const values of smallValues(kind)) {
-        for (const { network } of networks()) {
-          for (const finding of kind.requires(network.shape, values)) {
-            assert.equal(finding.code, 'algorithm/requires');
-            assert.match(finding.message, new RegExp(`^\`${kind.name}\` .*, found .*[^.]$`));
-            assert(finding.hint, `expected a hint for the finding: ${finding.message}`);
-            if (finding.param) assert(finding.param in kind.params, finding.param);
-            if (finding.addArgument) assert(finding.addArgument.name in kind.params, finding.addArgument.name);
-          }
-        }
+    rule('names only its own parameters when it rejects a network', () => {
+      for (const { param, addArgument } of rejections()) {
+        for (const name of [param, addArgument?.name]) assert(name === undefined || name in kind.params, `${name}`);
+      }
+    }),
+
+    advice('explains why it rejects a network', () => {
+      for (const { code, message, hint } of rejections()) {
+        assert.equal(code, 'algorithm/requires', `expected the code \`algorithm/requires\`, found \`${code}\``);
+        const form = `expected a message of the form "\`${kind.name}\` needs …, found …", found "${message}"`;
+        assert.match(message, new RegExp(`^\`${kind.name}\` .*, found .*[^.]$`), form);
+        assert(hint, `expected a hint for the finding: ${message}`);
       }
     }),
 

@@ -2,7 +2,7 @@
 export interface ConformanceRule {
   /** A phrase that forms a sentence with the name of the kind: `is connected`. */
   readonly title: string;
-  /** Whether it concerns only the style of the documentation, which a plugin may ignore. */
+  /** Whether it concerns only the style of documentation or messages, which a plugin may ignore. */
   readonly isAdvice?: true;
   /** @throws AssertionError if the kind does not satisfy the rule. */
   check(): void;
@@ -37,7 +37,7 @@ export function forPlugin(original: ConformanceRule): ConformanceRule {
       console.warn(`advice: ${(error as Error).message}`);
     }
   };
-  return { title: `advice: ${original.title}`, isAdvice: true, check };
+  return { ...original, check };
 }
 
 /** Prepares an error for the output of Mocha. */

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import type { AnyDescriptor } from '../../api/descriptor.ts';
 import type { FunctionDescriptor } from '../../api/function.ts';
 import { LINE_WORDS, VALUE_WORDS } from '../../api/reserved-words.ts';
+import type { MetricInfo } from '../../api/run.ts';
 import { isRequired } from '../../api/statement-kinds.ts';
 import { advice, type ConformanceRule, rule } from './conformance-rule.ts';
 import { argumentsOf } from './example-values.ts';
@@ -140,6 +141,11 @@ export function documentationRules(kind: AnyDescriptor): ConformanceRule[] {
     }),
   ];
 }
+
+export const metricAdvice = (metrics: readonly MetricInfo[]): ConformanceRule =>
+  advice('documents each metric with a sentence', () => {
+    for (const { name, doc } of metrics) assertSentence(doc, name);
+  });
 
 export const functionRules = ({ name, doc, params }: FunctionDescriptor): ConformanceRule[] => [
   advice('documents its result and each parameter with a sentence', () => {

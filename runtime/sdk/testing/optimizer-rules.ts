@@ -1,4 +1,5 @@
 /** Conformance rules for optimizers, with the values of their examples, on every given problem that they accept. */
+
 import assert from 'node:assert/strict';
 import type { OptimizerDescriptor } from '../../api/method.ts';
 import type { ProblemDescriptor } from '../../api/problem.ts';
@@ -8,7 +9,8 @@ import { startTraining, type TrainingParts } from '../../training/loop/start-tra
 import { fitFindings, workersOf } from '../../training/methods/check-fit.ts';
 import { createGraph } from '../../training/methods/gossip/graph-of.ts';
 import { isMeasured } from '../../training/methods/measured-figures.ts';
-import { type ConformanceRule, once, rule } from './conformance-rule.ts';
+import { advice, type ConformanceRule, once, rule } from './conformance-rule.ts';
+import { metricAdvice } from './documentation-rules.ts';
 import { type Example, examplesOf } from './example-values.ts';
 import { bound } from './with-defaults.ts';
 
@@ -62,18 +64,24 @@ export function optimizerRules(
       }
     }),
 
-    rule('explains why it rejects a problem', () => {
+    rule('names only its own parameters when it rejects a problem', () => {
+      for (const { label, findings } of pairs())
+        for (const { param } of findings) assert(param === undefined || param in kind.params, label);
+    }),
+
+    advice('explains why it rejects a problem', () => {
       for (const { label, findings } of pairs()) {
-        for (const { code, message, hint, param } of findings) {
-          assert.match(code, /^(optimizer|async|workers)\//, label);
-          assert.match(message, /^[`a-z].*[^.]$/, label);
-          assert(hint && (param === undefined || param in kind.params), label);
+        for (const { code, message, hint } of findings) {
+          assert.match(code, /^(optimizer|async|workers)\//, `${label}: expected a code such as \`optimizer/unfit\``);
+          assert.match(message, /^[`a-z].*[^.]$/, `${label}: expected a lower-case message without a full stop`);
+          assert(hint, `${label}: expected a hint for the finding: ${message}`);
         }
       }
     }),
 
-    rule('documents each metric, and has a number or null for each one in `bounds`', () => {
-      for (const { name, doc } of kind.metrics) assert.match(doc, /^[A-Z].{15,}\.$/, name);
+    metricAdvice(kind.metrics),
+
+    rule('has a number or null for each metric in `bounds`', () => {
       const names = kind.metrics.filter((metric) => !isMeasured(metric)).map(({ name }) => name);
       for (const { label, bounds } of fitting()) {
         const found = bounds();

@@ -2,11 +2,13 @@
  * Conformance rules for problems, with the values of their examples: gradients must match the loss, and facts must be
  * correct.
  */
+
 import assert from 'node:assert/strict';
 import type { Problem, ProblemDescriptor } from '../../api/problem.ts';
 import { createStream } from '../../base/random/random-stream.ts';
 import { writeMeasured } from '../../training/methods/measured-figures.ts';
 import { type ConformanceRule, once, rule } from './conformance-rule.ts';
+import { metricAdvice } from './documentation-rules.ts';
 import { examplesOf } from './example-values.ts';
 
 export function problemRules(kind: ProblemDescriptor): ConformanceRule[] {
@@ -29,10 +31,11 @@ export function problemRules(kind: ProblemDescriptor): ConformanceRule[] {
       }
     }),
 
-    rule('has metrics with different names, each documented with a sentence', () => {
+    metricAdvice(kind.metrics),
+
+    rule('has metrics with different names', () => {
       const names = kind.metrics.map(({ name }) => name);
       assert.equal(new Set(names).size, names.length);
-      for (const { name, doc } of kind.metrics) assert.match(doc, /^[A-Z].{15,}\.$/, name);
     }),
 
     rule('has `facts` that agree with the built problem', () => {
@@ -85,7 +88,7 @@ export function problemRules(kind: ProblemDescriptor): ConformanceRule[] {
         const mayLack = kind.metrics.map(({ doc }) => doc.includes('No value'));
         assert(
           values.every((value, i) => Number.isFinite(value) || (mayLack[i] && Number.isNaN(value))),
-          label,
+          `${label}: expected finite metrics; the \`doc\` of a metric that can be NaN must say "No value"`,
         );
         assert.deepEqual(x, before, label);
         assert.deepEqual(measured(problem, kind, x), values, label);

@@ -23,9 +23,9 @@ import { aggregatorRules, attackRules, compressorRules } from './team-rules.ts';
 import { topologyRules } from './topology-rules.ts';
 import { acceleratorRules, layerRules, overlapRules, workloadRules } from './workload-rules.ts';
 
-/** `beside` are kinds of the same plugin, which are tested together too. */
+/** `beside` are kinds of the same plugin, which are tested together too. Advice does not fail. */
 export function conformanceRulesOf(kind: AnyDescriptor, beside: readonly AnyDescriptor[] = []): ConformanceRule[] {
-  return [...documentationRules(kind).map(forPlugin), ...ownRules(kind, [...builtinCatalog.kinds, ...beside])];
+  return [...documentationRules(kind), ...ownRules(kind, [...builtinCatalog.kinds, ...beside])].map(forPlugin);
 }
 
 function ownRules(kind: AnyDescriptor, all: readonly AnyDescriptor[]): ConformanceRule[] {

@@ -23,8 +23,16 @@ export { allTransfers, assertAllReduce } from './reference-executor.ts';
 export { conformanceRulesOf, conformanceRulesOf as dutiesOf } from './rules-of.ts';
 export { withDefaults } from './with-defaults.ts';
 
+/** What Mocha passes as `this`. */
+interface Suite {
+  timeout?(ms?: number): unknown;
+}
+
+/** ms. A rule can take longer than the 2 s that Mocha allows by default. */
+const TIMEOUT = 120_000;
+
 interface Runner {
-  readonly describe?: (title: string, suite: () => void) => unknown;
+  readonly describe?: (title: string, suite: (this: Suite | undefined) => void) => unknown;
   readonly it?: (title: string, test: () => void) => unknown;
 }
 
@@ -40,7 +48,10 @@ export function conformance(plugin: Plugin): void {
   const content = checkPlugin({ default: plugin });
   const kinds = content.kinds.map((kind) => guarded(kind, ''));
   for (const kind of kinds) {
-    describe(`${kind.category} ${kind.name}`, () => {
+    describe(`${kind.category} ${kind.name}`, function () {
+      const allowed = Number(this?.timeout?.());
+      // 0 means no limit, as under a debugger.
+      if (allowed > 0 && allowed < TIMEOUT) this?.timeout?.(TIMEOUT);
       for (const { title, check } of conformanceRulesOf(kind, kinds)) it(title, check);
     });
   }

@@ -1,6 +1,7 @@
 /** Finds divisions by something that is 0 because `step` counts from 0, such as `1 - beta ^ step`. */
 
 import type { Expr } from '../../../api/expr.ts';
+import { isDeclaredCall } from '../../../base/expr/call-names.ts';
 import { EMPTY_SCOPE, EvaluationError, evaluate } from '../../../base/expr/evaluate.ts';
 import { FUNCTIONS } from '../../../base/expr/functions.ts';
 import { partsOf, withParts } from '../../../base/expr/walk.ts';
@@ -36,7 +37,9 @@ export function checkFirstStep({ instructions, inputs }: Program): readonly Body
       if (expr.operator === '^' && right.value === 0) return { value: 1, ofStep };
       if (expr.operator === '*' && parts.some(({ value }) => value === 0)) return { value: 0, ofStep };
     }
-    if (parts.some(({ value }) => value === undefined)) return { ofStep };
+    // A `fn` with a loop or recursion can take too long for a key press.
+    const isDeclared = expr.op === 'call' && isDeclaredCall(expr);
+    if (isDeclared || parts.some(({ value }) => value === undefined)) return { ofStep };
     const values = parts.map(({ value }) => value as number);
     const constant = withParts(expr, () => ({ op: 'literal', value: values.shift() as number }));
     try {

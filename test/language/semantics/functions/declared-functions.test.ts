@@ -123,6 +123,11 @@ describe('a `fn` with statements', () => {
       let a = positive(0)
       let b = if false then positive(-1) else 1`));
 
+  it('needs a value after `return`', () =>
+    expectIssues(`
+      fn nothing() { return }
+                     ^^^^^^ syntax expected a value after`));
+
   it('leaves `return` usable as a name', () =>
     expectIssues(`
       fn f(k: real) {
@@ -172,7 +177,7 @@ describe('a recursive `fn`', () => {
       fn endless(k: real) = 1 + endless(k)
                             ^^^^^^^^^^^^^^ fn/recursion calls itself in every case
       ${DOWN}
-                         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ fn/recursion at most 1000 nested calls
+                         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ fn/recursion more than 1000 nested calls
       let a = down(0.5)
       fn climb(k: real) {
         if k < 0 { return 0 }
