@@ -3,6 +3,7 @@ import { EmptyFileSystem, URI } from 'langium';
 import { rebuildAll } from '../../language/catalogs.ts';
 import { createSynclineServices } from '../../language/module.ts';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
+import { defineFunction } from '../../runtime/api/function.ts';
 import { builtinCatalog, createCatalog } from '../../runtime/plugins/catalog.ts';
 
 const ring = builtinCatalog.find('topology', 'ring')!;
@@ -30,6 +31,27 @@ describe('catalogs of documents', () => {
     assert.deepEqual(a, []);
     assert.equal(b.length, 1);
     assert.match(b[0], /there is no topology kind `circle`/);
+  });
+
+  it('the function of a plugin has completion, hover and signature help', async () => {
+    const params = [{ name: 'x', takes: 'real', doc: 'A number.' }] as const;
+    const twice = defineFunction({
+      name: 'twice',
+      doc: 'Doubles `x`.',
+      params,
+      gives: 'real',
+      apply: (x) => 2 * Number(x),
+    });
+    const { shared, syncline } = createSynclineServices(EmptyFileSystem, { ...builtinCatalog, functions: [twice] });
+    const document = shared.workspace.LangiumDocumentFactory.fromString('let a = twice(1)', URI.file('/a.syncline'));
+    await shared.workspace.DocumentBuilder.build([document]);
+    const at = (character: number) => ({ textDocument: { uri: `${document.uri}` }, position: { line: 0, character } });
+    const { CompletionProvider, HoverProvider, SignatureHelp } = syncline.lsp;
+    const completion = await CompletionProvider?.getCompletion(document, at(10));
+    assert.ok(completion?.items.some(({ label }) => label === 'twice'));
+    assert.match(JSON.stringify(await HoverProvider?.getHoverContent(document, at(10))), /Doubles `x`/);
+    const help = await SignatureHelp?.provideSignatureHelp(document, at(14));
+    assert.match(help?.signatures[0].label ?? '', /^twice\(x/);
   });
 
   it('replacing a catalog updates every document, also when it is restored', async () => {

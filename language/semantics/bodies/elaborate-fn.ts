@@ -88,6 +88,7 @@ export function elaborateFnCall(
   const silent: Context = { ...context, report: () => {} };
   const args = parameters.map((one) => (given.has(one) ? given.get(one) : elaborateDefault(one, silent).expr));
   if (!isWhole || !fn.expr || !args.every(isDefined)) return { type: fn.type, expr: undefined };
+  // A recursive call has this name too, but no definition.
   if (fn.expr.op === 'call' && fn.expr.fn === declaredCallName(name))
     return { type: fn.type, expr: { ...fn.expr, args } };
   return { type: fn.type, expr: { op: 'apply', params: parameters.map((one) => one.name), args, body: fn.expr } };

@@ -27,6 +27,7 @@ export const CASES: readonly Case[] = [
   ['lamb(0.01)', `${FEEDBACK} piecewise([uncompressed, powerSgd(2)], at: [1])`],
   ['rmsProp(0.01, centered: true)', `${FEEDBACK} randomK(30%), ${ATTACK} innerProduct`],
   ['adagrad(0.05)', `${ATTACK} additive(0.1), aggregator: mean`],
+  ['callsFunctions(0.1)'],
   ['nadam(0.01)', `${ATTACK} bitFlip(2, 50%)`],
   ['adafactor(0.05)', `${ATTACK} backdoor`],
   ['signSgd(0.01)', `compressor: ternary, aggregator: midrange, ${ATTACK} spread`],
