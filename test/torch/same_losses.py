@@ -22,6 +22,8 @@ from syncline_source import SEEDED, WEIGHTS, Source, UserFile
 from torch import nn
 
 FOLDER = Path.cwd()
+# The other cases run on one rank, which takes a third of the time.
+ON_TWO_RANKS = ("teacher", "newBuffer", "queue", "flagAdapter", "unfreezing")
 RUN = {"seed": 0, "device": "cpu", "batch": 0, "accumulation": 1, "workers": 2, "parts": None}
 # Compiling the method takes longer than these runs.
 for exported in (script, repeated):
@@ -86,7 +88,7 @@ def script_loss() -> float:
 def check_resumed_script(name: str, arguments: dict[str, Any], expected: float) -> None:
     for steps in ("4", "8"):
         run_script(name, arguments, "--checkpoint", f"saved/{name}-{arguments['kind']}", "--steps", steps)
-    if dist.get_rank() == 0:
+    if not dist.is_initialized() or dist.get_rank() == 0:
         assert_equal(script_loss(), expected, name, arguments)
         if arguments["kind"].endswith("Adapter"):
             user = importlib.import_module(name)
@@ -155,7 +157,10 @@ def main() -> None:
     on_ranks = []
     for name, arguments in cases:
         expected = losses[f"{name} {arguments['kind']}"] = plain_loop(name, arguments)
-        on_ranks.append(functools.partial(check_resumed_script, name, arguments, expected))
+        if name == "pretrained" and arguments["kind"] in ON_TWO_RANKS:
+            on_ranks.append(functools.partial(check_resumed_script, name, arguments, expected))
+        else:
+            check_resumed_script(name, arguments, expected)
         if arguments["kind"] != "unfreezing":
             assert_equal(resumed_simulation(name, arguments), expected, name, arguments)
     check_gradient_of_adapter()
