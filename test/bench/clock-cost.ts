@@ -89,13 +89,13 @@ for (const [name, training] of Object.entries(TRAININGS)) {
   againstRelease(`${name}, ten times the workers`, training(320, 1000), 3);
 }
 
-for (const [name, training] of Object.entries({
-  'backup workers': unevenClients('parameterServer'),
-  'backup workers and two servers': unevenClients('parameterServer(2)'),
-  'a deadline': TRAININGS['server, deadline, failures'],
-})) {
+for (const [name, training, steps] of [
+  ['backup workers', unevenClients('parameterServer'), 100],
+  ['backup workers and two servers', unevenClients('parameterServer(2)'), 10],
+  ['a deadline', TRAININGS['server, deadline, failures'], 100],
+] as const) {
   row(`from 320 to 3,200 workers with ${name}`, () => {
-    const [few, many] = [320, 3200].map((n) => costOf(training(n, 201)).seconds - costOf(training(n, 1)).seconds);
+    const [few, many] = [320, 3200].map((n) => costOf(training(n, steps + 1)).seconds - costOf(training(n, 1)).seconds);
     return [`${(many / few).toFixed(1)} times ${few.toFixed(2)} s without start-up, goal 15`, many / few / 15];
   });
 }

@@ -36,7 +36,12 @@ export function bookFairly(
     flows.push(flow);
   }
   const maxCapped = Math.min(MAX_CAPPED_FLOWS, Math.sqrt(flows.length));
-  for (const { links } of flows) for (const link of links) link.isCap = link.flows.length <= maxCapped;
+  for (const { links } of flows) {
+    for (const link of links) {
+      link.hasFewFlows = link.flows.length <= maxCapped;
+      link.isCap = link.hasFewFlows;
+    }
+  }
 
   const rates = new FairRates();
   const waiting = new MinHeap<number>();
@@ -105,6 +110,7 @@ function linksOf(flow: Flow, known: SharedLink[], call: SharedCall): readonly Sh
     if (link.call !== call) {
       link.call = call;
       link.flows = [flow];
+      link.hasFewFlows = false;
       link.isCap = false;
       link.freeUntil = -Infinity;
       link.isOutdated = false;
@@ -132,7 +138,9 @@ const newLink = (id: number): SharedLink => ({
   id,
   call: undefined,
   flows: [],
+  hasFewFlows: false,
   isCap: false,
+  share: Infinity,
   free: 1,
   freeUntil: -Infinity,
   level: Infinity,

@@ -12,12 +12,15 @@ export interface SharedLink {
   /** The last call that has used it. The other fields belong to that call. */
   call: object | undefined;
   flows: Flow[];
-  /** Whether it acts through the caps of its flows. */
+  /** Whether it has few enough flows to act through their caps, and whether it does so now. */
+  hasFewFlows: boolean;
   isCap: boolean;
   /** The fraction that earlier calls have left, and when that changes. */
   free: number;
   freeUntil: number;
-  /** B/s. With `isCap`, the equal share of its flows. Otherwise the rate at which it is full, or infinite. */
+  /** B/s. With `isCap`, the equal share of its flows. */
+  share: number;
+  /** B/s. Without `isCap`, the rate at which it is full, or infinite. */
   level: number;
   /** Whether its share must be computed again, and whether it must be checked. */
   isOutdated: boolean;

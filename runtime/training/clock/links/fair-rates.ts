@@ -9,8 +9,11 @@ import { MinHeap } from './min-heap.ts';
 /** With several bottlenecks, moves can form a cycle. A flow that moves more often at one time loses its cap. */
 const MAX_MOVES = 8;
 
+/** Whether a dissolved link is no limit, because all its flows are far below their equal shares. */
+const hasSlack = ({ hasFewFlows, isCap, level, share, flows }: SharedLink): boolean =>
+  hasFewFlows && !isCap && level === Infinity && flows.every(({ span }) => !span || span.bundle.level < share / 2);
+
 export class FairRates {
-  nActive = 0;
   private now = 0;
   private readonly root = new Bundle([], []);
   /** Those that have active flows. */
@@ -23,7 +26,6 @@ export class FairRates {
 
   start(flow: Flow): void {
     flow.isActive = true;
-    this.nActive++;
     this.unplaced.push(flow);
     for (const link of flow.links) this.invalidate(link);
   }
@@ -31,8 +33,7 @@ export class FairRates {
   stop(flow: Flow): void {
     this.endSpan(flow);
     flow.isActive = false;
-    this.nActive--;
-    for (const link of flow.links) this.invalidate(link);
+    for (const link of flow.links) this.restoreCap(link);
   }
 
   /** Must be called when the free bandwidth of a link has changed. */
@@ -63,6 +64,7 @@ export class FairRates {
       next = Math.min(next, bundle.nextEnd);
       bundle.isListed = nAtLevel + bundle.nCapped > 0;
       if (bundle.isListed) bundles[nKept++] = bundle;
+      for (const link of bundle.links) if (hasSlack(link)) this.restoreCap(link);
     }
     if (nKept < bundles.length) bundles.length = nKept;
     return next;
@@ -100,7 +102,7 @@ export class FairRates {
       demand += flow.load.busy[index];
       if (flow.span) this.unplaced.push(flow);
     }
-    link.level = levelOf(link.free, demand);
+    link.share = levelOf(link.free, demand);
     this.scheduleCheck(link);
   }
 
@@ -117,9 +119,9 @@ export class FairRates {
     let capLink: SharedLink | undefined;
     for (let i = 0; i < links.length; i++) {
       if (!links[i].isCap) bundle = bundle.extended(links[i], load.busy[i]);
-      else if (!capLink || links[i].level < capLink.level) capLink = links[i];
+      else if (!capLink || links[i].share < capLink.share) capLink = links[i];
     }
-    const cap = capLink?.level ?? Infinity;
+    const cap = capLink?.share ?? Infinity;
     if (span?.bundle !== bundle || span.rate !== cap || span.capLink !== capLink)
       this.beginSpan(flow, bundle, capLink, cap < bundle.level);
   }
@@ -128,7 +130,7 @@ export class FairRates {
     this.endSpan(flow);
     const { now } = this;
     const { load, remaining } = flow;
-    const rate = capLink?.level ?? Infinity;
+    const rate = capLink?.share ?? Infinity;
     const history = isCapped ? undefined : bundle.history;
     const span = { from: now, to: now, load, rate, amount: 0, history, flow, bundle, capLink, sentBefore: bundle.sent };
     flow.span = span;
@@ -200,15 +202,21 @@ export class FairRates {
       let isFull = true;
       for (const { span, links } of link.flows) {
         if (!span || !links.includes(link)) continue;
-        if (span.history || span.rate < link.level * ALMOST) isFull = false;
-        else if (span.capLink === link && link.level > 0) isLimiting = true;
+        if (span.history || span.rate < link.share * ALMOST) isFull = false;
+        else if (span.capLink === link && link.share > 0) isLimiting = true;
       }
       if (isLimiting && !isFull) this.dissolve(link);
     }
     return this.unplaced.length > 0;
   }
 
-  /** From now on, the link is a part of the bundles of its flows. */
+  /** Equal shares may be fair again for its flows. The next `assign` checks that. */
+  private restoreCap(link: SharedLink): void {
+    link.isCap = link.hasFewFlows;
+    this.invalidate(link);
+  }
+
+  /** The link becomes a part of the bundles of its flows, until one of them ends or it has slack. */
   private dissolve(link: SharedLink): void {
     link.isCap = false;
     for (const flow of link.flows) if (flow.isActive) this.unplaced.push(flow);

@@ -5,6 +5,7 @@ import { runExperiment } from '../../../../runtime/operations/run-experiment.ts'
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { createReport } from '../../../../runtime/report/create-report.ts';
 import { analyze, fullText } from '../../../language/marks.ts';
+import { sample } from '../../../size.ts';
 import { assertNear } from '../../bodies/methods/run-file.ts';
 import { auditRun } from '../audit/audit-run.ts';
 
@@ -51,7 +52,7 @@ const farApart = (more = '', link = 'bandwidth: 1 GB/s, latency: 500 ms'): strin
   `across workers(2, computeTime: 50 ms, gradient: 1 MB${more}) on line(2, ${link}) using ring for 100 steps`;
 const CONCURRENT = ', concurrentCollectives: true';
 
-for (const schedule of ['', 'schedule dataflow']) {
+for (const schedule of sample(['', 'schedule dataflow'], 2)) {
   describe(`collectives ${schedule ? 'under `schedule dataflow`' : 'in lockstep'}`, () => {
     it('of different groups run side by side', async () => {
       const workers = 'across workers(8, computeTime: 1 s, gradient: 1 MB)';
@@ -61,7 +62,7 @@ for (const schedule of ['', 'schedule dataflow']) {
     });
 
     it('of one group queue, and the note says what that costs', async () => {
-      for (const [delay, link] of [[25], [1], [25, 'bandwidth: 2 MB/s, latency: 250 ms']] as const) {
+      for (const [delay, link] of sample([[25], [1], [25, 'bandwidth: 2 MB/s, latency: 250 ms']] as const, 3)) {
         const queued = await run(`delayed(${delay}) ${farApart('', link)}`, schedule);
         const concurrent = await run(`delayed(${delay}) ${farApart(CONCURRENT, link)}`, schedule);
         assertNear(queued.time, 100 - delay, 'one mean per second', 0.01);
