@@ -7,7 +7,7 @@
 export type IntervalKind = 'computing' | 'message' | 'download' | 'down';
 
 export interface Interval {
-  readonly kind: IntervalKind;
+  kind: IntervalKind;
   from: number;
   to: number;
 }
@@ -65,8 +65,11 @@ export function createActivityLog(nWorkers: number): ActivityLog {
     add(worker, kind, from, to) {
       if (to <= from) return;
       const intervals = byWorker[worker];
-      intervals.push({ kind, from, to });
-      while (intervals.length > MAX_INTERVALS) knownFrom[worker] = (intervals.shift() as Interval).to;
+      let oldest: Interval | undefined;
+      while (intervals.length >= MAX_INTERVALS) oldest = intervals.shift();
+      if (oldest) knownFrom[worker] = oldest.to;
+      // Intervals that live this long would fill the old generation of the heap, so they are reused.
+      intervals.push(oldest ? Object.assign(oldest, { kind, from, to }) : { kind, from, to });
     },
     postpone,
     addFailure: (worker, time, ticks) => postpone(worker, time, ticks, { kind: 'down', from: time, to: time + ticks }),

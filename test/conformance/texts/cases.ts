@@ -97,7 +97,7 @@ export const SETTINGS: readonly Setting[] = [
     `${SPARSE}, compressionTime: 3 ms`,
     `${TIMED}, delay: geometric(mean: 2)`,
     `${UNEVEN}, stragglers: 1, stragglerRanks: last, slowdown: 3, drawn: perWorker, price: 2, reachedBandwidth: 50%`,
-    `${UNEVEN}, barrier: asynchronous, serverTime: 1 ms`,
+    `${UNEVEN}, barrier: asynchronous, serverTime: 1 ms, concurrentCollectives: true`,
     `${UNEVEN}, barrier: boundedStaleness(2)`,
     `${UNEVEN}, barrier: backupWorkers(1)`,
     `${TIMED}, timeToFailure: 200 ms, restart: 20 ms`,

@@ -242,12 +242,11 @@ export class Occupancy {
   private discardDeferred(): void {
     const { deferred } = this;
     const horizon = this.horizon(this.addedWeight);
+    // The loads of collectives take much more memory than their segments, while a table keeps little.
+    const isTooOld = (index: number): boolean =>
+      deferred.length - index > (deferred[index].owner ? this.maxHistory : 2 * MIN_HISTORY);
     let count = 0;
-    for (
-      ;
-      count < deferred.length && (deferred[count].end <= horizon || deferred.length - count > this.maxHistory);
-      count++
-    ) {
+    for (; count < deferred.length && (deferred[count].end <= horizon || isTooOld(count)); count++) {
       // One that is only too old may still matter to its own links.
       if (deferred[count].end <= horizon) this.knownFrom = Math.max(this.knownFrom, deferred[count].end);
       else for (const piece of deferred[count].pieces()) this.enter(piece);
