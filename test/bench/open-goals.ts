@@ -29,4 +29,6 @@ export const OPEN_GOALS: Readonly<Record<string, number>> = {
   'step of dense 784-1000-640-10, batch 128': 1.6,
   'EF21 step, written loss, dense 11,055 x 68': 1.19,
   'fromTorch with DiLoCo, period 2': 1.02,
+  'server, deadline, failures, ten times the workers': 2.18,
+  'server, backup workers, ten times the steps': 1.67,
 };
