@@ -134,11 +134,11 @@ export function algorithmRules(
       }
     }),
 
-    rule('has a first phase of at least one step, and at most all steps', () => {
+    rule('has a first phase that is not empty, and not longer than the schedule', () => {
       for (const { name, schedule } of accepted()) {
         const { nSteps, stepsPerPhase } = schedule();
         assert(
-          stepsPerPhase >= Math.min(1, nSteps) && stepsPerPhase <= nSteps,
+          (stepsPerPhase > 0 || nSteps === 0) && stepsPerPhase <= nSteps,
           `${name}: found ${nSteps} steps, and ${stepsPerPhase} per phase`,
         );
       }
