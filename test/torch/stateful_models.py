@@ -77,7 +77,7 @@ class Net(nn.Module):
     def update(self, mean: Tensor) -> None:
         global calls
         calls += self.kind == "global"
-        self.count += self.kind in ("counter", "freezing", "unfreezing")
+        self.count += self.kind in ("counter", "freezing", "unfreezing", "frozenAtFirst")
         if self.kind in ("teacher", "dataTeacher"):
             (self.teacher.weight if self.kind == "teacher" else self.teacher.weight.data).lerp_(self.first.weight, 0.1)
         if self.kind == "lateBuffer":
@@ -92,6 +92,8 @@ class Net(nn.Module):
     def forward(self, x: Tensor) -> Tensor:
         if self.training and self.count == 2 and self.kind in ("freezing", "unfreezing"):
             self.first.requires_grad_(self.kind == "unfreezing")
+        if self.training and self.kind == "frozenAtFirst":
+            self.first.requires_grad_(self.count >= 2)
         x = self.lazy(self.adapter(self.warmup(x)))
         hidden = self.first(x)
         if self.training:

@@ -11,7 +11,7 @@ import { trustedFolder } from './run-model.ts';
 
 const MODEL = readFileSync('test/torch/stateful_models.py', 'utf8');
 const STATEFUL = ['teacher', 'dataTeacher', 'lateBuffer', 'newBuffer', 'counter', 'queue', 'script', 'lazy'];
-const SWITCHING = ['flagAdapter', 'flaglessAdapter', 'modeFreezing', 'freezing'];
+const SWITCHING = ['flagAdapter', 'flaglessAdapter', 'modeFreezing', 'freezing', 'frozenAtFirst'];
 /** By the name of the Python file. Only `net` has `keep_modes = True`. */
 const CASES = {
   net: { kinds: [...STATEFUL, ...SWITCHING, 'frozenNorm', 'mergedAdapter'], evaluating: false },

@@ -11,7 +11,6 @@ from .averaging import averageAt
 from .compressed import Compressed
 from .kinds import Rule
 from .layered_state import LayeredState
-from .layout import unchanged
 from .loaded_weights import LoadedWeights
 from .state import State
 from .vector_worker import VectorWorker
@@ -34,8 +33,10 @@ class GeneralWorker(VectorWorker):
             gradient = self.meanGradient(self.state.at("gradient"))
             self._applyRule(gradient, self._unused)
         else:
-            with unchanged(self.layers[index].of(self.x) for index in self.weights.frozen):
-                method._run(self.state, self.x)
+            saved = {index: self.layers[index].of(self.x).clone() for index in self.weights.frozen}
+            method._run(self.state, self.x)
+            for index in self.weights.frozen.intersection(saved):  # the forward pass may have unfrozen some
+                self.layers[index].of(self.x).data.copy_(saved[index])
 
     def gradientAt(self, point: Tensor, fresh: bool = False) -> Tensor:
         """The first gradient of a step is returned in a buffer that the next step overwrites."""

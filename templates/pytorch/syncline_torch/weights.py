@@ -35,6 +35,11 @@ class Weights:
     def withoutGradient(self) -> frozenset[int]:
         return self.frozen.union(index for index, p in enumerate(self.params) if p.grad is None)
 
+    def noteUnfrozen(self) -> None:
+        """A layer that the forward pass has unfrozen is trained in the same step."""
+        trained = {i for i in self.frozen if self.params[i].requires_grad and self.params[i].grad is not None}
+        self.frozen: frozenset[int] = self.frozen - trained
+
     def copyGradients(self, into: Tensor, start: int = 0) -> Tensor:
         """Fills a vector with the range of the flat gradient that begins at `start`."""
         flat = into.view(-1)

@@ -114,6 +114,7 @@ class Worker:
             isDone = isinstance(loss, float) and any(p.grad is not None for p in self.weights.params)
             if backward and batch and not isDone:
                 loss.backward()
+        self.weights.noteUnfrozen()
         loss = self.tensor(math.nan if loss is None else loss).detach().reshape(())
         self._firstLoss = loss if self._firstLoss is None else self._firstLoss
         return loss
