@@ -49,21 +49,16 @@ function recently(): Moment {
   return last;
 }
 
-const isSlow = (start: Moment): boolean =>
-  performance.now() - start.clock >= MAX_MILLISECONDS && cpuTime() - start.cpu >= MAX_MILLISECONDS;
-
 function assertQuick(what: string, start: Moment): void {
-  if (isSlow(start)) assert.fail(`${what} took ${cpuTime() - start.cpu} ms`);
+  if (performance.now() - start.clock < MAX_MILLISECONDS) return;
+  const took = cpuTime() - start.cpu;
+  assert.ok(took < MAX_MILLISECONDS, `${what} took ${took} ms`);
 }
 
-/**
- * Performs one request, and fails if it takes longer than the limit. A slow request is repeated, because the processor
- * time includes the threads that compile code on its first use.
- */
-async function timed<T>(what: string, work: () => Promise<T> | T, attempts = 3): Promise<T> {
+/** Performs one request, and fails if it takes longer than the limit. */
+async function timed<T>(what: string, work: () => Promise<T> | T): Promise<T> {
   const start = recently();
   const result = await work();
-  if (attempts > 1 && isSlow(start)) return timed(what, work, attempts - 1);
   assertQuick(what, start);
   return result;
 }
@@ -210,15 +205,10 @@ describe('random changes of programs', function () {
     await fc.assert(
       fc.asyncProperty(mutated, place, async (text, at) => {
         said = [];
-        const check = async () => {
-          documents.deleteDocument(uri);
-          const document = factory.fromString(text, uri);
-          documents.addDocument(document);
-          await builder.build([document], { validation: true });
-          return document;
-        };
+        const document = factory.fromString(text, uri);
+        documents.addDocument(document);
         try {
-          const document = await timed('the check', check);
+          await timed('the check', () => builder.build([document], { validation: true }));
           const thrown = (document.diagnostics ?? []).filter(
             ({ code, message }) => code === 'check/fault' || String(message).includes('An error occurred'),
           );
