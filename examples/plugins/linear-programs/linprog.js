@@ -28,7 +28,8 @@ export const linprog = defineFunction({
     checkShape('Ub', aUb, bUb, c.length);
     checkShape('Eq', aEq, bEq, c.length);
     const wrong = integers.find((index) => !(index in c));
-    if (wrong !== undefined) throw new Error(`expected indices in 0 .. ${c.length - 1} in \`integers\`, found ${wrong}`);
+    if (wrong !== undefined)
+      throw new Error(`expected indices in 0 .. ${c.length - 1} in \`integers\`, found ${wrong}`);
     const constraints = [
       ...aUb.map((coefficients, i) => ({ coefficients, lower: -Infinity, upper: bUb[i] })),
       ...aEq.map((coefficients, i) => ({ coefficients, lower: bEq[i], upper: bEq[i] })),
@@ -36,7 +37,8 @@ export const linprog = defineFunction({
     const solution = solve(c, constraints, integers);
     if (solution) return solution;
     // Presolving does not tell an unbounded program from an infeasible one, but without costs none is unbounded.
-    const isFeasible = solve(c.map(() => 0), constraints, integers) !== undefined;
+    const noCosts = c.map(() => 0);
+    const isFeasible = solve(noCosts, constraints, integers) !== undefined;
     return [isFeasible ? -Infinity : Infinity, []];
   },
 });
@@ -74,7 +76,8 @@ function solve(costs, constraints, integers) {
       model.addRow(lower, upper, { indices, values: indices.map((i) => coefficients[i]) });
     }
     const { modelStatus } = model.run();
-    if ([status.infeasible, status.unbounded, status.unboundedOrInfeasible].some((one) => one === modelStatus)) return undefined;
+    if ([status.infeasible, status.unbounded, status.unboundedOrInfeasible].some((one) => one === modelStatus))
+      return undefined;
     if (modelStatus !== status.optimal) throw new Error(`HiGHS ended with the status ${modelStatus}`);
     const x = Array.from(model.getSolution().colValue);
     for (const i of integers) x[i] = Math.round(x[i]);
