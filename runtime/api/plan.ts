@@ -292,6 +292,6 @@ export interface PlannedFile {
 }
 
 export interface ComputedCall extends Column {
-  /** Whether the call is in a branch. An error then gives no value, and does not fail the run. */
+  /** Whether the call is in a branch, or in a claim with `where`. An error then gives no value, and does not fail the run. */
   readonly isOptional?: true;
 }

@@ -19,7 +19,7 @@ import { code, simpleError } from '../issues.ts';
 import { lineOf } from '../lines/line-of.ts';
 import { unitOfType } from '../types.ts';
 import { canonicalText } from '../values/canonical-text.ts';
-import { literal } from '../values/elaborate-expression.ts';
+import { elaborate, literal } from '../values/elaborate-expression.ts';
 import { NEEDS, needsOf } from './needs.ts';
 import { CHECK_BUDGET, tabulate, withColumns } from './tabulate.ts';
 
@@ -36,8 +36,7 @@ export function precomputed(node: ast.Expression, found: Elaborated, context: Co
       ? 'unknown'
       : tabulate(expr, node, context);
   if (typeof outcome === 'object' && 'op' in outcome) return { ...found, expr: outcome };
-  // A branch may never be taken with the arguments that fail. The conditional is tried as a whole.
-  if (typeof outcome === 'object') return isInBranch(node) ? found : reportFailure(node, outcome, context);
+  if (typeof outcome === 'object') return afterFailure(node, { ...found, expr }, outcome, context);
   if (outcome === 'unknown' && needsOf(expr) < NEEDS.catalog) return found;
   if (outcome === 'slow') slow.add(expr);
   const metric = asMetric(node, { ...found, expr }, context);
@@ -60,6 +59,30 @@ export function precomputed(node: ast.Expression, found: Elaborated, context: Co
   return BROKEN;
 }
 
+/** A failure is an error unless a condition can exclude the arguments that cause it. */
+function afterFailure(
+  node: ast.Expression,
+  found: Elaborated & { readonly expr: Expr },
+  failure: Finding,
+  context: Context,
+): Elaborated {
+  // The expression with the condition is tried as a whole.
+  if (isInBranch(node)) return found;
+  const where = whereAround(node);
+  const condition = where && elaborate(where, { ...context, report: () => {} }).expr;
+  if (!condition) return reportFailure(node, failure, context);
+  const selected = tabulate({ op: 'if', condition, whenTrue: found.expr, whenFalse: literal(0) }, node, context);
+  if (typeof selected === 'object' && !('op' in selected)) return reportFailure(node, selected, context);
+  if (expressionAround(node) && found.type.is === 'list') return found;
+  return asMetric(node, found, context) ?? reportFailure(node, failure, context);
+}
+
+/** The `where` of the claim whose condition contains the node. */
+function whereAround(node: AstNode): ast.Expression | undefined {
+  const claim = AstUtils.getContainerOfType(node, ast.isExpect);
+  return claim && AstUtils.hasContainerOfType(node, (one) => one === claim.condition) ? claim.where : undefined;
+}
+
 const isOutsideOfBodies = (node: AstNode): boolean =>
   !AstUtils.hasContainerOfType(
     node,
@@ -78,10 +101,14 @@ function readsLoopVariable(expr: Expr, node: ast.Expression): boolean {
   return variables.some((variable) => [...namesIn(valueOfLocal(variable))].some((name) => names.has(name)));
 }
 
-const isInBranch = (node: AstNode): boolean =>
-  AstUtils.hasContainerOfType(node, ({ $container: parent, $containerProperty: property }) =>
-    ast.isConditional(parent) ? property !== 'condition' : ast.isLogical(parent) && property === 'right',
-  );
+const isInBranch = (node: AstNode): boolean => AstUtils.hasContainerOfType(node, isBranch);
+
+/** Whether a condition decides if the node is evaluated. */
+function isBranch({ $container: parent, $containerProperty: property }: AstNode): boolean {
+  if (ast.isConditional(parent)) return property !== 'condition';
+  if (ast.isList(parent)) return parent.filter !== undefined && property === 'items';
+  return ast.isLogical(parent) && property === 'right';
+}
 
 const readsOtherRuns = (expr: Expr): boolean =>
   expr.op === 'at' ||
@@ -99,7 +126,10 @@ function asMetric(
     return undefined;
   if (readsOtherRuns(withColumns(expr, node, context))) return undefined;
   const name = canonicalText(node);
-  context.computed.set(name, { name, unit: unitOfType(type), expr, ...(isInBranch(node) && { isOptional: true }) });
+  const earlier = context.computed.get(name);
+  const isRequired = earlier !== undefined && !earlier.isOptional;
+  const isOptional = !isRequired && (isInBranch(node) || whereAround(node) !== undefined);
+  context.computed.set(name, { name, unit: unitOfType(type), expr, ...(isOptional && { isOptional }) });
   const metric: Expr = { op: 'name', name };
   return {
     type,

@@ -258,3 +258,45 @@ describe('network functions in columns', () => {
                 ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ fn/unknown-arguments
       }`));
 });
+
+describe('a call that fails for some values of an axis', () => {
+  const HALF = 'fn half(k: count) { require k mod 2 == 0 "must be even" return k div 2 }';
+  const experiment = (lines: string): string =>
+    `${RING} ${HALF} experiment e { allreduce k * 1 MiB on pod using ring vary k = [1, 2, 4] ${lines} }`;
+
+  it('is allowed if `where` or a filter excludes these values', async () => {
+    const [{ rows, expectations }] = await reportsOfText(
+      experiment(`
+        let halves = sum([half(k) * j for j in [1, 2] if k mod 2 == 0])
+        expect 2 * half(k) == k where k > 1
+        expect 2 * half(k) == k where time > time[k: 1]
+        expect shortestPath(0, k, of: pod)[k] == k where k < 4
+        expect shortestPathLength(0, k * stepsPerPhase div 3, of: pod) == k where k < 4`),
+    );
+    assert.equal(expectations.length, 4);
+    assert.deepEqual(
+      rows.map(({ halves }) => halves),
+      [0, 3, 6],
+    );
+  });
+
+  it('is an error if they are not excluded', () =>
+    expectIssues(`
+      ${RING}
+      experiment e {
+        allreduce k * 1 MiB on pod using ring
+        vary k = [1, 2, 4]
+        let a = sum([ports(k, of: pod) for j in [1] if k > j])
+                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ body/value found 4
+        expect ports(k, of: pod) > 0 where k > 1
+               ^^^^^^^^^^^^^^^^^ body/value found 4
+      }`));
+
+  it('fails its claim if only the run shows that they are not excluded', async () => {
+    const [{ expectations }] = await reportsOfText(experiment('expect half(k) > 0 where time > 0 s'), {
+      mayFail: true,
+    });
+    assert.equal(expectations[0].passed, false);
+    assert.equal(expectations[0].detail, '`half(k)` has no value at k = 1');
+  });
+});
