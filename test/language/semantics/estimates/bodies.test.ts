@@ -1,6 +1,7 @@
 /** The work, the memory and the limits that are counted from bodies. `test/bench/bodies.ts` compares them with runs. */
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { estimateSeconds } from '../../../../language/semantics/estimates/estimate-time.ts';
 import { memoryOfMachine, useMemoryOfMachine } from '../../../../runtime/base/numbers/machine-memory.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
@@ -179,5 +180,12 @@ describe('the limits of a body', () => {
     assert.deepEqual(found, ['warning']);
     await trainEach(body('norm(x) < 0'), 'train quadratic with rule for 2 steps', ['m']);
     await assert.rejects(trainEach(body('norm(x) > 0'), 'train quadratic with rule for 2 steps', ['m']), /limit/);
+  });
+});
+
+describe('the experiments of the benchmark for bodies', () => {
+  it('have no errors together with the texts of the built-in methods', async () => {
+    const { issues } = await analyze(`${WRITTEN_KINDS}\n${readFileSync('test/bench/bodies.syncline', 'utf8')}`);
+    assert.deepEqual(issues.filter(({ severity }) => severity === 'error').map(fullText), []);
   });
 });
