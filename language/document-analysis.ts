@@ -4,7 +4,8 @@ import type { Catalog } from '../runtime/api/descriptor.ts';
 import { type FileTexts, fileTextsOf } from './data-files.ts';
 import type { Model } from './generated/ast.ts';
 import { memoryOf } from './incremental/memory.ts';
-import { type ElaboratedFile, elaborateFile } from './semantics/elaborate-file.ts';
+import type { Context } from './semantics/context.ts';
+import { type ElaboratedFile, elaborateFile, type Memory } from './semantics/elaborate-file.ts';
 import { finished } from './semantics/estimates/run-steps.ts';
 import { importedTrees, sameTrees } from './semantics/names/visible-declarations.ts';
 
@@ -27,8 +28,15 @@ export function elaborated(document: LangiumDocument, catalog: Catalog): Elabora
   return finished(elaboration(document, catalog));
 }
 
-/** The steps of `elaborated`, for a build that pauses between two declarations. */
-export function* elaboration(document: LangiumDocument, catalog: Catalog): Generator<void, ElaboratedFile, void> {
+/**
+ * The steps of `elaborated`, for a build that pauses between two declarations. If `postpone` accepts a table, the
+ * result is provisional and is not cached.
+ */
+export function* elaboration(
+  document: LangiumDocument,
+  catalog: Catalog,
+  postpone?: Context['postpone'],
+): Generator<void, ElaboratedFile, void> {
   const key = document.parseResult;
   const model = document.parseResult.value as Model;
   const imported = importedTrees(model);
@@ -36,7 +44,16 @@ export function* elaboration(document: LangiumDocument, catalog: Catalog): Gener
   const found = known.get(key);
   const isCurrent = found?.catalog === catalog && sameTrees(found.imported, imported);
   if (isCurrent && texts.every((one, i) => one === found.texts[i])) return found.result;
-  const result = yield* elaborateFile(model, catalog, memoryOf(model, texts));
-  known.set(key, { catalog, result, imported, texts });
+  let isProvisional = false;
+  const memory = memoryOf(model, texts);
+  const remember: Memory['remember'] = (declaration, part) => {
+    if (!isProvisional) memory.remember(declaration, part);
+  };
+  const result = yield* elaborateFile(model, catalog, { ...memory, remember }, (table) => {
+    const isPostponed = postpone?.(table) ?? false;
+    isProvisional ||= isPostponed;
+    return isPostponed;
+  });
+  if (!isProvisional) known.set(key, { catalog, result, imported, texts });
   return result;
 }

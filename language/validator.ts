@@ -20,10 +20,12 @@ import type { Diagnostic, Range } from 'vscode-languageserver';
 import type { Fix, Issue } from '../runtime/api/issue.ts';
 import { placeInMessage } from '../runtime/base/text/place-in-message.ts';
 import type { BackgroundChecks } from './background/background-checks.ts';
+import type { Delegate } from './background/portable-work.ts';
+import { elaboratedWithThread } from './background/slow-tables.ts';
 import type { Catalogs } from './catalogs.ts';
 import { lacksModels } from './data-files.ts';
 import { DIAGNOSTIC_CODES } from './docs/diagnostics/list.ts';
-import { elaborated, elaboration } from './document-analysis.ts';
+import { elaborated } from './document-analysis.ts';
 import type { AskClient } from './editor/client-abilities.ts';
 import { pageUri } from './editor/reference-pages.ts';
 import type { Model } from './generated/ast.ts';
@@ -56,6 +58,7 @@ export function checkModel(
   catalogs: Catalogs,
   background: BackgroundChecks,
   log: LogFault,
+  delegate: Delegate | undefined,
 ): (model: Model, accept: ValidationAcceptor, token: Cancellation.CancellationToken) => Promise<void> {
   return async (model, accept, token) => {
     const document = model.$document;
@@ -69,7 +72,7 @@ export function checkModel(
       });
       return;
     }
-    for (const issue of await issuesOf(document, catalogs, background, token)) {
+    for (const issue of await issuesOf(document, catalogs, background, delegate, token)) {
       if (issue.cause) log('a check failed', issue.cause);
       accept(issue.severity, messageOf(issue), infoOf(issue));
     }
@@ -80,10 +83,11 @@ async function issuesOf(
   document: LangiumDocument,
   catalogs: Catalogs,
   background: BackgroundChecks,
+  delegate: Delegate | undefined,
   token: Cancellation.CancellationToken,
 ): Promise<readonly SpottedIssue[]> {
   try {
-    const { issues } = await finishedWithPauses(elaboration(document, catalogs(document)), token);
+    const { issues } = await elaboratedWithThread(document, catalogs(document), delegate, token);
     await finishedWithPauses(background.listTasks(document), token);
     const all = withoutEchoes([...issues, ...background.issuesOf(document)]);
     return withDeclaredArguments(all, document.parseResult.value as Model);

@@ -8,11 +8,13 @@ import type { PortableWork } from './portable-work.ts';
 import { PROOF } from './prove-algorithms.ts';
 import { REPLACEMENT } from './replaced-algorithms.ts';
 import { ESTIMATE } from './run-time.ts';
+import { TABLE } from './slow-tables.ts';
 import { TOPOLOGY } from './slow-topologies.ts';
 
 export const WORKS = [
   PROOF,
   TOPOLOGY,
+  TABLE,
   DECLARED,
   CHUNKS,
   FIT,

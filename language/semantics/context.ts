@@ -11,6 +11,7 @@ import { EMPTY_SCOPE, EvaluationError, evaluate } from '../../runtime/base/expr/
 import { namesIn } from '../../runtime/base/expr/walk.ts';
 import type * as ast from '../generated/ast.ts';
 import { NEEDS, needsOf } from './functions/needs.ts';
+import type { SlowTable } from './functions/tabulate.ts';
 import { spanOf } from './span.ts';
 import { type Type, UNKNOWN } from './types.ts';
 
@@ -82,6 +83,11 @@ export interface Context {
   readonly reportOf: (node: AstNode) => Context['report'];
   /** Puts off a check of the current declaration. */
   readonly defer: (steps: SlowCheck['steps']) => void;
+  /**
+   * Offers a table to another thread. If it returns `true`, the table counts as too slow for now, and the file is
+   * elaborated again later.
+   */
+  readonly postpone?: ((table: SlowTable) => boolean) | undefined;
   /** Number of declarations whose elaboration waits for the current one. */
   readonly depth: number;
   /** Elaborated declarations and columns; `'open'` during elaboration, to detect cycles. */

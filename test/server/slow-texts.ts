@@ -22,6 +22,15 @@ export const SLOW_TEXTS: Readonly<Record<string, string>> = {
   for i in 0 ..< 5_000_000 { total = total + i }
 }
 ${experiment('allreduce 64 MiB on slow using ring')}`,
+  'a slow recursion': `fn fib(k: count) = if k < 2 then k else fib(k - 1) + fib(k - 2)\nlet large = fib(5|)\n`,
+  'a constant next to a slow function': `fn total(k: count) {
+  let t = 0
+  for i in 0 ..< k { t = t + i }
+  return t
+}
+let large = total(50_000_000)
+let other = 1|
+`,
   '600 divisions of a model': experiment(
     'pretrain llama3_70b with parallel(tensor: t, pipeline: p, batch: b) on h100(nodes: n) for 1|e12 tokens',
     'vary t = [1, 2, 4, 8]',

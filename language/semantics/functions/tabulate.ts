@@ -12,13 +12,18 @@ import { computeValue } from '../../../runtime/bodies/compute-value.ts';
 import { asFinding } from '../../../runtime/bodies/finding.ts';
 import { createInterpreter } from '../../../runtime/bodies/interpreter.ts';
 import { withTopologyBudget } from '../../../runtime/bodies/topology-budget.ts';
+import { bodiesIn } from '../../../runtime/bodies/watch/measures-in.ts';
 import * as ast from '../../generated/ast.ts';
 import type { Context } from '../context.ts';
 import { axesOf } from '../expectation.ts';
-import { createContentCache } from '../values/content-cache.ts';
+import { createContentCache, withNonFiniteNumbers } from '../values/content-cache.ts';
+import { keyOf } from '../values/key-of.ts';
 
-/** Statements for all rows of a table: less than a tenth of a second, so that typing does not wait. */
+/** Statements for all rows of a table: about a tenth of a second. */
 export const CHECK_BUDGET = 3_000_000;
+
+/** About 10 ms. The language server computes slower tables in its check thread. */
+const STATEMENTS_WHILE_TYPING = 300_000;
 
 /** A table is searched row by row. */
 const MAX_ROWS = 1000;
@@ -28,7 +33,24 @@ export type Tabulated = Expr | Finding | 'unknown' | 'slow';
 
 type Row = ReadonlyMap<string, Value>;
 
+/** The input of a table. Each item of `keys` is one row, with a value for each of the `names`. */
+export interface TableInput {
+  readonly expr: Expr;
+  readonly names: readonly string[];
+  readonly keys: readonly (readonly Value[])[];
+}
+
+/** A table that takes too long for a key press. */
+export interface SlowTable {
+  /** Equal for equal inputs, also after their declarations were elaborated again. */
+  readonly id: string;
+  readonly input: TableInput;
+  /** Set by `storeResult`. */
+  result?: Tabulated;
+}
+
 const known = createContentCache<Tabulated>();
+const slowTables = createContentCache<SlowTable>();
 
 export function tabulate(written: Expr, node: ast.Expression, context: Context): Tabulated {
   const expr = withColumns(written, node, context);
@@ -36,11 +58,30 @@ export function tabulate(written: Expr, node: ast.Expression, context: Context):
   const rows = rowsOf(names, node, context);
   if (!rows) return 'unknown';
   const keys = rows.map((row) => names.map((name) => row.get(name) as Value));
-  return known(context.catalog, [expr, keys], () => {
-    const values = computeRows(expr, rows, context.catalog);
-    if (!Array.isArray(values)) return values;
-    return names.length === 0 ? exprOfValue(values[0]) : lookupInTable(names, keys, values);
-  });
+  const { catalog, postpone } = context;
+  const input = { expr, names, keys };
+  const within = (budget: number): Tabulated =>
+    known(catalog, [expr, keys, budget], () => computeTable(input, catalog, budget));
+  const quick = within(STATEMENTS_WHILE_TYPING);
+  if (quick !== 'slow') return quick;
+  const id = keyOf(input, withNonFiniteNumbers);
+  const table = slowTables(catalog, [id], () => ({ id, input }));
+  if (table.result) return table.result;
+  if (postpone?.(table)) return 'slow';
+  const result = within(CHECK_BUDGET);
+  storeResult(table, result);
+  return result;
+}
+
+/** A result with a body is not stored, because a body is traced back to its text by identity. */
+export function storeResult(table: SlowTable, result: Tabulated): void {
+  if (typeof result !== 'object' || bodiesIn(result).size === 0) table.result = result;
+}
+
+export function computeTable(input: TableInput, catalog: Catalog, budget: number): Tabulated {
+  const values = computeRows(input, catalog, budget);
+  if (!Array.isArray(values)) return values;
+  return input.names.length === 0 ? exprOfValue(values[0]) : lookupInTable(input.names, input.keys, values);
 }
 
 /** The expression with the columns that it reads written out. */
@@ -74,11 +115,12 @@ function rowsOf(names: readonly string[], node: ast.Expression, { axisValues }: 
   return rows;
 }
 
-function computeRows(expr: Expr, rows: readonly Row[], catalog: Catalog): Value[] | Finding | 'slow' {
-  const interpreter = createInterpreter(CHECK_BUDGET);
-  const compute = (row: Row): Value => computeValue(expr, (name) => row.get(name) as Value, catalog, interpreter);
+function computeRows({ expr, names, keys }: TableInput, catalog: Catalog, budget: number): Value[] | Finding | 'slow' {
+  const interpreter = createInterpreter(budget);
+  const compute = (row: readonly Value[]): Value =>
+    computeValue(expr, (name) => row[names.indexOf(name)], catalog, interpreter);
   try {
-    return withTopologyBudget(CHECK_BUDGET / rows.length, () => rows.map(compute)) ?? 'slow';
+    return withTopologyBudget(budget / keys.length, () => keys.map(compute)) ?? 'slow';
   } catch (error) {
     const finding = asFinding(error);
     return interpreter.left < 0 ? 'slow' : finding;

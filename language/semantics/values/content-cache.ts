@@ -49,9 +49,14 @@ function newContentOf(input: object): string {
   return `${keyOf(rest, withoutBodies)}(${parts.join()})`;
 }
 
-/** A body stays the same object until its declaration is affected by an edit. JSON has no infinite numbers. */
+/** A body stays the same object until its declaration is affected by an edit. */
 function withoutBodies(name: string, part: unknown): unknown {
   if (name === 'body' && typeof part === 'object' && part !== null) return { object: numberOf(part) };
+  return withNonFiniteNumbers(name, part);
+}
+
+/** For `keyOf`, because JSON has no infinite numbers. */
+export function withNonFiniteNumbers(_name: string, part: unknown): unknown {
   return typeof part === 'number' && !Number.isFinite(part) ? { number: String(part) } : part;
 }
 
