@@ -1,9 +1,9 @@
 /** The place of a finding about a body: its statement or the statement of a function that it calls, otherwise the name of the declaration. */
-import type { AstNode } from 'langium';
+import { type AstNode, AstUtils } from 'langium';
 import type { Body } from '../../../runtime/api/body.ts';
 import type { Finding } from '../../../runtime/api/issue.ts';
 import type { Model } from '../../generated/ast.ts';
-import { isFnDeclaration } from '../../generated/ast.ts';
+import { isFnDeclaration, isNameReference } from '../../generated/ast.ts';
 import type { Spot } from '../context.ts';
 import { declarationsNamed } from '../names/declaration-index.ts';
 import { wholeModel } from '../names/visible-declarations.ts';
@@ -24,13 +24,26 @@ export function spotInBody(
   return node ? { node } : { node: source.declaration, property: 'name' };
 }
 
-/** `undefined` unless the function that `caller` sees is in the file. */
+/** `undefined` unless the function is in the file. An imported function can call another one with the same name. */
 export function spotInFunction(
   { name, statement }: NonNullable<Finding['inFunction']>,
   caller: AstNode,
   model: Model,
 ): Spot | undefined {
   const declaration = declarationsNamed(caller, name).find(isFnDeclaration);
-  const node = declaration && wholeModel(declaration) === model ? statementsOfFn(declaration)[statement] : undefined;
+  if (!declaration || wholeModel(declaration) !== model || !uses(caller, declaration)) return undefined;
+  const node = statementsOfFn(declaration)[statement];
   return node && { node };
+}
+
+/** Whether `user` names the declaration, directly or through other declarations. */
+function uses(user: AstNode, declaration: AstNode): boolean {
+  const reached = new Set([user]);
+  for (const node of reached) {
+    for (const { target } of AstUtils.streamAst(node).filter(isNameReference)) {
+      if (target?.ref === declaration) return true;
+      if (target?.ref) reached.add(target.ref);
+    }
+  }
+  return false;
 }

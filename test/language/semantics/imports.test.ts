@@ -113,4 +113,15 @@ describe('imports', () => {
     const main = 'import { large } from "./clusters.syncline"\nimport "./clusters.syncline"\n';
     assert.deepEqual(await codes(`${main}${use}`), []);
   });
+
+  it('mark an error in a function of the other file at the call, not in an own function with its name', async () => {
+    const files = {
+      'b.syncline': 'fn helper(k: count) { require k > 5 "too small" return k }\nfn outer(k: count) = helper(k)',
+    };
+    const main = 'import { outer } from "./b.syncline"\nfn helper(k: count) { require k > 2 "odd" return k }\n';
+    assert.deepEqual(await codes(`${main}let a = outer(1)`, files), ['body/require outer(1)']);
+    assert.deepEqual(await codes(`${main}fn own(k: count) = helper(k)\nlet a = own(1)`, files), [
+      'body/require require k > 2 "odd"',
+    ]);
+  });
 });
