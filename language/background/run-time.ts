@@ -1,15 +1,10 @@
 /**
- * Warns of long experiments whose estimate needs a schedule. Elaboration estimates all others
+ * Warns of long experiments whose estimate is too slow for a key press. Elaboration estimates all others
  * (`semantics/check-experiment.ts`).
  */
 import type { Experiment } from '../../runtime/api/plan.ts';
 import { longRunWarning } from '../semantics/check-experiment.ts';
-import {
-  type Estimated,
-  estimateSeconds,
-  NEEDS_SCHEDULE,
-  quickEstimate,
-} from '../semantics/estimates/estimate-time.ts';
+import { type Estimated, estimateSeconds, IN_BACKGROUND, quickEstimate } from '../semantics/estimates/estimate-time.ts';
 import { keyOf } from '../semantics/values/key-of.ts';
 import { type BackgroundCheck, portable } from './background-checks.ts';
 import type { PortableWork } from './portable-work.ts';
@@ -39,7 +34,7 @@ export const estimatedPart = ({ axes, columns, run, repeat, search, trace }: Exp
 
 export const checkRunTime: BackgroundCheck = function* ({ experiments }, catalog) {
   for (const { node, plan } of experiments) {
-    if (quickEstimate(plan, catalog) !== NEEDS_SCHEDULE) continue;
+    if (quickEstimate(plan, catalog) !== IN_BACKGROUND) continue;
     const input = estimatedPart(plan);
     yield portable({
       key: `estimate ${keyOf(input)}`,

@@ -32,8 +32,8 @@ import type { ElaboratedFile } from '../semantics/elaborate-file.ts';
 import { choosingSeconds } from '../semantics/estimates/choosing-seconds.ts';
 import {
   type Estimated,
+  IN_BACKGROUND,
   isUpperBound,
-  NEEDS_SCHEDULE,
   quickEstimate,
   roughTime,
 } from '../semantics/estimates/estimate-time.ts';
@@ -185,7 +185,7 @@ function pointCount(node: AstNode, { file, catalog, nWorkers, ask }: Known): Hin
       : hint;
   };
   const quick = quickEstimate(experiment, catalog);
-  return quick === NEEDS_SCHEDULE ? ask(ESTIMATE, experiment).then(withTime) : withTime(quick);
+  return quick === IN_BACKGROUND ? ask(ESTIMATE, experiment).then(withTime) : withTime(quick);
 }
 
 /** `12 values` after a `vary` line. */

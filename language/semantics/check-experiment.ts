@@ -8,7 +8,7 @@ import { namesIn } from '../../runtime/base/expr/walk.ts';
 import type { PluginFault } from '../../runtime/sdk/validation/plugin-fault.ts';
 import * as ast from '../generated/ast.ts';
 import type { Context, SpottedIssue } from './context.ts';
-import { type Estimated, isUpperBound, NEEDS_SCHEDULE, quickEstimate, roughTime } from './estimates/estimate-time.ts';
+import { type Estimated, IN_BACKGROUND, isUpperBound, quickEstimate, roughTime } from './estimates/estimate-time.ts';
 import { duplicateName, simpleError, warning } from './issues.ts';
 import { lineOf } from './lines/line-of.ts';
 import { brokenPlugin } from './names/broken-plugin.ts';
@@ -78,8 +78,7 @@ const countText = (count: number, { search }: Estimated): string =>
   `${count.toLocaleString('en')} ${search ? 'run' : 'point'}${count === 1 ? '' : 's'}`;
 
 /**
- * Reports grids with many points or a long run time. An estimate that needs a schedule is left to
- * `background/run-time.ts`.
+ * Reports grids with many points or a long run time. A slow estimate is left to `background/run-time.ts`.
  */
 export function checkRunCount(node: ast.Experiment, experiment: Estimated, context: Context): void {
   const count = countOf(experiment);
@@ -97,7 +96,7 @@ export function checkRunCount(node: ast.Experiment, experiment: Estimated, conte
     fault ??= found;
   });
   if (fault) context.report(brokenPlugin(fault, node));
-  if (seconds !== NEEDS_SCHEDULE) for (const issue of longRunWarning(node, experiment, seconds)) context.report(issue);
+  if (seconds !== IN_BACKGROUND) for (const issue of longRunWarning(node, experiment, seconds)) context.report(issue);
 }
 
 /** One warning or none. `seconds` are those on one core, so that a file has the same issues on every machine. */

@@ -36,6 +36,7 @@ import { EvaluationError, evaluate, type Scope } from '../../../runtime/base/exp
 import { countPoints, MAX_POINTS } from '../../../runtime/base/expr/grid.ts';
 import { countFreshSeeds, countRuns, variedAxes } from '../../../runtime/base/expr/searched-axes.ts';
 import { completeKind } from '../../../runtime/bodies/complete-kind.ts';
+import { bodiesIn } from '../../../runtime/bodies/watch/measures-in.ts';
 import { MAX_CHUNK_MOVES } from '../../../runtime/collectives/schedule/size-limit.ts';
 import { PluginFault } from '../../../runtime/sdk/validation/plugin-fault.ts';
 import { validKind, validKindAt } from '../values/valid-kind.ts';
@@ -114,25 +115,28 @@ export function estimateSeconds(
 export const isUpperBound = ({ run, search }: Estimated): boolean =>
   isOperation('train', run) && (run.stop.form === 'until' || search?.halving === true);
 
-export const NEEDS_SCHEDULE = 'needs a schedule';
-type QuickEstimate = number | typeof NEEDS_SCHEDULE | undefined;
+/** The estimate needs a schedule, or the costs of a body that is trained. */
+export const IN_BACKGROUND = 'in the background';
+type QuickEstimate = number | typeof IN_BACKGROUND | undefined;
 
 /** By the line that an experiment runs, which is a new object after each elaboration. */
 const quickEstimates = new WeakMap<Experiment['run'], QuickEstimate>();
 
 /**
- * As `estimateSeconds`, but quick enough for a key press, because it builds no schedule. Only for experiments as they
- * were elaborated; the first call computes the estimate, and gets the faults.
+ * As `estimateSeconds`, but quick enough for a key press, because it builds no schedule and walks no body. Only for
+ * experiments as they were elaborated; the first call computes the estimate, and gets the faults.
  */
 export function quickEstimate(experiment: Estimated, catalog: Catalog, onFault?: OnFault): QuickEstimate {
   if (quickEstimates.has(experiment.run)) return quickEstimates.get(experiment.run);
+  const { run, axes, columns } = experiment;
+  if (isOperation('train', run) && [run, axes, columns].some((part) => bodiesIn(part).size > 0)) return IN_BACKGROUND;
   let needsSchedule = false;
   const seconds = estimateSeconds(experiment, catalog, onFault, (topology, algorithm, scope) => {
     const assumed = hasBody(algorithm, scope) ? undefined : assumedTraffic(topology, algorithm, scope, catalog);
     needsSchedule ||= !assumed;
     return assumed ?? UNCONTENDED;
   });
-  const found = needsSchedule ? NEEDS_SCHEDULE : seconds;
+  const found = needsSchedule ? IN_BACKGROUND : seconds;
   quickEstimates.set(experiment.run, found);
   return found;
 }
