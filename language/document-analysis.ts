@@ -49,11 +49,12 @@ export function* elaboration(
   const remember: Memory['remember'] = (declaration, part) => {
     if (!isProvisional) memory.remember(declaration, part);
   };
-  const result = yield* elaborateFile(model, catalog, { ...memory, remember }, (table) => {
+  const offer: typeof postpone = (table) => {
     const isPostponed = postpone?.(table) ?? false;
     isProvisional ||= isPostponed;
     return isPostponed;
-  });
+  };
+  const result = yield* elaborateFile(model, catalog, { ...memory, remember }, { postpone: offer });
   if (!isProvisional) known.set(key, { catalog, result, imported, texts });
   return result;
 }

@@ -41,7 +41,7 @@ export function trialOf({ original, parser, catalog, budget }: TrialContext, tex
     *check() {
       if (issues) return issues;
       budget.characters -= text.length;
-      issues = (yield* elaborateFile(parseResult.value, catalog)).issues;
+      issues = (yield* elaborateFile(parseResult.value, catalog, undefined, { isTrial: true })).issues;
       return issues;
     },
   };

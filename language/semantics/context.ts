@@ -88,6 +88,8 @@ export interface Context {
    * elaborated again later.
    */
   readonly postpone?: ((table: SlowTable) => boolean) | undefined;
+  /** Whether the text is a trial repair of a syntax error. Several are checked for one key, and none is run. */
+  readonly isTrial?: boolean;
   /** Number of declarations whose elaboration waits for the current one. */
   readonly depth: number;
   /** Elaborated declarations and columns; `'open'` during elaboration, to detect cycles. */

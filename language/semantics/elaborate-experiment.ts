@@ -15,6 +15,7 @@ import { rowsOf } from '../../runtime/base/expr/axis-values.ts';
 import * as ast from '../generated/ast.ts';
 import { checkAxesAreUsed, checkNames, checkRunCount } from './check-experiment.ts';
 import type { Context } from './context.ts';
+import { trainsBody } from './estimates/estimate-time.ts';
 import { isOperation, type Operation } from './expectation.ts';
 import { pluginFunctionsOf } from './functions/plugin-functions.ts';
 import { simpleError } from './issues.ts';
@@ -111,6 +112,8 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
   const positions = [...context.watches.values()].flatMap(({ at }) => at?.amount ?? []);
   checkAxesAreUsed(node, run, columns, [...choices.flat(), ...positions], context);
   const size = { axes: groups, run, columns, repeat: repeat ?? 1, ...(search && { search }) };
+  // The remaining checks would compile and run the bodies again for each trial.
+  if (context.isTrial && trainsBody(size)) return undefined;
   checkRunCount(node, size, context);
   const lines = varied as { vary: ast.Vary; group: AxisGroup }[];
   checkOptional(node, run, lines, columns, context);

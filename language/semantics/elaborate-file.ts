@@ -75,7 +75,7 @@ export function* elaborateFile(
   model: ast.Model,
   catalog: Catalog,
   memory: Memory = NO_MEMORY,
-  postpone?: Context['postpone'],
+  options: Pick<Context, 'postpone' | 'isTrial'> = {},
 ): Generator<void, ElaboratedFile, void> {
   const general: SpottedIssue[] = [];
   const parts = new Map<AstNode, Part>();
@@ -88,7 +88,7 @@ export function* elaborateFile(
     // Cached declarations have contributed their issues already; reports addressed to them are dropped.
     reportOf: (node) => (issue) => parts.get(declarationAround(node) ?? model)?.issues.push(issue),
     defer: (steps) => parts.get(current)?.slowChecks.push({ declaration: current, steps }),
-    postpone,
+    ...options,
     depth: 0,
     declarations: new Map(),
     bodies: new Map(),
@@ -126,7 +126,7 @@ export function* elaborateFile(
   // Which declaration of a cycle gets the error depends on the order of the walk, so all are elaborated again without
   // the cache.
   if (memory !== NO_MEMORY && [...parts.values()].some(isCircular))
-    return yield* elaborateFile(model, catalog, NO_MEMORY, postpone);
+    return yield* elaborateFile(model, catalog, NO_MEMORY, options);
   for (const [declaration, part] of parts) memory.remember(declaration as ast.Declaration, part);
 
   const all = model.declarations.map((declaration) => known.get(declaration) ?? parts.get(declaration));

@@ -115,6 +115,10 @@ export function estimateSeconds(
 export const isUpperBound = ({ run, search }: Estimated): boolean =>
   isOperation('train', run) && (run.stop.form === 'until' || search?.halving === true);
 
+/** Whether it is a training with a kind that is written in the language. */
+export const trainsBody = ({ run, axes, columns }: Sized): boolean =>
+  isOperation('train', run) && [run, axes, columns].some((part) => bodiesIn(part).size > 0);
+
 /** The estimate needs a schedule, or the costs of a body that is trained. */
 export const IN_BACKGROUND = 'in the background';
 type QuickEstimate = number | typeof IN_BACKGROUND | undefined;
@@ -128,8 +132,7 @@ const quickEstimates = new WeakMap<Experiment['run'], QuickEstimate>();
  */
 export function quickEstimate(experiment: Estimated, catalog: Catalog, onFault?: OnFault): QuickEstimate {
   if (quickEstimates.has(experiment.run)) return quickEstimates.get(experiment.run);
-  const { run, axes, columns } = experiment;
-  if (isOperation('train', run) && [run, axes, columns].some((part) => bodiesIn(part).size > 0)) return IN_BACKGROUND;
+  if (trainsBody(experiment)) return IN_BACKGROUND;
   let needsSchedule = false;
   const seconds = estimateSeconds(experiment, catalog, onFault, (topology, algorithm, scope) => {
     const assumed = hasBody(algorithm, scope) ? undefined : assumedTraffic(topology, algorithm, scope, catalog);
