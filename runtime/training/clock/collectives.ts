@@ -7,7 +7,7 @@ import { AVAILABLE, joined } from './dataflow.ts';
 import { byStage, resultSize } from './payload.ts';
 import { runCollective, type Timing } from './run-collective.ts';
 import { type Arrivals, createServerRounds, type ServerRounds } from './server-rounds.ts';
-import { ticksOf } from './ticks.ts';
+import { coincide, ticksOf } from './ticks.ts';
 
 type Groups = readonly (readonly number[])[];
 
@@ -156,7 +156,7 @@ export function createCollectives(
 
   /** A late worker stops the computations that have delayed it. */
   function stop(worker: number, deadline: number): void {
-    if (now[worker] <= deadline || readyAt(worker) !== now[worker]) return;
+    if (now[worker] <= deadline || !coincide(readyAt(worker), now[worker])) return;
     const at = Math.max(deadline, ledger.log?.knownFrom(worker) ?? 0);
     if (at > deadline) parts.notes.add(FORGOTTEN);
     const undone = ledger.cut(worker, at);
@@ -207,7 +207,7 @@ export function createCollectives(
       if (senders.length === 0) continue;
       const slowest = latestOf(readyTimes, senders);
       const delayOfStart = readyTimes[slowest] - lastReadyWithoutQueue(senders);
-      const followsGradient = !isDelayed && readyTimes[slowest] === now[slowest];
+      const followsGradient = !isDelayed && coincide(readyTimes[slowest], now[slowest]);
       const { end, total, exposed, queued } =
         served?.[group] ??
         runCollective(parts, {

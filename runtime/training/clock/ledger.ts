@@ -8,7 +8,7 @@ import { type ActivityLog, type Interval, ticksIn } from './activity-log.ts';
 import type { Block } from './links/book-reduction.ts';
 import { arrivalOf, type Flight } from './links/transport.ts';
 import { createQueueDelays, type QueueDelays } from './queue-delays.ts';
-import { secondsOf } from './ticks.ts';
+import { secondsOf, toleranceAt } from './ticks.ts';
 
 export type Activity = 'computing' | 'sending' | 'waiting';
 
@@ -82,7 +82,7 @@ export interface Ledger {
    * communication while its receiver waits too.
    */
   receiveQueued(worker: number, start: number, begin: number, duration: number, name?: 'download'): void;
-  /** Each receiver waits for the last of its messages, which must be consecutive. */
+  /** Each receiver waits for the last of its messages, which must be consecutive. Of simultaneous ones, the first counts. */
   receiveLast(flights: readonly Flight[], name?: 'download'): void;
   /** The run is not over before these values exist, one for each worker. Replaces those of the previous call. */
   expect(values: readonly Dependency[]): void;
@@ -208,7 +208,8 @@ export function createLedger(nWorkers: number, tracer?: Tracer): Ledger {
       for (let k = 0; k < flights.length; ) {
         let last = flights[k++];
         for (; k < flights.length && flights[k].path.to === last.path.to; k++) {
-          if (arrivalOf(flights[k]) > arrivalOf(last)) last = flights[k];
+          const arrival = arrivalOf(last);
+          if (arrivalOf(flights[k]) > arrival + toleranceAt(arrival)) last = flights[k];
         }
         const { path, start, begin, duration } = last;
         receiveQueued(path.to, start, begin, duration - (begin - start), name);

@@ -18,6 +18,9 @@ export const secondsOf = (ticks: number): number => ticks / PER_SECOND;
 /** Ticks by which two computations of this moment can differ through rounding. */
 export const toleranceAt = (ticks: number): number => SLACK + 1e-13 * ticks;
 
+/** Whether two moments are equal up to rounding. */
+export const coincide = (a: number, b: number): boolean => a === b || Math.abs(a - b) <= toleranceAt(Math.min(a, b));
+
 /** `expected` if a duration from `start` on equals it up to rounding, so that undisturbed transfers have exact times. */
 export const snapped = (duration: number, expected: number, start: number): number =>
   Math.abs(duration - expected) <= toleranceAt(start) + 1e-9 * Math.min(duration, expected) ? expected : duration;

@@ -82,7 +82,7 @@ export function createExchangeTable(
           const begin = free > departure + toleranceAt(departure) ? free : departure;
           after[k] = begin + sending[k];
           if (after[k] > latest) latest = after[k];
-          if (begin + durations[k] <= lastArrival) continue;
+          if (begin + durations[k] <= lastArrival + (last < 0 ? 0 : toleranceAt(lastArrival))) continue;
           last = k;
           lastBegin = begin;
           lastArrival = begin + durations[k];
