@@ -13,9 +13,12 @@ import { countTransfers, writeOut } from './write-out.ts';
 const MAX_TRANSFERS = 4_000_000;
 
 const originals = new WeakMap<Schedule, Schedule>();
+const singles = new WeakSet<Schedule>();
 
-/** The schedule from which `spreadOverLanes` has made this one; `undefined` for other schedules. */
+/** The schedule from which `spreadOverLanes` or `onOneLane` has made this one; `undefined` for other schedules. */
 export const beforeLanes = (schedule: Schedule): Schedule | undefined => originals.get(schedule);
+
+export const isOnOneLane = (schedule: Schedule): boolean => singles.has(schedule);
 
 /** One link on the path of a transfer. */
 interface Hop {
@@ -76,6 +79,32 @@ export function spreadOverLanes(schedule: Schedule, network: Network): Schedule 
   const spread = withPaths(schedule, transfers, changed);
   originals.set(spread, schedule);
   return spread;
+}
+
+/**
+ * The messages on one lane of each cable, the fastest. Returns `undefined` if their routes have no other lanes, or if the
+ * schedule has more than `maxTransfers`.
+ */
+export function onOneLane(schedule: Schedule, network: Network, maxTransfers: number): Schedule | undefined {
+  const lanesOf = lanesIn(network);
+  const nTransfers = lanesOf ? countTransfers(schedule) : 0;
+  if (!lanesOf || nTransfers > maxTransfers) return undefined;
+  const transfers = writeOut(schedule, nTransfers);
+  const route = createRouter(network);
+  const speeds = network.rated ?? network.bandwidth;
+  const fastestLane = (link: number): number =>
+    lanesOf[link].reduce((best, lane) => (speeds[lane] > speeds[best] ? lane : best));
+  const changed = new Map<number, Int32Array>();
+  for (let transfer = 0; transfer < nTransfers; transfer++) {
+    if (transfers.path[transfer] >= 0) continue;
+    const links = route(transfers.src[transfer], transfers.dst[transfer]);
+    if (links.some((link) => lanesOf[link].length > 1)) changed.set(transfer, links.map(fastestLane));
+  }
+  if (changed.size === 0) return undefined;
+  const single = withPaths(schedule, transfers, changed);
+  originals.set(single, schedule);
+  singles.add(single);
+  return single;
 }
 
 /**

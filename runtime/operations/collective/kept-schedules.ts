@@ -14,7 +14,6 @@ import type { BuiltSchedule } from '../../collectives/schedule/collective-refusa
 import { inAllGroups, networkOfGroup } from '../../collectives/schedule/in-groups.ts';
 import { unlessSimulatedInRanges } from '../../collectives/schedule/range-limit.ts';
 import { checkMessages, checkScheduleSize, TooLargeError } from '../../collectives/schedule/size-limit.ts';
-import { spreadOverLanes } from '../../collectives/schedule/spread-over-lanes.ts';
 import { countTraffic, type Traffic } from '../../collectives/schedule/write-out.ts';
 import type { JobSchedule } from '../../engines/fabric/job.ts';
 import { writeSchedule } from '../../engines/written-schedule.ts';
@@ -23,6 +22,7 @@ import { inNewNumbers } from '../../networks/arrange/renumber-schedule.ts';
 import { kindContent } from '../content-id.ts';
 import { failed } from '../point-result.ts';
 import { buildSchedule, type Prepared, provedSchedule } from '../prepare.ts';
+import { chooseLanes } from './choose-lanes.ts';
 import { createScheduleCache } from './schedule-cache.ts';
 
 /** Limit for the cached schedules in bytes, according to the following two estimates. */
@@ -88,7 +88,7 @@ export function createKeptSchedules(catalog: Catalog): (request: ScheduleRequest
       if ('code' in whole) return failed(whole);
       const placed = keepsNumbers ? inNewNumbers(whole, order) : whole;
       const network = keepsNumbers ? order.network : on;
-      return { ok: true, value: runnableOf(spreadOverLanes(placed, network), network) };
+      return { ok: true, value: runnableOf(chooseLanes(placed, network), network) };
     };
     const find = (): Prepared<CountedSchedule> => {
       if (keepsNumbers) return make(written);

@@ -9,11 +9,11 @@ import type { Schedule } from '../../api/schedule.ts';
 import { descriptorIn } from '../../bodies/kind-of-value.ts';
 import { withDelegate } from '../../bodies/with-delegate.ts';
 import { checkScheduleSize } from '../../collectives/schedule/size-limit.ts';
-import { spreadOverLanes } from '../../collectives/schedule/spread-over-lanes.ts';
 import { arranged } from '../../networks/arrange/arrange.ts';
 import { inNumbersOfFile } from '../../networks/arrange/renumber-schedule.ts';
 import { failed } from '../point-result.ts';
 import { bytesOfChunks, type Prepared, prepareKind, prepareNetwork, prepareSchedule } from '../prepare.ts';
+import { chooseLanes } from './choose-lanes.ts';
 import { jobNetwork } from './job-network.ts';
 import { byLinksOf, type CandidateInForm, formsOf } from './network-forms.ts';
 import { forMessage } from './prepare-collective.ts';
@@ -48,7 +48,7 @@ export function pointSchedule(catalog: Catalog, given: AllReduceSpec): Prepared<
   if (!schedule.ok) return schedule;
   const tooLarge = checkScheduleSize(schedule.value, 'when every message is inspected', 1);
   if (tooLarge) return failed(tooLarge);
-  const onLanes = spec.routes ? schedule.value : spreadOverLanes(schedule.value, order.network);
+  const onLanes = spec.routes ? schedule.value : chooseLanes(schedule.value, order.network);
   const name = label ?? algorithm.label;
   return {
     ok: true,

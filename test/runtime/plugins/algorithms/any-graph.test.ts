@@ -107,6 +107,12 @@ describe('algorithms on parallel cables', () => {
   it('take as long with a named path as with the same route', () =>
     assertTimes('sendrecv 8 MB on circle(2) using halves(named) vary named = [true, false]', [4, 4]));
 
+  it('stay on one lane if ranks that get ahead would delay the others', async () => {
+    const [single, ...several] = await timesOf('allreduce 8 MB on star(k) using bruck vary k = [1, 2, 3, 4]');
+    assertNear(single, 14, 'one lane', 1e-6);
+    for (const time of several) assert.ok(time <= single * (1 + 1e-6), `${several}`);
+  });
+
   it('spread the chunks of a pipeline', async () => {
     const [single, double] = await timesOf('broadcast 8 MB on circle(k) using chain(256) vary k = [1, 2]');
     assertNear(double, single / 2, 'chain', 0.04);

@@ -1,0 +1,28 @@
+/**
+ * Chooses the parallel links (lanes) of a schedule's messages. On separate lanes, some ranks get ahead, and their next
+ * messages can then slow down those that others wait for. So the spread schedule is only used if it is not slower.
+ */
+import type { Network } from '../../api/network.ts';
+import type { Schedule } from '../../api/schedule.ts';
+import { onOneLane, spreadOverLanes } from '../../collectives/schedule/spread-over-lanes.ts';
+import { simulateFlow } from '../../engines/flow/simulate-flow.ts';
+import { writeSchedule } from '../../engines/written-schedule.ts';
+
+/** Each trial of this size takes about 0.1 s. Larger schedules are spread without a trial. */
+const MAX_TRANSFERS = 10_000;
+/** B per chunk, so that latencies do not matter. */
+const TRIAL_CHUNK = 1e12;
+
+/** The fastest for large messages in `flow`: spread over the lanes, on the routes of the network, or on one lane. */
+export function chooseLanes(schedule: Schedule, network: Network): Schedule {
+  const spread = spreadOverLanes(schedule, network);
+  const single = onOneLane(schedule, network, MAX_TRANSFERS);
+  if (!single) return spread;
+  const asRated = { ...network, bandwidth: network.rated ?? network.bandwidth };
+  const candidates = [...new Set([spread, schedule, single])];
+  const times = candidates.map(
+    (candidate) => simulateFlow(asRated, writeSchedule(network, candidate), TRIAL_CHUNK * schedule.nChunks).time,
+  );
+  const shortest = Math.min(...times);
+  return candidates.find((_, k) => times[k] <= shortest * (1 + 1e-6)) ?? spread;
+}
