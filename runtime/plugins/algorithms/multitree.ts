@@ -7,6 +7,7 @@ import { cacheRecent, runToEnd } from '../../base/index.ts';
 import { reversedNetwork, treeSchedule } from '../../collectives/index.ts';
 import { defineOrderingAlgorithm } from '../../networks/index.ts';
 import { type GrowOptions, treesInSlices } from './multitree/grow-trees.ts';
+import { starsOnLanes } from './multitree/stars-on-lanes.ts';
 import { translatedTrees } from './multitree/translated-trees.ts';
 
 /** The trees have n (n - 1) edges with two messages each. On a mesh of this size, a simulation takes up to a minute and 550 MB. */
@@ -36,7 +37,7 @@ through switches without ranks. The transfers use these paths and not the routes
 share a link. On a single switch, and on fat-trees whose number of ranks is a power of two, the trees are stars with n - 1 steps, the
 minimum for ranks with one cable; the all-reduce takes \`2 (h L + (n - 1) S / (n B))\` with h the number of links on the longest path (2
 on a switch, 4 on a fat-tree). For other numbers of ranks, some trees have to wait, because ranks are chosen greedily: 300 ranks on one
-switch need 511 steps.
+switch need 511 steps. If each rank has k equal lanes to a single switch, the default rule sends k steps of the stars at once.
 
 **Assumes** links of equal speed. A rank uses as many links at once as it has \`interfaces\`. No link has two transfers in a step, so
 transfers of the same step never wait for each other.
@@ -135,7 +136,8 @@ function* buildInSlices(network: Network, { rule }: Values): Generator<void, Sch
   const options: GrowOptions = { rule, sortRoots: rule === 'paper' };
   const reversed = reversedNetwork(network);
   const symmetric = reversed ? undefined : translatedTrees(network, options);
-  const gathering = symmetric ?? (yield* treesInSlices(network, options));
+  const stars = rule === 'paper' ? undefined : yield* starsOnLanes(network, options);
+  const gathering = symmetric ?? stars ?? (yield* treesInSlices(network, options));
   const reducing = reversed && (yield* treesInSlices(reversed, options));
   return {
     ...treeSchedule(network, gathering, reducing),

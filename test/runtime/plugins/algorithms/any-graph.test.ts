@@ -113,6 +113,9 @@ describe('algorithms on parallel cables', () => {
     for (const time of several) assert.ok(time <= single * (1 + 1e-6), `${several}`);
   });
 
+  it('send as many edges of the stars of `multitree` at once as there are lanes', () =>
+    assertTimes('allreduce 8 MB on star(k) using multitree vary k = [1, 2, 3, 7]', [14, 8, 6, 2]));
+
   it('spread the chunks of a pipeline', async () => {
     const [single, double] = await timesOf('broadcast 8 MB on circle(k) using chain(256) vary k = [1, 2]');
     assertNear(double, single / 2, 'chain', 0.04);
@@ -124,9 +127,9 @@ describe('every algorithm', () => {
   const algorithms = ALGORITHMS.filter((algorithm) => algorithm !== 'best');
   for (const algorithm of sample(algorithms, 6)) {
     it(`${algorithm} runs on directed graphs, and is not slower with more cables`, async () => {
-      const networks = 'circle(1), circle(2), sites(1), sites(2), star(2), circulant(1), viaSwitches';
+      const networks = 'circle(1), circle(2), sites(1), sites(2), star(1), star(2), circulant(1), viaSwitches';
       const times = await timesOf(`allreduce 8 MB on net using ${algorithm} vary net = [${networks}]`);
-      if (times.length === 7) for (const k of [0, 2]) assert.ok(times[k + 1] <= times[k] * 1.001, `${times}`);
+      if (times.length === 8) for (const k of [0, 2, 4]) assert.ok(times[k + 1] <= times[k] * 1.001, `${times}`);
     });
   }
 });
