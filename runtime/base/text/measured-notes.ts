@@ -6,9 +6,9 @@ const LATE_CLIENTS = 'a link made some clients late that had computed in time';
 
 const percent = (share: number): string => `${formatNumber(100 * share, 3)} %`;
 
-/** Both times are in s. */
+/** Both times are in s. `cost` is an estimate; see `QueueDelays`. */
 export const noteOnQueue = (cost: number, elapsed: number): string =>
-  `${QUEUE}, which cost about ${formatQuantity(Number(cost.toPrecision(3)), 's')} (${percent(cost / elapsed)} of the run); \`concurrentCollectives: true\` in \`workers\` lets them overlap`;
+  `${QUEUE}, which cost about ${formatQuantity(Number(cost.toPrecision(3)), 's')} (${percent(cost / elapsed)} of the run); this is an estimate, and a run with \`concurrentCollectives: true\` in \`workers\`, which lets them overlap, gives the exact difference`;
 
 export const noteOnLateClients = (admittedShare: number): string =>
   `${LATE_CLIENTS}, and the server admitted ${percent(admittedShare)} of the updates (\`admittedShare\`): it counts their arrivals, so the network has changed which updates are used`;

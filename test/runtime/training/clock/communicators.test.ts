@@ -45,6 +45,7 @@ async function run(lines: string, schedule?: string) {
   assert.ok(result.ok, JSON.stringify(result));
   assert.deepEqual(violations, []);
   const cost = /cost about ([\d.]+) s .*`concurrentCollectives: true`/.exec(result.notes?.join() ?? '')?.[1];
+  if (cost) assert.match(result.notes!.join(), /of the run\); this is an estimate/);
   return { time: result.metrics.elapsedTime!, cost: Number(cost ?? 0), metrics: result.metrics };
 }
 
