@@ -31,5 +31,5 @@ export const OPEN_GOALS: Readonly<Record<string, number>> = {
   'fromTorch with DiLoCo, period 2': 1.02,
   'server, deadline, failures, ten times the workers': 2.18,
   'server, backup workers, ten times the steps': 1.67,
-  'memory of ten times the steps, with an idle worker': 1.43,
+  'memory of ten times the steps, with an idle worker': 1.07,
 };

@@ -43,6 +43,7 @@ export function createCommunicators(nWorkers: number, nLinkIds: number): Communi
   const unusedStreams: number[] = [];
   let nextStream = nLinkIds;
   let nMembers = 0;
+  let latest: { readonly members: readonly number[]; readonly group: Group } | undefined;
 
   function forgetOldest(): void {
     const [[key, { size, whole, fragments }]] = groups;
@@ -53,12 +54,15 @@ export function createCommunicators(nWorkers: number, nLinkIds: number): Communi
   }
 
   function groupOf(members: readonly number[]): Group {
+    // Reordering a map that lives long leaves garbage in the old generation of the heap.
+    if (latest?.members === members) return latest.group;
     const key = keys.get(members) ?? members.join();
     keys.set(members, key);
     const group = groups.get(key) ?? { size: members.length, whole: newCommunicator(), fragments: [] };
     if (!groups.delete(key)) nMembers += group.size;
     groups.set(key, group);
     while (nMembers > maxMembersFor(nWorkers)) forgetOldest();
+    latest = { members, group };
     return group;
   }
 

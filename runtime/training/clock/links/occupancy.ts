@@ -62,12 +62,14 @@ export class Occupancy {
   private readonly maxHistory: number;
   private profiles: (Profile | undefined)[] = [];
   /** Amounts that `busy` does not include yet. Most runs repeat a few loads. */
-  private readonly uncounted = new Map<Load, number>();
+  private uncounted = new Map<Load, number>();
   private deferred: DeferredBooking[] = [];
   /** Since the last booking: the links of cancelled messages, and the intervals for which they had booked them. */
   private readonly freed: { readonly links: readonly number[]; readonly from: number; readonly to: number }[] = [];
   private deferredEnd = -Infinity;
   private addedWeight = 0;
+  /** The end of the last booking without an owner that was entered only because it was too old. */
+  private overdueEnd = -Infinity;
   /** Deferred bookings that end until then have been discarded. */
   private knownFrom = -Infinity;
   /** The end of all bookings, the owner of the last one, and the end of those before its current series. */
@@ -171,9 +173,14 @@ export class Occupancy {
   defer(booking: DeferredBooking): void {
     this.addedWeight += booking.weight;
     if (this.addedWeight > MIN_HISTORY) this.discardDeferred();
+    this.extend(booking.end, booking.owner);
+    // While a worker is far behind, a booking would only wait until it is too old, and outlive the young generation of the heap.
+    if (!booking.owner && this.lastHorizon < this.overdueEnd) {
+      for (const piece of booking.pieces()) this.enter(piece);
+      return;
+    }
     this.deferred.push(booking);
     this.deferredEnd = Math.max(this.deferredEnd, booking.end);
-    this.extend(booking.end, booking.owner);
   }
 
   /** The same for `nMessages` messages that have shared links. */
@@ -223,7 +230,8 @@ export class Occupancy {
 
   private countAll(): void {
     for (const [load, amount] of this.uncounted) this.addBusy(load, amount);
-    this.uncounted.clear();
+    // With `clear`, V8 links each table of the map to the next, and moves all of them and their loads to the old generation.
+    this.uncounted = new Map();
   }
 
   private enter({ from, to, load: { links, busy }, rate }: Piece): void {
@@ -249,7 +257,10 @@ export class Occupancy {
     for (; count < deferred.length && (deferred[count].end <= horizon || isTooOld(count)); count++) {
       // One that is only too old may still matter to its own links.
       if (deferred[count].end <= horizon) this.knownFrom = Math.max(this.knownFrom, deferred[count].end);
-      else for (const piece of deferred[count].pieces()) this.enter(piece);
+      else {
+        for (const piece of deferred[count].pieces()) this.enter(piece);
+        if (!deferred[count].owner) this.overdueEnd = deferred[count].end;
+      }
     }
     deferred.splice(0, count);
     this.addedWeight = 0;

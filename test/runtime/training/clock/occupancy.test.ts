@@ -25,4 +25,21 @@ describe('the record of link occupancy', () => {
     assert.ok(bookTransfer(occupancy, upload, 1, 0).begin > 0.99 * now);
     assert.match([...occupancy.notes].join(), /upper bounds/);
   });
+
+  it('keeps no new collectives while a worker is far behind, and defers them again when it has caught up', () => {
+    const occupancy = idleLinks();
+    const load = uploadOver(1).loadIn(0);
+    let horizon = 0;
+    occupancy.keepFrom(() => horizon);
+    const isEnteredAtOnce = (step: number): boolean => {
+      const [from, to] = [ticksOf(2 * step), ticksOf(2 * step + 1)];
+      occupancy.defer({ end: to, weight: 1, pieces: () => [{ from, to, load, rate: 1, amount: 1 }] });
+      return occupancy.profileOf(0).peak(from, to) > 0;
+    };
+    const entered = Array.from({ length: 400 }, (_, step) => {
+      if (step >= 200) horizon = ticksOf(2 * step);
+      return isEnteredAtOnce(step);
+    });
+    assert.deepEqual([entered[0], entered[199], entered[399]], [false, true, false]);
+  });
 });
