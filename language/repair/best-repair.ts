@@ -30,9 +30,11 @@ export function* bestRepair(
   if (!explained.issue.isGuess) return own;
   const changes = viableChanges(broken).filter(({ cost }) => cost < LOSSY_COST || !explained.issue.hint);
   const candidates = changes.slice(0, MAX_TRIALS).map((change) => ({ change, error: describeChange(change, broken) }));
+  const { budget } = context;
   let best: (Repair & { readonly score: number; readonly cost: number }) | undefined;
   for (const { change, error } of candidates) {
-    if (context.budget.characters < 0 || (best && best.score <= change.cost)) break;
+    if (budget.characters < 0 || (best && (best.score <= change.cost || budget.alternatives < 0))) break;
+    if (best) budget.alternatives -= broken.tokens.length;
     yield;
     const repair = repairBy(context, broken, error);
     if (!repair) continue;

@@ -42,13 +42,15 @@ const MAX_LENGTH = 12_000;
 const MAX_ERRORS = 16;
 /** Of all trials together, so that diagnostics appear within a second. */
 const MAX_TRIAL_CHARACTERS = 40_000;
+/** Enough for all alternatives in a usual experiment. In long declarations, only the most likely ones are compared. */
+const MAX_ALTERNATIVE_TOKENS = 1_000;
 
 /** The issues of the sections with syntax errors. `undefined` if these are too long, or too broken. */
 export function* repairDocument(
   services: Omit<TrialContext, 'budget'>,
   sections: readonly Section[],
 ): Generator<void, Repaired | undefined, void> {
-  const context = { ...services, budget: { characters: MAX_TRIAL_CHARACTERS } };
+  const context = { ...services, budget: { characters: MAX_TRIAL_CHARACTERS, alternatives: MAX_ALTERNATIVE_TOKENS } };
   const {
     original,
     parser: { Lexer: lexer },

@@ -11,8 +11,12 @@ export interface TrialContext {
   readonly original: LangiumDocument;
   readonly parser: LangiumCoreServices['parser'];
   readonly catalog: Catalog;
-  /** What the trials of the document may still parse or check. Both take about the same time per character. */
-  readonly budget: { characters: number };
+  readonly budget: {
+    /** What the trials of the document may still parse or check. Both take about the same time per character. */
+    characters: number;
+    /** The tokens that may still be checked for errors that already have a repair. */
+    alternatives: number;
+  };
 }
 
 export interface Trial {
