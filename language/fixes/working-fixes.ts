@@ -72,9 +72,12 @@ export async function workingFixes<F extends TriedFix>(
   return working;
 }
 
-/** A short beginning leaves the name open: `to` may stand for `topology`, but also for something else. */
+/**
+ * A short beginning leaves the name open: `to` may stand for `topology`, but also for something else. A single letter
+ * is as close to a short word as any other: `t1` may stand for `t`, but also for `1`.
+ */
 const isSureTypoOf = (name: string, candidate: string): boolean =>
-  2 * name.length >= candidate.length && isTypoOf(name, candidate);
+  candidate.length > 1 && 2 * name.length >= candidate.length && isTypoOf(name, candidate);
 
 const documentOf = (text: string): TextDocument => TextDocument.create('', 'syncline', 0, text);
 
