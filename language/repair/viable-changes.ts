@@ -51,14 +51,16 @@ export function viableChanges(broken: BrokenText): TokenChange[] {
   const lineEnd = tokens[error]?.isFirstOnLine === false ? nextLine(tokens, error) : error + 1;
   if (farthest < Math.min(lineEnd, tokens.length)) return [];
   const viable = tried.filter(
-    ({ reach, change }) =>
-      reach === farthest && (change.action === 'append' || reach >= nextLine(tokens, change.index)),
+    ({ reach, change }) => reach === farthest && (endsLine(change) || reach >= nextLine(tokens, change.index)),
   );
   const leastLayoutCost = Math.min(...viable.map(({ layoutCost }) => layoutCost));
   return viable
     .map(({ change, layoutCost }) => ({ ...change, cost: change.cost + layoutCost - leastLayoutCost }))
     .sort((a, b) => a.cost - b.cost);
 }
+
+/** An appended `*` joins the next line instead, and is only plausible if that line can then be read. */
+const endsLine = ({ action, text }: TokenChange): boolean => action === 'append' && text !== '*';
 
 function read({ state, cost }: Reading, token: Input): Reading | undefined {
   const inLayout = advanceInLayout(state, token);
