@@ -167,12 +167,12 @@ const lists = [
       command: [node, 'node_modules/@biomejs/biome/bin/biome', 'check', '.'],
     },
     { name: 'types', needs: ['build'], lowPriority: true, command: [node, 'scripts/check-types.mjs'] },
+    // At normal priority, because it calls a plugin, whose time limit is on the clock.
     {
       name: 'installation',
       skip: isReduced,
       missing: missingForInstallation,
       needs: ['package'],
-      lowPriority: true,
       command: [node, mocha, '--config', 'test/install/mocharc.json'],
       results: 'out/install.json',
     },

@@ -8,6 +8,8 @@ import { defineFunction, definePlugin } from 'syncline/plugin';
 
 // A function must be synchronous, so the solver is loaded with the module.
 const highs = await loadHighs();
+// WebAssembly is compiled at its first use. Loading has a longer time limit than a call, so it includes a small program.
+solve([-1, -1], [{ coefficients: [2, 3], lower: -Infinity, upper: 7 }], [0]);
 
 export const linprog = defineFunction({
   name: 'linprog',
