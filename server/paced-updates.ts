@@ -8,11 +8,11 @@ import {
   type FileEvent,
 } from 'vscode-languageserver';
 import { documentsNaming } from '../language/data-files.ts';
-import type { Model } from '../language/generated/ast.ts';
 import { faultLog, GuardedLock, type LogFault } from '../language/guarded-lock.ts';
 import { ImportAwareDocumentBuilder } from '../language/incremental/workspace.ts';
 import { importedUri } from '../language/semantics/names/imported-uri.ts';
 import { isSynclineFile } from '../language/syncline-files.ts';
+import { importsOf } from '../language/with-imports.ts';
 import { CONFIG_NAME } from '../runtime/api/plugin.ts';
 
 /** ms; builds up to this duration are not delayed. */
@@ -121,9 +121,7 @@ export class PacedUpdateHandler extends DefaultDocumentUpdateHandler {
     const isAwaited = (uri: URI | undefined): boolean =>
       uri !== undefined && !this.documents.hasDocument(uri) && folders.some((one) => String(uri).startsWith(one));
     return this.documents.all
-      .filter(({ parseResult }) =>
-        (parseResult.value as Model).imports.some((entry) => isAwaited(importedUri(entry, entry.file?.$refText))),
-      )
+      .filter((document) => importsOf(document).some((entry) => isAwaited(importedUri(entry, entry.file?.$refText))))
       .map(({ uri }) => uri)
       .toArray();
   }
