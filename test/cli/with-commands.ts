@@ -1,4 +1,4 @@
-/** Puts stand-ins for commands, such as those of Slurm, on the PATH. */
+/** Puts stand-ins for commands, such as `sbatch`, on the PATH. */
 import { chmodSync } from 'node:fs';
 import path from 'node:path';
 

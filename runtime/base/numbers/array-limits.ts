@@ -1,4 +1,4 @@
-/** The limits of this process for typed arrays. Desktop VS Code is Electron, whose limits are far below those of Node. */
+/** The limits of this process for typed arrays. Desktop VS Code is Electron, which allows far less than Node. */
 
 /** B of one array of doubles in the oldest version of Node that runs Syncline. */
 const LARGEST_IN_NODE = 8 * 2 ** 32;

@@ -13,7 +13,7 @@ export const noteOnQueue = (cost: number, elapsed: number): string =>
 export const noteOnLateClients = (admittedShare: number): string =>
   `${LATE_CLIENTS}, and the server admitted ${percent(admittedShare)} of the updates (\`admittedShare\`): it counts their arrivals, so the network has changed which updates are used`;
 
-/** `undefined` for other notes, and for those of earlier versions. `severity` is comparable within a kind. */
+/** `undefined` for other notes, and for notes of earlier versions. `severity` is comparable within a kind. */
 export function measuredNoteOf(note: string): { readonly kind: string; readonly severity: number } | undefined {
   const kind = [QUEUE, LATE_CLIENTS].find((start) => note.startsWith(start));
   const share = Number(/([\d.e-]+) %/.exec(note)?.[1]);

@@ -1,6 +1,6 @@
 /**
  * Trees for a single switch to which every rank has k parallel cables (lanes). Grown greedily on all lanes, the trees get
- * inner ranks and gaps, and can be slower than on one lane. If those of one lane are stars, their edges do not depend on
+ * inner ranks and gaps, and can be slower than on one lane. If one lane gives stars, their edges do not depend on
  * each other, so k steps run at once.
  */
 import type { Network } from '../../../api/network.ts';

@@ -1,4 +1,4 @@
-/** Hands the events of a run to the audit of `idleness.ts`. Times are those of the ledger, without repeated work. */
+/** Hands the events of a run to the audit of `idleness.ts`. Times come from the ledger, without repeated work. */
 import type { Route, Transfer } from '../../../../runtime/api/traffic.ts';
 import type { NetworkHistory } from '../../../../runtime/operations/train/network-history.ts';
 import type { TracedReduction } from '../../../../runtime/training/clock/ledger.ts';

@@ -78,7 +78,7 @@ for (const schedule of sample(['', 'schedule dataflow'], 2)) {
     it('get no note if the link is the limit', async () =>
       assert.equal((await run(`delayed(25) ${farApart('', 'bandwidth: 1 MB/s, latency: 0 s')}`, schedule)).cost, 0));
 
-    it('of disjoint components run side by side, and those of overlapping ones queue', async () => {
+    it('of disjoint components run side by side, but queue if the components overlap', async () => {
       assertNear((await run(`parts(1) ${farApart()}`, schedule)).time, 5, 'disjoint', 1e-9);
       assertNear((await run(`parts(2) ${farApart()}`, schedule)).time, 77, 'overlapping', 0.01);
     });

@@ -79,7 +79,7 @@ function book(occupancy: Occupancy, messages: readonly Message[], bandwidths: re
   return bookFairly(occupancy, transfers, SIZE, starts);
 }
 
-/** The first three links are those of servers, which many messages cross. */
+/** The first three links belong to servers, and many messages cross them. */
 const call = fc.array(
   fc
     .tuple(
