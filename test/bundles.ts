@@ -64,7 +64,9 @@ function buildWhile(isNeeded: () => boolean, parts: readonly string[]): void {
     try {
       // Another process may have finished the build in the meantime.
       if (isNeeded())
-        execFileSync(process.execPath, ['scripts/build.mjs', ...parts], { stdio: ['ignore', 'ignore', 'inherit'] });
+        execFileSync(process.execPath, ['scripts/build/build.mjs', ...parts], {
+          stdio: ['ignore', 'ignore', 'inherit'],
+        });
     } finally {
       rmSync(LOCK, { recursive: true, force: true });
     }
@@ -85,7 +87,7 @@ function isOlderThanSources(files: readonly (string | undefined)[]): boolean {
   const sources = SOURCES.flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((file) => path.join(folder, file)),
   );
-  return ['package-lock.json', 'scripts/build.mjs', 'scripts/bundles.mjs', ...sources].some(
+  return ['package-lock.json', 'scripts/build/build.mjs', 'scripts/build/bundles.mjs', ...sources].some(
     (file) => statSync(file).mtimeMs > oldest,
   );
 }

@@ -9,7 +9,7 @@ import { createAnalyzer } from '../language/analyze.ts';
 import { entriesOf } from '../language/docs/reference-entries.ts';
 import { referencePathOf } from '../language/docs/reference-paths.ts';
 import { builtinCatalog } from '../runtime/plugins/catalog.ts';
-import { answeredReadme } from '../scripts/readme-answer.ts';
+import { answeredReadme } from '../scripts/docs/readme-answer.ts';
 import { allRows, FOLDER_OF_ROWS } from '../scripts/site/all-rows.ts';
 import { NOT_ON_SITE, readContents, START_PAGE } from '../scripts/site/contents.ts';
 import { examplesOf, FOLDER_OF_EXAMPLES } from '../scripts/site/examples-of-page.ts';

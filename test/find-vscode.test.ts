@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { findVsCode } from '../scripts/find-vscode.mjs';
+import { findVsCode } from '../scripts/setup/find-vscode.mjs';
 
 describe('the VS Code of `npm run editor`', () => {
   const find = (platform: string, env: Record<string, string>, installed: RegExp) =>

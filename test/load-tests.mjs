@@ -8,7 +8,7 @@ import { createRequire, SourceMap } from 'node:module';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import * as esbuild from 'esbuild';
-import { generateParser } from '../scripts/generate-parser.mjs';
+import { generateParser } from '../scripts/generate/generate-parser.mjs';
 
 const require = createRequire(import.meta.url);
 const bundleOf = (pid) => path.resolve(`out/tests/${pid}.cjs`);

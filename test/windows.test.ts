@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { isInside } from '../runtime/host/files/is-inside.ts';
 import { renameOver } from '../runtime/host/files/rename-over.ts';
-import { npmCommand } from '../scripts/npm-command.mjs';
+import { npmCommand } from '../scripts/setup/npm-command.mjs';
 
 describe('on Windows', () => {
   it('a file is inside a folder by its drive, share and names, in any letter case', () => {
@@ -44,8 +44,8 @@ describe('on Windows', () => {
   });
 
   it('the filters of the build accept backslashes', () => {
-    for (const name of readdirSync('scripts').filter((file) => file.endsWith('.mjs'))) {
-      const filters = readFileSync(`scripts/${name}`, 'utf8').match(/onLoad\(\{ filter: \/.*\/[ ,]/g) ?? [];
+    for (const name of readdirSync('scripts/build').filter((file) => file.endsWith('.mjs'))) {
+      const filters = readFileSync(`scripts/build/${name}`, 'utf8').match(/onLoad\(\{ filter: \/.*\/[ ,]/g) ?? [];
       for (const filter of filters) assert.doesNotMatch(filter.replaceAll('[\\\\/]', ''), /\\\//, name);
     }
   });

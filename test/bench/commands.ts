@@ -1,7 +1,7 @@
 /**
  * Processor time of whole commands: `node --import tsx test/bench/commands.ts [PART OF A NAME]`. For comparison, it shows other programs for the same work:
  * measured now if installed, otherwise an earlier measurement together with the time of Syncline on that machine. Build first, as for a
- * package (`node scripts/build.mjs --minify`). Needs Bash;
+ * package (`node scripts/build/build.mjs --minify`). Needs Bash;
  * `PYTHON` names a Python with NumPy and Optuna.
  */
 import { spawnSync } from 'node:child_process';

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { type DataSize, generateLibsvm } from '../../scripts/generate-libsvm.ts';
+import { type DataSize, generateLibsvm } from '../../scripts/generate/generate-libsvm.ts';
 import { judge } from './goals.ts';
 import { numpySeconds } from './numpy-seconds.ts';
 import { onThisMachine } from './reference.ts';

@@ -1,6 +1,6 @@
 /**
  * Start, memory and completion of the language server, in turn with the server of commit 335b5c08: `node --import tsx test/bench/server-start.ts`.
- * Build first, as for a package (`node scripts/build.mjs --minify`). Needs Linux.
+ * Build first, as for a package (`node scripts/build/build.mjs --minify`). Needs Linux.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';

@@ -15,7 +15,7 @@ const PANEL_CONTENT = 100;
 /** The slowest key during a run, as a multiple of the slowest without one; the run takes one of two cores. */
 const KEY_IN_RUN = 2;
 
-for (const parts of ['--minify', 'suite']) execFileSync(process.execPath, ['scripts/build.mjs', parts]);
+for (const parts of ['--minify', 'suite']) execFileSync(process.execPath, ['scripts/build/build.mjs', parts]);
 const file = path.resolve('out/vscode-bench.json');
 rmSync(file, { force: true });
 spawnSync(process.execPath, ['--import', 'tsx', 'test/vscode/run-suite.ts'], {

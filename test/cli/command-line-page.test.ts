@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { HELP } from '../../cli/help-texts.ts';
-import { COMMANDS_PAGE, commandsPage } from '../../scripts/commands-page.ts';
+import { COMMANDS_PAGE, commandsPage } from '../../scripts/docs/commands-page.ts';
 import { itLong, sample } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 

@@ -9,7 +9,7 @@ import * as esbuild from 'esbuild';
 import type { createAnalyzer } from '../../language/analyze.ts';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
-import { lateModules } from '../../scripts/late-modules.mjs';
+import { lateModules } from '../../scripts/build/late-modules.mjs';
 import { itLong } from '../size.ts';
 
 async function bundled(contents: string, setup: (build: esbuild.PluginBuild) => void): Promise<string> {

@@ -110,7 +110,7 @@ describe('trust', () => {
 
 describe('package', () => {
   it('contains every bundle except those of the terminal, the library and the tests', () => {
-    const bundles = readFileSync('scripts/bundles.mjs', 'utf8').matchAll(/outfile: ['`]dist\/([^'`]+)['`]/g);
+    const bundles = readFileSync('scripts/build/bundles.mjs', 'utf8').matchAll(/outfile: ['`]dist\/([^'`]+)['`]/g);
     const written = new Map([
       ['${POOL_WORKER}', ['pool-worker.cjs']],
       ['${ENGINE}', ['engine.cjs']],

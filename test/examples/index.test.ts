@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { EXAMPLES } from '../../client/start/about-example.ts';
-import { EXAMPLES_PAGE, examplesPage } from '../../scripts/examples-page.ts';
+import { EXAMPLES_PAGE, examplesPage } from '../../scripts/docs/examples-page.ts';
 
 /** Characters that fit between the Explorer and the results in a window of 1440 pixels. */
 const MAX_LINE_LENGTH = 54;

@@ -1,6 +1,6 @@
 /**
- * Runs `syncline submit` on a real Slurm with one node, which `scripts/setup-slurm.sh` starts. Started by
- * `scripts/test-slurm.sh`.
+ * Runs `syncline submit` on a real Slurm with one node, which `scripts/setup/setup-slurm.sh` starts. Started by
+ * `scripts/test/test-slurm.sh`.
  */
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
@@ -31,7 +31,7 @@ const SUBMIT = ['submit', 'my sweep.syncline', '--slurm', '--tasks', '3', '--out
 let folder: string;
 before(async () => {
   // Refuses any other Slurm, because jobs there cost money.
-  assert.match(process.env.SLURM_CONF ?? '', /syncline-slurm/, 'run this with `scripts/test-slurm.sh`');
+  assert.match(process.env.SLURM_CONF ?? '', /syncline-slurm/, 'run this with `scripts/test/test-slurm.sh`');
   folder = await mkdtemp(path.join(tmpdir(), 'syncline-slurm-'));
   writeFileSync(path.join(folder, 'my sweep.syncline'), SWEEP);
 });

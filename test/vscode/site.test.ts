@@ -8,7 +8,7 @@ import { createRequire } from 'node:module';
 import type { AxeResults } from 'axe-core';
 import type { Browser, Page } from 'playwright-core';
 import './harness/fail-on-page-errors.ts';
-import { type StaticServer, serveFolder } from '../../scripts/static-server.ts';
+import { type StaticServer, serveFolder } from '../../scripts/site/static-server.ts';
 import { watchErrors } from './harness/page-errors.ts';
 import { startBrowser } from './harness/workbench.ts';
 

@@ -1,4 +1,4 @@
-/** The vector kernels as WebAssembly, in base64. Written by scripts/compile-kernels.mjs from tools/kernels. */
+/** The vector kernels as WebAssembly, in base64. Written by scripts/generate/compile-kernels.mjs from tools/kernels. */
 
 /** SHA-256 of the sources, one after the other. */
 export const SOURCE_HASH = '7300bf722a96382dd20a0b144c5004c86324e699eb52ca9f83ecde5c7d839071';

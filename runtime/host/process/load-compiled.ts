@@ -34,7 +34,7 @@ export const MARK_LENGTH = CONTENT_MARK.length + 40;
  * copies code that does not start at a multiple of eight.
  */
 const HEAD = 8_192;
-/** The global list to which a bundle adds the function of each module that it evaluates (`scripts/late-modules.mjs`). */
+/** The global list to which a bundle adds the function of each module that it evaluates (`scripts/build/late-modules.mjs`). */
 const EVALUATED = Symbol.for('syncline.evaluated');
 /** With this many modules that the stored code lacks, it is written again, for example after the first training run. */
 const FEWEST_NEW_MODULES = 16;

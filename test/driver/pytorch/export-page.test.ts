@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
-import { EXPORT_PAGE, withExportTables } from '../../../scripts/export-page.ts';
+import { EXPORT_PAGE, withExportTables } from '../../../scripts/docs/export-page.ts';
 
 describe('the reference of the export', () => {
   it('is up to date, and names every optimizer', async () => {

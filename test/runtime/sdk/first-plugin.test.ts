@@ -109,7 +109,7 @@ describe('a first plugin', () => {
     inFolder({ 'checkout/dist/cli.cjs': 'mine', 'plugin/package.json': '{}' }, async ({ path: folder }) => {
       const env = { ...process.env, npm_command: 'install', npm_config_local_prefix: path.join(folder, 'plugin') };
       const cwd = path.join(folder, 'checkout');
-      const { status } = spawnSync(process.execPath, [path.resolve('scripts/prepare.mjs')], { cwd, env });
+      const { status } = spawnSync(process.execPath, [path.resolve('scripts/build/prepare.mjs')], { cwd, env });
       assert.deepEqual([status, readFileSync(path.join(cwd, 'dist/cli.cjs'), 'utf8')], [0, 'mine']);
     }));
 });

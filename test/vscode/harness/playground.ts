@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import type { Browser, Page } from 'playwright-core';
 import './fail-on-page-errors.ts';
-import { type StaticServer, serveFolder } from '../../../scripts/static-server.ts';
+import { type StaticServer, serveFolder } from '../../../scripts/site/static-server.ts';
 import { watchErrors } from './page-errors.ts';
 import { startBrowser } from './workbench.ts';
 

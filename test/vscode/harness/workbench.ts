@@ -12,7 +12,7 @@ import { watchErrors } from './page-errors.ts';
 const LOCAL_ONLY = '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost';
 
 /**
- * In order of preference: without parts for a window, a browser takes less processor time. `scripts/setup-vscode.sh`
+ * In order of preference: without parts for a window, a browser takes less processor time. `scripts/setup/setup-vscode.sh`
  * installs the first.
  */
 const NAMES = ['chromium-headless-shell', 'chromium'];

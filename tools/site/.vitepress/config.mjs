@@ -1,4 +1,4 @@
-// Settings of VitePress for the pages that `scripts/build-site.ts` has prepared in tools/site/out.
+// Settings of VitePress for the pages that `scripts/site/build-site.ts` has prepared in tools/site/out.
 
 import { readFileSync } from 'node:fs';
 import katex from '@vscode/markdown-it-katex';

@@ -1,4 +1,4 @@
-/** Written by scripts/reduce-font.py; do not edit. The licences of the fonts are in ../NOTICE.txt. */
+/** Written by scripts/generate/reduce-font.py; do not edit. The licences of the fonts are in ../NOTICE.txt. */
 export interface PdfFont {
   readonly name: string;
   readonly characters: string;

@@ -16,7 +16,7 @@ const between = (from: number, to: number): number => from + random.integer(to -
 describe('the vector kernels', () => {
   it('run on this machine', () => assert(memoryOfKernels().kernels));
 
-  it('are compiled from their source; otherwise run `node scripts/compile-kernels.mjs`', () => {
+  it('are compiled from their source; otherwise run `node scripts/generate/compile-kernels.mjs`', () => {
     const names = readdirSync('tools/kernels').filter((name) => name.endsWith('.ts'));
     const files = [...names.sort().map((name) => `tools/kernels/${name}`), 'runtime/base/vector/reserved.ts'];
     const source = Buffer.concat(files.map((file) => readFileSync(file)));

@@ -6,7 +6,7 @@ import { newVector } from '../../../../runtime/api/device/vectors.ts';
 import { RULE_BODIES } from '../../../../runtime/operations/train/device/rule-bodies.ts';
 import { runOnDevice } from '../../../../runtime/operations/train/device/run-on-device.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
-import { compileRuleBodies } from '../../../../scripts/rule-bodies.ts';
+import { compileRuleBodies } from '../../../../scripts/generate/rule-bodies.ts';
 
 /** Answers each recorded batch with the count of its last operation, and saves a checkpoint after it. */
 function fakePython() {

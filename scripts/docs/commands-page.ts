@@ -1,0 +1,29 @@
+/** Creates `docs/reference/commands.md` from the help of each command. `npm run docs` writes it; a test compares. */
+import type { Command } from 'commander';
+import { createProgram } from '../../cli/program.ts';
+import { createEnvironment } from '../../driver/create-environment.ts';
+
+export const COMMANDS_PAGE = 'docs/reference/commands.md';
+
+const WIDTH = 120;
+
+function helpOf(command: Command): string {
+  const pieces: string[] = [];
+  command.configureHelp({ ...command.configureHelp(), helpWidth: WIDTH });
+  command.configureOutput({ writeOut: (text) => pieces.push(text) });
+  command.outputHelp();
+  return `\`\`\`text\n${pieces.join('').trim()}\n\`\`\`\n`;
+}
+
+export function commandsPage(): string {
+  const { stdout, stderr } = process;
+  const interrupt = new AbortController().signal;
+  const caller = { stdout, stderr, cwd: '.', colors: false, interrupt, input: async () => new Uint8Array() };
+  const program = createProgram(createEnvironment(caller, 'dist'), () => {});
+  const commands = program.commands.filter((command) => !command.name().startsWith('_'));
+  return [
+    '<!-- Written by `npm run docs`; the source texts are in cli. -->\n\n# Commands and options\n',
+    helpOf(program),
+    ...commands.map((command) => `## ${command.name()}\n\n${helpOf(command)}`),
+  ].join('\n');
+}
