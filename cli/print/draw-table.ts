@@ -1,11 +1,8 @@
-/**
- * Draws a table with borders, using the package `table` where texts are wrapped. It takes about 0.25 ms per row of ten
- * cells, so that tables whose cells are a line each are drawn here.
- */
+/** Draws a table with borders for the terminal. */
 import pc from 'picocolors';
 import stringWidth from 'string-width';
-import { table } from 'table';
 import { plainText } from '../../driver/plain-text.ts';
+import { wrapText } from './wrap-text.ts';
 
 export interface DrawnColumn {
   readonly head: string;
@@ -15,7 +12,6 @@ export interface DrawnColumn {
   readonly width?: number;
 }
 
-/** By place, with the names of the package. */
 const BORDER = {
   ...{ topBody: '─', topJoin: '┬', topLeft: '┌', topRight: '┐' },
   ...{ joinBody: '─', joinJoin: '┼', joinLeft: '├', joinRight: '┤' },
@@ -29,37 +25,37 @@ export const COLUMN_FRAME = 3;
 export function drawTable(columns: readonly DrawnColumn[], nRows: number, colors: boolean): string {
   const { bold, gray } = pc.createColors(colors);
   const border = Object.fromEntries(Object.entries(BORDER).map(([place, character]) => [place, gray(character)]));
-  const heads = columns.map(({ head }) => head && bold(plainText(head)));
+  const heads = columns.map(({ head }) => plainText(head));
   const rows = Array.from({ length: nRows }, (_, r) => columns.map(({ cells }) => plainText(cells[r])));
-  if (columns.every(({ width }) => width === undefined)) return drawLines(heads, rows, columns, border);
-  return table([heads, ...rows], {
-    border,
-    columns: columns.map(({ align, width }) => ({ alignment: align, ...(width && { width, wrapWord: true }) })),
-    drawHorizontalLine: (line, nLines) => line <= 1 || line === nLines,
-  });
-}
-
-/** What `table` draws where no cell is wrapped. `border`: its characters by place. */
-function drawLines(
-  heads: readonly string[],
-  rows: readonly (readonly string[])[],
-  columns: readonly DrawnColumn[],
-  border: Readonly<Record<string, string>>,
-): string {
-  const lines = [heads, ...rows];
-  const widths = columns.map((_, c) => lines.reduce((most, cells) => Math.max(most, widthOfText(cells[c])), 0));
+  const widths = columns.map(
+    ({ width }, c) =>
+      width || rows.reduce((most, cells) => Math.max(most, widthOfText(cells[c])), widthOfText(heads[c])),
+  );
   const across = (place: string): string =>
     border[`${place}Left`] +
     widths.map((width) => border[`${place}Body`].repeat(width + 2)).join(border[`${place}Join`]) +
     border[`${place}Right`];
-  const padded = (text: string, c: number): string => {
-    const blanks = ' '.repeat(widths[c] - widthOfText(text));
-    return columns[c].align === 'left' ? ` ${text}${blanks} ` : ` ${blanks}${text} `;
+  const padded = (text: string, c: number, style: (text: string) => string): string => {
+    const blanks = ' '.repeat(Math.max(widths[c] - widthOfText(text), 0));
+    const styled = text && style(text);
+    return columns[c].align === 'left' ? ` ${styled}${blanks} ` : ` ${blanks}${styled} `;
   };
-  const [head, ...body] = lines.map(
-    (cells) => border.bodyLeft + cells.map(padded).join(border.bodyJoin) + border.bodyRight,
-  );
-  const drawn = [across('top'), head, ...(body.length > 0 ? [across('join')] : []), ...body, across('bottom')];
+  const drawRow = (cells: readonly string[], style: (text: string) => string = String): string[] => {
+    const wrapped = cells.map((cell, c) => (columns[c].width ? wrapText(cell, widths[c]) : [cell]));
+    const height = Math.max(1, ...wrapped.map((lines) => lines.length));
+    return Array.from({ length: height }, (_, line) => {
+      const texts = wrapped.map((lines, c) => padded(lines[line] ?? '', c, style));
+      return border.bodyLeft + texts.join(border.bodyJoin) + border.bodyRight;
+    });
+  };
+  const body = rows.flatMap((cells) => drawRow(cells));
+  const drawn = [
+    across('top'),
+    ...drawRow(heads, bold),
+    ...(nRows > 0 ? [across('join')] : []),
+    ...body,
+    across('bottom'),
+  ];
   return `${drawn.join('\n')}\n`;
 }
 
