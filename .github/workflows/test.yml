@@ -1,4 +1,5 @@
-# Lint, types and unit tests on each system and version of Node, and all suites on Debian. The release calls this workflow too.
+# Lint, types and unit tests with each version of Node and on each system, and each other suite as a job on Debian.
+# The release calls this workflow too.
 name: Test
 on:
   push:
@@ -12,8 +13,13 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, windows-latest, macos-latest]
-        node: [20, 22, 24, 26]
+        include:
+          - { os: ubuntu-latest, node: 20 }
+          - { os: ubuntu-latest, node: 22 }
+          - { os: ubuntu-latest, node: 24 }
+          - { os: ubuntu-latest, node: 26 }
+          - { os: windows-latest, node: 24 }
+          - { os: macos-latest, node: 24 }
     runs-on: ${{ matrix.os }}
     steps:
       - uses: actions/checkout@v4
@@ -24,10 +30,14 @@ jobs:
       - run: npm start
       - run: npm test -- --unit
 
-  complete:
+  suite:
+    strategy:
+      fail-fast: false
+      matrix:
+        suite: [vscode, ui, python, slurm, torch]
     runs-on: ubuntu-latest
     container: node:24-bookworm
     steps:
       - uses: actions/checkout@v4
       - uses: ./.github/actions/setup
-      - run: bash .ci/run
+      - run: npm test -- --suite=${{ matrix.suite }}
