@@ -12,8 +12,8 @@ const BLOCK = 4;
 
 installFolder('tools/release');
 
-writeFileSync('runtime/plugins/datasets/iris/measurements.ts', irisModule());
-writeFileSync('runtime/plugins/datasets/digits/pixels.ts', digitsModule());
+writeFileSync('runtime/plugins/datasets/generated/iris-measurements.ts', irisModule());
+writeFileSync('runtime/plugins/datasets/generated/digit-pixels.ts', digitsModule());
 
 /** Two decimals of a centimetre per number, four numbers per flower. */
 function irisModule(): string {

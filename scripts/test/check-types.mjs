@@ -5,6 +5,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { generateParser } from '../generate/generate-parser.mjs';
+import { checkScriptTypes } from './check-script-types.mjs';
 
 const FOLDER = 'out/types';
 /**
@@ -57,4 +58,5 @@ const { status } = spawnSync(
   ['node_modules/typescript/bin/tsc', '--build', `${FOLDER}/all.json`, '--checkers', '1', '--builders', '1'],
   { stdio: 'inherit' },
 );
-process.exitCode = status ?? 1;
+const scriptsPass = checkScriptTypes();
+process.exitCode = status === 0 && scriptsPass ? 0 : 1;

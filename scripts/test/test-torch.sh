@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs the tests that need PyTorch, against the bundles in dist/. Without arguments it runs all of test/torch, after it has linted and
-# type-checked the Python that Syncline ships for PyTorch.
+# type-checked the Python files.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 SYNCLINE_PYTHON=$(bash scripts/setup/setup-torch.sh)
@@ -8,11 +8,7 @@ command -v g++ >/dev/null || bash scripts/setup/install-debian.sh g++ # for the 
 export SYNCLINE_PYTHON OMP_NUM_THREADS=1 PYTHONDONTWRITEBYTECODE=1
 
 if [ $# -eq 0 ]; then
-  mapfile -t shipped < <(find runtime language driver cli templates examples -name '*.py')
-  if [ ${#shipped[@]} -gt 0 ]; then
-    "$SYNCLINE_PYTHON" -m ruff check --config test/torch/ruff.toml "${shipped[@]}" test/torch
-    "$SYNCLINE_PYTHON" -m mypy --config-file test/torch/mypy.ini "${shipped[@]}"
-  fi
+  bash scripts/test/lint-python.sh
   set -- test/torch/*.test.ts
 fi
 node_modules/.bin/mocha --config test/torch/mocharc.json "$@"

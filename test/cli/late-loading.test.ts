@@ -46,7 +46,7 @@ describe('a bundle that evaluates modules at their first use', () => {
   before(async () => {
     const files = ['runtime', 'language', 'driver', 'cli', 'library']
       .flatMap((folder) => readdirSync(folder, { recursive: true }).map((name) => `./${folder}/${name}`))
-      .filter((file) => /(?<!\.d)\.ts$/.test(file) && !ENTRIES.test(file));
+      .filter((file) => /(?<!\.d)\.ts$/.test(file) && !ENTRIES.test(file) && !/vector[\\/]kernels[\\/]/.test(file));
     const imports = files.map((file, i) => `import { load as m${i} } from ${JSON.stringify(`${file}?late`)};`);
     text = await bundled(
       `export { builtinCatalog } from './runtime/plugins/catalog.ts';

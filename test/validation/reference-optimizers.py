@@ -69,7 +69,7 @@ class Iris(torch.nn.Module):
 
     def __init__(self):
         super().__init__()
-        with open("runtime/plugins/datasets/iris/measurements.ts", encoding="utf8") as file:
+        with open("runtime/plugins/datasets/generated/iris-measurements.ts", encoding="utf8") as file:
             species = re.findall(r"^  '(\d+)'", file.read(), re.MULTILINE)
         lengths = [[int(digits[i : i + 2]) / 10 for i in range(0, len(digits), 2)] for digits in species]
         flowers = torch.tensor(lengths).reshape(3, 50, 4).transpose(0, 1)

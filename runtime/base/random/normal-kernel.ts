@@ -1,5 +1,5 @@
 /**
- * Many normal numbers from the kernel in tools/kernels/normals.ts. Resident arrays are filled in place. Others are
+ * Many normal numbers from the kernel in runtime/base/vector/kernels/normals.ts. Resident arrays are filled in place. Others are
  * filled through reserved memory, because callers may be using a workspace.
  */
 import { memoryOfKernels } from '../vector/load-kernels.ts';

@@ -1,8 +1,8 @@
 /** Loads the vector kernels at their first use, once per thread. */
 import type { Numbers } from '../../api/trained-layer.ts';
-import { MODULE } from './module.ts';
+import { MODULE } from './generated/module.ts';
 
-/** Pointers in bytes, strides in numbers; see tools/kernels/products.ts. */
+/** Pointers in bytes, strides in numbers; see runtime/base/vector/kernels/products.ts. */
 type Multiply = (
   a: number,
   rowOfA: number,
@@ -33,7 +33,7 @@ type Windows = (
   isBack: boolean,
 ) => void;
 
-/** See tools/kernels for the arguments. */
+/** See runtime/base/vector/kernels for the arguments. */
 type OfLayer = (...given: readonly (number | boolean)[]) => void;
 type WithStatus = (...given: readonly number[]) => 0 | 1;
 

@@ -1,4 +1,4 @@
-/** The memory that the kernels use for themselves, before the workspaces, in bytes. tools/kernels imports this file. */
+/** The memory that the kernels use for themselves, before the workspaces, in bytes. The kernels import this file. */
 
 /** Terms of a sum of products that are added before the next ones, so that their factors stay in a fast cache. */
 export const TERMS = 256;

@@ -1,7 +1,7 @@
 /** A small data set of handwritten digits. */
 import { defineDataset } from '../../api/dataset.ts';
 import { splitSamples } from '../../training/index.ts';
-import { DIGITS } from './digits/pixels.ts';
+import { DIGITS } from './generated/digit-pixels.ts';
 
 const N_PIXELS = 49;
 const PER_DIGIT = 100;

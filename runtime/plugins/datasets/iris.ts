@@ -1,7 +1,7 @@
 /** Fisher's iris flowers. */
 import { defineDataset } from '../../api/dataset.ts';
 import { splitSamples } from '../../training/index.ts';
-import { IRIS } from './iris/measurements.ts';
+import { IRIS } from './generated/iris-measurements.ts';
 
 const N_FEATURES = 4;
 const PER_SPECIES = 50;

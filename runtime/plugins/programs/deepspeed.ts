@@ -2,7 +2,7 @@
 import { defineProgram } from '../../api/program.ts';
 import { programBehavior } from '../../workloads/index.ts';
 import { isInDeepspeed, readDeepspeed } from './deepspeed/read.ts';
-import { DEEPSPEED_FIT } from './fitted/deepspeed.ts';
+import { DEEPSPEED_FIT } from './generated/deepspeed.ts';
 import { LOSS_PARAM } from './shared/loss-param.ts';
 import { UNFUSED } from './shared/unfused.ts';
 

@@ -1,7 +1,7 @@
 /** LLM Foundry of MosaicML, as in its benchmarks of 2023. */
 import { defineProgram } from '../../api/program.ts';
 import { programBehavior } from '../../workloads/index.ts';
-import { FOUNDRY_FIT } from './fitted/foundry.ts';
+import { FOUNDRY_FIT } from './generated/foundry.ts';
 import { UNFUSED } from './shared/unfused.ts';
 
 export const foundry = defineProgram({

@@ -1,7 +1,7 @@
 /** Megatron-LM as in its papers of 2021 and 2022. */
 import { defineProgram } from '../../api/program.ts';
 import { programBehavior } from '../../workloads/index.ts';
-import { MEGATRON2021_FIT } from './fitted/megatron2021.ts';
+import { MEGATRON2021_FIT } from './generated/megatron2021.ts';
 import { UNFUSED } from './shared/unfused.ts';
 
 export const megatron2021 = defineProgram({

@@ -1,7 +1,7 @@
 /** nanotron of Hugging Face, as in the Ultra-Scale Playbook. */
 import { defineProgram } from '../../api/program.ts';
 import { programBehavior } from '../../workloads/index.ts';
-import { NANOTRON_FIT } from './fitted/nanotron.ts';
+import { NANOTRON_FIT } from './generated/nanotron.ts';
 import { UNFUSED } from './shared/unfused.ts';
 
 export const nanotron = defineProgram({

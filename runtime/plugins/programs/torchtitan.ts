@@ -1,7 +1,7 @@
 /** torchtitan of PyTorch, compiled. */
 import { defineProgram } from '../../api/program.ts';
 import { programBehavior } from '../../workloads/index.ts';
-import { TORCHTITAN_FIT } from './fitted/torchtitan.ts';
+import { TORCHTITAN_FIT } from './generated/torchtitan.ts';
 import { LOSS_PARAM } from './shared/loss-param.ts';
 import { isInTorchtitan, torchtitanFlags } from './torchtitan/flags.ts';
 import { readTorchtitan } from './torchtitan/read.ts';

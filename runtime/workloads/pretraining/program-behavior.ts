@@ -1,7 +1,7 @@
 /** The behavior of a training program on a GPU, from constants that were fitted to measured steps on some GPUs. */
 import type { Gpu } from '../../api/pretraining.ts';
 import type { ProgramBehavior, StepComparison } from '../../api/program.ts';
-import { USUAL_FIT } from './usual-fit.ts';
+import { USUAL_FIT } from './generated/usual-fit.ts';
 
 export interface ProgramFit {
   /**
@@ -13,7 +13,7 @@ export interface ProgramFit {
 
 /**
  * Assumptions about Megatron-LM of 2025. Memory follows from what its fused kernels keep. A program replaces those that
- * `npm run fit` has fitted for it; `usual-fit.ts` and the files of `runtime/plugins/programs/fitted` name the rows.
+ * `npm run fit` has fitted for it; `generated/usual-fit.ts` and the files of `runtime/plugins/programs/generated` name the rows.
  */
 const TODAY: Omit<ProgramBehavior, 'products' | 'attention' | 'narrowExpert' | 'expertLaunch' | 'comparisons'> = {
   fp8: 1.65,

@@ -128,7 +128,7 @@ for (const [name, program] of Object.entries(PROGRAMS).filter(
   mkdirSync('out', { recursive: true });
   writeFileSync(MESSAGES, JSON.stringify(times));
   console.log(name, constants, comparisons);
-  const from = name === 'megatron' ? './program-behavior.ts' : '../../../workloads/index.ts';
+  const from = name === 'megatron' ? '../program-behavior.ts' : '../../../workloads/index.ts';
   const sources = program.kept
     ? 'The constants are fixed.'
     : `Fitted to ${nSeen} published runs:${Object.keys(folds)

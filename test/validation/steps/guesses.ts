@@ -19,13 +19,13 @@ const share = (value: number, spread = 0.3): Guess => [value, spread, 0.9];
 /** GeForce GPUs run above the clock of their data sheet, and their peak is low for their power and memory bandwidth. */
 const GEFORCE = { 'geforce.products': [0.9, 0.15, 1], 'geforce.attention': share(0.7, 0.15) } as const;
 const fitted = (name: string) => ({
-  file: `runtime/plugins/programs/fitted/${name}.ts`,
+  file: `runtime/plugins/programs/generated/${name}.ts`,
   constant: `${name.toUpperCase()}_FIT`,
 });
 
 export const PROGRAMS: Readonly<Record<string, FittedProgram>> = {
   megatron: {
-    file: 'runtime/workloads/pretraining/usual-fit.ts',
+    file: 'runtime/workloads/pretraining/generated/usual-fit.ts',
     constant: 'USUAL_FIT',
     dense: {
       // No row has these, so that they stay as they are: the products of 2021, and the attention of today.

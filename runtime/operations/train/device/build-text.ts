@@ -8,7 +8,7 @@ import { foldConstants } from '../../../bodies/methods/fold-constants.ts';
 import { withMonitor } from '../../../bodies/watch/monitor.ts';
 import { argumentFor } from '../../../bodies/written-heads.ts';
 import { layersOf } from '../../../training/methods/gradient-method.ts';
-import { RULE_BODIES } from './rule-bodies.ts';
+import { RULE_BODIES } from './generated/rule-bodies.ts';
 
 /** Rules are built once per worker, and within Muon once per layer. */
 const folded = new Map<string, Body>();

@@ -4,9 +4,9 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { createStream } from '../../../../runtime/base/random/random-stream.ts';
 import { addPlainProduct, addProduct, addSparseProduct } from '../../../../runtime/base/vector/add-product.ts';
+import { SOURCE_HASH } from '../../../../runtime/base/vector/generated/module.ts';
 import { keepPositive } from '../../../../runtime/base/vector/keep-positive.ts';
 import { memoryOfKernels, plainMemory } from '../../../../runtime/base/vector/load-kernels.ts';
-import { SOURCE_HASH } from '../../../../runtime/base/vector/module.ts';
 import { transpose } from '../../../../runtime/base/vector/transpose.ts';
 import { createWorkspace } from '../../../../runtime/base/vector/workspace.ts';
 
@@ -17,8 +17,11 @@ describe('the vector kernels', () => {
   it('run on this machine', () => assert(memoryOfKernels().kernels));
 
   it('are compiled from their source; otherwise run `node scripts/generate/compile-kernels.mjs`', () => {
-    const names = readdirSync('tools/kernels').filter((name) => name.endsWith('.ts'));
-    const files = [...names.sort().map((name) => `tools/kernels/${name}`), 'runtime/base/vector/reserved.ts'];
+    const names = readdirSync('runtime/base/vector/kernels').filter((name) => name.endsWith('.ts'));
+    const files = [
+      ...names.sort().map((name) => `runtime/base/vector/kernels/${name}`),
+      'runtime/base/vector/reserved.ts',
+    ];
     const source = Buffer.concat(files.map((file) => readFileSync(file)));
     assert.equal(SOURCE_HASH, createHash('sha256').update(source).digest('hex'));
   });

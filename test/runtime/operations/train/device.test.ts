@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { type DeviceLink, type Recording, requireDevice } from '../../../../runtime/api/device/device.ts';
 import { total } from '../../../../runtime/api/device/formulas.ts';
 import { newVector } from '../../../../runtime/api/device/vectors.ts';
-import { RULE_BODIES } from '../../../../runtime/operations/train/device/rule-bodies.ts';
+import { RULE_BODIES } from '../../../../runtime/operations/train/device/generated/rule-bodies.ts';
 import { runOnDevice } from '../../../../runtime/operations/train/device/run-on-device.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { compileRuleBodies } from '../../../../scripts/generate/rule-bodies.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { BoundValue } from '../../../../runtime/api/descriptor.ts';
 import type { Dataset } from '../../../../runtime/api/oracles.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
-import { DIGITS } from '../../../../runtime/plugins/datasets/digits/pixels.ts';
+import { DIGITS } from '../../../../runtime/plugins/datasets/generated/digit-pixels.ts';
 import { examplesOf } from '../../../conformance/example-values.ts';
 import { bound, withDefaults } from '../with-defaults.ts';
 

@@ -2,7 +2,7 @@
 
 // @ts-nocheck: AssemblyScript has types and functions that TypeScript does not know.
 
-import { PANEL } from '../../runtime/base/vector/reserved';
+import { PANEL } from '../reserved';
 
 /** A constant for a loop. It passes through memory, because V8 would assemble a literal again in each pass, with three instructions. */
 @inline export function held(value: f64): v128 {

@@ -2,7 +2,7 @@
 
 // @ts-nocheck: AssemblyScript has types and functions that TypeScript does not know.
 
-import { NORMAL_LAYERS } from '../../runtime/base/vector/reserved';
+import { NORMAL_LAYERS } from '../reserved';
 
 /** The word that follows these two. */
 @inline function nextOf(older: u64, newer: u64): u64 {

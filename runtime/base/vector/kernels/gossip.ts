@@ -2,7 +2,7 @@
 
 // @ts-nocheck: AssemblyScript has types and functions that TypeScript does not know.
 
-import { LISTS } from '../../runtime/base/vector/reserved';
+import { LISTS } from '../reserved';
 import { held, madd } from './common';
 
 /** Intermediate values, for up to 1,024 events. */

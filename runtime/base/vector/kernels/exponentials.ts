@@ -2,7 +2,7 @@
 
 // @ts-nocheck: AssemblyScript has types and functions that TypeScript does not know.
 
-import { LISTS, PANEL } from '../../runtime/base/vector/reserved';
+import { LISTS, PANEL } from '../reserved';
 import { held, madd, two } from './common';
 import { narrow } from './products';
 

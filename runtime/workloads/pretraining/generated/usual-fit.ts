@@ -7,7 +7,7 @@
  * - qwen3_30b_a3b
  * - qwen3_235b
  */
-import type { ProgramFit } from './program-behavior.ts';
+import type { ProgramFit } from '../program-behavior.ts';
 
 export const USUAL_FIT: ProgramFit = {
   constants: {

@@ -5,7 +5,7 @@
 
 // @ts-nocheck: AssemblyScript has types and functions that TypeScript does not know.
 
-import { PANEL, TERMS } from '../../runtime/base/vector/reserved';
+import { PANEL, TERMS } from '../reserved';
 import { madd, splat } from './common';
 
 /**

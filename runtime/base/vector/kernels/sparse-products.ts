@@ -5,7 +5,7 @@
 
 // @ts-nocheck: AssemblyScript has types and functions that TypeScript does not know.
 
-import { LIST_ENDS, LISTED_ROWS, LISTS, PANEL, TERMS } from '../../runtime/base/vector/reserved';
+import { LIST_ENDS, LISTED_ROWS, LISTS, PANEL, TERMS } from '../reserved';
 import { madd, splat } from './common';
 import { multiply32, multiply64 } from './products';
 

@@ -1,7 +1,7 @@
-/** The vector kernels as WebAssembly, in base64. Written by scripts/generate/compile-kernels.mjs from tools/kernels. */
+/** The vector kernels as WebAssembly, in base64. Written by scripts/generate/compile-kernels.mjs from runtime/base/vector/kernels. */
 
 /** SHA-256 of the sources, one after the other. */
-export const SOURCE_HASH = '7300bf722a96382dd20a0b144c5004c86324e699eb52ca9f83ecde5c7d839071';
+export const SOURCE_HASH = '62df18ee79c8b96682ad41acdf9305e6d9bf83dec47895525de4db77469048ee';
 
 export const MODULE = `
 AGFzbQEAAAABmwIdYAZ/f39/f38AYAp/f39/f39/f39/AGAEf39/fwBgB39/f39/fHwAYAN/f38AYAd/f39/f39/AGACf38AYAV/f39/fwBgCX9/f39/f39/
