@@ -72,21 +72,23 @@ const UNIT_SETTINGS = [
  * named twice run twice.
  */
 const longest = 'test/language/fuzz.test.ts';
+/** Its time limit only measures the product while no other step competes for the processor. */
+const timed = 'test/language/fuzz-files.test.ts';
 const unitTests = ['test', 'examples']
   .flatMap((folder) =>
     readdirSync(folder, { recursive: true }).map((file) => `${folder}/${file.replaceAll('\\', '/')}`),
   )
-  .filter((file) => file.endsWith('.test.ts') && file !== longest);
+  .filter((file) => file.endsWith('.test.ts') && file !== longest && file !== timed);
 /** The files are listed in a configuration, because a command line of Windows is too short for them. */
 const UNIT_CONFIG = 'out/unit.mocharc.json';
 const withoutVsCode = onlyUnit ? undefined : missingForVsCode();
 const withoutTorch = onlyUnit ? undefined : missingForTorch();
 
 /**
- * Lists run in parallel, the steps of a list one after the other. A step also waits for the steps that it `needs`,
- * which are listed before it. Tests in VS Code and tests in browsers are in one list, because both at once take half as
- * much processor time again, and end later. Meanwhile, steps with `lowPriority` run. The unit tests use all cores and
- * find most failures, so the long suites wait for them.
+ * Lists run in parallel, the steps of a list one after the other. A step also waits for the steps that it `needs`.
+ * Tests in VS Code and tests in browsers are in one list, because both at once take half as much processor time again,
+ * and end later. Meanwhile, steps with `lowPriority` run. The unit tests use all cores and find most failures, so the
+ * long suites wait for them. The timed tests run alone between the two.
  *
  * A step that drives a window of VS Code or a browser has two `attempts`, because these sometimes lose a key or a frame
  * on a busy machine. What failed in the first attempt is listed at the end as unsteady. A step that `resumes` leaves
@@ -115,6 +117,13 @@ const lists = [
         UNIT_CONFIG,
       ],
       results: 'out/unit.json',
+    },
+    {
+      name: 'timed tests',
+      needs: ['PyTorch', 'VS Code and Chromium', 'installation'],
+      offline: true,
+      command: [node, ...UNIT_SETTINGS, mocha, '--reporter', reporter, timed],
+      results: 'out/timed.json',
     },
   ],
   [
@@ -148,7 +157,7 @@ const lists = [
     },
     {
       name: 'tests with PyTorch',
-      needs: ['unit tests'],
+      needs: ['timed tests'],
       skip: onlyUnit,
       missing: () => withoutTorch,
       lowPriority: true,
@@ -165,7 +174,7 @@ const lists = [
     },
     {
       name: 'tests inside VS Code',
-      needs: ['build of the suite', 'unit tests'],
+      needs: ['build of the suite', 'timed tests'],
       skip: onlyUnit,
       missing: () => withoutVsCode,
       command: [node, '--import', 'tsx', 'test/vscode/run-suite.ts'],
@@ -218,8 +227,8 @@ const ended = new Map();
 for (const steps of lists) {
   let last = Promise.resolve();
   for (const step of steps) {
-    const needed = (step.needs ?? []).map((name) => ended.get(name));
-    last = Promise.all([last, ...needed]).then(() => runIfPossible(step));
+    const needed = () => Promise.all((step.needs ?? []).map((name) => ended.get(name)));
+    last = last.then(needed).then(() => runIfPossible(step));
     ended.set(step.name, last);
   }
 }
