@@ -56,7 +56,7 @@ const FORMS: Readonly<Record<string, readonly Row[]>> = {
     ['`expect CONDITION where CONDITION`', 'a claim about every point that meets `where`'],
     [
       '`expect a < b significantly`',
-      'a claim over several seeds that fails if the difference is within the noise; see below',
+      'a claim over several seeds that fails if the difference is [within the noise](statistics.md#claims)',
     ],
     [
       '`expect a == b within 1%`',
@@ -66,7 +66,7 @@ const FORMS: Readonly<Record<string, readonly Row[]>> = {
   repeat: [
     [
       '`repeat n`, `seed n`',
-      'runs each point of a training experiment with n seeds, starting at `seed` (by default 0). The same file and seed give identical results',
+      'runs each point with n seeds, starting at `seed` (by default 0). The same file and seed give identical results',
     ],
   ],
   measure: [

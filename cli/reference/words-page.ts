@@ -1,6 +1,4 @@
-/** The tables of all functions and variables of method bodies in `docs/reference/methods.md`. */
-import { describeFunctionParam } from '../../language/docs/describe.ts';
-import { usageOf } from '../../language/semantics/functions/param-types.ts';
+/** The index of all functions and variables of method bodies in `docs/reference/methods.md`. */
 import { MEETING_WORDS, ORIGIN_WORDS } from '../../runtime/bodies/methods/words/asynchrony.ts';
 import { FOLD_WORDS } from '../../runtime/bodies/methods/words/folds.ts';
 import { ORBIT } from '../../runtime/bodies/methods/words/groups.ts';
@@ -31,25 +29,14 @@ const GROUPS: Readonly<Record<string, readonly Word[]>> = {
   'kernel methods on a grid': GRID_WORDS,
 };
 
-/** The optional parameters below a table. Those that several functions share are listed once. */
-function describeOptions(words: readonly Word[]): readonly string[] {
-  const options = new Set(words.flatMap(({ params }) => params.filter((param) => param.default !== undefined)));
-  const items = [...options].map((option) => {
-    const owners = words.filter(({ params }) => params.includes(option)).map(({ name }) => `\`${name}\``);
-    return `- In ${owners.join(', ')}: ${describeFunctionParam(option)}`;
-  });
-  return items.length > 0 ? ['', ...items] : [];
-}
-
-/** Replaces everything behind the last heading. */
+/** Replaces everything behind the last heading. The descriptions are in `functions.md`. */
 export function withWords(page: string): string {
-  const tables = Object.entries(GROUPS).map(([title, words]) => {
-    const rows = words
-      .filter(({ shown }) => !shown)
-      .map(({ name, params, isName, doc }) => `| \`${isName ? name : usageOf(name, params)}\` | ${doc} |`);
-    return [`| ${title} | meaning |`, '| --- | --- |', ...rows, ...describeOptions(words)].join('\n');
+  const link = ({ name }: Word): string => `[\`${name}\`](functions.md#${name.toLowerCase()}-of-methods)`;
+  const rows = Object.entries(GROUPS).map(([title, words]) => {
+    const links = words.filter(({ shown }) => !shown).map(link);
+    return `| ${title} | ${links.join(', ')} |`;
   });
-  const start =
-    'Arguments with a default are optional; hover and `syncline describe` show all parameters. Your own names shadow built-in variables such as `worker`.';
-  return `${page.slice(0, page.indexOf(HEADING))}${HEADING}\n${[start, ...tables].join('\n\n')}\n`;
+  const table = ['| subject | names |', '| --- | --- |', ...rows].join('\n');
+  const start = 'Your own names shadow built-in variables such as `worker`.';
+  return `${page.slice(0, page.indexOf(HEADING))}${HEADING}\n${start}\n\n${table}\n`;
 }
