@@ -33,6 +33,15 @@ describe('points with identical results', () => {
     assert.doesNotMatch(answer?.text ?? '', /identical/);
   });
 
+  it('are not diverged runs whose remaining metrics agree', async () => {
+    const answer = await answerOf(
+      'train quadratic([1], noise: noise) with sgd(1e200) for 10 steps',
+      'vary noise = [0, 1e-300]',
+    );
+    assert.match(answer?.text ?? '', /diverge/);
+    assert.doesNotMatch(answer?.text ?? '', /identical/);
+  });
+
   it('are not runs that have all diverged', async () => {
     const answer = await answerOf('train quadratic(1, 1) with sgd(lr) for 10 steps', 'vary lr = [1e200, 1e201]');
     assert.doesNotMatch(answer?.text ?? '', /identical/);

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import type { HeatmapModel } from '../../../runtime/api/report.ts';
 import { answersOfSearches } from '../../../runtime/charts/drawing/search-answer.ts';
 import { reportLatex } from '../../../runtime/charts/index.ts';
+import { searchTable } from '../../../runtime/charts/tables/search-table.ts';
 import { reportOf } from './report-of.ts';
 
 const SEARCH = ['train quadratic([c]) with m for 1 steps', 'search lr = [0.125, 0.25, 0.5, 1]', 'minimize loss'];
@@ -22,6 +23,15 @@ describe('a summary table of a search', () => {
     ]);
     assert.match(reportLatex(report), /\\caption\{The table shows lr\. A dash/);
     assert.match(answersOfSearches(report)[4].best, /= 0\.405$/);
+  });
+
+  it('shows the standard deviation of the fresh seeds', async () => {
+    const report = await reportOf(...SEARCH, 'vary m = [sgd(lr)]', 'vary c = [1]');
+    const [search] = report.searches!;
+    // The values 4, 5 and 6 have a deviation of 1. Student's quantile for two degrees of freedom is 4.3027.
+    const fresh = { nSeeds: 3, nValid: 3, intervals: [4.3027 / Math.sqrt(3)], inSearch: [5] };
+    const { rows } = searchTable([{ ...search, best: [{ ...search.best[0], values: [5], fresh }] }], report);
+    assert.equal(rows[1].at(-1)?.text, '5.00 ± 1.00');
   });
 
   it('has a cell for each trial if a searched setting is a heading', async () => {

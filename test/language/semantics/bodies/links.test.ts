@@ -29,6 +29,11 @@ describe('the links of a topology body', () => {
         link h[1] -> h[2] (bandwidth: 25 GB/s)
         link h[2] -> h[1] (bandwidth: 25 GB/s)
       }
+      topology detour {
+        node h[2]
+        link h[0] <-> h[1] (bandwidth: 25 GB/s, latency: 1 us)
+        link h[1] <-> h[0] (bandwidth: 25 GB/s, latency: 5 us)
+      }
       topology cycle(k: count = 2) {
         node h[k]
         for i in 0 ..< k {

@@ -23,6 +23,15 @@ describe('following the files of a run', () => {
     rmSync(path.dirname(file), { recursive: true });
   });
 
+  it('joins a character that is written in two parts', () => {
+    const read = tailText(file, add);
+    for (const byte of Buffer.from('5 µs')) {
+      appendFileSync(file, Buffer.of(byte));
+      read();
+    }
+    assert.equal(text, '5 µs');
+  });
+
   /** On NFS, a handle of a file that another machine has replaced fails with ESTALE (nfs(5), open(2)). */
   function failOnce(name: 'readSync' | 'readFileSync'): void {
     mock.method(fs, name).mock.mockImplementationOnce(() => {

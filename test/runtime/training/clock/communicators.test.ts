@@ -4,6 +4,7 @@ import { expand } from '../../../../runtime/operations/expand.ts';
 import { runExperiment } from '../../../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { createReport } from '../../../../runtime/report/create-report.ts';
+import { createCommunicators } from '../../../../runtime/training/clock/communicators.ts';
 import { analyze, fullText } from '../../../language/marks.ts';
 import { sample } from '../../../size.ts';
 import { assertNear } from '../../bodies/methods/run-file.ts';
@@ -115,5 +116,14 @@ describe('`admittedShare`', () => {
     const late = notes.filter((note) => note.includes('late'));
     assert.equal(late.length, 1);
     assert.match(late[0], /^with limit = 2 s, .* admitted 8.33 % of the updates .* of 2 such runs/);
+  });
+});
+
+describe('a selection that overlaps several fragments', () => {
+  it('waits for all of them, and for no other', () => {
+    const members = [0, 1];
+    const communicators = createCommunicators(members.length, 0);
+    for (const [component, end] of [5, 9, 12].entries()) communicators.of(members, [component])[0].busyUntil = end;
+    assert.equal(communicators.busyUntil(members, [0, 1]), 9);
   });
 });
