@@ -22,10 +22,9 @@ export interface Participants {
 export function participantsOf(
   { descriptor, values }: BoundKind<AlgorithmDescriptor>,
   shape: NetworkShape,
-  nTakingPart: number,
+  nOthers: number,
 ): Participants {
   const servers = descriptor.servers?.(values, shape.nRanks) ?? [];
-  const nOthers = Math.min(nTakingPart, shape.nRanks - servers.length);
   const own = shapeOfRanks(shape, servers.length + nOthers);
   const errorWith = (args: Participants['args']): Finding | undefined =>
     descriptor.requires(own, { ...values, ...args }).find(({ severity = 'error' }) => severity === 'error');

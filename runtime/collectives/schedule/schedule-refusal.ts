@@ -2,6 +2,7 @@
  * Decides whether a schedule may run on a network. Symmetric schedules are proved from one rank, others completely, unless they are too large. The
  * checker calls this while the user types, and every run before it starts.
  */
+
 import type { Network } from '../../api/network.ts';
 import type { Schedule } from '../../api/schedule.ts';
 import { isSameNetwork } from '../../base/numbers/recent-results.ts';
@@ -10,6 +11,7 @@ import { proofInSlices } from '../proof/prove.ts';
 import { provedBySymmetry } from '../proof/prove-by-symmetry.ts';
 import type { ScheduleFault } from '../proof/schedule-fault.ts';
 import { checkRunSize } from './range-limit.ts';
+import { withAllRanks } from './silent-servers.ts';
 import { checkLeastMoves } from './size-limit.ts';
 
 /**
@@ -17,10 +19,11 @@ import { checkLeastMoves } from './size-limit.ts';
  * cells (ranks times chunks, 12 to 24 bytes each).
  */
 export function* scheduleRefusal(
-  schedule: Schedule,
+  given: Schedule,
   network: Network,
   mostCells = Number.POSITIVE_INFINITY,
 ): Generator<void, ScheduleFault | undefined, void> {
+  const schedule = withAllRanks(given);
   const before = proved.get(schedule);
   if (before && isSameNetwork(before, network)) return undefined;
   if (!(yield* provedBySymmetry(schedule, network)) && !(yield* provedAsTrees(schedule, network, mostCells))) {

@@ -63,12 +63,13 @@ export function collectiveTimes(parts: CollectiveParts, message: CollectiveMessa
   );
 
   function simulate(placement: Placement, bucket: Bucket, faults: readonly LinkFault[]): MeasuredReduction {
-    const { algorithm: used, groups, substitution, engine = parts.spec.engine } = placement;
+    const { algorithm: used, groups, substitution, silent, engine = parts.spec.engine } = placement;
     const topology = withFaults(placement.topology, renumberedFaults(faults, placement.numberOf));
-    const key = [bucket.size, bucket.sending.isGathered, groups?.size, kindContent(used), kindContent(topology)].join();
+    const { size, sending } = bucket;
+    const key = [size, sending.isGathered, groups?.size, silent, kindContent(used), kindContent(topology)].join(';');
     return simulations.get(key, () => {
       const spec = { ...parts.spec, engine, topology, algorithm: used, ...(groups && { groups }) };
-      const found = timeBucket(catalog, bucket, { nRanks: placement.nRanks, spec, runAllReduce, countBytes });
+      const found = timeBucket(catalog, bucket, { nRanks: placement.nRanks, silent, spec, runAllReduce, countBytes });
       const isCut = !found.ok && found.failure.code === 'topology/disconnected' && faults.length > 0;
       const measured = isCut ? NEVER : required(found);
       const ran = substitution ? used.label : measured.chosen;
@@ -236,8 +237,9 @@ export function collectiveTimes(parts: CollectiveParts, message: CollectiveMessa
 
   function among(senders: readonly number[], always: readonly number[]): readonly Reduction[] {
     const count = senders.length;
-    if (!isSymmetric && count < nRanks) return bySenders.get(senders.join(), () => [roundOf(senders)])[0];
-    const standIns = count < nRanks && count + always.length <= nRanks ? standInsOf(always, senders) : undefined;
+    const hasStandIns = isSymmetric && count + always.length <= nRanks;
+    if (!hasStandIns && count < nRanks) return bySenders.get(senders.join(), () => [roundOf(senders)])[0];
+    const standIns = count < nRanks ? standInsOf(always, senders) : undefined;
     roundsByCount[count] ??= roundOf(standIns?.simulated.slice(always.length) ?? senders);
     return standIns ? moved(roundsByCount[count], standIns) : roundsByCount[count];
   }

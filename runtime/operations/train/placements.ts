@@ -28,6 +28,8 @@ export interface Placement extends Pick<AllReduceSpec, 'topology' | 'algorithm' 
   /** The link of the whole network for each link of `topology`, as `~link` for a copy; the same if absent. */
   readonly linkOf?: readonly number[];
   readonly standIns?: StandIns;
+  /** The ranks of `topology` that only serve: their workers neither send nor receive. */
+  readonly silent?: readonly number[];
 }
 
 /** On a symmetric network, the first ranks are simulated in place of the actual ones. `~rank` is beside that server. */
@@ -65,11 +67,12 @@ export function placeRound(placing: Placing, cabling: Cabling, senders: readonly
   if (senders.length === shape.nRanks) return placeAll(placing, cabling);
   const { servers, nOthers, args, unfit, ranksWith } = participantsOf(bound, shape, senders.length);
   const parts = subnetworksOf(network);
-  const isSymmetric = parts.isSymmetric && !hasFaults;
+  const isSymmetric = parts.isSymmetric && !hasFaults && servers.length + nOthers <= shape.nRanks;
   const clients = senders.filter((rank) => !servers.includes(rank));
-  const standIns = isSymmetric && nOthers === senders.length ? standInsOf(servers, senders) : undefined;
+  const standIns = isSymmetric ? standInsOf(servers, senders) : undefined;
   if (servers.length + (isSymmetric ? nOthers : clients.length) === shape.nRanks) {
-    return { ...placeAll(placing, cabling), standIns };
+    const silent = isSymmetric ? servers : servers.filter((rank) => !senders.includes(rank));
+    return { ...placeAll(placing, cabling), standIns, silent };
   }
 
   const named = spec.algorithm;
@@ -77,7 +80,8 @@ export function placeRound(placing: Placing, cabling: Cabling, senders: readonly
   const substitution =
     unfit && `${named.label} cannot run among the ${nOthers} workers of a round, so ${algorithm.label} is used instead`;
   const anyRanks = ranksWith(Array(nOthers).keys());
-  const common = { algorithm, substitution, nRanks: anyRanks.length };
+  const silent = unfit ? [] : servers.map((rank) => anyRanks.indexOf(rank));
+  const common = { algorithm, substitution, silent, nRanks: anyRanks.length };
   if (isSymmetric) return { ...common, topology: withRanks(topology, anyRanks), standIns };
 
   const besideServers = senders.filter((rank) => servers.includes(rank)).map((rank) => ~rank);

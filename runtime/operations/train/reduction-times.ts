@@ -3,22 +3,24 @@
  * summed on the way.
  */
 
-import type { BoundKind, Catalog } from '../../api/descriptor.ts';
+import type { AnyValues, BoundKind, Catalog } from '../../api/descriptor.ts';
 import type { KindValue } from '../../api/expr.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
 import type { Sending } from '../../api/team.ts';
 import type { CollectiveMessage, Load } from '../../api/traffic.ts';
 import type { Message, OverlapDescriptor } from '../../api/workload.ts';
 import { formatQuantity } from '../../base/units/format.ts';
-import { descriptorIn } from '../../bodies/kind-of-value.ts';
+import { descriptorIn, valuesOf } from '../../bodies/kind-of-value.ts';
 import { backwardPass } from '../../workloads/step/backward-pass.ts';
 import { type LinkTraffic, NOT_COUNTED } from '../network/link-traffic.ts';
 import type { PointResult } from '../point-result.ts';
 import type { Prepared } from '../prepare.ts';
-import { concatenating, type MessageRunner } from './unlisted-kinds.ts';
+import { concatenating, type MessageRunner, silencing } from './unlisted-kinds.ts';
 
 export interface ReductionParts {
   readonly nRanks: number;
+  /** See `Placement.silent`. */
+  readonly silent?: readonly number[];
   readonly spec: Pick<AllReduceSpec, 'id' | 'seed' | 'topology' | 'algorithm' | 'engine' | 'groups'>;
   readonly overlap?: BoundKind<OverlapDescriptor>;
   readonly runAllReduce: MessageRunner;
@@ -67,11 +69,16 @@ export function bucketsOf(
 export function timeBucket(
   catalog: Catalog,
   bucket: Bucket,
-  { nRanks, spec, runAllReduce, countBytes }: ReductionParts,
+  { nRanks, silent = [], spec, runAllReduce, countBytes }: ReductionParts,
 ): Prepared<MeasuredReduction> {
   const { size, model = size, reached = 1, isGathered, replyShare } = bucket.sending;
+  const descriptor = descriptorIn('algorithm', spec.algorithm, catalog);
+  const servers = descriptor?.servers?.(valuesOf(descriptor, spec.algorithm) as AnyValues, nRanks) ?? [];
+  // A single server has no other one to exchange shards with.
+  const skipsTransfers = silent.length > 0 && servers.length > 1 && descriptor?.uploads !== undefined;
+  const named = skipsTransfers ? silencing(spec.algorithm, silent) : spec.algorithm;
   /** Messages that reach a part of the bandwidth take as long as larger ones at full speed. */
-  const run = (bytes: number, collective?: 'allGather', algorithm = spec.algorithm): PointResult => {
+  const run = (bytes: number, collective?: 'allGather', algorithm = named): PointResult => {
     const whole: AllReduceSpec = { ...spec, algorithm, sentence: 'allreduce', collective, size: bytes / reached };
     const found = runAllReduce(whole);
     if (!found.ok) return found;
@@ -80,9 +87,9 @@ export function timeBucket(
     const linkBytes = traffic?.ok ? Array.from(traffic.value.bytes, (own) => own * reached) : undefined;
     return { ...found, sent: (found.sent ?? 0) * reached, linkBytes };
   };
-  const nSenders = spec.groups?.size ?? nRanks;
+  const nSenders = spec.groups?.size ?? nRanks - silent.length;
   const notes = new Set<string>();
-  const hasServers = descriptorIn('algorithm', spec.algorithm, catalog)?.servers !== undefined;
+  const hasServers = descriptor?.servers !== undefined;
   let reply: Load | undefined;
   const withReply = (bytes: number, replyBytes: number): PointResult => {
     const up = run(bytes);

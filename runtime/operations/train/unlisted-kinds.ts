@@ -1,18 +1,19 @@
 /**
  * Simulates the collectives of training runs. Beside the kinds of the catalog it knows some that no file can name: parts
- * of a network, faults as a collective sees them, and an algorithm whose messages are concatenated instead of added.
- * Their schedules are proved and cached like all others.
+ * of a network, faults as a collective sees them, an algorithm whose messages are concatenated instead of added, and one
+ * whose servers have no data of their own. Their schedules are proved and cached like all others.
  */
 
 import { type AnyValues, type Catalog, defineAlgorithm, defineTopology } from '../../api/descriptor.ts';
 import type { EngineDescriptor } from '../../api/engine.ts';
 import type { KindValue } from '../../api/expr.ts';
-import type { NetworkShape } from '../../api/network.ts';
+import type { Network, NetworkShape } from '../../api/network.ts';
 import type { LinkFault } from '../../api/routing.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
 import { descriptorIn, valuesOf } from '../../bodies/kind-of-value.ts';
 import { concatenated, unfitConcatenation } from '../../collectives/schedule/concatenated.ts';
 import { networkOfRanks, shapeOfRanks, verticesOfRanks } from '../../collectives/schedule/participants.ts';
+import { withSilentServers } from '../../collectives/schedule/silent-servers.ts';
 import { simulatePrivatePaths } from '../../engines/flow/private-paths.ts';
 import { simulateSingleServer } from '../../engines/flow/single-server.ts';
 import { buildNetwork } from '../../networks/build/network-builder.ts';
@@ -29,6 +30,7 @@ const LISTED_LINKS = 'listed links';
 const TIMED_FAULT = 'timed fault';
 const ROUND_ENGINE_NAME = 'engine for rounds';
 const CONCATENATING = 'concatenating messages';
+const SILENT_SERVERS = 'silent servers';
 
 const UNLISTED = { summary: '', doc: '', cites: [], examples: [] };
 
@@ -136,6 +138,14 @@ export const concatenating = (algorithm: KindValue): KindValue => ({
   args: { algorithm },
 });
 
+/** The workers on the `ranks` of these servers neither send nor receive. */
+export const silencing = (algorithm: KindValue, ranks: readonly number[]): KindValue => ({
+  category: 'algorithm',
+  kind: SILENT_SERVERS,
+  label: algorithm.label,
+  args: { algorithm, ranks },
+});
+
 export const createMessageRunner = (catalog: Catalog): MessageRunner =>
   createAllReduceRunner(withUnlistedKinds(catalog), { isTimeOnly: true });
 
@@ -163,6 +173,10 @@ export function withUnlistedKinds(catalog: Catalog): Catalog {
   });
   /** Two functions get the arguments as a plan has them, without descriptors. */
   const inPlan = (values: AnyValues): KindValue => values.algorithm as unknown as KindValue;
+  const withMessageSize = <Values extends AnyValues>(values: Values, size: number, network: Network): Values => ({
+    ...values,
+    algorithm: forMessage(inPlan(values), size, network, catalog),
+  });
   const gathering = defineAlgorithm({
     ...UNLISTED,
     name: CONCATENATING,
@@ -176,13 +190,21 @@ export function withUnlistedKinds(catalog: Catalog): Catalog {
       const descriptor = descriptorIn('algorithm', inPlan(values), catalog);
       return descriptor?.ordersRanks?.(valuesOf(descriptor, inPlan(values)) as AnyValues) ?? false;
     },
-    forMessage: (values, size, network) =>
-      ({ algorithm: forMessage(inPlan(values), size, network, catalog) }) as unknown as typeof values,
+    forMessage: withMessageSize,
+  });
+  const silentServers = defineAlgorithm({
+    ...UNLISTED,
+    name: SILENT_SERVERS,
+    params: { algorithm: { kind: 'kind', of: 'algorithm', doc: '' }, ranks: { kind: 'count', list: true, doc: '' } },
+    requires: (shape, { algorithm }) => algorithm.descriptor.requires(shape, algorithm.values),
+    build: (network, { algorithm, ranks }) =>
+      withSilentServers(algorithm.descriptor.build(network, algorithm.values), ranks),
+    forMessage: withMessageSize,
   });
   const engines = catalog.kinds.flatMap((kind) =>
     kind.category === 'engine' && kind.isDefault ? [roundEngine(kind)] : [],
   );
-  const unlisted = [someRanks, listedLinks, timedFault, gathering, ...engines];
+  const unlisted = [someRanks, listedLinks, timedFault, gathering, silentServers, ...engines];
   const find = (category: Parameters<Catalog['find']>[0], name: string) =>
     unlisted.find((kind) => kind.name === name) ?? catalog.find(category, name);
   return Object.create(catalog, { find: { value: find } });

@@ -1,7 +1,7 @@
 /** Runs one `train` line on a small problem. */
 import { assertNear, type Trained, trainEach } from '../../bodies/methods/run-file.ts';
 
-const DECLARATIONS = `topology star = switched(8, bandwidth: 1 GB/s)
+export const DECLARATIONS = `topology star = switched(8, bandwidth: 1 GB/s)
 topology four = switched(4, bandwidth: 1 GB/s)
 topology pod = leafSpine(2, 4, 2, bandwidth: 1 GB/s)
 workers team = workers(8, computeTime: 1 s, gradient: 1 GB)
