@@ -30,6 +30,10 @@ export class GuardedLock extends DefaultWorkspaceLock {
   /** Builds that run or wait. */
   private nBuilds = 0;
 
+  private nReads = 0;
+  /** Called for a read that has to wait for the builds before it. */
+  onRead: () => void = () => {};
+
   constructor(shared: MaybeEditor) {
     super();
     this.log = faultLog(shared);
@@ -37,6 +41,10 @@ export class GuardedLock extends DefaultWorkspaceLock {
 
   get isBuilding(): boolean {
     return this.nBuilds > 0;
+  }
+
+  get hasReads(): boolean {
+    return this.nReads > 0;
   }
 
   override write(action: Parameters<DefaultWorkspaceLock['write']>[0]): Promise<void> {
@@ -50,8 +58,13 @@ export class GuardedLock extends DefaultWorkspaceLock {
 
   /** Normal reads are those of our own requests, whose senders handle errors. */
   override read<T>(action: () => T | Promise<T>, priority?: ReadPriority): Promise<T> {
-    if (priority !== ReadPriority.Immediate) return super.read(action, priority);
-    return super.read(() => this.guarded('a request failed', action) as Promise<T>, priority);
+    if (priority === ReadPriority.Immediate)
+      return super.read(() => this.guarded('a request failed', action) as Promise<T>, priority);
+    this.nReads++;
+    this.onRead();
+    return super.read(action, priority).finally(() => {
+      this.nReads--;
+    });
   }
 
   private async guarded<T>(what: string, action: () => T | Promise<T>): Promise<T | undefined> {

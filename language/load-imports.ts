@@ -12,8 +12,8 @@ export function loadImportsAfterBuild(shared: LangiumSharedCoreServices): void {
         const { imports } = document.parseResult.value as Model;
         return imports.flatMap((entry) => importedUri(entry, entry.file?.$refText) ?? []);
       })
-      .filter((uri, index, all) => all.findIndex((other) => UriUtils.equals(other, uri)) === index)
-      .filter((uri) => isSynclineFile(uri.path) && !LangiumDocuments.hasDocument(uri));
+      .filter((uri) => isSynclineFile(uri.path) && !LangiumDocuments.hasDocument(uri))
+      .filter((uri, index, all) => all.findIndex((other) => UriUtils.equals(other, uri)) === index);
     const found: URI[] = [];
     for (const uri of missing) if (await FileSystemProvider.exists(uri)) found.push(uri);
     // After the current build, which holds a lock.

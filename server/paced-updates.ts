@@ -36,12 +36,15 @@ export class PacedUpdateHandler extends DefaultDocumentUpdateHandler {
     this.log = faultLog(services);
     const builder = services.workspace.DocumentBuilder;
     const lock = services.workspace.WorkspaceLock;
-    if (builder instanceof ImportAwareDocumentBuilder && lock instanceof GuardedLock)
+    if (builder instanceof ImportAwareDocumentBuilder && lock instanceof GuardedLock) {
+      lock.onRead = () => builder.pause.end();
+      builder.isAwaited = () => lock.hasReads;
       builder.onWait = (uri) => {
         this.flush(uri);
         // After a build that failed, nothing else would build the text before the next key.
         if (!lock.isBuilding) this.build(uri.toString());
       };
+    }
     this.naming = (data) => documentsNaming(services, data);
     this.documents = services.workspace.LangiumDocuments;
     watch?.(services, (change) => this.didChangeWatchedFiles({ changes: [change] }));

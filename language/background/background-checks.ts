@@ -31,6 +31,7 @@ import {
 } from 'langium';
 import type { LangiumSharedServices } from 'langium/lsp';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
+import type { Experiment } from '../../runtime/api/plan.ts';
 import { referencesIn } from '../../runtime/base/files/large-files.ts';
 import { PluginFault } from '../../runtime/sdk/validation/plugin-fault.ts';
 import type { Catalogs } from '../catalogs.ts';
@@ -54,6 +55,26 @@ export interface BackgroundTask extends Work<unknown> {
 }
 
 export type BackgroundCheck = (file: ElaboratedFile, catalog: Catalog) => Iterable<BackgroundTask | undefined>;
+
+/** For a check whose tasks depend on one experiment each: lists them again only for experiments with a new plan. */
+export function perExperiment(check: BackgroundCheck): BackgroundCheck {
+  const known = new WeakMap<Experiment, readonly BackgroundTask[]>();
+  return function* (file, catalog) {
+    for (const experiment of file.experiments) {
+      const before = known.get(experiment.plan);
+      if (before) {
+        yield* before;
+        continue;
+      }
+      const tasks: BackgroundTask[] = [];
+      for (const one of check({ ...file, experiments: [experiment] }, catalog)) {
+        if (one) tasks.push(one);
+        yield one;
+      }
+      known.set(experiment.plan, tasks);
+    }
+  };
+}
 
 /**
  * Removes the type of the result between `work` and `issuesOf`. An error in `work` is reported at the operation, or
@@ -198,6 +219,8 @@ function createTaskLists(
 ): (document: LangiumDocument) => Generator<void, readonly BackgroundTask[], void> {
   /** Cached, because it is needed several times after each change. */
   const tasks = new WeakMap<ElaboratedFile, readonly BackgroundTask[]>();
+  /** Long keys are compared faster if they stay the same string. */
+  const prepared = new WeakMap<BackgroundTask, BackgroundTask>();
 
   return function* (document) {
     const catalog = catalogs(document);
@@ -207,9 +230,18 @@ function createTaskLists(
     const found: BackgroundTask[] = [];
     for (const check of checks) {
       for (const one of unlessBroken(check, document, file, catalog)) {
-        // A plugin that was edited can replace a kind by one with the same name.
-        if (one)
-          found.push({ ...one, key: `${numberOf(catalog)} ${one.key}`, work: () => delegated(one, catalog, delegate) });
+        const before = one && prepared.get(one);
+        if (before) {
+          found.push(before);
+          continue;
+        }
+        if (one) {
+          // A plugin that was edited can replace a kind by one with the same name.
+          const key = `${numberOf(catalog)} ${one.key}`;
+          const ready = { ...one, key, work: () => delegated(one, catalog, delegate) };
+          prepared.set(one, ready);
+          found.push(ready);
+        }
         yield;
       }
     }
@@ -270,6 +302,7 @@ export function createBackgroundChecks(
       const diagnostics = await validation.DocumentValidator.validateDocument(document);
       // Builds without the lock may have started meanwhile.
       if (!isCurrent()) return;
+      if (JSON.stringify(diagnostics) === JSON.stringify(document.diagnostics)) return;
       document.diagnostics = diagnostics;
       const uri = document.uri.toString();
       shared.lsp?.Connection?.sendDiagnostics({ uri, diagnostics });

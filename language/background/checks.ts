@@ -1,6 +1,6 @@
 /** The list of background checks; see `background-checks.ts`. */
 
-import type { BackgroundCheck } from './background-checks.ts';
+import { type BackgroundCheck, perExperiment } from './background-checks.ts';
 import { checkChunkSizes } from './chunk-sizes.ts';
 import { proveDeclaredAlgorithms } from './declared-algorithms.ts';
 import { checkFitOnGraph } from './fit-on-graph.ts';
@@ -14,11 +14,11 @@ import { checkSlowTopologies } from './slow-topologies.ts';
 export const BACKGROUND_CHECKS: readonly BackgroundCheck[] = [
   runSlowChecks,
   checkSlowTopologies,
-  checkRunTime,
-  proveAlgorithms,
+  perExperiment(checkRunTime),
+  perExperiment(proveAlgorithms),
   proveDeclaredAlgorithms,
-  checkChunkSizes,
-  checkFitOnGraph,
-  checkLinkClasses,
-  checkReplacedAlgorithms,
+  perExperiment(checkChunkSizes),
+  perExperiment(checkFitOnGraph),
+  perExperiment(checkLinkClasses),
+  perExperiment(checkReplacedAlgorithms),
 ];

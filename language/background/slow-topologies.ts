@@ -1,4 +1,5 @@
 /** Checks the topologies whose bodies take too long for a key press. */
+import type { Catalog } from '../../runtime/api/descriptor.ts';
 import type { KindValue } from '../../runtime/api/expr.ts';
 import type { Finding } from '../../runtime/api/issue.ts';
 import { descriptorOf } from '../../runtime/bodies/kind-of-value.ts';
@@ -16,9 +17,9 @@ import type { PortableWork } from './portable-work.ts';
 
 export const checkSlowTopologies: BackgroundCheck = function* (file, catalog) {
   const seen = new Set<string>();
-  for (const [node, outermost] of topologiesOf(file)) {
+  for (const [node, outermost] of topologiesOf(file, catalog)) {
     yield;
-    const topologies = [outermost];
+    const topologies = outermost ? [outermost] : [];
     for (const topology of topologies) {
       const key = isDeferredTopology(topology, catalog) && contentKey('topology', topology);
       if (!key || seen.has(key)) continue;
@@ -42,16 +43,38 @@ export const checkSlowTopologies: BackgroundCheck = function* (file, catalog) {
   }
 };
 
-function* topologiesOf({ model, declarations, experiments }: ElaboratedFile): Generator<[ast.Declaration, KindValue]> {
+/** Elaborated declarations and plans whose topologies are all quick, so that an edit elsewhere does not run them again. */
+const quick = new WeakSet<object>();
+
+/** The topologies that are left to the background, and `undefined` for each of the others. */
+function* topologiesOf(
+  { model, declarations, experiments }: ElaboratedFile,
+  catalog: Catalog,
+): Generator<[ast.Declaration, KindValue | undefined]> {
+  function* deferred(
+    node: ast.Declaration,
+    owner: object,
+    values: Iterable<KindValue>,
+  ): Generator<[ast.Declaration, KindValue | undefined]> {
+    let isQuick = true;
+    for (const value of values) {
+      const isDeferred = isDeferredTopology(value, catalog);
+      isQuick &&= !isDeferred;
+      yield [node, isDeferred ? value : undefined];
+    }
+    if (isQuick) quick.add(owner);
+  }
   for (const node of model.declarations) {
     const found = ast.isKindDeclaration(node) && node.category === 'topology' && declarations.get(node);
-    const value = found && found !== 'open' && constantOf(found.expr);
-    if (value) yield [node, value as KindValue];
+    if (!found || found === 'open' || quick.has(found)) continue;
+    const value = constantOf(found.expr);
+    if (value) yield* deferred(node, found, [value as KindValue]);
   }
   for (const { node, plan } of experiments) {
     const { topology } = plan.run;
-    if (!topology || ![...bodiesIn(plan).keys()].some(({ category }) => category === 'topology')) continue;
-    for (const value of atPoints(plan, ({ kind }) => kind(topology))) yield [node, value];
+    if (!topology || quick.has(plan)) continue;
+    const hasBody = [...bodiesIn(plan).keys()].some(({ category }) => category === 'topology');
+    yield* deferred(node, plan, hasBody ? atPoints(plan, ({ kind }) => kind(topology)) : []);
   }
 }
 

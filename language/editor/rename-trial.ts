@@ -1,7 +1,7 @@
 /**
- * Checks whether a rename changes the meaning of a name. All files involved are linked with the old and the new name,
- * and every reference is compared. This finds all ways in which one declaration can hide another, without a rule for
- * each.
+ * Checks whether a rename changes the meaning of a name. The declarations that it can affect are linked with the new
+ * name, and every reference is compared with the current one. This finds all ways in which one declaration can hide
+ * another, without a rule for each.
  */
 
 import { type AstNode, AstUtils, type LangiumDocument, type LangiumDocuments, TextDocument, URI } from 'langium';
@@ -12,14 +12,16 @@ import { elaborated } from '../document-analysis.ts';
 import * as ast from '../generated/ast.ts';
 import type { SynclineServices } from '../module.ts';
 import { isDeclared } from '../semantics/bodies/declared-kinds.ts';
+import { elaborateFile } from '../semantics/elaborate-file.ts';
+import { finished } from '../semantics/estimates/run-steps.ts';
 import { code } from '../semantics/issues.ts';
 import { lineOf } from '../semantics/lines/line-of.ts';
 import { measuresReadBy } from '../semantics/names/measure-references.ts';
 import { referredName } from '../semantics/names/referred-name.ts';
 import { resolveName } from '../semantics/names/resolve.ts';
 import { importedTrees, wordFor } from '../semantics/names/visible-declarations.ts';
-
-export type Changes = Readonly<Record<string, readonly TextEdit[]>>;
+import { childrenOf, nodesIn } from '../syntax/walk-tree.ts';
+import { type Changes, extentOfRename, removalsOutside } from './rename-extent.ts';
 
 /** `undefined` if no meaning changes; otherwise a sentence with the first change. */
 export type TryRename = (changes: Changes, newName: string, documents: LangiumDocuments) => Promise<string | undefined>;
@@ -30,11 +32,26 @@ export function createRenameTrial(create: () => SynclineServices, catalogs: Cata
   let last: Promise<unknown> = Promise.resolve();
   const attempt: TryRename = async (changes, newName, documents) => {
     services ??= create();
-    const texts = textsAround(changes, documents);
-    const before = await read(texts, services, catalogs);
-    const edited = new Map([...texts].map(([uri, text]) => [uri, applied(uri, text, changes[uri])]));
-    const after = await read(edited, services, catalogs);
-    return differenceOf(before, after, newName);
+    const involved = documentsAround(changes, documents);
+    const textsWith = (editsOf: (document: LangiumDocument) => readonly TextEdit[]): Map<string, string> =>
+      new Map(involved.map((one) => [one.uri.toString(), applied(one, editsOf(one))]));
+    const renaming = ({ uri }: LangiumDocument): readonly TextEdit[] => changes[uri.toString()] ?? [];
+
+    const extent = extentOfRename(involved, changes, newName);
+    const current = new Map(
+      involved.map((one) => [one.uri.toString(), readingOf(one, catalogs(one), { only: extent.declarations })]),
+    );
+    const reduced = textsWith((one) => [...renaming(one), ...removalsOutside(extent, one)]);
+    const tried = await read(reduced, services, catalogs, { isTrial: extent.isFreshName });
+    if (!differenceOf(current, tried, newName)) return undefined;
+
+    // The difference may come from the removed declarations, so the whole files decide.
+    const before = await read(
+      textsWith(() => []),
+      services,
+      catalogs,
+    );
+    return differenceOf(before, await read(textsWith(renaming), services, catalogs), newName);
   };
   // Attempts run one after the other, because they share the document store.
   return (...args) => {
@@ -44,20 +61,18 @@ export function createRenameTrial(create: () => SynclineServices, catalogs: Cata
   };
 }
 
-const applied = (uri: string, text: string, edits: readonly TextEdit[] = []): string =>
-  TextDocument.applyEdits(TextDocument.create(uri, '', 0, text), [...edits]);
+const applied = ({ textDocument }: LangiumDocument, edits: readonly TextEdit[]): string =>
+  TextDocument.applyEdits(textDocument, [...edits]);
 
-/** The texts of changed files, of files that import them, and of all their imports. */
-function textsAround(changes: Changes, documents: LangiumDocuments): ReadonlyMap<string, string> {
-  const all = documents.all.toArray();
-  const isChanged = (document: LangiumDocument | undefined) => document && changes[document.uri.toString()];
-  const texts = new Map<string, string>();
-  for (const document of all) {
-    const trees = importedTrees(document.parseResult.value as ast.Model).map((tree) => tree.$document);
-    if (![document, ...trees].some(isChanged)) continue;
-    for (const one of [document, ...trees]) if (one) texts.set(one.uri.toString(), one.textDocument.getText());
+/** The changed files, the files that import them, and all their imports. */
+function documentsAround(changes: Changes, documents: LangiumDocuments): LangiumDocument[] {
+  const found = new Set<LangiumDocument>();
+  for (const document of documents.all) {
+    const imported = importedTrees(document.parseResult.value as ast.Model).flatMap((tree) => tree.$document ?? []);
+    const together = [document, ...imported];
+    if (together.some(({ uri }) => changes[uri.toString()])) for (const one of together) found.add(one);
   }
-  return texts;
+  return [...found];
 }
 
 /** The meaning of a reference. */
@@ -75,17 +90,27 @@ interface Reading {
   readonly errors: readonly { readonly line: number; readonly code: string; readonly message: string }[];
 }
 
+interface ReadOptions {
+  /** Reads a document as if it had only these declarations. */
+  readonly only?: ReadonlySet<AstNode>;
+  /** Skips the checks that run the bodies of methods. They read values, which an unused name cannot change. */
+  readonly isTrial?: boolean;
+}
+
 async function read(
   texts: ReadonlyMap<string, string>,
   { shared, background }: SynclineServices,
   catalogs: Catalogs,
+  options: ReadOptions = {},
 ): Promise<ReadonlyMap<string, Reading>> {
   const { DocumentBuilder, LangiumDocuments: documents, LangiumDocumentFactory: factory } = shared.workspace;
   const loaded = [...texts].map(([uri, text]) => factory.fromString(text, URI.parse(uri)));
   try {
     for (const document of loaded) documents.addDocument(document);
     await DocumentBuilder.build(loaded, { validation: false });
-    return new Map(loaded.map((document) => [document.uri.toString(), readingOf(document, catalogs(document))]));
+    return new Map(
+      loaded.map((document) => [document.uri.toString(), readingOf(document, catalogs(document), options)]),
+    );
   } finally {
     for (const { uri } of documents.all.toArray()) {
       documents.deleteDocument(uri);
@@ -94,18 +119,24 @@ async function read(
   }
 }
 
-function readingOf(document: LangiumDocument, catalog: Catalog): Reading {
-  const { parserErrors, lexerErrors, value } = document.parseResult;
-  const names = AstUtils.streamAst(value)
-    .flatMap((node) => meaningOf(node, catalog) ?? [])
-    .toArray();
+function readingOf(document: LangiumDocument, catalog: Catalog, { only, isTrial }: ReadOptions): Reading {
+  const { parserErrors, lexerErrors } = document.parseResult;
+  const model = document.parseResult.value as ast.Model;
+  const keyOf = createKeys(only);
+  const names = childrenOf(model)
+    .filter((piece) => !only || only.has(piece))
+    .flatMap(nodesIn)
+    .flatMap((node) => meaningOf(node, catalog, keyOf) ?? []);
   const unread = [...parserErrors, ...lexerErrors].map(({ message }) => ({ line: 0, code: 'syntax', message }));
-  const wrong = elaborated(document, catalog).issues.filter(({ severity }) => severity !== 'info');
+  const file = isTrial
+    ? finished(elaborateFile(model, catalog, undefined, { isTrial }))
+    : elaborated(document, catalog);
+  const wrong = file.issues.filter(({ severity }) => severity !== 'info');
   const errors = wrong.map(({ code: kind, message, spot }) => ({ line: lineOf(spot.node), code: kind, message }));
   return { names, errors: [...unread, ...errors] };
 }
 
-function meaningOf(node: AstNode, catalog: Catalog): Meaning | undefined {
+function meaningOf(node: AstNode, catalog: Catalog, keyOf: KeyOf): Meaning | undefined {
   const of = (key: string, what: string): Meaning => ({
     name: 'target' in node || 'axis' in node || 'member' in node ? referredName(node as ast.NameReference) : '',
     line: lineOf(node),
@@ -119,8 +150,8 @@ function meaningOf(node: AstNode, catalog: Catalog): Meaning | undefined {
   if (!ast.isNameReference(node)) return undefined;
   const meaning = resolveName(node, catalog);
   if (!meaning) return of('', 'nothing');
-  const measures = measuresReadBy(node, catalog);
-  if (measures.length > 0) return of(measures.map(keyOf).join(), 'the measured value');
+  const measures = meaning.is === 'metric' ? measuresReadBy(node, catalog) : [];
+  if (measures.length > 0) return of(measures.map((one) => keyOf(one)).join(), 'the measured value');
   switch (meaning.is) {
     case 'axis':
       return declared(meaning.axis);
@@ -151,11 +182,23 @@ const WORDS = {
 } as const;
 
 /** The file and the path in its syntax tree, which do not change with a name. */
-function keyOf(target: AstNode): string {
-  const path: string[] = [];
-  for (let node: AstNode | undefined = target; node; node = node.$container)
-    path.push(`${node.$containerProperty ?? ''}${node.$containerIndex ?? ''}`);
-  return `${AstUtils.getDocument(target).uri.toString()} ${path.join('/')}`;
+type KeyOf = (target: AstNode) => string;
+
+/** Top-level declarations are counted among `only`, if it is given. */
+function createKeys(only: ReadOptions['only']): KeyOf {
+  const indexes = new Map<AstNode, number>();
+  const indexOf = (node: AstNode): number | undefined => {
+    if (!only || !ast.isModel(node.$container)) return node.$containerIndex;
+    if (!indexes.has(node))
+      for (const [i, one] of node.$container.declarations.filter((one) => only.has(one)).entries()) indexes.set(one, i);
+    return indexes.get(node);
+  };
+  return (target) => {
+    const path: string[] = [];
+    for (let node: AstNode | undefined = target; node; node = node.$container)
+      path.push(`${node.$containerProperty ?? ''}${indexOf(node) ?? ''}`);
+    return `${AstUtils.getDocument(target).uri.toString()} ${path.join('/')}`;
+  };
 }
 
 function wordOf(target: AstNode): string {

@@ -1,11 +1,23 @@
 /** Semantic tokens for names: whether one is a kind, a metric, an axis or a parameter. */
-import { type AstNode, AstUtils } from 'langium';
+import {
+  type AstNode,
+  AstUtils,
+  type Cancellation,
+  type CstNode,
+  GrammarUtils,
+  interruptAndCheck,
+  type LangiumDocument,
+} from 'langium';
 import { AbstractSemanticTokenProvider, type LangiumServices, type SemanticTokenAcceptor } from 'langium/lsp';
 import { SemanticTokenModifiers, SemanticTokenTypes } from 'vscode-languageserver';
 import type { Catalogs } from '../catalogs.ts';
+import { fileTextsOf } from '../data-files.ts';
 import * as ast from '../generated/ast.ts';
+import { linkedDependencies } from '../incremental/dependencies.ts';
 import { isLocal } from '../semantics/bodies/body-locals.ts';
 import { type Resolution, resolveName } from '../semantics/names/resolve.ts';
+import { importedTrees } from '../semantics/names/visible-declarations.ts';
+import { nodesIn } from '../syntax/walk-tree.ts';
 
 const TYPE_OF: Readonly<Record<Resolution['is'], SemanticTokenTypes>> = {
   axis: SemanticTokenTypes.variable,
@@ -20,12 +32,55 @@ const TYPE_OF: Readonly<Record<Resolution['is'], SemanticTokenTypes>> = {
   function: SemanticTokenTypes.function,
 };
 
+/** Its position is read from the node, which moves with the text. */
+interface Token {
+  readonly node: CstNode;
+  readonly type: string;
+  readonly modifier?: string | string[];
+}
+
 export class SynclineSemanticTokenProvider extends AbstractSemanticTokenProvider {
   private readonly catalogs: Catalogs;
+  /** By declaration; valid while its dependencies and the data files stay the same. */
+  private readonly known = new WeakMap<AstNode, { readonly inputs: readonly unknown[]; readonly tokens: Token[] }>();
 
   constructor(services: LangiumServices, catalogs: Catalogs) {
     super(services);
     this.catalogs = catalogs;
+  }
+
+  protected override async computeHighlighting(
+    document: LangiumDocument,
+    _acceptor: SemanticTokenAcceptor,
+    token: Cancellation.CancellationToken,
+  ): Promise<void> {
+    const model = document.parseResult.value as ast.Model;
+    const files = [model, ...importedTrees(model)].map(({ $document }) => $document && fileTextsOf($document));
+    const wanted = this.currentRange;
+    for (const declaration of model.declarations) {
+      const range = wanted && declaration.$cstNode?.range;
+      if (range && (range.end.line < wanted.start.line || range.start.line > wanted.end.line)) continue;
+      const inputs = [linkedDependencies(declaration), ...files];
+      let found = this.known.get(declaration);
+      if (!inputs[0] || found?.inputs.length !== inputs.length || found.inputs.some((one, i) => one !== inputs[i])) {
+        await interruptAndCheck(token);
+        found = { inputs, tokens: this.tokensOf(declaration) };
+        this.known.set(declaration, found);
+      }
+      for (const one of found.tokens) this.highlightNode(one);
+    }
+  }
+
+  private tokensOf(declaration: ast.Declaration): Token[] {
+    const tokens: Token[] = [];
+    const collect: SemanticTokenAcceptor = (found) => {
+      if (!('property' in found)) return;
+      const { node, property, type, modifier } = found;
+      for (const one of GrammarUtils.findNodesForProperty(node.$cstNode, property))
+        tokens.push({ node: one, type, modifier });
+    };
+    for (const node of nodesIn(declaration)) this.highlightElement(node, collect);
+    return tokens;
   }
 
   protected override highlightElement(node: AstNode, acceptor: SemanticTokenAcceptor): void {

@@ -103,7 +103,7 @@ export function piecesOf(model: AstNode): readonly AstNode[] {
   return lists.length < 2 ? pieces : pieces.sort((a, b) => (a.$cstNode?.offset ?? 0) - (b.$cstNode?.offset ?? 0));
 }
 
-function topOf({ $cstNode }: AstNode, root: RootCstNode): CstNode | undefined {
+export function topOf({ $cstNode }: AstNode, root: RootCstNode): CstNode | undefined {
   let top: CstNode | undefined = $cstNode;
   while (top?.container && top.container !== root) top = top.container;
   return top?.container === root ? top : undefined;

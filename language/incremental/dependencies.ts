@@ -20,7 +20,7 @@ export type FindDependencies = (piece: AstNode) => Dependencies;
 
 const words = new WeakMap<AstNode, readonly string[]>();
 
-function wordsOf(piece: AstNode): readonly string[] {
+export function wordsOf(piece: AstNode): readonly string[] {
   const known = words.get(piece);
   if (known) return known;
   const found = [...new Set(piece.$cstNode?.text.match(/[A-Za-z_]\w*/g))];

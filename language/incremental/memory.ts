@@ -8,6 +8,7 @@ import type { AstNode } from 'langium';
 import type { Declaration, Model } from '../generated/ast.ts';
 import type { ElaboratedDeclaration, Memory } from '../semantics/elaborate-file.ts';
 import { declarationsByName } from '../semantics/names/declaration-index.ts';
+import { visibleDeclarations } from '../semantics/names/visible-declarations.ts';
 import { type Dependencies, linkedDependencies } from './dependencies.ts';
 
 interface Kept {
@@ -22,27 +23,37 @@ const kept = new WeakMap<AstNode, Kept>();
 
 /** `read` are the data files of this file and of its imports; a changed file is a new object. */
 export function memoryOf(model: Model, read: readonly unknown[]): Memory {
-  const names = namesOf(model);
-  const lineAndNamesOf = (declaration: Declaration) => `${declaration.$cstNode?.range.start.line} ${names}`;
+  let names: string | undefined;
+  let lines: string | undefined;
+  const lineAndNamesOf = (declaration: Declaration, { issues }: ElaboratedDeclaration): string => {
+    names ??= namesOf(model);
+    const own = `${declaration.$cstNode?.range.start.line} ${names}`;
+    if (!issues.some(({ message, hint }) => /\blines? \d/.test(`${message} ${hint}`))) return own;
+    lines ??= visibleDeclarations(model)
+      .map(({ $cstNode }) => $cstNode?.range.start.line)
+      .join();
+    return `${own} ${lines}`;
+  };
   return {
     known: (declaration) => {
       const before = kept.get(declaration);
       if (!before || before.dependencies !== linkedDependencies(declaration)) return undefined;
       if (before.read.length !== read.length || before.read.some((one, i) => one !== read[i])) return undefined;
-      const fits = before.lineAndNames === undefined || before.lineAndNames === lineAndNamesOf(declaration);
+      const fits =
+        before.lineAndNames === undefined || before.lineAndNames === lineAndNamesOf(declaration, before.found);
       return fits ? before.found : undefined;
     },
     remember: (declaration, found) => {
       const dependencies = linkedDependencies(declaration);
       const isBroken = found.issues.some(({ severity }) => severity === 'error');
       if (!dependencies || isBroken) return;
-      const lineAndNames = found.issues.length > 0 ? lineAndNamesOf(declaration) : undefined;
+      const lineAndNames = found.issues.length > 0 ? lineAndNamesOf(declaration, found) : undefined;
       kept.set(declaration, { dependencies, read, found, lineAndNames });
     },
   };
 }
 
-/** All names that can be used in this file, with the lines of its own declarations. */
+/** All names that can be used in this file. */
 function namesOf(model: Model): string {
   const own = model.declarations.map((declaration) => `${declaration.$type} ${declaration.name}`);
   const named = [...declarationsByName(model)].map(

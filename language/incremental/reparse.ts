@@ -90,7 +90,11 @@ function hasOpenComment(text: string): boolean {
 }
 
 /** Blocks with an error and their neighbours, because an error can be caused by the previous block. */
-function dirtyBlocks({ parserErrors, lexerErrors }: ParseResult, blocks: readonly Block[], end: number): Set<number> {
+export function dirtyBlocks(
+  { parserErrors, lexerErrors }: ParseResult,
+  blocks: readonly Block[],
+  end: number,
+): Set<number> {
   const offsets = [
     ...parserErrors.map(({ token }) => (token.startOffset >= 0 ? token.startOffset : end)),
     ...lexerErrors.map(({ offset }) => offset),

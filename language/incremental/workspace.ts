@@ -6,7 +6,8 @@ import {
   type AstNode,
   type AstNodeDescription,
   AstUtils,
-  type Cancellation,
+  type BuildOptions,
+  Cancellation,
   CstUtils,
   DefaultDocumentBuilder,
   DefaultIndexManager,
@@ -31,6 +32,9 @@ import { TextError } from '../../runtime/base/text/decode-text.mjs';
 import type { Model } from '../generated/ast.ts';
 import { noteReadError, standIn, textOrError } from '../read-errors.ts';
 import { importedUri } from '../semantics/names/imported-uri.ts';
+import { withImports } from '../with-imports.ts';
+import { BuildPause } from './build-pause.ts';
+import { keepUnchanged } from './keep-unchanged.ts';
 import { reparse } from './reparse.ts';
 
 /**
@@ -104,7 +108,9 @@ export class IncrementalDocumentFactory extends DefaultLangiumDocumentFactory {
     const before = this.before.get(uri.toString());
     const { LangiumParser } = this.serviceRegistry.getServices(uri).parser;
     const read = before && reparse(before, text, (slice) => LangiumParser.parse(slice));
-    return (read as ParseResult<T> | undefined) ?? super.parseAsync(uri, text, token);
+    const parsed = (read as ParseResult<T> | undefined) ?? (await super.parseAsync<T>(uri, text, token));
+    if (before) keepUnchanged(before, parsed);
+    return parsed;
   }
 }
 
@@ -118,8 +124,12 @@ const deletedAt = new WeakMap<LangiumDocument, number>();
 export const isDeleted = (document: LangiumDocument): boolean =>
   deletedAt.get(document) === document.textDocument.version;
 
+/** Closed files up to this number are built together with the open ones. */
+const FEW_CLOSED = 8;
+
 /**
- * Builds only files that import a changed one. Langium would also build every file with an unresolved name.
+ * Builds only files that import a changed one. Langium would also build every file with an unresolved name. Open files
+ * and their imports come first, and the others after a pause in typing.
  *
  * A text that is open is built, also if its file was deleted. A file that is neither open nor on the disk is forgotten;
  * Langium would fail to read it at every build, and build nothing else.
@@ -130,8 +140,12 @@ export const isDeleted = (document: LangiumDocument): boolean =>
 export class ImportAwareDocumentBuilder extends DefaultDocumentBuilder {
   /** Called when a request waits for a text, whose build may have been delayed, or have failed. */
   onWait: (uri: URI) => void = () => {};
+  /** Whether a request waits for the end of the build. */
+  isAwaited: () => boolean = () => false;
   /** Requests that wait. They look at each step of a build whether they can go on. */
   private readonly waiting = new Set<(hasFailed: boolean) => void>();
+
+  readonly pause = new BuildPause();
 
   override async update(changed: URI[], deleted: URI[], token?: Cancellation.CancellationToken): Promise<void> {
     let hasFailed = false;
@@ -149,6 +163,28 @@ export class ImportAwareDocumentBuilder extends DefaultDocumentBuilder {
     } finally {
       this.tellWaiting(hasFailed);
     }
+  }
+
+  protected override async buildDocuments(
+    documents: LangiumDocument[],
+    options: BuildOptions,
+    token: Cancellation.CancellationToken,
+  ): Promise<void> {
+    const open = documents.filter(({ uri }) => this.isOpen(uri));
+    if (open.length === 0 || documents.length - open.length <= FEW_CLOSED)
+      return super.buildDocuments(documents, options, token);
+    // The imports of a text are only known once it is parsed.
+    this.prepareBuild(documents, options);
+    await this.runCancelable(documents, DocumentState.Parsed, token, (one) =>
+      this.langiumDocumentFactory.update(one, token),
+    );
+    const needed = new Set(open.flatMap((one) => withImports(one, this.langiumDocuments)));
+    const [first, later] = [true, false].map((isFirst) => documents.filter((one) => needed.has(one) === isFirst));
+    await super.buildDocuments(first, options, token);
+    // Otherwise a request for one of the other files would be rejected, instead of waiting for it.
+    this.currentState = DocumentState.Parsed;
+    if (this.waiting.size === 0 && !this.isAwaited()) await this.pause.wait(token);
+    await super.buildDocuments(later, options, token);
   }
 
   private async noteDeleted(changed: readonly URI[], removed: readonly URI[]): Promise<void> {
@@ -190,9 +226,13 @@ export class ImportAwareDocumentBuilder extends DefaultDocumentBuilder {
   }
 
   protected override async notifyDocumentPhase(
-    ...args: Parameters<DefaultDocumentBuilder['notifyDocumentPhase']>
+    document: LangiumDocument,
+    state: DocumentState,
+    token: Cancellation.CancellationToken,
   ): Promise<void> {
-    await super.notifyDocumentPhase(...args);
+    // The next build skips a validated document, so its diagnostics must be sent even if this build is cancelled.
+    const isLast = state === DocumentState.Validated;
+    await super.notifyDocumentPhase(document, state, isLast ? Cancellation.CancellationToken.None : token);
     this.tellWaiting();
   }
 
@@ -201,7 +241,10 @@ export class ImportAwareDocumentBuilder extends DefaultDocumentBuilder {
     uri: URI,
     token: Cancellation.CancellationToken,
   ): Promise<URI> {
-    if (!this.isOpen(uri)) return super.awaitDocumentState(state, uri, token);
+    if (!this.isOpen(uri)) {
+      this.pause.end();
+      return super.awaitDocumentState(state, uri, token);
+    }
     await this.when(() => {
       const document = this.langiumDocuments.getDocument(uri);
       if (!document) return this.isOpen(uri) ? [uri] : 'never';
@@ -246,6 +289,7 @@ export class ImportAwareDocumentBuilder extends DefaultDocumentBuilder {
       };
       const cancelled = token.onCancellationRequested(() => end(() => reject(OperationCancelled)));
       this.waiting.add(recheck);
+      this.pause.end();
       if (token.isCancellationRequested || uris === 'never') end(() => reject(OperationCancelled));
       else for (const uri of uris) this.onWait(uri);
     });

@@ -2,8 +2,15 @@
 import { type AstNode, AstUtils, type URI, UriUtils } from 'langium';
 import type * as ast from '../../generated/ast.ts';
 
+/** Each build follows the imports of all files. */
+const known = new WeakMap<ast.Import, { readonly path: string | undefined; readonly uri: URI | undefined }>();
+
 export function importedUri(node: ast.Import, path: string | undefined): URI | undefined {
-  return uriFrom(node, path);
+  const before = known.get(node);
+  if (before && before.path === path) return before.uri;
+  const uri = uriFrom(node, path);
+  known.set(node, { path, uri });
+  return uri;
 }
 
 export function uriFrom(node: AstNode, path: string | undefined): URI | undefined {
