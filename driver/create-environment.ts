@@ -6,6 +6,7 @@ import { createAnalyzer } from '../language/analyze.ts';
 import { createOverride } from '../language/override.ts';
 import manifest from '../package.json' with { type: 'json' };
 import { storeOf } from '../runtime/host/cache/cache-folder.ts';
+import { resolveLinks } from '../runtime/host/files/resolve-links.ts';
 import { createPluginHost, type PluginHost } from '../runtime/host/plugins/plugin-host.ts';
 import { createTrustStore, trustFile } from '../runtime/host/plugins/trust-store.ts';
 import { tellMemory } from '../runtime/host/process/tell-memory.ts';
@@ -25,7 +26,7 @@ export function createEnvironment(caller: Caller, folder: string): Environment {
     repository: process.env.GITHUB_WORKSPACE,
     version: manifest.version,
     catalog: builtinCatalog,
-    analyze: createAnalyzer(builtinCatalog, readImported, readImportedBytes, readImportedFolder),
+    analyze: createAnalyzer(builtinCatalog, readImported, readImportedBytes, readImportedFolder, resolveLinks),
     // Creates a second parser, so only on demand.
     override: (...given) => {
       override ??= createOverride(builtinCatalog);

@@ -10,6 +10,7 @@ import { createOverride } from '../language/override.ts';
 import { orList } from '../language/semantics/issues.ts';
 import type { PluginRef } from '../runtime/api/plugin.ts';
 import { atPlace } from '../runtime/base/text/place-in-message.ts';
+import { resolveLinks } from '../runtime/host/files/resolve-links.ts';
 import { catalogWith } from '../runtime/host/plugins/catalog-with.ts';
 import { CONFIG_NAME, findConfig, type PluginConfig, readConfig } from '../runtime/host/plugins/config.ts';
 import type { PluginHost } from '../runtime/host/plugins/plugin-host.ts';
@@ -57,7 +58,7 @@ export async function withPluginRefs(
   return {
     ...environment,
     catalog: extended,
-    analyze: createAnalyzer(extended, readImported, readImportedBytes, readImportedFolder),
+    analyze: createAnalyzer(extended, readImported, readImportedBytes, readImportedFolder, resolveLinks),
     override: (...given) => createOverride(extended)(...given),
     plugins: { ...environment.plugins, refs, files: plugins.flatMap((plugin) => plugin.files) },
   };

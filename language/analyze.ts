@@ -22,6 +22,7 @@ import type { Model } from './generated/ast.ts';
 import { type PartialPlan, partialPlan } from './partial-plan.ts';
 import { createPlainServices, type PlainServices } from './plain-services.ts';
 import { noteReadError, standIn, textOrError } from './read-errors.ts';
+import { type ResolveLinks, useLinks } from './same-file.ts';
 import { importedUri } from './semantics/names/imported-uri.ts';
 import { OWN_FAULT } from './semantics/own-fault.ts';
 import { isSynclineFile } from './syncline-files.ts';
@@ -68,8 +69,11 @@ export function createAnalyzer(
   read: ReadFile = async () => undefined,
   readBytes: ReadBytes = async () => undefined,
   readFolder: ReadFolder = async () => [],
+  resolveLinks: ResolveLinks = () => undefined,
 ): Analyze {
-  const services = createPlainServices({ fileSystemProvider: () => namedFiles(read, readBytes, readFolder) }, catalog);
+  const files = namedFiles(read, readBytes, readFolder);
+  useLinks(files, resolveLinks);
+  const services = createPlainServices({ fileSystemProvider: () => files }, catalog);
   return analyzerOf(services, () => catalog, read);
 }
 

@@ -2,7 +2,9 @@
 import { stat } from 'node:fs/promises';
 import type { FileSystemProvider, URI } from 'langium';
 import { NodeFileSystem } from 'langium/node';
+import { useLinks } from '../language/same-file.ts';
 import { readText, readTextSync } from '../runtime/host/files/read-text.ts';
+import { resolveLinks } from '../runtime/host/files/resolve-links.ts';
 
 /** B; smaller files are read again. */
 const LARGE = 2 ** 18;
@@ -13,6 +15,7 @@ export function textFileSystem(): FileSystemProvider {
   files.readFile = keepingLarge((uri) => readText(uri.fsPath));
   files.readBinary = keepingLarge(files.readBinary.bind(files));
   files.readFileSync = (uri: URI) => readTextSync(uri.fsPath);
+  useLinks(files, resolveLinks);
   return files;
 }
 

@@ -14,6 +14,7 @@ import { usingTorch, withoutUnusableModels } from '../../driver/with-torch.ts';
 import { createAnalyzer } from '../../language/analyze.ts';
 import { adviceOf, describeName, searchReference } from '../../language/docs/ask-reference.ts';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
+import { resolveLinks } from '../../runtime/host/files/resolve-links.ts';
 import { NO_TOKENS, planFileOfTool, withPlanFile } from '../../runtime/report/assistant/plan-file.ts';
 import type { ToolName } from '../../runtime/report/assistant/tools.ts';
 import { writeChecked, writeIssues } from '../../runtime/report/assistant/write-issues.ts';
@@ -65,6 +66,7 @@ export function createTools(bare: Environment, plugins: readonly string[], reada
       ifReadable(readImported, undefined),
       ifReadable(readImportedBytes, undefined),
       ifReadable(readImportedFolder, []),
+      resolveLinks,
     );
   const analyzeWithoutPlugins = analyzerOf(bare.catalog);
 

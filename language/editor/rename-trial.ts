@@ -11,6 +11,7 @@ import type { Catalogs } from '../catalogs.ts';
 import { elaborated } from '../document-analysis.ts';
 import * as ast from '../generated/ast.ts';
 import type { SynclineServices } from '../module.ts';
+import { documentsOfFile } from '../same-file.ts';
 import { isDeclared } from '../semantics/bodies/declared-kinds.ts';
 import { elaborateFile } from '../semantics/elaborate-file.ts';
 import { finished } from '../semantics/estimates/run-steps.ts';
@@ -30,8 +31,9 @@ export type TryRename = (changes: Changes, newName: string, documents: LangiumDo
 export function createRenameTrial(create: () => SynclineServices, catalogs: Catalogs): TryRename {
   let services: SynclineServices | undefined;
   let last: Promise<unknown> = Promise.resolve();
-  const attempt: TryRename = async (changes, newName, documents) => {
+  const attempt: TryRename = async (edits, newName, documents) => {
     services ??= create();
+    const changes = underAllPaths(edits, documents.all.toArray());
     const involved = documentsAround(changes, documents);
     const textsWith = (editsOf: (document: LangiumDocument) => readonly TextEdit[]): Map<string, string> =>
       new Map(involved.map((one) => [one.uri.toString(), applied(one, editsOf(one))]));
@@ -63,6 +65,14 @@ export function createRenameTrial(create: () => SynclineServices, catalogs: Cata
 
 const applied = ({ textDocument }: LangiumDocument, edits: readonly TextEdit[]): string =>
   TextDocument.applyEdits(textDocument, [...edits]);
+
+/** Adds the other paths of files that are reached through symbolic links. */
+function underAllPaths(changes: Changes, all: readonly LangiumDocument[]): Changes {
+  const edited = all.filter(({ uri }) => changes[uri.toString()]);
+  return Object.fromEntries(
+    edited.flatMap((one) => documentsOfFile(one, all).map(({ uri }) => [uri.toString(), changes[one.uri.toString()]])),
+  );
+}
 
 /** The changed files, the files that import them, and all their imports. */
 function documentsAround(changes: Changes, documents: LangiumDocuments): LangiumDocument[] {

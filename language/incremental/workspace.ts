@@ -25,14 +25,15 @@ import {
   type Stream,
   stream,
   type TextDocument,
-  type URI,
+  URI,
   UriUtils,
 } from 'langium';
 import { TextError } from '../../runtime/base/text/decode-text.mjs';
 import type { Model } from '../generated/ast.ts';
 import { noteReadError, standIn, textOrError } from '../read-errors.ts';
+import { noteRealAddress, realAddress } from '../same-file.ts';
 import { importedUri } from '../semantics/names/imported-uri.ts';
-import { withImports } from '../with-imports.ts';
+import { importsOf, withImports } from '../with-imports.ts';
 import { BuildPause } from './build-pause.ts';
 import { keepUnchanged } from './keep-unchanged.ts';
 import { reparse } from './reparse.ts';
@@ -66,7 +67,15 @@ export class IncrementalDocumentFactory extends DefaultLangiumDocumentFactory {
     token: Cancellation.CancellationToken,
   ): Promise<string> {
     if (textDocument) readVersions.set(document, textDocument.version);
-    return this.textOr(document.uri, () => super.getUpdatedText(document, textDocument, token));
+    const open = textDocument ?? this.openedThroughLink(document.uri);
+    return this.textOr(document.uri, () => super.getUpdatedText(document, open, token));
+  }
+
+  /** The text of the same file, if it is open under another path. */
+  private openedThroughLink(uri: URI): TextDocument | undefined {
+    const address = realAddress(this.fileSystemProvider, uri);
+    const opened = (this.textDocuments as { all?(): TextDocument[] } | undefined)?.all?.();
+    return opened?.find((one) => realAddress(this.fileSystemProvider, URI.parse(one.uri)) === address);
   }
 
   /** One unreadable file must not end the build of all others. */
@@ -147,11 +156,12 @@ export class ImportAwareDocumentBuilder extends DefaultDocumentBuilder {
 
   readonly pause = new BuildPause();
 
-  override async update(changed: URI[], deleted: URI[], token?: Cancellation.CancellationToken): Promise<void> {
+  override async update(named: URI[], deleted: URI[], token?: Cancellation.CancellationToken): Promise<void> {
     let hasFailed = false;
     try {
-      const gone = await this.goneFiles(changed);
       const removed = deleted.flatMap((uri) => this.langiumDocuments.getDocuments(uri)).map(({ uri }) => uri);
+      const changed = [...named, ...this.otherPaths([...named, ...removed])];
+      const gone = await this.goneFiles(changed);
       const closed = [...removed, ...gone].filter((uri) => !this.isOpen(uri));
       const isClosed = (uri: URI): boolean => closed.some((one) => UriUtils.equals(one, uri));
       const built = [...changed, ...removed].filter((uri) => !isClosed(uri));
@@ -170,6 +180,7 @@ export class ImportAwareDocumentBuilder extends DefaultDocumentBuilder {
     options: BuildOptions,
     token: Cancellation.CancellationToken,
   ): Promise<void> {
+    for (const document of documents) noteRealAddress(this.fileSystemProvider, document);
     const open = documents.filter(({ uri }) => this.isOpen(uri));
     if (open.length === 0 || documents.length - open.length <= FEW_CLOSED)
       return super.buildDocuments(documents, options, token);
@@ -185,6 +196,19 @@ export class ImportAwareDocumentBuilder extends DefaultDocumentBuilder {
     this.currentState = DocumentState.Parsed;
     if (this.waiting.size === 0 && !this.isAwaited()) await this.pause.wait(token);
     await super.buildDocuments(later, options, token);
+  }
+
+  /** The paths under which documents and imports reach the same files through symbolic links. */
+  private otherPaths(uris: readonly URI[]): URI[] {
+    const addresses = new Set(uris.map((uri) => realAddress(this.fileSystemProvider, uri, true)));
+    const documents = this.langiumDocuments.all.toArray();
+    const isAnyNew = uris.some((uri) => !this.langiumDocuments.hasDocument(uri));
+    const imported = (isAnyNew ? documents.flatMap(importsOf) : []).flatMap(
+      (entry) => importedUri(entry, entry.file?.$refText) ?? [],
+    );
+    const others = new Map([...documents.map(({ uri }) => uri), ...imported].map((uri) => [uri.toString(), uri]));
+    for (const uri of uris) others.delete(uri.toString());
+    return [...others.values()].filter((uri) => addresses.has(realAddress(this.fileSystemProvider, uri)));
   }
 
   private async noteDeleted(changed: readonly URI[], removed: readonly URI[]): Promise<void> {

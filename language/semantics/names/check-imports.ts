@@ -1,6 +1,7 @@
 /** Checks imports: missing files, unknown names, and names that clash with those of this file. */
 import * as ast from '../../generated/ast.ts';
 import { readErrorOf } from '../../read-errors.ts';
+import { isSameDeclaration } from '../../same-file.ts';
 import { isSynclineFile } from '../../syncline-files.ts';
 import type { Context } from '../context.ts';
 import { fileNotFound, simpleError, unknownName } from '../issues.ts';
@@ -67,7 +68,7 @@ function checkNames(entry: ast.Import, path: string, taken: Map<string, Taken>, 
     const before = taken.get(key);
     taken.set(key, before ?? { where: `on line ${lineOf(declaration)} of \`${path}\``, node: declaration });
     // The same declaration imported twice is no clash.
-    if (!before || before.node === declaration) continue;
+    if (!before || isSameDeclaration(before.node, declaration)) continue;
     const spot = entry.names.find(({ target }) => target?.$refText === declaration.name) ?? entry;
     const message = `${key.split(' ')[0]} \`${declaration.name}\` of \`${path}\` is already declared ${before.where}`;
     const hint = 'rename one of them, or import only the names that you need';

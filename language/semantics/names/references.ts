@@ -15,10 +15,12 @@ import {
   type ReferenceDescription,
   type Stream,
   stream,
+  type URI,
   UriUtils,
 } from 'langium';
 import type { Catalogs } from '../../catalogs.ts';
 import * as ast from '../../generated/ast.ts';
+import { documentsOfFile } from '../../same-file.ts';
 import { parameterOf } from '../bodies/parameter-of.ts';
 import { measuresReadBy, sameMetricAs } from './measure-references.ts';
 import { referredName } from './referred-name.ts';
@@ -44,7 +46,30 @@ export class SynclineReferences extends DefaultReferences {
     return parameter ? [parameter] : [];
   }
 
+  /** A file with several paths counts once: under the paths that are open, otherwise under the one without a link. */
   override findReferences(target: AstNode, options: FindReferencesOptions): Stream<ReferenceDescription> {
+    const { LangiumDocuments, TextDocuments } = this.services.shared.workspace;
+    const all = LangiumDocuments.all.toArray();
+    const [own, path] = [AstUtils.getDocument(target), this.nodeLocator.getAstNodePath(target)];
+    const copies = documentsOfFile(own, all).filter((one) => one !== own);
+    const targets = [
+      target,
+      ...copies.flatMap((one) => this.nodeLocator.getAstNode(one.parseResult.value, path) ?? []),
+    ];
+    const shownAs = (uri: URI): URI => {
+      const document = LangiumDocuments.getDocument(uri);
+      if (!document || options.documentUri || TextDocuments?.get(uri)) return uri;
+      const same = documentsOfFile(document, all);
+      return (same.find((one) => TextDocuments?.get(one.uri)) ?? same[0]).uri;
+    };
+    return stream(targets)
+      .flatMap((one) => this.referencesTo(one, options))
+      .filter(({ sourceUri }) => !options.documentUri || UriUtils.equals(sourceUri, options.documentUri))
+      .map((found) => ({ ...found, sourceUri: shownAs(found.sourceUri) }))
+      .distinct(({ sourceUri, segment }) => `${sourceUri} ${segment.offset}`);
+  }
+
+  private referencesTo(target: AstNode, options: FindReferencesOptions): Stream<ReferenceDescription> {
     if (ast.isBodyMeasure(target)) return this.referencesToMeasure(target, options);
     const found = super.findReferences(target, options);
     if (!ast.isParameter(target)) return found;
