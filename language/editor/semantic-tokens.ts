@@ -9,7 +9,7 @@ import {
   type LangiumDocument,
 } from 'langium';
 import { AbstractSemanticTokenProvider, type LangiumServices, type SemanticTokenAcceptor } from 'langium/lsp';
-import { SemanticTokenModifiers, SemanticTokenTypes } from 'vscode-languageserver';
+import { SemanticTokenModifiers, type SemanticTokens, SemanticTokenTypes } from 'vscode-languageserver';
 import type { Catalogs } from '../catalogs.ts';
 import { fileTextsOf } from '../data-files.ts';
 import * as ast from '../generated/ast.ts';
@@ -39,14 +39,32 @@ interface Token {
   readonly modifier?: string | string[];
 }
 
+type Provider = AbstractSemanticTokenProvider;
+
 export class SynclineSemanticTokenProvider extends AbstractSemanticTokenProvider {
   private readonly catalogs: Catalogs;
   /** By declaration; valid while its dependencies and the data files stay the same. */
   private readonly known = new WeakMap<AstNode, { readonly inputs: readonly unknown[]; readonly tokens: Token[] }>();
+  private last: Promise<unknown> = Promise.resolve();
 
   constructor(services: LangiumServices, catalogs: Catalogs) {
     super(services);
     this.catalogs = catalogs;
+  }
+
+  override semanticHighlight(...args: Parameters<Provider['semanticHighlight']>): Promise<SemanticTokens> {
+    return this.inTurn(() => super.semanticHighlight(...args));
+  }
+
+  override semanticHighlightRange(...args: Parameters<Provider['semanticHighlightRange']>): Promise<SemanticTokens> {
+    return this.inTurn(() => super.semanticHighlightRange(...args));
+  }
+
+  /** Langium keeps the state of a request in the provider, so simultaneous requests would mix their tokens. */
+  private inTurn(highlight: () => Promise<SemanticTokens>): Promise<SemanticTokens> {
+    const result = this.last.then(highlight);
+    this.last = result.catch(() => undefined);
+    return result;
   }
 
   protected override async computeHighlighting(

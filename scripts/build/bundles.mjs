@@ -82,11 +82,11 @@ const KEPT = {
 const inMainThread = (when) =>
   when !== 'started' ? `'${when}'` : `require('node:worker_threads').isMainThread ? '${when}' : 'never'`;
 /** Plugins are imported here, because `import()` does not work in code from the compile cache. */
-const startOfProcess = (name) => {
+const startOfProcess = (name, settings = '') => {
   const [use, when] = KEPT[name] ?? ['runner', 'never'];
   return {
     ...startOf(
-      `module.exports = ${compiled(ENGINE, `'${use}'`, inMainThread(when))}['${name}']((url) => import(url));`,
+      `${settings}module.exports = ${compiled(ENGINE, `'${use}'`, inMainThread(when))}['${name}']((url) => import(url));`,
     ),
     outfile: `dist/${name}.cjs`,
   };
@@ -147,6 +147,20 @@ setFlagsFromString('--no-incremental-marking');
 setFlagsFromString('--no-flush-bytecode');
 // Other versions of V8 than that of Node 20 can print an error for this option.
 if (process.versions.v8.startsWith('11.')) setFlagsFromString('--interrupt-budget=500000');`;
+/**
+ * Settings of V8 for the language server. The checker is much code that runs briefly, and with the default settings,
+ * optimizing it takes as much processor time as running it. They must be set before the compiled code is loaded.
+ */
+const SETTINGS_OF_SERVER = `if (require('node:worker_threads').isMainThread) {
+  const { setFlagsFromString } = require('node:v8');
+  require('./runtime/host/process/load-compiled.ts');
+  process.stdout;
+  performance.now();
+  setFlagsFromString('--no-parallel-scavenge');
+  setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
+  if (process.versions.v8.startsWith('11.')) setFlagsFromString('--interrupt-budget=500000');
+}
+`;
 /** By the names of the parts that `build.mjs` accepts. Each is one bundle, except `suite`: mocha loads the tests inside VS Code file by file. */
 export const BUNDLES = {
   client: {
@@ -183,7 +197,7 @@ module.exports = { LanguageClient, TransportKind };`,
     plugins: [piscinaWorkers, lateModules],
   },
   ...Object.fromEntries(Object.keys(processes).map((name) => [name, startOfProcess(name)])),
-  server: { ...startOfProcess('server'), banner: COMMAND },
+  server: { ...startOfProcess('server', SETTINGS_OF_SERVER), banner: COMMAND },
   'pool-worker': { ...pool, entryPoints: ['node_modules/piscina/dist/worker.js'], outfile: `dist/${POOL_WORKER}` },
   'plugin-bridge': { ...host, entryPoints: ['runtime/host/plugins/bridge.ts'], outfile: 'dist/plugin-bridge.cjs' },
   'torch-bridge': { ...host, entryPoints: ['runtime/host/torch/torch-bridge.ts'], outfile: 'dist/torch-bridge.cjs' },

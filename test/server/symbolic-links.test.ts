@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { createEnvironment } from '../../driver/create-environment.ts';
+import { type Caller, createEnvironment } from '../../driver/create-environment.ts';
 import { type ProjectEditor, startProjectEditor } from './project-editor.ts';
 
 const SHARED = 'let ranks = 4\n';
@@ -60,6 +60,7 @@ const USERS = ['both.syncline', 'direct.syncline', 'folder.syncline'];
 
   it('can be imported under two paths on the command line too', async () => {
     const uri = pathToFileURL(path.join(folder, 'both.syncline')).href;
-    assert.deepEqual((await createEnvironment().analyze(FILES['both.syncline'], uri)).issues, []);
+    const { analyze } = createEnvironment({} as Caller, folder);
+    assert.deepEqual((await analyze(FILES['both.syncline'], uri)).issues, []);
   });
 });
