@@ -4,6 +4,7 @@ import type { Delegate, Order } from '../language/background/portable-work.ts';
 import { WORKS } from '../language/background/works.ts';
 import { usesPlugins } from '../runtime/host/plugins/uses-plugins.ts';
 import { builtinCatalog } from '../runtime/plugins/catalog.ts';
+import { shareBodies } from './shared-bodies.ts';
 
 type Message = { readonly id: number; readonly order?: Order };
 type Answer = { readonly id: number; readonly found?: unknown; readonly error?: Error };
@@ -82,6 +83,7 @@ export function answerOrders(): void {
   };
   parentPort?.on('message', ({ id, order }: Message) => {
     const known = order && WORKS.find(({ name }) => name === order.name);
+    shareBodies(order?.input);
     if (known) orders.set(id, known.run(order.input, builtinCatalog));
     else orders.delete(id);
     if (!isWorking) work();

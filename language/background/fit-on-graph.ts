@@ -12,7 +12,7 @@ import { fitFindings, ONE_WAY_CODE, type TrainedParts } from '../../runtime/trai
 import { graphOf } from '../../runtime/training/methods/gossip/graph-of.ts';
 import * as ast from '../generated/ast.ts';
 import { simpleError, warning } from '../semantics/issues.ts';
-import { contentOf } from '../semantics/values/content-cache.ts';
+import { contentOf, createContentCache } from '../semantics/values/content-cache.ts';
 import { validKind } from '../semantics/values/valid-kind.ts';
 import { atPoints, type Listing, oncePerExperiment } from './at-points.ts';
 import { type BackgroundCheck, portable } from './background-checks.ts';
@@ -66,7 +66,7 @@ export const FIT: PortableWork<Together, Finding | undefined> = {
 };
 
 /** Without duplicates, each with the key of its task. */
-const togetherIn = oncePerExperiment(function* (experiment): Listing<Together & { readonly key: string }> {
+const togetherIn = oncePerExperiment(function* (experiment, catalog): Listing<Together & { readonly key: string }> {
   const { run } = experiment;
   if (!isOperation('train', run)) return [];
   const { problem, optimizer, workers, topology, algorithm } = run;
@@ -82,11 +82,21 @@ const togetherIn = oncePerExperiment(function* (experiment): Listing<Together & 
   for (const parts of all) {
     yield;
     // With an all-reduce, only a body can also use the edges of the network.
-    if (!parts.reduces || parts.optimizer.body)
+    if (!parts.reduces || (parts.optimizer.body && talksToNeighbours(parts.optimizer, catalog)))
       found.set(`fit ${Object.values(parts).map(keyOfPart).join('\n')}`, parts);
   }
   return [...found].map(([key, parts]) => ({ ...parts, key }));
 });
+
+const knownTalks = createContentCache<boolean>();
+
+function talksToNeighbours(value: KindValue, catalog: Catalog): boolean {
+  const talks = (): boolean => {
+    const optimizer = validKind('optimizer', value, catalog);
+    return optimizer?.descriptor.facts(optimizer.values).talks === 'neighbours';
+  };
+  return knownTalks(catalog, [value], talks, value.body);
+}
 
 /** Uses the content of a body instead of its identity, so that the result survives an edit of a comment. */
 const keyOfPart = (part: Together[keyof Together]): string =>
@@ -100,7 +110,6 @@ function faultOf({ workers, reduces, ...together }: Together, catalog: Catalog):
   const optimizer = validKind('optimizer', together.optimizer, catalog);
   const team = workers ? validKind('workers', workers, catalog) : undefined;
   if (!problem || !optimizer || (workers && !team)) return undefined;
-  if (reduces && optimizer.descriptor.facts(optimizer.values).talks !== 'neighbours') return undefined;
   const network = smallNetwork(together.topology, catalog);
   if (!network) return undefined;
   const parts: TrainedParts = { problem, optimizer, workers: team, shape: network.shape, reduces };

@@ -72,7 +72,12 @@ const tasksIn = oncePerExperiment(function* (experiment, catalog): Listing<Task 
     if (!shape) return undefined;
     const trained = { optimizer: kind(run.optimizer), problem: kind(run.problem), team: team ? kind(team) : undefined };
     const inputs = [...Object.values(trained), shape.nRanks];
-    const senders = knownSenders(catalog, inputs, () => sendersOf(trained, shape.nRanks, catalog));
+    const senders = knownSenders(
+      catalog,
+      inputs,
+      () => sendersOf(trained, shape.nRanks, catalog),
+      trained.optimizer.body,
+    );
     return senders && { topology: kind(topology), algorithm: kind(algorithm), ...senders };
   });
   const found = new Map<string, Task>();

@@ -14,6 +14,7 @@ const FILES = [
   'keystrokes.ts',
   'authoring.ts',
   'server-start.ts',
+  'large-projects.ts',
   'vscode.ts',
   'commands.ts',
   'sweeps.ts',

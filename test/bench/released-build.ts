@@ -12,7 +12,7 @@ export function releasedBuild(commit: string): string | undefined {
   mkdirSync(folder, { recursive: true });
   try {
     execSync(`git archive --output="${path.join(folder, 'source.tar')}" ${commit}`, { stdio: 'pipe' });
-    for (const step of ['tar -xf source.tar', 'npm ci --ignore-scripts', 'node scripts/build/build.mjs --minify'])
+    for (const step of ['tar -xf source.tar', 'npm ci --ignore-scripts', 'npm run build -- --minify'])
       execSync(step, { cwd: folder, stdio: 'pipe' });
   } catch (error) {
     console.log(`${commit} is skipped, because it cannot be built: ${(error as Error).message}`);

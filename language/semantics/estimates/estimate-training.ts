@@ -12,7 +12,7 @@
  */
 
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
-import type { Expr } from '../../../runtime/api/expr.ts';
+import type { Expr, KindValue } from '../../../runtime/api/expr.ts';
 import type { OptimizerFacts } from '../../../runtime/api/method.ts';
 import type { Experiment, Train } from '../../../runtime/api/plan.ts';
 import { budgetOf } from '../../../runtime/api/plan.ts';
@@ -95,10 +95,11 @@ export function trainingSeconds(
   const most = Math.ceil(stepsPerUnit * Number(evaluate(limit, scope)));
   const expected = stop.form === 'until' ? expectedSteps(stop.condition, run, ofOptimizer, scope, catalog) : undefined;
   const nSteps = Math.min(most, expected ?? most);
-  const parts = [run.problem, run.optimizer, run.workers, run.topology].map(
-    (kind) => kind && evaluateShared(kind, scope),
+  const parts = [run.problem, run.optimizer, run.workers].map(
+    (kind) => kind && (evaluateShared(kind, scope) as KindValue),
   );
-  const perStep = knownSteps(catalog, [...parts, nSteps], () => stepSeconds(facts, ofOptimizer, team, nSteps));
+  const ofStep = (): number => stepSeconds(facts, ofOptimizer, team, nSteps);
+  const perStep = knownSteps(catalog, [...parts, nWorkers, nSteps], ofStep, parts[1]?.body);
   // Without `historyWork`, the history takes at most a twentieth of the time.
   const ofHistory = facts.historyWork && nSteps > 0 ? nSteps / historyStride(facts, nWorkers, nSteps) : 0;
   const nMeasured = 1 + (stop.form === 'until' ? nSteps : trace ? nSteps / trace.every : ofHistory);

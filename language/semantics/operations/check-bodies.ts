@@ -12,6 +12,7 @@ import type { Context } from '../context.ts';
 import { createContentCache } from '../values/content-cache.ts';
 import { type Pick, picksOf, valueAt } from '../values/picks.ts';
 import { type CheckedKind, type Placed, placed, reportFindings } from './findings-at-points.ts';
+import { trainedInputs } from './trained-inputs.ts';
 import { stepLimitAt, type TrainingPoint, type TrainingPoints } from './training-points.ts';
 
 /** Of a larger grid, this many points are traced. */
@@ -33,8 +34,9 @@ export function checkBodies(points: TrainingPoints, context: Context): void {
     const point = points.at(pick);
     if (!point) return [];
     const nSteps = stepsAt(points, point, pick);
-    const inputs = [...[...point.kinds.values()].map(({ value }) => value), nSteps];
-    const found = known(catalog, inputs, () => traceTraining(point.parts, nSteps, createKindOf(catalog)));
+    const inputs = [...trainedInputs(point.kinds, catalog), nSteps];
+    const trace = (): readonly TracedFinding[] => traceTraining(point.parts, nSteps, createKindOf(catalog));
+    const found = known(catalog, inputs, trace, point.kinds.get('optimizer')?.value.body);
     return found.map(({ part, body, finding: { param: _, ...finding } }) => {
       const kind = point.kinds.get(part) as CheckedKind;
       const inBody = spotInBody({ body }, finding, context);

@@ -40,6 +40,7 @@ import {
   placed,
   reportFindings,
 } from './findings-at-points.ts';
+import { trainedInputs } from './trained-inputs.ts';
 import { lengthExpressions, stepLimitAt, type TrainingPoints } from './training-points.ts';
 
 /** The parts of the operation that are kinds. */
@@ -167,8 +168,10 @@ function partFindings(parts: ReadonlyMap<Part, CheckedKind>, pick: Pick, asked: 
   const wrong = [...parts.values()].flatMap(({ findings }) => findings);
   // Parts are compared with each other only if none has an error by itself.
   if (wrong.some(isError)) return wrong;
-  const inputs = [...PARTS.map((part) => parts.get(part)?.value), asked.keepsField, asked.overlaps];
-  const findings = knownFits(context.catalog, inputs, () => findingsTogether(parts, asked, context.catalog));
+  const { catalog } = context;
+  const inputs = [...trainedInputs(parts, catalog), asked.keepsField, asked.overlaps];
+  const { body } = parts.get('optimizer')!.value;
+  const findings = knownFits(catalog, inputs, () => findingsTogether(parts, asked, catalog), body);
   return [...wrong, ...findings.map(({ part, finding }) => placed(finding, parts.get(part)!, pick, context))];
 }
 

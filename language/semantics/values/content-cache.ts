@@ -2,6 +2,7 @@
  * Caches the results of checks by the content of the kinds that they read. An edit elaborates its whole experiment
  * again, but usually changes one kind, so the results for the other kinds and points are still known.
  */
+import type { Body } from '../../../runtime/api/body.ts';
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import type { KindValue } from '../../../runtime/api/expr.ts';
 import { createLruCache, type LruCache } from '../../../runtime/base/numbers/lru-cache.ts';
@@ -15,17 +16,40 @@ const PER_RESULT = 5_000;
 /** Plain data, such as a kind value. */
 type Input = object | boolean | number | string | null | undefined;
 
-export type ContentCache<T> = (catalog: Catalog, inputs: readonly Input[], compute: () => T) => T;
+/** Results that are also kept with a body, for as long as it exists. */
+const MOST_PER_BODY = 12;
+
+/** `body` is a body among the inputs. Its latest results are kept however many other bodies a project has. */
+export type ContentCache<T> = (catalog: Catalog, inputs: readonly Input[], compute: () => T, body?: Body) => T;
+
+interface Entry<T> {
+  readonly result: T;
+  readonly weight: number;
+}
+
+interface Caches<T> {
+  readonly recent: LruCache<Entry<T>>;
+  readonly byBody: WeakMap<Body, LruCache<Entry<T>>>;
+}
+
+const weightOf = ({ weight }: Entry<unknown>): number => weight;
 
 /** `compute` must depend only on the catalog and the inputs, which must never change. Errors are not cached. */
 export function createContentCache<T>(): ContentCache<T> {
-  const caches = new WeakMap<Catalog, LruCache<{ readonly result: T; readonly weight: number }>>();
-  return (catalog, inputs, compute) => {
-    const cache = caches.get(catalog) ?? createLruCache(MOST_KEPT, ({ weight }) => weight);
-    caches.set(catalog, cache);
+  const caches = new WeakMap<Catalog, Caches<T>>();
+  return (catalog, inputs, compute, body) => {
+    const { recent, byBody }: Caches<T> = caches.get(catalog) ?? {
+      recent: createLruCache<Entry<T>>(MOST_KEPT, weightOf),
+      byBody: new WeakMap(),
+    };
+    if (!caches.has(catalog)) caches.set(catalog, { recent, byBody });
     const key = inputs.map(contentOf).join('\n');
     const weight = key.includes('{"longText":') ? MOST_KEPT / 4 : 1 + key.length / PER_RESULT;
-    return cache.get(key, () => ({ result: compute(), weight })).result;
+    const lookUp = (): Entry<T> => recent.get(key, () => ({ result: compute(), weight }));
+    if (!body || weight > MOST_PER_BODY) return lookUp().result;
+    const own = byBody.get(body) ?? createLruCache<Entry<T>>(MOST_PER_BODY, weightOf);
+    byBody.set(body, own);
+    return own.get(key, lookUp).result;
   };
 }
 

@@ -5,7 +5,7 @@ import type { KindValue } from '../../../runtime/api/expr.ts';
 import type { Finding } from '../../../runtime/api/issue.ts';
 import { checkSize } from '../../../runtime/api/limits.ts';
 import { boundValues } from '../../../runtime/bodies/bind-kinds.ts';
-import { descriptorIn } from '../../../runtime/bodies/kind-of-value.ts';
+import { bodyOfDescriptor, descriptorIn } from '../../../runtime/bodies/kind-of-value.ts';
 import { withTopologyBudget } from '../../../runtime/bodies/topology-budget.ts';
 import { bodiesIn } from '../../../runtime/bodies/watch/measures-in.ts';
 import { createContentCache, numberOf } from './content-cache.ts';
@@ -43,6 +43,7 @@ export function findingsOf(
     catalog,
     [numberOf(descriptor), values],
     () => withTopologyBudget(budget, () => check(descriptor, boundValues(values, catalog))) ?? [DEFERRED],
+    bodyOfDescriptor(descriptor),
   );
 }
 
