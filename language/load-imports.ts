@@ -1,17 +1,20 @@
 /** Loads imported files that are not open or not in the workspace, then builds their importers again. */
-import { DocumentState, type LangiumDocument, type LangiumSharedCoreServices, type URI, UriUtils } from 'langium';
-import type { Model } from './generated/ast.ts';
+import { DocumentState, type LangiumSharedCoreServices, type URI, UriUtils } from 'langium';
 import { importedUri } from './semantics/names/imported-uri.ts';
 import { isSynclineFile } from './syncline-files.ts';
+import { importsOf } from './with-imports.ts';
 
 export function loadImportsAfterBuild(shared: LangiumSharedCoreServices): void {
   const { DocumentBuilder, LangiumDocuments, FileSystemProvider, WorkspaceLock } = shared.workspace;
-  DocumentBuilder.onBuildPhase(DocumentState.Validated, async (built) => {
+  /** Also from builds that were cancelled before their end. */
+  const validated = new Set<string>();
+  DocumentBuilder.onDocumentPhase(DocumentState.Validated, ({ uri }) => void validated.add(uri.toString()));
+  DocumentBuilder.onBuildPhase(DocumentState.Validated, async () => {
+    const built = LangiumDocuments.all.filter(({ uri }) => validated.has(uri.toString())).toArray();
+    validated.clear();
     const missing = built
-      .flatMap((document: LangiumDocument) => {
-        const { imports } = document.parseResult.value as Model;
-        return imports.flatMap((entry) => importedUri(entry, entry.file?.$refText) ?? []);
-      })
+      .flatMap(importsOf)
+      .flatMap((entry) => importedUri(entry, entry.file?.$refText) ?? [])
       .filter((uri) => isSynclineFile(uri.path) && !LangiumDocuments.hasDocument(uri))
       .filter((uri, index, all) => all.findIndex((other) => UriUtils.equals(other, uri)) === index);
     const found: URI[] = [];

@@ -155,6 +155,7 @@ export class ImportAwareDocumentBuilder extends DefaultDocumentBuilder {
   private readonly waiting = new Set<(hasFailed: boolean) => void>();
 
   readonly pause = new BuildPause();
+  private isInTwoParts = false;
 
   override async update(named: URI[], deleted: URI[], token?: Cancellation.CancellationToken): Promise<void> {
     let hasFailed = false;
@@ -191,11 +192,14 @@ export class ImportAwareDocumentBuilder extends DefaultDocumentBuilder {
     );
     const needed = new Set(open.flatMap((one) => withImports(one, this.langiumDocuments)));
     const [first, later] = [true, false].map((isFirst) => documents.filter((one) => needed.has(one) === isFirst));
-    await super.buildDocuments(first, options, token);
-    // Otherwise a request for one of the other files would be rejected, instead of waiting for it.
-    this.currentState = DocumentState.Parsed;
-    if (this.waiting.size === 0 && !this.isAwaited()) await this.pause.wait(token);
-    await super.buildDocuments(later, options, token);
+    this.isInTwoParts = true;
+    try {
+      await super.buildDocuments(first, options, token);
+      if (this.waiting.size === 0 && !this.isAwaited()) await this.pause.wait(token);
+      await super.buildDocuments(later, options, token);
+    } finally {
+      this.isInTwoParts = false;
+    }
   }
 
   /** The paths under which documents and imports reach the same files through symbolic links. */
@@ -265,10 +269,8 @@ export class ImportAwareDocumentBuilder extends DefaultDocumentBuilder {
     uri: URI,
     token: Cancellation.CancellationToken,
   ): Promise<URI> {
-    if (!this.isOpen(uri)) {
-      this.pause.end();
-      return super.awaitDocumentState(state, uri, token);
-    }
+    // Langium would reject a request for a file of the second part, once the first part has reached the state.
+    if (!this.isOpen(uri) && !this.isInTwoParts) return super.awaitDocumentState(state, uri, token);
     await this.when(() => {
       const document = this.langiumDocuments.getDocument(uri);
       if (!document) return this.isOpen(uri) ? [uri] : 'never';
