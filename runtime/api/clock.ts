@@ -75,6 +75,17 @@ export interface Clock {
    * run.
    */
   readonly step: number;
+  /** Present if the run counts or times aggregations. */
+  readonly aggregations?: AggregationMeter;
+}
+
+/** Adds up `aggregationFlops`, and charges their time if the workers have an `aggregationSpeed`. */
+export interface AggregationMeter {
+  /**
+   * Reports one aggregation. `flops` is NaN or `undefined` if the aggregator does not count its operations. `workers` wait
+   * for the result; all if absent.
+   */
+  add(flops: number | undefined, workers?: readonly number[]): void;
 }
 
 export interface Served {
@@ -122,6 +133,8 @@ export interface Pace {
   readonly matmuls?: MatmulTimes;
   /** The factor by which a worker multiplies matrices more slowly; 1 if absent. */
   readonly slowdownOf?: (worker: number) => number;
+  /** FLOP/s of aggregations. They take no time if absent. */
+  readonly aggregationSpeed?: number;
 }
 
 export interface MatmulTimes {

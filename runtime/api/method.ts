@@ -5,7 +5,7 @@
  */
 
 import type { Barrier } from './barrier.ts';
-import type { Clock } from './clock.ts';
+import type { AggregationMeter, Clock } from './clock.ts';
 import type { Descriptor, Params, ValuesOf } from './descriptor.ts';
 import type { Graph } from './graph.ts';
 import type { Finding } from './issue.ts';
@@ -117,6 +117,8 @@ export interface Setting {
    * needed.
    */
   readonly clock?: Clock;
+  /** For methods that aggregate vectors themselves. Absent if the run neither counts nor times aggregations. */
+  readonly aggregations?: AggregationMeter;
   /** Replaces the batch of a worker's next gradients and losses, and scales their time. `undefined` restores it. */
   readonly selectSamples?: (worker: number, selection: SampleSelection | undefined) => void;
   /** For methods that are written in the language, whose calls each send a message with its own size. */
@@ -191,6 +193,8 @@ export interface Messages {
    * mean.
    */
   readonly aggregatorOf?: (nVectors: number) => Aggregator;
+  /** `combine` reports to it, and so must the callers of an aggregator from `aggregatorOf`. */
+  readonly aggregations?: AggregationMeter;
   /** Why the aggregator cannot combine this number of vectors. */
   readonly checkAggregator?: (nVectors: number) => readonly Finding[];
   /**

@@ -37,6 +37,16 @@ export const OPTIONAL_METRICS = [
     doc: 'Fraction of the updates that were in time, in all rounds with a `deadline` or with backup workers; 1 without such rounds. Workers that `participation` or `weight: 0` leave out are not counted.',
   },
   {
+    name: 'aggregationFlops',
+    knownAs: ['aggregation cost'],
+    unit: 'FLOP',
+    range: { min: 0 },
+    needs: ['workers'],
+    better: 'lower',
+    isCumulative: true,
+    doc: "Operations of all aggregations so far, with the iterations that they needed, and with the selection and memory of `bgmd`. An addition, multiplication, division or comparison counts 1, and a sort of n values `n log2(n)`. In a body, only `average` and calls of aggregators count. No value if an aggregator has a body, or if workers only mix with neighbors by weights. The workers' `aggregationSpeed` turns it into time.",
+  },
+  {
     name: 'validationLoss',
     unit: '',
     needs: ['validation'],

@@ -2,6 +2,7 @@
  * Messages of methods that are written in the language. Their sizes are known only when the body runs, so that each
  * call asks for its own route: what the workers do to its vectors, and its times on the network.
  */
+import type { AggregationMeter } from './clock.ts';
 import type { BoundKind } from './descriptor.ts';
 import type { Messages } from './method.ts';
 import type { Layer } from './problem.ts';
@@ -120,6 +121,8 @@ export interface Route {
   readonly messages?: Messages;
   /** Absent if the run has neither workers nor a network. */
   readonly channel?: Channel;
+  /** Absent for scalars, and if the run neither counts nor times aggregations. */
+  readonly aggregations?: AggregationMeter;
 }
 
 export interface SendingAccess {

@@ -41,6 +41,11 @@ export interface Aggregator {
   combineWeighted?(rows: Float64Array, weights: Float64Array, out: Float64Array): void;
   /** For iterative rules: number of results so far that did not reach the requested accuracy. */
   unfinished?(): number;
+  /**
+   * Operations of the latest call: additions, multiplications, divisions and comparisons. If absent or NaN, runs have no
+   * `aggregationFlops`, and the aggregator takes no time.
+   */
+  flops?(): number;
 }
 
 export interface AggregatorDescriptor<P extends Params = Params> extends Descriptor<P> {

@@ -5,5 +5,6 @@ export const PROGRESS_METRICS: readonly string[] = [
   ...CLOCKS,
   'epochs',
   'bytesSent',
+  'aggregationFlops',
   ...PAYLOAD_METRICS.map(({ name }) => name),
 ];

@@ -10,7 +10,7 @@ than the gradients of workers with different data.
 
 **Breakdown point** Each corrupted worker can spoil one bucket, so as many are tolerated as \`rule\` tolerates among the buckets.
 
-**Cost** n d operations, and those of \`rule\`.
+**Cost** 2 n d operations, and those of \`rule\`.
 
 **Validated** with \`size: 1\` it equals \`rule\`, and with one bucket the mean.`,
   cites: [
@@ -57,6 +57,7 @@ than the gradients of workers with different data.
     return {
       state: inner.state,
       unfinished: () => inner.unfinished?.() ?? 0,
+      flops: () => 2 * nWorkers * dimension + (inner.flops?.() ?? Number.NaN),
       combine(rows, out) {
         for (let worker = 0; worker < nWorkers; worker++) {
           const position = random.integer(worker + 1);

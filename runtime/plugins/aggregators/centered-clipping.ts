@@ -2,6 +2,7 @@
 
 import { defineAggregator } from '../../api/team.ts';
 import { createColumnMedians } from '../../training/index.ts';
+import { medianFlops } from './shared/flops.ts';
 import { weightedMedians } from './shared/weighted-medians.ts';
 
 export const centeredClipping = defineAggregator({
@@ -20,7 +21,7 @@ coordinates at every step.
 **Weights** of \`average(v, weight: w)\`: the weighted mean of the clipped differences.
 The breakdown point is then a fraction of the total weight.
 
-**Cost** 3 n d operations per iteration.
+**Cost** \`(6 n + 2) d\` operations per iteration.
 
 **Validated** against the formula; without clipping, one iteration is the mean.`,
   cites: [
@@ -66,30 +67,33 @@ The breakdown point is then a fraction of the total weight.
     const pull = new Float64Array(dimension);
     const medianOfColumns = createColumnMedians(nWorkers);
     const equal = new Float64Array(nWorkers).fill(1);
+    let flops = 0;
     function combineWeighted(rows: Float64Array, weights: Float64Array, out: Float64Array): void {
       if (center === 'previous') out.set(previous);
       else if (center === 'zero') out.fill(0);
       else if (weights === equal) medianOfColumns(rows, out);
       else weightedMedians(rows, weights, out);
-      for (let k = 0; k < iterations; k++) clipTowards(rows, weights, radius, pull, out);
+      flops = center === 'median' ? medianFlops(nWorkers, dimension, weights !== equal) : 0;
+      for (let k = 0; k < iterations; k++) flops += clipTowards(rows, weights, radius, pull, out);
       if (center === 'previous') previous.set(out);
     }
-    return { state: { previous }, combine: (rows, out) => combineWeighted(rows, equal, out), combineWeighted };
+    return { state: { previous }, combine: (rows, out) => combineWeighted(rows, equal, out), combineWeighted, flops: () => flops };
   },
 });
 
-/** Moves `v` by the mean of the clipped differences between the rows and `v`. */
+/** Moves `v` by the mean of the clipped differences between the rows and `v`. Returns the number of operations. */
 function clipTowards(
   rows: Float64Array,
   weights: Float64Array,
   radius: number,
   pull: Float64Array,
   v: Float64Array,
-): void {
+): number {
   const n = v.length;
   const nRows = weights.length;
   pull.fill(0);
   let ignoredWeight = 0;
+  let nClipped = 0;
   for (let row = 0; row < nRows; row++) {
     const at = row * n;
     let squared = 0;
@@ -98,10 +102,12 @@ function clipTowards(
       ignoredWeight += weights[row];
       continue;
     }
+    nClipped++;
     const factor = weights[row] * Math.min(1, radius / Math.sqrt(squared));
     for (let i = 0; i < n; i++) pull[i] += factor * (rows[at + i] - v[i]);
   }
   for (let i = 0; i < n; i++) v[i] += pull[i] / nRows;
   // Beyond the breakdown point, ignoring rows would hide that the run has diverged.
   if (2 * ignoredWeight > nRows) v.fill(Number.NaN);
+  return n * (3 * nRows + 3 * nClipped + 2);
 }

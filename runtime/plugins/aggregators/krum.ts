@@ -1,6 +1,6 @@
 /** Selects the gradient that is closest to most of the others. */
 import { defineAggregator } from '../../api/team.ts';
-import { checkFaulty, createKrumScores, FAULTY_PARAM, krumWork } from './shared/krum-scores.ts';
+import { checkFaulty, createKrumScores, FAULTY_PARAM, krumFlops, krumWork } from './shared/krum-scores.ts';
 
 export const krum = defineAggregator({
   name: 'krum',
@@ -14,7 +14,7 @@ workers to tolerate (\`faulty\`). The result is the gradient with the smallest s
 
 **Noise** is not averaged, because the result is a single gradient. \`multiKrum\` averages several.
 
-**Cost** \`n^2 d / 2\` multiplications.
+**Cost** \`3 n (n - 1) d / 2\` operations for the distances, and n sorts of n numbers.
 
 **Validated** against the scores of an exhaustive computation; with six of twenty gradients at a distance of 100, the result is one of
 the others.`,
@@ -32,11 +32,12 @@ the others.`,
   breakdown: ({ faulty }, nWorkers) => (faulty + 1) / nWorkers,
   work: (_, nWorkers) => krumWork(nWorkers),
   requires: ({ faulty }, nWorkers) => checkFaulty('krum', faulty, nWorkers),
-  build: ({ faulty }, { nWorkers }) => {
+  build: ({ faulty }, { nWorkers, dimension }) => {
     const scoresOf = createKrumScores(nWorkers, faulty);
     const scores = new Float64Array(nWorkers);
     return {
       state: {},
+      flops: () => krumFlops(nWorkers, dimension, faulty) + nWorkers - 1,
       combine(rows, out) {
         scoresOf(rows, scores);
         let best = 0;

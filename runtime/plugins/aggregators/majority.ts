@@ -14,7 +14,7 @@ effect.
 **Weights** of \`average(v, weight: w)\`: each vote counts with its weight.
 The breakdown point is then a fraction of the total weight.
 
-**Cost** with \`compressor: signs\`, one bit per value and worker. A \`parameterServer\` sends one bit per value back; other algorithms
+**Cost** \`(3 n + 1) d\` operations. With \`compressor: signs\`, one bit per value and worker. A \`parameterServer\` sends one bit per value back; other algorithms
 have no separate reply.
 
 **Validated** against the definition; a worker that sends 1e9 does not change a result on which the others agree.`,
@@ -33,9 +33,9 @@ have no separate reply.
   takesWeights: true,
   breakdown: () => 0.5,
   requires: () => [],
-  build: (_values, { nWorkers }) => {
+  build: (_values, { nWorkers, dimension }) => {
     const equal = new Float64Array(nWorkers).fill(1);
-    return { state: {}, combine: (rows, out) => vote(rows, equal, out), combineWeighted: vote };
+    return { state: {}, combine: (rows, out) => vote(rows, equal, out), combineWeighted: vote, flops: () => (3 * nWorkers + 1) * dimension };
   },
 });
 

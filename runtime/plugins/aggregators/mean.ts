@@ -12,7 +12,7 @@ export const mean = defineAggregator({
 
 **Breakdown point** 0: one worker that sends \`n c\` moves the mean by c, for any c.
 
-**Cost** n d additions. As an all-reduce, on p links in a ring, \`2 (n - 1) (L + S / (n B))\`.
+**Cost** n d operations. As an all-reduce, on p links in a ring, \`2 (n - 1) (L + S / (n B))\`.
 
 **Validated** against the definition; with one worker it is the gradient itself.`,
   cites: [
@@ -29,8 +29,9 @@ export const mean = defineAggregator({
   breakdown: () => 0,
   requires: () => [],
   onDevice: 'build',
-  build: (_values, { nWorkers }) => ({
+  build: (_values, { nWorkers, dimension }) => ({
     state: {},
     combine: (rows, out) => meanOfColumns(rows, nWorkers, out),
+    flops: () => nWorkers * dimension,
   }),
 });

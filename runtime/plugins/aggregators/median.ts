@@ -4,6 +4,7 @@ import { currentDevice } from '../../api/device/device.ts';
 import { writeTrimmedMean } from '../../api/device/formulas.ts';
 import { defineAggregator } from '../../api/team.ts';
 import { createColumnMedians } from '../../training/index.ts';
+import { medianFlops } from './shared/flops.ts';
 import { weightedMedians } from './shared/weighted-medians.ts';
 
 export const median = defineAggregator({
@@ -17,7 +18,7 @@ result can be far from every single gradient. It is not the geometric median.
 **Weights** of \`average(v, weight: w)\`: the value with at most half of the weight on either side.
 The breakdown point is then a fraction of the total weight.
 
-**Cost** d sorts of n numbers.
+**Cost** d sorts of n numbers: \`d (n log2(n) + 2)\` operations.
 
 **Validated** against the definition; moving outliers further away does not change it.`,
   cites: [
@@ -35,11 +36,22 @@ The breakdown point is then a fraction of the total weight.
   breakdown: () => 0.5,
   requires: () => [],
   onDevice: 'build',
-  build: (_values, { nWorkers }) => ({
-    state: {},
-    combine: currentDevice()
-      ? (rows, out) => writeTrimmedMean(out, rows, (nWorkers - 1) >> 1)
-      : createColumnMedians(nWorkers),
-    combineWeighted: weightedMedians,
-  }),
+  build: (_values, { nWorkers, dimension }) => {
+    const medians = currentDevice()
+      ? (rows: Float64Array, out: Float64Array) => writeTrimmedMean(out, rows, (nWorkers - 1) >> 1)
+      : createColumnMedians(nWorkers);
+    let isWeighted = false;
+    return {
+      state: {},
+      combine(rows, out) {
+        isWeighted = false;
+        medians(rows, out);
+      },
+      combineWeighted(rows, weights, out) {
+        isWeighted = true;
+        weightedMedians(rows, weights, out);
+      },
+      flops: () => medianFlops(nWorkers, dimension, isWeighted),
+    };
+  },
 });

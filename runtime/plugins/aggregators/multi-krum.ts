@@ -1,7 +1,8 @@
 /** The mean of the gradients that are closest to most of the others. */
 import { defineAggregator } from '../../api/team.ts';
 import { topKIndices } from '../../training/index.ts';
-import { checkFaulty, createKrumScores, FAULTY_PARAM, krumWork } from './shared/krum-scores.ts';
+import { selectionFlops } from './shared/flops.ts';
+import { checkFaulty, createKrumScores, FAULTY_PARAM, krumFlops, krumWork } from './shared/krum-scores.ts';
 
 export const multiKrum = defineAggregator({
   name: 'multiKrum',
@@ -14,7 +15,7 @@ f\`, the largest number that can exclude all corrupted ones. With one selected g
 
 **Needs** \`n >= 2 f + 3\` and \`selected <= n - f\`; other values are an error.
 
-**Cost** \`n^2 d / 2\` multiplications.
+**Cost** as \`krum\`, and d operations for each selected gradient.
 
 **Validated** with one selected gradient it equals \`krum\`, and with all it equals the mean, bit for bit; with six of twenty gradients at a distance of 100 it is the
 mean of the others.`,
@@ -51,13 +52,14 @@ mean of the others.`,
       },
     ];
   },
-  build: ({ faulty, selected }, { nWorkers }) => {
+  build: ({ faulty, selected }, { nWorkers, dimension }) => {
     const scoresOf = createKrumScores(nWorkers, faulty);
     const scores = new Float64Array(nWorkers);
     const scratch = new Float64Array(nWorkers);
     const chosen = new Int32Array(nChosen(selected, faulty, nWorkers));
     return {
       state: {},
+      flops: () => krumFlops(nWorkers, dimension, faulty) + selectionFlops(nWorkers) + chosen.length * dimension,
       combine(rows, out) {
         scoresOf(rows, scores);
         for (let row = 0; row < nWorkers; row++) scores[row] = -scores[row];

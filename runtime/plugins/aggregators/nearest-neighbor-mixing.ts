@@ -1,5 +1,6 @@
 /** Replaces each gradient by the mean of its nearest neighbors before another rule aggregates them. */
 import { defineAggregator } from '../../api/team.ts';
+import { neighborFlops } from './shared/flops.ts';
 import { krumWork, writeSquaredDistances } from './shared/krum-scores.ts';
 
 export const nearestNeighborMixing = defineAggregator({
@@ -11,7 +12,7 @@ data closer together. Ties go to the lower index, and a NaN distance counts as i
 
 **Breakdown point** the smaller of \`(faulty + 1) / n\` and that of \`rule\`.
 
-**Cost** \`3 n^2 d / 2\` operations, and those of \`rule\`.
+**Cost** \`3 n (n - 1) d / 2\` operations for the distances, n sorts, \`n (n - faulty) d\` for the means, and those of \`rule\`.
 
 **Validated** against a calculation by hand, and with infinite and NaN gradients.`,
   cites: [
@@ -58,6 +59,7 @@ data closer together. Ties go to the lower index, and a NaN distance counts as i
     return {
       state: inner.state,
       unfinished: () => inner.unfinished?.() ?? 0,
+      flops: () => neighborFlops(nWorkers, dimension) + nNeighbors * mixed.length + (inner.flops?.() ?? Number.NaN),
       combine(rows, out) {
         writeSquaredDistances(rows, nWorkers, distances);
         for (let k = 0; k < distances.length; k++) if (Number.isNaN(distances[k])) distances[k] = Infinity;

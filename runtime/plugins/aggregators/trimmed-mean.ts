@@ -4,6 +4,7 @@ import { currentDevice } from '../../api/device/device.ts';
 import { writeTrimmedMean } from '../../api/device/formulas.ts';
 import { defineAggregator } from '../../api/team.ts';
 import { sortedColumn } from '../../training/index.ts';
+import { sortFlops } from './shared/flops.ts';
 
 export const trimmedMean = defineAggregator({
   name: 'trimmedMean',
@@ -15,7 +16,7 @@ them. With \`trim: 0\`, it is the mean; with the largest possible \`trim\`, the 
 
 **Needs** \`2 trim < n\`, so that at least one value remains; other values are an error.
 
-**Cost** d sorts of n numbers.
+**Cost** d sorts of n numbers: \`d (n log2(n) + n - 2 trim)\` operations.
 
 **Validated** against both limiting cases; moving at most \`trim\` outliers further away does not change it.`,
   cites: [
@@ -50,11 +51,13 @@ them. With \`trim: 0\`, it is the mean; with the largest possible \`trim\`, the 
           },
         ],
   onDevice: 'build',
-  build: ({ trim }, { nWorkers }) => {
-    if (currentDevice()) return { state: {}, combine: (rows, out) => writeTrimmedMean(out, rows, trim) };
+  build: ({ trim }, { nWorkers, dimension }) => {
+    const flops = (): number => dimension * (sortFlops(nWorkers) + nWorkers - 2 * trim);
+    if (currentDevice()) return { state: {}, flops, combine: (rows, out) => writeTrimmedMean(out, rows, trim) };
     const column = new Float64Array(nWorkers);
     return {
       state: {},
+      flops,
       combine(rows, out) {
         for (let i = 0; i < out.length; i++) {
           sortedColumn(rows, out.length, i, column);

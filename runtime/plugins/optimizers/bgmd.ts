@@ -21,7 +21,7 @@ import {
 } from '../../training/index.ts';
 import { SCHEDULE_PARAM } from '../schedules/schedule-param.ts';
 import { createMemory, type MemoryKind } from './bgmd/memory.ts';
-import { createSelection, type Selection } from './bgmd/select-block.ts';
+import { blockSelectionFlops, createSelection, type Selection } from './bgmd/select-block.ts';
 import { NEEDS_SYNCHRONOUS_WORKERS } from './shared/written-differences.ts';
 
 /** Multiplications of the geometric median per number of its input, for all iterations together. */
@@ -59,8 +59,9 @@ stay in the rows of the corrupted workers. \`own\`, \`median\` and
 coordinates that are zero for most workers never enter the memory. The selection of the largest columns is not robust either: corrupted
 workers can make the rule select unimportant columns, which delays training.
 
-**Cost** The aggregator takes \`share\` times its time for all d columns; selection and mean are linear in b d, and the median takes b log
-b d. The server stores b d values for \`own\`, and d otherwise. Workers send their full gradients.
+**Cost** \`aggregationFlops\` counts the aggregator on k columns, 5 d operations for \`topK\`, and the column norms and memory: 4 b d for
+\`own\`, about 5 b d otherwise, and a median of all columns for \`median\`. This overhead limits the saving, however small the block is. The
+written forms count only their aggregator. The server stores b d values for \`own\`, and d otherwise. Workers send their full gradients.
 
 **Step size** With q = k/d and the largest curvature a, runs with a memory and \`random\` blocks are stable in the mean square for \`lr < 2
 q / ((2 - q) a)\`: a coordinate changes about every 1/q steps, by the sum of its gradients since then. Without a memory, or with q = 1,
@@ -215,7 +216,7 @@ optimizer blockMedianOwn(lr: positive, share: fraction = 0.1, aggregator: aggreg
     ];
   },
   build: ({ lr, share, memory: memoryKind, selection, aggregator, schedule, momentum }) => ({
-    start({ problem, facts, nWorkers, gradients, stream }) {
+    start({ problem, facts, nWorkers, gradients, stream, aggregations }) {
       const { dimension } = problem;
       const rateAt = scheduled(lr, schedule);
       const x = new Float64Array(dimension);
@@ -236,6 +237,7 @@ optimizer blockMedianOwn(lr: positive, share: fraction = 0.1, aggregator: aggreg
         layers: block.length === dimension ? (facts.layers ?? []) : [],
         random: stream('aggregator'),
       });
+      const overheadFlops = memory.flops(block.length) + blockSelectionFlops(selection, dimension);
       problem.start(x, stream('start'), 0);
       return {
         x,
@@ -255,6 +257,7 @@ optimizer blockMedianOwn(lr: positive, share: fraction = 0.1, aggregator: aggreg
           figures[0] = shareOff(squares, block);
           memory.take(rows, rate, block, blockRows);
           combiner.combine(blockRows, step);
+          aggregations?.add(overheadFlops + (combiner.flops?.() ?? Number.NaN));
           for (let i = 0; i < block.length; i++) x[block[i]] -= step[i];
           if (momentum === 0) return;
           for (let j = 0; j < dimension; j++) velocity[j] *= momentum;

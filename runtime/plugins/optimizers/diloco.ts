@@ -311,6 +311,7 @@ optimizer streamingSteps(
           changes.combine(common, x, workers, sent);
           return;
         }
+        setting.aggregations?.add(workers.length * (to - from));
         if (isOnDevice(sent)) {
           writeMean(
             sent.subarray(from, to),

@@ -204,7 +204,10 @@ optimizer localSteps(lr: positive, period: count = 8, lrSchedule: schedule = con
           if (changes && common) {
             changes.combine(common, x, workers, common);
             for (const row of rows) row.set(common);
-          } else average(rows, workers);
+          } else {
+            average(rows, workers);
+            setting.aggregations?.add(workers.length * n);
+          }
           if (proximal > 0) center.set(rows[0]);
           rounds.next();
         },

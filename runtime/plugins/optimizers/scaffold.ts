@@ -132,6 +132,8 @@ optimizer correctedSteps(lr: positive, period: count = 8) {
           common[i] += server * moved;
           control[i] += changed / nWorkers;
         }
+        // The means of the changes and of the control variates.
+        if (!messages) setting.aggregations?.add(2 * workers.length * n);
         ofControls?.combine(controls, workers, control);
         changes?.combine(common, x, workers, combined);
         for (let i = 0; i < combined.length; i++) common[i] += server * (combined[i] - common[i]);

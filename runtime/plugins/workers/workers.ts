@@ -313,13 +313,21 @@ without compression. The times of the slowest of n workers, of backup workers, o
       isAdded: true,
       doc: 'Whether the collectives of one group can be in flight together, as if each had its own NCCL communicator. By default, they queue behind each other. It matters for `average` with a `delay`, and under `schedule dataflow`.',
     },
+    aggregationSpeed: {
+      kind: 'flopRate',
+      min: 1,
+      optional: true,
+      isAdded: true,
+      doc: 'Speed at which aggregations run: they take `aggregationFlops` divided by it. Without it, they take no time. They are limited by memory bandwidth, so use a measured speed, not the peak of matrix multiplications.',
+      suggestions: ['2 GFLOP/s', '200 GFLOP/s'],
+    },
   },
   subjects: {
     computing: ['count', 'computeTime', 'accelerator', 'jitter', 'stragglers', 'slowdown', 'stragglerRanks', 'drawn'],
     messages: ['gradient', 'reachedBandwidth'],
     waiting: ['barrier', 'delay', 'serverTime', 'concurrentCollectives'],
     compression: ['compressor', 'compressedSize', 'compressionTime', 'errorFeedback', 'feedback', 'feedbackDecay'],
-    attacks: ['aggregator', 'corrupted', 'attack', 'dataOwners'],
+    attacks: ['aggregator', 'aggregationSpeed', 'corrupted', 'attack', 'dataOwners'],
     'failures and price': ['timeToFailure', 'restart', 'checkpointEvery', 'checkpointTime', 'price'],
     'sites with many GPUs': ['site', 'division'],
   },
@@ -456,6 +464,7 @@ without compression. The times of the slowest of n workers, of backup workers, o
         nCorrupted,
         aggregator: aggregatorOf(rule.waitsFor === 'first' ? rule.count : count),
         ...(!isMean && { aggregatorOf, checkAggregator: (nVectors: number) => checkAggregator(aggregator, nVectors) }),
+        aggregations: clock?.aggregations,
         attack: attack.descriptor.build(attack.values, { ...setting, random: stream('attack') }, problem),
         compressors: (isCompressed ? everyone : []).map((worker) =>
           compressor.descriptor.build(compressor.values, {

@@ -11,6 +11,7 @@ import type { TEAM_METRICS } from '../../api/training.ts';
 import { noteOnLateClients, noteOnQueue } from '../../base/text/measured-notes.ts';
 import { prefixState } from '../methods/gradient-method.ts';
 import { createActivityLog } from './activity-log.ts';
+import { createAggregationMeter, type RunAggregationMeter } from './aggregation-meter.ts';
 import { createAllReduces } from './all-reduces.ts';
 import { type Carried, type ChannelParts, createChannel, neighboursOf } from './channels.ts';
 import { createCommunicators, WITHOUT_QUEUE } from './communicators.ts';
@@ -36,6 +37,8 @@ export interface ClockParts {
   readonly dimension?: number;
   /** If false, `ledger.payload` is incomplete. */
   readonly countsPayload?: boolean;
+  /** Present if the run counts or times aggregations; see `AggregationParts.scale`. */
+  readonly aggregationScale?: number;
   readonly declared: DeclaredMessages;
   readonly pace?: Pace;
   readonly traffic?: Traffic;
@@ -68,6 +71,7 @@ export interface RunClock extends Clock {
   spend(seconds: number, worker?: number): void;
   /** Present if matrix multiplications take time. */
   readonly matmuls?: MatmulClock;
+  readonly aggregations?: RunAggregationMeter;
   /** Makes later channels follow what the values of a body wait for. */
   track(overlaps: boolean, hasDeadline?: boolean): RunDataflow;
   /** For messages with times of their own. */
@@ -94,7 +98,7 @@ const MIN_NOTED_SHARE = 1e-3;
 export function createClock(parts: ClockParts): RunClock {
   const { nWorkers, declared, pace = {}, traffic = {}, graph, defers, tracer, notes = new Set() } = parts;
   tracer?.start(nWorkers);
-  const { gradient, barrier, failures, price } = pace;
+  const { gradient, barrier, failures, price, aggregationSpeed } = pace;
   const ledger = createLedger(nWorkers, tracer);
   const { now } = ledger;
   const everyone = Int32Array.from({ length: nWorkers }, (_, worker) => worker);
@@ -102,7 +106,7 @@ export function createClock(parts: ClockParts): RunClock {
   const nFirst = barrier?.waitsFor === 'first' ? barrier.count : nWorkers;
   const nDropped = nWorkers - nFirst;
   const isRunning =
-    isAsynchronous || (gradient ?? pace.beforeReduction ?? traffic.collectives ?? traffic.direct) !== undefined;
+    isAsynchronous || (gradient ?? pace.beforeReduction ?? aggregationSpeed ?? traffic.collectives ?? traffic.direct) !== undefined;
   let step = 0;
   let rested = true;
   let reduced = false;
@@ -177,6 +181,9 @@ export function createClock(parts: ClockParts): RunClock {
     : undefined;
   const race = nDropped > 0 ? createRace(ledger, nDropped, draw, downtime, allReduces) : undefined;
   const matmuls = createMatmulClock({ channels: ofChannels, pace, dimension: parts.dimension ?? 0, server, work });
+  const aggregations = parts.aggregationScale
+    ? createAggregationMeter({ channels: ofChannels, speed: aggregationSpeed, scale: parts.aggregationScale, server })
+    : undefined;
   const staleness = createStaleness(isRunning);
 
   function draw(worker: number): number {
@@ -240,6 +247,7 @@ export function createClock(parts: ClockParts): RunClock {
       before,
       ...downtime?.state,
       ...recovery?.state,
+      ...aggregations?.state,
       ...(server && prefixState('server', server.state)),
       ...(race && prefixState('race', race.state)),
     },
@@ -269,6 +277,7 @@ export function createClock(parts: ClockParts): RunClock {
       }
     },
     matmuls,
+    aggregations,
     track(overlaps, hasDeadline) {
       // A plugin can use deadlines without passing `hasDeadline`.
       if (hasDeadline ?? true) ledger.log ??= createActivityLog(nWorkers);
@@ -322,8 +331,9 @@ export function createClock(parts: ClockParts): RunClock {
       return one;
     },
     late: staleness.add,
-    ...((recovery ?? deferred ?? tracer ?? matmuls) && {
+    ...((recovery ?? deferred ?? tracer ?? matmuls ?? aggregationSpeed) && {
       endStep() {
+        aggregations?.endStep();
         matmuls?.endStep();
         recovery?.until(ledger.latest());
         deferred?.settle();

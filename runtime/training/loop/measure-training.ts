@@ -53,7 +53,8 @@ export function measureTraining(
   const counted = [...optionalMetrics, stop.budget?.axis, ...(options.probes ?? []).map(({ at }) => at.axis)];
   const countsEpochs = stop.epochs !== undefined || counted.includes('epochs');
   const countsPayload = PAYLOAD_METRICS.some(({ name }) => counted.includes(name));
-  const started = startTraining({ ...parts, countsEpochs, countsPayload }, seed, repeat);
+  const countsAggregations = optionalMetrics.includes('aggregationFlops');
+  const started = startTraining({ ...parts, countsEpochs, countsPayload, countsAggregations }, seed, repeat);
   const { facts } = started;
   const taken = [...problem.descriptor.metrics, ...(facts.metrics ?? []), ...optimizer.descriptor.metrics];
   const requested = optionalMetrics.filter((name) => !taken.some((metric) => metric.name === name));
@@ -71,6 +72,7 @@ export function measureTraining(
     ...options,
     hasEpochs,
     hasAdmittedShare: requested.includes('admittedShare'),
+    hasAggregationFlops: requested.includes('aggregationFlops'),
     ofProblem: measured.metrics,
     ofMethod: optimizer.descriptor.metrics.filter(isMeasured),
     ...(ownMetrics && { ofOwn: ofOwn.map((metric) => ({ ...metric, fold: 'last' as const })) }),
@@ -80,7 +82,13 @@ export function measureTraining(
   notes.push(...started.clock.measuredNotes());
   if (stop.budget && trained.metrics.steps === 0 && !stop.until) notes.push(NO_STEP_FITS);
   if (sumsSeparateMessages(parts, started)) notes.push(COMPRESSED_ALONE);
-  return notes.length > 0 ? withoutDisprovedMinimum({ ...trained, notes }) : trained;
+  const hasNoAggregation = started.clock.aggregations?.total() === 0 && trained.metrics.steps !== 0;
+  if (hasNoAggregation) notes.push(NO_AGGREGATION);
+  const metrics =
+    hasNoAggregation && requested.includes('aggregationFlops')
+      ? { ...trained.metrics, aggregationFlops: null }
+      : trained.metrics;
+  return notes.length > 0 ? withoutDisprovedMinimum({ ...trained, metrics, notes }) : trained;
 }
 
 function sumsSeparateMessages(parts: TrainingParts, { gradients, nWorkers }: Training): boolean {
@@ -91,6 +99,9 @@ function sumsSeparateMessages(parts: TrainingParts, { gradients, nWorkers }: Tra
 
 const COMPRESSED_ALONE =
   'each worker compresses its vector alone, but averages are timed as if the workers compressed together and could sum their messages';
+
+const NO_AGGREGATION =
+  'the run called no aggregator, so `aggregationFlops` has no value and `aggregationSpeed` no effect; mixing with neighbors by weights is not counted';
 
 const NO_STEP_FITS = 'the first step exceeds the budget, so the metrics are those of the starting point';
 

@@ -17,13 +17,14 @@ const CONSENSUS_ERROR: ProblemMetric = { name: 'consensusError', unit: '', doc: 
 const FLOW_TIME: ProblemMetric = { name: 'flowTime', unit: '', doc: '', fold: 'last' };
 const EPOCHS: ProblemMetric = { name: 'epochs', unit: '', doc: '', fold: 'last' };
 const ADMITTED_SHARE: ProblemMetric = { name: 'admittedShare', unit: '', doc: '', fold: 'last' };
+const AGGREGATION_FLOPS: ProblemMetric = { name: 'aggregationFlops', unit: 'FLOP', doc: '', fold: 'last' };
 const WALL_CLOCK = { name: 'wallClock', unit: 's', doc: '', fold: 'last' } as const satisfies ProblemMetric;
 /** Metrics of runs with simulated time. */
 const OF_CLOCK = [...TIME_METRICS, ...TEAM_METRICS].map((metric) => ({ ...metric, fold: 'last' as const }));
 const TIMED = [WALL_CLOCK, ...OF_CLOCK];
 const OF_PAYLOAD = PAYLOAD_METRICS.map((metric) => ({ ...metric, fold: 'last' as const }));
 /** The axes of progress that a run has only on request. */
-export const COUNTERS: readonly ProblemMetric[] = [EPOCHS, ...OF_PAYLOAD];
+export const COUNTERS: readonly ProblemMetric[] = [EPOCHS, AGGREGATION_FLOPS, ...OF_PAYLOAD];
 const COST = OF_CLOCK.find(({ name }) => name === 'cost')!;
 
 export interface Observer {
@@ -52,7 +53,7 @@ export interface Observer {
 
 export function createObserver(
   training: Training,
-  { ofProblem, ofMethod, ofOwn = [], known, measures, hasEpochs, hasAdmittedShare }: TrainOptions,
+  { ofProblem, ofMethod, ofOwn = [], known, measures, hasEpochs, hasAdmittedShare, hasAggregationFlops }: TrainOptions,
 ): Observer {
   const { problem, optimizerRun, gradients, clock } = training;
   const { x: rows, nRows } = optimizerRun;
@@ -69,8 +70,10 @@ export function createObserver(
     ...ofClock,
     ...ofPayload,
     ...(hasAdmittedShare ? [ADMITTED_SHARE] : []),
+    ...(hasAggregationFlops ? [AGGREGATION_FLOPS] : []),
     ...(hasEpochs ? [EPOCHS] : []),
   ];
+  const flopsIndex = metrics.indexOf(AGGREGATION_FLOPS);
   const values = new Float64Array(metrics.length);
   const valuesOfProblem = values.subarray(0, ofProblem.length);
   const valuesOfMethod = values.subarray(ofProblem.length, ofProblem.length + ofMethod.length);
@@ -120,6 +123,7 @@ export function createObserver(
       if (clock.isRunning) writeByName(clock.measure(), TIMED, values, wall);
       else values[wall] = Number.NaN;
       if (hasAdmittedShare) values[wall + ofClock.length + ofPayload.length] = clock.ledger.admittedShare();
+      if (hasAggregationFlops) values[flopsIndex] = clock.aggregations?.total() ?? Number.NaN;
       if (hasEpochs) values[values.length - 1] = training.epochs?.read() ?? Number.NaN;
       if (training.measurePayload)
         writeByName(training.measurePayload(step), OF_PAYLOAD, values, wall + ofClock.length);

@@ -61,7 +61,7 @@ export function createSendingAccess({
         isInEveryStep: message.isInEveryStep,
         compression: ofWhole && ((step) => (ofWhole(step) * count) / facts.dimension),
       });
-      return { messages, channel };
+      return { messages, channel, aggregations: isNumber ? undefined : clock.aggregations };
     },
     compression(compressor, count) {
       const values = workers?.descriptor.compressedBy?.(workers.values, compressor);

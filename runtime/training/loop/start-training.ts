@@ -59,6 +59,8 @@ export interface TrainingParts {
   readonly countsEpochs?: boolean;
   /** Whether the run measures the `PAYLOAD_METRICS`. */
   readonly countsPayload?: boolean;
+  /** Whether the run measures `aggregationFlops`. */
+  readonly countsAggregations?: boolean;
   /** Receives a sentence for each approximation that has affected the times. */
   readonly notes?: Set<string>;
 }
@@ -158,6 +160,7 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
     nWorkers,
     dimension: facts.dimension,
     countsPayload: parts.countsPayload,
+    aggregationScale: parts.countsAggregations || pace?.aggregationSpeed ? modelScale(parts, facts) : undefined,
     declared,
     notes: parts.notes,
     pace: pace && selector ? selector.scaled(pace) : pace,
@@ -188,6 +191,7 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
     },
     collect,
     selectSamples: selector?.select,
+    aggregations: clock.aggregations,
     graph,
     ...((clock.isRunning || clock.nDropped > 0 || (parts.countsPayload && optimizerFacts.talks === 'everyone')) && {
       clock,
@@ -237,6 +241,12 @@ export function startTraining(parts: TrainingParts, seed: number, repeat: number
       for (const [name, words] of Object.entries(saved)) named(name).resume(words);
     },
   };
+}
+
+/** Size of the model that the problem represents, divided by the size of the problem. */
+function modelScale({ workers }: TrainingParts, facts: ProblemFacts): number {
+  const model = workers?.descriptor.sends?.(workers.values, facts).model;
+  return model ? model / (Float32Array.BYTES_PER_ELEMENT * facts.dimension) : 1;
 }
 
 function withStepEnd(keepsTime: Training['keepTime'], { isRunning, endStep }: RunClock): Training['keepTime'] {

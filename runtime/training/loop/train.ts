@@ -73,6 +73,7 @@ export interface TrainOptions {
   /** Whether the run has the metric `epochs`. */
   readonly hasEpochs?: boolean;
   readonly hasAdmittedShare?: boolean;
+  readonly hasAggregationFlops?: boolean;
   readonly watches?: readonly Watch[];
   /** They see the steps of the trace and the last step; without a trace, every step. */
   readonly extremes?: readonly Extreme[];

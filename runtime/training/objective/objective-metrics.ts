@@ -105,7 +105,7 @@ export function withObjectiveMetrics(
     }
     return measured;
   }
-  const isOfLoop = (name: string): boolean => name === 'epochs' || name === 'admittedShare';
+  const isOfLoop = (name: string): boolean => ['epochs', 'admittedShare', 'aggregationFlops'].includes(name);
   const added = OPTIONAL_METRICS.filter(({ name }) => !isOfLoop(name) && requested.includes(name));
   const metrics = [...own, ...added.map((metric) => ({ ...metric, fold: 'last' as const }))];
   return { problem: { ...problem, measure }, metrics, notes };

@@ -18,7 +18,7 @@ export class TooFewSendersError extends EvaluationError {
 export function createCombiner(
   outbox: Outbox,
 ): (groups: Groups, weights: readonly number[], means: readonly Tensor[]) => void {
-  const { rows, views, messages, isCompressed } = outbox;
+  const { rows, views, messages, isCompressed, aggregations } = outbox;
   const n = views[0].length;
   const aggregatorFor = messages?.aggregatorOf && createAggregators(messages);
   let buffer: Float64Array = new Float64Array(0);
@@ -26,7 +26,10 @@ export function createCombiner(
     const isUniform = groups.length === 1 && weights.every((weight) => weight === 1);
     if (isUniform && !aggregatorFor && !(messages && isCompressed)) {
       if (messages) messages.combine(rows, means[0].data);
-      else meanOfColumns(rows, views.length, means[0].data);
+      else {
+        meanOfColumns(rows, views.length, means[0].data);
+        aggregations?.add(rows.length);
+      }
       return;
     }
     outbox.alter([...views.keys()].filter((worker) => weights[worker] !== 0));
@@ -52,6 +55,7 @@ export function createCombiner(
       else if (aggregator.combineWeighted && factors.some((factor) => factor !== factors[0])) {
         aggregator.combineWeighted(sent, Float64Array.from(factors), out);
       } else aggregator.combine(sent, out);
+      aggregations?.add(aggregator ? aggregator.flops?.() : sent.length, members);
       release(buffer);
     }
   };

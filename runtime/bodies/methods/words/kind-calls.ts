@@ -3,6 +3,7 @@
  * state.
  */
 
+import type { AggregationMeter } from '../../../api/clock.ts';
 import type { BoundKind, Category } from '../../../api/descriptor.ts';
 import { buildOptimizer } from '../../../api/device/device.ts';
 import { isOnDevice } from '../../../api/device/vectors.ts';
@@ -65,6 +66,12 @@ const teamSetting = ({ host, worker, isOwn }: Site, shape: Shape, purpose: strin
   stepNow: () => host.step,
 });
 
+/** A call that each worker makes is charged to that worker. Bodies of aggregators and attacks have no meter. */
+function meterOf({ host, worker, isOwn }: Pick<Site, 'host' | 'worker' | 'isOwn'>): AggregationMeter | undefined {
+  const meter = host.training?.setting.aggregations;
+  return meter && isOwn ? { add: (flops) => meter.add(flops, [worker]) } : meter;
+}
+
 function areEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (Array.isArray(a) && Array.isArray(b)) return a.length === b.length && a.every((one, i) => areEqual(one, b[i]));
@@ -120,6 +127,7 @@ function innerRun({ host, worker, isOwn }: Site, kind: Optimizer, x: Tensor, gra
     gradients: { state: {}, combined: given, each: given, own: (_, at, out) => given(at, out), seconds: () => null },
     collect: (own) => plainSource({ ...problem, gradient: own }, 1, setting.stream),
     graph: null,
+    aggregations: meterOf({ host, worker, isOwn }),
     stream: (purpose, _worker, isShared) => setting.stream(`${isOwn ? 'inner' : 'outer'} ${purpose}`, worker, isShared),
   });
   return run;
@@ -243,9 +251,12 @@ export const KIND_CALLS: readonly Word[] = [
         if (fault) throw new EvaluationError(fault.message);
         return descriptor.build(values, { ...teamSetting(site, ofVector, 'aggregator'), nWorkers });
       });
-      function built(kind: BoundKind<AggregatorDescriptor>, shape: Shape) {
+      const meter = meterOf(site);
+      function combine(kind: BoundKind<AggregatorDescriptor>, shape: Shape, data: Float64Array, result: Float64Array) {
         ofVector = shape;
-        return forShape(kind, rows);
+        const aggregator = forShape(kind, rows);
+        aggregator.combine(data, result);
+        meter?.add(aggregator.flops?.());
       }
       return (kind: BoundKind<AggregatorDescriptor>, all: readonly Tensor[]) => {
         checkSameShapes(all, kind.label);
@@ -255,12 +266,12 @@ export const KIND_CALLS: readonly Word[] = [
         const data = reshape(rows, all.length, n);
         if (!places) {
           for (let k = 0; k < all.length; k++) data.set(all[k].data, k * n);
-          built(kind, out).combine(data, result);
+          combine(kind, out, data, result);
           return out;
         }
         for (const [k, { data: row }] of all.entries()) for (let i = 0; i < n; i++) data[k * n + i] = row[places[i]];
         const combined = reshape(few, n, 1);
-        built(kind, few).combine(data, combined);
+        combine(kind, few, data, combined);
         result.fill(0);
         for (let i = 0; i < n; i++) result[places[i]] = combined[i];
         return out;

@@ -99,6 +99,7 @@ function alteredMixing({ graph, weights }: Mixing, outbox: Outbox): (out: Float6
         else for (let i = 0; i < n; i++) pull[i] += weights[first + k] * (other[i] - from[i]);
       }
       aggregator?.combine(differences, pull);
+      if (aggregator) outbox.aggregations?.add(aggregator.flops?.(), [worker]);
       release(differences);
       addScaled(own, own, 1, pull);
     }

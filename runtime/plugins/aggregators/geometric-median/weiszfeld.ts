@@ -13,13 +13,18 @@
  */
 
 import { createColumnMedians } from '../../../training/index.ts';
+import { medianFlops } from '../shared/flops.ts';
 import { weightedMedians } from '../shared/weighted-medians.ts';
 
 /**
  * Writes the median of `rows` (nRows x the length of `out`) to `out`. Returns whether the requested accuracy is proved.
  * `weights` have the mean 1; a point then counts that many times.
  */
-export type GeometricMedian = (rows: Float64Array, out: Float64Array, weights?: Float64Array) => boolean;
+export interface GeometricMedian {
+  (rows: Float64Array, out: Float64Array, weights?: Float64Array): boolean;
+  /** Operations of the latest call. */
+  flops(): number;
+}
 
 /** `tolerance`: maximum relative excess over the smallest sum of distances. `maxIterations`: an integer from 1. */
 export function createWeiszfeld(
@@ -36,15 +41,17 @@ export function createWeiszfeld(
   const wasAsked = new Uint8Array(nRows);
   const goal = (nRows * tolerance) / (2 * (1 + tolerance));
   const seen: View = { sum: 0, weight: 0, nUnder: 0, nearest: 0, nearestWeight: 0, slope: 0 };
+  let flops = 0;
 
   function isSolution(rows: Float64Array, at: Float64Array): boolean {
-    measurePull(rows, masses, at, pull, seen);
+    flops += measurePull(rows, masses, at, pull, seen);
     return Math.max(0, seen.slope - seen.nUnder) <= goal;
   }
   /** The step of Weiszfeld is pull / weight. Points at the iterate reduce it. */
   function stepFrom(at: Float64Array): void {
     const step = (1 - Math.min(1, seen.nUnder / seen.slope)) / seen.weight;
     for (let i = 0; i < dimension; i++) at[i] += step * pull[i];
+    flops += 2 * dimension;
   }
   /**
    * Tests the point that outweighs all others, and the step from there. If one of them is better than `out`, writes it
@@ -55,14 +62,15 @@ export function createWeiszfeld(
     for (let i = 0; i < dimension; i++) trial[i] = rows[nearest * dimension + i];
     if (!isSolution(rows, trial)) {
       stepFrom(trial);
-      measurePull(rows, masses, trial, pull, seen);
+      flops += measurePull(rows, masses, trial, pull, seen);
       if (!(seen.sum < sum)) return false;
     }
     out.set(trial);
     return true;
   }
 
-  return (rows, out, weights) => {
+  function solve(rows: Float64Array, out: Float64Array, weights?: Float64Array): boolean {
+    flops = medianFlops(nRows, dimension, weights !== undefined);
     if (weights) {
       masses.set(weights);
       weightedMedians(rows, weights, out);
@@ -76,12 +84,13 @@ export function createWeiszfeld(
       if (2 * seen.nearestWeight > seen.weight && wasAsked[seen.nearest] === 0) {
         wasAsked[seen.nearest] = 1;
         if (tryNearest(rows, out)) continue;
-        measurePull(rows, masses, out, pull, seen);
+        flops += measurePull(rows, masses, out, pull, seen);
       }
       stepFrom(out);
     }
     return isSolution(rows, out);
-  };
+  }
+  return Object.assign(solve, { flops: () => flops });
 }
 
 /** Quantities of all points, relative to one position. */
@@ -98,8 +107,10 @@ interface View {
   slope: number;
 }
 
-function measurePull(rows: Float64Array, masses: Float64Array, at: Float64Array, pull: Float64Array, seen: View): void {
+/** Returns the number of operations. */
+function measurePull(rows: Float64Array, masses: Float64Array, at: Float64Array, pull: Float64Array, seen: View): number {
   const n = at.length;
+  let nPulling = 0;
   let [sum, weight, nUnder, nearest, nearestWeight] = [0, 0, 0, 0, 0];
   pull.fill(0);
   for (let start = 0, row = 0; start < rows.length; start += n, row++) {
@@ -122,6 +133,7 @@ function measurePull(rows: Float64Array, masses: Float64Array, at: Float64Array,
     }
     sum += masses[row] * distance;
     weight += w;
+    nPulling++;
     for (let i = 0; i < n; i++) pull[i] += w * (rows[start + i] - at[i]);
   }
   let squared = 0;
@@ -132,4 +144,5 @@ function measurePull(rows: Float64Array, masses: Float64Array, at: Float64Array,
   seen.nearest = nearest;
   seen.nearestWeight = nearestWeight;
   seen.slope = Math.sqrt(squared);
+  return 3 * rows.length + n * (3 * nPulling + 2);
 }

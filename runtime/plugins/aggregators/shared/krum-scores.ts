@@ -2,6 +2,7 @@
 
 import type { Params } from '../../../api/descriptor.ts';
 import type { Finding } from '../../../api/issue.ts';
+import { neighborFlops } from './flops.ts';
 
 export const FAULTY_PARAM = {
   kind: 'count',
@@ -41,6 +42,10 @@ export function createKrumScores(nRows: number, faulty: number): (rows: Float64A
     }
   };
 }
+
+/** Operations of the scores. */
+export const krumFlops = (nRows: number, dimension: number, faulty: number): number =>
+  neighborFlops(nRows, dimension) + nRows * (nRows - faulty - 2);
 
 /** For `work`: a coordinate of a pair of rows takes a fifth of the time of one of a gradient. */
 export const krumWork = (nRows: number): number => nRows ** 2 / 10;

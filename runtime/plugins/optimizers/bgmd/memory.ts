@@ -3,12 +3,15 @@
  * the columns outside the block become the next memory.
  */
 import { createColumnMedians } from '../../../training/index.ts';
+import { medianFlops } from '../../aggregators/shared/flops.ts';
 
 export type MemoryKind = 'mean' | 'own' | 'median' | 'none';
 
 export interface Memory {
   /** One row that all workers share, or one row per worker. */
   readonly values: Float64Array;
+  /** Operations of `add` and `take`. */
+  flops(blockSize: number): number;
   /** Starts a step: writes the squared norm of each column of the matrix to `squares`. */
   add(gradients: Float64Array, rate: number, squares: Float64Array): void;
   /** Ends the step: writes the columns of the block to `out` (workers x block size), and keeps the others. */
@@ -24,6 +27,7 @@ function createOwnMemory(nRows: number, dimension: number): Memory {
   const values = new Float64Array(nRows * dimension);
   return {
     values,
+    flops: () => 4 * values.length,
     add(gradients, rate, squares) {
       squares.fill(0);
       for (let at = 0; at < values.length; at += dimension) {
@@ -54,8 +58,10 @@ function createSharedMemory(kind: Exclude<MemoryKind, 'own'>, nRows: number, dim
   const values = new Float64Array(dimension);
   const next = new Float64Array(dimension);
   const medians = createColumnMedians(nRows);
+  const nextFlops = { mean: dimension, median: medianFlops(nRows, dimension) + 2 * dimension, none: 0 }[kind];
   return {
     values,
+    flops: (blockSize) => nRows * (5 * dimension + 2 * blockSize) + nextFlops,
     add(gradients, rate, squares) {
       squareColumns(gradients, values, rate, squares, next);
       if (kind === 'mean') for (let j = 0; j < dimension; j++) next[j] /= nRows;

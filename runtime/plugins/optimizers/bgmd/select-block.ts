@@ -4,6 +4,7 @@
  */
 import type { RandomStream } from '../../../api/random.ts';
 import { randomPlaces, topKIndices } from '../../../training/index.ts';
+import { selectionFlops } from '../../aggregators/shared/flops.ts';
 
 export type Selection = 'topK' | 'sampled' | 'random';
 
@@ -12,6 +13,10 @@ export type Selection = 'topK' | 'sampled' | 'random';
  * columns.
  */
 export type SelectBlock = (squares: Float64Array, block: Int32Array) => void;
+
+/** Operations of a selection. A key of `sampled` takes four. */
+export const blockSelectionFlops = (selection: Selection, dimension: number): number =>
+  ({ topK: selectionFlops(dimension), sampled: selectionFlops(dimension) + 4 * dimension, random: 0 })[selection];
 
 /** `random` is not used if the longest columns are selected. */
 export function createSelection(selection: Selection, dimension: number, random: RandomStream): SelectBlock {

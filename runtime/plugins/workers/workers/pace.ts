@@ -22,6 +22,8 @@ export interface Paced extends ComputeTimes, Failing {
   readonly barrier: BoundKind<BarrierDescriptor>;
   readonly serverTime: TimeOrLaw;
   readonly concurrentCollectives?: boolean;
+  /** FLOP/s */
+  readonly aggregationSpeed?: number;
   /** The layers that a worker trains, if they are known. */
   readonly workload?: Workload;
   /** The step of a worker that is a site of many ranks. */
@@ -66,6 +68,7 @@ export function paceOf(values: Paced, stream: Streams, optimizer?: OptimizerFact
     update: ofMessage > 0 ? () => ofMessage + (ofServer?.() ?? 0) : ofServer,
     price: price > 0 ? (price * count) / 3600 : undefined,
     matmuls,
+    aggregationSpeed: values.aggregationSpeed,
     slowdownOf: slowdowns(values, count),
     failures: failuresOf(values, stream),
   };

@@ -74,8 +74,8 @@ export function workOf(values: Omit<Settings, 'nCorrupted'>, problem: ProblemFac
   const { computeTime, gradient, accelerator } = values;
   const timesLayers = gradient === 0 && problem.works !== undefined;
   const computes = computeTime !== 0 || typeof gradient === 'object' || (timesLayers && accelerator !== undefined);
-  const takesTime = computes || compressionTimesOf(values).some(({ time }) => time > 0);
-  return { timesLayers, computes, takesTime };
+  const isWorking = computes || compressionTimesOf(values).some(({ time }) => time > 0);
+  return { timesLayers, computes, isWorking, takesTime: isWorking || values.aggregationSpeed !== undefined };
 }
 
 function rulesOfTime(values: Settings, { problem, optimizer, shape, overlaps }: Training): readonly Rule[] {
@@ -84,8 +84,8 @@ function rulesOfTime(values: Settings, { problem, optimizer, shape, overlaps }: 
   const rule = barrier.descriptor.rule(barrier.values, count);
   const isAsynchronous = rule.waitsFor === 'nobody';
   const nDropped = rule.waitsFor === 'first' ? count - rule.count : 0;
-  const { timesLayers, computes, takesTime } = workOf(values, problem);
-  const isBusy = takesTime || optimizer.compresses;
+  const { timesLayers, computes, isWorking, takesTime } = workOf(values, problem);
+  const isBusy = isWorking || optimizer.compresses;
   const addTime = 'add a `computeTime`';
   return [
     {
@@ -109,7 +109,7 @@ function rulesOfTime(values: Settings, { problem, optimizer, shape, overlaps }: 
     },
     {
       names: ['price', 'timeToFailure', 'checkpointEvery'],
-      holds: !isBusy && !hasNetwork && !isAsynchronous,
+      holds: !isBusy && !takesTime && !hasNetwork && !isAsynchronous,
       reason: 'the run has no simulated time',
       hint: addTime,
     },
@@ -165,6 +165,8 @@ function rulesOfTime(values: Settings, { problem, optimizer, shape, overlaps }: 
 function rulesOfMessages(values: Settings, { optimizer, shape, requestedMetrics }: Training): readonly Rule[] {
   const hasNetwork = shape !== null;
   const countsPayload = PAYLOAD_METRICS.some(({ name }) => requestedMetrics?.includes(name) ?? true);
+  const countsAggregations =
+    values.aggregationSpeed !== undefined || (requestedMetrics?.includes('aggregationFlops') ?? true);
   const { compresses, talks, sendsItself, exchanges = 1 } = optimizer;
   const hasCompressor = values.compressor.descriptor.name !== NO_COMPRESSOR;
   return [
@@ -183,7 +185,7 @@ function rulesOfMessages(values: Settings, { optimizer, shape, requestedMetrics 
     {
       // A workload also gives a compute time, and a size the time of compression.
       names: [
-        ...(typeof values.gradient === 'number' && !(hasCompressor || compresses) ? ['gradient'] : []),
+        ...(typeof values.gradient === 'number' && !(hasCompressor || compresses || countsAggregations) ? ['gradient'] : []),
         ...(hasCompressor || !values.compressionTime ? ['compressedSize'] : []),
       ],
       holds: !hasNetwork && !countsPayload,

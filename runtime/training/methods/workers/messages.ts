@@ -19,6 +19,7 @@ export interface MessageParts {
   /** Absent for the mean. */
   readonly aggregatorOf?: Messages['aggregatorOf'];
   readonly checkAggregator?: Messages['checkAggregator'];
+  readonly aggregations?: Messages['aggregations'];
   readonly attack: Attack;
   /** One per worker; empty without compression. */
   readonly compressors: readonly Compressor[];
@@ -108,6 +109,7 @@ export function createMessages(parts: MessageParts, dimension: number, onAlone?:
     keptFraction: parts.keptFraction,
     aggregatorOf,
     checkAggregator: parts.checkAggregator,
+    aggregations: parts.aggregations,
     corrupt,
     ...(compressors.length > 0 && {
       send,
@@ -122,6 +124,7 @@ export function createMessages(parts: MessageParts, dimension: number, onAlone?:
       }
       sendAll(rows);
       aggregator.combine(workers && workers.length < nWorkers ? firstOf(rows, workers) : rows, out);
+      parts.aggregations?.add(aggregator.flops?.());
     },
   };
 }

@@ -99,6 +99,7 @@ export function teamSource(problem: Problem, parts: TeamParts, stream: Streams):
       if (parts.isPlain && isOnDevice(out)) {
         for (let worker = 0; worker < nWorkers; worker++) clock?.late(0);
         averageOnDevice(own, nWorkers, x, out);
+        parts.aggregations?.add(nWorkers * dimension);
         calls[0]++;
         clock?.computeAll();
         return;

@@ -1,0 +1,60 @@
+/** Counts the operations of aggregations, and charges their time at the end of each step. */
+import type { AggregationMeter } from '../../api/clock.ts';
+import type { State } from '../../api/method.ts';
+import type { ChannelParts } from './channels.ts';
+import type { Server } from './server.ts';
+import { ticksOf } from './ticks.ts';
+
+export interface AggregationParts {
+  readonly channels: ChannelParts;
+  /** FLOP/s. Aggregations take no time if absent. */
+  readonly speed?: number;
+  /** Size of the model that the problem represents, divided by the size of the problem. */
+  readonly scale: number;
+  readonly server?: Server;
+}
+
+export interface RunAggregationMeter extends AggregationMeter {
+  readonly state: State;
+  /** NaN after an aggregation that did not count its operations. */
+  total(): number;
+  /** An aggregator runs before the messages of its step are reported, so its time is added here. */
+  endStep(): void;
+}
+
+const NOT_COUNTED =
+  'an aggregator does not count its operations, because it has a body or its plugin has no `flops`: it takes no time, and `aggregationFlops` has no value';
+const SCALED = 'aggregations are counted on the problem, and scaled to the size of `gradient`';
+const OVERLAPPED =
+  'under `schedule dataflow`, aggregations are timed at the end of their step, even if their messages have not arrived yet';
+
+export function createAggregationMeter({ channels, speed, scale, server }: AggregationParts): RunAggregationMeter {
+  const { ledger, everyone, notes } = channels;
+  const total = new Float64Array(1);
+  /** By worker: the operations that it waits for in this step. */
+  const pending = new Float64Array(everyone.length);
+  return {
+    state: { aggregationFlops: total },
+    total: () => total[0],
+    add(flops = Number.NaN, workers = everyone) {
+      total[0] += scale * flops;
+      if (scale !== 1) notes.add(SCALED);
+      if (Number.isNaN(flops)) notes.add(NOT_COUNTED);
+      else if (server) pending[0] += scale * flops;
+      else for (const worker of workers) pending[worker] += scale * flops;
+    },
+    endStep() {
+      if (speed === undefined) return;
+      for (const worker of everyone) {
+        if (pending[worker] === 0) continue;
+        const ticks = ticksOf(pending[worker] / speed);
+        pending[worker] = 0;
+        if (channels.dataflow?.overlaps) notes.add(OVERLAPPED);
+        if (server) {
+          const update = server.extendUpdate(ticks);
+          ledger.receive(update.worker, update.at, ticks, null);
+        } else ledger.compute(worker, ticks, 0, 'aggregation');
+      }
+    },
+  };
+}
