@@ -60,6 +60,7 @@ import { unitOfType } from './types.ts';
 import { checkUsage } from './usage/check-usage.ts';
 import { checkOptional } from './values/check-amount.ts';
 import { isDefined } from './values/elaborate-expression.ts';
+import { statedTraits } from './values/stated-traits.ts';
 
 export function elaborateExperiment(node: ast.Experiment, file: Context): Experiment | undefined {
   const tables = {
@@ -145,7 +146,12 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
   const metrics = [...named, ...tables.linkMetrics.values()];
   const computed = [...tables.computed.values()];
   const pluginFunctions = pluginFunctionsOf(node, context.catalog);
-  const traits = traitsOfPlan(metrics, { columns, measures, ...(search && { search }) });
+  const displays = new Map(
+    statements
+      .filter(ast.isLetDeclaration)
+      .map(({ name, value }) => [name, statedTraits(value, context.catalog).display]),
+  );
+  const traits = traitsOfPlan(metrics, { columns, measures, ...(search && { search }) }, displays);
   if (ast.isTrain(operation)) checkDirections(node, traits, context);
   return {
     name: node.name,

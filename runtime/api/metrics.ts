@@ -30,6 +30,7 @@ export const ALLREDUCE_METRICS = [
   {
     name: 'efficiency',
     unit: '',
+    display: 'percent',
     range: { min: 0, max: 1 },
     better: 'higher',
     combine: 'perTime',
@@ -64,6 +65,7 @@ export const ALLREDUCE_METRICS = [
   {
     name: 'meanLinkUtilization',
     unit: '',
+    display: 'percent',
     range: { min: 0, max: 1 },
     combine: 'perTime',
     doc: 'Fraction of the run during which a directed link is busy, averaged over all links.',
@@ -71,6 +73,7 @@ export const ALLREDUCE_METRICS = [
   {
     name: 'maxLinkUtilization',
     unit: '',
+    display: 'percent',
     range: { min: 0, max: 1 },
     combine: 'perTime',
     doc: 'Fraction of the run during which the busiest directed link is busy. The traffic of jobs in `beside` lines is not counted.',

@@ -31,6 +31,7 @@ export const OPTIONAL_METRICS = [
     name: 'admittedShare',
     knownAs: ['participation rate'],
     unit: '',
+    display: 'percent',
     range: { min: 0, max: 1 },
     needs: ['workers'],
     better: 'higher',

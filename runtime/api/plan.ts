@@ -72,7 +72,7 @@ export interface Experiment {
   readonly claims: readonly Claim[];
 }
 
-export type MetricTraits = Pick<MetricInfo, 'better' | 'isCumulative' | 'isOfNetwork'>;
+export type MetricTraits = Pick<MetricInfo, 'better' | 'isCumulative' | 'isOfNetwork' | 'display'>;
 
 /** A metric of the category `metric`. It is named after its kind. */
 export interface DerivedMetric {

@@ -1,6 +1,7 @@
 /** Points of an experiment, and the records that a run writes about them. */
 
 import type { Collective, ListedMessage, RankGroups } from './collective.ts';
+import type { Display } from './display.ts';
 import type { Expr, KindValue } from './expr.ts';
 import type { MetricNeed } from './metric-needs.ts';
 import type { RecordedNetwork } from './network-picture.ts';
@@ -138,6 +139,8 @@ export interface MetricInfo extends OtherNames, Aliased {
   readonly doc: string;
   /** Absent if neither direction is better, or if it is not known. */
   readonly better?: Direction;
+  /** For a metric without a unit. If absent, its name decides; see `displayByName`. */
+  readonly display?: Display;
   /** The checker warns of claims and targets outside of it. */
   readonly range?: MetricRange;
   /** The metric grows with every step of a training run, so a run that ends early has a low value without being better. */

@@ -100,6 +100,7 @@ export const TIME_METRICS = [
   {
     name: 'idleShare',
     unit: '',
+    display: 'percent',
     range: { min: 0, max: 1 },
     needs: ['clock'],
     better: 'lower',

@@ -2,21 +2,31 @@
  * Decides in which units readers see the columns of an experiment: axes as they were written, shares in per cent,
  * money in dollars, and the memory of GPUs in GB, as on their data sheets.
  */
+import { DISPLAYS, type Display, displayByName } from '../api/display.ts';
 import { operationOf } from '../api/operations.ts';
 import type { Experiment } from '../api/plan.ts';
 import type { ChartModel, ChartModelAxis, ClaimResult, ReportColumn, ShownUnit } from '../api/report.ts';
 
-const SHARE = /^(utilization|efficiency)$|(Utilization|Share)$/;
-const DOLLARS = /^dollars|Dollars$/;
+const SHOWN_AS: Readonly<Record<Display, ShownUnit | undefined>> = {
+  percent: 'percent',
+  dollars: '$',
+  number: undefined,
+};
 
-export function shownAsOf(name: string, { axes, columns, metrics, run }: Experiment): ShownUnit | undefined {
+export function shownAsOf(name: string, { axes, columns, metrics, run, traits }: Experiment): ShownUnit | undefined {
   const axis = axes.flatMap((group) => group.axes).find((one) => one.name === name);
-  if (axis || columns.some((column) => column.name === name)) return axis?.shownAs;
+  if (axis) return axis.shownAs;
+  const stated = traits?.[name]?.display;
+  if (columns.some((column) => column.name === name)) return stated && SHOWN_AS[stated];
   const unit = metrics.find((metric) => metric.name === name)?.unit;
   if (unit === 'B') return operationOf(run).bytesShownAs;
   if (unit !== '') return undefined;
-  return SHARE.test(name) ? 'percent' : DOLLARS.test(name) ? '$' : undefined;
+  return SHOWN_AS[stated ?? displayByName(name)];
 }
+
+/** The display with which a stored report was written. */
+export const displayOfColumn = ({ shownAs }: ReportColumn): Display =>
+  DISPLAYS.find((display) => SHOWN_AS[display] === shownAs) ?? 'number';
 
 export function shownColumn({ name, unit }: ReportColumn, experiment: Experiment): ReportColumn {
   const shownAs = shownAsOf(name, experiment);
@@ -46,4 +56,12 @@ export function withShownUnits<M extends ChartModel>(model: M, experiment: Exper
     ...colours,
     ...(others && { summary: { ...summary, others } }),
   };
+}
+
+/** The same for the values that the sentence of a chart compares. */
+export function withShownValues(model: ChartModel, experiment: Experiment): ChartModel {
+  const shown = withShownUnits(model, experiment);
+  return model.kind === 'heatmap' && shown.kind === 'heatmap'
+    ? { ...model, value: shown.value }
+    : ({ ...shown, x: model.x } as ChartModel);
 }

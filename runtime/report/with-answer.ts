@@ -29,7 +29,7 @@ import { collectResults, type Results } from './results.ts';
 import { goalsOfGrid, withTestSelectionNote } from './search/test-selection.ts';
 import { triedPoints } from './search/trials.ts';
 import { viewOfAll } from './search/views.ts';
-import { shownClaim, shownColumn, withShownUnits } from './shown-units.ts';
+import { shownClaim, shownColumn, withShownUnits, withShownValues } from './shown-units.ts';
 import { tunedCharts, tunedTable } from './tuned/tuned-charts.ts';
 import { type Tuning, tuningOf } from './tuned/tuning.ts';
 
@@ -79,7 +79,10 @@ export function withAnswer(
   const charts = tuned ?? (isDefault && drawn.length > 0 ? summary.charts(experiment, curves, drawn) : report.charts);
   if (points.length === 0) return completed(report, experiment, allFailed(report), charts);
   // The default curves of a training say no more than its last values.
-  const ofChart = isDefault && isOperation('train', experiment.run) ? undefined : chartAnswer(charts);
+  const ofChart =
+    isDefault && isOperation('train', experiment.run)
+      ? undefined
+      : chartAnswer(charts.map((chart) => withShownValues(chart, experiment)));
   const ofTuning = tuning && tunedAnswer(tuning, tunedTable(tuning), divergence({ points, results }));
   const found = ofTuning ?? summary.answer(experiment, results, points, ofChart);
   const answer = isOperation('allreduce', experiment.run)

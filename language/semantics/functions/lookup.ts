@@ -11,6 +11,7 @@ import { declarationsNamed } from '../names/declaration-index.ts';
 import { isOlderFunction } from '../names/older-functions.ts';
 import { referredName } from '../names/referred-name.ts';
 import { isListValue } from '../values/is-list-value.ts';
+import { ownerOfValue } from '../values/stated-traits.ts';
 import { functionTable, type Overload, type OverloadOf, type Place } from './table.ts';
 
 export function placeOf(node: AstNode): Place {
@@ -25,7 +26,7 @@ export function placeOf(node: AstNode): Place {
 
 function allowedAt(node: AstNode, overloads: readonly Overload[]): readonly Overload[] {
   const place = placeOf(node);
-  const isMeasured = ast.isBodyMeasure(node.$container);
+  const isMeasured = ast.isBodyMeasure(ownerOfValue(node));
   const isHidden = ({ is, name }: Overload): boolean =>
     is === 'primitive' && !isOlderFunction(name) && declarationsNamed(node, name).some(ast.isKindDeclaration);
   return overloads.filter(

@@ -71,7 +71,11 @@ const primitive = (record: Word): Overload =>
   );
 
 const fold = (record: FoldInfo): Overload =>
-  overload({ is: 'fold', record }, record.better ? ['result', 'measure'] : ['result'], paramsOfFold(record));
+  overload(
+    { is: 'fold', record },
+    record.over === 'nothing' ? ['result', 'measure'] : ['result'],
+    paramsOfFold(record),
+  );
 
 /** Editors show the overloads of a name in this order. */
 const BUILT_IN_OVERLOADS: readonly Overload[] = [

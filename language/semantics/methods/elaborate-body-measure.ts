@@ -2,9 +2,9 @@
 
 import { type AstNode, AstUtils } from 'langium';
 import { isMethodCategory, type OptimizerStatement } from '../../../runtime/api/body.ts';
-import type { Direction, MetricInfo } from '../../../runtime/api/run.ts';
+import type { Catalog } from '../../../runtime/api/descriptor.ts';
+import type { MetricInfo } from '../../../runtime/api/run.ts';
 import { CLOCKS } from '../../../runtime/api/training.ts';
-import { FOLDS } from '../../../runtime/base/expr/folds.ts';
 import * as ast from '../../generated/ast.ts';
 import { nodesIn } from '../../syntax/walk-tree.ts';
 import { localsAround } from '../bodies/body-locals.ts';
@@ -15,6 +15,7 @@ import { docOf } from '../names/doc-comment.ts';
 import { referredName } from '../names/referred-name.ts';
 import { PURE_NUMBER } from '../types.ts';
 import { conform, elaborate } from '../values/elaborate-expression.ts';
+import { statedTraits } from '../values/stated-traits.ts';
 import { asNumber } from './conversions.ts';
 
 /** What reports need of every training. A `measure` line hides any other metric of its name. */
@@ -22,7 +23,7 @@ const TAKEN = new Set<string>([...CLOCKS, 'steps', 'diverged', 'step', 'seed']);
 
 export function elaborateBodyMeasure(node: ast.BodyMeasure, context: Context): OptimizerStatement | undefined {
   const { name } = node;
-  const { value } = statedIn(node);
+  const { value } = statedTraits(node.value, context.catalog);
   const found = asNumber(elaborate(value, context));
   if (TAKEN.has(name)) {
     const issue = simpleError(
@@ -42,15 +43,6 @@ export function elaborateBodyMeasure(node: ast.BodyMeasure, context: Context): O
   }
   const { expr } = conform(value, found, { type: PURE_NUMBER, what: `\`measure ${name}\`` }, context);
   return expr && { do: 'measure', name, value: expr };
-}
-
-/** Splits `lowerIsBetter(value)`, unless the file gives that name another meaning. */
-function statedIn({ value }: ast.BodyMeasure): { readonly value: ast.Expression; readonly better?: Direction } {
-  if (!ast.isCall(value) || !ast.isNameReference(value.callee) || value.args.length !== 1) return { value };
-  const name = referredName(value.callee);
-  const better = FOLDS.find((fold) => fold.name === name)?.better;
-  const isBuiltIn = better && declarationsNamed(value, name).length + localsAround(value, name).length === 0;
-  return isBuiltIn ? { value: value.args[0].value, better } : { value };
 }
 
 interface Contents {
@@ -97,12 +89,11 @@ function usedBy(train: ast.Train): ReadonlySet<AstNode> {
 export const measuresOf = (train: ast.Train): readonly ast.BodyMeasure[] =>
   [...usedBy(train)].flatMap((node) => contentsOf(node).measures);
 
-export const metricOfMeasure = (node: ast.BodyMeasure): MetricInfo => ({
-  name: node.name,
-  unit: '',
-  better: statedIn(node).better,
-  doc: docOf(node) || `\`${sourceText(node.value)}\`, as the mean over the workers.`,
-});
+export function metricOfMeasure(node: ast.BodyMeasure, catalog: Catalog): MetricInfo {
+  const { better, display } = statedTraits(node.value, catalog);
+  const doc = docOf(node) || `\`${sourceText(node.value)}\`, as the mean over the workers.`;
+  return { name: node.name, unit: '', better, display, doc };
+}
 
 /** For a name in the results of an experiment that is a variable of one of its bodies, or a call on one. */
 export function hintToMeasure(node: ast.NameReference | ast.Call, { locals, phase }: Context): string | undefined {

@@ -82,7 +82,7 @@ function knownMetrics(experiment: ast.Experiment, catalog: Catalog): KnownMetric
 
 function findMetrics(experiment: ast.Experiment, catalog: Catalog): readonly MetricInfo[] {
   const train = experiment.statements.find(ast.isTrain);
-  const ofBodies = train ? measuresOf(train).map(metricOfMeasure) : [];
+  const ofBodies = train ? measuresOf(train).map((node) => metricOfMeasure(node, catalog)) : [];
   const metrics = unique([...measuredBy(experiment, catalog), ...derivedIn(experiment, catalog), ...ofBodies]);
   const optional = optionalMetricsOf(experiment, catalog).filter(
     ({ name }) => !metrics.some((one) => one.name === name),

@@ -1,24 +1,30 @@
 /** Copies to the plan what reports need from the records of its metrics. A goal states the direction of a name that has none. */
+import { type Display, displayByName } from '../../../runtime/api/display.ts';
 import type { Experiment, MetricTraits } from '../../../runtime/api/plan.ts';
 import type { Direction, MetricInfo } from '../../../runtime/api/run.ts';
 import { NETWORK_METRICS } from '../../../runtime/training/methods/shared-metrics.ts';
 
+/** `displays`: what columns state, by their names. */
 export function traitsOfPlan(
   metrics: readonly MetricInfo[],
   { columns, measures, search }: Pick<Experiment, 'columns' | 'measures' | 'search'>,
+  displays: ReadonlyMap<string, Display | undefined>,
 ): Readonly<Record<string, MetricTraits>> {
   const traits = new Map<string, MetricTraits>();
   for (const metric of metrics) {
-    const { name, isCumulative, isOfNetwork } = metric;
+    const { name, isCumulative, isOfNetwork, display } = metric;
     if (columns.some((column) => column.name === name)) continue;
     const better = statedDirection(metric, measures);
     const own = {
       ...(better && { better }),
       ...(isCumulative && { isCumulative }),
       ...(isOfNetwork && { isOfNetwork }),
+      // The default is left out, because `submit` recognizes earlier work by a hash of its plan.
+      ...(display && display !== displayByName(name) && { display }),
     };
     if (Object.keys(own).length > 0) traits.set(name, own);
   }
+  for (const [name, display] of displays) if (display) traits.set(name, { display });
   for (const { expr, direction } of search?.goals ?? []) {
     if (expr.op !== 'name') continue;
     traits.set(expr.name, { better: direction === 'minimize' ? 'lower' : 'higher', ...traits.get(expr.name) });

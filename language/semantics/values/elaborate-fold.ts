@@ -20,6 +20,7 @@ import { BOOLEAN, describeType, isNumber, PURE_NUMBER, UNKNOWN, unitOfType } fro
 import { canonicalText } from './canonical-text.ts';
 import { elaborate, elaborateAs, isDefined } from './elaborate-expression.ts';
 import { elaborateLinkMetric } from './elaborate-link-metric.ts';
+import { ownerOfValue } from './stated-traits.ts';
 
 /** `min(a, b)` is a function, `min(a, over: x)` a fold. */
 export function foldOfCall(call: ast.Call): FoldInfo | undefined {
@@ -141,9 +142,24 @@ function elaborateOverSteps(node: ast.Call, info: FoldInfo, figure: ast.Argument
 
 function foldsNumbers(fold: FoldInfo, figure: ast.Argument, { type }: Elaborated, context: Context): boolean {
   if (type.is === 'unknown' || isNumber(type)) return true;
-  const message = `\`${fold.name}\` ${fold.better ? 'takes' : 'aggregates'} numbers, found ${describeType(type)}`;
+  const message = `\`${fold.name}\` ${fold.over === 'nothing' ? 'takes' : 'aggregates'} numbers, found ${describeType(type)}`;
   context.report({ ...simpleError('type/mismatch', message), spot: { node: figure.value } });
   return false;
+}
+
+/** A display belongs to a name, so it would have no effect inside an expression. */
+function checkDisplay(node: ast.Call, { name }: FoldInfo, { type }: Elaborated, context: Context): boolean {
+  const owner = ownerOfValue(node);
+  const issue = !(ast.isLetDeclaration(owner) && ast.isExperiment(owner.$container))
+    ? simpleError(
+        'type/mismatch',
+        `\`${name}\` must enclose the whole value of a column or of a \`measure\` line`,
+        `write \`let NAME = ${sourceText(node)}\`, and use that name here`,
+      )
+    : unitOfType(type) !== '' &&
+      simpleError('type/mismatch', `\`${name}\` takes a number without a unit, found ${describeType(type)}`);
+  if (issue) context.report({ ...issue, spot: { node } });
+  return !issue;
 }
 
 function result(
@@ -157,6 +173,7 @@ function result(
 ): Elaborated {
   if (!foldsNumbers(fold, figure, target, context)) return BROKEN;
   if (fold.better) return { type: target.type, expr: target.expr && withDirection(target.expr, fold.better) };
+  if (fold.display) return checkDisplay(node, fold, target, context) ? target : BROKEN;
   const axisType = (axis && context.axisTypes.get(axis)) ?? UNKNOWN;
   if (fold.gives === 'axis' && axisType.is !== 'number' && axisType.is !== 'unknown') {
     const message = `\`${fold.name}\` returns a value of the axis, but the values of \`${axis?.name}\` are not numbers`;

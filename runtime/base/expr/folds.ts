@@ -4,6 +4,7 @@
  */
 
 import { linearRegression, max, mean, median, min, quantile, sampleStandardDeviation } from 'simple-statistics';
+import { DISPLAYS, type Display } from '../../api/display.ts';
 import type { FunctionParam } from '../../api/function.ts';
 import { LINK_CLASSES, LINK_METRICS } from '../../api/link-metrics.ts';
 import { DIRECTIONS, type Direction } from '../../api/run.ts';
@@ -19,6 +20,8 @@ export interface FoldInfo {
   readonly over: 'axis' | 'both' | 'steps' | 'links' | 'nothing';
   /** For a function that folds nothing: the direction that it states. */
   readonly better?: Direction;
+  /** For a function that folds nothing: the display that it states. */
+  readonly display?: Display;
   /** The parameters after the folded value, which are all plain numbers. */
   readonly extraParams?: readonly FunctionParam[];
   /** Dimension of the result. `same`: that of the folded values. `axis`: that of the axis. `number`: a plain number. */
@@ -39,6 +42,12 @@ export const QUANTILE_PARAM: FunctionParam = {
 
 export const standardDeviation = (values: readonly number[]): number =>
   values.length < 2 ? 0 : sampleStandardDeviation([...values]);
+
+const DISPLAY_FUNCTIONS: Readonly<Record<Display, readonly [name: string, shown: string]>> = {
+  percent: ['asPercent', 'as a percentage, so 0.76 is `76 %`'],
+  dollars: ['asDollars', 'with a dollar sign'],
+  number: ['asNumber', 'as a plain number, even if its name would give a `measure` a percent or dollar sign'],
+};
 
 export const FOLDS: readonly FoldInfo[] = [
   {
@@ -139,6 +148,17 @@ export const FOLDS: readonly FoldInfo[] = [
       apply: ([value]) => value,
     }),
   ),
+  ...DISPLAYS.map((display): FoldInfo => {
+    const [name, shown] = DISPLAY_FUNCTIONS[display];
+    return {
+      name,
+      doc: `The value itself, shown ${shown}. It encloses the whole value of a column or of a \`measure\` line in a body: \`let part = ${name}(a / b)\`. Claims and exported data use the plain value.`,
+      over: 'nothing',
+      display,
+      gives: 'same',
+      apply: ([value]) => value,
+    };
+  }),
 ];
 
 /** The order of the axis decides no tie. */

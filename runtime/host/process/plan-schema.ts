@@ -8,6 +8,7 @@ import { BODY_CATEGORIES, type Body, type BodyStatement } from '../../api/body.t
 import { CATEGORY_NAMES } from '../../api/categories.ts';
 import { COLLECTIVE_NAMES } from '../../api/collective.ts';
 import { PARAM_KINDS } from '../../api/descriptor.ts';
+import { DISPLAYS } from '../../api/display.ts';
 import type { Expr } from '../../api/expr.ts';
 import { type Experiment, type ExperimentPlan, PLAN_VERSION } from '../../api/plan.ts';
 import { PROGRESS_AXIS_NAMES } from '../../api/progress.ts';
@@ -305,6 +306,7 @@ const experiment = v.object({
         better,
         isCumulative: v.exactOptional(v.literal(true)),
         isOfNetwork: v.exactOptional(v.literal(true)),
+        display: v.exactOptional(v.picklist(DISPLAYS)),
       }),
     ),
   ),

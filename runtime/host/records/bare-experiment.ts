@@ -5,6 +5,7 @@ import type { ExperimentReport } from '../../api/report.ts';
 import type { AxisValue, HeaderRecord, RunRecord, SummaryRecord } from '../../api/run.ts';
 import { SEED } from '../../report/rows.ts';
 import type { View } from '../../report/search/views.ts';
+import { displayOfColumn } from '../../report/shown-units.ts';
 
 const NONE: Expr = { op: 'literal', value: 0 };
 
@@ -59,6 +60,12 @@ export function runsOfReport({ experiment, axes: all, metrics, rows, directions 
   const size = { seed: 0, nPoints: points.length, nRepeats, nRuns: rows.length };
   const header: HeaderRecord = { type: 'header', format: 1, experiment, ...size, axes, metrics };
   const bare = bareExperiment(header, points.flat());
-  const traits = Object.fromEntries(Object.entries(directions ?? {}).map(([name, better]) => [name, { better }]));
+  const traits = Object.fromEntries([
+    ...metrics.map((metric) => [metric.name, { display: displayOfColumn(metric) }]),
+    ...Object.entries(directions ?? {}).map(([name, better]) => {
+      const metric = metrics.find((one) => one.name === name);
+      return [name, { better, ...(metric && { display: displayOfColumn(metric) }) }];
+    }),
+  ]);
   return { experiment: { ...bare.experiment, ...(directions && { traits }) }, records: [header, ...bare.records] };
 }

@@ -77,7 +77,12 @@ The breakdown point is then a fraction of the total weight.
       for (let k = 0; k < iterations; k++) flops += clipTowards(rows, weights, radius, pull, out);
       if (center === 'previous') previous.set(out);
     }
-    return { state: { previous }, combine: (rows, out) => combineWeighted(rows, equal, out), combineWeighted, flops: () => flops };
+    return {
+      state: { previous },
+      combine: (rows, out) => combineWeighted(rows, equal, out),
+      combineWeighted,
+      flops: () => flops,
+    };
   },
 });
 

@@ -35,7 +35,12 @@ have no separate reply.
   requires: () => [],
   build: (_values, { nWorkers, dimension }) => {
     const equal = new Float64Array(nWorkers).fill(1);
-    return { state: {}, combine: (rows, out) => vote(rows, equal, out), combineWeighted: vote, flops: () => (3 * nWorkers + 1) * dimension };
+    return {
+      state: {},
+      combine: (rows, out) => vote(rows, equal, out),
+      combineWeighted: vote,
+      flops: () => (3 * nWorkers + 1) * dimension,
+    };
   },
 });
 

@@ -6,6 +6,7 @@
 import * as v from 'valibot';
 import { CATEGORIES, CATEGORY_NAMES } from '../../api/categories.ts';
 import type { AnyDescriptor, Category, Param, ParamKind } from '../../api/descriptor.ts';
+import { DISPLAYS } from '../../api/display.ts';
 import { DIRECTIONS } from '../../api/run.ts';
 import { checkParamValue } from '../../base/expr/check-param.ts';
 import { describeFound, describeIssue } from './describe-found.ts';
@@ -85,6 +86,7 @@ const descriptor = v.looseObject({
         aliases: v.optional(texts),
         combine: v.optional(v.picklist(['sum', 'perTime', 'first'])),
         better: v.optional(v.picklist(DIRECTIONS)),
+        display: v.optional(v.picklist(DISPLAYS)),
         range: v.optional(v.looseObject({ min: v.optional(v.number()), max: v.optional(v.number()) })),
       }),
     ),

@@ -106,7 +106,8 @@ export function createClock(parts: ClockParts): RunClock {
   const nFirst = barrier?.waitsFor === 'first' ? barrier.count : nWorkers;
   const nDropped = nWorkers - nFirst;
   const isRunning =
-    isAsynchronous || (gradient ?? pace.beforeReduction ?? aggregationSpeed ?? traffic.collectives ?? traffic.direct) !== undefined;
+    isAsynchronous ||
+    (gradient ?? pace.beforeReduction ?? aggregationSpeed ?? traffic.collectives ?? traffic.direct) !== undefined;
   let step = 0;
   let rested = true;
   let reduced = false;

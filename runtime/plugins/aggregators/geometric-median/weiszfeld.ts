@@ -108,7 +108,13 @@ interface View {
 }
 
 /** Returns the number of operations. */
-function measurePull(rows: Float64Array, masses: Float64Array, at: Float64Array, pull: Float64Array, seen: View): number {
+function measurePull(
+  rows: Float64Array,
+  masses: Float64Array,
+  at: Float64Array,
+  pull: Float64Array,
+  seen: View,
+): number {
   const n = at.length;
   let nPulling = 0;
   let [sum, weight, nUnder, nearest, nearestWeight] = [0, 0, 0, 0, 0];

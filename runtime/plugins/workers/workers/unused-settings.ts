@@ -185,7 +185,9 @@ function rulesOfMessages(values: Settings, { optimizer, shape, requestedMetrics 
     {
       // A workload also gives a compute time, and a size the time of compression.
       names: [
-        ...(typeof values.gradient === 'number' && !(hasCompressor || compresses || countsAggregations) ? ['gradient'] : []),
+        ...(typeof values.gradient === 'number' && !(hasCompressor || compresses || countsAggregations)
+          ? ['gradient']
+          : []),
         ...(hasCompressor || !values.compressionTime ? ['compressedSize'] : []),
       ],
       holds: !hasNetwork && !countsPayload,

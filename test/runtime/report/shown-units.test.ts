@@ -1,0 +1,77 @@
+/** Which metrics and columns are shown with a percent or dollar sign. */
+import assert from 'node:assert/strict';
+import { METRIC_GROUPS } from '../../../language/semantics/operations/metric-groups.ts';
+import { displayByName } from '../../../runtime/api/display.ts';
+import type { ExperimentReport } from '../../../runtime/api/report.ts';
+import type { MetricInfo } from '../../../runtime/api/run.ts';
+import { runsOfReport } from '../../../runtime/host/records/bare-experiment.ts';
+import { createReport } from '../../../runtime/report/create-report.ts';
+import { expectIssues } from '../../language/marks.ts';
+import { reportOf } from './report-of.ts';
+
+const bodyWith = (...measures: string[]): string =>
+  `optimizer o(a: real) { x = x - a * gradient\n${measures.map((line) => `measure ${line}\n`).join('')}}`;
+const TRAINING = ['train quadratic([1]) with o(lr) for 3 steps', 'vary lr = [0.1, 0.2]'];
+const shownAs = ({ metrics }: ExperimentReport, ...names: string[]) =>
+  names.map((name) => (metrics.find((metric) => metric.name === name) ?? assert.fail(name)).shownAs);
+
+describe('the display of a metric', () => {
+  it('follows the name of a `measure`, and not the name of a column', async () => {
+    const names = ['efficiency', 'utilization', 'fooShare', 'gpuUtilization', 'dollarsX', 'inDollars', 'share'];
+    const body = bodyWith(...names.map((name) => `${name} = norm(x)`));
+    const report = await reportOf(body, ...TRAINING, 'let ownShare = loss');
+    const expected = ['percent', 'percent', 'percent', 'percent', '$', '$', undefined, undefined];
+    assert.deepEqual(shownAs(report, ...names, 'ownShare'), expected);
+  });
+
+  it('can be stated together with a direction, changes no value, and survives in a stored report', async () => {
+    const body = bodyWith(
+      'plain = norm(x)',
+      'efficiency = asNumber(norm(x))',
+      'hits = asPercent(higherIsBetter(norm(x)))',
+      'fooShare = lowerIsBetter(asDollars(norm(x)))',
+    );
+    const columns = ['let part = asPercent(loss)', 'let bill = higherIsBetter(asDollars(plain))'];
+    const report = await reportOf(body, ...TRAINING, ...columns, 'chart bar(x: lr, y: part)');
+    const names = ['efficiency', 'hits', 'fooShare', 'part', 'bill'];
+    const expected = [undefined, 'percent', '$', 'percent', '$'];
+    assert.deepEqual(shownAs(report, ...names), expected);
+    assert.deepEqual(
+      names.map((name) => report.directions?.[name]),
+      [undefined, 'higher', 'lower', 'lower', 'higher'],
+    );
+    const [row] = report.rows;
+    assert.deepEqual(
+      names.map((name) => row[name]),
+      [row.plain, row.plain, row.plain, row.loss, row.plain],
+    );
+    assert.equal(report.charts[0].y.shownAs, 'percent');
+    assert.match(report.answer?.text ?? '', /[\d.]+ %/);
+    const { experiment, records } = runsOfReport(report);
+    assert.deepEqual(shownAs(createReport(experiment, records), ...names), expected);
+  });
+
+  it('is not stated by a function of the file with the same name', async () => {
+    const own = 'fn asPercent(v: real) = 100 * v';
+    const report = await reportOf(own, bodyWith('hits = asPercent(0.5)'), ...TRAINING, 'let part = asPercent(0.25)');
+    assert.deepEqual(shownAs(report, 'hits', 'part'), [undefined, undefined]);
+    assert.deepEqual([report.rows[0].hits, report.rows[0].part], [50, 25]);
+  });
+
+  it('cannot be stated for a part of a value, or for a value with a unit', async () => {
+    await expectIssues(`
+      experiment e {
+        allreduce 1 MB on ring(4, bandwidth: 1 GB/s) using ring
+        let a = 2 * asPercent(efficiency)
+                    ^^^^^^^^^^^^^^^^^^^^^ type/mismatch
+        let b = asDollars(time)
+                ^^^^^^^^^^^^^^^ type/mismatch
+      }`);
+  });
+
+  it('is in the record of every built-in metric that has a sign', () => {
+    const metrics = Object.values(METRIC_GROUPS).flatMap(({ metrics }): readonly MetricInfo[] => metrics);
+    for (const { name, unit, display = 'number' } of metrics)
+      if (unit === '') assert.equal(display, displayByName(name), name);
+  });
+});
