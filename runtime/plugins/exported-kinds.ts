@@ -170,6 +170,7 @@ export const HARDWARE_SETTINGS = [
   'gradient',
   'compressedSize',
   'compressionTime',
+  'aggregationSpeed',
   'price',
   'reachedBandwidth',
   'accelerator',

@@ -12,6 +12,7 @@ import { answersOfSearches, isPartial } from '../charts/drawing/search-answer.ts
 import { isSummary } from '../charts/tables/summary-table.ts';
 import { chartAnswer } from './answers/chart-answer.ts';
 import { COLLECTIVE, STEP, type Timed, timeAnswer } from './answers/collective-answer.ts';
+import { columnTrend } from './answers/column-trend.ts';
 import { withFabric } from './answers/fabric-answer.ts';
 import { withIdenticalPoints } from './answers/identical-points.ts';
 import { withBusiestLink, withOverloadWarning } from './answers/link-answer.ts';
@@ -79,10 +80,10 @@ export function withAnswer(
   const charts = tuned ?? (isDefault && drawn.length > 0 ? summary.charts(experiment, curves, drawn) : report.charts);
   if (points.length === 0) return completed(report, experiment, allFailed(report), charts);
   // The default curves of a training say no more than its last values.
-  const ofChart =
-    isDefault && isOperation('train', experiment.run)
-      ? undefined
-      : chartAnswer(charts.map((chart) => withShownValues(chart, experiment)));
+  const isTraining = isOperation('train', experiment.run);
+  const shown = charts.map((chart) => withShownValues(chart, experiment));
+  const trend = isTraining ? columnTrend(shown[0], experiment) : undefined;
+  const ofChart = isDefault && isTraining ? undefined : (chartAnswer(shown) ?? trend);
   const ofTuning = tuning && tunedAnswer(tuning, tunedTable(tuning), divergence({ points, results }));
   const found = ofTuning ?? summary.answer(experiment, results, points, ofChart);
   const answer = isOperation('allreduce', experiment.run)

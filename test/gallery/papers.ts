@@ -19,8 +19,8 @@ export interface Paper {
   readonly claim: string;
   result(at: ValuesAt): string;
   readonly size: string;
-  readonly verdict: 'Reproduced' | 'Reproduced at a smaller size' | 'Not reproduced';
-  readonly reason?: string;
+  /** The claims that our experiments confirm, contradict, and leave out. */
+  readonly verdict: { readonly holds: string; readonly fails?: string; readonly untested: string };
 }
 
 /** For results that do not depend on the seed. */
@@ -30,6 +30,13 @@ const exact = (values: readonly number[], decimals: number): string => mean([...
 function estimate(values: readonly number[], decimals: number): string {
   const interval = intervalOfMean(values);
   return `${exact(values, decimals)} ± ${(interval && Math.max(interval, 10 ** -decimals)).toFixed(decimals)}`;
+}
+
+/** The ratio of two independent means, with their relative confidence intervals added in quadrature. */
+function ratio(above: readonly number[], below: readonly number[]): string {
+  const value = mean([...above]) / mean([...below]);
+  const relative = Math.hypot(...[above, below].map((values) => intervalOfMean(values) / mean([...values])));
+  return `${value.toFixed(0)} ± ${(value * relative).toFixed(0)}`;
 }
 
 const points = (values: readonly number[]): string =>
@@ -55,35 +62,49 @@ export const PAPERS: readonly Paper[] = [
       return `${speedups('trees')} times as fast; with message-based flow control, ${speedups('treesInMessages')}. The simulation is deterministic, so there is no interval.`;
     },
     size: `${link("The authors' setting", 'papers/multitree')}: 64 ranks on a torus, flit by flit. Five of the seven gradients are reduced to 5 to 7 MB.`,
-    verdict: 'Reproduced at a smaller size',
-    reason:
-      'This holds for packet-based flow control. With messages, our speedups are [15 and 18 % higher](multitree.md#the-multitree-paper).',
+    verdict: {
+      holds: 'the speedups with packet-based flow control',
+      fails: 'the speedups with messages; ours are [15 and 18 % higher](multitree.md#the-multitree-paper)',
+      untested: 'five gradients at their full size',
+    },
   },
   {
     method: 'Asynchronous momentum SGD',
     example: 'async-momentum-pca',
     venue: 'NeurIPS 2018',
-    claim: 'The longer the delay of the gradients, the smaller the best momentum.',
+    claim:
+      'Up to a delay that shrinks as momentum grows, n workers are n times as fast. The longer the delay, the smaller the best momentum.',
     result(at) {
       const loss = (late: number, mu: number): string => estimate(at('momentum', 'score', { late, mu }), 2);
-      return `Loss with a momentum of 0.95 and of 0.5: ${loss(0, 0.95)} and ${loss(0, 0.5)} without delay; ${loss(16, 0.95)} and ${loss(16, 0.5)} with a delay of 16.`;
+      const speedup = (mu: number, n: number): string =>
+        ratio(at('speedup', 'arrival', { mu, n: 1 }), at('speedup', 'arrival', { mu, n }));
+      return `PCA: ${speedup(0.7, 100)} times as fast with 100 workers at a momentum of 0.7, and ${speedup(0.9, 25)} times with 25 at 0.9; twice as many are unstable. CNN loss with a momentum of 0.95 and of 0.5: ${loss(0, 0.95)} and ${loss(0, 0.5)} without delay; ${loss(16, 0.95)} and ${loss(16, 0.5)} with a delay of 16.`;
     },
-    size: `${link('A CNN of 28,000 weights', 'papers/momentum')} on 8,000 MNIST images; 5 seeds. Paper: a WideResNet on CIFAR-100.`,
-    verdict: 'Reproduced at a smaller size',
+    size: `PCA in 4 dimensions; 8 seeds. ${link('A CNN of 28,000 weights', 'papers/momentum')} on 8,000 MNIST images; 5 seeds. Paper: a WideResNet on CIFAR-100.`,
+    verdict: {
+      holds:
+        'linear speedup on PCA up to the stability limit, if messages take no time; more momentum tolerates less delay',
+      untested: 'the speedup of deep networks',
+    },
   },
   {
     method: 'Block-coordinate geometric median descent',
     example: 'bgmd',
     venue: 'AISTATS 2022',
     claim:
-      'Training survives 40 % corrupted workers, where SGD diverges: 88.3 % accuracy on Fashion-MNIST under noise, and 85.7 % under bit flips.',
+      'Training survives 40 % corrupted workers, where SGD diverges: 88.3 % accuracy on Fashion-MNIST under noise, and 85.7 % under bit flips. Blocks are much cheaper than the full geometric median.',
     result(at) {
       const accuracy = (rule: string, kind = 'additive'): string => percent(at('robust', 'score', { kind, rule }));
-      return `Test accuracy with \`memory: own\`: ${accuracy('perWorker20')} under noise, ${accuracy('perWorker', 'bitFlip(5)')} under bit flips. SGD stays at chance level. The median of all coordinates: ${accuracy('full')} and ${accuracy('full', 'bitFlip(5)')}.`;
+      const flops = (rule: string): readonly number[] => at('robustCost', 'aggregationFlops', { rule });
+      const saving = flops('fullMedian').map((value, seed) => value / flops('blockMedian')[seed]);
+      return `Test accuracy with \`memory: own\`: ${accuracy('perWorker20')} under noise, ${accuracy('perWorker', 'bitFlip(5)')} under bit flips. SGD stays at chance level. The median of all coordinates: ${accuracy('full')} and ${accuracy('full', 'bitFlip(5)')}, with ${estimate(saving, 1)} times ${link('the operations', 'papers/robust-cost')} under bit flips (200 steps, 3 seeds).`;
     },
     size: `${link('A CNN of 54,000 weights', 'papers/robust')} on 8,000 images, 300 steps; 5 seeds. Paper: 1.12 million weights, 60,000 images.`,
-    verdict: 'Reproduced at a smaller size',
-    reason: "This needs a memory per worker, as in the authors' program. The rule as printed fails under noise.",
+    verdict: {
+      holds: "robustness with a memory per worker, as in the authors' program; cheaper steps",
+      fails: 'robustness of the printed rule under noise; on the small model, any saving under noise',
+      untested: 'times on a GPU',
+    },
   },
   {
     method: 'Optimized random features',
@@ -94,10 +115,12 @@ export const PAPERS: readonly Paper[] = [
       const error = (law: string, m: number): string => percent(at('features', 'error', { law, m }));
       return `Error with 32 optimized features: ${error('optimized', 32)}. With 32 plain features: ${error('plain', 32)}; with 256: ${error('plain', 256)}.`;
     },
-    size: 'A square wave on 64 grid points; 8 seeds.',
-    verdict: 'Reproduced at a smaller size',
-    reason:
-      'The task was chosen to show the effect; on a step function, plain features are better. The quantum speedup is not tested.',
+    size: 'A square wave on 64 grid points; 16 seeds.',
+    verdict: {
+      holds: 'fewer features, on a task chosen to show the effect; exponential decay of the error',
+      fails: 'any advantage on a step function with few features',
+      untested: 'the quantum speedup',
+    },
   },
   {
     method: 'Non-gradient manifold networks',
@@ -109,8 +132,11 @@ export const PAPERS: readonly Paper[] = [
       return `Test accuracy after three iterations: ${accuracy('twoLayers', 'formulas')}, against ${accuracy('twoLayers', 'gradients')} after three full-batch Adam steps. Three epochs of mini-batch Adam: ${percent(at('manifoldAdam', 'testAccuracy'))}.`;
     },
     size: `${link('Two hidden layers', 'papers/manifold')} on 8,000 MNIST images of 14 x 14 pixels; 5 seeds.`,
-    verdict: 'Reproduced at a smaller size',
-    reason: 'It is no more accurate than ridge regression, and less accurate than mini-batch Adam.',
+    verdict: {
+      holds: 'learning in a few iterations',
+      fails: 'an advantage in accuracy over ridge regression or mini-batch Adam',
+      untested: 'training times',
+    },
   },
   {
     method: 'Equivariant Stein variational gradient descent',
@@ -124,8 +150,11 @@ export const PAPERS: readonly Paper[] = [
       return `Error of the mode weights: ${exact(error('equivariant'), 0)} by construction, against ${estimate(error('plain'), 2)}. Separation of rotated images, where 0.5 is chance: ${separation(true)} against ${separation(false)}.`;
     },
     size: `25 particles on four Gaussians, as in the paper; 12 seeds. ${link('An energy model', 'papers/energy')} of 14 x 14 pixels; 5 seeds.`,
-    verdict: 'Reproduced at a smaller size',
-    reason: "The paper's classifiers, molecules and generated images are not included.",
+    verdict: {
+      holds: 'less dependence on the initialization; better generalization to rotated images',
+      fails: 'equal quality with fewer particles',
+      untested: 'classifiers, molecules and generated images',
+    },
   },
   {
     method: 'Feedback alignment',
@@ -138,7 +167,10 @@ export const PAPERS: readonly Paper[] = [
       return `Test accuracy: ${accuracy('randomFeedback')}, against ${accuracy('backpropagation')} with backpropagation. Alignment: ${alignment('withDecay')} with decay, ${alignment('randomFeedback')} without.`;
     },
     size: `${link('1,000 hidden neurons', 'papers/feedback')} on 8,000 MNIST images of 14 x 14 pixels; 5 seeds. Paper: 28 x 28 pixels.`,
-    verdict: 'Reproduced at a smaller size',
+    verdict: {
+      holds: 'the error bound; alignment only with weight decay',
+      untested: 'the bound at several thousand neurons',
+    },
   },
   {
     method: 'Label-noise SGD',
@@ -150,8 +182,10 @@ export const PAPERS: readonly Paper[] = [
       return `From a bad minimum, the test accuracy rises by ${gain(0.2)} percentage points with label noise, and by ${gain(0)} without.`;
     },
     size: `${link('A ResNet of 78,000 weights', 'papers/noise')} on 1,000 Fashion-MNIST images; 5 seeds. Paper: ResNet-18 on CIFAR-10.`,
-    verdict: 'Reproduced at a smaller size',
-    reason: 'The gain is small, and plain SGD also improves slightly.',
+    verdict: {
+      holds: 'the drift to flat minima, at the predicted rate; the escape, but the gain is small',
+      untested: "the escape at the paper's size",
+    },
   },
   {
     method: 'Two-layer ReLU teacher and student',
@@ -164,7 +198,10 @@ export const PAPERS: readonly Paper[] = [
       return `With 16 neurons, ${found(16)} runs recover the teacher (log10 of the error: ${error(16)}). With 3 neurons, ${found(3)} do (${error(3)}).`;
     },
     size: 'A teacher with 3 neurons in 4 dimensions; 10 seeds. The claim is a theorem.',
-    verdict: 'Reproduced',
+    verdict: {
+      holds: 'recovery by wide students, in most runs',
+      untested: "the theorem's constants",
+    },
   },
   {
     method: 'DADAM^3, min-max over a network',
@@ -177,8 +214,11 @@ export const PAPERS: readonly Paper[] = [
       return `Energy distance to the real images: ${estimate(distance('paper'), 2)}, lower than with DOSG by ${estimate(lead, 2)}. Adam: ${estimate(distance('adaptive'), 2)}; SGD: ${estimate(distance('large'), 2)}.`;
     },
     size: `${link('A GAN on two digits', 'papers/gan')} of 7 x 7 pixels, 4 workers, equally tuned learning rates; 15 seeds.`,
-    verdict: 'Reproduced at a smaller size',
-    reason: `It is no better than tuned Adam or SGD, and on ${link('a game with a rare large gradient', 'papers/game')} it only equals DOSG. The update rule is a reconstruction.`,
+    verdict: {
+      holds: 'convergence if all workers have the same game; a lead over DOSG on the image GAN',
+      fails: `a lead over tuned Adam or SGD, or over DOSG on the small GAN and on ${link('a game with a rare large gradient', 'papers/game')}`,
+      untested: "the authors' own update rule; ours is a reconstruction",
+    },
   },
   {
     method: 'Continuized Nesterov and gossip',
@@ -191,6 +231,9 @@ export const PAPERS: readonly Paper[] = [
       return `log10 of the loss after 300 gradients: ${estimate(loss('continuizedNesterov'), 1)}; Nesterov ${exact(loss('nesterov(lr: 1, momentum: 0.8679)'), 1)}, gradient descent ${exact(loss('sgd(lr: 1)'), 1)}. log10 of the gossip error: ${error('continuizedGossip')} against ${error('randomizedGossip')}.`;
     },
     size: `A quadratic in 20 dimensions; 15 seeds. ${link('A ring of 32 workers', 'gossip-on-topologies')}; 8 seeds. The claims are theorems.`,
-    verdict: 'Reproduced',
+    verdict: {
+      holds: 'the rates, the bounds with noise, and faster gossip',
+      untested: 'large networks',
+    },
   },
 ];

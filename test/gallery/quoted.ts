@@ -14,6 +14,8 @@ export interface Quoted {
 export const QUOTED = {
   multitree: { file: 'papers/multitree', experiment: 'gradients', metrics: ['overRing', 'overRing2d'] },
   momentum: { file: 'papers/momentum', experiment: 'delays', metrics: ['score'] },
+  speedup: { file: 'async-momentum-pca', experiment: 'speedup', metrics: ['arrival'] },
+  robustCost: { file: 'papers/robust-cost', experiment: 'cost', metrics: ['aggregationFlops', 'testAccuracy'] },
   robust: { file: 'papers/robust', experiment: 'attacks', metrics: ['score'] },
   features: { file: 'optimized-random-features', experiment: 'classification', metrics: ['error'] },
   manifold: { file: 'papers/manifold', experiment: 'formulas', metrics: ['testAccuracy'] },

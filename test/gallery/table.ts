@@ -14,12 +14,12 @@ export function withPapers(page: string, runs = readRuns()): string {
     if (values.length > 0 && values.every((value) => typeof value === 'number')) return values;
     throw new Error(`expected values of \`${metric}\` at ${JSON.stringify(point)} in the stored runs of \`${name}\``);
   };
-  const rowOf = ({ method, example, venue, claim, result, size, verdict, reason }: Paper): readonly string[] => [
+  const rowOf = ({ method, example, venue, claim, result, size, verdict }: Paper): readonly string[] => [
     `[${method}](../../examples/${example}.syncline), ${venue}`,
     claim,
     result(valuesAt),
     size,
-    `**${verdict}**${reason ? `. ${reason}` : ''}`,
+    `**Holds:** ${verdict.holds}.${verdict.fails ? ` **Does not hold:** ${verdict.fails}.` : ''} **Not tested:** ${verdict.untested}.`,
   ];
   const head = ['paper', 'headline claim', 'our result', 'our size', 'verdict'];
   const rows = [head, head.map(() => '---'), ...PAPERS.map(rowOf)];

@@ -17,6 +17,7 @@ import { studentQuantile } from '../../base/expr/student-quantile.ts';
 import { formatQuantity, shownUnit } from '../../base/units/format.ts';
 import { compareCurves, levelText, pointOfMean } from '../sentences/best-curve.ts';
 import { bestSeries } from '../sentences/best-series.ts';
+import { linearScaling } from '../sentences/linear-scaling.ts';
 import { bestWords, leaders, quoted, ranked, tieWords } from '../sentences/ranking.ts';
 import { hasPositions } from './chart-forms.ts';
 import { drawnAxes, groupLabel } from './drawn-axes.ts';
@@ -42,6 +43,8 @@ export function answerOf(chart: ChartModel): string | undefined {
   if (chart.isDefault && chart.x.limits) return undefined;
   const series = comparedSeries(chart);
   if (isCurve) return chart.isDefault ? undefined : compareCurves(chart, series, goal);
+  const scaling = goal === 'high' ? linearScaling(chart, series) : undefined;
+  if (scaling) return scaling;
   if (chart.unreached?.length && series.length === 1 && series[0].points.length === 1)
     return onlyOne(chart, series[0].points[0]);
   if (series.length === 1 && drawnAxes(chart).groups) return bestGroup(chart, series[0].points, goal);

@@ -16,7 +16,7 @@ export const areEqual = (a: number, b: number): boolean =>
 const hasBand = ({ low, high }: ChartPoint): boolean => low !== high;
 
 /** Overlap does not depend on a constant in the metric, such as the minimum of a loss. */
-const areTied = (a: ChartPoint, b: ChartPoint): boolean =>
+export const areTied = (a: ChartPoint, b: ChartPoint): boolean =>
   hasBand(a) || hasBand(b)
     ? (a.low ?? a.y) <= (b.high ?? b.y) && (b.low ?? b.y) <= (a.high ?? a.y)
     : areEqual(a.y, b.y);

@@ -9,8 +9,12 @@ of one worker, computed at the iterate that the worker had. The delay of the gra
 \`staleness\` reports it.
 
 **Staleness** n - 1 on average for n equal workers with any distribution of compute times, if messages take no time. With constant
-times, every delay is n - 1; with exponential ones, delays have a geometric distribution, which has the same effect as momentum 1 - 1/n
-with step size lr / n.
+times, every delay is n - 1; with exponential ones, delays have a geometric distribution.
+
+**Is asynchrony momentum?** With geometric delays, the expected iterate follows momentum 1 - 1/n with step size lr / n (Mitliagkas et
+al.). Liu et al. dispute that asynchrony acts as momentum. In their analysis of streaming PCA, momentum m makes each step \`1 / (1 - m)\`
+times as effective and increases the error at the solution, while a moderate delay does neither. More momentum tolerates less delay:
+\`examples/async-momentum-pca.syncline\` shows where the speedup over the number of workers ends.
 
 **On a network** the server is defined by \`using parameterServer\`, and is a separate machine unless it is colocated. Earlier messages have priority on the server's link, and gradients wait if it is too slow. Workers send compressed gradients, and receive the whole model.
 
@@ -21,6 +25,13 @@ with step size lr / n.
       title: 'Asynchrony begets Momentum, with an Application to Deep Learning',
       venue: 'Allerton',
       year: 2016,
+    },
+    {
+      authors: 'T. Liu, S. Li, J. Shi, E. Zhou, T. Zhao',
+      title:
+        'Towards Understanding Acceleration Tradeoff between Momentum and Asynchrony in Nonconvex Stochastic Optimization',
+      venue: 'NeurIPS',
+      year: 2018,
     },
     {
       authors: 'J. Dean, G. S. Corrado, R. Monga, K. Chen, M. Devin, Q. V. Le, M. Z. Mao, and others',

@@ -42,7 +42,7 @@ speedup, is computed from their means. If one of the runs failed or has no value
   params: {
     x: {
       kind: 'figure',
-      doc: 'The horizontal quantity, usually an axis. The name `step` draws curves. With `measure trace`, or if `series` and `facet` name all axes, so do `epochs`, `flowTime`, `wallClock`, `bytesSent`, `bytesUploaded`, `bytesDownloaded` and `communicationRounds`.',
+      doc: 'The horizontal quantity, usually an axis. The name `step` draws curves. With `measure trace`, or if `series` and `facet` name all axes, so do `epochs`, `flowTime`, `wallClock`, `bytesSent`, `bytesUploaded`, `bytesDownloaded`, `communicationRounds` and `aggregationFlops`.',
     },
     y: {
       kind: 'figure',

@@ -60,8 +60,8 @@ coordinates that are zero for most workers never enter the memory. The selection
 workers can make the rule select unimportant columns, which delays training.
 
 **Cost** \`aggregationFlops\` counts the aggregator on k columns, 5 d operations for \`topK\`, and the column norms and memory: 4 b d for
-\`own\`, about 5 b d otherwise, and a median of all columns for \`median\`. This overhead limits the saving, however small the block is. The
-written forms count only their aggregator. The server stores b d values for \`own\`, and d otherwise. Workers send their full gradients.
+\`own\`, about 5 b d otherwise, and a median of all columns for \`median\`. This overhead limits the saving, however small the block is.
+The server stores b d values for \`own\`, and d otherwise. Workers send their full gradients.
 
 **Step size** With q = k/d and the largest curvature a, runs with a memory and \`random\` blocks are stable in the mean square for \`lr < 2
 q / ((2 - q) a)\`: a coordinate changes about every 1/q steps, by the sum of its gradients since then. Without a memory, or with q = 1,
@@ -90,7 +90,14 @@ optimizer blockMedianOwn(lr: positive, share: fraction = 0.1, aggregator: aggreg
   x      = x - aggregator([block * row for row in rows])
   memory = [(1 - block) * row for row in rows]
 }`,
-  writtenDifferences: [NEEDS_SYNCHRONOUS_WORKERS],
+  writtenDifferences: [
+    NEEDS_SYNCHRONOUS_WORKERS,
+    {
+      in: 'time',
+      settings: ['aggregationSpeed'],
+      doc: 'The text is charged only for its aggregator. The built-in version also counts the selection and the memory.',
+    },
+  ],
   cites: [
     {
       authors: 'A. Acharya, A. Hashemi, P. Jain, S. Sanghavi, I. S. Dhillon, U. Topcu',

@@ -51,7 +51,7 @@ label noise of standard deviation sigma, it decays by the factor \`exp(-lr^2 sig
       fold: 'last',
       doc: 'Half the squared residual, with the true label.',
     },
-    { name: 'sharpness', unit: '', fold: 'last', doc: 'Trace of the Hessian, u^2 + v^2.' },
+    { name: 'sharpness', unit: '', better: 'lower', fold: 'last', doc: 'Trace of the Hessian, u^2 + v^2.' },
     {
       name: 'imbalance',
       unit: '',

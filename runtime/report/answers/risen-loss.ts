@@ -50,8 +50,10 @@ export function risenLoss(training: {
   readonly points: readonly FinishedPoint[];
   readonly results: Results;
   readonly target: Target;
+  /** The metric of the first chart. */
+  readonly drawn?: Target;
 }): string | undefined {
-  const { points, results, target } = training;
+  const { points, results, target, drawn = target } = training;
   if (target.best !== 'low') return undefined;
   const risen = points.flatMap((point) => {
     // A divergence has its own sentence.
@@ -61,6 +63,8 @@ export function risenLoss(training: {
     // Results of earlier versions may have only the curve of the first seed.
     const runs = point.runs.slice(1).some(curveOf) ? point.runs : point.runs.slice(0, 1);
     const rise = riseOf(runs, target.metric, results);
+    // A run that starts at a loss of 0 studies something else, such as the drift between minima.
+    if (rise?.[0].step === 0 && rise[0].value === 0 && drawn.metric !== target.metric) return [];
     return rise ? [{ point, rise, nSeeds: runs.length }] : [];
   });
   if (risen.length === 0) return undefined;

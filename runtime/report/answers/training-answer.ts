@@ -27,7 +27,7 @@ export function trainingAnswer(
   ofChart: string | undefined,
 ): Answer | undefined {
   const training = { experiment, results, points, target: targetOf(experiment) };
-  const risen = risenLoss(training);
+  const risen = risenLoss({ ...training, drawn: drawnTarget(experiment) });
   const diverged = [divergence(training), risen].filter(Boolean).join(' ') || undefined;
   if (hasCondition(experiment)) {
     const { text, isWarning } = arrivals(training);

@@ -28,6 +28,12 @@ function isStatedDifference(one: Violation): boolean {
 export const EXCEPTIONS: Readonly<Record<string, (violation: Violation) => boolean>> = {
   'the reference page states that the text has other weights': (one) =>
     one.oracle === 'twins differ' && isOnlyLoss(one) && isStatedDifference(one),
+  'the operations of a body are not counted, so a written aggregator and the selection of a written BGMD take no time':
+    (one) =>
+      one.oracle === 'twins differ' &&
+      uses(one, 'aggregationSpeed') &&
+      (has(one, 'median', 'middle') || /bgmd/i.test(one.method)) &&
+      (one.detail.startsWith('elapsedTime') || followsClock(one)),
   'each call in a body draws its own initial factors for PowerSGD': (one) =>
     one.oracle === 'twins differ' &&
     isOnlyLoss(one) &&

@@ -88,6 +88,8 @@ export const SETTINGS: readonly Setting[] = [
   ...[
     TIMED,
     `${TIMED}, aggregator: median`,
+    `${TIMED}, aggregationSpeed: 1 GFLOP/s`,
+    `${TIMED}, aggregator: median, aggregationSpeed: 1 GFLOP/s`,
     `${TIMED}, corrupted: 25%, attack: signFlip, dataOwners: honest`,
     SPARSE,
     `${TIMED}, compressor: qsgd(64)`,

@@ -1,0 +1,26 @@
+/** The sentence of a first chart that draws one column over a numeric axis, of which the last metrics of a run say nothing. */
+import type { Experiment } from '../../api/plan.ts';
+import type { ChartModel, ChartPoint } from '../../api/report.ts';
+import { shownUnit } from '../../base/units/format.ts';
+import { groupLabel } from '../../charts/drawing/drawn-axes.ts';
+import { areTied } from '../../charts/sentences/ranking.ts';
+import { rounded } from './words.ts';
+
+/** `undefined` unless the line is monotonic, and its ends differ clearly. */
+export function columnTrend(chart: ChartModel | undefined, { axes, columns }: Experiment): string | undefined {
+  if (chart?.kind !== 'line' || chart.facets || chart.hasBounds || chart.unreached?.length) return undefined;
+  const { x, y } = chart;
+  const isOverAxis = axes.some((group) => group.axes.some(({ name }) => name === x.label));
+  const [line, ...others] = chart.series.filter(({ role }) => role === undefined);
+  if (!isOverAxis || !columns.some(({ name }) => name === y.label) || !line || others.length > 0) return undefined;
+  const { points } = line;
+  if (points.length < 2 || points.some((point) => typeof point.x !== 'number')) return undefined;
+  const [first, last] = [points[0], points[points.length - 1]];
+  const sign = Math.sign(last.y - first.y);
+  if (areTied(first, last) || points.some((point, i) => i > 0 && sign * (point.y - points[i - 1].y) < 0))
+    return undefined;
+  const text = (point: ChartPoint): string =>
+    `${rounded(point.y, shownUnit(y))} at ${x.label} = ${groupLabel(point.x, shownUnit(x))}`;
+  const end = points.find((point) => point.y === last.y) ?? last;
+  return `The ${y.label} ${sign > 0 ? 'rises' : 'falls'} from ${text(first)} to ${text(end)}${end === last ? '' : ' and above'}.`;
+}
