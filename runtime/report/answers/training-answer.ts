@@ -7,6 +7,7 @@ import { withCommas } from '../../base/units/format.ts';
 import { levelText } from '../../charts/sentences/best-curve.ts';
 import { type FinishedPoint, labelsOf, meanOf, type RankedPoint, ranked } from '../finished-points.ts';
 import type { Results } from '../results.ts';
+import { shownAsOf } from '../shown-units.ts';
 import { isIncomplete } from '../statistics/outcomes.ts';
 import { drawnTarget, hasCondition, isTimed, limitsOf, type Target, targetOf } from '../training-target.ts';
 import { risenLoss } from './risen-loss.ts';
@@ -26,14 +27,15 @@ export function trainingAnswer(
   points: readonly FinishedPoint[],
   ofChart: string | undefined,
 ): Answer | undefined {
-  const training = { experiment, results, points, target: targetOf(experiment) };
+  const shown = (target: Target): Target => ({ ...target, unit: shownAsOf(target.metric, experiment) ?? target.unit });
+  const training = { experiment, results, points, target: shown(targetOf(experiment)) };
   const risen = risenLoss({ ...training, drawn: drawnTarget(experiment) });
   const diverged = [divergence(training), risen].filter(Boolean).join(' ') || undefined;
   if (hasCondition(experiment)) {
     const { text, isWarning } = arrivals(training);
     return { text: [text, diverged].filter(Boolean).join(' '), ...((isWarning || diverged) && { isWarning: true }) };
   }
-  const drawn = { ...training, target: drawnTarget(experiment) ?? training.target };
+  const drawn = { ...training, target: shown(drawnTarget(experiment) ?? training.target) };
   const hasEnd = diverged === undefined || (experiment.charts.length === 0 && !(risen && results.grid.nPoints === 1));
   const end = ofChart ?? (hasEnd ? lastValues(drawn) : undefined);
   const text = [diverged, end].filter(Boolean).join(' ');

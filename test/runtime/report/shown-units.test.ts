@@ -51,6 +51,12 @@ describe('the display of a metric', () => {
     assert.deepEqual(shownAs(createReport(experiment, records), ...names), expected);
   });
 
+  it('is used by sentences about the target of a run', async () => {
+    const train = 'train quadratic([1]) with o(0.5) until left <= 0.25 within 9 steps';
+    const { answer } = await reportOf(bodyWith('left = asPercent(norm(x))'), train);
+    assert.match(answer?.text ?? '', /reached a left of 25 %/);
+  });
+
   it('is not stated by a function of the file with the same name', async () => {
     const own = 'fn asPercent(v: real) = 100 * v';
     const report = await reportOf(own, bodyWith('hits = asPercent(0.5)'), ...TRAINING, 'let part = asPercent(0.25)');
