@@ -21,7 +21,6 @@ import type { PluginRef } from '../runtime/api/plugin.ts';
 import type { RunInput } from '../runtime/api/run-input.ts';
 import { usesTorch } from '../runtime/api/torch.ts';
 import { usesPlugins } from '../runtime/host/plugins/uses-plugins.ts';
-import { builtinCatalog } from '../runtime/plugins/catalog.ts';
 import { answerAlgorithmBoxes } from './answer-algorithm-boxes.ts';
 import { answerExport } from './answer-export.ts';
 import { answerHints } from './answer-hints.ts';
@@ -94,10 +93,7 @@ export function prepareServer(host: ServerHost): { readonly services: SynclineSe
     const catalog = catalogs({ uri: URI.parse(uri) });
     const thinned = quick && answer.planned ? quickPlan(answer.planned, catalog) : {};
     const plan = answer.planned?.plan;
-    const candidates = catalog === builtinCatalog ? [] : (plan?.experiments ?? []);
-    const usingPlugins = candidates.filter((one) =>
-      usesPlugins({ version: PLAN_VERSION, experiments: [one] }, catalog),
-    );
+    const usingPlugins = plan?.experiments.filter((one) => usesPlugins({ ...plan, experiments: [one] }, catalog)) ?? [];
     const inputs = inputsOf(uri) ?? [];
     return {
       ...answer,

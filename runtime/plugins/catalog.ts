@@ -289,24 +289,22 @@ import { transformerBase } from './workloads/transformer-base.ts';
 
 /** Throws if two kinds of the same category have the same name. */
 export function createCatalog(kinds: readonly AnyDescriptor[]): Catalog {
-  const known = new Map<string, AnyDescriptor>();
+  const known = new Map<Category, Map<string, AnyDescriptor>>();
   for (const kind of kinds) {
-    const key = keyOf(kind.category, kind.name);
-    if (known.has(key)) {
+    const byName = known.get(kind.category) ?? new Map<string, AnyDescriptor>();
+    if (byName.has(kind.name)) {
       throw new Error(`expected one ${kind.category} of each name, found two called \`${kind.name}\``);
     }
-    known.set(key, kind);
+    known.set(kind.category, byName.set(kind.name, kind));
   }
   const find = <C extends Category>(category: C, name: string) =>
-    known.get(keyOf(category, name)) as KindsByCategory[C] | undefined;
+    known.get(category)?.get(name) as KindsByCategory[C] | undefined;
   const isBuiltIn = (category: Category, name: string): boolean => {
     const kind = find(category, name);
     return kind !== undefined && kind === builtinCatalog.find(category, name);
   };
   return { kinds, find, usualPlace, isBuiltIn };
 }
-
-const keyOf = (category: Category, name: string) => `${category} ${name}`;
 
 /** All built-in kinds, in the order of lists. */
 export const builtinCatalog: Catalog = createCatalog([

@@ -149,7 +149,8 @@ setFlagsFromString('--no-flush-bytecode');
 if (process.versions.v8.startsWith('11.')) setFlagsFromString('--interrupt-budget=500000');`;
 /**
  * Settings of V8 for the language server. The checker is much code that runs briefly, and with the default settings,
- * optimizing it takes as much processor time as running it. They must be set before the compiled code is loaded.
+ * optimizing it takes as much processor time as running it. The heap would also grow to four times its live objects.
+ * The settings must be made before the compiled code is loaded.
  */
 const SETTINGS_OF_SERVER = `if (require('node:worker_threads').isMainThread) {
   const { setFlagsFromString } = require('node:v8');
@@ -157,6 +158,7 @@ const SETTINGS_OF_SERVER = `if (require('node:worker_threads').isMainThread) {
   process.stdout;
   performance.now();
   setFlagsFromString('--no-parallel-scavenge');
+  setFlagsFromString('--heap-growing-percent=70');
   setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
   if (process.versions.v8.startsWith('11.')) setFlagsFromString('--interrupt-budget=500000');
 }

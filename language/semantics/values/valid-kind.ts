@@ -8,6 +8,7 @@ import { checkParamValue } from '../../../runtime/base/expr/check-param.ts';
 import { isKindValue, type Scope } from '../../../runtime/base/expr/evaluate.ts';
 import { boundValues } from '../../../runtime/bodies/bind-kinds.ts';
 import { descriptorIn } from '../../../runtime/bodies/kind-of-value.ts';
+import { createContentCache } from './content-cache.ts';
 import { findingsOf } from './kind-findings.ts';
 import { evaluateShared } from './shared-kinds.ts';
 
@@ -25,6 +26,9 @@ export const innerKinds = (args: KindValue['args']): KindValue[] => Object.value
 /** All points of an experiment share the values of its axes and of its constant kinds, such as a model with a hundred layers. */
 const known = new WeakMap<KindValue, { readonly catalog: Catalog; readonly kind: BoundKind | undefined }>();
 
+/** Equal values share one object, for which a written topology keeps its network. */
+const knownWithBody = createContentCache<BoundKind | undefined>();
+
 /** A kind value with its descriptor; `undefined` if a run would refuse it. */
 export function validKind<C extends Category>(
   category: C,
@@ -35,11 +39,13 @@ export function validKind<C extends Category>(
   if (!descriptor) return undefined;
   const before = known.get(value);
   if (before?.catalog === catalog) return before.kind as BoundKind<KindsByCategory[C]> | undefined;
-  const kind = hasValidValues(descriptor, value.args, catalog)
-    ? { descriptor, values: boundValues(value.args, catalog), label: value.label }
-    : undefined;
+  const bind = (): BoundKind | undefined =>
+    hasValidValues(descriptor, value.args, catalog)
+      ? { descriptor, values: boundValues(value.args, catalog), label: value.label }
+      : undefined;
+  const kind = value.body ? knownWithBody(catalog, [value], bind, value.body) : bind();
   known.set(value, { catalog, kind });
-  return kind;
+  return kind as BoundKind<KindsByCategory[C]> | undefined;
 }
 
 /** As `validKind`, for the value of an expression. */
