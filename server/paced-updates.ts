@@ -14,6 +14,7 @@ import { importedUri } from '../language/semantics/names/imported-uri.ts';
 import { isSynclineFile } from '../language/syncline-files.ts';
 import { importsOf } from '../language/with-imports.ts';
 import { CONFIG_NAME } from '../runtime/api/plugin.ts';
+import { filesInNewFolder } from './files-in-new-folder.ts';
 
 /** ms; builds up to this duration are not delayed. */
 const AT_ONCE = 100;
@@ -29,10 +30,12 @@ export class PacedUpdateHandler extends DefaultDocumentUpdateHandler {
   private readonly naming: (data: URI) => URI[];
   private readonly documents: LangiumDocuments;
   private readonly log: LogFault;
+  private readonly services: LangiumSharedServices;
 
   /** `watch` reports changes of files that the editor does not watch. */
   constructor(services: LangiumSharedServices, watch?: WatchFiles) {
     super(services);
+    this.services = services;
     this.log = faultLog(services);
     const builder = services.workspace.DocumentBuilder;
     const lock = services.workspace.WorkspaceLock;
@@ -111,11 +114,17 @@ export class PacedUpdateHandler extends DefaultDocumentUpdateHandler {
     const appeared = events.filter((event) => !isOurs(event) && event.type === FileChangeType.Created);
     const affected = [...naming, ...this.awaiting(appeared.map(({ uri }) => `${URI.parse(uri)}/`))];
     if (affected.length > 0) this.fireDocumentUpdate(affected, []);
+    for (const { uri } of appeared) void this.buildNewFolder(URI.parse(uri));
     this.onWatchedFilesChangeEmitter.fire({ changes: events });
     const ours = events.filter(isOurs);
     const urisOf = (areDeleted: boolean): URI[] =>
       ours.filter(({ type }) => (type === FileChangeType.Deleted) === areDeleted).map(({ uri }) => URI.parse(uri));
     if (ours.length > 0) this.fireDocumentUpdate(urisOf(false), urisOf(true));
+  }
+
+  private async buildNewFolder(uri: URI): Promise<void> {
+    const files = await filesInNewFolder(this.services, uri);
+    if (files.length > 0) this.fireDocumentUpdate(files, []);
   }
 
   /** Documents with a missing import in one of these folders. A folder that is moved into the workspace has no events for its files. */

@@ -1,5 +1,5 @@
 /** An editor for a folder on the disk, whose language server runs in the same process. */
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { PassThrough } from 'node:stream';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -27,6 +27,8 @@ export interface ProjectEditor {
   /** Edits an open file, or writes any other one as another program would. */
   write(name: string, text: string): Promise<void>;
   remove(name: string): Promise<void>;
+  /** Reports only the two paths, also for a folder. */
+  move(from: string, to: string): Promise<void>;
   /** The new texts by file. @throws the reason for a refusal */
   rename(name: string, offset: number, newName: string): Promise<Record<string, string>>;
   /** As `file:line`, sorted. */
@@ -95,6 +97,11 @@ export async function startProjectEditor(folder: string): Promise<ProjectEditor>
     remove(name) {
       rmSync(path.join(folder, name));
       return tell(name, FileChangeType.Deleted);
+    },
+    async move(from, to) {
+      renameSync(path.join(folder, from), path.join(folder, to));
+      await tell(from, FileChangeType.Deleted);
+      await tell(to, FileChangeType.Created);
     },
     async rename(name, offset, newName) {
       const params = { ...at(name, offset), newName };
