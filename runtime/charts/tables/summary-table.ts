@@ -77,7 +77,8 @@ function printedQuantity({ value, cells, summary }: TableQuantity, nColumns: num
     });
     return columnCells(entries, summary);
   });
-  return { title, columns, summary };
+  // An axis has the dollar sign at its ticks, which a table lacks.
+  return { title: value.shownAs === '$' ? `${title} [$]` : title, columns, summary };
 }
 
 const listed = (texts: readonly string[]): string =>

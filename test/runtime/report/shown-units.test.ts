@@ -4,6 +4,7 @@ import { METRIC_GROUPS } from '../../../language/semantics/operations/metric-gro
 import { displayByName } from '../../../runtime/api/display.ts';
 import type { ExperimentReport } from '../../../runtime/api/report.ts';
 import type { MetricInfo } from '../../../runtime/api/run.ts';
+import { isSummary, summaryTable } from '../../../runtime/charts/tables/summary-table.ts';
 import { runsOfReport } from '../../../runtime/host/records/bare-experiment.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
 import { expectIssues } from '../../language/marks.ts';
@@ -49,6 +50,17 @@ describe('the display of a metric', () => {
     assert.match(report.answer?.text ?? '', /[\d.]+ %/);
     const { experiment, records } = runsOfReport(report);
     assert.deepEqual(shownAs(createReport(experiment, records), ...names), expected);
+  });
+
+  it('is in the heading of a summary table', async () => {
+    const { charts } = await reportOf(
+      bodyWith(),
+      ...TRAINING,
+      'let bill = asDollars(loss)',
+      'chart table(row: lr, value: bill)',
+    );
+    const table = charts.find(isSummary) ?? assert.fail('no table');
+    assert.equal(summaryTable(table, table.summary).rows[0][1].text, 'bill [$]');
   });
 
   it('is used by sentences about the target of a run', async () => {
