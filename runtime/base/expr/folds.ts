@@ -3,11 +3,12 @@
  * (`max(gap, over: momentum)`). Evaluation, type checks, completion and hover use this table.
  */
 
-import { linearRegression, max, mean, median, min, quantile, sampleStandardDeviation } from 'simple-statistics';
+import { linearRegression, max, median, min, quantile } from 'simple-statistics';
 import { DISPLAYS, type Display } from '../../api/display.ts';
 import type { FunctionParam } from '../../api/function.ts';
 import { LINK_CLASSES, LINK_METRICS } from '../../api/link-metrics.ts';
 import { DIRECTIONS, type Direction } from '../../api/run.ts';
+import { sampleMean, standardDeviation } from '../numbers/sample-mean.ts';
 import { intervalOfMean } from './intervals.ts';
 
 export interface FoldInfo {
@@ -40,9 +41,6 @@ export const QUANTILE_PARAM: FunctionParam = {
   doc: 'The fraction of the values: 0.5 gives the median.',
 };
 
-export const standardDeviation = (values: readonly number[]): number =>
-  values.length < 2 ? 0 : sampleStandardDeviation([...values]);
-
 const DISPLAY_FUNCTIONS: Readonly<Record<Display, readonly [name: string, shown: string]>> = {
   percent: ['asPercent', 'as a percentage, so 0.76 is `76 %`'],
   dollars: ['asDollars', 'with a dollar sign'],
@@ -55,7 +53,7 @@ export const FOLDS: readonly FoldInfo[] = [
     doc: 'The mean. A metric without a function is already the mean over the repeats.',
     over: 'both',
     gives: 'same',
-    apply: (values) => mean([...values]),
+    apply: sampleMean,
   },
   {
     name: 'median',

@@ -2,9 +2,10 @@
 import { quantile } from 'simple-statistics';
 import type { Value } from '../../api/expr.ts';
 import type { FunctionParam, Signature } from '../../api/function.ts';
+import { standardDeviation } from '../numbers/sample-mean.ts';
 import { listCallName } from './call-names.ts';
 import { asNumber, describeValue, EvaluationError } from './evaluate.ts';
-import { QUANTILE_PARAM, standardDeviation } from './folds.ts';
+import { QUANTILE_PARAM } from './folds.ts';
 
 type List = readonly Value[];
 

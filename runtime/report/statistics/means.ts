@@ -1,6 +1,6 @@
 /** The means of metrics over the seeds of a point. */
-import { mean } from 'simple-statistics';
 import type { MetricAt, Missing } from '../../base/expr/point-scope.ts';
+import { sampleMean } from '../../base/numbers/sample-mean.ts';
 
 export type MetricOfRun = (point: number, metric: string, repeat: number) => number | Missing;
 
@@ -23,7 +23,7 @@ export function createMean(ofRun: MetricOfRun, nRepeats: number, mayLackRepeats:
       else if (!lost || (value.isUnreachable && !lost.isUnreachable)) lost = value;
     }
     if (lost) return lost;
-    return pending && !(mayLackRepeats && values.length > 0) ? pending : mean(values);
+    return pending && !(mayLackRepeats && values.length > 0) ? pending : sampleMean(values);
   };
 }
 
