@@ -279,7 +279,10 @@ export function createBackgroundChecks(
   });
   /** Callbacks that wait for the results of a document. */
   const waiting = new Map<string, (() => void)[]>();
-  const pending = new Set<string>();
+  /** The latest validation of each document whose results are not all published. */
+  const pending = new Map<string, object>();
+  /** Documents whose diagnostics lack a result. It can arrive, for another document, before their validation ends. */
+  const incomplete = new WeakSet<LangiumDocument>();
 
   const settle = (uri: string): void => {
     pending.delete(uri);
@@ -320,24 +323,28 @@ export function createBackgroundChecks(
   DocumentBuilder.onDocumentPhase(DocumentState.Validated, (document) => {
     const uri = document.uri.toString();
     const wanted = tasksOf(document);
-    const isComplete = wanted.every(({ key }) => queue.known(key));
+    const isComplete = !incomplete.has(document) && wanted.every(({ key }) => queue.known(key));
     const tree = document.parseResult;
-    pending.add(uri);
+    const latest = {};
+    pending.set(uri, latest);
     queue.want(uri, wanted, () => {
       if (isComplete) settle(uri);
-      else void publish(document, tree).finally(() => settle(uri));
+      else void publish(document, tree).finally(() => pending.get(uri) === latest && settle(uri));
     });
   });
 
   return {
     listTasks,
-    issuesOf: (document) =>
-      mergeByPlace(
+    issuesOf(document) {
+      incomplete.delete(document);
+      return mergeByPlace(
         tasksOf(document).flatMap(({ key, issuesOf }) => {
-          const found = queue.known(key)?.result;
-          return found === undefined ? [] : issuesOf(found);
+          const known = queue.known(key);
+          if (!known) incomplete.add(document);
+          return known?.result === undefined ? [] : issuesOf(known.result);
         }),
-      ),
+      );
+    },
     knowsAll: (document) => tasksOf(document).every(({ key }) => queue.known(key)),
     isFinished: (uri) => !pending.has(uri.toString()),
     forget,

@@ -94,7 +94,7 @@ function print(what: string, own: string, peer: string, ratio: number | undefine
 if (process.platform === 'linux') {
   const { values } = parseArgs({ options: { peer: { type: 'string' }, project: { type: 'string' } } });
   const released = values.peer ?? releasedBuild(PEER);
-  for (const project of [generatedProject(), projectOfExamples()]) {
+  for (const project of [generatedProject(), ...(released ? [projectOfExamples(PEER)] : [])]) {
     const { name, large, studies } = project;
     if (values.project && values.project !== name) continue;
     console.log(`${name}: a file of ${large.split('\n').length} lines, and a project of ${studies.length} files`);

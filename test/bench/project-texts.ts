@@ -1,5 +1,5 @@
 /** The projects of `large-projects.ts`: a generated one, and one made of the examples. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
 
 export interface Project {
   readonly name: string;
@@ -57,17 +57,19 @@ export function generatedProject(): Project {
   };
 }
 
+const git = (...args: string[]): string => execFileSync('git', args, { encoding: 'utf8' });
+
 /**
- * The examples that need no other file, and no `fn` with statements, which version 0.6.0 lacks. A shared constant scales
- * their bandwidths and compute times.
+ * The examples that need no other file, from a released commit, so that both servers accept them. A shared constant
+ * scales their bandwidths and compute times.
  */
-export function projectOfExamples(): Project {
+export function projectOfExamples(commit: string): Project {
   const shared = 'let commonFactor = 1.0\n';
-  const studies = readdirSync('examples')
-    .filter((name) => name.endsWith('.syncline'))
-    .sort()
-    .map((name) => readFileSync(`examples/${name}`, 'utf8'))
-    .filter((text) => !/^fn .*\{$/m.test(text) && !/"[\w./-]*[./]\w+\/?"/.test(text))
+  const studies = git('ls-tree', '--name-only', commit, 'examples/')
+    .split('\n')
+    .filter((file) => file.endsWith('.syncline'))
+    .map((file) => git('show', `${commit}:${file}`))
+    .filter((text) => !/"[\w./-]*[./]\w+\/?"/.test(text))
     .map((text) => text.replaceAll(/\b(bandwidth|computeTime): (?=\d)/g, '$1: commonFactor * '));
   return {
     name: 'examples',

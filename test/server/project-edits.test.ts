@@ -58,6 +58,8 @@ function edited(text: string, first: string, choose: Choose): string {
 }
 
 async function renameOne(editor: ProjectEditor, name: string, newName: string, choose: Choose): Promise<void> {
+  // The server must know of deleted files, or it would edit them.
+  await editor.problems();
   const offset = choose([...editor.textOf(name).matchAll(NAMES)])?.index ?? 0;
   const texts = await editor.rename(name, offset, newName).catch((error) => {
     assert.match(String(error), /is taken|cannot be renamed/);
