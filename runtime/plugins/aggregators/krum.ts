@@ -14,7 +14,7 @@ workers to tolerate (\`faulty\`). The result is the gradient with the smallest s
 
 **Noise** is not averaged, because the result is a single gradient. \`multiKrum\` averages several.
 
-**Cost** \`3 n (n - 1) d / 2\` operations for the distances, and n sorts of n numbers.
+**Cost** \`3 n (n - 1) d / 2\` operations for the distances, n sorts of n numbers, and \`n (n - faulty - 1) - 1\` for the scores and the choice.
 
 **Validated** against the scores of an exhaustive computation; with six of twenty gradients at a distance of 100, the result is one of
 the others.`,

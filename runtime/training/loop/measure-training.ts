@@ -101,9 +101,9 @@ const COMPRESSED_ALONE =
   'each worker compresses its vector alone, but averages are timed as if the workers compressed together and could sum their messages';
 
 const NO_AGGREGATION =
-  'the run called no aggregator, so `aggregationFlops` has no value and `aggregationSpeed` no effect; mixing with neighbors by weights is not counted';
+  'the run called no aggregator, so `aggregationFlops` has no value and `aggregationSpeed` no effect; asynchronous updates and mixing with neighbors by weights are not counted';
 
-const NO_STEP_FITS = 'the first step exceeds the budget, so the metrics are those of the starting point';
+const NO_STEP_FITS = 'the first step exceeds the budget, so the metrics describe the starting point';
 
 const NO_EPOCHS = '`epochs` has no value: the problem has no data set of known size';
 
