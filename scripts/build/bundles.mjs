@@ -159,7 +159,6 @@ const SETTINGS_OF_SERVER = `if (require('node:worker_threads').isMainThread) {
   performance.now();
   setFlagsFromString('--no-parallel-scavenge');
   setFlagsFromString('--heap-growing-percent=70');
-  setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
   if (process.versions.v8.startsWith('11.')) setFlagsFromString('--interrupt-budget=500000');
 }
 `;

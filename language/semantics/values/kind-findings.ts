@@ -11,8 +11,8 @@ import { bodiesIn } from '../../../runtime/bodies/watch/measures-in.ts';
 import { createContentCache, numberOf } from './content-cache.ts';
 import { hasValidArguments, innerKinds } from './valid-kind.ts';
 
-/** About 25 ms. */
-const STATEMENTS_WHILE_TYPING = 1_000_000;
+/** 15 to 35 ms, before the code is optimized. */
+const STATEMENTS_WHILE_TYPING = 500_000;
 
 /** Never reported. Checks that need the topology are skipped. */
 export const DEFERRED: Finding = { code: 'topology/too-large', severity: 'info', message: 'checked in the background' };
