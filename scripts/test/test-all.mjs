@@ -72,13 +72,13 @@ const UNIT_SETTINGS = [
  * named twice run twice.
  */
 const longest = 'test/language/fuzz.test.ts';
-/** Its time limit only measures the product while no other step competes for the processor. */
-const timed = 'test/language/fuzz-files.test.ts';
+/** Their time limits only measure the product while no other step competes for the processor. */
+const timed = ['test/language/fuzz-files.test.ts', 'test/server/blocks.test.ts'];
 const unitTests = ['test', 'examples']
   .flatMap((folder) =>
     readdirSync(folder, { recursive: true }).map((file) => `${folder}/${file.replaceAll('\\', '/')}`),
   )
-  .filter((file) => file.endsWith('.test.ts') && file !== longest && file !== timed);
+  .filter((file) => file.endsWith('.test.ts') && file !== longest && !timed.includes(file));
 /** The files are listed in a configuration, because a command line of Windows is too short for them. */
 const UNIT_CONFIG = 'out/unit.mocharc.json';
 const withoutVsCode = onlyUnit ? undefined : missingForVsCode();
@@ -122,7 +122,7 @@ const lists = [
       name: 'timed tests',
       needs: ['PyTorch', 'VS Code and Chromium', 'installation'],
       offline: true,
-      command: [node, ...UNIT_SETTINGS, mocha, '--reporter', reporter, timed],
+      command: [node, ...UNIT_SETTINGS, mocha, '--reporter', reporter, ...timed],
       results: 'out/timed.json',
     },
   ],
