@@ -29,7 +29,7 @@ export function elaborated(document: LangiumDocument, catalog: Catalog): Elabora
 }
 
 /**
- * The steps of `elaborated`, for a build that pauses between two declarations. If `postpone` accepts a table, the
+ * The steps of `elaborated`, for a build that pauses between them. If `postpone` accepts a table, the
  * result is provisional and is not cached.
  */
 export function* elaboration(

@@ -62,7 +62,11 @@ import { checkOptional } from './values/check-amount.ts';
 import { isDefined } from './values/elaborate-expression.ts';
 import { statedTraits } from './values/stated-traits.ts';
 
-export function elaborateExperiment(node: ast.Experiment, file: Context): Experiment | undefined {
+/** Pauses between its parts, because a large experiment takes longer than a key may wait. */
+export function* elaborateExperiment(
+  node: ast.Experiment,
+  file: Context,
+): Generator<void, Experiment | undefined, void> {
   const tables = {
     axisTypes: new Map(),
     axisValues: new Map(),
@@ -82,7 +86,9 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
   const groups = varied.map(({ group }) => group);
   for (const group of groups.filter(isDefined)) rememberValues(group, context);
 
+  yield;
   const columns = statements.filter(ast.isLetDeclaration).map((column) => columnOf(column, results));
+  yield;
   const operation = lineThatRuns(node, context);
   const engine = elaborateSetting('fidelity', node, context) ?? undefined;
   const overlap = elaborateSetting('overlap', node, context) ?? undefined;
@@ -100,10 +106,12 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
   const repeat = elaborateConstant('repeat', node, context, mayBeRandom);
   const measured = elaborateMeasures(node, context);
   const measures = ast.isTrain(operation) ? [...new Set(measuresOf(operation).map(({ name }) => name))] : [];
+  yield;
   const drawn = statements
     .filter(ast.isChart)
     .map((chart) => ({ node: chart, chart: elaborateChart(chart, node, results) }));
   const charts = drawn.map(({ chart }) => chart);
+  yield;
   const expected = statements.filter(ast.isExpect).map((node) => ({ node, claim: elaborateClaim(node, results) }));
   const claims = expected.map(({ claim }) => claim);
   const search = elaborateGoals(node, groups.filter(isDefined), results);
@@ -115,7 +123,9 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
   const size = { axes: groups, run, columns, repeat: repeat ?? 1, ...(search && { search }) };
   // The remaining checks would compile and run the bodies again for each trial.
   if (context.isTrial && trainsBody(size)) return undefined;
+  yield;
   checkRunCount(node, size, context);
+  yield;
   const lines = varied as { vary: ast.Vary; group: AxisGroup }[];
   checkOptional(node, run, lines, columns, context);
   const points = ast.isTrain(operation) ? checkTraining(operation, run as Train, lines, columns, context) : undefined;
@@ -124,11 +134,13 @@ export function elaborateExperiment(node: ast.Experiment, file: Context): Experi
     if (measured?.trace) checkTrace(node, run as Train, measured.trace.every, lines, columns, context);
   } else if (ast.isPretrain(operation)) checkPretraining(operation, run as Pretrain, lines, columns, context);
   else checkNetworks(operation as ast.AllReduce, run as AllReduce | WorkloadStep, lines, columns, context);
+  yield;
   checkFabric(operation, run, lines, columns, context);
   checkClaims(expected, lines, columns, context);
   for (const { node, claim } of expected)
     if (claim) checkSignificance(node, claim, columns, repeat, mayBeRandom, context);
   checkAxisValues({ operation, run, varied: lines, columns, claims: expected, charts: drawn }, context);
+  yield;
   checkOverlays(drawn, columns, context);
   const known = knownResults(node, run, lines, columns, measures, context);
   checkComparisons(expected, known, context);

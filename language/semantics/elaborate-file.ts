@@ -117,7 +117,7 @@ export function* elaborateFile(
   for (const [declaration, part] of parts) {
     yield;
     current = declaration;
-    part.plan = unlessBroken(declaration as ast.Declaration, context);
+    part.plan = yield* unlessBroken(declaration as ast.Declaration, context);
   }
   for (const [i, table] of tables.entries()) {
     for (const entry of [...table].slice(sizes[i]))
@@ -148,9 +148,9 @@ const isCircular = ({ issues }: Part): boolean => issues.some(({ code }) => code
  * Elaborates a declaration. A fault of a plugin becomes an issue at the kind that caused it, any other one at the
  * declaration.
  */
-function unlessBroken(declaration: ast.Declaration, context: Context): Experiment | undefined {
+function* unlessBroken(declaration: ast.Declaration, context: Context): Generator<void, Experiment | undefined, void> {
   try {
-    return elaborateOne(declaration, context);
+    return yield* elaborateOne(declaration, context);
   } catch (error) {
     const issue = error instanceof PluginFault ? brokenPlugin(error, declaration) : ownFault(error, declaration);
     context.reportOf(declaration)(issue);
@@ -160,9 +160,9 @@ function unlessBroken(declaration: ast.Declaration, context: Context): Experimen
   }
 }
 
-function elaborateOne(declaration: ast.Declaration, file: Context): Experiment | undefined {
+function* elaborateOne(declaration: ast.Declaration, file: Context): Generator<void, Experiment | undefined, void> {
   const context = { ...file, report: file.reportOf(declaration) };
-  if (ast.isExperiment(declaration)) return elaborateExperiment(declaration, context);
+  if (ast.isExperiment(declaration)) return yield* elaborateExperiment(declaration, context);
   elaborateImportable(declaration, context);
   return undefined;
 }

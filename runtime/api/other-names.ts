@@ -1,4 +1,5 @@
 /** The other names of a kind, a parameter or a metric. Reference, hover, search, completion and hints read them. */
+import { memoizeText } from './memoize-text.ts';
 
 export interface OtherNames {
   /**
@@ -21,8 +22,9 @@ export function partsOfKnownName(text: string): { readonly name: string; readonl
   return { name, program };
 }
 
-export const knownNamesOf = ({ knownAs = [] }: OtherNames): string[] =>
-  knownAs.map((text) => partsOfKnownName(text).name);
+const withoutProgram = memoizeText((text) => partsOfKnownName(text).name);
+
+export const knownNamesOf = ({ knownAs = [] }: OtherNames): string[] => knownAs.map(withoutProgram);
 
 export const otherNamesOf = (record: OtherNames & Aliased): string[] => [
   ...(record.aliases ?? []),
@@ -31,10 +33,13 @@ export const otherNamesOf = (record: OtherNames & Aliased): string[] => [
 ];
 
 /** Ignores case and separators. */
-const bare = (name: string): string => name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
+const bare = memoizeText((name) => name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, ''));
+const bareWithoutPrefix = memoizeText((name) => bare(name.replace(/^.*[a-z]\.(?=[a-z])/i, '')));
 
 /** Whether one of `names` is `name`, also without its prefix: `parallelism.tensor_parallel_degree`. */
-export const hasName = (names: readonly string[], name: string): boolean =>
-  names.some((one) => [one, one.replace(/^.*[a-z]\.(?=[a-z])/i, '')].map(bare).includes(bare(name)));
+export function hasName(names: readonly string[], name: string): boolean {
+  const wanted = bare(name);
+  return names.some((one) => bare(one) === wanted || bareWithoutPrefix(one) === wanted);
+}
 
 export const isCalled = (record: OtherNames & Aliased, name: string): boolean => hasName(otherNamesOf(record), name);

@@ -9,6 +9,7 @@ import { hasName, type OtherNames, otherNamesOf } from '../../../runtime/api/oth
 import { SETTINGS, type Setting } from '../../../runtime/api/settings.ts';
 import { isRequired } from '../../../runtime/api/statement-kinds.ts';
 import { code, orList } from '../issues.ts';
+import { createContentCache } from '../values/content-cache.ts';
 import { abbreviates, hasWords, haveSameWords, wordsOf } from './same-words.ts';
 
 /** Where the word was written. */
@@ -44,14 +45,21 @@ const CLAUSES: Partial<Record<Category, string>> = {
   metric: 'measure $',
 };
 
-export const isKnownAs = (name: string, record: OtherNames, word: string): boolean =>
-  [name, ...otherNamesOf(record)].some((one) => hasName([one], word) || haveSameWords(one, word));
+export function isKnownAs(name: string, record: OtherNames, word: string): boolean {
+  const names = [name, ...otherNamesOf(record)];
+  return hasName(names, word) || names.some((one) => haveSameWords(one, word));
+}
 
 const namesKind = (word: string, kind: AnyDescriptor): boolean =>
   isKnownAs(kind.name, kind, word) || abbreviates(word, kind.name);
 
 /** The kinds that can stand near a place, nearest first. */
-export function kindsNear({ category, used, catalog }: Place): readonly AnyDescriptor[] {
+export const kindsNear = (place: Place): readonly AnyDescriptor[] =>
+  knownNear(place.catalog, [place.category, place.used.join()], () => findKindsNear(place));
+
+const knownNear = createContentCache<readonly AnyDescriptor[]>();
+
+function findKindsNear({ category, used, catalog }: Place): readonly AnyDescriptor[] {
   const kindsOf = (categories: readonly Category[]) =>
     categories.flatMap((one) => catalog.kinds.filter((kind) => kind.category === one));
   const argumentsOf = (kinds: readonly AnyDescriptor[]) =>
@@ -129,6 +137,14 @@ const MAX_RELATED = 3;
 
 /** For an unknown kind that is not a typo. `undefined` if the catalog has nothing better than the `similar` names. */
 export function unknownKindHint(name: string, place: Place, similar: readonly string[]): string | undefined {
+  const inputs = [name, place.category, place.used.join(), similar.join()];
+  return knownHints(place.catalog, inputs, () => findUnknownKindHint(name, place, similar));
+}
+
+/** Each trial of a repair asks for the same names again. */
+const knownHints = createContentCache<string | undefined>();
+
+function findUnknownKindHint(name: string, place: Place, similar: readonly string[]): string | undefined {
   const { category, catalog } = place;
   const isOther = (kind: AnyDescriptor): boolean => kind.category !== category;
   const whole = kindHint(name, place, isOther) ?? argumentHint(name, place);

@@ -1,16 +1,17 @@
 /** Compares names by their words, in any order and form: `failedLinks` and `link failure`. */
+import { memoizeText } from '../../../runtime/api/memoize-text.ts';
 
 /** Words that do not change what a name means. */
 const FILLERS: ReadonlySet<string> = new Set(['n', 'num', 'number', 'of', 'use', 'enable', 'final', 'type']);
 /** Letters from which a word counts as an abbreviation of a longer one. */
 const MIN_ABBREVIATION = 4;
 
-export function wordsOf(name: string): readonly string[] {
+export const wordsOf = memoizeText((name): readonly string[] => {
   const words = name.match(/[A-Z]+(?![a-z])\d*|[A-Z]?[a-z]+\d*|\d+/g) ?? [];
   return words.map((word) => word.toLowerCase()).filter((word) => !FILLERS.has(word));
-}
+});
 
-const stemOf = (word: string): string => word.replace(/(?<=.{4})(?:ure|ing|ed|ion|er|or)?s?$/, '');
+const stemOf = memoizeText((word) => word.replace(/(?<=.{4})(?:ure|ing|ed|ion|er|or)?s?$/, ''));
 
 function isSameWord(a: string, b: string): boolean {
   const [short, long] = [stemOf(a), stemOf(b)].sort((x, y) => x.length - y.length);
