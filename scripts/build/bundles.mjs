@@ -148,18 +148,16 @@ setFlagsFromString('--no-flush-bytecode');
 // Other versions of V8 than that of Node 20 can print an error for this option.
 if (process.versions.v8.startsWith('11.')) setFlagsFromString('--interrupt-budget=500000');`;
 /**
- * Settings of V8 for the language server. The checker is much code that runs briefly, and with the default settings,
- * optimizing it takes as much processor time as running it. The heap would also grow to four times its live objects.
- * The settings must be made before the compiled code is loaded.
+ * Settings of V8 for the language server, whose heap would otherwise grow to four times its live objects. They must be
+ * made before the compiled code is loaded. The other settings of the command line would save processor time here too,
+ * but make keys wait longer.
  */
 const SETTINGS_OF_SERVER = `if (require('node:worker_threads').isMainThread) {
   const { setFlagsFromString } = require('node:v8');
   require('./runtime/host/process/load-compiled.ts');
   process.stdout;
   performance.now();
-  setFlagsFromString('--no-parallel-scavenge');
   setFlagsFromString('--heap-growing-percent=70');
-  if (process.versions.v8.startsWith('11.')) setFlagsFromString('--interrupt-budget=500000');
 }
 `;
 /** By the names of the parts that `build.mjs` accepts. Each is one bundle, except `suite`: mocha loads the tests inside VS Code file by file. */
