@@ -122,7 +122,7 @@ const lists = [
       name: 'timed tests',
       needs: ['PyTorch', 'VS Code and Chromium', 'installation'],
       offline: true,
-      command: [node, ...UNIT_SETTINGS, mocha, '--reporter', reporter, ...timed],
+      command: [node, ...UNIT_SETTINGS, mocha, '--exit', '--reporter', reporter, ...timed],
       results: 'out/timed.json',
     },
   ],
