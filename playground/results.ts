@@ -207,12 +207,18 @@ export function createResults({
         origin: { syncline: VERSION, file },
         store: 'page',
       });
-      const started = performance.now();
+      /** When the first worker was ready. On a slow device, loading it would make every experiment seem slow. */
+      let started: number | undefined;
       const session = startRunSession({
         experiment: name,
         file,
-        start: (onText, signal, onUnderway, onStop) =>
-          runPointsInWorkers(experiment, { startWorker, jobs: JOBS, onText, onUnderway, onStop, signal }),
+        start(write, signal, onUnderway, onStop) {
+          const onText = (lines: string): void => {
+            started ??= performance.now();
+            write(lines);
+          };
+          return runPointsInWorkers(experiment, { startWorker, jobs: JOBS, onText, onUnderway, onStop, signal });
+        },
         reader,
         onChange: ({ state }) => {
           if (views !== sender) return;
@@ -238,7 +244,7 @@ export function createResults({
       sender.show(viewOf(run));
       onState('running');
       void session.ended.then(({ state, report }) => {
-        run.isQuick = state === 'done' && performance.now() - started <= LONGEST_LIVE;
+        run.isQuick = state === 'done' && started !== undefined && performance.now() - started <= LONGEST_LIVE;
         followText();
         const isShown = current?.session === session && editor.file() === file && editor.text() === text;
         if (!isShown) return;
