@@ -10,7 +10,7 @@ than the gradients of workers with different data.
 
 **Breakdown point** Each corrupted worker can spoil one bucket, so as many are tolerated as \`rule\` tolerates among the buckets.
 
-**Cost** 2 n d operations, and those of \`rule\`.
+**Cost** 2 n d operations, plus the operations of \`rule\`.
 
 **Validated** with \`size: 1\` it equals \`rule\`, and with one bucket the mean.`,
   cites: [

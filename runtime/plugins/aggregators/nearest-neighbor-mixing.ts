@@ -12,7 +12,7 @@ data closer together. Ties go to the lower index, and a NaN distance counts as i
 
 **Breakdown point** the smaller of \`(faulty + 1) / n\` and that of \`rule\`.
 
-**Cost** \`3 n (n - 1) d / 2\` operations for the distances, n sorts, \`n (n - faulty) d\` for the means, and those of \`rule\`.
+**Cost** \`3 n (n - 1) d / 2\` operations for the distances, n sorts, \`n (n - faulty) d\` for the means, plus the operations of \`rule\`.
 
 **Validated** against a calculation by hand, and with infinite and NaN gradients.`,
   cites: [

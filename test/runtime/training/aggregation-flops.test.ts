@@ -85,7 +85,7 @@ describe('`aggregationFlops`', () => {
     }
   });
 
-  it('counts the calls of a body, but not those of its `measure` lines', async () => {
+  it('counts the calls of a body, but not the calls in its `measure` lines', async () => {
     const body = `optimizer o(rule: aggregator) {
       let all = gather(gradientAt(x))
       x = x - 0.01 * rule(all)
