@@ -130,8 +130,8 @@ export function prepareServer(host: ServerHost): { readonly services: SynclineSe
   connection.onRequest(PLAN_CHOICES_REQUEST, () => planChoices(catalogs({ uri: URI.parse('untitled:plan') })));
   answerRequests(connection, services, catalogs, flush);
   const start = (): void => {
-    // Lenses read the elaborated file, which the build makes in steps.
-    startLanguageServer(shared, { CodeLensProvider: DocumentState.Validated });
+    // Lenses and hovers read the elaborated file, which the build makes in steps.
+    startLanguageServer(shared, { CodeLensProvider: DocumentState.Validated, HoverProvider: DocumentState.Validated });
     answerHints(connection, shared);
   };
   return { services, start };

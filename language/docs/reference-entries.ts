@@ -40,22 +40,33 @@ export interface Entry {
 
 export function entriesOf(catalog: Catalog): Entry[] {
   return [
-    ...catalog.kinds.map((kind) => ({ ...named(kind.category, kind), markdown: pageOfKind(kind), record: kind })),
+    ...catalog.kinds.map((kind) => withPage({ ...named(kind.category, kind), record: kind }, () => withMetrics(kind))),
     ...Object.values(METRIC_GROUPS).flatMap(metricEntries),
     ...catalog.kinds.flatMap(({ name, metrics = [] }) => metricEntries({ of: name, where: `\`${name}\``, metrics })),
     ...functionEntries(catalog),
     ...variableEntries(),
-    ...MEASURE_KINDS.map((kind) => ({
-      ...named('measure', kind),
-      markdown: docs.describeStatementKind(kind, 'measure'),
-      record: kind,
-    })),
-    ...keywords().map((keyword) => ({
-      ...named('keyword', { name: keyword.word, summary: keyword.summary }),
-      markdown: docs.describeKeyword(keyword, catalog),
-    })),
-    ...TYPE_INFOS.map((type) => ({ ...named('type', type, type.doc), markdown: docs.describeTypeName(type) })),
+    ...MEASURE_KINDS.map((kind) =>
+      withPage({ ...named('measure', kind), record: kind }, () => docs.describeStatementKind(kind, 'measure')),
+    ),
+    ...keywords().map((keyword) =>
+      withPage(named('keyword', { name: keyword.word, summary: keyword.summary }), () =>
+        docs.describeKeyword(keyword, catalog),
+      ),
+    ),
+    ...TYPE_INFOS.map((type) => withPage(named('type', type, type.doc), () => docs.describeTypeName(type))),
   ];
+}
+
+/** The page is written when it is first read, because writing all pages takes longer than a key may wait. */
+function withPage(entry: Omit<Entry, 'markdown'>, write: () => string): Entry {
+  let page: string | undefined;
+  return {
+    ...entry,
+    get markdown() {
+      page ??= write();
+      return page;
+    },
+  };
 }
 
 interface Named {
@@ -74,21 +85,12 @@ function keywords() {
 }
 
 const metricEntries = ({ of, where, metrics }: MetricGroup): Entry[] =>
-  metrics.map((metric) => ({
-    ...named('metric', metric, metric.doc),
-    of,
-    markdown: `${docs.describeMetric(metric)}\n\nMetric of ${where}.`,
-    record: metric,
-  }));
-
-/** Each request for a page lists all entries, and writing the pages of the kinds takes most of its time. */
-const pages = new WeakMap<AnyDescriptor, string>();
-
-function pageOfKind(kind: AnyDescriptor): string {
-  const page = pages.get(kind) ?? withMetrics(kind);
-  pages.set(kind, page);
-  return page;
-}
+  metrics.map((metric) =>
+    withPage(
+      { ...named('metric', metric, metric.doc), of, record: metric },
+      () => `${docs.describeMetric(metric)}\n\nMetric of ${where}.`,
+    ),
+  );
 
 /** Adds the metrics to the page of a problem or an optimizer. */
 function withMetrics(kind: AnyDescriptor): string {

@@ -37,6 +37,7 @@ import {
   quickEstimate,
   roughTime,
 } from '../semantics/estimates/estimate-time.ts';
+import { finishedWithPauses } from '../semantics/estimates/run-steps.ts';
 import { paramAt } from '../semantics/expectation.ts';
 import { unitOfType } from '../semantics/types.ts';
 import { unaffectedPlanOf } from '../semantics/unaffected-experiments.ts';
@@ -68,6 +69,7 @@ interface Known {
   readonly nWorkers: number;
   /** Does slow work in another thread; `undefined` if it has no result. */
   readonly ask: <T>(work: PortableWork<Estimated, T>, experiment: Experiment) => Promise<T | undefined>;
+  readonly token: Cancellation.CancellationToken;
 }
 
 type Hint = InlayHint | undefined;
@@ -114,7 +116,7 @@ export class SynclineInlayHintProvider implements InlayHintProvider {
     const wanted = Object.entries(HINTS).filter(([kind]) => settings[kind as HintKind] !== false);
     const catalog = this.catalogs(document);
     const ask: Known['ask'] = (work, experiment) => this.resultOf(work, experiment, catalog, token);
-    const known = { catalog, file: elaborated(document, catalog), nWorkers: this.nWorkers, ask };
+    const known = { catalog, file: elaborated(document, catalog), nWorkers: this.nWorkers, ask, token };
     const { start, end } = range;
     const begun: (Hint | Promise<Hint>)[] = [];
     const visit = (node: AstNode): void => {
@@ -199,12 +201,14 @@ function valueCount(node: AstNode, { file }: Known): Hint {
 /**
  * `time ≥ 960 ns … 1.966 ms` after an all-reduce, `69.7 of 80 GB per GPU` after a `pretrain` line or one with sites.
  */
-function lowerBound(node: AstNode, { catalog, file, ask }: Known): Hint | Promise<Hint> {
-  const pretraining = (ast.isPretrain(node) || ast.isTrain(node)) && unaffectedPlanOf(node.$container, file);
-  if (pretraining) return behind(node.$cstNode, memoryText(pretraining, catalog));
-  const experiment = ast.isAllReduce(node) && !node.beside && unaffectedPlanOf(node.$container, file);
+function lowerBound(node: AstNode, { catalog, file, ask, token }: Known): Hint | Promise<Hint> {
+  if (!ast.isPretrain(node) && !ast.isTrain(node) && !ast.isAllReduce(node)) return undefined;
   const position = node.$cstNode?.range.end;
-  if (!experiment || !position || !isOperation('allreduce', experiment.run)) return undefined;
+  const experiment = unaffectedPlanOf(node.$container, file);
+  if (!experiment || !position) return undefined;
+  if (!ast.isAllReduce(node))
+    return finishedWithPauses(memoryText(experiment, catalog), token).then((label) => remarkAt(position, label));
+  if (node.beside || !isOperation('allreduce', experiment.run)) return undefined;
   return ask(LOWER_BOUND, experiment).then((label) => remarkAt(position, label));
 }
 

@@ -8,14 +8,15 @@ import type { Experiment } from '../../runtime/api/plan.ts';
 import { beforeRun, spreadPoints } from '../../runtime/base/expr/before-run.ts';
 import { EvaluationError, type Scope } from '../../runtime/base/expr/evaluate.ts';
 import { type DividedStep, dividedStep, stepOfSite } from '../../runtime/workloads/pretraining/divided-step.ts';
+import { finished } from '../semantics/estimates/run-steps.ts';
 import { validKindAt } from '../semantics/values/valid-kind.ts';
 
 /** Points that are evaluated; of a larger grid they are spread evenly. */
 const MOST_POINTS = 64;
 
 /** `69.7 of 85 GB per GPU`, or the smallest and the largest over the points; empty if no point can run. */
-export function memoryText(experiment: Experiment, catalog: Catalog): string {
-  const steps = stepsOf(experiment, catalog);
+export function* memoryText(experiment: Experiment, catalog: Catalog): Generator<void, string, void> {
+  const steps = yield* stepsOf(experiment, catalog);
   if (steps.length === 0) return '';
   const totals = steps.map(neededBy);
   const [least, most] = [Math.min(...totals), Math.max(...totals)].map(gigabytes);
@@ -26,7 +27,7 @@ export function memoryText(experiment: Experiment, catalog: Catalog): string {
 
 /** A table of the parts at the point that needs the least memory, and at the one that needs the most if they differ. */
 export function memoryTable(experiment: Experiment, catalog: Catalog): string | undefined {
-  const steps = stepsOf(experiment, catalog).toSorted((a, b) => neededBy(a) - neededBy(b));
+  const steps = finished(stepsOf(experiment, catalog)).toSorted((a, b) => neededBy(a) - neededBy(b));
   if (steps.length === 0) return undefined;
   const [least, most] = [steps[0], steps[steps.length - 1]];
   const shown = gigabytes(neededBy(least)) === gigabytes(neededBy(most)) ? [least] : [least, most];
@@ -72,24 +73,26 @@ const gigabytes = (bytes: number): string => (bytes / 1e9).toPrecision(3).replac
 /** A plan stays the same object until its experiment or the catalog changes. */
 const known = new WeakMap<Experiment, readonly DividedStep[]>();
 
-function stepsOf(experiment: Experiment, catalog: Catalog): readonly DividedStep[] {
-  const steps = known.get(experiment) ?? stepsAtPoints(experiment, catalog);
+function* stepsOf(experiment: Experiment, catalog: Catalog): Generator<void, readonly DividedStep[], void> {
+  const steps = known.get(experiment) ?? (yield* stepsAtPoints(experiment, catalog));
   known.set(experiment, steps);
   return steps;
 }
 
-function stepsAtPoints(experiment: Experiment, catalog: Catalog): readonly DividedStep[] {
+function* stepsAtPoints(experiment: Experiment, catalog: Catalog): Generator<void, readonly DividedStep[], void> {
   const { run } = experiment;
   const { grid, scopeAt } = beforeRun(experiment);
-  return spreadPoints(grid.nPoints, MOST_POINTS).flatMap((point): readonly DividedStep[] => {
+  const steps: DividedStep[] = [];
+  for (const point of spreadPoints(grid.nPoints, MOST_POINTS)) {
     try {
       const found = byOperation(DIVIDED_STEPS, run, scopeAt(point), catalog);
-      return found ? [found] : [];
+      if (found) steps.push(found);
     } catch (error) {
-      if (error instanceof EvaluationError) return [];
-      throw error;
+      if (!(error instanceof EvaluationError)) throw error;
     }
-  });
+    yield;
+  }
+  return steps;
 }
 
 /** `undefined` if nothing is divided, or if it does not fit. */

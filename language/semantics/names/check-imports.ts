@@ -11,7 +11,7 @@ import { exportsOf, wordFor } from './visible-declarations.ts';
 export function checkImports(model: ast.Model, context: Context): void {
   const taken = new Map<string, Taken>();
   for (const own of model.declarations.filter(ast.isImportable)) {
-    taken.set(keyOf(own), { where: `on line ${lineOf(own)}`, node: own });
+    taken.set(keyOf(own), { node: own });
   }
   for (const entry of model.imports) {
     const path = entry.file?.$refText;
@@ -47,10 +47,10 @@ export function checkImports(model: ast.Model, context: Context): void {
   }
 }
 
-/** A name that is already used: its position in words, and its declaration. */
+/** A name that is already used: its declaration, and the path from which it is imported. */
 interface Taken {
-  readonly where: string;
   readonly node: ast.Importable;
+  readonly path?: string;
 }
 
 function checkNames(entry: ast.Import, path: string, taken: Map<string, Taken>, context: Context): void {
@@ -66,11 +66,12 @@ function checkNames(entry: ast.Import, path: string, taken: Map<string, Taken>, 
     if (declaration.name === undefined || (names.length > 0 && !names.includes(declaration.name))) continue;
     const key = keyOf(declaration);
     const before = taken.get(key);
-    taken.set(key, before ?? { where: `on line ${lineOf(declaration)} of \`${path}\``, node: declaration });
+    taken.set(key, before ?? { node: declaration, path });
     // The same declaration imported twice is no clash.
     if (!before || isSameDeclaration(before.node, declaration)) continue;
     const spot = entry.names.find(({ target }) => target?.$refText === declaration.name) ?? entry;
-    const message = `${key.split(' ')[0]} \`${declaration.name}\` of \`${path}\` is already declared ${before.where}`;
+    const where = `on line ${lineOf(before.node)}${before.path ? ` of \`${before.path}\`` : ''}`;
+    const message = `${key.split(' ')[0]} \`${declaration.name}\` of \`${path}\` is already declared ${where}`;
     const hint = 'rename one of them, or import only the names that you need';
     const related = [
       { node: before.node, message: 'the existing declaration' },

@@ -65,12 +65,24 @@ export function contentOf(input: Input): string {
 
 /** Points often build new kinds around the same large argument, such as a workload, whose key is then reused. */
 function newContentOf(input: object): string {
-  if (!('category' in input && 'args' in input)) return keyOf(input, withoutBodies);
-  const { args, ...rest } = input as KindValue;
-  const parts = Object.entries(args).map(
-    ([name, value]) => `${name}:${typeof value === 'object' ? contentOf(value) : keyOf(value, withoutBodies)}`,
-  );
-  return `${keyOf(rest, withoutBodies)}(${parts.join()})`;
+  if (isKind(input)) {
+    const { args, ...rest } = input;
+    return keyOf(rest, withoutBodies) + contentOfParts(args);
+  }
+  const hasKinds = !Array.isArray(input) && Object.values(input).some(isKind);
+  return hasKinds ? contentOfParts(input) : keyOf(input, withoutBodies);
+}
+
+const isKind = (part: unknown): part is KindValue =>
+  typeof part === 'object' && part !== null && 'category' in part && 'args' in part;
+
+/** The key of a record, such as the arguments of a kind, from the keys of its parts. */
+function contentOfParts(input: object): string {
+  const parts = Object.entries(input).map(([name, part]) => {
+    const isShared = typeof part === 'object' && name !== 'body';
+    return `${name}:${isShared ? contentOf(part) : keyOf({ [name]: part }, withoutBodies)}`;
+  });
+  return `(${parts.join()})`;
 }
 
 /** A body stays the same object until its declaration is affected by an edit. */
