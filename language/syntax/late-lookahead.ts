@@ -18,8 +18,8 @@ interface Strategy {
 /** Private fields of Chevrotain's parser, which Langium's parser wraps. */
 interface Wrapped {
   lookaheadStrategy: Strategy;
-  /** By rule and place: the tokens that can follow there. */
-  resyncFollows: unknown;
+  /** The tokens that can follow at a place in a rule. Only called after an error. */
+  getFollowSetFromFollowKey(key: unknown): unknown;
   /** Runs a phase of the preparation. */
   TRACE_INIT<T>(phase: string, run: () => T): T | undefined;
 }
@@ -57,22 +57,15 @@ export function createParserWithLateLookahead(services: LangiumCoreServices): La
     else return runPhase.call(wrapper, phase, run) as ReturnType<typeof run>;
     return undefined;
   };
+  // An accessor for the result would turn the parser into a dictionary, whose properties V8 reads slowly.
+  const getFollows = wrapper.getFollowSetFromFollowKey;
+  wrapper.getFollowSetFromFollowKey = (key) => {
+    findFollows?.();
+    findFollows = undefined;
+    return getFollows.call(wrapper, key);
+  };
   parser.finalize();
   // Chevrotain does this before it adds and removes a hundred methods, each of which then takes as long as all of them.
   makeFast?.();
-  if (findFollows) setWhenRead(wrapper, 'resyncFollows', findFollows);
   return parser;
-}
-
-/** `set` assigns the property, at its first use. */
-function setWhenRead<T extends object>(target: T, property: keyof T, set: () => void): void {
-  const own = { configurable: true, enumerable: true };
-  Object.defineProperty(target, property, {
-    ...own,
-    get: () => {
-      Object.defineProperty(target, property, { ...own, writable: true, value: undefined });
-      set();
-      return target[property];
-    },
-  });
 }
