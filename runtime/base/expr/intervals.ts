@@ -1,9 +1,10 @@
 /** 95 % confidence intervals over seeds, by Student's t: of a mean, and of any figure that is computed from means. */
 
-import { max, mean, min, sampleStandardDeviation } from 'simple-statistics';
+import { max, min } from 'simple-statistics';
 import type { Spread } from '../../api/chart.ts';
 import type { Expr } from '../../api/expr.ts';
 import type { Column } from '../../api/plan.ts';
+import { sampleMean, standardDeviation } from '../numbers/sample-mean.ts';
 import { studentQuantile } from './student-quantile.ts';
 import { partsOf } from './walk.ts';
 
@@ -11,15 +12,13 @@ import { partsOf } from './walk.ts';
 export function spreadOf(values: number[]): Spread {
   const range = { min: min(values), max: max(values) };
   if (range.min === range.max) return { mean: range.min, std: 0, ci95: 0, ...range };
-  return { mean: mean(values), std: sampleStandardDeviation(values), ci95: intervalOfMean(values), ...range };
+  return { mean: sampleMean(values), std: standardDeviation(values), ci95: intervalOfMean(values), ...range };
 }
 
 /** Half the width of the interval of the mean. NaN for a single value. */
 export function intervalOfMean(values: readonly number[]): number {
   if (values.length < 2) return Number.NaN;
-  // The mean of equal numbers can be rounded to another one.
-  if (values.every((value) => value - values[0] === 0)) return 0;
-  return (sampleStandardDeviation([...values]) / Math.sqrt(values.length)) * studentQuantile(values.length - 1);
+  return (standardDeviation(values) / Math.sqrt(values.length)) * studentQuantile(values.length - 1);
 }
 
 /**
