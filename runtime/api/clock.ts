@@ -6,6 +6,7 @@
 import type { Barrier } from './barrier.ts';
 import type { State } from './method.ts';
 import type { Layer } from './problem.ts';
+import type { Aggregator } from './team.ts';
 import type { Product } from './workload.ts';
 
 export interface Clock {
@@ -82,10 +83,10 @@ export interface Clock {
 /** Adds up `aggregationFlops`, and charges their time if the workers have an `aggregationSpeed`. */
 export interface AggregationMeter {
   /**
-   * Reports one aggregation. `flops` is NaN or `undefined` if the aggregator does not count its operations. `workers` wait
-   * for the result; all if absent.
+   * Reports the latest call of an aggregator, or a number of operations that is proportional to the dimension. `workers`
+   * wait for the result; all if absent.
    */
-  add(flops: number | undefined, workers?: readonly number[]): void;
+  add(work: Pick<Aggregator, 'flops' | 'fixedFlops'> | number, workers?: readonly number[]): void;
 }
 
 export interface Served {

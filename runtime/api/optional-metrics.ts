@@ -45,7 +45,7 @@ export const OPTIONAL_METRICS = [
     needs: ['workers'],
     better: 'lower',
     isCumulative: true,
-    doc: "Operations of all aggregations so far, with the iterations that they needed, and with the selection and memory of `bgmd`. An addition, multiplication, division or comparison counts 1, and a sort of n values `n log2(n)`, rounded up. Counts scale to the size in the workers' `gradient`. In a body, only `average` and calls of aggregators count. No value if an aggregator has a body, if workers are asynchronous, or if they only mix with neighbors by weights. The workers' `aggregationSpeed` turns it into time.",
+    doc: "Operations of all aggregations so far, with the iterations that they needed, and with the selection and memory of `bgmd`. An addition, multiplication, division or comparison counts 1, and a sort of n values `n log2(n)`, rounded up. Operations per coordinate are scaled to the size in the workers' `gradient`. In a body, only `average` of a vector and calls of aggregators count. No value if an aggregator has a body, if workers are asynchronous, or if they only mix with neighbors by weights. The workers' `aggregationSpeed` turns it into time.",
   },
   {
     name: 'validationLoss',

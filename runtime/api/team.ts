@@ -46,6 +46,8 @@ export interface Aggregator {
    * `aggregationFlops`, and the aggregator takes no time.
    */
   flops?(): number;
+  /** The part of `flops` that does not grow with the dimension, and is not scaled to the workers' `gradient`. */
+  readonly fixedFlops?: number;
 }
 
 export interface AggregatorDescriptor<P extends Params = Params> extends Descriptor<P> {

@@ -58,6 +58,7 @@ than the gradients of workers with different data.
       state: inner.state,
       unfinished: () => inner.unfinished?.() ?? 0,
       flops: () => 2 * nWorkers * dimension + (inner.flops?.() ?? Number.NaN),
+      fixedFlops: inner.fixedFlops,
       combine(rows, out) {
         for (let worker = 0; worker < nWorkers; worker++) {
           const position = random.integer(worker + 1);

@@ -21,7 +21,7 @@ coordinates at every step.
 **Weights** of \`average(v, weight: w)\`: the weighted mean of the clipped differences.
 The breakdown point is then a fraction of the total weight.
 
-**Cost** \`(6 n + 2) d\` operations per iteration.
+**Cost** \`(6 n + 2) d\` operations per iteration, and a \`median\` for \`center: median\`.
 
 **Validated** against the formula; without clipping, one iteration is the mean.`,
   cites: [

@@ -22,7 +22,7 @@ with a corrupted share p, each iteration reduces the distance by about \`1 - p /
 **Weights** of \`average(v, weight: w)\`: each distance is multiplied by its weight, as in RFA.
 The breakdown point is then a fraction of the total weight.
 
-**Cost** a \`median\` for the start, and \`(6 n + 4) d\` operations per iteration. \`aggregationFlops\` counts the iterations that a run needs.
+**Cost** a \`median\` for the start, \`(6 n + 4) d\` operations per iteration, and \`(6 n + 2) d\` to test the result. \`aggregationFlops\` counts the iterations that a run needs.
 
 **Validated**: no nearby point has a smaller sum of distances. Shifting, rotating or scaling all gradients does the same to the result,
 within 1e-8. In one dimension, it is the median. With 45 and 49 of 100 points at a distance of a million, it stays within 50 of the

@@ -1,6 +1,7 @@
 /** Selects the gradient that is closest to most of the others. */
 import { defineAggregator } from '../../api/team.ts';
-import { checkFaulty, createKrumScores, FAULTY_PARAM, krumFlops, krumWork } from './shared/krum-scores.ts';
+import { distanceFlops } from './shared/flops.ts';
+import { checkFaulty, createKrumScores, FAULTY_PARAM, krumWork, scoreFlops } from './shared/krum-scores.ts';
 
 export const krum = defineAggregator({
   name: 'krum',
@@ -35,9 +36,11 @@ the others.`,
   build: ({ faulty }, { nWorkers, dimension }) => {
     const scoresOf = createKrumScores(nWorkers, faulty);
     const scores = new Float64Array(nWorkers);
+    const fixedFlops = scoreFlops(nWorkers, faulty) + nWorkers - 1;
     return {
       state: {},
-      flops: () => krumFlops(nWorkers, dimension, faulty) + nWorkers - 1,
+      flops: () => distanceFlops(nWorkers, dimension) + fixedFlops,
+      fixedFlops,
       combine(rows, out) {
         scoresOf(rows, scores);
         let best = 0;

@@ -1,8 +1,8 @@
 /** The mean of the gradients that are closest to most of the others. */
 import { defineAggregator } from '../../api/team.ts';
 import { topKIndices } from '../../training/index.ts';
-import { selectionFlops } from './shared/flops.ts';
-import { checkFaulty, createKrumScores, FAULTY_PARAM, krumFlops, krumWork } from './shared/krum-scores.ts';
+import { distanceFlops, selectionFlops } from './shared/flops.ts';
+import { checkFaulty, createKrumScores, FAULTY_PARAM, krumWork, scoreFlops } from './shared/krum-scores.ts';
 
 export const multiKrum = defineAggregator({
   name: 'multiKrum',
@@ -15,7 +15,7 @@ f\`, the largest number that can exclude all corrupted ones. With one selected g
 
 **Needs** \`n >= 2 f + 3\` and \`selected <= n - f\`; other values are an error.
 
-**Cost** as \`krum\`, and d operations for each selected gradient.
+**Cost** the distances and sorts of \`krum\`, \`n (n - faulty + 3)\` operations for the scores and the choice, and d for each selected gradient.
 
 **Validated** with one selected gradient it equals \`krum\`, and with all it equals the mean, bit for bit; with six of twenty gradients at a distance of 100 it is the
 mean of the others.`,
@@ -57,9 +57,11 @@ mean of the others.`,
     const scores = new Float64Array(nWorkers);
     const scratch = new Float64Array(nWorkers);
     const chosen = new Int32Array(nChosen(selected, faulty, nWorkers));
+    const fixedFlops = scoreFlops(nWorkers, faulty) + selectionFlops(nWorkers);
     return {
       state: {},
-      flops: () => krumFlops(nWorkers, dimension, faulty) + selectionFlops(nWorkers) + chosen.length * dimension,
+      flops: () => distanceFlops(nWorkers, dimension) + chosen.length * dimension + fixedFlops,
+      fixedFlops,
       combine(rows, out) {
         scoresOf(rows, scores);
         for (let row = 0; row < nWorkers; row++) scores[row] = -scores[row];

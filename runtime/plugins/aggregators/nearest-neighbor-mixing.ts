@@ -1,6 +1,6 @@
 /** Replaces each gradient by the mean of its nearest neighbors before another rule aggregates them. */
 import { defineAggregator } from '../../api/team.ts';
-import { neighborFlops } from './shared/flops.ts';
+import { distanceFlops, neighborFlops } from './shared/flops.ts';
 import { krumWork, writeSquaredDistances } from './shared/krum-scores.ts';
 
 export const nearestNeighborMixing = defineAggregator({
@@ -56,10 +56,12 @@ data closer together. Ties go to the lower index, and a NaN distance counts as i
     const distances = new Float64Array(nWorkers * nWorkers);
     const mixed = new Float64Array(nWorkers * dimension);
     const order = Array.from({ length: nWorkers }, (_, worker) => worker);
+    const ownFlops = distanceFlops(nWorkers, dimension) + neighborFlops(nWorkers) + nNeighbors * mixed.length;
     return {
       state: inner.state,
       unfinished: () => inner.unfinished?.() ?? 0,
-      flops: () => neighborFlops(nWorkers, dimension) + nNeighbors * mixed.length + (inner.flops?.() ?? Number.NaN),
+      flops: () => ownFlops + (inner.flops?.() ?? Number.NaN),
+      fixedFlops: neighborFlops(nWorkers) + (inner.fixedFlops ?? 0),
       combine(rows, out) {
         writeSquaredDistances(rows, nWorkers, distances);
         for (let k = 0; k < distances.length; k++) if (Number.isNaN(distances[k])) distances[k] = Infinity;

@@ -60,7 +60,7 @@ coordinates that are zero for most workers never enter the memory. The selection
 workers can make the rule select unimportant columns, which delays training.
 
 **Cost** \`aggregationFlops\` counts the aggregator on k columns, 5 d operations for \`topK\`, and the column norms and memory: 4 b d for
-\`own\`, about 5 b d otherwise, and a median of all columns for \`median\`. This overhead limits the saving, however small the block is.
+\`own\`, and otherwise b (5 d + 2 k), plus d for \`mean\`, or 2 d and a median of all columns for \`median\`. This overhead limits the saving, however small the block is.
 The server stores b d values for \`own\`, and d otherwise. Workers send their full gradients.
 
 **Step size** With q = k/d and the largest curvature a, runs with a memory and \`random\` blocks are stable in the mean square for \`lr < 2
@@ -95,7 +95,7 @@ optimizer blockMedianOwn(lr: positive, share: fraction = 0.1, aggregator: aggreg
     {
       in: 'time',
       settings: ['aggregationSpeed'],
-      doc: 'The text is charged only for its aggregator. The built-in version also counts the selection and the memory.',
+      doc: 'The text is charged only for its aggregator, on all d columns; only `geometricMedian` skips columns of zeros. The built-in version counts the aggregator on the block, the selection and the memory.',
     },
   ],
   cites: [
@@ -264,7 +264,8 @@ optimizer blockMedianOwn(lr: positive, share: fraction = 0.1, aggregator: aggreg
           figures[0] = shareOff(squares, block);
           memory.take(rows, rate, block, blockRows);
           combiner.combine(blockRows, step);
-          aggregations?.add(overheadFlops + (combiner.flops?.() ?? Number.NaN));
+          aggregations?.add(overheadFlops);
+          aggregations?.add(combiner);
           for (let i = 0; i < block.length; i++) x[block[i]] -= step[i];
           if (momentum === 0) return;
           for (let j = 0; j < dimension; j++) velocity[j] *= momentum;

@@ -36,12 +36,15 @@ export function createAggregationMeter({ channels, speed, scale, server }: Aggre
   return {
     state: { aggregationFlops: total },
     total: () => total[0],
-    add(flops = Number.NaN, workers = everyone) {
-      total[0] += scale * flops;
+    add(work, workers = everyone) {
+      const counted = typeof work === 'number' ? work : (work.flops?.() ?? Number.NaN);
+      const fixed = typeof work === 'number' ? 0 : (work.fixedFlops ?? 0);
+      const flops = fixed + scale * (counted - fixed);
+      total[0] += flops;
       if (scale !== 1) notes.add(SCALED);
       if (Number.isNaN(flops)) notes.add(NOT_COUNTED);
-      else if (server) pending[0] += scale * flops;
-      else for (const worker of workers) pending[worker] += scale * flops;
+      else if (server) pending[0] += flops;
+      else for (const worker of workers) pending[worker] += flops;
     },
     endStep() {
       if (speed === undefined) return;

@@ -50,6 +50,7 @@ export function createArrival(
       isShared = clock.hasReduced() || step === 0;
       if (!ends || isShared) return;
       clock.reduce();
+      clock.aggregations?.add(rows.length);
       clock.endStep?.();
       meanOfColumns(rows, nRows, common);
       for (let at = 0; at < rows.length; at += dimension) rows.set(common, at);

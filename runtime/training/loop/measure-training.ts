@@ -101,7 +101,7 @@ const COMPRESSED_ALONE =
   'each worker compresses its vector alone, but averages are timed as if the workers compressed together and could sum their messages';
 
 const NO_AGGREGATION =
-  'the run called no aggregator, so `aggregationFlops` has no value and `aggregationSpeed` no effect; asynchronous updates and mixing with neighbors by weights are not counted';
+  'the run called no aggregator, so `aggregationFlops` has no value and `aggregationSpeed` no effect; asynchronous updates, mixing with neighbors by weights and averages of scalars are not counted';
 
 const NO_STEP_FITS = 'the first step exceeds the budget, so the metrics describe the starting point';
 

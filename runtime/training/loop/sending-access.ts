@@ -23,6 +23,8 @@ export interface SendingParts extends Pick<TrainingParts, 'workers' | 'traffic' 
 const AVERAGING: OptimizerFacts = { effectiveStep: null, talks: 'everyone' };
 
 const COMPRESSED_ONCE = 'the `compressor` of the workers has no effect on messages that the optimizer has compressed';
+const PLAIN_SCALARS =
+  'the `average` of a scalar is its plain mean: the `aggregator` of the workers applies only to vectors';
 const PROPORTIONAL_PARTS =
   'the components that `only` selects are timed as the same fraction of `gradient` as they are of the problem';
 
@@ -48,6 +50,8 @@ export function createSendingAccess({
       const all = isNumber ? undefined : gradients().messages;
       const messages = all?.ofFragment?.({ offset: 0, dimension: count, layers }) ?? all;
       if (compressor && messages?.send) notes?.add(COMPRESSED_ONCE);
+      if (isNumber && form === 'average' && workers?.descriptor.facts(workers.values).alters?.includes('aggregator'))
+        notes?.add(PLAIN_SCALARS);
       if (!clock.isRunning && !workers) return { messages };
       const sending = sentIn(message, facts, workers);
       if (message.isMasked && traffic?.collectives && hasStatedSize(facts, workers)) notes?.add(PROPORTIONAL_PARTS);

@@ -113,6 +113,39 @@ describe('`aggregationFlops`', () => {
     assert.match(notes, /scaled to the size of `gradient`/);
   });
 
+  it('does not depend on the size of the problem that represents the model', async () => {
+    const rules = Object.keys(PER_CALL).filter((rule) => !rule.startsWith('geometricMedian'));
+    for (const rule of [...rules, 'bucketing(krum(faulty: 0))', 'nearestNeighborMixing(krum(faulty: 1), faulty: 2)']) {
+      const operation = `sgd(0.01) across workers(${N}, aggregator: ${rule}, gradient: ${4 * D} B)`;
+      const { records } = await runOf(
+        `train quadratic(dimension: d, noise: 1) with ${operation} for 1 steps`,
+        `vary d = [${D}, 2, ${2 * D}]`,
+        'let flops = aggregationFlops',
+      );
+      const counts = records.flatMap((record) => (record.type === 'summary' ? [record.metrics.aggregationFlops] : []));
+      assert.deepEqual(counts, [counts[0], counts[0], counts[0]], rule);
+    }
+  });
+
+  it('includes the mean with which a run ends within a round', async () => {
+    const operation = `localSgd(0.01, period: 4) across workers(${N}, aggregator: median, computeTime: 1 s, ${SLOW})`;
+    const { records } = await runOf(
+      `train ${PROBLEM} with ${operation} until steps >= 6 within 6 steps`,
+      'let flops = aggregationFlops',
+    );
+    const { metrics } = records.find((record) => record.type === 'summary') ?? assert.fail(JSON.stringify(records));
+    assert.equal(metrics.aggregationFlops, MEDIAN + N * D);
+    assertTime(metrics.wallClock, 6 + (MEDIAN + N * D) / 1000);
+  });
+
+  it('does not count the average of a scalar, and says that it is a plain mean', async () => {
+    const body = 'optimizer o { x = x - 0.01 * average(worker) * average(gradientAt(x)) }';
+    const robust = await run(`o across workers(${N}, aggregator: median)`, body);
+    assert.equal(robust.flops, STEPS * MEDIAN);
+    assert.match(robust.notes, /of a scalar is its plain mean/);
+    assert.doesNotMatch((await run(`o across workers(${N})`, body)).notes, /scalar/);
+  });
+
   it('has no value, and says why, where operations are unknown', async () => {
     const own = 'aggregator mine { result = mean(all, over: workers) }';
     for (const rule of ['mine', 'bucketing(mine)']) {

@@ -55,7 +55,7 @@ export function createCombiner(
       else if (aggregator.combineWeighted && factors.some((factor) => factor !== factors[0])) {
         aggregator.combineWeighted(sent, Float64Array.from(factors), out);
       } else aggregator.combine(sent, out);
-      aggregations?.add(aggregator ? aggregator.flops?.() : sent.length, members);
+      aggregations?.add(aggregator ?? sent.length, members);
       release(buffer);
     }
   };

@@ -69,7 +69,7 @@ const teamSetting = ({ host, worker, isOwn }: Site, shape: Shape, purpose: strin
 /** A call that each worker makes is charged to that worker. Bodies of aggregators and attacks have no meter. */
 function meterOf({ host, worker, isOwn }: Pick<Site, 'host' | 'worker' | 'isOwn'>): AggregationMeter | undefined {
   const meter = host.training?.setting.aggregations;
-  return meter && isOwn ? { add: (flops) => meter.add(flops, [worker]) } : meter;
+  return meter && isOwn ? { add: (work) => meter.add(work, [worker]) } : meter;
 }
 
 function areEqual(a: unknown, b: unknown): boolean {
@@ -256,7 +256,7 @@ export const KIND_CALLS: readonly Word[] = [
         ofVector = shape;
         const aggregator = forShape(kind, rows);
         aggregator.combine(data, result);
-        meter?.add(aggregator.flops?.());
+        meter?.add(aggregator);
       }
       return (kind: BoundKind<AggregatorDescriptor>, all: readonly Tensor[]) => {
         checkSameShapes(all, kind.label);

@@ -23,7 +23,7 @@ const SENDS: Pick<Word, 'gives' | 'in' | 'keepsState' | 'time' | 'memory'> = {
 export const AVERAGE: Word = {
   ...SENDS,
   name: 'average',
-  doc: 'The mean over the workers, by an all-reduce, with their compressor, attack and aggregator.',
+  doc: 'The mean over the workers, by an all-reduce. Their compressor, attack and aggregator apply to a vector, but not to a number.',
   params: [
     SENT_PARAM,
     {
@@ -99,7 +99,7 @@ function alteredMixing({ graph, weights }: Mixing, outbox: Outbox): (out: Float6
         else for (let i = 0; i < n; i++) pull[i] += weights[first + k] * (other[i] - from[i]);
       }
       aggregator?.combine(differences, pull);
-      if (aggregator) outbox.aggregations?.add(aggregator.flops?.(), [worker]);
+      if (aggregator) outbox.aggregations?.add(aggregator, [worker]);
       release(differences);
       addScaled(own, own, 1, pull);
     }
@@ -230,7 +230,7 @@ export const MESSAGE_WORDS: readonly Word[] = [
   {
     ...SENDS,
     name: 'gather',
-    doc: 'The values of all workers, by an all-gather, with their compressor and attack. Arithmetic applies to each of them, and `over: workers` or an aggregator combines them.',
+    doc: 'The values of all workers, by an all-gather, with their compressor and attack for a vector. Arithmetic applies to each of them, and `over: workers` or an aggregator combines them.',
     params: [SENT_PARAM],
     sends: 'gather',
     givesGathered: true,

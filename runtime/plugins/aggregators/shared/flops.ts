@@ -13,6 +13,8 @@ export const selectionFlops = (n: number): number => 5 * n;
 export const medianFlops = (nRows: number, dimension: number, isWeighted = false): number =>
   dimension * (sortFlops(nRows) + (isWeighted ? nRows : 2));
 
-/** The squared distances between all pairs of rows, and a sort of the distances of each row. */
-export const neighborFlops = (nRows: number, dimension: number): number =>
-  (3 * dimension * nRows * (nRows - 1)) / 2 + nRows * sortFlops(nRows);
+/** The squared distances between all pairs of rows. */
+export const distanceFlops = (nRows: number, dimension: number): number => (3 * dimension * nRows * (nRows - 1)) / 2;
+
+/** A sort of the distances of each row. */
+export const neighborFlops = (nRows: number): number => nRows * sortFlops(nRows);

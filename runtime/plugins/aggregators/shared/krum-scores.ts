@@ -43,9 +43,9 @@ export function createKrumScores(nRows: number, faulty: number): (rows: Float64A
   };
 }
 
-/** Operations of the scores. */
-export const krumFlops = (nRows: number, dimension: number, faulty: number): number =>
-  neighborFlops(nRows, dimension) + nRows * (nRows - faulty - 2);
+/** Operations that compute the scores from the distances. */
+export const scoreFlops = (nRows: number, faulty: number): number =>
+  neighborFlops(nRows) + nRows * (nRows - faulty - 2);
 
 /** For `work`: a coordinate of a pair of rows takes a fifth of the time of one of a gradient. */
 export const krumWork = (nRows: number): number => nRows ** 2 / 10;

@@ -30,7 +30,7 @@ export function controlMessages(ofModel: Messages, { nWorkers, problem, facts }:
       sent.set(received);
       if (aggregator) aggregator.combine(sent, out);
       else meanOfColumns(sent, nWorkers, out);
-      messages.aggregations?.add(aggregator ? aggregator.flops?.() : sent.length);
+      messages.aggregations?.add(aggregator ?? sent.length);
     },
   };
 }

@@ -95,7 +95,7 @@ export function exchangeIterates(
       addScaled(all.subarray(at, at + n), other, -1, own);
     }
     aggregators[worker].combine(all, difference);
-    messages.aggregations?.add(aggregators[worker].flops?.(), [worker]);
+    messages.aggregations?.add(aggregators[worker], [worker]);
   }
   return {
     state: {

@@ -48,7 +48,7 @@ export function combineChanges(
     const sent = changes.subarray(0, workers.length * n);
     if (aggregator) aggregator.combine(sent, combined);
     else meanOfColumns(sent, workers.length, combined);
-    messages.aggregations?.add(aggregator ? aggregator.flops?.() : sent.length);
+    messages.aggregations?.add(aggregator ?? sent.length);
   }
   return {
     state: { ...own?.state, ...aggregator?.state },

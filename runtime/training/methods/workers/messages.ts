@@ -124,7 +124,7 @@ export function createMessages(parts: MessageParts, dimension: number, onAlone?:
       }
       sendAll(rows);
       aggregator.combine(workers && workers.length < nWorkers ? firstOf(rows, workers) : rows, out);
-      parts.aggregations?.add(aggregator.flops?.());
+      parts.aggregations?.add(aggregator);
     },
   };
 }
