@@ -51,7 +51,7 @@ Numbers in json, jsonl and csv are in base units: s, B, B/s.
 ${SWEEP}
 
 Exits with 1 if a point failed. Failed claims are reported, but only \`syncline test\` exits with 1 for them.
-Ctrl-C stops the run, prints the finished points and exits with 130.
+Ctrl-C stops the execution, prints the finished points and exits with 130.
 
 Examples:
   $ syncline run examples/multitree.syncline
@@ -66,7 +66,7 @@ Examples:
   $ generate-experiment | syncline run - --format csv`;
 
 const MERGE = `
-Writes the same output as a single run of all points, prints the results and checks the claims. Reports missing shards, shards
+Writes the same output as one execution of all points, prints the results and checks the claims. Reports missing shards, shards
 with contradictory results, and shards from a different file content, version or seed.
 
 Exits with 1 if a claim or a point failed, with 75 if a shard is missing.
@@ -269,16 +269,16 @@ Examples:
   $ syncline export mine.syncline sites --set period=50 --write method.py --script train.py`;
 
 const RUNS = `
-The editor records runs in the folder .syncline-runs of the project. \`run\` does so too if that folder exists.
+The editor records executions in the folder .syncline-runs of the project. \`run\` does so too if that folder exists.
 \`repeat\` runs the stored texts again, and exits with 1 if the numbers differ. \`continue\` reuses the finished points.
-A run with a name, a note or a pin is never removed to make room.
+An execution with a name, a note or a pin is never removed to make room.
 
 Examples:
   $ syncline runs init
   $ syncline runs --sort best`;
 
 const CACHE = `
-\`run\`, \`test\` and the editor store the result of each finished point and reuse it: an interrupted run resumes where it
+\`run\`, \`test\` and the editor store the result of each finished point and reuse it: an interrupted execution resumes where it
 stopped, and adding a value to an axis runs only the new points. \`--fresh\` runs all points.
 SYNCLINE_CACHE sets the folder, or \`off\`; SYNCLINE_CACHE_LIMIT sets the size limit, such as \`5 GB\`.
 

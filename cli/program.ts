@@ -169,13 +169,13 @@ function addRunCommands(program: Command, host: CommandHost): void {
 
   program
     .command('runs')
-    .description('list, show, label, stop, repeat or continue the recorded runs of a project')
+    .description('list, show, label, stop, repeat or continue the recorded executions of a project')
     .addArgument(new Argument('[ACTION]', 'what to do').choices(RUNS_ACTIONS).default('list'))
-    .argument('[RUN]', 'the name of a run or the start of its id; by default the latest')
+    .argument('[RUN]', 'the name of an execution or the start of its id; by default the latest')
     .argument('[TEXT]', 'the name or the note, for `name` and `annotate`; an empty one removes it')
     .addOption(formatOption(formatNames(host.environment.catalog).filter((name) => name !== 'jsonl')))
     .option('--sort <COLUMN>', `order of the list: a setting, or ${Object.keys(ORDERS).join(', ')}`, 'started')
-    .option('--filter <WORDS>', 'list only the runs that match all of these words, such as `adam lr=0.1`')
+    .option('--filter <WORDS>', 'list only the executions that match all of these words, such as `adam lr=0.1`')
     .addOption(allOption())
     .addOption(applyOption())
     .addHelpText('after', HELP.runs)

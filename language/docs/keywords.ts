@@ -92,7 +92,7 @@ export const DECLARATION_WORDS: readonly KeywordDoc[] = [
   },
   {
     word: 'experiment',
-    summary: 'Declares a run with its axes, charts and claims.',
+    summary: 'Declares what to run, with axes, charts and claims.',
     example:
       'experiment sizes "Bandwidth against size" {\n  allreduce size on pod using $algorithm\n  vary size = 32 KiB .. 64 MiB by *2\n}',
     snippet: `experiment \${1:name} "\${2:title}" {\n  allreduce \${3:64 MiB} on \${4:${EXAMPLE_NETWORK}} using \${5:nccl}\n  $0\n}`,
