@@ -41,6 +41,7 @@ import { elaborateVary } from './lines/elaborate-vary.ts';
 import { knownResults } from './lines/known-results.ts';
 import { networkOfCharts } from './lines/network-of-charts.ts';
 import { settingIn } from './lines/setting-in.ts';
+import { statedDisplays } from './lines/stated-displays.ts';
 import { measuresOf } from './methods/elaborate-body-measure.ts';
 import { docOf } from './names/doc-comment.ts';
 import { elaborateColumn } from './names/elaborate-name.ts';
@@ -60,7 +61,6 @@ import { unitOfType } from './types.ts';
 import { checkUsage } from './usage/check-usage.ts';
 import { checkOptional } from './values/check-amount.ts';
 import { isDefined } from './values/elaborate-expression.ts';
-import { statedTraits } from './values/stated-traits.ts';
 
 /** Pauses between its parts, because a large experiment takes longer than a key may wait. */
 export function* elaborateExperiment(
@@ -158,11 +158,7 @@ export function* elaborateExperiment(
   const metrics = [...named, ...tables.linkMetrics.values()];
   const computed = [...tables.computed.values()];
   const pluginFunctions = pluginFunctionsOf(node, context.catalog);
-  const displays = new Map(
-    statements
-      .filter(ast.isLetDeclaration)
-      .map(({ name, value }) => [name, statedTraits(value, context.catalog).display]),
-  );
+  const displays = statedDisplays(node, context);
   const traits = traitsOfPlan(metrics, { columns, measures, ...(search && { search }) }, displays);
   if (ast.isTrain(operation)) checkDirections(node, traits, context);
   return {

@@ -85,7 +85,9 @@ export function missingUnit(
 
 /** Whether a number was probably copied from a program, which counts in bytes and seconds: `1048576`, `0.1`, `5e-3`. */
 const isInBaseUnits = (value: number, base: string): boolean =>
-  (base === 'B' && value >= 16_384) || (base === 'B/s' && value >= 1e6) || (base === 's' && value > 0 && value < 1);
+  (base === 'B' && value >= 16_384) ||
+  (['B/s', 'FLOP/s'].includes(base) && value >= 1e6) ||
+  (base === 's' && value > 0 && value < 1);
 
 const USUAL_UNITS: Readonly<Record<string, readonly string[]>> = {
   B: ['MiB', 'KiB', 'GB', 'B'],

@@ -6,6 +6,7 @@ import { DISPLAYS, type Display, displayByName } from '../api/display.ts';
 import { operationOf } from '../api/operations.ts';
 import type { Experiment } from '../api/plan.ts';
 import type { ChartModel, ChartModelAxis, ClaimResult, ReportColumn, ShownUnit } from '../api/report.ts';
+import { statedDisplayOf } from './inherited-display.ts';
 
 const SHOWN_AS: Readonly<Record<Display, ShownUnit | undefined>> = {
   percent: 'percent',
@@ -13,13 +14,15 @@ const SHOWN_AS: Readonly<Record<Display, ShownUnit | undefined>> = {
   number: undefined,
 };
 
-export function shownAsOf(name: string, { axes, columns, metrics, run, traits }: Experiment): ShownUnit | undefined {
+export function shownAsOf(name: string, experiment: Experiment): ShownUnit | undefined {
+  const { axes, columns, metrics, run } = experiment;
   const axis = axes.flatMap((group) => group.axes).find((one) => one.name === name);
   if (axis) return axis.shownAs;
-  const stated = traits?.[name]?.display;
+  const stated = statedDisplayOf(name, experiment);
   if (columns.some((column) => column.name === name)) return stated && SHOWN_AS[stated];
   const unit = metrics.find((metric) => metric.name === name)?.unit;
   if (unit === 'B') return operationOf(run).bytesShownAs;
+  if (unit === undefined) return stated && SHOWN_AS[stated];
   if (unit !== '') return undefined;
   return SHOWN_AS[stated ?? displayByName(name)];
 }

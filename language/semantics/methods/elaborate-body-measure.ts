@@ -15,7 +15,7 @@ import { docOf } from '../names/doc-comment.ts';
 import { referredName } from '../names/referred-name.ts';
 import { PURE_NUMBER } from '../types.ts';
 import { conform, elaborate } from '../values/elaborate-expression.ts';
-import { statedTraits } from '../values/stated-traits.ts';
+import { checkSingleDisplay, statedTraits } from '../values/stated-traits.ts';
 import { asNumber } from './conversions.ts';
 
 /** What reports need of every training. A `measure` line hides any other metric of its name. */
@@ -25,6 +25,7 @@ export function elaborateBodyMeasure(node: ast.BodyMeasure, context: Context): O
   const { name } = node;
   const { value } = statedTraits(node.value, context.catalog);
   const found = asNumber(elaborate(value, context));
+  if (!checkSingleDisplay(node.value, context)) return undefined;
   if (TAKEN.has(name)) {
     const issue = simpleError(
       'name/duplicate',

@@ -4,7 +4,7 @@ import type { Experiment, MetricTraits } from '../../../runtime/api/plan.ts';
 import type { Direction, MetricInfo } from '../../../runtime/api/run.ts';
 import { NETWORK_METRICS } from '../../../runtime/training/methods/shared-metrics.ts';
 
-/** `displays`: what columns state, by their names. */
+/** `displays`: what columns and `measure` lines state, by their names. */
 export function traitsOfPlan(
   metrics: readonly MetricInfo[],
   { columns, measures, search }: Pick<Experiment, 'columns' | 'measures' | 'search'>,
@@ -24,7 +24,7 @@ export function traitsOfPlan(
     };
     if (Object.keys(own).length > 0) traits.set(name, own);
   }
-  for (const [name, display] of displays) if (display) traits.set(name, { display });
+  for (const [name, display] of displays) if (display) traits.set(name, { ...traits.get(name), display });
   for (const { expr, direction } of search?.goals ?? []) {
     if (expr.op !== 'name') continue;
     traits.set(expr.name, { better: direction === 'minimize' ? 'lower' : 'higher', ...traits.get(expr.name) });

@@ -20,7 +20,7 @@ import { BOOLEAN, describeType, isNumber, PURE_NUMBER, UNKNOWN, unitOfType } fro
 import { canonicalText } from './canonical-text.ts';
 import { elaborate, elaborateAs, isDefined } from './elaborate-expression.ts';
 import { elaborateLinkMetric } from './elaborate-link-metric.ts';
-import { ownerOfValue } from './stated-traits.ts';
+import { checkSingleDisplay, ownerOfValue } from './stated-traits.ts';
 
 /** `min(a, b)` is a function, `min(a, over: x)` a fold. */
 export function foldOfCall(call: ast.Call): FoldInfo | undefined {
@@ -150,16 +150,22 @@ function foldsNumbers(fold: FoldInfo, figure: ast.Argument, { type }: Elaborated
 /** A display belongs to a name, so it would have no effect inside an expression. */
 function checkDisplay(node: ast.Call, { name }: FoldInfo, { type }: Elaborated, context: Context): boolean {
   const owner = ownerOfValue(node);
+  const unit = unitOfType(type);
+  const removal = unit.startsWith('1/') ? `* 1 ${unit.slice(2)}` : `/ (1 ${unit})`;
   const issue = !(ast.isLetDeclaration(owner) && ast.isExperiment(owner.$container))
     ? simpleError(
         'type/mismatch',
         `\`${name}\` must enclose the whole value of a column or of a \`measure\` line`,
         `write \`let NAME = ${sourceText(node)}\`, and use that name here`,
       )
-    : unitOfType(type) !== '' &&
-      simpleError('type/mismatch', `\`${name}\` takes a number without a unit, found ${describeType(type)}`);
+    : unit !== '' &&
+      simpleError(
+        'type/mismatch',
+        `\`${name}\` takes a number without a unit, found ${describeType(type)}`,
+        `cancel the unit, as in \`${name}((${sourceText(node.args[0].value)}) ${removal})\``,
+      );
   if (issue) context.report({ ...issue, spot: { node } });
-  return !issue;
+  return !issue && checkSingleDisplay(node, context);
 }
 
 function result(

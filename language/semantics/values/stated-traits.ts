@@ -5,6 +5,8 @@ import type { MetricInfo } from '../../../runtime/api/run.ts';
 import { FOLDS, type FoldInfo } from '../../../runtime/base/expr/folds.ts';
 import * as ast from '../../generated/ast.ts';
 import { localsAround } from '../bodies/body-locals.ts';
+import type { Context } from '../context.ts';
+import { simpleError } from '../issues.ts';
 import { declarationsNamed } from '../names/declaration-index.ts';
 import { referredName } from '../names/referred-name.ts';
 
@@ -28,6 +30,17 @@ export function statedTraits(value: ast.Expression, catalog: Catalog): StatedTra
   if (!fold || !ast.isCall(value)) return { value };
   const inner = statedTraits(value.args[0].value, catalog);
   return { value: inner.value, better: fold.better ?? inner.better, display: fold.display ?? inner.display };
+}
+
+/** Reports a call that states a display around another one. Returns whether there is none. */
+export function checkSingleDisplay(value: ast.Expression, context: Context): boolean {
+  const fold = ast.isCall(value) && value.args.length === 1 ? statingFold(value, context.catalog) : undefined;
+  if (!fold || !ast.isCall(value)) return true;
+  const inner = value.args[0].value;
+  if (!fold.display || !statedTraits(inner, context.catalog).display) return checkSingleDisplay(inner, context);
+  const message = `\`${fold.name}\` encloses a value that already states its display`;
+  context.report({ ...simpleError('type/mismatch', message, 'keep one of the two calls'), spot: { node: value } });
+  return false;
 }
 
 /** The node that has this expression as its value, apart from enclosing calls that state traits. */

@@ -52,6 +52,46 @@ describe('the display of a metric', () => {
     assert.deepEqual(shownAs(createReport(experiment, records), ...names), expected);
   });
 
+  it('is inherited by values that select or aggregate a stated one, but not by calculations', async () => {
+    const body = bodyWith('hits = asPercent(norm(x))', 'fooShare = norm(x)');
+    const kept = [
+      'mean(hits, over: lr)',
+      'higherIsBetter(c0)',
+      'hits[lr: 0.1]',
+      'max(hits, over: step)',
+      'hits[step: 1]',
+    ];
+    const lost = ['argmax(hits, over: lr)', 'hits / c0', 'asNumber(hits)', 'mean(fooShare, over: lr)'];
+    const columns = [...kept, ...lost].map((value, i) => `let c${i} = ${value}`);
+    const report = await reportOf(body, ...TRAINING, ...columns, 'chart bar(x: lr, y: higherIsBetter(hits))');
+    assert.deepEqual(shownAs(report, ...columns.map((_, i) => `c${i}`)), [
+      ...kept.map(() => 'percent'),
+      ...lost.map(() => undefined),
+    ]);
+    assert.equal(report.charts[0].y.shownAs, 'percent');
+  });
+
+  it('cannot be stated twice for one value, or differently for one name', async () => {
+    await expectIssues(`
+      optimizer a() { x = x - gradient
+        measure hits = asPercent(0.7) }
+      optimizer b() { x = x - gradient
+        measure hits = asDollars(0.7) }
+      optimizer c() { x = x - gradient
+        measure hits = asPercent(asDollars(0.7)) }
+                       ^^^^^^^^^^^^^^^^^^^^^^^^^ type/mismatch
+      experiment e {
+        train quadratic([1]) with rule for 3 steps
+        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ type/mismatch
+        vary rule = [a, b]
+      }
+      experiment f {
+        train quadratic([1]) with a for 3 steps
+        let twice = asPercent(lowerIsBetter(asDollars(loss)))
+                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ type/mismatch
+      }`);
+  });
+
   it('is in the heading of a summary table', async () => {
     const { charts } = await reportOf(
       bodyWith(),
