@@ -9,6 +9,7 @@ import { answerBesideBest, answersOfSearches } from '../../runtime/charts/drawin
 import { cellText } from '../../runtime/charts/tables/seed-means.ts';
 import { isSummary } from '../../runtime/charts/tables/summary-table.ts';
 import { mentionedColumns, withoutEmptyColumns } from '../../runtime/charts/tables/table-columns.ts';
+import { splitDescriptions } from '../../runtime/report/headline.ts';
 import { drawCharts } from '../text-charts/draw-charts.ts';
 import { formatClaims, formatFailures } from './format-claims.ts';
 import { formatEngines } from './format-engines.ts';
@@ -42,7 +43,7 @@ export function formatReport(
   const rows = report.rows.length > 0 ? formatTable(shown.report, options) + shown.note : 'no point has results\n';
   const searches = formatSearches(report, options);
   const listed = searches === '' || all ? rows : '`--all` lists all runs\n';
-  return `${head}\n${searches}${charts && searches && '\n'}${charts}${listed}${formatEngines(report)}${notesOf(report)}${unfinishedOf(report)}${below}\n`;
+  return `${head}\n${searches}${charts && searches && '\n'}${charts}${listed}${formatEngines(report)}${descriptionsOf(report)}${notesOf(report)}${unfinishedOf(report)}${below}\n`;
 }
 
 /** `--format charts`: only charts and claims. */
@@ -53,7 +54,7 @@ export function formatCharts(
   const { colors } = environment;
   const below = formatFailures(report, '', colors) + formatClaims(report.expectations, skipped, '', colors);
   const charts = report.charts.length > 0 ? chartsOf(report, environment) : withoutChart(report);
-  return `${headOf(report)}${sentenceOf(report, colors)}\n${charts}${below}\n`;
+  return `${headOf(report)}${sentenceOf(report, colors)}\n${charts}${descriptionsOf(report)}${below}\n`;
 }
 
 function withoutChart({ axes, metrics }: ExperimentReport): string {
@@ -77,9 +78,17 @@ function answerLine(report: ExperimentReport, colors: boolean): string {
 function sentenceOf({ answer }: ExperimentReport, colors: boolean): string {
   if (!answer) return '';
   const { bold, yellow } = pc.createColors(colors);
-  const text = bold(plainText(answer.text).replaceAll('`', ''));
+  const text = bold(withoutMarkup(splitDescriptions(answer.text).text));
   return `\n${answer.isWarning ? yellow(text) : text}`;
 }
+
+const withoutMarkup = (text: string): string => plainText(text).replaceAll('`', '');
+
+/** Sentences of the answer that only describe the runs are notes, as in the panel. */
+const descriptionsOf = ({ answer }: ExperimentReport): string =>
+  splitDescriptions(answer?.text ?? '')
+    .notes.map((note) => `note: ${withoutMarkup(note)}\n`)
+    .join('');
 
 const LINE = 100;
 

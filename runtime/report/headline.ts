@@ -28,6 +28,13 @@ export function headlineOf(report: ExperimentReport): Headline {
   };
 }
 
+/** The text of an answer without its descriptions, and these, for outputs that print all warnings with the answer. */
+export function splitDescriptions(text: string): { readonly text: string; readonly notes: readonly string[] } {
+  const [first, ...others] = sentencesOf(text);
+  const kept = [first, ...others.filter((one) => !isDescription(one))];
+  return { text: kept.join(' '), notes: others.filter(isDescription) };
+}
+
 /** A full stop inside backticks or before a lower-case word does not end a sentence. */
 function sentencesOf(text: string): readonly string[] {
   const sentences = text.match(/(?:`[^`]*`|.)+?(?:\.(?= (?:[A-Z\d`]|\w+ = ))|$)/gs) ?? [];

@@ -17,6 +17,7 @@ import { studentQuantile } from '../../base/expr/student-quantile.ts';
 import { formatQuantity, shownUnit } from '../../base/units/format.ts';
 import { compareCurves, levelText, pointOfMean } from '../sentences/best-curve.ts';
 import { bestSeries } from '../sentences/best-series.ts';
+import { finalLead } from '../sentences/final-lead.ts';
 import { linearScaling } from '../sentences/linear-scaling.ts';
 import { bestWords, leaders, quoted, ranked, tieWords } from '../sentences/ranking.ts';
 import { hasPositions } from './chart-forms.ts';
@@ -28,7 +29,12 @@ import { labelledSeries } from './series-looks.ts';
 import { shortLabels, valueHeadings } from './short-labels.ts';
 
 /** Absent if there is nothing to compare, or if neither low nor high values are better. */
-export function answerOf(chart: ChartModel): string | undefined {
+export const answerOf = (chart: ChartModel): string | undefined => sentenceOf(chart, false);
+
+/** For the answer of an experiment: a series that wins everywhere is followed by the size of its lead. */
+export const answerWithLead = (chart: ChartModel): string | undefined => sentenceOf(chart, true);
+
+function sentenceOf(chart: ChartModel, withLead: boolean): string | undefined {
   if (chart.kind !== 'heatmap' && chart.unfinished) return undefined;
   if (chart.kind === 'heatmap' && chart.facets) return undefined;
   // Bounds cannot be ranked. The sentence of a table is about its first quantity only.
@@ -50,7 +56,9 @@ export function answerOf(chart: ChartModel): string | undefined {
   if (series.length === 1 && drawnAxes(chart).groups) return bestGroup(chart, series[0].points, goal);
   if (series.length < 2) return undefined;
   const compared = transposed(chart) ?? { series, x: chart.x };
-  return bestSeries(compared.series, compared.x, goal, bestWords(chart.y, goal));
+  const sentence = bestSeries(compared.series, compared.x, goal, bestWords(chart.y, goal));
+  const lead = withLead && finalLead(chart, series, goal);
+  return sentence && lead ? `${sentence.slice(0, -1)}: ${lead}.` : sentence;
 }
 
 const hasResults = ({ role, points, endsEarly }: ChartSeries): boolean =>
@@ -102,7 +110,7 @@ export function answerBelow(chart: ChartModel, above = ''): string | undefined {
   const own = answerOf(chart);
   const isOfArrival = (text: string): boolean => text.includes(levelText(chart.y.label, ''));
   if (own === undefined || above.includes(own.slice(1)) || (isOfArrival(own) && isOfArrival(above))) return undefined;
-  if (namesFastestPlan(own, above)) return undefined;
+  if (above.includes(`${own.slice(1, -1)}: at `) || namesFastestPlan(own, above)) return undefined;
   const contest = contestOf(own);
   return contest !== undefined && contest === contestOf(above) ? undefined : own;
 }
@@ -119,7 +127,9 @@ export const rankedQuantity = (label: string): string => (label === 'suboptimali
 /** The quantity and the axis over which a sentence counts wins. Charts with other bands or samples could count others. */
 function contestOf(sentence: string): string | undefined {
   const [, quantity, axis] =
-    /the (?:low|high)est (.+?) at (?:every|any|\d+ of \d+ (?:compared )?values of) (\w+)/.exec(sentence) ?? [];
+    /the (?:low|high)est (.+?) at (?:(?:every|any|\d+ of \d+ (?:compared )?values of) |(?=\w+ = ))(\w+)/.exec(
+      sentence,
+    ) ?? [];
   return quantity && `${rankedQuantity(quantity)} ${axis}`;
 }
 

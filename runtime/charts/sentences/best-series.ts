@@ -3,6 +3,7 @@ import type { ChartModelAxis, ChartSeries } from '../../api/report.ts';
 import { shownUnit } from '../../base/units/format.ts';
 import { groupLabel } from '../drawing/drawn-axes.ts';
 import type { Goal } from '../drawing/metric-goal.ts';
+import { shortLabels } from '../drawing/short-labels.ts';
 import { leaders, type Named, quoted } from './ranking.ts';
 
 /** Sentences with more ranges are hard to read. */
@@ -44,12 +45,31 @@ export function bestSeries(
       words,
     );
   if (ranges) return ranges;
+  const named = contests.length === at.size && !isOrdered && byName(contests, x, words);
+  if (named) return named;
   const values = `${contests.length < at.size ? 'compared ' : ''}${x.label ? `values of ${x.label}` : 'series'}`;
   const head = `${quoted(name)} ${words} ${preposition} ${nWins} of ${contests.length} ${values}`;
   const nTies = contests.filter((contest) => contest.leaders.includes(name)).length - nWins;
   const tied = nTies > 0 ? `, and is tied ${preposition} ${nTies}` : '';
   const [, next] = scores;
   return `${head}${tied}${next.nWins > 0 ? `; ${quoted(next.name)} wins ${preposition} ${next.nWins}` : ''}.`;
+}
+
+/** `a is fastest at alg = ring; b at alg = tree`, if the axis has only a few labels. */
+function byName(contests: readonly Contest[], { label }: ChartModelAxis, words: string): string | undefined {
+  if (contests.length > MAX_RANGES || label === '') return undefined;
+  const values = shortLabels(contests.map((contest) => String(contest.x)));
+  if (values.some((value) => /[,=]/.test(value))) return undefined;
+  const winners = contests.map((contest) => (contest.leaders.length === 1 ? contest.leaders[0] : undefined));
+  const placesOf = (winner: string | undefined): string => {
+    const won = values.filter((_, i) => winners[i] === winner);
+    return `at ${label} = ${won.map(quoted).join(' and ')}`;
+  };
+  const clauses = [...new Set(winners)]
+    .filter((name) => name !== undefined)
+    .map((name, i) => `${quoted(name)} ${i === 0 ? `${words} ` : ''}${placesOf(name)}`);
+  const tie = winners.includes(undefined) ? `, with a tie ${placesOf(undefined)}` : '';
+  return `${clauses.join('; ')}${tie}.`;
 }
 
 const winsOf = (name: string, contests: readonly Contest[]): number =>

@@ -1,6 +1,6 @@
 /** The sentence that the charts of an experiment contribute to its answer. */
 import type { ChartModel } from '../../api/report.ts';
-import { answerOf } from '../../charts/drawing/answer.ts';
+import { answerOf, answerWithLead } from '../../charts/drawing/answer.ts';
 import { facetsOf } from '../../charts/drawing/facets.ts';
 import { isCurveChart } from '../../charts/drawing/is-curve.ts';
 import { quoted } from './words.ts';
@@ -13,7 +13,7 @@ export function chartAnswer(charts: readonly ChartModel[]): string | undefined {
   const chart = charts.find((one) => one.kind === 'heatmap' || !one.networks);
   if (!chart) return undefined;
   const isCurve: boolean = isCurveChart(chart);
-  if (chart.kind === 'heatmap' || !chart.facets || chart.isDefault || isCurve) return answerOf(chart);
+  if (chart.kind === 'heatmap' || !chart.facets || chart.isDefault || isCurve) return answerWithLead(chart);
   const plots = facetsOf(chart);
   const clauses = plots.map((plot) => answerOf(plot)?.replace(/\.$/, ''));
   if (clauses.includes(undefined)) return undefined;

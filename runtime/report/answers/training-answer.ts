@@ -87,7 +87,17 @@ function arrivals(training: Training): Answer {
   const unclear = next && isWithinNoise(first, next, clock) ? ', which is within the spread of the seeds' : '';
   const behind = next ? `; ${other} ${longerThan(first.value, next.value)}${unclear}` : '';
   if (nArrived === nRuns) return { text: `${name} reaches ${goal} first, ${after}${behind}.` };
-  return { text: `${count}: ${name}${next ? ' first,' : ''} ${after}${behind}.`, isWarning: true };
+  return {
+    text: `${count}: ${name}${next ? ' first,' : ''} ${after}${behind}${neverReached(training)}.`,
+    isWarning: true,
+  };
+}
+
+/** Names the points at which every run missed the target, if they are few. */
+function neverReached({ points, results }: Training): string {
+  const missed = points.filter(({ runs }) => runs.every((run) => results.outcomeOf(run) === 'missed'));
+  if (missed.length === 0 || missed.length > MOST_NAMED) return '';
+  return `; ${labelsOf(missed, results).map(quoted).join(' and ')} did not reach it`;
 }
 
 const tiedNames = (first: string, second: string, nTied: number): string =>

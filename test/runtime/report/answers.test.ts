@@ -5,7 +5,7 @@ import { drawCharts } from '../../../cli/text-charts/draw-charts.ts';
 import { statusOf } from '../../../client/runs/status-text.ts';
 import type { ExperimentReport, SeriesChartModel } from '../../../runtime/api/report.ts';
 import { readReport } from '../../../runtime/base/records/report-schema.ts';
-import { answerOf } from '../../../runtime/charts/drawing/answer.ts';
+import { answerBelow, answerOf } from '../../../runtime/charts/drawing/answer.ts';
 import { stackedBars, stacksOf } from '../../../runtime/charts/drawing/stacked-bars.ts';
 import { cutAxis } from '../../../runtime/charts/drawing/timeline-rows.ts';
 import { measure } from '../../../runtime/charts/files/text-width.ts';
@@ -47,7 +47,36 @@ describe('the note of a table with seeds', () => {
   });
 });
 
+describe('the answer of a chart with one winner', () => {
+  it('gives its lead at the largest x as a factor, and the chart does not repeat it', async () => {
+    const report = await reportOf(
+      'allreduce size on ring(4, bandwidth: speed) using ring',
+      'vary size = [1 MB, 4 MB]',
+      'vary speed = [1 GB/s, 2 GB/s, 8 GB/s]',
+      'chart line(x: size, y: time, series: speed)',
+    );
+    const lead = 'at 4 MB, by a factor of 4 over `2 GB/s` and 8 over `1 GB/s`';
+    assert.equal(report.answer?.text, `\`8 GB/s\` is fastest at every size: ${lead}.`);
+    assert.equal(answerBelow(report.charts[0], report.answer?.text), undefined);
+  });
+
+  it('gives plain numbers as they are', async () => {
+    const axes = ['vary rate = [0.1, 0.5]', 'vary n = [1, 2]'];
+    const { answer } = await reportOf(descent('for n steps'), ...axes, 'chart line(x: n, y: loss, series: rate)');
+    const lead = 'at n = 2, 0.0313 against 0.328 for `rate = 0.1`';
+    assert.equal(answer?.text.split('. ')[0], `\`rate = 0.5\` has the lowest loss at every n: ${lead}.`);
+  });
+});
+
 describe('the answer of a training', () => {
+  it('names the point that did not reach the target', async () => {
+    const { answer } = await reportOf(descent('until loss <= 0.01 within 5 steps'), 'vary rate = [0.1, 0.5]');
+    assert.equal(
+      answer?.text,
+      '1 of 2 runs reached a loss of 0.01: `rate = 0.5` after 3 s; `rate = 0.1` did not reach it.',
+    );
+  });
+
   it('says that no run has arrived, also in the status bar, and draws the target', async () => {
     const report = await reportOf(descent('until loss <= 1e-12 within 5 steps'), 'vary rate = [0.1, 0.5]');
     const loss = Number((report.rows[1].loss as number).toPrecision(3));
@@ -275,7 +304,10 @@ describe('the answer of a collective', () => {
       [x.label, x.scale, y.label, ...namesOf(series)],
       ['size', 'log', 'busBandwidth', 'speed = 1 Gbps', 'speed = 10 Gbps'],
     );
-    assert.equal(report.answer?.text, '`10 Gbps` has the highest busBandwidth at every size.');
+    assert.equal(
+      report.answer?.text,
+      '`10 Gbps` has the highest busBandwidth at every size: at 100 MB, by a factor of 10 over `1 Gbps`.',
+    );
     assert.deepEqual([report.axes[0].unit, report.rows[3].speed], ['B/s', 1.25e9]);
     assert.ok(namesOf(tableColumns(report).folded).includes('stepsPerPhase'));
   });

@@ -44,7 +44,17 @@ describe('what a chart says in words', () => {
     [
       'a tie is no win',
       chart('bar', [axis('alg'), axis('time', 's')], ['ring', 'tree'], { ecmp: [1, 1.38], spray: [1, 1] }),
-      '`spray` is fastest at 1 of 2 values of alg, and is tied at 1.',
+      '`spray` is fastest at alg = `tree`, with a tie at alg = `ring`.',
+    ],
+    [
+      'the winner at each of a few labels',
+      chart('bar', [axis('alg'), axis('time', 's')], ['ring', 'tree'], { ecmp: [1, 3], spray: [2, 1] }),
+      '`ecmp` is fastest at alg = `ring`; `spray` at alg = `tree`.',
+    ],
+    [
+      'the number of wins at many labels',
+      chart('bar', [axis('alg'), axis('time', 's')], ['a', 'b', 'c', 'd'], { ecmp: [1, 2, 2, 1], spray: [1, 1, 1, 2] }),
+      '`spray` is fastest at 2 of 4 values of alg, and is tied at 1; `ecmp` wins at 1.',
     ],
     [
       'algorithms compete, and sizes do not',

@@ -1,0 +1,20 @@
+/** Where the terminal prints the sentences of an answer. */
+import assert from 'node:assert/strict';
+import { formatCharts, formatReport } from '../../../cli/print/format-report.ts';
+import type { Environment } from '../../../driver/environment.ts';
+import { reportOf } from '../../runtime/report/report-of.ts';
+
+describe('the answer in a terminal', () => {
+  it('leaves descriptions of the runs to the notes', async () => {
+    const report = await reportOf(
+      '',
+      'train quadratic([1]) with gossipSgd(lr: 0.5) on ring(4, bandwidth: 1 GB/s) for 3 steps',
+    );
+    const environment = { colors: false, stdout: {} } as Environment;
+    for (const format of [formatReport, formatCharts]) {
+      const text = format({ report, skipped: [] }, environment);
+      assert.match(text.split('\n')[1], /^The loss is \S+ after 3 steps\.$/);
+      assert.match(text, /^note: The busiest link is .+ of the time\.$/m);
+    }
+  });
+});
