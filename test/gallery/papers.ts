@@ -61,7 +61,7 @@ export const PAPERS: readonly Paper[] = [
         `${exact(at('multitree', 'overRing', { alg }), 2)} and ${exact(at('multitree', 'overRing2d', { alg }), 2)}`;
       return `${speedups('trees')} times as fast; with message-based flow control, ${speedups('treesInMessages')}. The simulation is deterministic, so there is no interval.`;
     },
-    size: `${link("The authors' setting", 'papers/multitree')}: 64 ranks on a torus, flit by flit. Five of the seven gradients are reduced to 5 to 7 MB.`,
+    size: `${link("The authors' setting", 'papers/multitree')}: 64 ranks on a torus, flit by flit. Five of the seven gradients are reduced to 5 to 7 MB. The first example has an interface per link, and larger speedups.`,
     verdict: {
       holds: 'the speedups with packet-based flow control',
       fails: 'the speedups with messages; ours are [15 and 18 % higher](multitree.md#the-multitree-paper)',
@@ -92,18 +92,20 @@ export const PAPERS: readonly Paper[] = [
     example: 'bgmd',
     venue: 'AISTATS 2022',
     claim:
-      'Training survives 40 % corrupted workers, where SGD diverges: 88.3 % accuracy on Fashion-MNIST under noise, and 85.7 % under bit flips. Blocks are much cheaper than the full geometric median.',
+      'Training survives 40 % corrupted workers, where SGD diverges: 88.3 % accuracy on Fashion-MNIST under noise, and 85.7 % under bit flips. Blocks are at least as accurate as the full geometric median (83.9 and 85.6 %), and much cheaper.',
     result(at) {
       const accuracy = (rule: string, kind = 'additive'): string => percent(at('robust', 'score', { kind, rule }));
       const flops = (rule: string): readonly number[] => at('robustCost', 'aggregationFlops', { rule });
       const saving = flops('fullMedian').map((value, seed) => value / flops('blockMedian')[seed]);
       return `Test accuracy with \`memory: own\`: ${accuracy('perWorker20')} under noise, ${accuracy('perWorker', 'bitFlip(5)')} under bit flips. SGD stays at chance level. The median of all coordinates: ${accuracy('full')} and ${accuracy('full', 'bitFlip(5)')}, with ${estimate(saving, 1)} times ${link('the operations', 'papers/robust-cost')} under bit flips (200 steps, 3 seeds).`;
     },
-    size: `${link('A CNN of 54,000 weights', 'papers/robust')} on 8,000 images, 300 steps; 5 seeds. Paper: 1.12 million weights, 60,000 images.`,
+    size: `${link('A CNN of 54,000 weights', 'papers/robust')} on 8,000 images, 300 steps; 5 seeds. Bit flips send -5 g, as in the authors' stored settings. Paper: 1.12 million weights, 60,000 images, -100 g.`,
     verdict: {
-      holds: "robustness with a memory per worker, as in the authors' program; cheaper steps",
-      fails: 'robustness of the printed rule under noise; on the small model, any saving under noise',
-      untested: 'times on a GPU',
+      holds:
+        "robustness with a memory per worker, as in the authors' program, on the small model also to wrong labels; cheaper steps",
+      fails:
+        'the lead over the full median under noise (our blocks are less accurate); robustness of the printed rule to noise and, on the small model, to wrong labels; any saving under noise on the small model',
+      untested: 'bit flips of -100 g and wrong labels on the CNN; times on a GPU',
     },
   },
   {
