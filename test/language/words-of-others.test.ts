@@ -39,6 +39,10 @@ const TRAIN = 'train softmaxRegression(digits)';
 const LINES: readonly (readonly [written: readonly string[], meant: readonly string[]])[] = [
   [[`all-reduce 1 GB ${ON}`], [`allreduce 1 GB ${ON}`]],
   [[`reduce_scatter 1048576 ${ON}`], [`reducescatter 1048576 B ${ON}`]],
+  [
+    [`${TRAIN} with sgd(lr: 0.1) across workers(2, aggregationSpeed: 1e9) for 3 steps`],
+    [`${TRAIN} with sgd(lr: 0.1) across workers(2, aggregationSpeed: 1e9 FLOP/s) for 3 steps`],
+  ],
   [[`allreduce 2^20 ${ON}`], [`allreduce 2^20 * 1 B ${ON}`]],
   [
     [`allreduce 1 GiB ${ON}`, 'assert busbw > 300 GBps', 'expect time < 5e-3'],
