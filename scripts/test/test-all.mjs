@@ -72,13 +72,15 @@ const UNIT_SETTINGS = [
  * named twice run twice.
  */
 const longest = 'test/language/fuzz.test.ts';
+/** Its setup types for a minute, and can time out while the other suites are being installed, so it runs last. */
+const latest = 'test/authoring/authoring.test.ts';
 /** Their time limits only measure the product while no other step competes for the processor. */
 const timed = ['test/language/fuzz-files.test.ts', 'test/server/blocks.test.ts'];
 const unitTests = ['test', 'examples']
   .flatMap((folder) =>
     readdirSync(folder, { recursive: true }).map((file) => `${folder}/${file.replaceAll('\\', '/')}`),
   )
-  .filter((file) => file.endsWith('.test.ts') && file !== longest && !timed.includes(file));
+  .filter((file) => file.endsWith('.test.ts') && ![longest, latest, ...timed].includes(file));
 /** The files are listed in a configuration, because a command line of Windows is too short for them. */
 const UNIT_CONFIG = 'out/unit.mocharc.json';
 const withoutVsCode = onlyUnit ? undefined : missingForVsCode();
@@ -221,7 +223,7 @@ const leftOut = [];
 const failures = [];
 
 mkdirSync(LOGS, { recursive: true });
-const unitConfig = { ...JSON.parse(readFileSync('.mocharc.json', 'utf8')), spec: [longest, ...unitTests] };
+const unitConfig = { ...JSON.parse(readFileSync('.mocharc.json', 'utf8')), spec: [longest, ...unitTests, latest] };
 writeFileSync(UNIT_CONFIG, JSON.stringify(unitConfig));
 const ended = new Map();
 for (const steps of lists) {
