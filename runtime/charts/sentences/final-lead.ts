@@ -1,5 +1,6 @@
 /** Says how far a series that wins at every x is ahead at the largest x. */
 import type { ChartSeries, SeriesChartModel } from '../../api/report.ts';
+import { andList } from '../../base/text/and-list.ts';
 import { formatQuantity, shownUnit } from '../../base/units/format.ts';
 import { groupLabel } from '../drawing/drawn-axes.ts';
 import type { Goal } from '../drawing/metric-goal.ts';
@@ -27,14 +28,11 @@ export function finalLead({ x, y }: SeriesChartModel, series: readonly ChartSeri
   // The ratio of two plain numbers, such as losses or cosines, can be meaningless.
   if (y.unit === '' || values.some((value) => value <= 0)) {
     const shown = ({ point }: Named): string => formatQuantity(point.y, shownUnit(y), 3);
-    return `${where}, ${shown(best)} against ${listed(rivals.map((one) => `${shown(one)} for ${quoted(one.name)}`))}`;
+    return `${where}, ${shown(best)} against ${andList(rivals.map((one) => `${shown(one)} for ${quoted(one.name)}`))}`;
   }
   const factors = rivals.map(({ name, point }) => {
     const factor = goal === 'low' ? point.y / best.point.y : best.point.y / point.y;
     return `${formatQuantity(factor, '', 3)} over ${quoted(name)}`;
   });
-  return `${where}, by a factor of ${listed(factors)}`;
+  return `${where}, by a factor of ${andList(factors)}`;
 }
-
-const listed = (texts: readonly string[]): string =>
-  texts.length > 1 ? `${texts.slice(0, -1).join(', ')} and ${texts.at(-1)}` : texts[0];

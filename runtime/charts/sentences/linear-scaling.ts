@@ -1,5 +1,6 @@
 /** The sentence of a scaling plot, whose reference line is y = x: up to where each series follows that line. */
 import type { ChartSeries, SeriesChartModel } from '../../api/report.ts';
+import { andList } from '../../base/text/and-list.ts';
 import { formatNumber } from '../../base/units/format.ts';
 import { quoted } from './ranking.ts';
 
@@ -33,6 +34,5 @@ export function linearScaling(
   const ranges = series.map(
     ({ name }, i) => `${formatNumber(limits[i])}${series.length > 1 ? ` for ${quoted(name)}` : ''}`,
   );
-  const listed = ranges.length > 1 ? `${ranges.slice(0, -1).join(', ')} and ${ranges[ranges.length - 1]}` : ranges[0];
-  return `The ${y.label} is at least ${100 * MIN_EFFICIENCY} % of linear up to ${x.label} = ${listed}.`;
+  return `The ${y.label} is at least ${100 * MIN_EFFICIENCY} % of linear up to ${x.label} = ${andList(ranges)}.`;
 }

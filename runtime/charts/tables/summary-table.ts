@@ -1,6 +1,7 @@
 /** The texts of a summary table: mean ± standard deviation, with the best of each column marked. All formats use them. */
 
 import type { Bound, ChartModel, HeatmapModel, TableQuantity, TableSummary } from '../../api/report.ts';
+import { andList } from '../../base/text/and-list.ts';
 import { axisFormat, axisTitle } from '../../base/units/axis-format.ts';
 import { valueHeadings } from '../drawing/short-labels.ts';
 import { powerOfTen } from '../drawing/text-spans.ts';
@@ -81,9 +82,6 @@ function printedQuantity({ value, cells, summary }: TableQuantity, nColumns: num
   return { title: value.shownAs === '$' ? `${title} [$]` : title, columns, summary };
 }
 
-const listed = (texts: readonly string[]): string =>
-  texts.length > 1 ? `${texts.slice(0, -1).join(', ')} and ${texts.at(-1)}` : texts.join('');
-
 function noteOnValues(quantities: readonly PrintedQuantity[], { nSeeds }: TableSummary): string {
   const meaningOf = ({ summary }: PrintedQuantity): string => {
     if (!summary.deviations.flat().some(Boolean)) return '';
@@ -91,7 +89,7 @@ function noteOnValues(quantities: readonly PrintedQuantity[], { nSeeds }: TableS
   };
   const parts = [...new Set(quantities.map(meaningOf))].map((meaning) => {
     const titles = quantities.filter((quantity) => meaningOf(quantity) === meaning).map(({ title }) => title);
-    return `${listed(titles)}${meaning}`;
+    return `${andList(titles)}${meaning}`;
   });
   return `The table shows ${parts.join(', and ')}.`;
 }
@@ -104,7 +102,7 @@ function noteOnBest(quantities: readonly PrintedQuantity[], { groups }: TableSum
     : marked.map(({ title, summary }) => `${summary.best} ${title}`);
   if (bests.length === 0) return '';
   const where = `${isAlike ? ' of each column' : ''} ${bests.length > 1 ? 'are' : 'is'} marked`;
-  return `The ${listed(bests)}${where}${groups ? ' within each group of rows' : ''}.`;
+  return `The ${andList(bests)}${where}${groups ? ' within each group of rows' : ''}.`;
 }
 
 interface Entry {
