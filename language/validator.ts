@@ -208,10 +208,10 @@ export class SynclineDocumentValidator extends DefaultDocumentValidator {
       return broken.some(({ start, end }) => start <= offset && offset < end);
     };
     // The background checks validate the same tree again.
-    const key = elaborated(document, catalog);
-    const search = repairDocument({ original: document, parser: this.parser, catalog }, sections);
-    const repaired = this.repairs.has(key) ? this.repairs.get(key) : await this.whenIdle(search, token);
-    this.repairs.set(key, repaired);
+    const file = elaborated(document, catalog);
+    const search = repairDocument({ original: document, parser: this.parser, catalog }, sections, file);
+    const repaired = this.repairs.has(file) ? this.repairs.get(file) : await this.whenIdle(search, token);
+    this.repairs.set(file, repaired);
     const own = repaired
       ? [...repaired.errors, ...repaired.others.filter(isInBroken)]
       : firstErrorsOf(broken, syntaxErrors(document, this.parser.Lexer, catalog)).map(({ issue, start, end }) => ({

@@ -5,7 +5,7 @@ import { applyEdits, type Edit } from '../syntax/source-tokens.ts';
 import type { MarkedIssue } from '../syntax/syntax-errors.ts';
 import { describeChange } from './describe-change.ts';
 import { LOSSY_COST, TYPO_COST } from './token-changes.ts';
-import { type Trial, type TrialContext, trialOf } from './trial.ts';
+import { type Region, type Trial, type TrialContext, trialOf } from './trial.ts';
 import { type BrokenText, viableChanges } from './viable-changes.ts';
 
 export interface Repair {
@@ -20,11 +20,15 @@ const MAX_TRIALS = 10;
 /** In the unit of the costs of changes. */
 const ISSUE_COSTS = { error: 2, warning: 0.4, info: 0 } as const;
 
-/** `explained` is the error as the parser found it. `undefined` if no change of one token helps. */
+/**
+ * `explained` is the error as the parser found it. Experiments outside of `region` are not checked. `undefined` if no
+ * change of one token helps.
+ */
 export function* bestRepair(
   context: TrialContext,
   broken: BrokenText,
   explained: MarkedIssue,
+  region: Region | undefined,
 ): Generator<void, Repair | undefined, void> {
   const own = repairBy(context, broken, explained);
   if (!explained.issue.isGuess) return own;
@@ -38,7 +42,7 @@ export function* bestRepair(
     yield;
     const repair = repairBy(context, broken, error);
     if (!repair) continue;
-    const issues = yield* repair.trial.check();
+    const issues = yield* repair.trial.check(region);
     const nCaused = issues.filter((issue) => issue.severity === 'error' && touches(issue, repair.edit)).length;
     // A closing bracket or a misspelt keyword is right even if the values beside it are not.
     if (nCaused > 0 && change.cost > TYPO_COST && !/^[)\]{}]$/.test(change.text)) continue;
@@ -47,7 +51,7 @@ export function* bestRepair(
   }
   if (!best) return own;
   if (own && own.trial.unread <= best.trial.unread) {
-    const issues = yield* own.trial.check();
+    const issues = yield* own.trial.check(region);
     if (issues.reduce((sum, { severity }) => sum + ISSUE_COSTS[severity], 1.1) < best.score) return own;
   }
   const { error, cost } = best;

@@ -9,6 +9,7 @@ import { MEASURE_KINDS } from '../../runtime/api/statement-kinds.ts';
 import { WORDS } from '../../runtime/bodies/methods/words/words.ts';
 import * as ast from '../generated/ast.ts';
 import type { SpottedIssue } from '../semantics/context.ts';
+import type { ElaboratedFile } from '../semantics/elaborate-file.ts';
 import { isOperation } from '../semantics/expectation.ts';
 import { allOverloads } from '../semantics/functions/table.ts';
 import { simpleError } from '../semantics/issues.ts';
@@ -20,7 +21,8 @@ import { applyEdits, type Edit, growthOf, sourceTokens } from '../syntax/source-
 import { type MarkedIssue, syntaxErrors } from '../syntax/syntax-errors.ts';
 import { bestRepair } from './best-repair.ts';
 import { LOCAL_CODES } from './follow-ups.ts';
-import { relevantText, type Trial, type TrialContext, trialOf } from './trial.ts';
+import { relevantPart } from './relevant-part.ts';
+import { brokenExperimentOf, type Trial, type TrialContext, trialOf } from './trial.ts';
 import type { BrokenText } from './viable-changes.ts';
 
 /** An issue with its range in the original document. */
@@ -45,18 +47,24 @@ const MAX_TRIAL_CHARACTERS = 40_000;
 /** Enough for all alternatives in a usual experiment. In long declarations, only the most likely ones are compared. */
 const MAX_ALTERNATIVE_TOKENS = 1_000;
 
-/** The issues of the sections with syntax errors. `undefined` if these are too long, or too broken. */
+/**
+ * The issues of the sections with syntax errors. `file` is the elaboration of the original. `undefined` if the sections
+ * are too long, or too broken.
+ */
 export function* repairDocument(
-  services: Omit<TrialContext, 'budget'>,
+  services: Pick<TrialContext, 'original' | 'parser' | 'catalog'>,
   sections: readonly Section[],
+  file: ElaboratedFile,
 ): Generator<void, Repaired | undefined, void> {
-  const context = { ...services, budget: { characters: MAX_TRIAL_CHARACTERS, alternatives: MAX_ALTERNATIVE_TOKENS } };
   const {
     original,
     parser: { Lexer: lexer },
     catalog,
-  } = context;
-  const text = relevantText(original.textDocument.getText(), sections);
+  } = services;
+  const part = relevantPart(original.textDocument.getText(), sections, file);
+  const budget = { characters: MAX_TRIAL_CHARACTERS, alternatives: MAX_ALTERNATIVE_TOKENS };
+  const context = { ...services, part, budget };
+  const { text } = part;
   if (text.replace(/\s+/g, '').length > MAX_LENGTH) return undefined;
   yield;
   let trial = trialOf(context, text);
@@ -76,7 +84,7 @@ export function* repairDocument(
     if (count === MAX_ERRORS || context.budget.characters < 0 || /limit|fault/.test(explained.issue.code))
       return undefined;
     const broken = { text: trial.text, tokens: sourceTokens(lexer, trial.text), lexer, isKnown };
-    const repair = yield* bestRepair(context, broken, explained);
+    const repair = yield* bestRepair(context, broken, explained, brokenExperimentOf(trial));
     const applied = repair ? [asInsertion(repair.edit, trial.text)] : skippingEdits(trial, broken);
     if (applied.length === 0) return undefined;
     const error = repair?.error ?? unfinishedLine(trial.text, applied[0], explained) ?? explained;

@@ -4,13 +4,16 @@ import type { Catalog } from '../../runtime/api/descriptor.ts';
 import * as ast from '../generated/ast.ts';
 import { scratchDocument } from '../scratch-document.ts';
 import type { SpottedIssue } from '../semantics/context.ts';
-import { elaborateFile } from '../semantics/elaborate-file.ts';
-import type { Section } from '../syntax/sections.ts';
+import { type ElaboratedDeclaration, elaborateFile, type Memory } from '../semantics/elaborate-file.ts';
+import { reuseDeclarations } from '../semantics/names/visible-declarations.ts';
+import { sectionsOf } from '../syntax/sections.ts';
+import type { RelevantPart } from './relevant-part.ts';
 
 export interface TrialContext {
   readonly original: LangiumDocument;
   readonly parser: LangiumCoreServices['parser'];
   readonly catalog: Catalog;
+  readonly part: RelevantPart;
   readonly budget: {
     /** What the trials of the document may still parse or check. Both take about the same time per character. */
     characters: number;
@@ -19,17 +22,25 @@ export interface TrialContext {
   };
 }
 
+/** A part of a text, given by the numbers of characters before and after it, which an edit inside of it keeps. */
+export interface Region {
+  readonly before: number;
+  readonly after: number;
+}
+
 export interface Trial {
   readonly text: string;
   readonly document: LangiumDocument;
   /** The number of characters from the first syntax error to the end; -1 without an error. */
   readonly unread: number;
-  check(): Generator<void, readonly SpottedIssue[], void>;
+  /** With a `region`, experiments that begin outside of it are left out. */
+  check(region?: Region): Generator<void, readonly SpottedIssue[], void>;
 }
 
-export function trialOf({ original, parser, catalog, budget }: TrialContext, text: string): Trial {
+export function trialOf({ original, parser, catalog, part, budget }: TrialContext, text: string): Trial {
   budget.characters -= text.length;
   const parseResult = parser.LangiumParser.parse<ast.Model>(text);
+  reuseDeclarations(parseResult.value, part.reused);
   const textDocument = TextDocument.create(String(original.uri), 'syncline', 0, text);
   const errors = [
     ...parseResult.parserErrors
@@ -37,34 +48,35 @@ export function trialOf({ original, parser, catalog, budget }: TrialContext, tex
       .map(({ token }) => (token.startOffset >= 0 ? token.startOffset : text.length)),
     ...parseResult.lexerErrors.map(({ offset }) => offset),
   ];
-  let issues: readonly SpottedIssue[] | undefined;
+  const checked = new Map<ast.Declaration, ElaboratedDeclaration>();
   return {
     text,
     document: scratchDocument(parseResult.value, original, { parseResult, textDocument }),
     unread: Math.max(-1, ...errors.map((offset) => text.length - offset)),
-    *check() {
-      if (issues) return issues;
-      budget.characters -= text.length;
-      issues = (yield* elaborateFile(parseResult.value, catalog, undefined, { isTrial: true })).issues;
-      return issues;
+    *check(region) {
+      const memory: Memory = {
+        known: (declaration) =>
+          region && isOtherExperiment(declaration, region, text) ? LEFT_OUT : checked.get(declaration),
+        remember: (declaration, found) => {
+          budget.characters -= declaration.$cstNode?.length ?? 0;
+          checked.set(declaration, found);
+        },
+      };
+      return (yield* elaborateFile(parseResult.value, catalog, memory, { isTrial: true, reused: part.tables })).issues;
     },
   };
 }
 
-/** The sections with errors and those that they use, at their lines and columns. */
-export function relevantText(text: string, sections: readonly Section[]): string {
-  const kept = new Set(sections.filter(({ hasError, node }) => hasError || ast.isImport(node)));
-  // The set grows while it is read.
-  for (const { start, end, hasError } of kept) {
-    const words = [...new Set(text.slice(start, end).match(/\w+/g))];
-    // A name has merged with its first argument if the bracket between them is missing.
-    const uses = (name: string): boolean =>
-      words.some((word) => word === name || (hasError && (word.startsWith(name) || word.endsWith(name))));
-    for (const section of sections) if (ast.isImportable(section.node) && uses(section.node.name)) kept.add(section);
-  }
-  const blank = (part: string): string =>
-    part.replace(/[^\r\n]+/g, (line, at) => (at + line.length < part.length ? '' : ' '.repeat(line.length)));
-  return sections
-    .map((section) => (kept.has(section) ? String : blank)(text.slice(section.start, section.end)))
-    .join('');
+const LEFT_OUT: ElaboratedDeclaration = { issues: [], slowChecks: [], entries: [] };
+
+function isOtherExperiment(declaration: ast.Declaration, { before, after }: Region, text: string): boolean {
+  const offset = declaration.$cstNode?.offset ?? before;
+  return ast.isExperiment(declaration) && (offset < before || offset >= text.length - after);
+}
+
+/** The experiment with the first syntax error, if that is in one. Its repair cannot affect the other experiments. */
+export function brokenExperimentOf({ text, document }: Trial): Region | undefined {
+  const section = sectionsOf(document.parseResult, text).find(({ hasError }) => hasError);
+  if (!section || !ast.isExperiment(section.node)) return undefined;
+  return { before: section.start, after: text.length - section.end };
 }

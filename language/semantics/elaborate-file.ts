@@ -30,18 +30,26 @@ export interface ElaboratedExperiment {
   readonly plan: Experiment;
 }
 
-export interface ElaboratedFile {
+export interface ElaboratedTables {
+  /** Per declaration of the file, where it has a value. */
+  readonly declarations: Context['declarations'];
+  /** Types of names that bodies, functions and lists declare. */
+  readonly locals: Context['locals'];
+  readonly bodies: Context['bodies'];
+}
+
+export interface ElaboratedFile extends ElaboratedTables {
   readonly model: ast.Model;
   readonly issues: readonly SpottedIssue[];
   /** Their issues are not among `issues`, and do not prevent a plan. */
   readonly slowChecks: readonly SlowCheck[];
   readonly planned: PlannedFile | undefined;
   readonly experiments: readonly ElaboratedExperiment[];
-  /** Per declaration of the file, where it has a value. */
-  readonly declarations: Context['declarations'];
-  /** Types of names that bodies, functions and lists declare. */
-  readonly locals: Context['locals'];
-  readonly bodies: Context['bodies'];
+}
+
+interface Options extends Pick<Context, 'postpone' | 'isTrial'> {
+  /** Results for declarations of another tree that this one sees. */
+  readonly reused?: ElaboratedTables;
 }
 
 /** Result for one declaration; valid while everything that it names stays the same. */
@@ -75,8 +83,9 @@ export function* elaborateFile(
   model: ast.Model,
   catalog: Catalog,
   memory: Memory = NO_MEMORY,
-  options: Pick<Context, 'postpone' | 'isTrial'> = {},
+  options: Options = {},
 ): Generator<void, ElaboratedFile, void> {
+  const { reused, ...settings } = options;
   const general: SpottedIssue[] = [];
   const parts = new Map<AstNode, Part>();
   let current: AstNode = model;
@@ -88,11 +97,11 @@ export function* elaborateFile(
     // Cached declarations have contributed their issues already; reports addressed to them are dropped.
     reportOf: (node) => (issue) => parts.get(declarationAround(node) ?? model)?.issues.push(issue),
     defer: (steps) => parts.get(current)?.slowChecks.push({ declaration: current, steps }),
-    ...options,
+    ...settings,
     depth: 0,
-    declarations: new Map(),
-    bodies: new Map(),
-    locals: new Map(),
+    declarations: new Map(reused?.declarations),
+    bodies: new Map(reused?.bodies),
+    locals: new Map(reused?.locals),
     cycles: new Map(),
     axisTypes: new Map(),
     axisValues: new Map(),

@@ -1,7 +1,7 @@
 /** The declarations that a file can use, indexed by name once per tree. */
 import type { AstNode } from 'langium';
 import * as ast from '../../generated/ast.ts';
-import { importedDeclarations, importedTrees, sameTrees, wholeModel } from './visible-declarations.ts';
+import { importedDeclarations, importedTrees, ownDeclarations, sameTrees, wholeModel } from './visible-declarations.ts';
 
 interface Index {
   readonly byName: ReadonlyMap<string, readonly ast.Importable[]>;
@@ -21,7 +21,7 @@ export function declarationsByName(model: ast.Model): Index['byName'] {
   const known = indexes.get(model);
   if (known && sameTrees(known.imported, imported)) return known.byName;
   const byName = new Map<string, ast.Importable[]>();
-  for (const declaration of [...model.declarations.filter(ast.isImportable), ...importedDeclarations(model)]) {
+  for (const declaration of [...ownDeclarations(model).filter(ast.isImportable), ...importedDeclarations(model)]) {
     const same = byName.get(declaration.name);
     if (same) same.push(declaration);
     else byName.set(declaration.name, [declaration]);

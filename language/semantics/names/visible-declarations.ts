@@ -8,7 +8,20 @@ import * as ast from '../../generated/ast.ts';
 /** Works for any node of a tree. A tree that was parsed for completion sees the declarations of its file. */
 export function visibleDeclarations(node: AstNode): readonly ast.Declaration[] {
   const model = wholeModel(node);
-  return model ? [...model.declarations, ...importedDeclarations(model)] : [];
+  return model ? [...ownDeclarations(model), ...importedDeclarations(model)] : [];
+}
+
+const reusedByModel = new WeakMap<ast.Model, readonly ast.Importable[]>();
+
+/** Lets the tree of an excerpt of a file see declarations of the file's own tree. Call it before any name is linked. */
+export function reuseDeclarations(excerpt: ast.Model, declarations: readonly ast.Importable[]): void {
+  reusedByModel.set(excerpt, declarations);
+}
+
+/** The declarations of a file without the imported ones. */
+export function ownDeclarations(model: ast.Model): readonly ast.Declaration[] {
+  const reused = reusedByModel.get(model);
+  return reused ? [...reused, ...model.declarations] : model.declarations;
 }
 
 /** The word for a declaration in messages; usually its keyword. */
