@@ -1,7 +1,7 @@
 /** Creates the descriptor functions of a topology that is written in the language. */
 import type { Body } from '../api/body.ts';
 import type { Finding } from '../api/issue.ts';
-import type { Network } from '../api/network.ts';
+import type { Network, NetworkShape } from '../api/network.ts';
 import { describeLinks, isArrangeable } from '../networks/arrange/arrange.ts';
 import { buildNetwork } from '../networks/build/network-builder.ts';
 import { findUnreachablePair } from '../networks/build/reachability.ts';
@@ -22,6 +22,7 @@ import {
 } from './facts-of-layout.ts';
 import { asFinding } from './finding.ts';
 import { nameOfVertex } from './layout.ts';
+import { createRecentResults } from './recent-results.ts';
 import { type BodyTopology, type LaidOut, runTopology } from './run-topology.ts';
 
 type Values = Readonly<Record<string, unknown>>;
@@ -48,10 +49,12 @@ export function topologyFunctions(
     found.network ??= build(found.result);
     return found.network;
   };
+  // Each check of an experiment asks for the shape, which needs the whole network.
+  const shapes = createRecentResults<NetworkShape>();
   return {
     layout,
     check: (values) => checkLayout(body, () => layout(values)),
-    shape: (values) => network(values).shape,
+    shape: (values) => shapes(values, [], () => network(values).shape),
     build: network,
     fabric: (values) => ({ routing: routingOf(layout(values)) }),
     vertexName: (values, vertex) => {

@@ -20,6 +20,7 @@ import { commonShape, haveSameShape, shapeText } from '../tensor.ts';
 import type { Around, Part } from '../words/word.ts';
 import { type Outline, outlineOfCall } from '../words/word.ts';
 import { appendedTo, hasUnknownItems, mapShapes, outlineOfListCall, withItemSet } from './known-lists.ts';
+import { asRepeatingLoop, variablesSetBy } from './repeating-passes.ts';
 
 export interface DrySetting {
   readonly program: Program;
@@ -37,6 +38,8 @@ export interface DrySetting {
   readonly part?: Part;
   /** With it, the run also follows lists and the shape of `result`. */
   readonly inspector?: Inspector;
+  /** Whether to skip passes of a loop that would repeat the pass before them. Only for callers that count nothing. */
+  readonly skipsRepeats?: boolean;
 }
 
 export interface Inspector {
@@ -56,6 +59,9 @@ export interface DryRun {
   /** The number in a predefined variable, if it is known. */
   input(name: string): unknown;
 }
+
+/** Passes up to which running a loop is quicker than analyzing it. */
+const SHORT_LOOP = 8;
 
 /** `most`: instructions in all steps together. */
 export function createDryRun(setting: DrySetting, most = 200_000): DryRun {
@@ -156,6 +162,24 @@ export function createDryRun(setting: DrySetting, most = 200_000): DryRun {
     for (const [k, one] of each.outer.entries()) frame[slot(one)] = outer[k];
   }
 
+  function runPasses(loop: InstructionOf<'for'>, items: readonly unknown[], pass: (item: unknown) => void): void {
+    const repeating = setting.skipsRepeats && items.length > SHORT_LOOP && asRepeatingLoop(loop, variables);
+    if (!repeating) {
+      for (const item of items) pass(item);
+      return;
+    }
+    const written = repeating.written.map(slot);
+    let before: readonly unknown[] | undefined;
+    for (const item of items) {
+      spend(interpreter);
+      frame[slot(loop.target)] = item;
+      const inputs = [...repeating.conditions.map(known), ...written.map((i) => frame[i])];
+      if (before?.every((value, k) => isSameValue(value, inputs[k]))) continue;
+      before = inputs;
+      pass(item);
+    }
+  }
+
   /** Returns whether the instruction is one on lists. */
   function runOnLists(one: Instruction): boolean {
     if (!('target' in one)) return false;
@@ -197,7 +221,7 @@ export function createDryRun(setting: DrySetting, most = 200_000): DryRun {
         frame[slot(one.target)] = item;
         run(one.body, isCertain && list !== undefined);
       };
-      if (list) for (const item of list) pass(item);
+      if (list) runPasses(one, list, pass);
       else {
         either(
           one,
@@ -253,14 +277,17 @@ export function createDryRun(setting: DrySetting, most = 200_000): DryRun {
   };
 }
 
-export const variablesSetBy = (one: Instruction): readonly Variable[] =>
-  one.do === 'once' ? [one.target, one.begun] : 'target' in one ? [one.target] : [];
-
 /** Under an unknown condition, the other branch still needs the old list. */
 function withItem(list: unknown[], item: unknown, isCertain: boolean): unknown[] {
   const longer = isCertain ? list : [...list];
   longer.push(item);
   return longer;
+}
+
+function isSameValue(a: unknown, b: unknown): boolean {
+  if (Object.is(a, b)) return true;
+  const [left, right] = [a, b] as (Outline | undefined)[];
+  return left?.rows !== undefined && right !== undefined && haveSameShape(left, right) && left.sentAs === right.sentAs;
 }
 
 function agreed(a: unknown, b: unknown): unknown {

@@ -31,7 +31,8 @@ import {
 } from '../program.ts';
 import { checkValues } from '../words/kind-calls.ts';
 import { checkedBody } from './check-body.ts';
-import { createDryRun, type DrySetting, type Inspector, variablesSetBy } from './dry-run.ts';
+import { createDryRun, type DrySetting, type Inspector } from './dry-run.ts';
+import { variablesSetBy } from './repeating-passes.ts';
 
 export interface TraceSetting extends Omit<DrySetting, 'program' | 'worker' | 'inspector' | 'onCall'> {
   readonly nSteps: number;

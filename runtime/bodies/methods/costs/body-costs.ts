@@ -4,6 +4,7 @@ import type { Finding } from '../../../api/issue.ts';
 import type { Layer, ProblemFacts } from '../../../api/problem.ts';
 import { groupBy } from '../../../base/group-by.ts';
 import { layersOf } from '../../../training/methods/gradient-method.ts';
+import { createRecentResults, type RecentResults } from '../../recent-results.ts';
 import type { CheckedBody } from '../checks/check-body.ts';
 import { elementWritesIn } from '../element-writes.ts';
 import { isOfMeetings } from '../lower-body.ts';
@@ -58,7 +59,18 @@ type Writing = InstructionOf<'set' | 'setItem' | 'append' | 'call'>;
 export const checkLimits = (checked: CheckedBody, values: Values, kindOf: KindOf): readonly Finding[] =>
   costsOfBody(checked, { values, kindOf }).findings;
 
-export function costsOfBody({ body, program, own }: CheckedBody, setting: CostSetting): BodyCosts {
+const recent = new WeakMap<CheckedBody, RecentResults<BodyCosts>>();
+
+/** Cached, because the checks of limits, of memory and of time ask for the same costs. */
+export function costsOfBody(checked: CheckedBody, setting: CostSetting): BodyCosts {
+  const results = recent.get(checked) ?? createRecentResults<BodyCosts>();
+  recent.set(checked, results);
+  const { values, kindOf, problem, nWorkers, nRunning, nSteps, usesAllSamples } = setting;
+  const others = [kindOf, problem, nWorkers, nRunning, nSteps, usesAllSamples];
+  return results(values, others, () => countCosts(checked, setting));
+}
+
+function countCosts({ body, program, own }: CheckedBody, setting: CostSetting): BodyCosts {
   const { problem = { dimension: Number.NaN }, nWorkers = 1, nRunning = nWorkers, nSteps = USUAL_STEPS } = setting;
   const { dimension } = problem;
   const layers = setting.problem ? layersOf(problem) : [UNKNOWN_LAYER];

@@ -9,6 +9,7 @@ import type { AggregatorDescriptor } from '../../../api/team.ts';
 import { layersOf } from '../../../training/methods/gradient-method.ts';
 import { checkRule } from '../../../training/methods/workers/local-steps.ts';
 import { asFinding } from '../../finding.ts';
+import { createRecentResults } from '../../recent-results.ts';
 import { meetsAfterGradients } from '../checks/asynchrony.ts';
 import { type CheckedBody, checkedBody, checkedFor } from '../checks/check-body.ts';
 import { compressorCallsOf, replyOfRule } from '../checks/compressor-calls.ts';
@@ -33,6 +34,7 @@ type Functions = Pick<
 
 export function optimizerFunctions(body: Body, kindOf: KindOf): Functions {
   const checked = checkedBody(body);
+  const facts = createRecentResults<OptimizerFacts>();
   return {
     metrics: [],
     check: (values) => [
@@ -40,7 +42,7 @@ export function optimizerFunctions(body: Body, kindOf: KindOf): Functions {
       ...checkLimits(checked, values, kindOf),
     ],
     innerUsage: (_, usage) => innerUsageOf(checked.program, usage),
-    facts: (values) => factsOf(checked, values, kindOf),
+    facts: (values) => facts(values, [], () => factsOf(checked, values, kindOf)),
     bounds: () => ({}),
     requires: (problem, values, around) => [
       ...checkLimitsOn(problem, checked, values, kindOf, around),
@@ -178,6 +180,7 @@ function checkOn(
 ): readonly Finding[] {
   const dry = createDryRun({
     ...{ program, kindOf, values, dimension: problem.dimension, layers: layersOf(problem), nWorkers, problem },
+    skipsRepeats: true,
     // Groups must fit in every step. `trace-body.ts` checks the other arguments.
     onCall: ({ word }, args) => word.aggregates && word.check?.(args as never, nWorkers),
   });

@@ -4,7 +4,7 @@
  */
 
 import type { Body } from '../../../api/body.ts';
-import type { Layer, LocalData, ProblemDescriptor, ProblemMetric } from '../../../api/problem.ts';
+import type { Layer, LocalData, ProblemDescriptor, ProblemFacts, ProblemMetric } from '../../../api/problem.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { createLruCache } from '../../../base/numbers/lru-cache.ts';
 import { createStream } from '../../../base/random/random-stream.ts';
@@ -19,6 +19,7 @@ import {
 } from '../../../training/objective/objective.ts';
 import { lossSmoothness } from '../../../training/objective/smoothness.ts';
 import { asFinding } from '../../finding.ts';
+import { createRecentResults } from '../../recent-results.ts';
 import { checkedBody } from '../checks/check-body.ts';
 import { checkLimits, costsOfBody } from '../costs/body-costs.ts';
 import { checkSignedLabels } from '../problems/check-signed-labels.ts';
@@ -82,6 +83,31 @@ export function problemFunctions(body: Body, kindOf: KindOf): Functions {
     known.set(values, layers);
     return layers;
   };
+  const facts = createRecentResults<ProblemFacts>();
+  const factsOf = (values: Values): ProblemFacts => {
+    const layers = layersOf(values);
+    const dimension = sizeOf(layers);
+    const setting = { values, kindOf, problem: { dimension, layers } };
+    const { work: gradientWork, memory } = costsOfBody(checked, setting);
+    const ofDraw = hasSamples ? costsOfBody(checked, { ...setting, usesAllSamples: true }).work : gradientWork;
+    const measureWork = (isRandom ? MEASURED_DRAWS : 1) * ofDraw;
+    const isFullBatch = hasSamples && ofDraw === gradientWork;
+    const sharedGradient = !isRandom && !differs && !hasSamples;
+    return {
+      dimension,
+      role: isGame(body) ? 'saddle' : 'minimum',
+      layers,
+      gradientWork,
+      measureWork,
+      measuresEachWorker: differs,
+      ...(isFullBatch && { batchesPerEpoch: splittingOf(body.params, values).split === 'shared' ? 1 : 'workers' }),
+      ...(isRandom && { measuredWorkers: MAX_TOTAL_DRAWS / MEASURED_DRAWS }),
+      historyWork: 200 * instructions.length + 10 * dimension,
+      memory,
+      sharedGradient,
+      ...(hasSamples && { selectsSamples: true }),
+    };
+  };
   return {
     params: { ...body.params, ...splitParamsBeside(body.params) },
     metrics: WRITTEN_PROBLEM_METRICS,
@@ -109,30 +135,7 @@ export function problemFunctions(body: Body, kindOf: KindOf): Functions {
         ...unused,
         names: unused.names.filter((name) => !Object.hasOwn(body.params, name)),
       })),
-    facts(values) {
-      const layers = layersOf(values);
-      const dimension = sizeOf(layers);
-      const setting = { values, kindOf, problem: { dimension, layers } };
-      const { work: gradientWork, memory } = costsOfBody(checked, setting);
-      const ofDraw = hasSamples ? costsOfBody(checked, { ...setting, usesAllSamples: true }).work : gradientWork;
-      const measureWork = (isRandom ? MEASURED_DRAWS : 1) * ofDraw;
-      const isFullBatch = hasSamples && ofDraw === gradientWork;
-      const sharedGradient = !isRandom && !differs && !hasSamples;
-      return {
-        dimension,
-        role: isGame(body) ? 'saddle' : 'minimum',
-        layers,
-        gradientWork,
-        measureWork,
-        measuresEachWorker: differs,
-        ...(isFullBatch && { batchesPerEpoch: splittingOf(body.params, values).split === 'shared' ? 1 : 'workers' }),
-        ...(isRandom && { measuredWorkers: MAX_TOTAL_DRAWS / MEASURED_DRAWS }),
-        historyWork: 200 * instructions.length + 10 * dimension,
-        memory,
-        sharedGradient,
-        ...(hasSamples && { selectsSamples: true }),
-      };
-    },
+    facts: (values) => facts(values, [], () => factsOf(values)),
     build(values, { nWorkers, nWithoutData, random }) {
       const seed = random.integer(2 ** 31);
       const loss = createLoss(body, values, kindOf, { nWorkers, nWithoutData }, seed);
