@@ -1,5 +1,5 @@
 /** Chooses among the repairs of a syntax error the one with which the text checks best. */
-import type { SpottedIssue } from '../semantics/context.ts';
+import type { Spot, SpottedIssue } from '../semantics/context.ts';
 import { spanOfSpot } from '../semantics/span.ts';
 import { applyEdits, type Edit } from '../syntax/source-tokens.ts';
 import type { MarkedIssue } from '../syntax/syntax-errors.ts';
@@ -36,16 +36,27 @@ export function* bestRepair(
   const candidates = changes.slice(0, MAX_TRIALS).map((change) => ({ change, error: describeChange(change, broken) }));
   const { budget } = context;
   let best: (Repair & { readonly score: number; readonly cost: number }) | undefined;
+  let hasRefused = false;
   for (const { change, error } of candidates) {
     if (budget.characters < 0 || (best && (best.score <= change.cost || budget.alternatives < 0))) break;
     if (best) budget.alternatives -= broken.tokens.length;
     yield;
     const repair = repairBy(context, broken, error);
     if (!repair) continue;
-    const issues = yield* repair.trial.check(region);
-    const nCaused = issues.filter((issue) => issue.severity === 'error' && touches(issue, repair.edit)).length;
+    const { trial, edit } = repair;
     // A closing bracket or a misspelt keyword is right even if the values beside it are not.
-    if (nCaused > 0 && change.cost > TYPO_COST && !/^[)\]{}]$/.test(change.text)) continue;
+    const mayBeRefused = change.cost > TYPO_COST && !/^[)\]{}]$/.test(change.text);
+    // After one refusal, the cause is usually a wrong value beside the error, which refuses the other changes too.
+    if (mayBeRefused && hasRefused && region) {
+      const nearby = yield* trial.checkFocus(region, (node) => touches({ node }, edit));
+      if (countCaused(nearby, edit) > 0) continue;
+    }
+    const issues = yield* trial.check(region);
+    const nCaused = countCaused(issues, edit);
+    if (mayBeRefused && nCaused > 0) {
+      hasRefused = true;
+      continue;
+    }
     const score = issues.reduce((sum, { severity }) => sum + ISSUE_COSTS[severity], change.cost + nCaused);
     if (!best || score < best.score) best = { ...repair, score, cost: change.cost };
   }
@@ -88,8 +99,12 @@ function repairBy(context: TrialContext, { text }: BrokenText, error: MarkedIssu
   return trial.unread <= text.length - error.end ? { error, edit, trial } : undefined;
 }
 
-/** Whether an issue marks what an edit has written, or the token next to it. */
-function touches({ spot }: SpottedIssue, edit: Edit): boolean {
+function countCaused(issues: readonly SpottedIssue[], edit: Edit): number {
+  return issues.filter(({ severity, spot }) => severity === 'error' && touches(spot, edit)).length;
+}
+
+/** Whether a spot covers what an edit has written, or the token next to it. */
+function touches(spot: Spot, edit: Edit): boolean {
   const { start, end } = spanOfSpot(spot);
   return start <= edit.start + edit.text.length + 1 && end >= edit.start - 1;
 }

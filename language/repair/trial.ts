@@ -1,9 +1,9 @@
 /** Parses and checks changed versions of a document, without the workspace and without the background checks. */
-import { type LangiumCoreServices, type LangiumDocument, TextDocument } from 'langium';
+import { type AstNode, type LangiumCoreServices, type LangiumDocument, TextDocument } from 'langium';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 import * as ast from '../generated/ast.ts';
 import { scratchDocument } from '../scratch-document.ts';
-import type { SpottedIssue } from '../semantics/context.ts';
+import type { Context, SpottedIssue } from '../semantics/context.ts';
 import { type ElaboratedDeclaration, elaborateFile, type Memory } from '../semantics/elaborate-file.ts';
 import { reuseDeclarations } from '../semantics/names/visible-declarations.ts';
 import { sectionsOf } from '../syntax/sections.ts';
@@ -35,6 +35,11 @@ export interface Trial {
   readonly unread: number;
   /** With a `region`, experiments that begin outside of it are left out. */
   check(region?: Region): Generator<void, readonly SpottedIssue[], void>;
+  /** A part of the issues of `check`, found more quickly: charts and claims are left out unless they are in focus. */
+  checkFocus(
+    region: Region,
+    isInFocus: (statement: AstNode) => boolean,
+  ): Generator<void, readonly SpottedIssue[], void>;
 }
 
 export function trialOf({ original, parser, catalog, part, budget }: TrialContext, text: string): Trial {
@@ -49,21 +54,28 @@ export function trialOf({ original, parser, catalog, part, budget }: TrialContex
     ...parseResult.lexerErrors.map(({ offset }) => offset),
   ];
   const checked = new Map<ast.Declaration, ElaboratedDeclaration>();
+  function* issuesOf(
+    region: Region | undefined,
+    known: typeof checked,
+    isInFocus?: Context['isInFocus'],
+  ): Generator<void, readonly SpottedIssue[], void> {
+    const memory: Memory = {
+      known: (declaration) =>
+        region && isOtherExperiment(declaration, region, text) ? LEFT_OUT : known.get(declaration),
+      remember: (declaration, found) => {
+        budget.characters -= declaration.$cstNode?.length ?? 0;
+        known.set(declaration, found);
+      },
+    };
+    const options = { isTrial: true, reused: part.tables, ...(isInFocus && { isInFocus }) };
+    return (yield* elaborateFile(parseResult.value, catalog, memory, options)).issues;
+  }
   return {
     text,
     document: scratchDocument(parseResult.value, original, { parseResult, textDocument }),
     unread: Math.max(-1, ...errors.map((offset) => text.length - offset)),
-    *check(region) {
-      const memory: Memory = {
-        known: (declaration) =>
-          region && isOtherExperiment(declaration, region, text) ? LEFT_OUT : checked.get(declaration),
-        remember: (declaration, found) => {
-          budget.characters -= declaration.$cstNode?.length ?? 0;
-          checked.set(declaration, found);
-        },
-      };
-      return (yield* elaborateFile(parseResult.value, catalog, memory, { isTrial: true, reused: part.tables })).issues;
-    },
+    check: (region) => issuesOf(region, checked),
+    checkFocus: (region, isInFocus) => issuesOf(region, new Map(), isInFocus),
   };
 }
 

@@ -90,6 +90,11 @@ export interface Context {
   readonly postpone?: ((table: SlowTable) => boolean) | undefined;
   /** Whether the text is a trial repair of a syntax error. Several are checked for one key, and none is run. */
   readonly isTrial?: boolean;
+  /**
+   * For a quick look at a trial: selects the charts and claims that are elaborated. The checks of whole experiments are
+   * left out.
+   */
+  readonly isInFocus?: (statement: AstNode) => boolean;
   /** Number of declarations whose elaboration waits for the current one. */
   readonly depth: number;
   /** Elaborated declarations and columns; `'open'` during elaboration, to detect cycles. */

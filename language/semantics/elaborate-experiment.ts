@@ -79,6 +79,7 @@ export function* elaborateExperiment(
   const context: Context = { ...file, ...tables, phase: 'run' };
   const results: Context = { ...context, phase: 'result' };
   const statements = node.statements;
+  const inFocus = context.isInFocus ? statements.filter(context.isInFocus) : statements;
 
   checkNames(node, context);
   checkCalibrationIsUsed(node, context);
@@ -107,15 +108,16 @@ export function* elaborateExperiment(
   const measured = elaborateMeasures(node, context);
   const measures = ast.isTrain(operation) ? [...new Set(measuresOf(operation).map(({ name }) => name))] : [];
   yield;
-  const drawn = statements
+  const drawn = inFocus
     .filter(ast.isChart)
     .map((chart) => ({ node: chart, chart: elaborateChart(chart, node, results) }));
   const charts = drawn.map(({ chart }) => chart);
   yield;
-  const expected = statements.filter(ast.isExpect).map((node) => ({ node, claim: elaborateClaim(node, results) }));
+  const expected = inFocus.filter(ast.isExpect).map((node) => ({ node, claim: elaborateClaim(node, results) }));
   const claims = expected.map(({ claim }) => claim);
   const search = elaborateGoals(node, groups.filter(isDefined), results);
 
+  if (context.isInFocus) return undefined;
   if (!operation || !run || !engine || !groups.every(isDefined) || !columns.every(isDefined)) return undefined;
   const choices = groups.flatMap(({ searched }) => (searched?.form === 'values' ? (searched.choices ?? []) : []));
   const positions = [...context.watches.values()].flatMap(({ at }) => at?.amount ?? []);

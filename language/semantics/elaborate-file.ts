@@ -47,7 +47,7 @@ export interface ElaboratedFile extends ElaboratedTables {
   readonly experiments: readonly ElaboratedExperiment[];
 }
 
-interface Options extends Pick<Context, 'postpone' | 'isTrial'> {
+interface Options extends Pick<Context, 'postpone' | 'isTrial' | 'isInFocus'> {
   /** Results for declarations of another tree that this one sees. */
   readonly reused?: ElaboratedTables;
 }

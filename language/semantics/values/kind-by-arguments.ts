@@ -1,5 +1,8 @@
 /** Selects among kinds of the same name where the place expects no category: `ring` is a topology and an algorithm. */
 import type { AnyDescriptor, Catalog } from '../../../runtime/api/descriptor.ts';
+import { groupBy } from '../../../runtime/base/group-by.ts';
+
+const indexes = new WeakMap<Catalog['kinds'], ReadonlyMap<string, readonly AnyDescriptor[]>>();
 
 /**
  * The first kind that takes these arguments, otherwise the first. An argument that is given by position has no name.
@@ -9,7 +12,9 @@ export function kindByArguments(
   names: readonly (string | undefined)[],
   { kinds }: Catalog,
 ): AnyDescriptor | undefined {
-  const called = kinds.filter((kind) => kind.name === name);
+  const byName = indexes.get(kinds) ?? groupBy(kinds, (kind) => kind.name);
+  indexes.set(kinds, byName);
+  const called = byName.get(name) ?? [];
   return called.length > 1 ? (called.find((kind) => takes(kind, names)) ?? called[0]) : called[0];
 }
 

@@ -89,6 +89,40 @@ describe('the repair of a syntax error', () => {
       }
     `));
 
+  it('repairs several experiments, and still finds their other mistakes', () =>
+    expectIssues(`
+      topology pod = ring(4, bandwidth: 1 GB/s)
+      let size = 1 MiB
+      experiment first {
+        allreduce size on pod using ring
+        expect time < 2 size / (1 GB/s)
+                        ^^^^ syntax expected \`*\` between \`2\` and \`size\`
+        expect time < size
+                      ^^^^ unit/mismatch
+      }
+      let limit = 1 s
+      experiment second {
+        allreduce size on pod using ring
+        expect time < 2 limit
+                        ^^^^^ syntax expected \`*\` between \`2\` and \`limit\`
+        expect limit < size
+                       ^^^^ unit/mismatch
+      }
+    `));
+
+  it('gives the users of a repaired declaration its repaired value', () =>
+    expectIssues(`
+      let base = 1 MiB
+      let rate = base / (1 s
+                           ^ syntax
+      let twice = 2 * rate
+      experiment e {
+        allreduce base on ring(4, bandwidth: twice) using ring
+        expect time < 3 base / twice
+                        ^^^^ syntax expected \`*\` between \`3\` and \`base\`
+      }
+    `));
+
   it('writes a slice as a comprehension', async () => {
     const problem = (items: string): string => `problem p {\n  state w = zeros(4)\n  loss = sum(${items} ^ 2)\n}\n`;
     assert.equal((await offeredFor(problem('w[1:]')))[0].after, problem('vector([w[i] for i in 1 ..< length(w)])'));
