@@ -2,8 +2,10 @@
  * What a search has found, as sentences and a short table. Computed from the report alone, so that panel, pages and
  * terminal say the same.
  */
+
 import type { Cell, ExperimentReport, FoundPoint, SearchResult } from '../../api/report.ts';
 import type { Screening } from '../../api/run.ts';
+import { andList } from '../../base/text/and-list.ts';
 import { formatQuantity, shownUnit } from '../../base/units/format.ts';
 
 export interface SearchAnswer {
@@ -115,7 +117,7 @@ function aboutEnds(atEnds: NonNullable<SearchResult['atEnds']>): string {
     const axes = atEnds.filter((one) => one.end === end).map(({ axis }) => axis);
     return axes.length === 1
       ? `${axes[0]} is at the ${end} end of its range`
-      : `${axes.slice(0, -1).join(', ')} and ${axes.at(-1)} are at the ${end} end of their ranges`;
+      : `${andList(axes)} are at the ${end} end of their ranges`;
   });
   return ends.length > 0 ? `; ${ends.join(', and ')}, so a wider range may do better` : '';
 }

@@ -4,6 +4,7 @@
  */
 
 import { ChoiceError, FileError } from '../../base/files/file-error.ts';
+import { andList } from '../../base/text/and-list.ts';
 import { busFactor, type Measured, PROGRAMS } from '../../collectives/schedule/collectives.ts';
 import { collectivesOf, contradiction, ranksOf, type Span } from './identify.ts';
 import { listedRanks } from './listed-ranks.ts';
@@ -181,7 +182,7 @@ function chosen(tables: readonly Table[], program: string, run: number): Table {
 function listed(lines: readonly number[]): string {
   const MOST = 6;
   if (lines.length > MOST) return `${lines.slice(0, MOST).join(', ')}, ...`;
-  return `${lines.slice(0, -1).join(', ')} and ${lines.at(-1)}`;
+  return andList(lines.map(String));
 }
 
 function runOf(table: Table, collective: Measured, ranks: number): NcclRun {
