@@ -5,7 +5,7 @@
  */
 
 import type { Collective } from './collective.ts';
-import type { Category, Params } from './descriptor.ts';
+import type { Category, Param } from './descriptor.ts';
 import type { Expr } from './expr.ts';
 
 /** The categories whose bodies compute with vectors and the built-in functions of `runtime/bodies/methods`. */
@@ -16,10 +16,13 @@ export const BODY_CATEGORIES = ['topology', 'algorithm', ...METHOD_CATEGORIES] a
 export const isMethodCategory = (category: string | undefined): category is (typeof METHOD_CATEGORIES)[number] =>
   METHOD_CATEGORIES.some((one) => one === category);
 
+/** What the type of a declared parameter says. */
+export type BodyParam = Pick<Param, 'kind' | 'doc' | 'of' | 'list'>;
+
 export interface Body {
   readonly category: (typeof BODY_CATEGORIES)[number];
-  /** Parameters with types and ranges. Defaults are already written into the values. */
-  readonly params: Params;
+  /** Parameters with their types. Defaults are already written into the values. */
+  readonly params: Readonly<Record<string, BodyParam>>;
   readonly statements: readonly BodyStatement[];
   /** The collective of an algorithm, if it is declared or follows from chunks such as `(source, destination)`. */
   readonly collective?: Collective;

@@ -225,12 +225,15 @@ export interface Chart {
   readonly drawsCurves?: true;
 }
 
+/** A constant argument of a chart. */
+export type ChartConstant = PlainValue | readonly string[] | readonly boolean[];
+
 export type ChartArg =
   /** The expression may read `step` (from a trace) and `particle` (the coordinates of a particle). */
   | { readonly is: 'figure'; readonly figure: Figure }
   | { readonly is: 'figures'; readonly figures: readonly Figure[] }
   | { readonly is: 'axis'; readonly name: string; readonly unit: string }
-  | { readonly is: 'value'; readonly value: PlainValue }
+  | { readonly is: 'value'; readonly value: ChartConstant }
   /** Rows of a file of measurements. */
   | { readonly is: 'measured'; readonly rows: readonly MeasuredRow[] };
 

@@ -1,7 +1,8 @@
 /** The type names of parameters, with their documentation for checks, completion and hover. */
 
+import type { BodyParam } from '../../../runtime/api/body.ts';
 import { CATEGORIES, CATEGORY_NAMES } from '../../../runtime/api/categories.ts';
-import type { Category, Param, ParamKind } from '../../../runtime/api/descriptor.ts';
+import type { Category, ParamKind } from '../../../runtime/api/descriptor.ts';
 import { BANDWIDTH, TIME } from '../../../runtime/base/units/dimension.ts';
 import type * as ast from '../../generated/ast.ts';
 import { NUMBERS, numberOf, PURE_NUMBER, TEXT, type Type, tupleOf, typeOfParam, UNKNOWN, VECTOR } from '../types.ts';
@@ -35,7 +36,7 @@ export const TYPE_INFOS: readonly TypeInfo[] = [
 ];
 
 /** The type as a parameter of a descriptor; `undefined` for `vector`, which no kind takes, and for unknown names. */
-export function paramOfType(type: ast.TypeName | undefined, doc: string): Param | undefined {
+export function paramOfType(type: ast.TypeName | undefined, doc: string): BodyParam | undefined {
   if (!type) return undefined;
   if (type.name === 'list') {
     const item = paramOfType(type.item, doc);

@@ -2,8 +2,9 @@
 
 import { AstUtils } from 'langium';
 import type { ChartDescriptor, Kept } from '../../../runtime/api/chart.ts';
-import type { Param, PlainValue } from '../../../runtime/api/descriptor.ts';
-import type { Chart, ChartArg, Figure } from '../../../runtime/api/plan.ts';
+import type { Param } from '../../../runtime/api/descriptor.ts';
+import type { Value } from '../../../runtime/api/expr.ts';
+import type { Chart, ChartArg, ChartConstant, Figure } from '../../../runtime/api/plan.ts';
 import { toAxisValue } from '../../../runtime/base/expr/axis-values.ts';
 import { checkParamValue } from '../../../runtime/base/expr/check-param.ts';
 import { COLOUR_PARAMS, FACET_PARAM, textsOf } from '../../../runtime/charts/build/params.ts';
@@ -125,9 +126,14 @@ function constant(argument: ast.Argument, name: string, param: Param, context: C
   const value = constantOf(elaborateInPlace(argument.value, { ...context, phase: 'constant' }).expr);
   if (value === undefined) return undefined;
   const problem = checkParamValue(param.takesSeveral && Array.isArray(value) ? { ...param, list: true } : param, value);
-  if (problem) context.report({ ...outOfRange(`\`${name}\` of the chart`, problem), spot: { node: argument.value } });
-  return problem ? undefined : { is: 'value', value: value as PlainValue };
+  if (!problem && isChartConstant(value)) return { is: 'value', value };
+  const reason = problem ?? 'must be a number, a text or a condition, or a list of one of these';
+  context.report({ ...outOfRange(`\`${name}\` of the chart`, reason), spot: { node: argument.value } });
+  return undefined;
 }
+
+const isChartConstant = (value: Value): value is ChartConstant & Value =>
+  ['number', 'string', 'boolean'].some((type) => [value].flat().every((item) => typeof item === type));
 
 /** `numbers` names the place in messages if it only takes numbers. */
 function figureIn(node: ast.Expression, numbers: string | undefined, context: Context): Figure | undefined {

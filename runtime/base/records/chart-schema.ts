@@ -33,7 +33,7 @@ const point = v.object({
   size: v.optional(v.pipe(figure, v.minValue(0), v.maxValue(1))),
 });
 const seedMean = { mean: figure, ci95: v.exactOptional(figure) };
-const series = v.object({
+export const seriesSchema = v.object({
   name: v.string(),
   role: v.optional(v.picklist(['reference', 'measured'])),
   points: list(point),
@@ -98,7 +98,7 @@ const seriesChart = v.object({
   title: v.string(),
   x: v.object(axis),
   y: v.object(axis),
-  series: list(series),
+  series: list(seriesSchema),
   ...ofPlot,
   networks: v.exactOptional(networks),
   isStacked: v.exactOptional(v.literal(true)),
@@ -148,7 +148,7 @@ export const chartSchema = v.variant('kind', [seriesChart, heatmap]) satisfies v
 
 const zoomedAxis = v.object({ ...axis, range: v.exactOptional(pair) });
 const shownSeries = v.object({
-  ...series.entries,
+  ...seriesSchema.entries,
   role: v.optional(v.picklist(['reference', 'measured', 'earlier'])),
   isHidden: v.exactOptional(v.literal(true)),
   like: v.exactOptional(index),

@@ -4,160 +4,31 @@
  */
 
 import * as v from 'valibot';
-import { BODY_CATEGORIES, type Body, type BodyStatement } from '../../api/body.ts';
+import { BODY_CATEGORIES, type BodyStatement } from '../../api/body.ts';
 import { CATEGORY_NAMES } from '../../api/categories.ts';
 import { COLLECTIVE_NAMES } from '../../api/collective.ts';
 import { PARAM_KINDS } from '../../api/descriptor.ts';
 import { DISPLAYS } from '../../api/display.ts';
 import type { Expr } from '../../api/expr.ts';
-import { type Experiment, type ExperimentPlan, PLAN_VERSION } from '../../api/plan.ts';
+import { type ExperimentPlan, PLAN_VERSION } from '../../api/plan.ts';
 import { PROGRESS_AXIS_NAMES } from '../../api/progress.ts';
 import { STEP_FOLDS } from '../../api/run.ts';
 import { OPTIONAL_SETTINGS } from '../../api/settings.ts';
 import { better, columnSchema } from '../../base/records/chart-schema.ts';
+import type { SameShape, Shape, ShapeOfSchema } from '../../base/records/same-shape.ts';
 import { valuesByName } from '../../base/records/values-by-name.ts';
 
 const text = v.string();
 const count = v.pipe(v.number(), v.integer(), v.minValue(1));
 const category = v.picklist(CATEGORY_NAMES);
 
-/**
- * The fields of each variant of a union, as `tag.field`. A schema that lacks a variant refuses valid plans, and one that
- * lacks a field drops it.
- */
-type Fields<T, Tag extends string> = T extends Record<Tag, string> ? `${T[Tag]}.${keyof T & string}` : never;
-
-/** Makes the type checker name what a schema lacks of the union `T`. */
-const covering =
-  <T, Tag extends string>() =>
-  <S extends v.GenericSchema>(schema: S & Record<Exclude<Fields<T, Tag>, Fields<v.InferOutput<S>, Tag>>, never>): S =>
-    schema;
-
-const expr: v.GenericSchema<unknown, Expr> = v.lazy(() =>
-  covering<Expr, 'op'>()(
-    v.variant('op', [
-      v.object({ op: v.literal('literal'), value: v.union([v.number(), text, v.boolean()]) }),
-      v.object({ op: v.literal('name'), name: text }),
-      v.object({ op: v.literal('list'), items: v.array(expr) }),
-      v.object({
-        op: v.literal('kind'),
-        category,
-        kind: text,
-        label: text,
-        args: valuesByName(expr),
-        body: v.optional(body),
-      }),
-      v.object({ op: v.literal('at'), target: expr, axes: valuesByName(expr) }),
-      v.object({ op: v.literal('unary'), operator: v.picklist(['-', 'not']), value: expr }),
-      v.object({
-        op: v.literal('binary'),
-        operator: v.picklist([
-          ...(['+', '-', '*', '/', '^', 'mod', 'div', 'xor'] as const),
-          ...(['<', '<=', '>', '>=', '==', '!=', 'and', 'or'] as const),
-        ]),
-        left: expr,
-        right: expr,
-        unit: v.optional(text),
-      }),
-      v.object({
-        op: v.literal('call'),
-        fn: text,
-        args: v.array(expr),
-        definition: v.exactOptional(v.object({ params: v.array(text), returnsNumber: v.boolean(), statements })),
-      }),
-      v.object({ op: v.literal('index'), target: expr, indices: v.array(expr) }),
-      v.object({ op: v.literal('span'), from: expr, to: expr, by: v.nullable(expr), inclusive: v.boolean() }),
-      v.object({ op: v.literal('comprehension'), item: expr, bindings, filter: v.nullable(expr) }),
-      v.object({ op: v.literal('if'), condition: expr, whenTrue: expr, whenFalse: expr }),
-      v.object({ op: v.literal('apply'), params: v.array(text), args: v.array(expr), body: expr, better }),
-      v.object({
-        op: v.literal('fold'),
-        selectsBest: v.exactOptional(v.literal(true)),
-        fn: text,
-        target: expr,
-        over: v.nullable(text),
-        args: v.array(expr),
-      }),
-    ]),
-  ),
-);
+/** The recursive schemas need annotations. `Twins` below compares their contents with these types. */
+const expr: v.GenericSchema<unknown, Expr> = v.lazy(() => anyExpr);
+const statements: v.GenericSchema<unknown, readonly BodyStatement[]> = v.array(v.lazy(() => anyStatement));
 
 const bindings = v.array(v.object({ name: text, values: expr }));
-const at = v.pipe(v.number(), v.integer(), v.minValue(0));
-const linkEnd = v.array(v.object({ name: text, indices: v.array(expr) }));
 
-const statements: v.GenericSchema<unknown, readonly BodyStatement[]> = v.lazy(() =>
-  v.array(
-    covering<BodyStatement, 'do'>()(
-      v.variant('do', [
-        v.object({ at, do: v.literal('let'), name: text, value: expr }),
-        v.object({ at, do: v.literal('assign'), name: text, indices: v.array(expr), value: expr }),
-        v.object({ at, do: v.literal('for'), bindings, body: statements }),
-        v.object({ at, do: v.literal('while'), condition: expr, body: statements }),
-        v.object({ at, do: v.literal('if'), condition: expr, whenTrue: statements, whenFalse: statements }),
-        v.object({ at, do: v.literal('require'), condition: expr, message: text }),
-        v.object({
-          at,
-          do: v.literal('node'),
-          name: text,
-          isSwitch: v.boolean(),
-          dims: v.array(expr),
-          reduces: v.exactOptional(v.literal(true)),
-        }),
-        v.object({ at, do: v.literal('use'), name: text, dims: v.array(expr), topology: expr }),
-        v.object({
-          at,
-          do: v.literal('link'),
-          from: linkEnd,
-          to: linkEnd,
-          bothWays: v.boolean(),
-          bandwidth: expr,
-          latency: expr,
-          lanes: expr,
-          class: v.optional(expr),
-        }),
-        v.object({ at, do: v.literal('interfaces'), count: expr }),
-        v.object({ at, do: v.literal('grid'), dims: v.array(expr), wraps: v.boolean() }),
-        v.object({ at, do: v.literal('routes'), rule: v.picklist(['inTurn', 'inOrder']) }),
-        v.object({ at, do: v.literal('routing'), kind: expr }),
-        v.object({ at, do: v.literal('chunks'), count: expr }),
-        v.object({ at, do: v.literal('schedule'), mode: v.picklist(['dataflow', 'lockstep']) }),
-        v.object({ at, do: v.literal('step'), body: statements }),
-        v.object({
-          at,
-          do: v.literal('transfer'),
-          operation: v.picklist(['reduce', 'copy']),
-          chunks: expr,
-          source: expr,
-          destination: expr,
-          via: v.optional(expr),
-        }),
-        v.object({
-          at,
-          do: v.literal('run'),
-          collective: v.picklist(COLLECTIVE_NAMES),
-          chunks: expr,
-          ranks: expr,
-          algorithm: expr,
-        }),
-        v.object({ at, do: v.literal('break') }),
-        v.object({ at, do: v.literal('return'), value: expr }),
-        v.object({
-          at,
-          do: v.literal('state'),
-          name: text,
-          value: expr,
-          isPlain: v.exactOptional(v.literal(true)),
-          maximizes: v.exactOptional(v.literal(true)),
-        }),
-        v.object({ at, do: v.literal('measure'), name: text, value: expr }),
-        v.object({ at, do: v.literal('each'), part: v.picklist(['layer', 'neuron']), body: statements }),
-      ]),
-    ),
-  ),
-);
-
-const body: v.GenericSchema<unknown, Body> = v.object({
+const body = v.object({
   category: v.picklist(BODY_CATEGORIES),
   collective: v.exactOptional(v.picklist(COLLECTIVE_NAMES)),
   params: valuesByName(
@@ -170,6 +41,119 @@ const body: v.GenericSchema<unknown, Body> = v.object({
   ),
   statements,
 });
+
+const anyExpr = v.variant('op', [
+  v.object({ op: v.literal('literal'), value: v.union([v.number(), text, v.boolean()]) }),
+  v.object({ op: v.literal('name'), name: text }),
+  v.object({ op: v.literal('list'), items: v.array(expr) }),
+  v.object({
+    op: v.literal('kind'),
+    category,
+    kind: text,
+    label: text,
+    args: valuesByName(expr),
+    body: v.optional(body),
+  }),
+  v.object({ op: v.literal('at'), target: expr, axes: valuesByName(expr) }),
+  v.object({ op: v.literal('unary'), operator: v.picklist(['-', 'not']), value: expr }),
+  v.object({
+    op: v.literal('binary'),
+    operator: v.picklist([
+      ...(['+', '-', '*', '/', '^', 'mod', 'div', 'xor'] as const),
+      ...(['<', '<=', '>', '>=', '==', '!=', 'and', 'or'] as const),
+    ]),
+    left: expr,
+    right: expr,
+    unit: v.optional(text),
+  }),
+  v.object({
+    op: v.literal('call'),
+    fn: text,
+    args: v.array(expr),
+    definition: v.exactOptional(v.object({ params: v.array(text), returnsNumber: v.boolean(), statements })),
+  }),
+  v.object({ op: v.literal('index'), target: expr, indices: v.array(expr) }),
+  v.object({ op: v.literal('span'), from: expr, to: expr, by: v.nullable(expr), inclusive: v.boolean() }),
+  v.object({ op: v.literal('comprehension'), item: expr, bindings, filter: v.nullable(expr) }),
+  v.object({ op: v.literal('if'), condition: expr, whenTrue: expr, whenFalse: expr }),
+  v.object({ op: v.literal('apply'), params: v.array(text), args: v.array(expr), body: expr, better }),
+  v.object({
+    op: v.literal('fold'),
+    selectsBest: v.exactOptional(v.literal(true)),
+    fn: text,
+    target: expr,
+    over: v.nullable(text),
+    args: v.array(expr),
+  }),
+]);
+
+const at = v.pipe(v.number(), v.integer(), v.minValue(0));
+const linkEnd = v.array(v.object({ name: text, indices: v.array(expr) }));
+
+const anyStatement = v.variant('do', [
+  v.object({ at, do: v.literal('let'), name: text, value: expr }),
+  v.object({ at, do: v.literal('assign'), name: text, indices: v.array(expr), value: expr }),
+  v.object({ at, do: v.literal('for'), bindings, body: statements }),
+  v.object({ at, do: v.literal('while'), condition: expr, body: statements }),
+  v.object({ at, do: v.literal('if'), condition: expr, whenTrue: statements, whenFalse: statements }),
+  v.object({ at, do: v.literal('require'), condition: expr, message: text }),
+  v.object({
+    at,
+    do: v.literal('node'),
+    name: text,
+    isSwitch: v.boolean(),
+    dims: v.array(expr),
+    reduces: v.exactOptional(v.literal(true)),
+  }),
+  v.object({ at, do: v.literal('use'), name: text, dims: v.array(expr), topology: expr }),
+  v.object({
+    at,
+    do: v.literal('link'),
+    from: linkEnd,
+    to: linkEnd,
+    bothWays: v.boolean(),
+    bandwidth: expr,
+    latency: expr,
+    lanes: expr,
+    class: v.optional(expr),
+  }),
+  v.object({ at, do: v.literal('interfaces'), count: expr }),
+  v.object({ at, do: v.literal('grid'), dims: v.array(expr), wraps: v.boolean() }),
+  v.object({ at, do: v.literal('routes'), rule: v.picklist(['inTurn', 'inOrder']) }),
+  v.object({ at, do: v.literal('routing'), kind: expr }),
+  v.object({ at, do: v.literal('chunks'), count: expr }),
+  v.object({ at, do: v.literal('schedule'), mode: v.picklist(['dataflow', 'lockstep']) }),
+  v.object({ at, do: v.literal('step'), body: statements }),
+  v.object({
+    at,
+    do: v.literal('transfer'),
+    operation: v.picklist(['reduce', 'copy']),
+    chunks: expr,
+    source: expr,
+    destination: expr,
+    via: v.optional(expr),
+  }),
+  v.object({
+    at,
+    do: v.literal('run'),
+    collective: v.picklist(COLLECTIVE_NAMES),
+    chunks: expr,
+    ranks: expr,
+    algorithm: expr,
+  }),
+  v.object({ at, do: v.literal('break') }),
+  v.object({ at, do: v.literal('return'), value: expr }),
+  v.object({
+    at,
+    do: v.literal('state'),
+    name: text,
+    value: expr,
+    isPlain: v.exactOptional(v.literal(true)),
+    maximizes: v.exactOptional(v.literal(true)),
+  }),
+  v.object({ at, do: v.literal('measure'), name: text, value: expr }),
+  v.object({ at, do: v.literal('each'), part: v.picklist(['layer', 'neuron']), body: statements }),
+]);
 
 const axisValues = v.variant('form', [
   v.object({ form: v.literal('list'), rows: v.array(v.array(expr)) }),
@@ -202,66 +186,67 @@ const job = v.object({
   messages: v.exactOptional(expr),
 });
 
-const run = covering<Experiment['run'], 'sentence'>()(
-  v.variant('sentence', [
-    v.object({
-      sentence: v.literal('allreduce'),
-      collective: v.optional(v.picklist(COLLECTIVE_NAMES)),
-      ...optional,
-      size: expr,
-      topology: expr,
-      algorithm: expr,
-      engine: expr,
-      messages: v.exactOptional(expr),
-      beside: v.exactOptional(v.array(job)),
-      isRandom,
-    }),
-    v.object({
-      sentence: v.literal('pretrain'),
-      ...optional,
-      workload: expr,
-      division: expr,
-      topology: expr,
-      algorithm: expr,
-      engine: expr,
-      tokens: v.nullable(expr),
-      atBatch: v.exactOptional(expr),
-      untilLoss: v.exactOptional(expr),
-      lossRuns: v.exactOptional(expr),
-      lossLaw: v.exactOptional(expr),
-      calibration: v.exactOptional(v.object({ workload: expr, division: expr, topology: expr, time: expr })),
-    }),
-    v.object({
-      sentence: v.literal('step'),
-      ...optional,
-      workload: expr,
-      overlap: expr,
-      topology: expr,
-      algorithm: expr,
-      engine: expr,
-      isRandom,
-    }),
-    v.object({
-      sentence: v.literal('train'),
-      ...optional,
-      problem: expr,
-      optimizer: expr,
-      workers: v.nullable(expr),
-      topology: v.nullable(expr),
-      algorithm: v.nullable(expr),
-      engine: v.nullable(expr),
-      overlap: v.optional(expr),
-      stop,
-    }),
-  ]),
-);
+const run = v.variant('sentence', [
+  v.object({
+    sentence: v.literal('allreduce'),
+    collective: v.optional(v.picklist(COLLECTIVE_NAMES)),
+    ...optional,
+    size: expr,
+    topology: expr,
+    algorithm: expr,
+    engine: expr,
+    messages: v.exactOptional(expr),
+    beside: v.exactOptional(v.array(job)),
+    isRandom,
+  }),
+  v.object({
+    sentence: v.literal('pretrain'),
+    ...optional,
+    workload: expr,
+    division: expr,
+    topology: expr,
+    algorithm: expr,
+    engine: expr,
+    tokens: v.nullable(expr),
+    atBatch: v.exactOptional(expr),
+    untilLoss: v.exactOptional(expr),
+    lossRuns: v.exactOptional(expr),
+    lossLaw: v.exactOptional(expr),
+    calibration: v.exactOptional(v.object({ workload: expr, division: expr, topology: expr, time: expr })),
+  }),
+  v.object({
+    sentence: v.literal('step'),
+    ...optional,
+    workload: expr,
+    overlap: expr,
+    topology: expr,
+    algorithm: expr,
+    engine: expr,
+    isRandom,
+  }),
+  v.object({
+    sentence: v.literal('train'),
+    ...optional,
+    problem: expr,
+    optimizer: expr,
+    workers: v.nullable(expr),
+    topology: v.nullable(expr),
+    algorithm: v.nullable(expr),
+    engine: v.nullable(expr),
+    overlap: v.optional(expr),
+    stop,
+  }),
+]);
 
 const figure = v.object({ expr, label: text, unit: text });
 const chartArg = v.variant('is', [
   v.object({ is: v.literal('figure'), figure }),
   v.object({ is: v.literal('figures'), figures: v.array(figure) }),
   v.object({ is: v.literal('axis'), name: text, unit: text }),
-  v.object({ is: v.literal('value'), value: v.union([v.number(), text, v.boolean(), v.array(v.number())]) }),
+  v.object({
+    is: v.literal('value'),
+    value: v.union([v.number(), text, v.boolean(), v.array(v.number()), v.array(text), v.array(v.boolean())]),
+  }),
   v.object({
     is: v.literal('measured'),
     rows: v.array(v.object({ label: text, values: valuesByName(v.number()), words: v.optional(valuesByName(text)) })),
@@ -346,10 +331,16 @@ const experiment = v.object({
   ),
 });
 
-export const planSchema: v.GenericSchema<unknown, ExperimentPlan> = v.object({
-  version: v.literal(PLAN_VERSION),
-  experiments: v.array(experiment),
-});
+const plan = v.object({ version: v.literal(PLAN_VERSION), experiments: v.array(experiment) });
+
+/** Compiles only if each schema has exactly the fields and variants of its type. */
+export type Twins = readonly [
+  SameShape<Shape<ExperimentPlan>, ShapeOfSchema<typeof plan>, Shape<ExperimentPlan>>,
+  SameShape<Shape<Expr>, ShapeOfSchema<typeof anyExpr>, Shape<Expr>>,
+  SameShape<Shape<BodyStatement>, ShapeOfSchema<typeof anyStatement>, Shape<BodyStatement>>,
+];
+
+export const planSchema: v.GenericSchema<unknown, ExperimentPlan> = plan;
 
 /** `undefined` if the value is not a plan of this version. */
 export function readPlan(value: unknown): ExperimentPlan | undefined {
