@@ -15,6 +15,7 @@ import { createRunLog, type RunnerEnd, type RunSink } from '../runtime/host/reco
 import type { Shard } from '../runtime/host/shards/division.ts';
 import { createBestSoFar } from '../runtime/report/search/best-so-far.ts';
 import { describeRunning } from '../runtime/report/unfinished/latest-values.ts';
+import { isInPlaceWarning } from '../runtime/sdk/validation/check-in-place.ts';
 import { count } from './count.ts';
 import type { Environment } from './environment.ts';
 import { urlsOf } from './origin-of.ts';
@@ -138,7 +139,11 @@ export async function runOne(
   const measured = environment.torch?.takeTimes();
   if (measured) stderr.write(`${experiment.name}: ${measured}\n`);
   const why = crash && { problem: crash.message, isPassing: crash.isPassing || sorted.length > 0 };
-  return { ...judge(prepared, sorted), records: sorted, end, ...why, ...(measured && { measured }) };
+  const judged = judge(prepared, sorted);
+  // Formats such as CSV have no notes, and this one can mean that nothing was trained.
+  for (const warning of judged.report.notes?.filter(isInPlaceWarning) ?? [])
+    stderr.write(`warning: ${experiment.name}: ${warning}\n`);
+  return { ...judged, records: sorted, end, ...why, ...(measured && { measured }) };
 }
 
 /** Creates the report, and moves claims that too few seeds leave undecided to the skipped ones. */

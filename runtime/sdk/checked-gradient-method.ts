@@ -1,4 +1,4 @@
-/** The gradient methods that plugins import. They report an `update` that returns the weights instead of changing them. */
+/** The gradient methods that plugins import. They warn of an `update` that returns the weights instead of changing them. */
 import type { Transform } from '../api/method.ts';
 import * as plain from '../training/methods/gradient-method.ts';
 import { checkedInPlace } from './validation/check-in-place.ts';
@@ -13,6 +13,6 @@ export const startGradientMethod: typeof plain.startGradientMethod = (transform,
 
 const checked = (transform: Transform): Transform => ({
   init: transform.init.bind(transform),
-  update: checkedInPlace('update', transform.update.bind(transform)),
+  update: checkedInPlace('update', "a plugin's optimizer", transform.update.bind(transform)),
   updateBlock: transform.updateBlock?.bind(transform),
 });

@@ -1,4 +1,6 @@
 /** A conformance rule: every descriptor of its category must satisfy it, built-in or from a plugin. */
+import { withInPlaceWarnings } from '../validation/check-in-place.ts';
+
 export interface ConformanceRule {
   /** A phrase that forms a sentence with the name of the kind: `is connected`. */
   readonly title: string;
@@ -27,15 +29,22 @@ export const advice = (title: string, check: () => void): ConformanceRule => ({
   isAdvice: true,
 });
 
-/** The rule for a plugin: advice is printed, and does not fail. */
+/** The rule for a plugin: advice is printed, and does not fail. A failure names vectors that were ignored. */
 export function forPlugin(original: ConformanceRule): ConformanceRule {
-  if (!original.isAdvice) return original;
-  const check = (): void => {
+  const failureOf = (): Error | undefined => {
     try {
       original.check();
+      return undefined;
     } catch (error) {
-      console.warn(`advice: ${(error as Error).message}`);
+      return error as Error;
     }
+  };
+  const check = (): void => {
+    const { result: failure, warnings } = withInPlaceWarnings(failureOf);
+    if (!failure) return;
+    if (original.isAdvice) console.warn(`advice: ${failure.message}`);
+    else
+      throw warnings.length === 0 ? failure : new Error([failure.message, ...warnings].join('\n'), { cause: failure });
   };
   return { ...original, check };
 }

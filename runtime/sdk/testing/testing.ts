@@ -11,6 +11,7 @@
 import type { Plugin } from '../../api/plugin.ts';
 import { checkPlugin } from '../validation/check-plugin.ts';
 import { guarded } from '../validation/guard.ts';
+import { withoutForeignFields } from '../validation/later-fields.ts';
 import { forPlugin } from './conformance-rule.ts';
 import { functionRules } from './documentation-rules.ts';
 import { conformanceRulesOf } from './rules-of.ts';
@@ -46,6 +47,10 @@ export function conformance(plugin: Plugin): void {
   if (!describe || !it) throw new Error('expected `describe` and `it`, found none: call this in a test file of mocha');
   // Includes the validation of a run, so that its errors are found here too.
   const content = checkPlugin({ default: plugin });
+  for (const kind of plugin.kinds ?? [])
+    withoutForeignFields(kind, (path) =>
+      console.warn(`advice: \`${path}\` of \`${kind.name}\` is ignored, because it does not have the documented form`),
+    );
   const kinds = content.kinds.map((kind) => guarded(kind, ''));
   for (const kind of kinds) {
     describe(`${kind.category} ${kind.name}`, function () {

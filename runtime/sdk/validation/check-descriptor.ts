@@ -6,10 +6,9 @@
 import * as v from 'valibot';
 import { CATEGORIES, CATEGORY_NAMES } from '../../api/categories.ts';
 import type { AnyDescriptor, Category, Param, ParamKind } from '../../api/descriptor.ts';
-import { DISPLAYS } from '../../api/display.ts';
-import { DIRECTIONS } from '../../api/run.ts';
 import { checkParamValue } from '../../base/expr/check-param.ts';
 import { describeFound, describeIssue } from './describe-found.ts';
+import { withoutForeignFields } from './later-fields.ts';
 import { PluginFault } from './plugin-fault.ts';
 import { functionsOf } from './results.ts';
 import { fromZero } from './schemas.ts';
@@ -37,6 +36,7 @@ const PARAM_KINDS = Object.keys({
 const text = v.string();
 const texts = v.array(text);
 
+/** The fields of 0.1.0. `later-fields.ts` has the others. */
 const param = v.looseObject({
   kind: v.picklist(PARAM_KINDS),
   doc: text,
@@ -49,18 +49,11 @@ const param = v.looseObject({
   list: v.optional(v.boolean()),
   per: v.optional(text),
   isAmount: v.optional(v.boolean()),
-  takesLabels: v.optional(v.boolean()),
   spread: v.optional(v.boolean()),
   optional: v.optional(v.boolean()),
   minItems: v.optional(v.number()),
   suggestions: v.optional(texts),
-  fractionOf: v.optional(v.string()),
-  isUsual: v.optional(v.boolean()),
-  calledElsewhere: v.optional(texts),
-  knownAs: v.optional(texts),
-  aliases: v.optional(texts),
   samples: v.optional(texts),
-  isLog: v.optional(v.boolean()),
 });
 
 const descriptor = v.looseObject({
@@ -71,29 +64,13 @@ const descriptor = v.looseObject({
   cites: v.array(v.looseObject({ authors: text, title: text, venue: text, year: v.number() })),
   params: v.record(text, param),
   examples: texts,
-  written: v.optional(text),
-  implied: v.optional(v.array(v.looseObject({ names: texts, hint: text }))),
-  calledElsewhere: v.optional(texts),
-  knownAs: v.optional(texts),
-  metrics: v.optional(
-    v.array(
-      v.looseObject({
-        name: text,
-        unit: text,
-        doc: text,
-        knownAs: v.optional(texts),
-        calledElsewhere: v.optional(texts),
-        aliases: v.optional(texts),
-        combine: v.optional(v.picklist(['sum', 'perTime', 'first'])),
-        better: v.optional(v.picklist(DIRECTIONS)),
-        display: v.optional(v.picklist(DISPLAYS)),
-        range: v.optional(v.looseObject({ min: v.optional(v.number()), max: v.optional(v.number()) })),
-      }),
-    ),
-  ),
+  metrics: v.optional(v.array(v.looseObject({ name: text, unit: text, doc: text }))),
 });
 
-/** @throws PluginFault for the first error. */
+/**
+ * Returns the descriptor without the fields that it uses for its own purposes.
+ * @throws PluginFault for the first error.
+ */
 export function checkDescriptor(value: unknown): AnyDescriptor {
   if (typeof value !== 'object' || value === null) {
     throw new PluginFault(
@@ -112,7 +89,7 @@ export function checkDescriptor(value: unknown): AnyDescriptor {
   }
   const { issues } = v.safeParse(descriptor, value);
   if (issues) throw new PluginFault(`\`${kind}\` expects ${describeIssue(issues[0], 'a descriptor')}`, { kind });
-  const checked = value as AnyDescriptor;
+  const checked = withoutForeignFields(value as AnyDescriptor);
   Object.entries(checked.params).forEach(([param, content], place) => {
     checkName(param, `a parameter of \`${kind}\``, kind);
     const wrong = checkParam(param, content, place, checked.category);
@@ -139,22 +116,12 @@ function checkOwn(kind: AnyDescriptor): string | undefined {
   }
   if (kind.category === 'cause' && !v.is(fromZero, kind.rarity))
     return `\`rarity\` is a non-negative number, found ${describeFound(kind.rarity)}`;
-  if (kind.category === 'topology' && !v.is(v.optional(v.array(v.pipe(text, v.check(isPattern)))), kind.gpuNames))
-    return '`gpuNames` is a list of regular expressions, each as a text';
   if (kind.category !== 'exporter') return undefined;
   if (typeof kind.extension !== 'string' || !/^[a-z0-9]{1,12}(?:\.[a-z0-9]{1,12})?$/.test(kind.extension)) {
     return `\`extension\` is a file extension without the leading dot, found ${describeFound(kind.extension)}`;
   }
   const bare = Object.entries(kind.params).find(([, { default: value }]) => value === undefined);
   return bare && `\`${bare[0]}\` needs a default, because exporters are named without arguments`;
-}
-
-function isPattern(source: string): boolean {
-  try {
-    return new RegExp(source) instanceof RegExp;
-  } catch {
-    return false;
-  }
 }
 
 const UNITS_OF_METRICS: readonly string[] = ['', 's', 'B', 'B/s'];

@@ -1,5 +1,8 @@
-/** Finds a function that returns a new vector where it must write into an argument. A run would silently ignore it. */
-import { PluginFault } from './plugin-fault.ts';
+/**
+ * Finds a function that returns a new vector where it must write into an argument. Single calls prove nothing: a
+ * correct function can return its step, and leave the argument unchanged during a warm-up. So this gives a warning, and
+ * only if no call of a whole run has changed the argument.
+ */
 
 /** The argument that a function writes, by the name of the function. */
 const OUTPUTS: Readonly<Record<string, readonly [position: number, name: string]>> = {
@@ -13,28 +16,54 @@ const OUTPUTS: Readonly<Record<string, readonly [position: number, name: string]
   corrupt: [0, 'rows'],
 };
 
-/** Only calls up to the first one that writes, or that returns no vector, are checked. */
+const NEVER_CHANGED = 'returned a new vector and never changed';
+
+/** Whether a note of a run is a warning of this module. */
+export const isInPlaceWarning = (note: string): boolean => note.includes(NEVER_CHANGED);
+
+/** For the current run, by warning: whether it applies so far. `false` is final. */
+let suspicions: Map<string, boolean> | undefined;
+
+/** Calls `run`, and returns its result with a warning for each function that only returned vectors meanwhile. */
+export function withInPlaceWarnings<T>(run: () => T): { readonly result: T; readonly warnings: readonly string[] } {
+  const outer = suspicions;
+  const own = new Map<string, boolean>();
+  suspicions = own;
+  try {
+    const result = run();
+    return { result, warnings: [...own].flatMap(([warning, applies]) => (applies ? [warning] : [])) };
+  } finally {
+    suspicions = outer;
+  }
+}
+
+/**
+ * `owner` names the kind in the warning. Only calls up to the first one that writes, or that returns no vector, are
+ * checked.
+ */
 export function checkedInPlace<Args extends unknown[], Result>(
   name: string,
+  owner: string,
   fn: (...args: Args) => Result,
 ): (...args: Args) => Result {
   if (!Object.hasOwn(OUTPUTS, name)) return fn;
   const [position, output] = OUTPUTS[name];
-  let isSettled = false;
+  const warning =
+    `\`${name}\` of ${owner} ${NEVER_CHANGED} \`${output}\` during a run, but its result is ignored; ` +
+    `write into the argument, as in \`${output}.set(result)\``;
   return (...args) => {
     const out = args[position];
-    if (isSettled || !(out instanceof Float64Array)) return fn(...args);
+    if (!suspicions || suspicions.get(warning) === false || !(out instanceof Float64Array)) return fn(...args);
     const before = out.slice();
     const result = fn(...args);
     const equalsBefore = (vector: ArrayLike<unknown>): boolean =>
       before.every((value, i) => Object.is(value, vector[i]));
     // An arrow function can return a vector of its state by accident.
     const isOfState = name === 'update' && Object.values(args[0] ?? {}).includes(result);
-    if (!(Array.isArray(result) || result instanceof Float64Array) || isOfState || !equalsBefore(out)) isSettled = true;
-    else if (!equalsBefore(result)) {
-      const message = `\`${name}\` returned a new vector and left \`${output}\` unchanged, but its result is ignored`;
-      throw new PluginFault(`${message}; write into the argument, as in \`${output}.set(result)\``);
-    }
+    if (!(Array.isArray(result) || result instanceof Float64Array) || isOfState || !equalsBefore(out))
+      suspicions.set(warning, false);
+    // Zeros can be a step that was applied.
+    else if (!equalsBefore(result) && result.some((value) => value !== 0)) suspicions.set(warning, true);
     return result;
   };
 }

@@ -24,11 +24,9 @@ export function checkPlugin(exports: Readonly<Record<string, unknown>>): PluginC
       hint: `write \`export default definePlugin({ apiVersion: ${PLUGIN_API_VERSION}, kinds: [...] })\``,
     });
   }
-  const {
-    apiVersion,
-    functions = [],
-    kinds = Array.isArray(functions) && functions.length > 0 ? [] : undefined,
-  } = plugin as Readonly<Record<string, unknown>>;
+  const { apiVersion, functions: given = [], kinds: listed } = plugin as Readonly<Record<string, unknown>>;
+  const functions = isForeign(given, listed) ? [] : given;
+  const kinds = listed ?? (Array.isArray(functions) && functions.length > 0 ? [] : undefined);
   if (apiVersion !== PLUGIN_API_VERSION) {
     const isNewer = typeof apiVersion === 'number' && apiVersion > PLUGIN_API_VERSION;
     throw new PluginFault(`expected \`apiVersion: ${PLUGIN_API_VERSION}\`, found ${describeFound(apiVersion)}`, {
@@ -52,3 +50,9 @@ export function checkPlugin(exports: Readonly<Record<string, unknown>>): PluginC
   }
   return content;
 }
+
+/** Before 0.7.0, a plugin with kinds could use the field `functions` for its own purpose. */
+const isForeign = (functions: unknown, kinds: unknown): boolean =>
+  Array.isArray(kinds) &&
+  kinds.length > 0 &&
+  ![functions].flat().some((item) => (item as { readonly category?: unknown } | null)?.category === 'function');

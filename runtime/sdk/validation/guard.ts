@@ -9,6 +9,7 @@ import { createLruCache } from '../../base/numbers/lru-cache.ts';
 import { ShapeError } from '../../training/neural/shape.ts';
 import { checkedArguments, checkedResult } from './check-function.ts';
 import { checkedInPlace } from './check-in-place.ts';
+import { foreignFieldRemover, NEUTRAL_RESULTS } from './later-fields.ts';
 import { PluginFault, threw } from './plugin-fault.ts';
 import { ruleFor } from './results.ts';
 import type { Described } from './rule.ts';
@@ -31,16 +32,26 @@ export function guarded(descriptor: AnyDescriptor, plugin: string, watch: Watch 
     const source = { plugin, kind: descriptor.name, what: `\`${fn}\` of \`${descriptor.name}\`` };
     const call = guardedCall(value.bind(descriptor), source, watch);
     const rule = ruleFor(descriptor.category, fn);
-    return [
-      fn,
-      (...args: unknown[]) => {
-        const result = call(...args);
-        named(() => rule?.(result, args, descriptor as unknown as Described), source);
-        return watched(result, plugin, descriptor.name, watch);
-      },
-    ];
+    const withoutForeign = foreignFieldRemover(descriptor.category, fn);
+    const checked: AnyFunction = (...args) => {
+      const result = call(...args);
+      named(() => rule?.(withoutForeign(result), args, descriptor as unknown as Described), source);
+      return withoutForeign(watched(result, plugin, descriptor.name, watch));
+    };
+    return [fn, Object.hasOwn(NEUTRAL_RESULTS, fn) ? withFallback(checked, NEUTRAL_RESULTS[fn]) : checked];
   });
   return Object.fromEntries(wrapped) as AnyDescriptor;
+}
+
+function withFallback(fn: AnyFunction, fallback: unknown): AnyFunction {
+  return (...args) => {
+    try {
+      return fn(...args);
+    } catch (error) {
+      if (error instanceof PluginFault) return fallback;
+      throw error;
+    }
+  };
 }
 
 /** Number of cached results of a function. A symmetric network asks the same question for many ranks. */
@@ -127,7 +138,8 @@ function guardedMethods(built: object, plugin: string, kind: string, watch: Watc
   if (names.size === 0) return built;
   const methods = [...names].map((name) => {
     const method = (built as Record<string, AnyFunction>)[name].bind(built);
-    const call = guardedCall(checkedInPlace(name, method), { plugin, kind, what: `\`${name}\` of \`${kind}\`` }, watch);
+    const source = { plugin, kind, what: `\`${name}\` of \`${kind}\`` };
+    const call = guardedCall(checkedInPlace(name, `\`${kind}\``, method), source, watch);
     // Starting a method returns its run, whose steps are wrapped too.
     return [name, (...args: unknown[]) => watched(call(...args), plugin, kind, watch)];
   });

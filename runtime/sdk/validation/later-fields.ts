@@ -1,0 +1,204 @@
+/**
+ * The fields that versions after 0.1.0 have added to the plugin interface, each with its form. An older plugin may use
+ * such a name for its own purpose, so a field in another form is ignored. The type checker asks for an entry here when
+ * a descriptor, a parameter or a metric gains an optional field.
+ */
+import * as v from 'valibot';
+import { CATEGORY_NAMES } from '../../api/categories.ts';
+import type { Category, Descriptor, KindsByCategory, Param } from '../../api/descriptor.ts';
+import { DISPLAYS } from '../../api/display.ts';
+import { METRIC_NEEDS } from '../../api/metric-needs.ts';
+import { DIRECTIONS, type MetricInfo } from '../../api/run.ts';
+import { seriesSchema } from '../../base/records/chart-schema.ts';
+
+type Forms = Readonly<Record<string, v.GenericSchema>>;
+type OptionalKey<T> = { [K in keyof T]-?: object extends Pick<T, K> ? K : never }[keyof T];
+/** A form for each optional field of `T`, except those in `First`, which 0.1.0 had. */
+type FormsOf<T, First = never> = Readonly<Record<Exclude<OptionalKey<T>, First>, v.GenericSchema>>;
+
+const flag = v.boolean();
+const number = v.number();
+const text = v.string();
+const texts = v.array(text);
+const fn = v.function();
+const record = v.custom((value) => typeof value === 'object' && value !== null && !Array.isArray(value));
+const recordOf = (value: v.GenericSchema): v.GenericSchema => v.pipe(record as v.GenericSchema, v.check(allAre(value)));
+const functions = <const Name extends string>(...names: Name[]) => v.entriesFromList(names, fn);
+const flags = <const Name extends string>(...names: Name[]) => v.entriesFromList(names, flag);
+
+function allAre(form: v.GenericSchema): (value: unknown) => boolean {
+  return (value) => Object.values(value as object).every((item) => v.is(form, item));
+}
+
+function isPattern(source: string): boolean {
+  try {
+    return new RegExp(source) instanceof RegExp;
+  } catch {
+    return false;
+  }
+}
+
+const otherNames = { knownAs: texts, calledElsewhere: texts };
+const better = v.picklist(DIRECTIONS);
+const range = v.intersect([record, v.looseObject({ min: v.optional(number), max: v.optional(number) })]);
+
+const OF_KIND: FormsOf<Descriptor, 'metrics' | 'check'> = {
+  ...otherNames,
+  ...functions('hostOnly', 'unused', 'checkLength', 'innerUsage'),
+  otherOrder: texts,
+  subjects: recordOf(texts),
+  variants: recordOf(text),
+  written: text,
+  writtenDifferences: v.array(v.looseObject({ in: v.picklist(['weights', 'time', 'support']), doc: text })),
+  onDevice: v.picklist(['build', 'text']),
+  implied: v.array(v.looseObject({ names: texts, hint: text })),
+  figuresSince: text,
+  since: text,
+  otherArguments: text,
+  source: v.looseObject({ url: text, line: number, column: number }),
+};
+
+type FirstOfCategory =
+  keyof Descriptor | 'needs' | 'requires' | 'buildInSlices' | 'eventsOf' | 'isJoinable' | 'remembers';
+
+const OF_CATEGORY: { readonly [C in Category]: FormsOf<KindsByCategory[C], FirstOfCategory> } = {
+  topology: {
+    ...functions('firstRanks', 'cluster', 'fabric', 'vertexName', 'changes'),
+    accelerator: text,
+    gpuNames: v.array(v.pipe(text, v.check(isPattern))),
+    withAllSwitches: record,
+  },
+  algorithm: {
+    ...functions('servers', 'sharesMachines', 'uploads', 'advice', 'ordersRanks', 'keepsLinksApart', 'isSymmetricOn'),
+    ...functions('forMessage', 'candidates', 'omittedCandidates', 'buildInHalves', 'collectiveOf', 'delegateFor'),
+    ...functions('exchange', 'successors', 'rooted', 'onCluster', 'candidatesOnCluster'),
+    ...flags('isDefault', 'gathersForOthers', 'hasLibraryCosts', 'searches'),
+    byLinks: v.picklist(['oneForm', 'everyForm']),
+  },
+  engine: { ...flags('isDefault', 'hasLibraryCosts', 'simulatesFabrics', 'listsMessages'), choose: fn },
+  routing: { ...flags('isRandom', 'hasShares', 'isMinimal'), flows: fn },
+  problem: flags('isRegression'),
+  optimizer: functions('layersOfText'),
+  workers: { ...functions('compressing', 'compressedBy', 'pace', 'sends'), site: record },
+  aggregator: { ...flags('addsUp', 'takesWeights', 'ignoresZeros'), replyBits: number, work: fn },
+  attack: functions('work'),
+  compressor: {
+    ...flags('worksWithoutFeedback', 'compressesJointly', 'isQuantizer', 'addsUp'),
+    ...functions('sparsity', 'work', 'speed', 'stages'),
+    messages: number,
+  },
+  dataset: functions('forRegression', 'describe'),
+  workload: functions('model', 'recorded', 'read'),
+  layer: functions('train', 'accepts'),
+  accelerator: { ...functions('samples', 'gpu'), stepError: number },
+  overlap: { isDefault: flag, plan: fn },
+  division: { ...functions('alternatives', 'accelerator', 'program', 'training', 'betweenSites'), layout: texts },
+  program: { ...functions('has', 'flags', 'read'), isDefault: flag, memorySavers: record },
+  scaling: { ...functions('factor', 'costs', 'loss', 'tokens'), isDefault: flag },
+  chart: functions('drawsNetwork'),
+  metric: { better, range },
+  exporter: { ...flags('isBinary', 'drawsCharts', 'hasFilePerChart'), ...functions('appliesTo', 'writeAll') },
+  delay: {},
+  barrier: {},
+  law: {},
+  schedule: {},
+  group: {},
+  measurement: {},
+  cause: {},
+};
+
+type FirstOfParam =
+  | ('default' | 'min' | 'max' | 'exclusiveMin' | 'choices' | 'of' | 'list' | 'per')
+  | ('isAmount' | 'spread' | 'optional' | 'minItems' | 'suggestions' | 'samples');
+
+const OF_PARAM: FormsOf<Param, FirstOfParam> = {
+  ...otherNames,
+  ...flags('takesLabels', 'takesSeveral', 'isAdded', 'defaultsToRunLength', 'isUsual'),
+  ...flags('isLog', 'isBinary', 'isLarge', 'isTorch', 'takesFolder'),
+  ...functions('keep', 'digest'),
+  aliases: texts,
+  or: v.picklist(CATEGORY_NAMES),
+  fractionOf: text,
+};
+
+const OF_METRIC: FormsOf<MetricInfo> = {
+  ...otherNames,
+  ...flags('isCumulative', 'isOfNetwork'),
+  aliases: texts,
+  better,
+  range,
+  display: v.picklist(DISPLAYS),
+  needs: v.array(v.picklist(Object.keys(METRIC_NEEDS))),
+  combine: v.picklist(['sum', 'perTime', 'first']),
+};
+
+const { last, arrival, extendedFrom } = seriesSchema.entries;
+
+/** Removes foreign fields from the result of a function, by `category.function`. */
+const OF_RESULT: Readonly<Record<string, (result: unknown) => unknown>> = {
+  'aggregator.build': (result) => without(result, { flops: fn, fixedFlops: number }),
+  'optimizer.facts': (result) => without(result, { gradientsPerStep: v.nullable(number) }),
+  'problem.facts': (result) => without(result, { initialLoss: number }),
+  'chart.build': (result) =>
+    withItems(without(result, { caption: text }), 'series', (one) => without(one, { last, arrival, extendedFrom })),
+};
+
+/**
+ * The results of the functions that only cause warnings. These results replace an exception or a result in another
+ * form, because the function can be a helper of an older plugin.
+ */
+export const NEUTRAL_RESULTS: Readonly<Record<string, unknown>> = { unused: [], checkLength: [], innerUsage: {} };
+
+/**
+ * The kind without its foreign fields, or the kind itself if it has none. Its functions still see them through `this`.
+ * `onIgnored` gets the path of each one, such as `metrics.0.display`.
+ */
+export function withoutForeignFields<Kind extends { readonly category: Category }>(
+  kind: Kind,
+  onIgnored: (path: string) => void = () => {},
+): Kind {
+  const withoutIn = (list: string, forms: Forms) => (item: unknown, key: string) =>
+    without(item, forms, (name) => onIgnored(`${list}.${key}.${name}`));
+  let known = without(kind, { ...OF_KIND, ...OF_CATEGORY[kind.category] }, onIgnored);
+  known = withItems(known, 'params', withoutIn('params', OF_PARAM));
+  known = withItems(known, 'metrics', withoutIn('metrics', OF_METRIC));
+  if (known === kind) return kind;
+  const bound = Object.entries(known).map(([name, value]: [string, unknown]) => [
+    name,
+    typeof value === 'function' ? value.bind(kind) : value,
+  ]);
+  return Object.assign(known, Object.fromEntries(bound));
+}
+
+/** Returns a function that removes the foreign fields from a result of the function `name` of a kind. */
+export const foreignFieldRemover = (category: Category, name: string): ((result: unknown) => unknown) =>
+  OF_RESULT[`${category}.${name}`] ?? ((result) => result);
+
+const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;
+
+const copyOf = <T extends object>(value: T): T => Object.assign(Object.create(Object.getPrototypeOf(value)), value);
+
+/** A copy without the fields that do not have their form, or `value` itself if there are none. */
+function without<T>(value: T, forms: Forms, onIgnored?: (name: string) => void): T {
+  if (!isObject(value)) return value;
+  const foreign = Object.keys(forms).filter((name) => value[name] !== undefined && !v.is(forms[name], value[name]));
+  if (foreign.length === 0) return value;
+  const copy = copyOf(value);
+  for (const name of foreign) {
+    onIgnored?.(name);
+    Reflect.deleteProperty(copy, name);
+    // A member of its class can only be hidden.
+    if (name in copy) Object.defineProperty(copy, name, { value: undefined });
+  }
+  return copy;
+}
+
+/** A copy with changed items in the list or record `field`, or `value` itself if no item changes. */
+function withItems<T>(value: T, field: string, change: (item: unknown, key: string) => unknown): T {
+  const items = isObject(value) ? value[field] : undefined;
+  if (!isObject(items)) return value;
+  const entries = Object.entries(items).map(([key, item]) => [key, change(item, key)] as const);
+  if (entries.every(([key, item]) => item === items[key])) return value;
+  const changed = Array.isArray(items) ? entries.map(([, item]) => item) : Object.fromEntries(entries);
+  return Object.assign(copyOf(value as T & object), { [field]: changed });
+}
