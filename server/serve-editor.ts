@@ -8,6 +8,7 @@ import { type Catalogs, rebuildAll } from '../language/catalogs.ts';
 import { useModels } from '../language/data-reader.ts';
 import { faultLog, type LogFault } from '../language/guarded-lock.ts';
 import { createPluginHost } from '../runtime/host/plugins/plugin-host.ts';
+import { editorBudgets } from '../runtime/host/plugins/time-limits.ts';
 import { createTrustStore, trustFile } from '../runtime/host/plugins/trust-store.ts';
 import { howToTrust } from '../runtime/host/torch/trusted-folders.ts';
 import { builtinCatalog } from '../runtime/plugins/catalog.ts';
@@ -38,6 +39,7 @@ export function serveEditor(args: readonly string[]): void {
       createPluginHost({
         bridgePath: hostFile('plugin-bridge.cjs', 'bridge.ts'),
         processPath: hostFile('plugin-process.cjs', 'plugin-process.ts'),
+        budgets: editorBudgets(process.env),
         ...options,
       }),
     onChange: () => {

@@ -8,14 +8,7 @@ import type { PluginRef } from '../../api/plugin.ts';
 import { errorLineOf } from '../process/error-line.ts';
 import { type AnswerSender, sendAnswer } from './blocking-calls.ts';
 import type { Call, FromProcess, ToProcess } from './protocol.ts';
-
-/** ms */
-export interface Budgets {
-  /** From the start of a process until it is ready to load the plugin. This time does not count for the plugin. */
-  readonly start: number;
-  readonly load: number;
-  readonly call: number;
-}
+import { type Budgets, LOADING } from './time-limits.ts';
 
 export interface BridgeData {
   readonly processPath: string;
@@ -118,7 +111,7 @@ async function open(id: number, ref: PluginRef): Promise<Reply> {
 
   const ready = await next(budgets.start, 'its process');
   if (ready.op !== 'ready') return ready;
-  const loaded = await ask({ op: 'load', ref }, budgets.load, 'loading it');
+  const loaded = await ask({ op: 'load', ref }, budgets.load, LOADING);
   if (loaded.op === 'loaded') processes.set(id, ask);
   else child.kill('SIGKILL');
   return loaded;

@@ -1,6 +1,7 @@
 /** Ends worker threads with a plugin call that does not end, and records the plugin. */
 import type { Worker } from 'node:worker_threads';
 import { type CallTable, freeSlot, type PluginCall, readCallTable } from './call-table.ts';
+import { LOADING, PLUGIN_SECONDS } from './time-limits.ts';
 
 export interface CallWatchdog {
   /** The reason for each stopped plugin. */
@@ -16,12 +17,15 @@ export interface CallWatchdog {
 /** ms between two polls. */
 const POLL_INTERVAL = 50;
 
-/** `threads` are the active ones. `seconds` is the time limit for a single call. */
-export function startCallWatchdog(table: CallTable, threads: () => readonly Worker[], seconds: number): CallWatchdog {
+/** `threads` are the active ones. `callSeconds` is the time limit for a single call. A lower one does not apply to loading. */
+export function startCallWatchdog(
+  table: CallTable,
+  threads: () => readonly Worker[],
+  callSeconds: number,
+): CallWatchdog {
   const cutOff = new Map<string, string>();
   /** Number of polls that have found a thread in the same call. */
   const seen = new Map<number, { readonly call: number; readonly polls: number }>();
-  const mostPolls = Math.ceil((1000 * seconds) / POLL_INTERVAL);
   const left: PluginCall[] = [];
 
   const reclaimSlotsOfDeadThreads = (): void => {
@@ -37,8 +41,9 @@ export function startCallWatchdog(table: CallTable, threads: () => readonly Work
     for (const { owner, call, isInside, plugin, what } of readCallTable(table)) {
       const before = seen.get(owner);
       const polls = before?.call === call ? before.polls + 1 : 0;
+      const seconds = what === LOADING ? Math.max(callSeconds, PLUGIN_SECONDS) : callSeconds;
       if (!isInside) seen.delete(owner);
-      else if (polls <= mostPolls) seen.set(owner, { call, polls });
+      else if (polls <= Math.ceil((1000 * seconds) / POLL_INTERVAL)) seen.set(owner, { call, polls });
       else {
         cutOff.set(plugin, `${what} took longer than ${seconds} s`);
         void threads()

@@ -7,6 +7,7 @@ import { PluginFault } from '../../sdk/validation/plugin-fault.ts';
 import { catalogWith, type KindsOfPlugin } from './catalog-with.ts';
 import { createPluginLoader } from './load-plugin.ts';
 import { pluginPaths } from './plugin-paths.ts';
+import { LOADING } from './time-limits.ts';
 
 export interface LoadedKinds {
   readonly catalog: Catalog;
@@ -21,7 +22,7 @@ export async function loadKinds(refs: readonly PluginRef[], watch: Watch): Promi
   const plugins: KindsOfPlugin<PluginRef>[] = [];
   for (const ref of refs) {
     try {
-      watch.enter(ref.module, 'loading it');
+      watch.enter(ref.module, LOADING);
       const { kinds, functions } = await loader.load(ref);
       plugins.push({
         key: ref,

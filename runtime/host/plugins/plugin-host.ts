@@ -13,10 +13,11 @@ import type { PluginContent } from '../../sdk/validation/check-plugin.ts';
 import { guarded, guardedFunction } from '../../sdk/validation/guard.ts';
 import { type FaultData, PluginFault } from '../../sdk/validation/plugin-fault.ts';
 import { createBlockingCalls } from './blocking-calls.ts';
-import type { BridgeData, Budgets, FromBridge, Reply, ToBridge } from './bridge.ts';
+import type { BridgeData, FromBridge, Reply, ToBridge } from './bridge.ts';
 import { isDebugged } from './is-debugged.ts';
 import { startThread } from './plugin-paths.ts';
 import { type Call, type KindData, packed } from './protocol.ts';
+import { type Budgets, budgetsOf, PLUGIN_SECONDS } from './time-limits.ts';
 import { transitOf } from './transit.ts';
 
 export interface PluginHostOptions {
@@ -25,6 +26,7 @@ export interface PluginHostOptions {
   readonly processPath: string;
   /** Options of the runtime for thread and processes. */
   readonly execArgv?: readonly string[];
+  /** By default, the limits of commands and runs. */
   readonly budgets?: Partial<Budgets>;
   /** Called when a loaded plugin has been stopped. */
   readonly onCutOff?: (ref: PluginRef, fault: FaultData) => void;
@@ -48,16 +50,15 @@ export interface PluginHost {
   dispose(): void;
 }
 
-const BUDGETS: Budgets = { start: 30_000, load: 5_000, call: 1_000 };
-const DAY = 86_400_000;
-const UNLIMITED: Budgets = { start: DAY, load: DAY, call: DAY };
+/** A day. */
+const UNLIMITED = budgetsOf(86_400);
 /** ms beyond the time limit, for the bridge thread. */
 const SLACK = 5_000;
 /** Number of cached answers per plugin. Functions are often called again with the same values. */
 const KEPT_ANSWERS = 2_000;
 
 export function createPluginHost(options: PluginHostOptions): PluginHost {
-  const budgets = isDebugged() ? UNLIMITED : { ...BUDGETS, ...options.budgets };
+  const budgets = isDebugged() ? UNLIMITED : { ...budgetsOf(PLUGIN_SECONDS), ...options.budgets };
   const refs = new WeakMap<AnyDescriptor, PluginRef>();
   const waiting = new Map<number, (reply: Reply) => void>();
   const cutOffs = new Map<number, { readonly ref: PluginRef; fault?: FaultData }>();

@@ -10,6 +10,7 @@ import type { GradientThreadsOptions } from '../gradients/gradient-threads.ts';
 import { createCallTable } from '../plugins/call-table.ts';
 import { startCallWatchdog } from '../plugins/call-watchdog.ts';
 import { isDebugged } from '../plugins/is-debugged.ts';
+import { PLUGIN_SECONDS } from '../plugins/time-limits.ts';
 import { writeProgress } from '../process/progress-pipe.ts';
 import type { TorchLink } from '../torch/torch-link.ts';
 import type { Asked, FinishedRuns, WorkerData } from './worker.ts';
@@ -43,9 +44,6 @@ export interface PluginsOfRun {
 
 /** ms; timers do not wait longer. */
 const LONGEST_INTERVAL = 2 ** 31 - 1;
-
-/** A large network takes some seconds to build. A call that takes longer than this limit will probably never return. */
-const CALL_SECONDS = 60;
 
 export interface WorkerPool {
   readonly threads: Piscina;
@@ -94,7 +92,7 @@ export function startPool(
     startCallWatchdog(
       calls,
       () => threads.threads,
-      isDebugged() ? Number.POSITIVE_INFINITY : (plugins.callSeconds ?? CALL_SECONDS),
+      isDebugged() ? Number.POSITIVE_INFINITY : (plugins.callSeconds ?? PLUGIN_SECONDS),
     );
   // Idle threads do not keep the process alive, which then ended before it had read the last results of a thread.
   const awake = setInterval(() => {}, LONGEST_INTERVAL);
