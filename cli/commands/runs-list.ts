@@ -85,7 +85,7 @@ function orderNamed(name: string, columns: readonly SettingColumn[], rows: reado
 }
 
 /** Settings are given by their paths: a single number in base units, and everything else as text. */
-function asJson({ settings, verdict: _, nFailures: __, ...row }: RunRow): object {
+function asJson({ settings, verdict: _, nFailures: __, edits: ___, ...row }: RunRow): object {
   const values = Object.entries(settings).map(([path, { numbers, text }]) => [
     path,
     numbers?.length === 1 ? numbers[0] : text,

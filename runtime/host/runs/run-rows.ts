@@ -1,5 +1,6 @@
 /** The rows of the table of runs, for the editor and the terminal. */
 import { formatQuantity } from '../../base/units/format.ts';
+import { editedNames } from './edited-names.ts';
 import { isQuickRun, type PastRun } from './past-run.ts';
 import { describeChanges } from './settings/setting-columns.ts';
 import { type ShownSettings, shownSettings } from './settings/shown-settings.ts';
@@ -11,6 +12,8 @@ export interface RunRow
   > {
   /** Since the previous run of the experiment: `lr 0.003 → 0.03`. */
   readonly changes: string;
+  /** The definitions that were edited since then, for filters: `rate 0.2`. */
+  readonly edits: readonly string[];
   readonly outcome: string;
   readonly verdict: Verdict;
   readonly problem?: string;
@@ -26,16 +29,20 @@ export function runRows(runs: readonly PastRun[]): readonly RunRow[] {
   const inOrder = runs.toReversed();
   const allSettings = shownSettings(inOrder);
   const previous = new Map<string, Pick<RunRow, 'experiment' | 'settings'>>();
+  const previousRuns = new Map<string, PastRun>();
   const rows = inOrder.map((run, i): RunRow => {
     const { id, experiment, file, name, comment, started, seconds, state, pinned, metric, claims, nFailures } = run;
     const described = { experiment, settings: allSettings[i] };
     const key = `${experiment} ${run.source}`;
     const before = previous.get(key);
+    const runBefore = previousRuns.get(key);
     // A repeated run says nothing about the edits of the file.
+    if (!run.repeats) previousRuns.set(key, run);
     if (!run.repeats && run.settings?.length) previous.set(key, described);
     return {
       ...{ id, experiment, file, name, comment, started, seconds, state, pinned, metric, claims },
       changes: repetitionOf(run) ?? (before ? describeChanges(before, described) : ''),
+      edits: runBefore && !run.repeats && !run.isReal ? editedNames(runBefore, run) : [],
       outcome: outcomeOf(run),
       verdict: verdictOf(run),
       problem: run.problem ?? undefined,

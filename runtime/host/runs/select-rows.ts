@@ -88,7 +88,7 @@ function satisfies(shown: ShownSetting, operator: string, wanted: string): boole
 const COMPARISON = /^([\w.]+)(<=|>=|!=|[=<>])(.+)$/;
 
 function matches(row: RunRow, typed: string): boolean {
-  const { id, name, experiment, file, changes, outcome, comment, pinned } = row;
+  const { id, name, experiment, file, changes, edits, outcome, comment, pinned } = row;
   const settings = Object.entries(row.settings);
   const [, setting, operator, wanted] = COMPARISON.exec(typed) ?? [];
   const named = setting ? settings.filter(([path]) => isNamed(path, setting)) : [];
@@ -96,6 +96,7 @@ function matches(row: RunRow, typed: string): boolean {
   if (named.length > 0) return operator === '!=' ? named.every(isSatisfied) : named.some(isSatisfied);
   const texts = [
     ...[name, experiment, file, outcome, comment, pinned ? 'pinned' : ''],
+    ...edits,
     // Other changes also name the settings of the previous run.
     changes === 'no edits' ? changes : '',
     ...settings.map(([path, { text, isDefault, between = [] }]) =>
