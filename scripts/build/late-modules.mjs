@@ -28,6 +28,9 @@ const PART = 'late-part';
 /** Imported at the start: every process that parses needs them, and esbuild adds code to each module that is loaded later. */
 const EARLY = /^(?:langium|commander)(?:\/|$)|\.(?:json|mjs)$/;
 
+/** The results of `asFunction` by file, because the engine and the library share most modules. */
+const functions = new Map();
+
 export const lateModules = {
   name: 'late-modules',
   setup(build) {
@@ -36,7 +39,9 @@ export const lateModules = {
     if (build.initialOptions.minify) build.initialOptions.mangleProps = /\$e$/;
     build.onLoad({ filter: /\.ts$/ }, async ({ path: file, suffix }) => {
       if (file.includes('node_modules')) return undefined;
-      return { contents: await (suffix === LATE ? asFunction : evaluated)(file) };
+      if (suffix !== LATE) return { contents: await evaluated(file) };
+      if (!functions.has(file)) functions.set(file, asFunction(file));
+      return { contents: await functions.get(file) };
     });
     build.onResolve({ filter: new RegExp(`^(?:${KIND}$|${PART}:)`) }, ({ path }) => ({
       path,

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import contextlib
 import faulthandler
+import gc
 import importlib.util
 import json
 import os
@@ -193,6 +194,8 @@ def main(folder: str, vector: str = "vector") -> None:
     unusable = None
     # The first entry later becomes the folder of the user's file.
     sys.path.insert(0, HERE)
+    # Importing PyTorch creates many objects that stay. Searching them for garbage takes a quarter of its time.
+    gc.disable()
     try:
         import syncline_data
         import syncline_device.model
@@ -206,6 +209,8 @@ def main(folder: str, vector: str = "vector") -> None:
     except Exception as error:
         found = "has no PyTorch" if importlib.util.find_spec("torch") is None else f"cannot import PyTorch: {error}"
         unusable = {"message": f"the Python at `{sys.executable}` {found}".splitlines()[0], "isMissing": True}
+    gc.freeze()
+    gc.enable()
     while True:
         asked = json.loads(requests.get())
         with server.ending:
