@@ -17,6 +17,7 @@ const limits = { [target]: 6_000_000, [`${BUILT}/webview.js`]: 400_000 };
 /** Pages of the repository that the stores show, and their names in the package. */
 const PAGES = { 'docs/extension-page.md': 'README.md', 'CHANGELOG.md': 'CHANGELOG.md' };
 
+installFolder();
 installFolder('tools/release');
 buildForPackages();
 rmSync(folder, { recursive: true, force: true });
