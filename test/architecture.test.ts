@@ -12,6 +12,7 @@ import { MEASURE_KINDS } from '../runtime/api/statement-kinds.ts';
 import { FOLDS } from '../runtime/base/expr/folds.ts';
 import { builtinCatalog } from '../runtime/plugins/catalog.ts';
 import { PROGRAMS_WITH_FLAGS } from '../runtime/plugins/usual-kinds.ts';
+import { sample } from './size.ts';
 
 interface Source {
   readonly path: string;
@@ -64,7 +65,7 @@ describe('imports', () => {
     assert.deepEqual(importsOf(text), ['./a.ts', '../c.ts', 'f', './d.ts', 'node:e']);
   });
 
-  for (const root of ROOTS) {
+  for (const root of sample(ROOTS, 3)) {
     it(`of ${root} come from the rows below`, () => {
       assert.deepEqual(importsIn(root).filter(breaksOrder), []);
     });

@@ -8,6 +8,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { PluginRef } from '../runtime/api/plugin.ts';
 import { createPluginHost, type PluginHost, type PluginHostOptions } from '../runtime/host/plugins/plugin-host.ts';
+import { HANG_LIMIT } from './hang-limit.ts';
 
 const PARTS = [
   'cli',
@@ -46,8 +47,6 @@ export function buildDeclarations(): void {
 }
 
 const LOCK = 'out/building';
-/** In ms. A build that was killed leaves its lock file. */
-const LONGEST_BUILD = 120_000;
 
 /** Test files run in parallel, and only one may write the bundles. */
 function buildWhile(isNeeded: () => boolean, parts: readonly string[]): void {
@@ -57,7 +56,8 @@ function buildWhile(isNeeded: () => boolean, parts: readonly string[]): void {
       mkdirSync(LOCK);
     } catch {
       const begun = statSync(LOCK, { throwIfNoEntry: false })?.mtimeMs;
-      if (begun && Date.now() - begun > LONGEST_BUILD) rmSync(LOCK, { recursive: true, force: true });
+      // A build that was killed leaves its lock.
+      if (begun && Date.now() - begun > HANG_LIMIT) rmSync(LOCK, { recursive: true, force: true });
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 100);
       continue;
     }
@@ -92,15 +92,11 @@ function isOlderThanSources(files: readonly (string | undefined)[]): boolean {
   );
 }
 
-/** ms for loading a plugin, because a busy machine may take longer than the five seconds of the product. */
-const LOADING = 50_000;
-
-export function hostFromBundles({ budgets, ...options }: Partial<PluginHostOptions> = {}): PluginHost {
+export function hostFromBundles(options: Partial<PluginHostOptions> = {}): PluginHost {
   return createPluginHost({
     bridgePath: bundle('plugin-bridge.cjs'),
     processPath: bundle('plugin-process.cjs'),
     execArgv: [],
-    budgets: { load: LOADING, ...budgets },
     ...options,
   });
 }

@@ -2,19 +2,18 @@
 
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { pathToFileURL } from 'node:url';
 import Papa from 'papaparse';
-import { readImported, readImportedBytes, readImportedFolder } from '../driver/read-imported.ts';
-import { createAnalyzer } from '../language/analyze.ts';
 import { entriesOf } from '../language/docs/reference-entries.ts';
 import { referencePathOf } from '../language/docs/reference-paths.ts';
 import { builtinCatalog } from '../runtime/plugins/catalog.ts';
 import { answeredReadme } from '../scripts/docs/readme-answer.ts';
 import { allRows, FOLDER_OF_ROWS } from '../scripts/site/all-rows.ts';
 import { NOT_ON_SITE, readContents, START_PAGE } from '../scripts/site/contents.ts';
-import { examplesOf, FOLDER_OF_EXAMPLES } from '../scripts/site/examples-of-page.ts';
+import { examplesOf } from '../scripts/site/examples-of-page.ts';
 import { texOf, withFormulas } from '../scripts/site/formulas.ts';
 import { deadLinksOf, pagesIn } from '../scripts/site/markdown.ts';
+import { analyzedInManual } from './examples/analyzed-example.ts';
+import { itLong, sample } from './size.ts';
 import { readRows } from './validation/page.ts';
 
 /** The READMEs that the architecture links to. */
@@ -22,10 +21,9 @@ const FOLDER_PAGES = [...readFileSync('ARCHITECTURE.md', 'utf8').matchAll(/\]\((
   ([, page]) => page,
 );
 const pages = ['README.md', 'ARCHITECTURE.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...FOLDER_PAGES, ...pagesIn('docs')];
-const analyze = createAnalyzer(builtinCatalog, readImported, readImportedBytes, readImportedFolder);
 
 describe('documentation', () => {
-  it('README.md quotes the answer that its last experiment gives', async () => {
+  itLong('README.md quotes the answer that its last experiment gives', async () => {
     const readme = readFileSync('README.md', 'utf8');
     assert.equal(readme, await answeredReadme(readme), 'run `npm run docs`');
   });
@@ -46,9 +44,9 @@ describe('documentation', () => {
   for (const page of pages) {
     it(`${page}: every link has a target`, () => assert.deepEqual(deadLinksOf(page), []));
 
-    for (const [i, { text }] of examplesOf(readFileSync(page, 'utf8')).entries()) {
+    for (const [i, { text }] of sample([...examplesOf(readFileSync(page, 'utf8')).entries()], 8)) {
       it(`${page}: example ${i + 1} has no errors`, async () => {
-        const { issues, planned } = await analyze(text, pathToFileURL(`${FOLDER_OF_EXAMPLES}/page.syncline`).href);
+        const { issues, planned } = await analyzedInManual(text);
         assert.deepEqual(
           issues.filter(({ severity }) => severity === 'error'),
           [],
@@ -88,7 +86,7 @@ describe('the site', () => {
     );
   });
 
-  it('has a page or a heading for each entry of the reference', () => {
+  itLong('has a page or a heading for each entry of the reference', () => {
     for (const entry of entriesOf(builtinCatalog)) {
       const [page, anchor] = referencePathOf(entry).split('#');
       const headings = readFileSync(`docs/reference/${page}`, 'utf8').toLowerCase().replaceAll(' ', '-');

@@ -18,7 +18,7 @@ const bundle = bundleOf(isWorker ? process.ppid : process.pid);
 
 /**
  * Those that the command names, or all if it has a pattern or a folder, without the folders that have a configuration
- * of their own.
+ * of their own. The tests with PyTorch use this bundle too, if they are named.
  */
 function testFiles() {
   const ignored = JSON.parse(readFileSync('.mocharc.json', 'utf8')).ignore.map((pattern) => pattern.replace('**', ''));
@@ -31,6 +31,7 @@ function testFiles() {
         readdirSync(folder, { recursive: true }).map((file) => `${folder}/${file.replaceAll(path.sep, '/')}`),
       )
       .filter((file) => file.endsWith('.test.ts'));
+  if (named.length > 0 && !hasOthers && named.every((file) => file.startsWith('test/torch/'))) return named;
   return (named.length > 0 && !hasOthers ? named : all()).filter(
     (file) => !ignored.some((folder) => file.startsWith(folder)),
   );

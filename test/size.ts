@@ -1,19 +1,57 @@
 /**
- * Long tests have two sizes. `npm test` sets `SYNCLINE_TEST_SIZE=reduced`, so that it ends within minutes; every other
- * way to run them, such as `npm test -- --complete` or `npx mocha FILE`, uses the complete size.
+ * Tests have three sizes. `npm test` sets `SYNCLINE_TEST_SIZE` to `reduced`, and its options to `complete` or
+ * `exhaustive`. Without the variable, as in `npx mocha FILE`, they are exhaustive.
+ *
+ * | | `reduced` | `complete` | `exhaustive` |
+ * | --- | --- | --- | --- |
+ * | `itLong` | pending | runs | runs |
+ * | `sample`, for written cases | a part | all | all |
+ * | `cases` and `sampleGenerated`, for random and generated cases | a small part | a larger part | all |
  */
-export const IS_REDUCED = process.env.SYNCLINE_TEST_SIZE === 'reduced';
+import { SEED } from './seeded.ts';
 
-export const bySize = <T>({ complete, reduced }: { readonly complete: T; readonly reduced: T }): T =>
-  IS_REDUCED ? reduced : complete;
+const SIZES = ['reduced', 'complete', 'exhaustive'] as const;
 
-/** A number of random cases: a tenth of them in a reduced run. */
-export const cases = (complete: number): number => (IS_REDUCED ? Math.ceil(complete / 10) : complete);
+type Size = (typeof SIZES)[number];
+
+function readSize(name = 'exhaustive'): Size {
+  const size = SIZES.find((one) => one === name);
+  if (!size) throw new Error(`expected one of ${SIZES.join(', ')} in SYNCLINE_TEST_SIZE, found \`${name}\``);
+  return size;
+}
+
+const SIZE = readSize(process.env.SYNCLINE_TEST_SIZE);
+
+export const IS_REDUCED = SIZE === 'reduced';
+export const IS_EXHAUSTIVE = SIZE === 'exhaustive';
+
+export const bySize = <T>(values: Readonly<Record<Size, T>>): T => values[SIZE];
+
+/** A number of random cases: a tenth of them in a reduced run, and a quarter in a complete one. */
+export const cases = (exhaustive: number): number =>
+  Math.ceil(exhaustive / bySize({ reduced: 10, complete: 4, exhaustive: 1 }));
 
 /** All items, or every `stride`-th one in a reduced run. */
 export const sample = <T>(items: readonly T[], stride: number): readonly T[] =>
   IS_REDUCED ? items.filter((_, i) => i % stride === 0) : items;
 
-/** `it` for a test that takes seconds and has no smaller size. A reduced run lists it as pending. */
+/**
+ * One of every few generated cases, and at least one. `SYNCLINE_SEED` and `shift` decide which. Loops over the same
+ * items pass their index as `shift`, so that together they cover all of them.
+ */
+export function sampleGenerated<T>(
+  items: readonly T[],
+  strides: Readonly<Record<'reduced' | 'complete', number>>,
+  shift = 0,
+): readonly T[] {
+  const stride = Math.min(items.length, bySize({ ...strides, exhaustive: 1 }));
+  return items.filter((_, i) => (i + shift + SEED) % stride === 0);
+}
+
+/** `it` for a test that is too long for a reduced run, which lists it as pending. */
 export const itLong = (title: string, test: (this: Mocha.Context) => unknown): Mocha.Test =>
   IS_REDUCED ? it.skip(title, test) : it(title, test);
+
+/** The same for a suite. Its hooks do not run either. */
+export const describeLong = (title: string, suite: (this: Mocha.Suite) => void): void =>
+  void (IS_REDUCED ? describe.skip(title, suite) : describe(title, suite));

@@ -7,6 +7,18 @@ on:
 permissions:
   contents: read
 jobs:
+  exhaustive:
+    strategy:
+      fail-fast: false
+      matrix:
+        suite: [unit, vscode, ui, python, slurm, torch, install]
+    runs-on: ubuntu-latest
+    container: node:24-bookworm
+    steps:
+      - uses: actions/checkout@v4
+      - uses: ./.github/actions/setup
+      - run: npm test -- --exhaustive --suite=${{ matrix.suite }}
+
   feature-pairs:
     runs-on: ubuntu-latest
     steps:

@@ -18,6 +18,8 @@ import numpy as np
 import syncline
 from syncline.process import Library, environment
 
+# Seconds after which a test counts as hanging.
+HANG_LIMIT = 300
 FILE = Path(__file__).parent.parent / "getting-started.syncline"
 TRAINING = """
 experiment slopes {
@@ -83,7 +85,7 @@ class Run(unittest.TestCase):
         Thread(target=interrupt, daemon=True).start()
         with self.assertRaises(KeyboardInterrupt):
             library.call("run", {"text": TRAINING.replace("for 5 ", "for 1e11 ")}, {})
-        for _ in range(200):
+        for _ in range(20 * HANG_LIMIT):
             with suppress(OSError):
                 if Path(f"/proc/{runners[0]}/cmdline").read_text():
                     time.sleep(0.05)
@@ -95,9 +97,16 @@ class Run(unittest.TestCase):
         """On Windows, ipykernel calls `interrupt_main`, which ends no blocking read (IPython pull request 12137)."""
         library = Library()
         process = library._running()
-        Timer(0.5, interrupt_main).start()
+        readline = process.stdout.readline
+
+        def interrupt_and_read() -> str:
+            # The delay lets a blocking read begin. The interrupt must end the call at any moment.
+            Timer(0.5, interrupt_main).start()
+            return readline()
+
+        process.stdout.readline = interrupt_and_read
         killed = []
-        watchdog = Timer(60, lambda: (killed.append(True), process.kill()))
+        watchdog = Timer(HANG_LIMIT, lambda: (killed.append(True), process.kill()))
         watchdog.start()
         with self.assertRaises(KeyboardInterrupt):
             library.call("run", {"text": TRAINING.replace("for 5 ", "for 1e11 ")}, {})

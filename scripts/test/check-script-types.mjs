@@ -27,7 +27,6 @@ const EXEMPT = [
   'scripts/setup/open-editor.mjs',
   'scripts/test/check-types.mjs',
   'scripts/test/missing-tools.mjs',
-  'scripts/test/test-all.mjs',
 ];
 
 /** @returns {boolean} whether all files that are not exempt pass. Prints their errors. */

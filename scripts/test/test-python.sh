@@ -14,5 +14,6 @@ $PYTHON -m venv --system-site-packages "$folder/environment"
 "$folder/environment/bin/pip" install --quiet --no-index --no-deps --disable-pip-version-check dist/syncline-*.whl
 cp -r python/tests examples/getting-started.syncline "$folder"
 results=$(realpath -m "${SYNCLINE_RESULTS:-out/python.json}")
+export SYNCLINE_CODE_CACHE=$folder/compiled
 cd "$folder"
 environment/bin/python tests/run.py "$results"

@@ -15,12 +15,12 @@ import { bySize, itLong } from '../size.ts';
 import { choicesOf } from './random.ts';
 import { trySeed } from './try-program.ts';
 
-const PROGRAMS = bySize({ complete: 200, reduced: 12 });
+const PROGRAMS = bySize({ reduced: 12, complete: 40, exhaustive: 200 });
 
 describe('check and run agree', () => {
   const ran: Experiment[] = [];
 
-  it('on programs over the whole catalog, none of which is faster than its bound', async () => {
+  itLong('on programs over the whole catalog, none of which is faster than its bound', async () => {
     let nFailed = 0;
     for (let seed = 0; seed < PROGRAMS; seed++) {
       const { program, fault, outcome, experiment } = await trySeed(seed);

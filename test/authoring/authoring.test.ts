@@ -1,18 +1,17 @@
 /** A small seeded sample of `npm run bench -- authoring`. */
 import assert from 'node:assert/strict';
-import { bySize } from '../size.ts';
+import { bySize, describeLong } from '../size.ts';
 import { blocksIn, corpus, FOLDERS, seeded } from './corpus.ts';
 import { startEditor } from './editor.ts';
 import { type Case, GOALS, tally } from './goals.ts';
 import { mistakes } from './mistakes.ts';
 import { placesIn, precision, samplePlaces, typing } from './typing.ts';
 
-describe('a sample of typed words and planted mistakes', () => {
+describeLong('a sample of typed words and planted mistakes', () => {
   const cases: Case[] = [];
-  before(async function () {
-    this.timeout(180_000);
+  before(async () => {
     const random = seeded(1);
-    const count = bySize({ complete: 96, reduced: 32 });
+    const count = bySize({ reduced: 32, complete: 32, exhaustive: 96 });
     const editor = await startEditor();
     try {
       const sources = await corpus(editor, random, random.sample(blocksIn(FOLDERS), count / 4));

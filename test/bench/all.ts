@@ -12,6 +12,7 @@ import { onThisMachine } from './reference.ts';
 const FILES = [
   'language-server.ts',
   'keystrokes.ts',
+  'random-edits.ts',
   'authoring.ts',
   'server-start.ts',
   'large-projects.ts',

@@ -5,7 +5,8 @@
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { longestBlock, measuredEditor, requestAfterKey, SLOW_TEXTS } from '../server/slow-texts.ts';
+import { exampleText, requestAfterKey, SLOW_EXAMPLES, SLOW_TEXTS, typeBlank } from '../server/slow-texts.ts';
+import { longestBlock, measuredEditor } from './blocks.ts';
 import { type EditorClient, startEditor } from './editor-client.ts';
 import { judge } from './goals.ts';
 import { onThisMachine } from './reference.ts';
@@ -186,13 +187,25 @@ async function measureBlocks(): Promise<Row[]> {
     await requestAfterKey(editor, offset);
     const values: number[] = [];
     for (let digit = 0; digit < 10; digit++) {
-      const from = Date.now();
-      await editor.edit(offset, offset + 1, `${digit}`);
-      await requestAfterKey(editor, offset);
-      values.push(longestBlock(log, from, Date.now()));
+      const type = async (): Promise<void> => {
+        await editor.edit(offset, offset + 1, `${digit}`);
+        await requestAfterKey(editor, offset);
+      };
+      values.push(await longestBlock(log, type));
     }
     editor.close();
     rows.push({ what: `longest block: ${name}`, unit: 'ms', values, goal: 50 });
+  }
+  for (const name of SLOW_EXAMPLES) {
+    const log = join(folder, name);
+    const editor = await measuredEditor(log);
+    const text = exampleText(name);
+    await editor.open(text);
+    const values: number[] = [];
+    for (let place = 1; place <= 10; place++)
+      values.push(await longestBlock(log, () => typeBlank(editor, Math.floor((text.length * place) / 10))));
+    editor.close();
+    rows.push({ what: `longest block: all requests in ${name}.syncline`, unit: 'ms', values, goal: 50 });
   }
   rmSync(folder, { recursive: true });
   return rows;

@@ -22,7 +22,7 @@ spawnSync(process.execPath, ['--import', 'tsx', 'test/vscode/run-suite.ts'], {
   env: { ...process.env, SYNCLINE_BENCH: file },
   stdio: ['ignore', 'ignore', 'inherit'],
 });
-const { activation, panel, emptyPanel, key, keyAlone, nKeys, nTyped, nPoints }: VscodeFigures = JSON.parse(
+const { activation, panel, emptyPanel, key, keyAlone, nKeys, nTyped, nPoints, cancel }: VscodeFigures = JSON.parse(
   readFileSync(file, 'utf8'),
 );
 
@@ -40,3 +40,4 @@ beside('an empty panel', emptyPanel);
 row(`keys kept while ${nPoints} points come in`, `${nTyped}`, `${nKeys}`, nTyped === nKeys ? 1 : Number.NaN);
 ms('the slowest of these keys', key, Math.max(onThisMachine(100), KEY_IN_RUN * keyAlone));
 beside('the slowest of as many without a run', keyAlone);
+ms('cancelling a run on a busy processor', cancel, onThisMachine(200));

@@ -10,7 +10,7 @@ import { RINGS } from './sample-files.ts';
 const limit = 1e9;
 
 describe('cached results', () => {
-  it('are used by the next run, which gives the same bytes; `--fresh` runs everything', () =>
+  itLong('are used by the next run, which gives the same bytes; `--fresh` runs everything', () =>
     inFolder({ 'rings.syncline': RINGS }, async ({ path: folder, call }) => {
       const store = { folder: path.join(folder, 'kept'), limit };
       const args = ['run', 'rings.syncline', '--format', 'jsonl'];
@@ -20,7 +20,8 @@ describe('cached results', () => {
       assert.match((await call(['cache'], { store })).stdout, /kept: [1-9][\d.]* kB of at most 1 GB\n$/);
       assert.match((await call(['cache', '--clear'], { store })).stdout, /kept: cleared [1-9][\d.]* kB\n$/);
       assert.match((await call(['cache'], { store })).stdout, /kept: 0 B of at most 1 GB\n$/);
-    }));
+    }),
+  );
 
   itLong('are listed in the order of the runs, not in the order in which they end', () =>
     inFolder({ 'rings.syncline': RINGS }, async ({ call }) => {
@@ -32,7 +33,7 @@ describe('cached results', () => {
     }),
   );
 
-  it('cause a warning if they cannot be written', function () {
+  itLong('cause a warning if they cannot be written', function () {
     if (process.platform === 'win32') this.skip();
     return inFolder({ 'rings.syncline': RINGS, file: '' }, async ({ path: folder, call }) => {
       const store = { folder: path.join(folder, 'file', 'kept'), limit };

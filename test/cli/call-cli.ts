@@ -9,6 +9,7 @@ import { readImported, readImportedBytes, readImportedFolder } from '../../drive
 import { createAnalyzer } from '../../language/analyze.ts';
 import { createOverride } from '../../language/override.ts';
 import type { PluginHost } from '../../runtime/host/plugins/plugin-host.ts';
+import type { Budgets } from '../../runtime/host/plugins/time-limits.ts';
 import { createTrustStore } from '../../runtime/host/plugins/trust-store.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 
@@ -21,10 +22,10 @@ export interface Called {
 }
 
 /**
- * `runsHere`: whether short experiments run in this process, as in a real command. The default is false with threads or
- * a store.
+ * `runsHere`: whether short experiments run in this process, as in a real command. The default is false with several
+ * threads or a store. `budgets`: the time limits of plugins in checks.
  */
-type Parts = Partial<Environment> & { readonly runsHere?: boolean };
+type Parts = Partial<Environment> & { readonly runsHere?: boolean; readonly budgets?: Partial<Budgets> };
 
 export interface Folder {
   readonly path: string;
@@ -68,7 +69,7 @@ async function call(args: readonly string[], folder: string, parts: Parts): Prom
     plugins: {
       refs: [],
       host: () => {
-        host ??= hostFromBundles();
+        host ??= hostFromBundles({ budgets: parts.budgets });
         return host;
       },
     },
@@ -77,7 +78,7 @@ async function call(args: readonly string[], folder: string, parts: Parts): Prom
     runnerPath: bundle('runner.cjs'),
     templates: path.resolve('templates'),
     execArgv: [],
-    runsHere: !args.includes('--jobs') && !parts.store,
+    runsHere: (!args.includes('--jobs') || args[args.indexOf('--jobs') + 1] === '1') && !parts.store,
     interrupt: new AbortController().signal,
     ...parts,
   };

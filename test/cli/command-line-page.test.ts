@@ -60,7 +60,7 @@ describe('help', () => {
     // Commands that write into the working tree, and shell expansions.
     .filter((line) => !/--out|\*\.syncline|mine\.|^new /.test(line));
 
-  for (const line of sample(examples, 4)) {
+  for (const line of sample(examples, 12)) {
     it(`shows \`syncline ${line}\`, which works`, () =>
       inFolder({}, async ({ call }) => {
         const quick = /^(run|test) /.test(line) && !line.includes('--quick') ? ['--quick'] : [];

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
+import { sample } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const FOLDER = path.resolve('test/fixtures/diagnosis');
@@ -38,7 +39,7 @@ const CASES: readonly (readonly [args: string, code: number, says: RegExp, never
 const fixture = (name: string): string => readFileSync(path.join(FOLDER, `${name}.txt`), 'utf8');
 
 describe('syncline diagnose, of a whole log', () => {
-  for (const [args, code, says, never] of CASES) {
+  for (const [args, code, says, never] of sample(CASES, 4)) {
     it(`answers for ${args}`, () =>
       inFolder({}, async ({ call }) => {
         const [name, ...others] = args.split(' ');

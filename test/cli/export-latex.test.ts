@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const tex = String.raw;
@@ -63,7 +64,7 @@ describe('syncline export --format latex', () => {
     );
   });
 
-  it('says when the workers compress jointly', async () => {
+  itLong('says when the workers compress jointly', async () => {
     const cases = {
       'powerSgd, errorFeedback: true': true,
       'piecewise(at: [1], values: [uncompressed, powerSgd])': true,

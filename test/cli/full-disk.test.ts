@@ -44,16 +44,17 @@ describe('a full disk', () => {
     }),
   );
 
-  it('keeps the list of trusted folders', () =>
+  itLong('keeps the list of trusted folders', () =>
     inFolder({}, async ({ path: cwd }) => {
       assert.equal(limited(100, cwd, 'trust .').status, 0);
       const { status, stderr } = limited(0, cwd, 'trust /tmp');
       assert.equal(status, 75, stderr);
       assert.match(stderr, /^error: the list of trusted folders cannot be written to: EFBIG/);
       assert.equal(limited(0, cwd, 'trust --list | cat').stdout, `${cwd}\n`);
-    }));
+    }),
+  );
 
-  it('leaves no part of what `new` creates', () =>
+  itLong('leaves no part of what `new` creates', () =>
     inFolder({}, async ({ path: cwd }) => {
       for (const command of ['new plugin topology star', 'new experiment benchmark-log']) {
         const { status, stderr } = limited(1, cwd, command);
@@ -61,5 +62,6 @@ describe('a full disk', () => {
         assert.match(stderr, /^error: `.*` cannot be written to: EFBIG/);
         assert.deepEqual(readdirSync(cwd), []);
       }
-    }));
+    }),
+  );
 });

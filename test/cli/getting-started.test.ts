@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
+import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const page = readFileSync('docs/tutorial/first-experiment.md', 'utf8');
@@ -9,7 +10,7 @@ const programs = [...page.matchAll(/```syncline\n(.*?)```/gs)].map(([, program])
 const commands = [...page.matchAll(/^syncline (.*)$/gm)].map(([, line]) => line);
 
 describe('docs/tutorial/first-experiment.md', () => {
-  it('contains steps that work as written, with claims that hold', () =>
+  itLong('contains steps that work as written, with claims that hold', () =>
     inFolder({}, async ({ path: folder, call }) => {
       assert.equal(programs.length, 5);
       assert.equal(commands.length, 5);
@@ -25,7 +26,8 @@ describe('docs/tutorial/first-experiment.md', () => {
         const { code, stdout, stderr } = await call(words);
         assert.equal(code, 0, `${line}: ${stdout}${stderr}`);
       }
-    }));
+    }),
+  );
 
   it("quotes the editor's message about 12 ranks", () =>
     inFolder({ 'first.syncline': programs.join('\n').replace('(8,', '(12,') }, async ({ call }) => {

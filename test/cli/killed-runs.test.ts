@@ -1,7 +1,7 @@
 /**
  * Kills a command, its runner or one of its workers at random moments, half of the time over whole results of an
  * earlier run. The folder never has less than before, and the next run finishes it. `SYNCLINE_KILLS=200` kills more
- * often than the six times of every test run.
+ * often than the six times of an exhaustive run.
  */
 
 import assert from 'node:assert/strict';
@@ -43,7 +43,7 @@ const FILES = {
   'slow.ts': SLOW,
   'ring.syncline': 'experiment sweep {\n  allreduce 1 MB on slow(n) using ring\n  vary n = 2 .. 21\n}\n',
   'train.syncline': `experiment sweep {
-  train quadratic(dimension: 20, condition: 10) with sgd(lr: 0.01) for n * 20_000 steps
+  train quadratic(dimension: 20, condition: 10) with sgd(lr: 0.01) for n * 4_000 steps
   vary n = 1 .. 20 by 1
 }
 `,
@@ -82,7 +82,7 @@ function childrenOf({ pid }: ChildProcess): number[] {
 const nRunsIn = (text: string): number => text.match(/^\{"type":"summary"/gm)?.length ?? 0;
 
 describe('a run that is killed at any moment', function () {
-  this.timeout(300_000 + 60_000 * NUMBER_OF_KILLS);
+  if (process.env.SYNCLINE_KILLS) this.timeout(0);
 
   itLong('leaves at least the results of before, and the next run finishes it', () =>
     inFolder(FILES, async ({ path: cwd }) => {

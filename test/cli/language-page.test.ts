@@ -5,6 +5,7 @@ import { createAnalyzer } from '../../language/analyze.ts';
 import { runExperiment } from '../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { createReport } from '../../runtime/report/create-report.ts';
+import { sample } from '../size.ts';
 
 const analyze = createAnalyzer(builtinCatalog);
 
@@ -18,7 +19,7 @@ for (const file of ['docs/reference/language.md', 'docs/reference/guide-for-mode
   describe(file, () => {
     it('contains code blocks', () => assert.ok(blocks.length >= 6));
 
-    for (const { text, name } of blocks) {
+    for (const { text, name } of sample(blocks, 5)) {
       it(`${name}: has no mistake, runs, and keeps its claims`, async () => {
         const { issues, planned } = await analyze(text, 'file:///page.syncline');
         assert.deepEqual(issues, []);

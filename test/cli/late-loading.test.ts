@@ -10,7 +10,7 @@ import type { createAnalyzer } from '../../language/analyze.ts';
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { lateModules } from '../../scripts/build/late-modules.mjs';
-import { itLong } from '../size.ts';
+import { describeLong } from '../size.ts';
 
 async function bundled(contents: string, setup: (build: esbuild.PluginBuild) => void): Promise<string> {
   const { outputFiles } = await esbuild.build({
@@ -41,7 +41,7 @@ interface Bundle {
   readonly modules: readonly (() => object)[];
 }
 
-describe('a bundle that evaluates modules at their first use', () => {
+describeLong('a bundle that evaluates modules at their first use', () => {
   let text: string;
   before(async () => {
     const files = ['runtime', 'language', 'driver', 'cli', 'library']
@@ -57,7 +57,7 @@ describe('a bundle that evaluates modules at their first use', () => {
     );
   });
 
-  itLong('evaluates each module once, without a cycle', () => {
+  it('evaluates each module once, without a cycle', () => {
     for (const load of evaluated<Bundle>(text).modules) assert.equal(load(), load());
   });
 

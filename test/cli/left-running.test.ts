@@ -52,7 +52,7 @@ describe('a command that ends', () => {
     if (runner && ofProcess(runner, 'cmdline').includes('runner')) process.kill(runner, 'SIGKILL');
   });
 
-  it('by `kill -9` takes its runner with it', async () => {
+  itLong('by `kill -9` takes its runner with it', async () => {
     const command = start('run', '-');
     command.stdin.end(training('1e11'));
     runner = await busyRunner(command);

@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
 import { bundle } from '../bundles.ts';
+import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 import { RINGS } from './sample-files.ts';
 
@@ -37,7 +38,7 @@ describe('the process of the command line', () => {
       assert.equal(JSON.parse(texts.stdout).rows.length, 4);
     }));
 
-  it('ends without an error if its output is closed', () =>
+  itLong('ends without an error if its output is closed', () =>
     inFolder(
       { 'rings.syncline': RINGS.replace('[1 MiB, 2 MiB]', '3 MiB .. 1002 MiB by 1 MiB') },
       async ({ path: folder }) => {
@@ -47,7 +48,8 @@ describe('the process of the command line', () => {
         assert.equal(code, 0);
         assert.equal(texts.stderr, 'rings: running 2000 points\n');
       },
-    ));
+    ),
+  );
 
   // On Windows, one process cannot send another a signal that it can handle.
   const handled = [
@@ -55,7 +57,7 @@ describe('the process of the command line', () => {
     ['SIGTERM', 143],
   ] as const;
   for (const [signal, expected] of process.platform === 'win32' ? [] : handled) {
-    it(`prints the finished points after ${signal}`, () =>
+    itLong(`prints the finished points after ${signal}`, () =>
       inFolder(
         { 'rings.syncline': RINGS.replace('[1 MiB, 2 MiB]', '3 MiB .. 1002 MiB by 1 MiB') },
         async ({ path: folder }) => {
@@ -68,11 +70,12 @@ describe('the process of the command line', () => {
           assert.ok(progress.done < 2000);
           assert.equal(expectations[0].passed, null);
         },
-      ));
+      ),
+    );
   }
 
   if (process.platform !== 'win32') {
-    it('exits with 130 after Ctrl-C during a training in its own process', () =>
+    itLong('exits with 130 after Ctrl-C during a training in its own process', () =>
       inFolder({ 'short.syncline': SHORT_TRAININGS }, async ({ path: folder }) => {
         const file = path.join(folder, 'short.syncline');
         const { child, texts, closed } = start(['run', file, '--jobs', '1', '--fresh', '--format', 'jsonl']);
@@ -80,13 +83,15 @@ describe('the process of the command line', () => {
           if (!child.killed && texts.stdout.includes('"summary"')) child.kill('SIGINT');
         });
         assert.deepEqual(await closed, [130, null], texts.stderr);
-      }));
+      }),
+    );
   }
 
   it('ends at once if it is interrupted before a run', () =>
     inFolder({}, async () => {
       const { child, closed } = start(['check', '-']);
-      setTimeout(() => child.kill('SIGINT'), 1500);
+      // More than a pipe holds, so the write ends only when the command reads its input.
+      child.stdin.write(' '.repeat(2 ** 22), () => child.kill('SIGINT'));
       assert.deepEqual(await closed, [null, 'SIGINT']);
     }));
 });

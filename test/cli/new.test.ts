@@ -5,6 +5,7 @@ import path from 'node:path';
 import { PLUGIN_TEMPLATES } from '../../runtime/host/plugins/starting-point.ts';
 import templates from '../../templates/list.json' with { type: 'json' };
 import { buildDeclarations } from '../bundles.ts';
+import { HANG_LIMIT } from '../hang-limit.ts';
 import { installPackage } from '../link-folder.ts';
 import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
@@ -48,8 +49,7 @@ describe('examples of new packages', () => {
 `;
 
 describe('syncline new experiment', () => {
-  it('writes files without errors, whose claims hold', function () {
-    this.timeout(300_000);
+  itLong('writes files without errors, whose claims hold', () => {
     return inFolder({}, async ({ path: folder, call }) => {
       for (const { name, files } of templates) {
         const { code, stdout } = await call(['new', 'experiment', name]);
@@ -90,10 +90,7 @@ describe('syncline new experiment', () => {
     }));
 });
 
-describe('syncline new plugin', function () {
-  // Builds bundles and declarations, and runs the tests of all templates.
-  this.timeout(600_000);
-
+describe('syncline new plugin', () => {
   itLong(
     'writes packages that are checked by TypeScript, satisfy the conformance rules, and whose examples keep their claims',
     () =>
@@ -136,19 +133,11 @@ describe('syncline new plugin', function () {
             names.map(([, name]) => name),
           ),
         );
-        const mocha = [
-          'node_modules/mocha/bin/mocha.js',
-          '--reporter',
-          'dot',
-          '--timeout',
-          '60000',
-          ...tests,
-          examples,
-        ];
+        const mocha = ['node_modules/mocha/bin/mocha.js', '--reporter', 'dot', ...tests, examples];
         const { status, stdout } = spawnSync(process.execPath, mocha, {
           stdio: ['ignore', 'pipe', 'inherit'],
           encoding: 'utf8',
-          timeout: 500_000,
+          timeout: HANG_LIMIT,
         });
         assert.equal(status, 0, stdout);
       }),

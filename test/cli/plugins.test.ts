@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { decodeRecords } from '../../runtime/base/records/decode.ts';
 import { bundle } from '../bundles.ts';
+import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 const STAR = readFileSync('test/fixtures/plugins/star.ts', 'utf8');
@@ -36,7 +37,7 @@ const files = {
 describe('plugins on the command line', () => {
   // Builds bundles and starts processes.
 
-  it('can be named, and are then checked, run, listed and described like built-in kinds', () =>
+  itLong('can be named, and are then checked, run, listed and described like built-in kinds', () =>
     inFolder(files, async ({ call }) => {
       const plugin = ['--plugin', 'plugins/star.ts'];
       assert.equal((await call(['check', 'stars.syncline'])).code, 1);
@@ -48,9 +49,10 @@ describe('plugins on the command line', () => {
       assert.match(ran.stdout, /1 passed, 0 failed\n$/);
       assert.match((await call(['list', 'topology', ...plugin])).stdout, /star +│ Rank 0 in the middle/);
       assert.match((await call(['describe', 'star', ...plugin])).stdout, /nodes \(count; integer, from 1/);
-    }));
+    }),
+  );
 
-  it('may print in any way, which reaches standard error and never the results', () =>
+  itLong('may print in any way, which reaches standard error and never the results', () =>
     inFolder({ ...files, 'plugins/star.ts': TALKING }, async ({ path: cwd }) => {
       const plugin = ['stars.syncline', '--plugin', 'plugins/star.ts'];
       const said = ['loaded', 'by log', 'by error', '{"type":"end"}', 'by writeSync', 'by a child'];
@@ -66,9 +68,10 @@ describe('plugins on the command line', () => {
       // Once while the file is checked, and again in the run.
       const [checked, ran] = run.stderr.split('stars: running 2 points\n').map((text) => text.split(/\r?\n/));
       for (const line of said) assert.ok(checked.includes(line) && ran.includes(line), `${line}\n${run.stderr}`);
-    }));
+    }),
+  );
 
-  it('of a configuration are loaded once its folder is trusted, and explained before', () =>
+  itLong('of a configuration are loaded once its folder is trusted, and explained before', () =>
     inFolder({ ...files, 'syncline.config.json': CONFIG }, async ({ call }) => {
       const before = await call(['check', 'stars.syncline']);
       assert.equal(before.code, 1);
@@ -82,7 +85,8 @@ describe('plugins on the command line', () => {
       assert.equal((await call(['trust', '--revoke'])).code, 0);
       assert.equal((await call(['check', 'stars.syncline'])).code, 1);
       assert.equal((await call(['trust', '--revoke'])).code, 2);
-    }));
+    }),
+  );
 
   it('are not trusted by accident where there is no configuration', () =>
     inFolder(files, async ({ call }) => {
@@ -93,7 +97,7 @@ describe('plugins on the command line', () => {
       assert.equal((await call(['trust', '.'])).code, 0);
     }));
 
-  it('that fail to load are reported with the reason and a hint', () =>
+  itLong('that fail to load are reported with the reason and a hint', () =>
     inFolder({ ...files, 'old.mjs': 'export default { apiVersion: 0 };' }, async ({ call }) => {
       const old = await call(['check', 'stars.syncline', '--plugin', './old.mjs']);
       assert.deepEqual(
@@ -116,17 +120,31 @@ describe('plugins on the command line', () => {
         path.resolve('test/fixtures/plugins/star.ts'),
       ]);
       assert.match(twice.stderr, /there is already a topology `star`; names of topologies must differ/);
-    }));
+    }),
+  );
 
-  it('that do not end are stopped, and the check continues', () =>
+  itLong('that never write their weights get a warning, also beside CSV', () => {
+    const read = (name: string): string => readFileSync(`test/released/00fb7dca/own-fields/${name}`, 'utf8');
+    const files = { 'never.mjs': read('warm.mjs').replace('x[i] += step[i]', ''), 'a.syncline': read('warm.syncline') };
+    return inFolder(files, async ({ call }) => {
+      const { code, stderr } = await call(['run', 'a.syncline', '--plugin', './never.mjs', '--format', 'csv']);
+      assert.equal(code, 0);
+      assert.match(stderr, /^warning: \w+: `update` .* never changed `x`/m);
+    });
+  });
+
+  itLong('that do not end are stopped, and the check continues', () =>
     inFolder({ 'traps.syncline': 'topology a = trap(3)\ntopology b = torus(4, 4)\n' }, async ({ call }) => {
       const hostile = path.resolve('test/fixtures/plugins/hostile.mjs');
-      const { code, stdout } = await call(['check', 'traps.syncline', '--plugin', hostile]);
+      const { code, stdout } = await call(['check', 'traps.syncline', '--plugin', hostile], {
+        budgets: { call: 1000 },
+      });
       assert.equal(code, 1);
       assert.match(
         stdout,
         /traps.syncline:1:14: error\[plugin\/fault\]: plugin `.*hostile.mjs`: `shape` of `trap`: it took longer than 1 s/,
       );
       assert.match(stdout, /traps.syncline:2:14: error\[argument\/missing\]/);
-    }));
+    }),
+  );
 });

@@ -8,6 +8,7 @@ import { referencePages } from '../../cli/reference/pages.ts';
 import { withWords } from '../../cli/reference/words-page.ts';
 import { guidePage } from '../../language/docs/guide.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
+import { itLong } from '../size.ts';
 
 const FOLDER = 'docs/reference';
 const pages = referencePages(builtinCatalog);
@@ -52,7 +53,7 @@ describe('docs/reference', () => {
     for (const { category, name } of builtinCatalog.kinds) assert.ok(pages.has(`${category}/${name}.md`));
   });
 
-  it('has only links to existing pages and headings', () => {
+  itLong('has only links to existing pages and headings', () => {
     for (const [name, text] of pages) {
       for (const [, target] of text.matchAll(/\]\(([^)\s]+)\)/g)) {
         if (/^[a-z]+:/.test(target)) continue;

@@ -3,7 +3,7 @@ import { Writable } from 'node:stream';
 import { signatureOf } from '../../language/docs/describe.ts';
 import { ALLREDUCE_METRICS } from '../../runtime/api/metrics.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
-import { sample } from '../size.ts';
+import { itLong, sample } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 
 describe('syncline list', () => {
@@ -74,7 +74,7 @@ describe('syncline list', () => {
 });
 
 describe('syncline describe', () => {
-  it('prints every kind: signature, summary, parameters, examples, sources', () =>
+  itLong('prints every kind: signature, summary, parameters, examples, sources', () =>
     inFolder({}, async ({ call }) => {
       for (const kind of sample(builtinCatalog.kinds, 8)) {
         const { code, stdout } = await call(['describe', `${kind.category}/${kind.name}`]);
@@ -86,9 +86,10 @@ describe('syncline describe', () => {
         for (const { year, authors } of kind.cites) assert.ok(flat.includes(authors) && flat.includes(`${year}.`));
         if (kind.category === 'problem') for (const { name } of kind.metrics) assert.ok(flat.includes(`- ${name}`));
       }
-    }));
+    }),
+  );
 
-  it('has no Markdown syntax, and lines of at most 80 characters outside of code', () =>
+  itLong('has no Markdown syntax, and lines of at most 80 characters outside of code', () =>
     inFolder({}, async ({ call }) => {
       for (const { category, name } of sample(builtinCatalog.kinds, 8)) {
         const { stdout } = await call(['describe', `${category}/${name}`]);
@@ -97,7 +98,8 @@ describe('syncline describe', () => {
         const long = stdout.split('\n').filter((line) => line.length > 80 && !line.startsWith('  '));
         assert.deepEqual(long, [], name);
       }
-    }));
+    }),
+  );
 
   it('gives unit, range, default and choices of parameters', () =>
     inFolder({}, async ({ call }) => {

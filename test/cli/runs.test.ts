@@ -23,7 +23,7 @@ describe('the store of runs', () => {
       assert.deepEqual(JSON.parse(readFileSync(path.join(root, 'out/study.sources'), 'utf8')).texts, FILES);
     }));
 
-  it('lists changes and the main metric, and repeats the stored texts in a moved project', () =>
+  itLong('lists changes and the main metric, and repeats the stored texts in a moved project', () =>
     inProject(async ({ call, report, write, store, path: root }) => {
       const slow = await report('run', 'study.syncline');
       write('rate.syncline', 'let lr = 0.03\n');
@@ -41,9 +41,10 @@ describe('the store of runs', () => {
       const { code, stdout } = await call(['runs', 'repeat', first.id], { cwd });
       assert.equal(code, 1);
       assert.match(stdout, /the numbers differ in 1 of 1/);
-    }));
+    }),
+  );
 
-  it('keeps results from other data in --out, and names the data when it repeats them', () =>
+  itLong('keeps results from other data in --out, and names the data when it repeats them', () =>
     inProject(async ({ call, report, write, store, path: root }) => {
       write('study.syncline', 'experiment study { train leastSquares(fromCsv("./d.csv")) with sgd(0.1) for 2 steps }');
       write('d.csv', 'x,y\n1,0.5\n2,1.5\n');
@@ -56,7 +57,8 @@ describe('the store of runs', () => {
       assert.match((await call(['runs', 'repeat', id])).stdout, /the numbers differ.*d\.csv has changed/);
       renameSync(path.join(root, 'd.csv'), path.join(root, 'e.csv'));
       assert.match((await call(['runs', 'repeat', id])).stderr, /`d\.csv` is missing/);
-    }));
+    }),
+  );
 
   it('draws a new chart from stored curves as a trace does, and never from a final value', () =>
     inProject(async ({ call, report, write }) => {

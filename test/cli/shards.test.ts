@@ -17,7 +17,7 @@ async function runShards({ call }: Folder, count: number, ...more: readonly stri
 }
 
 describe('syncline run --shard', () => {
-  it('writes parts that `merge` joins to the bytes of a single run, with claims', () =>
+  itLong('writes parts that `merge` joins to the bytes of a single run, with claims', () =>
     inFolder(FILES, async (folder) => {
       const { call, path: at } = folder;
       const whole = await call(['run', 'rings.syncline', ...SWEEP, '--out', 'whole']);
@@ -34,7 +34,8 @@ describe('syncline run --shard', () => {
           readFileSync(path.join(at, 'merged', name), 'utf8'),
           readFileSync(path.join(at, 'whole', name), 'utf8'),
         );
-    }));
+    }),
+  );
 
   itLong('lets `merge` draw charts of plugins, with the same result as a single run', () =>
     inFolder({ 'a.syncline': RINGS.replace('  expect', '  chart crookedChart(y: time)\n  expect') }, async (folder) => {
@@ -53,7 +54,7 @@ describe('syncline run --shard', () => {
     }),
   );
 
-  it('lets `merge` write a table for each experiment', () =>
+  itLong('lets `merge` write a table for each experiment', () =>
     inFolder(
       { 'rings.syncline': RINGS + RINGS.replace('rings', 'others').replace(/^topology.*$/m, '') },
       async (folder) => {
@@ -64,7 +65,8 @@ describe('syncline run --shard', () => {
           assert.match(readFileSync(path.join(folder.path, 'merged', `${name}.csv`), 'utf8'), /^size \[B\],alg,time/);
         }
       },
-    ));
+    ),
+  );
 
   itLong('names a missing shard, and asks to try again', () =>
     inFolder(FILES, async (folder) => {
@@ -75,15 +77,16 @@ describe('syncline run --shard', () => {
     }),
   );
 
-  it('counts an incomplete shard as missing', () =>
+  itLong('counts an incomplete shard as missing', () =>
     inFolder(FILES, async (folder) => {
       await runShards(folder, 2);
       const file = path.join(folder.path, 'parts/rings.1-of-2.jsonl');
       writeFileSync(file, readFileSync(file, 'utf8').slice(0, -200));
       assert.equal((await folder.call(['merge', 'parts'])).code, 75);
-    }));
+    }),
+  );
 
-  it('refuses shards of another text, another division, and two that differ', () =>
+  itLong('refuses shards of another text, another division, and two that differ', () =>
     inFolder(FILES, async (folder) => {
       const { call, path: at } = folder;
       await runShards(folder, 2);
@@ -108,7 +111,8 @@ describe('syncline run --shard', () => {
       );
       appendFileSync(second, 'no record\n\n{}\n');
       assert.equal((await call(['merge', 'parts'])).code, 2);
-    }));
+    }),
+  );
 
   it('names missing and invalid options', () =>
     inFolder(FILES, async ({ call }) => {

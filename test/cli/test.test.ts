@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { Writable } from 'node:stream';
+import { itLong } from '../size.ts';
 import { inFolder } from './call-cli.ts';
 import { ERROR, FAILING, RINGS } from './sample-files.ts';
 
@@ -24,7 +25,7 @@ describe('syncline test', () => {
       assert.match(stdout, /\n3 passed, 1 failed\n$/);
     }));
 
-  it('exits with 1 on a point that fails, also if no claim reads it', () =>
+  itLong('exits with 1 on a point that fails, also if no claim reads it', () =>
     inFolder(
       { 'growing.syncline': FAILING.replace('expect time < 1 s', 'expect time < 1 s where n < 10') },
       async ({ call }) => {
@@ -33,7 +34,8 @@ describe('syncline test', () => {
         assert.match(stdout, /✗ n = 8192 failed: error\[algorithm\/too-large\]/);
         assert.match(stdout, /\n1 passed, 0 failed, 1 run without results\n$/);
       },
-    ));
+    ),
+  );
 
   it('counts a file with errors as failed and goes on', () =>
     inFolder({ 'pod.syncline': ERROR, 'rings.syncline': TRUE }, async ({ call }) => {
@@ -44,7 +46,7 @@ describe('syncline test', () => {
       assert.match(stderr, /^pod\.syncline:1:28: error/);
     }));
 
-  it('counts the claims that an interrupted run has not decided', () =>
+  itLong('counts the claims that an interrupted run has not decided', () =>
     inFolder({ 'rings.syncline': TRUE.replace('[1 MiB, 2 MiB]', '1 MiB .. 3 MiB by 1 KiB') }, async ({ call }) => {
       const abort = new AbortController();
       // The first output on standard error says that the run begins.
@@ -58,7 +60,8 @@ describe('syncline test', () => {
       const { code, stdout } = await call(['test', 'rings.syncline'], options);
       assert.equal(code, 130);
       assert.match(stdout, /\n0 passed, 0 failed, 2 undecided, interrupted\n$/);
-    }));
+    }),
+  );
 
   it('refuses files without experiments', () =>
     inFolder({ 'parts.syncline': 'let a = 1\n', 'rings.syncline': TRUE }, async ({ call }) => {

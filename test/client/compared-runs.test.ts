@@ -5,6 +5,7 @@ import type { SeriesChartModel } from '../../runtime/api/report.ts';
 import { readReport } from '../../runtime/base/records/report-schema.ts';
 import { runRows } from '../../runtime/host/runs/run-rows.ts';
 import { inProject, type Project } from '../cli/in-project.ts';
+import { itLong } from '../size.ts';
 
 const train = (optimizer: string, lines = ''): string =>
   `experiment study {\n train quadratic([1]) with ${optimizer} for 3 steps\n ${lines}\n}`;
@@ -28,7 +29,7 @@ async function compare({ run, report, store }: Project, ...texts: string[]) {
 }
 
 describe('compared runs', () => {
-  it('are one sweep over the settings that differ', () =>
+  itLong('are one sweep over the settings that differ', () =>
     inProject(async (project) => {
       const { joined, places, legend } = await compare(
         project,
@@ -45,7 +46,8 @@ describe('compared runs', () => {
       // The loss of x^2 / 2 after three steps from 1.
       assert.equal(joined.rows[1].loss, 0.5 ** 6 / 2);
       assert.match(joined.answer?.text ?? '', /lowest `loss` is 0\.00781\d, for `sgd, lr 0\.5`/);
-    }));
+    }),
+  );
 
   it('extend the axis of a sweep with the same setting', () =>
     inProject(async (project) => {

@@ -5,17 +5,21 @@ import { writeOut } from '../../runtime/collectives/schedule/write-out.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { acceptedNetworks, algorithmRules } from '../../runtime/sdk/testing/algorithm-rules.ts';
 import { smallNetworks } from '../../runtime/sdk/testing/small-values.ts';
-import { sample } from '../size.ts';
+import { sampleGenerated } from '../size.ts';
 import { CLOSED_FORMS } from './closed-forms.ts';
 
 const algorithms = builtinCatalog.kinds.filter((kind): kind is AlgorithmDescriptor => kind.category === 'algorithm');
 const topologies = builtinCatalog.kinds.filter((kind): kind is TopologyDescriptor => kind.category === 'topology');
 const networks = smallNetworks(topologies, 30, 40);
 
-for (const kind of algorithms) {
+for (const [k, kind] of algorithms.entries()) {
   describe(`algorithm ${kind.name}`, () => {
     const all = acceptedNetworks(kind, networks);
-    const accepted = sample(all, Math.ceil(all.length / 12));
+    const accepted = sampleGenerated(
+      all,
+      { reduced: Math.ceil(all.length / 10), complete: Math.ceil(all.length / 50) },
+      k,
+    );
 
     it('is tested on at least eight small cases and four networks', () => {
       assert(all.length >= 8);

@@ -6,7 +6,9 @@ import { chartSvg } from '../../runtime/charts/files/chart-svg.ts';
 import { vegaLite } from '../../runtime/charts/files/vega-lite.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { drawnInPanel } from '../client/webview/charts/drawn-in-panel.ts';
+import { BESIDE, BY_TYPE, CHARTS, COLLECTIVE, SWEEP, VALUES } from '../runtime/report/chart-arguments.ts';
 import { reportOf } from '../runtime/report/report-of.ts';
+import { sample } from '../size.ts';
 
 /** Only saved pictures have a width. */
 const WIDTH = ['columns', 'centimeters'];
@@ -34,54 +36,14 @@ const OUTPUTS: readonly { place: string; draw(chart: ChartModel): unknown; ignor
   },
 ];
 
-const SWEEP = [
-  'train quadratic([1, 2], noise: 0.5) with sgd(0.01 * rate) for count steps',
-  'vary count = [1, 2, 5]',
-  'vary rate = [1, 2, 9]',
-  'repeat 3',
-];
-const COLLECTIVE = ['allreduce 1 MB on ring(4, bandwidth: 1 GB/s) using ring'];
-const CURVE = 'x: count, y: loss';
-const FIELD = 'x: count, y: rate, value: loss';
-
-/** The required arguments of each kind. */
-const CHARTS: Readonly<Record<string, string>> = {
-  line: CURVE,
-  bar: CURVE,
-  scatter: CURVE,
-  heatmap: FIELD,
-  contour: FIELD,
-  table: 'row: count, value: loss',
-  network: '',
-};
-
-/** For options whose type does not give a value. */
-const VALUES: Readonly<Record<string, string>> = {
-  xMin: '2',
-  xMax: '3',
-  yMin: '-1',
-  yMax: '50',
-  valueMin: '-9',
-  valueMax: '50',
-  size: 'count',
-  reference: '0.7',
-  xReference: '3',
-  centimeters: '6',
-};
-const BY_TYPE: Readonly<Record<string, string>> = { text: '"Other"', count: '1', axis: 'rate' };
-
 /** These select the data of a chart before any output sees it, and need other experiments: see test/runtime/report. */
 const SELECT_DATA = ['series', 'trials', 'overlay', 'over', 'contourScale', 'scatter.levels', 'heatmap.facet'];
 
-/** These have an effect only beside another argument. */
-const BESIDE: Readonly<Record<string, string>> = {
-  referenceTitle: 'reference: 0.7',
-  xReferenceTitle: 'xReference: 3',
-  columnLabels: 'column: rate',
-};
-
 describe('the options of', () => {
-  for (const { name: kind, params } of builtinCatalog.kinds.filter(({ category }) => category === 'chart')) {
+  for (const { name: kind, params } of sample(
+    builtinCatalog.kinds.filter(({ category }) => category === 'chart'),
+    5,
+  )) {
     it(`chart ${kind} take effect in all outputs`, async () => {
       const required = CHARTS[kind] ?? assert.fail(`add ${kind} to CHARTS`);
       const isIn = (list: readonly string[], name: string): boolean =>

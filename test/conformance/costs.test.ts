@@ -5,6 +5,7 @@ import type { Network } from '../../runtime/api/network.ts';
 import { simulateAnalytic } from '../../runtime/engines/analytic.ts';
 import { schedule, type Values } from '../runtime/plugins/algorithms/algorithm.ts';
 import { topology } from '../runtime/plugins/topologies/topology.ts';
+import { itLong, sample } from '../size.ts';
 
 const B = 16e9;
 const L = 150e-9;
@@ -153,7 +154,7 @@ describe('stated costs', () => {
     });
   }
 
-  it('multitree takes n - 1 steps on a power of two of ranks on one switch, 511 for 300', () => {
+  itLong('multitree takes n - 1 steps on a power of two of ranks on one switch, 511 for 300', () => {
     const steps = (nodes: number) =>
       schedule('multitree', topology('switched', { nodes }), { rule: 'untilStuck' }).stepsPerPhase;
     assert.deepEqual([2, 16, 64, 300].map(steps), [1, 15, 63, 511]);
@@ -222,10 +223,13 @@ describe("agreement with the MultiTree authors' simulator on switches", () => {
 });
 
 describe('the best algorithm of the catalog', () => {
-  for (const [kind, algorithm, values] of [
-    ['torus', 'bucket', {}],
-    ['mesh', 'treePacking', { chunks: 405, shares: 16 }],
-  ] as const) {
+  for (const [kind, algorithm, values] of sample(
+    [
+      ['torus', 'bucket', {}],
+      ['mesh', 'treePacking', { chunks: 405, shares: 16 }],
+    ] as const,
+    2,
+  )) {
     it(`${algorithm} on an 8 x 8 ${kind}: 97 % of the bandwidth bound or more at 64 MiB`, () => {
       const network = topology(kind, { dims: [8, 8], ...link });
       const S = 64 * 2 ** 20;

@@ -9,7 +9,7 @@ const engines = builtinCatalog.kinds.filter((kind) => kind.category === 'engine'
 const B = 16e9;
 const L = 150e-9;
 
-for (const { name, metrics = [] } of engines) {
+for (const { name, metrics = [] } of sample(engines, 5)) {
   describe(`engine ${name}`, () => {
     it('takes no time for one rank', () => {
       const { time, linkBusy } = runEngine(name, ['ring', { nodes: 1 }], 'ring', 1024);

@@ -15,6 +15,7 @@ import { startTraining } from '../../runtime/training/loop/start-training.ts';
 import { fitFindings } from '../../runtime/training/methods/check-fit.ts';
 import { createGraph } from '../../runtime/training/methods/gossip/graph-of.ts';
 import { analyze } from '../language/marks.ts';
+import { sample } from '../size.ts';
 
 const optimizers = builtinCatalog.kinds.filter((kind): kind is OptimizerDescriptor => kind.category === 'optimizer');
 const problems = problemExamples(
@@ -33,7 +34,10 @@ const isClose = (estimated: number, counted: number, factor: number): boolean =>
   estimated <= factor * counted && counted <= factor * estimated;
 
 describe('estimated work', () => {
-  for (const kind of optimizers.filter(({ name }) => !WITHOUT_GRADIENTS.has(name))) {
+  for (const kind of sample(
+    optimizers.filter(({ name }) => !WITHOUT_GRADIENTS.has(name)),
+    4,
+  )) {
     it(`has the number of gradients per step of ${kind.name}`, () => {
       let nCompared = 0;
       for (const setting of examplesOf(kind)) {
@@ -73,7 +77,7 @@ describe('estimated work', () => {
   }
 
   for (const method of ['randomizedGossip', 'continuizedGossip']) {
-    for (const network of ['ring(20', 'torus(8, 8', 'fullyConnected(16', 'hypercube(5', 'line(12']) {
+    for (const network of sample(['ring(20', 'torus(8, 8', 'fullyConnected(16', 'hypercube(5', 'line(12'], 2)) {
       it(`has the steps of ${method} until an error, on ${network})`, async () => {
         const train = `train consensus with ${method} on ${network}, bandwidth: 1 GB/s)`;
         const secondsOf = async (stop: string) => {

@@ -6,6 +6,7 @@ import type { AnyDescriptor, Category } from '../../runtime/api/descriptor.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { exampleBytes, exampleFile, exampleModel } from '../language/example-file.ts';
 import { fileWith } from '../language/kind-in-text.ts';
+import { sample } from '../size.ts';
 
 /** The files that examples name are those in `examples`. */
 const analyze = createAnalyzer(builtinCatalog, async (uri) => exampleFile(uri.split('/').at(-1) ?? ''), exampleBytes);
@@ -50,7 +51,7 @@ function filesWith(category: Category, example: string): readonly string[] {
 describe('examples of kinds', () => {
   // No file names a cause.
   const named: readonly AnyDescriptor[] = builtinCatalog.kinds.filter(({ category }) => category !== 'cause');
-  for (const { category, name, examples } of named) {
+  for (const { category, name, examples } of sample(named, 8)) {
     it(`${category} ${name}: ${examples.join('; ')}`, async () => {
       for (const example of examples) {
         const found = [];

@@ -6,14 +6,15 @@ import type { OptimizerDescriptor } from '../../runtime/api/method.ts';
 import type { ProblemDescriptor } from '../../runtime/api/problem.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { optimizerRules, problemExamples } from '../../runtime/sdk/testing/optimizer-rules.ts';
-import { IS_REDUCED } from '../size.ts';
+import { IS_REDUCED, sample, sampleGenerated } from '../size.ts';
 
 const optimizers = builtinCatalog.kinds.filter((kind): kind is OptimizerDescriptor => kind.category === 'optimizer');
 const all = problemExamples(
   builtinCatalog.kinds.filter((kind): kind is ProblemDescriptor => kind.category === 'problem'),
 );
-/** A reduced run has the cheapest problem for each combination of a role and oracles. */
-const usual = IS_REDUCED ? cheapestOfEachSort(all) : all;
+/** Every size has the cheapest problem for each combination of a role and oracles. */
+const cheapest = cheapestOfEachSort(all);
+const others = IS_REDUCED ? [] : all.filter((problem) => !cheapest.includes(problem));
 /** Some examples of these optimizers fit only particular problems. */
 const SPECIALIZED = ['svgd', 'continuizedNesterov', 'descentAscent'];
 
@@ -33,9 +34,11 @@ function cheapestOfEachSort(examples: typeof all): typeof all {
   return [...new Map(cheapestLast.map(({ sort, example }) => [sort, example])).values()];
 }
 
-for (const kind of optimizers) {
+for (const [k, kind] of sample([...optimizers.entries()], 8)) {
   describe(`optimizer ${kind.name}`, () => {
-    const problems = SPECIALIZED.includes(kind.name) ? all : usual;
+    const problems = SPECIALIZED.includes(kind.name)
+      ? all
+      : [...cheapest, ...sampleGenerated(others, { reduced: 1, complete: 8 }, k)];
     for (const { title, check } of optimizerRules(kind, () => problems)) it(title, check);
   });
 }

@@ -6,7 +6,7 @@ import type { Category } from '../../runtime/api/descriptor.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { documentationRules } from '../../runtime/sdk/testing/documentation-rules.ts';
 import { conformanceRulesOf } from '../../runtime/sdk/testing/rules-of.ts';
-import { itLong } from '../size.ts';
+import { itLong, sample } from '../size.ts';
 
 /** These have a test file of their own. */
 const OWN: readonly Category[] = [
@@ -24,7 +24,9 @@ const OWN: readonly Category[] = [
   'compressor',
 ];
 
-for (const kind of builtinCatalog.kinds.filter(({ category }) => !OWN.includes(category))) {
+const kinds = builtinCatalog.kinds.filter(({ category }) => !OWN.includes(category));
+
+for (const kind of sample(kinds, 3)) {
   describe(`${kind.category} ${kind.name}`, () => {
     const documented = documentationRules(kind).map(({ title }) => title);
     // The packet engine takes seconds for these rules.

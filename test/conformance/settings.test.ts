@@ -6,18 +6,14 @@ import assert from 'node:assert/strict';
 import type { AnyDescriptor } from '../../runtime/api/descriptor.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { seededStream } from '../seeded.ts';
-import { IS_REDUCED } from '../size.ts';
+import { sample } from '../size.ts';
 import { type Arguments, argumentsIn, otherValues } from './settings/arguments.ts';
 import { NOT_TRIED, WITNESSES } from './settings/exceptions.ts';
 import { EXPERIMENTS, OWN_TRIALS } from './settings/experiments.ts';
 import { outcomeOf, saysUnused, usualTrial, verdictOf } from './settings/trial.ts';
 
-/** The probability that `npm test` tries a kind. */
-const SAMPLED = 0.04;
 /** With `SYNCLINE_SETTINGS=all`, warnings are tested with every example in every experiment. */
-const IS_EXHAUSTIVE = process.env.SYNCLINE_SETTINGS === 'all';
-
-const random = seededStream('settings');
+const TRIES_ALL = process.env.SYNCLINE_SETTINGS === 'all';
 
 const keysOf = ({ category, name }: AnyDescriptor, param: string): readonly string[] =>
   [`${name}.${param}`, `*.${param}`, `${name}.*`].map((key) => `${category} ${key}`);
@@ -62,10 +58,10 @@ async function silentParameters(kind: AnyDescriptor, params: readonly string[]):
 }
 
 describe('the parameters of built-in kinds', () => {
-  for (const kind of builtinCatalog.kinds) {
+  for (const kind of sample(builtinCatalog.kinds, 40)) {
     const experiments = EXPERIMENTS[kind.category];
     const params = Object.keys(kind.params).filter((param) => !entryFor(NOT_TRIED, kind, param));
-    if (experiments.length === 0 || params.length === 0 || (IS_REDUCED && random.uniform() >= SAMPLED)) continue;
+    if (experiments.length === 0 || params.length === 0) continue;
 
     it(`of the ${kind.category} ${kind.name} change the results, or get a warning`, async () => {
       assert.deepEqual(await silentParameters(kind, params), []);
@@ -80,7 +76,7 @@ describe('the parameters of built-in kinds', () => {
         examples.map((args) => ({ experiment, args: { ...args, ...own?.with } })),
       );
       const other = all[seededStream(`${kind.category} ${kind.name}`).integer(all.length)];
-      const trials = IS_EXHAUSTIVE ? [usual, ...all] : [usual, other];
+      const trials = TRIES_ALL ? [usual, ...all] : [usual, other];
       for (const { experiment = '', args } of trials) assert.deepEqual(await falseWarnings(experiment, kind, args), []);
     });
   }

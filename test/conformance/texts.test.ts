@@ -9,7 +9,7 @@ import { expand } from '../../runtime/operations/expand.ts';
 import { createPointRunner } from '../../runtime/operations/run-point.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { analyze, fullText } from '../language/marks.ts';
-import { IS_REDUCED, sample } from '../size.ts';
+import { IS_EXHAUSTIVE, sample, sampleGenerated } from '../size.ts';
 import { CALLS, GAME, NETWORK, OTHER_INTERFACE, PROBLEMS, SETTINGS, type Setting } from './texts/cases.ts';
 
 const OPTIMIZERS = builtinCatalog.kinds.filter(({ category }) => category === 'optimizer');
@@ -93,16 +93,18 @@ describe('the text of a built-in optimizer', () => {
 
   for (const kind of sample(
     OPTIMIZERS.filter(({ name }) => name in CALLS),
-    5,
+    15,
   )) {
     it(`equals ${kind.name}, except as stated`, async () => {
       const unstated: string[] = [];
       const stated = kind.writtenDifferences?.filter(({ settings }) => settings) ?? [];
       const unseen = new Set(stated);
-      for (const args of CALLS[kind.name]) {
+      for (const [turn, args] of CALLS[kind.name].entries()) {
+        // The calls share the settings among them.
+        const strides = { reduced: 3, complete: CALLS[kind.name].length };
         const [builtIn, text] = await specsOfCall(kind, args);
         assert.ok(run(builtIn).ok, args);
-        for (const [k, setting] of sample([...SETTINGS.entries()], 3)) {
+        for (const [k, setting] of sampleGenerated([...SETTINGS.entries()], strides, turn)) {
           const { workers, overlap, algorithm } = teams[k];
           const around = { workers, overlap, algorithm: builtIn.algorithm && algorithm };
           const names = ['count', ...namesOf(setting.workers), ...(overlap ? ['overlap'] : [])];
@@ -119,7 +121,7 @@ describe('the text of a built-in optimizer', () => {
         }
       }
       assert.deepEqual(unstated, []);
-      if (!IS_REDUCED) assert.deepEqual([...unseen], [], 'stated differences that do not occur');
+      if (IS_EXHAUSTIVE) assert.deepEqual([...unseen], [], 'stated differences that do not occur');
     });
 
     it(`of ${kind.name} keeps its results when default options are folded`, async () => {

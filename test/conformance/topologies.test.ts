@@ -4,10 +4,11 @@ import type { TopologyDescriptor } from '../../runtime/api/descriptor.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { smallNetworks } from '../../runtime/sdk/testing/small-values.ts';
 import { topologyRules } from '../../runtime/sdk/testing/topology-rules.ts';
+import { sample } from '../size.ts';
 
 const topologies = builtinCatalog.kinds.filter((kind): kind is TopologyDescriptor => kind.category === 'topology');
 
-for (const kind of topologies) {
+for (const kind of sample(topologies, 3)) {
   describe(`topology ${kind.name}`, () => {
     it('is tested with at least ten sizes, one of them a single rank', function () {
       // A topology that changes another one has its size.

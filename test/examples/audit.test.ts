@@ -20,7 +20,7 @@ const files = readdirSync('examples').filter(
 
 describe('the trainings of the examples', () => {
   itLong('pass the audit of their messages', async function () {
-    this.timeout(SYNCLINE_AUDIT ? 0 : 120_000);
+    if (SYNCLINE_AUDIT) this.timeout(0);
     let [nRuns, nAudited] = [0, 0];
     for (const file of files) {
       const { planned } = await analyzedExample(file);

@@ -1,6 +1,6 @@
 /**
  * Every example of the repository is checked and run completely, and its claims hold. A reduced run makes the first run
- * of each experiment instead.
+ * of each experiment in a few examples instead.
  */
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
@@ -12,6 +12,7 @@ import { analyzedExample } from './analyzed-example.ts';
 import { assertClaims } from './assert-claims.ts';
 
 const files = readdirSync('examples').filter((name) => name.endsWith('.syncline'));
+const QUICK = ['getting-started', 'multitree', 'staleness'].map((name) => `${name}.syncline`);
 
 function assertFirstRuns({ plan }: PlannedFile): void {
   for (const experiment of plan.experiments.filter(({ search }) => !search)) {
@@ -23,7 +24,7 @@ function assertFirstRuns({ plan }: PlannedFile): void {
 describe('examples', () => {
   it('exist', () => assert.ok(files.includes('getting-started.syncline') && files.includes('multitree.syncline')));
 
-  for (const file of files) {
+  for (const file of IS_REDUCED ? QUICK : files) {
     it(`${file} has no errors, ${IS_REDUCED ? 'and its first points run' : 'runs, and its claims hold'}`, async () => {
       const { issues, planned } = await analyzedExample(file);
       // Examples that cause a warning on purpose allow it in a comment.

@@ -10,7 +10,7 @@ import { createOverride } from '../../language/override.ts';
 import type { Metrics } from '../../runtime/api/run.ts';
 import { createExperimentRun } from '../../runtime/operations/experiment-run.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
-import { itLong } from '../size.ts';
+import { itLong, sample } from '../size.ts';
 
 const FOLDER = 'examples/papers';
 
@@ -45,7 +45,10 @@ async function run(file: string, values: Readonly<Record<string, string | number
 }
 
 describe('published experiments', () => {
-  for (const name of readdirSync(FOLDER).filter((one) => one.endsWith('.syncline'))) {
+  for (const name of sample(
+    readdirSync(FOLDER).filter((one) => one.endsWith('.syncline')),
+    8,
+  )) {
     it(`${name} has no errors or warnings`, async () => {
       const { issues } = await checked(name.replace('.syncline', ''));
       // With the few images here, no run is long.

@@ -20,6 +20,7 @@ import {
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { HANG_LIMIT } from '../hang-limit.ts';
 
 const EXPERIMENT = `experiment x {
   allreduce 1 MiB on ring(n, bandwidth: 1 GB/s) using ring
@@ -34,7 +35,8 @@ console.log(reports[0].rows[0].n);
 const QUIET = ['--no-audit', '--no-fund', '--loglevel=error', '--prefer-offline'];
 
 describe('the package', function () {
-  this.timeout(1_500_000);
+  // Its one test builds and installs several packages.
+  this.timeout(10 * HANG_LIMIT);
   const folder = mkdtempSync(path.join(tmpdir(), 'syncline für '));
   after(() => rmSync(folder, { recursive: true, force: true }));
 

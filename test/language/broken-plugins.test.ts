@@ -75,7 +75,7 @@ describe('a plugin that fails while a file is checked', () => {
 
   for (const kind of sample(KINDS, 3)) {
     const functions = Object.entries(kind).filter(([, value]) => typeof value === 'function');
-    for (const [fn] of functions) {
+    for (const [fn] of sample(functions, 5)) {
       const what = `${fn} of ${kind.name}`;
       const isLeft = RUNS.includes(what);
       it(`${what}: ${isLeft ? 'is left to the run' : 'an issue names it'}`, async () => {

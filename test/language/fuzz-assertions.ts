@@ -1,54 +1,49 @@
 /**
- * What every answer for a randomly changed program must satisfy: no request throws an exception or takes longer than a
- * second, and every issue is within the text.
+ * What every answer for a randomly changed program must satisfy: no request throws an exception, and every issue is
+ * within the text. `test/bench/random-edits.ts` measures the times of these requests.
  */
 
 import assert from 'node:assert/strict';
+import { EmptyFileSystem, URI } from 'langium';
 import type { Analysis } from '../../language/analyze.ts';
+import { createSynclineServices } from '../../language/module.ts';
+import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { analyze } from './marks.ts';
 
 export const SEED = 20_210_614;
-const MAX_MILLISECONDS = 1_000;
+
+/** Never runs the background checks, which are not part of the tested answer. */
+const NEVER = () => {};
 
 /**
- * The time of day and the processor time of this process, in ms. Only the latter does not depend on other programs on
- * the machine.
+ * Returns a function that checks a text without background work, and asks for completion and hover at a position from 0
+ * to 999. `request` performs each of the three.
  */
-interface Moment {
-  readonly clock: number;
-  readonly cpu: number;
-}
-/** ms */
-const BETWEEN_READINGS = 100;
-let last: Moment = { clock: Number.NEGATIVE_INFINITY, cpu: 0 };
-
-function cpuTime(): number {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1_000;
-}
-
-/**
- * The current time, or one up to 100 ms ago, because reading the processor time takes longer than parsing a short
- * program.
- */
-export function recently(): Moment {
-  const clock = performance.now();
-  if (clock - last.clock > BETWEEN_READINGS) last = { clock, cpu: cpuTime() };
-  return last;
-}
-
-export function assertQuick(what: string, start: Moment): void {
-  if (performance.now() - start.clock < MAX_MILLISECONDS) return;
-  const took = cpuTime() - start.cpu;
-  assert.ok(took < MAX_MILLISECONDS, `${what} took ${took} ms`);
-}
-
-/** Performs one request, and fails if it takes longer than the limit. */
-export async function timed<T>(what: string, work: () => Promise<T> | T): Promise<T> {
-  const start = recently();
-  const result = await work();
-  assertQuick(what, start);
-  return result;
+export function createFuzzedEditor(
+  request: (what: string, work: () => unknown) => unknown = (_, work) => work(),
+): (text: string, at: number) => Promise<void> {
+  const { syncline, shared } = createSynclineServices(EmptyFileSystem, builtinCatalog, {}, { idle: NEVER });
+  const { LangiumDocuments: documents, LangiumDocumentFactory: factory, DocumentBuilder: builder } = shared.workspace;
+  const { CompletionProvider, HoverProvider } = syncline.lsp;
+  assert.ok(CompletionProvider && HoverProvider);
+  const uri = URI.parse('memory:/fuzz.syncline');
+  return async (text, at) => {
+    const document = factory.fromString(text, uri);
+    documents.addDocument(document);
+    try {
+      await request('check', () => builder.build([document], { validation: true }));
+      const thrown = (document.diagnostics ?? []).filter(
+        ({ code, message }) => code === 'check/fault' || String(message).includes('An error occurred'),
+      );
+      assert.deepEqual(thrown, []);
+      const position = document.textDocument.positionAt(Math.round((at / 999) * text.length));
+      const params = { textDocument: { uri: uri.toString() }, position };
+      await request('completion', () => CompletionProvider.getCompletion(document, params));
+      await request('hover', () => HoverProvider.getHoverContent(document, params));
+    } finally {
+      documents.deleteDocument(uri);
+    }
+  };
 }
 
 function assertInside({ issues }: Analysis, text: string): void {
@@ -75,9 +70,9 @@ export function assertReadsWell({ issues }: Analysis): void {
   }
 }
 
-/** For any text: no exception, an answer in time, every issue within the text, and a plan if there is no error. */
+/** For any text: no exception, every issue within the text, and a plan if there is no error. */
 export async function assertAnswered(text: string, said: readonly string[]): Promise<Analysis> {
-  const found = await timed('the check', () => analyze(text));
+  const found = await analyze(text);
   const fault = found.issues.find(
     ({ code, message }) => code === 'check/fault' || message.includes('An error occurred'),
   );

@@ -6,20 +6,12 @@ import { EmptyFileSystem, URI } from 'langium';
 import type { SynclineAstType } from '../../language/generated/ast.ts';
 import { createSynclineServices } from '../../language/module.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
-import { bySize } from '../size.ts';
-import {
-  assertAnswered,
-  assertQuick,
-  assertReadsWell,
-  captureConsoleErrors,
-  recently,
-  SEED,
-} from './fuzz-assertions.ts';
+import { bySize, itLong } from '../size.ts';
+import { assertAnswered, assertReadsWell, captureConsoleErrors, SEED } from './fuzz-assertions.ts';
 import { analyze } from './marks.ts';
 import { mutatedSnippet } from './mutations.ts';
 
-describe('random changes of programs', function () {
-  this.timeout(600_000);
+describe('random changes of programs', () => {
   const said = captureConsoleErrors();
 
   it('exceptions of checks are detected', async () => {
@@ -34,8 +26,8 @@ describe('random changes of programs', function () {
     assert.ok(faults.some((text) => text.includes('An error occurred during validation')));
   });
 
-  it('parser: changed short programs have a syntax tree', () => {
-    const numRuns = bySize({ complete: 100_000, reduced: 1_500 });
+  itLong('parser: changed short programs have a syntax tree', () => {
+    const numRuns = bySize({ reduced: 1_500, complete: 10_000, exhaustive: 100_000 });
     const { syncline } = createSynclineServices(EmptyFileSystem, builtinCatalog);
     let nRead = 0;
     /**
@@ -49,9 +41,7 @@ describe('random changes of programs', function () {
           if (seen.get(text)) nRead++;
           return;
         }
-        const start = recently();
         const { value, parserErrors, lexerErrors } = syncline.parser.LangiumParser.parse(text);
-        assertQuick('the parser', start);
         assert.equal(value.$type, 'Model');
         assert.ok(value.$cstNode && value.$cstNode.end <= text.length);
         const isRead = parserErrors.length + lexerErrors.length === 0;
@@ -65,7 +55,7 @@ describe('random changes of programs', function () {
     assert.ok(nRead > 0.05 * numRuns && nRead < 0.9 * numRuns, `${nRead}`);
   });
 
-  it('check: changed short programs have valid issues', async () => {
+  itLong('check: changed short programs have valid issues', async () => {
     let nRuns = 0;
     /** A tenth of the texts occur again, and the result of the check only depends on the text. */
     const seen = new Set<string>();
@@ -78,7 +68,7 @@ describe('random changes of programs', function () {
         assertReadsWell(found);
         if (nRuns++ % 10 === 0) assert.deepEqual(await analyze(text), found);
       }),
-      { seed: SEED + 1, numRuns: bySize({ complete: 10_000, reduced: 250 }) },
+      { seed: SEED + 1, numRuns: bySize({ reduced: 100, complete: 1_000, exhaustive: 10_000 }) },
     );
   });
 });

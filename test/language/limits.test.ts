@@ -36,7 +36,7 @@ describe('limits of nesting and length', () => {
     ],
   };
 
-  for (const [what, [textOf, most]] of Object.entries(NESTED)) {
+  for (const [what, [textOf, most]] of sample(Object.entries(NESTED), 7)) {
     it(`${what}: ${most.toLocaleString('en')} are valid, more are refused quickly`, async () => {
       const before = await codes(textOf(most));
       assert.ok(!before.includes('syntax/limit') && !before.includes('check/fault'), before.join());
@@ -44,7 +44,7 @@ describe('limits of nesting and length', () => {
     });
   }
 
-  for (const held of sample(['(', '[', 'f(', '[(', '{', '-', '[0]', '(0)', 'a.b[', 'if ('], 3))
+  for (const held of sample(['(', '[', 'f(', '[(', '{', '-', '[0]', '(0)', 'a.b[', 'if ('], 9))
     it(`a key that is held down writes an error: ${held}`, async () => {
       for (const n of [20, 25, 40, 100, 2_000, 20_000]) {
         const found = await codes(`let a = 1 + ${held.repeat(n)}\n`);

@@ -5,6 +5,7 @@ import path from 'node:path';
 import { bundle } from '../bundles.ts';
 import { inFolder } from '../cli/call-cli.ts';
 import { RINGS } from '../cli/sample-files.ts';
+import { HANG_LIMIT } from '../hang-limit.ts';
 import { itLong, sample } from '../size.ts';
 
 const library = bundle('library.cjs');
@@ -20,7 +21,7 @@ describe('the library', () => {
     ({ chartSvg, check, formatQuantity, run, SynclineError, sweep } = await import('syncline'));
   });
 
-  it('runs parameters that are named like properties of objects', async () => {
+  itLong('runs parameters that are named like properties of objects', async () => {
     for (const name of sample(['prototype', 'constructor', '__proto__'], 3)) {
       const text = `optimizer pulled(${name}: positive = 0.1) { x = x - ${name} * gradient }
         experiment e { train quadratic([1, 4]) with pulled(${name}: 0.2) for 20 steps }`;
@@ -38,7 +39,7 @@ describe('the library', () => {
     );
   });
 
-  it('returns the results that the command line prints, for a text and for a file', () =>
+  itLong('returns the results that the command line prints, for a text and for a file', () =>
     inFolder({ 'rings.syncline': RINGS }, async ({ path: cwd, call }) => {
       const set = { size: ['1 MiB', '3 MiB'] };
       const { stdout } = await call(['run', 'rings.syncline', '--set', 'size=[1 MiB, 3 MiB]', '--format', 'json']);
@@ -50,7 +51,8 @@ describe('the library', () => {
         assert.deepEqual(report, { ...printed, origin: { ...printed.origin, syncline, file } });
         assert.deepEqual(issues, []);
       }
-    }));
+    }),
+  );
 
   itLong('returns runs as they finish, and stops when the loop is left', async () => {
     const seen: unknown[] = [];
@@ -65,9 +67,14 @@ describe('the library', () => {
     ]);
   });
 
-  it('rejects with the reason of the signal', async () => {
-    const signal = AbortSignal.timeout(200);
-    await assert.rejects(run(SWEEP, { signal }), { name: 'TimeoutError' });
+  itLong('rejects with the reason of the signal', async () => {
+    const reason = new Error('enough');
+    await assert.rejects(run(SWEEP, { signal: AbortSignal.abort(reason) }), reason);
+    const controller = new AbortController();
+    const abortAtFirstRun = async (): Promise<void> => {
+      for await (const _ of sweep(SWEEP, { signal: controller.signal })) controller.abort(reason);
+    };
+    await assert.rejects(abortAtFirstRun(), reason);
   });
 
   itLong('rejects with the reason if nothing can run', async () => {
@@ -89,19 +96,19 @@ describe('the library', () => {
     );
   });
 
-  it('lets a program end although its process for runs is still open', () => {
+  itLong('lets a program end although its process for runs is still open', () => {
     const program = `require(${JSON.stringify(library)}).run(${JSON.stringify(RINGS)}).then(([{ rows }]) => console.log(rows.length))`;
-    const stdout = execFileSync(process.execPath, ['-e', program], { encoding: 'utf8', timeout: 250_000 });
+    const stdout = execFileSync(process.execPath, ['-e', program], { encoding: 'utf8', timeout: HANG_LIMIT });
     assert.equal(stdout, '4\n');
   });
 
-  it('draws charts, and writes quantities with units', async () => {
+  itLong('draws charts, and writes quantities with units', async () => {
     const [{ charts }] = await run(RINGS.replace(/}\s*$/, '  chart line(x: size, y: time, title: "Growing rings")\n}'));
     assert.match(chartSvg(charts[0]), /^<svg .*>Growing rings</s);
     assert.equal(formatQuantity(24.5e9, 'B/s'), '24.5 GB/s');
   });
 
-  it('accepts plugins', async () => {
+  itLong('accepts plugins', async () => {
     const [{ rows }] = await run('examples/plugins/moebius.syncline', {
       plugins: [path.resolve('examples/plugins/moebius.ts')],
       quick: true,

@@ -7,6 +7,7 @@ import { createAnalyzer } from '../../language/analyze.ts';
 import { runExperiment } from '../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { createReport } from '../../runtime/report/create-report.ts';
+import { sample } from '../size.ts';
 
 const FOLDER = 'playground/lessons';
 /** By lesson: what is replaced, and by what. */
@@ -32,7 +33,7 @@ describe('lessons', () => {
     assert.deepEqual(files.sort(), Object.keys(SOLUTIONS));
   });
 
-  for (const [name, [wrong, right]] of Object.entries(SOLUTIONS))
+  for (const [name, [wrong, right]] of sample(Object.entries(SOLUTIONS), 3))
     it(`${name} is open at first, and can be solved`, async () => {
       const text = readFileSync(`${FOLDER}/${name}.syncline`, 'utf8');
       assert.ok((await claimsOf(text)).includes(false));

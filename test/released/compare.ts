@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
+import type { Category } from '../../runtime/api/descriptor.ts';
+import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { inFolder } from '../cli/call-cli.ts';
 import { startServer } from '../server/plain-client.ts';
 
@@ -89,4 +91,26 @@ function isWithin(now: unknown, then: unknown): boolean {
   } catch {
     return false;
   }
+}
+
+const manifest = JSON.parse(readFileSync('package.json', 'utf8'));
+
+/** Arguments can be written without names. */
+export function keepsOrder(parameters: Readonly<Record<string, readonly string[]>>): void {
+  for (const [kind, names] of Object.entries(parameters)) {
+    const [category, name] = kind.split('/');
+    const now = Object.keys(builtinCatalog.find(category as Category, name)?.params ?? { missing: kind });
+    assert.deepEqual(now.slice(0, names.length), names, kind);
+  }
+}
+
+export function keepsCommandsAndSettings(names: Readonly<Record<string, readonly string[]>>): void {
+  it('the extension has every command and setting', () => {
+    const { commands, configuration } = manifest.contributes;
+    hasAll(
+      names.commands,
+      commands.map(({ command }: { command: string }) => command),
+    );
+    hasAll(names.settings, Object.keys(configuration.properties));
+  });
 }

@@ -6,35 +6,20 @@
 import assert from 'node:assert/strict';
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Category } from '../../runtime/api/descriptor.ts';
 import type { ExperimentReport } from '../../runtime/api/report.ts';
-import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import * as author from '../../runtime/sdk/plugin.ts';
 import { type Folder, inFolder } from '../cli/call-cli.ts';
-import { sample } from '../size.ts';
-import { contains, hasAll, keepsFields, linesOf, type Release, released } from './compare.ts';
-
-const manifest = JSON.parse(readFileSync('package.json', 'utf8'));
-
-/** Arguments can be written without names. */
-function keepsOrder(parameters: Readonly<Record<string, readonly string[]>>): void {
-  for (const [kind, names] of Object.entries(parameters)) {
-    const [category, name] = kind.split('/');
-    const now = Object.keys(builtinCatalog.find(category as Category, name)?.params ?? { missing: kind });
-    assert.deepEqual(now.slice(0, names.length), names, kind);
-  }
-}
-
-function keepsCommandsAndSettings(names: Readonly<Record<string, readonly string[]>>): void {
-  it('the extension has every command and setting', () => {
-    const { commands, configuration } = manifest.contributes;
-    hasAll(
-      names.commands,
-      commands.map(({ command }: { command: string }) => command),
-    );
-    hasAll(names.settings, Object.keys(configuration.properties));
-  });
-}
+import { itLong, sample } from '../size.ts';
+import {
+  contains,
+  hasAll,
+  keepsCommandsAndSettings,
+  keepsFields,
+  keepsOrder,
+  linesOf,
+  type Release,
+  released,
+} from './compare.ts';
 
 function storedResults({ folder, before, printed }: Release): void {
   it('stored results have the same rows', async () => {
@@ -45,7 +30,7 @@ function storedResults({ folder, before, printed }: Release): void {
     }
   });
 
-  it('a run accepts stored results and the stored cache', () =>
+  itLong('a run accepts stored results and the stored cache', () =>
     inFolder({}, async (place) => {
       cpSync(`${folder}/results`, place.path, { recursive: true });
       const store = { folder: path.join(place.path, 'cache'), limit: 1e9 };
@@ -54,7 +39,8 @@ function storedResults({ folder, before, printed }: Release): void {
         { store },
       );
       assert.equal(code, 0, stderr);
-    }));
+    }),
+  );
 }
 
 describe('compatibility with version 0.3.0', () => {
@@ -62,9 +48,10 @@ describe('compatibility with version 0.3.0', () => {
   const { folder, before, printed } = release;
   const kinds = readdirSync(`${folder}/kinds`).map((file) => `kinds/${file}`);
   for (const file of sample(['statements.syncline', 'own-names.syncline', ...kinds], 4))
-    it(`${file}: its claims hold`, () => printed(0, 'test', file));
-  it('a plugin can define a parallel layout', () =>
-    printed(0, 'test', '--plugin', './plugin/division.ts', 'plugin/division.syncline'));
+    itLong(`${file}: its claims hold`, () => printed(0, 'test', file));
+  itLong('a plugin can define a parallel layout', () =>
+    printed(0, 'test', '--plugin', './plugin/division.ts', 'plugin/division.syncline'),
+  );
   it('parameters keep their order', () => keepsOrder(JSON.parse(before('parameters.json'))));
   storedResults(release);
 
@@ -84,8 +71,8 @@ describe('compatibility with version 0.4.0', () => {
   const release = released('bcaef89b');
   const { before, printed } = release;
   const offered = JSON.parse(before('offered.json'));
-  for (const file of ['methods.syncline', 'plans.syncline'])
-    it(`${file}: its claims hold`, () => printed(0, 'test', file));
+  for (const file of sample(['methods.syncline', 'plans.syncline'], 2))
+    itLong(`${file}: its claims hold`, () => printed(0, 'test', file));
   it('parameters keep their order', () => keepsOrder(offered.kinds));
   storedResults(release);
 
@@ -111,8 +98,8 @@ describe('compatibility with e4844ecf', () => {
   const release = released('e4844ecf');
   const { before, printed } = release;
   const offered = JSON.parse(before('offered.json'));
-  for (const file of ['methods.syncline', 'fabrics.syncline'])
-    it(`${file}: its claims hold`, () => printed(0, 'test', file));
+  for (const file of sample(['methods.syncline', 'fabrics.syncline'], 2))
+    itLong(`${file}: its claims hold`, () => printed(0, 'test', file));
   it('parameters keep their order', () => keepsOrder(offered.kinds));
   keepsCommandsAndSettings(offered.names);
   storedResults(release);
@@ -129,7 +116,7 @@ describe('compatibility with version 0.5.0', () => {
   const offered = JSON.parse(before('offered.json'));
   const reportsOf = async (...args: string[]) =>
     linesOf(await printed(0, 'report', ...args, '--format', 'json')) as ExperimentReport[];
-  for (const file of ['studies.syncline', 'collectives.syncline'])
+  for (const file of sample(['studies.syncline', 'collectives.syncline'], 2))
     it(`${file}: its claims hold`, () => printed(0, 'test', '--jobs', '1', file));
   it('parameters keep their order', () => keepsOrder(offered.kinds));
   it('plugins can import every name', () => hasAll(offered.names['./plugin'], Object.keys(author)));
@@ -142,7 +129,7 @@ describe('compatibility with version 0.5.0', () => {
     assert.ok(Math.abs(rows[0].best - 0.999 ** 2000) < 1e-3);
   });
 
-  it("a plugin's metric with a name that is now built in gets no warning", async () => {
+  itLong("a plugin's metric with a name that is now built in gets no warning", async () => {
     const check = ['check', '--plugin', './plugin/held-out.mjs', 'plugin/own.syncline', '--format', 'github'];
     assert.doesNotMatch(await printed(0, ...check), /::warning/);
   });
@@ -198,16 +185,26 @@ describe('compatibility with version 0.6.0', () => {
   const { folder, before, printed } = released('00fb7dca');
   const offered = JSON.parse(before('offered.json'));
   const { killed, data, changed, sweep } = offered.ids;
-  for (const file of ['graphs.syncline', 'studies.syncline'])
-    it(`${file}: its claims hold`, () => printed(0, 'test', '--jobs', '1', file));
+  for (const file of sample(['graphs.syncline', 'studies.syncline'], 2))
+    itLong(`${file}: its claims hold`, () => printed(0, 'test', '--jobs', '1', file));
   it('parameters keep their order', () => keepsOrder(offered.kinds));
   it('plugins can import every name', () => hasAll(offered.names['./plugin'], Object.keys(author)));
   keepsCommandsAndSettings(offered.names);
 
-  it('plugins can state directions and uploads', async () => {
+  itLong('plugins can state directions and uploads', async () => {
     const args = ['run', 'plugin/fields.syncline', '--plugin', './plugin/fields.mjs', '--jobs', '1'];
     const { directions } = JSON.parse(await printed(0, ...args, '--format', 'json'));
     contains(directions, { plainError: 'higher', plainScore: 'lower' }, 'directions');
+  });
+
+  itLong('plugins can have fields of their own, and can return the step that they have applied', async () => {
+    // The steps of `warm` are 0, 0.05 and three times 0.1.
+    for (const [name, loss] of Object.entries({ warm: (0.95 * 0.9 ** 3) ** 2 / 2, display: 0.9 ** 10 })) {
+      const args = ['run', `own-fields/${name}.syncline`, '--plugin', `./own-fields/${name}.mjs`, '--format', 'json'];
+      const { rows, notes = [] }: ExperimentReport = JSON.parse(await printed(0, ...args));
+      assert.ok(Math.abs(Number(rows[0].loss) - loss) < 1e-12, name);
+      assert.deepEqual(notes, []);
+    }
   });
 
   /** Runs commands in a copy of the project, with its store of runs and its results in `out`. */
@@ -233,7 +230,7 @@ describe('compatibility with version 0.6.0', () => {
       contains(await json('runs', 'show', killed), { rows: [{ steps: 3 }], unfinished: [{}] }, 'killed');
     }));
 
-  it('stored runs are repeated and continued from their own texts and options', () =>
+  itLong('stored runs are repeated and continued from their own texts and options', () =>
     inProject(async (place, json) => {
       writeFileSync(path.join(place.path, 'rates.syncline'), 'let rates = [0.3]\n');
       assert.equal((await place.call(['runs', 'repeat', sweep])).code, 0);
@@ -241,7 +238,8 @@ describe('compatibility with version 0.6.0', () => {
       contains(await json('runs', 'show'), { rows: [{ lr: 0.25, n: 2, loss: 0.75 ** 4 / 2 }] }, 'continued');
       writeFileSync(path.join(place.path, 'one.libsvm'), '8 1:1\n');
       assert.equal((await place.call(['runs', 'repeat', data])).code, 1);
-    }));
+    }),
+  );
 
   it('an edited claim applies to stored results, and results of earlier data are kept', () =>
     inProject(async (place, json) => {

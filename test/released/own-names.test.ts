@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { AstUtils, GrammarAST } from 'langium';
+import { chunk } from 'simple-statistics';
 import { SynclineGrammar } from '../../language/generated/grammar.ts';
 import { isOlderFunction } from '../../language/semantics/names/older-functions.ts';
 import { METRIC_GROUPS } from '../../language/semantics/operations/metric-groups.ts';
@@ -13,7 +14,7 @@ import { GIVEN_NAMES } from '../../runtime/bodies/methods/given-names.ts';
 import { WORDS } from '../../runtime/bodies/methods/words/words.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { inFolder } from '../cli/call-cli.ts';
-import { sample } from '../size.ts';
+import { IS_EXHAUSTIVE, itLong, sample } from '../size.ts';
 import { linesOf } from './compare.ts';
 
 /** Names that files could never declare. No list may grow; only a new kind of body can have new inputs. */
@@ -90,40 +91,45 @@ describe('every built-in name can be declared', () => {
   ];
   const experiments = (lines: string): string =>
     each(OPERATIONS, (line, i) => `experiment my${i} {\n${line}\n${lines}\n}`);
-  const claims = `expect sum([${each(ALL, (name, value) => `((${name}) - ${value}) ^ 2`, ', ')}]) == 0`;
-  const assertColumns = (reports: readonly ExperimentReport[]): void => {
+  const claimOf = (names: readonly string[]): string =>
+    `expect sum([${each(names, (name, value) => `((${name}) - ${value}) ^ 2`, ', ')}]) == 0`;
+  const claims = claimOf(ALL);
+  const assertColumns = (reports: readonly ExperimentReport[], names = ALL): void => {
     for (const { rows, axes, metrics } of reports) {
       const columns = namesOf([...axes, ...metrics]);
       assert.equal(new Set(columns).size, columns.length);
       assert.deepEqual(
-        ALL.filter((name, i) => rows[0][name] !== i + 1),
+        names.filter((name, i) => rows[0][name] !== i + 1),
         [],
       );
     }
   };
 
-  it('as a constant', () =>
-    reportsOf(
-      `${each(ALL, (name, value) => `let ${name} = ${value}`)}\n${experiments(`vary myOne = [1]\n${claims}`)}`,
-    ));
+  itLong('as a constant', () =>
+    reportsOf(`${each(ALL, (name, value) => `let ${name} = ${value}`)}\n${experiments(`vary myOne = [1]\n${claims}`)}`),
+  );
 
-  it('as a column', async () => {
+  itLong('as a column', async () => {
     const columns = each(ALL, (name, value) => `let ${name} = ${value}`);
     assertColumns(await reportsOf(experiments(`vary myOne = [1, 2]\n${columns}\n${claims}`)));
   });
 
-  it('as an axis', async () => {
-    const axes = `vary (myOne, ${ALL.join(', ')}) = [(1, ${each(ALL, (_, value) => `${value}`, ', ')})]`;
-    assertColumns(await reportsOf(experiments(`${axes}\n${claims}`)));
+  itLong('as an axis', async () => {
+    // In groups, because the time of a check grows with the square of the number of axes.
+    for (const names of chunk([...ALL], IS_EXHAUSTIVE ? ALL.length : 50)) {
+      const axes = `vary (myOne, ${names.join(', ')}) = [(1, ${each(names, (_, value) => `${value}`, ', ')})]`;
+      assertColumns(await reportsOf(experiments(`${axes}\n${claimOf(names)}`)), names);
+    }
   });
 
-  it('as a function, also for methods', () =>
+  itLong('as a function, also for methods', () =>
     reportsOf(`${each(ALL, (name, value) => `fn ${name}(myValue: real) = myValue + ${value}`)}
       optimizer myOwn { ${each(ALL, (name, value) => `require (${name}(step)) == step + ${value}`)} x = x - 0.1 * gradient }
       experiment myOne {
         train myProblem with myOwn for 2 steps
         ${each(ALL, (name, value) => `expect (${name}(1)) == ${value + 1}`)}
-      }`));
+      }`),
+  );
 
   const trained = (declared: string, call = 'myOwn'): Promise<unknown> =>
     reportsOf(`${declared}\nexperiment myOne { train myProblem with ${call} for 2 steps }`);
@@ -134,7 +140,7 @@ describe('every built-in name can be declared', () => {
     await trained(declared);
   });
 
-  for (const word of ['let', 'state']) {
+  for (const word of sample(['let', 'state'], 2)) {
     it(`as a variable of a method, by ${word}`, async () => {
       // In several bodies, because the time to check one grows faster than its length.
       for (let first = 0; first < IN_BODIES.length; first += 100) {
@@ -148,14 +154,14 @@ describe('every built-in name can be declared', () => {
     });
   }
 
-  it('as a kind', async () => {
+  itLong('as a kind', async () => {
     const kinds = each(ALL, (name, value) => `optimizer ${name} = myRule(${value / 1000})`);
     const line = 'train myProblem with myKind for 1 steps';
     const [{ rows }] = await reportsOf(`${kinds}\nexperiment myOne { ${line} vary myKind = [${ALL.join(', ')}] }`);
     assert.equal(new Set(rows.map(({ loss }) => loss)).size, ALL.length);
   });
 
-  it('as a kind that a method calls', () => {
+  itLong('as a kind that a method calls', () => {
     const names = IN_BODIES.filter((name) => !isOlderFunction(name));
     return trained(`${each(names, (name) => `compressor ${name} = mySparse(1)`)}
       optimizer myOwn { ${each(names, (name) => `x = x - 0.001 * (${name}(gradient))`)} }`);

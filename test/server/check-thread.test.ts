@@ -60,7 +60,7 @@ describe('the thread for checks', () => {
     assert.match(labels.join('\n'), /^▸ 50 points, ~\n(.*\n)*▸ time ≥ /);
   });
 
-  it('tells of errors, and goes on after them', async () => {
+  itLong('tells of errors, and goes on after them', async () => {
     const delegate = createCheckThread(bundle('server.cjs'));
     await assert.rejects(delegate({ name: 'proof', input: null }, builtinCatalog)!.result, /null/);
     assert.deepEqual((await delegate(orders[0], builtinCatalog)!.result)?.found, here(orders[0]));

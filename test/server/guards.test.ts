@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import type { AnyDescriptor } from '../../runtime/api/descriptor.ts';
 import { builtinCatalog, createCatalog } from '../../runtime/plugins/catalog.ts';
+import { itLong } from '../size.ts';
 import { CAPABILITIES, startMemoryEditor } from './memory-editor.ts';
 
 const broken = (): never => {
@@ -70,7 +71,7 @@ describe('the language server after an error', () => {
 });
 
 describe('a request right after the last key', () => {
-  it('is answered from the newest text', async () => {
+  itLong('is answered from the newest text', async () => {
     const editor = await startMemoryEditor();
     const line = 'let a = [1, 2]\n';
     await editor.open(line.repeat(2));
@@ -95,7 +96,7 @@ describe('a request right after the last key', () => {
     editor.close();
   });
 
-  it('does not wait for a build that waits for it', async () => {
+  itLong('does not wait for a build that waits for it', async () => {
     const editor = await startMemoryEditor();
     await editor.open('experiment e {\n  allreduce 1 MiB on ring(4, bandwidth: 1 GB/s) using ring\n}\n');
     const answers: Promise<unknown>[] = [];

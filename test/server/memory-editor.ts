@@ -9,6 +9,7 @@ import type { Catalog } from '../../runtime/api/descriptor.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { prepareServer } from '../../server/serve.ts';
 import { bundle } from '../bundles.ts';
+import { HANG_LIMIT } from '../hang-limit.ts';
 
 export interface MemoryEditor {
   open(text: string, uri?: string): Promise<void>;
@@ -29,9 +30,6 @@ export interface MemoryEditor {
   readonly refused: Set<string>;
   close(): void;
 }
-
-/** ms, also on a busy machine. */
-const LONGEST_WAIT = 60_000;
 
 export const CAPABILITIES = {
   workspace: { configuration: true, didChangeConfiguration: { dynamicRegistration: true }, textDocumentContent: {} },
@@ -122,8 +120,8 @@ async function connected(
     async request<T>(method: string, params: object = {}) {
       try {
         const answer = client.sendRequest<T>(method, { textDocument: { uri }, ...params });
-        const late = setTimeout(LONGEST_WAIT, undefined, { ref: false }).then(() => {
-          throw new Error(`no answer after ${LONGEST_WAIT / 1000} s`);
+        const late = setTimeout(HANG_LIMIT, undefined, { ref: false }).then(() => {
+          throw new Error(`no answer after ${HANG_LIMIT / 1000} s`);
         });
         return await Promise.race([answer, late]);
       } catch (error) {

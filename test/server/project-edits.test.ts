@@ -6,7 +6,7 @@ import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import fc from 'fast-check';
 import { setInterruptionPeriod } from 'langium';
-import { bySize } from '../size.ts';
+import { bySize, itLong } from '../size.ts';
 import { type ProjectEditor, startProjectEditor } from './project-editor.ts';
 
 const BASE = 'let ranks = 4\nlet rate = 0.1\nfn twice(k: count) = 2 * k\n';
@@ -85,9 +85,8 @@ describe('a project after random edits, renames, and new and deleted files', () 
     rmSync(folder, { recursive: true });
   });
 
-  for (const seed of bySize({ complete: [1, 2], reduced: [1] })) {
-    it(`has the diagnostics and the highlighting of a fresh server, seed ${seed}`, async function () {
-      this.timeout(300_000);
+  for (const seed of bySize({ reduced: [1], complete: [1], exhaustive: [1, 2] })) {
+    itLong(`has the diagnostics and the highlighting of a fresh server, seed ${seed}`, async () => {
       const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 10_000 });
       const choose: Choose = (items) => items[(numbers.pop() ?? 0) % items.length];
       const editor = await startProjectEditor(folder);
@@ -103,7 +102,7 @@ describe('a project after random edits, renames, and new and deleted files', () 
           await renameOne(editor, name, choose([`fresh${step}`, `fresh${step}`, 'size', 'ring']), choose);
         else await editor.write(name, edited(editor.textOf(name), FIRST_TEXTS[name], choose));
       };
-      for (let step = 0; step < bySize({ complete: 12, reduced: 3 }); step++) {
+      for (let step = 0; step < bySize({ reduced: 3, complete: 6, exhaustive: 12 }); step++) {
         for (let left = choose([1, 2, 3]); left > 0; left--) {
           await change(step);
           await setTimeout(choose([0, 5, 20]));

@@ -1,8 +1,8 @@
 /** Values that are too slow for a key press are computed in the thread of the language server. */
 import assert from 'node:assert/strict';
-import { setTimeout } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { itLong } from '../size.ts';
+import { until } from '../vscode/harness/until.ts';
 import { type MemoryEditor, startProcessEditor } from './memory-editor.ts';
 
 /** `fib(24)` is 46,368. It exceeds the budget for a key press, but not the budget of the checker. */
@@ -31,7 +31,8 @@ async function expectErrors(editor: MemoryEditor, expected: readonly string[]): 
       .filter(({ severity }) => severity === 1)
       .toSorted((a, b) => a.range.start.line - b.range.start.line)
       .map(({ code, range }) => `${range.start.line + 1}: ${code}`);
-  for (let i = 0; i < 600 && !isDeepStrictEqual(found(), expected); i++) await setTimeout(100);
+  // After the limit against hangs, the assertion shows the difference.
+  await until('the expected errors', () => isDeepStrictEqual(found(), expected)).catch(() => {});
   assert.deepEqual(found(), expected);
 }
 

@@ -1,8 +1,12 @@
-/** Texts in which a key causes much work, and a server that logs how long it works without a pause (`measure-blocks.cjs`). */
-import { readFileSync, writeFileSync } from 'node:fs';
-import { resolve } from 'node:path';
-import engineFlags from '../../server/engine-flags.json' with { type: 'json' };
-import { type MemoryEditor, startProcessEditor } from './memory-editor.ts';
+/** Texts in which a key causes much work, for a test of the answers and a benchmark of their times. */
+import { readFileSync } from 'node:fs';
+import { requestAll } from './all-requests.ts';
+import type { MemoryEditor } from './memory-editor.ts';
+
+/** Many points, slow searches for schedules, and facts that need eigenvalues. */
+export const SLOW_EXAMPLES = ['diloco', 'algorithms-compared', 'feedback-alignment'];
+
+export const exampleText = (name: string): string => readFileSync(`examples/${name}.syncline`, 'utf8');
 
 const experiment = (...lines: readonly string[]): string => `experiment e {\n  ${lines.join('\n  ')}\n}\n`;
 
@@ -51,17 +55,12 @@ let other = 1|
   ),
 };
 
-export function measuredEditor(log: string): Promise<MemoryEditor> {
-  writeFileSync(log, '');
-  const options = [...engineFlags, '--require', resolve('test/server/measure-blocks.cjs')];
-  return startProcessEditor(options, { SYNCLINE_BLOCKS: log });
-}
-
-/** In ms, between two times of `Date.now`; 0 if all are shorter than 10 ms. */
-export function longestBlock(log: string, from: number, to: number): number {
-  const blocks = readFileSync(log, 'utf8').split('\n').filter(Boolean);
-  const inside = blocks.map((line) => line.split(' ').map(Number)).filter(([end]) => end >= from && end <= to);
-  return Math.max(0, ...inside.map(([, duration]) => duration));
+/** Types a blank and deletes it, each with all requests. The line stays complete, so that its experiment is checked. */
+export async function typeBlank(editor: MemoryEditor, offset: number): Promise<void> {
+  await editor.edit(offset, offset, ' ');
+  await requestAll(editor, offset);
+  await editor.edit(offset, offset + 1, '');
+  await requestAll(editor, offset);
 }
 
 /** What an editor asks for after each key. */

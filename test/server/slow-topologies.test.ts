@@ -1,7 +1,7 @@
 /** A topology that is too slow for a key press is checked in the thread of the language server. */
 import assert from 'node:assert/strict';
-import { setTimeout } from 'node:timers/promises';
 import { itLong } from '../size.ts';
+import { until } from '../vscode/harness/until.ts';
 import { startProcessEditor } from './memory-editor.ts';
 
 describe('a slow topology', () => {
@@ -14,7 +14,7 @@ describe('a slow topology', () => {
   require k < 5 "too many"
 }
 experiment e { allreduce 1 MB on weakLink(slow(k), from: 0, to: 1) using ring vary k = [4, 5] }`);
-      for (let i = 0; i < 300 && editor.diagnostics().length === 0; i++) await setTimeout(100);
+      await until('there is a diagnostic', () => editor.diagnostics().length > 0);
       assert.deepEqual(
         editor.diagnostics().map(({ code, range }) => [code, range.start.line]),
         [['body/require', 3]],

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { CompletionItem, CompletionList, MarkupContent } from 'vscode-languageserver';
 import { PLAN_VERSION } from '../../runtime/api/plan.ts';
-import { cases } from '../size.ts';
+import { cases, itLong } from '../size.ts';
 import { type PlainClient, startServer } from './plain-client.ts';
 
 const URI = 'file:///somewhere/pod.syncline';
@@ -51,14 +51,14 @@ describe('the language server over standard streams', () => {
     for (const { child } of servers.splice(0)) child.kill('SIGKILL');
   });
 
-  it('responds with an error to an invalid request', async () => {
+  itLong('responds with an error to an invalid request', async () => {
     const server = start('--stdio');
     await initialized(server);
     const nowhere = { textDocument: { uri: 'file:///nowhere.syncline' }, position: { line: 0, character: 0 } };
     await assert.rejects(server.request('textDocument/hover', nowhere), /No document found/);
   });
 
-  it('returns code lenses to clients that have the command, with icons only if the client shows them', async () => {
+  itLong('returns code lenses to clients that have the command, with icons only if the client shows them', async () => {
     const text =
       'experiment sizes {\n  allreduce size on ring(4, bandwidth: 1 GB/s) using ring\n  vary size = [1 MiB, 2 MiB]\n}\n';
     const titles = async (options?: object) => {
@@ -73,7 +73,7 @@ describe('the language server over standard streams', () => {
     assert.deepEqual(await titles({ commands: ['syncline.runExperiment'], icons: false }), ['Run (2 points)']);
   });
 
-  it('sends diagnostics under the URI as the editor spelled it', async () => {
+  itLong('sends diagnostics under the URI as the editor spelled it', async () => {
     const server = start('--stdio');
     await initialized(server);
     for (const uri of ['file:///C:/runs/a.syncline', 'file:///c%3A/runs/b.syncline', 'file:///C:/runs/c(1).syncline']) {
@@ -83,7 +83,7 @@ describe('the language server over standard streams', () => {
     }
   });
 
-  it('responds to a completion request directly after a text was opened', async () => {
+  itLong('responds to a completion request directly after a text was opened', async () => {
     const server = start('--stdio');
     await initialized(server);
     for (let n = 0; n < cases(20); n++) {
@@ -97,7 +97,7 @@ describe('the language server over standard streams', () => {
     }
   });
 
-  it('sends the documentation of a completion item on request to an editor that asks for it later', async () => {
+  itLong('sends the documentation of a completion item on request to an editor that asks for it later', async () => {
     const server = start('--stdio');
     const completion = { completionItem: { resolveSupport: { properties: ['documentation'] } } };
     await server.request('initialize', {
@@ -167,7 +167,7 @@ describe('the language server over standard streams', () => {
     assert.equal(server.stderr(), '');
   });
 
-  it('checks a file again when its network file has changed on the disk', async () => {
+  itLong('checks a file again when its network file has changed on the disk', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'syncline-'));
     const [uri, data] = ['main.syncline', 'pair.dat'].map((name) => pathToFileURL(join(folder, name)).href);
     const codes = (...expected: string[]) =>
@@ -188,7 +188,7 @@ describe('the language server over standard streams', () => {
     rmSync(folder, { recursive: true });
   });
 
-  it('watches files outside of the open folders', async () => {
+  itLong('watches files outside of the open folders', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'syncline-'));
     const opened = join(folder, 'opened');
     mkdirSync(opened);
@@ -212,7 +212,7 @@ describe('the language server over standard streams', () => {
     rmSync(folder, { recursive: true });
   });
 
-  it('asks the client to watch all files', async () => {
+  itLong('asks the client to watch all files', async () => {
     const server = start('--stdio');
     const capabilities = { workspace: { didChangeWatchedFiles: { dynamicRegistration: true } } };
     await server.request('initialize', { processId: process.pid, rootUri: null, capabilities });
@@ -225,7 +225,7 @@ describe('the language server over standard streams', () => {
     assert.deepEqual(registrations[0].registerOptions, { watchers: [{ globPattern: '**/*' }] });
   });
 
-  it('reads files with other encodings, and reports unreadable ones at their import', async () => {
+  itLong('reads files with other encodings, and reports unreadable ones at their import', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'syncline-'));
     writeFileSync(join(folder, 'old.syncline'), '/* Größe */ let a = 1\n', 'latin1');
     writeFileSync(join(folder, 'wide.syncline'), '\ufefflet n = 4\n', 'utf16le');
@@ -244,7 +244,7 @@ describe('the language server over standard streams', () => {
     rmSync(folder, { recursive: true });
   });
 
-  it('exits with 1 after `exit` without `shutdown`', async () => {
+  itLong('exits with 1 after `exit` without `shutdown`', async () => {
     const server = start('--stdio');
     await initialized(server);
     server.notify('exit');
@@ -258,7 +258,7 @@ describe('the language server over standard streams', () => {
     assert.equal(await server.closed, 1);
   });
 
-  it('prints its usage if the arguments name no connection', async () => {
+  itLong('prints its usage if the arguments name no connection', async () => {
     const bare = start();
     assert.equal(await bare.closed, 2);
     assert.match(bare.stderr(), /^Usage: syncline-language-server --stdio /);

@@ -10,14 +10,14 @@ import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { setInterruptionPeriod } from 'langium';
 import { edit } from '../language/mutations.ts';
-import { bySize } from '../size.ts';
+import { bySize, itLong } from '../size.ts';
 import { requestAll } from './all-requests.ts';
 import { type MemoryEditor, startMemoryEditor } from './memory-editor.ts';
 import { wrongTexts } from './wrong-texts.ts';
 
 const SEED = Number(process.env.SYNCLINE_SEED ?? 20_261_223);
 /** Keys after which all requests are sent. All others are typed too. */
-const KEYS = Number(process.env.SYNCLINE_KEYS ?? bySize({ complete: 30, reduced: 5 }));
+const KEYS = Number(process.env.SYNCLINE_KEYS ?? bySize({ reduced: 5, complete: 8, exhaustive: 30 }));
 
 const EXAMPLES = readdirSync('examples')
   .filter((name) => name.endsWith('.syncline'))
@@ -56,17 +56,16 @@ async function typed(texts: readonly string[]): Promise<void> {
   editor.close();
 }
 
-describe('an editor gets an answer to every request', function () {
-  this.timeout(600_000);
+describe('an editor gets an answer to every request', () => {
   // The server looks at new messages after each step of a build, as on a busy machine.
   before(() => setInterruptionPeriod(0));
   after(() => setInterruptionPeriod(10));
 
-  it('while the examples are typed', () => typed(EXAMPLES));
+  itLong('while the examples are typed', () => typed(EXAMPLES));
 
-  it('while wrong lines are typed', () => typed(wrongTexts()));
+  itLong('while wrong lines are typed', () => typed(wrongTexts()));
 
-  it('after random edits', async () => {
+  itLong('after random edits', async () => {
     const editor = await startMemoryEditor();
     const property = fc.asyncProperty(
       fc.constantFrom(...EXAMPLES),

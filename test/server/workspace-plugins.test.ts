@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Diagnostic, FileChangeType } from 'vscode-languageserver';
+import { type Budgets, editorBudgets } from '../../runtime/host/plugins/time-limits.ts';
 import { createTrustStore } from '../../runtime/host/plugins/trust-store.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import type { PluginOptions } from '../../server/plugin-messages.ts';
@@ -35,11 +36,11 @@ describe('plugins of a workspace', () => {
     writeFileSync(path.join(folder, name), text);
   };
   const uri = (name: string): string => pathToFileURL(path.join(folder, name)).href;
-  const open = (options: PluginOptions): WorkspacePlugins => {
+  const open = (options: PluginOptions, budgets?: Partial<Budgets>): WorkspacePlugins => {
     plugins = createWorkspacePlugins({
       base: builtinCatalog,
       trust: createTrustStore(path.join(folder, 'trust.json')),
-      createHost: (more) => hostFromBundles(more),
+      createHost: (more) => hostFromBundles({ budgets, ...more }),
       onChange: () => {},
       publish: (at, diagnostics) => void published.set(path.basename(at), diagnostics),
     });
@@ -49,7 +50,7 @@ describe('plugins of a workspace', () => {
   const saidOf = (name: string) =>
     (published.get(name) ?? []).map(({ message, range: { start } }) => [start.line, start.character, message]);
 
-  it('are reported as loading until they are loaded', async () => {
+  itLong('are reported as loading until they are loaded', async () => {
     write('syncline.config.json', '{ "plugins": ["./plugins/star.ts"] }');
     const { catalogOf, settled } = open({ ...PLAIN, trusted: true });
     const why = (name: string) => catalogOf(uri('a.syncline')).missing?.(name, 'topology');
@@ -59,7 +60,7 @@ describe('plugins of a workspace', () => {
     assert.equal(why('moon'), undefined);
   });
 
-  it('are those of the nearest configuration, once the workspace is trusted', async () => {
+  itLong('are those of the nearest configuration, once the workspace is trusted', async () => {
     write('syncline.config.json', '{ "plugins": ["./plugins/star.ts"] }');
     write('inner/syncline.config.json', '{ "plugins": [] }');
     const { catalogOf, refsOf, settled, update } = open({ ...PLAIN, trusted: false });
@@ -84,7 +85,7 @@ describe('plugins of a workspace', () => {
     assert.equal(catalogOf('untitled:Untitled-1').find('topology', 'star'), undefined);
   });
 
-  it('are loaded for an editor without workspace trust if the folder is trusted on this machine', async () => {
+  itLong('are loaded for an editor without workspace trust if the folder is trusted on this machine', async () => {
     write('syncline.config.json', '{ "plugins": ["./plugins/star.ts"] }');
     const { catalogOf, settled, filesChanged } = open(PLAIN);
     assert.match(catalogOf(uri('a.syncline')).missing?.('star') ?? '', /; `syncline trust` in its folder allows/);
@@ -130,9 +131,9 @@ describe('plugins of a workspace', () => {
     await until('the imported file is read again', () => links() === 14);
   });
 
-  it('that exceed their time limit are reported in the configuration and at every use', async () => {
+  itLong('that exceed their time limit are reported in the configuration and at every use', async () => {
     write('syncline.config.json', '{ "plugins": ["./plugins/hostile.mjs"] }');
-    const { catalogOf, settled } = open({ ...PLAIN, trusted: true });
+    const { catalogOf, settled } = open({ ...PLAIN, trusted: true }, { call: editorBudgets({}).call });
     catalogOf(uri('a.syncline'));
     await settled([uri('a.syncline')]);
     const before = catalogOf(uri('a.syncline'));
@@ -160,7 +161,7 @@ describe('plugins of a workspace', () => {
     assert.deepEqual(saidOf('syncline.config.json'), []);
   });
 
-  it('of extensions and settings are for every file; two of one name clash', async () => {
+  itLong('of extensions and settings are for every file; two of one name clash', async () => {
     write('syncline.config.json', '{ "plugins": ["./plugins/star.ts"] }');
     const contributed = [
       { extension: 'ada.stars', module: './star.ts', from: `${uri('plugins')}/`, kinds: { topology: ['star'] } },

@@ -37,7 +37,7 @@ for file in sys.argv[1:]:
 
 describe('a run on a device', () => {
   const model = readFileSync('test/torch/vectors/interrupted.py', 'utf8');
-  const { folder, env, start, run } = trustedFolder({ 'model.py': model, 'long.syncline': FILE });
+  const { folder, env, start, run } = trustedFolder({ 'model.py': model, 'long.syncline': FILE }, { ownPython: true });
   const checkpoints = (): string[] => readdirSync(path.join(folder, 'cache', 'checkpoints'));
   const countGradients = (stderr: string): number => stderr.split('<gradient>').length - 1;
   let whole: Awaited<ReturnType<typeof run>>;

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { mean, standardDeviation } from 'simple-statistics';
+import type { SummaryRecord } from '../../runtime/api/run.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { trustedFolder } from './run-model.ts';
 import { CASES, type Case } from './vectors/cases.ts';
@@ -36,7 +37,10 @@ const RANDOM: readonly (readonly [value: string, mean: number, deviation: number
 
 const FILE = [
   readFileSync('test/torch/vectors/bodies.syncline', 'utf8'),
-  ...CASES.flatMap((one, k) => inBothPlaces(one, `${k}`)),
+  // One experiment for both places, because each experiment starts a process.
+  ...CASES.map(([method, workers, rest = ''], k) =>
+    experiment([method, workers, `${rest}\nvary place = ["cpu", "mock"]`], `both${k}`, 'device: place'),
+  ),
   ...inBothPlaces(['localSgd(0.3, period: 2)'], 'Until', 'until loss < 0.8 within 30 steps'),
   'optimizer broken { x = x - log(gradient) }',
   ...inBothPlaces(['broken'], 'Broken'),
@@ -77,9 +81,8 @@ describe('vectors on a device', () => {
   });
   const summaryOf = (name: string) => result.summaries(name)[0] ?? assert.fail(result.failures(name)[0]?.message);
 
-  function assertSameRun(name: string): void {
-    const host = summaryOf(`host${name}`);
-    const device = summaryOf(`device${name}`);
+  function assertSameRun(host: SummaryRecord, device: SummaryRecord): void {
+    assert.ok(!host.notes?.some((note) => note.startsWith('vectors: on the device')), `${host.notes}`);
     assert.ok(device.notes?.includes('vectors: on the device `mock`, in float64'), `${device.notes}`);
     assert.equal(host.metrics.diverged, 0);
     for (const part of ['particles', 'metrics', 'trace'] as const) assertNear(device[part], host[part], part);
@@ -96,8 +99,10 @@ describe('vectors on a device', () => {
 
   for (const [k, one] of CASES.entries()) {
     it(`give the results of the host, in constant memory and without copies: ${one.join('; ')}`, () => {
-      assertSameRun(`${k}`);
-      const { metrics, trace } = summaryOf(`device${k}`);
+      assert.deepEqual(result.failures(`both${k}`), []);
+      const [host, device] = result.summaries(`both${k}`);
+      assertSameRun(host, device);
+      const { metrics, trace } = device;
       // An evaluation reads the 8 labels of a batch. The model has 105 weights.
       assert.ok(Number(metrics.copied) <= 8, `${metrics.copied} values were copied to the host`);
       assert.ok(Number(metrics.held) > 0);
@@ -106,7 +111,7 @@ describe('vectors on a device', () => {
   }
 
   it('reach a loss in the same step', () => {
-    assertSameRun('Until');
+    assertSameRun(summaryOf('hostUntil'), summaryOf('deviceUntil'));
     assert.ok(Number(summaryOf('deviceUntil').metrics.steps) < 30);
   });
 

@@ -21,12 +21,13 @@ import {
 } from '../runtime/bodies/methods/differential/evaluators.ts';
 import { DIMENSION, randomBody } from '../runtime/bodies/methods/differential/random-bodies.ts';
 import { SEED, seededStream } from '../seeded.ts';
+import { cases as countOf } from '../size.ts';
 import { asWeight, DEVICE_MODEL, onDevice } from './differential/on-device.ts';
 import { type Case, MESSAGE_DECLARATIONS, randomMessages } from './differential/random-messages.ts';
 import { trustedFolder } from './run-model.ts';
 
 const FOLDER = path.resolve('out/torch-differential');
-const N_BODIES = Number(process.env.SYNCLINE_BODIES ?? 48);
+const N_BODIES = Number(process.env.SYNCLINE_BODIES ?? countOf(48));
 const TOLERANCE = 1e-9;
 
 const read = <T>(name: string): T =>

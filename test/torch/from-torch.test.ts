@@ -134,7 +134,7 @@ const MANY = [
 ].join('\n');
 
 describe('fromTorch', () => {
-  const { folder, temporary, write, start, run } = trustedFolder({
+  const files = {
     'model.py': guideModel,
     'net.py': NET,
     'small.py': SMALL,
@@ -143,7 +143,8 @@ describe('fromTorch', () => {
     'by_hand.py': BY_HAND,
     'many.syncline': MANY,
     'again.syncline': `${EXACT}\n${KEPT}\nproblem byHand = fromTorch("./by_hand.py")`,
-  });
+  };
+  const { folder, temporary, write, start, run } = trustedFolder(files, { ownPython: true });
   let many: Awaited<ReturnType<typeof run>>;
   let again: typeof many;
   before(async () => {

@@ -32,7 +32,7 @@ experiment cpus {
 }`;
 
 describe('a sweep of a PyTorch model', () => {
-  const { folder, env, run } = trustedFolder({ 'model.py': MODEL, 'a.syncline': TEXT });
+  const { folder, env, run } = trustedFolder({ 'model.py': MODEL, 'a.syncline': TEXT }, { ownPython: true });
   env.MOCK_VISIBLE_DEVICES = '0';
 
   it('uses all GPUs that its file makes visible at once, and equals a serial run', async () => {

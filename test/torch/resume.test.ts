@@ -12,7 +12,8 @@ const N_POINTS = 3 * N_KILLS + 1;
 const N_STEPS = 10;
 /** Each point has its own batch size, by which its gradients are counted. */
 const FIRST_BATCH = 11;
-const MODEL = `import time, torch
+const MODEL = `import itertools, os, time, torch
+gradients = itertools.count()
 def model(): return torch.nn.Linear(2, 1)
 def data(name="default"):
     top = float(open(f"{name}.txt").read())
@@ -20,7 +21,9 @@ def data(name="default"):
 def loss(model, batch):
     if model.training:
         print(f"gradient {len(batch[0])};", flush=True)
-        time.sleep(0.03)
+        if os.environ["SIGNAL"]:
+            # The signal can hit any step of the second point, and the third point waits for it.
+            time.sleep(0.03 if next(gradients) < ${2.5 * N_STEPS} else 1e6)
     return (model(batch[0]) - batch[1]).square().mean()
 `;
 const TEXT = `experiment sweep {
@@ -45,6 +48,7 @@ describe('an interrupted sweep of a PyTorch model', () => {
   /** Returns standard error. The signal comes `delay` ms after one more point has reached `out`. */
   async function run(out: string, signal?: NodeJS.Signals, delay = 0): Promise<string> {
     const before = finishedIn(out);
+    env.SIGNAL = signal ?? '';
     const child = start('run', path.join(folder, 'a.syncline'), '--out', out);
     const closed = once(child, 'close');
     const pieces = child.stderr.toArray();

@@ -7,13 +7,15 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
+import { readPlain } from '../../runtime/host/files/plain-files.ts';
 import { openProjectStore } from '../../runtime/host/runs/project-store.ts';
 import { seeded } from '../authoring/corpus.ts';
 import { bundle } from '../bundles.ts';
+import { until } from '../vscode/harness/until.ts';
 import { trustedFolder } from './run-model.ts';
 
 const N_ROUNDS = Number(process.env.SYNCLINE_ROUNDS ?? 1);
-const MODEL = `import os, signal, sys, time, torch
+const MODEL = `import os, sys, time, torch
 sys.path.append(os.path.abspath("../src"))
 from shift import SHIFT
 def model(point=0):
@@ -31,9 +33,8 @@ def loss(model, batch):
     if torch.is_grad_enabled():
         if model.point == 2 and os.environ["END"] == "fail": raise ValueError("failed")
         if model.point == 2 and os.environ["END"] == "kill":
-            time.sleep(1)
-            os.kill(os.getppid(), signal.SIGKILL)
-            time.sleep(60)
+            print("<waiting>")
+            while True: time.sleep(1)
         print(f"training {model.point};")
         slope = float(open("slope.txt").read())
     return (slope * model(batch[0]) + batch[1] + SHIFT).mean()
@@ -44,6 +45,12 @@ const textWith = (lr: number): string => `experiment e {
 }
 experiment unsaved { train fromTorch("./model.py", save: "./model.py/w") with sgd(1) for 1 steps }`;
 const NAMED = { shift: 'shift.py', slope: 'slope.txt', test: 'the test data', lr: 'reused nothing' };
+
+/** The contents of the files of a cache that have results. */
+function cachedPoints(cache: string): readonly string[] {
+  const entries = existsSync(cache) ? readdirSync(cache, { recursive: true, encoding: 'utf8' }) : [];
+  return entries.map((name) => readPlain(path.join(cache, name)) ?? '').filter((text) => text.includes('testLoss'));
+}
 
 describe('stored work of a PyTorch model', () => {
   const { folder, env, write } = trustedFolder({});
@@ -62,18 +69,36 @@ describe('stored work of a PyTorch model', () => {
 
   async function call(end: string, args: readonly string[], cache = env.SYNCLINE_CACHE): Promise<string> {
     const options = { cwd: inProject(''), env: { ...env, END: end, TEST: String(values.test), SYNCLINE_CACHE: cache } };
+    const before = cachedPoints(String(cache));
     const child = spawn(process.execPath, [bundle('cli.cjs'), ...args], options);
-    const output = Promise.all([child.stdout.toArray(), child.stderr.toArray()]);
-    await once(child, 'close');
-    return (await output).flat().join('');
+    const closed = once(child, 'close');
+    let output = '';
+    for (const stream of [child.stdout, child.stderr]) stream.on('data', (piece) => (output += piece));
+    if (end === 'kill') {
+      await until('the second point is held', () => output.includes('<waiting>'));
+      const isCached = (): boolean =>
+        !output.includes('training 1;') || cachedPoints(String(cache)).some((points) => !before.includes(points));
+      await until('the first point is stored', () => hasStoredFirstPoint(isCached()));
+      child.kill('SIGKILL');
+    }
+    await closed;
+    return output;
   }
+
+  /** Without a store of runs, the point only has to reach the cache. */
+  function hasStoredFirstPoint(isCached: boolean): boolean {
+    const store = openProjectStore(inProject(''));
+    const [latest] = store.list();
+    return latest ? (store.readRecords(latest.id) ?? '').includes('"type":"summary"') : isCached;
+  }
+
   const results = (): string =>
     existsSync(inProject('out/e.jsonl')) ? readFileSync(inProject('out/e.jsonl'), 'utf8') : '';
   const testLosses = (): number[] =>
     [...results().matchAll(/"testLoss":(-?[\d.e-]+)/g)].map(([, loss]) => Math.round(Number(loss)) + 0);
 
   it('is reused exactly if no input has changed, and is never lost', async function () {
-    this.timeout(N_ROUNDS * 600_000);
+    if (N_ROUNDS > 1) this.timeout(0);
     const random = seeded(1);
     for (let round = 0; round < N_ROUNDS; round++) {
       const whole = results();
@@ -105,7 +130,7 @@ describe('stored work of a PyTorch model', () => {
   });
 
   it('is continued from its stored run with another cache, and stays if it is named', async function () {
-    this.timeout(N_ROUNDS * 600_000);
+    if (N_ROUNDS > 1) this.timeout(0);
     const random = seeded(2);
     mkdirSync(inProject(''), { recursive: true });
     const store = openProjectStore(inProject(''));

@@ -7,9 +7,13 @@ import path from 'node:path';
 import type { FailureRecord, SummaryRecord } from '../../runtime/api/run.ts';
 import { createTrustStore, trustFile } from '../../runtime/host/plugins/trust-store.ts';
 import { bundle } from '../bundles.ts';
+import { warmPython } from './warm-python.ts';
 
-/** The folder is deleted after the tests of the surrounding `describe`. */
-export function trustedFolder(files: Readonly<Record<string, string>>) {
+/**
+ * The folder is deleted after the tests of the surrounding `describe`. Tests of signals and crashes of Python, or of its
+ * start, need `ownPython`.
+ */
+export function trustedFolder(files: Readonly<Record<string, string>>, { ownPython = false } = {}) {
   const folder = realpathSync(mkdtempSync(path.join(tmpdir(), 'syncline-torch ')));
   const [config, cache, temporary] = ['config', 'cache', 'tmp'].map((name) => path.join(folder, name));
   const env: NodeJS.ProcessEnv = { ...process.env, XDG_CONFIG_HOME: config, SYNCLINE_CACHE: cache, TMPDIR: temporary };
@@ -17,6 +21,9 @@ export function trustedFolder(files: Readonly<Record<string, string>>) {
   mkdirSync(temporary);
   createTrustStore(trustFile(env)).trust(folder);
   for (const [name, text] of Object.entries(files)) write(name, text);
+  before(async () => {
+    if (!ownPython) env.SYNCLINE_PYTHON = await warmPython();
+  });
   after(() => rmSync(folder, { recursive: true, force: true }));
 
   const start = (...args: string[]) => spawn(process.execPath, [bundle('cli.cjs'), ...args], { cwd: folder, env });

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import Papa from 'papaparse';
 import { createExperimentRun } from '../../runtime/operations/experiment-run.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
+import { sample } from '../size.ts';
 import { experimentOf } from './network-runs.ts';
 
 const table = readFileSync('test/fixtures/training/reference-networks.csv', 'utf8').trim();
@@ -19,7 +20,7 @@ async function assertLosses(train: string, losses: readonly string[], within: nu
 }
 
 describe('networks and PyTorch', () => {
-  for (const [name, train, ...losses] of rows) {
+  for (const [name, train, ...losses] of sample(rows, 6)) {
     it(`${name}: equal losses`, () => assertLosses(train, losses, 1e-9));
     it(`${name}: nearly equal losses in single precision`, () =>
       assertLosses(train.replace('precision: double', 'precision: single'), losses, 1e-4));

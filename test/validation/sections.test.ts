@@ -51,7 +51,7 @@ for (const section of SECTIONS) {
 
     for (const check of sample(
       checks.filter(({ isQuick }) => isQuick),
-      5,
+      45,
     )) {
       it(check.title, async () => {
         const figures = await check.run();

@@ -6,7 +6,7 @@
 import assert from 'node:assert/strict';
 import { TAKES_SHOTS } from './harness/drive-workbench.ts';
 import { takePageErrors } from './harness/page-errors.ts';
-import { inPlayground, inVsCode } from './harness/panel-hosts.ts';
+import { HOSTS, type HostName, itIn, runsIn } from './harness/panel-hosts.ts';
 import { until } from './harness/until.ts';
 import {
   checkPoint,
@@ -27,8 +27,8 @@ interface Kind {
   readonly nCharts: number;
   /** The formats for NCCL that *Save* offers. */
   readonly ncclFormats?: readonly string[];
-  /** Each kind of experiment runs in both programs, which show the same page. Its further charts run in one. */
-  readonly only?: 'panel' | 'playground';
+  /** Each kind of experiment can run in both programs. Its further charts run in one. */
+  readonly only?: HostName;
 }
 
 const SWEEP: Kind = {
@@ -128,10 +128,7 @@ const KINDS: readonly Kind[] = [
 const textOf = ({ name, lines }: Kind): string =>
   `experiment ${name} {\n${lines.map((line) => `  ${line}\n`).join('')}}\n`;
 
-for (const [where, start] of [
-  ['panel', inVsCode],
-  ['playground', inPlayground],
-] as const) {
+for (const [where, start] of HOSTS) {
   describe(`every control of the ${where}`, () => {
     let host: PanelHost;
     const shoot = (name: string) =>
@@ -153,7 +150,7 @@ for (const [where, start] of [
       await host.panel.locator('.figures tbody button').first().waitFor();
     }
 
-    for (const kind of KINDS.filter(({ only = where }) => only === where)) {
+    for (const kind of KINDS.filter(({ only }, k) => (only ? only === where : runsIn(where, k)))) {
       it(`keeps all views of \`${kind.name}\` equal`, async () => {
         await run(kind);
         for (const fold of await host.panel.locator('.fold > summary:visible').all()) {
@@ -183,7 +180,7 @@ for (const [where, start] of [
       });
     }
 
-    it('shows a tuned comparison as a grid and a table, and offers a logarithmic axis', async () => {
+    itIn(where, 0)('shows a tuned comparison as a grid and a table, and offers a logarithmic axis', async () => {
       const lines = [
         'train quadratic([c]) with method for 20 steps',
         'vary c = [1, 2]',
@@ -210,7 +207,7 @@ for (const [where, start] of [
       await host.lines.filter({ hasText: /yScale:\slog/ }).waitFor();
     });
 
-    it('draws one colour bar for a grid of heatmaps', async () => {
+    itIn(where, 1)('draws one colour bar for a grid of heatmaps', async () => {
       const lines = [
         'train quadratic([c]) with momentum(lr, mu) for 5 steps',
         'vary c = [1, 2]',
@@ -226,7 +223,7 @@ for (const [where, start] of [
       assert.equal(await charts().locator('.colour', { hasText: 'loss' }).count(), 1);
     });
 
-    it('keeps all views equal during a run, and after it was cancelled', async () => {
+    itIn(where, 1)('keeps all views equal during a run, and after it was cancelled', async () => {
       const endless = (name: string, ...lines: string[]) => host.run(textOf({ ...SWEEP, name, lines }));
       const training = 'train softmaxRegression(digits, batch: 16) with sgd(lr) across workers(2, computeTime: 20 ms)';
       const cancel = async () => {
@@ -261,31 +258,37 @@ for (const [where, start] of [
       assert.match(await until('the error is reported', () => takePageErrors()[0]), /^TypeError/);
     });
 
-    it('lets an open point follow the next run, and saves the earlier run with the chart on request', async () => {
-      await run(SWEEP);
-      await host.panel.locator('.figures tbody button').first().click();
-      const place = await checkPoint(host, 'a click on a row', 'time');
-      const before = await tableOf(charts().first());
-      await host.run(textOf(SWEEP).replace('16 GB/s', '8 GB/s'));
-      await host.panel.locator('.legend-item', { hasText: 'earlier run' }).waitFor();
-      await host.panel.locator('.badge[data-state=done]').waitFor();
-      assert.equal(await checkPoint(host, 'another run', 'time'), place);
-      await checkViews(host, 'another run', charts().first());
-      const earlier = (await tableOf(charts().first())).filter(([name]) => name.startsWith('earlier run'));
-      assert.deepEqual(
-        earlier,
-        before.map(([name, ...cells]) => [`earlier run: ${name}`, ...cells]),
-      );
-      await charts().first().locator('.legend-item').first().click();
-      const legendOf = async (format: string) =>
-        (await host.save(charts().first().locator('.tool[title^="Save"]'), format, 'One column')).match(
-          />(ring|halvingDoubling|earlier run)<\/text>/g,
+    itIn(where, 0)(
+      'lets an open point follow the next run, and saves the earlier run with the chart on request',
+      async () => {
+        await run(SWEEP);
+        await host.panel.locator('.figures tbody button').first().click();
+        const place = await checkPoint(host, 'a click on a row', 'time');
+        const before = await tableOf(charts().first());
+        await host.run(textOf(SWEEP).replace('16 GB/s', '8 GB/s'));
+        await host.panel.locator('.legend-item', { hasText: 'earlier run' }).waitFor();
+        await host.panel.locator('.badge[data-state=done]').waitFor();
+        assert.equal(await checkPoint(host, 'another run', 'time'), place);
+        await checkViews(host, 'another run', charts().first());
+        const earlier = (await tableOf(charts().first())).filter(([name]) => name.startsWith('earlier run'));
+        assert.deepEqual(
+          earlier,
+          before.map(([name, ...cells]) => [`earlier run: ${name}`, ...cells]),
         );
-      assert.deepEqual(await legendOf('SVG'), ['>halvingDoubling</text>']);
-      assert.deepEqual(await legendOf('SVG with the earlier run'), ['>halvingDoubling</text>', '>earlier run</text>']);
-      await shoot('earlier');
-      await host.run(textOf(SWEEP).replace('256 KiB', '1 MiB'));
-      await host.panel.locator('.point').waitFor({ state: 'hidden' });
-    });
+        await charts().first().locator('.legend-item').first().click();
+        const legendOf = async (format: string) =>
+          (await host.save(charts().first().locator('.tool[title^="Save"]'), format, 'One column')).match(
+            />(ring|halvingDoubling|earlier run)<\/text>/g,
+          );
+        assert.deepEqual(await legendOf('SVG'), ['>halvingDoubling</text>']);
+        assert.deepEqual(await legendOf('SVG with the earlier run'), [
+          '>halvingDoubling</text>',
+          '>earlier run</text>',
+        ]);
+        await shoot('earlier');
+        await host.run(textOf(SWEEP).replace('256 KiB', '1 MiB'));
+        await host.panel.locator('.point').waitFor({ state: 'hidden' });
+      },
+    );
   });
 }

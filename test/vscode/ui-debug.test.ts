@@ -81,7 +81,6 @@ describe('debugging in the user interface', () => {
     ({ page, workbench } = scenario);
     for (const [name, text] of Object.entries(FILES)) writeFileSync(path.join(scenario.workspace.folder, name), text);
     panel = page.frameLocator('iframe.webview.ready:visible').frameLocator('iframe#active-frame');
-    page.setDefaultTimeout(60_000);
   });
 
   afterEach(async function () {
@@ -101,12 +100,12 @@ describe('debugging in the user interface', () => {
     await page.keyboard.press('F5');
     await panel.locator('.badge[data-state="done"]').waitFor();
     const link = page.locator('.monaco-hover a', { hasText: 'Open chart' });
-    for (let tries = 0; tries < 20 && !(await link.isVisible()); tries++) {
+    await until('the hover has the values', async (nTries) => {
       await page.keyboard.press('Escape');
       await workbench.putCursorBehind('state ', { line: 'state y' });
       await workbench.command('Show or Focus Hover');
-      await link.waitFor({ timeout: 6000 }).catch(() => {});
-    }
+      return comesUp(link, nTries + 1);
+    });
     await workbench.shoot('debug-1-hover');
     await link.click();
     await panel.getByText('norm(y) in tracking').waitFor();

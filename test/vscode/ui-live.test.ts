@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { Locator } from 'playwright-core';
 import { TAKES_SHOTS } from './harness/drive-workbench.ts';
-import { inPlayground, inVsCode } from './harness/panel-hosts.ts';
+import { HOSTS, itIn } from './harness/panel-hosts.ts';
 import { storedState } from './harness/stored-state.ts';
 import { until } from './harness/until.ts';
 import { checkViews, closePoint, type PanelHost, press, tableOf } from './harness/use-controls.ts';
@@ -48,10 +48,7 @@ const HEATMAP = `experiment map {
 }
 `;
 
-for (const [where, start] of [
-  ['panel', inVsCode],
-  ['playground', inPlayground],
-] as const) {
+for (const [where, start] of HOSTS) {
   describe(`watching runs in the ${where}`, () => {
     let host: PanelHost;
     const chart = (): Locator => host.panel.locator('.charts .chart').first();
@@ -85,7 +82,8 @@ for (const [where, start] of [
       if (this.currentTest?.state === 'failed') await shoot('failure');
     });
 
-    it('draws a running point with its step, values and remaining time, also with other axes', async () => {
+    // This test and the next two watch one run.
+    itIn(where, 0)('draws a running point with its step, values and remaining time, also with other axes', async () => {
       await host.run(LONG);
       await shoot('5s', 5);
       await shoot('30s', 25);
@@ -99,7 +97,7 @@ for (const [where, start] of [
       await press(chart().locator('.tool[title^="Choose"]'));
     });
 
-    it('stops one point, and keeps the curves of a cancelled run without a verdict', async () => {
+    itIn(where, 0)('stops one point, and keeps the curves of a cancelled run without a verdict', async () => {
       await runs('running').getByRole('button', { name: 'Stop lr = 0.001' }).click();
       await runs('stopped').waitFor();
       await runs('running')
@@ -115,7 +113,7 @@ for (const [where, start] of [
       assert.deepEqual([...names], ['lr = 0.001, unfinished', 'lr = 0.02, unfinished']);
     });
 
-    it('opens an unfinished point in sight, with its measures, also after a reload', async () => {
+    itIn(where, 0)('opens an unfinished point in sight, with its measures, also after a reload', async () => {
       if (where === 'panel') {
         await until('the workbench has stored the panel', async () =>
           (await storedState(host.page)).includes('long results'),
@@ -136,7 +134,7 @@ for (const [where, start] of [
       await closePoint(host);
     });
 
-    it('lets a search go on without a stopped trial', async () => {
+    itIn(where, 1)('lets a search go on without a stopped trial', async () => {
       await host.run(SEARCH);
       await host.panel.locator('.of-unfinished').waitFor();
       await shoot('search', 3);
@@ -145,41 +143,47 @@ for (const [where, start] of [
       await host.panel.locator('.lead', { hasText: 'lr = 0.03' }).waitFor();
     });
 
-    it('keeps axes, zoom, scroll position and the comparison when it runs again, also with Live', async () => {
-      await host.run(SIZES);
-      await host.panel.locator('.sentence', { hasText: /^22 points/ }).waitFor();
-      await chooseY('busBandwidth');
-      await chart().locator('.plot').scrollIntoViewIfNeeded();
-      const { x, y, width, height } = (await chart().locator('.plot').boundingBox())!;
-      await host.page.mouse.move(x + 0.5 * width, y + 0.1 * height);
-      await host.page.mouse.down();
-      await host.page.mouse.move(x + 0.9 * width, y + 0.8 * height, { steps: 3 });
-      await host.page.mouse.up();
-      await host.panel.locator('body').evaluate(() => window.scrollTo(0, 200));
-      await host.run(SIZES.replace('400 Gbps', '200 Gbps'));
-      await chart().locator('.legend-item', { hasText: 'earlier run' }).waitFor();
-      await hasEnded();
-      await checkViews(host, 'a rerun');
-      await shoot('rerun');
-      assert.match((await chart().locator('.axis-title.above').textContent()) ?? '', /busBandwidth/);
-      assert.ok(await chart().locator('.tool[title="Show the whole chart"]').isVisible());
-      assert.equal(await scrollY(), 200);
+    itIn(where, 1)(
+      'keeps axes, zoom, scroll position and the comparison when it runs again, also with Live',
+      async () => {
+        // Live only repeats short runs. The playground has no setting for this limit, so its clock stands still.
+        if (where === 'playground') await host.page.evaluate('performance.now = Number.bind(null, performance.now())');
+        await host.run(SIZES);
+        await host.panel.locator('.sentence', { hasText: /^22 points/ }).waitFor();
+        await chooseY('busBandwidth');
+        await chart().locator('.plot').scrollIntoViewIfNeeded();
+        const { x, y, width, height } = (await chart().locator('.plot').boundingBox())!;
+        await host.page.mouse.move(x + 0.5 * width, y + 0.1 * height);
+        await host.page.mouse.down();
+        await host.page.mouse.move(x + 0.9 * width, y + 0.8 * height, { steps: 3 });
+        await host.page.mouse.up();
+        await host.panel.locator('body').evaluate(() => window.scrollTo(0, 200));
+        await host.run(SIZES.replace('400 Gbps', '200 Gbps'));
+        await chart().locator('.legend-item', { hasText: 'earlier run' }).waitFor();
+        await hasEnded();
+        await checkViews(host, 'a rerun');
+        await shoot('rerun');
+        assert.match((await chart().locator('.axis-title.above').textContent()) ?? '', /busBandwidth/);
+        assert.ok(await chart().locator('.tool[title="Show the whole chart"]').isVisible());
+        assert.equal(await scrollY(), 200);
 
-      await host.panel.getByRole('switch', { name: 'Live' }).check();
-      await host.lines.filter({ hasText: /by\s\*4/ }).click({ position: { x: 20, y: 5 } });
-      for (const key of ['End', 'Backspace', '2']) await host.page.keyboard.press(key);
-      await host.panel.locator('.sentence', { hasText: /^42 points/ }).waitFor();
-      await host.panel.getByRole('switch', { name: 'Live' }).uncheck();
-    });
+        await host.panel.getByRole('switch', { name: 'Live' }).check();
+        await host.lines.filter({ hasText: /by\s\*4/ }).click({ position: { x: 20, y: 5 } });
+        for (const key of ['End', 'Backspace', '2']) await host.page.keyboard.press(key);
+        await host.panel.locator('.sentence', { hasText: /^42 points/ }).waitFor();
+        await host.panel.getByRole('switch', { name: 'Live' }).uncheck();
+        if (where === 'playground') await host.page.evaluate('delete performance.now');
+      },
+    );
 
-    it('draws a logarithmic axis that starts at a rounding error', async () => {
+    itIn(where, 1)('draws a logarithmic axis that starts at a rounding error', async () => {
       await host.run(CONSENSUS);
       await chart().locator('.axis-title.above', { hasText: 'consensusError' }).waitFor();
       await hasEnded();
       await checkViews(host, 'the run', chart());
     });
 
-    it('keeps the tools of a heatmap off the title of its colour bar', async () => {
+    itIn(where, 1)('keeps the tools of a heatmap off the title of its colour bar', async () => {
       await host.run(HEATMAP);
       await host.panel.locator('.sentence', { hasText: /^4 points/ }).waitFor();
       const tools = (await chart().locator('.tools').boundingBox())!;

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { comesUp } from './harness/drive-workbench.ts';
+import { endlessSweep } from './harness/endless-sweep.ts';
 import { openPlayground, writeInPlayground } from './harness/playground.ts';
 import { until } from './harness/until.ts';
 
@@ -119,9 +120,7 @@ experiment overlapped {
   });
 
   it('cancels a run, and keeps its finished points', async () => {
-    await write(
-      'experiment long {\n  allreduce n * 1 KiB on torus(16, 16, bandwidth: 1 GB/s) using ring\n  vary n = 1 .. 5000\n}',
-    );
+    await write(endlessSweep(5000));
     await page.locator('.lenses button', { hasText: 'Run (5000 points)' }).click();
     await results()
       .locator('.sentence', { hasText: /^[1-9]\d* of 5000 points/ })
@@ -150,8 +149,8 @@ experiment overlapped {
     const lenses = page.locator('.lenses button');
     await until('both have a lens', async () => String(await lenses.allTextContents()) === 'Network,Network');
     await lenses.first().click();
-    // Longer than the delay after which the view follows the cursor.
-    await page.waitForTimeout(600);
+    // The timers of a page fire in order, so a pending one that follows the cursor fires before this one.
+    await page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 600)));
     await page.frameLocator('iframe[title=Network]').getByText('3 ranks, 3 cables').waitFor();
   });
 

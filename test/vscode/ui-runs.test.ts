@@ -8,7 +8,8 @@ import { writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import type { FrameLocator, Page } from 'playwright-core';
 import { openProjectStore } from '../../runtime/host/runs/project-store.ts';
-import type { Workbench } from './harness/drive-workbench.ts';
+import { comesUp, type Workbench } from './harness/drive-workbench.ts';
+import { endlessSweep } from './harness/endless-sweep.ts';
 import { beginScenario } from './harness/scenario.ts';
 import { until } from './harness/until.ts';
 
@@ -73,12 +74,9 @@ describe('testing and comparing in the user interface', () => {
     const message = page.getByText(/It fails at \d+ of 10 points/).first();
     const link = page.getByText('Show the worst point').first();
     // The editor may replace the message at the moment of the click, which then is lost.
-    await until('the message is open', async () => {
-      await message.click({ timeout: 5000 }).catch(() => {});
-      return link.waitFor({ timeout: 5000 }).then(
-        () => true,
-        () => false,
-      );
+    await until('the message is open', async (nTries) => {
+      await message.click({ timeout: 5000 * (nTries + 1) }).catch(() => {});
+      return comesUp(link, nTries + 1);
     });
     await link.click();
     // Both algorithms of the size: the claim is about what is between them.
@@ -102,17 +100,10 @@ describe('testing and comparing in the user interface', () => {
   });
 });
 
-/** Points that take some tenths of a second each, and are too many for any machine to finish during the test. */
-const LONG = `experiment long {
-  train quadratic(dimension: 200, condition: 10) with sgd(lr: 0.01) for 200_000 + n steps
-  vary n = 1 .. 5000
-}
-`;
-
 describe('a reload of the window during a run', () => {
   it('does not end the run, which goes on in the same panel', async () => {
     const { page, workbench, workspace } = await beginScenario();
-    writeFileSync(path.join(workspace.folder, 'long.syncline'), LONG);
+    writeFileSync(path.join(workspace.folder, 'long.syncline'), endlessSweep(64));
     await workbench.openFile('long.syncline');
     await page.locator('.view-line', { hasText: 'vary n' }).first().click();
     await page.keyboard.press('F5');

@@ -8,6 +8,7 @@ import * as path from 'node:path';
 import type { FrameLocator, Page } from 'playwright-core';
 import { countPixels } from './harness/count-pixels.ts';
 import { comesUp, type Workbench } from './harness/drive-workbench.ts';
+import { endlessSweep } from './harness/endless-sweep.ts';
 import { beginScenario } from './harness/scenario.ts';
 import { until } from './harness/until.ts';
 
@@ -21,16 +22,7 @@ function swatchColours(swatches: readonly Element[]): string[] {
 
 const FILE = 'multitree.syncline';
 
-/** Some minutes, if nobody cancels it. */
 const LONG_FILE = 'long.syncline';
-const LONG = `topology pod = torus(16, 16, bandwidth: 16 GB/s, latency: 150 ns)
-
-experiment long "A sweep that nobody waits for" {
-  allreduce size on pod using ring
-  vary size = 1 KiB .. 1024 KiB by 1 KiB
-  chart line(x: size, y: time)
-}
-`;
 
 describe('user interface', () => {
   let page: Page;
@@ -40,7 +32,7 @@ describe('user interface', () => {
   before(async () => {
     const scenario = await beginScenario({ examples: [FILE, 'getting-started.syncline'] });
     ({ page, workbench } = scenario);
-    writeFileSync(path.join(scenario.workspace.folder, LONG_FILE), LONG);
+    writeFileSync(path.join(scenario.workspace.folder, LONG_FILE), endlessSweep(64));
   });
 
   afterEach(async function () {

@@ -10,6 +10,7 @@ import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js'
 import { ListRootsRequestSchema } from '@modelcontextprotocol/sdk/types.js';
 import { bundle } from '../../bundles.ts';
 import { linkFolder } from '../../link-folder.ts';
+import { itLong, sample } from '../../size.ts';
 import { RINGS } from '../sample-files.ts';
 
 describe('syncline mcp', () => {
@@ -62,13 +63,13 @@ describe('syncline mcp', () => {
     assert.match(client.getInstructions() ?? '', /`language`/);
   });
 
-  it('plans a training, and names the best division', async () => {
+  itLong('plans a training, and names the best division', async () => {
     const answer = await call('plan', { model: 'llama3_8b', machine: 'h100(nodes: 1)', tokens: '100B' });
     assert.match(answer, /\n`tp = \d, [^`]*` is best: [\d.]+ days.*\nthe file that was run:\n.* for 1e11 tokens\n/s);
     assert.match(await call('plan', { model: 'llama3_8b', machine: 'h100(1)', tokens: 'many' }), /^error: `tokens`/);
   });
 
-  it('diagnoses a log that may be read', async () => {
+  itLong('diagnoses a log that may be read', async () => {
     cpSync('templates/nccl-tests.txt', path.join(opened, 'run.log'));
     assert.match(await call('diagnose', { file: 'run.log' }), /^# `run.log`\n.*\| size \| measured/s);
     assert.match(await call('diagnose', { file: path.join(other, 'rows.csv') }), /^error: .* is not in a folder/);
@@ -85,7 +86,7 @@ describe('syncline mcp', () => {
     );
   });
 
-  it('runs a file with other values, and reports claims and figures', async () => {
+  itLong('runs a file with other values, and reports claims and figures', async () => {
     const text = await call('run', { file: 'rings.syncline', set: { size: '2 MiB' } });
     assert.match(text, /^rings: Two ways round\n/);
     assert.match(text, /claim holds, line 9: stepsPerPhase == 15 \(measured 15 /);
@@ -96,7 +97,7 @@ describe('syncline mcp', () => {
     );
   });
 
-  it('reports progress', async () => {
+  itLong('reports progress', async () => {
     const seen: number[] = [];
     const text = RINGS.replace('[1 MiB, 2 MiB]', '1 MiB .. 400 MiB by 1 MiB');
     await client.callTool({ name: 'run', arguments: { text, all: true } }, undefined, {
@@ -106,7 +107,7 @@ describe('syncline mcp', () => {
     assert.ok(seen.length > 100 && seen[0] === 1);
   });
 
-  it('reads binary data and folders of text, only where they are open', async () => {
+  itLong('reads binary data and folders of text, only where they are open', async () => {
     const on = (data: string) =>
       call('check', { text: `experiment x {\n  train ${data} with sgd(lr: 1) for 1 steps\n}\n` });
     for (const each of [opened, other]) {
@@ -124,7 +125,7 @@ describe('syncline mcp', () => {
     }
   });
 
-  it('reads only files of folders that are open or named', async () => {
+  itLong('reads only files of folders that are open or named', async () => {
     const refusal = /^error: .*not in a folder that the user has opened or named/;
     assert.match(await call('check', { file: path.join(other, 'secret.syncline') }), refusal);
     assert.match(await call('check', { file: '../other/secret.syncline' }), refusal);
@@ -141,14 +142,14 @@ describe('syncline mcp', () => {
     await named.close();
   });
 
-  it('reads no file for a client without roots, also not in the folder where it was started', async () => {
+  itLong('reads no file for a client without roots, also not in the folder where it was started', async () => {
     const bare = await connect([]);
     assert.match(await call('check', { file: 'other/secret.syncline' }, bare), /^error: .*not in a folder/);
     assert.match(await call('check', { text: 'import "./other/secret.syncline"\n' }, bare), /not read, because/);
     await bare.close();
   });
 
-  it('keeps to the named folders if a client announces roots and sends none', async () => {
+  itLong('keeps to the named folders if a client announces roots and sends none', async () => {
     const silent = await connect([opened], other);
     silent.removeRequestHandler('roots/list');
     assert.match(await call('check', { file: 'rings.syncline' }, silent), /^no errors/);
@@ -169,7 +170,7 @@ describe('syncline mcp', () => {
     ['How do I draw a heatmap?', 'chart/heatmap', /value/],
     ['How do I run with several seeds?', 'keyword/repeat', /seed/],
   ] as const;
-  for (const [question, page, answer] of QUESTIONS)
+  for (const [question, page, answer] of sample(QUESTIONS, 7))
     it(`answers: ${question}`, async () => {
       const found = await call('search', { query: question });
       assert.ok(

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { settle } from '../../../runtime/charts/network/layout/loose.ts';
 import { placeNetwork } from '../../../runtime/charts/network/layout/place-network.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
+import { sample } from '../../size.ts';
 import { pictureOfTopology } from './picture-of-topology.ts';
 
 const round = (value: number) => Math.round(value * 1000) / 1000 + 0;
@@ -12,7 +13,7 @@ describe('layout of a network', () => {
   const LOOSE = /^(randomRegular|weakLink|from)/;
   const kinds = builtinCatalog.kinds.filter(({ category, name }) => category === 'topology' && !LOOSE.test(name));
 
-  for (const { name, examples } of kinds) {
+  for (const { name, examples } of sample(kinds, 3)) {
     it(`${name}: all ranks and switches have different positions`, async () => {
       for (const example of examples) {
         const shown = await pictureOfTopology(example);

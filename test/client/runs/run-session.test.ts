@@ -6,6 +6,7 @@ import type { Experiment } from '../../../runtime/api/plan.ts';
 import type { RunRecord } from '../../../runtime/api/run.ts';
 import { encodeRecord } from '../../../runtime/base/records/encode.ts';
 import { createRunReader } from '../../../runtime/host/records/run-reader.ts';
+import { itLong } from '../../size.ts';
 import { until } from '../../vscode/harness/until.ts';
 
 /** Three sizes, with a bare chart of nothing but the axis itself. */
@@ -74,8 +75,8 @@ interface Run {
   hasRead(nRows: number): Promise<unknown>;
 }
 
-/** `readMs`: how long the reader takes. */
-function startRun(readMs = 0): Run {
+/** The reader waits for `hold` before each answer. */
+function startRun(hold: () => Promise<unknown> = () => setTimeout(0)): Run {
   const seen: ResultsView[] = [];
   const asked: boolean[] = [];
   let handles: Pick<Run, 'send' | 'finish' | 'fail' | 'wasAborted'>;
@@ -94,7 +95,7 @@ function startRun(readMs = 0): Run {
     reader: {
       async read(text, wantsReport) {
         asked.push(wantsReport);
-        await setTimeout(readMs);
+        await hold();
         return reader.read(text, wantsReport);
       },
       close: () => {},
@@ -120,7 +121,7 @@ describe('run session', () => {
     session.cancel();
   });
 
-  it('has a row for every point so far', async () => {
+  itLong('has a row for every point so far', async () => {
     const { session, send, hasRead } = startRun();
     send(header);
     await hasRead(0);
@@ -137,8 +138,8 @@ describe('run session', () => {
     session.cancel();
   });
 
-  it('asks for each of the first points after a slow start of the reader', async () => {
-    const { session, asked, send } = startRun(400);
+  itLong('asks for each of the first points after a slow start of the reader', async () => {
+    const { session, asked, send } = startRun(() => setTimeout(400));
     send(header);
     await until('the header is read', () => session.view().report !== null);
     send(point(0));
@@ -172,11 +173,16 @@ describe('run session', () => {
   });
 
   it('a cancelled run is shown as cancelled while its points are still read', async () => {
-    const { session, seen, send } = startRun(300);
+    let release = (): void => {};
+    const released = new Promise<void>((resolve) => {
+      release = resolve;
+    });
+    const { session, seen, asked, send } = startRun(() => released);
     send(header);
-    await setTimeout(50);
+    await until('the reader has the header', () => asked.length > 0);
     session.cancel();
     assert.deepEqual([seen.at(-1)?.state, session.view().state], ['cancelled', 'cancelled']);
+    release();
     assert.equal((await session.ended).state, 'cancelled');
   });
 

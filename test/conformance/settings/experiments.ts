@@ -134,7 +134,8 @@ export const OWN_TRIALS: Readonly<Record<string, Trial>> = {
     in: neural(`${CONVOLUTION}, @, dense(144, 10)`),
     with: { width: '4', positions: '36', heads: '2' },
   },
-  // Its default takes seconds.
+  // Their first examples take seconds.
+  'topology dragonfly': { with: { ranksPerRouter: '1', routersPerGroup: '2' } },
   'problem gan': {
     in: train('@', 'descentAscent(0.01)', '', 2),
     with: { data: 'prepared(digits, samples: 16)', batch: '4' },

@@ -155,7 +155,7 @@ describe('syncline dap', () => {
     assert.equal(await client.move('reverseContinue'), 'entry, worker 0, tracking (step 0): state y = 0');
   });
 
-  it('steps into functions, compressors, optimizers and problems, also in imported files', async () => {
+  itLong('steps into functions, compressors, optimizers and problems, also in imported files', async () => {
     const library = `fn twice(v: vector) = 2 * v
 compressor signs {
   result = sign(v)
@@ -198,7 +198,7 @@ optimizer plain {
     assert.equal((await client.variables('Variables', 'x')).shape, '3 x 4');
   });
 
-  it('prints logpoints, and says why a breakpoint is not valid', async () => {
+  itLong('prints logpoints, and says why a breakpoint is not valid', async () => {
     client = startAdapter(SETUP + TRACKING + train('tracking(lr: 0.1)', 2));
     await client.launch();
     const bound = await client.setBreakpoints([
@@ -218,7 +218,7 @@ optimizer plain {
     );
   });
 
-  it('stops before the statement that gives NaN, and at a failed `require`', async () => {
+  itLong('stops before the statement that gives NaN, and at a failed `require`', async () => {
     const failing = `optimizer failing {
   state v = 1
   v = sqrt(v - 0.3 * worker)
@@ -240,7 +240,7 @@ optimizer plain {
     assert.match(client.output(), /The run failed: early enough/);
   });
 
-  it('draws what a topology has built and what an incorrect algorithm has sent', async () => {
+  itLong('draws what a topology has built and what an incorrect algorithm has sent', async () => {
     client = startAdapter(`fn next(r: real, n: count) = (r + 1) mod n
 topology loop(n: count) {
   node gpu[n]
@@ -307,7 +307,7 @@ experiment e { allreduce 8 MB on ring(4, bandwidth: 1 GB/s) using own }`);
     assert.equal(await client.evaluate('lr'), '0.01');
   });
 
-  it('pauses a long run, and refuses a launch with a sentence', async () => {
+  itLong('pauses a long run, and refuses a launch with a sentence', async () => {
     client = startAdapter(SETUP + TRACKING + train('tracking(lr: 0.1)', 5_000_000));
     await assert.rejects(client.launch({ experiment: 'other' }), /expected an experiment `other` .*found `e`/);
     await assert.rejects(client.launch({ point: { rate: 1 } }), /no axis `rate`/);

@@ -89,7 +89,7 @@ describe('a file with fewer points', () => {
 describe('the examples with fewer points', () => {
   for (const file of sample(
     readdirSync('examples').filter((name) => name.endsWith('.syncline')),
-    6,
+    18,
   )) {
     it(`${file} takes at most the time of a quick run, and keeps a claim in most experiments`, async () => {
       const { planned } = await analyzedExample(file);

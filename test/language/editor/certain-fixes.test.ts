@@ -95,7 +95,7 @@ for (const [isCertain, cases] of [
   describe(
     isCertain ? 'a certain fix is preferred, and part of Fix all' : 'a likely fix is first, but never applied unasked',
     () => {
-      for (const [place, wrong, right] of sample(cases, 2)) {
+      for (const [place, wrong, right] of sample(cases, 6)) {
         it(`${wrong.trim()} becomes ${right.trim()}`, async () => {
           const errors = await errorsIn(place(wrong));
           assert.equal(errors.length, 1, errors.join('\n'));

@@ -6,6 +6,7 @@ import { FOLDS } from '../../../runtime/base/expr/folds.ts';
 import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
 import { NETWORK_FUNCTIONS } from '../../../runtime/bodies/functions/network-names.ts';
 import { WORDS } from '../../../runtime/bodies/methods/words/words.ts';
+import { itLong, sample } from '../../size.ts';
 import { labels, services, signature } from './editor-harness.ts';
 
 const block = (head: string) => (lines: string) => `${head} {\n  ${lines}\n}\n`;
@@ -74,7 +75,7 @@ const PLACES: readonly (readonly [string, string, string?])[] = [
 ];
 
 describe('completion knows the whole language', () => {
-  for (const [text, wanted, unwanted = ''] of PLACES) {
+  for (const [text, wanted, unwanted = ''] of sample(PLACES, 3)) {
     it(JSON.stringify(text.slice(-60)), async () => {
       const found = await labels(text);
       const among = (words: string): string =>
@@ -86,7 +87,7 @@ describe('completion knows the whole language', () => {
     });
   }
 
-  it('offers each keyword of the grammar at one of these places', async () => {
+  itLong('offers each keyword of the grammar at one of these places', async () => {
     const missing = new Set(
       keywordsIn(services.Grammar)
         .map(({ value }) => value)
@@ -96,7 +97,7 @@ describe('completion knows the whole language', () => {
     assert.deepEqual([...missing], []);
   });
 
-  it('offers each function, and its signature with described parameters', async () => {
+  itLong('offers each function, and its signature with described parameters', async () => {
     const functions = [
       ...[...FUNCTIONS, ...FOLDS].map(({ name }) => ({ name, around: sweep })),
       ...NETWORK_FUNCTIONS.map(({ name }) => ({ name, around: algorithm })),

@@ -9,7 +9,7 @@ import { TextDocument } from 'vscode-languageserver-textdocument';
 import { formatChanges } from '../../../language/editor/formatting/format-text.ts';
 import { type Piece, piecesOf } from '../../../language/editor/formatting/pieces.ts';
 import { spellQuantity } from '../../../runtime/base/units/quantity.ts';
-import { cases, sample } from '../../size.ts';
+import { cases, itLong, sample } from '../../size.ts';
 import { printedFile } from '../print-file.ts';
 import { program } from '../programs.ts';
 import { atCursor, documentOf, parsed, services } from './editor-harness.ts';
@@ -153,7 +153,7 @@ describe('formatting', () => {
     }
   });
 
-  it('changes nothing in the examples but long lines, and these only once', async () => {
+  itLong('changes nothing in the examples but long lines, and these only once', async () => {
     for (const text of sample(EXAMPLES, 6)) {
       assert.equal(unbroken(text), text);
       const broken = await formatted(text);
@@ -321,7 +321,7 @@ describe('formatting of any text', () => {
     return known;
   };
 
-  it('gives the same result when repeated', async () => {
+  itLong('gives the same result when repeated', async () => {
     await fc.assert(
       fc.asyncProperty(respaced, async (text) => {
         const first = await once(text);
@@ -331,7 +331,7 @@ describe('formatting of any text', () => {
     );
   });
 
-  it('keeps every word and every comment, in order', async () => {
+  itLong('keeps every word and every comment, in order', async () => {
     await fc.assert(
       fc.asyncProperty(respaced, async (text) => {
         assert.deepEqual(wordsOf(await once(text)), wordsOf(text));

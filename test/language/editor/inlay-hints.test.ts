@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { type InlayHint, Range } from 'vscode-languageserver';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import { HINTS } from '../../../language/editor/inlay-hints.ts';
+import { itLong } from '../../size.ts';
 import { documentOf, services } from './editor-harness.ts';
 
 const WHOLE = Range.create(0, 0, 1_000, 0);
@@ -111,7 +112,7 @@ experiment sizes "Sizes" { «▸ 24 points»
     assert.deepEqual(shown.match(/«.*?»/g), ['«▸ 12 values»']);
   });
 
-  it('can be switched off, each kind by its setting', async () => {
+  itLong('can be switched off, each kind by its setting', async () => {
     const text = `${FILE}optimizer mine { x = x - average(gradientAt(x)) }\n`;
     const all = (await hinted(text)).match(/«.*?»/g)?.length ?? 0;
     for (const kind of Object.keys(HINTS)) {

@@ -86,7 +86,7 @@ describe('habits of other tools with one right answer', () => {
     [(line) => plan('llama3_8b', undefined, `\n  ${line}`), 'expect mfu > 0.3', 'expect utilization > 0.3'],
     [(line) => collective(`vary n = [1]\n  ${line}`), 'repeat: 3', 'repeat 3'],
   ];
-  for (const [place, wrong, right] of sample(CASES, 2)) {
+  for (const [place, wrong, right] of sample(CASES, 6)) {
     it(`${wrong} becomes ${right}`, async () => {
       const [first] = await offeredFor(place(wrong));
       assert.equal(first?.after, place(right), (await errorsIn(place(wrong))).join('\n'));

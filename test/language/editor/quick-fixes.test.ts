@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { type CodeAction, CodeActionKind, type CodeActionParams } from 'vscode-languageserver';
 import { TextDocument } from 'vscode-languageserver-textdocument';
+import { sample } from '../../size.ts';
 import { documentOf, services } from './editor-harness.ts';
 
 const NOWHERE = { start: { line: 0, character: 0 }, end: { line: 0, character: 0 } };
@@ -230,7 +231,7 @@ describe('quick fixes from the tree', () => {
       experiment(SENTENCE, 'vary size = [1 MiB, 2 MiB]'),
     ],
   ];
-  for (const [code, title, before, after] of cases) {
+  for (const [code, title, before, after] of sample(cases, 3)) {
     it(`${code}: ${title}`, async () => {
       const offered = (await offeredFor(before)).find((offer) => offer.code === code && offer.title === title);
       assert.equal(offered?.after, after);

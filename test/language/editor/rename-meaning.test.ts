@@ -10,7 +10,7 @@ import { createAnalyzer } from '../../../language/analyze.ts';
 import { runExperiment } from '../../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
-import { cases } from '../../size.ts';
+import { cases, itLong, sample } from '../../size.ts';
 import { fileOf, services } from './editor-harness.ts';
 
 const FILES: Readonly<Record<string, string>> = {
@@ -113,7 +113,7 @@ async function renamed({ file, offset }: Named, newName: string): Promise<typeof
 describe('a rename to a name that exists', () => {
   const before = resultsOf(FILES);
 
-  it('keeps the results, or is refused', async function () {
+  itLong('keeps the results, or is refused', async function () {
     if (process.env.RENAMES) this.timeout(0);
     const pairs = fc.tuple(fc.constantFrom(...DECLARED), fc.constantFrom(...NAMES));
     await fc.assert(
@@ -140,7 +140,7 @@ describe('a rename to a name that exists', () => {
     ['small', 'big', /^`big` is taken: /],
     ['decay', 'v', /^`v` is taken: /],
   ];
-  for (const [name, newName, reason] of refused) {
+  for (const [name, newName, reason] of sample(refused, 3)) {
     it(`\`${name}\` does not become \`${newName}\``, async () => {
       const after = await renamed(DECLARED.find((one) => one.name === name) as Named, newName);
       assert.match(String(after), reason);

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
-import { bySize } from '../../size.ts';
+import { bySize, itLong, sample } from '../../size.ts';
 import { edit } from '../mutations.ts';
 import { errorsIn, offeredFor } from './offered-fixes.ts';
 
@@ -13,26 +13,29 @@ describe('quick fixes for a single mistake', () => {
   const PRETRAIN = 'pretrain llama3_8b with';
   const NETWORK = 'train network([dense(49, 8), %, dense(8, 10)], data: digits) with sgd(lr: 0.1) for 5 steps';
   const ADAM = 'train quadratic(4) with adam(lr: rate)';
-  for (const [lines, ...expected] of [
-    ['allreduce 64 MiB on H100(nodes: 4) using nccl', 'Replace by `h100`'],
-    ['pretrain llama3_8B with parallel(zero: 3) on h100(1)', 'Replace by `llama3_8b`'],
-    ['train quadratic(4) with AdamW(lr: 0.1) for 10 steps', 'Replace by `adamw`'],
-    [`${PRETRAIN} parallel(zero: 3, micro_batch: 1) on h100(1)`, 'Replace by `microBatch`'],
-    [`${PRETRAIN} parallel(tp: 8) on h100(1)`, 'Replace by `tensor`'],
-    [`${PRETRAIN} parallel(tensor: 8, pipeline_model_parallel_size: 2) on h100(2)`, 'Replace by `pipeline`'],
-    [`${PRETRAIN} parallel(tensor: 8, dp: 1) on h100(1)`, 'Remove `dp: 1`'],
-    [`${PRETRAIN} parallel(tensor: 8, tp: 8) on h100(1)`],
-    [`${PRETRAIN} parallel(zero: 3) on h100(1)\nexpect fits`, 'Replace by `freeMemory >= 0 B`'],
-    [`${PRETRAIN} adamw on h100(1)`],
-    ['allreduce 64 MiB on h100(gpus: 32) using nccl', 'Replace by `nodes: 4`'],
-    ['allreduce 64 MiB on h100(4, gpus: 32) using nccl', 'Replace by `gpus: 8`'],
-    ['allreduce 1 MiB on h100(1) using nccl\nlet squashed = tanh(1)'],
-    ['allreduce 1 MiB on h100(1) using nccl\nexpect good'],
-    ['allreduce 1 MiB on h100(1) using nccl\nchart line(x: size, y: time)', 'Write `vary size = [1 MiB]`'],
-    [NETWORK.replace('%', 'tanh'), 'Replace by `activation(how: tanh)`'],
-    [`${ADAM} for 100 steps\nsearch rate = 1e-4 .. 1 log`, 'Add `minimize loss within 60 runs`'],
-    [`${ADAM} until loss < 1 within 9 steps\nsearch rate = 1e-4 .. 1 log`, 'Add `minimize steps within 60 runs`'],
-  ]) {
+  for (const [lines, ...expected] of sample(
+    [
+      ['allreduce 64 MiB on H100(nodes: 4) using nccl', 'Replace by `h100`'],
+      ['pretrain llama3_8B with parallel(zero: 3) on h100(1)', 'Replace by `llama3_8b`'],
+      ['train quadratic(4) with AdamW(lr: 0.1) for 10 steps', 'Replace by `adamw`'],
+      [`${PRETRAIN} parallel(zero: 3, micro_batch: 1) on h100(1)`, 'Replace by `microBatch`'],
+      [`${PRETRAIN} parallel(tp: 8) on h100(1)`, 'Replace by `tensor`'],
+      [`${PRETRAIN} parallel(tensor: 8, pipeline_model_parallel_size: 2) on h100(2)`, 'Replace by `pipeline`'],
+      [`${PRETRAIN} parallel(tensor: 8, dp: 1) on h100(1)`, 'Remove `dp: 1`'],
+      [`${PRETRAIN} parallel(tensor: 8, tp: 8) on h100(1)`],
+      [`${PRETRAIN} parallel(zero: 3) on h100(1)\nexpect fits`, 'Replace by `freeMemory >= 0 B`'],
+      [`${PRETRAIN} adamw on h100(1)`],
+      ['allreduce 64 MiB on h100(gpus: 32) using nccl', 'Replace by `nodes: 4`'],
+      ['allreduce 64 MiB on h100(4, gpus: 32) using nccl', 'Replace by `gpus: 8`'],
+      ['allreduce 1 MiB on h100(1) using nccl\nlet squashed = tanh(1)'],
+      ['allreduce 1 MiB on h100(1) using nccl\nexpect good'],
+      ['allreduce 1 MiB on h100(1) using nccl\nchart line(x: size, y: time)', 'Write `vary size = [1 MiB]`'],
+      [NETWORK.replace('%', 'tanh'), 'Replace by `activation(how: tanh)`'],
+      [`${ADAM} for 100 steps\nsearch rate = 1e-4 .. 1 log`, 'Add `minimize loss within 60 runs`'],
+      [`${ADAM} until loss < 1 within 9 steps\nsearch rate = 1e-4 .. 1 log`, 'Add `minimize steps within 60 runs`'],
+    ],
+    2,
+  )) {
     it(lines, async () => {
       const offered = await offeredFor(inExperiment(lines));
       assert.deepEqual(
@@ -91,8 +94,8 @@ describe('quick fixes for random mistakes in examples', () => {
       return text.slice(0, index) + change(word, other) + text.slice(index + word.length);
     });
 
-  it('remove their error and cause no other', async () => {
-    const numRuns = Number(process.env.SYNCLINE_MISTAKES ?? bySize({ complete: 100, reduced: 10 }));
+  itLong('remove their error and cause no other', async () => {
+    const numRuns = Number(process.env.SYNCLINE_MISTAKES ?? bySize({ reduced: 10, complete: 30, exhaustive: 100 }));
     let nFixes = 0;
     const check = async (text: string, mistake: (text: string) => string): Promise<void> => {
       const wrong = mistake(text);

@@ -145,8 +145,7 @@ async function assertEdits(
 
 const places = fc.array(place, { minLength: 2, maxLength: 2 });
 
-describe('a file that is parsed in parts', function () {
-  this.timeout(600_000);
+describe('a file that is parsed in parts', () => {
   let kept = { nKept: 0, nSteps: 0 };
   beforeEach(() => {
     kept = { nKept: 0, nSteps: 0 };
@@ -157,7 +156,7 @@ describe('a file that is parsed in parts', function () {
   // Otherwise, nothing was tested.
   afterEach(() => assert.ok(kept.nKept > 5 * kept.nSteps, `${kept.nKept} declarations kept in ${kept.nSteps} steps`));
 
-  it('has the same tree and diagnostics as if it were parsed completely', async () => {
+  itLong('has the same tree and diagnostics as if it were parsed completely', async () => {
     const edits = fc.array(changes, { minLength: 2, maxLength: 5 });
     const property = fc.asyncProperty(text, edits, places, async (main, all, at) => {
       count(

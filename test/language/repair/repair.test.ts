@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { itLong, sample } from '../../size.ts';
 import { errorsIn, offeredFor } from '../editor/offered-fixes.ts';
 import { analyze, expectIssues } from '../marks.ts';
 
@@ -50,7 +51,7 @@ const MISTAKES = [
 ];
 
 describe('the repair of a syntax error', () => {
-  for (const [right, wrong] of MISTAKES) {
+  for (const [right, wrong] of sample(MISTAKES, 12)) {
     it(`${JSON.stringify(wrong)} gives one message, whose first fix restores the text`, async () => {
       for (const lineBreak of ['\n', '\r\n']) {
         const text = VALID.replace(right, wrong).replaceAll('\n', lineBreak);
@@ -61,7 +62,7 @@ describe('the repair of a syntax error', () => {
     });
   }
 
-  it('never lets the broken or the repaired text run', async () => {
+  itLong('never lets the broken or the repaired text run', async () => {
     for (const [right, wrong] of MISTAKES) {
       const { planned, partial } = await analyze(VALID.replace(right, wrong));
       assert.deepEqual((planned ?? partial?.planned)?.plan.experiments ?? [], [], wrong);

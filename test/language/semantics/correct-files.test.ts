@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 import { analyzedExample } from '../../examples/analyzed-example.ts';
+import { sample } from '../../size.ts';
 import { fileWith } from '../kind-in-text.ts';
 import { expectIssues } from '../marks.ts';
 
@@ -117,7 +118,10 @@ describe('correct files', () => {
 
   it('an empty file', () => expectIssues(''));
 
-  for (const name of readdirSync('examples').filter((file) => file.endsWith('.syncline'))) {
+  for (const name of sample(
+    readdirSync('examples').filter((file) => file.endsWith('.syncline')),
+    8,
+  )) {
     it(`examples/${name}`, async () => {
       const { issues, planned } = await analyzedExample(name);
       assert.deepEqual(
@@ -129,7 +133,7 @@ describe('correct files', () => {
   }
 
   for (const { category, name, examples } of builtinCatalog.kinds) {
-    for (const example of examples) {
+    for (const example of sample(examples, 5)) {
       it(`the example \`${example}\` of the ${category} ${name}`, () => expectIssues(fileWith(category, example)));
     }
   }

@@ -1,3 +1,4 @@
+import { itLong } from '../../size.ts';
 import { expectIssues } from '../marks.ts';
 
 const POD = 'topology pod = leafSpine(4, 4, 4, bandwidth: 1 GB/s)';
@@ -40,7 +41,7 @@ describe('routes, placements, link faults and neighbors', () => {
     `);
   });
 
-  it('are refused where they would have no effect, or are too large', async () => {
+  itLong('are refused where they would have no effect, or are too large', async () => {
     await expectIssues(`
       ${POD}
       topology faulty = linkFault(pod, 16, 20)
@@ -74,7 +75,7 @@ describe('routes, placements, link faults and neighbors', () => {
     `);
   });
 
-  it('warn if `nccl` cannot try its rings', async () => {
+  itLong('warn if `nccl` cannot try its rings', async () => {
     await expectIssues(`
       experiment a {
         allreduce 1 GiB on a100(nodes: 48, nodesPerUnit: 16) using nccl

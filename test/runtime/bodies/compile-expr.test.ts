@@ -6,6 +6,7 @@ import { EvaluationError, evaluate, type Scope } from '../../../runtime/base/exp
 import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
 import { type BodyRuntime, compile, createSlots, slotOf } from '../../../runtime/bodies/compile-expr.ts';
 import { createInterpreter, type Frame } from '../../../runtime/bodies/interpreter.ts';
+import { itLong } from '../../size.ts';
 
 /** Variables of the expressions: two numbers, a condition, a list, and a list of lists. */
 interface Names {
@@ -157,7 +158,7 @@ function compiled(expr: Expr, names: Names): Result {
 }
 
 describe('compiled expressions', () => {
-  it('have the values and the errors of the interpreter', () => {
+  itLong('have the values and the errors of the interpreter', () => {
     const seen = { values: 0, errors: 0 };
     fc.assert(
       fc.property(anyExpression, namesOf, (expr, names) => {

@@ -105,7 +105,7 @@ describe('a body', () => {
       assertClose(await timeOfLine('allreduce 1 GB on detour using own', exchange(path)), time);
   });
 
-  it('gets a new schedule for each size, speed and class that it reads', async () => {
+  itLong('gets a new schedule for each size, speed and class that it reads', async () => {
     for (const [condition, line, time] of [
       ['messageSize > 0.5 GB', '1 MB on detour', 0.001],
       ['bandwidth(0, 1) < 4 GB/s', '1 GB on detour(8 GB/s)', 0.125],

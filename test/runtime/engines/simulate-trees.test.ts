@@ -6,10 +6,11 @@ import { chunkTrees } from '../../../runtime/collectives/proof/chunk-trees.ts';
 import { simulateAnalytic } from '../../../runtime/engines/analytic.ts';
 import { reduceChains } from '../../../runtime/engines/equal-chains.ts';
 import { simulateTrees } from '../../../runtime/engines/simulate-trees.ts';
+import { itLong } from '../../size.ts';
 import { anyCase, buildAlgorithm, buildTopology } from '../collectives/schedule/built.ts';
 
 describe('the analytic engine on trees', () => {
-  it('gives the result of the whole simulation, to the last digit, for each size', () => {
+  itLong('gives the result of the whole simulation, to the last digit, for each size', () => {
     let nFound = 0;
     fc.assert(
       fc.property(anyCase, fc.constantFrom(0, 150e-9), ({ network, schedule }, latency) => {
@@ -27,7 +28,7 @@ describe('the analytic engine on trees', () => {
     assert.ok(nFound > 30, `${nFound}`);
   });
 
-  it('gives the same result from one transfer of each class of a ring, also with slow links', () => {
+  itLong('gives the same result from one transfer of each class of a ring, also with slow links', () => {
     let nReduced = 0;
     const rings = fc.record({
       machine: fc.constantFrom('h100', 'mi300x'),

@@ -33,7 +33,7 @@ const TORUS = 'torus(4, 4, bandwidth: 16 GB/s, latency: 2 us)';
 const ENGINES = ['auto', 'analytic', 'analytic(order: step)', 'flow', 'flow(calls: blocking)', 'packet', 'ncclCosts'];
 
 describe('the timeline of a point and its row', () => {
-  for (const engine of ENGINES) {
+  for (const engine of sample(ENGINES, 2)) {
     it(`agree with \`fidelity ${engine}\`, without scaling`, async () => {
       for (const algorithm of sample(['ring', 'halvingDoubling', 'direct', 'doubleBinaryTree', 'multitree'], 5)) {
         const { timeline } = await opened(`allreduce 64 KiB on ${TORUS} using ${algorithm}\n  fidelity ${engine}`);
@@ -58,19 +58,22 @@ describe('the timeline of a point and its row', () => {
     assert.match(note ?? '', /The first line shows [\d.]+ µs of ncclCosts overhead/);
   });
 
-  for (const lines of [
-    'allreduce 1 MiB on h100(nodes: 2) using nccl',
-    'allreduce 1 MiB on h100(nodes: 2) using nccl\n  fidelity ncclCosts',
-    'allreduce 1 MiB on h100(nodes: 2) using nccl\n  fidelity flow',
-    'allreduce 1 MiB on h100(nodes: 16) using nccl',
-    'allreduce 64 KiB on ring(4, bandwidth: 16 GB/s, latency: 2 us) using best\n  fidelity ncclCosts',
-    'allreduce 64 KiB on ring(4, bandwidth: 16 GB/s, latency: 2 us) using best',
-    `alltoall 1 MiB on ${TORUS} using direct\n  imbalance 2`,
-    `allgather 1 MiB on ${TORUS} using ring\n  fidelity ncclCosts`,
-    `allreduce resnet50() on ${TORUS} using direct\n  fidelity ncclCosts`,
-    'pretrain llama3_8b with parallel(tensor: 2, pipeline: 2, batch: 32) on h100(nodes: 1)',
-    'pretrain llama3_8b with parallel(tensor: 4, batch: 32, sites: 2, between: 10 Gbps) on h100(nodes: 1)',
-  ]) {
+  for (const lines of sample(
+    [
+      'allreduce 1 MiB on h100(nodes: 2) using nccl',
+      'allreduce 1 MiB on h100(nodes: 2) using nccl\n  fidelity ncclCosts',
+      'allreduce 1 MiB on h100(nodes: 2) using nccl\n  fidelity flow',
+      'allreduce 1 MiB on h100(nodes: 16) using nccl',
+      'allreduce 64 KiB on ring(4, bandwidth: 16 GB/s, latency: 2 us) using best\n  fidelity ncclCosts',
+      'allreduce 64 KiB on ring(4, bandwidth: 16 GB/s, latency: 2 us) using best',
+      `alltoall 1 MiB on ${TORUS} using direct\n  imbalance 2`,
+      `allgather 1 MiB on ${TORUS} using ring\n  fidelity ncclCosts`,
+      `allreduce resnet50() on ${TORUS} using direct\n  fidelity ncclCosts`,
+      'pretrain llama3_8b with parallel(tensor: 2, pipeline: 2, batch: 32) on h100(nodes: 1)',
+      'pretrain llama3_8b with parallel(tensor: 4, batch: 32, sites: 2, between: 10 Gbps) on h100(nodes: 1)',
+    ],
+    7,
+  )) {
     it(`agree for \`${lines.replace('\n ', ';')}\``, async () => {
       const { timeline } = await opened(lines);
       assert.ok(lastEnd(timeline) <= timeline.time * (1 + 1e-8) && lastEnd(timeline) > 0.75 * timeline.time);

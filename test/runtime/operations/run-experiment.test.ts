@@ -163,7 +163,7 @@ describe('running an experiment', () => {
     ]);
   });
 
-  it('rejects schedules in which the messages of a rank cross too many links', () => {
+  itLong('rejects schedules in which the messages of a rank cross too many links', () => {
     const far = run(sentence({ topology: ringTopology(2 ** 15), algorithm: algorithm('direct') }));
     assert.deepEqual(failuresOf(far), [
       [

@@ -71,7 +71,7 @@ async function numbersOf(study: Study) {
 }
 
 describe('the numbers and winners of a random study', () => {
-  it('do not depend on names, on the order of values, or on a method that diverges', async () => {
+  itLong('do not depend on names, on the order of values, or on a method that diverges', async () => {
     const random = seededStream('studies');
     for (let k = 0; k < cases(20); k++) {
       const study = randomStudy(random);

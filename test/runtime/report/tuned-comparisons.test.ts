@@ -8,6 +8,7 @@ import { createPointRunner, type PointRunner } from '../../../runtime/operations
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';
 import { drawChosen } from '../../../runtime/report/chosen-chart.ts';
 import { createReport } from '../../../runtime/report/create-report.ts';
+import { itLong, sample } from '../../size.ts';
 import { reportOf, runOf } from './report-of.ts';
 
 const train = (method: string): string => `train quadratic([1, 10]) with ${method} for 40 steps`;
@@ -140,11 +141,14 @@ describe('the default charts of a tuned comparison', () => {
   const methods = [noisy('method'), 'vary method = [sgd(lr), momentum(lr, beta)]'];
   const average = (rows: ExperimentReport['rows']): number => mean(rows.map(({ loss }) => Number(loss)));
 
-  for (const [word, more, seeds] of [
-    ['vary', 'repeat 3', 'repeat 3'],
-    ['search', 'minimize loss', 'seed 1 repeat 10'],
-  ]) {
-    it(`are the best curves, the sensitivity and a table, with ${word}`, async () => {
+  for (const [word, more, seeds] of sample(
+    [
+      ['vary', 'repeat 3', 'repeat 3'],
+      ['search', 'minimize loss', 'seed 1 repeat 10'],
+    ],
+    2,
+  )) {
+    itLong(`are the best curves, the sensitivity and a table, with ${word}`, async () => {
       const report = await reportOf(...methods, `${word} lr = [0.001, 0.05, 500]`, `${word} beta = [0.1, 0.5]`, more);
       const [curves, sensitivity, table] = report.charts as [SeriesChartModel, SeriesChartModel, HeatmapModel];
       assert.deepEqual(

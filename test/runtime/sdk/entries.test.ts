@@ -96,7 +96,7 @@ console.log([...passed].join());`;
     });
   });
 
-  it('give the same results under other names, without an installed package', () => {
+  itLong('give the same results under other names, without an installed package', () => {
     const more = ['layers/dense', 'divisions/parallel', 'accelerators/gpus/h100', 'workloads/models/llama3-8b'];
     const all = { ...files };
     for (const name of more) copy(`${KINDS}/${name}.ts`, all);

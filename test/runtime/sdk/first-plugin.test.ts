@@ -13,6 +13,7 @@ import { guarded } from '../../../runtime/sdk/validation/guard.ts';
 import { inFolder } from '../../cli/call-cli.ts';
 import { exportAll } from '../../driver/pytorch/export-all.ts';
 import { reportsOfText } from '../../language/semantics/functions/reports-of-text.ts';
+import { itLong } from '../../size.ts';
 
 const TERSE = { summary: 'Mine.', doc: 'Mine.', cites: [] };
 const catalogOf = (kind: AnyDescriptor): Catalog =>
@@ -35,7 +36,7 @@ const heavy = (update: Transform['update'], written?: string): AnyDescriptor =>
 const TRAINING = 'experiment e { train quadratic([1, 4]) with heavy(0.1) for 3 steps }';
 
 describe('a first plugin', () => {
-  it('passes the conformance rules with short documentation and a one-step all-reduce', () => {
+  itLong('passes the conformance rules with short documentation and a one-step all-reduce', () => {
     const pairwise = defineAlgorithm({
       ...TERSE,
       name: 'pairwise',
@@ -70,18 +71,16 @@ describe('a first plugin', () => {
     assert.match(advice.join('\n'), /^advice: expected a `summary`/);
   });
 
-  it('is told when it returns a vector that it must write', async () => {
-    const failureOf = async (kind: AnyDescriptor, text: string): Promise<string | undefined> =>
-      (await reportsOfText(text, { catalog: catalogOf(kind), mayFail: true }))[0].failures[0]?.message;
+  it('is warned if it returns a vector, and never writes the argument', async () => {
+    const notesOf = async (kind: AnyDescriptor, text: string): Promise<string> =>
+      JSON.stringify((await reportsOfText(text, { catalog: catalogOf(kind) }))[0].notes ?? []);
     const returning = heavy((_, x, gradient) => x.map((value, i) => value - 0.1 * gradient[i]));
-    assert.match((await failureOf(returning, TRAINING)) ?? '', /`update` returned a new vector and left `x` unchanged/);
-    assert.equal(
-      await failureOf(
-        heavy((_, x) => x.fill(0.5).slice()),
-        TRAINING,
-      ),
-      undefined,
-    );
+    assert.match(await notesOf(returning, TRAINING), /`update` of .* returned a new vector and never changed `x`/);
+    const standingStill = heavy(() => new Float64Array(2));
+    assert.equal(await notesOf(standingStill, TRAINING), '[]');
+    let nCalls = 0;
+    const afterWarmUp = heavy((_, x) => (nCalls++ === 0 ? Float64Array.of(3, 4) : x.fill(0.5).slice()));
+    assert.equal(await notesOf(afterWarmUp, TRAINING), '[]');
     const copying = {
       ...builtinCatalog.find('compressor', 'signs'),
       name: 'copying',
@@ -89,10 +88,10 @@ describe('a first plugin', () => {
     };
     const compressed =
       'experiment e { train quadratic([1, 4]) with sgd(0.1) across workers(2, compressor: copying) for 3 steps }';
-    assert.match((await failureOf(copying as never, compressed)) ?? '', /`compress` returned a new vector/);
+    assert.match(await notesOf(copying as never, compressed), /`compress` of `copying` returned a new vector/);
   });
 
-  it('exports its optimizer through its text, or learns what is wrong with it', async () => {
+  itLong('exports its optimizer through its text, or learns what is wrong with it', async () => {
     const exported = async (written?: string): Promise<string> =>
       JSON.stringify((await exportAll(TRAINING, catalogOf(heavy(() => {}, written))))[0].exported);
     const text = '  fn unit(v: vector) = v / norm(v)\n  optimizer other(lr: positive) { x = x - lr * unit(gradient) }';

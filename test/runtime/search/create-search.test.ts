@@ -53,7 +53,7 @@ const bestOf = (runs: readonly SearchRun[], outcomeOf: (run: SearchRun) => Outco
   Math.min(...runs.map((run) => outcomeOf(run).values[0]));
 
 describe('the runs of a search', () => {
-  it('are the same for any number of workers', () => {
+  itLong('are the same for any number of workers', () => {
     const alone = runsOf(bowl, { budget: 24 });
     for (const jobs of [2, AT_ONCE, 9]) assert.deepEqual(runsOf(bowl, { budget: 24, jobs }), alone);
   });

@@ -71,7 +71,7 @@ describe('a search', () => {
     assert.equal(report.expectations[0].passed, true);
   });
 
-  it('leaves out settings that a run does not read', async () => {
+  itLong('leaves out settings that a run does not read', async () => {
     const { report } = await searched(
       'train quadratic(4) with rule until loss < 1e-3 within 300 steps',
       'search rule = [sgd(lr: rate), momentum(lr: rate, momentum: keep)]',
@@ -128,7 +128,7 @@ describe('a search', () => {
     'expect wallClock <= 30 s',
   ];
 
-  it('takes its answer and its claims from fresh seeds, outside the budget', async () => {
+  itLong('takes its answer and its claims from fresh seeds, outside the budget', async () => {
     const { report, records, experiment } = await searched(...NOISY);
     const [{ axes, values, fresh }] = report.searches?.[0].best ?? [];
     const again = await anyExperimentOf(

@@ -1,5 +1,6 @@
 /** Vectors that are infinite, heavily compressed, or compressed twice. */
 import assert from 'node:assert/strict';
+import { itLong, sample } from '../../size.ts';
 import { trainEach } from '../bodies/methods/run-file.ts';
 
 describe('robust aggregators', () => {
@@ -16,13 +17,10 @@ describe('robust aggregators', () => {
     'centeredClipping(1, center: median)',
   ];
   const infinite = 'exp(1000 + 0 * v)';
-  for (const sent of [
-    infinite,
-    `(-1) ^ worker * ${infinite}`,
-    `0 * ${infinite}`,
-    '1.7e308 + 0 * v',
-    '-1e150 + 0 * v',
-  ]) {
+  for (const sent of sample(
+    [infinite, `(-1) ^ worker * ${infinite}`, `0 * ${infinite}`, '1.7e308 + 0 * v', '-1e150 + 0 * v'],
+    3,
+  )) {
     it(`survive three vectors of ${sent}`, async () => {
       const line =
         'train quadratic([1, 2], noise: 0.01) with sgd(0.05) across workers(14, corrupted: 3 / 14, attack: extreme, aggregator: rule) for 100 steps';
@@ -56,7 +54,7 @@ describe('composed compressors', () => {
 });
 
 describe('the default consensus step of CHOCO-SGD', () => {
-  it('keeps the workers together', async () => {
+  itLong('keeps the workers together', async () => {
     const rules = [
       'topK(2%)',
       'topK(10%)',

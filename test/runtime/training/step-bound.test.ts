@@ -1,6 +1,6 @@
 /** Each printed `stepBound` against runs just below and above it. */
 import assert from 'node:assert/strict';
-import { sample } from '../../size.ts';
+import { itLong, sample } from '../../size.ts';
 import { assertNear, issuesOfTraining, trainEach } from '../bodies/methods/run-file.ts';
 
 const PROBLEM = 'quadratic([1, 0.3], noise: 1e-6)';
@@ -57,7 +57,7 @@ describe('`stepBound`', () => {
     ...RULES.flatMap((rule) => LINEAR_SETTINGS.map((settings) => [rule, settings])),
     ...UNDELAYED_RULES.map((rule) => [rule, LINEAR_SETTINGS[0]]),
   ];
-  for (const [rule, settings] of sample(cases, 7)) {
+  for (const [rule, settings] of sample(cases, 14)) {
     it(`separates convergence from divergence for ${rule} with ${settings}`, async () => {
       const [bound] = await boundsOf([rule], settings);
       assert.ok(bound);
@@ -88,7 +88,7 @@ describe('`stepBound`', () => {
     assertNear((await boundsOf(['sgd(LR)'], 'delay: fixed(5)'))[0], 2 * Math.sin(Math.PI / 22), 'limit');
   });
 
-  it('has no value where no limit is known', async () => {
+  itLong('has no value where no limit is known', async () => {
     for (const settings of OTHER_SETTINGS)
       assert.deepEqual(new Set(await boundsOf([...RULES, 'ogda(LR)'], settings)), new Set([null]), settings);
     assert.deepEqual(await boundsOf(['localSgd(LR)', 'ogda(LR)'], LINEAR_SETTINGS[3]), [null, null]);

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import type { ExperimentReport } from '../../../runtime/api/report.ts';
 import { withTestSelectionNote } from '../../../runtime/report/search/test-selection.ts';
 import { analyze } from '../../language/marks.ts';
+import { itLong } from '../../size.ts';
 import { assertNear, assertSameWeights, issuesOfTraining, trainEach } from '../bodies/methods/run-file.ts';
 
 describe('a validation split', () => {
@@ -62,7 +63,7 @@ describe('a validation split', () => {
 });
 
 describe('`dataOwners: honest`', () => {
-  it('makes a perfect defense equal to a run without attackers', async () => {
+  itLong('makes a perfect defense equal to a run without attackers', async () => {
     const declarations = `aggregator oracle { result = mean([ofWorker(all, j) for j in 2 ..< workers]) }
       problem fit(data: dataset) {
         state w = zeros(featureCount(data))

@@ -1,5 +1,6 @@
 """A model with buffers, dropout and a stream of samples. The variable `INTERRUPTION` says how its run ends."""
 
+import inspect
 import os
 import signal
 import time
@@ -23,6 +24,16 @@ def save(value: Any, file: Any, write: Any = torch.save) -> None:
 
 
 torch.save = save
+if PLAN == "kill while writing":
+    # An hour passes with each gradient, so that the next checkpoint is due.
+    time.monotonic = lambda real=time.monotonic: real() + 3600 * counts["gradients"]
+
+
+def wait_for_interruption() -> None:
+    """Holds the step until the server of this process has been told to end."""
+    server = next(one for one in inspect.stack() if one.function == "answer").frame.f_locals["self"]
+    while not server.ending.locked():
+        time.sleep(0.01)
 
 
 class Samples(torch.utils.data.IterableDataset):
@@ -45,7 +56,5 @@ def loss(model: nn.Module, batch: Any) -> torch.Tensor:
         print("<gradient>")
         if PLAN == "signal" and counts["gradients"] == 10:
             print("<waiting>")
-            time.sleep(1)
-        # Time passes, so that the next checkpoint is due.
-        time.sleep(0.1 if PLAN == "kill while writing" else 0)
+            wait_for_interruption()
     return nn.functional.cross_entropy(model(batch[0]), batch[1])

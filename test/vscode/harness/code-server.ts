@@ -7,6 +7,7 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeF
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import * as path from 'node:path';
+import { HANG_LIMIT } from '../../hang-limit.ts';
 import { until } from './until.ts';
 
 const TOOLS = path.resolve('tools/node_modules');
@@ -70,6 +71,8 @@ const QUIET = {
   'editor.minimap.enabled': false,
   // Otherwise the extension host searches all processes for open ports, again and again.
   'remote.autoForwardPorts': false,
+  // No run is too slow to follow an edit.
+  'syncline.liveRuns.seconds': HANG_LIMIT / 1000,
 };
 
 export async function startCodeServer({

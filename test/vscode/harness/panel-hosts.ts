@@ -1,10 +1,27 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import * as path from 'node:path';
 import type { Locator } from 'playwright-core';
+import { sampleGenerated } from '../../size.ts';
 import { openPlayground, writeInPlayground } from './playground.ts';
 import { beginScenario } from './scenario.ts';
 import { until } from './until.ts';
 import { type PanelHost, press } from './use-controls.ts';
+
+/** The two programs, which show the same page. */
+export const HOSTS = [
+  ['panel', inVsCode],
+  ['playground', inPlayground],
+] as const;
+
+export type HostName = (typeof HOSTS)[number][0];
+
+/** Whether a test runs in this program. An exhaustive run uses both. In the others, `turn` selects one of them. */
+export const runsIn = (where: HostName, turn: number): boolean =>
+  sampleGenerated(HOSTS, { reduced: 2, complete: 2 }, turn).some(([name]) => name === where);
+
+/** `it` if the test runs in this program, and otherwise a function that does nothing. */
+export const itIn = (where: HostName, turn: number): ((title: string, test: () => Promise<void>) => unknown) =>
+  runsIn(where, turn) ? it : () => {};
 
 export async function inVsCode(): Promise<PanelHost> {
   const { page, workbench, workspace } = await beginScenario({ width: 1400, height: 900 });

@@ -4,6 +4,7 @@ import { mkdirSync } from 'node:fs';
 import type { Browser, Page } from 'playwright-core';
 import './fail-on-page-errors.ts';
 import { type StaticServer, serveFolder } from '../../../scripts/site/static-server.ts';
+import { HANG_LIMIT } from '../../hang-limit.ts';
 import { watchErrors } from './page-errors.ts';
 import { startBrowser } from './workbench.ts';
 
@@ -20,7 +21,7 @@ export async function openPlayground(hash = '', { width = 1280, colorScheme = 'l
   browser ??= await startBrowser();
   const context = await browser.newContext({ viewport: { width, height: 800 }, colorScheme });
   const page = watchErrors(await context.newPage());
-  page.setDefaultTimeout(120_000);
+  page.setDefaultTimeout(HANG_LIMIT);
   await page.goto(server.url + hash);
   // The lenses are an answer of the language server.
   await page.locator('.lenses button', { hasText: 'Run' }).first().waitFor();

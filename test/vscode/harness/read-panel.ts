@@ -19,7 +19,9 @@ export function readPlots(nodes: Element[]): PlotState[] {
     for (let i = 0; i < coloured.length; i++) {
       const a = data[4 * i + 3];
       if (a === 0) continue;
-      const [r, g, b] = [data[4 * i], data[4 * i + 1], data[4 * i + 2]];
+      const r = data[4 * i];
+      const g = data[4 * i + 1];
+      const b = data[4 * i + 2];
       const isColoured = Math.max(r, g, b) - Math.min(r, g, b) > 30;
       coloured[i] = Number(a > 200 && isColoured);
       // The bars of a timeline beside its critical path have an opacity of 60 %.

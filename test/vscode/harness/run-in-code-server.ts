@@ -2,11 +2,13 @@
  * Accepts the flags that `@vscode/test-electron` passes to `code`, and runs the same suite in the extension host of
  * code-server.
  */
+import { HANG_LIMIT } from '../../hang-limit.ts';
 import { startCodeServer } from './code-server.ts';
 import { takePageErrors } from './page-errors.ts';
 import { openPage, startBrowser, workbenchUrl } from './workbench.ts';
 
-const LIMIT_MS = 900_000;
+/** For the whole suite. */
+const LIMIT_MS = 10 * HANG_LIMIT;
 
 /** The exit code of the suite: 0 if all tests passed. */
 export async function runInCodeServer(args: readonly string[]): Promise<number> {

@@ -5,6 +5,7 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import * as path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
+import { HANG_LIMIT } from '../../hang-limit.ts';
 import { type CodeServer, startCodeServer } from './code-server.ts';
 import { createWorkbench, TAKES_SHOTS, type Workbench } from './drive-workbench.ts';
 import './fail-on-page-errors.ts';
@@ -51,7 +52,7 @@ export async function beginScenario(options: ScenarioOptions = {}): Promise<Scen
   browser ??= await startBrowser();
   page ??= await openPage(browser, { width, height, isSeen: TAKES_SHOTS });
   await page.setViewportSize({ width, height });
-  page.setDefaultTimeout(120_000);
+  page.setDefaultTimeout(HANG_LIMIT);
   const workbench = createWorkbench(page);
   const wanted = JSON.stringify(settings ?? {});
   if (loaded !== undefined && (settings === undefined || loaded === wanted)) {

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import Papa from 'papaparse';
 import type { FrameLocator, Locator, Page } from 'playwright-core';
+import { sampleGenerated } from '../../size.ts';
 import { takePageErrors } from './page-errors.ts';
 import { readChartTable, readPlots, readRows, readState } from './read-panel.ts';
 import { until } from './until.ts';
@@ -135,13 +136,17 @@ async function zoom({ page, panel }: PanelHost, chart: Locator, check: Check): P
   assert.equal(await panel.locator('.point:visible').count(), 0, 'zooming opens no point');
 }
 
+/** Charts whose axes were chosen. They share the lists among them, unless the run is exhaustive. */
+let nChosen = 0;
+
 /** Takes another entry of each list. */
 async function chooseAxes(chart: Locator, check: Check): Promise<void> {
   const tool = chart.locator('.tool[title^="Choose"]');
   if (!(await tool.isVisible())) return assert.ok(await chart.locator('.stacks').count(), 'only stacks may lack it');
   const all = await tableOf(chart);
   await press(tool);
-  for (const list of await chart.locator('.chart-editor select:visible').all()) {
+  const lists = await chart.locator('.chart-editor select:visible').all();
+  for (const list of sampleGenerated(lists, { reduced: 3, complete: 3 }, nChosen++)) {
     const label = await list.getAttribute('aria-label');
     const other = await otherEntry(list);
     assert.notEqual(await list.locator('option').count(), 0, `${label} is empty`);

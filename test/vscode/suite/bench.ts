@@ -1,7 +1,9 @@
 /**
  * What `test/bench/vscode.ts` measures inside the extension host; no test, because figures are those of the machine.
  */
+import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import * as vscode from 'vscode';
 import type { SynclineExports } from '../../../client/extension.ts';
 import { until } from '../harness/until.ts';
@@ -22,6 +24,8 @@ export interface VscodeFigures {
   readonly nTyped: number;
   /** Points that came in meanwhile. */
   readonly nPoints: number;
+  /** Cancelling this run on a busy processor, without the time of five empty commands. */
+  readonly cancel: number;
 }
 
 const MANY = SMALL.replace('32 KiB .. 1 MiB by *2', '1 KiB .. 5000 KiB by 1 KiB');
@@ -71,9 +75,32 @@ export async function measure(file: string): Promise<void> {
     ...{ activation, panel: median(panels), emptyPanel: median(emptyPanels), key, keyAlone, nKeys: N_KEYS },
     nTyped: other.getText().length,
     nPoints: nDone() - before,
+    cancel: await timeToCancel(api, many.uri),
   };
-  await vscode.commands.executeCommand('syncline.cancelRun', many.uri, 'small');
   writeFileSync(file, JSON.stringify(figures));
+}
+
+/** Starts the run anew, so that it has points left. */
+async function timeToCancel(api: SynclineExports, uri: vscode.Uri): Promise<number> {
+  const cancel = () => vscode.commands.executeCommand('syncline.cancelRun', uri, 'small');
+  await cancel();
+  const loop = ['-e', 'for (;;);'];
+  const env = { ...process.env, ELECTRON_RUN_AS_NODE: '1' };
+  const busy = Array.from({ length: 2 * availableParallelism() }, () => spawn(process.execPath, loop, { env }));
+  try {
+    void vscode.commands.executeCommand('syncline.runExperiment', uri, 'small');
+    await until('points come in', () => {
+      const view = api.view(uri, 'small');
+      return view?.state === 'running' && (view.report?.progress.done ?? 0) > 500;
+    });
+    const [idle] = await timed(async () => {
+      for (let i = 0; i < 5; i++) await vscode.commands.executeCommand('setContext', 'syncline.test', i);
+    });
+    const [took] = await timed(cancel);
+    return Math.max(0, took - idle);
+  } finally {
+    for (const child of busy) child.kill('SIGKILL');
+  }
 }
 
 async function slowestKey(): Promise<number> {

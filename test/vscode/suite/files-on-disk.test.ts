@@ -48,9 +48,12 @@ describe('files that other programs change', () => {
     });
     await vscode.commands.executeCommand('vscode.diff', then, document.uri);
     assert.equal((await vscode.workspace.openTextDocument(then)).languageId, 'syncline');
-    // The server has answered for this document by then.
     await vscode.commands.executeCommand('vscode.executeDocumentSymbolProvider', then);
-    await new Promise((resolve) => setTimeout(resolve, 1500));
+    // The server has checked the older side before it ends the second of two later checks.
+    await replace(document, 'torus(', 'toruss(');
+    await until('a later mistake is reported', () => errorsOf(document.uri) > 0);
+    await replace(document, 'toruss(', 'torus(');
+    await until('the later mistake is gone', () => errorsOf(document.uri) === 0);
     assert.deepEqual(vscode.languages.getDiagnostics(then), []);
   });
 });

@@ -1,45 +1,20 @@
 import assert from 'node:assert/strict';
-import { fork } from 'node:child_process';
-import { readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
+import { readdirSync, rmSync } from 'node:fs';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
 import type { SynclineExports } from '../../../client/extension.ts';
 import type { ResultsView } from '../../../client/messages.ts';
+import { endlessSweep } from '../harness/endless-sweep.ts';
 import { until } from '../harness/until.ts';
 import { activateExtension, openFile, replace, SMALL } from './editing.ts';
 
-/** 1024 points of about 100 ms each, so that there is time to cancel. */
-const LONG = `topology pod = torus(16, 16, bandwidth: 16 GB/s, latency: 150 ns)
-
-experiment long {
-  allreduce size on pod using ring
-  vary size = 1 KiB .. 1024 KiB by 1 KiB
-  chart line(x: size, y: time)
-}
-`;
-
-/** Ten thousand fast points. */
-const MANY = `topology pod = torus(4, 4, bandwidth: 16 GB/s, latency: 150 ns)
-
-experiment many {
-  allreduce size on pod using alg
-  vary size = 1 KiB .. 5000 KiB by 1 KiB
-  vary alg = [ring, multitree]
-  let speedup = time[alg: ring] / time
-  chart line(x: size, y: time, series: alg)
-  expect speedup[alg: multitree] >= 1 where size >= 1 MiB
-}
-`;
-
-const BUSY = path.join(vscode.workspace.workspaceFolders![0].uri.fsPath, 'busy.cjs');
+const LONG = endlessSweep(64);
 
 describe('running', () => {
   let api: SynclineExports;
 
   before(async () => {
     api = await activateExtension();
-    writeFileSync(BUSY, 'for (;;);');
   });
   afterEach(() => vscode.commands.executeCommand('workbench.action.closeAllEditors'));
 
@@ -146,38 +121,26 @@ describe('running', () => {
     await vscode.commands.executeCommand('syncline.cancelRun', document.uri, 'long');
     const { state, report } = await running;
     assert.equal(state, 'cancelled');
-    assert.ok(report && report.rows.length > 0 && report.rows.length < 1024);
+    assert.ok(report && report.rows.length > 0 && report.rows.length < 64);
     await until('the panel says so, with all points that had finished', () => {
       const last = api.drawn(document.uri, 'long');
       return last?.state === 'cancelled' && last.nRows === report.rows.length;
     });
   });
 
-  it('a run of ten thousand points is cancelled within 200 ms on a busy processor', async () => {
-    const document = await openFile('many.syncline', MANY);
-    const running = run(document, 'many');
-    const nDone = () => api.view(document.uri, 'many')?.report?.progress.done ?? 0;
-    await until('hundreds of points have finished', () => nDone() > 500);
-    const busy = Array.from({ length: 2 * availableParallelism() }, () => fork(BUSY, { execArgv: [] }));
-    try {
-      const nBefore = nDone();
-      await until('more of them come', () => nDone() > nBefore);
-      // The response time of the machine without load.
-      const start = performance.now();
-      for (let i = 0; i < 5; i++) await vscode.commands.executeCommand('setContext', 'syncline.test', i);
-      const idle = performance.now() - start;
-      const before = performance.now();
-      await vscode.commands.executeCommand('syncline.cancelRun', document.uri, 'many');
-      assert.equal(api.view(document.uri, 'many')?.state, 'cancelled');
-      const took = performance.now() - before;
-      assert.ok(took < 200 + idle, `${took} ms, where the machine takes ${idle} ms for nothing`);
-      const { state, report } = await running;
-      assert.equal(state, 'cancelled');
-      assert.ok(report && report.rows.length < 10_000);
-      await until('the panel says so', () => api.drawn(document.uri, 'many')?.state === 'cancelled');
-    } finally {
-      for (const process of busy) process.kill('SIGKILL');
-    }
+  it('a run of ten thousand points is cancelled when the command returns', async () => {
+    const document = await openFile('many.syncline', endlessSweep(10_000));
+    const running = run(document, 'long');
+    await until(
+      'hundreds of points have finished',
+      () => (api.view(document.uri, 'long')?.report?.progress.done ?? 0) > 500,
+    );
+    await vscode.commands.executeCommand('syncline.cancelRun', document.uri, 'long');
+    assert.equal(api.view(document.uri, 'long')?.state, 'cancelled');
+    const { state, report } = await running;
+    assert.equal(state, 'cancelled');
+    assert.ok(report && report.rows.length < 10_000);
+    await until('the panel says so', () => api.drawn(document.uri, 'long')?.state === 'cancelled');
   });
 
   it('results are marked as outdated while the file says other points', async () => {
@@ -193,15 +156,15 @@ describe('running', () => {
   });
 
   it('an edited claim applies to a running run', async () => {
-    const document = await openFile('typed.syncline', `${LONG.slice(0, -2)}  expect efficiency <= 1\n}\n`);
+    const document = await openFile('typed.syncline', LONG);
     const running = run(document, 'long');
     await until('some points are drawn', () => (api.drawn(document.uri, 'long')?.nRows ?? 0) > 0);
-    await replace(document, 'efficiency <= 1', 'efficiency > 1');
+    await replace(document, 'loss <= 1', 'loss > 1');
     const view = () => api.view(document.uri, 'long');
-    await until('it applies', () => view()?.report?.expectations[0].text === 'efficiency > 1');
+    await until('it applies', () => view()?.report?.expectations[0].text === 'loss > 1');
     assert.deepEqual([view()?.state, view()?.changed], ['running', undefined]);
     await vscode.commands.executeCommand('syncline.cancelRun', document.uri, 'long');
-    assert.equal((await running).report?.expectations[0].text, 'efficiency > 1');
+    assert.equal((await running).report?.expectations[0].text, 'loss > 1');
     await vscode.commands.executeCommand('workbench.action.files.revert');
   });
 

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import type { SynclineExports } from '../../../client/extension.ts';
 import type { ResultsView } from '../../../client/messages.ts';
+import { endlessSweep } from '../harness/endless-sweep.ts';
 import { until } from '../harness/until.ts';
 import { activateExtension, openFile, SMALL } from './editing.ts';
 
@@ -129,7 +130,7 @@ describe('test explorer', () => {
 
   it('runs after each save until that is cancelled', async () => {
     const document = await openFile('tests-save.syncline', TWO);
-    const [small] = itemsOf((await fileItem(document)).children);
+    const [small, second] = itemsOf((await fileItem(document)).children);
     const stop = new vscode.CancellationTokenSource();
     await api.tests.run(new vscode.TestRunRequest([small], undefined, undefined, true), stop.token);
     const save = async (text: string) => {
@@ -142,26 +143,30 @@ describe('test explorer', () => {
     await save('// once\n');
     const first = await until('it has run', () => finished(document.uri, 'small'));
     stop.cancel();
+    // The first request would see the save before this one does.
+    const later = new vscode.CancellationTokenSource();
+    await api.tests.run(new vscode.TestRunRequest([second], undefined, undefined, true), later.token);
     await save('// twice\n');
-    await new Promise((resolve) => setTimeout(resolve, 500));
+    await until('the later request has run', () => finished(document.uri, 'second'));
+    later.cancel();
     assert.equal(finished(document.uri, 'small'), first);
   });
 
   it('cancels its own run only', async () => {
-    const long = SMALL.replace('32 KiB .. 1 MiB by *2', '1 KiB .. 20000 KiB by 1 KiB');
+    const long = endlessSweep(64);
     const cancelled = await openFile('tests-cancel.syncline', long);
     const [item] = itemsOf((await fileItem(cancelled)).children);
     const other = await openFile('tests-beside.syncline', long);
-    const beside = vscode.commands.executeCommand<ResultsView>('syncline.runExperiment', other.uri, 'small');
+    const beside = vscode.commands.executeCommand<ResultsView>('syncline.runExperiment', other.uri, 'long');
     const stop = new vscode.CancellationTokenSource();
     const tested = api.tests.run(new vscode.TestRunRequest([item]), stop.token);
-    const nDone = ({ uri }: vscode.TextDocument) => api.view(uri, 'small')?.report?.progress.done ?? 0;
+    const nDone = ({ uri }: vscode.TextDocument) => api.view(uri, 'long')?.report?.progress.done ?? 0;
     await until('both have points', () => nDone(cancelled) > 0 && nDone(other) > 0);
     stop.cancel();
     await tested;
-    assert.equal(api.view(cancelled.uri, 'small')?.state, 'cancelled');
-    assert.equal(api.view(other.uri, 'small')?.state, 'running');
-    await vscode.commands.executeCommand('syncline.cancelRun', other.uri, 'small');
+    assert.equal(api.view(cancelled.uri, 'long')?.state, 'cancelled');
+    assert.equal(api.view(other.uri, 'long')?.state, 'running');
+    await vscode.commands.executeCommand('syncline.cancelRun', other.uri, 'long');
     assert.equal((await beside).state, 'cancelled');
   });
 

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { foundValuesOf } from '../../../../runtime/api/write-request.ts';
 import { reportOf } from '../../../runtime/report/report-of.ts';
+import { sample } from '../../../size.ts';
 import { writeTo } from './write-to.ts';
 
 const RATES = 'search lr = 0.01 .. 0.64 by *4';
@@ -31,7 +32,7 @@ const STUDIES: Readonly<Record<string, readonly string[]>> = {
 };
 
 describe('the best values of several searches', () => {
-  for (const [title, lines] of Object.entries(STUDIES)) {
+  for (const [title, lines] of sample(Object.entries(STUDIES), 2)) {
     it(`reproduce each result, with ${title}`, async () => {
       const report = await reportOf(...lines, 'minimize loss');
       const found = foundValuesOf(report);

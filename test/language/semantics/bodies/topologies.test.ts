@@ -1,4 +1,6 @@
 /** Bodies of topologies: errors are shown at their statement, for every use of the topology. */
+
+import { itLong } from '../../../size.ts';
 import { expectIssues } from '../../marks.ts';
 
 describe('the body of a topology', () => {
@@ -199,7 +201,7 @@ describe('the body of a topology', () => {
       }
     `));
 
-  it('is limited in the number of its statements', () =>
+  itLong('is limited in the number of its statements', () =>
     expectIssues(`
       topology forever {
         node a[2]
@@ -211,7 +213,8 @@ describe('the body of a topology', () => {
         node a[2_000_000]
         ^^^^^^^^^^^^^^^^^ topology/too-large expected at most 1,048,576 ranks
       }
-    `));
+    `),
+  );
 });
 
 describe('statements of a body', () => {

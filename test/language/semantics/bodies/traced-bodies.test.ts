@@ -79,7 +79,7 @@ const CASES: readonly (readonly [text: string, valid: number, invalid: number])[
 ];
 
 describe('the bodies of a training run', () => {
-  for (const [template, valid, invalid] of sample(CASES, 2)) {
+  for (const [template, valid, invalid] of sample(CASES, 6)) {
     const lines = template.split('\n');
     const line = lines.findLastIndex((one) => /\bk\b/.test(one));
     it(lines[line], async () => {

@@ -6,6 +6,7 @@ import { estimateSeconds } from '../../../../language/semantics/estimates/estima
 import { memoryOfMachine, useMemoryOfMachine } from '../../../../runtime/base/numbers/machine-memory.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { trainEach } from '../../../runtime/bodies/methods/run-file.ts';
+import { itLong, sample } from '../../../size.ts';
 import { analyze, expectIssues, fullText } from '../../marks.ts';
 import { WRITTEN_KINDS } from '../../written-kinds.ts';
 
@@ -27,7 +28,7 @@ const ofBody = (statements: string, rest = 'with mine'): Promise<number> =>
   secondsOf(`optimizer mine {\nx = x - 0.1 * gradient\n${statements}\n}`, `quadratic ${rest} for 1000 steps`);
 
 describe('the estimated time of a body', () => {
-  it('is near the measured time, and the estimate of the built-in version', async () => {
+  itLong('is near the measured time, and the estimate of the built-in version', async () => {
     const [written, builtIn] = ['orthogonalSteps', 'muon'].map((name) =>
       secondsOf(WRITTEN_KINDS, `${network(1000)} with ${name}(lr: 0.01) for 1000 steps`),
     );
@@ -35,13 +36,13 @@ describe('the estimated time of a body', () => {
     assertWithin(await written, await builtIn, 3);
   });
 
-  it('counts pairs of workers', async () => {
+  itLong('counts pairs of workers', async () => {
     const on = (n: number) =>
       secondsOf(WRITTEN_KINDS, `gaussianMixture with steinParticles(0.1, 0.5) across workers(${n}) for 5000 steps`);
     assertWithin((await on(2048)) / (await on(512)), 16, 1.1);
   });
 
-  it('counts no copy for the assignment of an element', async () => {
+  itLong('counts no copy for the assignment of an element', async () => {
     const on = (n: number) => ofBody(`let v = zeros(${n})\nfor i in 0 ..< ${n} { v[i] = i }\nx = x + v[1]`);
     assertWithin((await on(100_000)) / (await on(10_000)), 10, 1.1);
   });
@@ -56,18 +57,21 @@ describe('the estimated time of a body', () => {
     assertWithin(await ratioOf('if step mod 4 == 0 { h = x }'), 10, 1.1);
   });
 
-  for (const [around, times] of [
-    ['for k in 1 .. 1000 { … }', 1000],
-    ['for i in 1 .. 100 { for j in 1 .. i { … } }', 5050],
-    ['for v in [x for k in 1 .. 40 if k mod 2 == 0] { … }', 20],
-    ['if (step + 1) mod 50 == 0 { … }', 1 / 50],
-    ['if step < 100 { … }', 1 / 10],
-    ['if step >= 500 and random(shared: true) < 20% { … }', 1 / 10],
-    ['state t: real = 0\nt = t + 1\nif t mod 10 == 0 { … }', 1 / 10],
-    ['if norm(x) > 1 { … }', 1 / 2],
-    ['let n = step * step\nfor k in 1 .. n { … }', 1e6 / 3],
-    ['state n: real = 1\nfor k in 1 .. n { … }\nn = n + 2', 1000],
-  ] as const) {
+  for (const [around, times] of sample(
+    [
+      ['for k in 1 .. 1000 { … }', 1000],
+      ['for i in 1 .. 100 { for j in 1 .. i { … } }', 5050],
+      ['for v in [x for k in 1 .. 40 if k mod 2 == 0] { … }', 20],
+      ['if (step + 1) mod 50 == 0 { … }', 1 / 50],
+      ['if step < 100 { … }', 1 / 10],
+      ['if step >= 500 and random(shared: true) < 20% { … }', 1 / 10],
+      ['state t: real = 0\nt = t + 1\nif t mod 10 == 0 { … }', 1 / 10],
+      ['if norm(x) > 1 { … }', 1 / 2],
+      ['let n = step * step\nfor k in 1 .. n { … }', 1e6 / 3],
+      ['state n: real = 1\nfor k in 1 .. n { … }\nn = n + 2', 1000],
+    ] as const,
+    2,
+  )) {
     it(`counts \`${around.replaceAll('\n', ' ')}\``, async () =>
       assertWithin((await ofBody(around.replace('…', HEAVY))) / (await ofBody(HEAVY)), times, 1.1));
   }
@@ -80,7 +84,7 @@ describe('the estimated time of a body', () => {
     assertWithin(await ofBody(HEAVY, 'with ef21(mine, topK(10%)) across workers(8)'), once, 1.1);
   });
 
-  it('counts compressors, aggregators, attacks and problems', async () => {
+  itLong('counts compressors, aggregators, attacks and problems', async () => {
     const once = await ofBody(HEAVY);
     const heavy = HEAVY.replace('x = x +', 'result = zeros() +');
     for (const [declaration, setting, times] of [
@@ -108,13 +112,13 @@ describe('the memory of a body', () => {
     return found && Number(/needs at least ([\d.]+) GB/.exec(found.message)?.[1]);
   }
 
-  it('has the values and messages of all workers', async () => {
+  itLong('has the values and messages of all workers', async () => {
     const on = (n: number) => gigabytesOf(WRITTEN_KINDS, `${network(3162)} with localSteps(0.01) across workers(${n})`);
     assert.equal(await on(8), undefined);
     assertWithin((await on(128))!, 35, 1.3);
   });
 
-  it('has the items of lists, and the states of layers and of inner rules', async () => {
+  itLong('has the items of lists, and the states of layers and of inner rules', async () => {
     const list = 'optimizer mine { state old = [zeros() for k in 1 .. 5000]\nx = x - old[0] }';
     assertWithin((await gigabytesOf(list, 'quadratic(dimension: 1_000_000) with mine'))!, 80, 1.1);
     const square = 'optimizer mine { for each layer { state l = identity(rows)\nx = l @ x } }';
@@ -184,7 +188,7 @@ describe('the limits of a body', () => {
 });
 
 describe('the experiments of the benchmark for bodies', () => {
-  it('have no errors together with the texts of the built-in methods', async () => {
+  itLong('have no errors together with the texts of the built-in methods', async () => {
     const { issues } = await analyze(`${WRITTEN_KINDS}\n${readFileSync('test/bench/bodies.syncline', 'utf8')}`);
     assert.deepEqual(issues.filter(({ severity }) => severity === 'error').map(fullText), []);
   });

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { itLong } from '../../../size.ts';
 import { expectIssues } from '../../marks.ts';
 import { reportsOfText } from './reports-of-text.ts';
 
@@ -202,7 +203,7 @@ describe('a recursive `fn`', () => {
     assert.match(failures[0].message, /in `down`: the recursion is too deep/);
   });
 
-  it('is left to the run if it is slow, where a column allows that', async () => {
+  itLong('is left to the run if it is slow, where a column allows that', async () => {
     await expectIssues(`
       ${FIBONACCI}
       let a = fib(60)

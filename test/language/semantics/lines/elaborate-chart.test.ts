@@ -1,3 +1,4 @@
+import { itLong } from '../../../size.ts';
 import { expectIssues } from '../../marks.ts';
 
 const experiment = (lines: string) => `
@@ -80,7 +81,7 @@ describe('charts', () => {
       `),
     ));
 
-  it('accept references, bands and measurements', () =>
+  itLong('accept references, bands and measurements', () =>
     expectIssues(
       experiment(`
         chart line(x: size, y: time, band: std, reference: [timeLowerBound, 14 * 500 ns], xReference: 2 MiB)
@@ -107,7 +108,8 @@ describe('charts', () => {
         chart contour(x: size, y: alg, value: time, levels: 0)
                                                             ^ value/range \`levels\` of the chart must be at least 1
       `),
-    ));
+    ),
+  );
 
   it('can show particles, fields and traces only if a `measure` line stores them', () => {
     const training = (lines: string) => `

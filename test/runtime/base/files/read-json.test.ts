@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { FileError } from '../../../../runtime/base/files/file-error.ts';
 import { readJson, readJsonValues } from '../../../../runtime/base/files/read-json.ts';
+import { itLong } from '../../../size.ts';
 
 describe('readJson', () => {
   it('reads everything that JSON.parse reads', () => {
@@ -13,7 +14,7 @@ describe('readJson', () => {
     );
   });
 
-  it('rejects everything that JSON.parse rejects, except a comma after the last item', () => {
+  itLong('rejects everything that JSON.parse rejects, except a comma after the last item', () => {
     const text = fc.stringMatching(/^[[\]{},:"\\a10.eE+\- \n-]{0,12}$/);
     fc.assert(
       fc.property(

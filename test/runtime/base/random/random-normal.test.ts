@@ -4,6 +4,7 @@ import { fillNormal, TAIL_START } from '../../../../runtime/base/random/random-n
 import { createStream } from '../../../../runtime/base/random/random-stream.ts';
 import { RandomWords } from '../../../../runtime/base/random/random-words.ts';
 import { layersOf } from '../../../../runtime/base/random/ziggurat-layers.ts';
+import { describeLong } from '../../../size.ts';
 import { normalCdf } from './normal-distribution.ts';
 
 function sample(n: number, seed: number): Float64Array {
@@ -77,7 +78,7 @@ describe('drawNormal', () => {
     });
   }
 
-  describe('forty million numbers', () => {
+  describeLong('forty million numbers', () => {
     const n = 40_000_000;
     const stream = createStream(5, 0, 'test');
     const buffer = new Float64Array(10_000);

@@ -5,6 +5,7 @@ import type { Train } from '../../../../runtime/api/plan.ts';
 import { checkBody } from '../../../../runtime/bodies/methods/checks/check-body.ts';
 import { findPairValues } from '../../../../runtime/bodies/methods/pair-values.ts';
 import { analyze } from '../../../language/marks.ts';
+import { sample } from '../../../size.ts';
 import { assertSameWeights, trainEach } from './run-file.ts';
 
 const N = 5;
@@ -57,7 +58,7 @@ const CASES: Readonly<Record<string, readonly [string, string, readonly string[]
 };
 
 describe('values for each pair of workers', () => {
-  for (const [name, [pairs, loops, deferred]] of Object.entries(CASES)) {
+  for (const [name, [pairs, loops, deferred]] of sample(Object.entries(CASES), 2)) {
     it(name, async () => {
       const declarations = `optimizer pairs {\n${START}\n${pairs}\n}\noptimizer loops {\n${START}\n${loops}\n}`;
       // Only short vectors are packed.

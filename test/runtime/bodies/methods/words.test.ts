@@ -1,5 +1,6 @@
 /** The loss of a batch, and words for orders, eigenvectors and conditions, against what is known of them. */
 import assert from 'node:assert/strict';
+import { itLong, sample } from '../../../size.ts';
 import { assertNear, assertSameWeights, trainEach } from './run-file.ts';
 
 /** The iterate after one step of a body, on a problem of three weights. */
@@ -23,17 +24,20 @@ describe('the loss in a body', () => {
     m[0, 1] = 3
     loss = sum((x - normal() - worker) ^ 2) + sum(diagonal(m @ m)) + mean([x[1] ^ 2, max([x[0], x[2]])])
   }`;
-  for (const problem of [
-    'mine',
-    'network([dense(4, 6), activation(tanh), dropout(0.3), dense(6, 3)], data: iris, batch: 4, precision: double)',
-    'softmaxRegression(iris, batch: 4, split: sorted, regularization: 0.1)',
-    'logisticRegression(prepared(iris, classes: [0, 1]), batch: 4, regularization: 0.1)',
-    'leastSquares(gaussianRegression, batch: 4)',
-    'diagonalLinearNetwork(gaussianRegression, batch: 4)',
-    'twoLayerNetwork(data: iris, hidden: 4, batch: 4, reduction: sum)',
-    'deepNetwork(4, data: iris, batch: 4)',
-    'teacherStudent(samples: 20, batch: 4, lambda: 0.01)',
-  ]) {
+  for (const problem of sample(
+    [
+      'mine',
+      'network([dense(4, 6), activation(tanh), dropout(0.3), dense(6, 3)], data: iris, batch: 4, precision: double)',
+      'softmaxRegression(iris, batch: 4, split: sorted, regularization: 0.1)',
+      'logisticRegression(prepared(iris, classes: [0, 1]), batch: 4, regularization: 0.1)',
+      'leastSquares(gaussianRegression, batch: 4)',
+      'diagonalLinearNetwork(gaussianRegression, batch: 4)',
+      'twoLayerNetwork(data: iris, hidden: 4, batch: 4, reduction: sum)',
+      'deepNetwork(4, data: iris, batch: 4)',
+      'teacherStudent(samples: 20, batch: 4, lambda: 0.01)',
+    ],
+    2,
+  )) {
     it(`has the derivative \`gradientAt\` on each batch of ${problem}`, async () => {
       await trainEach(slope, `train ${problem} with rule across workers(2) for 3 steps`, ['slope']);
     });
@@ -96,7 +100,7 @@ describe('words of methods', () => {
     });
   }
 
-  it('draws all orders equally often, the same for all workers', async () => {
+  itLong('draws all orders equally often, the same for all workers', async () => {
     const [found] = await iterateOf(
       'x = average(mean([permutation(3, shared: true) == worker for k in 1 .. 900]))\n' +
         'x = x + abs(mean([permutation(3) for k in 1 .. 900]) - 1) + (norm(3 * x - 1) > 1e-9)',

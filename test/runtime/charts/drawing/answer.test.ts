@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { ChartModel, ChartPoint, SeriesChartModel } from '../../../../runtime/api/report.ts';
 import { answerOf } from '../../../../runtime/charts/drawing/answer.ts';
+import { itLong } from '../../../size.ts';
 
 const axis = (label: string, unit = '') => ({ label, unit, scale: 'linear' as const });
 const MIB = 2 ** 20;
@@ -141,7 +142,7 @@ describe('sentences about random tables with ties', () => {
   const namesIn = (text: string): string[] => text.match(/(?<=`)\w(?=`)/g) ?? [];
   const numbersIn = (text: string, pattern = /\d+(?:\.\d+)?/g): number[] => (text.match(pattern) ?? []).map(Number);
 
-  it('count wins and ties, and give ranges, as the table does', () =>
+  itLong('count wins and ties, and give ranges, as the table does', () =>
     fc.assert(
       fc.property(tables, metrics, fc.boolean(), (table, { y, sign }, isNamed) => {
         const text = answerOf(chart('line', [axis('n'), y], isNamed ? [...'pqrs'] : xs, table));
@@ -177,7 +178,8 @@ describe('sentences about random tables with ties', () => {
         assert.equal(numbersIn(text, /(?<=ties? at )\d/g)[0] ?? 0, ties(''));
       }),
       { numRuns: 500 },
-    ));
+    ),
+  );
 
   it('name a curve only if it is strictly first or best', () =>
     fc.assert(

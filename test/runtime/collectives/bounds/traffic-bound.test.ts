@@ -7,6 +7,7 @@ import { simulateFlow } from '../../../../runtime/engines/flow/simulate-flow.ts'
 import { writeSchedule } from '../../../../runtime/engines/written-schedule.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { hasDefaults, withDefaults } from '../../../../runtime/sdk/testing/with-defaults.ts';
+import { itLong, sample } from '../../../size.ts';
 import { topology } from '../../plugins/topologies/topology.ts';
 
 const SIZE = 2 ** 30;
@@ -26,7 +27,7 @@ describe('the bound from the traffic of a schedule', () => {
     assert(isNear(trafficBound(network, algorithm('direct').build(network, {})), 8 / 8e10));
   });
 
-  it('leaves the counts of the schedule, unless it has stopped early', () => {
+  itLong('leaves the counts of the schedule, unless it has stopped early', () => {
     const network = topology('switched', { nodes: 2, bandwidth: 1e10 });
     for (const [perStep, expected] of [
       [5, 3],
@@ -50,12 +51,15 @@ describe('the bound from the traffic of a schedule', () => {
     assert.equal(trafficBound(network, { nRanks: 2, nChunks: 0, nSteps: 1, stepsPerPhase: 1, emit }), 0);
   });
 
-  for (const [name, values] of [
-    ['h100', { nodes: 2 }],
-    ['mi300x', { nodes: 2 }],
-    ['mesh', { dims: [3, 3], bandwidth: 1e10 }],
-    ['fatTree', { arity: 2, levels: 3, bandwidth: 1e10 }],
-  ] as const) {
+  for (const [name, values] of sample(
+    [
+      ['h100', { nodes: 2 }],
+      ['mi300x', { nodes: 2 }],
+      ['mesh', { dims: [3, 3], bandwidth: 1e10 }],
+      ['fatTree', { arity: 2, levels: 3, bandwidth: 1e10 }],
+    ] as const,
+    2,
+  )) {
     it(`is at most the time of every algorithm on ${name}, in both engines`, () => {
       const machine = builtinCatalog.find('topology', name)!;
       const network = machine.build(withDefaults(machine, values));

@@ -5,6 +5,7 @@ import type { Schedule } from '../../../../runtime/api/schedule.ts';
 import { createStream } from '../../../../runtime/base/random/random-stream.ts';
 import { writeMscclpp } from '../../../../runtime/collectives/msccl/write-mscclpp.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
+import { sample } from '../../../size.ts';
 import { runPlan } from './run-mscclpp.ts';
 
 const PARAMS = { bandwidth: 300e9, latency: 1e-6, interfaces: 0 };
@@ -20,14 +21,17 @@ function scheduleOf(algorithm: string, network: Network, values: object = {}): S
 }
 
 describe('plans of MSCCL++', () => {
-  for (const [algorithm, nodes] of [
-    ['direct', 4],
-    ['ring', 3],
-    // Longer than a thread block.
-    ['ring', 8],
-    ['halvingDoubling', 8],
-    ['doubleBinaryTree', 6],
-  ] as const) {
+  for (const [algorithm, nodes] of sample(
+    [
+      ['direct', 4],
+      ['ring', 3],
+      // Longer than a thread block.
+      ['ring', 8],
+      ['halvingDoubling', 8],
+      ['doubleBinaryTree', 6],
+    ] as const,
+    2,
+  )) {
     it(`add all contributions once with ${algorithm} on ${nodes} GPUs, also while others are still at the run before`, () => {
       const network = networkOf(nodes);
       const written = writeMscclpp(scheduleOf(algorithm, network), network.shape, algorithm);

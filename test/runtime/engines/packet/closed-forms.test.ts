@@ -6,6 +6,7 @@ import { PACKET_DEFAULTS, type PacketOptions } from '../../../../runtime/engines
 import { simulatePacket } from '../../../../runtime/engines/packet/simulate-packet.ts';
 import { writeSchedule } from '../../../../runtime/engines/written-schedule.ts';
 import { buildNetwork } from '../../../../runtime/networks/build/network-builder.ts';
+import { sample } from '../../../size.ts';
 import { buildAlgorithm, buildTopology } from '../../collectives/schedule/built.ts';
 
 const link = { bandwidth: 16e9, latency: 150e-9 };
@@ -32,7 +33,7 @@ const FREE: Partial<PacketOptions> = {
 
 describe('packet engine, closed forms', () => {
   for (const k of [4, 8]) {
-    for (const size of [32 * KiB, 256 * KiB, 2048 * KiB]) {
+    for (const size of sample([32 * KiB, 256 * KiB, 2048 * KiB], 2)) {
       it(`ring on a ${k} x ${k} torus, ${size / KiB} KiB: n - 1 steps of each half and one lookup between them`, () => {
         const n = k * k;
         const chunk = size / n;

@@ -9,7 +9,7 @@ import type { PacketOptions } from '../../../../runtime/engines/packet/options.t
 import type { Optimizations } from '../../../../runtime/engines/packet/packet-carrier.ts';
 import { simulatePacket } from '../../../../runtime/engines/packet/simulate-packet.ts';
 import { writeSchedule } from '../../../../runtime/engines/written-schedule.ts';
-import { cases } from '../../../size.ts';
+import { cases, itLong, sample } from '../../../size.ts';
 import { anyCase, type Case } from '../../collectives/schedule/built.ts';
 import { ANY_OPTIONS } from './any-options.ts';
 import { type AuthorsRow, authorsRows, runRow } from './authors-rows.ts';
@@ -31,7 +31,7 @@ function run({ network, schedule }: Case, size: number, options: Partial<PacketO
 const packets = (row: AuthorsRow, trains: boolean) => runRow(row, { sharing: 'packet' }, { trains });
 
 describe('trains of packets', () => {
-  it('give the same result, to the last bit', () => {
+  itLong('give the same result, to the last bit', () => {
     fc.assert(
       fc.property(anyCase, fc.integer({ min: 0, max: 6000 }), anyOptions, (any, size, options) => {
         assert.deepEqual(run(any, size, options, {}), run(any, size, options, { trains: false }));
@@ -40,7 +40,10 @@ describe('trains of packets', () => {
     );
   });
 
-  for (const row of authorsRows.filter(({ size, nodes }) => size === 32 && nodes <= 32)) {
+  for (const row of sample(
+    authorsRows.filter(({ size, nodes }) => size === 32 && nodes <= 32),
+    5,
+  )) {
     it(`${row.title}: the same cycles`, () => assert.deepEqual(packets(row, true), packets(row, false)));
   }
 

@@ -62,14 +62,14 @@ describe('runs that store their points', () => {
   });
   afterEach(() => rm(folder, { recursive: true, force: true }));
 
-  it('print the same bytes for computed and stored points, with one worker or several', async () => {
+  itLong('print the same bytes for computed and stored points, with one worker or several', async () => {
     const subject = sweep(VALUES.slice(0, 8));
     const expected = await run(subject, { store: null });
     for (const jobs of [1, 2, 1]) assert.equal(await run(subject, { jobs }), expected);
     assert.equal(nStored(), 24);
   });
 
-  it('compute only new values', async () => {
+  itLong('compute only new values', async () => {
     await run(sweep(VALUES.slice(0, 6)));
     const more = sweep([0.005, ...VALUES.slice(0, 8)]);
     assert.equal(await run(more), await run(more, { store: null }));

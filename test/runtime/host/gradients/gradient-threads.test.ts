@@ -7,6 +7,8 @@ import { createPointRunner } from '../../../../runtime/operations/run-point.ts';
 import type { GradientThreads } from '../../../../runtime/operations/train/run-training.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { bundle } from '../../../bundles.ts';
+import { HANG_LIMIT } from '../../../hang-limit.ts';
+import { sample } from '../../../size.ts';
 
 const analyze = createAnalyzer(builtinCatalog, async () => '');
 
@@ -48,7 +50,7 @@ describe('gradients on several threads', () => {
   before(async () => {
     const cores = new Int32Array(new SharedArrayBuffer(4));
     cores[0] = 2;
-    const options = { threadPath: bundle('gradient-thread.cjs'), cores, alone: 0, patience: 10_000 };
+    const options = { threadPath: bundle('gradient-thread.cjs'), cores, alone: 0, patience: HANG_LIMIT };
     const shared = createGradientThreads(options);
     threads = (kind) => (problem, run) => {
       const gradient: typeof problem.gradient = (...args) => {
@@ -64,7 +66,7 @@ describe('gradients on several threads', () => {
     } while (nOwn === 20 * 5);
   });
 
-  for (const training of TRAININGS) {
+  for (const training of sample(TRAININGS, 6)) {
     it(`change nothing: ${training.replace(NETWORK, 'network')}`, async () => {
       assert.equal(await recordOf(training, threads), await recordOf(training));
     });

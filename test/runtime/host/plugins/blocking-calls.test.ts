@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { Worker } from 'node:worker_threads';
 import { createBlockingCalls } from '../../../../runtime/host/plugins/blocking-calls.ts';
+import { HANG_LIMIT } from '../../../hang-limit.ts';
+import { itLong } from '../../../size.ts';
 
 describe('blocking calls', () => {
   /** Runs `script` in a thread for each call, with `call`, `answer(call, text)` and `wake()`. */
@@ -17,10 +19,10 @@ describe('blocking calls', () => {
     return { call, end: () => worker.terminate() };
   };
 
-  it('wait on when they are woken without an answer', async () => {
+  itLong('wait on when they are woken without an answer', async () => {
     const { call, end } = callsOf('wake(); setTimeout(wake, 20); setTimeout(() => answer(call, `answer ${call}`), 60)');
-    assert.equal(call(20_000), 'answer 0');
-    assert.equal(call(20_000), 'answer 1');
+    assert.equal(call(HANG_LIMIT), 'answer 0');
+    assert.equal(call(HANG_LIMIT), 'answer 1');
     await end();
   });
 
@@ -29,7 +31,7 @@ describe('blocking calls', () => {
       "if (call === 0) return; answer(0, 'late'); setTimeout(() => answer(call, 'in time'), 20)",
     );
     assert.equal(call(100), undefined);
-    assert.equal(call(20_000), 'in time');
+    assert.equal(call(HANG_LIMIT), 'in time');
     await end();
   });
 });

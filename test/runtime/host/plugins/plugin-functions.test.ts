@@ -42,22 +42,25 @@ describe('the function of a plugin', () => {
     }),
   );
 
-  itLong('is checked, and is stopped at the time limit', () => {
-    const text = ['scaled(1 s)', 'failing(1)', 'promising(1)', 'endless(1)']
-      .map((call, i) => `let a${i} = ${call}`)
-      .join('\n');
+  itLong('is checked', () => {
+    const text = 'let a = scaled(1 s)\nlet b = failing(1)\nlet c = promising(1)';
     return inFolder({ 'plugin.js': pluginWith(2), 'a.syncline': text }, async ({ call }) => {
       const { code, stdout } = await call(['check', '--plugin', './plugin.js', 'a.syncline']);
       assert.equal(code, 1);
-      for (const message of [
-        /`x` of `scaled`/,
-        /`failing`: threw: no luck/,
-        /must be synchronous/,
-        /`endless`.* longer than/,
-      ])
+      for (const message of [/`x` of `scaled`/, /`failing`: threw: no luck/, /must be synchronous/])
         assert.match(stdout, message);
     });
   });
+
+  itLong('is stopped at the time limit', () =>
+    inFolder({ 'plugin.js': pluginWith(2), 'a.syncline': 'let a = endless(1)' }, async ({ call }) => {
+      const { code, stdout } = await call(['check', '--plugin', './plugin.js', 'a.syncline'], {
+        budgets: { call: 100 },
+      });
+      assert.equal(code, 1);
+      assert.match(stdout, /`endless`.* longer than/);
+    }),
+  );
 
   const params = [
     { name: 'list', takes: 'numbers', doc: 'Numbers.' },

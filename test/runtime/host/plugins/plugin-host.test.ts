@@ -17,13 +17,13 @@ describe('plugins in separate processes', () => {
   // Builds bundles, and starts one process per plugin.
   const cutOff: FaultData[] = [];
   let host: PluginHost;
-  /** Kills a plugin after 0.6 s. */
+  /** Kills a plugin after 0.6 s. Only calls that never end use it. */
   let strict: PluginHost;
   let folder: string;
 
   before(() => {
     const onCutOff = (_: unknown, fault: FaultData) => cutOff.push(fault);
-    host = hostFromBundles({ budgets: { call: 50_000 }, onCutOff });
+    host = hostFromBundles({ onCutOff });
     strict = hostFromBundles({ budgets: { call: 600 }, onCutOff });
     folder = mkdtempSync(path.join(tmpdir(), 'syncline-plugins-'));
     cpSync('test/fixtures/plugins', folder, { recursive: true });
@@ -58,7 +58,7 @@ describe('plugins in separate processes', () => {
     plugin.close();
   });
 
-  it('say which arguments have no effect in an experiment', async () => {
+  itLong('say which arguments have no effect in an experiment', async () => {
     const plugin = await written(
       `import { defineSchedule, unusedIf } from 'syncline/plugin';
       const late = defineSchedule({
@@ -85,34 +85,37 @@ describe('plugins in separate processes', () => {
     plugin.close();
   });
 
-  it('report a call that fails, returns invalid data or takes too long, with plugin and reason; the check continues', async () => {
-    const expected: Readonly<Record<number, RegExp>> = {
-      2: /^plugin `.\/hostile.mjs`: `shape` of `trap`: threw: odd \(at .*hostile.mjs:4\)$/,
-      3: /^plugin `.\/hostile.mjs`: `shape` of `trap`: it took longer than 0.6 s$/,
-      4: /expected a non-negative integer in `nRanks`, found NaN$/,
-      6: /expected a shape, found nothing$/,
-      7: /what it gave back must be data: .*could not be cloned/,
-      8: /expected an answer of at most 8 MB, found 20 MB$/,
-      9: /it ended its process with exit code 3$/,
-      11: /it needs more than 256 MB of memory$|it took longer than 0.6 s$/,
-    };
-    const patient = await host.open(fixture('hostile.mjs'));
-    for (const [nodes, message] of Object.entries(expected)) {
-      const isEndless = ['3', '11'].includes(nodes);
-      const plugin = isEndless ? await strict.open(fixture('hostile.mjs')) : patient;
-      const trap = topology(plugin, 'trap');
-      assert.throws(() => trap.shape({ nodes: Number(nodes) } as never), { message }, nodes);
-      const isGone = cutOff.splice(0).length > 0;
-      assert.equal(isGone, ['3', '9', '11'].includes(nodes), nodes);
-      const next = 100 + Number(nodes);
-      if (isGone) assert.throws(() => trap.shape({ nodes: next } as never), /the plugin was stopped: it /);
-      else assert.equal(trap.shape({ nodes: next } as never).nRanks, next);
-      if (isEndless) plugin.close();
-    }
-    patient.close();
-  });
+  itLong(
+    'report a call that fails, returns invalid data or takes too long, with plugin and reason; the check continues',
+    async () => {
+      const expected: Readonly<Record<number, RegExp>> = {
+        2: /^plugin `.\/hostile.mjs`: `shape` of `trap`: threw: odd \(at .*hostile.mjs:4\)$/,
+        3: /^plugin `.\/hostile.mjs`: `shape` of `trap`: it took longer than 0.6 s$/,
+        4: /expected a non-negative integer in `nRanks`, found NaN$/,
+        6: /expected a shape, found nothing$/,
+        7: /what it gave back must be data: .*could not be cloned/,
+        8: /expected an answer of at most 8 MB, found 20 MB$/,
+        9: /it ended its process with exit code 3$/,
+        11: /it needs more than 256 MB of memory$|it took longer than 0.6 s$/,
+      };
+      const patient = await host.open(fixture('hostile.mjs'));
+      for (const [nodes, message] of Object.entries(expected)) {
+        const isEndless = ['3', '11'].includes(nodes);
+        const plugin = isEndless ? await strict.open(fixture('hostile.mjs')) : patient;
+        const trap = topology(plugin, 'trap');
+        assert.throws(() => trap.shape({ nodes: Number(nodes) } as never), { message }, nodes);
+        const isGone = cutOff.splice(0).length > 0;
+        assert.equal(isGone, ['3', '9', '11'].includes(nodes), nodes);
+        const next = 100 + Number(nodes);
+        if (isGone) assert.throws(() => trap.shape({ nodes: next } as never), /the plugin was stopped: it /);
+        else assert.equal(trap.shape({ nodes: next } as never).nRanks, next);
+        if (isEndless) plugin.close();
+      }
+      patient.close();
+    },
+  );
 
-  it('report exceptions as findings while files are checked', async () => {
+  itLong('report exceptions as findings while files are checked', async () => {
     const plugin = await host.open(fixture('hostile.mjs'));
     const trap = withFaultsAsFindings(topology(plugin, 'trap')) as TopologyDescriptor;
     const [{ code, message }] = trap.check?.({ nodes: 2 } as never) ?? [];
@@ -125,7 +128,7 @@ describe('plugins in separate processes', () => {
     plugin.close();
   });
 
-  it('send the transfers of a schedule for the proof', async () => {
+  itLong('send the transfers of a schedule for the proof', async () => {
     const plugin = await host.open(fixture('hostile.mjs'));
     const kinds = plugin.kinds as readonly AnyDescriptor[];
     const network = topology(plugin, 'late').build({ nodes: 8 } as never);
@@ -164,12 +167,12 @@ describe('plugins in separate processes', () => {
     }
   });
 
-  it('report the line of the plugin that failed', async () => {
+  itLong('report the line of the plugin that failed', async () => {
     const { fault } = await written('type A = 1;\n\nnull.x;\n', 'broken.ts');
     assert.deepEqual([fault?.at?.url, fault?.at?.line], [pathToFileURL(path.join(folder, 'broken.ts')).href, 3]);
   });
 
-  it('are stopped if loading takes too long, or if a description is too large', async () => {
+  itLong('are stopped if loading takes too long, or if a description is too large', async () => {
     const quick = hostFromBundles({ budgets: { load: 200 } });
     writeFileSync(path.join(folder, 'loop.ts'), 'for (;;);');
     const large = `const doc = 'x'.repeat(2 ** 20); export default { apiVersion: 1, kinds: [1, 2, 3, 4].map((n) => ({ category: 'topology', name: 'k' + n, summary: '', doc: doc + n, cites: [], params: {}, examples: [], shape: () => 0, build: () => 0 })) };`;

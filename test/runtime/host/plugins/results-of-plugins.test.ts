@@ -31,8 +31,7 @@ const subject = (charts: readonly Chart[], mode = 0): Experiment => {
   };
 };
 
-/** `callSeconds` is large, because a busy machine may delay calls. */
-async function run(whole: Experiment, callSeconds = 50): Promise<RunRecord[]> {
+async function run(whole: Experiment, callSeconds?: number): Promise<RunRecord[]> {
   const records: RunRecord[] = [];
   const plan = { version: PLAN_VERSION, experiments: [whole] } as const;
   await startRun(
@@ -45,7 +44,7 @@ async function run(whole: Experiment, callSeconds = 50): Promise<RunRecord[]> {
 describe('metrics and charts of plugins', () => {
   // Builds bundles and starts processes.
 
-  it('are computed in the run, and can be read like built-in ones', async () => {
+  itLong('are computed in the run, and can be read like built-in ones', async () => {
     const whole = subject([chart(0)]);
     const records = await run(whole);
     const { rows, charts } = createReport(whole, records);
@@ -65,8 +64,8 @@ describe('metrics and charts of plugins', () => {
   });
 
   itLong('that fail do not affect others, and are named in the message', async () => {
-    const whole = subject([1, 3, 4, 5, 6, 0, 2].map(chart));
-    const records = await run(whole, 1);
+    const whole = subject([1, 3, 4, 5, 6, 0].map(chart));
+    const records = await run(whole);
     assert.equal(records.at(-1)?.type, 'end');
     const said = records.flatMap((record) => (record.type === 'chart' ? [record.message] : []));
     const at = 'plugin `./crooked.mjs`: `build` of `crookedChart`:';
@@ -76,11 +75,18 @@ describe('metrics and charts of plugins', () => {
     assert.match(said[3] ?? '', /expected .*`kind`/);
     assert.match(said[4] ?? '', /expected at most 200000 points, found 300000/);
     assert.equal(said[5], undefined);
-    assert.match(said[6] ?? '', /took longer than 1 s/);
     assert.equal(createReport(whole, records).failures.length, 0);
   });
 
-  it('fail their points if a metric fails', async () => {
+  itLong('that never end are stopped, and the results stay', async () => {
+    const whole = subject([chart(2)]);
+    const records = await run(whole, 1);
+    assert.equal(records.at(-1)?.type, 'end');
+    assert.match(records.find((record) => record.type === 'chart')?.message ?? '', /took longer than 1 s/);
+    assert.equal(createReport(whole, records).failures.length, 0);
+  });
+
+  itLong('fail their points if a metric fails', async () => {
     const failures = async (mode: number) =>
       createReport(subject([], mode), await run(subject([], mode))).failures.map(({ code, message }) => [
         code,

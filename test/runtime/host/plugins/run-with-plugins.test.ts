@@ -18,7 +18,7 @@ const onTopology = (topology: string, nodes: readonly number[], algorithm = 'rin
 /** s; limit for calls that never return. Others have much more, because a busy machine may delay them. */
 const LIMIT = 1;
 
-async function run(subject: Experiment, module: string, callSeconds = 50, jobs = 1): Promise<RunRecord[]> {
+async function run(subject: Experiment, module: string, callSeconds?: number, jobs = 1): Promise<RunRecord[]> {
   const records: RunRecord[] = [];
   const plan = { version: PLAN_VERSION, experiments: [subject] } as const;
   await startRun(
@@ -37,7 +37,7 @@ const messages = (records: readonly RunRecord[]): (string | undefined)[] =>
 describe('a run with plugins', () => {
   // Builds bundles and starts processes.
 
-  it('uses their kinds', async () => {
+  itLong('uses their kinds', async () => {
     const values = { nodes: name('n'), bandwidth: literal(1e9), latency: literal(0) };
     const topology = kind('topology', 'star', 'star', values);
     const star = experiment({ run: allReduce({ topology, size: literal(1e6) }), axes: [numbersAxis('n', [2, 4])] });
@@ -66,7 +66,7 @@ describe('a run with plugins', () => {
     );
   });
 
-  it('names a plugin that exceeds the largest size of a table', async () => {
+  itLong('names a plugin that exceeds the largest size of a table', async () => {
     const [found] = messages(await run(onTopology('late', [10]), 'hostile.mjs'));
     assert.equal(
       found,
@@ -81,7 +81,7 @@ describe('a run with plugins', () => {
     assert.equal(endless, 'plugin `./hostile.mjs`: `emit` of `endless` took longer than 1 s');
   });
 
-  it('reports at every point why a plugin could not be loaded', async () => {
+  itLong('reports at every point why a plugin could not be loaded', async () => {
     const [message] = messages(await run(onTopology('trap', [10]), 'nowhere.ts'));
     assert.equal(message, 'expected a known topology, found `trap`; plugin `./nowhere.ts`: there is no such module');
   });

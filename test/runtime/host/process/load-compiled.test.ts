@@ -74,7 +74,7 @@ describe('a bundle with a cache of compiled code', () => {
     assert(again.equals(both));
   });
 
-  it('has a file for each installation, and removes very old ones', () => {
+  itLong('has a file for each installation, and removes very old ones', () => {
     const other = path.join(folder, 'other');
     for (const name of ['runner', 'engine', 'worker', 'pool-worker'])
       cpSync(bundle(`${name}.cjs`), path.join(other, `${name}.cjs`));
@@ -102,7 +102,7 @@ describe('a bundle with a cache of compiled code', () => {
     }
   });
 
-  it('is loaded without a cache if the folder is not writable', () => {
+  itLong('is loaded without a cache if the folder is not writable', () => {
     const first = run('off');
     const file = path.join(folder, 'file');
     writeFileSync(file, '');

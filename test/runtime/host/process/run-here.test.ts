@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { setTimeout } from 'node:timers/promises';
 import { type Experiment, type ExperimentPlan, PLAN_VERSION } from '../../../../runtime/api/plan.ts';
 import type { RunRecord } from '../../../../runtime/api/run.ts';
 import { type OpenStore, openStore } from '../../../../runtime/host/cache/open-store.ts';
@@ -12,6 +11,7 @@ import type { RunRequest } from '../../../../runtime/host/process/run-request.ts
 import type { RunEnd, Runner } from '../../../../runtime/host/process/start-run.ts';
 import { runExperiment } from '../../../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
+import { itLong } from '../../../size.ts';
 import {
   allReduce,
   experiment,
@@ -29,7 +29,13 @@ const SWEEP = experiment({
 /** Several minutes of work. */
 const LONG = experiment({ run: train({ stop: { form: 'steps', count: literal(5e9) } }) });
 
-async function run(subject: Experiment, placement: Placement, more: Partial<RunRequest> = {}, now = () => 0) {
+async function run(
+  subject: Experiment,
+  placement: Placement,
+  more: Partial<RunRequest> = {},
+  now = () => 0,
+  onProgress = () => {},
+) {
   const asked: string[] = [];
   const apart: Runner = {
     run: async ({ experiment: asks }): Promise<RunEnd> => {
@@ -54,7 +60,10 @@ async function run(subject: Experiment, placement: Placement, more: Partial<RunR
   const options = { placementOf: () => placement, clock: { now }, openStore: opened };
   const end = await runHereIfShort(apart, options).run(request, {
     onRecord: (each) => records.push(each),
-    onUnderway: ({ runs }) => fractions.push(runs),
+    onUnderway({ runs }) {
+      fractions.push(runs);
+      if (fractions.length === 1) onProgress();
+    },
   });
   return { end, records, isApart: asked.length > 0, nKept, fractions };
 }
@@ -71,7 +80,7 @@ describe('a run in the current process', () => {
     assert.ok((await run(SWEEP, 'quick', { plugins: [{ module: './a.ts', from: 'file:///' }] })).isApart);
   });
 
-  it('ends there if it takes longer than estimated, and reports its progress', async () => {
+  itLong('ends there if it takes longer than estimated, and reports its progress', async () => {
     const steps = experiment({ run: train({ stop: { form: 'steps', count: literal(1000) } }) });
     const expected = [...runExperiment(steps, builtinCatalog)];
     // A machine on which a minute passes between any two readings of the clock.
@@ -115,11 +124,9 @@ describe('a run in the current process', () => {
 
   it('ends at Ctrl-C while the thread is busy', async function () {
     if (process.platform === 'win32') this.skip();
-    const { spawn } = await import('node:child_process');
-    const killer = spawn('sh', ['-c', `sleep 0.7; kill -INT ${process.pid}`]);
-    await setTimeout(50);
-    const { end, records } = await run(LONG, 'quick');
-    killer.kill();
+    let minutes = 0;
+    const interrupt = (): void => void process.kill(process.pid, 'SIGINT');
+    const { end, records } = await run(LONG, 'quick', {}, () => 60_000 * minutes++, interrupt);
     assert.equal(end, 'cancelled');
     assert.deepEqual(
       records.map(({ type }) => type),

@@ -9,6 +9,7 @@ import { createRunner, RunCrash, type StartRunOptions, startRun } from '../../..
 import { runExperiment } from '../../../../runtime/operations/run-experiment.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { bundle } from '../../../bundles.ts';
+import { itLong } from '../../../size.ts';
 import {
   allReduce,
   experiment,
@@ -61,20 +62,20 @@ function childrenOf(pid: number): number[] {
 const processes = (): number[] => (process.platform === 'linux' ? childrenOf(process.pid) : []);
 
 describe('a run in its own process', () => {
-  it('returns a record for every point, also for failures', async () => {
+  itLong('returns a record for every point, also for failures', async () => {
     const { records, end } = await run(requestOf(SWEEP));
     assert.equal(end, 'finished');
     assert.deepEqual(records, [...runExperiment(SWEEP, builtinCatalog)]);
   });
 
-  it('returns the same records with several workers', async () => {
+  itLong('returns the same records with several workers', async () => {
     const sweep = experiment({ ...SWEEP, axes: [numbersAxis('n', [2, 0, 4, 8, 3, 5])] });
     const { records, end } = await run({ ...requestOf(sweep), jobs: 2 });
     assert.equal(end, 'finished');
     assert.deepEqual(records, [...runExperiment(sweep, builtinCatalog)]);
   });
 
-  it('ends with its workers when it is cancelled', async function () {
+  itLong('ends with its workers when it is cancelled', async function () {
     // Processes and threads are only listed on Linux.
     if (process.platform !== 'linux') this.skip();
     const abort = new AbortController();
@@ -96,7 +97,7 @@ describe('a run in its own process', () => {
     while (started.some(isAlive)) await setTimeout(10);
   });
 
-  it('ends when it is cancelled, and keeps its records', async () => {
+  itLong('ends when it is cancelled, and keeps its records', async () => {
     const abort = new AbortController();
     const records: RunRecord[] = [];
     const { end } = await run(requestOf(LONG), {
@@ -118,7 +119,7 @@ describe('a run in its own process', () => {
     assert.deepEqual([end, records], ['cancelled', []]);
   });
 
-  it('uses the process of the previous run, or a new one after a crash', async () => {
+  itLong('uses the process of the previous run, or a new one after a crash', async () => {
     const runner = createRunner({ runnerPath: RUNNER, execArgv: [] });
     const records: RunRecord[] = [];
     const start = (request: RunRequest) => runner.run(request, { onRecord: (record) => records.push(record) });
@@ -138,7 +139,7 @@ describe('a run in its own process', () => {
     assert.deepEqual(own(), []);
   });
 
-  it('is rejected with the message of the runner', async () => {
+  itLong('is rejected with the message of the runner', async () => {
     await assert.rejects(
       run({ ...requestOf(SWEEP), experiment: 'other' }),
       new RunCrash('expected an experiment of the plan, found `other`; there are `sample`'),
@@ -147,7 +148,7 @@ describe('a run in its own process', () => {
     await assert.rejects(run(requestOf(repeated)), new RunCrash('expected different values of `n`, found `1` twice'));
   });
 
-  it('reports the reason of a crash in one sentence', async () => {
+  itLong('reports the reason of a crash in one sentence', async () => {
     const crashing = path.resolve('test/runtime/host/process/crashing-runner.cjs');
     await assert.rejects(
       run(requestOf(SWEEP), { runnerPath: crashing, execArgv: [] }),
@@ -171,7 +172,7 @@ describe('the progress of long trainings in another process', () => {
     ['its main thread', 1, 1],
     ['worker threads', 4, 2],
   ] as const) {
-    it(`arrives from ${where} before the first run has ended`, async () => {
+    itLong(`arrives from ${where} before the first run has ended`, async () => {
       const abort = new AbortController();
       const fractions: number[] = [];
       const onUnderway: StartRunOptions['onUnderway'] = ({ runs }) => {

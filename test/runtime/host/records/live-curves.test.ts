@@ -17,7 +17,7 @@ import { builtinCatalog, createCatalog } from '../../../../runtime/plugins/catal
 import { createReport } from '../../../../runtime/report/create-report.ts';
 import { onStepProgress } from '../../../../runtime/training/loop/step-progress.ts';
 import { analyze } from '../../../language/marks.ts';
-import { sample } from '../../../size.ts';
+import { itLong, sample } from '../../../size.ts';
 
 const HEAVY = `optimizer heavy(lr: positive) {
   state m = 0
@@ -97,7 +97,7 @@ describe('a training that is watched', () => {
     assert.deepEqual(watch(experiment, undefined, catalog).records, [...recordsOf(experiment, catalog)]);
   });
 
-  it('has the same records as without a watcher, with any optimizer and problem', async () => {
+  itLong('has the same records as without a watcher, with any optimizer and problem', async () => {
     const examplesOf = (category: string): string[] =>
       builtinCatalog.kinds.filter((kind) => kind.category === category).map(({ examples }) => examples[0]);
     const team = 'across workers(4, computeTime: exponential(1 s)) on ring(4, bandwidth: 1 GB/s)';
@@ -121,7 +121,7 @@ describe('a training that is watched', () => {
     assert.ok(nPreviewed >= tried.length / 2, `${nPreviewed} of ${tried.length}`);
   });
 
-  it('sends a bounded number of samples, while its trace stays whole', async () => {
+  itLong('sends a bounded number of samples, while its trace stays whole', async () => {
     for (const more of ['', 'measure trace(every: 1)']) {
       const { seen, records } = watch(
         (await planOf(`train quadratic([1]) with sgd(lr: 0.001) for 420 steps\n${more}`))!,

@@ -59,7 +59,7 @@ describe('an experiment on several workers', () => {
     );
   });
 
-  it('starts with the ends of its axes for a reader who takes runs as they finish, also in a shard', async () => {
+  itLong('starts with the ends of its axes for a reader who takes runs as they finish, also in a shard', async () => {
     const subject = experiment({ axes: [numbersAxis('n', range(40))] });
     const pointsOf = async (options: Partial<WorkersOptions>) =>
       decodeRecords(await textOf(subject, { jobs: 1, asFinished: true, ...options })).flatMap((record) =>
@@ -78,7 +78,7 @@ describe('an experiment on several workers', () => {
     );
   });
 
-  it('gives the same bytes for any number of workers and for a single thread', async () => {
+  itLong('gives the same bytes for any number of workers and for a single thread', async () => {
     const sizes = numbersAxis('size', [1, 3, 65536, 2 ** 20], 'B');
     const subjects: readonly Experiment[] = [
       experiment({ run: allReduce({ size: name('size'), topology: ringTopology(name('n')) }), axes: [sizes, NODES] }),
@@ -102,7 +102,7 @@ describe('an experiment on several workers', () => {
     }
   });
 
-  it('stops its threads when its output is no longer read', async () => {
+  itLong('stops its threads when its output is no longer read', async () => {
     // Many points, so that the run is not finished when the first one arrives.
     const subject = experiment({ axes: [numbersAxis('n', range(5000))] });
     const countPorts = () => process.getActiveResourcesInfo().filter((resource) => resource === 'MessagePort').length;
@@ -116,7 +116,7 @@ describe('an experiment on several workers', () => {
     while (countPorts() > before) await setTimeout(10);
   });
 
-  it('fails if no worker can start', async () => {
+  itLong('fails if no worker can start', async () => {
     const subject = experiment({ axes: [numbersAxis('n', range(200))] });
     const workerPath = path.resolve('dist/no-such-worker.cjs');
     await assert.rejects(textOf(subject, { workerPath }), new Error('no worker thread is left to run the points'));

@@ -48,7 +48,7 @@ describe('default routes', () => {
     near(await timeOf('alltoall 16 GB on leafSpine(4, 4, 4, 1 GB/s, planes: 4) using direct'), 4, 0.01);
   });
 
-  it('are named where messages have several shortest paths', async () => {
+  itLong('are named where messages have several shortest paths', async () => {
     const notesOf = async (line: string) => (await ran(line)).notes;
     assert.match(await notesOf('allreduce 1 GB on pod using ring'), /fixed routes.*`routes ecmp`/);
     assert.match(await notesOf('allreduce resnet50 on pod using ring'), /fixed routes/);
@@ -115,13 +115,13 @@ describe('routes', () => {
     near(await timeOf(line, 'routes inTurn'), 1);
   });
 
-  it('with one path each run in every engine', async () => {
+  itLong('with one path each run in every engine', async () => {
     const line = 'sendrecv [(r, (r + 4) mod 16, 64 kB) for r in 0 ..< 16] on pod using direct';
     const { times } = await ran(line, 'routes ecmp', 'fidelity engine', 'vary engine = [flow, analytic, packet]');
     assert(times.length === 3 && times.every((time) => time > 127e-6), String(times));
   });
 
-  it('reach nccl, the steps of workloads and trainings', async () => {
+  itLong('reach nccl, the steps of workloads and trainings', async () => {
     const machine = 'a100(nodes: 8, nodesPerUnit: 2)';
     const routed = ['routes how', 'vary how = [spray, inOrder]'];
     const metricOf = async (line: string, name: string) =>
@@ -142,7 +142,7 @@ describe('routes', () => {
     assert.match(notes, /nodesPerUnit/);
   });
 
-  it('let `best` choose one algorithm for all seeds', async () => {
+  itLong('let `best` choose one algorithm for all seeds', async () => {
     const { runs } = await ran(
       'allreduce 1 MB on leafSpine(2, 2, 2, 1 GB/s, 1 us) using best',
       'routes ecmp',
@@ -154,7 +154,7 @@ describe('routes', () => {
 });
 
 describe('a fabric without anything that happens on it', () => {
-  it('has the times of the flow engine', async () => {
+  itLong('has the times of the flow engine', async () => {
     const networks = [
       'leafSpine(2, 4, 3, 1 GB/s, 2 us)',
       'torus(2, 4, bandwidth: 1 GB/s, latency: 1 us, interfaces: 1)',

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { pointMessages } from '../../../../runtime/operations/collective/point-messages.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
+import { itLong, sample } from '../../../size.ts';
 import { resultOf, specOf, timeOfLine } from './timed-text.ts';
 
 const TORUS = 'torus(4, 4, bandwidth: 16 GB/s)';
@@ -9,24 +10,27 @@ const ROUND_ROBIN = '[8 * (r mod 2) + r div 2 for r in 0 ..< 16]';
 const resultOfLine = async (lines: string) => resultOf(await specOf(lines));
 
 describe('placed jobs', () => {
-  for (const [placement, machine, algorithm, collective = 'allreduce'] of [
-    ['mi300x(1), [0, 1]', 'mi300x(1, gpus: 2)', 'nccl'],
-    ['mi300x(2), [9, 11, 12, 15]', 'mi300x(1, gpus: 4)', 'nccl', 'allgather'],
-    ['mi300x(2), [0, 8, 1, 9]', 'mi300x(2, gpus: 2)', 'nccl'],
-    ['mi300x(1), [5, 2]', 'mi300x(1, gpus: 2)', 'treePacking'],
-    ['mi300x(1), [5, 2, 3]', 'mi300x(1, gpus: 3)', 'best'],
-    [`h100(2), ${ROUND_ROBIN}`, 'h100(2)', 'nccl'],
-    [`h100(4), ${ROUND_ROBIN}`, 'h100(2)', 'nccl', 'alltoall'],
-    ['h100(4), [8 + r for r in 0 ..< 16]', 'h100(2)', 'nccl'],
-    ['h100(2), [12, 13, 14, 15]', 'h100(1, gpus: 4)', 'nccl'],
-    ['placed(mi300x(1), [4, 5, 6]), [0, 2]', 'mi300x(1, gpus: 2)', 'nccl'],
-    ['placed(h100(2), [0, 8, 1, 9, 2]), [0, 1, 2, 3]', 'h100(2, gpus: 2)', 'nccl'],
-    ['h100(2), [3, 11]', 'h100(2, gpus: 1)', 'nccl'],
-    [`${TORUS}, [r for r in 0 ..< 16]`, TORUS, 'ring2d'],
-    [`${TORUS}, [r for r in 0 ..< 16]`, TORUS, 'multitree'],
-    [`${TORUS}, [5, 6, 9, 10]`, 'mesh(2, 2, bandwidth: 16 GB/s)', 'ring2d'],
-    [`${TORUS}, [5, 6, 9, 10]`, 'mesh(2, 2, bandwidth: 16 GB/s)', 'nccl'],
-  ]) {
+  for (const [placement, machine, algorithm, collective = 'allreduce'] of sample(
+    [
+      ['mi300x(1), [0, 1]', 'mi300x(1, gpus: 2)', 'nccl'],
+      ['mi300x(2), [9, 11, 12, 15]', 'mi300x(1, gpus: 4)', 'nccl', 'allgather'],
+      ['mi300x(2), [0, 8, 1, 9]', 'mi300x(2, gpus: 2)', 'nccl'],
+      ['mi300x(1), [5, 2]', 'mi300x(1, gpus: 2)', 'treePacking'],
+      ['mi300x(1), [5, 2, 3]', 'mi300x(1, gpus: 3)', 'best'],
+      [`h100(2), ${ROUND_ROBIN}`, 'h100(2)', 'nccl'],
+      [`h100(4), ${ROUND_ROBIN}`, 'h100(2)', 'nccl', 'alltoall'],
+      ['h100(4), [8 + r for r in 0 ..< 16]', 'h100(2)', 'nccl'],
+      ['h100(2), [12, 13, 14, 15]', 'h100(1, gpus: 4)', 'nccl'],
+      ['placed(mi300x(1), [4, 5, 6]), [0, 2]', 'mi300x(1, gpus: 2)', 'nccl'],
+      ['placed(h100(2), [0, 8, 1, 9, 2]), [0, 1, 2, 3]', 'h100(2, gpus: 2)', 'nccl'],
+      ['h100(2), [3, 11]', 'h100(2, gpus: 1)', 'nccl'],
+      [`${TORUS}, [r for r in 0 ..< 16]`, TORUS, 'ring2d'],
+      [`${TORUS}, [r for r in 0 ..< 16]`, TORUS, 'multitree'],
+      [`${TORUS}, [5, 6, 9, 10]`, 'mesh(2, 2, bandwidth: 16 GB/s)', 'ring2d'],
+      [`${TORUS}, [5, 6, 9, 10]`, 'mesh(2, 2, bandwidth: 16 GB/s)', 'nccl'],
+    ],
+    2,
+  )) {
     it(`${collective} using ${algorithm} on ${placement} takes as long as on ${machine}`, async () => {
       const spec = await specOf(`${collective} 1 GiB on placed(${placement}) using ${algorithm}`);
       const { time } = resultOf(spec);
@@ -48,7 +52,7 @@ describe('placed jobs', () => {
     assert.ok(resultOf(spec).time >= 2 ** 30 / 50e9);
   });
 
-  it('avoid a broken cable only through their own GPUs', async () => {
+  itLong('avoid a broken cable only through their own GPUs', async () => {
     const broken = 'weakLink(placed(mi300x(1), [0, 1, 2]), 0, 1, 0)';
     const time = await timeOfLine(`allreduce 1 GB on ${broken} using treePacking`);
     // Rank 0 has one cable left, which must carry its whole buffer.

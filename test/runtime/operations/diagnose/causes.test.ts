@@ -4,6 +4,7 @@ import type { Change } from '../../../../runtime/nccl/diagnosis/curve.ts';
 import { diagnose } from '../../../../runtime/nccl/diagnosis/diagnose.ts';
 import { factsOf } from '../../../../runtime/nccl/facts/read-facts.ts';
 import { CAUSES } from '../../../../runtime/plugins/causes.ts';
+import { sample } from '../../../size.ts';
 import { machineNamed, publishedCurves } from '../../nccl/model/published.ts';
 import { writeLog } from '../../nccl/model/write-log.ts';
 import { diagnoseText } from './diagnose-text.ts';
@@ -47,7 +48,7 @@ async function diagnosisOf(on: string, change: Change, info: readonly string[] =
 }
 
 describe('the causes of slow collectives', () => {
-  for (const [cause, on, change, info] of FAULTS) {
+  for (const [cause, on, change, info] of sample(FAULTS, 3)) {
     it(`are found first: ${cause}`, async () => {
       const { verdict, suspects } = await diagnosisOf(on, change, info);
       assert.notEqual(verdict, 'asExpected');

@@ -60,7 +60,7 @@ describe('`linkBytes` of a training', () => {
     ['pairs', 'using ring'],
     ['shifting', 'using ring'],
   ];
-  for (const [method, using, workers] of sample(RUNS, 4)) {
+  for (const [method, using, workers] of sample(RUNS, 8)) {
     it(`counts each byte of ${method}${workers ?? ''} ${using} on two host links`, async () => {
       for (const network of ['sites', 'star', 'linkFault(star, from: 1, to: 4, speed: 0.1, after: 2 s)']) {
         const { metrics } = await run(method, `${network} ${using} for 8 steps`, workers);

@@ -55,7 +55,7 @@ describe('the steps of a number of epochs', () => {
     'across workers(4, delay: fixed(2))',
   ];
   const optimizers = builtinCatalog.kinds.filter(({ category }) => category === 'optimizer');
-  for (const { name, examples } of sample(optimizers, 6)) {
+  for (const { name, examples } of sample(optimizers, 18)) {
     it(`are known before the run with ${name}, or are not claimed`, async () => {
       for (const [i, problem] of PROBLEMS.entries()) {
         for (const team of name === 'sgd' || name === 'localSgd' ? TEAMS : [TEAMS[i % 3]]) {

@@ -59,7 +59,7 @@ describe('best', () => {
     ['pod', SUPERPOD],
   ]) {
     for (const word of sample(WORDS, 3)) {
-      it(`comes within 3 % of the lower bound of a large ${word} on ${name}`, async () => {
+      itLong(`comes within 3 % of the lower bound of a large ${word} on ${name}`, async () => {
         const experiment = await anyExperimentOf(
           `${declaration}\nexperiment e { ${word} 1 GiB on ${name} using best }`,
         );
@@ -106,7 +106,7 @@ describe('best', () => {
     ],
     3,
   )) {
-    it(`finds a number of chunks as fast as ${other} for ${line}, and names it`, async () => {
+    itLong(`finds a number of chunks as fast as ${other} for ${line}, and names it`, async () => {
       const recordOf = async (algorithm: string) => {
         const experiment = await anyExperimentOf(`experiment e { ${line} using ${algorithm} }`);
         const record = createExperimentRun(experiment, builtinCatalog).recordAt(0);

@@ -36,7 +36,7 @@ const pod = (inNetworkReduction: boolean) =>
   });
 
 describe('selection of an algorithm as in NCCL', () => {
-  it('is within 10 % of published times from 64 KiB on, with published link speeds (geometric mean)', () => {
+  itLong('is within 10 % of published times from 64 KiB on, with published link speeds (geometric mean)', () => {
     const error = geometricMeanError(publishedRows.map((row) => ncclTime(row).time / row.measured));
     assert(error < 0.1, `found ${error}`);
   });
@@ -85,7 +85,7 @@ describe('selection of an algorithm as in NCCL', () => {
 });
 
 describe('the fastest algorithm of the catalog', () => {
-  it('has the time of the fastest algorithm, and its name', () => {
+  itLong('has the time of the fastest algorithm, and its name', () => {
     const algorithms = builtinCatalog.kinds.filter(
       (kind): kind is AlgorithmDescriptor => kind.category === 'algorithm' && hasDefaults(kind),
     );

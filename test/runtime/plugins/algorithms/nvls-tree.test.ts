@@ -1,18 +1,22 @@
 import assert from 'node:assert/strict';
 import { proveAllReduce } from '../../../../runtime/collectives/proof/prove.ts';
 import { simulateAnalytic } from '../../../../runtime/engines/analytic.ts';
+import { sample } from '../../../size.ts';
 import { buildAlgorithm, buildTopology } from '../../collectives/schedule/built.ts';
 
 const GB = 1e9;
 const S = 2 ** 30;
 
 describe('reduction in the switches of a node, and trees between nodes', () => {
-  for (const [nodes, card, factor] of [
-    [2, 50, 1],
-    [2, 400, 1],
-    [4, 50, 2],
-    [8, 50, 2],
-  ]) {
+  for (const [nodes, card, factor] of sample(
+    [
+      [2, 50, 1],
+      [2, 400, 1],
+      [4, 50, 2],
+      [8, 50, 2],
+    ],
+    3,
+  )) {
     it(`takes the time of its formula on ${nodes} nodes with cards of ${card} GB/s`, () => {
       const speeds = { bandwidth: 450 * GB, networkBandwidth: card * GB, inNetworkReduction: true };
       const network = buildTopology('superpod', { nodes, ...speeds });

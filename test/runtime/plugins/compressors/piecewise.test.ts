@@ -4,6 +4,7 @@ import type { BoundKind, BoundValue, Category, TopologyDescriptor } from '../../
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { startTraining, type TrainingParts } from '../../../../runtime/training/loop/start-training.ts';
 import { graphOf } from '../../../../runtime/training/methods/gossip/graph-of.ts';
+import { sample } from '../../../size.ts';
 import { runText } from '../../operations/run-text.ts';
 import { bound } from '../with-defaults.ts';
 
@@ -17,13 +18,16 @@ const lossOf = async (rule: string, compressor: string, network: string, steps: 
 
 describe('piecewise compressors', () => {
   const CHANGED = 'piecewise(at: [20], values: [uncompressed, topK(10%)])';
-  for (const [rule, network] of [
-    ['sgd(lr: 0.1)', 'switched(4, bandwidth: 1 GB/s) using ring'],
-    ['localSgd(lr: 0.1, period: 5)', 'switched(4, bandwidth: 1 GB/s) using ring'],
-    ['diloco(sgd(lr: 0.1), sgd(lr: 1), period: 5)', 'switched(4, bandwidth: 1 GB/s) using ring'],
-    ['gossipSgd(lr: 0.1)', 'ring(4, bandwidth: 1 GB/s)'],
-    ['bgmd(lr: 0.1)', 'switched(4, bandwidth: 1 GB/s) using ring'],
-  ]) {
+  for (const [rule, network] of sample(
+    [
+      ['sgd(lr: 0.1)', 'switched(4, bandwidth: 1 GB/s) using ring'],
+      ['localSgd(lr: 0.1, period: 5)', 'switched(4, bandwidth: 1 GB/s) using ring'],
+      ['diloco(sgd(lr: 0.1), sgd(lr: 1), period: 5)', 'switched(4, bandwidth: 1 GB/s) using ring'],
+      ['gossipSgd(lr: 0.1)', 'ring(4, bandwidth: 1 GB/s)'],
+      ['bgmd(lr: 0.1)', 'switched(4, bandwidth: 1 GB/s) using ring'],
+    ],
+    2,
+  )) {
     it(`equals its first compressor until the change, with ${rule}`, async () => {
       const [early, same] = await Promise.all([CHANGED, 'uncompressed'].map((name) => lossOf(rule, name, network, 19)));
       assert.equal(early.bytesSent, same.bytesSent);

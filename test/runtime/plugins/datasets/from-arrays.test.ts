@@ -9,6 +9,7 @@ import { withoutDetails } from '../../../../runtime/base/files/large-files.ts';
 import { unpack } from '../../../../runtime/base/files/unpack.ts';
 import { samplesOf } from '../../../../runtime/plugins/datasets/from-arrays/samples.ts';
 import { isDescription } from '../../../../runtime/report/descriptions.ts';
+import { itLong } from '../../../size.ts';
 import { checked, samplesOf as samplesInText } from './data-file.ts';
 
 const IMAGES = [0, 51, 102, 153, 204, 255, 0, 51, 102, 153, 204, 255];
@@ -141,7 +142,7 @@ describe('fromArrays', () => {
   const inForms = (features: string, label: string): string =>
     `deepNetwork(data: fromArrays("./forms.npz", features: "${features}", label: "${label}"))`;
 
-  it('reads the orders, types and labels of NumPy alike', async () => {
+  itLong('reads the orders, types and labels of NumPy alike', async () => {
     const plain = await samplesInText(inForms('last', 'numbers'));
     assert.deepEqual(await samplesInText(inForms('first', 'onehot')), plain);
     assert.deepEqual(await samplesInText(inForms('fortran', 'words')), plain);

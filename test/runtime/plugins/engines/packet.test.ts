@@ -6,7 +6,7 @@ const KiB = 1024;
 const tree = ['fatTree', { arity: 4, levels: 2 }] as const;
 
 describe('engine packet', () => {
-  it('simulates flits if that takes less than a second, otherwise packets, and reports which', () => {
+  itLong('simulates flits if that takes less than a second, otherwise packets, and reports which', () => {
     for (const [size, sharing] of [
       [32 * KiB, 'flit'],
       [4096 * KiB, 'packet'],

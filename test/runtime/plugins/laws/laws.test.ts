@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import type { BoundValue } from '../../../../runtime/api/descriptor.ts';
 import { createStream } from '../../../../runtime/base/random/random-stream.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
+import { sample } from '../../../size.ts';
 import { withDefaults } from '../with-defaults.ts';
 
 type Values = Readonly<Record<string, BoundValue>>;
@@ -86,7 +87,7 @@ describe('distributions of compute time', () => {
     ['gamma', { mean: 1, shape: 1 }, [[64, harmonic(64)]]],
     ['fixed', { time: 1 }, [[64, 1]]],
   ];
-  for (const [name, given, rows] of cases) {
+  for (const [name, given, rows] of sample(cases, 2)) {
     const text = Object.entries(given).map(([key, value]) => `${key}: ${value}`);
     it(`${name}(${text.join(', ')}) has the mean of the slowest of n workers by its formula`, () => {
       for (const [n, expected] of rows) {

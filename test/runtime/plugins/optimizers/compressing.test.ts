@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import type { Setting } from '../../../../runtime/api/method.ts';
 import { meanOfSenders } from '../../../../runtime/plugins/optimizers/de-mo/mean-of-senders.ts';
 import { analyze } from '../../../language/marks.ts';
+import { itLong } from '../../../size.ts';
 import { runText } from '../../operations/run-text.ts';
 
 const PROBLEM = 'softmaxRegression(iris, split: sorted, regularization: 0.1)';
@@ -53,7 +54,7 @@ describe('optimizers with their own compression', () => {
     assert(all.loss !== senders.loss && all.bytesSent === senders.bytesSent);
   });
 
-  it('`ef21` reaches the optimum of workers with different data, which plain error feedback does not', async () => {
+  itLong('`ef21` reaches the optimum of workers with different data, which plain error feedback does not', async () => {
     const [whole, changes, omitted] = await Promise.all([
       runOf('sgd(0.3)', '', 3000),
       runOf('ef21(sgd(0.3), topK(20%))', '', 3000),

@@ -7,6 +7,7 @@ import { implicitRegularizer } from '../../../../runtime/plugins/optimizers/labe
 import { measureTraining } from '../../../../runtime/training/loop/measure-training.ts';
 import { startTraining, type TrainingParts } from '../../../../runtime/training/loop/start-training.ts';
 import { boundsOf } from '../../../../runtime/training/methods/measured-figures.ts';
+import { itLong, sample } from '../../../size.ts';
 import { bound, withDefaults } from '../with-defaults.ts';
 import { figuresOf, OPAQUE_FACTS, optimizer, type Values } from './optimizer.ts';
 
@@ -65,12 +66,15 @@ describe('implicitRegularizer', () => {
 });
 
 describe('labelNoise', () => {
-  for (const [lr, momentum, sigma, samples] of [
-    [0.5, 0, 0.3, 1],
-    [0.8, 0, 0.3, 4],
-    [0.2, 0.5, 1, 4],
-    [0.1, 0.9, 0.1, 8],
-  ]) {
+  for (const [lr, momentum, sigma, samples] of sample(
+    [
+      [0.5, 0, 0.3, 1],
+      [0.8, 0, 0.3, 4],
+      [0.2, 0.5, 1, 4],
+      [0.1, 0.9, 0.1, 8],
+    ],
+    2,
+  )) {
     it(`has the variance lambda / (2 - lr h / (1 + momentum)), ${lr}, ${momentum}, ${sigma}, within 2 %`, () => {
       // As many features as samples, which are orthogonal: every curvature is 1 / samples.
       const given = { data: data('gaussianRegression', { samples, features: samples, inputs: 'orthonormal' }) };
@@ -123,7 +127,7 @@ describe('labelNoise', () => {
     }
   });
 
-  it('is n times slower with a batch of n samples or with n workers, within 3 %', () => {
+  itLong('is n times slower with a batch of n samples or with n workers, within 3 %', () => {
     const settings = { lr: 0.05, sigma: 0.01 };
     const alone = decayRate(settings, 100_000);
     for (const n of [2, 4]) {

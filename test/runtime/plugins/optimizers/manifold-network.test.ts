@@ -25,12 +25,15 @@ const accuracy = (network: Values, settings: Values, epochs: number, seed = 1): 
   trained(network, settings, epochs, seed).metrics.testAccuracy!;
 
 describe('manifoldNetwork', () => {
-  it('reaches an accuracy of 0.93 in two epochs on blobs; ridge regression without a hidden layer is better', () => {
-    const blobs = data('blobs', { samples: 400, testSamples: 300, features: 64, classes: 10, separation: 0.7 });
-    const found = [1, 2, 3].map((seed) => accuracy({ widths: [64, 32], data: blobs }, {}, 2, seed));
-    for (const share of found) assert(share >= 0.93, `${found}`);
-    assert(accuracy({ data: blobs }, { decision: 'ridge' }, 1) > Math.max(...found));
-  });
+  itLong(
+    'reaches an accuracy of 0.93 in two epochs on blobs; ridge regression without a hidden layer is better',
+    () => {
+      const blobs = data('blobs', { samples: 400, testSamples: 300, features: 64, classes: 10, separation: 0.7 });
+      const found = [1, 2, 3].map((seed) => accuracy({ widths: [64, 32], data: blobs }, {}, 2, seed));
+      for (const share of found) assert(share >= 0.93, `${found}`);
+      assert(accuracy({ data: blobs }, { decision: 'ridge' }, 1) > Math.max(...found));
+    },
+  );
 
   itLong('on digits is less accurate than ridge regression, and more accurate than its last layer alone', () => {
     const digits = data('digits');

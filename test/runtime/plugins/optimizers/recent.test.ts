@@ -6,6 +6,7 @@
 import assert from 'node:assert/strict';
 import type { BoundValue } from '../../../../runtime/api/descriptor.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
+import { itLong } from '../../../size.ts';
 import { runText } from '../../operations/run-text.ts';
 import { bound } from '../with-defaults.ts';
 import { assertClose, bowl, courseOn, optimizer, weightsAfter } from './optimizer.ts';
@@ -84,7 +85,7 @@ describe('optimizers of recent years', () => {
     );
   });
 
-  it('train a network, also as the optimizer of each worker', async () => {
+  itLong('train a network, also as the optimizer of each worker', async () => {
     for (const rule of [
       'muon(lr: 0.1)',
       'scheduleFree(lr: 0.05)',

@@ -71,7 +71,7 @@ describe('network', () => {
     assert.notDeepEqual(random.subarray(0, 24), plain.subarray(0, 24));
   });
 
-  it('learns digits with a convolution, in single and in double precision', async () => {
+  itLong('learns digits with a convolution, in single and in double precision', async () => {
     const runs = await runText(
       `train network([convolution(3, channels: 1, filters: 8, input: 7, biases: true), activation, pooling, dense(32, 10, biases: true)], data: digits, batch: 32, precision: p)
         with adam(lr: 0.01) for 600 steps`,
@@ -81,7 +81,7 @@ describe('network', () => {
     assert(Math.abs(runs[0].loss! / runs[1].loss! - 1) < 0.1);
   });
 
-  it('learns a text by characters', async () => {
+  itLong('learns a text by characters', async () => {
     const text = 'the quick brown fox jumps over the lazy dog. '.repeat(60);
     const file = bound(builtinCatalog.find('dataset', 'fromText')!, { file: text, context: 16 });
     const positions = 16;
@@ -139,7 +139,7 @@ describe('network', () => {
     ]);
   });
 
-  it('gives its compute time and its layers to the clock', async () => {
+  itLong('gives its compute time and its layers to the clock', async () => {
     const text = `train network([dense(49, 1000), activation, dense(1000, 10)], data: digits, batch: 32) with sgd(0.1)
       across workers(4, accelerator: throughput(10 GFLOP/s, efficiency: 100%, samples: 32)) on switched(4, bandwidth: 100 MB/s) using ring for 10 steps`;
     const [whole] = await runText(text);

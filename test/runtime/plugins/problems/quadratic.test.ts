@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { measureTraining } from '../../../../runtime/training/loop/measure-training.ts';
+import { itLong } from '../../../size.ts';
 import { bound } from '../with-defaults.ts';
 import { problem, type Values } from './problem.ts';
 
@@ -52,7 +53,7 @@ describe('quadratic', () => {
     }
   });
 
-  it('has the documented stationary loss of sgd, within 3 %', () => {
+  itLong('has the documented stationary loss of sgd, within 3 %', () => {
     const [lr, noise, curvatures] = [0.2, 0.5, [1, 3]];
     const steps = 400_000;
     const { trace } = train({ curvatures, noise }, { lr }, steps, 2);

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import type { BoundValue } from '../../../../runtime/api/descriptor.ts';
 import { createStream } from '../../../../runtime/base/random/random-stream.ts';
 import { angleBetween, arcCosineKernel } from '../../../../runtime/plugins/problems/shared/arc-cosine-kernel.ts';
+import { sample } from '../../../size.ts';
 import { problem } from './problem.ts';
 
 type Values = Readonly<Record<string, BoundValue>>;
@@ -37,7 +38,7 @@ describe('teacherStudent', () => {
     });
   }
 
-  for (const inputs of ['normal', 'sphere']) {
+  for (const inputs of sample(['normal', 'sphere'], 2)) {
     it(`has the mean loss of samples, within 1 %, ${inputs} inputs`, () => {
       const given = { ...SMALL, inputs, lambda: 0 };
       const drawn = problem('teacherStudent', { ...given, samples: 200_000 });

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { linesOfBodies } from '../../../../runtime/api/point-details.ts';
 import { expand } from '../../../../runtime/operations/expand.ts';
 import { analyze, fullText } from '../../../language/marks.ts';
-import { cases } from '../../../size.ts';
+import { cases, itLong } from '../../../size.ts';
 import { bodyText, FIRST_BODY_LINE, linesOn } from '../clock/random-lines.ts';
 import type { Line } from '../clock/reference-clock.ts';
 import { auditRun } from './audit-run.ts';
@@ -125,18 +125,19 @@ const METHODS: readonly Method[] = [
   builtIn('diloco(sgd(0.1), sgd(1), period: 4, fragments: 4, delay: 3)', 20),
 ];
 
-describe('the messages of random runs are physically possible, and never wait without a reason', function () {
-  this.timeout(600_000);
+describe('the messages of random runs are physically possible, and never wait without a reason', () => {
   const numRuns = Number(process.env.SYNCLINE_BODIES ?? cases(40));
 
-  it('for written methods', () =>
+  itLong('for written methods', () =>
     fc.assert(
       fc.asyncProperty(settings, linesOn('switch', [33, 400, 3000]), fc.boolean(), (drawn, lines, dataflow) =>
         assertPossible(drawn, { declaration: bodyText(lines, dataflow), steps: 12, lines }),
       ),
       { numRuns },
-    ));
+    ),
+  );
 
-  it('for built-in methods', () =>
-    fc.assert(fc.asyncProperty(settings, fc.constantFrom(...METHODS), assertPossible), { numRuns }));
+  itLong('for built-in methods', () =>
+    fc.assert(fc.asyncProperty(settings, fc.constantFrom(...METHODS), assertPossible), { numRuns }),
+  );
 });

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { createStream, workerPurpose } from '../../../../runtime/base/random/random-stream.ts';
 import { randomPlaces } from '../../../../runtime/training/methods/densities/random-places.ts';
-import { cases } from '../../../size.ts';
+import { cases, sample } from '../../../size.ts';
 import type { Line, Scenario } from './reference-clock.ts';
 import { assertAgrees, computeTimesOn, restarts, rollbacks, SEED, slowdownsOn } from './scenarios.ts';
 
@@ -39,9 +39,8 @@ const METHODS: readonly (readonly [string, Pick<Scenario, 'lines' | 'clients' | 
 ];
 
 describe('the clock of a built-in method agrees with an independent simulator', () => {
-  for (const [call, method] of METHODS) {
-    it(`${call}${method.backups ? ' with backup workers' : ''}`, async function () {
-      this.timeout(600_000);
+  for (const [call, method] of sample(METHODS, 2)) {
+    it(`${call}${method.backups ? ' with backup workers' : ''}`, async () => {
       const endsWithBarrier = method.lines.some((line) => line.call === 'average' && line.period === 1);
       const scenarios = fc
         .constantFrom('switch', 'tree')

@@ -1,11 +1,12 @@
 /** Times on uneven and changing networks, and with failures, against values computed by hand. */
 import assert from 'node:assert/strict';
+import { itLong } from '../../../size.ts';
 import { assertTimes, runLine, timesOf } from './run-line.ts';
 
 const FOUR = 'workers(4, computeTime: 1 s, gradient: 1 GB';
 
 describe('a collective is timed', () => {
-  it('on the cables of its senders', async () => {
+  itLong('on the cables of its senders', async () => {
     const slow = 'weakLink(star, from: rule, to: 8, speed: 0.01)';
     await assertTimes(`between(0, 2) across team on ${slow} using ring for 1 steps`, { 0: 101, 1: 2, 2: 101, 7: 2 });
     const tree = 'leafSpine(2, 4, 1, bandwidth: 1 GB/s, spineBandwidth: 10 MB/s)';
@@ -123,7 +124,7 @@ describe('after a failure', () => {
     assert.ok(time >= 999 && time < 1100, String(time));
   });
 
-  it('a worker stays down, although nobody waits for it', async () => {
+  itLong('a worker stays down, although nobody waits for it', async () => {
     const line = (more: string): string =>
       `rule across workers(4, computeTime: 1 s, timeToFailure: 50 s, restart: 1000 h${more}) for 1000 steps`;
     const times = [

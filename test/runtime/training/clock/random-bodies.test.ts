@@ -1,7 +1,7 @@
 /** The clock against an independent simulator, for random bodies that combine all calls and options. */
 
 import fc from 'fast-check';
-import { cases } from '../../../size.ts';
+import { cases, itLong } from '../../../size.ts';
 import { bodyText, linesOn } from './random-lines.ts';
 import type { Scenario } from './reference-clock.ts';
 import { assertAgrees, computeTimesOn, restarts, rollbacks, slowdownsOn } from './scenarios.ts';
@@ -29,11 +29,10 @@ function blocking(scenario: Scenario): Scenario {
   return { ...scenario, dataflow: false, lines: [...lines, { call: 'average', to: 'x', from: 'x', period: 1 }] };
 }
 
-describe('the clock of random bodies', function () {
-  this.timeout(600_000);
+describe('the clock of random bodies', () => {
   const numRuns = Number(process.env.SYNCLINE_BODIES ?? cases(100));
 
-  it('agrees with an independent simulator in `wallClock` and `bytesSent`', async () => {
+  itLong('agrees with an independent simulator in `wallClock` and `bytesSent`', async () => {
     await fc.assert(fc.asyncProperty(scenarios, assertBodyAgrees), { numRuns });
   });
 
@@ -78,7 +77,7 @@ describe('the clock of random bodies', function () {
       ],
     }));
 
-  it('agrees with a simulator that really repeats the steps after a rollback', async () => {
+  itLong('agrees with a simulator that really repeats the steps after a rollback', async () => {
     const agrees = fc.asyncProperty(scenarios, rollbacks, (scenario, failures) =>
       assertBodyAgrees({ ...blocking(scenario), failures }),
     );

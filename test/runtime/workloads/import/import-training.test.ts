@@ -5,6 +5,7 @@ import fc from 'fast-check';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { importTraining, readTraining, unreadMessage } from '../../../../runtime/workloads/import/import-training.ts';
 import { importedText } from '../../../../runtime/workloads/import/imported-text.ts';
+import { itLong } from '../../../size.ts';
 
 /** The experiment with each comment on one line, or the message that refuses the files. */
 function imported(...texts: readonly string[]): string {
@@ -147,7 +148,7 @@ describe('import of scripts', () => {
   };
   for (const [name, [script, ...expected]] of Object.entries(CASES)) it(name, () => check(imported(script), expected));
 
-  it('never throws on a script that is cut or spliced', () => {
+  itLong('never throws on a script that is cut or spliced', () => {
     const script = Object.values(CASES)
       .map(([text]) => text)
       .filter((text) => !text.startsWith('f()'))

@@ -7,6 +7,7 @@ import { timeLowerBound } from '../../../../../runtime/collectives/bounds/lower-
 import type { PacketOptions } from '../../../../../runtime/engines/packet/options.ts';
 import { simulatePacket } from '../../../../../runtime/engines/packet/simulate-packet.ts';
 import { writeSchedule } from '../../../../../runtime/engines/written-schedule.ts';
+import { itLong, sample } from '../../../../size.ts';
 import { anyCase, buildAlgorithm, buildTopology } from '../../../collectives/schedule/built.ts';
 import { ANY_OPTIONS } from '../any-options.ts';
 
@@ -51,7 +52,7 @@ describe('flits, closed forms', () => {
     ['switched', { nodes: 8 }, 'ring'],
     ['biGraph', { nodesPerSwitch: 4, switches: 8, interfaces: 1 }, 'hdrm'],
   ] as const) {
-    for (const flowControl of ['packet', 'message'] as const) {
+    for (const flowControl of sample(['packet', 'message'] as const, 2)) {
       it(`${algorithm} on ${kind} ${JSON.stringify(values)}, ${flowControl}s: the same as with whole packets without contention`, () => {
         const network = buildTopology(kind, { ...link, ...values });
         const schedule = buildAlgorithm(algorithm, network);
@@ -193,19 +194,22 @@ const anyOptions: fc.Arbitrary<Partial<PacketOptions>> = fc.record({
 });
 
 describe('flits on any network', () => {
-  it('all arrive, as many as with whole packets, never faster than the bound, with the same result when repeated', () => {
-    fc.assert(
-      fc.property(anyCase, fc.integer({ min: 0, max: 3000 }), anyOptions, ({ network, schedule }, size, options) => {
-        const flits = run(network, schedule, size, options);
-        const sum = (n: Float64Array): number => n.reduce((a, b) => a + b, 0);
-        assert.equal(
-          sum(flits.linkFlits),
-          sum(run(network, schedule, size, { ...options, sharing: 'packet' }).linkFlits),
-        );
-        assert(flits.time >= timeLowerBound(network, size) * (1 - 1e-6));
-        assert.deepEqual(run(network, schedule, size, options), flits);
-      }),
-      { numRuns: 10 },
-    );
-  });
+  itLong(
+    'all arrive, as many as with whole packets, never faster than the bound, with the same result when repeated',
+    () => {
+      fc.assert(
+        fc.property(anyCase, fc.integer({ min: 0, max: 3000 }), anyOptions, ({ network, schedule }, size, options) => {
+          const flits = run(network, schedule, size, options);
+          const sum = (n: Float64Array): number => n.reduce((a, b) => a + b, 0);
+          assert.equal(
+            sum(flits.linkFlits),
+            sum(run(network, schedule, size, { ...options, sharing: 'packet' }).linkFlits),
+          );
+          assert(flits.time >= timeLowerBound(network, size) * (1 - 1e-6));
+          assert.deepEqual(run(network, schedule, size, options), flits);
+        }),
+        { numRuns: 10 },
+      );
+    },
+  );
 });

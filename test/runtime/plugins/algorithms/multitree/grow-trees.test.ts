@@ -6,6 +6,7 @@ import { buildGrid } from '../../../../../runtime/networks/build/grid.ts';
 import { buildNetwork } from '../../../../../runtime/networks/build/network-builder.ts';
 import { type GrowOptions, growTrees } from '../../../../../runtime/plugins/algorithms/multitree/grow-trees.ts';
 import { neighbours } from '../../../../conformance/graph-facts.ts';
+import { itLong, sample } from '../../../../size.ts';
 import { type EdgeLists, edgeLists, linksOf, multitreeFixtures, networkOf, square } from './fixtures.ts';
 
 describe("trees under the paper's rule equal the authors', edge for edge", () => {
@@ -43,7 +44,7 @@ describe('steps per phase, as measured with the authors’ simulator and with it
     ['mesh, until stuck, sorted', false, { rule: 'untilStuck', sortRoots: true }, [2, 5, 9, 14, 18, 32, 50, 72, 128]],
     ['mesh, until stuck', false, { rule: 'untilStuck', sortRoots: false }, [2, 5, 8, 12, 18, 32, 50, 72, 128]],
   ];
-  for (const [name, wrap, options, expected] of table) {
+  for (const [name, wrap, options, expected] of sample(table, 2)) {
     it(`${name}: ${expected.join(', ')} for k = ${sizes.join(', ')}`, () => {
       assert.deepEqual(
         sizes.map((k) => growTrees(square(k, wrap, 4), options).nSteps),
@@ -69,7 +70,7 @@ describe('steps per phase, as measured with the authors’ simulator and with it
 });
 
 describe('growing trees', () => {
-  it('equals an implementation without optimizations on any grid', () => {
+  itLong('equals an implementation without optimizations on any grid', () => {
     fc.assert(
       fc.property(grids, options, (network, options) => {
         assert.deepEqual(edgeLists(network, growTrees(network, options)), plainTrees(network, options));
@@ -102,7 +103,7 @@ describe('growing trees', () => {
     );
   });
 
-  it('equals the implementation without optimizations on networks with switches', () => {
+  itLong('equals the implementation without optimizations on networks with switches', () => {
     fc.assert(
       fc.property(switchedNetworks, options, (network, options) => {
         assert.deepEqual(edgeLists(network, growTrees(network, options)), plainTrees(network, options));

@@ -54,7 +54,7 @@ function shortWay(spec: AllReduceSpec) {
 }
 
 describe('the short way of an algorithm on a cluster', () => {
-  for (const [word, name, machines, within] of sample(CASES, 3)) {
+  for (const [word, name, machines, within] of sample(CASES, 6)) {
     it(`is within ${within === SAME ? 'rounding' : `${100 * within} %`} of its simulation: ${word} using ${name}`, async () => {
       const off: string[] = [];
       for (const machine of machines) {
@@ -96,7 +96,7 @@ describe('the short way of an algorithm on a cluster', () => {
     }
   });
 
-  it('answers on 16,384 GPUs, and says which times are estimates', async () => {
+  itLong('answers on 16,384 GPUs, and says which times are estimates', async () => {
     for (const [line, isEstimate] of [
       ['allreduce 1 GiB on h100(2048) using hierarchical', false],
       ['allreduce 1 GiB on h100(2048) using halvingDoubling', false],
@@ -110,7 +110,7 @@ describe('the short way of an algorithm on a cluster', () => {
     }
   });
 
-  it('lets `best` choose among the algorithms that have one, and says so', async () => {
+  itLong('lets `best` choose among the algorithms that have one, and says so', async () => {
     const line = 'allgather 1 GiB on a100(512) using';
     const { time, chosen, notes } = resultOf(await specOf(`${line} best`));
     assert.equal(time, resultOf(await specOf(`${line} ${chosen}`)).time);

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import type { Dataset } from '../../../../../runtime/api/oracles.ts';
 import { createStream } from '../../../../../runtime/base/random/random-stream.ts';
 import { dealByDirichlet, drawDirichlet } from '../../../../../runtime/training/methods/data/deal-samples.ts';
+import { itLong } from '../../../../size.ts';
 import { runText } from '../../../operations/run-text.ts';
 
 const nSamples = 1003;
@@ -41,7 +42,7 @@ describe('samples dealt by a Dirichlet distribution', () => {
     );
   });
 
-  it('mixtures have the mean p and the variance p (1 - p) / (concentration + 1)', () => {
+  itLong('mixtures have the mean p and the variance p (1 - p) / (concentration + 1)', () => {
     const random = createStream(1, 0, 'test');
     const shares = [0.5, 0.3, 0.2];
     for (const concentration of [0.05, 1, 20]) {
@@ -55,7 +56,7 @@ describe('samples dealt by a Dirichlet distribution', () => {
     }
   });
 
-  it('make long local training worse if workers have few classes', async () => {
+  itLong('make long local training worse if workers have few classes', async () => {
     const runs = await runText(
       'train softmaxRegression(digits, split: dirichlet, concentration: c) with localSgd(lr: 0.5, period: 50) across workers(10) for 200 steps',
       'vary c = [0.05, 100]',

@@ -1,0 +1,40 @@
+/**
+ * The language server answers every request after keys that cause much work. `npm run bench -- language-server`
+ * measures how long it works without a pause in the same texts.
+ */
+
+import assert from 'node:assert/strict';
+import engineFlags from '../../server/engine-flags.json' with { type: 'json' };
+import { bySize, itLong, sample } from '../size.ts';
+import { type MemoryEditor, startProcessEditor } from './memory-editor.ts';
+import { exampleText, requestAfterKey, SLOW_EXAMPLES, SLOW_TEXTS, typeBlank } from './slow-texts.ts';
+
+const PLACES = bySize({ reduced: 1, complete: 2, exhaustive: 8 });
+
+describe('the language server', () => {
+  let editor: MemoryEditor;
+  before(async () => {
+    editor = await startProcessEditor(engineFlags, {});
+  });
+  after(() => editor.close());
+
+  for (const name of sample(SLOW_EXAMPLES, 3)) {
+    itLong(`answers every request while somebody types in ${name}.syncline`, async () => {
+      const text = exampleText(name);
+      await editor.open(text);
+      for (let place = 1; place <= PLACES; place++) await typeBlank(editor, Math.floor((text.length * place) / PLACES));
+      assert.deepEqual(editor.errors.splice(0), []);
+    });
+  }
+
+  for (const [name, marked] of Object.entries(SLOW_TEXTS)) {
+    itLong(`answers every request after a key that changes ${name}`, async () => {
+      const offset = marked.indexOf('|');
+      await editor.open(marked.replace('|', '0'));
+      await requestAfterKey(editor, offset);
+      await editor.edit(offset, offset + 1, '1');
+      await requestAfterKey(editor, offset);
+      assert.deepEqual(editor.errors.splice(0), []);
+    });
+  }
+});
