@@ -6,7 +6,6 @@ import path from 'node:path';
 import { createPointRunner } from '../../runtime/operations/run-point.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import { exportAll } from '../driver/pytorch/export-all.ts';
-import { sampleGenerated } from '../size.ts';
 import { BUILT_IN, type Case, EXAMPLES, IN_NODES, OTHER_BODIES, PAYLOADS, WITH_BATCH_NORM } from './export/cases.ts';
 import { runPython } from './export/python-tests.ts';
 import { trustedFolder } from './run-model.ts';
@@ -39,7 +38,7 @@ interface Simulated {
 const exact = (one: Case): Job => ({
   ...one,
   problem: 'net',
-  settings: { dtype: 'float64', width: 6, steps: 10, resumeAt: 7, chunk: 32 },
+  settings: { dtype: 'float64', width: 6, steps: 10, resumeAt: 7, chunk: 32, onDevice: true },
 });
 const counted = (one: Case): Job => ({ ...one, problem: 'wide', settings: { dtype: 'float32', width: 100, steps: 4 } });
 
@@ -47,7 +46,7 @@ const inNodes = (one: Case): Job => ({
   ...one,
   problem: 'doubled',
   topology: 'line(2, bandwidth: 1 GB/s)',
-  settings: { ...exact(one).settings, inNodes: true },
+  settings: { ...exact(one).settings, onDevice: false, inNodes: true },
 });
 
 const OF_MODEL = WITH_BATCH_NORM.map(
@@ -66,11 +65,6 @@ const WEIGHTS: Readonly<Record<string, readonly Job[]>> = {
 };
 const BYTES = PAYLOADS.map(counted);
 const JOBS = [...Object.values(WEIGHTS).flat(), ...BYTES];
-
-const ON_DEVICE = sampleGenerated(
-  JOBS.filter(({ problem }) => problem === 'net'),
-  { reduced: 4, complete: 4 },
-);
 
 const titleOf = ({ method, workers, topology }: Case): string => [method, workers, topology].filter(Boolean).join('; ');
 
@@ -143,11 +137,7 @@ describe('an exported method on four processes', () => {
       const { experiment, particles } = JSON.parse(line) as { experiment: string; particles?: Simulated };
       if (particles) simulated[Number(experiment.slice('case'.length))] = particles;
     }
-    const jobs = JOBS.map((job, index) => ({
-      ...job.settings,
-      onDevice: ON_DEVICE.includes(job),
-      file: `case${index}.py`,
-    }));
+    const jobs = JOBS.map(({ settings }, index) => ({ ...settings, file: `case${index}.py` }));
     writeFileSync(path.join(FOLDER, 'jobs.json'), JSON.stringify(jobs));
     runPython('test/torch/export/run_ranks.py', FOLDER);
     ranks = JSON.parse(readFileSync(path.join(FOLDER, 'ranks.json'), 'utf8'));
@@ -182,7 +172,7 @@ describe('an exported method on four processes', () => {
   }
 
   describe('has the weights of the CPU on the mock GPU, with the rules of NCCL and without float64', () => {
-    for (const job of ON_DEVICE) {
+    for (const job of JOBS.filter(({ settings }) => settings.onDevice)) {
       it(titleOf(job), () => {
         for (const { difference } of resultsOf(job, 'device').real) assert.equal(difference, 0);
       });
