@@ -104,7 +104,7 @@ const ENDS = { finished: 'end', cancelled: 'cancelled', killed: 'interrupted' } 
 
 describe('a run in a window, in a detached process and with --out', () => {
   for (const end of ['finished', 'cancelled', 'killed'] as const)
-    itLong(`leaves equal records when it is ${end}`, async function (this: Mocha.Context) {
+    (end === 'finished' ? it : itLong)(`leaves equal records when it is ${end}`, async function (this: Mocha.Context) {
       if (end !== 'finished' && process.platform !== 'linux') this.skip();
       await inProject(async (project) => {
         const text = textFor(end);

@@ -13,7 +13,7 @@ import { sample } from '../../../size.ts';
 const analyze = createAnalyzer(builtinCatalog, async () => '');
 
 const NETWORK =
-  'network([dense(49, 128, biases: true), activation, dropout(10%), dense(128, 10)], data: digits, batch: 16, measured: 20)';
+  'network([dense(49, 128, biases: true), activation, dropout(10%), dense(128, 10)], data: digits, batch: 128, measured: 20)';
 const SERVER = `train ${NETWORK} with sgd(lr: 0.1) across workers(5) for 20 steps`;
 
 /** Each asks for gradients in another way. */
@@ -64,6 +64,7 @@ describe('gradients on several threads', () => {
       nOwn = 0;
       await recordOf(SERVER, threads);
     } while (nOwn === 20 * 5);
+    assert.ok(nOwn > 0, 'the gradients are too cheap to be shared');
   });
 
   for (const training of sample(TRAININGS, 6)) {
