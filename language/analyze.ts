@@ -23,6 +23,8 @@ import { type PartialPlan, partialPlan } from './partial-plan.ts';
 import { createPlainServices, type PlainServices } from './plain-services.ts';
 import { noteReadError, standIn, textOrError } from './read-errors.ts';
 import { type ResolveLinks, useLinks } from './same-file.ts';
+import { type ElaboratedFile, sourceRange } from './semantics/elaborate-file.ts';
+import { simpleError } from './semantics/issues.ts';
 import { importedUri } from './semantics/names/imported-uri.ts';
 import { OWN_FAULT } from './semantics/own-fault.ts';
 import { isSynclineFile } from './syncline-files.ts';
@@ -177,10 +179,32 @@ export function analysisOf(document: LangiumDocument, catalog: Catalog): Analysi
   const issues = (document.diagnostics ?? []).map(issueOf).sort(byPlace);
   const errors = issues.filter(({ severity }) => severity === 'error');
   if (document.state < DocumentState.Linked) return { issues, planned: undefined };
-  if (errors.length === 0) return { issues, planned: elaborated(document, catalog).planned };
+  if (errors.length === 0) {
+    const file = elaborated(document, catalog);
+    const lost = lostExperiments(file);
+    if (lost.length === 0) return { issues, planned: file.planned };
+    return {
+      issues: [...issues, ...lost].sort(byPlace),
+      planned: undefined,
+      partial: partialPlan(document, file, lost),
+    };
+  }
   const isReadable = !errors.some(({ code }) => code === OWN_FAULT);
   const partial = isReadable && partialPlan(document, elaborated(document, catalog), errors);
   return { issues, planned: undefined, ...(partial && { partial }) };
+}
+
+/** An error for each experiment that a file without errors has no plan for, so that it is never skipped silently. */
+function lostExperiments({ model, experiments }: ElaboratedFile): readonly PlacedIssue[] {
+  const planned = new Set(experiments.map(({ node }) => node));
+  const hint =
+    'check the files that it imports or reads; if they have no error, please report this as a bug in Syncline';
+  return model.declarations
+    .filter((node) => node.$type === 'Experiment' && !planned.has(node))
+    .map((node) => ({
+      ...simpleError(OWN_FAULT, `\`${node.name}\` could not be checked, so it cannot run`, hint),
+      place: sourceRange(node),
+    }));
 }
 
 const SEVERITIES: readonly Severity[] = ['error', 'error', 'warning', 'info', 'info'];

@@ -95,6 +95,8 @@ export interface Context {
    * left out.
    */
   readonly isInFocus?: (statement: AstNode) => boolean;
+  /** Whether calls stay in the expression, instead of being replaced by their values. */
+  readonly keepsCalls?: boolean;
   /** Number of declarations whose elaboration waits for the current one. */
   readonly depth: number;
   /** Elaborated declarations and columns; `'open'` during elaboration, to detect cycles. */

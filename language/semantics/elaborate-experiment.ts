@@ -17,6 +17,7 @@ import { checkAxesAreUsed, checkNames, checkRunCount } from './check-experiment.
 import type { Context } from './context.ts';
 import { trainsBody } from './estimates/estimate-time.ts';
 import { isOperation, type Operation } from './expectation.ts';
+import { checkFnArguments } from './functions/check-fn-arguments.ts';
 import { pluginFunctionsOf } from './functions/plugin-functions.ts';
 import { simpleError } from './issues.ts';
 import { withTitles } from './lines/chart-titles.ts';
@@ -57,6 +58,7 @@ import { checkCalibrationIsUsed, elaboratePretraining } from './operations/elabo
 import { elaborateTraining } from './operations/elaborate-training.ts';
 import { recordedMetrics } from './operations/recorded-metrics.ts';
 import { traitsOfPlan } from './operations/traits-of-plan.ts';
+import { usedKinds } from './operations/used-kinds.ts';
 import { unitOfType } from './types.ts';
 import { checkUsage } from './usage/check-usage.ts';
 import { checkOptional } from './values/check-amount.ts';
@@ -130,6 +132,7 @@ export function* elaborateExperiment(
   yield;
   const lines = varied as { vary: ast.Vary; group: AxisGroup }[];
   checkOptional(node, run, lines, columns, context);
+  checkFnArguments(node, lines, columns, context);
   const points = ast.isTrain(operation) ? checkTraining(operation, run as Train, lines, columns, context) : undefined;
   if (points) {
     checkMetrics(points, expected, context);
@@ -155,7 +158,8 @@ export function* elaborateExperiment(
   if (search) checkBudget(node, search, groups, repeat, context);
   const title = node.title ?? node.name;
   const watches = [...context.watches.values()];
-  const { metrics: named, ...requested } = recordedMetrics(node, { run, axes: groups }, context.catalog);
+  const isUsed = usedKinds(run, lines, columns);
+  const { metrics: named, ...requested } = recordedMetrics(node, { run, axes: groups }, context.catalog, isUsed);
   checkUsage(operation, { run, ...requested }, lines, columns, context, points);
   const metrics = [...named, ...tables.linkMetrics.values()];
   const computed = [...tables.computed.values()];

@@ -15,6 +15,7 @@ import * as ast from '../generated/ast.ts';
 import { sourceOfBody } from './bodies/elaborate-body.ts';
 import { BROKEN, type Context, type SlowCheck, type SpottedIssue } from './context.ts';
 import { elaborateExperiment } from './elaborate-experiment.ts';
+import { checkFnArguments } from './functions/check-fn-arguments.ts';
 import { duplicateName } from './issues.ts';
 import { lineOf } from './lines/line-of.ts';
 import { brokenPlugin } from './names/broken-plugin.ts';
@@ -173,6 +174,7 @@ function* elaborateOne(declaration: ast.Declaration, file: Context): Generator<v
   const context = { ...file, report: file.reportOf(declaration) };
   if (ast.isExperiment(declaration)) return yield* elaborateExperiment(declaration, context);
   elaborateImportable(declaration, context);
+  if (!ast.isFnDeclaration(declaration) && declaration.value) checkFnArguments(declaration, [], [], context);
   return undefined;
 }
 

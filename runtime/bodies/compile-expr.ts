@@ -117,6 +117,7 @@ export function compile(expr: Expr, slots: Slots, runtime: BodyRuntime): Compile
       const body: Compiled = watcher ? (frame) => watcher.call(expr, places, frame, () => plain(frame)) : plain;
       return (frame) => {
         const values = args.map((arg) => arg(frame));
+        runtime.interpreter.onCall?.(expr.params, values);
         for (let i = 0; i < places.length; i++) frame[places[i]] = values[i];
         return body(frame);
       };

@@ -31,6 +31,7 @@ export function compileDeclaredCall(call: CallExpr, args: readonly Compiled[], r
   return (frame) => {
     const inner: Frame = [];
     for (let i = 0; i < args.length; i++) inner.push(args[i](frame));
+    interpreter.onCall?.(definition.params, inner);
     const { at, depth } = interpreter;
     if (depth >= MAX_CALL_DEPTH && !call.definition) throw recursionError({ name, definition, at });
     spend(interpreter, STATEMENTS_PER_CALL);

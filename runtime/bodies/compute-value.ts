@@ -38,8 +38,9 @@ function unbound(value: unknown): Value {
   if (typeof value !== 'object') return value as Value;
   const { descriptor, values, label } = value as BoundKind;
   const body = bodyOfDescriptor(descriptor);
-  const args = Object.entries(descriptor.params).flatMap(([name, { isAdded }]) =>
-    isAdded && values[name] === undefined ? [] : [[name, unbound(values[name] ?? NOT_GIVEN)]],
+  // A kind with `otherArguments` has values without a parameter.
+  const args = Object.keys({ ...descriptor.params, ...values }).flatMap((name) =>
+    values[name] === undefined && descriptor.params[name].isAdded ? [] : [[name, unbound(values[name] ?? NOT_GIVEN)]],
   );
   const { category, name: kind } = descriptor;
   return { category, kind, label, args: Object.fromEntries(args) as KindValue['args'], ...(body && { body }) };

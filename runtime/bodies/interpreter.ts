@@ -25,6 +25,8 @@ export interface Interpreter {
   returned: unknown;
   /** Number of running calls of functions with a definition. */
   depth: number;
+  /** Lets the checker see the arguments of each call of a `fn`. */
+  onCall: ((params: readonly string[], args: readonly unknown[]) => void) | undefined;
 }
 
 /** Limit that takes some seconds at most. */
@@ -37,6 +39,7 @@ export const createInterpreter = (limit: number): Interpreter => ({
   isBreaking: false,
   returned: undefined,
   depth: 0,
+  onCall: undefined,
 });
 
 /** An error in a body with these values: a message, and the statement that caused it. */

@@ -8,6 +8,7 @@ import type { UnusedArguments, Usage } from '../api/usage.ts';
 
 export interface KindReview {
   readonly name: string;
+  readonly category: Category;
   /** By parameter. */
   readonly unused: ReadonlyMap<string, UnusedArguments>;
   readonly lengthFindings: readonly Finding[];
@@ -55,6 +56,7 @@ export function reviewKind(kind: BoundKind, usage: Usage): KindReview {
   const lengthFindings = (usage.length && descriptor.checkLength?.(values, usage)) ?? [];
   return {
     name: descriptor.name,
+    category: descriptor.category,
     unused,
     lengthFindings: lengthFindings.filter(({ param = '' }) => !unused.has(param)),
     inner,

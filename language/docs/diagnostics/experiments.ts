@@ -259,7 +259,7 @@ export const EXPERIMENT_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'import/broken',
     severity: 'error',
-    when: 'an imported declaration has an error in the file that defines it.',
+    when: 'an imported declaration has an error in the file that defines it, or a call uses a default that has one.',
     why: 'The error itself is reported in that file.',
     fix: 'Correct it at its definition.',
   },

@@ -27,7 +27,7 @@ export const VALUE_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     code: 'name/hidden',
     severity: 'warning',
     when: 'a parameter of an algorithm or optimizer has the same name as a built-in input of its body, such as `n` or `step`.',
-    why: 'The body reads the built-in input, so the parameter has no effect.',
+    why: 'The body reads the built-in input, so the parameter has no effect. If their types are incompatible, as those of an aggregator and a number, the parameter hides the input.',
     fix: 'Rename the parameter.',
   },
   {
@@ -217,7 +217,7 @@ export const VALUE_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'argument/range',
     severity: 'warning',
-    when: 'an argument of a built-in function, an index, or the divisor of `mod` or `div` is outside its range.',
+    when: 'an argument of a built-in function, a computed argument of a `fn`, an index, or the divisor of `mod` or `div` is outside its range.',
     why: 'The run fails, or computes something else than it seems: `largest(g, 5)` keeps everything, and `normal(0, sigma)` ignores `sigma`. Values from parameters and axes are checked at each point.',
     fix: 'Use a value inside the range that the hover of the function lists.',
   },
@@ -231,7 +231,7 @@ export const VALUE_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'value/range',
     severity: 'error',
-    when: 'a value is outside the range of its parameter; if the value depends on an axis, the message names the point.',
+    when: 'a value is outside the range of its parameter, or cannot be computed for any run; if the value depends on an axis, the message names the point.',
     why: 'The reference page of the kind and its hover list the range.',
     fix: 'Use a value inside the range.',
   },

@@ -82,7 +82,7 @@ export function kindNamed(
   if (category) return catalog.find(category, name);
   // Where no category is expected, `mean(error)` is the fold and not the aggregator.
   if (precedesCatalog(name) || catalog.functions?.some((fn) => fn.name === name)) return undefined;
-  return kindByArguments(name, isCall(node) ? node.args.map((argument) => argument.name) : [], catalog);
+  return kindByArguments(name, isCall(node) ? node : undefined, catalog);
 }
 
 const firstSentence = (doc: string): string => /^[^\n]*?[.!?](?=\s|$)|^[^\n]+/.exec(doc)?.[0] ?? '';

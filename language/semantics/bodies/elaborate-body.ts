@@ -15,7 +15,7 @@ import { checkLets, checkUnused } from '../methods/check-unused.ts';
 import { findOmittedLength } from '../usage/omitted-length.ts';
 import { collectiveOfBody } from './body-collective.ts';
 import { checkUnread } from './check-unread.ts';
-import { givenMeaning } from './declare-local.ts';
+import { givenMeaning, nameInBody } from './declare-local.ts';
 import { elaborateBlock } from './elaborate-body-statements.ts';
 import { elaborateDefault } from './elaborate-parameter.ts';
 import { paramOfType, TYPE_INFOS, typeOfName } from './type-names.ts';
@@ -99,7 +99,7 @@ function checkOmittedLength(statements: Body['statements'], nodes: readonly AstN
 /** Without documentation, so that editing a comment does not change the id of a run. */
 function paramsOf({ parameters }: ast.KindDeclaration): Params {
   return Object.fromEntries(
-    parameters.map(({ name, type }) => [name, paramOfType(type, '') ?? { kind: 'real', doc: '' }]),
+    parameters.map((one) => [nameInBody(one), paramOfType(one.type, '') ?? { kind: 'real', doc: '' }]),
   );
 }
 
@@ -122,7 +122,10 @@ export function checkParameters(
     seen.add(name);
     const given = $type === 'KindDeclaration' ? givenMeaning(parameter) : undefined;
     if (given !== undefined) {
-      const message = `the body never reads this parameter, because \`${name}\` is built in: ${given}`;
+      const message =
+        nameInBody(parameter) === name
+          ? `the body never reads this parameter, because \`${name}\` is built in: ${given}`
+          : `this parameter hides the built-in \`${name}\`: ${given}`;
       context.report({
         ...warning('name/hidden', message, 'rename the parameter'),
         spot: { node: parameter, property: 'name' },

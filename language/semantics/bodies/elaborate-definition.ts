@@ -6,23 +6,15 @@ import { declaredCallName, isRecursiveCall } from '../../../runtime/base/expr/ca
 import { evaluatedParts } from '../../../runtime/base/expr/check-arguments.ts';
 import { exprsOfStatement } from '../../../runtime/base/expr/walk.ts';
 import { hasBreak } from '../../../runtime/bodies/assigned-names.ts';
-import * as ast from '../../generated/ast.ts';
-import { nodesIn } from '../../syntax/walk-tree.ts';
+import type * as ast from '../../generated/ast.ts';
 import { BROKEN, type Context, type Elaborated, type Spot, type SpottedIssue } from '../context.ts';
-import { calleeName } from '../expectation.ts';
 import { code, simpleError } from '../issues.ts';
 import { checkLets } from '../methods/check-unused.ts';
 import { methodAround } from '../methods/method-around.ts';
 import { describeType, fits, moreSpecific, type Type, UNKNOWN } from '../types.ts';
 import { elaborate } from '../values/elaborate-expression.ts';
 import { type BodyWalk, elaborateBlock } from './elaborate-body-statements.ts';
-
-function recursiveCallsIn(declaration: ast.FnDeclaration): readonly ast.Call[] {
-  const code = declaration.body ?? declaration.value;
-  return (code ? [code, ...nodesIn(code)] : [])
-    .filter(ast.isCall)
-    .filter((call) => calleeName(call) === declaration.name);
-}
+import { recursiveCallsIn } from './fn-results.ts';
 
 export const isRecursive = (declaration: ast.FnDeclaration): boolean => recursiveCallsIn(declaration).length > 0;
 

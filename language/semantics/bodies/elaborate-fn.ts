@@ -11,7 +11,7 @@ import { elaborate, elaborateAs, isDefined } from '../values/elaborate-expressio
 import { checkUnread } from './check-unread.ts';
 import { checkParameters } from './elaborate-body.ts';
 import { elaborateDefinition, isRecursive } from './elaborate-definition.ts';
-import { elaborateDefault } from './elaborate-parameter.ts';
+import { usedDefault } from './elaborate-parameter.ts';
 import { parameterOf } from './parameter-of.ts';
 import { paramOfType, typeOfName } from './type-names.ts';
 
@@ -45,6 +45,11 @@ function sizeOf(expr: Expr): number {
   sizes.set(expr, size);
   return size;
 }
+
+const declarations = new WeakMap<readonly string[], ast.FnDeclaration>();
+
+/** The function of a call, by the identity of its list of parameters. A plan has no types. */
+export const fnWithParams = (params: readonly string[]): ast.FnDeclaration | undefined => declarations.get(params);
 
 export function elaborateFnCall(
   node: ast.Call,
@@ -85,11 +90,14 @@ export function elaborateFnCall(
     context.report({ ...simpleError('argument/missing', message), spot: { node: node.callee } });
     isWhole = false;
   }
-  const silent: Context = { ...context, report: () => {} };
-  const args = parameters.map((one) => (given.has(one) ? given.get(one) : elaborateDefault(one, silent).expr));
+  const args = parameters.map((one) =>
+    given.has(one) ? given.get(one) : usedDefault(one, { node: node.callee }, context),
+  );
   if (!isWhole || !fn.expr || !args.every(isDefined)) return { type: fn.type, expr: undefined };
+  const params = definitionOf(declaration, fn.expr)?.params ?? parameters.map((one) => one.name);
+  declarations.set(params, declaration);
   // A recursive call has this name too, but no definition.
   if (fn.expr.op === 'call' && fn.expr.fn === declaredCallName(name))
     return { type: fn.type, expr: { ...fn.expr, args } };
-  return { type: fn.type, expr: { op: 'apply', params: parameters.map((one) => one.name), args, body: fn.expr } };
+  return { type: fn.type, expr: { op: 'apply', params, args, body: fn.expr } };
 }

@@ -2,6 +2,7 @@
 import { type AstNode, AstUtils } from 'langium';
 import * as ast from '../../generated/ast.ts';
 import { nodesIn } from '../../syntax/walk-tree.ts';
+import { calleeName } from '../expectation.ts';
 
 export function resultsOf({ value, body }: ast.FnDeclaration): readonly ast.Expression[] {
   const returned = body
@@ -15,6 +16,13 @@ export function resultsOf({ value, body }: ast.FnDeclaration): readonly ast.Expr
 
 /** The first of them, which is usually the base case of a recursion. All have the same type. */
 export const resultOf = (declaration: ast.FnDeclaration): ast.Expression | undefined => resultsOf(declaration)[0];
+
+export function recursiveCallsIn(declaration: ast.FnDeclaration): readonly ast.Call[] {
+  const code = declaration.body ?? declaration.value;
+  return (code ? [code, ...nodesIn(code)] : [])
+    .filter(ast.isCall)
+    .filter((call) => calleeName(call) === declaration.name);
+}
 
 /** By the statement numbers of a definition. A function that is one expression has only this expression. */
 export const statementsOfFn = ({ value, body }: ast.FnDeclaration): readonly AstNode[] =>

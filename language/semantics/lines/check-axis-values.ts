@@ -10,6 +10,7 @@ import { namesRead } from '../check-experiment.ts';
 import { type Context, sourceText } from '../context.ts';
 import type { Operation } from '../expectation.ts';
 import { code, replaceBy, warning } from '../issues.ts';
+import { checkEvaluation } from '../operations/check-evaluation.ts';
 import { reportFindings } from '../operations/findings-at-points.ts';
 import { picksOf, type Varied, valueAt } from '../values/picks.ts';
 import { readsOtherPoints } from './check-claims.ts';
@@ -35,7 +36,10 @@ export function checkAxisValues(lines: Lines, context: Context): void {
       return finding ? [{ finding, node }] : [];
     });
   }
-  for (const expr of expressionsOf(run).filter(hasRestrictions)) check(partOf(operation, run, expr), expr);
+  for (const expr of expressionsOf(run)) {
+    const node = partOf(operation, run, expr);
+    if (checkEvaluation({ node, expr }, varied, columns, context)) check(node, expr);
+  }
   // Other columns may have gaps.
   const inRun = namesRead(expressionsOf(run), columns);
   for (const [i, { name, value }] of operation.$container.statements.filter(ast.isLetDeclaration).entries()) {

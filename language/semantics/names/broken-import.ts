@@ -7,16 +7,20 @@ import { simpleError } from '../issues.ts';
 import { downloadHint } from '../setup-hints.ts';
 import { uriFrom } from './imported-uri.ts';
 
-export function brokenImport(declaration: ast.Importable): Omit<SpottedIssue, 'spot'> {
+/** `parameter`: the one whose default has the error. */
+export function brokenImport(declaration: ast.Importable, parameter?: ast.Parameter): Omit<SpottedIssue, 'spot'> {
   const document = AstUtils.getDocument(declaration);
   const file = document.uri.path.split('/').pop();
-  const missing = AstUtils.streamAst(declaration).filter(ast.isText).find(namesMissingFile);
+  const missing = AstUtils.streamAst(parameter ?? declaration)
+    .filter(ast.isText)
+    .find(namesMissingFile);
   if (missing) {
     const message = `\`${declaration.name}\` in \`${file}\` reads \`${missing.value}\`, which does not exist`;
     const hint = downloadHint(document) ?? 'create the file, or correct its path';
     return { ...simpleError('import/broken', message, hint), needsSetup: true };
   }
-  const message = `\`${declaration.name}\` has an error in its declaration, in \`${file}\``;
+  const part = parameter ? `the default of \`${parameter.name}\`` : 'its declaration';
+  const message = `\`${declaration.name}\` has an error in ${part}, in \`${file}\``;
   return { ...simpleError('import/broken', message, 'correct it in that file'), needsSetup: lacksModels(document) };
 }
 

@@ -11,6 +11,7 @@ import { LIST_CALLS } from '../../../runtime/base/expr/list-functions.ts';
 import { sameValue } from '../../../runtime/base/expr/same-value.ts';
 import { findCall, namesIn } from '../../../runtime/base/expr/walk.ts';
 import * as ast from '../../generated/ast.ts';
+import { nameInBody } from '../bodies/declare-local.ts';
 import { declaredKind } from '../bodies/declared-kinds.ts';
 import { elaborateFnBody } from '../bodies/elaborate-fn.ts';
 import { valueOfLocal } from '../bodies/elaborate-lists.ts';
@@ -66,8 +67,12 @@ export function elaborateName(node: ast.NameReference, context: Context): Elabor
       const type = kindType(declaration.category);
       return isFigurePlace(node) ? { type, expr: undefined } : { type, expr: kindWithDefaults(own, node, context) };
     }
-    case 'local':
-      return { type: context.locals.get(meaning.local) ?? UNKNOWN, expr: valueOfLocal(meaning.local) };
+    case 'local': {
+      const { local } = meaning;
+      const isInput = ast.isParameter(local) && AstUtils.hasContainerOfType(node, ast.isBlock);
+      const expr: Expr = isInput ? { op: 'name', name: nameInBody(local) } : valueOfLocal(local);
+      return { type: context.locals.get(local) ?? UNKNOWN, expr };
+    }
     case 'given':
       if (meaning.given.word) return elaborateWordName(node, meaning.given.word, meaning.given.type, context);
       return {
@@ -261,7 +266,7 @@ export function once(
     for (const used of usedInOrder(declaration, (node) => context.declarations.has(node)))
       elaborateImportable(used, { ...context, depth: 0 });
   }
-  const result = work({ ...context, report, depth: context.depth + 1 });
+  const result = work({ ...context, report, keepsCalls: false, depth: context.depth + 1 });
   context.declarations.set(declaration, result);
   return result;
 }

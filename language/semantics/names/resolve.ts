@@ -71,7 +71,7 @@ export function resolveName(node: ast.NameReference, catalog: Catalog): Resoluti
   const metric = metricNamed(node, name, catalog);
   if (metric && expected?.is !== 'kind') return { is: 'metric', metric };
   const category = expectation && categoryFor(expectation);
-  const descriptor = category ? catalog.find(category, name) : kindByArguments(name, [], catalog);
+  const descriptor = category ? catalog.find(category, name) : kindByArguments(name, undefined, catalog);
   if (descriptor) return { is: 'kind', descriptor };
   const overload = overloadsAt(node, name, catalog).find(({ is }) => is === 'math' || is === 'plugin');
   return overload && expected?.is !== 'kind' ? { is: 'function', overload } : undefined;

@@ -4,35 +4,32 @@
  * training.
  */
 import { type AstNode, AstUtils } from 'langium';
-import type {
-  AnyDescriptor,
-  BoundKind,
-  Catalog,
-  Category,
-  KindsByCategory,
-  ParamValue,
-} from '../../../runtime/api/descriptor.ts';
-import type { Expr, KindValue, Value } from '../../../runtime/api/expr.ts';
+import type { AnyDescriptor, BoundKind, Catalog, Category, KindsByCategory } from '../../../runtime/api/descriptor.ts';
+import type { Expr, KindValue } from '../../../runtime/api/expr.ts';
 import type { Finding } from '../../../runtime/api/issue.ts';
 import type { Column } from '../../../runtime/api/plan.ts';
 import { checkParamValue } from '../../../runtime/base/expr/check-param.ts';
 import { isKindValue } from '../../../runtime/base/expr/evaluate.ts';
+import { namesIn } from '../../../runtime/base/expr/walk.ts';
 import { boundKind } from '../../../runtime/bodies/bind-kinds.ts';
 import { descriptorOf } from '../../../runtime/bodies/kind-of-value.ts';
 import { LIMIT_CODES } from '../../../runtime/bodies/methods/costs/limits.ts';
 import { UNUSED_COMPRESSION_CODE } from '../../../runtime/training/methods/check-compression.ts';
 import type { AdvisedFinding } from '../../../runtime/workloads/pretraining/unfit-memory.ts';
 import * as ast from '../../generated/ast.ts';
+import { isLinkedFromOutside } from '../bodies/linked-from-outside.ts';
 import { spotInBody } from '../bodies/spot-in-body.ts';
 import { namesRead } from '../check-experiment.ts';
-import { type Context, constantOf, type Spot, type SpottedIssue } from '../context.ts';
+import type { Context, Spot, SpottedIssue } from '../context.ts';
 import { finished } from '../estimates/run-steps.ts';
-import { descriptorOfCall, paramOfArgument } from '../expectation.ts';
+import { descriptorOfCall, findAxis, paramOfArgument } from '../expectation.ts';
 import { simpleError } from '../issues.ts';
 import { referredAxis } from '../lines/labelled-axis.ts';
 import { referredName } from '../names/referred-name.ts';
-import { findingsOf, isDeferredTopology } from '../values/kind-findings.ts';
+import { isReportedAtCall } from '../values/checked-calls.ts';
+import { DEFERRED, findingsOf, isDeferredTopology } from '../values/kind-findings.ts';
 import { describePick, oncePerValues, type Pick, type Varied, valueAt } from '../values/picks.ts';
+import { innerKinds } from '../values/valid-kind.ts';
 import { withArguments } from '../values/with-argument.ts';
 
 /** Places that are reported. */
@@ -188,32 +185,53 @@ export function boundAs<C extends Category>(
   return value.category === category ? (bound as BoundKind<KindsByCategory[C]>) : undefined;
 }
 
-/** Findings about a kind alone at one point, preceded by those about kinds among its arguments. */
-export function kindFindings(part: KindPart, pick: Pick, context: Context): readonly Placed[] {
+/**
+ * Findings about a kind alone at one point, preceded by those about kinds among its arguments. `isWritten`: whether the
+ * part is the expression of this kind, and not one that contains it.
+ */
+function kindFindings(part: KindPart, pick: Pick, context: Context, isWritten = true): readonly Placed[] {
   const { catalog } = context;
   const descriptor = descriptorOf(part.value, catalog);
-  if (!descriptor) return [];
-  const inner = innerKinds(part, context).flatMap((one) => kindFindings(one, pick, context));
+  if (!descriptor || isFaultless(part.value, catalog)) return [];
+  const inner = innerParts(part, isWritten, context).flatMap((one) =>
+    kindFindings(one, pick, context, one.expr !== part.expr && one.expr.op === 'kind'),
+  );
   if (inner.some(isError)) return inner;
-  const own = rangeFindings(descriptor, part, catalog).map((finding) => placed(finding, part, pick, context));
-  return [...inner, ...own];
+  const line = AstUtils.getContainerOfType(part.node, ast.isExperiment) ?? part.node;
+  // A search goes on after a choice that fails.
+  const isChoice =
+    (!isWritten || part.expr.op === 'name') &&
+    [...namesIn(part.expr)].some((name) => findAxis(part.node, name)?.$container.searched);
+  const own = valueFindings(descriptor, part.value, catalog)
+    .filter((finding) => (finding.severity ?? 'error') === 'error' || !isReportedAtCall(finding, line))
+    .filter((finding) => !isLinkedFromOutside(finding, part.value.body, part.node))
+    .map((finding): Finding => (isChoice ? { ...finding, severity: 'warning' } : finding));
+  return [...inner, ...own.map((finding) => placed(finding, part, pick, context))];
 }
 
-/** Kinds that are written as arguments. */
-function innerKinds({ node, expr, value }: KindPart, context: Context): readonly KindPart[] {
-  if (expr.op !== 'kind') return [];
-  return Object.entries(expr.args).flatMap(([param, argument]): readonly KindPart[] => {
-    if (argument.op !== 'kind' && argument.op !== 'list') return [];
-    const given = givenFor(node, param, context);
+/** Points share the values of axes and of constant kinds, such as a model with a hundred layers. */
+const faultless = new WeakMap<KindValue, Catalog>();
+
+function isFaultless(value: KindValue, catalog: Catalog): boolean {
+  if (faultless.get(value) === catalog) return true;
+  const descriptor = descriptorOf(value, catalog);
+  if (!descriptor || !innerKinds(value.args).every((inner) => isFaultless(inner, catalog))) return false;
+  if (valueFindings(descriptor, value, catalog).length > 0) return false;
+  faultless.set(value, catalog);
+  return true;
+}
+
+/** The kinds among the arguments, each at its own text if it has one here, otherwise at the whole part. */
+function innerParts({ node, expr, value }: KindPart, isWritten: boolean, context: Context): readonly KindPart[] {
+  return Object.entries(value.args).flatMap(([param, values]) => {
+    const argument = isWritten && expr.op === 'kind' ? expr.args[param] : undefined;
+    const given = argument ? givenFor(node, param, context) : [];
     const nodes = ast.isList(given[0]) ? given[0].items : given;
-    const exprs = argument.op === 'list' ? argument.items : [argument];
-    const values = [value.args[param]].flat() as readonly Value[];
-    return exprs.flatMap((one, index) => {
-      const found = values[index];
-      return one.op === 'kind' && isKindValue(found) && nodes[index]
-        ? [{ node: nodes[index], expr: one, value: found }]
-        : [];
-    });
+    return innerKinds({ values }).map((inner, index) => ({
+      node: nodes[index] ?? given[0] ?? node,
+      expr: (argument?.op === 'list' ? argument.items[index] : argument) ?? expr,
+      value: inner,
+    }));
   });
 }
 
@@ -226,17 +244,14 @@ function givenFor(node: ast.Expression, param: string, { catalog }: Context): re
     .map((argument) => argument.value);
 }
 
-/** Checks values that depend on an axis; constants are checked during elaboration. */
-function rangeFindings(descriptor: AnyDescriptor, at: KindPart, catalog: Catalog): readonly Finding[] {
-  if (constantOf(at.expr) !== undefined || at.expr.op === 'name') return [];
-  const values = at.value.args as Record<string, ParamValue>;
+function valueFindings(descriptor: AnyDescriptor, { args: values }: KindValue, catalog: Catalog): readonly Finding[] {
   const ranges = Object.entries(descriptor.params).flatMap(([name, param]): Finding[] => {
     const problem = checkParamValue(param, values[name]);
     return problem
       ? [{ code: 'value/range', message: `\`${name}\` of \`${descriptor.name}\` ${problem}`, param: name }]
       : [];
   });
-  return ranges.length > 0 ? ranges : findingsOf(descriptor, values, catalog);
+  return ranges.length > 0 ? ranges : findingsOf(descriptor, values, catalog).filter((one) => one !== DEFERRED);
 }
 
 /**

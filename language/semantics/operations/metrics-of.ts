@@ -9,14 +9,15 @@ import { ownMetricsBeside } from '../../../runtime/api/own-metrics.ts';
 import type { MetricInfo, MetricRange } from '../../../runtime/api/run.ts';
 import { TEAM_METRICS } from '../../../runtime/api/training.ts';
 import * as ast from '../../generated/ast.ts';
-import { declaredKind, kindNamed } from '../bodies/declared-kinds.ts';
-import { resultsOf } from '../bodies/fn-results.ts';
+import { bodyAround } from '../bodies/body-locals.ts';
+import { kindNamed } from '../bodies/declared-kinds.ts';
 import { calledAxis } from '../lines/axis-items.ts';
 import { settingIn } from '../lines/setting-in.ts';
 import { measuresOf, metricOfMeasure } from '../methods/elaborate-body-measure.ts';
 import { declarationsByName, declarationsNamed } from '../names/declaration-index.ts';
 import { referredName } from '../names/referred-name.ts';
 import { wholeModel } from '../names/visible-declarations.ts';
+import { originsOf } from '../values/origins.ts';
 import { isMeasuredCollective } from './collective-words.ts';
 import { withFabricMetrics } from './fabric-metrics.ts';
 import { METRIC_GROUPS as GROUPS } from './metric-groups.ts';
@@ -80,15 +81,30 @@ function knownMetrics(experiment: ast.Experiment, catalog: Catalog): KnownMetric
   return found;
 }
 
-function findMetrics(experiment: ast.Experiment, catalog: Catalog): readonly MetricInfo[] {
+/** Whether some point of the experiment has a kind. */
+export type IsUsed = (kind: { readonly category: string; readonly name: string }) => boolean;
+
+/** `isUsed` excludes kinds that the text allows, such as the other branch of a condition. */
+export function findMetrics(
+  experiment: ast.Experiment,
+  catalog: Catalog,
+  isUsed: IsUsed = () => true,
+): readonly MetricInfo[] {
   const train = experiment.statements.find(ast.isTrain);
-  const ofBodies = train ? measuresOf(train).map((node) => metricOfMeasure(node, catalog)) : [];
-  const metrics = unique([...measuredBy(experiment, catalog), ...derivedIn(experiment, catalog), ...ofBodies]);
+  const measures = train ? usedMeasures(train, isUsed) : [];
+  const ofBodies = measures.map((node) => metricOfMeasure(node, catalog));
+  const metrics = unique([...measuredBy(experiment, catalog, isUsed), ...derivedIn(experiment, catalog), ...ofBodies]);
   const optional = optionalMetricsOf(experiment, catalog).filter(
     ({ name }) => !metrics.some((one) => one.name === name),
   );
   return withFabricMetrics(experiment, [...metrics, ...optional]);
 }
+
+const usedMeasures = (train: ast.Train, isUsed: IsUsed): readonly ast.BodyMeasure[] =>
+  measuresOf(train).filter((node) => {
+    const owner = bodyAround(node);
+    return !owner || isUsed(owner);
+  });
 
 /** The metrics that runs can measure on request. Their names mean nothing else, and some problem lacks them. */
 export function optionalMetricsOf(experiment: ast.Experiment, catalog: Catalog): readonly MetricInfo[] {
@@ -118,19 +134,19 @@ export function derivedIn(experiment: ast.Experiment, catalog: Catalog): readonl
   });
 }
 
-function measuredBy(experiment: ast.Experiment, catalog: Catalog): readonly MetricInfo[] {
+function measuredBy(experiment: ast.Experiment, catalog: Catalog, isUsed: IsUsed): readonly MetricInfo[] {
   const train = experiment.statements.find(ast.isTrain);
   const pretrain = experiment.statements.find(ast.isPretrain);
   if (pretrain && !train) return metricsOfPlan(pretrain);
   if (!train) {
-    const engines = kindsMeant(settingIn(experiment, 'fidelity')?.value, 'engine', catalog);
+    const engines = kindsMeant(settingIn(experiment, 'fidelity')?.value, 'engine', catalog).filter(isUsed);
     const operation = experiment.statements.find(isMeasuredCollective);
     const ofStep = operation && reducesWorkload(operation, catalog) ? GROUPS.step.metrics : [];
     return unique([...ofStep, ...GROUPS.collective.metrics, ...engines.flatMap(({ metrics = [] }) => metrics)]);
   }
-  const problems = kindsMeant(train.problem, 'problem', catalog);
-  const optimizers = kindsMeant(train.optimizer, 'optimizer', catalog);
-  const workers = kindsMeant(train.workers, 'workers', catalog);
+  const problems = kindsMeant(train.problem, 'problem', catalog).filter(isUsed);
+  const optimizers = kindsMeant(train.optimizer, 'optimizer', catalog).filter(isUsed);
+  const workers = kindsMeant(train.workers, 'workers', catalog).filter(isUsed);
   const ofPython = problems.some(takesModel) ? metricsOfModels(train, catalog) : [];
   const own = [...problems, ...ofPython.map((metrics) => ({ metrics })), ...optimizers].flatMap(
     ({ metrics = [] }) => metrics,
@@ -138,7 +154,7 @@ function measuredBy(experiment: ast.Experiment, catalog: Catalog): readonly Metr
   const ofWorkers = workers.flatMap(({ metrics = [] }) => metrics);
   const ofTime = train.workers || train.topology ? GROUPS.timed.metrics : [];
   const taken = new Set(own.map(({ name }) => name));
-  const ofBodies = measuresOf(train).map(({ name }) => name);
+  const ofBodies = usedMeasures(train, isUsed).map(({ name }) => name);
   const ofModels = train.workers || train.topology ? ownMetricsBeside(own) : [];
   return unique([
     ...own,
@@ -186,7 +202,7 @@ function unique(metrics: readonly MetricInfo[]): readonly MetricInfo[] {
   return [...new Map(metrics.map((metric) => [metric.name, metric])).values()];
 }
 
-/** The kinds that an expression can mean: through declarations, results of functions, and all values of an axis. */
+/** The kinds that an expression can mean. */
 function kindsMeant(node: ast.Expression | undefined, category: Category, catalog: Catalog): AnyDescriptor[] {
   return callsMeant(node, category, catalog).map(({ kind }) => kind);
 }
@@ -204,42 +220,16 @@ export function mayBeMetricOfModel(node: AstNode, catalog: Catalog): boolean {
 }
 
 function callsMeant(
-  node: ast.Expression | undefined,
+  start: ast.Expression | undefined,
   category: Category,
   catalog: Catalog,
-  seen: ReadonlySet<AstNode> = new Set(),
 ): { readonly kind: AnyDescriptor; readonly call?: ast.Call }[] {
-  if (!node || seen.has(node)) return [];
-  const within = new Set(seen).add(node);
-  if (ast.isCall(node)) {
-    if (!ast.isNameReference(node.callee)) return [];
-    if (calledAxis(node, catalog)) return callsMeant(node.callee, category, catalog, within);
-    const called = referredName(node.callee);
-    const fn = declarationsNamed(node, called).find(ast.isFnDeclaration);
-    if (fn) return resultsOf(fn).flatMap((result) => callsMeant(result, category, catalog, within));
-    const kind = kindNamed(node, called, category, catalog);
-    return kind ? [{ kind, call: node }] : [];
-  }
-  if (ast.isList(node) || ast.isGroup(node)) {
-    return node.items.flatMap((item) => callsMeant(item, category, catalog, within));
-  }
-  if (ast.isConditional(node)) {
-    return [node.whenTrue, node.whenFalse].flatMap((branch) => callsMeant(branch, category, catalog, within));
-  }
-  if (!ast.isNameReference(node)) return [];
-  const name = referredName(node);
-  const experiment = AstUtils.getContainerOfType(node, ast.isExperiment);
-  const vary = experiment?.statements.filter(ast.isVary).find(({ axes }) => axes.some((axis) => axis.name === name));
-  if (vary) return callsMeant(vary.values?.start, category, catalog, within);
-  const declarations = declarationsNamed(node, name);
-  const declared = declarations.find(
-    (declaration) => ast.isKindDeclaration(declaration) && declaration.category === category,
-  );
-  if (declared && ast.isKindDeclaration(declared)) {
-    const own = declaredKind(declared);
-    return own ? [{ kind: own }] : callsMeant(declared.value, category, catalog, within);
-  }
-  // A constant hides a kind of the catalog with the same name.
-  const kind = declarations.some(ast.isLetDeclaration) ? undefined : catalog.find(category, name);
-  return kind ? [{ kind }] : [];
+  return (start ? originsOf({ node: start }, { category }) : []).flatMap(({ node }) => {
+    const call = ast.isCall(node) ? node : undefined;
+    const names = (call && calledAxis(call, catalog)?.kinds) ?? [call?.callee ?? node];
+    return names.filter(ast.isNameReference).flatMap((name) => {
+      const kind = kindNamed(node, referredName(name), category, catalog);
+      return kind ? [{ kind, call }] : [];
+    });
+  });
 }

@@ -18,7 +18,7 @@ import * as ast from '../../generated/ast.ts';
 import { nodesIn } from '../../syntax/walk-tree.ts';
 import { progressAxisOf } from '../names/progress-axes.ts';
 import { referredName } from '../names/referred-name.ts';
-import { metricsAt, metricsOf, optionalMetricsOf } from './metrics-of.ts';
+import { findMetrics, type IsUsed, metricsAt, metricsOf, optionalMetricsOf } from './metrics-of.ts';
 
 const isOwn = (metric: MetricInfo): boolean => OWN_METRICS.some((one) => one === metric);
 
@@ -26,6 +26,7 @@ export function recordedMetrics(
   node: ast.Experiment,
   planned: Pick<Experiment, 'run' | 'axes'>,
   catalog: Catalog,
+  isUsed: IsUsed | undefined,
 ): { readonly metrics: readonly MetricInfo[] } & Pick<Experiment, 'ownMetrics' | 'optionalMetrics'> {
   const names = new Set(nodesIn(node).filter(ast.isNameReference).map(referredName));
   if (node.statements.find(ast.isTrain)?.inEpochs) names.add('epochs');
@@ -47,7 +48,14 @@ export function recordedMetrics(
     .map(({ name }) => name)
     .filter((name) => read.some((metric) => metric.name === name));
   const optional = optionalMetrics.length > 0 && { optionalMetrics };
-  const all = metricsOf(node, catalog).filter((metric) => !onRequest.includes(metric) || isRead([metric]));
+  const ofPoints = isUsed ? findMetrics(node, catalog, isUsed) : metricsOf(node, catalog);
+  const absent = visible.filter(
+    ({ name, aliases = [] }) =>
+      [name, ...aliases].some((one) => names.has(one)) && !ofPoints.some((one) => one.name === name),
+  );
+  const all = [...ofPoints, ...absent].filter(
+    (metric) => !onRequest.includes(metric) || read.some(({ name }) => name === metric.name),
+  );
   const [own, others] = [all.filter(isOwn), all.filter((metric) => !isOwn(metric))];
   if (own.length === 0) return { ...optional, metrics: others };
   // Result sentences and default charts report the first loss among the metrics.

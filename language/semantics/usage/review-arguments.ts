@@ -2,6 +2,8 @@
  * Warns of arguments that have no effect at any point of an experiment, and of step numbers that do not fit the length
  * of its runs. Kinds report both through their descriptors; this file finds the arguments in the text.
  */
+
+import type { AstNode } from 'langium';
 import type { Catalog, Param } from '../../../runtime/api/descriptor.ts';
 import type { Finding } from '../../../runtime/api/issue.ts';
 import type { UnusedArguments } from '../../../runtime/api/usage.ts';
@@ -10,6 +12,8 @@ import * as ast from '../../generated/ast.ts';
 import { type SpottedIssue, sourceText } from '../context.ts';
 import { warning } from '../issues.ts';
 import { referredAxis } from '../lines/labelled-axis.ts';
+import { passedBitsOrBytes } from '../values/bits-or-bytes.ts';
+import { type Origin, originsOf } from '../values/origins.ts';
 import { describePick, type Pick, type Varied } from '../values/picks.ts';
 import { withArguments } from '../values/with-argument.ts';
 import { argumentsOf, type WrittenCall, writtenCalls } from './written-calls.ts';
@@ -46,6 +50,7 @@ export function* reviewArguments(
   const unused = new Map<ast.Argument | ast.Expression, SpottedIssue | null>();
   /** By call or name of a kind; `null` once it has fitted the run. */
   const misfits = new Map<ast.Expression, Candidate | null>();
+  const rates = new Map<AstNode, SpottedIssue>();
   const knownArguments = new Map<ast.Call, Map<string, ReturnType<typeof argumentsOf>>>();
 
   function cachedArguments(call: ast.Call, name: string): ReturnType<typeof argumentsOf> {
@@ -68,13 +73,14 @@ export function* reviewArguments(
     else if (!finding) misfits.set(place, null);
   }
 
-  function visit(node: ast.Expression, review: KindReview, pick: Pick, outer: ast.Expression | undefined): void {
-    const calls = writtenCalls(node, review.name, pick, catalog);
+  function visit(start: Origin, review: KindReview, pick: Pick): void {
+    const { node, usedAt: outer } = start;
+    const calls = writtenCalls(start, review, pick, catalog);
     const [finding] = review.lengthFindings;
     const lengthIssue = (found: Finding): SpottedIssue => {
-      const [written] = calls.length === 1 && !outer && !calls[0].usedAt ? calls : [];
-      const argument = written && cachedArguments(written.call, review.name).find(({ name }) => name === found.param);
-      const marked = argument?.argument ?? written?.call.callee ?? outer ?? node;
+      const [written] = calls.length === 1 && !calls[0].usedAt ? calls : [];
+      const argument = written && cachedArguments(written.node, review.name).find(({ name }) => name === found.param);
+      const marked = argument?.argument ?? written?.node.callee ?? outer ?? node;
       const point = found.isBaseline ? '' : describePick(pick, varied, undefined);
       const issue = warning(found.code, point ? `${found.message} (at ${point})` : found.message, found.hint);
       // A value that fits one point would not fit the others.
@@ -82,15 +88,18 @@ export function* reviewArguments(
       return { ...issue, fixes, spot: { node: marked } };
     };
     recordFit(node, finding, lengthIssue);
-    for (const { call, usedAt } of calls) visitCall({ call, usedAt: outer ?? usedAt }, review, pick);
+    for (const call of calls) visitCall(call, review, pick);
   }
 
-  function visitCall({ call, usedAt }: WrittenCall, review: KindReview, pick: Pick): void {
+  function visitCall({ node: call, caller, usedAt }: WrittenCall, review: KindReview, pick: Pick): void {
     for (const { argument, name, param } of cachedArguments(call, review.name)) {
       const why = review.unused.get(name);
-      const isReported = why && !isSwitchedOff(argument, param);
+      const value = { node: argument.value, caller, usedAt };
+      const isReported = why && !originsOf(value, { items: null }).every(({ node }) => isSwitchedOff(node, param));
+      if (param.kind === 'bandwidth')
+        for (const issue of passedBitsOrBytes(value, name, catalog)) rates.set(issue.spot.node, issue);
       recordUse(argument, isReported ? () => unusedIssue(argument, name, why, usedAt, setting) : undefined);
-      if (!why) for (const inner of review.inner.get(name) ?? []) visit(argument.value, inner, pick, usedAt);
+      if (!why) for (const inner of review.inner.get(name) ?? []) visit(value, inner, pick);
     }
   }
 
@@ -101,15 +110,15 @@ export function* reviewArguments(
     for (const { node, review, ignored } of parts) {
       const issue = ignored && warning(code, describeUnused(ignored.word, ignored.why), ignored.why.hint);
       recordUse(node, issue && (() => ({ ...issue, isFaded: true, spot: { node } })));
-      if (!ignored) visit(node, review, pick, undefined);
+      if (!ignored) visit({ node }, review, pick);
     }
   }
   const ofLength = [...misfits.values()].flatMap((candidate) => candidate?.issue ?? []);
-  return [...ofLength, ...[...unused.values()].flatMap((issue) => issue ?? [])];
+  return [...ofLength, ...rates.values(), ...[...unused.values()].flatMap((issue) => issue ?? [])];
 }
 
 /** Whether an argument restates a default that leaves a feature out, such as `jitter: 0` or `split: shared`. */
-function isSwitchedOff({ value }: ast.Argument, param: Param): boolean {
+function isSwitchedOff(value: ast.Expression, param: Param): boolean {
   if (param.default === 0) return Number.parseFloat(sourceText(value)) === 0 && !ast.isArithmetic(value);
   return typeof param.default !== 'number' && !referredAxis(value) && sourceText(value) === String(param.default);
 }

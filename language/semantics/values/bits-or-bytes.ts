@@ -12,8 +12,11 @@ import { formatQuantity } from '../../../runtime/base/units/format.ts';
 import { parseQuantity, type Quantity } from '../../../runtime/base/units/quantity.ts';
 import { findUnit } from '../../../runtime/base/units/unit-table.ts';
 import * as ast from '../../generated/ast.ts';
+import type { SpottedIssue } from '../context.ts';
 import { expectationAt } from '../expectation.ts';
 import { replaceBy, warning } from '../issues.ts';
+import { wholeModel } from '../names/visible-declarations.ts';
+import { type Origin, originsOf } from './origins.ts';
 
 interface Habit {
   /** The unit in the text, and the usual one for these amounts. */
@@ -38,11 +41,25 @@ const HABITS: readonly Habit[] = [
 ];
 
 export function bitsOrBytes(node: ast.Quantity, catalog: Catalog): Issue | undefined {
+  const issue = unusualRate(node, ast.isArgument(node.$container) ? node.$container.name : undefined);
+  return issue && isLinkRate(node, catalog) ? issue : undefined;
+}
+
+/** For rates that reach the parameter `param` through constants, functions or imports, and have no warning in this file. */
+export function passedBitsOrBytes(argument: Origin, param: string, catalog: Catalog): readonly SpottedIssue[] {
+  return originsOf(argument, { items: null }).flatMap(({ node, usedAt }) => {
+    if (!ast.isQuantity(node) || isSwept(node)) return [];
+    const issue = unusualRate(node, param);
+    if (!issue || (wholeModel(node) === wholeModel(usedAt ?? node) && bitsOrBytes(node, catalog))) return [];
+    return [usedAt ? { ...issue, fixes: [], spot: { node: usedAt } } : { ...issue, spot: { node } }];
+  });
+}
+
+function unusualRate(node: ast.Quantity, param: string | undefined): Issue | undefined {
   const quantity = parseQuantity(node.text ?? '');
   const habit =
     quantity && HABITS.find(({ written, amounts }) => quantity.unit.symbol === written && amounts.has(quantity.amount));
-  if (!quantity || !habit || !isLinkRate(node, catalog)) return undefined;
-  if (habit.param && !(ast.isArgument(node.$container) && node.$container.name === habit.param)) return undefined;
+  if (!quantity || !habit || (habit.param && habit.param !== param)) return undefined;
   const { written, usual, what } = habit;
   const meant = `${amountText(node, written)} ${usual}`;
   const same = sameRate(quantity, usual);
@@ -57,13 +74,14 @@ export function bitsOrBytes(node: ast.Quantity, catalog: Catalog): Issue | undef
   return { ...warning('unit/bits-or-bytes', message, hint), fixes };
 }
 
-/**
- * Whether a parameter takes the quantity as a bandwidth, or it is a constant: `let fast = 900 Gbps`. The values of a sweep
- * are round figures, not rates of products.
- */
+/** The values of a sweep are round figures, not rates of products. */
+const isSwept = ({ $container: parent }: ast.Quantity): boolean =>
+  ast.isRange(parent) || ast.isSpan(parent) || (ast.isList(parent) && parent.items.length > 1);
+
+/** Whether a parameter takes the quantity as a bandwidth, or it is a constant: `let fast = 900 Gbps`. */
 function isLinkRate(node: ast.Quantity, catalog: Catalog): boolean {
   const { $container: parent } = node;
-  if (ast.isRange(parent) || (ast.isList(parent) && parent.items.length > 1)) return false;
+  if (isSwept(node)) return false;
   if (ast.isLetDeclaration(parent)) return !ast.isExperiment(parent.$container);
   return expectationAt(node, catalog)?.param?.kind === 'bandwidth';
 }

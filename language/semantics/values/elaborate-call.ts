@@ -18,9 +18,10 @@ import { NUMBER, sameDimension } from '../../../runtime/base/units/dimension.ts'
 import { descriptorOf } from '../../../runtime/bodies/kind-of-value.ts';
 import { DISCONNECTED_CODE } from '../../../runtime/bodies/topology-kind.ts';
 import * as ast from '../../generated/ast.ts';
+import { nameInBody } from '../bodies/declare-local.ts';
 import { type DeclaredKind, declaredKind, isDeclared, isOfDeclared, kindNamed } from '../bodies/declared-kinds.ts';
 import { elaborateBody } from '../bodies/elaborate-body.ts';
-import { elaborateDefault } from '../bodies/elaborate-parameter.ts';
+import { usedDefault } from '../bodies/elaborate-parameter.ts';
 import { isLinkedFromOutside } from '../bodies/linked-from-outside.ts';
 import { spotInBody } from '../bodies/spot-in-body.ts';
 import {
@@ -58,6 +59,7 @@ import { wholeModel } from '../names/visible-declarations.ts';
 import { describeType, fits, isNumber, kindType, type Type, typeOfParam } from '../types.ts';
 import { calledChoice } from './called-choice.ts';
 import { canonicalText } from './canonical-text.ts';
+import { rememberWarnings } from './checked-calls.ts';
 import { startsWithDeclaredName } from './dashed-name.ts';
 import { conform, elaborate, elaborateAs, literal } from './elaborate-expression.ts';
 import { elaborateOverload, elaborateOwnFunction } from './elaborate-function.ts';
@@ -302,7 +304,9 @@ function kindExpr(
   const { category, name } = descriptor;
   if (!isDeclared(descriptor)) return { op: 'kind', category, kind: name, label, args };
   const body = bodyOf(descriptor, usedAt, context);
-  return body && { op: 'kind', category, kind: name, label, args, body };
+  const names = new Map(descriptor.declaration.parameters.map((one) => [one.name, nameInBody(one)]));
+  const passed = Object.entries(args).map(([param, value]) => [names.get(param) ?? param, value]);
+  return body && { op: 'kind', category, kind: name, label, args: Object.fromEntries(passed), body };
 }
 
 /** Elaborated once per file. For an error in an imported file, only its existence is reported here. */
@@ -341,7 +345,7 @@ function withDefaults(
     else if (param.optional) args.set(name, literal(NOT_GIVEN));
     else if (param.default === undefined) missing.push(name);
     else if (isOfDeclared(param)) {
-      const { expr } = elaborateDefault(param.node, { ...context, report: () => {} });
+      const expr = usedDefault(param.node, spot, context);
       if (expr) args.set(name, substituted(expr, Object.fromEntries(args)));
       else whole = false;
     } else args.set(name, defaultOf(param, param.default, context.catalog));
@@ -416,6 +420,7 @@ function checkAcross(
   const asked = kind.body ? descriptorOf(kind, context.catalog) : descriptor;
   const findings = values && asked ? findingsOf(asked, values, context.catalog) : [];
   if (findings.includes(DEFERRED)) return true;
+  rememberWarnings(callee.node, findings);
   for (const finding of findings) {
     if (isLinkedFromOutside(finding, kind.body, callee.node)) continue;
     const { code, severity = 'error', message, hint, param, statement } = finding;

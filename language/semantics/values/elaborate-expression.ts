@@ -54,6 +54,7 @@ import { warnOfSplitNumbers } from './split-number.ts';
 /** A missing expression elaborates to `BROKEN` without an issue: the parser has reported it. */
 export function elaborate(node: ast.Expression | undefined, context: Context): Elaborated {
   if (!node) return BROKEN;
+  const computed = (found: Elaborated): Elaborated => (context.keepsCalls ? found : precomputed(node, found, context));
   switch (node.$type) {
     case 'NumberLiteral':
       return reportsOdd(node, context) ? BROKEN : { type: PURE_NUMBER, expr: literal(parseNumber(node.value ?? '')) };
@@ -66,23 +67,23 @@ export function elaborate(node: ast.Expression | undefined, context: Context): E
     case 'NameReference':
       return elaborateName(node, context);
     case 'Call':
-      return precomputed(node, elaborateCall(node, context), context);
+      return computed(elaborateCall(node, context));
     case 'Index': {
-      if (isItem(node)) return precomputed(node, elaborateItem(node, context), context);
+      if (isItem(node)) return computed(elaborateItem(node, context));
       const slice = slicedList(node);
       if (slice) context.report(slice);
       return slice ? BROKEN : elaborateIndex(node, context);
     }
     case 'Group':
-      return precomputed(node, elaborateGroup(node, context), context);
+      return computed(elaborateGroup(node, context));
     case 'List':
-      return precomputed(node, elaborateList(node, context), context);
+      return computed(elaborateList(node, context));
     case 'Unary':
       return elaborateUnary(node, context);
     case 'Power':
       return elaboratePower(node, context);
     case 'Conditional':
-      return precomputed(node, elaborateConditional(node, context), context);
+      return computed(elaborateConditional(node, context));
     case 'Member': {
       const ofPython = attributeOfPython(node);
       if (ofPython) {
@@ -98,7 +99,7 @@ export function elaborate(node: ast.Expression | undefined, context: Context): E
     default: {
       const dashed = dashedName(node, context.catalog);
       if (dashed) context.report(dashed);
-      return dashed ? BROKEN : precomputed(node, elaborateBinary(node, context), context);
+      return dashed ? BROKEN : computed(elaborateBinary(node, context));
     }
   }
 }

@@ -1,21 +1,37 @@
 /** Selects among kinds of the same name where the place expects no category: `ring` is a topology and an algorithm. */
-import type { AnyDescriptor, Catalog } from '../../../runtime/api/descriptor.ts';
+import type { AnyDescriptor, Catalog, Param } from '../../../runtime/api/descriptor.ts';
+import { isRequired } from '../../../runtime/api/statement-kinds.ts';
 import { groupBy } from '../../../runtime/base/group-by.ts';
+import { parseQuantity } from '../../../runtime/base/units/quantity.ts';
+import * as ast from '../../generated/ast.ts';
+import { paramOfArgument } from '../expectation.ts';
+import { fits, numberOf } from '../types.ts';
 
 const indexes = new WeakMap<Catalog['kinds'], ReadonlyMap<string, readonly AnyDescriptor[]>>();
 
-/**
- * The first kind that takes these arguments, otherwise the first. An argument that is given by position has no name.
- */
+/** The first kind that fits the call, otherwise the first that has its named arguments, otherwise the first. */
 export function kindByArguments(
   name: string,
-  names: readonly (string | undefined)[],
+  call: ast.Call | undefined,
   { kinds }: Catalog,
 ): AnyDescriptor | undefined {
   const byName = indexes.get(kinds) ?? groupBy(kinds, (kind) => kind.name);
   indexes.set(kinds, byName);
   const called = byName.get(name) ?? [];
-  return called.length > 1 ? (called.find((kind) => takes(kind, names)) ?? called[0]) : called[0];
+  if (called.length < 2) return called[0];
+  const named = called.filter((kind) => takes(kind, call?.args.map((argument) => argument.name) ?? []));
+  return named.find((kind) => call && fitsCall(kind, call)) ?? named[0] ?? called[0];
+}
+
+/** Whether every argument has a parameter, with the right unit if it is a quantity, and no parameter is missing. */
+function fitsCall(kind: AnyDescriptor, call: ast.Call): boolean {
+  const given = call.args.map((argument) => {
+    const match = paramOfArgument(kind, call, argument);
+    const quantity = ast.isQuantity(argument.value) ? parseQuantity(argument.value.text ?? '') : undefined;
+    return match && (!quantity || fits(numberOf(quantity.unit.dimension), match.item)) ? match.name : undefined;
+  });
+  const isMissing = ([name, param]: [string, Param]): boolean => isRequired(param) && !given.includes(name);
+  return !given.includes(undefined) && !Object.entries(kind.params).some(isMissing);
 }
 
 /** Whether it has the named arguments, or needs none if none are given. */

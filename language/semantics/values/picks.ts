@@ -106,7 +106,9 @@ function linesWith(varied: readonly Varied[], names: ReadonlySet<string>): reado
 
 function writtenAt(vary: ast.Vary, row: number, index: number): ast.Expression | undefined {
   const { start, operator } = vary.values;
-  return ast.isList(start) && !operator ? cellNode(start.items[row], index) : undefined;
+  return ast.isList(start) && !operator && start.iterations.length === 0
+    ? cellNode(start.items[row], index)
+    : undefined;
 }
 
 function print(value: Value, unit: string): string {
