@@ -9,6 +9,7 @@ import type { Environment, ExitCode } from '../driver/environment.ts';
 import { formatNames } from '../driver/export-results.ts';
 import { withPlugins } from '../driver/with-plugins.ts';
 import { COLLECTIVE_NAMES, type Collective, collectiveSpelled, infoOf } from '../runtime/api/collective.ts';
+import { CONFIG_NAME } from '../runtime/api/plugin.ts';
 import { POINT_FILE_FORMATS } from '../runtime/api/point-details.ts';
 import { PLUGIN_TEMPLATES } from '../runtime/host/plugins/starting-point.ts';
 import { ORDERS } from '../runtime/host/runs/select-rows.ts';
@@ -53,9 +54,8 @@ export function createProgram(bare: Environment, done: (code: ExitCode) => void)
   const program = createRoot(bare).addOption(pluginOption());
   const host: CommandHost = { environment: bare, done };
   program.hook('preAction', async (_, command) => {
-    if (!USES_KINDS.has(command.name())) return;
-    const named = [program, command].flatMap((one) => (one.opts().plugin as readonly string[] | undefined) ?? []);
-    host.environment = await withPlugins(bare, named, filesOf(command));
+    if (!USES_KINDS.has(command.name()) || LOADS_PLUGINS_PER_FILE.has(command.name())) return;
+    host.environment = await withPlugins(bare, namedPlugins(command), filesOf(command));
   });
 
   addRunCommands(program, host);
@@ -85,7 +85,9 @@ function addRunCommands(program: Command, host: CommandHost): void {
     .addArgument(filesArgument())
     .addOption(choice('--format <FORMAT>', 'output format', ['text', 'json', 'sarif', 'github']))
     .addHelpText('after', HELP.check)
-    .action(async (files, options) => done(await check(files, options, host.environment)));
+    .action(async (files, options, command) =>
+      done(await check(files, { ...options, plugin: namedPlugins(command) }, host.environment)),
+    );
 
   const runCommand = program
     .command('run')
@@ -150,7 +152,7 @@ function addRunCommands(program: Command, host: CommandHost): void {
     .option('--dry-run', 'print the scripts without submitting them')
     .addHelpText('after', HELP.submit)
     .action(async (file, experiment, options, command) => {
-      const plugin = [program, command].flatMap((one) => one.opts().plugin ?? []);
+      const plugin = namedPlugins(command);
       done(await submit(file, experiment, { ...options, plugin }, host.environment));
     });
 
@@ -179,16 +181,15 @@ function addRunCommands(program: Command, host: CommandHost): void {
     .addOption(allOption())
     .addOption(applyOption())
     .addHelpText('after', HELP.runs)
-    .action(async (action, name, text, options) => {
+    .action(async (action, name, text, options, command) => {
       // A repeated run loads its own plugins, and the list runs no code.
       const { environment } = host;
-      const named = program.opts().plugin ?? [];
       done(
         await runs(
           action,
           [name, text],
           options,
-          action === 'show' ? await withPlugins(environment, named, []) : environment,
+          action === 'show' ? await withPlugins(environment, namedPlugins(command), filesOf(command)) : environment,
         ),
       );
     });
@@ -201,7 +202,9 @@ function addRunCommands(program: Command, host: CommandHost): void {
     .addOption(choice('--reporter <REPORTER>', 'output format', Object.keys(REPORTERS)))
     .addOption(elsewhere('--format <FORMAT>', '--reporter'))
     .addHelpText('after', HELP.test)
-    .action(async (files, options) => done(await test(files, options, host.environment)));
+    .action(async (files, options, command) =>
+      done(await test(files, { ...options, plugin: namedPlugins(command) }, host.environment)),
+    );
 }
 
 /** Commands that answer a question without running a file. */
@@ -371,7 +374,7 @@ function addSetupCommands(program: Command, host: CommandHost): void {
     .addOption(pluginOption())
     .addHelpText('after', HELP.mcp)
     .action(async (folders, _, command) => {
-      const plugin = [program, command].flatMap((one) => one.opts().plugin ?? []);
+      const plugin = namedPlugins(command);
       done(await mcp(folders, { plugin }, host.environment));
     });
 
@@ -381,12 +384,7 @@ function addSetupCommands(program: Command, host: CommandHost): void {
     .addOption(pluginOption())
     .addHelpText('after', HELP.dap)
     .action(async (_, command) => {
-      done(
-        await dap(
-          [program, command].flatMap((one) => one.opts().plugin ?? []),
-          host.environment,
-        ),
-      );
+      done(await dap(namedPlugins(command), host.environment));
     });
 
   program
@@ -502,15 +500,29 @@ const USES_KINDS = new Set([
   'describe',
 ]);
 
+const LOADS_PLUGINS_PER_FILE = new Set(['check', 'test']);
+
 function applyOption(): Option {
   return new Option('--apply <FILE>', 'use the charts, columns and claims that this .syncline file has now');
 }
 
+/** The file of a command. Without one, its other inputs and then the working directory can have the configuration. */
 function filesOf(command: Command): readonly string[] {
-  return command.registeredArguments.flatMap((argument, a) => {
-    return /^FILES?$/.test(argument.name()) ? ([command.processedArgs[a]].flat() as string[]) : [];
-  });
+  const valuesOf = (names: readonly string[]): string[] =>
+    command.registeredArguments.flatMap((argument, a) =>
+      names.includes(argument.name()) ? command.processedArgs[a] : [],
+    );
+  const files = valuesOf(['FILE']);
+  if (files.length > 0) return files;
+  const { file, from, apply } = command.opts();
+  const inputs = [file ?? apply ?? from ?? [], valuesOf(['RESULTS', 'DIR', 'LOG', 'SOURCES']), '.'].flat();
+  // An input can be a folder, in which the search then begins.
+  return inputs.map((input) => `${input}/${CONFIG_NAME}`);
 }
+
+/** The values of `--plugin`, before and after the name of the command. */
+const namedPlugins = (command: Command): string[] =>
+  [command.parent, command].flatMap((one) => one?.opts().plugin ?? []);
 
 const pluginOption = (): Option =>
   new Option('--plugin <FILE>', 'load a plugin from a file or by package name; can be repeated').argParser(

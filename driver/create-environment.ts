@@ -43,7 +43,7 @@ export function createEnvironment(caller: Caller, folder: string): Environment {
 }
 
 /** Starts the plugin host on first use. */
-export function hostBeside(folder: string): () => PluginHost {
+function hostBeside(folder: string): () => PluginHost {
   let host: PluginHost | undefined;
   return () => {
     host ??= createPluginHost({

@@ -37,7 +37,7 @@ export interface Environment {
     /** Paths of their modules. */
     readonly files?: readonly string[];
     /** Started on first use. */
-    host(): PluginHost;
+    host(): Pick<PluginHost, 'open'>;
   };
   /** Folders whose configured plugins may be loaded, and whose PyTorch models may run. */
   readonly trust: TrustStore;

@@ -1,26 +1,26 @@
 /**
- * Adds plugins to the environment of a command: those named on the command line, and those of trusted configurations
- * around its files.
+ * Adds plugins to the environment of a command: those named on the command line, and those of the nearest configuration
+ * of a file, if it is trusted.
  */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { createAnalyzer } from '../language/analyze.ts';
 import { createOverride } from '../language/override.ts';
-import { orList } from '../language/semantics/issues.ts';
 import type { PluginRef } from '../runtime/api/plugin.ts';
 import { atPlace } from '../runtime/base/text/place-in-message.ts';
 import { resolveLinks } from '../runtime/host/files/resolve-links.ts';
 import { catalogWith } from '../runtime/host/plugins/catalog-with.ts';
-import { CONFIG_NAME, findConfig, type PluginConfig, readConfig } from '../runtime/host/plugins/config.ts';
-import type { PluginHost } from '../runtime/host/plugins/plugin-host.ts';
+import { CONFIG_NAME, findConfig, type PluginConfig, readConfig, withTimeout } from '../runtime/host/plugins/config.ts';
+import type { OpenPlugin, PluginHost } from '../runtime/host/plugins/plugin-host.ts';
 import { withFaultsAsFindings } from '../runtime/sdk/validation/faults-as-findings.ts';
 import type { FaultData } from '../runtime/sdk/validation/plugin-fault.ts';
 import { type Environment, UsageError } from './environment.ts';
 import { readImported, readImportedBytes, readImportedFolder } from './read-imported.ts';
 
 /**
- * `named` are the values of `--plugin`. Without `files`, the configuration of the working directory is used.
+ * `named` are the values of `--plugin`. The configuration is that of the first of `files` that has one; without files,
+ * that of the working directory.
  * @throws UsageError for a plugin that cannot be loaded.
  */
 export async function withPlugins(
@@ -29,31 +29,63 @@ export async function withPlugins(
   files: readonly string[],
 ): Promise<Environment> {
   const { cwd, trust } = environment;
-  const configs = configsOf(files.length > 0 ? files.map((file) => path.dirname(path.resolve(cwd, file))) : [cwd]);
-  const trusted = configs.filter((config) => trust.isTrusted(path.dirname(config.path)));
-  const untrusted = configs.filter((config) => !trusted.includes(config) && config.plugins.length > 0);
-  for (const config of trusted) refuseProblems(config, cwd);
+  const found = files.length > 0 ? files.map((file) => configPathOf(file, cwd)).find(Boolean) : findConfig(cwd);
+  const config = found === undefined ? undefined : readConfig(found);
+  const isTrusted = config !== undefined && trust.isTrusted(path.dirname(config.path));
+  if (isTrusted) refuseProblems(config, cwd);
   const refs = distinct([
     ...environment.plugins.refs,
     ...named.map((module) => refOf(module, cwd)),
-    ...trusted.flatMap(({ plugins }) => plugins.map(({ ref }) => ref)),
-  ]);
-  return withPluginRefs(environment, refs, untrusted);
+    ...(isTrusted ? config.plugins.map(({ ref }) => ref) : []),
+  ]).map((ref) => withTimeout(ref, config));
+  return withPluginRefs(environment, refs, !isTrusted && config?.plugins.length ? config : undefined);
+}
+
+/** For a command with several files. Those with the same configuration share an environment. */
+export function createEnvironmentOf(
+  environment: Environment,
+  named: readonly string[],
+): (file: string) => Promise<Environment> {
+  const known = new Map<string | undefined, Promise<Environment>>();
+  return (file) => {
+    const config = configPathOf(file, environment.cwd);
+    const found = known.get(config) ?? withPlugins(environment, named, [file]);
+    known.set(config, found);
+    return found;
+  };
+}
+
+/** For programs that make many calls: the processes of the plugins that `use` loads end with it. */
+export async function usingPlugins<T>(
+  environment: Environment,
+  use: (environment: Environment) => Promise<T>,
+): Promise<T> {
+  const loaded: Promise<OpenPlugin>[] = [];
+  const open: PluginHost['open'] = (...args) => {
+    const plugin = environment.plugins.host().open(...args);
+    loaded.push(plugin);
+    return plugin;
+  };
+  try {
+    return await use({ ...environment, plugins: { ...environment.plugins, host: () => ({ open }) } });
+  } finally {
+    await Promise.all(loaded.map(async (plugin) => (await plugin).close()));
+  }
 }
 
 /**
- * Adds exactly these plugins. Messages about unknown kinds name the `untrusted` configurations.
+ * Adds exactly these plugins. Messages about unknown kinds name the `untrusted` configuration.
  * @throws UsageError for a plugin that cannot be loaded.
  */
 export async function withPluginRefs(
   environment: Environment,
   refs: readonly PluginRef[],
-  untrusted: readonly PluginConfig[] = [],
+  untrusted?: PluginConfig,
 ): Promise<Environment> {
   const { cwd, catalog } = environment;
-  if (refs.length === 0 && untrusted.length === 0) return environment;
+  if (refs.length === 0 && !untrusted) return environment;
   const plugins = refs.length > 0 ? await opened(refs, environment.plugins.host()) : [];
-  const { catalog: extended, clashes } = catalogWith(catalog, plugins, () => whyMissing(untrusted, cwd));
+  const { catalog: extended, clashes } = catalogWith(catalog, plugins, () => untrusted && whyMissing(untrusted, cwd));
   for (const { key, fault } of clashes) throw refusal(key, fault);
   return {
     ...environment,
@@ -64,7 +96,7 @@ export async function withPluginRefs(
   };
 }
 
-async function opened(refs: readonly PluginRef[], host: PluginHost) {
+async function opened(refs: readonly PluginRef[], host: Pick<PluginHost, 'open'>) {
   const all = await Promise.all(refs.map(async (ref) => ({ ref, ...(await host.open(ref)) })));
   return all.map(({ ref, kinds, functions, fault, files = [], packageFiles = [] }) => {
     if (!kinds) throw refusal(ref, fault ?? { message: 'it did not respond' });
@@ -90,10 +122,8 @@ function refOf(module: string, cwd: string): PluginRef {
   return { module: isBare && existsSync(path.resolve(cwd, module)) ? `./${module}` : module, from };
 }
 
-function configsOf(folders: readonly string[]): PluginConfig[] {
-  const found = new Set(folders.flatMap((folder) => findConfig(folder) ?? []));
-  return [...found].map(readConfig);
-}
+const configPathOf = (file: string, cwd: string): string | undefined =>
+  findConfig(path.dirname(path.resolve(cwd, file)));
 
 function refuseProblems({ path: file, text, problems }: PluginConfig, cwd: string): void {
   const [first] = problems;
@@ -102,10 +132,9 @@ function refuseProblems({ path: file, text, problems }: PluginConfig, cwd: strin
   throw new UsageError(`\`${path.relative(cwd, file)}\`, line ${line}: ${first.message}`);
 }
 
-function whyMissing(untrusted: readonly PluginConfig[], cwd: string): string | undefined {
-  if (untrusted.length === 0) return undefined;
-  const folders = untrusted.map((config) => `syncline trust ${path.relative(cwd, path.dirname(config.path)) || '.'}`);
-  return `a plugin of \`${CONFIG_NAME}\` may declare it: ${orList(folders)} allows loading it`;
+function whyMissing(untrusted: PluginConfig, cwd: string): string {
+  const folder = path.relative(cwd, path.dirname(untrusted.path)) || '.';
+  return `a plugin of \`${CONFIG_NAME}\` may declare it: \`syncline trust ${folder}\` allows loading it`;
 }
 
 /** Removes plugins that are named twice, such as on the command line and in a configuration. */

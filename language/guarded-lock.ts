@@ -6,6 +6,7 @@
 import { DefaultWorkspaceLock, isOperationCancelled, type LangiumSharedCoreServices, ReadPriority } from 'langium';
 import type { LangiumSharedServices } from 'langium/lsp';
 import { ResponseError } from 'vscode-languageserver';
+import { isPendingError } from '../runtime/sdk/validation/pending-call.ts';
 
 /** Services with or without an editor. */
 export type MaybeEditor = LangiumSharedCoreServices & Partial<Pick<LangiumSharedServices, 'lsp'>>;
@@ -18,6 +19,7 @@ export function faultLog(shared: MaybeEditor): LogFault {
   return (what, error) => {
     const connection = shared.lsp?.Connection;
     if (!connection) return false;
+    if (isPendingError(error)) return true;
     const text = `${what}: ${(error instanceof Error && error.stack) || error}`;
     if (!said.has(text)) connection.console.error(text);
     said.add(text);

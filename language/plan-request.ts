@@ -6,6 +6,7 @@ import { activate } from './active-documents.ts';
 import { type Analysis, analysisOf } from './analyze.ts';
 import { type Catalogs, toCatalogs } from './catalogs.ts';
 import type { SynclineServices } from './module.ts';
+import { PENDING_CODE, withPluginReplies } from './pending-plugins.ts';
 import { slowReads } from './slow-reads.ts';
 
 export const PLAN_REQUEST = 'syncline/plan';
@@ -29,16 +30,29 @@ export async function planDocument(
 }
 
 /**
- * Waits for earlier changes and for the background checks. Files that are not open have no plan, no issues and no text.
+ * Waits for earlier changes, for the background checks, and for the plugin calls that the file needs. Files that are not
+ * open have no plan, no issues and no text.
  */
 export async function analyzeOpened(
-  { shared, background }: Pick<SynclineServices, 'shared' | 'background'>,
+  services: Pick<SynclineServices, 'shared' | 'background'>,
   uri: URI,
   given: Catalog | Catalogs,
 ): Promise<Analysis & { readonly text: string }> {
   const catalogs = toCatalogs(given);
-  const { WorkspaceManager, WorkspaceLock, LangiumDocuments, DocumentBuilder } = shared.workspace;
-  await WorkspaceManager.ready;
+  const catalogOf = (): Catalog => catalogs({ uri });
+  // A plugin that is being loaded can change any plan, by replacing a kind or by adding an algorithm.
+  const isComplete = ({ planned, issues }: Analysis): boolean =>
+    planned !== undefined && !issues.some(({ code }) => code === PENDING_CODE) && !catalogOf().pending?.()?.isLoading;
+  await services.shared.workspace.WorkspaceManager.ready;
+  return withPluginReplies(services.shared, catalogOf, () => analyzeBuilt(services, uri, catalogs), isComplete);
+}
+
+async function analyzeBuilt(
+  { shared, background }: Pick<SynclineServices, 'shared' | 'background'>,
+  uri: URI,
+  catalogs: Catalogs,
+): Promise<Analysis & { readonly text: string }> {
+  const { WorkspaceLock, LangiumDocuments, DocumentBuilder } = shared.workspace;
   await activate(shared, uri);
   for (;;) {
     await slowReads();

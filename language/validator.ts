@@ -31,6 +31,7 @@ import { pageUri } from './editor/reference-pages.ts';
 import type { Model } from './generated/ast.ts';
 import type { LogFault, MaybeEditor } from './guarded-lock.ts';
 import { isDeleted } from './incremental/workspace.ts';
+import { withPendingAsInformation } from './pending-plugins.ts';
 import { readErrorOf } from './read-errors.ts';
 import { followUpFilter } from './repair/follow-ups.ts';
 import { type Repaired, repairDocument } from './repair/repair-document.ts';
@@ -164,7 +165,9 @@ export class SynclineDocumentValidator extends DefaultDocumentValidator {
   ): Promise<Diagnostic[]> {
     const [document, , token = Cancellation.CancellationToken.None] = args;
     if (isDeleted(document)) return [];
-    const found = await this.withSyntaxErrors(document, await super.validateDocument(...args), token);
+    const catalog = this.catalogs(document);
+    const all = await this.withSyntaxErrors(document, await super.validateDocument(...args), token);
+    const found = withPendingAsInformation(all, catalog);
     const divisions = divisionComments(document.textDocument.getText()).map(({ issue, start, end }) =>
       this.diagnosticOf(issue, rangeOfOffsets(document, start, end)),
     );
@@ -172,7 +175,7 @@ export class SynclineDocumentValidator extends DefaultDocumentValidator {
       !found.some(({ range }) => range.start.line === start.line && range.start.character === start.character);
     const said = suppressWarnings([...found, ...divisions.filter(isUnreported)], document.textDocument, {
       codes: DIAGNOSTIC_CODES,
-      isComplete: () => !lacksModels(document) && this.background().knowsAll(document),
+      isComplete: () => !lacksModels(document) && !catalog.pending?.() && this.background().knowsAll(document),
       diagnosticOf: (issue, start, end) => this.diagnosticOf(issue, rangeOfOffsets(document, start, end)),
     });
     if (!this.client().showsVirtualDocuments) return [...said];

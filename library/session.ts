@@ -1,9 +1,9 @@
 /** Objects that calls of the library share, so that later calls are faster: the parser, and a process for runs. */
 import { Writable } from 'node:stream';
-import { createEnvironment, hostBeside } from '../driver/create-environment.ts';
+import { createEnvironment } from '../driver/create-environment.ts';
 import type { Environment } from '../driver/environment.ts';
+import { usingPlugins } from '../driver/with-plugins.ts';
 import { usingTorch } from '../driver/with-torch.ts';
-import type { PluginHost } from '../runtime/host/plugins/plugin-host.ts';
 import { createRunner, type Runner } from '../runtime/host/process/start-run.ts';
 
 /** Replaces the output streams of the command line, because programs get progress and warnings as values. */
@@ -36,21 +36,10 @@ export async function inSession<T>(
     },
     __dirname,
   );
-  const start = hostBeside(__dirname);
-  let host: PluginHost | undefined;
-  const plugins = {
-    refs: [],
-    host: () => {
-      host = start();
-      return host;
-    },
-  };
-  try {
-    const input = async () => new TextEncoder().encode(text);
-    return await usingTorch({ ...shared, cwd, plugins, interrupt: signal, input }, use, { onOutput });
-  } finally {
-    host?.dispose();
-  }
+  const input = async () => new TextEncoder().encode(text);
+  return usingPlugins({ ...shared, cwd, interrupt: signal, input }, (environment) =>
+    usingTorch(environment, use, { onOutput }),
+  );
 }
 
 /** What plugins and PyTorch models print, as with the command line. */

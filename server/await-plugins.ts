@@ -1,5 +1,5 @@
 /**
- * Delays the first check of a workspace until its plugins are loaded, at most 1.5 s: their kinds would be reported as unknown. When a slower
+ * Delays the first check of a workspace until its plugins are loaded, at most 1.5 s: their kinds could not be checked. When a slower
  * plugin is loaded, the files are checked again.
  */
 import { setTimeout } from 'node:timers/promises';

@@ -8,8 +8,8 @@ import { type Catalogs, rebuildAll } from '../language/catalogs.ts';
 import { useModels } from '../language/data-reader.ts';
 import { faultLog, type LogFault } from '../language/guarded-lock.ts';
 import { createPluginHost } from '../runtime/host/plugins/plugin-host.ts';
-import { editorBudgets } from '../runtime/host/plugins/time-limits.ts';
 import { createTrustStore, trustFile } from '../runtime/host/plugins/trust-store.ts';
+import { createWaitBudget } from '../runtime/host/plugins/wait-budget.ts';
 import { howToTrust } from '../runtime/host/torch/trusted-folders.ts';
 import { builtinCatalog } from '../runtime/plugins/catalog.ts';
 import { PluginAwareWorkspace } from './await-plugins.ts';
@@ -32,16 +32,15 @@ export function serveEditor(args: readonly string[]): void {
 
   const connection = createConnection(ProposedFeatures.all);
   const trust = createTrustStore(trustFile(process.env));
+  const host = createPluginHost({
+    bridgePath: hostFile('plugin-bridge.cjs', 'bridge.ts'),
+    processPath: hostFile('plugin-process.cjs', 'plugin-process.ts'),
+  });
   const plugins = createWorkspacePlugins({
     base: builtinCatalog,
     trust,
-    createHost: (options) =>
-      createPluginHost({
-        bridgePath: hostFile('plugin-bridge.cjs', 'bridge.ts'),
-        processPath: hostFile('plugin-process.cjs', 'plugin-process.ts'),
-        budgets: editorBudgets(process.env),
-        ...options,
-      }),
+    host,
+    budget: createWaitBudget(),
     onChange: () => {
       if (isStarted) void rebuildAll(shared);
     },
@@ -90,6 +89,7 @@ export function serveEditor(args: readonly string[]): void {
   const { shared } = server.services;
   trackActiveDocuments(shared);
   shared.workspace.DocumentBuilder.onUpdate(createIdleCollector());
+  shared.workspace.TextDocuments.onDidChangeContent(host.noteEdit);
   shared.lsp.LanguageServer.onInitialize(({ workspaceFolders, rootUri, initializationOptions }) => {
     folders = workspaceFolders?.map(({ uri }) => uri) ?? (rootUri ? [rootUri] : []);
     options = readPluginOptions(initializationOptions);

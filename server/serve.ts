@@ -12,9 +12,11 @@ import { documentInputs } from '../language/document-inputs.ts';
 import { PLAN_CHOICES_REQUEST, planChoices } from '../language/editor/plan-choices.ts';
 import { answerRequests } from '../language/editor/requests.ts';
 import { createSynclineServices, type SynclineServices } from '../language/module.ts';
+import { withPluginReplies } from '../language/pending-plugins.ts';
 import { PLAN_REQUEST, planDocument } from '../language/plan-request.ts';
 import { estimateSeconds } from '../language/semantics/estimates/estimate-time.ts';
 import { ALGORITHM_BOX_REQUEST, type AlgorithmBoxQuestion } from '../runtime/api/algorithm-box-request.ts';
+import type { Catalog } from '../runtime/api/descriptor.ts';
 import { EXPORT_REQUEST, type ExportAnswer, type ExportQuestion } from '../runtime/api/export-request.ts';
 import { type Experiment, PLAN_VERSION } from '../runtime/api/plan.ts';
 import type { PluginRef } from '../runtime/api/plugin.ts';
@@ -109,25 +111,25 @@ export function prepareServer(host: ServerHost): { readonly services: SynclineSe
     const hasCode = usesTorch(experiment) || usesPlugins({ version: PLAN_VERSION, experiments: [experiment] }, catalog);
     return hasCode ? null : (estimateSeconds(experiment, catalog) ?? null);
   });
+  const withCatalog = <T>(uri: string, answer: (catalog: Catalog) => T | Promise<T>): Promise<T> =>
+    withPluginReplies(shared, () => catalogs({ uri: URI.parse(uri) }), answer);
   connection.onRequest(DIAGNOSE_REQUEST, (question: LogQuestion) =>
-    answerLog(
-      question,
-      catalogs({ uri: URI.parse(question.uri ?? 'file:///measured.syncline') }),
-      fileAccessOf(services.shared.workspace.FileSystemProvider),
+    withCatalog(question.uri ?? 'file:///measured.syncline', (catalog) =>
+      answerLog(question, catalog, fileAccessOf(shared.workspace.FileSystemProvider)),
     ),
   );
   connection.onRequest(IMPORT_REQUEST, (question: ImportQuestion) =>
-    answerImport(question, catalogs({ uri: URI.parse('file:///imported.syncline') })),
+    withCatalog('file:///imported.syncline', (catalog) => answerImport(question, catalog)),
   );
   connection.onRequest<ExportAnswer, unknown>(EXPORT_REQUEST, (question: ExportQuestion) => {
     flush();
-    return answerExport(question, services, catalogs);
+    return withCatalog(question.uri, () => answerExport(question, services, catalogs));
   });
   connection.onRequest(ALGORITHM_BOX_REQUEST, (question: AlgorithmBoxQuestion) => {
     flush();
-    return answerAlgorithmBoxes(question, services, catalogs);
+    return withCatalog(question.uri, () => answerAlgorithmBoxes(question, services, catalogs));
   });
-  connection.onRequest(PLAN_CHOICES_REQUEST, () => planChoices(catalogs({ uri: URI.parse('untitled:plan') })));
+  connection.onRequest(PLAN_CHOICES_REQUEST, () => withCatalog('untitled:plan', planChoices));
   answerRequests(connection, services, catalogs, flush);
   const start = (): void => {
     // Lenses and hovers read the elaborated file, which the build makes in steps.

@@ -9,11 +9,12 @@ import { FileChangeType, type FileEvent } from 'vscode-languageserver';
 import type { Catalog } from '../runtime/api/descriptor.ts';
 import { CONFIG_NAME, type PluginRef } from '../runtime/api/plugin.ts';
 import type { RunInput } from '../runtime/api/run-input.ts';
-import { findConfig, type PluginConfig, readConfig } from '../runtime/host/plugins/config.ts';
-import type { PluginHost, PluginHostOptions } from '../runtime/host/plugins/plugin-host.ts';
+import { findConfig, type PluginConfig, readConfig, withTimeout } from '../runtime/host/plugins/config.ts';
+import type { PluginHost } from '../runtime/host/plugins/plugin-host.ts';
 import { pluginInputs } from '../runtime/host/plugins/plugin-inputs.ts';
 import { createPluginSet, type PluginEntry, type PluginSet } from '../runtime/host/plugins/plugin-set.ts';
 import type { TrustStore } from '../runtime/host/plugins/trust-store.ts';
+import type { WaitBudget } from '../runtime/host/plugins/wait-budget.ts';
 import { filePath } from './file-path.ts';
 import type { PluginOptions } from './plugin-messages.ts';
 import { createPublisher, type PublishDiagnostics } from './publish-problems.ts';
@@ -38,7 +39,8 @@ export interface WorkspacePlugins {
 export interface WorkspacePluginsOptions {
   readonly base: Catalog;
   readonly trust: TrustStore;
-  readonly createHost: (options: Pick<PluginHostOptions, 'onCutOff'>) => PluginHost;
+  readonly host: PluginHost;
+  readonly budget: WaitBudget;
   /** Called when the catalog of some files has changed. */
   onChange(): void;
   publish: PublishDiagnostics;
@@ -53,7 +55,7 @@ const TRUST_WORKSPACE = 'trust this workspace to load it';
 const TRUST_FOLDER = '`syncline trust` in its folder allows loading it';
 
 export function createWorkspacePlugins(given: WorkspacePluginsOptions): WorkspacePlugins {
-  const { base, trust, createHost, onChange } = given;
+  const { base, trust, host, budget, onChange } = given;
   const publisher = createPublisher(given.publish);
   /** By path of the configuration; `''` for files without one. */
   const groups = new Map<string, Group>();
@@ -61,16 +63,7 @@ export function createWorkspacePlugins(given: WorkspacePluginsOptions): Workspac
   const configs = new Map<string, string | undefined>();
   let folders: readonly string[] = [];
   let options: PluginOptions = { contributed: [], modules: [] };
-  let host: PluginHost | undefined;
 
-  const hostNow = (): PluginHost => {
-    host ??= createHost({
-      onCutOff: (ref, fault) => {
-        for (const { set } of groups.values()) set.cutOff(ref, fault);
-      },
-    });
-    return host;
-  };
   const isTrusted = (config: PluginConfig | undefined): boolean =>
     options.trusted ?? (config !== undefined && trust.isTrusted(path.dirname(config.path)));
 
@@ -96,8 +89,9 @@ export function createWorkspacePlugins(given: WorkspacePluginsOptions): Workspac
     const config = file === undefined ? undefined : readConfig(file);
     const set = createPluginSet({
       base,
-      host: isTrusted(config) ? hostNow() : undefined,
-      entries: entriesOf(config, options, folders),
+      host: isTrusted(config) ? host : undefined,
+      budget,
+      entries: entriesOf(config, options, folders).map((entry) => ({ ...entry, ref: withTimeout(entry.ref, config) })),
       hint: options.trusted === undefined ? TRUST_FOLDER : TRUST_WORKSPACE,
       onChange: () => {
         publisher.publish([...groups.values()]);
@@ -150,7 +144,7 @@ export function createWorkspacePlugins(given: WorkspacePluginsOptions): Workspac
     },
     dispose() {
       for (const { set } of groups.values()) set.dispose();
-      host?.dispose();
+      void host.dispose();
     },
   };
 }

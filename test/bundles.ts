@@ -7,7 +7,7 @@ import { existsSync, mkdirSync, readdirSync, rmSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { PluginRef } from '../runtime/api/plugin.ts';
-import { createPluginHost, type PluginHost, type PluginHostOptions } from '../runtime/host/plugins/plugin-host.ts';
+import { createPluginHost, type PluginHost } from '../runtime/host/plugins/plugin-host.ts';
 import { HANG_LIMIT } from './hang-limit.ts';
 
 const PARTS = [
@@ -95,12 +95,11 @@ function isOlderThanSources(files: readonly (string | undefined)[]): boolean {
   );
 }
 
-export function hostFromBundles(options: Partial<PluginHostOptions> = {}): PluginHost {
+export function hostFromBundles(): PluginHost {
   return createPluginHost({
     bridgePath: bundle('plugin-bridge.cjs'),
     processPath: bundle('plugin-process.cjs'),
     execArgv: [],
-    ...options,
   });
 }
 

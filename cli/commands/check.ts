@@ -3,25 +3,30 @@ import { count } from '../../driver/count.ts';
 import type { Environment, ExitCode } from '../../driver/environment.ts';
 import { annotationsOf, formatIssues, hasErrors, issuesAsJson } from '../../driver/format-issues.ts';
 import { type LoadedFile, loadFile } from '../../driver/load-file.ts';
+import { createEnvironmentOf } from '../../driver/with-plugins.ts';
 import { withTriedFixes } from '../../driver/with-tried-fixes.ts';
 import { formatSarif } from '../print/format-sarif.ts';
 import { repositoryPath } from '../print/repository-path.ts';
 
 export interface CheckOptions {
   readonly format: 'text' | 'json' | 'sarif' | 'github';
+  /** Values of `--plugin`. */
+  readonly plugin?: readonly string[];
 }
 
 /** Returns 1 if a file has an error; warnings do not matter. */
 export async function check(
   files: readonly string[],
-  { format }: CheckOptions,
+  { format, plugin = [] }: CheckOptions,
   environment: Environment,
 ): Promise<ExitCode> {
   const { stdout, stderr, colors, version } = environment;
+  const environmentOf = createEnvironmentOf(environment, plugin);
   const loaded = [];
   for (const file of files) {
-    const one = await loadFile(file, environment);
-    loaded.push(format === 'json' || format === 'sarif' ? await withTriedFixes(one, environment) : one);
+    const own = await environmentOf(file);
+    const one = await loadFile(file, own);
+    loaded.push(format === 'json' || format === 'sarif' ? await withTriedFixes(one, own) : one);
   }
   const inRepository = (one: LoadedFile): LoadedFile => ({ ...one, file: repositoryPath(one.file, environment) });
 

@@ -5,6 +5,7 @@ import { type LoadedFile, loadFile } from '../../driver/load-file.ts';
 import { prepareRuns } from '../../driver/prepare-runs.ts';
 import { type RunOutcome, runOne } from '../../driver/run-one.ts';
 import type { SweepOptions } from '../../driver/sweep-options.ts';
+import { createEnvironmentOf } from '../../driver/with-plugins.ts';
 import { withoutUnusableModels } from '../../driver/with-torch.ts';
 import { exitCodeOf, worse } from '../exit-code-of.ts';
 import { createGithubReporter } from '../reporters/github.ts';
@@ -26,6 +27,8 @@ export const REPORTERS: Readonly<Record<string, (environment: Environment) => Re
 export interface TestOptions extends SweepOptions {
   /** One of `REPORTERS`. */
   readonly reporter: string;
+  /** Values of `--plugin`. */
+  readonly plugin?: readonly string[];
 }
 
 /**
@@ -34,27 +37,29 @@ export interface TestOptions extends SweepOptions {
  */
 export async function test(
   files: readonly string[],
-  { reporter: kind, set = [], ...sweep }: TestOptions,
+  { reporter: kind, set = [], plugin = [], ...sweep }: TestOptions,
   environment: Environment,
 ): Promise<ExitCode> {
+  const environmentOf = createEnvironmentOf(environment, plugin);
   const loaded: LoadedFile[] = [];
-  for (const file of files) loaded.push(withoutUnusableModels(await loadFile(file, environment, set)));
+  for (const file of files) loaded.push(withoutUnusableModels(await loadFile(file, await environmentOf(file), set)));
   const reporter = REPORTERS[kind](environment);
-  const preparedOf = ({ planned, reducedAxes }: LoadedFile) => {
+  const preparedOf = ({ planned, reducedAxes }: LoadedFile, { catalog }: Environment) => {
     const options = { ...sweep, isChanged: set.length > 0, reducedAxes };
-    return planned ? prepareRuns(planned, planned.plan.experiments, options, environment.catalog) : [];
+    return planned ? prepareRuns(planned, planned.plan.experiments, options, catalog) : [];
   };
   let code: ExitCode = loaded.every(({ planned, isPartial }) => planned && !isPartial) ? 0 : 1;
   const tally = await withRunner(environment, async (runner) => {
     let sum: Tally = { passed: 0, failed: 0, undecided: 0, skipped: 0, broken: 0, interrupted: false };
-    for (const file of loaded) {
+    for (const [index, file] of loaded.entries()) {
       if (sum.interrupted) break;
+      const own = await environmentOf(files[index]);
       reporter.file(file);
       environment.stderr.write(formatIssues(file, false));
       if (!file.planned || file.isPartial) sum = { ...sum, broken: sum.broken + 1 };
-      for (const prepared of preparedOf(file)) {
+      for (const prepared of preparedOf(file, own)) {
         if (sum.interrupted || !file.planned) break;
-        const outcome = await runOne(file.planned, prepared, sweep, runner, environment);
+        const outcome = await runOne(file.planned, prepared, sweep, runner, own);
         reporter.experiment(file, outcome);
         sum = counted(sum, outcome);
         const hasFailedClaim = outcome.report.expectations.some(({ passed }) => passed === false);

@@ -9,7 +9,7 @@ import { loadFile } from '../../driver/load-file.ts';
 import { prepareRuns } from '../../driver/prepare-runs.ts';
 import { readImported, readImportedBytes, readImportedFolder } from '../../driver/read-imported.ts';
 import { runOne } from '../../driver/run-one.ts';
-import { withPlugins } from '../../driver/with-plugins.ts';
+import { usingPlugins, withPlugins } from '../../driver/with-plugins.ts';
 import { usingTorch, withoutUnusableModels } from '../../driver/with-torch.ts';
 import { createAnalyzer } from '../../language/analyze.ts';
 import { adviceOf, describeName, searchReference } from '../../language/docs/ask-reference.ts';
@@ -23,7 +23,7 @@ import { withRunner } from '../with-runner.ts';
 import { diagnoseForModel } from './diagnose-for-model.ts';
 import type { ReadableFiles } from './readable-files.ts';
 
-/** `onProgress` gets the numbers of finished and of all runs of an experiment. */
+/** `onProgress` gets the numbers of finished and of all runs, in the experiments that have started. */
 export interface Call {
   readonly signal: AbortSignal;
   readonly onProgress: (done: number, total: number) => void;
@@ -44,6 +44,9 @@ const ARGUMENTS = {
   diagnose: v.object({ ...source, machine: v.optional(v.string()) }),
 };
 type Source = v.InferOutput<typeof ARGUMENTS.check>;
+
+/** The processes that end with a call. */
+type Scope = Pick<Environment, 'torch' | 'plugins'>;
 
 /** @throws UsageError, whose message is for the model. */
 export type AnswerTool = (name: ToolName, given: unknown, call: Call) => Promise<string>;
@@ -70,20 +73,20 @@ export function createTools(bare: Environment, plugins: readonly string[], reada
     );
   const analyzeWithoutPlugins = analyzerOf(bare.catalog);
 
-  async function environmentOf(files: readonly string[]): Promise<Environment> {
-    const found = await withPlugins(bare, plugins, files);
+  async function environmentOf(scope: Scope, files: readonly string[]): Promise<Environment> {
+    const found = await withPlugins({ ...bare, ...scope }, plugins, files);
     const analyze = found.catalog === bare.catalog ? analyzeWithoutPlugins : analyzerOf(found.catalog);
     return { ...found, analyze };
   }
 
   /** With the plugins of the first folder. */
-  async function catalogOf(): Promise<Catalog> {
+  async function catalogOf(scope: Scope): Promise<Catalog> {
     const [folder] = await readable.folders();
-    return (await environmentOf(folder === undefined ? [] : [path.join(folder, 'any.syncline')])).catalog;
+    return (await environmentOf(scope, folder === undefined ? [] : [path.join(folder, 'any.syncline')])).catalog;
   }
 
   /** The environment of a file that may be read, or of a text, which is its standard input. */
-  async function placeOf({ file, text }: Source) {
+  async function placeOf(scope: Scope, { file, text }: Source) {
     if ((file === undefined) === (text === undefined)) throw new UsageError('expected either `file` or `text`');
     const [cwd = bare.cwd] = await readable.folders();
     const absolute = path.resolve(cwd, file ?? 'text.syncline');
@@ -92,7 +95,7 @@ export function createTools(bare: Environment, plugins: readonly string[], reada
         `\`${file}\` is not in a folder that the user has opened or named; the user can add one with \`syncline mcp FOLDER\``,
       );
     const environment = {
-      ...(await environmentOf([absolute])),
+      ...(await environmentOf(scope, [absolute])),
       cwd,
       input: async () => new TextEncoder().encode(text),
     };
@@ -101,12 +104,11 @@ export function createTools(bare: Environment, plugins: readonly string[], reada
 
   async function opened(
     source: Source,
-    torch: Environment['torch'],
+    scope: Scope,
     set: Readonly<Record<string, unknown>> = {},
     experiment?: string,
   ) {
-    const { name, environment: placed } = await placeOf(source);
-    const environment = { ...placed, torch };
+    const { name, environment } = await placeOf(scope, source);
     const settings = Object.entries(set).map(([name, value]) => ({ name, value: String(value) }));
     const loaded = await loadFile(name, environment, settings, experiment);
     return { loaded, environment };
@@ -121,14 +123,14 @@ export function createTools(bare: Environment, plugins: readonly string[], reada
         .map((file) => `not read, because the user has not opened or named its folder: ${file}`),
     ].join('\n');
 
-  /** Each call has its own Python, which sees the current files. */
+  /** Each call has its own Python and plugin processes, which see the current files. */
   const answer: AnswerTool = (name, given, call) =>
     usingTorch({ ...bare, interrupt: AbortSignal.any([bare.interrupt, call.signal]) }, ({ torch }) =>
-      answerWith(torch, name, given, call),
+      usingPlugins(bare, (own) => answerWith({ torch, plugins: own.plugins }, name, given, call)),
     );
 
   const answerWith = async (
-    torch: Environment['torch'],
+    scope: Scope,
     name: ToolName,
     given: unknown,
     { signal, onProgress }: Call,
@@ -140,19 +142,19 @@ export function createTools(bare: Environment, plugins: readonly string[], reada
     }
     if (name === 'diagnose') {
       const { machine, ...from } = argumentsOf('diagnose', given);
-      const { name: log, environment } = await placeOf(from);
+      const { name: log, environment } = await placeOf(scope, from);
       return diagnoseForModel(log, machine, environment);
     }
-    if (name === 'search') return searchReference(argumentsOf('search', given).query, await catalogOf());
-    if (name === 'describe') return describeName(argumentsOf('describe', given).name, await catalogOf());
+    if (name === 'search') return searchReference(argumentsOf('search', given).query, await catalogOf(scope));
+    if (name === 'describe') return describeName(argumentsOf('describe', given).name, await catalogOf(scope));
     if (name === 'check') {
-      const { loaded } = await opened(argumentsOf('check', given), torch);
+      const { loaded } = await opened(argumentsOf('check', given), scope);
       const { issues, text, planned } = loaded;
       return withRefused(writeChecked({ issues, text, experiments: planned?.plan.experiments }, adviceOf), text);
     }
 
     const { experiment, set, all = false, ...from } = argumentsOf('run', given);
-    const { loaded: found, environment } = await opened(from, torch, set, experiment);
+    const { loaded: found, environment } = await opened(from, scope, set, experiment);
     const loaded = experiment === undefined ? withoutUnusableModels(found) : found;
     const { planned, file, reducedAxes } = loaded;
     if (!planned) {
@@ -165,14 +167,15 @@ export function createTools(bare: Environment, plugins: readonly string[], reada
     const interrupt = AbortSignal.any([environment.interrupt, signal]);
     return withRunner({ ...environment, interrupt }, async (runner) => {
       const texts = loaded.isPartial ? [writeIssues(loaded.issues, loaded.text, adviceOf)] : [];
+      let done = 0;
+      let total = 0;
       for (const each of prepared) {
-        let [done, total] = [0, 0];
         const { report, skipped, problem, measured } = await runOne(
           planned,
           each,
           {
             onRecord: (record) => {
-              if (record.type === 'header') total = record.nRuns ?? record.nPoints * record.nRepeats;
+              if (record.type === 'header') total = done + (record.nRuns ?? record.nPoints * record.nRepeats);
               if ((record.type === 'summary' || record.type === 'failure') && !record.isFresh)
                 onProgress(++done, total);
             },

@@ -5,7 +5,7 @@
 import { fileURLToPath } from 'node:url';
 import { Server } from '@modelcontextprotocol/sdk/server/index.js';
 import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js';
-import { CallToolRequestSchema, ListToolsRequestSchema } from '@modelcontextprotocol/sdk/types.js';
+import { CallToolRequestSchema, ErrorCode, ListToolsRequestSchema, McpError } from '@modelcontextprotocol/sdk/types.js';
 import { TOOLS } from '../../runtime/report/assistant/tools.ts';
 import type { AnswerTool } from './answer-tools.ts';
 
@@ -41,13 +41,14 @@ export async function serve({ version, interrupt, createTools, isExpected }: Ser
       title,
       description,
       inputSchema: { ...parameters, required: [...(parameters.required ?? [])] },
-      annotations: { readOnlyHint: true, openWorldHint: false },
+      // An experiment with `save` writes its weights.
+      annotations: { readOnlyHint: name !== 'run', openWorldHint: false },
     })),
   }));
   server.setRequestHandler(CallToolRequestSchema, async ({ params }, { signal, sendNotification }) => {
     const tool = TOOLS.find(({ name }) => name === params.name);
     const text = (words: string, isError = false) => ({ content: [{ type: 'text' as const, text: words }], isError });
-    if (!tool) return text(`there is no tool \`${params.name}\``, true);
+    if (!tool) throw new McpError(ErrorCode.InvalidParams, `there is no tool \`${params.name}\``);
     const progressToken = params._meta?.progressToken;
     const onProgress = (progress: number, total: number): void => {
       if (progressToken === undefined) return;

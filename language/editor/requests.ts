@@ -9,6 +9,7 @@ import { WRITE_REQUEST, type WriteQuestion } from '../../runtime/api/write-reque
 import type { NumberQuestion } from '../../runtime/api/written-number.ts';
 import type { Catalogs } from '../catalogs.ts';
 import type { SynclineServices } from '../module.ts';
+import { withPluginReplies } from '../pending-plugins.ts';
 import { ASSIST_REQUEST, type AssistQuestion, answerAssistant } from './assistant.ts';
 import { answerNetwork, answerSchedule, NETWORK_REQUEST, SCHEDULE_REQUEST } from './network/answer.ts';
 import { NUMBER_REQUEST, numberAt } from './number-at.ts';
@@ -36,7 +37,12 @@ export function answerRequests(
     flush();
     // The builds begin after this, before the answer asks for the text.
     await shared.workspace.WorkspaceManager.ready;
-    return answerNetwork(question, shared, catalogs, token);
+    return withPluginReplies(
+      shared,
+      () => catalogAt(question.uri, catalogs),
+      () => answerNetwork(question, shared, catalogs, token),
+      ({ picture }) => picture !== undefined || token.isCancellationRequested,
+    );
   });
   connection.onRequest(NUMBER_REQUEST, async ({ uri, position }: NumberQuestion) => {
     flush();
@@ -49,6 +55,11 @@ export function answerRequests(
     answerWrite(question, services.syncline.parser.LangiumParser, catalogAt(question.uri, catalogs)),
   );
   connection.onRequest(SCHEDULE_REQUEST, (question: NetworkQuestion, token) =>
-    answerSchedule(question, shared, catalogs, token),
+    withPluginReplies(
+      shared,
+      () => catalogAt(question.uri, catalogs),
+      () => answerSchedule(question, shared, catalogs, token),
+      ({ schedule }) => schedule !== undefined || token.isCancellationRequested,
+    ),
   );
 }

@@ -538,6 +538,11 @@ export interface Catalog {
    * For a name that is not in the catalog because its plugin is not loaded: one sentence that says why and what to do.
    */
   missing?(name: string, category?: Category): string | undefined;
+  /**
+   * In an editor: defined if a plugin is being loaded, or if a check has gone on without the result of a slow call.
+   * Checks with this catalog are then provisional, and another catalog will replace it.
+   */
+  pending?(): { readonly isLoading: boolean; readonly replaced: Promise<void> } | undefined;
   /** Whether Syncline has this kind without a plugin. */
   isBuiltIn?(category: Category, name: string): boolean;
   /** The position of a kind among the most commonly used kinds of its category; `undefined` for any other kind. */

@@ -22,4 +22,6 @@ export interface PluginRef {
   readonly module: string;
   /** URL of the folder from which `module` is resolved, with a slash at its end. */
   readonly from: string;
+  /** The time limit, if the configuration of the file that uses the plugin sets one. */
+  readonly timeoutSeconds?: number;
 }

@@ -9,7 +9,6 @@ import { readImported, readImportedBytes, readImportedFolder } from '../../drive
 import { createAnalyzer } from '../../language/analyze.ts';
 import { createOverride } from '../../language/override.ts';
 import type { PluginHost } from '../../runtime/host/plugins/plugin-host.ts';
-import type { Budgets } from '../../runtime/host/plugins/time-limits.ts';
 import { createTrustStore } from '../../runtime/host/plugins/trust-store.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 
@@ -23,9 +22,9 @@ export interface Called {
 
 /**
  * `runsHere`: whether short experiments run in this process, as in a real command. The default is false with several
- * threads or a store. `budgets`: the time limits of plugins in checks.
+ * threads or a store.
  */
-type Parts = Partial<Environment> & { readonly runsHere?: boolean; readonly budgets?: Partial<Budgets> };
+type Parts = Partial<Environment> & { readonly runsHere?: boolean };
 
 export interface Folder {
   readonly path: string;
@@ -69,7 +68,7 @@ async function call(args: readonly string[], folder: string, parts: Parts): Prom
     plugins: {
       refs: [],
       host: () => {
-        host ??= hostFromBundles({ budgets: parts.budgets });
+        host ??= hostFromBundles();
         return host;
       },
     },

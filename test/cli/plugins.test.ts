@@ -107,11 +107,10 @@ describe('plugins on the command line', () => {
           'error: plugin `./old.mjs`: expected `apiVersion: 1`, found 0; a newer version of the plugin may support this version of Syncline\n',
         ],
       );
-      const absent = await call(['list', '--plugin', 'nowhere.ts']);
-      assert.equal(
-        absent.stderr,
-        'error: plugin `nowhere.ts`: there is no package of that name; for a file, write `./nowhere.ts`\n',
-      );
+      for (const typo of ['nowhere.ts', 'plugins/typo.ts']) {
+        const { stderr } = await call(['list', '--plugin', typo]);
+        assert.equal(stderr, `error: plugin \`${typo}\`: this file does not exist\n`);
+      }
       const twice = await call([
         'list',
         '--plugin',
@@ -133,18 +132,31 @@ describe('plugins on the command line', () => {
     });
   });
 
-  itLong('that do not end are stopped, and the check continues', () =>
-    inFolder({ 'traps.syncline': 'topology a = trap(3)\ntopology b = torus(4, 4)\n' }, async ({ call }) => {
-      const hostile = path.resolve('test/fixtures/plugins/hostile.mjs');
-      const { code, stdout } = await call(['check', 'traps.syncline', '--plugin', hostile], {
-        budgets: { call: 1000 },
-      });
-      assert.equal(code, 1);
-      assert.match(
-        stdout,
-        /traps.syncline:1:14: error\[plugin\/fault\]: plugin `.*hostile.mjs`: `shape` of `trap`: it took longer than 1 s/,
-      );
-      assert.match(stdout, /traps.syncline:2:14: error\[argument\/missing\]/);
-    }),
-  );
+  itLong('are stopped at the limit of the configuration', () => {
+    const endless = {
+      'p/loop.mjs': 'for (;;);',
+      'p/a.syncline': '',
+      'p/syncline.config.json': '{ "pluginTimeoutSeconds": 0.1 }',
+    };
+    return inFolder(endless, async ({ call }) => {
+      const { stderr } = await call(['check', 'p/a.syncline', '--plugin', 'p/loop.mjs']);
+      assert.match(stderr, /loading it took longer than 0.1 s; .*`pluginTimeoutSeconds`/);
+    });
+  });
+
+  itLong('belong to the files of their own project', () => {
+    const plugin = readFileSync('test/fixtures/plugins/gated.mjs', 'utf8');
+    const projectWith = (factor: number) => ({
+      [`p${factor}/plugin.mjs`]: plugin.replace('2 * x', `${factor} * x`),
+      [`p${factor}/syncline.config.json`]: '{ "plugins": ["./plugin.mjs"], "pluginTimeoutSeconds": 1e999 }',
+      [`p${factor}/a.syncline`]: `experiment e { allreduce twice(1) * 1 GB on hub(2) using ring expect time == ${factor} s }`,
+    });
+    return inFolder({ ...projectWith(2), ...projectWith(3), 'a.syncline': 'let a = twice(1)' }, async ({ call }) => {
+      for (const folder of ['p2', 'p3']) await call(['trust', folder]);
+      const tested = await call(['test', 'p2/a.syncline', 'p3/a.syncline']);
+      assert.equal(tested.code, 0, tested.stdout + tested.stderr);
+      assert.match((await call(['check', 'p2/a.syncline', 'a.syncline'])).stdout, /^a.syncline:1:9: error.*`twice`/);
+      assert.equal((await call(['schedule', 'ring', '--on', 'hub(2)', '--file', 'p2/a.syncline'])).code, 0);
+    });
+  });
 });

@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Diagnostic, FileChangeType } from 'vscode-languageserver';
-import { type Budgets, editorBudgets } from '../../runtime/host/plugins/time-limits.ts';
 import { createTrustStore } from '../../runtime/host/plugins/trust-store.ts';
 import { builtinCatalog } from '../../runtime/plugins/catalog.ts';
 import type { PluginOptions } from '../../server/plugin-messages.ts';
@@ -36,11 +35,12 @@ describe('plugins of a workspace', () => {
     writeFileSync(path.join(folder, name), text);
   };
   const uri = (name: string): string => pathToFileURL(path.join(folder, name)).href;
-  const open = (options: PluginOptions, budgets?: Partial<Budgets>): WorkspacePlugins => {
+  const open = (options: PluginOptions): WorkspacePlugins => {
     plugins = createWorkspacePlugins({
       base: builtinCatalog,
       trust: createTrustStore(path.join(folder, 'trust.json')),
-      createHost: (more) => hostFromBundles({ budgets, ...more }),
+      host: hostFromBundles(),
+      budget: (wait) => wait(Number.POSITIVE_INFINITY),
       onChange: () => {},
       publish: (at, diagnostics) => void published.set(path.basename(at), diagnostics),
     });
@@ -54,7 +54,10 @@ describe('plugins of a workspace', () => {
     write('syncline.config.json', '{ "plugins": ["./plugins/star.ts"] }');
     const { catalogOf, settled } = open({ ...PLAIN, trusted: true });
     const why = (name: string) => catalogOf(uri('a.syncline')).missing?.(name, 'topology');
-    assert.equal(why('star'), 'the plugin `./plugins/star.ts` is being loaded');
+    assert.equal(
+      why('star'),
+      'the plugin `./plugins/star.ts` is being loaded; the check continues when it has finished',
+    );
     await settled([uri('a.syncline')]);
     assert.ok(catalogOf(uri('a.syncline')).find('topology', 'star'));
     assert.equal(why('moon'), undefined);
@@ -103,8 +106,8 @@ describe('plugins of a workspace', () => {
     catalogOf(uri('a.syncline'));
     await settled([uri('a.syncline')]);
     assert.deepEqual(saidOf('syncline.config.json'), [
-      [2, 2, 'there is no setting `plugin`; there is `plugins`'],
-      [1, 35, 'plugin `./plugins/nowhere.ts`: there is no such module'],
+      [2, 2, 'there is no setting `plugin`; there are `plugins` and `pluginTimeoutSeconds`'],
+      [1, 35, 'plugin `./plugins/nowhere.ts`: this file does not exist'],
     ]);
     const first = star()!;
     const file = path.join(folder, 'plugins/star.ts');
@@ -128,25 +131,17 @@ describe('plugins of a workspace', () => {
     // A change of an imported file also reloads the plugin.
     write('plugins/star/count-links.ts', 'export const countLinks = (nodes: number): number => 7 * nodes;');
     const links = () => star()?.shape({ nodes: 2, bandwidth: 1, latency: 0 } as never).nLinks;
-    await until('the imported file is read again', () => links() === 14);
+    await until('the imported file is read again', () => !catalogOf(uri('a.syncline')).pending?.() && links() === 14);
   });
 
-  itLong('that exceed their time limit are reported in the configuration and at every use', async () => {
-    write('syncline.config.json', '{ "plugins": ["./plugins/hostile.mjs"] }');
-    const { catalogOf, settled } = open({ ...PLAIN, trusted: true }, { call: editorBudgets({}).call });
-    catalogOf(uri('a.syncline'));
-    await settled([uri('a.syncline')]);
-    const before = catalogOf(uri('a.syncline'));
-    const check = () =>
-      catalogOf(uri('a.syncline'))
-        .find('topology', 'trap')
-        ?.check?.({ nodes: 3 } as never) ?? [];
-    assert.match(check()[0]?.message ?? '', /`shape` of `trap`: it took longer than 1 s$/);
-    assert.notEqual(catalogOf(uri('a.syncline')), before);
-    assert.match(check()[0]?.message ?? '', /the plugin was stopped: it took longer than 1 s$/);
-    assert.deepEqual(saidOf('syncline.config.json'), [
-      [0, 14, 'plugin `./plugins/hostile.mjs`: it was stopped: it took longer than 1 s'],
-    ]);
+  itLong('that exceed the configured limit are reported in the configuration', async () => {
+    write('loop.mjs', 'for (;;);');
+    write('syncline.config.json', '{ "plugins": ["./loop.mjs"], "pluginTimeoutSeconds": 0.1 }');
+    await open({ ...PLAIN, trusted: true }).settled([uri('a.syncline')]);
+    assert.match(
+      saidOf('syncline.config.json').join(),
+      /^0,14,plugin `.\/loop.mjs`: loading it took longer than 0.1 s/,
+    );
   });
 
   it('have no errors after their folder was deleted', async () => {

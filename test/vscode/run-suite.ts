@@ -6,7 +6,6 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import * as path from 'node:path';
 import { runTests } from '@vscode/test-electron';
-import { HANG_LIMIT } from '../hang-limit.ts';
 import { createWorkspace } from './harness/workspace.ts';
 
 const shim = path.resolve('test/vscode/harness/code-shim.mjs');
@@ -31,7 +30,6 @@ try {
       SYNCLINE_RESULTS: results,
       SYNCLINE_OUTPUT: output,
       SYNCLINE_CACHE: 'off',
-      SYNCLINE_EDITOR_PLUGIN_SECONDS: String(HANG_LIMIT / 1000),
       // Halves the time to start a run.
       SYNCLINE_CODE_CACHE: path.resolve('out/compiled'),
     },

@@ -10,6 +10,13 @@ export const KIND_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     fix: 'Correct the function of the plugin that the message names, or use another kind.',
   },
   {
+    code: 'plugin/pending',
+    severity: 'info',
+    when: 'a plugin is still being loaded, or one of its calls continues in the background of the editor.',
+    why: 'Typing does not wait for slow plugins. The file is checked again when the plugin has finished, and a run starts then.',
+    fix: 'Nothing needs to change. Saving the plugin ends the call.',
+  },
+  {
     code: 'topology/too-large',
     severity: 'error',
     when: 'a network has more than 1,048,576 ranks or switches, or more than 16,777,216 directed links.',

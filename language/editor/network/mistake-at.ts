@@ -6,6 +6,7 @@ import type { LangiumDocument } from 'langium';
 import type { Diagnostic, Position } from 'vscode-languageserver';
 import type { NetworkMistake } from '../../../runtime/api/network-picture.ts';
 import * as ast from '../../generated/ast.ts';
+import { PENDING_CODE } from '../../pending-plugins.ts';
 import { declarationAt, isNamed, type Shown } from './network-at.ts';
 
 /** Needs a validated document. `own` are the networks of the declaration at the place. */
@@ -14,7 +15,7 @@ export function mistakeAt(
   position: Position,
   own: readonly Shown[],
 ): NetworkMistake | undefined {
-  const errors = (document.diagnostics ?? []).filter(({ severity }) => severity === 1);
+  const errors = (document.diagnostics ?? []).filter(({ severity, code }) => severity === 1 || code === PENDING_CODE);
   if (errors.length === 0) return undefined;
   const { declarations } = document.parseResult.value as ast.Model;
   const declaration = declarationAt(document, position);

@@ -24,18 +24,21 @@ interface Numbered<Answer> {
   readonly answer: Answer;
 }
 
-export function createBlockingCalls<Answer>(): BlockingCalls<Answer> {
+/** `onLate` gets the answers that their calls have not waited for. */
+export function createBlockingCalls<Answer>(onLate?: (call: number, answer: Answer) => void): BlockingCalls<Answer> {
   const { port1, port2 } = new MessageChannel();
+  if (onLate) port1.on('message', ({ call, answer }: Numbered<Answer>) => onLate(call, answer));
   port1.unref();
   const counter = new Int32Array(new SharedArrayBuffer(4));
   let nCalls = 0;
 
   /** The answer, if it has arrived. Removes those of earlier calls. */
   const received = (call: number): Numbered<Answer> | undefined => {
-    let next: Numbered<Answer> | undefined;
-    do next = receiveMessageOnPort(port1)?.message;
-    while (next && next.call !== call);
-    return next;
+    for (;;) {
+      const next: Numbered<Answer> | undefined = receiveMessageOnPort(port1)?.message;
+      if (!next || next.call === call) return next;
+      onLate?.(next.call, next.answer);
+    }
   };
   return {
     sender: { port: port2, counter },

@@ -23,6 +23,8 @@ export interface PluginCall {
   readonly what: string;
 }
 
+export const methodKey = (plugin: string, what: string): string => `${plugin}\n${what}`;
+
 export function createCallTable(nSlots: number): CallTable {
   return new SharedArrayBuffer(nSlots * SLOT_BYTES);
 }
@@ -35,10 +37,14 @@ const textOf = (table: CallTable, slot: number): Uint8Array =>
 const slotCount = (table: CallTable): number => table.byteLength / SLOT_BYTES;
 
 /**
- * Called once per thread. `whyGone` returns why a plugin was stopped before.
+ * Called once per thread. `whyRefused` returns why a method, given by its `methodKey`, is no longer called.
  * @throws RangeError if no slot is free.
  */
-export function takeSlot(table: CallTable, threadId: number, whyGone: (plugin: string) => string | undefined): Watch {
+export function takeSlot(
+  table: CallTable,
+  threadId: number,
+  whyRefused: (method: string) => string | undefined,
+): Watch {
   const slot = Array.from({ length: slotCount(table) }, (_, s) => s).find(
     (s) => Atomics.compareExchange(numbersOf(table, s), OWNER, 0, threadId) === 0,
   );
@@ -55,9 +61,9 @@ export function takeSlot(table: CallTable, threadId: number, whyGone: (plugin: s
         depth++;
         return;
       }
-      const why = whyGone(plugin);
-      if (why !== undefined) throw new PluginFault(`the plugin was stopped: ${why}`);
-      const note = `${plugin}\n${what}`;
+      const note = methodKey(plugin, what);
+      const why = whyRefused(note);
+      if (why !== undefined) throw new PluginFault(why);
       if (note !== noted) Atomics.store(numbers, LENGTH, encoder.encodeInto(note, text).written);
       noted = note;
       Atomics.add(numbers, CALL, 1);

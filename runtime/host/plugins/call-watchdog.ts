@@ -1,11 +1,13 @@
-/** Ends worker threads with a plugin call that does not end, and records the plugin. */
+/** Ends worker threads with a plugin call that does not end. The pool replaces them, and loads the plugins again. */
 import type { Worker } from 'node:worker_threads';
-import { type CallTable, freeSlot, type PluginCall, readCallTable } from './call-table.ts';
-import { LOADING, PLUGIN_SECONDS } from './time-limits.ts';
+import { type CallTable, freeSlot, methodKey, type PluginCall, readCallTable } from './call-table.ts';
+import { LOADING, MAX_STOPS, type PollClock, pollActiveTime, refusalMessage, timeoutMessage } from './time-limits.ts';
 
 export interface CallWatchdog {
-  /** The reason for each stopped plugin. */
+  /** The reason for each method that is no longer called, by its `methodKey`. */
   readonly cutOff: ReadonlyMap<string, string>;
+  /** Whether any call has exceeded its limit. */
+  hasStopped(): boolean;
   /**
    * The plugin call during which the last thread ended, as a sentence; `undefined` if there was none. Returns it once
    * per thread.
@@ -14,18 +16,19 @@ export interface CallWatchdog {
   stop(): void;
 }
 
-/** ms between two polls. */
-const POLL_INTERVAL = 50;
-
-/** `threads` are the active ones. `callSeconds` is the time limit for a single call. A lower one does not apply to loading. */
+/** `threads` are the active ones. `secondsOf` returns the time limit of a call. */
 export function startCallWatchdog(
   table: CallTable,
-  threads: () => readonly Worker[],
-  callSeconds: number,
+  threads: () => readonly Pick<Worker, 'threadId' | 'terminate'>[],
+  secondsOf: (plugin: string, what: string) => number,
+  clock?: PollClock,
 ): CallWatchdog {
   const cutOff = new Map<string, string>();
-  /** Number of polls that have found a thread in the same call. */
-  const seen = new Map<number, { readonly call: number; readonly polls: number }>();
+  const nStops = new Map<string, number>();
+  /** The reason for each thread that was ended here. */
+  const stopped = new Map<number, string>();
+  /** The call of each thread, and when a poll first found it. */
+  const seen = new Map<number, { readonly call: number; readonly since: number }>();
   const left: PluginCall[] = [];
 
   const reclaimSlotsOfDeadThreads = (): void => {
@@ -36,33 +39,38 @@ export function startCallWatchdog(
       if (call.isInside) left.push(call);
     }
   };
-  const poll = (): void => {
+  const stopThread = ({ owner, plugin, what }: PluginCall, seconds: number): void => {
+    const method = methodKey(plugin, what);
+    const count = (nStops.get(method) ?? 0) + 1;
+    nStops.set(method, count);
+    stopped.set(owner, timeoutMessage(what, seconds));
+    if (what === LOADING) cutOff.set(method, timeoutMessage(what, seconds));
+    else if (count >= MAX_STOPS) cutOff.set(method, refusalMessage(seconds));
+    void threads()
+      .find(({ threadId }) => threadId === owner)
+      ?.terminate();
+  };
+  const poll = (now: number): void => {
     reclaimSlotsOfDeadThreads();
-    for (const { owner, call, isInside, plugin, what } of readCallTable(table)) {
+    for (const current of readCallTable(table)) {
+      const { owner, call, isInside, plugin, what } = current;
+      if (!isInside || stopped.has(owner)) continue;
       const before = seen.get(owner);
-      const polls = before?.call === call ? before.polls + 1 : 0;
-      const seconds = what === LOADING ? Math.max(callSeconds, PLUGIN_SECONDS) : callSeconds;
-      if (!isInside) seen.delete(owner);
-      else if (polls <= Math.ceil((1000 * seconds) / POLL_INTERVAL)) seen.set(owner, { call, polls });
-      else {
-        cutOff.set(plugin, `${what} took longer than ${seconds} s`);
-        void threads()
-          .find(({ threadId }) => threadId === owner)
-          ?.terminate();
-      }
+      const seconds = secondsOf(plugin, what);
+      if (before?.call !== call) seen.set(owner, { call, since: now });
+      else if (now - before.since > seconds) stopThread(current, seconds);
     }
   };
-  const timer = setInterval(poll, POLL_INTERVAL);
-  timer.unref();
   return {
     cutOff,
+    hasStopped: () => stopped.size > 0,
     lastPluginCall() {
       reclaimSlotsOfDeadThreads();
       const call = left.shift();
       if (!call) return undefined;
-      const why = cutOff.get(call.plugin) ?? `${call.what} ended the thread, or needed more memory than it has`;
+      const why = stopped.get(call.owner) ?? `${call.what} ended the thread, or needed more memory than it has`;
       return `plugin \`${call.plugin}\`: ${why}`;
     },
-    stop: () => clearInterval(timer),
+    stop: pollActiveTime(poll, clock),
   };
 }

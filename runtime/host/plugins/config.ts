@@ -4,11 +4,12 @@
  */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { getNodePath, type Node, type ParseError, parseTree, printParseErrorCode } from 'jsonc-parser';
 import { CONFIG_NAME, type PluginRef } from '../../api/plugin.ts';
 import { TextError } from '../../base/text/decode-text.mjs';
 import { readTextSync } from '../files/read-text.ts';
+import { PLUGIN_SECONDS, TIMEOUT_SETTING } from './time-limits.ts';
 
 export { CONFIG_NAME };
 
@@ -27,6 +28,7 @@ export interface PluginConfig {
   readonly path: string;
   readonly text: string;
   readonly plugins: readonly { readonly ref: PluginRef; readonly span: Span }[];
+  readonly timeoutSeconds?: number;
   readonly problems: readonly ConfigProblem[];
 }
 
@@ -62,11 +64,17 @@ export function parseConfig(file: string, text: string): PluginConfig {
   };
   const from = pathToFileURL(`${path.dirname(file)}${path.sep}`).href;
   const plugins: { ref: PluginRef; span: Span }[] = [];
+  let timeoutSeconds: number | undefined;
   if (root && root.type !== 'object') complain(root, 'expected an object such as `{ "plugins": [] }`');
   for (const property of root?.type === 'object' ? (root.children ?? []) : []) {
     const [key, value] = property.children ?? [];
     if (key.value === '$schema') continue;
-    if (key.value !== 'plugins') complain(key, `there is no setting \`${key.value}\`; there is \`plugins\``);
+    if (key.value === TIMEOUT_SETTING) {
+      // `1e999` is read as infinity, which JSON cannot pass on.
+      if (value?.type === 'number' && value.value > 0) timeoutSeconds = Math.min(value.value, Number.MAX_VALUE);
+      else complain(value ?? key, `expected a positive number of seconds in \`${TIMEOUT_SETTING}\`, such as \`600\``);
+    } else if (key.value !== 'plugins')
+      complain(key, `there is no setting \`${key.value}\`; there are \`plugins\` and \`${TIMEOUT_SETTING}\``);
     else if (value?.type !== 'array') complain(value ?? key, 'expected a list of modules in `plugins`');
     else {
       for (const item of value.children ?? []) {
@@ -80,7 +88,26 @@ export function parseConfig(file: string, text: string): PluginConfig {
       }
     }
   }
-  return { path: file, text, plugins, problems };
+  return { path: file, text, plugins, problems, ...(timeoutSeconds && { timeoutSeconds }) };
+}
+
+/** The limit of a configuration applies to all plugins of its files, wherever they are named. */
+export function withTimeout(ref: PluginRef, config: PluginConfig | undefined): PluginRef {
+  return config?.timeoutSeconds ? { ...ref, timeoutSeconds: config.timeoutSeconds } : ref;
+}
+
+/**
+ * The time limit in s. A reference without one, as in a stored run, has the current limit of the folder that names it.
+ */
+export function timeoutOf({ timeoutSeconds, from }: PluginRef): number {
+  if (timeoutSeconds !== undefined) return timeoutSeconds;
+  try {
+    const file = findConfig(fileURLToPath(from));
+    return (file && readConfig(file).timeoutSeconds) || PLUGIN_SECONDS;
+  } catch {
+    // `from` is not a folder of this system.
+    return PLUGIN_SECONDS;
+  }
 }
 
 const spanOfJson = ({ offset, length }: Node): Span => ({ start: offset, end: offset + length });

@@ -11,7 +11,7 @@ export interface HooksData {
   readonly own: readonly string[];
   /** Prefix of a plugin reference that is written as a URL. */
   readonly scheme: string;
-  /** Receives the URL of each file that a plugin consists of. */
+  /** Receives the `url` of each file that a plugin consists of, and then the `source` of its own modules. */
   readonly port: MessagePort;
 }
 

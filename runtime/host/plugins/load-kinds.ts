@@ -23,7 +23,7 @@ export async function loadKinds(refs: readonly PluginRef[], watch: Watch): Promi
   for (const ref of refs) {
     try {
       watch.enter(ref.module, LOADING);
-      const { kinds, functions } = await loader.load(ref);
+      const { kinds, functions } = await loader.load(ref).finally(() => watch.exit());
       plugins.push({
         key: ref,
         kinds: kinds.map((kind) => guarded(kind, ref.module, watch)),
@@ -32,8 +32,6 @@ export async function loadKinds(refs: readonly PluginRef[], watch: Watch): Promi
     } catch (error) {
       if (!(error instanceof PluginFault)) throw error;
       reasons.push(`plugin \`${ref.module}\`: ${error.message}`);
-    } finally {
-      watch.exit();
     }
   }
   const { catalog } = catalogWith(builtinCatalog, plugins, () => reasons[0]);

@@ -1,5 +1,7 @@
 /** Loads the module of a plugin in the current thread, and returns its kinds and functions. */
 
+import { existsSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { MessageChannel, receiveMessageOnPort } from 'node:worker_threads';
 import type { PluginRef } from '../../api/plugin.ts';
 import { ENTRIES } from '../../sdk/entries.ts';
@@ -12,6 +14,7 @@ import { isDebugged } from './is-debugged.ts';
 import { provideEntries } from './provide-entries.ts';
 import { registerHooks } from './register-hooks.ts';
 import { holdSharedObjects } from './shared-objects.ts';
+import { syntaxErrorPlace } from './syntax-error-place.ts';
 
 /** Locations of this package's modules for plugins. */
 export interface PluginPaths {
@@ -36,12 +39,19 @@ export interface PluginLoader {
 export function createPluginLoader({ hooks, testing, own }: PluginPaths): PluginLoader {
   const { port1, port2 } = new MessageChannel();
   const urls = new Set<string>();
+  const sources = new Map<string, string>();
   /** The hooks post each URL before they return its module, so the port has all of them when an import has ended. */
   const allFiles = (): readonly string[] => {
-    for (let got = receiveMessageOnPort(port1); got; got = receiveMessageOnPort(port1)) urls.add(got.message);
+    for (let got = receiveMessageOnPort(port1); got; got = receiveMessageOnPort(port1)) {
+      const { url, source } = got.message;
+      urls.add(url);
+      if (source !== undefined) sources.set(url, source);
+    }
     return [...[...urls].filter((url) => !isInstalled(url)), ...[...urls].filter(isInstalled)];
   };
   const files = (): readonly string[] => allFiles().filter((url) => !isInstalled(url));
+  const placeOf = (error: unknown): FaultPlace | undefined =>
+    faultPlace(error, files()) ?? (error instanceof SyntaxError ? syntaxErrorPlace(error, sources) : undefined);
   const entries = { ...provideEntries(), ...(testing && { 'syncline/testing': testing }) };
   const data: HooksData = { entries, own, scheme: SCHEME, port: port2, isDebugged: isDebugged() };
   registerHooks(hooks, data);
@@ -50,7 +60,7 @@ export function createPluginLoader({ hooks, testing, own }: PluginPaths): Plugin
   process.stderr.write = process.stdout.write.bind(process.stdout) as typeof process.stderr.write;
   return {
     async load(ref) {
-      const content = checkPlugin(await importPlugin(ref, (url) => files().includes(url)));
+      const content = checkPlugin(await importPlugin(ref, placeOf));
       lookAtSharedObjects();
       return content;
     },
@@ -63,26 +73,21 @@ const isInstalled = (url: string): boolean => url.includes('/node_modules/');
 
 async function importPlugin(
   ref: PluginRef,
-  isOfPlugin: (url: string) => boolean,
+  placeOf: (error: unknown) => FaultPlace | undefined,
 ): Promise<Readonly<Record<string, unknown>>> {
   try {
     return await importModule(urlOfRef(ref));
   } catch (error) {
     if (error instanceof PluginFault) throw error;
-    throw new PluginFault(whyNot(error, ref), { at: faultPlace(error, isOfPlugin) });
+    throw new PluginFault(whyNot(error, ref), { at: placeOf(error) });
   }
 }
 
-function whyNot(error: unknown, { module }: PluginRef): string {
+function whyNot(error: unknown, ref: PluginRef): string {
   const { code } = (error ?? {}) as NodeJS.ErrnoException;
   const text = thrownText(error);
   const missing = /Cannot find (?:module|package) '([^']+)'/.exec(text)?.[1];
-  if (code === 'ERR_MODULE_NOT_FOUND' && missing !== undefined) {
-    const isItself = missing === module || withSlashes(missing).endsWith(withSlashes(module).replace(/^\.{1,2}/, ''));
-    if (isItself && /^[^./][^/]*\.[cm]?[jt]s$/.test(module))
-      return `there is no package of that name; for a file, write \`./${module}\``;
-    return isItself ? 'there is no such module' : `it imports \`${missing}\`, which does not exist`;
-  }
+  if (code === 'ERR_MODULE_NOT_FOUND' && missing !== undefined) return whyNotFound(missing, ref);
   const unknown = /module '(syncline\/[\w/]+)' does not provide an export named '(\w+)'/.exec(text);
   if (unknown) {
     const [, entry, name] = unknown;
@@ -96,13 +101,29 @@ function whyNot(error: unknown, { module }: PluginRef): string {
   return `it threw while it was loaded: ${text}`;
 }
 
+/** `missing` is the path or the package that Node has not found: the plugin itself, or one of its imports. */
+function whyNotFound(missing: string, { module, from }: PluginRef): string {
+  const isPath = /^(\.|\/|file:)/.test(module);
+  const isFile = existsSync(new URL(module, from));
+  const isItself = isPath
+    ? !isFile
+    : `${module}/`.startsWith(`${missing}/`) || withSlashes(missing).endsWith(`/${module}`);
+  if (!isItself) return `it imports \`${missing}\`, which does not exist`;
+  if (!isPath && !/^[^@].*\.[cm]?[jt]s$/.test(module)) return 'there is no such module';
+  return isFile ? `there is no package of that name; for a file, write \`./${module}\`` : 'this file does not exist';
+}
+
 /**
  * The position of an error in a file of the plugin: that of a message from the hooks, otherwise the first stack frame
  * in its code.
  */
-function faultPlace(error: unknown, isOfPlugin: (url: string) => boolean): FaultPlace | undefined {
+function faultPlace(error: unknown, urls: readonly string[]): FaultPlace | undefined {
   const { message = '', stack = '' } = (error ?? {}) as Error;
+  // The stack of a syntax error in CommonJS begins with a path.
+  const [, file, line] = /^(.+):(\d+)\n/.exec(stack) ?? [];
+  const required = urls.find((url) => fileURLToPath(url) === file);
+  if (required) return { url: required, line: Number(line), column: 1 };
   const places = [...`${message}\n${stack}`.matchAll(/(file:[^\s()]+?):(\d+)(?::(\d+))?(?=\)?$)/gm)];
-  const found = places.find(([, url]) => isOfPlugin(url));
+  const found = places.find(([, url]) => urls.includes(url));
   return found && { url: found[1], line: Number(found[2]), column: Number(found[3] ?? 1) };
 }

@@ -6,8 +6,8 @@
  */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { transform } from 'sucrase';
 import { decodeText, TextError } from '../../base/text/decode-text.mjs';
+import { stripTypes } from './strip-types.mjs';
 
 /** @type {import('./hooks-data.ts').HooksData} */
 let data;
@@ -35,12 +35,14 @@ export function load(url, context, next) {
   const isInstalled = pathname.includes('/node_modules/');
   if (protocol !== 'file:') return next(url, context);
   const isOwn = data.own.some((own) => url.startsWith(own));
-  if (!isOwn) data.port.postMessage(url);
+  if (!isOwn) data.port.postMessage({ url });
   const isTyped = TYPED.test(pathname);
   // Packages declare the type of their JavaScript themselves. Files of a workspace are ES modules.
   if (!isTyped && (isInstalled || isOwn || !PLAIN.test(pathname))) return next(url, context);
-  const source = sourceIn(readFileSync(fileURLToPath(url)), url);
-  return { format: 'module', source: isTyped ? withoutTypes(source, url) : source, shortCircuit: true };
+  const text = sourceIn(readFileSync(fileURLToPath(url)), url);
+  const source = isTyped ? stripTypes(text, url, data.isDebugged) : text;
+  if (!isOwn && !isInstalled) data.port.postMessage({ url, source });
+  return { format: 'module', source, shortCircuit: true };
 }
 
 /**
@@ -53,24 +55,5 @@ function sourceIn(bytes, url) {
   } catch (error) {
     if (!(error instanceof TextError)) throw error;
     throw new SyntaxError(`${error.message}; ${error.hint} (${url}:1:1)`);
-  }
-}
-
-/**
- * Line numbers stay the same. Throws a SyntaxError whose message ends with the file, line and column.
- * @param {string} source
- * @param {string} url
- */
-function withoutTypes(source, url) {
-  try {
-    const mapped = data.isDebugged && { filePath: url, sourceMapOptions: { compiledFilename: url } };
-    const { code, sourceMap } = transform(source, { transforms: ['typescript'], disableESTransforms: true, ...mapped });
-    if (!sourceMap) return code;
-    const map = Buffer.from(JSON.stringify(sourceMap)).toString('base64');
-    return `${code}\n//# sourceMappingURL=data:application/json;base64,${map}`;
-  } catch (error) {
-    const { message, loc } = /** @type {Error & { loc?: { line: number, column: number } }} */ (error);
-    const text = message.replace(/^Error transforming [^:]*: /, '').replace(/ \(\d+:\d+\)$/, '');
-    throw new SyntaxError(`${text} (${url}:${loc?.line ?? 1}:${loc?.column ?? 1})`);
   }
 }

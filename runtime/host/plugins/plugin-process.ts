@@ -47,7 +47,7 @@ const find: FindKind = async (category, name, ref) => {
 };
 
 async function answer(message: ToProcess): Promise<FromProcess> {
-  if (message.op === 'call') return { op: 'result', value: await called(message.call) };
+  if (message.op === 'call') return called(message.call);
   content = await loader.load(message.ref);
   const sourceOf = createSourceFinder(loader.allFiles());
   const describe = (one: AnyDescriptor | FunctionDescriptor): KindData => dataOfKind({ ...one, source: sourceOf(one) });
@@ -62,14 +62,14 @@ async function answer(message: ToProcess): Promise<FromProcess> {
   return { op: 'loaded', ...described, files, packageFiles: loader.allFiles().slice(files.length) };
 }
 
-async function called({ category, kind, fn, args }: Call): Promise<unknown> {
+async function called({ category, kind, fn, args }: Call): Promise<FromProcess> {
   const descriptor = category === 'function' ? functionNamed(kind) : await find(category, kind);
   await loadLargeFiles(args);
   const given = (await unpacked(args, find)) as unknown[];
   const sent = run(descriptor, fn, given);
   const size = sizeOf(sent, 'what it gave back');
   if (size > LONGEST_ANSWER) throw new PluginFault(`expected an answer of at most 8 MB, found ${megabytes(size)}`);
-  return sent;
+  return { op: 'result', value: sent, size };
 }
 
 /** Its result is checked here, because a promise or a typed array cannot be sent as it is. */

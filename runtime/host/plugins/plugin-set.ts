@@ -8,10 +8,13 @@ import { fileURLToPath } from 'node:url';
 import type { AnyDescriptor, Catalog, Category } from '../../api/descriptor.ts';
 import type { PluginRef } from '../../api/plugin.ts';
 import { withFaultsAsFindings } from '../../sdk/validation/faults-as-findings.ts';
+import { loadingMessage } from '../../sdk/validation/pending-call.ts';
 import { dataOfFault, type FaultData } from '../../sdk/validation/plugin-fault.ts';
 import { readTextSync } from '../files/read-text.ts';
 import { catalogWith } from './catalog-with.ts';
+import type { BackgroundCalls } from './plugin-calls.ts';
 import type { OpenPlugin, PluginHost } from './plugin-host.ts';
+import type { WaitBudget } from './wait-budget.ts';
 
 /** Names of kinds that are known before loading, by category. */
 export type KnownKinds = Readonly<Record<string, readonly string[]>>;
@@ -40,8 +43,6 @@ export interface PluginSet {
   files(): readonly string[];
   /** Resolves when all current plugins are loaded or have failed. */
   settled(): Promise<void>;
-  /** To be called when the host has stopped a plugin. */
-  cutOff(ref: PluginRef, fault: FaultData): void;
   dispose(): void;
 }
 
@@ -49,6 +50,7 @@ export interface PluginSetOptions {
   readonly base: Catalog;
   /** `undefined` if no plugin may be loaded. Errors for their kinds then include `hint`. */
   readonly host: PluginHost | undefined;
+  readonly budget: WaitBudget;
   readonly entries: readonly PluginEntry[];
   /** How to allow loading: `trust this workspace to load it`. */
   readonly hint: string;
@@ -62,37 +64,77 @@ interface Member {
   kinds: readonly AnyDescriptor[];
   fault?: FaultData;
   isLoading: boolean;
+  /** Ends the current version of the plugin, with its loading and its calls. */
+  version?: AbortController;
+}
+
+/** The state of one catalog. Checks cache their results by catalog, so each late reply needs a new one. */
+interface Generation {
+  isProvisional: boolean;
+  readonly replaced: Promise<void>;
+  end(): void;
+}
+
+function createGeneration(): Generation {
+  let end = (): void => {};
+  const replaced = new Promise<void>((resolve) => {
+    end = resolve;
+  });
+  return { isProvisional: false, replaced, end };
 }
 
 /** ms. Editors write a file in several steps. */
 const PAUSE = 100;
 
-export function createPluginSet({ base, host, entries, hint, onChange }: PluginSetOptions): PluginSet {
+export function createPluginSet({ base, host, budget, entries, hint, onChange }: PluginSetOptions): PluginSet {
   const members: Member[] = entries.map((entry) => ({ entry, kinds: [], isLoading: host !== undefined }));
   const watchers = new Map<string, FSWatcher>();
   const waiting = new Map<Member, NodeJS.Timeout>();
   let isDisposed = false;
   let clashes: readonly PluginProblem[] = [];
   let catalog = base;
-  let loading: Promise<unknown> = Promise.resolve();
+  let generation = createGeneration();
+
+  const isLoading = (): boolean => members.some((member) => member.isLoading);
 
   const combine = (): void => {
     const loaded = members.map((member) => ({ key: member, kinds: member.kinds, functions: member.open?.functions }));
     const extended = catalogWith(base, loaded, (name, category) => whyMissing(members, hint, name, category));
-    catalog = extended.catalog;
+    const own = { ...createGeneration(), isProvisional: isLoading() };
+    generation.end();
+    generation = own;
+    const pending = () => (own.isProvisional ? { isLoading: isLoading(), replaced: own.replaced } : undefined);
+    catalog = { ...extended.catalog, pending };
     clashes = extended.clashes.map(({ key, fault }) => problemOf(key, dataOfFault(fault)));
+  };
+
+  const refresh = (): void => {
+    if (isDisposed) return;
+    combine();
+    onChange();
+  };
+  const background: BackgroundCalls = {
+    budget,
+    onPending() {
+      generation.isProvisional = true;
+    },
+    onReply: () => void setImmediate(refresh),
   };
 
   const load = async (member: Member): Promise<void> => {
     if (!host) return;
-    member.open?.close();
-    const open = await host.open(member.entry.ref);
-    if (isDisposed) return open.close();
-    member.open = open;
+    member.version = new AbortController();
+    const { signal } = member.version;
+    for (const file of filesOf(member)) observe(file);
+    const open = await host.open(member.entry.ref, { signal, background });
+    if (signal.aborted) return;
+    // A process that was stopped while it loaded has not reported its files.
+    member.open = open.files.length > 0 ? open : { ...open, files: member.open?.files ?? [] };
     member.isLoading = false;
     member.kinds = (open.kinds ?? []).map(withFaultsAsFindings);
     member.fault = open.kinds ? undefined : (open.fault ?? { message: 'it did not respond' });
     for (const file of filesOf(member)) observe(file);
+    refresh();
   };
 
   /** Watches the folder, because a replaced file would no longer be watched. */
@@ -112,24 +154,19 @@ export function createPluginSet({ base, host, entries, hint, onChange }: PluginS
   };
 
   const loadSoon = (member: Member): void => {
+    member.version?.abort();
+    member.isLoading = true;
+    generation.isProvisional = true;
     clearTimeout(waiting.get(member));
     const timer = setTimeout(() => {
       waiting.delete(member);
-      if (!isDisposed) start([member]);
+      if (!isDisposed) void load(member);
     }, PAUSE);
     waiting.set(member, timer);
   };
 
-  const start = (some: readonly Member[]): void => {
-    loading = Promise.all([loading, ...some.map(load)]).then(() => {
-      if (isDisposed) return;
-      combine();
-      onChange();
-    });
-  };
-
   combine();
-  if (host && members.length > 0) start(members);
+  for (const member of members) void load(member);
 
   return {
     catalog: () => catalog,
@@ -144,24 +181,14 @@ export function createPluginSet({ base, host, entries, hint, onChange }: PluginS
         ...(member.open?.packageFiles ?? []).map((url) => fileURLToPath(url)),
       ]),
     async settled() {
-      // Includes plugins that begin to load meanwhile.
-      for (let before: unknown; before !== loading; ) {
-        before = loading;
-        await loading;
-      }
-    },
-    cutOff(ref, fault) {
-      const member = members.find(({ entry }) => entry.ref === ref);
-      if (!member) return;
-      member.fault = { ...fault, message: `it was stopped: ${fault.message}` };
-      combine();
-      onChange();
+      while (isLoading() && !isDisposed) await generation.replaced;
     },
     dispose() {
       isDisposed = true;
       for (const timer of waiting.values()) clearTimeout(timer);
       for (const watcher of watchers.values()) watcher.close();
-      for (const { open } of members) open?.close();
+      for (const { version } of members) version?.abort();
+      generation.end();
     },
   };
 }
@@ -173,8 +200,8 @@ function whyMissing(members: readonly Member[], hint: string, name: string, cate
   const absent = members.filter((member) => !isLoaded(member));
   const declaring = absent.find(({ entry }) => declares(entry, name, category));
   // The kinds of a plugin are usually only known after loading.
-  const loading = [declaring, ...absent].find((member) => member?.isLoading);
-  if (loading) return `the plugin \`${loading.entry.ref.module}\` is being loaded`;
+  const loading = [declaring, ...members].find((member) => member?.isLoading);
+  if (loading) return loadingMessage(loading.entry.ref.module);
   if (!declaring) return undefined;
   const { entry, fault } = declaring;
   if (!fault) return `declared by a plugin, \`${entry.ref.module}\` of ${entry.namedBy}; ${hint}`;

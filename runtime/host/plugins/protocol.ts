@@ -30,7 +30,8 @@ export type FromProcess =
       readonly packageFiles: readonly string[];
       readonly files: readonly string[];
     }
-  | { readonly op: 'result'; readonly value: unknown }
+  /** `size` is in bytes. */
+  | { readonly op: 'result'; readonly value: unknown; readonly size?: number }
   | { readonly op: 'fault'; readonly fault: FaultData; readonly files: readonly string[] };
 
 export function dataOfKind(kind: AnyDescriptor | FunctionDescriptor): KindData {

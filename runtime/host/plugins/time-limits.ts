@@ -1,30 +1,52 @@
-/** The time limits of plugins. They only stop code that probably never ends. */
+/** The time limit of plugins, for loading and for each call. It only stops code that probably never ends. */
+import { CONFIG_NAME } from '../../api/plugin.ts';
 
-/** s for loading a plugin, and for each call, in commands and runs. A large network takes some seconds to build. */
+export const TIMEOUT_SETTING = 'pluginTimeoutSeconds';
+
+/** The default limit in s. A large network takes some seconds to build. */
 export const PLUGIN_SECONDS = 60;
 
-/** ms */
-export interface Budgets {
-  /** From the start of a process until it is ready to load the plugin. This time does not count for the plugin. */
-  readonly start: number;
-  readonly load: number;
-  readonly call: number;
-}
-
-export const budgetsOf = (seconds: number): Budgets => ({
-  start: 1000 * seconds,
-  load: 1000 * seconds,
-  call: 1000 * seconds,
-});
-
-/**
- * The limits of the language server are shorter, because it answers no request during a call. Tests replace them
- * through `SYNCLINE_EDITOR_PLUGIN_SECONDS`.
- */
-export function editorBudgets(env: NodeJS.ProcessEnv): Budgets {
-  const seconds = Number(env.SYNCLINE_EDITOR_PLUGIN_SECONDS);
-  return seconds > 0 ? budgetsOf(seconds) : { start: 30_000, load: 5_000, call: 1_000 };
-}
+/** A command or run no longer calls a method that was stopped this often, so that a sweep over an endless loop ends. */
+export const MAX_STOPS = 5;
 
 /** What the watch of a run is told while a plugin is loaded. */
 export const LOADING = 'loading it';
+
+export const timeoutMessage = (what: string, seconds: number): string =>
+  `${what} took longer than ${seconds} s; if it needs more time, raise \`${TIMEOUT_SETTING}\` in \`${CONFIG_NAME}\``;
+
+export const refusalMessage = (seconds: number): string =>
+  timeoutMessage(`it is no longer called, because ${MAX_STOPS} calls`, seconds);
+
+export interface PollClock {
+  /** Monotonic, in ms. */
+  now(): number;
+  /** Returns a function that stops the calls. They do not keep the process alive. */
+  every(ms: number, call: () => void): () => void;
+}
+
+const SYSTEM_CLOCK: PollClock = {
+  now: () => performance.now(),
+  every(ms, call) {
+    const timer = setInterval(call, ms).unref();
+    return () => clearInterval(timer);
+  },
+};
+
+/** ms */
+const POLL_INTERVAL = 50;
+
+/**
+ * Calls `onPoll` regularly with the seconds since the start, until the returned function is called. A late poll counts
+ * as two intervals at most, which leaves out the time in which the process was suspended.
+ */
+export function pollActiveTime(onPoll: (seconds: number) => void, clock = SYSTEM_CLOCK): () => void {
+  let last = clock.now();
+  let active = 0;
+  return clock.every(POLL_INTERVAL, () => {
+    const now = clock.now();
+    active += Math.min(now - last, 2 * POLL_INTERVAL);
+    last = now;
+    onPoll(active / 1000);
+  });
+}

@@ -19,7 +19,7 @@ export interface RunRequest {
   readonly cores?: number;
   /** Plugins whose kinds the plan uses. */
   readonly plugins?: readonly PluginRef[];
-  /** Time limit for a single call of a plugin in s. */
+  /** Time limit for a single call of a plugin in s, instead of the configured one. */
   readonly callSeconds?: number;
   /** Records are returned as runs finish, and the runs start with those that show the shape of a sweep. */
   readonly asFinished?: boolean;
@@ -48,7 +48,10 @@ const requestSchema = v.object({
   seed: v.optional(v.number()),
   jobs: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1)), 1),
   cores: v.exactOptional(v.pipe(v.number(), v.integer(), v.minValue(1))),
-  plugins: v.optional(v.array(v.object({ module: v.string(), from: v.string() })), []),
+  plugins: v.optional(
+    v.array(v.object({ module: v.string(), from: v.string(), timeoutSeconds: v.exactOptional(v.number()) })),
+    [],
+  ),
   callSeconds: v.optional(v.pipe(v.number(), v.gtValue(0))),
   asFinished: v.exactOptional(v.boolean()),
   torch: v.exactOptional(

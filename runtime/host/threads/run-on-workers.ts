@@ -110,13 +110,14 @@ export async function* runOnWorkers(
   const repeated = new Set<number>();
   /**
    * After a crash of a worker: its unfinished runs are queued again separately, once. After a second crash they are
-   * failures.
+   * failures. The run in which a plugin was stopped is not repeated.
    */
   const retryLostRuns = ({ runs, attempt }: Batch, error: unknown): void => {
     const failure = pool.failureOf(error);
-    const isStopped = pool.isCutOff();
+    const isStopped = pool.isCutOff() && failure.code === 'run/plugin';
+    const stopped = isStopped ? runs.findLast((r) => taken[r] === attempt) : undefined;
     const lost = runs.filter((r) => !lines.has(r) && (taken[r] === attempt || taken[r] === 0));
-    const again = lost.filter((r) => runs.length > 1 || !(repeated.has(r) || isStopped));
+    const again = lost.filter((r) => r !== stopped && (runs.length > 1 || !repeated.has(r)));
     for (const r of again) {
       repeated.add(r);
       taken[r] = 0;

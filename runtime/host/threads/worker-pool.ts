@@ -9,8 +9,9 @@ import { sharedFiles } from '../files/load-large-files.ts';
 import type { GradientThreadsOptions } from '../gradients/gradient-threads.ts';
 import { createCallTable } from '../plugins/call-table.ts';
 import { startCallWatchdog } from '../plugins/call-watchdog.ts';
+import { timeoutOf } from '../plugins/config.ts';
 import { isDebugged } from '../plugins/is-debugged.ts';
-import { PLUGIN_SECONDS } from '../plugins/time-limits.ts';
+import { LOADING, PLUGIN_SECONDS } from '../plugins/time-limits.ts';
 import { writeProgress } from '../process/progress-pipe.ts';
 import type { TorchLink } from '../torch/torch-link.ts';
 import type { Asked, FinishedRuns, WorkerData } from './worker.ts';
@@ -38,7 +39,7 @@ export interface PoolOptions {
 
 export interface PluginsOfRun {
   readonly refs: readonly PluginRef[];
-  /** Time limit for a single call of a plugin in s. */
+  /** Time limit for a single call of a plugin in s, instead of the configured one. */
   readonly callSeconds?: number;
 }
 
@@ -47,7 +48,7 @@ const LONGEST_INTERVAL = 2 ** 31 - 1;
 
 export interface WorkerPool {
   readonly threads: Piscina;
-  /** Plugins that were stopped, for the next request. */
+  /** Methods of plugins that are no longer called, for the next request. */
   cutOff(): Pick<Asked, 'cutOff'>;
   /** Whether a plugin was stopped. */
   isCutOff(): boolean;
@@ -86,20 +87,13 @@ export function startPool(
   // A worker that crashes between two batches loses nothing; without a listener the event would end the process.
   threads.on('error', () => {});
   threads.on('message', ({ progress }: FinishedRuns) => progress && writeProgress(progress));
-  const watchdog =
-    plugins &&
-    calls &&
-    startCallWatchdog(
-      calls,
-      () => threads.threads,
-      isDebugged() ? Number.POSITIVE_INFINITY : (plugins.callSeconds ?? PLUGIN_SECONDS),
-    );
+  const watchdog = plugins && calls && startCallWatchdog(calls, () => threads.threads, timeLimitsOf(plugins));
   // Idle threads do not keep the process alive, which then ended before it had read the last results of a thread.
   const awake = setInterval(() => {}, LONGEST_INTERVAL);
   return {
     threads,
     cutOff: () => (watchdog ? { cutOff: Object.fromEntries(watchdog.cutOff) } : {}),
-    isCutOff: () => (watchdog?.cutOff.size ?? 0) > 0,
+    isCutOff: () => watchdog?.hasStopped() ?? false,
     failureOf: (error) => {
       const call = watchdog?.lastPluginCall();
       return call === undefined ? crashFailure(error) : { code: 'run/plugin', message: call };
@@ -110,6 +104,16 @@ export function startPool(
       await threads.destroy();
       clearInterval(awake);
     },
+  };
+}
+
+/** A lower `callSeconds` does not apply to loading. */
+function timeLimitsOf({ refs, callSeconds }: PluginsOfRun): (plugin: string, what: string) => number {
+  if (isDebugged()) return () => Number.POSITIVE_INFINITY;
+  const configured = new Map(refs.map((ref) => [ref.module, timeoutOf(ref)]));
+  return (plugin, what) => {
+    const seconds = configured.get(plugin) ?? PLUGIN_SECONDS;
+    return what === LOADING ? Math.max(seconds, callSeconds ?? 0) : (callSeconds ?? seconds);
   };
 }
 

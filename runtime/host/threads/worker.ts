@@ -51,7 +51,7 @@ export interface WorkerData {
 
 /** Part of every request. */
 export interface Asked {
-  /** The reason for each plugin that was stopped and is no longer called. */
+  /** The reason for each method of a plugin that is no longer called. */
   readonly cutOff?: Readonly<Record<string, string>>;
 }
 
@@ -166,7 +166,7 @@ async function start({
   const { catalog, files } = plugins
     ? await loadKinds(
         plugins.refs,
-        takeSlot(plugins.calls, threadId, (plugin) => cutOff[plugin]),
+        takeSlot(plugins.calls, threadId, (method) => cutOff[method]),
       )
     : { catalog: builtinCatalog, files: [] };
   const compute = loggingInputs(createPointRunner(catalog, gradients && createGradientThreads(gradients)));

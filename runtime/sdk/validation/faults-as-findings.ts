@@ -4,6 +4,7 @@
  */
 import type { AnyDescriptor } from '../../api/descriptor.ts';
 import type { Finding } from '../../api/issue.ts';
+import { isPendingError } from './pending-call.ts';
 import { PluginFault } from './plugin-fault.ts';
 
 type AnyFunction = (...args: unknown[]) => unknown;
@@ -69,6 +70,8 @@ export function withFaultsAsFindings(kind: AnyDescriptor): AnyDescriptor {
       try {
         return original(...args);
       } catch (error) {
+        // A placeholder could cause errors in a correct file.
+        if (isPendingError(error)) throw error;
         findingOf(error);
         if (LISTS.includes(fn)) return [];
         return RECORDS.includes(fn) ? UNKNOWN : Number.NaN;

@@ -7,16 +7,18 @@ import type { AnyDescriptor } from '../../api/descriptor.ts';
 import type { FunctionDescriptor } from '../../api/function.ts';
 import { createLruCache } from '../../base/numbers/lru-cache.ts';
 import { ShapeError } from '../../training/neural/shape.ts';
+import { argumentsKey } from './arguments-key.ts';
 import { checkedArguments, checkedResult } from './check-function.ts';
 import { checkedInPlace } from './check-in-place.ts';
 import { foreignFieldRemover, NEUTRAL_RESULTS } from './later-fields.ts';
+import { isPendingError } from './pending-call.ts';
 import { PluginFault, threw } from './plugin-fault.ts';
 import { ruleFor } from './results.ts';
 import type { Described } from './rule.ts';
 
 /** Is told when code of a plugin begins and ends, so that calls that do not end can be stopped. Calls may be nested. */
 export interface Watch {
-  /** Throws PluginFault if the plugin was stopped before. */
+  /** Throws PluginFault if the method was stopped too often. */
   enter(plugin: string, what: string): void;
   exit(): void;
 }
@@ -54,25 +56,48 @@ function withFallback(fn: AnyFunction, fallback: unknown): AnyFunction {
   };
 }
 
-/** Number of cached results of a function. A symmetric network asks the same question for many ranks. */
-const MAX_CACHED_RESULTS = 1000;
+/** Limit for the cached results of a function. A symmetric network asks the same question for many ranks. */
+const MAX_CACHED_BYTES = 64e6;
 
-/** The same for a function. The plugin gets copies of the lists, which are variables of the calling body. */
+/** The result of a call or its fault, with the approximate size of its cache entry. */
+interface Outcome {
+  readonly value?: unknown;
+  readonly fault?: PluginFault;
+  readonly bytes: number;
+}
+
+/**
+ * The same for a function, which is called once for equal arguments. Lists are variables of the calling body, so the
+ * plugin gets copies of the arguments, and each caller a copy of the result.
+ */
 export function guardedFunction(fn: FunctionDescriptor, plugin: string, watch: Watch = NO_WATCH): FunctionDescriptor {
   const source = { plugin, kind: fn.name, what: `\`${fn.name}\`` };
   const call = guardedCall((...args) => checkedResult(fn, fn.apply(...(args as never[]))), source, watch);
-  const results = createLruCache<{ readonly value: unknown; readonly weight: number }>(
-    MAX_CACHED_RESULTS,
-    ({ weight }) => weight,
-  );
+  const outcomes = createLruCache<Outcome>(MAX_CACHED_BYTES, ({ bytes }) => bytes);
+  const outcomeOf = (args: readonly unknown[], key: string): Outcome => {
+    try {
+      const value = call(...args);
+      return { value, bytes: bytesOf([key, value]) };
+    } catch (fault) {
+      if (!(fault instanceof PluginFault) || isPendingError(fault)) throw fault;
+      return { fault, bytes: bytesOf([key, fault.message, fault.stack]) };
+    }
+  };
   const apply = (...given: unknown[]): unknown => {
     const args = checkedArguments(fn, given);
-    const key = JSON.stringify(args, (_, value) =>
-      typeof value === 'number' && !Number.isFinite(value) ? `${value}` : value,
-    );
-    return results.get(key, () => ({ value: call(...args), weight: 1 + key.length / 10_000 })).value;
+    const key = argumentsKey(args);
+    const { value, fault } = outcomes.get(key, () => outcomeOf(args, key));
+    if (fault) throw fault;
+    return copyOf(value);
   };
   return { ...fn, apply };
+}
+
+const copyOf = (value: unknown): unknown => (Array.isArray(value) ? value.map(copyOf) : value);
+
+function bytesOf(value: unknown): number {
+  if (Array.isArray(value)) return value.reduce((sum: number, item) => sum + bytesOf(item), 64);
+  return typeof value === 'string' ? 128 + 2 * value.length : 8;
 }
 
 /** The called function, for messages. */

@@ -10,6 +10,7 @@ import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js'
 import { ListRootsRequestSchema } from '@modelcontextprotocol/sdk/types.js';
 import { bundle } from '../../bundles.ts';
 import { linkFolder } from '../../link-folder.ts';
+import { createGatedProject, isRunning } from '../../runtime/host/plugins/gated-plugin.ts';
 import { itLong, sample } from '../../size.ts';
 import { RINGS } from '../sample-files.ts';
 
@@ -61,6 +62,25 @@ describe('syncline mcp', () => {
       ['check', 'run', 'describe', 'search', 'plan', 'diagnose'],
     );
     assert.match(client.getInstructions() ?? '', /`language`/);
+    assert.deepEqual(
+      tools.filter(({ annotations }) => !annotations?.readOnlyHint).map(({ name }) => name),
+      ['run'],
+    );
+    await assert.rejects(call('simulate', {}), { code: -32602 });
+  });
+
+  itLong('ends the processes of plugins with each call, and notices an edit', async () => {
+    const project = createGatedProject();
+    const own = await connect(['--plugin', project.plugin]);
+    try {
+      assert.match(await call('describe', { name: 'twice' }, own), /Doubles/);
+      project.edit('Doubles', 'Scales');
+      assert.match(await call('describe', { name: 'twice' }, own), /Scales/);
+      assert.deepEqual(project.callers('load').map(isRunning), [false, false]);
+    } finally {
+      await own.close();
+      project.remove();
+    }
   });
 
   itLong('plans a training, and names the best division', async () => {
@@ -99,12 +119,13 @@ describe('syncline mcp', () => {
 
   itLong('reports progress', async () => {
     const seen: number[] = [];
-    const text = RINGS.replace('[1 MiB, 2 MiB]', '1 MiB .. 400 MiB by 1 MiB');
+    const first = 'experiment first { allreduce 1 MB on ring(2, bandwidth: 1 GB/s) using ring }\n';
+    const text = first + RINGS.replace('[1 MiB, 2 MiB]', '1 MiB .. 400 MiB by 1 MiB');
     await client.callTool({ name: 'run', arguments: { text, all: true } }, undefined, {
       onprogress: ({ progress }) => seen.push(progress),
     });
     // The client ignores what arrives together with the result.
-    assert.ok(seen.length > 100 && seen[0] === 1);
+    assert.ok(seen.length > 100 && seen.every((progress, i) => progress === i + 1));
   });
 
   itLong('reads binary data and folders of text, only where they are open', async () => {

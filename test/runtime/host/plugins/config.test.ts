@@ -32,7 +32,7 @@ describe('syncline.config.json', () => {
     ));
 
   for (const [text, place, message] of [
-    ['{ "plugin": [] }', '"plugin"', 'there is no setting `plugin`; there is `plugins`'],
+    ['{ "plugin": [] }', '"plugin"', 'there is no setting `plugin`; there are `plugins` and `pluginTimeoutSeconds`'],
     ['{ "plugins": "./a.ts" }', '"./a.ts"', 'expected a list of modules in `plugins`'],
     ['{ "plugins": [7] }', '7', 'expected a module such as `"./plugins/moebius.ts"` or `"syncline-plugin-name"`'],
     ['{ "plugins": ["./a.ts", "./a.ts"] }', '"./a.ts"', '`./a.ts` is listed twice (`plugins.1`)'],

@@ -16,7 +16,6 @@ export default definePlugin({ apiVersion: 1, functions: [
   define('scaled', (x) => ${factor} * x),
   define('failing', () => { throw new Error('no luck'); }),
   define('promising', async (x) => x),
-  define('endless', () => { for (;;); }),
 ] });`;
 
 const USES = `let top = scaled(1)
@@ -52,16 +51,6 @@ describe('the function of a plugin', () => {
     });
   });
 
-  itLong('is stopped at the time limit', () =>
-    inFolder({ 'plugin.js': pluginWith(2), 'a.syncline': 'let a = endless(1)' }, async ({ call }) => {
-      const { code, stdout } = await call(['check', '--plugin', './plugin.js', 'a.syncline'], {
-        budgets: { call: 100 },
-      });
-      assert.equal(code, 1);
-      assert.match(stdout, /`endless`.* longer than/);
-    }),
-  );
-
   const params = [
     { name: 'list', takes: 'numbers', doc: 'Numbers.' },
     { name: 'k', takes: 'count', max: 3, doc: 'A count.' },
@@ -91,6 +80,31 @@ describe('the function of a plugin', () => {
       () => applied({ ...sorted, apply: () => [Number.NaN] }, list, 1),
       /expected a list of numbers as its result/,
     );
+  });
+
+  it('is applied once for equal arguments, and its cached results cannot be changed', () => {
+    let nCalls = 0;
+    const counted = (list: number[]): number[] => {
+      nCalls++;
+      if (list.length === 0) throw new Error('empty');
+      return list;
+    };
+    const { apply } = guardedFunction({ ...sorted, apply: counted }, 'p');
+    const echo = (list: number[]) => apply(...([list, 1] as never[])) as number[];
+    const long = Array.from({ length: 1500 }, (_, i) => i);
+    const lists = [[-0], [Infinity], [-Infinity], long, long.with(700, 0), ...long.map((i) => [i])];
+    for (const list of lists) echo(list).fill(-1);
+    assert.deepEqual(lists.map(echo), lists);
+    for (let i = 0; i < 2; i++) assert.throws(() => echo([]), /threw: empty/);
+    assert.equal(nCalls, lists.length + 1);
+  });
+
+  it('forgets the oldest results when they need too much memory', () => {
+    const text = 'x'.repeat(2e7);
+    let nCalls = 0;
+    const { apply } = guardedFunction({ ...sorted, gives: 'text', apply: () => text + nCalls++ }, 'p');
+    for (const k of [1, 2, 2, 1]) apply(...([[], k] as never[]));
+    assert.equal(nCalls, 3);
   });
 
   it('needs a valid record', () => {

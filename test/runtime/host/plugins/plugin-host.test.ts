@@ -9,31 +9,23 @@ import { proveAllReduce } from '../../../../runtime/collectives/proof/prove.ts';
 import type { OpenPlugin, PluginHost } from '../../../../runtime/host/plugins/plugin-host.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { withFaultsAsFindings } from '../../../../runtime/sdk/validation/faults-as-findings.ts';
-import type { FaultData } from '../../../../runtime/sdk/validation/plugin-fault.ts';
 import { atFixture, FIXTURES, fixture, hostFromBundles } from '../../../bundles.ts';
 import { itLong } from '../../../size.ts';
 
 describe('plugins in separate processes', () => {
   // Builds bundles, and starts one process per plugin.
-  const cutOff: FaultData[] = [];
   let host: PluginHost;
-  /** Kills a plugin after 0.6 s. Only calls that never end use it. */
-  let strict: PluginHost;
   let folder: string;
 
   before(() => {
-    const onCutOff = (_: unknown, fault: FaultData) => cutOff.push(fault);
-    host = hostFromBundles({ onCutOff });
-    strict = hostFromBundles({ budgets: { call: 600 }, onCutOff });
+    host = hostFromBundles();
     folder = mkdtempSync(path.join(tmpdir(), 'syncline-plugins-'));
     cpSync('test/fixtures/plugins', folder, { recursive: true });
   });
-  after(() => {
-    host.dispose();
-    strict.dispose();
+  after(async () => {
+    await host.dispose();
     rmSync(folder, { recursive: true, force: true });
   });
-  afterEach(() => cutOff.splice(0));
 
   /** A plugin with this text, in the folder of the plugin `star`. */
   const written = (text: string, name = 'plugin.ts'): Promise<OpenPlugin> => {
@@ -55,7 +47,7 @@ describe('plugins in separate processes', () => {
     const line = readFileSync('test/fixtures/plugins/star.ts', 'utf8').split('\n').indexOf("  name: 'star',") + 1;
     assert.deepEqual(topology(plugin, 'star').source, { url: `${FIXTURES}/star.ts`, line, column: 3 });
     assert.deepEqual(plugin.files, [`${FIXTURES}/star.ts`, `${FIXTURES}/star/count-links.ts`]);
-    plugin.close();
+    await plugin.close();
   });
 
   itLong('say which arguments have no effect in an experiment', async () => {
@@ -82,36 +74,29 @@ describe('plugins in separate processes', () => {
     };
     assert.deepEqual(await messagesAfter(100), ['`factor` has no effect, because the run is short']);
     assert.deepEqual(await messagesAfter(101), []);
-    plugin.close();
+    await plugin.close();
   });
 
   itLong(
-    'report a call that fails, returns invalid data or takes too long, with plugin and reason; the check continues',
+    'report a call that fails, returns invalid data or ends its process, with plugin and reason; the check continues',
     async () => {
       const expected: Readonly<Record<number, RegExp>> = {
         2: /^plugin `.\/hostile.mjs`: `shape` of `trap`: threw: odd \(at .*hostile.mjs:4\)$/,
-        3: /^plugin `.\/hostile.mjs`: `shape` of `trap`: it took longer than 0.6 s$/,
         4: /expected a non-negative integer in `nRanks`, found NaN$/,
         6: /expected a shape, found nothing$/,
         7: /what it gave back must be data: .*could not be cloned/,
         8: /expected an answer of at most 8 MB, found 20 MB$/,
         9: /it ended its process with exit code 3$/,
-        11: /it needs more than 256 MB of memory$|it took longer than 0.6 s$/,
+        5: /it needs more than 256 MB of memory$/,
       };
-      const patient = await host.open(fixture('hostile.mjs'));
+      const plugin = await host.open(fixture('hostile.mjs'));
+      const trap = topology(plugin, 'trap');
       for (const [nodes, message] of Object.entries(expected)) {
-        const isEndless = ['3', '11'].includes(nodes);
-        const plugin = isEndless ? await strict.open(fixture('hostile.mjs')) : patient;
-        const trap = topology(plugin, 'trap');
         assert.throws(() => trap.shape({ nodes: Number(nodes) } as never), { message }, nodes);
-        const isGone = cutOff.splice(0).length > 0;
-        assert.equal(isGone, ['3', '9', '11'].includes(nodes), nodes);
         const next = 100 + Number(nodes);
-        if (isGone) assert.throws(() => trap.shape({ nodes: next } as never), /the plugin was stopped: it /);
-        else assert.equal(trap.shape({ nodes: next } as never).nRanks, next);
-        if (isEndless) plugin.close();
+        assert.equal(trap.shape({ nodes: next } as never).nRanks, next);
       }
-      patient.close();
+      await plugin.close();
     },
   );
 
@@ -125,7 +110,7 @@ describe('plugins in separate processes', () => {
     );
     assert.ok(Number.isNaN(trap.shape({ nodes: 2 } as never).nRanks));
     assert.deepEqual(trap.check?.({ nodes: 10 } as never), []);
-    plugin.close();
+    await plugin.close();
   });
 
   itLong('send the transfers of a schedule for the proof', async () => {
@@ -136,7 +121,7 @@ describe('plugins in separate processes', () => {
     const schedule = liar.build(network, {} as never);
     assert.equal(schedule.nRanks, 8);
     assert.ok(proveAllReduce(schedule, network));
-    plugin.close();
+    await plugin.close();
   });
 
   itLong('report an invalid module in one sentence', async () => {
@@ -163,7 +148,7 @@ describe('plugins in separate processes', () => {
       if (typeof message === 'string') assert.equal(fault?.message, message);
       else assert.match(fault?.message ?? '', message);
       if (hint) assert.match(fault?.hint ?? '', hint);
-      close();
+      await close();
     }
   });
 
@@ -172,17 +157,24 @@ describe('plugins in separate processes', () => {
     assert.deepEqual([fault?.at?.url, fault?.at?.line], [pathToFileURL(path.join(folder, 'broken.ts')).href, 3]);
   });
 
-  itLong('are stopped if loading takes too long, or if a description is too large', async () => {
-    const quick = hostFromBundles({ budgets: { load: 200 } });
-    writeFileSync(path.join(folder, 'loop.ts'), 'for (;;);');
+  itLong('report the line of a syntax error, also inside of arrow functions', async () => {
+    for (const [name, mistake] of [
+      ['comma.ts', 'link(a b);'],
+      ['comma.js', 'link(a b);'],
+      ['comma.cjs', 'link(a b);'],
+      ['twice.ts', 'const link: number = 1;'],
+    ]) {
+      const { fault } = await written(`const f = ({ a, b }) =>\n  g((link) => {\n    ${mistake}\n  });\n`, name);
+      assert.deepEqual([path.basename(fault?.at?.url ?? ''), fault?.at?.line], [name, 3]);
+    }
+  });
+
+  itLong('are refused if a description is too large', async () => {
     const large = `const doc = 'x'.repeat(2 ** 20); export default { apiVersion: 1, kinds: [1, 2, 3, 4].map((n) => ({ category: 'topology', name: 'k' + n, summary: '', doc: doc + n, cites: [], params: {}, examples: [], shape: () => 0, build: () => 0 })) };`;
     writeFileSync(path.join(folder, 'large.ts'), large);
     const at = `${pathToFileURL(folder).href}/`;
-    const loop = await quick.open(fixture('loop.ts', at));
-    assert.equal(loop.fault?.message, 'loading it took longer than 0.2 s');
     const { fault } = await host.open(fixture('large.ts', at));
     assert.equal(fault?.message, 'expected at most 2 MB of text about its kinds, found 4 MB');
-    quick.dispose();
   });
 
   it('find a plugin relative to the folder that names it, also as a package', async () => {

@@ -58,12 +58,10 @@ describe('a run with plugins', () => {
     assert.equal(found[4], undefined);
   });
 
-  itLong('stops a plugin that never returns, fails all of its points, and continues without it', async () => {
-    const found = messages(await run(onTopology('late', [7, 3, 8, 9]), 'hostile.mjs', LIMIT, 2));
-    assert.match(found[1] ?? '', /^plugin `.\/hostile.mjs`: `build` of `late`.* took longer than 1 s/);
-    assert.ok(
-      found.filter((message) => message !== undefined).every((message) => /took longer than 1 s/.test(message)),
-    );
+  itLong('stops a call that never returns, and starts the plugin again for the other points', async () => {
+    const [before, endless, ...after] = messages(await run(onTopology('late', [7, 3, 8, 9]), 'hostile.mjs', LIMIT));
+    assert.match(endless ?? '', /^plugin `.\/hostile.mjs`: `build` of `late` took longer than 1 s/);
+    assert.deepEqual([before, ...after], [undefined, undefined, undefined]);
   });
 
   itLong('names a plugin that exceeds the largest size of a table', async () => {
@@ -78,11 +76,11 @@ describe('a run with plugins', () => {
     const [wrong] = messages(await run(onTopology('late', [8], 'liar'), 'hostile.mjs'));
     assert.match(wrong ?? '', /rank/);
     const [endless] = messages(await run(onTopology('late', [8], 'endless'), 'hostile.mjs', LIMIT));
-    assert.equal(endless, 'plugin `./hostile.mjs`: `emit` of `endless` took longer than 1 s');
+    assert.match(endless ?? '', /^plugin `.\/hostile.mjs`: `emit` of `endless` took longer than 1 s;/);
   });
 
   itLong('reports at every point why a plugin could not be loaded', async () => {
     const [message] = messages(await run(onTopology('trap', [10]), 'nowhere.ts'));
-    assert.equal(message, 'expected a known topology, found `trap`; plugin `./nowhere.ts`: there is no such module');
+    assert.equal(message, 'expected a known topology, found `trap`; plugin `./nowhere.ts`: this file does not exist');
   });
 });
