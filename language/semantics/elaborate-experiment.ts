@@ -12,6 +12,7 @@ import type {
 } from '../../runtime/api/plan.ts';
 import type { Pretrain } from '../../runtime/api/pretraining.ts';
 import { rowsOf } from '../../runtime/base/expr/axis-values.ts';
+import { withShortCalls } from '../../runtime/base/expr/call-declared.ts';
 import * as ast from '../generated/ast.ts';
 import { checkAxesAreUsed, checkNames, checkRunCount } from './check-experiment.ts';
 import type { Context } from './context.ts';
@@ -128,7 +129,7 @@ export function* elaborateExperiment(
   // The remaining checks would compile and run the bodies again for each trial.
   if (context.isTrial && trainsBody(size)) return undefined;
   yield;
-  checkRunCount(node, size, context);
+  withShortCalls(() => checkRunCount(node, size, context));
   yield;
   const lines = varied as { vary: ast.Vary; group: AxisGroup }[];
   checkOptional(node, run, lines, columns, context);

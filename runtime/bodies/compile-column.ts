@@ -1,8 +1,8 @@
 /** Evaluates arithmetic for a block of iterations of a loop at once, so that the interpreter's overhead is paid per block. */
 import type { Expr } from '../api/expr.ts';
+import { type Slots, slotOf } from '../base/compiler/compile-expr.ts';
+import type { Frame } from '../base/compiler/interpreter.ts';
 import { OPERATORS } from '../base/expr/operators.ts';
-import { type Slots, slotOf } from './compile-expr.ts';
-import type { Frame } from './interpreter.ts';
 
 /** Iterations in a block. Its columns stay in the L1 cache. */
 export const BLOCK = 256;

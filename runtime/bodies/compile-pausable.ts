@@ -4,8 +4,8 @@
  */
 
 import type { BodyBinding, BodyStatement } from '../api/body.ts';
-import { hasBreak } from './assigned-names.ts';
-import { type BodyRuntime, compile, compileItems, type Slots, slotOf } from './compile-expr.ts';
+import { hasBreak } from '../base/compiler/assigned-names.ts';
+import { type BodyRuntime, compile, compileItems, type Slots, slotOf } from '../base/compiler/compile-expr.ts';
 import {
   type CompileOwn,
   compileLoop,
@@ -13,8 +13,8 @@ import {
   compileWhileCondition,
   consumeBreak,
   insideLoop,
-} from './compile-statements.ts';
-import { type Frame, type Run, spend } from './interpreter.ts';
+} from '../base/compiler/compile-statements.ts';
+import { type Frame, type Run, spend } from '../base/compiler/interpreter.ts';
 
 type Pausable = (frame: Frame) => Generator<void, void, void>;
 

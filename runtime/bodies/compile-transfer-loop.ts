@@ -2,10 +2,11 @@
  * Runs a loop whose only statement is a `reduce` or `copy` in blocks of iterations. It stops before the first iteration that is not a valid transfer
  * of one chunk between two ranks; the interpreter runs the rest, and reports all errors.
  */
+
+import type { BodyRuntime, Slots } from '../base/compiler/compile-expr.ts';
+import type { Interpreter } from '../base/compiler/interpreter.ts';
 import { BLOCK, compileColumn } from './compile-column.ts';
-import type { BodyRuntime, Slots } from './compile-expr.ts';
 import { type AlgorithmState, MOST_TRANSFERS } from './compile-transfer.ts';
-import type { Interpreter } from './interpreter.ts';
 
 /** Shorter loops are faster in the interpreter. */
 const FEWEST_ITERATIONS = 16;

@@ -3,9 +3,9 @@
 import type { BodyStatement } from '../api/body.ts';
 import type { Expr } from '../api/expr.ts';
 import type { Network } from '../api/network.ts';
+import { type BodyRuntime, compile, compileBounds, compileNumber, type Slots } from '../base/compiler/compile-expr.ts';
+import { BodyError, type Frame, type Run } from '../base/compiler/interpreter.ts';
 import { createPathTable, type PathTable } from '../collectives/build/path-table.ts';
-import { type BodyRuntime, compile, compileBounds, compileNumber, type Slots } from './compile-expr.ts';
-import { BodyError, type Frame, type Run } from './interpreter.ts';
 import type { TransferList } from './transfer-list.ts';
 import { addPath, completePath } from './transfer-path.ts';
 

@@ -2,12 +2,13 @@
 
 import type { BoundKind, Catalog } from '../api/descriptor.ts';
 import type { Expr, KindValue, Value } from '../api/expr.ts';
+import { compile, createSlots, slotOf } from '../base/compiler/compile-expr.ts';
+import { type Frame, type Interpreter, runAll, spend } from '../base/compiler/interpreter.ts';
+import { sizeOfList } from '../base/compiler/list-memory.ts';
 import { isKindValue } from '../base/expr/evaluate.ts';
 import { NOT_GIVEN } from '../base/expr/not-given.ts';
 import { namesIn } from '../base/expr/walk.ts';
 import { boundKind } from './bind-kinds.ts';
-import { compile, createSlots, slotOf } from './compile-expr.ts';
-import { type Frame, type Interpreter, runAll } from './interpreter.ts';
 import { bodyOfDescriptor, createKindOf } from './kind-of-value.ts';
 import { withMonitor } from './watch/monitor.ts';
 
@@ -25,7 +26,10 @@ export function computeValue(
   const frame: Frame = [];
   for (const name of namesIn(expr)) frame[slotOf(slots, name)] = bound(lookup(name), catalog);
   const runtime = { interpreter, functions: {}, kindOf: createKindOf(catalog) };
-  return unbound(withMonitor({}, () => runAll(interpreter, () => compile(expr, slots, runtime)(frame))));
+  const value = withMonitor({}, () => runAll(interpreter, () => compile(expr, slots, runtime)(frame)));
+  // The value becomes a part of the plan, where lists that share their rows are written out.
+  if (sizeOfList(value) > 2 * interpreter.limit) spend(interpreter, sizeOfList(value));
+  return unbound(value);
 }
 
 function bound(value: Value, catalog: Catalog): unknown {

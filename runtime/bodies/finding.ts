@@ -1,9 +1,9 @@
 /** Converts an error of a running body to a finding, like those of all descriptors. */
 
 import type { Finding } from '../api/issue.ts';
+import { BodyError } from '../base/compiler/interpreter.ts';
 import { EvaluationError } from '../base/expr/evaluate.ts';
 import { FunctionError } from '../base/expr/evaluation-error.ts';
-import { BodyError } from './interpreter.ts';
 
 /** Throws for errors that are not caused by the body. */
 export function asFinding(error: unknown): Finding {

@@ -6,8 +6,10 @@
 import type { Body } from '../api/body.ts';
 import type { AnyDescriptor, Catalog, Category, KindsByCategory, ParamValue } from '../api/descriptor.ts';
 import type { KindExpr, KindValue } from '../api/expr.ts';
+import type { CatalogAccess } from '../base/compiler/compile-expr.ts';
 import { EvaluationError } from '../base/expr/evaluation-error.ts';
 import { bodyFunctions } from './body-kind.ts';
+import { createCallBinder } from './functions/bind-functions.ts';
 
 type Named = Pick<KindValue | KindExpr, 'category' | 'kind' | 'body'>;
 
@@ -28,11 +30,8 @@ export function descriptorOf({ category, kind, body }: Named, catalog: Catalog):
   return descriptor;
 }
 
-/** How a running body reads the catalog. */
-export interface KindOf {
-  (kind: KindExpr): AnyDescriptor;
-  readonly functions?: Catalog['functions'];
-}
+/** Access to a catalog that has every kind. */
+export type KindOf = ((kind: KindExpr) => AnyDescriptor) & CatalogAccess;
 
 export function createKindOf(catalog: Catalog): KindOf {
   const kindOf = (kind: KindExpr): AnyDescriptor => {
@@ -40,7 +39,7 @@ export function createKindOf(catalog: Catalog): KindOf {
     if (!descriptor) throw new EvaluationError(`expected a known ${kind.category}, found \`${kind.kind}\``);
     return descriptor;
   };
-  return Object.assign(kindOf, { functions: catalog.functions });
+  return Object.assign(kindOf, { bindCall: createCallBinder(catalog.functions) });
 }
 
 /** The same as `descriptorOf` for a value of a given category. */

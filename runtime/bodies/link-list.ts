@@ -1,8 +1,8 @@
 /** Collects the links of a topology while its body runs: one entry per directed link, in the order of the body. */
 import { MAX_LINKS } from '../api/limits.ts';
 import type { Network } from '../api/network.ts';
+import { BodyError } from '../base/compiler/interpreter.ts';
 import { growingFloats, growingInts } from './growing.ts';
-import { BodyError } from './interpreter.ts';
 import { switchVertex } from './layout.ts';
 
 export interface LinkColumns {

@@ -2,7 +2,7 @@
 import type { BoundKind, TopologyDescriptor } from '../api/descriptor.ts';
 import { MAX_LINKS, MAX_RANKS } from '../api/limits.ts';
 import type { Network } from '../api/network.ts';
-import { BodyError } from './interpreter.ts';
+import { BodyError } from '../base/compiler/interpreter.ts';
 import type { Placeable } from './layout.ts';
 import { tooLarge } from './link-list.ts';
 import type { BodyTopology } from './run-topology.ts';

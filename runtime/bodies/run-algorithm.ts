@@ -3,8 +3,17 @@
 import type { Body, BodyStatement } from '../api/body.ts';
 import type { Network } from '../api/network.ts';
 import type { Schedule } from '../api/schedule.ts';
+import { type BodyRuntime, compileNumber, createSlots, slotOf } from '../base/compiler/compile-expr.ts';
+import {
+  BodyError,
+  createInterpreter,
+  type Frame,
+  type Interpreter,
+  MOST_STATEMENTS,
+  type Run,
+  runAll,
+} from '../base/compiler/interpreter.ts';
 import { runToEnd } from '../base/numbers/run-to-end.ts';
-import { type BodyRuntime, compileNumber, createSlots, slotOf } from './compile-expr.ts';
 import { compilePausable } from './compile-pausable.ts';
 import { compileTransfer } from './compile-transfer.ts';
 import { transferLoopCompiler } from './compile-transfer-loop.ts';
@@ -15,15 +24,6 @@ import { asFinding } from './finding.ts';
 import { bindNetworkFunctions, bindRandomFunctions } from './functions/bind-functions.ts';
 import { MESSAGE_SIZE, messageSizeIn } from './functions/message-size.ts';
 import { networkNames } from './functions/network-names.ts';
-import {
-  BodyError,
-  createInterpreter,
-  type Frame,
-  type Interpreter,
-  MOST_STATEMENTS,
-  type Run,
-  runAll,
-} from './interpreter.ts';
 import { TransferList } from './transfer-list.ts';
 import { hasDisjointPaths } from './transfer-path.ts';
 import { withMonitor } from './watch/monitor.ts';

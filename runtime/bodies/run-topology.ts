@@ -3,7 +3,9 @@
 import type { Body, BodyBinding, BodyStatement } from '../api/body.ts';
 import type { AnyValues, BoundKind, TopologyDescriptor } from '../api/descriptor.ts';
 import type { RoutingDescriptor } from '../api/routing.ts';
-import { type BodyRuntime, compile, compileNumber, createSlots, slotOf } from './compile-expr.ts';
+import { type BodyRuntime, compile, compileNumber, createSlots, slotOf } from '../base/compiler/compile-expr.ts';
+import { compileLoop, compileStatements } from '../base/compiler/compile-statements.ts';
+import { BodyError, type Frame, type Run, runAll } from '../base/compiler/interpreter.ts';
 import {
   compileLink,
   compileNodes,
@@ -12,9 +14,7 @@ import {
   type PlacedPart,
   type TopologyState,
 } from './compile-parts.ts';
-import { compileLoop, compileStatements } from './compile-statements.ts';
 import { bindNetworkFunctions, bindRandomFunctions } from './functions/bind-functions.ts';
-import { BodyError, type Frame, type Run, runAll } from './interpreter.ts';
 import type { Placeable } from './layout.ts';
 import { createLinks, type LinkColumns } from './link-list.ts';
 import { createTopologyInterpreter, throwIfOverBudget } from './topology-budget.ts';

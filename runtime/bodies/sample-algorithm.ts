@@ -6,18 +6,18 @@ import type { BodyStatement } from '../api/body.ts';
 import type { Value } from '../api/expr.ts';
 import type { Finding } from '../api/issue.ts';
 import type { Network, NetworkShape } from '../api/network.ts';
+import { assignedNames, hasBreak } from '../base/compiler/assigned-names.ts';
+import { type BodyRuntime, compileItems, compileNumber, createSlots, slotOf } from '../base/compiler/compile-expr.ts';
+import { type CompileOwn, compileLoop, compileStatements } from '../base/compiler/compile-statements.ts';
+import { createInterpreter, type Frame, type Interpreter, type Run, spend } from '../base/compiler/interpreter.ts';
 import { callFunction, EvaluationError } from '../base/expr/evaluate.ts';
 import { FUNCTIONS } from '../base/expr/functions.ts';
-import { assignedNames, hasBreak } from './assigned-names.ts';
-import { type BodyRuntime, compileItems, compileNumber, createSlots, slotOf } from './compile-expr.ts';
-import { type CompileOwn, compileLoop, compileStatements } from './compile-statements.ts';
 import { compileChunks } from './compile-transfer.ts';
 import { asFinding } from './finding.ts';
-import { bindNetworkFunctions } from './functions/bind-functions.ts';
+import { bindNetworkFunctions, createCallBinder } from './functions/bind-functions.ts';
 import { MESSAGE_SIZE, SIZE_ARGUMENT } from './functions/message-size.ts';
 import { networkNames } from './functions/network-names.ts';
 import { RANDOM_FUNCTIONS } from './functions/random-functions.ts';
-import { createInterpreter, type Frame, type Interpreter, type Run, spend } from './interpreter.ts';
 
 export interface AlgorithmOnNetwork {
   readonly statements: readonly BodyStatement[];
@@ -103,7 +103,8 @@ function sampleOnce(
     }, iteration);
   };
   const functions = sampledFunctions(algorithm, interpreter);
-  const runtime: BodyRuntime = { interpreter, functions, kindOf: cannotSample, compileFor };
+  const kindOf = Object.assign(() => cannotSample(), { bindCall: createCallBinder([]) });
+  const runtime: BodyRuntime = { interpreter, functions, kindOf, compileFor };
 
   const compileOwn: CompileOwn = (statement, inner) => {
     const { at } = statement;

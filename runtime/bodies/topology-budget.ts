@@ -1,5 +1,5 @@
 /** A temporary limit for the bodies of topologies, also nested ones, with which the editor gives up on a slow check. */
-import { createInterpreter, type Interpreter } from './interpreter.ts';
+import { createInterpreter, type Interpreter } from '../base/compiler/interpreter.ts';
 
 /** Maximum number of statements. Most of them are for links. */
 const MAX_STATEMENTS = 40_000_000;

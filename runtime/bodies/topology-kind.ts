@@ -2,11 +2,11 @@
 import type { Body } from '../api/body.ts';
 import type { Finding } from '../api/issue.ts';
 import type { Network, NetworkShape } from '../api/network.ts';
+import type { BodyRuntime } from '../base/compiler/compile-expr.ts';
 import { describeLinks, isArrangeable } from '../networks/arrange/arrange.ts';
 import { buildNetwork } from '../networks/build/network-builder.ts';
 import { findUnreachablePair } from '../networks/build/reachability.ts';
 import { checkDoubledLinks, checkEmptyLoops, checkUnlinkedSwitches } from './check-links.ts';
-import type { BodyRuntime } from './compile-expr.ts';
 import { checkGrid } from './declared-grid.ts';
 import {
   checkInterfaces,

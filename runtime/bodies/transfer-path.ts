@@ -2,8 +2,8 @@
 
 import type { Network } from '../api/network.ts';
 import type { Paths, Schedule, TransferSink } from '../api/schedule.ts';
+import { BodyError } from '../base/compiler/interpreter.ts';
 import type { PathTable } from '../collectives/build/path-table.ts';
-import { BodyError } from './interpreter.ts';
 
 const MAX_LISTED = 8;
 

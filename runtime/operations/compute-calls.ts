@@ -3,13 +3,13 @@ import type { Catalog } from '../api/descriptor.ts';
 import type { Expr, Value } from '../api/expr.ts';
 import type { ComputedCall, Experiment } from '../api/plan.ts';
 import type { SummaryRecord } from '../api/run.ts';
+import { BodyError, createInterpreter, MOST_STATEMENTS } from '../base/compiler/interpreter.ts';
 import { evaluate, type Scope } from '../base/expr/evaluate.ts';
 import { createGrid } from '../base/expr/grid.ts';
 import { createPointScopes, NoValue } from '../base/expr/point-scope.ts';
 import { namesIn } from '../base/expr/walk.ts';
 import { createLruCache } from '../base/numbers/lru-cache.ts';
 import { computeValue } from '../bodies/compute-value.ts';
-import { BodyError, createInterpreter, MOST_STATEMENTS } from '../bodies/interpreter.ts';
 import { isIncomplete, outcomeOfRun } from '../report/statistics/outcomes.ts';
 
 const MAX_CACHED_CALLS = 100;

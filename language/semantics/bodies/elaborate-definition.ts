@@ -2,10 +2,10 @@
 import type { AstNode } from 'langium';
 import { type BodyStatement, hasReturn } from '../../../runtime/api/body.ts';
 import type { Expr } from '../../../runtime/api/expr.ts';
+import { hasBreak } from '../../../runtime/base/compiler/assigned-names.ts';
 import { declaredCallName, isRecursiveCall } from '../../../runtime/base/expr/call-names.ts';
 import { evaluatedParts } from '../../../runtime/base/expr/check-arguments.ts';
 import { exprsOfStatement } from '../../../runtime/base/expr/walk.ts';
-import { hasBreak } from '../../../runtime/bodies/assigned-names.ts';
 import type * as ast from '../../generated/ast.ts';
 import { BROKEN, type Context, type Elaborated, type Spot, type SpottedIssue } from '../context.ts';
 import { code, simpleError } from '../issues.ts';

@@ -35,6 +35,8 @@ function failureAtAll(expr: Expr, picks: Iterable<Pick>, columns: readonly Colum
       return undefined;
     } catch (error) {
       if (!(error instanceof EvaluationError)) throw error;
+      // A run allows more statements.
+      if (error.code === 'body/endless') return undefined;
       reason ??= error.message;
     }
   }

@@ -1,3 +1,4 @@
+/** Finds the calls in the text from which a kind at a point of an experiment can come. */
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import type { KindReview } from '../../../runtime/bodies/review-kind.ts';
 import * as ast from '../../generated/ast.ts';

@@ -1,11 +1,11 @@
 /**
  * Evaluates expressions outside of bodies: constants in the checker, sizes and arguments in runs, columns and claims in
- * reports. `runtime/bodies` compiles bodies instead. Numbers are in base units; dimensions must have been checked.
+ * reports. `runtime/base/compiler` compiles bodies instead. Numbers are in base units; dimensions must have been checked.
  */
 
 import { nounOf } from '../../api/categories.ts';
 import type { BinaryOperator, Expr, KindValue, Value } from '../../api/expr.ts';
-import { callDeclared, type FunctionCall } from './call-declared.ts';
+import { callDeclared } from './call-declared.ts';
 import { isDeclaredCall } from './call-names.ts';
 import { asCurveValue, curveValueName } from './curve-value.ts';
 import { EvaluationError } from './evaluation-error.ts';
@@ -28,8 +28,6 @@ export interface Scope {
   members?(over: string | null): readonly FoldMember[];
   /** Number of list items that may still be created. Nested comprehensions share it. */
   readonly budget?: { left: number };
-  /** The running call of a `fn` with a definition. */
-  readonly caller?: FunctionCall | undefined;
 }
 
 export interface FoldMember {
@@ -77,7 +75,11 @@ export function evaluate(expr: Expr, scope: Scope): Value {
         const { metric, axis, amount } = onCurve;
         return scope.lookup(curveValueName(metric, { axis, amount: asNumber(evaluate(amount, scope), axis) }));
       }
-      if (isDeclaredCall(expr)) return callDeclared(expr, scope);
+      if (isDeclaredCall(expr))
+        return callDeclared(
+          expr,
+          expr.args.map((arg) => evaluate(arg, scope)),
+        );
       const ofLists = LIST_CALLS.get(expr.fn);
       if (ofLists)
         return callListFunction(

@@ -32,7 +32,7 @@ export class FunctionError extends EvaluationError {
   }
 }
 
-/** Maximum number of nested calls, as in Python. */
+/** Maximum number of nested calls below the outermost one. */
 export const MAX_CALL_DEPTH = 1000;
 
 export function recursionError(
@@ -47,7 +47,9 @@ export function recursionError(
 export function inFunction(error: unknown, place: FunctionPlace): unknown {
   if (error instanceof FunctionError) return error;
   if (error instanceof EvaluationError) return new FunctionError('body/value', error.message, place);
-  return error instanceof Error && /call stack|too much recursion/.test(error.message)
+  // Not a regular expression: V8 aborts if it compiles one while the stack is nearly full.
+  return error instanceof Error &&
+    (error.message.includes('call stack') || error.message.includes('too much recursion'))
     ? recursionError(place, 'its calls and nested blocks have filled the stack')
     : error;
 }

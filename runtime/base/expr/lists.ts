@@ -38,7 +38,6 @@ export function withNames(scope: Scope, names: ReadonlyMap<string, Value>): Scop
       members: (over) => members.call(scope, over).map((one) => ({ ...one, scope: withNames(one.scope, names) })),
     }),
     budget: scope.budget ?? { left: MOST_ITEMS },
-    caller: scope.caller,
   };
 }
 

@@ -2,10 +2,10 @@
 import type { BodyStatement } from '../../api/body.ts';
 import { infoOf } from '../../api/collective.ts';
 import type { Paths } from '../../api/schedule.ts';
+import { type BodyRuntime, compile, type Slots } from '../../base/compiler/compile-expr.ts';
+import { BodyError, type Run, spend } from '../../base/compiler/interpreter.ts';
 import { formsByLinks, inverse } from '../../networks/arrange/arrange.ts';
-import { type BodyRuntime, compile, type Slots } from '../compile-expr.ts';
 import { type AlgorithmState, pathTableOf } from '../compile-transfer.ts';
-import { BodyError, type Run, spend } from '../interpreter.ts';
 import { kindKey } from '../kind-key.ts';
 import { type Algorithm, calledSchedule } from './called-schedule.ts';
 import type { Call, GroupSchedule } from './compose-schedule.ts';

@@ -3,7 +3,7 @@
  * it, and after the earlier calls that use one of its chunks on one of its ranks. Other calls share their steps.
  */
 import type { Schedule, TransferSink } from '../../api/schedule.ts';
-import { BodyError } from '../interpreter.ts';
+import { BodyError } from '../../base/compiler/interpreter.ts';
 
 /** A called schedule, with tables from its numbers to the caller's. */
 export interface GroupSchedule {

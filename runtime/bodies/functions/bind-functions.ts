@@ -1,17 +1,15 @@
 /** Binds network functions, random functions and the functions of plugins to one run of a body. */
 
-import type { BoundKind, TopologyDescriptor } from '../../api/descriptor.ts';
+import type { BoundKind, Catalog, TopologyDescriptor } from '../../api/descriptor.ts';
 import type { Network } from '../../api/network.ts';
 import type { RandomStream } from '../../api/random.ts';
+import type { BodyRuntime, CatalogAccess } from '../../base/compiler/compile-expr.ts';
+import { type Interpreter, spend } from '../../base/compiler/interpreter.ts';
 import { isPluginCall, writtenName } from '../../base/expr/call-names.ts';
 import { EvaluationError } from '../../base/expr/evaluate.ts';
 import { NOT_GIVEN } from '../../base/expr/not-given.ts';
-import type { CallExpr } from '../../base/expr/walk.ts';
 import { createStream } from '../../base/random/random-stream.ts';
-import type { BodyRuntime } from '../compile-expr.ts';
-import { type Interpreter, spend } from '../interpreter.ts';
 import { kindKey } from '../kind-key.ts';
-import type { KindOf } from '../kind-of-value.ts';
 import { partOf } from '../part-of-topology.ts';
 import { bindFlowFunction, FLOW_FUNCTIONS } from './flow-functions.ts';
 import { Graph } from './graph.ts';
@@ -54,19 +52,22 @@ export function bindNetworkFunctions(interpreter: Interpreter, ownNetwork: () =>
 
 const networkFunctions = new WeakMap<Interpreter, Functions>();
 
-/** A function of a plugin, or a network function in a body that has no network. `undefined` for other calls. */
-export function bindCatalogFunction(
-  call: CallExpr,
-  { interpreter, kindOf }: BodyRuntime,
-): Functions[string] | undefined {
-  if (isPluginCall(call)) return bindPluginFunction(writtenName(call.fn), kindOf, interpreter);
-  if (!isNetworkCall(call)) return undefined;
-  const functions = networkFunctions.get(interpreter) ?? bindNetworkFunctions(interpreter);
-  networkFunctions.set(interpreter, functions);
-  return functions[call.fn];
+/** Binds the functions of plugins, and network functions in a body that has no network. */
+export function createCallBinder(ofPlugins: Catalog['functions']): CatalogAccess['bindCall'] {
+  return (call, interpreter) => {
+    if (isPluginCall(call)) return bindPluginFunction(writtenName(call.fn), ofPlugins, interpreter);
+    if (!isNetworkCall(call)) return undefined;
+    const functions = networkFunctions.get(interpreter) ?? bindNetworkFunctions(interpreter);
+    networkFunctions.set(interpreter, functions);
+    return functions[call.fn];
+  };
 }
 
-function bindPluginFunction(name: string, { functions }: KindOf, interpreter: Interpreter): Functions[string] {
+function bindPluginFunction(
+  name: string,
+  functions: Catalog['functions'],
+  interpreter: Interpreter,
+): Functions[string] {
   const fn = functions?.find((one) => one.name === name);
   return (...args: unknown[]) => {
     if (!fn) throw new EvaluationError(`there is no function \`${name}\`, because its plugin is not loaded`);
@@ -104,7 +105,7 @@ export function bindRandomFunctions(interpreter: Interpreter): Functions {
         if (Array.isArray(drawn)) spend(interpreter, drawn.length);
         return drawn;
       };
-      return [name, call];
+      return [name, Object.assign(call, { isRandom: true })];
     }),
   );
 }

@@ -1,10 +1,10 @@
 /** The maximum flow and the minimum cut of a network or a list of edges, with the names and results of NetworkX. */
 import type { BoundKind, TopologyDescriptor } from '../../api/descriptor.ts';
 import type { FunctionParam, Signature } from '../../api/function.ts';
+import { type Interpreter, spend } from '../../base/compiler/interpreter.ts';
 import { EvaluationError } from '../../base/expr/evaluate.ts';
 import { asList } from '../../base/expr/list-functions.ts';
 import { NOT_GIVEN } from '../../base/expr/not-given.ts';
-import { type Interpreter, spend } from '../interpreter.ts';
 import type { Graph } from './graph.ts';
 import { OF } from './graph-functions.ts';
 import { type Flow, type FlowNetwork, maximumFlow } from './maximum-flow.ts';

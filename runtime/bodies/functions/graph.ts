@@ -1,7 +1,7 @@
 /** A network as a directed multigraph, with the searches that bodies can call. Its vertices are the ranks, then the switches. */
 import type { Network } from '../../api/network.ts';
+import { type Interpreter, spend } from '../../base/compiler/interpreter.ts';
 import { EvaluationError } from '../../base/expr/evaluate.ts';
-import { type Interpreter, spend } from '../interpreter.ts';
 
 /** Limit for the cached distances: 128 MB. */
 const MAX_CACHED_DISTANCES = 2 ** 24;

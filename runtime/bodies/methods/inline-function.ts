@@ -5,9 +5,9 @@
 
 import { type BodyStatement, type FunctionDefinition, hasReturn, statementsIn } from '../../api/body.ts';
 import type { Expr } from '../../api/expr.ts';
+import { assignedNames } from '../../base/compiler/assigned-names.ts';
 import { isRecursiveCall, writtenName } from '../../base/expr/call-names.ts';
 import { type CallExpr, exprsOfStatement, partsOf } from '../../base/expr/walk.ts';
-import { assignedNames } from '../assigned-names.ts';
 import { type Builder, type Lowered, type Names, read } from './builder.ts';
 import { lowerStatements } from './lower-body.ts';
 import type { Variable } from './program.ts';

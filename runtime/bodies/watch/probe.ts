@@ -5,9 +5,9 @@
 
 import { currentDevice } from '../../api/device/device.ts';
 import type { Expr } from '../../api/expr.ts';
+import { MOST_STATEMENTS } from '../../base/compiler/interpreter.ts';
 import { EvaluationError } from '../../base/expr/evaluate.ts';
 import { namesIn } from '../../base/expr/walk.ts';
-import { MOST_STATEMENTS } from '../interpreter.ts';
 import { createBuilder, type Names, read } from '../methods/builder.ts';
 import { downloaded } from '../methods/device/start-call.ts';
 import { inferPlaces } from '../methods/infer-places.ts';

@@ -1,21 +1,12 @@
 /** Tells the debugger of the functions that a running body calls, and of their statements. */
-import type { BodyStatement, FunctionDefinition } from '../../api/body.ts';
+import type { BodyStatement } from '../../api/body.ts';
 import type { Expr } from '../../api/expr.ts';
+import { type BodyRuntime, type CallWatcher, compile, createSlots, slotOf } from '../../base/compiler/compile-expr.ts';
+import type { Frame } from '../../base/compiler/interpreter.ts';
+import { copied } from '../../base/compiler/list-memory.ts';
 import { EvaluationError } from '../../base/expr/evaluate.ts';
 import { namesIn } from '../../base/expr/walk.ts';
-import { copied } from '../compile-assignment.ts';
-import { type BodyRuntime, compile, createSlots, type Slots, slotOf } from '../compile-expr.ts';
-import type { Frame } from '../interpreter.ts';
 import { type Mark, type Snapshot, withMonitor } from './monitor.ts';
-
-export interface CallWatcher {
-  /** Before a statement. */
-  reach(at: number, frame: Frame): void;
-  /** Runs the expression of a function whose arguments are in `frame`. */
-  call(fn: Extract<Expr, { op: 'apply' }>, places: readonly number[], frame: Frame, work: () => unknown): unknown;
-  /** The watcher for the statements of a function. Its `run` encloses each call. */
-  watchFunction(definition: FunctionDefinition, slots: Slots): CallWatcher & { run(work: () => void): void };
-}
 
 /** `variables` is only valid during the call. */
 export type Tell = (mark: Mark, variables: () => readonly (readonly [name: string, value: unknown])[]) => void;

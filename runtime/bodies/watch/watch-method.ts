@@ -2,7 +2,8 @@
 
 import { isOnDevice, toHost } from '../../api/device/vectors.ts';
 import type { Expr } from '../../api/expr.ts';
-import { createInterpreter, MOST_STATEMENTS } from '../interpreter.ts';
+import type { CallWatcher } from '../../base/compiler/compile-expr.ts';
+import { createInterpreter, MOST_STATEMENTS } from '../../base/compiler/interpreter.ts';
 import type { CheckedBody } from '../methods/checks/check-body.ts';
 import type { InstructionOf, Variable } from '../methods/program.ts';
 import type { Machine } from '../methods/run/machine.ts';
@@ -11,7 +12,7 @@ import type { Host, Training } from '../methods/words/word.ts';
 import { hasMeasures, measureNames } from './measures-in.ts';
 import { type ByWorker, currentMonitor, type RunningBody, type Snapshot, type TrainingStep } from './monitor.ts';
 import { createProbe, FIRST_ITERATE, lowerProbe } from './probe.ts';
-import { type CallWatcher, evaluateInSnapshot, type Tell, watchCalls } from './watch-calls.ts';
+import { evaluateInSnapshot, type Tell, watchCalls } from './watch-calls.ts';
 
 type MarkInstruction = InstructionOf<'mark'>;
 

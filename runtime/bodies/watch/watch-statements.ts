@@ -1,13 +1,13 @@
 /** Connects the running body of a topology or an algorithm to the follower of its run. */
 
 import { type Body, statementsIn } from '../../api/body.ts';
-import { copied } from '../compile-assignment.ts';
-import { type BodyRuntime, type Slots, slotOf } from '../compile-expr.ts';
+import { type BodyRuntime, type CallWatcher, type Slots, slotOf } from '../../base/compiler/compile-expr.ts';
+import { createInterpreter, type Frame, type Interpreter, MOST_STATEMENTS } from '../../base/compiler/interpreter.ts';
+import { copied } from '../../base/compiler/list-memory.ts';
 import { bindRandomFunctions } from '../functions/bind-functions.ts';
 import { MESSAGE_SIZE } from '../functions/message-size.ts';
-import { createInterpreter, type Frame, type Interpreter, MOST_STATEMENTS } from '../interpreter.ts';
 import { currentMonitor, type Mark, type Snapshot, writtenBy } from './monitor.ts';
-import { type CallWatcher, evaluateInSnapshot, visitScopes, watchCalls } from './watch-calls.ts';
+import { evaluateInSnapshot, visitScopes, watchCalls } from './watch-calls.ts';
 
 export interface StatementWatcher extends CallWatcher {
   enter(): void;

@@ -8,7 +8,7 @@ import type { Body } from '../../api/body.ts';
 import type { Catalog } from '../../api/descriptor.ts';
 import type { BodyFault, TrainSpec } from '../../api/run.ts';
 import type { KeptOfRun, TrainingResult } from '../../api/training.ts';
-import { BodyError } from '../../bodies/interpreter.ts';
+import { BodyError } from '../../base/compiler/interpreter.ts';
 import { TooFewSendersError } from '../../bodies/methods/words/combine-senders.ts';
 import { describeFault } from '../../bodies/watch/describe-fault.ts';
 import { bodiesIn, measureNames } from '../../bodies/watch/measures-in.ts';

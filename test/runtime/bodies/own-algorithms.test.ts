@@ -6,7 +6,7 @@ import type { AlgorithmDescriptor } from '../../../runtime/api/descriptor.ts';
 import type { KindExpr } from '../../../runtime/api/expr.ts';
 import type { Network } from '../../../runtime/api/network.ts';
 import type { Schedule } from '../../../runtime/api/schedule.ts';
-import { BodyError } from '../../../runtime/bodies/interpreter.ts';
+import { BodyError } from '../../../runtime/base/compiler/interpreter.ts';
 import { descriptorIn } from '../../../runtime/bodies/kind-of-value.ts';
 import { proveAllReduce } from '../../../runtime/collectives/proof/prove.ts';
 import { builtinCatalog } from '../../../runtime/plugins/catalog.ts';

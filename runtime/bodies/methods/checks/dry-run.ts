@@ -7,10 +7,10 @@
 import type { BoundKind } from '../../../api/descriptor.ts';
 import type { Expr } from '../../../api/expr.ts';
 import type { Layer } from '../../../api/problem.ts';
+import { type Compiled, compile, createSlots, slotOf } from '../../../base/compiler/compile-expr.ts';
+import { BodyError, createInterpreter, type Frame, spend } from '../../../base/compiler/interpreter.ts';
 import type { KnownValue } from '../../../base/expr/check-arguments.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
-import { type Compiled, compile, createSlots, slotOf } from '../../compile-expr.ts';
-import { BodyError, createInterpreter, type Frame, spend } from '../../interpreter.ts';
 import { allIn, type Block, type Instruction, type InstructionOf, type Program, type Variable } from '../program.ts';
 import { variablesIn } from '../reads.ts';
 import { shapeOfLayer } from '../run/compile-each.ts';

@@ -7,6 +7,7 @@ import type { Body, BodyStatement } from '../../../api/body.ts';
 import type { BoundKind } from '../../../api/descriptor.ts';
 import type { Expr } from '../../../api/expr.ts';
 import type { Finding } from '../../../api/issue.ts';
+import { BodyError } from '../../../base/compiler/interpreter.ts';
 import {
   checkArguments,
   checkComputedArguments,
@@ -17,7 +18,6 @@ import {
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { partsOf } from '../../../base/expr/walk.ts';
 import { asFinding } from '../../finding.ts';
-import { BodyError } from '../../interpreter.ts';
 import { hasMeasures } from '../../watch/measures-in.ts';
 import { lowerBody } from '../lower-body.ts';
 import {

@@ -5,10 +5,10 @@
  */
 import type { Expr } from '../../../api/expr.ts';
 import type { Layer } from '../../../api/problem.ts';
+import { type Compiled, compile, compileBounds, createSlots, slotOf } from '../../../base/compiler/compile-expr.ts';
+import { BodyError, createInterpreter, type Frame } from '../../../base/compiler/interpreter.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { groupBy } from '../../../base/group-by.ts';
-import { type Compiled, compile, compileBounds, createSlots, slotOf } from '../../compile-expr.ts';
-import { BodyError, createInterpreter, type Frame } from '../../interpreter.ts';
 import {
   allIn,
   type Block,

@@ -1,7 +1,7 @@
 /** Finds the statement at which a body exceeds a limit of the interpreter, before it runs. */
 import type { Body } from '../../../api/body.ts';
 import type { Finding } from '../../../api/issue.ts';
-import { MOST_STATEMENTS } from '../../interpreter.ts';
+import { MOST_STATEMENTS } from '../../../base/compiler/interpreter.ts';
 import { statementText } from '../statement-text.ts';
 import { MOST_COMPONENTS, MOST_LISTED_NUMBERS, MOST_VECTORS, type Shape } from '../tensor.ts';
 import type { Visit } from './average-step.ts';

@@ -2,10 +2,10 @@
 import { newVector } from '../../../api/device/vectors.ts';
 import type { OptimizerRun, Setting, State, Transform } from '../../../api/method.ts';
 import type { GradientOrigin } from '../../../api/problem.ts';
+import { BodyError } from '../../../base/compiler/interpreter.ts';
 import { layersOf, startGradientMethod } from '../../../training/methods/gradient-method.ts';
 import { startRows } from '../../../training/methods/start-rows.ts';
 import { rowViews } from '../../../training/methods/workers/plain-source.ts';
-import { BodyError } from '../../interpreter.ts';
 import { meetsAfterGradients } from '../checks/asynchrony.ts';
 import { type CheckedBody, checkedFor } from '../checks/check-body.ts';
 import { isOfMeetings } from '../lower-body.ts';

@@ -4,12 +4,12 @@
  */
 
 import type { Expr } from '../../../api/expr.ts';
+import { BodyError, MOST_STATEMENTS, spend } from '../../../base/compiler/interpreter.ts';
 import { writtenName } from '../../../base/expr/call-names.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { FUNCTIONS } from '../../../base/expr/functions.ts';
 import { applyListFunction, LIST_CALLS } from '../../../base/expr/list-functions.ts';
 import type { CallExpr } from '../../../base/expr/walk.ts';
-import { BodyError, MOST_STATEMENTS, spend } from '../../interpreter.ts';
 import type { Block, Instruction, InstructionOf, Variable } from '../program.ts';
 import { variablesIn } from '../reads.ts';
 import { type Machine, passIn } from '../run/machine.ts';
@@ -185,6 +185,7 @@ export function createEvaluator(machine: Machine): (block: Block, evaluation: Ev
   const loss = program.inputs.get('loss') as Variable;
   return (block, evaluation) => {
     interpreter.left = MOST_STATEMENTS;
+    interpreter.held = 0;
     machine.pass = 0;
     put(loss, 0);
     run(block, evaluation);

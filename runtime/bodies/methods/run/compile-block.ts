@@ -5,8 +5,8 @@
 
 import { currentDevice } from '../../../api/device/device.ts';
 import type { Expr } from '../../../api/expr.ts';
-import { compileBounds } from '../../compile-expr.ts';
-import { BodyError, type Frame, spend } from '../../interpreter.ts';
+import { compileBounds } from '../../../base/compiler/compile-expr.ts';
+import { BodyError, type Frame, spend } from '../../../base/compiler/interpreter.ts';
 import { releasingTemporaries } from '../device/release-temporaries.ts';
 import { elementWritesIn } from '../element-writes.ts';
 import type { Block, Instruction, InstructionOf } from '../program.ts';

@@ -3,7 +3,7 @@
 import type { BoundKind } from '../../../api/descriptor.ts';
 import { currentDevice, withDevice } from '../../../api/device/device.ts';
 import type { Expr } from '../../../api/expr.ts';
-import type { Frame } from '../../interpreter.ts';
+import type { Frame } from '../../../base/compiler/interpreter.ts';
 import { replyCompressor, replyOfAverage } from '../compressed-reply.ts';
 import { startCall } from '../device/start-call.ts';
 import { type Instruction, type InstructionOf, unconditional } from '../program.ts';

@@ -4,7 +4,7 @@
  */
 
 import { currentDevice } from '../../../api/device/device.ts';
-import type { Frame } from '../../interpreter.ts';
+import type { Frame } from '../../../base/compiler/interpreter.ts';
 import { startCall } from '../device/start-call.ts';
 import { unmarkPacked } from '../packed.ts';
 import type { InstructionOf } from '../program.ts';

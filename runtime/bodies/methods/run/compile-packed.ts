@@ -3,9 +3,9 @@
  * into one array per operand, so that a single loop computes them all. The results have the same bits.
  */
 import type { Expr } from '../../../api/expr.ts';
+import type { Frame } from '../../../base/compiler/interpreter.ts';
 import { FUNCTIONS } from '../../../base/expr/functions.ts';
 import { partsOf } from '../../../base/expr/walk.ts';
-import type { Frame } from '../../interpreter.ts';
 import { splitFormula } from '../loops/formula.ts';
 import { loopOf } from '../loops/generated-loop.ts';
 import { packedOf, reshapePacked } from '../packed.ts';

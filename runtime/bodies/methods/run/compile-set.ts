@@ -1,9 +1,10 @@
 /** Compiles assignments: of numbers, of vectors by component, and of lists. */
 import { release } from '../../../api/device/vectors.ts';
 import type { Expr } from '../../../api/expr.ts';
+import type { Frame } from '../../../base/compiler/interpreter.ts';
+import { keptCopy } from '../../../base/compiler/list-memory.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { partsOf } from '../../../base/expr/walk.ts';
-import type { Frame } from '../../interpreter.ts';
 import { byComponent } from '../loops/by-component.ts';
 import { splitFormula } from '../loops/formula.ts';
 import type { InstructionOf } from '../program.ts';
@@ -15,8 +16,6 @@ import type { Machine } from './machine.ts';
 
 /** Changes the target in the frame of one worker. */
 export type Write = (frame: Frame) => void;
-
-export const copied = (value: unknown): unknown => (Array.isArray(value) ? value.map(copied) : value);
 
 export function compileSet(instruction: InstructionOf<'set'>, machine: Machine): Write {
   const { target, value } = instruction;
@@ -32,7 +31,7 @@ export function compileSet(instruction: InstructionOf<'set'>, machine: Machine):
   }
   return (frame) => {
     const result = compute(frame);
-    frame[slot] = typeof result === 'object' ? copied(result) : result;
+    frame[slot] = typeof result === 'object' ? keptCopy(machine.interpreter, result, frame[slot]) : result;
   };
 }
 
@@ -86,7 +85,7 @@ export function compileSetItem({ target, indices, value }: InstructionOf<'setIte
       const item = itemOf(list, index);
       if (depth < places.length - 1) list = item as unknown[];
       else if (target.form === 'vectors') copyInto(item as Tensor, frame[from] as Tensor);
-      else list[index] = copied(frame[from]);
+      else list[index] = keptCopy(machine.interpreter, frame[from], item);
     }
   };
 }
@@ -105,15 +104,17 @@ export function compileAppend({ target, value }: InstructionOf<'append'>, machin
   if (!value) {
     return (frame) => {
       if (target.form === 'vectors') for (const { data } of frame[slot] as Tensor[]) release(data);
-      frame[slot] = [];
+      frame[slot] = keptCopy(machine.interpreter, [], frame[slot]);
     };
   }
   const from = machine.slot(value);
-  const copy = value.form === 'vector' ? (item: unknown) => copyInto(createTensor(), item as Tensor) : copied;
+  const copy = (item: unknown) =>
+    value.form === 'vector' ? copyInto(createTensor(), item as Tensor) : keptCopy(machine.interpreter, item);
   const nLists = target.isOwn ? machine.frames.length : 1;
   // A complete list is copied to its variable.
   const most = value.form === 'vector' ? Math.floor(MOST_VECTORS / (2 * nLists)) : MOST_LISTED_NUMBERS;
   return (frame) => {
+    machine.interpreter.held++;
     if ((frame[slot] as unknown[]).push(copy(frame[from])) > most)
       throw new EvaluationError(`expected a list of at most ${most} items, found more`);
   };

@@ -1,8 +1,16 @@
 /** The state of a running program: the variables of each worker, and where it is. */
 
 import type { Expr } from '../../../api/expr.ts';
-import { type BodyRuntime, type Compiled, compile, createSlots, type Slots, slotOf } from '../../compile-expr.ts';
-import { createInterpreter, type Frame, MOST_STATEMENTS } from '../../interpreter.ts';
+import {
+  type BodyRuntime,
+  type Compiled,
+  compile,
+  createSlots,
+  type Slots,
+  slotOf,
+} from '../../../base/compiler/compile-expr.ts';
+import { createInterpreter, type Frame, MOST_STATEMENTS } from '../../../base/compiler/interpreter.ts';
+import type { KindOf } from '../../kind-of-value.ts';
 import type { MethodWatcher } from '../../watch/watch-method.ts';
 import type { PairValues } from '../pair-values.ts';
 import type { Form, Instruction, InstructionOf, Program, Variable } from '../program.ts';
@@ -17,13 +25,14 @@ export interface Tracker {
   step(run: Execute): Execute;
 }
 
-export type KindOf = BodyRuntime['kindOf'];
+export type { KindOf };
 export type Values = Readonly<Record<string, unknown>>;
 
 /** Runs instructions for these workers, in ascending order. */
 export type Execute = (workers: readonly number[]) => void;
 
 export interface Machine extends BodyRuntime {
+  readonly kindOf: KindOf;
   readonly program: Program;
   readonly host: Host;
   readonly slots: Slots;

@@ -1,8 +1,8 @@
 /** Compiles the program of a body for a run, and names the statement in its errors. */
 
 import type { Body } from '../../../api/body.ts';
+import { BodyError, MOST_STATEMENTS } from '../../../base/compiler/interpreter.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
-import { BodyError, MOST_STATEMENTS } from '../../interpreter.ts';
 import { currentMonitor } from '../../watch/monitor.ts';
 import { programToRun, watchMethod } from '../../watch/watch-method.ts';
 import type { CheckedBody } from '../checks/check-body.ts';
@@ -50,6 +50,7 @@ export function startProgram(checked: Compilable, values: Values, host: Host, wo
     run(step, workers = everyone) {
       host.step = step;
       interpreter.left = MOST_STATEMENTS;
+      interpreter.held = 0;
       if (stepSlot !== undefined) for (const worker of workers) frames[worker][stepSlot] = step;
       isRunning = true;
       try {

@@ -1,5 +1,5 @@
 /** Finds how a block affects the statements after it, or its own next iteration. */
-import { type BodyStatement, statementsIn } from '../api/body.ts';
+import { type BodyStatement, statementsIn } from '../../api/body.ts';
 
 /** The variables that a block assigns but does not declare. Bodies cannot shadow names. */
 export function assignedNames(block: readonly BodyStatement[]): ReadonlySet<string> {

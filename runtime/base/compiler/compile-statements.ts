@@ -2,13 +2,13 @@
  * Compiles the statements that all categories share to closures. Statements of a single category are passed to `own`.
  */
 
-import { type BodyBinding, type BodyStatement, hasReturn } from '../api/body.ts';
-import { findCall, namesIn } from '../base/expr/walk.ts';
+import { type BodyBinding, type BodyStatement, hasReturn } from '../../api/body.ts';
+import { namesIn } from '../expr/walk.ts';
 import { assignedNames, hasBreak } from './assigned-names.ts';
-import { compileAssignment, copied } from './compile-assignment.ts';
-import { type BodyRuntime, compile, compileBounds, type Slots, slotOf } from './compile-expr.ts';
-import { isRandomCall } from './functions/random-functions.ts';
+import { compileAssignment } from './compile-assignment.ts';
+import { type BodyRuntime, compile, compileBounds, drawsRandomly, type Slots, slotOf } from './compile-expr.ts';
 import { BodyError, type Frame, type Interpreter, type Run, spend } from './interpreter.ts';
+import { keptCopy } from './list-memory.ts';
 
 /** Compiles a statement that only one category has. */
 export type CompileOwn = (statement: BodyStatement, inner: (body: readonly BodyStatement[]) => Run) => Run;
@@ -39,7 +39,7 @@ export function compileStatements(
         const slot = slotOf(slots, statement.name);
         // A copy, so that later assignments do not change other variables.
         return (frame) => {
-          frame[slot] = copied(value(frame));
+          frame[slot] = keptCopy(interpreter, value(frame), frame[slot]);
         };
       }
       case 'assign':
@@ -91,7 +91,7 @@ export function compileStatements(
   }
 }
 
-/** An iteration of `while` counts as several statements, so that a short endless loop is reported within a second. */
+/** Outside of functions, an iteration of `while` counts as several statements, so that an endless loop that adds links or steps ends early. */
 const STATEMENTS_PER_ITERATION = 50;
 
 /** Whether a `while` loop has another iteration. */
@@ -102,16 +102,17 @@ export function compileWhileCondition(
 ): (frame: Frame) => boolean {
   const { interpreter } = runtime;
   const holds = compile(condition, slots, runtime);
+  const cost = runtime.enclosingFunction ? 1 : STATEMENTS_PER_ITERATION;
   const assigned = assignedNames(body);
   const isConstant =
     !hasBreak(body) &&
     !hasReturn(body) &&
-    !findCall(condition, isRandomCall) &&
+    !drawsRandomly(condition, runtime) &&
     ![...namesIn(condition)].some((name) => assigned.has(name));
   return (frame) => {
     if (consumeBreak(interpreter)) return false;
     interpreter.at = at;
-    spend(interpreter, STATEMENTS_PER_ITERATION);
+    spend(interpreter, cost);
     if (!holds(frame)) return false;
     if (isConstant) {
       const message = 'this `while` never ends, because its body assigns no variable that its condition reads';

@@ -1,12 +1,12 @@
 /** Compares compiled expressions of bodies with the interpreter that is used everywhere else. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import type { BinaryOperator, Expr, Value } from '../../../runtime/api/expr.ts';
-import { EvaluationError, evaluate, type Scope } from '../../../runtime/base/expr/evaluate.ts';
-import { FUNCTIONS } from '../../../runtime/base/expr/functions.ts';
-import { type BodyRuntime, compile, createSlots, slotOf } from '../../../runtime/bodies/compile-expr.ts';
-import { createInterpreter, type Frame } from '../../../runtime/bodies/interpreter.ts';
-import { itLong } from '../../size.ts';
+import type { BinaryOperator, Expr, Value } from '../../../../runtime/api/expr.ts';
+import { type BodyRuntime, compile, createSlots, slotOf } from '../../../../runtime/base/compiler/compile-expr.ts';
+import { createInterpreter, type Frame } from '../../../../runtime/base/compiler/interpreter.ts';
+import { EvaluationError, evaluate, type Scope } from '../../../../runtime/base/expr/evaluate.ts';
+import { FUNCTIONS } from '../../../../runtime/base/expr/functions.ts';
+import { itLong } from '../../../size.ts';
 
 /** Variables of the expressions: two numbers, a condition, a list, and a list of lists. */
 interface Names {

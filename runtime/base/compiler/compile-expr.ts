@@ -3,24 +3,23 @@
  * those of `runtime/base/expr`. Types must have been checked.
  */
 
-import type { BodyStatement } from '../api/body.ts';
-import type { BoundKind, BoundValue } from '../api/descriptor.ts';
-import type { BinaryOperator, Expr, KindExpr, Value } from '../api/expr.ts';
-import { isDeclaredCall } from '../base/expr/call-names.ts';
-import { arithmetic, callFunction, EvaluationError } from '../base/expr/evaluate.ts';
-import { FUNCTIONS } from '../base/expr/functions.ts';
-import { applyListFunction, asList, LIST_CALLS } from '../base/expr/list-functions.ts';
-import { itemAt, spanLength } from '../base/expr/lists.ts';
-import { NOT_GIVEN } from '../base/expr/not-given.ts';
-import { modulo, OPERATORS, type Operator } from '../base/expr/operators.ts';
-import { sameValue } from '../base/expr/same-value.ts';
-import type { CallExpr } from '../base/expr/walk.ts';
+import type { BodyStatement, FunctionDefinition } from '../../api/body.ts';
+import type { AnyDescriptor, BoundKind, BoundValue } from '../../api/descriptor.ts';
+import type { BinaryOperator, Expr, KindExpr, Value } from '../../api/expr.ts';
+import { isDeclaredCall } from '../expr/call-names.ts';
+import { arithmetic, callFunction, EvaluationError } from '../expr/evaluate.ts';
+import { FUNCTIONS } from '../expr/functions.ts';
+import { applyListFunction, asList, LIST_CALLS } from '../expr/list-functions.ts';
+import { itemAt, spanLength } from '../expr/lists.ts';
+import { NOT_GIVEN } from '../expr/not-given.ts';
+import { modulo, OPERATORS, type Operator } from '../expr/operators.ts';
+import { sameValue } from '../expr/same-value.ts';
+import type { CallExpr } from '../expr/walk.ts';
+import { findCall } from '../expr/walk.ts';
 import { type CompiledFunction, compileDeclaredCall } from './compile-function.ts';
-import { bindCatalogFunction } from './functions/bind-functions.ts';
 import { type Filter, generateFilter } from './generated-filter.ts';
 import { type Frame, type Interpreter, type Run, spend } from './interpreter.ts';
-import type { KindOf } from './kind-of-value.ts';
-import type { CallWatcher } from './watch/watch-calls.ts';
+import { checkListLength, checkRoom, sizeOfList } from './list-memory.ts';
 
 export type Compiled = (frame: Frame) => unknown;
 export type CompiledNumber = (frame: Frame) => number;
@@ -28,8 +27,8 @@ export type CompiledNumber = (frame: Frame) => number;
 /** What a body needs while it runs: the count of its statements, functions such as `neighbors`, and kinds. */
 export interface BodyRuntime {
   readonly interpreter: Interpreter;
-  readonly functions: Readonly<Record<string, (...args: never[]) => unknown>>;
-  readonly kindOf: KindOf;
+  readonly functions: Readonly<Record<string, BodyFunction>>;
+  readonly kindOf: CatalogAccess;
   /** Present under the debugger. */
   readonly statementWatcher?: CallWatcher | undefined;
   /** The function whose statements are being compiled. */
@@ -40,6 +39,31 @@ export interface BodyRuntime {
   readonly iterated?: readonly string[];
   /** Replaces `for` loops in a run that samples their iterations. */
   readonly compileFor?: (loop: Extract<BodyStatement, { do: 'for' }>, iteration: Run) => Run;
+}
+
+/** How a running body reads the catalog. */
+export interface CatalogAccess {
+  /** Without a descriptor, the kind stays plain data, as in a plan. */
+  (kind: KindExpr): AnyDescriptor | undefined;
+  /** A function of a plugin or of networks; `undefined` for other calls. */
+  readonly bindCall?: (call: CallExpr, interpreter: Interpreter) => BodyFunction | undefined;
+}
+
+export interface BodyFunction {
+  (...args: never[]): unknown;
+  readonly isRandom?: boolean;
+}
+
+export const drawsRandomly = (expr: Expr, { functions }: BodyRuntime): boolean =>
+  findCall(expr, ({ fn }) => functions[fn]?.isRandom === true) !== undefined;
+
+export interface CallWatcher {
+  /** Before a statement. */
+  reach(at: number, frame: Frame): void;
+  /** Runs the expression of a function whose arguments are in `frame`. */
+  call(fn: Extract<Expr, { op: 'apply' }>, places: readonly number[], frame: Frame, work: () => unknown): unknown;
+  /** The watcher for the statements of a function. Its `run` encloses each call. */
+  watchFunction(definition: FunctionDefinition, slots: Slots): CallWatcher & { run(work: () => void): void };
 }
 
 /** Runs the first iterations of a loop over a range, and returns their number. */
@@ -209,7 +233,7 @@ function compileCall(call: CallExpr, args: readonly Compiled[], runtime: BodyRun
   if (isDeclaredCall(call)) return compileDeclaredCall(call, args, runtime);
   const { fn: name } = call;
   const { functions, interpreter } = runtime;
-  const own = Object.hasOwn(functions, name) ? functions[name] : bindCatalogFunction(call, runtime);
+  const own = Object.hasOwn(functions, name) ? functions[name] : runtime.kindOf.bindCall?.(call, interpreter);
   if (own) return (frame) => own(...(args.map((arg) => arg(frame)) as never[]));
   const ofLists = LIST_CALLS.get(name);
   if (ofLists) {
@@ -232,24 +256,15 @@ function compileCall(call: CallExpr, args: readonly Compiled[], runtime: BodyRun
   return (frame) => apply(...args.map((arg) => arg(frame) as number));
 }
 
-/** A list that doubles in a loop would fill the memory before it reaches the limit of statements. */
-const MAX_LIST_LENGTH = 2 ** 24;
-
-export function checkListLength(length: number): void {
-  if (length > MAX_LIST_LENGTH)
-    throw new EvaluationError(`expected a list of at most ${MAX_LIST_LENGTH} items, found ${length}`);
-}
-
 function compileKind(expr: KindExpr, slots: Slots, runtime: BodyRuntime): Compiled {
-  const args = Object.entries(expr.args)
-    .filter(([, arg]) => arg.op !== 'literal' || arg.value !== NOT_GIVEN)
-    .map(([name, arg]) => [name, compile(arg, slots, runtime)] as const);
   const descriptor = runtime.kindOf(expr);
-  return (frame): BoundKind => ({
-    descriptor,
-    values: Object.fromEntries(args.map(([name, arg]) => [name, arg(frame) as BoundValue])),
-    label: expr.label,
-  });
+  const args = Object.entries(expr.args)
+    .filter(([, arg]) => !descriptor || arg.op !== 'literal' || arg.value !== NOT_GIVEN)
+    .map(([name, arg]) => [name, compile(arg, slots, runtime)] as const);
+  const valuesAt = (frame: Frame) => Object.fromEntries(args.map(([name, arg]) => [name, arg(frame) as BoundValue]));
+  if (descriptor) return (frame): BoundKind => ({ descriptor, values: valuesAt(frame), label: expr.label });
+  const { op: _, ...kind } = expr;
+  return (frame) => ({ ...kind, args: valuesAt(frame) });
 }
 
 function compileSpan(expr: Extract<Expr, { op: 'span' }>, slots: Slots, runtime: BodyRuntime): Compiled {
@@ -257,6 +272,7 @@ function compileSpan(expr: Extract<Expr, { op: 'span' }>, slots: Slots, runtime:
   return (frame) => {
     const { start, step, length } = bounds(frame);
     spend(runtime.interpreter, length);
+    checkRoom(runtime.interpreter, length);
     return Array.from({ length }, (_, i) => start + i * step);
   };
 }
@@ -301,29 +317,36 @@ function compileComprehension(
   let generated: Filter | undefined;
   const keep = filter ? compile(filter, slots, runtime) : undefined;
   const value = compile(item, slots, runtime);
-  type Collect = (frame: Frame, items: unknown[]) => void;
+  type Collect = (frame: Frame, add: () => void) => void;
   const collect = bindings.reduceRight<Collect | undefined>((inner, { name, values }) => {
     const slot = slotOf(slots, name);
     const itemsOf = compileItems(values, slots, runtime);
-    return (frame, items) => {
+    return (frame, add) => {
       const list = itemsOf(frame);
       // A range counts as a list that is created and then read.
       spend(interpreter, values.op === 'span' ? 2 * list.length : list.length);
+      if (!filter && !inner) checkRoom(interpreter, list.length);
       if (filter && !inner && untilHot > 0) {
         untilHot -= list.length;
         if (untilHot <= 0) generated = generateFilter(filter, slot, (one) => slotOf(slots, one));
       }
-      if (generated && !inner) return generated(frame, list, () => items.push(value(frame)));
+      if (generated && !inner) return generated(frame, list, add);
       for (let i = 0; i < list.length; i++) {
         frame[slot] = list.at(i);
-        if (inner) inner(frame, items);
-        else if (!keep || keep(frame)) items.push(value(frame));
+        if (inner) inner(frame, add);
+        else if (!keep || keep(frame)) add();
       }
     };
   }, undefined);
   return (frame) => {
     const items: unknown[] = [];
-    collect?.(frame, items);
+    let size = 0;
+    collect?.(frame, () => {
+      const found = value(frame);
+      size += 1 + sizeOfList(found);
+      checkRoom(interpreter, size);
+      items.push(found);
+    });
     return items;
   };
 }

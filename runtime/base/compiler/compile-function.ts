@@ -1,14 +1,14 @@
 /** Compiles calls of a `fn` that has statements or is recursive. Each call gets a new frame. */
 
-import type { FunctionDefinition } from '../api/body.ts';
-import { writtenName } from '../base/expr/call-names.ts';
-import { FunctionError, inFunction, MAX_CALL_DEPTH, recursionError } from '../base/expr/evaluation-error.ts';
-import type { CallExpr } from '../base/expr/walk.ts';
+import type { FunctionDefinition } from '../../api/body.ts';
+import { writtenName } from '../expr/call-names.ts';
+import { FunctionError, inFunction, MAX_CALL_DEPTH, recursionError } from '../expr/evaluation-error.ts';
+import type { CallExpr } from '../expr/walk.ts';
 import { assignedNames } from './assigned-names.ts';
-import { copied } from './compile-assignment.ts';
 import { type BodyRuntime, type Compiled, createSlots, slotOf } from './compile-expr.ts';
 import { compileStatements } from './compile-statements.ts';
 import { BodyError, type Frame, type Interpreter, type Run, spend } from './interpreter.ts';
+import { checkRoom, keptCopy } from './list-memory.ts';
 
 /** Its frame begins with the arguments. */
 export interface CompiledFunction {
@@ -28,15 +28,18 @@ export function compileDeclaredCall(call: CallExpr, args: readonly Compiled[], r
     ? compileFunction(call.definition, runtime)
     : (runtime.enclosingFunction as CompiledFunction);
   const { definition } = fn;
+  // A recursion keeps the new lists of all its levels.
+  const created = call.args.flatMap(({ op }, i) => (op === 'call' || op === 'comprehension' ? [i] : []));
   return (frame) => {
     const inner: Frame = [];
     for (let i = 0; i < args.length; i++) inner.push(args[i](frame));
     interpreter.onCall?.(definition.params, inner);
-    const { at, depth } = interpreter;
-    if (depth >= MAX_CALL_DEPTH && !call.definition) throw recursionError({ name, definition, at });
+    const { at, depth, held } = interpreter;
+    if (depth > MAX_CALL_DEPTH && !call.definition) throw recursionError({ name, definition, at });
     spend(interpreter, STATEMENTS_PER_CALL);
     interpreter.depth = depth + 1;
     try {
+      for (let i = 0; i < created.length; i++) holdArgument(interpreter, inner[created[i]]);
       fn.run(inner);
       return interpreter.returned;
     } catch (error) {
@@ -48,10 +51,17 @@ export function compileDeclaredCall(call: CallExpr, args: readonly Compiled[], r
     } finally {
       interpreter.at = at;
       interpreter.depth = depth;
+      interpreter.held = held;
       interpreter.isBreaking = false;
       interpreter.returned = undefined;
     }
   };
+}
+
+function holdArgument(interpreter: Interpreter, value: unknown): void {
+  if (!Array.isArray(value)) return;
+  checkRoom(interpreter, value.length);
+  interpreter.held += value.length;
 }
 
 function compileFunction(definition: FunctionDefinition, caller: BodyRuntime): CompiledFunction {
@@ -71,7 +81,7 @@ function compileFunction(definition: FunctionDefinition, caller: BodyRuntime): C
   const assigned = assignedNames(definition.statements);
   const changed = definition.params.flatMap((name, slot) => (assigned.has(name) ? [slot] : []));
   const runOnCopies: Run = (frame) => {
-    for (const slot of changed) frame[slot] = copied(frame[slot]);
+    for (const slot of changed) frame[slot] = keptCopy(interpreter, frame[slot]);
     run(frame);
   };
   const plain = changed.length > 0 ? runOnCopies : run;

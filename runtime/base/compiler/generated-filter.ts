@@ -3,11 +3,11 @@
  * code consists of templates and indices only, never of names or numbers from a file.
  */
 
-import type { Expr } from '../api/expr.ts';
-import { itemAt } from '../base/expr/lists.ts';
-import { OPERATORS } from '../base/expr/operators.ts';
-import { sameValue } from '../base/expr/same-value.ts';
-import { partsOf } from '../base/expr/walk.ts';
+import type { Expr } from '../../api/expr.ts';
+import { itemAt } from '../expr/lists.ts';
+import { OPERATORS } from '../expr/operators.ts';
+import { sameValue } from '../expr/same-value.ts';
+import { partsOf } from '../expr/walk.ts';
 import type { Items } from './compile-expr.ts';
 import type { Frame } from './interpreter.ts';
 

@@ -1,18 +1,15 @@
 /** Compiles assignments. Lists are values: each variable owns a copy, which it can change in place. */
 
-import type { BodyStatement } from '../api/body.ts';
-import type { Expr } from '../api/expr.ts';
-import { listCallName } from '../base/expr/call-names.ts';
-import { asList } from '../base/expr/list-functions.ts';
-import { negativeIndexHint } from '../base/expr/lists.ts';
-import { findCall } from '../base/expr/walk.ts';
-import { type BodyRuntime, type Compiled, checkListLength, compile, type Slots, slotOf } from './compile-expr.ts';
-import { isRandomCall } from './functions/random-functions.ts';
-import { BodyError, type Run, spend } from './interpreter.ts';
+import type { BodyStatement } from '../../api/body.ts';
+import type { Expr } from '../../api/expr.ts';
+import { listCallName } from '../expr/call-names.ts';
+import { asList } from '../expr/list-functions.ts';
+import { negativeIndexHint } from '../expr/lists.ts';
+import { type BodyRuntime, compile, drawsRandomly, type Slots, slotOf } from './compile-expr.ts';
+import { BodyError, type Frame, type Run, spend } from './interpreter.ts';
+import { checkListLength, keptCopy } from './list-memory.ts';
 
 type Assignment = Extract<BodyStatement, { do: 'assign' }>;
-
-export const copied = (value: unknown): unknown => (Array.isArray(value) ? value.map(copied) : value);
 
 export function compileAssignment(statement: Assignment, slots: Slots, runtime: BodyRuntime): Run {
   const { name, indices, at } = statement;
@@ -30,26 +27,32 @@ export function compileAssignment(statement: Assignment, slots: Slots, runtime: 
         throw new BodyError('body/index', at, message);
       }
     }
-    list[index] = value(frame);
+    list[index] = value(frame, list[index]);
   };
 }
 
 /** `list = list + items` appends in place, so that a list is built in linear time. */
-function compileValue({ name, indices, value }: Assignment, slots: Slots, runtime: BodyRuntime): Compiled {
+function compileValue(
+  { name, indices, value }: Assignment,
+  slots: Slots,
+  runtime: BodyRuntime,
+): (frame: Frame, replaced: unknown) => unknown {
+  const { interpreter } = runtime;
   const isAppend =
     value.op === 'call' &&
     value.fn === listCallName('+') &&
     JSON.stringify(accessPath(value.args[0])) === JSON.stringify([name, ...indices]) &&
-    !findCall(value.args[0], isRandomCall);
+    !drawsRandomly(value.args[0], runtime);
   if (!isAppend || runtime.iterated?.includes(name)) {
     const compiled = compile(value, slots, runtime);
-    return (frame) => copied(compiled(frame));
+    return (frame, replaced) => keptCopy(interpreter, compiled(frame), replaced);
   }
   const [left, right] = value.args.map((arg) => compile(arg, slots, runtime));
   return (frame) => {
     const list = asList(left(frame), '+') as unknown[];
-    const items = asList(copied(right(frame)), '+');
-    spend(runtime.interpreter, items.length);
+    // Only the items are kept, and not the list around them.
+    const items = asList(keptCopy(interpreter, right(frame), []), '+');
+    spend(interpreter, items.length);
     checkListLength(list.length + items.length);
     for (const item of items) list.push(item);
     return list;

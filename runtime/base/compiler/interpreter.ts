@@ -4,9 +4,9 @@
  * times.
  */
 
-import { spellNumber } from '../api/limits.ts';
-import { EvaluationError } from '../base/expr/evaluate.ts';
-import { FunctionError } from '../base/expr/evaluation-error.ts';
+import { spellNumber } from '../../api/limits.ts';
+import { EvaluationError } from '../expr/evaluate.ts';
+import { FunctionError } from '../expr/evaluation-error.ts';
 
 /** Values by slot: numbers, booleans, lists, kinds, and data of the category. */
 export type Frame = unknown[];
@@ -25,6 +25,8 @@ export interface Interpreter {
   returned: unknown;
   /** Number of running calls of functions with a definition. */
   depth: number;
+  /** Number of list items in the variables. */
+  held: number;
   /** Lets the checker see the arguments of each call of a `fn`. */
   onCall: ((params: readonly string[], args: readonly unknown[]) => void) | undefined;
 }
@@ -39,6 +41,7 @@ export const createInterpreter = (limit: number): Interpreter => ({
   isBreaking: false,
   returned: undefined,
   depth: 0,
+  held: 0,
   onCall: undefined,
 });
 
