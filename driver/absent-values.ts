@@ -5,8 +5,8 @@
  */
 import type { PlacedIssue } from '../language/analyze.ts';
 import type { Setting } from '../language/override.ts';
-import { readsOtherPoints } from '../language/semantics/lines/check-claims.ts';
 import type { Experiment, PlannedFile } from '../runtime/api/plan.ts';
+import { readsOtherRuns } from '../runtime/base/expr/walk.ts';
 
 export interface Reduced {
   /** The text that reads the value of each point in place of the absent ones: `time[alg: alg]`. */
@@ -50,7 +50,7 @@ export function withAxesOf(whole: PlannedFile, changed: PlannedFile): PlannedFil
   const experiments = whole.plan.experiments.map((one): Experiment => {
     const other = changed.plan.experiments.find(({ name }) => name === one.name);
     if (!other) return one;
-    const columns = one.columns.map((column, i) => (readsOtherPoints(column.expr) ? column : other.columns[i]));
+    const columns = one.columns.map((column, i) => (readsOtherRuns(column.expr) ? column : other.columns[i]));
     return { ...one, axes: other.axes, run: other.run, columns };
   });
   return { ...whole, plan: { ...whole.plan, experiments } };

@@ -1,7 +1,6 @@
 /** The expressions that are evaluated with the results of an experiment: columns, claims and charts. */
 import type { Expr } from '../runtime/api/expr.ts';
 import type { Chart, Claim, Experiment } from '../runtime/api/plan.ts';
-import { partsOf } from '../runtime/base/expr/walk.ts';
 
 export function expressionsOf({ columns, claims, charts }: Experiment): Expr[] {
   return [...columns.map(({ expr }) => expr), ...claims.flatMap(ofClaim), ...charts.flatMap(ofChart)];
@@ -14,8 +13,3 @@ const ofChart = ({ args }: Chart): Expr[] =>
     if (arg.is === 'figure') return [arg.figure.expr];
     return arg.is === 'figures' ? arg.figures.map(({ expr }) => expr) : [];
   });
-
-/** An expression and all its subexpressions, outermost first. */
-export function withParts(expr: Expr): Expr[] {
-  return [expr, ...partsOf(expr).flatMap(withParts)];
-}

@@ -4,8 +4,10 @@
  */
 import type { Value } from '../../runtime/api/expr.ts';
 import type { AxisGroup, Experiment } from '../../runtime/api/plan.ts';
+import { createNormalizer } from '../../runtime/base/expr/normal-form.ts';
 import { sameValue } from '../../runtime/base/expr/same-value.ts';
-import { expressionsOf, withParts } from '../expressions-of.ts';
+import { subexpressions } from '../../runtime/base/expr/walk.ts';
+import { expressionsOf } from '../expressions-of.ts';
 import { constant } from './constant.ts';
 
 export interface Candidate {
@@ -48,7 +50,8 @@ function rowsReadByName(
 
 function valuesReadByName(axis: string, experiment: Experiment): Value[] {
   return expressionsOf(experiment)
-    .flatMap(withParts)
+    .map(createNormalizer(experiment.columns))
+    .flatMap(subexpressions)
     .flatMap((expr) => {
       const value = expr.op === 'at' && Object.hasOwn(expr.axes, axis) ? constant(expr.axes[axis]) : undefined;
       return value === undefined ? [] : [value];

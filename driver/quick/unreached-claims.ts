@@ -6,8 +6,9 @@ import type { Expr } from '../../runtime/api/expr.ts';
 import type { Claim, Column, Experiment } from '../../runtime/api/plan.ts';
 import { beforeRun } from '../../runtime/base/expr/before-run.ts';
 import { createGrid } from '../../runtime/base/expr/grid.ts';
+import { createNormalizer } from '../../runtime/base/expr/normal-form.ts';
+import { subexpressions } from '../../runtime/base/expr/walk.ts';
 import { assess } from '../../runtime/report/assess.ts';
-import { withParts } from '../expressions-of.ts';
 import { constant } from './constant.ts';
 
 /**
@@ -70,17 +71,5 @@ function absentAxis(claim: Claim, { axes, columns }: Experiment, thinned: readon
 const rootsOf = ({ condition, where }: Claim): Expr[] => (where ? [condition, where] : [condition]);
 
 /** All subexpressions, including those of columns that they read. */
-function everythingRead(roots: readonly Expr[], columns: readonly Column[]): Expr[] {
-  const parts = roots.flatMap(withParts);
-  const names = new Set(parts.flatMap((part) => (part.op === 'name' ? [part.name] : [])));
-  const read = columns.filter(({ name }) => names.has(name));
-  if (read.length === 0) return parts;
-  const others = columns.filter(({ name }) => !names.has(name));
-  return [
-    ...parts,
-    ...everythingRead(
-      read.map(({ expr }) => expr),
-      others,
-    ),
-  ];
-}
+const everythingRead = (roots: readonly Expr[], columns: readonly Column[]): Expr[] =>
+  roots.map(createNormalizer(columns)).flatMap(subexpressions);

@@ -4,7 +4,7 @@ import { expressionsOf } from '../../runtime/api/operations.ts';
 import type { Column, Experiment } from '../../runtime/api/plan.ts';
 import { countPoints, MAX_POINTS } from '../../runtime/base/expr/grid.ts';
 import { countRuns } from '../../runtime/base/expr/searched-axes.ts';
-import { namesIn } from '../../runtime/base/expr/walk.ts';
+import { namesRead } from '../../runtime/base/expr/walk.ts';
 import type { PluginFault } from '../../runtime/sdk/validation/plugin-fault.ts';
 import * as ast from '../generated/ast.ts';
 import type { Context, SpottedIssue } from './context.ts';
@@ -54,18 +54,7 @@ export function checkAxesAreUsed(
   }
 }
 
-/** The names that expressions read, directly or through columns. */
-export function namesRead(exprs: readonly Expr[], columns: readonly Column[]): Set<string> {
-  const read = new Set<string>();
-  const pending = exprs.flatMap((expr) => [...namesIn(expr)]);
-  for (let name = pending.pop(); name !== undefined; name = pending.pop()) {
-    if (read.has(name)) continue;
-    read.add(name);
-    const column = columns.find((c) => c.name === name);
-    if (column) pending.push(...namesIn(column.expr));
-  }
-  return read;
-}
+export { namesRead };
 
 const FEWER_POINTS = 'vary fewer axes or fewer values; `by *4` instead of `by *2` halves an axis';
 const FEWER_RUNS = 'give the search a smaller budget, such as `within 60 runs`';

@@ -3,9 +3,11 @@
  * only metrics remain. The run then needs neither grid nor columns, and the condition is part of the hash of the point.
  */
 import type { Expr, Value } from '../api/expr.ts';
-import { describeValue, EvaluationError, evaluate, isKindValue } from '../base/expr/evaluate.ts';
-import type { PointScope } from '../base/expr/point-scope.ts';
-import { partsOf, withParts } from '../base/expr/walk.ts';
+import { EvaluationError, evaluate, isKindValue } from '../base/expr/evaluate.ts';
+import { exprOfKind } from '../base/expr/expr-of-value.ts';
+import { NoValue, type PointScope } from '../base/expr/point-scope.ts';
+import { withPrimedVariables } from '../base/expr/substitute.ts';
+import { mapParts, namesIn } from '../base/expr/walk.ts';
 
 export interface NamesOfPoint {
   readonly isAxis: (name: string) => boolean;
@@ -14,29 +16,36 @@ export interface NamesOfPoint {
 
 /** @throws EvaluationError for metrics of other points, which have no value during this run. */
 export function bindCondition(condition: Expr, scope: PointScope, names: NamesOfPoint): Expr {
-  const readsMetric = (expr: Expr): boolean => {
-    if (expr.op === 'name') {
-      const column = names.isAxis(expr.name) ? undefined : names.columnOf(expr.name);
-      return column ? readsMetric(column) : !names.isAxis(expr.name);
-    }
-    return partsOf(expr).some(readsMetric);
+  const isKnown = (name: string): boolean => {
+    const column = names.isAxis(name) ? undefined : names.columnOf(name);
+    return column ? [...namesIn(column)].every(isKnown) : names.isAxis(name);
   };
   const bind = (expr: Expr): Expr => {
-    if (!readsMetric(expr)) return toExpr(evaluate(expr, scope));
+    const value = [...namesIn(expr)].every(isKnown) ? valueIfAny(expr, scope) : undefined;
+    if (value !== undefined) return toExpr(value);
     if (expr.op === 'name') {
       const column = names.columnOf(expr.name);
       return column ? bind(column) : expr;
     }
-    const bound = withParts(expr, bind);
-    if (bound) return bound;
-    throw new EvaluationError('`until` can only read metrics of its own run, not other points or aggregates');
+    if (expr.op === 'at' || expr.op === 'fold')
+      throw new EvaluationError('`until` can only read metrics of its own run, not other points or aggregates');
+    return mapParts(expr.op === 'comprehension' ? withPrimedVariables(expr) : expr, bind);
   };
   return bind(condition);
 }
 
-/** Kinds only occur in comparisons, whose result is known before the run. */
+/** An error is left to the run, because it may be in a branch that is never taken. */
+function valueIfAny(expr: Expr, scope: PointScope): Value | undefined {
+  try {
+    return evaluate(expr, scope);
+  } catch (error) {
+    if (error instanceof EvaluationError && !(error instanceof NoValue)) return undefined;
+    throw error;
+  }
+}
+
+/** Unlike `exprOfValue`, it keeps an infinite number as a literal, which the ids of stored runs contain. */
 function toExpr(value: Value): Expr {
   if (typeof value !== 'object') return { op: 'literal', value };
-  if (isKindValue(value)) throw new EvaluationError(`\`until\` compares numbers, found ${describeValue(value)}`);
-  return { op: 'list', items: value.map(toExpr) };
+  return isKindValue(value) ? exprOfKind(value) : { op: 'list', items: value.map(toExpr) };
 }

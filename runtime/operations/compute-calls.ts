@@ -10,13 +10,17 @@ import { createPointScopes, NoValue } from '../base/expr/point-scope.ts';
 import { namesIn } from '../base/expr/walk.ts';
 import { createLruCache } from '../base/numbers/lru-cache.ts';
 import { computeValue } from '../bodies/compute-value.ts';
+import { callsWithCurves } from '../report/curves-of-calls.ts';
+import { createConstancyTest } from '../report/statistics/constant-metrics.ts';
+import { samplesIn } from '../report/statistics/curves.ts';
 import { isIncomplete, outcomeOfRun } from '../report/statistics/outcomes.ts';
+import { createQuantities } from '../report/statistics/quantities.ts';
 
 const MAX_CACHED_CALLS = 100;
 
 /**
- * Returns a function that adds the values to a record. A call has no value if a metric that it reads has none, or if
- * the run is incomplete, because its metrics are then only bounds.
+ * Returns a function that adds the values to a record. A call has no value if a metric that it reads has none, or is a
+ * cost of an incomplete run, and so only a bound.
  * @throws BodyError from the returned function.
  */
 export function createCallComputer(experiment: Experiment, catalog: Catalog): (record: SummaryRecord) => SummaryRecord {
@@ -25,6 +29,10 @@ export function createCallComputer(experiment: Experiment, catalog: Catalog): (r
   const grid = createGrid(experiment.axes);
   const until = 'stop' in run && run.stop.form === 'until' ? run.stop.condition : undefined;
   const cache = createLruCache<number>(MAX_CACHED_CALLS, () => 1);
+
+  const { isCost } = createQuantities(experiment);
+  const isConstant = createConstancyTest(experiment);
+  const withCurves = callsWithCurves(experiment);
 
   function numberOf({ name, expr, isOptional }: ComputedCall, scope: Scope): number | null {
     const values = unlessMissing(() => new Map([...namesIn(expr)].map((one) => [one, scope.lookup(one)])));
@@ -39,29 +47,50 @@ export function createCallComputer(experiment: Experiment, catalog: Catalog): (r
         throw error;
       }
     };
-    const value = cache.get(JSON.stringify([name, ...values]), compute);
+    const value = cache.get(
+      JSON.stringify([name, ...values], (_, part) => (typeof part === 'number' ? [String(part)] : part)),
+      compute,
+    );
     return Number.isFinite(value) ? value : null;
   }
 
+  const scopeWith = (record: SummaryRecord, read: (metric: string) => number | null | undefined): Scope =>
+    createPointScopes(
+      grid,
+      columns,
+      (point, metric) => read(metric) ?? { reason: 'undefined', point, message: metric },
+    )(record.point);
+
+  /** A sample at which the call fails is a gap. */
+  function withCurve(record: SummaryRecord, call: ComputedCall): SummaryRecord {
+    const curve = record.trace ?? record.course;
+    if (!curve || isConstant(record, call.name)) return record;
+    const samples = curve.steps.map((_, k) => {
+      const read = (metric: string) =>
+        isConstant(record, metric) ? record.metrics[metric] : samplesIn(curve, metric)?.[k];
+      return numberOf({ ...call, isOptional: true }, scopeWith(record, read));
+    });
+    return {
+      ...record,
+      [record.trace ? 'trace' : 'course']: { ...curve, values: { ...curve.values, [call.name]: samples } },
+    };
+  }
+
   return (record) => {
-    const scopeWith = (metrics: SummaryRecord['metrics']): Scope =>
-      createPointScopes(
-        grid,
-        columns,
-        (point, metric) => metrics[metric] ?? { reason: 'undefined', point, message: metric },
-      )(record.point);
-    const holds = (condition: Expr): boolean =>
-      unlessMissing(() => evaluate(condition, scopeWith(record.metrics))) === true;
-    const readable: Record<string, number | null> = isIncomplete(outcomeOfRun(record, until, holds))
-      ? {}
-      : { ...record.metrics };
     const metrics = { ...record.metrics };
+    const holds = (condition: Expr): boolean =>
+      unlessMissing(() =>
+        evaluate(
+          condition,
+          scopeWith(record, (metric) => metrics[metric]),
+        ),
+      ) === true;
+    const isComplete = !isIncomplete(outcomeOfRun(record, until, holds));
+    const scope = scopeWith(record, (metric) => (isComplete || !isCost(metric) ? metrics[metric] : null));
     // A call can read an earlier one.
-    for (const call of computed) {
-      metrics[call.name] = numberOf(call, scopeWith(readable));
-      readable[call.name] = metrics[call.name];
-    }
-    return { ...record, metrics };
+    for (const call of computed)
+      metrics[call.name] = numberOf(isComplete ? call : { ...call, isOptional: true }, scope);
+    return computed.filter(({ name }) => withCurves.includes(name)).reduce(withCurve, { ...record, metrics });
   };
 }
 

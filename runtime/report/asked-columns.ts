@@ -52,7 +52,7 @@ export const resultExpressions = ({ columns, charts, claims, search }: Experimen
   ...claims.flatMap(({ condition, where }) => (where ? [condition, where] : condition)),
 ];
 
-const figuresOf = ({ args }: Chart): readonly Expr[] =>
+export const figuresOf = ({ args }: Chart): readonly Expr[] =>
   Object.values(args)
     .flatMap((arg) => (arg.is === 'figure' ? [arg.figure] : arg.is === 'figures' ? arg.figures : []))
     .map(({ expr }) => expr);

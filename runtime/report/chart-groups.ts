@@ -3,9 +3,11 @@
  * visible otherwise get a group per value.
  */
 
+import type { Expr } from '../api/expr.ts';
 import type { Chart, Column, Figure } from '../api/plan.ts';
 import type { Cell } from '../api/report.ts';
 import { printAxisValue } from '../base/expr/axis-values.ts';
+import { normalForm } from '../base/expr/normal-form.ts';
 import { shownUnit } from '../base/units/format.ts';
 import { freeAxes } from './free-axes.ts';
 import { axisValueAt, type Results } from './results.ts';
@@ -48,7 +50,13 @@ export function groupsOf(
   const place = chart.args[PLACE];
   const groups = groupsBy(results, series, otherAxes);
   // A scatter plot can show several points at one position, and the values of an axis differ.
-  if (!moves || chart.kind === 'scatter' || place?.is !== 'figure' || isAxis(place.figure, grid)) return groups;
+  if (
+    !moves ||
+    chart.kind === 'scatter' ||
+    place?.is !== 'figure' ||
+    isAxis(normalForm(place.figure.expr, columns), grid)
+  )
+    return groups;
   const more = new Set(otherAxes);
   for (let split = groups; ; ) {
     const hidden = hiddenAxis(split, place.figure, figures, results);
@@ -62,7 +70,7 @@ export function groupsOf(
   }
 }
 
-const isAxis = ({ expr }: Figure, { axes }: Results['grid']): boolean =>
+const isAxis = (expr: Expr, { axes }: Results['grid']): boolean =>
   expr.op === 'name' && axes.some(({ name }) => name === expr.name);
 
 /**

@@ -8,7 +8,7 @@ import type { Value } from '../api/expr.ts';
 import type { Chart, Experiment, Figure } from '../api/plan.ts';
 import { CLOCKS } from '../api/training.ts';
 import type { Scope } from '../base/expr/evaluate.ts';
-import { namesIn } from '../base/expr/walk.ts';
+import { namesIn, namesRead } from '../base/expr/walk.ts';
 import { PROGRESS_METRICS } from '../charts/drawing/progress-metrics.ts';
 import { PLACE } from './chart-groups.ts';
 import { type CurveSamples, curveSamples } from './curve-samples.ts';
@@ -16,10 +16,11 @@ import { type Asked, STEP, sampleAt, valuesAt } from './point-samples.ts';
 import type { Results } from './results.ts';
 import { cellOf } from './rows.ts';
 import { createBoundFinder } from './statistics/bisection-bounds.ts';
+import { createConstancyTest } from './statistics/constant-metrics.ts';
 import { samplesIn } from './statistics/curves.ts';
 import { createEstimator } from './statistics/estimates.ts';
-import { withoutRaw } from './statistics/quantities.ts';
-import { visibleMetrics } from './visible-metrics.ts';
+import { createQuantities, withoutRaw } from './statistics/quantities.ts';
+import { takenNames, visibleMetrics } from './visible-metrics.ts';
 
 /** The name that only charts have for the coordinates of a particle. */
 const PARTICLE = 'particle';
@@ -32,14 +33,19 @@ export type SampledOver = 'points' | 'steps' | 'particles';
  */
 export function sampledOver(
   figures: Readonly<Record<string, Figure>>,
-  { axes, columns, trace, particles }: Experiment,
+  experiment: Experiment,
   { kind, drawsCurves }: Chart,
 ): SampledOver {
-  const taken = new Set([...axes.flatMap((group) => group.axes), ...columns].map(({ name }) => name));
+  const { columns, computed = [], trace, particles } = experiment;
+  const taken = takenNames(experiment);
+  const { resolve, runsRead } = createQuantities(experiment);
+  // A column that compares runs, such as a speedup, is no position within one of them.
+  const namesOfFigure = ({ expr }: Figure): ReadonlySet<string> =>
+    runsRead(resolve(expr)) === 'several' ? namesIn(expr) : namesRead([expr], [...columns, ...computed]);
   const namesOf = (some: readonly Figure[]) =>
     new Set(
       some
-        .flatMap(({ expr }) => [...namesIn(expr)])
+        .flatMap((figure) => [...namesOfFigure(figure)])
         .filter((name) => !taken.has(name))
         .map(withoutRaw),
     );
@@ -64,19 +70,22 @@ export function withStoredCurves(chart: Chart, experiment: Experiment, { finishe
   const curves = finished.flatMap((run) => run?.trace ?? run?.course ?? []);
   const hasCurve = (name: string): boolean => curves.some((curve) => samplesIn(curve, name));
   if (curves.length > 0 && !ofY.some(hasCurve)) return plain;
+  const isConstant = createConstancyTest(experiment);
   const isLacking = ({ name }: { readonly name: string }): boolean =>
-    read.has(name) && !experiment.watches.some((watch) => watch.name === name) && !hasCurve(name);
+    read.has(name) && !isConstant({}, name) && !hasCurve(name);
   return visibleMetrics(experiment).some(isLacking) ? plain : chart;
+}
+
+export function isOverSteps(chart: Chart, experiment: Experiment): boolean {
+  const figures = Object.entries(chart.args).flatMap(([name, arg]) =>
+    arg.is === 'figure' ? [[name, arg.figure]] : [],
+  );
+  return sampledOver(Object.fromEntries(figures), experiment, chart) === 'steps';
 }
 
 /** Whether a chart draws curves, which all runs then have to keep. */
 export const hasChartOverSteps = (experiment: Experiment): boolean =>
-  experiment.charts.some((chart) => {
-    const figures = Object.entries(chart.args).flatMap(([name, arg]) =>
-      arg.is === 'figure' ? [[name, arg.figure]] : [],
-    );
-    return sampledOver(Object.fromEntries(figures), experiment, chart) === 'steps';
-  });
+  experiment.charts.some((chart) => isOverSteps(chart, experiment));
 
 /** The samples of one group, in order. `pointsRead` receives the points whose runs they show. */
 export function samplesOf(

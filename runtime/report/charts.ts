@@ -28,6 +28,7 @@ import { networksIn, noteOnBisection, withNetworkColumns } from './chart-network
 import { type SampledOver, sampledOver, samplesOf, withStoredCurves } from './chart-samples.ts';
 import type { CurveFacts } from './curve-samples.ts';
 import { withCurveSummaries } from './curve-summaries.ts';
+import { noteOnCallsWithoutCurve } from './curves-of-calls.ts';
 import { withNote } from './empty-note.ts';
 import { figureCaption } from './figure-caption.ts';
 import { incompleteRuns } from './incomplete-runs.ts';
@@ -75,7 +76,7 @@ export function createChart(chart: Chart, place: number, results: Results, exper
       : modelOf(chart, kind, results, dataOf);
   const ofRuns = model.incomplete ?? incompleteRuns(pointsRead, results, model)?.incomplete;
   const ofBounds = noteOnBisection(chart, results, experiment);
-  const incomplete = [ofRuns, ofBounds].filter(Boolean).join(' ');
+  const incomplete = [ofRuns, ofBounds, noteOnCallsWithoutCurve(chart, results, experiment)].filter(Boolean).join(' ');
   const caption =
     typeof values.caption === 'string'
       ? values.caption

@@ -8,6 +8,7 @@ import { type Course, rangeNames } from '../api/training.ts';
 import { PLACE } from './chart-groups.ts';
 import { type Asked, STEP, sampleAt } from './point-samples.ts';
 import type { FigureOf, Results } from './results.ts';
+import { createConstancyTest } from './statistics/constant-metrics.ts';
 import { type CurveGrid, curveGrid } from './statistics/curve-grid.ts';
 import {
   curveOf,
@@ -79,7 +80,7 @@ export function curveSamples(
   const samples = grid.positions.map((position, k): Sample => {
     current = k;
     const sample = sampleAt(point, withoutX, results, estimator);
-    const spread = sample.spread ?? rangesOfWorkers(asked, (name) => metricOf(runs[0], name));
+    const spread = sample.spread ?? rangesOfWorkers(asked, results, (name) => metricOf(runs[0], name));
     return { ...sample, ...(seeds && { values: { ...sample.values, [PLACE]: position } }), ...(spread && { spread }) };
   });
 
@@ -121,16 +122,16 @@ function asTraced(curve: PlacedCurve, { trace }: SummaryRecord): PlacedCurve {
   return { ...curve, steps, positions: curve.positions === curve.steps ? steps : curve.positions.slice(0, -1) };
 }
 
-function createCurveReader(results: Results, { watches }: Experiment) {
+function createCurveReader(results: Results, experiment: Experiment) {
+  const isConstant = createConstancyTest(experiment);
   const placedRuns = new Map<SummaryRecord, PlacedCurve | undefined>();
 
-  /** Metrics that a trace lacks, such as closed-form bounds, are constant. Other curves also lack metrics that change. */
   function read(run: SummaryRecord, name: string, pick: (samples: Samples) => number | null): number | null {
     const metric = withoutRaw(name);
     const curve = curveOf(run);
     const samples = curve && samplesIn(curve, metric);
     if (samples) return pick(samples);
-    return run.trace || watches.some((watch) => watch.name === metric) ? (run.metrics[metric] ?? null) : null;
+    return isConstant(run, metric) ? (run.metrics[metric] ?? null) : null;
   }
 
   function atStep(run: SummaryRecord, metric: string, step: number): number | null {
@@ -174,12 +175,13 @@ function createCurveReader(results: Results, { watches }: Experiment) {
 /** For figures that are metrics of bodies in which the workers differ. */
 function rangesOfWorkers(
   { figures, spread }: Asked,
+  { quantities }: Results,
   read: (metric: string) => number | null | undefined,
 ): Sample['spread'] {
   const ranges = spread.flatMap((param) => {
-    const { expr } = figures[param];
-    const [min, max] = expr.op === 'name' ? rangeNames(expr.name).map(read) : [];
-    const mean = expr.op === 'name' && typeof min === 'number' && read(expr.name);
+    const metric = quantities.metricOf(figures[param].expr);
+    const [min, max] = metric ? rangeNames(metric).map(read) : [];
+    const mean = metric && typeof min === 'number' && read(metric);
     if (typeof mean !== 'number' || typeof min !== 'number' || typeof max !== 'number') return [];
     return [[param, { mean, min, max, std: 0, ci95: 0, isOfWorkers: true }] as const];
   });

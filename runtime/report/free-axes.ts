@@ -2,41 +2,23 @@
 import type { Expr } from '../api/expr.ts';
 import type { Column } from '../api/plan.ts';
 import type { ExperimentGrid } from '../base/expr/grid.ts';
-import { partsOf } from '../base/expr/walk.ts';
+import { normalForm } from '../base/expr/normal-form.ts';
+import { forEachPart } from '../base/expr/walk.ts';
 
 /** Metrics depend on all axes, columns on what they read. In grid order. */
 export function freeAxes(expr: Expr, grid: ExperimentGrid, columns: readonly Column[]): ReadonlySet<string> {
   const all = grid.axes.map((axis) => axis.name);
-  const columnOf = new Map(columns.map((column) => [column.name, column.expr]));
-
-  /** Names that a list declares. */
-  const bound = new Set<string>();
-  const ofName = (name: string): readonly string[] => {
-    if (bound.has(name)) return [];
-    if (all.includes(name)) return [name];
-    const column = columnOf.get(name);
-    return column ? of(column) : all;
+  /** `variables` are declared by the comprehensions around the expression. */
+  const of = (e: Expr, variables: readonly string[]): readonly string[] => {
+    if (e.op === 'name') return variables.includes(e.name) ? [] : all.includes(e.name) ? [e.name] : all;
+    const ofParts: (readonly string[])[] = [];
+    forEachPart(e, (part, bound) => ofParts.push(of(part, [...variables, ...bound])));
+    const selected = e.op === 'at' ? Object.keys(e.axes) : e.op === 'fold' && e.over !== null ? [e.over] : [];
+    const fixed = selected.flatMap((axis) => fixedBy(axis, grid));
+    const [ofTarget = [], ...ofOthers] = ofParts;
+    return [...ofTarget.filter((axis) => !fixed.includes(axis)), ...ofOthers.flat()];
   };
-  const of = (e: Expr): readonly string[] => {
-    switch (e.op) {
-      case 'name':
-        return ofName(e.name);
-      case 'at': {
-        const fixed = new Set(Object.keys(e.axes).flatMap((axis) => fixedBy(axis, grid)));
-        return [...of(e.target).filter((axis) => !fixed.has(axis)), ...Object.values(e.axes).flatMap(of)];
-      }
-      case 'fold': {
-        const folded = new Set(e.over === null ? [] : fixedBy(e.over, grid));
-        return [...of(e.target).filter((axis) => !folded.has(axis)), ...e.args.flatMap(of)];
-      }
-      case 'comprehension':
-        for (const { name } of e.bindings) bound.add(name);
-        return partsOf(e).flatMap(of);
-      default:
-        return partsOf(e).flatMap(of);
-    }
-  };
-  const found = new Set(of(expr));
+  const found = new Set(of(normalForm(expr, columns), []));
   return new Set(all.filter((axis) => found.has(axis)));
 }
 

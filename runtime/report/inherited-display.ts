@@ -4,6 +4,7 @@ import type { Expr } from '../api/expr.ts';
 import type { Experiment, Figure } from '../api/plan.ts';
 import { asCurveValue } from '../base/expr/curve-value.ts';
 import { FOLDS } from '../base/expr/folds.ts';
+import { normalForm } from '../base/expr/normal-form.ts';
 
 const keepsUnit = (fold: string): boolean => FOLDS.some(({ name, gives }) => name === fold && gives === 'same');
 
@@ -18,7 +19,7 @@ export function statedDisplayOf(label: string, experiment: Experiment): Display 
     visited.add(name);
     const watch = watches.find((one) => one.name === name && (one.fold ? keepsUnit(one.fold) : one.at));
     const expr = columns.find((column) => column.name === name)?.expr ?? watch?.condition;
-    return traits?.[name]?.display ?? (expr && ofExpr(expr));
+    return traits?.[name]?.display ?? (expr && ofExpr(normalForm(expr)));
   }
 
   function ofExpr(expr: Expr): Display | undefined {
@@ -30,7 +31,7 @@ export function statedDisplayOf(label: string, experiment: Experiment): Display 
   }
 
   const figure = figuresOf(experiment).find((one) => one.label === label);
-  return ofName(label) ?? (figure && ofExpr(figure.expr));
+  return ofName(label) ?? (figure && ofExpr(normalForm(figure.expr)));
 }
 
 const figuresOf = ({ charts }: Experiment): readonly Figure[] =>

@@ -3,6 +3,7 @@
 import type { Expr } from '../api/expr.ts';
 import type { Experiment } from '../api/plan.ts';
 import type { SummaryRecord } from '../api/run.ts';
+import { normalForm } from '../base/expr/normal-form.ts';
 import type { PointScope } from '../base/expr/point-scope.ts';
 import { formatQuantity } from '../base/units/format.ts';
 import { assess } from './assess.ts';
@@ -18,7 +19,7 @@ export function notReached(
   const after = `after ${(steps ?? 0).toLocaleString('en')} steps`;
   if (record.isStopped) return `not reached: the search has stopped the run ${after}`;
   if (diverged) return `not reached: the run diverged ${after}`;
-  const found = assess(condition, scope, columns);
+  const found = assess(normalForm(condition), scope, columns);
   if (!found.known || found.measured === null) return `not reached ${after}`;
   const figure = formatQuantity(found.measured, found.unit);
   // Neighbours have no mean iterate, so that its loss can be low enough while that of no worker is.

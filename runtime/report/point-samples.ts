@@ -46,14 +46,16 @@ export function sampleAt(point: number, asked: Asked, results: Results, estimato
 }
 
 /** The ranges of figures that are metrics of a plan, such as `days`, if it is compared at the same loss. */
-function rangesAt(point: number, { figures, spread }: Asked, { finished, nRepeats }: Results): Sample['spread'] {
+function rangesAt(
+  point: number,
+  { figures, spread }: Asked,
+  { finished, nRepeats, quantities }: Results,
+): Sample['spread'] {
   const run = finished[point * nRepeats];
   if (run?.type !== 'summary' || !isRanged(run.metrics)) return undefined;
   const ranges = spread.flatMap((param) => {
-    const { expr } = figures[param];
-    const [mean, min, max] = ['', 'Low', 'High'].map((end) =>
-      expr.op === 'name' ? run.metrics[expr.name + end] : null,
-    );
+    const metric = quantities.metricOf(figures[param].expr);
+    const [mean, min, max] = ['', 'Low', 'High'].map((end) => (metric ? run.metrics[metric + end] : null));
     if (typeof mean !== 'number' || typeof min !== 'number' || typeof max !== 'number') return [];
     return [[param, { mean, min, max, std: 0, ci95: 0, isOfLaw: true }] as const];
   });

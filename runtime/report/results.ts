@@ -146,11 +146,9 @@ export function collectResults(experiment: Experiment, records: readonly RunReco
           .filter(hasEnded)
           .map(outcomeOf)
       : [];
-  const quantities = createQuantities(experiment, (name) =>
-    finished.every(
-      (run) =>
-        run?.type !== 'summary' ||
-        !(Number(valueOrMissing({ op: 'name', name }, rawScopeAt(run.point, run.repeat))) < 0),
+  const quantities = createQuantities(experiment, (expr) =>
+    finished.flatMap((run) =>
+      run?.type === 'summary' ? Number(valueOrMissing(expr, rawScopeAt(run.point, run.repeat))) : [],
     ),
   );
   const lacksCost = (record: SummaryRecord, metric: string): boolean =>

@@ -6,9 +6,9 @@ import type { Experiment } from '../api/plan.ts';
 import { type Cell, OUTCOME, type ReportColumn } from '../api/report.ts';
 import { toAxisValue } from '../base/expr/axis-values.ts';
 import { EvaluationError, evaluate, type Scope } from '../base/expr/evaluate.ts';
+import { readsOtherRuns } from '../base/expr/walk.ts';
 import type { Results } from './results.ts';
 import { isIncomplete } from './statistics/outcomes.ts';
-import { readsOtherRuns } from './statistics/quantities.ts';
 import { createSeedColumns } from './statistics/seed-columns.ts';
 import { shownMetrics, takenNames } from './visible-metrics.ts';
 

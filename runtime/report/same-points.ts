@@ -27,6 +27,7 @@ function pointsOf(experiment: Experiment): string {
     axes,
     search,
     experiment.network,
+    experiment.computed,
   ];
   const used = new Set<string>();
   // A `let` line that reads only axes can be part of the run, also through another one.

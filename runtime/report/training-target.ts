@@ -3,6 +3,7 @@
 import type { Expr } from '../api/expr.ts';
 import { stopConditionOf } from '../api/operations.ts';
 import type { Experiment } from '../api/plan.ts';
+import { normalForm } from '../base/expr/normal-form.ts';
 import { namesIn } from '../base/expr/walk.ts';
 import { isGame } from '../bodies/methods/problems/players.ts';
 import { bodiesIn } from '../bodies/watch/measures-in.ts';
@@ -30,7 +31,7 @@ const BUDGETS: readonly string[] = [...PROGRESS_METRICS, 'steps', 'cost'];
 export function targetOf(experiment: Experiment): Target {
   const metrics = visibleMetrics(experiment);
   const condition = stopConditionOf(experiment.run);
-  const compared = condition ? comparisonOf(condition) : [];
+  const compared = condition ? comparisonOf(normalForm(condition)) : [];
   for (const { name, best, limit } of compared) {
     const unit = metrics.find((metric) => metric.name === name)?.unit;
     const isFixed = !metrics.some((metric) => namesIn(limit).has(metric.name));

@@ -1,12 +1,16 @@
 /** Lists in bodies, constants and columns: ranges, comprehensions and items. */
 
+import { AstUtils } from 'langium';
 import type { Expr } from '../../../runtime/api/expr.ts';
+import { primed } from '../../../runtime/base/expr/substitute.ts';
 import * as ast from '../../generated/ast.ts';
 import { BROKEN, type Context, constantOf, type Elaborated, sourceText } from '../context.ts';
+import { axesOf } from '../expectation.ts';
 import { replaceBy, simpleError, warning } from '../issues.ts';
 import { withoutAxis } from '../lines/figure-at-point.ts';
 import { asList } from '../methods/conversions.ts';
 import { resolveName } from '../names/resolve.ts';
+import { metricsAt } from '../operations/metrics-of.ts';
 import { BOOLEAN, describeType, fits, NUMBERS, PURE_NUMBER, type Type, UNKNOWN } from '../types.ts';
 import { elaborate, elaborateAs, elaborateInPlace, isDefined, literal } from '../values/elaborate-expression.ts';
 import type { Local } from './body-locals.ts';
@@ -24,7 +28,7 @@ export function elaborateIteration(node: ast.Iteration, context: Context): Bindi
   names.forEach((name, i) => {
     declareLocal(name, types?.[i] ?? UNKNOWN, context);
   });
-  const name = nameOf(node);
+  const name = nameOf(node, context);
   return types && found.expr && name !== undefined ? { name, values: found.expr } : undefined;
 }
 
@@ -38,15 +42,29 @@ function typesInTuple({ names }: ast.Iteration, item: Type, context: Context): r
 }
 
 /** The name of the items in a run. That of a tuple, `(a, b)`, is the name of no variable. */
-function nameOf({ names }: ast.Iteration): string | undefined {
-  return names.length > 1 ? `(${names.map(({ name }) => name).join(', ')})` : names[0]?.name;
+function nameOf({ names }: ast.Iteration, context: Context): string | undefined {
+  return names.length > 1 ? `(${names.map(({ name }) => name).join(', ')})` : names[0] && nameInPlan(names[0], context);
+}
+
+const RESULT_LINES = [ast.isLetDeclaration, ast.isChart, ast.isExpect, ast.isGoal] as const;
+
+/** A loop variable hides an axis, a column or a metric only in the text. Columns and tables in its loop still read them. */
+function nameInPlan(variable: ast.Binding, { catalog }: Context): string {
+  const { name } = variable;
+  const experiment = AstUtils.getContainerOfType(variable, ast.isExperiment);
+  if (!experiment) return name;
+  const readsResults = AstUtils.hasContainerOfType(variable, (line) => RESULT_LINES.some((is) => is(line)));
+  const metrics = readsResults ? metricsAt(variable, catalog) : [];
+  const hidden = [...axesOf(experiment), ...experiment.statements.filter(ast.isLetDeclaration), ...metrics];
+  return hidden.some((one) => one.name === name) ? primed(name) : name;
 }
 
 /** The value of a local name; one of several loop variables is an item of a tuple. */
-export function valueOfLocal(local: Local): Expr {
+export function valueOfLocal(local: Local, context: Context): Expr {
   const { name, $container: parent } = local;
-  if (!ast.isIteration(parent) || parent.names.length < 2) return { op: 'name', name };
-  const target: Expr = { op: 'name', name: nameOf(parent) ?? name };
+  if (!ast.isIteration(parent)) return { op: 'name', name };
+  const target: Expr = { op: 'name', name: nameOf(parent, context) ?? name };
+  if (parent.names.length < 2) return target;
   return { op: 'index', target, indices: [literal(parent.names.findIndex((one) => one.name === name))] };
 }
 

@@ -19,6 +19,7 @@ import { budgetOf } from '../../../runtime/api/plan.ts';
 import type { ProblemFacts } from '../../../runtime/api/problem.ts';
 import type { TeamFacts } from '../../../runtime/api/team.ts';
 import { evaluate, type Scope } from '../../../runtime/base/expr/evaluate.ts';
+import { normalForm } from '../../../runtime/base/expr/normal-form.ts';
 import { historyStride } from '../../../runtime/training/methods/history-stride.ts';
 import { createContentCache } from '../values/content-cache.ts';
 import { keyOf } from '../values/key-of.ts';
@@ -93,7 +94,8 @@ export function trainingSeconds(
   const stepsPerUnit = ofEpochs ? stepsPerEpoch(facts, team) : 1;
   if (stepsPerUnit === undefined) return undefined;
   const most = Math.ceil(stepsPerUnit * Number(evaluate(limit, scope)));
-  const expected = stop.form === 'until' ? expectedSteps(stop.condition, run, ofOptimizer, scope, catalog) : undefined;
+  const expected =
+    stop.form === 'until' ? expectedSteps(normalForm(stop.condition), run, ofOptimizer, scope, catalog) : undefined;
   const nSteps = Math.min(most, expected ?? most);
   const parts = [run.problem, run.optimizer, run.workers].map(
     (kind) => kind && (evaluateShared(kind, scope) as KindValue),

@@ -8,8 +8,8 @@ import { type AstNode, AstUtils } from 'langium';
 import type { Expr } from '../../../runtime/api/expr.ts';
 import type { Finding } from '../../../runtime/api/issue.ts';
 import { spellNumber } from '../../../runtime/api/limits.ts';
-import { CURVE_VALUE } from '../../../runtime/base/expr/curve-value.ts';
-import { namesIn, partsOf } from '../../../runtime/base/expr/walk.ts';
+import { normalForm } from '../../../runtime/base/expr/normal-form.ts';
+import { mapParts, namesIn, partsOf } from '../../../runtime/base/expr/walk.ts';
 import * as ast from '../../generated/ast.ts';
 import { localsAround } from '../bodies/body-locals.ts';
 import { valueOfLocal } from '../bodies/elaborate-lists.ts';
@@ -21,28 +21,27 @@ import { unitOfType } from '../types.ts';
 import { canonicalText } from '../values/canonical-text.ts';
 import { elaborate, literal } from '../values/elaborate-expression.ts';
 import { NEEDS, needsOf } from './needs.ts';
-import { CHECK_BUDGET, tabulate, withColumns } from './tabulate.ts';
+import { CHECK_BUDGET, needsResults, tabulate, withColumns } from './tabulate.ts';
 
 /** Expressions that have exceeded the budget of the checker. The expressions around them are not tried again. */
 const slow = new WeakSet<Expr>();
 
 export function precomputed(node: ast.Expression, found: Elaborated, context: Context): Elaborated {
   const { expr } = found;
-  if (!expr || needsOf(expr) === NEEDS.nothing || !isOutsideOfBodies(node) || readsLoopVariable(expr, node))
+  if (!expr || needsOf(expr) === NEEDS.nothing || !isOutsideOfBodies(node) || readsLoopVariable(expr, node, context))
     return found;
-  const outcome = partsOf(expr).some((part) => slow.has(part))
-    ? 'slow'
-    : readsOtherRuns(expr)
-      ? 'unknown'
-      : tabulate(expr, node, context);
+  const outcome = partsOf(expr).some((part) => slow.has(part)) ? 'slow' : tabulate(expr, node, context);
   if (typeof outcome === 'object' && 'op' in outcome) return { ...found, expr: outcome };
   if (typeof outcome === 'object') return afterFailure(node, { ...found, expr }, outcome, context);
   if (outcome === 'unknown' && needsOf(expr) < NEEDS.catalog) return found;
   if (outcome === 'slow') slow.add(expr);
-  const metric = asMetric(node, { ...found, expr }, context);
-  if (metric) return metric;
   // The expression around a list can still be a number.
   if (expressionAround(node) && found.type.is === 'list') return found;
+  // Records have the value of the call, even if reports do not need it.
+  const metric = asMetric(node, { ...found, expr }, context);
+  const formula = outcome === 'unknown' && withoutCatalog(expr, node, context);
+  if (formula) return { ...found, expr: formula };
+  if (metric) return metric;
   const issue =
     outcome === 'slow'
       ? simpleError(
@@ -94,11 +93,11 @@ function expressionAround({ $container: parent }: AstNode): ast.Expression | und
 }
 
 /** The variable of a comprehension has no value before the whole comprehension is evaluated. */
-function readsLoopVariable(expr: Expr, node: ast.Expression): boolean {
+export function readsLoopVariable(expr: Expr, node: ast.Expression, context: Context): boolean {
   const variables = localsAround(node).filter(ast.isBinding);
   if (variables.length === 0) return false;
   const names = namesIn(expr);
-  return variables.some((variable) => [...namesIn(valueOfLocal(variable))].some((name) => names.has(name)));
+  return variables.some((variable) => [...namesIn(valueOfLocal(variable, context))].some((name) => names.has(name)));
 }
 
 const isInBranch = (node: AstNode): boolean => AstUtils.hasContainerOfType(node, isBranch);
@@ -110,11 +109,21 @@ function isBranch({ $container: parent, $containerProperty: property }: AstNode)
   return ast.isLogical(parent) && property === 'right';
 }
 
-const readsOtherRuns = (expr: Expr): boolean =>
-  expr.op === 'at' ||
-  expr.op === 'fold' ||
-  (expr.op === 'call' && expr.fn === CURVE_VALUE) ||
-  partsOf(expr).some(readsOtherRuns);
+/**
+ * `loss / length(ranks(g))` needs the catalog only for a part that is known before the run. With a table for that part,
+ * reports evaluate it like any other expression. `undefined` if the catalog is needed for results.
+ */
+export function withoutCatalog(expr: Expr, node: ast.Expression, context: Context): Expr | undefined {
+  function withTables(part: Expr): Expr {
+    if (needsOf(part) < NEEDS.catalog) return part;
+    const table = tabulate(part, node, context);
+    if (table === 'unknown') return mapParts(part, withTables);
+    return typeof table === 'object' && 'op' in table ? table : part;
+  }
+  if (needsOf(expr) < NEEDS.catalog) return expr;
+  const formula = withTables(normalForm(expr));
+  return needsOf(formula) < NEEDS.catalog ? formula : undefined;
+}
 
 /** A number or a condition of a column, a chart or a claim, which each run then computes. */
 function asMetric(
@@ -124,7 +133,7 @@ function asMetric(
 ): Elaborated | undefined {
   if (context.phase !== 'result' || !context.computed || (type.is !== 'number' && type.is !== 'boolean'))
     return undefined;
-  if (readsOtherRuns(withColumns(expr, node, context))) return undefined;
+  if (needsResults(withColumns(expr, node, context))) return undefined;
   const name = canonicalText(node);
   const earlier = context.computed.get(name);
   const isRequired = earlier !== undefined && !earlier.isOptional;

@@ -1,13 +1,15 @@
 /** Evaluates an expression in the checker, for each combination of the axes that it reads. */
 
-import { AstUtils } from 'langium';
+import { type AstNode, AstUtils } from 'langium';
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import type { Expr, Value } from '../../../runtime/api/expr.ts';
 import type { Finding } from '../../../runtime/api/issue.ts';
 import { createInterpreter } from '../../../runtime/base/compiler/interpreter.ts';
+import { CURVE_VALUE } from '../../../runtime/base/expr/curve-value.ts';
 import { isKindValue } from '../../../runtime/base/expr/evaluate.ts';
 import { exprOfValue } from '../../../runtime/base/expr/expr-of-value.ts';
-import { namesIn, substituted } from '../../../runtime/base/expr/walk.ts';
+import { substitute } from '../../../runtime/base/expr/substitute.ts';
+import { findCall, namesIn, readsOtherRuns } from '../../../runtime/base/expr/walk.ts';
 import { groupBy } from '../../../runtime/base/group-by.ts';
 import { computeValue } from '../../../runtime/bodies/compute-value.ts';
 import { asFinding } from '../../../runtime/bodies/finding.ts';
@@ -54,6 +56,7 @@ const slowTables = createContentCache<SlowTable>();
 
 export function tabulate(written: Expr, node: ast.Expression, context: Context): Tabulated {
   const expr = withColumns(written, node, context);
+  if (needsResults(expr)) return 'unknown';
   const names = [...namesIn(expr)];
   const rows = rowsOf(names, node, context);
   if (!rows) return 'unknown';
@@ -73,6 +76,10 @@ export function tabulate(written: Expr, node: ast.Expression, context: Context):
   return result;
 }
 
+/** Whether an expression reads other runs or stored curves, which only reports have. */
+export const needsResults = (expr: Expr): boolean =>
+  readsOtherRuns(expr) || findCall(expr, ({ fn }) => fn === CURVE_VALUE) !== undefined;
+
 /** A result with a body is not stored, because a body is traced back to its text by identity. */
 export function storeResult(table: SlowTable, result: Tabulated): void {
   if (typeof result !== 'object' || bodiesIn(result).size === 0) table.result = result;
@@ -85,16 +92,15 @@ export function computeTable(input: TableInput, catalog: Catalog, budget: number
 }
 
 /** The expression with the columns that it reads written out. */
-export function withColumns(expr: Expr, node: ast.Expression, context: Context): Expr {
-  const names = namesIn(expr);
+export function withColumns(expr: Expr, node: AstNode, context: Context): Expr {
   const lines = AstUtils.getContainerOfType(node, ast.isExperiment)?.statements ?? [];
-  const columns = lines.filter(ast.isLetDeclaration).flatMap((column) => {
-    const found = names.has(column.name) && context.declarations.get(column);
-    return found && found !== 'open' && found.expr
-      ? [[column.name, withColumns(found.expr, node, context)] as const]
-      : [];
+  const columns = lines.filter(ast.isLetDeclaration);
+  if (columns.length === 0) return expr;
+  return substitute(expr, (name) => {
+    const column = columns.find((one) => one.name === name);
+    const found = column && context.declarations.get(column);
+    return found && found !== 'open' && found.expr ? withColumns(found.expr, node, context) : undefined;
   });
-  return substituted(expr, Object.fromEntries(columns));
 }
 
 /** The combinations of the values of these axes; `undefined` if a name is not such an axis, or if there are too many. */

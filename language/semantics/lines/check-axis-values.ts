@@ -4,6 +4,7 @@ import type { Expr } from '../../../runtime/api/expr.ts';
 import { expressionsOf } from '../../../runtime/api/operations.ts';
 import type { Claim, Column, Experiment } from '../../../runtime/api/plan.ts';
 import { checkOperations, hasRestrictions } from '../../../runtime/base/expr/check-arguments.ts';
+import { readsOtherRuns } from '../../../runtime/base/expr/walk.ts';
 import * as ast from '../../generated/ast.ts';
 import { nodesIn } from '../../syntax/walk-tree.ts';
 import { namesRead } from '../check-experiment.ts';
@@ -13,7 +14,6 @@ import { code, replaceBy, warning } from '../issues.ts';
 import { checkEvaluation } from '../operations/check-evaluation.ts';
 import { reportFindings } from '../operations/findings-at-points.ts';
 import { picksOf, type Varied, valueAt } from '../values/picks.ts';
-import { readsOtherPoints } from './check-claims.ts';
 import type { ElaboratedChart } from './elaborate-chart.ts';
 
 interface Lines {
@@ -43,7 +43,7 @@ export function checkAxisValues(lines: Lines, context: Context): void {
   // Other columns may have gaps.
   const inRun = namesRead(expressionsOf(run), columns);
   for (const [i, { name, value }] of operation.$container.statements.filter(ast.isLetDeclaration).entries()) {
-    if (inRun.has(name) || readsOtherPoints(columns[i].expr)) check(value, columns[i].expr);
+    if (inRun.has(name) || readsOtherRuns(columns[i].expr)) check(value, columns[i].expr);
   }
   for (const { node, claim } of claims) if (claim) check(node.condition, claim.condition, claim.where);
   for (const { node, chart } of charts) {

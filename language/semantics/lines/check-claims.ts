@@ -4,7 +4,8 @@
  */
 import type { Expr } from '../../../runtime/api/expr.ts';
 import type { Claim, Column } from '../../../runtime/api/plan.ts';
-import { partsOf } from '../../../runtime/base/expr/walk.ts';
+import { createNormalizer } from '../../../runtime/base/expr/normal-form.ts';
+import { namesIn, readsOtherRuns } from '../../../runtime/base/expr/walk.ts';
 import type * as ast from '../../generated/ast.ts';
 import { namesRead } from '../check-experiment.ts';
 import { type Context, constantOf, type SpottedIssue, sourceText } from '../context.ts';
@@ -18,9 +19,10 @@ export function checkClaims(
   context: Context,
 ): void {
   const axes = new Set(varied.flatMap(({ group }) => group.axes.map(({ name }) => name)));
+  const normalize = createNormalizer(columns);
   for (const { node, claim } of claims) {
-    if (claim && isOfAllDigits(claim.condition, axes, columns)) context.report(needsTolerance(node.condition));
-    if (!claim?.where || !node.where || isMet(claim.where, axes, varied, columns)) continue;
+    if (claim && isOfAllDigits(normalize(claim.condition), axes)) context.report(needsTolerance(node.condition));
+    if (!claim?.where || !node.where || isMet(normalize(claim.where), axes, varied, columns)) continue;
     const message = 'no point of the sweep satisfies the `where` condition, so the claim always fails';
     const hint = 'change it, or add the missing values to their axis';
     context.report({ ...warning('expect/vacuous', message, hint), spot: { node: node.where } });
@@ -31,24 +33,15 @@ export function checkClaims(
  * Whether a simulated figure with a unit is compared with a calculated one, which differs from it in the last digits. A
  * constant such as `1 s` can be exact.
  */
-function isOfAllDigits(condition: Expr, axes: ReadonlySet<string>, columns: readonly Column[]): boolean {
+function isOfAllDigits(condition: Expr, axes: ReadonlySet<string>): boolean {
   if (condition.op !== 'binary' || condition.operator !== '==' || !condition.unit) return false;
   const sides = [condition.left, condition.right];
-  const read = sides.map((side) => [...namesRead([side], columns)]);
-  const isMetric = (name: string) => !axes.has(name) && !columns.some((column) => column.name === name);
-  return (
-    read.every((names) => names.length > 0) &&
-    read.flat().some(isMetric) &&
-    sides.some((side) => isCalculated(side, columns))
-  );
+  const read = sides.map((side) => [...namesIn(side)]);
+  const isMetric = (name: string) => !axes.has(name);
+  return read.every((names) => names.length > 0) && read.flat().some(isMetric) && sides.some(isCalculated);
 }
 
-function isCalculated(expr: Expr, columns: readonly Column[]): boolean {
-  if (expr.op === 'at') return isCalculated(expr.target, columns);
-  const column = expr.op === 'name' ? columns.find(({ name }) => name === expr.name) : undefined;
-  if (column) return isCalculated(column.expr, columns);
-  return expr.op === 'binary';
-}
+const isCalculated = (expr: Expr): boolean => (expr.op === 'at' ? isCalculated(expr.target) : expr.op === 'binary');
 
 function needsTolerance(node: ast.Expression): SpottedIssue {
   const text = `${sourceText(node)} within 1%`;
@@ -59,11 +52,9 @@ function needsTolerance(node: ast.Expression): SpottedIssue {
 
 /** Also `true` where only a run can tell. */
 function isMet(where: Expr, axes: ReadonlySet<string>, varied: readonly Varied[], columns: readonly Column[]): boolean {
-  const known = conjunctsOf(where).filter((part) => {
-    const read = [...namesRead([part], columns)];
-    const isOfColumns = (name: string) => columns.some((column) => column.name === name);
-    return !needsRuns(part, columns) && read.every((name) => axes.has(name) || isOfColumns(name));
-  });
+  const known = conjunctsOf(where).filter(
+    (part) => !readsOtherRuns(part) && [...namesIn(part)].every((name) => axes.has(name)),
+  );
   if (known.length === 0) return true;
   const names = namesRead(known, columns);
   if (combinations(varied, names) > MOST_PICKS) return true;
@@ -77,13 +68,3 @@ function conjunctsOf(expr: Expr): readonly Expr[] {
   if (expr.op !== 'binary' || expr.operator !== 'and') return [expr];
   return [...conjunctsOf(expr.left), ...conjunctsOf(expr.right)];
 }
-
-/** Whether an expression reads other points, which have no value before the run. */
-function needsRuns(expr: Expr, columns: readonly Column[]): boolean {
-  const read = namesRead([expr], columns);
-  const exprs = [expr, ...columns.filter(({ name }) => read.has(name)).map((column) => column.expr)];
-  return exprs.some(readsOtherPoints);
-}
-
-export const readsOtherPoints = (expr: Expr): boolean =>
-  expr.op === 'at' || expr.op === 'fold' || partsOf(expr).some(readsOtherPoints);

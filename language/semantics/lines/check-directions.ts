@@ -1,12 +1,17 @@
 /** Warns where only the name of a metric decides whether `min` or `max` over an axis skips diverged points. */
 import type { MetricTraits } from '../../../runtime/api/plan.ts';
-import { directionByName } from '../../../runtime/report/statistics/direction-by-name.ts';
+import { normalForm } from '../../../runtime/base/expr/normal-form.ts';
+import { namesIn } from '../../../runtime/base/expr/walk.ts';
+import { directionByName, foldedName } from '../../../runtime/report/statistics/direction-by-name.ts';
 import * as ast from '../../generated/ast.ts';
 import { nodesIn } from '../../syntax/walk-tree.ts';
+import { isItem } from '../bodies/items.ts';
 import { type Context, sourceText } from '../context.ts';
 import { findAxis } from '../expectation.ts';
+import { withColumns } from '../functions/tabulate.ts';
 import { code, replaceSafelyBy, warning } from '../issues.ts';
-import { resolveName } from '../names/resolve.ts';
+import { metricNamed } from '../operations/metrics-of.ts';
+import { elaborate } from '../values/elaborate-expression.ts';
 import { foldOfCall } from '../values/elaborate-fold.ts';
 
 export function checkDirections(
@@ -19,13 +24,15 @@ export function checkDirections(
     const over = fold && call.args.find(({ name }) => name === 'over');
     if (!over || !findAxis(call, sourceText(over.value))) continue;
     const node = foldedValue(call);
-    if (!ast.isNameReference(node)) continue;
-    const meaning = resolveName(node, context.catalog);
-    if (meaning?.is !== 'metric' || traits[meaning.metric.name]?.better) continue;
-    const better = directionByName(fold, meaning.metric.name);
+    const { expr } = elaborate(node, { ...context, phase: 'result', report: () => {} });
+    // A goal can state the direction of a column.
+    if (!node || !expr || [...namesIn(expr)].some((name) => traits[name]?.better)) continue;
+    const metric = foldedName(fold, normalForm(withColumns(expr, node, context)));
+    if (!metric || !metricNamed(node, metric, context.catalog) || traits[metric]?.better) continue;
+    const better = directionByName(fold, metric);
     if (!better) continue;
     const stated = `${better}IsBetter(${sourceText(node)})`;
-    const message = `${code(fold)} skips diverged points only because the name ${code(meaning.metric.name)} suggests that ${better} is better`;
+    const message = `${code(fold)} skips diverged points only because the name ${code(metric)} suggests that ${better} is better`;
     const issue = warning('metric/direction-by-name', message, `state the direction with ${code(stated)}`);
     context.report({ ...issue, fixes: [replaceSafelyBy(stated)], spot: { node } });
   }
@@ -34,7 +41,7 @@ export function checkDirections(
 /** The argument of a fold, without the selections of points and the means around it. */
 function foldedValue(call: ast.Call): ast.Expression | undefined {
   let value: ast.Expression | undefined = call.args.find(({ name }) => name !== 'over')?.value;
-  while (ast.isIndex(value) || (ast.isGroup(value) && value.items.length === 1))
+  while ((ast.isIndex(value) && !isItem(value)) || (ast.isGroup(value) && value.items.length === 1))
     value = ast.isIndex(value) ? value.target : value.items[0];
   return ast.isCall(value) && foldOfCall(value)?.name === 'mean' ? foldedValue(value) : value;
 }

@@ -2,6 +2,7 @@
 import type { Expr } from '../../../runtime/api/expr.ts';
 import type { Claim, Column } from '../../../runtime/api/plan.ts';
 import { foldWithoutInterval } from '../../../runtime/base/expr/intervals.ts';
+import { normalForm } from '../../../runtime/base/expr/normal-form.ts';
 import * as ast from '../../generated/ast.ts';
 import type { Context } from '../context.ts';
 import { code, simpleError } from '../issues.ts';
@@ -29,7 +30,7 @@ export function checkSignificance(
     report('needs results that depend on the seed, as with a `train` line or `routes ecmp`', 'remove it');
   } else if (fold) {
     report(`compares means over seeds, found ${code(fold)}`, `compare the metrics without ${code(fold)}`);
-  } else if (!node.tolerance && !hasOrder(condition, columns)) {
+  } else if (!node.tolerance && !hasOrder(normalForm(condition, columns))) {
     report('needs a comparison by `<`, `>` or `!=`', 'an equation needs a tolerance: `a == b within 1% significantly`');
   } else if (repeat === 1 && !experiment.statements.some(ast.isGoal)) {
     const { text = '', range } = node.$cstNode ?? {};
@@ -40,12 +41,10 @@ export function checkSignificance(
   }
 }
 
-function hasOrder(expr: Expr, columns: readonly Column[]): boolean {
-  if (expr.op === 'at') return hasOrder(expr.target, columns);
-  if (expr.op === 'unary') return hasOrder(expr.value, columns);
-  const column = expr.op === 'name' ? columns.find(({ name }) => name === expr.name) : undefined;
-  if (column) return hasOrder(column.expr, columns);
+function hasOrder(expr: Expr): boolean {
+  if (expr.op === 'at') return hasOrder(expr.target);
+  if (expr.op === 'unary') return hasOrder(expr.value);
   if (expr.op !== 'binary' || expr.operator === '==') return false;
   const isJoined = expr.operator === 'and' || expr.operator === 'or';
-  return !isJoined || hasOrder(expr.left, columns) || hasOrder(expr.right, columns);
+  return !isJoined || hasOrder(expr.left) || hasOrder(expr.right);
 }

@@ -42,7 +42,7 @@ export function comparedResult(
 ): Compared | undefined {
   const isSwapped = known.metricsIn(expr.left).length === 0;
   if (isSwapped && known.metricsIn(expr.right).length === 0) return undefined;
-  const [result, limit] = isSwapped ? [expr.right, expr.left] : [expr.left, expr.right];
+  const [result, limit] = (isSwapped ? [expr.right, expr.left] : [expr.left, expr.right]).map(known.normalForm);
   const [resultText, limitText] = (isSwapped ? [node.right, node.left] : [node.left, node.right]).map(sourceText);
   const operator = isSwapped ? expr.operator.replace(/[<>]/, (sign) => (sign === '<' ? '>' : '<')) : expr.operator;
   const axes = new Set([expr, ...(where ? [where] : [])].flatMap((one) => [...known.axesOf(one)]));

@@ -1,9 +1,14 @@
 /** Recognizes the `chart` lines that draw runs over their progress. */
+import type { AstNode } from 'langium';
+import type { ChartArg } from '../../../runtime/api/plan.ts';
 import { toAxisValue } from '../../../runtime/base/expr/axis-values.ts';
+import { normalForm } from '../../../runtime/base/expr/normal-form.ts';
 import { PROGRESS_METRICS } from '../../../runtime/charts/drawing/progress-metrics.ts';
 import * as ast from '../../generated/ast.ts';
 import { nodesIn } from '../../syntax/walk-tree.ts';
 import type { Context } from '../context.ts';
+import { findAxis } from '../expectation.ts';
+import { withColumns } from '../functions/tabulate.ts';
 import { referredName } from '../names/referred-name.ts';
 import { metricNamed } from '../operations/metrics-of.ts';
 
@@ -13,20 +18,28 @@ const argumentOf = ({ args }: ast.Chart, name: string): ast.Expression | undefin
 const horizontalOf = (chart: ast.Chart): ast.Expression | undefined => argumentOf(chart, 'x') ?? chart.args[0]?.value;
 
 /** Whether it is a line whose x reads `step`, or a metric such as `wallClock`. */
-export function isOverProgress(chart: ast.Chart, { catalog }: Context): boolean {
+export function isOverProgress(chart: ast.Chart, context: Context): boolean {
   const x = chart.kind === 'line' ? horizontalOf(chart) : undefined;
-  return (x ? [x, ...nodesIn(x)] : []).filter(ast.isNameReference).some((node) => {
-    if (node.target?.ref) return false;
-    const name = referredName(node);
-    return name === 'step' || PROGRESS_METRICS.includes(metricNamed(node, name, catalog)?.name ?? '');
-  });
+  return (x ? [x, ...nodesIn(x)] : [])
+    .filter(ast.isNameReference)
+    .some((node) => !node.target?.ref && isProgress(referredName(node), node, context));
 }
 
+const isProgress = (name: string, place: AstNode, { catalog }: Context): boolean =>
+  name === 'step' || PROGRESS_METRICS.includes(metricNamed(place, name, catalog)?.name ?? '');
+
 /** Without a trace, a line over `wallClock` connects the ends of runs. If it has only one point per line, it draws their curves. */
-export function drawsStoredCurves(chart: ast.Chart, { statements }: ast.Experiment, context: Context): boolean {
-  if (!statements.some(ast.isTrain) || !isOverProgress(chart, context)) return false;
+export function drawsStoredCurves(
+  chart: ast.Chart,
+  x: ChartArg | undefined,
+  { statements }: ast.Experiment,
+  context: Context,
+): boolean {
+  if (!statements.some(ast.isTrain) || chart.kind !== 'line' || x?.is !== 'figure') return false;
+  const position = normalForm(withColumns(x.figure.expr, chart, context));
   // A formula such as `wallClock[n: 2] / wallClock` need not grow during a run.
-  if (!ast.isNameReference(horizontalOf(chart))) return false;
+  if (position.op !== 'name' || findAxis(chart, position.name) || !isProgress(position.name, chart, context))
+    return false;
   const shown = ['series', 'facet']
     .map((name) => argumentOf(chart, name))
     .filter(ast.isNameReference)

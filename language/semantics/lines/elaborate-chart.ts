@@ -53,7 +53,7 @@ export function elaborateChart(
     !hasFewFacets(args.facet, found.args.get('facet'), context)
   )
     isWhole = false;
-  const curves = drawsStoredCurves(node, experiment, context) && { drawsCurves: true as const };
+  const curves = drawsStoredCurves(node, args.x, experiment, context) && { drawsCurves: true as const };
   return isWhole && limited ? { kind: kind.name, title, args: limited, ...curves } : undefined;
 }
 

@@ -3,12 +3,13 @@ import type { Expr } from '../../../runtime/api/expr.ts';
 import type { Column, Experiment } from '../../../runtime/api/plan.ts';
 import type { Direction, MetricInfo, MetricRange } from '../../../runtime/api/run.ts';
 import { isKindValue } from '../../../runtime/base/expr/evaluate.ts';
-import { mapParts, partsOf } from '../../../runtime/base/expr/walk.ts';
+import { createNormalizer } from '../../../runtime/base/expr/normal-form.ts';
+import { partsOf } from '../../../runtime/base/expr/walk.ts';
 import { inferDirection } from '../../../runtime/report/statistics/directions.ts';
 import { weightsWorkersEqually } from '../../../runtime/training/objective/objective-metrics.ts';
 import type * as ast from '../../generated/ast.ts';
 import { namesRead } from '../check-experiment.ts';
-import type { Context } from '../context.ts';
+import { type Context, constantOf } from '../context.ts';
 import { FEW_MODELS } from '../operations/findings-at-points.ts';
 import { metricsAt, rangeOfMetric } from '../operations/metrics-of.ts';
 import { statedDirection } from '../operations/traits-of-plan.ts';
@@ -18,6 +19,7 @@ import { countsSteps, type RangeScope, valueBeforeRun } from './value-ranges.ts'
 
 export interface KnownResults {
   readonly varied: readonly Varied[];
+  normalForm(expr: Expr): Expr;
   /** The record of a name, unless an axis or a column hides it. */
   metricNamed(name: string): MetricInfo | undefined;
   /** The metrics that an expression reads, also through columns and folds over steps. */
@@ -82,16 +84,16 @@ export function knownResults(
     return min === undefined ? range : { ...range, min };
   }
 
-  function inlined(expr: Expr): Expr {
-    if (expr.op !== 'name') return mapParts(expr, inlined);
-    const watch = watches.get(expr.name);
-    const found = watch ? !countsSteps(watch) && watch.condition : columnNamed(expr.name);
-    return found ? inlined(found) : expr;
-  }
-  const columnNamed = (name: string): Expr | undefined => columns.find((column) => column.name === name)?.expr;
+  const withWatches = createNormalizer(
+    named.filter(({ name }) => {
+      const watch = watches.get(name);
+      return !watch || !countsSteps(watch);
+    }),
+  );
 
   return {
     varied,
+    normalForm: createNormalizer(columns),
     metricNamed,
     metricsIn: (expr) => [...namesRead([expr], named)].flatMap((name) => metricNamed(name) ?? []),
     axesOf(expr) {
@@ -109,7 +111,7 @@ export function knownResults(
       return typeof steps === 'number' ? steps : undefined;
     },
     directionOf: (expr) =>
-      inferDirection(inlined(expr), {
+      inferDirection(withWatches(expr), {
         isMetric: (name) => watches.has(name) || metricNamed(name) !== undefined,
         directionOf(name) {
           const metric = metricNamed(name);
@@ -117,6 +119,7 @@ export function knownResults(
           return watches.get(name)?.fold ? undefined : 'lower';
         },
         isStart: () => false,
+        valuesOf: (part) => [Number(constantOf(part))],
         isNonNegative: (name) => (rangeOf(name)?.min ?? -1) >= 0,
       }),
   };

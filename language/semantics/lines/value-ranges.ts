@@ -2,8 +2,9 @@
 import type { Expr, Value } from '../../../runtime/api/expr.ts';
 import type { Column } from '../../../runtime/api/plan.ts';
 import type { MetricRange, WatchSpec } from '../../../runtime/api/run.ts';
+import { normalForm } from '../../../runtime/base/expr/normal-form.ts';
 import { sameValue } from '../../../runtime/base/expr/same-value.ts';
-import { withParts } from '../../../runtime/base/expr/walk.ts';
+import { mapParts } from '../../../runtime/base/expr/walk.ts';
 import { ANY, type Bounds, boundsOfOperator } from '../../../runtime/report/statistics/bounds.ts';
 import { MONOTONIC } from '../../../runtime/report/statistics/directions.ts';
 import { namesRead } from '../check-experiment.ts';
@@ -48,7 +49,7 @@ export function areSameAt(a: Expr, b: Expr, scope: RangeScope): boolean {
     };
     // Within a selection or a fold, the point is another one.
     if (expr.op === 'at') return Object.entries(expr.axes).every(isHere) ? simplified(expr.target) : expr;
-    return withParts(expr, simplified) ?? expr;
+    return expr.op === 'fold' ? expr : mapParts(expr, simplified);
   }
   return JSON.stringify(simplified(a)) === JSON.stringify(simplified(b));
 }
@@ -61,9 +62,9 @@ export function boundsBeforeRun(expr: Expr, scope: RangeScope): Bounds {
 function boundsOfPart(expr: Expr, scope: RangeScope): Bounds {
   if (expr.op === 'name') {
     const column = scope.columns.find(({ name }) => name === expr.name);
-    if (column) return boundsBeforeRun(column.expr, scope);
+    if (column) return boundsBeforeRun(normalForm(column.expr), scope);
     const watch = scope.watches.get(expr.name);
-    if (watch) return countsSteps(watch) ? [0, Infinity] : boundsBeforeRun(watch.condition, scope);
+    if (watch) return countsSteps(watch) ? [0, Infinity] : boundsBeforeRun(normalForm(watch.condition), scope);
     const range = scope.rangeOf(expr.name, scope.pick);
     if (range) return [range.min ?? -Infinity, range.max ?? Infinity];
   }

@@ -4,7 +4,7 @@ import { AstUtils } from 'langium';
 import { nounOf } from '../../../runtime/api/categories.ts';
 import type { Expr, KindExpr } from '../../../runtime/api/expr.ts';
 import { isCalled, knownNamesOf } from '../../../runtime/api/other-names.ts';
-import type { MetricInfo } from '../../../runtime/api/run.ts';
+import type { MetricInfo, WatchSpec } from '../../../runtime/api/run.ts';
 import { EMPTY_SCOPE, EvaluationError, evaluate, isKindValue } from '../../../runtime/base/expr/evaluate.ts';
 import { exprOfKind, exprOfValue } from '../../../runtime/base/expr/expr-of-value.ts';
 import { LIST_CALLS } from '../../../runtime/base/expr/list-functions.ts';
@@ -18,6 +18,7 @@ import { valueOfLocal } from '../bodies/elaborate-lists.ts';
 import { isAssignedInBody } from '../bodies/undeclared-variable.ts';
 import { BROKEN, type Context, constantOf, type Elaborated, type SpottedIssue, sourceText } from '../context.ts';
 import { axesOf, expectationAt, isOperation } from '../expectation.ts';
+import { needsResults, withColumns } from '../functions/tabulate.ts';
 import { orList, printValue, replaceBy, replaceSafelyBy, simpleError, unknownName } from '../issues.ts';
 import { axisAt, labelAt } from '../lines/labelled-axis.ts';
 import { hintToMeasure } from '../methods/elaborate-body-measure.ts';
@@ -70,7 +71,7 @@ export function elaborateName(node: ast.NameReference, context: Context): Elabor
     case 'local': {
       const { local } = meaning;
       const isInput = ast.isParameter(local) && AstUtils.hasContainerOfType(node, ast.isBlock);
-      const expr: Expr = isInput ? { op: 'name', name: nameInBody(local) } : valueOfLocal(local);
+      const expr: Expr = isInput ? { op: 'name', name: nameInBody(local) } : valueOfLocal(local, context);
       return { type: context.locals.get(local) ?? UNKNOWN, expr };
     }
     case 'given':
@@ -157,7 +158,7 @@ function elaborateLetUse(node: ast.NameReference, declaration: ast.LetDeclaratio
   }
   if (context.phase === 'constant') return notConstant(node, 'a column', context);
   const column = elaborateColumn(declaration, node, context);
-  if (context.phase !== 'result' && column.expr && readsResults(column.expr, declaration, context)) {
+  if (context.phase !== 'result' && column.expr && isUnavailable(column.expr, declaration, context)) {
     const message = `\`${declaration.name}\` reads results of the run and is not known before it runs`;
     context.report({ ...simpleError('name/not-yet', message), spot: { node } });
     return BROKEN;
@@ -207,6 +208,15 @@ export function elaborateColumn(
   return once(declaration, usedAt, context, (own) => elaborate(declaration.value, { ...own, phase: 'result' }));
 }
 
+function isUnavailable(expr: Expr, column: ast.LetDeclaration, context: Context): boolean {
+  const needsReport = context.phase === 'step' && needsResults(withColumns(expr, column, context));
+  return readsResults(expr, column, needsReport ? { ...context, phase: 'run' } : context);
+}
+
+/** `min(loss, over: step)` has a value so far, but `loss[step: 3]` is only read at the end. */
+const isKnownAtEachStep = ({ at }: WatchSpec, { watches }: Context): boolean =>
+  !at || (at.amount.op === 'name' && watches.has(at.amount.name));
+
 /** Whether an expression needs a metric, directly or through other columns. */
 function readsResults(
   expr: Expr,
@@ -217,7 +227,9 @@ function readsResults(
   const experiment = declaration.$container as ast.Experiment;
   for (const name of namesIn(expr)) {
     if (seen.has(name)) continue;
-    if (context.computed?.has(name)) return true;
+    if (context.computed?.has(name) || context.linkMetrics?.has(name)) return true;
+    const watch = context.watches.get(name);
+    if (watch && !(context.phase === 'step' && isKnownAtEachStep(watch, context))) return true;
     seen.add(name);
     const column = experiment.statements.filter(ast.isLetDeclaration).find((c) => c.name === name);
     const known = column && context.declarations.get(column);

@@ -9,6 +9,7 @@ import type { Claim, Column } from '../../../runtime/api/plan.ts';
 import { budgetOf } from '../../../runtime/api/plan.ts';
 import { PROGRESS_AXES } from '../../../runtime/api/progress.ts';
 import { evaluatedParts } from '../../../runtime/base/expr/check-arguments.ts';
+import { createNormalizer } from '../../../runtime/base/expr/normal-form.ts';
 import * as ast from '../../generated/ast.ts';
 import { nodesIn } from '../../syntax/walk-tree.ts';
 import { namesRead } from '../check-experiment.ts';
@@ -73,6 +74,7 @@ function* issuesOf(
   conditions: readonly Condition[],
 ): Generator<void, readonly SpottedIssue[], void> {
   const { operation, run, varied, columns, names } = points;
+  const normalize = createNormalizer(columns);
   const picks = [...picksOf(varied, names)];
   const valid: TrainingPoint[] = [];
   for (const pick of picks) {
@@ -113,7 +115,7 @@ function* issuesOf(
       for (const pick of read.has(name) ? picksOf(varied, read) : []) {
         yield;
         if (where && valueAt(where, pick, columns) !== true) continue;
-        const gap = pointsRead(name, condition, pick, columns).find(missingAt);
+        const gap = pointsRead(name, normalize(condition), pick, columns).find(missingAt);
         const found = gap && missingAt(gap);
         if (!found) continue;
         const hint = node === operation.until ? found.hint : 'limit the claim to the other points with `where`';
@@ -128,10 +130,7 @@ function* issuesOf(
 /** The points at which an expression certainly needs a metric. A fold over an axis may skip points without a value. */
 function pointsRead(metric: string, expr: Expr, pick: Pick, columns: readonly Column[]): readonly Pick[] {
   const known = (part: Expr) => valueAt(part, pick, columns);
-  if (expr.op === 'name') {
-    const column = columns.find(({ name }) => name === expr.name);
-    return column ? pointsRead(metric, column.expr, pick, columns) : expr.name === metric ? [pick] : [];
-  }
+  if (expr.op === 'name') return expr.name === metric ? [pick] : [];
   if (expr.op === 'fold' && expr.over) return [];
   if (expr.op !== 'at') return evaluatedParts(expr, known).flatMap((part) => pointsRead(metric, part, pick, columns));
   const values = { ...pick.values };

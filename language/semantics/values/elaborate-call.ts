@@ -13,7 +13,6 @@ import type {
 import type { Expr, KindExpr } from '../../../runtime/api/expr.ts';
 import { checkParamValue } from '../../../runtime/base/expr/check-param.ts';
 import { NOT_GIVEN } from '../../../runtime/base/expr/not-given.ts';
-import { substituted } from '../../../runtime/base/expr/walk.ts';
 import { NUMBER, sameDimension } from '../../../runtime/base/units/dimension.ts';
 import { descriptorOf } from '../../../runtime/bodies/kind-of-value.ts';
 import { DISCONNECTED_CODE } from '../../../runtime/bodies/topology-kind.ts';
@@ -61,6 +60,7 @@ import { calledChoice } from './called-choice.ts';
 import { canonicalText } from './canonical-text.ts';
 import { rememberWarnings } from './checked-calls.ts';
 import { startsWithDeclaredName } from './dashed-name.ts';
+import { defaultWith } from './default-with.ts';
 import { conform, elaborate, elaborateAs, literal } from './elaborate-expression.ts';
 import { elaborateOverload, elaborateOwnFunction } from './elaborate-function.ts';
 import { DEFERRED, findingsOf } from './kind-findings.ts';
@@ -346,7 +346,7 @@ function withDefaults(
     else if (param.default === undefined) missing.push(name);
     else if (isOfDeclared(param)) {
       const expr = usedDefault(param.node, spot, context);
-      if (expr) args.set(name, substituted(expr, Object.fromEntries(args)));
+      if (expr) args.set(name, defaultWith(expr, args));
       else whole = false;
     } else args.set(name, defaultOf(param, param.default, context.catalog));
   }

@@ -6,6 +6,8 @@ import { AstUtils } from 'langium';
 import type { Expr } from '../../../runtime/api/expr.ts';
 import type { ProgressAxis } from '../../../runtime/api/progress.ts';
 import { asCurveValue, curveValueCall } from '../../../runtime/base/expr/curve-value.ts';
+import { normalForm } from '../../../runtime/base/expr/normal-form.ts';
+import { withPrimedVariables } from '../../../runtime/base/expr/substitute.ts';
 import { mapParts, namesIn } from '../../../runtime/base/expr/walk.ts';
 import * as ast from '../../generated/ast.ts';
 import { type Context, constantOf, sourceText } from '../context.ts';
@@ -33,17 +35,22 @@ export function elaborateCurveValue(
     return undefined;
   }
 
-  /** Replaces the names of columns by their expressions, and other names by the result of `replace`. */
+  /** Replaces the names of columns by their expressions, and other free names by the result of `replace`. */
   function mapNames(expr: Expr, replace: (name: string) => Expr | undefined): Expr {
     if (expr.op === 'at') return { ...expr, target: mapNames(expr.target, replace) };
     if (asCurveValue(expr)) return expr;
-    if (expr.op !== 'name') return mapParts(expr, (part) => mapNames(part, replace));
+    if (expr.op !== 'name')
+      return mapParts(expr.op === 'comprehension' ? withPrimedVariables(expr) : expr, (part) =>
+        mapNames(part, replace),
+      );
     const column = statements.filter(ast.isLetDeclaration).find(({ name }) => name === expr.name);
     const inlined = column && elaborateColumn(column, undefined, context).expr;
     return inlined ? mapNames(inlined, replace) : (replace(expr.name) ?? expr);
   }
 
-  const amount = mapNames(written, () => undefined);
+  const withoutColumns = mapNames(written, () => undefined);
+  const normal = normalForm(withoutColumns);
+  const amount = normal.op === 'name' && context.watches.has(normal.name) ? normal : withoutColumns;
   const watch = amount.op === 'name' && axis === 'step' ? context.watches.get(amount.name) : undefined;
   const isStepOfWatch = watch !== undefined && !watch.at && watch.fold !== 'min' && watch.fold !== 'max';
   // Every curve has its start, so a chart of it needs no new run.
@@ -58,13 +65,20 @@ export function elaborateCurveValue(
     context.report({ ...issue, severity: 'info', spot: { node: argument } });
   }
 
-  return mapNames(target, (metric) => {
+  function atPosition(metric: string): Expr | undefined {
     const ofWatch = context.watches.get(metric);
-    const unit = (ofWatch ?? metricNamed(argument, metric, context.catalog))?.unit;
+    const call = context.computed?.get(metric);
+    const unit = (ofWatch ?? call ?? metricNamed(argument, metric, context.catalog))?.unit;
     if (unit === undefined || ofWatch?.at) return undefined;
+    const movedCall = call && mapNames(call.expr, atPosition);
+    // A call that reads no curve has one value for the whole run.
+    if (call && JSON.stringify(movedCall) === JSON.stringify(mapNames(call.expr, () => undefined))) return undefined;
     if (!isRecorded) return curveValueCall(metric, { axis, amount });
     const name = `${metric}[${axis}: ${canonicalText(argument.value)}]`;
-    context.watches.set(name, { name, condition: { op: 'name', name: metric }, at: { axis, amount }, unit });
+    if (call && movedCall) context.computed?.set(name, { ...call, name, expr: movedCall });
+    else context.watches.set(name, { name, condition: { op: 'name', name: metric }, at: { axis, amount }, unit });
     return { op: 'name', name };
-  });
+  }
+
+  return mapNames(target, atPosition);
 }

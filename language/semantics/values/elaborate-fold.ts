@@ -17,7 +17,7 @@ import { simpleError, unknownName } from '../issues.ts';
 import { namedAxis } from '../lines/named-axis.ts';
 import { referredName } from '../names/referred-name.ts';
 import { BOOLEAN, describeType, isNumber, PURE_NUMBER, UNKNOWN, unitOfType } from '../types.ts';
-import { canonicalText } from './canonical-text.ts';
+import { addWatch } from './add-watch.ts';
 import { elaborate, elaborateAs, isDefined } from './elaborate-expression.ts';
 import { elaborateLinkMetric } from './elaborate-link-metric.ts';
 import { checkSingleDisplay, ownerOfValue } from './stated-traits.ts';
@@ -112,9 +112,7 @@ function elaborateFirstStep(node: ast.Call, fold: FoldInfo, context: Context): E
   const expected = { type: BOOLEAN, what: `\`${fold.name}\`` };
   const { expr } = elaborateAs(argument.value, expected, { ...context, phase: 'step' });
   if (!expr) return BROKEN;
-  const name = canonicalText(node);
-  context.watches.set(name, { name, condition: expr, unit: '' });
-  return { type: PURE_NUMBER, expr: { op: 'name', name } };
+  return { type: PURE_NUMBER, expr: addWatch(node, { condition: expr, unit: '' }, context) };
 }
 
 /** An axis named `step` takes precedence. */
@@ -134,10 +132,8 @@ function elaborateOverSteps(node: ast.Call, info: FoldInfo, figure: ast.Argument
   }
   const target = elaborate(figure.value, { ...context, phase: 'step' });
   if (!foldsNumbers(info, figure, target, context) || !target.expr) return BROKEN;
-  const name = canonicalText(node);
   const type = info.gives === 'axis' ? PURE_NUMBER : target.type;
-  context.watches.set(name, { name, condition: target.expr, fold, unit: unitOfType(type) });
-  return { type, expr: { op: 'name', name } };
+  return { type, expr: addWatch(node, { condition: target.expr, fold, unit: unitOfType(type) }, context) };
 }
 
 function foldsNumbers(fold: FoldInfo, figure: ast.Argument, { type }: Elaborated, context: Context): boolean {

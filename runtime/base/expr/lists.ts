@@ -30,10 +30,11 @@ export function callListFunction(fn: ListFunction, args: readonly Value[]): Valu
 
 /** The scope with additional names. Later changes of the map affect it. */
 export function withNames(scope: Scope, names: ReadonlyMap<string, Value>): Scope {
-  const { members } = scope;
+  const { members, selecting } = scope;
   return {
     lookup: (name) => names.get(name) ?? scope.lookup(name),
     at: (axes) => withNames(scope.at(axes), names),
+    ...(selecting && { selecting: () => withNames(selecting.call(scope), names) }),
     ...(members && {
       members: (over) => members.call(scope, over).map((one) => ({ ...one, scope: withNames(one.scope, names) })),
     }),

@@ -1,94 +1,109 @@
-/** Traverses expression trees: subexpressions, and the names that they read. */
+/** Traverses expression trees. `mapParts` alone knows the parts of each form, and the variables that it binds. */
 import { type BodyStatement, statementsIn } from '../../api/body.ts';
 import type { Expr } from '../../api/expr.ts';
 
-/** The direct subexpressions. */
-export function partsOf(expr: Expr): readonly Expr[] {
+/** `bound` are the variables that the expression declares for this part. */
+type PartMapper = (part: Expr, bound: readonly string[]) => Expr;
+
+export type Comprehension = Extract<Expr, { op: 'comprehension' }>;
+
+const NO_NAMES: readonly string[] = [];
+
+/** Replaces each direct subexpression. The body of a called function is none, because it reads only its parameters. */
+export function mapParts(expr: Expr, replace: PartMapper): Expr {
+  const map = (part: Expr): Expr => replace(part, NO_NAMES);
   switch (expr.op) {
     case 'literal':
     case 'name':
-      return [];
+      return expr;
     case 'list':
-      return expr.items;
+      return { ...expr, items: expr.items.map(map) };
     case 'kind':
-      return Object.values(expr.args);
+      return { ...expr, args: mapValues(expr.args, map) };
     case 'at':
-      return [expr.target, ...Object.values(expr.axes)];
+      return { ...expr, target: map(expr.target), axes: mapValues(expr.axes, map) };
     case 'unary':
-      return [expr.value];
+      return { ...expr, value: map(expr.value) };
     case 'binary':
-      return [expr.left, expr.right];
+      return { ...expr, left: map(expr.left), right: map(expr.right) };
     case 'call':
-      return expr.args;
-    case 'index':
-      return [expr.target, ...expr.indices];
-    case 'span':
-      return expr.by ? [expr.from, expr.to, expr.by] : [expr.from, expr.to];
-    case 'comprehension':
-      return [...expr.bindings.map(({ values }) => values), ...(expr.filter ? [expr.filter] : []), expr.item];
-    case 'if':
-      return [expr.condition, expr.whenTrue, expr.whenFalse];
-    // The body of the function only reads its own parameters.
     case 'apply':
-      return expr.args;
-    case 'fold':
-      return [expr.target, ...expr.args];
-  }
-}
-
-/** Applies `replace` to each part of an operator, condition or call. Returns nothing for other expressions. */
-export function withParts(expr: Expr, replace: (part: Expr) => Expr): Expr | undefined {
-  switch (expr.op) {
-    case 'unary':
-      return { ...expr, value: replace(expr.value) };
-    case 'binary':
-      return { ...expr, left: replace(expr.left), right: replace(expr.right) };
-    case 'if':
+      return { ...expr, args: expr.args.map(map) };
+    case 'index':
+      return { ...expr, target: map(expr.target), indices: expr.indices.map(map) };
+    case 'span':
+      return { ...expr, from: map(expr.from), to: map(expr.to), by: expr.by && map(expr.by) };
+    case 'comprehension': {
+      const names = expr.bindings.map(({ name }) => name);
       return {
         ...expr,
-        condition: replace(expr.condition),
-        whenTrue: replace(expr.whenTrue),
-        whenFalse: replace(expr.whenFalse),
+        bindings: expr.bindings.map((one, i) => ({ ...one, values: replace(one.values, names.slice(0, i)) })),
+        filter: expr.filter && replace(expr.filter, names),
+        item: replace(expr.item, names),
       };
-    case 'call':
-    case 'apply':
-      return { ...expr, args: expr.args.map(replace) };
-    default:
-      return undefined;
-  }
-}
-
-/** The same for all expressions that can read results. Others are returned unchanged. */
-export function mapParts(expr: Expr, replace: (part: Expr) => Expr): Expr {
-  switch (expr.op) {
-    case 'at': {
-      const axes = Object.entries(expr.axes).map(([axis, value]) => [axis, replace(value)]);
-      return { ...expr, target: replace(expr.target), axes: Object.fromEntries(axes) };
     }
+    case 'if':
+      return { ...expr, condition: map(expr.condition), whenTrue: map(expr.whenTrue), whenFalse: map(expr.whenFalse) };
     case 'fold':
-      return { ...expr, target: replace(expr.target), args: expr.args.map(replace) };
-    case 'index':
-      return { ...expr, target: replace(expr.target), indices: expr.indices.map(replace) };
-    case 'list':
-      return { ...expr, items: expr.items.map(replace) };
-    case 'comprehension':
-      return { ...expr, item: replace(expr.item), filter: expr.filter && replace(expr.filter) };
-    default:
-      return withParts(expr, replace) ?? expr;
+      return { ...expr, target: map(expr.target), args: expr.args.map(map) };
   }
 }
 
-/** All names that an expression reads: axes, columns and metrics. */
+function mapValues(exprs: Readonly<Record<string, Expr>>, map: (part: Expr) => Expr): Record<string, Expr> {
+  const mapped = { ...exprs };
+  for (const name of Object.keys(exprs)) mapped[name] = map(exprs[name]);
+  return mapped;
+}
+
+export function forEachPart(expr: Expr, visit: (part: Expr, bound: readonly string[]) => void): void {
+  if (expr.op === 'literal' || expr.op === 'name') return;
+  mapParts(expr, (part, bound) => {
+    visit(part, bound);
+    return part;
+  });
+}
+
+/** The direct subexpressions. */
+export function partsOf(expr: Expr): readonly Expr[] {
+  const parts: Expr[] = [];
+  forEachPart(expr, (part) => parts.push(part));
+  return parts;
+}
+
+/** An expression and all its subexpressions, outermost first. */
+export const subexpressions = (expr: Expr): readonly Expr[] => [expr, ...partsOf(expr).flatMap(subexpressions)];
+
+/** The free names of an expression: axes, columns, metrics, and variables that are declared around it. */
 export function namesIn(expr: Expr, names: Set<string> = new Set()): Set<string> {
-  if (expr.op === 'name') names.add(expr.name);
-  if (expr.op !== 'comprehension') {
-    for (const part of partsOf(expr)) namesIn(part, names);
-    return names;
-  }
-  const own = new Set(expr.bindings.map(({ name }) => name));
-  for (const part of partsOf(expr)) for (const name of namesIn(part)) if (!own.has(name)) names.add(name);
+  if (expr.op === 'name') return names.add(expr.name);
+  forEachPart(expr, (part, bound) => {
+    if (bound.length === 0) namesIn(part, names);
+    else for (const name of namesIn(part)) if (!bound.includes(name)) names.add(name);
+  });
   return names;
 }
+
+export interface NamedExpr {
+  readonly name: string;
+  readonly expr: Expr;
+}
+
+/** The names that expressions read, directly or through columns. */
+export function namesRead(exprs: readonly Expr[], columns: readonly NamedExpr[]): Set<string> {
+  const read = new Set<string>();
+  const pending = exprs.flatMap((expr) => [...namesIn(expr)]);
+  for (let name = pending.pop(); name !== undefined; name = pending.pop()) {
+    if (read.has(name)) continue;
+    read.add(name);
+    const column = columns.find((c) => c.name === name);
+    if (column) pending.push(...namesIn(column.expr));
+  }
+  return read;
+}
+
+/** Whether an expression selects another point, or aggregates points or seeds. */
+export const readsOtherRuns = (expr: Expr): boolean =>
+  expr.op === 'at' || expr.op === 'fold' || partsOf(expr).some(readsOtherRuns);
 
 export type CallExpr = Extract<Expr, { op: 'call' }>;
 
@@ -117,14 +132,4 @@ export function findCall(expr: Expr, matches: (call: CallExpr) => boolean): Call
     for (const part of [...calledExprs(one), ...partsOf(one)]) queue.add(part);
   }
   return undefined;
-}
-
-/** The expression with these expressions in the place of their names. */
-export function substituted(expr: Expr, values: Readonly<Record<string, Expr>>): Expr {
-  const names = [...namesIn(expr)].filter((name) => Object.hasOwn(values, name));
-  if (names.length === 0) return expr;
-  if (expr.op === 'name') return values[expr.name];
-  if (expr.op !== 'kind') return { op: 'apply', params: names, args: names.map((name) => values[name]), body: expr };
-  const args = Object.entries(expr.args).map(([name, arg]) => [name, substituted(arg, values)]);
-  return { ...expr, args: Object.fromEntries(args) };
 }

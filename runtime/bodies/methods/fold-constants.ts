@@ -7,7 +7,7 @@ import { type Body, type BodyStatement, statementsIn } from '../../api/body.ts';
 import type { Expr } from '../../api/expr.ts';
 import { EMPTY_SCOPE, evaluate } from '../../base/expr/evaluate.ts';
 import { exprOfValue } from '../../base/expr/expr-of-value.ts';
-import { exprsOfStatement, namesIn, partsOf, withParts } from '../../base/expr/walk.ts';
+import { exprsOfStatement, mapParts, namesIn, partsOf } from '../../base/expr/walk.ts';
 
 type Known = ReadonlyMap<string, Expr>;
 type Binary = Extract<Expr, { op: 'binary' }>;
@@ -63,25 +63,6 @@ function foldExpr(expr: Expr, known: Known, rewrite: Rewrite): Expr {
   const mapped = mapParts(expr, (part) => foldExpr(part, known, rewrite));
   const folded = readsAny(expr, known) ? simplify(mapped) : mapped;
   return rewrite(folded) ?? folded;
-}
-
-function mapParts(expr: Expr, map: (part: Expr) => Expr): Expr {
-  switch (expr.op) {
-    case 'kind':
-      return { ...expr, args: Object.fromEntries(Object.entries(expr.args).map(([name, arg]) => [name, map(arg)])) };
-    case 'list':
-      return { ...expr, items: expr.items.map(map) };
-    case 'index':
-      return { ...expr, target: map(expr.target), indices: expr.indices.map(map) };
-    case 'span':
-      return { ...expr, from: map(expr.from), to: map(expr.to), by: expr.by && map(expr.by) };
-    case 'comprehension': {
-      const bindings = expr.bindings.map((one) => ({ ...one, values: map(one.values) }));
-      return { ...expr, bindings, item: map(expr.item), filter: expr.filter && map(expr.filter) };
-    }
-    default:
-      return withParts(expr, map) ?? expr;
-  }
 }
 
 function simplify(expr: Expr): Expr {

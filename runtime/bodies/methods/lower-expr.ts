@@ -1,7 +1,7 @@
 /** Converts an expression of a body to instructions for its calls and lists, and an expression for the rest. */
 
 import type { Expr } from '../../api/expr.ts';
-import { withParts } from '../../base/expr/walk.ts';
+import { mapParts } from '../../base/expr/walk.ts';
 import { type Builder, type Lowered, type Names, read } from './builder.ts';
 import { canInline, inlineFunction } from './inline-function.ts';
 import type { Form, Variable } from './program.ts';
@@ -74,10 +74,10 @@ export function lowerExpr(expr: Expr, names: Names, builder: Builder): Lowered {
         return lowerChoice(inner(expr.left), expr.operator === 'and' ? [right, known] : [known, right], builder);
       }
       const parts: Lowered[] = [];
-      const replaced = withParts(expr, (part) => parts[parts.push(inner(part)) - 1].expr);
+      const replaced = mapParts(expr, (part) => parts[parts.push(inner(part)) - 1].expr);
       if (parts.some(({ form }) => form === 'vectors'))
         builder.error('type/mismatch', 'lists of vectors cannot be compared');
-      return joined(replaced ?? expr, parts);
+      return joined(replaced, parts);
     }
   }
 }

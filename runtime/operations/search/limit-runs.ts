@@ -6,7 +6,8 @@ import type { Experiment, Goal } from '../../api/plan.ts';
 import type { RunLimit, RunSpec } from '../../api/run.ts';
 import { beforeRun } from '../../base/expr/before-run.ts';
 import { EvaluationError } from '../../base/expr/evaluate.ts';
-import { partsOf } from '../../base/expr/walk.ts';
+import { normalForm } from '../../base/expr/normal-form.ts';
+import { namesIn } from '../../base/expr/walk.ts';
 import { RUNGS, type Stopping, type TrialLimit } from '../../search/stop-trials.ts';
 import { bindCondition } from '../bind-condition.ts';
 import { namesOf } from '../spec-at-point.ts';
@@ -19,22 +20,16 @@ export function stoppingOf(experiment: Experiment): Stopping | undefined {
   if (!isOperation('train', run) || search?.goals.length !== 1) return undefined;
   if (run.stop.form !== 'until') return search.halving ? 'halving' : undefined;
   const [{ expr, direction }] = search.goals;
-  const { isAxis, columnOf } = namesOf(experiment);
-  const resolved = (part: Expr): Expr | undefined => (part.op === 'name' ? columnOf(part.name) : undefined);
-  const isFixed = (part: Expr): boolean => {
-    const column = resolved(part);
-    return column ? isFixed(column) : part.op === 'name' ? isAxis(part.name) : partsOf(part).every(isFixed);
-  };
+  const { isAxis } = namesOf(experiment);
+  const isFixed = (part: Expr): boolean => [...namesIn(part)].every(isAxis);
   /** With a negative factor the figure stays below 0, and so below every limit. */
   const isScaled = (part: Expr): boolean => {
-    const column = resolved(part);
-    if (column) return isScaled(column);
     if (part.op !== 'binary') return part.op === 'name' && !isAxis(part.name) && GROWING.has(part.name);
     const { operator, left, right } = part;
     if (operator !== '*' && operator !== '/') return false;
     return (isScaled(left) && isFixed(right)) || (operator === '*' && isFixed(left) && isScaled(right));
   };
-  return direction === 'minimize' && isScaled(expr) ? 'clock' : undefined;
+  return direction === 'minimize' && isScaled(normalForm(expr, experiment.columns)) ? 'clock' : undefined;
 }
 
 /** `trial` is an experiment with one point. The run has no limit if its goal has no value before its end. */

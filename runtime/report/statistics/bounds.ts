@@ -11,10 +11,13 @@ import {
   type Scope,
   valuesOf,
 } from '../../base/expr/evaluate.ts';
+import { exprOfValue } from '../../base/expr/expr-of-value.ts';
 import { FOLDS } from '../../base/expr/folds.ts';
 import { FUNCTIONS } from '../../base/expr/functions.ts';
 import { type Missing, NoValue } from '../../base/expr/point-scope.ts';
-import { MONOTONIC } from './directions.ts';
+import { itemsIn } from '../../base/expr/substitute.ts';
+import type { CallExpr } from '../../base/expr/walk.ts';
+import { MONOTONIC, MONOTONIC_IN_ITEMS } from './directions.ts';
 import { RAW } from './quantities.ts';
 
 export type Comparison = Extract<Expr, { op: 'binary' }>;
@@ -89,7 +92,10 @@ export function boundsOf(expr: Expr, scope: Scope): Bounds {
       return boundsOfOperator(expr.operator, boundsOf(expr.left, scope), boundsOf(expr.right, scope));
     case 'if':
       return boundsOfBranch(expr, scope);
+    case 'index':
+      return boundsOfItem(expr, scope);
     case 'call': {
+      if (MONOTONIC_IN_ITEMS.has(expr.fn)) return boundsOfListCall(expr, scope);
       const fn = MONOTONIC.has(expr.fn) && FUNCTIONS.find(({ name }) => name === expr.fn);
       return fn
         ? atBothEnds(
@@ -100,9 +106,41 @@ export function boundsOf(expr: Expr, scope: Scope): Bounds {
     }
     case 'fold':
       return boundsOfFold(expr, scope);
-    default:
+    case 'literal':
+    case 'list':
+    case 'kind':
+    case 'span':
+    case 'comprehension':
       return ANY;
   }
+}
+
+/** `undefined` if a missing value decides which items there are. */
+function itemsOf(list: Expr, scope: Scope): readonly Expr[] | undefined {
+  if (list.op === 'list') return list.items;
+  try {
+    return list.op === 'comprehension' ? itemsIn(list, scope) : undefined;
+  } catch (error) {
+    if (error instanceof EvaluationError) return undefined;
+    throw error;
+  }
+}
+
+function boundsOfItem({ target, indices }: Extract<Expr, { op: 'index' }>, scope: Scope): Bounds {
+  const item = indices.reduce<Expr | undefined>(
+    (list, index) => list && itemsOf(list, scope)?.[Number(valueOrMissing(index, scope))],
+    target,
+  );
+  return item ? boundsOf(item, scope) : ANY;
+}
+
+function boundsOfListCall(call: CallExpr, scope: Scope): Bounds {
+  const [list, ...others] = call.args;
+  const items = itemsOf(list, scope)?.map((item) => boundsOf(item, scope));
+  if (!items) return ANY;
+  return atBothEnds(items, (values) =>
+    Number(valueOrMissing({ ...call, args: [exprOfValue(values), ...others] }, scope)),
+  );
 }
 
 function boundsOfBranch({ condition, whenTrue, whenFalse }: Extract<Expr, { op: 'if' }>, scope: Scope): Bounds {

@@ -1,5 +1,6 @@
 /** Explains where a claim and a table treat the same expression differently, and what a claim lacks to skip a run. */
 import type { Expr } from '../../api/expr.ts';
+import { normalForm } from '../../base/expr/normal-form.ts';
 import { OPERATORS } from '../../base/expr/operators.ts';
 import { namesIn, partsOf } from '../../base/expr/walk.ts';
 import { formatQuantity } from '../../base/units/format.ts';
@@ -16,7 +17,9 @@ export function noteOnAveraging(condition: Expr, points: readonly number[], resu
   if (results.nRepeats < 2) return undefined;
   const { quantities } = results;
   const estimator = createEstimator(results);
-  const sides = sidesOf(condition, results).filter(({ expr }) => partsOf(quantities.resolve(expr)).length > 0);
+  const sides = sidesOf(normalForm(condition), results).filter(
+    ({ expr }) => partsOf(quantities.resolve(expr)).length > 0,
+  );
   for (const point of points) {
     for (const { expr, unit } of sides) {
       const ofClaim = valueOrMissing(quantities.resolve(expr), results.scopeAt(point));
@@ -45,7 +48,7 @@ function sidesOf(condition: Expr, results: Results): readonly { readonly expr: E
   if (condition.op === 'at')
     return sidesOf(condition.target, results).map(({ expr, unit }) => ({ expr: { ...condition, target: expr }, unit }));
   const column = condition.op === 'name' && results.columns.find(({ name }) => name === condition.name);
-  return (column ? [column.expr] : partsOf(condition)).flatMap((part) => sidesOf(part, results));
+  return (column ? [normalForm(column.expr)] : partsOf(condition)).flatMap((part) => sidesOf(part, results));
 }
 
 /** For a resolved condition that has no value because a run diverged. */

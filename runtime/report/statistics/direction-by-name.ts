@@ -1,4 +1,6 @@
 /** `min(valError, over: lr)` selects the best value by the name of its metric, if no direction is stated. */
+
+import type { Expr } from '../../api/expr.ts';
 import type { Direction } from '../../api/run.ts';
 import { goalOf } from '../../charts/drawing/metric-goal.ts';
 
@@ -8,4 +10,11 @@ export const BEST_FOLDS = { lower: 'min', higher: 'max' } as const;
 export function directionByName(fold: string, metric: string): Direction | undefined {
   const goal = goalOf({ label: metric, unit: '' });
   return goal && BEST_FOLDS[`${goal}er`] === fold ? `${goal}er` : undefined;
+}
+
+/** The single name that a fold reads, without the selections of points and the means around it. */
+export function foldedName(fold: string, target: Expr): string | undefined {
+  if (target.op === 'at' || (target.op === 'fold' && ['mean', fold].includes(target.fn)))
+    return foldedName(fold, target.target);
+  return target.op === 'name' ? target.name : undefined;
 }

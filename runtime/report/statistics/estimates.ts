@@ -20,12 +20,12 @@ import { foldWithoutInterval, spreadOf } from '../../base/expr/intervals.ts';
 import { LIST_CALLS } from '../../base/expr/list-functions.ts';
 import { OPERATORS } from '../../base/expr/operators.ts';
 import { createPointScopes, type MetricAt, type Missing, NoValue, type ScopeAt } from '../../base/expr/point-scope.ts';
-import { type CallExpr, mapParts, namesIn, withParts } from '../../base/expr/walk.ts';
+import { itemsIn } from '../../base/expr/substitute.ts';
+import { type CallExpr, mapParts, namesIn, readsOtherRuns } from '../../base/expr/walk.ts';
 import type { FigureOf, Results } from '../results.ts';
 import { boundsOf, valueOrMissing } from './bounds.ts';
 import { type MetricOfRun, meansWithout, withCachedMeans } from './means.ts';
 import { describeOutcomes } from './outcomes.ts';
-import { variablesOf } from './quantities.ts';
 
 export interface Estimate {
   /** `null` if a value is missing or not finite. */
@@ -154,13 +154,13 @@ function createFormulas({ quantities, grid }: Results) {
       return expr.fn === 'mean' && isClosed ? named(inRun(expr.target, bound)) : inRun(expr, bound);
     if (expr.op !== 'at' && isClosed && isNumeric(expr) && quantities.runsRead(expr) === 'one')
       return named(inRun(expr, bound));
-    return mapParts(expr, (part) => overMeans(part, [...bound, ...variablesOf(expr)]));
+    return mapParts(expr, (part, own) => overMeans(part, [...bound, ...own]));
   }
 
   /** Within a run, only the selection of another point reads means. */
   const inRun = (expr: Expr, bound: readonly string[]): Expr =>
-    mapParts(expr, (part) =>
-      expr.op === 'at' && part !== expr.target ? overMeans(part, bound) : inRun(part, [...bound, ...variablesOf(expr)]),
+    mapParts(expr, (part, own) =>
+      expr.op === 'at' && part !== expr.target ? overMeans(part, bound) : inRun(part, [...bound, ...own]),
     );
 
   function isNumeric(expr: Expr): boolean {
@@ -181,9 +181,23 @@ function createFormulas({ quantities, grid }: Results) {
         return isNumeric(expr.target);
       case 'call':
         return returnsNumber(expr);
-      default:
-        return expr.op === 'fold';
+      case 'index':
+        return hasNumericItems(expr.target, expr.indices.length);
+      case 'fold':
+        return true;
+      case 'list':
+      case 'kind':
+      case 'span':
+      case 'comprehension':
+        return false;
     }
+  }
+
+  function hasNumericItems(list: Expr, depth: number): boolean {
+    if (depth === 0) return isNumeric(list);
+    if (list.op === 'index') return hasNumericItems(list.target, depth + list.indices.length);
+    const items = list.op === 'list' ? list.items : list.op === 'comprehension' ? [list.item] : [];
+    return items.length > 0 && items.every((item) => hasNumericItems(item, depth - 1));
   }
 
   /** Lists and conditions are not averaged. */
@@ -215,8 +229,12 @@ function withSelectedPoints(formula: Expr, scope: Scope): Expr {
   if (formula.op === 'if')
     return withSelectedPoints(evaluate(formula.condition, scope) ? formula.whenTrue : formula.whenFalse, scope);
   if (formula.op === 'binary' && ['and', 'or'].includes(formula.operator)) return formula;
-  if (formula.op !== 'fold' || formula.over === null || !['min', 'max'].includes(formula.fn))
-    return withParts(formula, (part) => withSelectedPoints(part, scope)) ?? formula;
+  if (formula.op === 'comprehension')
+    return readsOtherRuns(formula)
+      ? withSelectedPoints({ op: 'list', items: itemsIn(formula, scope) }, scope)
+      : formula;
+  if (formula.op !== 'fold') return mapParts(formula, (part) => withSelectedPoints(part, scope));
+  if (formula.over === null || !['min', 'max'].includes(formula.fn)) return formula;
   return at(formula.target, { [formula.over]: placeOfExtreme(formula, scope) });
 }
 

@@ -2,11 +2,11 @@
 
 import type { Expr } from '../../api/expr.ts';
 import type { ColumnStatistics, ExperimentReport, PointStatistics, ReportColumn } from '../../api/report.ts';
+import { readsOtherRuns } from '../../base/expr/walk.ts';
 import type { Results } from '../results.ts';
 import { createBoundFinder } from './bisection-bounds.ts';
 import { createEstimator } from './estimates.ts';
 import { describeOutcomes } from './outcomes.ts';
-import { readsOtherRuns } from './quantities.ts';
 
 export function statisticsOfReport(
   results: Results,

@@ -4,11 +4,13 @@ import type { Expr } from '../../api/expr.ts';
 import type { Experiment } from '../../api/plan.ts';
 import type { Direction } from '../../api/run.ts';
 import { asCurveValue } from '../../base/expr/curve-value.ts';
-import { mapParts, namesIn, partsOf } from '../../base/expr/walk.ts';
+import type { FoldExpr } from '../../base/expr/evaluate.ts';
+import { createNormalizer } from '../../base/expr/normal-form.ts';
+import { mapParts, namesIn, partsOf, readsOtherRuns } from '../../base/expr/walk.ts';
 import { withDirection } from '../../base/expr/with-direction.ts';
 import { visibleMetrics } from '../visible-metrics.ts';
-import { BEST_FOLDS, directionByName } from './direction-by-name.ts';
-import { type DirectionContext, inferDirection } from './directions.ts';
+import { BEST_FOLDS, directionByName, foldedName } from './direction-by-name.ts';
+import { type DirectionContext, inferDirection, type Loops, loopsIn, NO_LOOPS } from './directions.ts';
 import { traitsOf } from './traits.ts';
 
 /** Before the name of a cost, it reads the recorded value, even of an incomplete run. */
@@ -16,26 +18,34 @@ export const RAW = 'raw:';
 
 export interface Quantities {
   /**
-   * The form in which an expression is evaluated. Columns that read metrics are inlined, folds know whether they select
-   * the best value, and rates such as `bytesSent / steps` read raw values, because they are no costs.
+   * The form in which an expression is evaluated: its normal form, in which columns without metrics keep their names.
+   * Folds know whether they select the best value, and rates such as `bytesSent / steps` read raw values,
+   * because they are no costs.
    */
   resolve(expr: Expr): Expr;
   directionOf(expr: Expr): Direction | undefined;
   /** `none` if a resolved expression reads no metric; `several` if it combines points or seeds. */
   runsRead(resolved: Expr): 'none' | 'one' | 'several';
+  /** The metric that an expression equals, if it is only another way to write it. */
+  metricOf(expr: Expr): string | undefined;
   withRawCosts(resolved: Expr): Expr;
   isCost(metric: string): boolean;
 }
 
 const SEVERAL = 'several';
 
-export function createQuantities(experiment: Experiment, isNonNegative: (name: string) => boolean): Quantities {
+/** `valuesOf` evaluates an expression in each finished run. */
+export function createQuantities(
+  experiment: Experiment,
+  valuesOf: (expr: Expr) => readonly number[] = () => [],
+): Quantities {
   const metrics = new Set(visibleMetrics(experiment).map(({ name }) => name));
   const resolved = new WeakMap<Expr, Expr>();
   const watchOf = (metric: string) => experiment.watches.find(({ name }) => name === metric);
   const context: DirectionContext = {
     isMetric: (name) => metrics.has(withoutRaw(name)),
-    isNonNegative: (name) => isNonNegative(withoutRaw(name)),
+    isNonNegative: (name) => !valuesOf({ op: 'name', name: withoutRaw(name) }).some((value) => value < 0),
+    valuesOf,
     isStart(expr) {
       const { amount } = (expr.op === 'name' ? watchOf(expr.name)?.at : asCurveValue(expr)) ?? {};
       return amount?.op === 'literal' && amount.value === 0;
@@ -51,6 +61,8 @@ export function createQuantities(experiment: Experiment, isNonNegative: (name: s
   const directionOf = (expr: Expr): Direction | undefined => inferDirection(resolve(expr), context);
 
   function isCost(metric: string): boolean {
+    const call = experiment.computed?.find(({ name }) => name === metric);
+    if (call) return readsCost(normalize(call.expr));
     const watch = watchOf(metric);
     return watch?.fold
       ? readsCost(resolve(watch.condition))
@@ -58,23 +70,23 @@ export function createQuantities(experiment: Experiment, isNonNegative: (name: s
   }
   const readsCost = (expr: Expr): boolean => [...namesIn(expr)].some(isCost);
 
+  const normalize = createNormalizer(experiment.columns, (normal, name) => {
+    if (runsRead(normal) === 'none' && !('better' in normal)) return { op: 'name', name };
+    const { better } = traitsOf(name, experiment);
+    return better ? withDirection(normal, better) : normal;
+  });
+  const withAllColumns = createNormalizer(experiment.columns);
+
   function resolve(expr: Expr): Expr {
-    const found = resolved.get(expr) ?? resolveWithin(expr, []);
+    const found = resolved.get(expr) ?? annotate(normalize(expr), NO_LOOPS);
     resolved.set(expr, found);
     return found;
   }
 
-  /** `bound` are the variables of the comprehensions around it. */
-  function resolveWithin(expr: Expr, bound: readonly string[]): Expr {
-    if (expr.op === 'name') {
-      const column = !bound.includes(expr.name) && experiment.columns.find(({ name }) => name === expr.name);
-      if (!column || (runsRead(resolve(column.expr)) === 'none' && !('better' in column.expr))) return expr;
-      const { better } = traitsOf(column.name, experiment);
-      return better ? withDirection(resolve(column.expr), better) : resolve(column.expr);
-    }
-    const inner = mapParts(expr, (part) => resolveWithin(part, [...bound, ...variablesOf(expr)]));
+  function annotate(expr: Expr, loops: Loops): Expr {
+    const inner = mapParts(expr, (part) => annotate(part, loopsIn(expr, loops)));
     if (inner.op === 'fold') {
-      const better = inferDirection(inner.target, context) ?? suggestedDirection(inner.fn, partsOf(expr)[0]);
+      const better = inferDirection(inner.target, context, loops) ?? suggestedDirection(inner);
       return better && inner.fn === BEST_FOLDS[better] ? { ...inner, selectsBest: true } : inner;
     }
     if (inner.op !== 'binary') return inner;
@@ -83,11 +95,9 @@ export function createQuantities(experiment: Experiment, isNonNegative: (name: s
     return isRaw && runsRead(inner) === 'one' ? withRawCosts(inner) : inner;
   }
 
-  /** For a fold of a single metric, as it is written. */
-  function suggestedDirection(fold: string, target: Expr): Direction | undefined {
-    if (target.op === 'at' || (target.op === 'fold' && ['mean', fold].includes(target.fn)))
-      return suggestedDirection(fold, target.target);
-    return target.op === 'name' && metrics.has(target.name) ? directionByName(fold, target.name) : undefined;
+  function suggestedDirection(fold: FoldExpr): Direction | undefined {
+    const name = foldedName(fold.fn, fold.target);
+    return name !== undefined && metrics.has(name) ? directionByName(fold.fn, name) : undefined;
   }
 
   function withRawCosts(expr: Expr): Expr {
@@ -99,7 +109,8 @@ export function createQuantities(experiment: Experiment, isNonNegative: (name: s
   /** A key for the point of each metric that is read. */
   function pointsOf(expr: Expr, axes: Readonly<Record<string, Expr>>): readonly string[] {
     if (expr.op === 'name') return context.isMetric(expr.name) ? [JSON.stringify(Object.entries(axes).sort())] : [];
-    if (expr.op === 'at') return pointsOf(expr.target, { ...axes, ...expr.axes });
+    if (expr.op === 'at')
+      return pointsOf(expr.target, { ...axes, ...(mapParts(expr, withAllColumns) as typeof expr).axes });
     const points = partsOf(expr).flatMap((part) => pointsOf(part, axes));
     const iterates = expr.op === 'fold' || (expr.op === 'comprehension' && readsOtherRuns(expr));
     return iterates && points.length > 0 ? [SEVERAL] : points;
@@ -111,13 +122,13 @@ export function createQuantities(experiment: Experiment, isNonNegative: (name: s
     return points.size > 1 || points.has(SEVERAL) ? 'several' : 'one';
   }
 
-  return { resolve, directionOf, runsRead, withRawCosts, isCost };
+  function metricOf(expr: Expr): string | undefined {
+    let plain = resolve(expr);
+    while (plain.op === 'apply' && plain.better) [plain] = plain.args;
+    return plain.op === 'name' && metrics.has(plain.name) ? plain.name : undefined;
+  }
+
+  return { resolve, directionOf, runsRead, metricOf, withRawCosts, isCost };
 }
 
 export const withoutRaw = (name: string): string => (name.startsWith(RAW) ? name.slice(RAW.length) : name);
-
-export const variablesOf = (expr: Expr): readonly string[] =>
-  expr.op === 'comprehension' ? expr.bindings.map(({ name }) => name) : [];
-
-export const readsOtherRuns = (expr: Expr): boolean =>
-  expr.op === 'at' || expr.op === 'fold' || partsOf(expr).some(readsOtherRuns);

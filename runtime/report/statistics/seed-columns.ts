@@ -8,7 +8,6 @@ import { createPointScopes, type MetricAt, NoValue, type ScopeAt } from '../../b
 import { mapParts, namesIn } from '../../base/expr/walk.ts';
 import type { Results } from '../results.ts';
 import { createEstimator } from './estimates.ts';
-import { variablesOf } from './quantities.ts';
 
 const SELECTING: readonly string[] = ['min', 'max', 'argmin', 'argmax'];
 
@@ -48,7 +47,7 @@ export function createSeedColumns(results: Results): SeedColumns {
     if (expr.op === 'fold' && expr.over === null) return expr;
     const selects = expr.op === 'fold' && SELECTING.includes(expr.fn) && quantities.runsRead(expr) !== 'none';
     if (!selects || bound.some((name) => namesIn(expr).has(name)))
-      return mapParts(expr, (part) => convert(part, [...bound, ...variablesOf(expr)]));
+      return mapParts(expr, (part, own) => convert(part, [...bound, ...own]));
     const target = convert(expr.target, bound);
     const name = `#${selections.size}`;
     selections.set(name, { fold: expr, target, places: new Map() });

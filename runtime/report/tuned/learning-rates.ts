@@ -5,7 +5,8 @@
 import { type Body, statementsIn } from '../../api/body.ts';
 import type { Expr, Value } from '../../api/expr.ts';
 import { isKindValue } from '../../base/expr/evaluate.ts';
-import { mapParts, namesIn, partsOf } from '../../base/expr/walk.ts';
+import { normalForm } from '../../base/expr/normal-form.ts';
+import { namesIn, partsOf, subexpressions } from '../../base/expr/walk.ts';
 
 /** Built-in kinds and plugins have no body to read, so the name of their parameter says it. */
 const RATE_PARAMETER = /^(lr|rate|learningRate|stepSize|gamma|eta)$|Lr$/;
@@ -30,7 +31,7 @@ interface Assignment {
 
 function rateParameters(body: Body, parameters: readonly string[]): readonly string[] {
   const assignments = statementsIn(body.statements).flatMap((one): Assignment[] =>
-    one.do !== 'measure' && 'name' in one && 'value' in one ? [{ name: one.name, value: inlined(one.value) }] : [],
+    one.do !== 'measure' && 'name' in one && 'value' in one ? [{ name: one.name, value: normalForm(one.value) }] : [],
   );
   const weights = closure('x', assignments, ({ value }, found) => isWeights(value, found));
   const gradients = closure(
@@ -106,13 +107,4 @@ function isWeights(expr: Expr, weights: ReadonlySet<string>): boolean {
   return expr.operator === '*'
     ? first !== second
     : first && !(expr.operator === '-' && expr.right.op === 'name' && second);
-}
-
-const subexpressions = (expr: Expr): readonly Expr[] => [expr, ...partsOf(expr).flatMap(subexpressions)];
-
-/** Replaces the calls of the file's functions by their values. */
-function inlined(expr: Expr, args: ReadonlyMap<string, Expr> = new Map()): Expr {
-  if (expr.op === 'name') return args.get(expr.name) ?? expr;
-  if (expr.op !== 'apply') return mapParts(expr, (part) => inlined(part, args));
-  return inlined(expr.body, new Map(expr.params.map((name, i) => [name, inlined(expr.args[i], args)])));
 }

@@ -1,10 +1,11 @@
 /** Finds divisions by something that is 0 because `step` counts from 0, such as `1 - beta ^ step`. */
 
-import type { Expr } from '../../../api/expr.ts';
+import type { Expr, Value } from '../../../api/expr.ts';
 import { isDeclaredCall } from '../../../base/expr/call-names.ts';
 import { EMPTY_SCOPE, EvaluationError, evaluate } from '../../../base/expr/evaluate.ts';
+import { exprOfValue } from '../../../base/expr/expr-of-value.ts';
 import { FUNCTIONS } from '../../../base/expr/functions.ts';
-import { partsOf, withParts } from '../../../base/expr/walk.ts';
+import { mapParts, partsOf } from '../../../base/expr/walk.ts';
 import type { Block, BodyFinding, Program } from '../program.ts';
 
 /** In step 0. `ofStep`: whether it depends on the step. */
@@ -39,11 +40,12 @@ export function checkFirstStep({ instructions, inputs }: Program): readonly Body
     }
     // A `fn` with a loop or recursion can take too long for a key press.
     const isDeclared = expr.op === 'call' && isDeclaredCall(expr);
-    if (isDeclared || parts.some(({ value }) => value === undefined)) return { ofStep };
-    const values = parts.map(({ value }) => value as number);
-    const constant = withParts(expr, () => ({ op: 'literal', value: values.shift() as number }));
+    const isLoop = expr.op === 'span' || expr.op === 'comprehension';
+    if (isDeclared || isLoop || parts.some(({ value }) => value === undefined)) return { ofStep };
+    const values = parts.map(({ value }) => value as Value);
+    const constant = mapParts(expr, () => exprOfValue(values.shift() as Value));
     try {
-      return { value: constant && evaluate(constant, EMPTY_SCOPE), ofStep };
+      return { value: evaluate(constant, EMPTY_SCOPE), ofStep };
     } catch (error) {
       if (error instanceof EvaluationError) return { ofStep };
       throw error;
