@@ -173,6 +173,8 @@ export interface BoundKind<D = AnyDescriptor> {
   readonly values: Readonly<Record<string, BoundValue>>;
   /** Name in charts and messages. */
   readonly label: string;
+  /** The text of the call, if `label` had to be changed to differ from other values of its axis. */
+  readonly writtenLabel?: string;
 }
 
 /**

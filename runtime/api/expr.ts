@@ -81,6 +81,8 @@ export interface KindExpr {
   readonly category: Category;
   readonly kind: string;
   readonly label: string;
+  /** The text of the call, if other values of its axis have the same text. `label` then shows what differs. */
+  readonly writtenLabel?: string;
   readonly args: Readonly<Record<string, Expr>>;
   /**
    * Present if the kind is written in the language. `kind` is then the name of its declaration, which is not in the
@@ -98,6 +100,7 @@ export interface KindValue {
   readonly category: Category;
   readonly kind: string;
   readonly label: string;
+  readonly writtenLabel?: string;
   readonly args: Readonly<Record<string, ParamValue>>;
   readonly body?: Body;
 }

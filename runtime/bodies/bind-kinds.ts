@@ -6,6 +6,7 @@ import type { BoundKind, BoundValue, Catalog, ParamValue } from '../api/descript
 import type { KindValue, Value } from '../api/expr.ts';
 import { EvaluationError, isKindValue } from '../base/expr/evaluate.ts';
 import { NOT_GIVEN } from '../base/expr/not-given.ts';
+import { labelsOf } from '../base/expr/same-value.ts';
 import { descriptorOf } from './kind-of-value.ts';
 
 type Values = Readonly<Record<string, ParamValue>>;
@@ -29,7 +30,7 @@ export function boundValues(values: Values, catalog: Catalog): BoundKind['values
 export function boundKind(value: KindValue, catalog: Catalog): BoundKind {
   const descriptor = descriptorOf(value, catalog);
   if (!descriptor) throw new EvaluationError(`expected a known ${value.category}, found \`${value.kind}\``);
-  return { descriptor, values: boundValues(value.args, catalog), label: value.label };
+  return { descriptor, values: boundValues(value.args, catalog), ...labelsOf(value) };
 }
 
 const isNumbers = (value: object): boolean => Array.isArray(value) && typeof value[0] !== 'object';

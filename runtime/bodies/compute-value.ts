@@ -7,6 +7,7 @@ import { type Frame, type Interpreter, runAll, spend } from '../base/compiler/in
 import { sizeOfList } from '../base/compiler/list-memory.ts';
 import { isKindValue } from '../base/expr/evaluate.ts';
 import { NOT_GIVEN } from '../base/expr/not-given.ts';
+import { labelsOf } from '../base/expr/same-value.ts';
 import { namesIn } from '../base/expr/walk.ts';
 import { boundKind } from './bind-kinds.ts';
 import { bodyOfDescriptor, createKindOf } from './kind-of-value.ts';
@@ -40,12 +41,18 @@ function bound(value: Value, catalog: Catalog): unknown {
 function unbound(value: unknown): Value {
   if (Array.isArray(value)) return value.map(unbound);
   if (typeof value !== 'object') return value as Value;
-  const { descriptor, values, label } = value as BoundKind;
+  const { descriptor, values } = value as BoundKind;
   const body = bodyOfDescriptor(descriptor);
   // A kind with `otherArguments` has values without a parameter.
   const args = Object.keys({ ...descriptor.params, ...values }).flatMap((name) =>
     values[name] === undefined && descriptor.params[name].isAdded ? [] : [[name, unbound(values[name] ?? NOT_GIVEN)]],
   );
   const { category, name: kind } = descriptor;
-  return { category, kind, label, args: Object.fromEntries(args) as KindValue['args'], ...(body && { body }) };
+  return {
+    category,
+    kind,
+    ...labelsOf(value as BoundKind),
+    args: Object.fromEntries(args) as KindValue['args'],
+    ...(body && { body }),
+  };
 }

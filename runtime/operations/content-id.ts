@@ -67,6 +67,8 @@ function argContent(value: unknown): string {
 /** JSON with sorted keys, and without the places of data files. */
 export function canonicalJson(value: unknown): string {
   if (typeof value === 'string') return JSON.stringify(withoutDetails(value));
+  // JSON writes these like positive infinity, as `null`.
+  if (value === Number.NEGATIVE_INFINITY || Number.isNaN(value)) return String(value);
   if (Array.isArray(value)) return `[${value.map(canonicalJson).join(',')}]`;
   return value === null || typeof value !== 'object' ? JSON.stringify(value) : objectOf(value, canonicalJson);
 }

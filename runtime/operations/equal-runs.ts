@@ -45,7 +45,7 @@ function createKeys(experiment: Experiment): (point: number) => string {
         const column = experiment.columns.find((one) => one.name === name);
         if (column) return evaluate(column.expr, scope);
         const value = ofGrid.lookup(name);
-        read.push(name, toAxisValue(value));
+        read.push(name, String(toAxisValue(value)));
         return value;
       },
       at() {

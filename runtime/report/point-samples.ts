@@ -5,6 +5,7 @@ import type { Figure } from '../api/plan.ts';
 import type { Cell } from '../api/report.ts';
 import { isRanged } from './ends-of-ranges.ts';
 import { axisValueAt, type Results } from './results.ts';
+import { valueOrMissing } from './statistics/bounds.ts';
 import type { Estimate, Estimator } from './statistics/estimates.ts';
 
 /** The name that only charts have for the number of a step. */
@@ -45,19 +46,22 @@ export function sampleAt(point: number, asked: Asked, results: Results, estimato
   return spread.length > 0 ? { values, spread: Object.fromEntries(spread) } : { values };
 }
 
-/** The ranges of figures that are metrics of a plan, such as `days`, if it is compared at the same loss. */
-function rangesAt(
-  point: number,
-  { figures, spread }: Asked,
-  { finished, nRepeats, quantities }: Results,
-): Sample['spread'] {
+/** The ranges of figures that follow one metric of a plan, such as `24 * days`, if it is compared at the same loss. */
+function rangesAt(point: number, { figures, spread }: Asked, results: Results): Sample['spread'] {
+  const { finished, nRepeats, quantities } = results;
   const run = finished[point * nRepeats];
   if (run?.type !== 'summary' || !isRanged(run.metrics)) return undefined;
   const ranges = spread.flatMap((param) => {
-    const metric = quantities.metricOf(figures[param].expr);
-    const [mean, min, max] = ['', 'Low', 'High'].map((end) => (metric ? run.metrics[metric + end] : null));
-    if (typeof mean !== 'number' || typeof min !== 'number' || typeof max !== 'number') return [];
-    return [[param, { mean, min, max, std: 0, ci95: 0, isOfLaw: true }] as const];
+    const { expr } = figures[param];
+    const metric = quantities.monotonicIn(expr);
+    if (!metric) return [];
+    const [mean, low, high] = ['', 'Low', 'High'].map((end) =>
+      Number(valueOrMissing(quantities.resolve(expr), results.scopesWith(() => run.metrics[metric + end])(point, 0))),
+    );
+    if (![mean, low, high].every(Number.isFinite)) return [];
+    return [
+      [param, { mean, min: Math.min(low, high), max: Math.max(low, high), std: 0, ci95: 0, isOfLaw: true }] as const,
+    ];
   });
   return ranges.length > 0 ? Object.fromEntries(ranges) : undefined;
 }

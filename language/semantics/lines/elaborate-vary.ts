@@ -17,6 +17,7 @@ import { elaborate, elaborateAs, elaborateInPlace, isDefined, literal } from '..
 import { mismatch } from '../values/mismatch.ts';
 import { warnOfSplitNumbers } from '../values/split-number.ts';
 import { cellNode } from './axis-items.ts';
+import { withDistinctLabels } from './distinct-labels.ts';
 import { elaborateBetween, examplesOf, linesRead, withExamples } from './elaborate-search.ts';
 import { gridValues, isCalledAxis } from './labelled-axis.ts';
 import { writtenUnit } from './written-unit.ts';
@@ -31,7 +32,7 @@ export function elaborateVary(
   before: readonly AxisGroup[] = [],
 ): AxisGroup | undefined {
   const constants: Context = { ...context, phase: 'constant' };
-  const { values: written, types, between } = elaborateValues(node, constants);
+  const { values: elaborated, types, between } = elaborateValues(node, constants);
   const axes = node.axes.map((axis, index) => {
     const expected = expectedOfAxis(axis, context.catalog);
     const found = types[index] ?? UNKNOWN;
@@ -44,7 +45,11 @@ export function elaborateVary(
     const shownAs = writtenUnit(node, index, unit);
     return { name: axis.name, unit, ...(shownAs && { shownAs }) };
   });
-  if (!written) return undefined;
+  if (!elaborated) return undefined;
+  const written: AxisValues =
+    elaborated.form === 'list'
+      ? { form: 'list', rows: withDistinctLabels(elaborated.rows, node.axes, context.catalog) }
+      : elaborated;
   if (!node.searched) {
     const group: AxisGroup = { axes, values: written };
     return rowsAreGood(node, group, context) ? group : undefined;
@@ -115,7 +120,8 @@ function rowsOfList(node: ast.Vary, { expr }: Elaborated, item: Type, context: C
     return { values: undefined, types: [] };
   }
   const items = expr && itemsOf(expr, spot, context);
-  const rows = items?.map((one) => (width === 1 ? [one] : one.op === 'list' ? one.items : []));
+  const rows = items?.map((one) => (width === 1 ? [one] : (itemsOf(one, spot, context) ?? [])));
+  if (rows?.some((row) => row.length < width)) return { values: undefined, types };
   return { values: rows && { form: 'list', rows }, types };
 }
 

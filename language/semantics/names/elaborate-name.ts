@@ -8,7 +8,7 @@ import type { MetricInfo, WatchSpec } from '../../../runtime/api/run.ts';
 import { EMPTY_SCOPE, EvaluationError, evaluate, isKindValue } from '../../../runtime/base/expr/evaluate.ts';
 import { exprOfKind, exprOfValue } from '../../../runtime/base/expr/expr-of-value.ts';
 import { LIST_CALLS } from '../../../runtime/base/expr/list-functions.ts';
-import { sameValue } from '../../../runtime/base/expr/same-value.ts';
+import { selectedValue } from '../../../runtime/base/expr/same-value.ts';
 import { findCall, namesIn } from '../../../runtime/base/expr/walk.ts';
 import * as ast from '../../generated/ast.ts';
 import { nameInBody } from '../bodies/declare-local.ts';
@@ -27,6 +27,7 @@ import { unknownWord } from '../methods/unknown-word.ts';
 import { metricOfOtherLines } from '../operations/metric-of-other-lines.ts';
 import { mayBeMetricOfModel, metricsAt, metricsOf } from '../operations/metrics-of.ts';
 import { describeType, kindType, numberOf, UNKNOWN } from '../types.ts';
+import { canonicalText } from '../values/canonical-text.ts';
 import { defaultKind, kindWithDefaults } from '../values/elaborate-call.ts';
 import { elaborateCurveValue } from '../values/elaborate-curve-value.ts';
 import { elaborate, elaborateInPlace, literal } from '../values/elaborate-expression.ts';
@@ -334,9 +335,11 @@ function isOnGrid(axis: ast.Axis, { expr, type }: Elaborated, argument: ast.Axis
   }
   const value = constantOf(expr);
   const values = context.axisValues.get(axis.name);
-  if (value === undefined || !values || values.some((v) => sameValue(v, value))) return true;
+  if (value === undefined || !values || selectedValue(value, values) !== undefined) return true;
   const texts = values.map((v) => printValue(v, type));
-  const message = `\`${axis.name}\` has no value ${printValue(value, type)} in this experiment`;
+  // The label of a kind from a function does not show the arguments.
+  const found = isKindValue(value) ? canonicalText(argument.value) : printValue(value, type);
+  const message = `\`${axis.name}\` has no value ${found} in this experiment`;
   const hint = `its values are ${texts.slice(0, 8).join(', ')}${texts.length > 8 ? ', …' : ''}`;
   const near = nearest(printValue(value, type), texts);
   const spot = { node: argument.value };

@@ -13,7 +13,7 @@ import { applyListFunction, asList, LIST_CALLS } from '../expr/list-functions.ts
 import { itemAt, spanLength } from '../expr/lists.ts';
 import { NOT_GIVEN } from '../expr/not-given.ts';
 import { modulo, OPERATORS, type Operator } from '../expr/operators.ts';
-import { sameValue } from '../expr/same-value.ts';
+import { labelsOf, sameValue } from '../expr/same-value.ts';
 import type { CallExpr } from '../expr/walk.ts';
 import { findCall } from '../expr/walk.ts';
 import { type CompiledFunction, compileDeclaredCall } from './compile-function.ts';
@@ -262,7 +262,7 @@ function compileKind(expr: KindExpr, slots: Slots, runtime: BodyRuntime): Compil
     .filter(([, arg]) => !descriptor || arg.op !== 'literal' || arg.value !== NOT_GIVEN)
     .map(([name, arg]) => [name, compile(arg, slots, runtime)] as const);
   const valuesAt = (frame: Frame) => Object.fromEntries(args.map(([name, arg]) => [name, arg(frame) as BoundValue]));
-  if (descriptor) return (frame): BoundKind => ({ descriptor, values: valuesAt(frame), label: expr.label });
+  if (descriptor) return (frame): BoundKind => ({ descriptor, values: valuesAt(frame), ...labelsOf(expr) });
   const { op: _, ...kind } = expr;
   return (frame) => ({ ...kind, args: valuesAt(frame) });
 }

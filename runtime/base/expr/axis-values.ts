@@ -67,7 +67,7 @@ function refuseRepeated(group: AxisGroup, rows: readonly (readonly Value[])[]): 
   const seen = new Set<AxisValue>();
   for (const row of rows) {
     const cells = row.map(toAxisValue);
-    const key = cells.length === 1 ? cells[0] : JSON.stringify(cells);
+    const key = cells.length === 1 ? cells[0] : JSON.stringify(cells.map(String));
     if (seen.has(key)) {
       const found = cells.map((cell, i) => printAxisValue(cell, group.axes[i]?.unit ?? '')).join(', ');
       const name = group.axes.map((axis) => axis.name).join(', ');

@@ -14,7 +14,7 @@ import { FUNCTIONS, type FunctionInfo } from './functions.ts';
 import { LIST_CALLS } from './list-functions.ts';
 import { callListFunction, evaluateComprehension, evaluateSequence, itemAt, withNames } from './lists.ts';
 import { OPERATORS } from './operators.ts';
-import { sameValue } from './same-value.ts';
+import { labelsOf, sameValue } from './same-value.ts';
 
 /** Provides the values of names. */
 export interface Scope {
@@ -57,7 +57,7 @@ export function evaluate(expr: Expr, scope: Scope): Value {
       return {
         category: expr.category,
         kind: expr.kind,
-        label: expr.label,
+        ...labelsOf(expr),
         args: valuesOf(expr.args, scope) as KindValue['args'],
         ...(expr.body && { body: expr.body }),
       };

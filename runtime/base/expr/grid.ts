@@ -6,6 +6,7 @@ import type { Value } from '../../api/expr.ts';
 import type { AxisGroup } from '../../api/plan.ts';
 import type { AxisValue } from '../../api/run.ts';
 import { AxisValueError, rowsOf, toAxisValue } from './axis-values.ts';
+import { sameValue, selectedValue } from './same-value.ts';
 
 /** Larger grids are rejected before anything is built, because a report has a row per point in memory. */
 export const MAX_POINTS = 1_000_000;
@@ -93,9 +94,12 @@ export function createGrid(axisGroups: readonly AxisGroup[]): ExperimentGrid {
       return found;
     },
     keyBy: (axes) => {
-      const digits = axes.flatMap((axis) => {
-        const place = places.get(axis);
-        return place ? [{ group: place.group, ...valueNumbers(place.group, place.column) }] : [];
+      // One digit per line, so that the key stays below the number of points, however many axes vary together.
+      const digits = groups.flatMap((group) => {
+        const columns = group.names.flatMap((name, column) => (axes.includes(name) ? column : []));
+        return columns.length > 0
+          ? { group, ...columns.map((column) => valueNumbers(group, column)).reduce(combined) }
+          : [];
       });
       return (index) => digits.reduce((key, { group, n, ofRow }) => key * n + ofRow[rowAt(group, index)], 0);
     },
@@ -135,11 +139,24 @@ function rowsByValue(rows: readonly (readonly Value[])[], column: number) {
   return found;
 }
 
+interface Numbering {
+  readonly n: number;
+  readonly ofRow: Int32Array;
+}
+
+/** Numbers the distinct pairs. */
+function combined(a: Numbering, b: Numbering): Numbering {
+  const numbers = new Map<number, number>();
+  const ofRow = a.ofRow.map((first, row) => {
+    const pair = first * b.n + b.ofRow[row];
+    if (!numbers.has(pair)) numbers.set(pair, numbers.size);
+    return numbers.get(pair) as number;
+  });
+  return { n: numbers.size, ofRow };
+}
+
 /** Numbers the distinct values of a column from 0. Returns how many there are, and the number of each row. */
-function valueNumbers(
-  { rows, rowsByValue }: Group,
-  column: number,
-): { readonly n: number; readonly ofRow: Int32Array } {
+function valueNumbers({ rows, rowsByValue }: Group, column: number): Numbering {
   const ofRow = new Int32Array(rows.length);
   let n = 0;
   for (const same of rowsByValue(column).values()) {
@@ -169,6 +186,14 @@ function replaceRow(group: Group, row: number, changes: Readonly<Record<string, 
 function rowsWith(group: Group, column: number, value: Value): readonly number[] {
   const key = toAxisValue(value);
   const exact = group.rowsByValue(column).get(key);
+  // Trials of a search share the label of a choice, such as `sgd(lr)`.
+  if (typeof value === 'object' && !group.isTried && !exact?.some((r) => sameValue(group.rows[r][column], value))) {
+    const selected = selectedValue(
+      value,
+      group.rows.map((row) => row[column]),
+    );
+    return selected === undefined ? [] : (group.rowsByValue(column).get(toAxisValue(selected)) ?? []);
+  }
   if (exact || typeof key !== 'number') return exact ?? [];
   // Computed values such as 3 * 0.1 match a value on the grid in spite of rounding errors.
   const close = (other: Value) => typeof other === 'number' && Math.abs(other - key) <= 1e-9 * Math.abs(other);

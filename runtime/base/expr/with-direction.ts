@@ -1,6 +1,7 @@
 /** The expression of `lowerIsBetter(value)` and `higherIsBetter(value)`. */
 import type { Expr } from '../../api/expr.ts';
 import type { Direction } from '../../api/run.ts';
+import { mapParts } from './walk.ts';
 
 export const withDirection = (value: Expr, better: Direction): Expr => ({
   op: 'apply',
@@ -9,3 +10,6 @@ export const withDirection = (value: Expr, better: Direction): Expr => ({
   body: { op: 'name', name: 'value' },
   better,
 });
+
+export const withoutDirections = (expr: Expr): Expr =>
+  expr.op === 'apply' && expr.better ? withoutDirections(expr.args[0]) : mapParts(expr, withoutDirections);

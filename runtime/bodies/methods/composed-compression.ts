@@ -13,8 +13,13 @@ const MAX_CHAIN = 4;
 const chains = new WeakMap<Compressor, readonly Compressor[]>();
 
 /** Identifies a compressor with its arguments. */
-export const labelOf = (kind: Compressor | undefined): string =>
-  kind ? `${kind.label} ${Object.values(kind.values)}` : '';
+export const labelOf = (kind: BoundKind<unknown> | undefined): string =>
+  kind ? `${kind.label} ${Object.values(kind.values).map(argumentText)}` : '';
+
+function argumentText(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(argumentText)}]`;
+  return typeof value === 'object' ? `(${labelOf(value as BoundKind)})` : String(value);
+}
 
 /** The form of `outer(v)`, where `v` is the output of `inner`, or dense. */
 export function composedCompression(inner: Compressor | undefined, outer: Compressor): Compressor {

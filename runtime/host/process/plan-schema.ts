@@ -51,6 +51,7 @@ const anyExpr = v.variant('op', [
     category,
     kind: text,
     label: text,
+    writtenLabel: v.optional(text),
     args: valuesByName(expr),
     body: v.optional(body),
   }),

@@ -7,7 +7,7 @@ import { asCurveValue } from '../../base/expr/curve-value.ts';
 import type { FoldExpr } from '../../base/expr/evaluate.ts';
 import { createNormalizer } from '../../base/expr/normal-form.ts';
 import { mapParts, namesIn, partsOf, readsOtherRuns } from '../../base/expr/walk.ts';
-import { withDirection } from '../../base/expr/with-direction.ts';
+import { withDirection, withoutDirections } from '../../base/expr/with-direction.ts';
 import { visibleMetrics } from '../visible-metrics.ts';
 import { BEST_FOLDS, directionByName, foldedName } from './direction-by-name.ts';
 import { type DirectionContext, inferDirection, type Loops, loopsIn, NO_LOOPS } from './directions.ts';
@@ -28,6 +28,8 @@ export interface Quantities {
   runsRead(resolved: Expr): 'none' | 'one' | 'several';
   /** The metric that an expression equals, if it is only another way to write it. */
   metricOf(expr: Expr): string | undefined;
+  /** The only metric that an expression reads, if that is at its own point, and the expression is monotonic in it. */
+  monotonicIn(expr: Expr): string | undefined;
   withRawCosts(resolved: Expr): Expr;
   isCost(metric: string): boolean;
 }
@@ -123,12 +125,18 @@ export function createQuantities(
   }
 
   function metricOf(expr: Expr): string | undefined {
-    let plain = resolve(expr);
-    while (plain.op === 'apply' && plain.better) [plain] = plain.args;
+    const plain = withoutDirections(resolve(expr));
     return plain.op === 'name' && metrics.has(plain.name) ? plain.name : undefined;
   }
 
-  return { resolve, directionOf, runsRead, metricOf, withRawCosts, isCost };
+  function monotonicIn(expr: Expr): string | undefined {
+    const plain = withoutDirections(resolve(expr));
+    const [metric, ...others] = [...namesIn(plain)].filter(context.isMetric);
+    if (others.length > 0 || readsOtherRuns(plain)) return undefined;
+    return inferDirection(plain, { ...context, directionOf: () => 'higher' }) && metric;
+  }
+
+  return { resolve, directionOf, runsRead, metricOf, monotonicIn, withRawCosts, isCost };
 }
 
 export const withoutRaw = (name: string): string => (name.startsWith(RAW) ? name.slice(RAW.length) : name);

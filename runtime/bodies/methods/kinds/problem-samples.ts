@@ -4,6 +4,7 @@ import type { Params } from '../../../api/descriptor.ts';
 import type { Dataset } from '../../../api/oracles.ts';
 import type { ProblemSetting, SampleSelection } from '../../../api/problem.ts';
 import type { RandomStream } from '../../../api/random.ts';
+import { sameValue } from '../../../base/expr/same-value.ts';
 import { createStream } from '../../../base/random/random-stream.ts';
 import {
   MIXTURE_PARAMS,
@@ -54,7 +55,8 @@ export interface ProblemSamples {
   draw(data: Data, size: SampleSelection, worker: number | undefined, stream: RandomStream | undefined): Batch;
   /** All samples of a worker, or of all workers, in the first data set that was used. */
   first(worker?: number): Batch | undefined;
-  isFirst(data: Data): boolean;
+  /** Data sets are numbered in the order of their first use. */
+  indexOf(data: Data): number;
   /** The validation samples of the first data set. */
   validation(): Batch | undefined;
 }
@@ -71,20 +73,23 @@ export function createProblemSamples(
   seed: number,
   probe?: ProbeSample,
 ): ProblemSamples {
-  const known = new Map<string, PartitionedData>();
+  const known: PartitionedData[] = [];
+  const partitioned = (given: Data): PartitionedData =>
+    known.find((one) => sameValue(one.given, given)) ?? prepare(given);
   function prepare(given: Data): PartitionedData {
     const { train: data, validation } = probe
       ? { train: probeData(given, probe), validation: undefined }
       : given.descriptor.build(given.values);
     const random = createStream(seed, 0, 'split');
     const prepared = {
+      given,
       data,
       partition: partitionOf(data, split, concentration, { ...owners, random }),
-      index: known.size,
+      index: known.length,
       validation: validation && { data: validation, rows: featureMatrix(validation).allRows },
       full: new Map(),
     };
-    known.set(given.label, prepared);
+    known.push(prepared);
     return prepared;
   }
   function fullBatch({ data, partition, full }: PartitionedData, worker: number | undefined): Batch {
@@ -98,7 +103,7 @@ export function createProblemSamples(
   }
   return {
     draw(given, size, worker, stream) {
-      const prepared = known.get(given.label) ?? prepare(given);
+      const prepared = partitioned(given);
       if (size === 0 || !stream) return fullBatch(prepared, worker);
       const { data, partition } = prepared;
       if (typeof size !== 'number') return { data, rows: size.map((k) => partition.at(worker ?? 0, k)) };
@@ -111,19 +116,19 @@ export function createProblemSamples(
       }
       return { data, rows };
     },
-    isFirst: (given) => (known.get(given.label) ?? prepare(given)).index === 0,
-    validation: () => known.values().next().value?.validation,
+    indexOf: (given) => partitioned(given).index,
+    validation: () => known[0]?.validation,
     first(worker) {
-      const [prepared] = known.values();
+      const [prepared] = known;
       return prepared && fullBatch(prepared, worker);
     },
   };
 }
 
 interface PartitionedData {
+  readonly given: Data;
   readonly data: Dataset;
   readonly partition: Partition;
-  /** Data sets are numbered in the order of their first use. */
   readonly index: number;
   readonly validation?: Batch;
   /** The full batch of each worker, and of all workers under `undefined`. */
@@ -133,10 +138,15 @@ interface PartitionedData {
 /** The batches of an optimizer that reads data sets. They depend on the step alone, so reading them changes no run. */
 export function createOptimizerBatches(stream: Host['stream']): Host['batch'] {
   const samples = createProblemSamples(splittingOf({}, {}), { nWorkers: 1 }, 0);
+  const kinds: string[] = [];
   let seed: number | undefined;
   return (data, size, step) => {
     seed ??= stream('batches of the optimizer').integer(2 ** 31);
-    return samples.draw(data, size, undefined, createStream(seed, step, `${size} ${data.label}`));
+    // Each data set has its own stream, which must not depend on how the data set is written.
+    const index = samples.indexOf(data);
+    kinds[index] = data.descriptor.name;
+    const name = kinds.indexOf(kinds[index]) === index ? kinds[index] : `${kinds[index]} ${index}`;
+    return samples.draw(data, size, undefined, createStream(seed, step, `${size} ${name}`));
   };
 }
 

@@ -53,11 +53,11 @@ export function createLoss(
       return stream;
     },
     batch(given, size) {
-      if (uses === 'batch' && selection !== undefined && samples.isFirst(given)) {
+      if (uses === 'batch' && selection !== undefined && samples.indexOf(given) === 0) {
         selectedBatch ??= samples.draw(given, selection, current, random);
         return selectedBatch;
       }
-      const heldOut = uses === 'validation' && samples.isFirst(given) ? samples.validation() : undefined;
+      const heldOut = uses === 'validation' && samples.indexOf(given) === 0 ? samples.validation() : undefined;
       const worker = uses === 'batch' || uses === 'own' ? current : undefined;
       return heldOut ?? batchIn(batches, given, size, worker, uses === 'batch' ? random : undefined);
     },
@@ -66,14 +66,14 @@ export function createLoss(
       const selected = selectedBatch;
       let own: typeof drawn | undefined;
       return (given, size, stream) => {
-        if (selected && samples.isFirst(given)) return selected;
+        if (selected && samples.indexOf(given) === 0) return selected;
         own ??= new Map(drawn);
         return batchIn(own, given, size, worker, stream);
       };
     },
   };
   function batchIn(known: Map<string, Batch>, data: Data, size: number, worker?: number, stream?: RandomStream): Batch {
-    const key = `${size} ${data.label}`;
+    const key = `${size} ${samples.indexOf(data)}`;
     const batch = known.get(key) ?? samples.draw(data, size, worker, stream);
     known.set(key, batch);
     return batch;

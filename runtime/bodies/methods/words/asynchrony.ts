@@ -2,6 +2,7 @@
 import type { Route } from '../../../api/sending.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { type SingleMessages, singleMessages } from '../../../training/methods/workers/single-messages.ts';
+import { labelOf } from '../composed-compression.ts';
 import {
   asTensor,
   copyInto,
@@ -100,7 +101,7 @@ const PARTNER: Word = {
     const results: Tensor[] = Array.from({ length: host.nWorkers }, () => sent[0]);
     const routes = new Map<string, PairRoute>();
     function routeOf({ rows, columns }: Shape, isNumber: boolean, compressor: Tensor['sentAs']): PairRoute {
-      const key = `${rows} ${columns} ${compressor?.label} ${Object.values(compressor?.values ?? {})}`;
+      const key = `${rows} ${columns} ${labelOf(compressor)}`;
       const known = routes.get(key);
       if (known) return known;
       const layers = layersOfShape({ rows, columns }, host);
