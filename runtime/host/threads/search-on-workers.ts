@@ -14,6 +14,7 @@ import { builtinCatalog, createCatalog } from '../../plugins/catalog.ts';
 import { outsideCharts } from '../../report/outside-charts.ts';
 import type { NewEntry } from '../cache/point-store.ts';
 import { runsOf, type Shard } from '../shards/division.ts';
+import { startBudgetTimer } from './budget-timer.ts';
 import type { AskedReplaced, AskedTrial, Drawing, FinishedRuns } from './worker.ts';
 import { type PoolOptions, startPool } from './worker-pool.ts';
 
@@ -73,8 +74,10 @@ export async function* searchOnWorkers(
   const budget = experiment.search?.budget;
   let isOver = false;
   // The clock of this process decides only when to stop, not what runs.
-  const timer =
-    budget && 'seconds' in budget && setTimeout(() => search.stopChoosing(), search.nSearches * budget.seconds * 1_000);
+  const cancelTimer =
+    budget && 'seconds' in budget
+      ? startBudgetTimer(search.nSearches * budget.seconds, search.stopChoosing)
+      : undefined;
 
   let nActive = 0;
   let wake = (): void => {};
@@ -143,7 +146,7 @@ export async function* searchOnWorkers(
     for (const chart of charts) yield await draw(chart, header);
     yield encodeRecord(search.end());
   } finally {
-    if (timer) clearTimeout(timer);
+    cancelTimer?.();
     await pool.close();
   }
 }
