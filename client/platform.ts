@@ -86,7 +86,7 @@ export interface ProjectRuns extends vscode.Disposable {
   /** Fires within a second after any process has written into a store. */
   readonly onDidChange: vscode.Event<void>;
   /** What a run of this file keeps besides its texts. */
-  sourcesOf(uri: vscode.Uri, inputs: PastRun['inputs']): Pick<PastRun, 'modules' | 'versions' | 'host'>;
+  sourcesOf(uri: vscode.Uri, inputs: PastRun['inputs']): Pick<PastRun, 'modules' | 'packages' | 'versions' | 'host'>;
   /** Adds a run that ends with this window to its store. `undefined` if the file has no writable project. */
   beginInWindow(run: PastRun): StoredFiles | undefined;
   /** Whether another process has asked to end the run. */

@@ -9,6 +9,7 @@ import { type Experiment, PLAN_VERSION } from '../../runtime/api/plan.ts';
 import { withSlashes } from '../../runtime/host/files/with-slashes.ts';
 import { pluginInputs } from '../../runtime/host/plugins/plugin-inputs.ts';
 import { usesPlugins } from '../../runtime/host/plugins/uses-plugins.ts';
+import { packageHashes } from '../../runtime/host/runs/package-hashes.ts';
 import { newRun, type PastRun } from '../../runtime/host/runs/past-run.ts';
 import { findProject, openProjectStore, type ProjectStore } from '../../runtime/host/runs/project-store.ts';
 import { modulesOf, readSource, systemOf } from '../../runtime/host/runs/run-sources.ts';
@@ -38,6 +39,7 @@ export function describeRuns(
       text: loaded.text,
       inputs: [...(loaded.inputs ?? []), ...(hasPlugins ? ofPlugins : [])],
       plugins: plugins.refs,
+      packages: hasPlugins ? packageHashes(file, ofPlugins) : undefined,
       modules,
       ...systemOf(version),
       fileText,

@@ -6,6 +6,7 @@ import { isInside } from '../../runtime/host/files/is-inside.ts';
 import { statOf } from '../../runtime/host/files/plain-files.ts';
 import { errorOf } from '../../runtime/host/records/records-file.ts';
 import { followRun } from '../../runtime/host/runs/follow-run.ts';
+import { packageHashes } from '../../runtime/host/runs/package-hashes.ts';
 import { latestFirst, type PastRun } from '../../runtime/host/runs/past-run.ts';
 import {
   findProject,
@@ -127,6 +128,7 @@ export function createProjectRuns(fallback: RunStore, options: ProjectRunsOption
     onDidChange: changed.event,
     sourcesOf: (uri, inputs) => ({
       modules: uri.scheme === 'file' ? modulesOf(uri.fsPath, inputs) : undefined,
+      packages: uri.scheme === 'file' ? packageHashes(uri.fsPath, inputs) : undefined,
       ...systemOf(options.version),
     }),
     beginInWindow(run) {

@@ -26,6 +26,8 @@ export interface Continuation {
   readonly source: string;
   /** The inputs as they are now. */
   readonly inputs: PastRun['inputs'];
+  /** See `CurrentInputs`. */
+  readonly changedPlugin?: string;
   originalOf(copied: string): string;
 }
 
@@ -36,12 +38,14 @@ export interface FinishedWork {
 }
 
 export async function finishedWork(continuation: Continuation, environment: Environment): Promise<FinishedWork> {
-  const { original, text, experiment, originalOf } = continuation;
+  const { original, text, experiment, changedPlugin, originalOf } = continuation;
   const results = decodeRecords(text).filter((record) => record.type === 'summary');
   if (results.length === 0) return { finished: [] };
   const otherVersion = otherVersionNotice(text, environment.version);
   if (otherVersion) return { finished: [], whyAgain: otherVersion };
-  const change = changedPlan(continuation) ?? (await changedModelInput(continuation, environment));
+  const change = changedPlugin
+    ? `${changedPlugin} has changed`
+    : (changedPlan(continuation) ?? (await changedModelInput(continuation, environment)));
   if (change) return { finished: [], whyAgain: `${change}, so its points are computed again` };
   const files = [
     ...modelsIn(experiment).map(({ uri }) => originalOf(fileURLToPath(uri))),

@@ -6,7 +6,6 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { PlannedFile } from '../../runtime/api/plan.ts';
 import { headerIn } from '../../runtime/base/records/scan.ts';
 import { readPlain, writePlain } from '../../runtime/host/files/plain-files.ts';
-import { pluginInputs } from '../../runtime/host/plugins/plugin-inputs.ts';
 import type { Runner } from '../../runtime/host/process/start-run.ts';
 import { recordsIn } from '../../runtime/host/records/read-results.ts';
 import { compareRecords } from '../../runtime/host/runs/compare-records.ts';
@@ -27,6 +26,7 @@ import { nameEarlierExports, writeResults } from '../results/write-results.ts';
 import { withPluginRefs, withPlugins } from '../with-plugins.ts';
 import { usingTorch } from '../with-torch.ts';
 import { continuedOut } from './continued-out.ts';
+import { type CurrentInputs, currentInputs } from './current-inputs.ts';
 import { finishedWork, reusedFrom } from './finished-work.ts';
 import { copyProject, type ProjectCopy } from './project-copy.ts';
 import { type ExecuteRun, type RecordedOutcome, runRecorded } from './run-recorded.ts';
@@ -43,8 +43,7 @@ export interface Rerun {
 interface PlannedTexts {
   readonly planned: PlannedFile;
   readonly prepared: PreparedRun;
-  /** The inputs as they are now. */
-  readonly inputs: PastRun['inputs'];
+  readonly current: CurrentInputs;
 }
 
 /** A stored run whose texts are planned again, in a copy of the project if they have changed. */
@@ -83,9 +82,9 @@ export async function rerun(request: Rerun, runner: Runner, environment: Environ
     const copy = copyProject(store.root, filesOf(run));
     const file = path.relative(store.root, fileURLToPath(run.source));
     async function runInCopy(inCopy: Environment): Promise<RecordedOutcome> {
-      const { planned, prepared, inputs } = await planTexts(file, request, inCopy);
+      const { planned, prepared, current } = await planTexts(copy, file, request, inCopy);
       const execute: Replanned['execute'] = (options) => executeRun(planned, prepared, options, runner, inCopy);
-      const replanned = { ...request, text, copy, file, planned, prepared, inputs, environment: inCopy, execute };
+      const replanned = { ...request, text, copy, file, planned, prepared, current, environment: inCopy, execute };
       return mode === 'repeat' ? repeat(replanned) : resume(replanned, environment);
     }
     try {
@@ -127,7 +126,12 @@ function environmentIn(
   );
 }
 
-async function planTexts(file: string, { original, run }: Rerun, environment: Environment): Promise<PlannedTexts> {
+async function planTexts(
+  copy: ProjectCopy,
+  file: string,
+  { original, run }: Rerun,
+  environment: Environment,
+): Promise<PlannedTexts> {
   const { set = [], isQuick: quick, experiment } = run;
   const { planned, issues, reducedAxes, inputs: found } = await loadFile(file, environment, set, experiment);
   if (!planned) {
@@ -137,25 +141,21 @@ async function planTexts(file: string, { original, run }: Rerun, environment: En
     const cause = missing ? `\`${missing}\` is missing` : error?.message;
     throw new UsageError(`the texts of run ${original.id} cannot be run: ${cause}`);
   }
-  // Data without a stored text, and installed plugins, are read as they are today.
-  const today = [
-    ...(found ?? []),
-    ...pluginInputs(environment.plugins.files ?? [], path.dirname(path.resolve(environment.cwd, file))),
-  ];
-  const inputs = run.inputs?.map((input) => today.find((one) => one.hash && one.path === input.path) ?? input);
+  const current = currentInputs(run, copy, found ?? [], environment.plugins.files ?? []);
   const chosen = chooseExperiments(planned.plan.experiments, experiment, file);
   const changes = { quick, isChanged: set.length > 0, reducedAxes };
-  return { planned, prepared: prepareRuns(planned, chosen, changes, environment.catalog)[0], inputs };
+  return { planned, prepared: prepareRuns(planned, chosen, changes, environment.catalog)[0], current };
 }
 
-async function repeat({ original, text, file, inputs, environment, execute }: Replanned): Promise<RecordedOutcome> {
+async function repeat({ original, text, file, current, environment, execute }: Replanned): Promise<RecordedOutcome> {
   const { id, set, seed } = original;
+  const { changedPlugin, ...facts } = current;
   environment.torch?.ignoreCheckpoints();
   const origin = originOf(file, { set, quick: isQuickRun(original) }, environment);
-  const outcome = await execute({ origin, seed, fresh: true, facts: { inputs } });
+  const outcome = await execute({ origin, seed, fresh: true, facts });
   if (outcome.end !== 'finished') return outcome;
   const compared = compareRecords(recordsIn(text, `${id}.jsonl`), outcome.records);
-  const [changed] = changedPaths(hashesOf(original), hashesOf(outcome.run));
+  const [changed = changedPlugin] = changedPaths(hashesOf(original), hashesOf(outcome.run));
   const cause = changed ? `; ${changed} has changed` : '';
   const note = `repeats run ${id}: ${compared?.text ?? 'it has no results to compare with'}${cause}`;
   return { ...outcome, verdict: { note, repeats: compared && { id, isSame: compared.isSame } } };
@@ -163,12 +163,13 @@ async function repeat({ original, text, file, inputs, environment, execute }: Re
 
 /** `outer` is the environment of the project itself, where the folder of `--out` is. */
 async function resume(replanned: Replanned, outer: Environment): Promise<RecordedOutcome> {
-  const { store, original, run, text, copy, file, prepared, inputs, environment, execute } = replanned;
+  const { store, original, run, text, copy, file, prepared, current, environment, execute } = replanned;
+  const { inputs, packages, changedPlugin } = current;
   const { id, set, seed } = original;
   const { experiment } = prepared;
   const say = (sentence: string | undefined): void => void (sentence && outer.stderr.write(`run ${id}: ${sentence}\n`));
   const source = addressOf(file, environment);
-  const asked = { store, original, text, experiment, source, inputs, originalOf: copy.originalOf };
+  const asked = { store, original, text, experiment, source, inputs, changedPlugin, originalOf: copy.originalOf };
   const { finished, whyAgain } = await finishedWork(asked, environment);
   const isReplaced = whyAgain !== undefined && run.id === id;
   const restart = isReplaced ? `${whyAgain}; the earlier results stay in ${store.keepEarlier(id, 'jsonl')}` : whyAgain;
@@ -182,7 +183,8 @@ async function resume(replanned: Replanned, outer: Environment): Promise<Recorde
   const origin = { ...originOf(file, { set, quick: isQuickRun(original) }, environment), file: named };
   const out = await continuedOut({ root: store.root, original, origin, experiment, source }, outer);
   const sinks = out === undefined ? [] : [await openOutSink(path.resolve(outer.cwd, out, experiment.name))];
-  const outcome = await execute({ origin, file, seed, finished, sinks, facts: { inputs, reusedFrom: others } });
+  const facts = { inputs, packages, reusedFrom: others };
+  const outcome = await execute({ origin, file, seed, finished, sinks, facts });
   const own = { experiments: [experiment], origin, seed };
   if (out !== undefined && (await writeResults(out, outcome, outer, own, outcome.run)))
     nameEarlierExports(out, experiment.name, outer);

@@ -7,6 +7,7 @@ import { projectKey, resumable, resumableByKey } from '../../runtime/host/cache/
 import type { EndedRun, Resumable } from '../../runtime/host/cache/store-request.ts';
 import type { Runner } from '../../runtime/host/process/start-run.ts';
 import { errorOf } from '../../runtime/host/records/records-file.ts';
+import type { RunSink } from '../../runtime/host/records/run-log.ts';
 import type { PastRun } from '../../runtime/host/runs/past-run.ts';
 import type { ProjectStore } from '../../runtime/host/runs/project-store.ts';
 import { withPythonSources } from '../../runtime/host/runs/python-sources.ts';
@@ -14,7 +15,7 @@ import { systemOf } from '../../runtime/host/runs/run-sources.ts';
 import { summaryOf } from '../../runtime/host/runs/run-summary.ts';
 import { settingsOfPlan } from '../../runtime/host/runs/settings/settings-of-plan.ts';
 import { createStoreSink } from '../../runtime/host/runs/store-sink.ts';
-import type { Environment } from '../environment.ts';
+import { type Environment, UsageError } from '../environment.ts';
 import type { PreparedRun } from '../prepare-runs.ts';
 import { endedRun, type RunOneOptions, type RunOutcome, runOne } from '../run-one.ts';
 
@@ -27,11 +28,11 @@ export interface RecordedOutcome extends RunOutcome {
   readonly verdict?: Pick<PastRun, 'repeats' | 'note'>;
 }
 
-/** Like `runOne`. `facts` are stored with the run before it starts. */
+/** Like `runOne`. `facts` are stored with its first records. */
 export type ExecuteRun = (
   planned: PlannedFile,
   prepared: PreparedRun,
-  options: RunOneOptions & { readonly facts?: Pick<PastRun, 'inputs' | 'reusedFrom'> },
+  options: RunOneOptions & { readonly facts?: Pick<PastRun, 'inputs' | 'packages' | 'reusedFrom'> },
   runner: Runner,
   environment: Environment,
 ) => Promise<RecordedOutcome>;
@@ -46,19 +47,28 @@ export async function runRecorded(
   { version, stderr }: Environment,
   use: (execute: ExecuteRun) => Promise<RecordedOutcome>,
 ): Promise<RecordedOutcome> {
+  if (store?.hasOtherWriter(run)) throw new UsageError(`run ${run.id} is still running`);
   // A full disk must not end the run. Its end reports the error, if that lasts.
-  errorOf(() => store?.begin(run, process.pid));
+  const whyNotBegun = errorOf(() => store?.begin(run, process.pid));
   const sink = store && createStoreSink(store, run.id);
   let described = run;
+
+  function describe(facts: Partial<PastRun>): void {
+    described = { ...described, ...facts };
+    if (!store?.hasOtherAttempt(run)) errorOf(() => store?.put(described));
+  }
 
   const execute: ExecuteRun = async (planned, prepared, { facts, ...options }, runner, environment) => {
     const { experiment } = prepared;
     const settings = store && settingsOfPlan(experiment, options.seed);
-    described = { ...run, ...systemOf(version), ...facts, settings, note: run.note ?? prepared.note };
-    errorOf(() => store?.put(described));
+    describe({ ...systemOf(version), settings, note: run.note ?? prepared.note });
+    // Until its records are replaced, a continued run keeps the inputs from which they were computed.
+    const factsSink = afterFirstRecords(() => {
+      if (facts && !sink?.problem()) describe(facts);
+    });
     const recording: RunOneOptions = {
       ...options,
-      sinks: [...(sink ? [sink] : []), ...(options.sinks ?? [])],
+      sinks: [...(sink ? [sink] : []), factsSink, ...(options.sinks ?? [])],
       stopFile: store && path.resolve(store.fileOf(run.id, 'stop')),
       inputLog: store && path.resolve(store.fileOf(run.id, 'inputs')),
     };
@@ -83,6 +93,7 @@ export async function runRecorded(
     // Without all of its records, the run counts as interrupted.
     const problem =
       sink?.problem() ??
+      (store?.hasOtherAttempt(run) ? (whyNotBegun ?? 'another process has continued it') : undefined) ??
       errorOf(() => {
         const evicted = store?.end(ended).evicted;
         if (evicted) stderr.write(`warning: ${evicted}\n`);
@@ -105,6 +116,16 @@ export async function runRecorded(
     note: [described.note, verdict?.note, measured].filter(Boolean).join(', ') || undefined,
   });
   return outcome;
+}
+
+function afterFirstRecords(action: () => void): RunSink {
+  let isDone = false;
+  function add(records: readonly unknown[]): void {
+    if (isDone || records.length === 0) return;
+    isDone = true;
+    action();
+  }
+  return { add, finish: add };
 }
 
 /** The latest runs of the other experiments of its command, whose key also covers their finished points. */

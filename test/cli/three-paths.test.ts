@@ -65,7 +65,7 @@ const inWindow: Path = async (project, text, { plan, places }, end) => {
     await until('the thread has ended', async () => 'problem' in (await reader.read('', false)));
     writeFileSync(
       store.fileOf(run.id, 'live'),
-      JSON.stringify({ ...store.heartbeatOf(run.id), at: 0, owner: undefined }),
+      JSON.stringify({ ...store.heartbeatOf(run.id), at: 0, owner: undefined, writer: undefined }),
     );
   }
   if (end !== 'finished') session.cancel();

@@ -4,7 +4,9 @@ import { hostname } from 'node:os';
 const host = (): string => hostname().replace(/[^\w-]/g, '-');
 
 /** `machine~pid`, because two machines with one folder can have equal process ids. */
-export const ownProcessName = (): string => `${host()}~${process.pid}`;
+export const processNameOf = (pid: number): string => `${host()}~${pid}`;
+
+export const ownProcessName = (): string => processNameOf(process.pid);
 
 /** Whether the named process has ended. `undefined` for one on another machine, which cannot be checked. */
 export function hasEnded(name: string): boolean | undefined {

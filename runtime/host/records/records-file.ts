@@ -19,8 +19,15 @@ export interface RecordsFile extends RunSink {
   problem(): string | undefined;
 }
 
-/** The first records replace an earlier attempt's records in one step. `clock` is in ms. */
-export function createRecordsFile(file: string, clock: { now(): number } = performance): RecordsFile {
+/**
+ * The first records replace an earlier attempt's records in one step. `mayWrite` is asked before each write. `clock` is
+ * monotonic, in ms.
+ */
+export function createRecordsFile(
+  file: string,
+  mayWrite = (): boolean => true,
+  clock: { now(): number } = performance,
+): RecordsFile {
   const added: RunRecord[] = [];
   let nWritten = 0;
   let writtenAt = Number.NEGATIVE_INFINITY;
@@ -31,7 +38,7 @@ export function createRecordsFile(file: string, clock: { now(): number } = perfo
     clearTimeout(timer);
     timer = undefined;
     // After a failed write, further lines would follow half a line.
-    if (problem !== undefined || nWritten === added.length) return;
+    if (problem !== undefined || nWritten === added.length || !mayWrite()) return;
     problem = errorOf(() => {
       const pieces = encodeInPieces(added.slice(nWritten));
       if (nWritten === 0) makeFolder(path.dirname(file));
@@ -54,6 +61,7 @@ export function createRecordsFile(file: string, clock: { now(): number } = perfo
       else timer ??= setTimeout(flush, INTERVAL);
     },
     finish(sorted) {
+      if (!mayWrite()) return;
       flush();
       if (problem === undefined && sorted.every((record, i) => record === added[i])) return;
       const failure = errorOf(() => writePlain(file, encodeInPieces(sorted)));

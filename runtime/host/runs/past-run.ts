@@ -91,6 +91,8 @@ const schema = v.object({
   reusedFrom: v.optional(list(v.string())),
   /** A sentence about the long runs that the store has removed at the end of this one. */
   evicted: v.optional(v.string()),
+  /** The hashes of the installed packages of its plugins, by their paths in `inputs`. Absent up to 0.7.0. */
+  packages: v.optional(v.record(v.string(), v.string())),
 });
 
 export type PastRun = v.InferOutput<typeof schema> & {
@@ -146,7 +148,8 @@ export type RerunMode = 'repeat' | 'continue';
 export function rerunOf(run: PastRun, mode: RerunMode, started: Date): PastRun {
   const { source, file, experiment, text, fileText, inputs, plugins, modules, seed, set, resumeKey, settings } = run;
   const facts = { source, file, experiment, text, fileText, inputs, plugins, modules, seed, set, resumeKey, settings };
-  const fresh = newRun({ ...facts, isQuick: isQuickRun(run), out: mode === 'continue' ? run.out : undefined }, started);
+  const out = mode === 'continue' ? run.out : undefined;
+  const fresh = newRun({ ...facts, packages: run.packages, isQuick: isQuickRun(run), out }, started);
   if (mode === 'repeat' || run.state === 'done') return fresh;
   const { id, runs, claims, nFailures, incomplete, metric, seconds, versions, host, reusedFrom, name, comment } = run;
   const kept = { id, runs, claims, nFailures, incomplete, metric, seconds, versions, host, reusedFrom, name, comment };
@@ -169,10 +172,18 @@ export function textsOf({ file, text, inputs = [], modules = {} }: PastRun): Rea
 
 type ByPath = Readonly<Record<string, string>>;
 
-/** The hashes of the data files whose contents are not stored. */
-export function hashesOf({ inputs = [], readFiles }: Pick<PastRun, 'inputs' | 'readFiles'>): ByPath {
+/** The hashes of the data files and packages whose contents are not stored. */
+export function hashesOf({
+  inputs = [],
+  readFiles,
+  packages,
+}: Pick<PastRun, 'inputs' | 'readFiles' | 'packages'>): ByPath {
   const data = inputs.filter(({ role, path }) => role === 'data' && !path.endsWith('.py'));
-  return { ...readFiles, ...Object.fromEntries(data.flatMap(({ path, hash }) => (hash ? [[path, hash]] : []))) };
+  return {
+    ...readFiles,
+    ...packages,
+    ...Object.fromEntries(data.flatMap(({ path, hash }) => (hash ? [[path, hash]] : []))),
+  };
 }
 
 /** Of the paths that both have. */

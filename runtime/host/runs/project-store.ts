@@ -12,7 +12,7 @@ import { sha256 } from '../cache/sha256.ts';
 import { isInside } from '../files/is-inside.ts';
 import { appendPlain, openToAppend, readPlain, statOf, writePlain } from '../files/plain-files.ts';
 import { damageOfFile, runWithoutMetadata } from './damage.ts';
-import { curvesIn, type Heartbeat, heartbeatSchema, isAlive, ownerOf } from './heartbeat.ts';
+import { curvesIn, type Heartbeat, heartbeatSchema, identityOf, isAlive } from './heartbeat.ts';
 import {
   labelsSchema,
   latestFirst,
@@ -41,6 +41,10 @@ export interface ProjectStore {
   /** The deleted runs that can be brought back. */
   deleted(): readonly PastRun[];
   find(id: string): PastRun | undefined;
+  /** Whether the stored run with this id belongs to another attempt, whose files this one must not write. */
+  hasOtherAttempt(attempt: Pick<PastRun, 'id' | 'started'>): boolean;
+  /** Whether that other attempt is running, so that this one must not begin. */
+  hasOtherWriter(attempt: Pick<PastRun, 'id' | 'started'>): boolean;
   /** Adds a running run, which lives as long as the process `pid`. A continued run keeps its records for now. */
   begin(run: PastRun, pid: number): void;
   put(run: PastRun): void;
@@ -140,6 +144,11 @@ export function openProjectStore(root: string, project = root, clock: ProjectSto
     return { ...run, ...labelsOf(id), state, seconds, runs: heartbeat?.progress ?? run.runs };
   }
 
+  const hasOtherAttempt: ProjectStore['hasOtherAttempt'] = ({ id, started }) => {
+    const stored = metadataOf(id);
+    return stored !== undefined && stored.state !== 'damaged' && stored.started !== started;
+  };
+
   const all = (): PastRun[] => ids().flatMap((id) => find(id) ?? []);
 
   function put({ deletedAt: _, hasUnknownLabels: __, ...run }: PastRun): void {
@@ -190,6 +199,8 @@ export function openProjectStore(root: string, project = root, clock: ProjectSto
     clock,
     fileOf,
     heartbeatOf,
+    hasOtherAttempt,
+    hasOtherWriter: (attempt) => hasOtherAttempt(attempt) && find(attempt.id)?.state === 'running',
     put,
     prune,
     readRecords,
@@ -214,12 +225,17 @@ export function openProjectStore(root: string, project = root, clock: ProjectSto
       // The heartbeat has the curves of an interrupted attempt.
       if (find(id)?.state === 'interrupted') writePlain(fileOf(id, 'jsonl'), readRecords(id) ?? '');
       if (find(id)?.state !== 'running') rmSync(fileOf(id, 'cancel'), { force: true });
-      const heartbeat: Heartbeat = { at: clock.now(), owner: ownerOf(pid), isBehind: sizeOf(id) > 0 || undefined };
+      const heartbeat: Heartbeat = {
+        at: clock.now(),
+        ...identityOf(pid, clock.now()),
+        isBehind: sizeOf(id) > 0 || undefined,
+      };
       writePlain(fileOf(id, 'live'), JSON.stringify(heartbeat));
       put(run);
       closeSync(openToAppend(fileOf(id, 'jsonl')));
     },
     end(run) {
+      if (hasOtherAttempt(run)) return run;
       const seconds = secondsAt(run, clock.now());
       const ended = { ...run, seconds, bytes: sizeOf(run.id), evicted: describeEvicted(prune()) };
       put(ended);

@@ -21,8 +21,9 @@ export interface DetachedJob {
   readonly trusted: readonly string[];
 }
 
-/** `script` is the bundle of `driver/runs/main.ts`. @throws if the store cannot be written or no process starts. */
+/** `script` is the bundle of `driver/runs/main.ts`. @throws if the run has a process, or cannot be stored or started. */
 export function startDetached(script: string, store: ProjectStore, job: DetachedJob): void {
+  if (store.hasOtherWriter(job.run)) throw new Error(`run ${job.run.id} is still running`);
   // Followers print the log from its start.
   rmSync(store.fileOf(job.run.id, 'log'), { force: true });
   const log = openToAppend(store.fileOf(job.run.id, 'log'));
