@@ -1,5 +1,6 @@
 // Builds the npm package. npm runs this `prepare` script before it packs a checkout, after it has installed one, and
 // for installations from a Git URL, so that all of them contain the same files.
+import '../setup/check-node.mjs';
 import { cpSync, existsSync, mkdirSync, readdirSync, realpathSync, rmSync } from 'node:fs';
 import { installFolder } from '../setup/install-folder.mjs';
 import { BUILT, buildForPackages } from './build-for-packages.mjs';

@@ -1,5 +1,6 @@
 // `npm run watch`: rebuilds the extension and the command line, with source maps, whenever a source file is saved.
 // The task in .vscode/tasks.json recognizes the two lines that it prints.
+import '../setup/check-node.mjs';
 import { spawnSync } from 'node:child_process';
 import { readdirSync, watch } from 'node:fs';
 import path from 'node:path';

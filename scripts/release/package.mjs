@@ -1,6 +1,7 @@
 // Creates dist/syncline.vsix: builds into out/minified, copies the files that .vscodeignore allows to out/vsix, and
 // packs that folder. Bundles contain their dependencies, so no node_modules are packed. Other bundles in dist/ do not
 // change, because tests may be using them.
+import '../setup/check-node.mjs';
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';

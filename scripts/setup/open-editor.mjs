@@ -1,5 +1,6 @@
 // `npm run editor`: builds, and opens an example in a VS Code window that loads the extension from this checkout, without
 // installing it. Without VS Code, or with `-- --browser`, it serves the playground. This script needs no packages.
+import './check-node.mjs';
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import { findVsCode, launchCommand } from './find-vscode.mjs';

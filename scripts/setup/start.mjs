@@ -1,4 +1,5 @@
 // `npm start`: installs missing packages, builds, and runs an example in the terminal. This script needs no packages.
+import './check-node.mjs';
 import { spawnSync } from 'node:child_process';
 
 const EXAMPLE = 'examples/multitree.syncline';

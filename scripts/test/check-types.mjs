@@ -2,6 +2,7 @@
 // that are not available to them. Most modules import `runtime` and `language`. These two are checked once, and the
 // others read their declarations. Declarations and results are in out/types, so that the next run only checks files
 // that a change affects.
+import '../setup/check-node.mjs';
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { generateParser } from '../generate/generate-parser.mjs';

@@ -1,5 +1,6 @@
 // `npm test`: installs missing packages, builds, and runs the steps of the chosen suites. `options.mjs` has the usage.
 // This script needs no packages.
+import '../setup/check-node.mjs';
 import { OptionError, readOptions, USAGE } from './options.mjs';
 import { createProgress } from './progress.mjs';
 import { runSteps } from './run-steps.mjs';

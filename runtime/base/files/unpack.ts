@@ -3,10 +3,7 @@ import { gunzip } from './gunzip.ts';
 import { incompleteFile } from './unreadable-file.ts';
 
 // Node and browsers have these.
-declare const DecompressionStream: new (format: 'deflate-raw') => object;
-declare const Response: new (
-  body: object,
-) => { readonly body: { pipeThrough(to: object): object }; arrayBuffer(): Promise<ArrayBuffer> };
+declare const Response: new (body: object) => { readonly body: object; arrayBuffer(): Promise<ArrayBuffer> };
 declare const TextDecoder: new () => { decode(bytes: Uint8Array): string };
 
 export interface Entry {
@@ -48,9 +45,10 @@ const FORMATS: readonly {
   { what: 'a ZIP archive', start: [0x50, 0x4b], entriesOf: entriesOfArchive },
 ];
 
+/** With pako, because `DecompressionStream` lacks this format before Node 20.12. */
 async function inflate(bytes: Uint8Array): Promise<Uint8Array> {
-  const stream = new Response(bytes).body.pipeThrough(new DecompressionStream('deflate-raw'));
-  return new Uint8Array(await new Response(stream).arrayBuffer());
+  const { inflateRaw } = await import('pako');
+  return inflateRaw(bytes);
 }
 
 async function entriesOfBzip2(bytes: Uint8Array): Promise<readonly Entry[]> {
