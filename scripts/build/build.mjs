@@ -1,5 +1,6 @@
 // Builds everything that is shipped or run, into dist/. Options: --minify (for packages: without source maps and tests), --out=FOLDER (into
 // another folder than dist/), and names of parts to build only those: `node scripts/build/build.mjs webview client`.
+import '../setup/check-node.mjs';
 import { createHash } from 'node:crypto';
 import {
   chmodSync,
@@ -99,5 +100,7 @@ function seal(file) {
     /[^\0-\x7f]/g,
     (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
-  writeFileSync(file, `${code}\n// content ${createHash('sha1').update(code).digest('hex')}`);
+  const hash = createHash('sha1').update(code).digest('hex');
+  // With the variable, `code-id.ts` finds out whether the file still has the running code.
+  writeFileSync(file, `${code}\nvar SYNCLINE_CONTENT_HASH = '${hash}';\n// content ${hash}`);
 }

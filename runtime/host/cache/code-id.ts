@@ -3,7 +3,7 @@
  * points are only reused with the same hash, except by an interrupted command, for which only the program must be equal.
  */
 import { createHash } from 'node:crypto';
-import { closeSync, fstatSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, readFileSync, readSync } from 'node:fs';
 import path from 'node:path';
 import { CONTENT_MARK, MARK_LENGTH } from '../process/load-compiled.ts';
 import { namesIn } from './files.ts';
@@ -11,13 +11,16 @@ import { namesIn } from './files.ts';
 /** Version of the format of stored entries. */
 const FORMAT = 2;
 
+/** The hash in the last line of the running bundle. `scripts/build/build.mjs` defines it. */
+declare const SYNCLINE_CONTENT_HASH: string | undefined;
+
 /**
  * `undefined` if it is unknown: the program runs from its sources, or its file was replaced after it was loaded. Call
  * it at the start of the process.
  */
 export function codeId(): string | undefined {
-  if (typeof __filename !== 'string' || __filename.endsWith('.ts')) return undefined;
-  return statSync(__filename).mtimeMs >= performance.timeOrigin ? undefined : idOfCode(__filename);
+  if (typeof SYNCLINE_CONTENT_HASH !== 'string') return undefined;
+  return markOf(__filename) === CONTENT_MARK + SYNCLINE_CONTENT_HASH ? idOfCode(__filename) : undefined;
 }
 
 /** `file` is the bundle that a process will run. */

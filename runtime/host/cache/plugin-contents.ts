@@ -18,7 +18,8 @@ export function contentsOf(urls: readonly string[]): string | undefined {
   const files = new Set([...urls.map((url) => fileURLToPath(url)), ...required]);
   try {
     for (const file of [...files].sort()) {
-      if (statSync(file).mtimeMs >= performance.timeOrigin) return undefined;
+      // Archives and copies set the time of modification, which can be any date.
+      if (statSync(file).ctimeMs >= performance.timeOrigin) return undefined;
       const text = readFileSync(file);
       if (OUTSIDE.test(text.toString('latin1'))) return undefined;
       hash.update(createHash('sha256').update(text).digest());

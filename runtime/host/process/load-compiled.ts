@@ -22,6 +22,7 @@ import path from 'node:path';
 import { cachedDataVersionTag } from 'node:v8';
 import { Script } from 'node:vm';
 import { cachesFolder } from '../cache/caches-folder.ts';
+import { checksumOf } from './checksum.ts';
 
 /** Overrides the folder of compiled bundles, also if the cache is disabled. Tests use it for their processes. */
 const FOLDER_VARIABLE = 'SYNCLINE_CODE_CACHE';
@@ -30,10 +31,11 @@ const FOLDER_VARIABLE = 'SYNCLINE_CODE_CACHE';
 export const CONTENT_MARK = '\n// content ';
 export const MARK_LENGTH = CONTENT_MARK.length + 40;
 /**
- * Bytes before the compiled code: the mark, then a hash table with a 1 for each module that the code covers. The engine
- * copies code that does not start at a multiple of eight.
+ * Bytes before the compiled code: the mark, a hash table with a 1 for each module that the code covers, and the checksum
+ * of the code. The engine copies code that does not start at a multiple of eight.
  */
 const HEAD = 8_192;
+const CHECKSUM_OFFSET = HEAD - 4;
 /** The global list to which a bundle adds the function of each module that it evaluates (`scripts/build/late-modules.mjs`). */
 const EVALUATED = Symbol.for('syncline.evaluated');
 /** With this many modules that the stored code lacks, it is written again, for example after the first training run. */
@@ -97,7 +99,7 @@ export function loadCompiled(file: string, use = '', when: WhenKept = 'exit'): u
 function addModules(head: Buffer, modules: readonly object[]): number {
   let nNew = 0;
   for (const module of modules) {
-    const slot = MARK_LENGTH + (String(module).length % (HEAD - MARK_LENGTH));
+    const slot = MARK_LENGTH + (String(module).length % (CHECKSUM_OFFSET - MARK_LENGTH));
     if (head[slot] === 0) nNew++;
     head[slot] = 1;
   }
@@ -177,7 +179,9 @@ export function compiledFolder(): string | undefined {
 function readKept(file: string, mark: string, memory: Memory): Buffer | undefined {
   try {
     const kept = readInto(file, memory);
-    return kept.length > HEAD && kept.toString('latin1', 0, MARK_LENGTH) === mark ? kept : undefined;
+    if (kept.length <= HEAD || kept.toString('latin1', 0, MARK_LENGTH) !== mark) return undefined;
+    // V8 does not verify compiled code, and crashes if it is damaged.
+    return kept.readUInt32LE(CHECKSUM_OFFSET) === checksumOf(kept.subarray(HEAD)) ? kept : undefined;
   } catch {
     return undefined;
   }
@@ -188,7 +192,9 @@ function keep(file: string, head: Buffer, script: Script): void {
   const written = `${file}.${process.pid}`;
   try {
     mkdirSync(path.dirname(file), { recursive: true });
-    writeFileSync(written, Buffer.concat([head, script.createCachedData()]));
+    const content = Buffer.concat([head, script.createCachedData()]);
+    content.writeUInt32LE(checksumOf(content.subarray(HEAD)), CHECKSUM_OFFSET);
+    writeFileSync(written, content);
     renameSync(written, file);
     removeOld(file);
   } catch {

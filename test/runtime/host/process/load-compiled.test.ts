@@ -4,6 +4,7 @@ import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, uti
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { PLAN_VERSION } from '../../../../runtime/api/plan.ts';
+import { checksumOf, hashOfWords } from '../../../../runtime/host/process/checksum.ts';
 import { bundle } from '../../../bundles.ts';
 import { itLong } from '../../../size.ts';
 import { experiment, numbersAxis } from '../../operations/sample-experiment.ts';
@@ -12,11 +13,11 @@ const SUBJECT = experiment({ axes: [numbersAxis('n', [2, 4])] });
 const REQUEST = { plan: { version: PLAN_VERSION, experiments: [SUBJECT] }, experiment: SUBJECT.name };
 
 /** The output of the runner, which is loaded in this way; `cache` is its cache folder. */
-function run(cache: string, runner = bundle('runner.cjs')): string {
+function run(cache: string, runner = bundle('runner.cjs'), request: object = REQUEST): string {
   const { status, stdout, stderr } = spawnSync(process.execPath, [runner], {
     encoding: 'utf8',
     env: { ...process.env, SYNCLINE_CODE_CACHE: '', SYNCLINE_CACHE: cache },
-    input: JSON.stringify(REQUEST),
+    input: JSON.stringify(request),
   });
   assert.deepEqual([status, stderr], [0, '']);
   assert.equal(stdout.split('\n').length, 5);
@@ -100,6 +101,30 @@ describe('a bundle with a cache of compiled code', () => {
       assert.equal(run(folder), first);
       assert.equal(readFileSync(file).length > whole.length / 2, true);
     }
+  });
+
+  itLong('is compiled again if bytes within the code are damaged', () => {
+    const first = run(folder);
+    const file = path.join(folder, 'code', readdirSync(path.join(folder, 'code'))[0]);
+    const damaged = readFileSync(file).fill(0, 2 ** 16, 2 ** 17);
+    writeFileSync(file, damaged);
+    assert.equal(run(folder), first);
+    assert.ok(!readFileSync(file).equals(damaged));
+  });
+
+  it('has a checksum that changes with each bit, also in older versions of Node', () => {
+    const flipped = Array.from({ length: 8 * 19 }, (_, bit) => new Uint8Array(19).with(bit >> 3, 1 << (bit % 8)));
+    for (const hash of [checksumOf, hashOfWords]) assert.ok(!flipped.map(hash).includes(hash(new Uint8Array(19))));
+  });
+
+  itLong('stores its results also if it is dated in the future', () => {
+    for (const name of ['runner.cjs', 'engine.cjs', 'worker.cjs', 'pool-worker.cjs']) {
+      cpSync(bundle(name), path.join(folder, name));
+      utimesSync(path.join(folder, name), 4e9, 4e9);
+    }
+    const store = { folder: path.join(folder, 'results'), limit: 1e9 };
+    run('off', path.join(folder, 'runner.cjs'), { ...REQUEST, store });
+    assert.ok(existsSync(store.folder));
   });
 
   itLong('is loaded without a cache if the folder is not writable', () => {
