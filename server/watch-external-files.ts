@@ -4,7 +4,7 @@
  * changes in excluded folders, and on Linux in nested folders that were created at once.
  */
 
-import { type FSWatcher, stat, unwatchFile, watch, watchFile } from 'node:fs';
+import { stat, unwatchFile, watchFile } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { DocumentState, type LangiumDocument, type URI, UriUtils } from 'langium';
 import type { LangiumSharedServices } from 'langium/lsp';
@@ -12,6 +12,7 @@ import { FileChangeType, type FileEvent } from 'vscode-languageserver';
 import { fileTextsOf } from '../language/data-files.ts';
 import { withImports } from '../language/with-imports.ts';
 import { filePath } from './file-path.ts';
+import { pollFolder } from './poll-folder.ts';
 
 /** ms. */
 const INTERVAL = 1000;
@@ -23,7 +24,7 @@ const dataOf = (document: LangiumDocument): string[] => [...(fileTextsOf(documen
 export function watchExternalFiles({ workspace }: LangiumSharedServices, onChange: (change: FileEvent) => void): void {
   const { DocumentBuilder, LangiumDocuments, TextDocuments, WorkspaceManager } = workspace;
   const watched = new Set<string>();
-  const folders = new Map<string, FSWatcher>();
+  const stopPolling = new Map<string, () => void>();
 
   const isOutside = (uri: URI | string): boolean => {
     const open = WorkspaceManager.workspaceFolders ?? [];
@@ -51,19 +52,10 @@ export function watchExternalFiles({ workspace }: LangiumSharedServices, onChang
   };
 
   /** The time of a folder does not change with the files in it. */
-  const watchInside = (uri: string): void =>
-    stat(fileURLToPath(uri), (error, found) => {
-      if (error || !found.isDirectory() || !watched.has(uri) || folders.has(uri)) return;
-      try {
-        const changed = (): void => onChange({ uri, type: FileChangeType.Changed });
-        folders.set(
-          uri,
-          watch(fileURLToPath(uri), { recursive: true, persistent: false }, changed).on('error', changed),
-        );
-      } catch {
-        // The system allows no more watches; files that are added or removed are still noticed.
-      }
-    });
+  const watchInside = (uri: string): void => {
+    const changed = (): void => onChange({ uri, type: FileChangeType.Changed });
+    stopPolling.set(uri, pollFolder(fileURLToPath(uri), INTERVAL, changed));
+  };
 
   DocumentBuilder.onBuildPhase(DocumentState.Validated, () => {
     const wanted = named();
@@ -71,8 +63,8 @@ export function watchExternalFiles({ workspace }: LangiumSharedServices, onChang
       if (wanted.has(uri)) continue;
       unwatchFile(fileURLToPath(uri));
       watched.delete(uri);
-      folders.get(uri)?.close();
-      folders.delete(uri);
+      stopPolling.get(uri)?.();
+      stopPolling.delete(uri);
     }
     for (const uri of wanted) {
       if (watched.has(uri)) continue;
