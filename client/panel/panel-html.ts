@@ -38,11 +38,13 @@ ${first === undefined ? '' : dataElement(first)}<script src="${escapeMarkup(scri
 /**
  * Allows the script by its address: browsers keep compiled scripts for the next page, but not those with a nonce, and
  * compiling takes as long as drawing a chart. The host is that of VS Code's expression, because a policy cannot contain
- * the encoded characters of the actual one.
+ * the encoded characters of the actual one. For an extension from a web address, as on vscode.dev, the expression has
+ * the address of its folder, and the script is loaded from there.
  */
 function sourceOf(scriptUri: string, cspSource: string): string {
   const path = scriptUri.replace(/^[a-z-]+:\/\/[^/]*/, '');
   const hosts = cspSource.split(' ').filter((source) => !source.startsWith("'"));
+  if (hosts.some((source) => source.endsWith('/') && scriptUri.startsWith(source))) return scriptUri;
   return hosts.map((host) => `${host}${path}`).join(' ');
 }
 

@@ -6,6 +6,11 @@ export const EXAMPLES: readonly { readonly name: string; readonly subject: strin
   ({ subject, names }) => names.map((name) => ({ name, subject })),
 );
 
+const FILES = new Map<string, readonly string[] | undefined>(index.flatMap(({ files }) => Object.entries(files ?? {})));
+
+/** The paths of the files that an example reads. The index lists them, because a web server lists no folders. */
+export const filesOfExample = (name: string): readonly string[] => FILES.get(name) ?? [];
+
 /** The first sentence of the comment at the beginning of the file; empty without one. */
 export function firstSentence(text: string): string {
   const [, block, line] = /^\s*(?:\/\*\*(.*?)\*\/|\/\/([^\n]*))/s.exec(text) ?? [];

@@ -4,7 +4,7 @@
  */
 import * as vscode from 'vscode';
 import { chosenEntry, type SearchedTexts, searchWords } from '../../runtime/base/text/search-words.ts';
-import { EXAMPLES, filesNamedIn, firstSentence } from './about-example.ts';
+import { EXAMPLES, filesOfExample, firstSentence } from './about-example.ts';
 import { placeFiles } from './place-files.ts';
 
 interface ExampleItem extends vscode.QuickPickItem {
@@ -45,8 +45,8 @@ function withSubjects(items: readonly ExampleItem[]): readonly ExampleItem[] {
   );
 }
 
-async function copyTo(folder: vscode.Uri, { uri, label, text }: ExampleItem): Promise<vscode.Uri> {
-  const named = filesNamedIn(text).map((name) => ({ name, from: vscode.Uri.joinPath(uri, '..', name) }));
+async function copyTo(folder: vscode.Uri, { uri, label }: ExampleItem): Promise<vscode.Uri> {
+  const named = filesOfExample(label).map((name) => ({ name, from: vscode.Uri.joinPath(uri, '..', name) }));
   return placeFiles(folder, [{ name: `${label}.syncline`, from: uri }, ...named]);
 }
 

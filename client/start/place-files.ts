@@ -16,8 +16,7 @@ export async function placeFiles(folder: vscode.Uri, [first, ...others]: readonl
   // The other files come first, because the first one has errors without them.
   for (const { name, from } of others) {
     const beside = vscode.Uri.joinPath(folder, name);
-    // The name may come from a comment, without a file for it.
-    if ((await exists(from)) && !(await exists(beside))) await fs.copy(from, beside, { overwrite: false });
+    if (!(await exists(beside))) await fs.copy(from, beside, { overwrite: false });
   }
   const target = await freeName(folder, first.name);
   await fs.copy(first.from, target, { overwrite: false });

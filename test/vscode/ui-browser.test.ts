@@ -1,19 +1,26 @@
 /**
- * The extension in the extension host of a browser, as on vscode.dev, where server and runs are web workers.
+ * The extension as on vscode.dev: it comes from a web address, and its server and runs are web workers.
  * code-server has this extension host too, so nothing has to be downloaded.
  */
+import assert from 'node:assert/strict';
+import { readdirSync } from 'node:fs';
+import path from 'node:path';
 import type { FrameLocator, Page } from 'playwright-core';
 import type { Workbench } from './harness/drive-workbench.ts';
-import { beginScenario } from './harness/scenario.ts';
+import { ownWindow } from './harness/own-window.ts';
+import { serveExtension } from './harness/serve-extension.ts';
+import type { Workspace } from './harness/workspace.ts';
 
 describe('the extension in a browser', () => {
   let page: Page;
   let workbench: Workbench;
+  let workspace: Workspace;
+  const openWindow = ownWindow();
 
   before(async () => {
-    ({ page, workbench } = await beginScenario({
+    ({ page, workbench, workspace } = await openWindow({
       examples: ['getting-started.syncline', 'plugins'],
-      settings: { 'remote.extensionKind': { 'syncline.syncline': ['web'] } },
+      prepare: serveExtension,
       width: 1280,
       height: 800,
     }));
@@ -47,5 +54,19 @@ describe('the extension in a browser', () => {
     await workbench.command('Problems: Focus on Problems View');
     await page.getByText('plugins are not loaded in a browser').first().waitFor();
     await workbench.shoot('browser-2-plugins');
+  });
+
+  it('copies an example with a folder of data, and one that names a file in a comment', async () => {
+    for (const name of ['stragglers', 'profiled-training']) {
+      await workbench.command('Syncline: Open Example...');
+      await page.getByPlaceholder('Arrow keys show an example').fill(name);
+      await page.locator('.quick-input-list .monaco-list-row.focused', { hasText: name }).waitFor();
+      await page.keyboard.press('Enter');
+      await page.locator('.explorer-folders-view').getByText(`${name}.syncline`).waitFor();
+    }
+    const tracesIn = (folder: string) => readdirSync(path.join(folder, 'measurements/traces'));
+    assert.deepEqual(tracesIn(workspace.folder), tracesIn('examples'));
+    await page.locator('.monaco-editor[data-uri$="profiled-training.syncline"]').getByText('Run (').first().waitFor();
+    await workbench.shoot('browser-3-example');
   });
 });

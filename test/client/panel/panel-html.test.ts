@@ -20,6 +20,13 @@ describe('the page of the panel', () => {
     assert.ok(html.includes(`<script src="${page.scriptUri}"></script>`));
   });
 
+  it('allows its script if the extension comes from a web address', () => {
+    const folder = 'https://extensions.example/syncline/1.0.0/';
+    const scriptUri = `${folder}dist/webview.js`;
+    const html = panelHtml({ ...page, cspSource: `${folder} ${page.cspSource}`, scriptUri });
+    assert.equal(/script-src ([^"]*)/.exec(html)?.[1], scriptUri);
+  });
+
   it('escapes markup in names', () => {
     const html = panelHtml({ ...page, title: '</title><script>alert(1)</script>' });
     assert.ok(html.includes('<title>&lt;/title&gt;&lt;script&gt;alert(1)&lt;/script&gt;</title>'));

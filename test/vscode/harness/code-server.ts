@@ -53,6 +53,8 @@ export interface CodeServerOptions {
   readonly vsix?: string;
   /** Folders of other extensions, which are available from the first start. */
   readonly extensions?: readonly string[];
+  /** Names of built-in extensions beside those of `BUILT_IN`. */
+  readonly moreBuiltIn?: readonly string[];
 }
 
 const QUIET = {
@@ -82,6 +84,7 @@ export async function startCodeServer({
   asksForTrust,
   vsix,
   extensions = [],
+  moreBuiltIn = [],
 }: CodeServerOptions = {}): Promise<CodeServer> {
   const node = process.versions.node.startsWith('24.') ? process.execPath : path.join(TOOLS, '.node24/bin/node');
   const entry = path.join(TOOLS, 'code-server/out/node/entry.js');
@@ -121,7 +124,7 @@ export async function startCodeServer({
   ];
   const builtIn = path.join(home, 'built-in');
   mkdirSync(builtIn);
-  for (const name of BUILT_IN)
+  for (const name of [...BUILT_IN, ...moreBuiltIn])
     symlinkSync(path.join(TOOLS, 'code-server/lib/vscode/extensions', name), path.join(builtIn, name));
   const options = [`builtin-extensions-dir=${builtIn}`, ...(runsSuite ? ['enable-smoke-test-driver'] : [])];
   const args = [entry, '--auth', 'none', '--bind-addr', authority, ...places, ...quiet];
