@@ -35,7 +35,7 @@ export interface NetworkView extends vscode.Disposable {
 
 export function createNetworkView(
   extensionUri: vscode.Uri,
-  language: Pick<SynclineLanguage, 'ask'>,
+  language: Pick<SynclineLanguage, 'ask' | 'inputs' | 'onDidChangeInputs'>,
   traffic: RunTraffic,
 ): NetworkView {
   let panel: vscode.WebviewPanel | undefined;
@@ -46,10 +46,16 @@ export function createNetworkView(
   /** Whether the steps are to be played when the network has been drawn. */
   let isToPlay = false;
   let debugged: NetworkPicture | undefined;
+  let trackedUri: string | undefined;
 
   const questionOf = ({ uri, line, character, variant }: ShownPlace, ran: readonly PointKinds[]): NetworkQuestion => {
     const points = ran.map(({ experiment, topology, algorithm }) => ({ experiment, topology, algorithm }));
     return { uri, position: { line, character }, variant, points };
+  };
+  /** Makes the server report changes of the plugins, imports and data files of a file. */
+  const trackInputs = (uri: string): void => {
+    if (uri !== trackedUri) void language.inputs(vscode.Uri.parse(uri)).catch(() => undefined);
+    trackedUri = uri;
   };
   const ask = async (): Promise<void> => {
     asking?.cancel();
@@ -62,6 +68,7 @@ export function createNetworkView(
     asking = new vscode.CancellationTokenSource();
     const { token } = asking;
     const { uri } = place;
+    trackInputs(uri);
     const ran = traffic.known(uri);
     const question = questionOf(place, ran);
     const answer = await language.ask<NetworkAnswer>('syncline/network', question, token).catch(() => undefined);
@@ -98,6 +105,9 @@ export function createNetworkView(
       // The network of the point is shown instead of the one that was selected before.
       place = { ...place, variant: undefined };
       void ask();
+    }),
+    language.onDidChangeInputs((uri) => {
+      if (String(uri) === place?.uri) askSoon();
     }),
     vscode.window.onDidChangeActiveTextEditor(follow),
     vscode.window.onDidChangeTextEditorSelection(({ textEditor }) => follow(textEditor)),

@@ -1,11 +1,19 @@
-/** `Syncline: New Plugin`: creates the package that `syncline new plugin` creates, and offers to open it. */
+/** `Syncline: New Plugin`: creates the package that `syncline new plugin` creates, and offers to register it in the project. */
 import * as vscode from 'vscode';
+import { CONFIG_NAME } from '../../runtime/api/plugin.ts';
 import { filesOfPlugin, packageNameOf, unfitName } from '../../runtime/host/plugins/new-package.ts';
 import { sourceOfSyncline } from '../../runtime/host/plugins/source-of-syncline.ts';
 import { PLUGIN_TEMPLATES, type PluginTemplate, startingPoint } from '../../runtime/host/plugins/starting-point.ts';
 import type { ReferencePage } from '../start/open-reference.ts';
+import { type PackageExports, TYPES, withBundledTypes } from './bundled-types.ts';
+import { configWithPlugin } from './config-with-plugin.ts';
 
 const TITLE = 'New Plugin';
+
+interface Manifest {
+  readonly version: string;
+  readonly exports: PackageExports;
+}
 
 /** `pages` are those of the reference, with the names that are taken. Returns the source file of the kind. */
 export async function newPlugin(
@@ -27,7 +35,9 @@ export async function newPlugin(
       ((await exists(folderOf(text))) ? `${packageNameOf(text)} is there already` : undefined),
   });
   if (!name) return undefined;
-  const { version } = extension.packageJSON as { readonly version: string };
+  const isRegistered = await askToRegister(name);
+  if (isRegistered === undefined) return undefined;
+  const { version, exports: exported } = extension.packageJSON as Manifest;
   const installed = vscode.Uri.joinPath(parent, 'node_modules', 'syncline');
   const syncline = (await exists(installed)) ? sourceOfSyncline(installed.fsPath, version) : undefined;
   const files = filesOfPlugin(
@@ -35,13 +45,21 @@ export async function newPlugin(
     startingPoint(template.name, name, vscode.Uri.joinPath(extensionUri, 'templates').fsPath),
   );
   const fileAt = (path: string): vscode.Uri => vscode.Uri.joinPath(folderOf(name), path);
-  for (const [path, text] of Object.entries(files))
+  for (const [path, text] of Object.entries(syncline ? files : withBundledTypes(files, exported)))
     await vscode.workspace.fs.writeFile(fileAt(path), Buffer.from(text));
+  if (!syncline) await vscode.workspace.fs.copy(vscode.Uri.joinPath(extensionUri, TYPES.source), fileAt(TYPES.copy));
+  if (isRegistered) await register(parent, `./${packageNameOf(name)}/src/${name}.ts`);
   const source = fileAt(`src/${name}.ts`);
   await vscode.window.showTextDocument(source, { preview: false });
   const beside = { preview: false, preserveFocus: true, viewColumn: vscode.ViewColumn.Beside };
   await vscode.window.showTextDocument(fileAt(`examples/${name}.syncline`), beside);
-  void offerFolder(folderOf(name), syncline ? 'npm install' : 'npm install --save-dev PATH_OF_YOUR_SYNCLINE');
+  if (syncline)
+    void offerFolder(
+      folderOf(name),
+      'For tests and the debugger, open the folder of the plugin and run "npm install".',
+    );
+  else if (!vscode.workspace.getWorkspaceFolder(parent))
+    void offerFolder(parent, 'To load the plugin, open its project.');
   return source;
 }
 
@@ -59,15 +77,41 @@ async function chooseFolder(): Promise<vscode.Uri | undefined> {
   return (await vscode.window.showOpenDialog(options))?.[0];
 }
 
+/** `undefined` if the user cancels the command. */
+async function askToRegister(name: string): Promise<boolean | undefined> {
+  const items = [
+    { label: 'In the whole project', description: `registers it in ${CONFIG_NAME}`, isRegistered: true },
+    { label: 'Only in its own folder', description: packageNameOf(name), isRegistered: false },
+  ];
+  const options = { title: TITLE, placeHolder: `Where do you want to use ${name}?` };
+  return (await vscode.window.showQuickPick(items, options))?.isRegistered;
+}
+
+/** Edits the configuration as a document, which keeps its encoding and unsaved changes. */
+async function register(project: vscode.Uri, module: string): Promise<void> {
+  const uri = vscode.Uri.joinPath(project, CONFIG_NAME);
+  const document = (await exists(uri)) ? await vscode.workspace.openTextDocument(uri) : undefined;
+  const text = configWithPlugin(document?.getText() ?? '', module);
+  if (text === undefined) {
+    void vscode.window.showWarningMessage(`${CONFIG_NAME} has an error. Correct it, and add "${module}" to "plugins".`);
+  } else if (document) {
+    const edit = new vscode.WorkspaceEdit();
+    edit.replace(uri, new vscode.Range(0, 0, document.lineCount, 0), text);
+    await vscode.workspace.applyEdit(edit);
+    await document.save();
+  } else {
+    await vscode.workspace.fs.writeFile(uri, Buffer.from(text));
+  }
+}
+
 const exists = (uri: vscode.Uri): Thenable<boolean> =>
   vscode.workspace.fs.stat(uri).then(
     () => true,
     () => false,
   );
 
-/** The configurations of the debugger only work if the package is the open folder. */
-async function offerFolder(folder: vscode.Uri, command: string): Promise<void> {
-  const message = `The example runs as it is. For types, tests and the debugger, open the folder of the plugin and run "${command}".`;
+/** Configurations of plugins and of the debugger only work in an open folder. */
+async function offerFolder(folder: vscode.Uri, message: string): Promise<void> {
   if (await vscode.window.showInformationMessage(message, 'Open Folder'))
     await vscode.commands.executeCommand('vscode.openFolder', folder, { forceNewWindow: true });
 }
