@@ -81,7 +81,10 @@ function functionNamed(name: string): FunctionDescriptor {
 function run(descriptor: AnyDescriptor | FunctionDescriptor, fn: string, args: readonly unknown[]): unknown {
   try {
     const functions = descriptor as unknown as Record<string, (...args: unknown[]) => unknown>;
-    return transitOf({ category: descriptor.category, fn }).send(() => functions[fn](...args));
+    return transitOf({ category: descriptor.category, fn }).send(
+      () => functions[fn](...args),
+      (method) => process.send?.({ op: 'entered', method } satisfies FromProcess),
+    );
   } catch (error) {
     throw error instanceof PluginFault ? error : new PluginFault(threw(error));
   }

@@ -23,6 +23,8 @@ export type ToProcess = { readonly op: 'load'; readonly ref: PluginRef } | { rea
 export type FromProcess =
   /** The process is ready to load the plugin, and its time limit begins. */
   | { readonly op: 'ready' }
+  /** The call continues in a method of its result. */
+  | { readonly op: 'entered'; readonly method: string }
   | {
       readonly op: 'loaded';
       readonly kinds: readonly KindData[];

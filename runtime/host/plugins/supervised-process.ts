@@ -54,6 +54,8 @@ export function startPluginProcess(
   /** Receives the next message. */
   let waiting: ((message: Reply) => void) | undefined;
   let gone: Reply | undefined;
+  /** What the process is doing, for the message of a timeout. */
+  let activity = '';
 
   const end = (reply: Reply): void => {
     if (gone) return;
@@ -64,8 +66,9 @@ export function startPluginProcess(
   const next = (limit: number, what: string): Promise<Reply> =>
     new Promise((resolve) => {
       if (gone) return resolve(gone);
+      activity = what;
       const stopPolling = pollActiveTime((active) => {
-        if (active > limit) end(endReply(timeoutMessage(what, limit), 'timeout'));
+        if (active > limit) end(endReply(timeoutMessage(activity, limit), 'timeout'));
       }, clock);
       waiting = (message) => {
         stopPolling();
@@ -86,7 +89,10 @@ export function startPluginProcess(
     return reply;
   };
 
-  child.on('message', (message: FromProcess) => waiting?.(message));
+  child.on('message', (message: FromProcess) => {
+    if (message.op === 'entered') activity = `\`${message.method}\` of its result`;
+    else waiting?.(message);
+  });
   child.on('error', (error) => end(endReply(`its process could not be started: ${error.message}`)));
   // `close` comes after `exit`, when standard error has been read to its end.
   child.on('close', (code, signal) => {

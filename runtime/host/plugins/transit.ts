@@ -12,8 +12,8 @@ import { type Call, type KindInTransit, packed } from './protocol.ts';
 import { scheduleOf, type TransitSchedule, transitSchedule } from './transit-schedule.ts';
 
 interface Transit {
-  /** `call` runs the function of the plugin. */
-  send(call: () => unknown): unknown;
+  /** `call` runs the function of the plugin. `enter` is told before a method of its result runs. */
+  send(call: () => unknown, enter: (method: string) => void): unknown;
   /** `args` are those of the call in the checker. */
   receive(sent: unknown, args: readonly unknown[]): unknown;
 }
@@ -73,7 +73,11 @@ const LAYER: Transit = {
 
 const TRANSITS: Readonly<Record<string, Transit>> = {
   'algorithm build': {
-    send: (call) => transitSchedule(call() as Schedule),
+    send(call, enter) {
+      const schedule = call() as Schedule;
+      enter('emit');
+      return transitSchedule(schedule);
+    },
     receive: (sent) => scheduleOf(sent as TransitSchedule),
   },
   'layer train': LAYER,
