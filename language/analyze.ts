@@ -20,6 +20,7 @@ import { elaborated } from './document-analysis.ts';
 import { documentInputs } from './document-inputs.ts';
 import type { Model } from './generated/ast.ts';
 import { type PartialPlan, partialPlan } from './partial-plan.ts';
+import { PENDING_CODE } from './pending-plugins.ts';
 import { createPlainServices, type PlainServices } from './plain-services.ts';
 import { noteReadError, standIn, textOrError } from './read-errors.ts';
 import { type ResolveLinks, useLinks } from './same-file.ts';
@@ -174,11 +175,12 @@ function importsOf(document: LangiumDocument): URI[] {
     .filter(({ path }) => isSynclineFile(path));
 }
 
-/** Needs a built document; without links there is no plan. */
+/** Needs a built document; without links, or while a plugin is pending, there is no plan. */
 export function analysisOf(document: LangiumDocument, catalog: Catalog): Analysis {
   const issues = (document.diagnostics ?? []).map(issueOf).sort(byPlace);
   const errors = issues.filter(({ severity }) => severity === 'error');
-  if (document.state < DocumentState.Linked) return { issues, planned: undefined };
+  const isPending = issues.some(({ code }) => code === PENDING_CODE);
+  if (document.state < DocumentState.Linked || isPending) return { issues, planned: undefined };
   if (errors.length === 0) {
     const file = elaborated(document, catalog);
     const lost = lostExperiments(file);

@@ -6,7 +6,7 @@ import { activate } from './active-documents.ts';
 import { type Analysis, analysisOf } from './analyze.ts';
 import { type Catalogs, toCatalogs } from './catalogs.ts';
 import type { SynclineServices } from './module.ts';
-import { PENDING_CODE, withPluginReplies } from './pending-plugins.ts';
+import { withPluginReplies } from './pending-plugins.ts';
 import { slowReads } from './slow-reads.ts';
 
 export const PLAN_REQUEST = 'syncline/plan';
@@ -41,8 +41,7 @@ export async function analyzeOpened(
   const catalogs = toCatalogs(given);
   const catalogOf = (): Catalog => catalogs({ uri });
   // A plugin that is being loaded can change any plan, by replacing a kind or by adding an algorithm.
-  const isComplete = ({ planned, issues }: Analysis): boolean =>
-    planned !== undefined && !issues.some(({ code }) => code === PENDING_CODE) && !catalogOf().pending?.()?.isLoading;
+  const isComplete = ({ planned }: Analysis): boolean => planned !== undefined && !catalogOf().pending?.()?.isLoading;
   await services.shared.workspace.WorkspaceManager.ready;
   return withPluginReplies(services.shared, catalogOf, () => analyzeBuilt(services, uri, catalogs), isComplete);
 }

@@ -10,8 +10,9 @@ import type { AnyDescriptor } from '../../runtime/api/descriptor.ts';
 import { builtinCatalog, createCatalog } from '../../runtime/plugins/catalog.ts';
 import { withFaultsAsFindings } from '../../runtime/sdk/validation/faults-as-findings.ts';
 import { guarded } from '../../runtime/sdk/validation/guard.ts';
+import { PendingCall } from '../../runtime/sdk/validation/pending-call.ts';
 import plugin from '../released/f1900d1/plugin/all.ts';
-import { sample } from '../size.ts';
+import { itLong, sample, sampleGenerated } from '../size.ts';
 import { readMarks } from './marks.ts';
 
 const FILE = path.resolve('test/released/f1900d1/plugin/all.syncline');
@@ -85,4 +86,31 @@ describe('a plugin that fails while a file is checked', () => {
       });
     }
   }
+});
+
+describe('a plugin whose call continues in the background', () => {
+  const pending = () => {
+    throw new PendingCall();
+  };
+
+  it('is marked where its kind is used', async () => {
+    const { text, marks } = readMarks(`
+      topology mine = sTopology(4, bandwidth: 1 GB/s)
+                      ^^^^^^^^^ info plugin/pending
+      experiment sizes { allreduce 1 MiB on mine using ring }`);
+    const kinds = KINDS.map((kind) => (kind.name === 'sTopology' ? { ...kind, build: pending } : kind));
+    const { issues } = await analyzerOf(kinds)(text, pathToFileURL(FILE).href);
+    assert.deepEqual(
+      issues.map(({ code, severity, place }) => [code, severity, place.startLine]),
+      marks.map(({ code, severity, line }) => [code, severity, line]),
+    );
+  });
+
+  const methods = KINDS.flatMap((kind) =>
+    Object.entries(kind).flatMap(([name, value]) => (typeof value === 'function' ? [{ kind, name }] : [])),
+  );
+  for (const { kind, name } of sampleGenerated(methods, { reduced: 40, complete: 10 }))
+    itLong(`causes no error in \`${name}\` of \`${kind.name}\``, async () =>
+      assert.deepEqual(await faultsOf(KINDS.map((one) => (one === kind ? { ...one, [name]: pending } : one))), []),
+    );
 });

@@ -19,14 +19,11 @@ export const refusalMessage = (seconds: number): string =>
   timeoutMessage(`it is no longer called, because ${MAX_STOPS} calls`, seconds);
 
 export interface PollClock {
-  /** Monotonic, in ms. */
-  now(): number;
   /** Returns a function that stops the calls. They do not keep the process alive. */
   every(ms: number, call: () => void): () => void;
 }
 
 const SYSTEM_CLOCK: PollClock = {
-  now: () => performance.now(),
   every(ms, call) {
     const timer = setInterval(call, ms).unref();
     return () => clearInterval(timer);
@@ -37,16 +34,10 @@ const SYSTEM_CLOCK: PollClock = {
 const POLL_INTERVAL = 50;
 
 /**
- * Calls `onPoll` regularly with the seconds since the start, until the returned function is called. A late poll counts
- * as two intervals at most, which leaves out the time in which the process was suspended.
+ * Calls `onPoll` regularly with the seconds since the start, until the returned function is called. It counts the polls
+ * instead of reading a clock, so a suspension of the process counts as one interval.
  */
 export function pollActiveTime(onPoll: (seconds: number) => void, clock = SYSTEM_CLOCK): () => void {
-  let last = clock.now();
-  let active = 0;
-  return clock.every(POLL_INTERVAL, () => {
-    const now = clock.now();
-    active += Math.min(now - last, 2 * POLL_INTERVAL);
-    last = now;
-    onPoll(active / 1000);
-  });
+  let nPolls = 0;
+  return clock.every(POLL_INTERVAL, () => onPoll((++nPolls * POLL_INTERVAL) / 1000));
 }

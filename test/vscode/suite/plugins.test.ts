@@ -88,10 +88,15 @@ describe('plugins', () => {
   });
 });
 
+/** Includes the places that cannot be checked yet. */
 function errorsOf(uri: vscode.Uri): string[] {
   return vscode.languages
     .getDiagnostics(uri)
-    .filter(({ severity, source }) => severity === vscode.DiagnosticSeverity.Error && source !== 'ts')
+    .filter(({ source }) => source !== 'ts')
+    .filter(
+      ({ severity, message }) =>
+        severity === vscode.DiagnosticSeverity.Error || message.includes('the check continues'),
+    )
     .map(({ message }) => message);
 }
 
