@@ -31,7 +31,7 @@ export function bindCondition(condition: Expr, scope: PointScope, names: NamesOf
       throw new EvaluationError('`until` can only read metrics of its own run, not other points or aggregates');
     return mapParts(expr.op === 'comprehension' ? withPrimedVariables(expr) : expr, bind);
   };
-  return bind(condition);
+  return [...namesIn(condition)].every(isKnown) ? toExpr(evaluate(condition, scope)) : bind(condition);
 }
 
 /** An error is left to the run, because it may be in a branch that is never taken. */

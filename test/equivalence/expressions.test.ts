@@ -27,8 +27,8 @@ const catalog: Catalog = {
 const FUNCTIONS = `fn twice(v: real) { return 2 * v }
 fn opaque(v: real) {
   let k = 0
-  while k < 1 { k = k + 1 }
-  return k * v
+  while k < 128 { k = k + 1 }
+  return k * v / 128
 }
 fn perLink(v: real) {
   let total = 0
@@ -86,6 +86,11 @@ describe('a loop variable', () => {
     );
   });
 
+  it('reads the exact value at a step', async () => {
+    const { rows } = await reportOf('measure trace(every: 5)\n let a = sum([loss[step: lr] for lr in [3, 4]])');
+    assertClose([rows[0].a], [lossAt(3) + lossAt(4)]);
+  });
+
   it('can be a target of `stepsTo`', async () => {
     const { rows } = await reportOf('let a = dot([stepsTo(loss <= lr) for lr in [0.2, 0.1]], [100, 1])');
     assert.equal(rows[0].a, 508);
@@ -130,6 +135,9 @@ describe('the condition of a run', () => {
     ['let first = stepsTo(loss < 0.2)', 'for first steps'],
     ['let best = min(loss, over: step)\n let least = min(best, over: lr)\n let a = stepsTo(loss <= least)'],
     ['let a = sum([stepsTo(loss <= t) for t in [lr]])'],
+    ['measure trace\n measure tailMean(of: "loss")\n let a = stepsTo(loss < tailMean)'],
+    ['let a = stepsTo(steps > cables)', 'on ring(3, bandwidth: 1 GB/s) using ring for 9 steps'],
+    ['chart line(x: step, y: stepsTo(loss < step))'],
     ['let a = sum([stepsTo(perLink(t * loss) <= 1) for t in [1]])'],
   ];
   for (const parts of REFUSED) {
@@ -184,6 +192,25 @@ describe('a call that only a run can compute', () => {
 });
 
 describe('a column', () => {
+  it('has the direction of a function with a requirement or a recursion', async () => {
+    const text = `fn checked(v: real) {\n require v >= 0 "is negative"\n return 2 * v\n}
+      fn power(v: real, k: count) = if k < 1 then v else 2 * power(v, k - 1)
+      ${textOf('let a = min(checked(loss), over: lr)\n let b = min(power(loss, 3), over: lr)\n let c = power(loss, 30)', undefined, '[0.1, 1e200]')}`;
+    const [{ rows }] = await reportsOfText(text);
+    assertClose(
+      [rows[0].a, rows[0].b, rows[0].c],
+      [2, 8, 2 ** 30].map((factor) => factor * lossAt(10)),
+    );
+  });
+
+  it('can aggregate an axis for the run', async () => {
+    const { rows } = await reportOf('let n = 10 * max(lr, over: lr)', 'across workers(n) for 1 steps', '[0.1, 0.2]');
+    assert.deepEqual(
+      rows.map(({ n }) => n),
+      [2, 2],
+    );
+  });
+
   it('can be the x axis of a curve', async () => {
     const lines = 'measure trace\n let minutes = wallClock / 1 min\n chart line(x: minutes, y: loss)';
     const report = await reportOf(lines, 'across workers(2, computeTime: 30 s) for 4 steps');

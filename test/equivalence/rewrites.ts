@@ -30,6 +30,8 @@ const BODIES: readonly ((value: string) => string)[] = [
   (value) => `= ${value}`,
   (value) => `= ${value}`,
   (value) => `{ return ${value} }`,
+  (value) =>
+    `{\n  let q = 0\n  while true {\n    if q == 2 { break }\n    q = q + 1\n  }\n  return [${value}][q - 2]\n}`,
   (value) => `{\n  let found = ${value}\n  if 1 > 2 { return found }\n  return found\n}`,
   (value) => `{\n  let found = [${value}]\n  for q in 1 .. 2 { found = found + [found[q - 1]] }\n  return found[2]\n}`,
 ];
@@ -111,7 +113,7 @@ export const REWRITES: Readonly<Record<string, Rewrite>> = {
       const [v] = shuffled(random, namesInUse(places)).filter((name) => !mentions(node, name));
       // The exponent of a quantity decides its type.
       const literals = literalsIn(places, node).filter((one) => !ast.isPower(one.$container));
-      const [literal] = shuffled(random, literals).filter((one) => !EXCEPTIONS.positionsInLoops.excludes(one));
+      const [literal] = shuffled(random, literals);
       const item = literal && replaced(textOf(node), [{ ...rangeOf(literal), text: v }], rangeOf(node).start);
       return literal && { text: `sum([${item} for ${v} in [${textOf(literal)}]])` };
     }),
@@ -183,7 +185,6 @@ export const REWRITES: Readonly<Record<string, Rewrite>> = {
     return {
       edits: [{ ...rangeOf(scope), text }],
       renamed: scope === places.experiment ? { [variable.name]: name } : {},
-      warnings: EXCEPTIONS.hiddenNames.warnings,
     };
   },
 };

@@ -25,7 +25,7 @@ import { hintToMeasure } from '../methods/elaborate-body-measure.ts';
 import { elaborateWordName } from '../methods/elaborate-word.ts';
 import { unknownWord } from '../methods/unknown-word.ts';
 import { metricOfOtherLines } from '../operations/metric-of-other-lines.ts';
-import { mayBeMetricOfModel, metricsAt, metricsOf } from '../operations/metrics-of.ts';
+import { isOfWholeRun, mayBeMetricOfModel, metricsAt, metricsOf } from '../operations/metrics-of.ts';
 import { describeType, kindType, numberOf, UNKNOWN } from '../types.ts';
 import { canonicalText } from '../values/canonical-text.ts';
 import { defaultKind, kindWithDefaults } from '../values/elaborate-call.ts';
@@ -76,6 +76,8 @@ export function elaborateName(node: ast.NameReference, context: Context): Elabor
       return { type: context.locals.get(local) ?? UNKNOWN, expr };
     }
     case 'given':
+      if (context.phase === 'step' && AstUtils.hasContainerOfType(node, ast.isChart))
+        return notDuringRun(node, context);
       if (meaning.given.word) return elaborateWordName(node, meaning.given.word, meaning.given.type, context);
       return {
         type: meaning.given.type,
@@ -84,6 +86,8 @@ export function elaborateName(node: ast.NameReference, context: Context): Elabor
     case 'choice':
       return { type: { is: 'choice', words: { [meaning.word]: meaning.doc } }, expr: literal(meaning.word) };
     case 'metric': {
+      if (context.phase === 'step' && isOfWholeRun(meaning.metric.name, node, context.catalog))
+        return notDuringRun(node, context);
       const type = numberOf(dimensionOfUnit(meaning.metric.unit));
       if (context.phase === 'result' || context.phase === 'step')
         return { type, expr: { op: 'name', name: meaning.metric.name } };
@@ -115,6 +119,14 @@ export function elaborateName(node: ast.NameReference, context: Context): Elabor
       return BROKEN;
     }
   }
+}
+
+function notDuringRun(node: ast.NameReference, context: Context): Elaborated {
+  const name = referredName(node);
+  const message = `\`${name}\` is only known after the run, but this expression is evaluated at each step`;
+  const hint = name === 'step' ? 'the number of steps so far is `steps`' : undefined;
+  context.report({ ...simpleError('name/not-yet', message, hint), spot: { node } });
+  return BROKEN;
 }
 
 /** Elaborates a declaration of a file without a use of it. */

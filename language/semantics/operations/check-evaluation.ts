@@ -3,6 +3,7 @@
 import type { Expr } from '../../../runtime/api/expr.ts';
 import type { Column } from '../../../runtime/api/plan.ts';
 import { EvaluationError } from '../../../runtime/base/expr/evaluation-error.ts';
+import { readsOtherRuns } from '../../../runtime/base/expr/walk.ts';
 import { namesRead } from '../check-experiment.ts';
 import type { Context } from '../context.ts';
 import { simpleError } from '../issues.ts';
@@ -20,6 +21,8 @@ export function checkEvaluation(
   const names = namesRead([expr], columns);
   const known = [...varied.flatMap(({ group }) => (group.searched ? [] : group.axes)), ...columns];
   const isKnown = [...names].every((name) => known.some((one) => one.name === name));
+  // A pick has no other points.
+  if (columns.some((column) => names.has(column.name) && readsOtherRuns(column.expr))) return true;
   if (!isKnown || combinations(varied, names) > MOST_PICKS) return true;
   const reason = failureAtAll(expr, picksOf(varied, names), columns);
   if (reason) context.report({ ...simpleError('value/range', `every run would fail: ${reason}`), spot: { node } });

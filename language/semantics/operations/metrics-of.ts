@@ -5,6 +5,7 @@
 
 import { type AstNode, AstUtils } from 'langium';
 import type { AnyDescriptor, Catalog, Category } from '../../../runtime/api/descriptor.ts';
+import { HARDWARE_METRICS } from '../../../runtime/api/metrics.ts';
 import { ownMetricsBeside } from '../../../runtime/api/own-metrics.ts';
 import type { MetricInfo, MetricRange } from '../../../runtime/api/run.ts';
 import { TEAM_METRICS } from '../../../runtime/api/training.ts';
@@ -132,6 +133,13 @@ export function derivedIn(experiment: ast.Experiment, catalog: Catalog): readonl
     const { name, unit, better, range, summary: doc } = metric;
     return [{ name, unit, better, range, doc }];
   });
+}
+
+/** Whether a metric is only computed after the run, from its network or from its trace. */
+export function isOfWholeRun(name: string, node: AstNode, catalog: Catalog): boolean {
+  const experiment = AstUtils.getContainerOfType(node, ast.isExperiment);
+  const isOfHardware = HARDWARE_METRICS.some((one) => one === metricNamed(node, name, catalog));
+  return isOfHardware || (experiment !== undefined && derivedIn(experiment, catalog).some((one) => one.name === name));
 }
 
 function measuredBy(experiment: ast.Experiment, catalog: Catalog, isUsed: IsUsed): readonly MetricInfo[] {

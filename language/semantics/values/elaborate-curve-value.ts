@@ -7,7 +7,7 @@ import type { Expr } from '../../../runtime/api/expr.ts';
 import type { ProgressAxis } from '../../../runtime/api/progress.ts';
 import { asCurveValue, curveValueCall } from '../../../runtime/base/expr/curve-value.ts';
 import { normalForm } from '../../../runtime/base/expr/normal-form.ts';
-import { withPrimedVariables } from '../../../runtime/base/expr/substitute.ts';
+import { withPrimedVariables, withValues } from '../../../runtime/base/expr/substitute.ts';
 import { mapParts, namesIn } from '../../../runtime/base/expr/walk.ts';
 import * as ast from '../../generated/ast.ts';
 import { type Context, constantOf, sourceText } from '../context.ts';
@@ -15,9 +15,10 @@ import { findAxis } from '../expectation.ts';
 import { outOfRange, simpleError } from '../issues.ts';
 import { isOverProgress } from '../lines/curve-chart.ts';
 import { elaborateColumn } from '../names/elaborate-name.ts';
-import { metricNamed } from '../operations/metrics-of.ts';
+import { isOfWholeRun, metricNamed } from '../operations/metrics-of.ts';
 import { canonicalText } from './canonical-text.ts';
 import { elaborateInPlace } from './elaborate-expression.ts';
+import { byIteration, iterationsRead, WITHOUT_LOOP } from './loop-iterations.ts';
 
 /** `undefined` after an error. */
 export function elaborateCurveValue(
@@ -27,13 +28,41 @@ export function elaborateCurveValue(
   context: Context,
 ): Expr | undefined {
   const { expr: written } = elaborateInPlace(argument.value, context);
-  const statements = AstUtils.getContainerOfType(argument, ast.isExperiment)?.statements ?? [];
   if (!written) return undefined;
-  const constant = constantOf(written);
-  if (Number(constant) < 0) {
+  if (Number(constantOf(written)) < 0) {
     context.report({ ...outOfRange(`\`${axis}\``, 'cannot be negative'), spot: { node: argument.value } });
     return undefined;
   }
+  // A trace of every step is exact without further metrics.
+  const isTraced = statementsAround(argument).some(
+    (line) => isTrace(line) && line.args.every(({ value }) => sourceText(value) === '1'),
+  );
+  const iterations = (!isTraced && iterationsRead(written, argument.value, context)) || WITHOUT_LOOP;
+  const values = iterations.map(({ values, suffix }, i) =>
+    valueAtPosition(
+      target,
+      { argument, axis, written: withValues(written, values), suffix },
+      i === 0 ? context : { ...context, report: () => {} },
+    ),
+  );
+  return byIteration(iterations, values);
+}
+
+const statementsAround = (node: ast.AxisArgument): ast.Experiment['statements'] =>
+  AstUtils.getContainerOfType(node, ast.isExperiment)?.statements ?? [];
+
+const isTrace = (line: unknown): line is ast.Measure => ast.isMeasure(line) && line.kind === 'trace';
+
+interface Position {
+  readonly argument: ast.AxisArgument;
+  readonly axis: ProgressAxis;
+  readonly written: Expr;
+  /** Ends the names of its metrics. */
+  readonly suffix: string;
+}
+
+function valueAtPosition(target: Expr, { argument, axis, written, suffix }: Position, context: Context): Expr {
+  const statements = statementsAround(argument);
 
   /** Replaces the names of columns by their expressions, and other free names by the result of `replace`. */
   function mapNames(expr: Expr, replace: (name: string) => Expr | undefined): Expr {
@@ -55,10 +84,11 @@ export function elaborateCurveValue(
   const isStepOfWatch = watch !== undefined && !watch.at && watch.fold !== 'min' && watch.fold !== 'max';
   // Every curve has its start, so a chart of it needs no new run.
   const chart = AstUtils.getContainerOfType(argument, ast.isChart);
-  const isStartOfCurve = axis === 'step' && constant === 0 && chart !== undefined && isOverProgress(chart, context);
+  const isStartOfCurve =
+    axis === 'step' && constantOf(written) === 0 && chart !== undefined && isOverProgress(chart, context);
   const isRecorded =
     !isStartOfCurve && (isStepOfWatch || [...namesIn(amount)].every((name) => findAxis(argument, name)));
-  const hasTrace = statements.some((line) => ast.isMeasure(line) && line.kind === 'trace');
+  const hasTrace = statements.some(isTrace);
   if (!isRecorded && !isStartOfCurve && !hasTrace) {
     const message = `\`${sourceText(argument.value)}\` is only known after the run, so this value is interpolated from at most 100 samples`;
     const issue = simpleError('chart/no-trace', message, 'add the line `measure trace` for the exact value');
@@ -69,12 +99,12 @@ export function elaborateCurveValue(
     const ofWatch = context.watches.get(metric);
     const call = context.computed?.get(metric);
     const unit = (ofWatch ?? call ?? metricNamed(argument, metric, context.catalog))?.unit;
-    if (unit === undefined || ofWatch?.at) return undefined;
+    if (unit === undefined || ofWatch?.at || isOfWholeRun(metric, argument, context.catalog)) return undefined;
     const movedCall = call && mapNames(call.expr, atPosition);
     // A call that reads no curve has one value for the whole run.
     if (call && JSON.stringify(movedCall) === JSON.stringify(mapNames(call.expr, () => undefined))) return undefined;
     if (!isRecorded) return curveValueCall(metric, { axis, amount });
-    const name = `${metric}[${axis}: ${canonicalText(argument.value)}]`;
+    const name = `${metric}[${axis}: ${canonicalText(argument.value)}]${suffix}`;
     if (call && movedCall) context.computed?.set(name, { ...call, name, expr: movedCall });
     else context.watches.set(name, { name, condition: { op: 'name', name: metric }, at: { axis, amount }, unit });
     return { op: 'name', name };

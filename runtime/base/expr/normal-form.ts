@@ -2,16 +2,33 @@
  * Writes out the columns, function calls and short loops of an expression. Analyses that depend on the form of an
  * expression, such as its direction, read this normal form, so that they agree for all ways to write it.
  */
+
+import type { FunctionDefinition } from '../../api/body.ts';
 import type { Expr, Value } from '../../api/expr.ts';
 import { isDeclaredCall, listCallName } from './call-names.ts';
 import { EMPTY_SCOPE, EvaluationError, evaluate } from './evaluate.ts';
 import { exprOfValue } from './expr-of-value.ts';
-import { type PartialEvaluator, returnedExpr, type Variables } from './returned-expr.ts';
+import {
+  conditional,
+  MAX_UNROLLED_ITEMS,
+  type PartialEvaluator,
+  returnedExpr,
+  type Variables,
+} from './returned-expr.ts';
 import { primed } from './substitute.ts';
-import { type Comprehension, findCall, mapParts, type NamedExpr, namesIn, partsOf, readsOtherRuns } from './walk.ts';
+import {
+  type CallExpr,
+  type Comprehension,
+  findCall,
+  mapParts,
+  type NamedExpr,
+  namesIn,
+  partsOf,
+  readsOtherRuns,
+} from './walk.ts';
 
-/** A longer loop stays a loop. */
-export const MAX_UNROLLED_ITEMS = 100;
+/** Of a function that calls itself. */
+const MAX_DEPTH = 20;
 
 /** A call or loop that would have more nodes stays as it is. */
 const MAX_NODES = 2_000;
@@ -45,12 +62,27 @@ export function createNormalizer(
   return normalize;
 }
 
+/** What a call returns if it does not fail a `require`. `undefined` if that cannot be written out. */
+export function resultOfCall(call: CallExpr): Expr | undefined {
+  const normalizer = new Normalizer(
+    () => undefined,
+    (normal) => normal,
+    call,
+  );
+  normalizer.assumesRequirements = true;
+  const result = normalizer.reduce(call, NO_VARIABLES);
+  return result.op === 'call' && isDeclaredCall(result) ? undefined : result;
+}
+
 class Normalizer implements PartialEvaluator {
+  assumesRequirements = false;
   readonly #columnNamed: (name: string) => Expr | undefined;
   readonly #readColumn: (normal: Expr, name: string) => Expr;
   /** The free names of the whole expression, and the variables of the remaining loops around the current part. */
   readonly #taken: Set<string>;
   #workLeft = MAX_WORK;
+  /** The `fn` whose statements are being written out. */
+  #running: { readonly definition: FunctionDefinition; depth: number; hasFailed: boolean } | undefined;
 
   constructor(
     columnNamed: (name: string) => Expr | undefined,
@@ -74,10 +106,11 @@ class Normalizer implements PartialEvaluator {
       return variable ?? (column ? this.#readColumn(column, expr.name) : expr);
     }
     if (expr.op === 'comprehension') return ifSmall(this.#unroll(expr, variables)) ?? this.#keepLoop(expr, variables);
-    const inner = mapParts(expr, (part) => this.reduce(part, variables));
+    const inner =
+      expr.op === 'if' ? this.#choose(expr, variables) : mapParts(expr, (part) => this.reduce(part, variables));
     // Measured now, because a chain of assignments can become too deep for a recursion.
     sizeOf(inner);
-    return ifSmall(this.#simplify(inner)) ?? inner;
+    return (expr.op !== 'if' && ifSmall(this.#simplify(inner))) || inner;
   }
 
   constantOf(expr: Expr): Value | undefined {
@@ -119,12 +152,32 @@ class Normalizer implements PartialEvaluator {
     return Array.isArray(value) ? value.map(exprOfValue) : undefined;
   }
 
+  #choose({ condition, whenTrue, whenFalse }: Extract<Expr, { op: 'if' }>, variables: Variables): Expr {
+    const reduce = (part: Expr): Expr => this.reduce(part, variables);
+    const reduced = reduce(condition);
+    const holds = this.constantOf(reduced);
+    return holds === undefined
+      ? conditional(reduced, reduce(whenTrue), reduce(whenFalse))
+      : reduce(holds ? whenTrue : whenFalse);
+  }
+
+  /** A recursion is written out completely, or not at all. */
+  #inline({ definition, args }: CallExpr): Expr | undefined {
+    const outer = this.#running;
+    const running = definition ? { definition, depth: 0, hasFailed: false } : outer;
+    if (!running) return undefined;
+    this.#running = running;
+    const isPossible = ++running.depth <= MAX_DEPTH && !running.hasFailed;
+    const variables = variablesOf(running.definition.params, args);
+    const result = isPossible ? ifSmall(returnedExpr(running.definition, variables, this)) : undefined;
+    running.depth--;
+    running.hasFailed ||= !result;
+    this.#running = outer;
+    return running.hasFailed ? undefined : result;
+  }
+
   /** The parts of `expr` are in normal form. */
   #simplify(expr: Expr): Expr | undefined {
-    if (expr.op === 'if') {
-      const holds = this.constantOf(expr.condition);
-      return holds === undefined ? undefined : holds ? expr.whenTrue : expr.whenFalse;
-    }
     if (expr.op === 'index') {
       return expr.indices.reduce<Expr | undefined>(
         (list, index) => (list?.op === 'list' ? list.items[Number(this.constantOf(index))] : undefined),
@@ -134,8 +187,7 @@ class Normalizer implements PartialEvaluator {
     if (expr.op === 'apply' && !expr.better && this.mayContinue())
       return this.reduce(expr.body, variablesOf(expr.params, expr.args));
     if (expr.op !== 'call') return undefined;
-    const { fn, args, definition } = expr;
-    return definition ? returnedExpr(definition, variablesOf(definition.params, args), this) : ofLists(fn, args);
+    return isDeclaredCall(expr) ? this.#inline(expr) : ofLists(expr.fn, expr.args);
   }
 
   #unroll(expr: Comprehension, variables: Variables): Expr | undefined {
@@ -181,9 +233,15 @@ function ofLists(fn: string, args: readonly Expr[]): Expr | undefined {
   if (fn === listCallName('+')) return { op: 'list', items };
   if (fn === 'length') return exprOfValue(items.length);
   if (items.length === 0 || items.length > MAX_UNROLLED_ITEMS) return undefined;
-  if (fn === 'sum') return items.reduce((left, right) => ({ op: 'binary', operator: '+', left, right }));
+  if (fn === 'sum') return sumOf(items);
+  const [a, b] = args.map((arg) => arg.items);
+  if (fn === listCallName('dot') && a.length === b.length)
+    return sumOf(a.map((left, i) => ({ op: 'binary', operator: '*', left, right: b[i] })));
   return items.length === 1 && OF_ONE_ITEM.includes(fn) ? items[0] : undefined;
 }
+
+const sumOf = (items: readonly Expr[]): Expr =>
+  items.reduce((left, right) => ({ op: 'binary', operator: '+', left, right }));
 
 /** These return the only item of a list. */
 const OF_ONE_ITEM: readonly string[] = ['min', 'max', 'mean', 'median'].map(listCallName);

@@ -1,12 +1,14 @@
 /** Converts the statements of a `fn` to one expression, by executing them with expressions as values. */
-import { type BodyStatement, type FunctionDefinition, statementsIn } from '../../api/body.ts';
+import type { BodyStatement, FunctionDefinition } from '../../api/body.ts';
 import type { Expr, Value } from '../../api/expr.ts';
-import { isRecursiveCall } from './call-names.ts';
-import { type Comprehension, exprsOfStatement, subexpressions } from './walk.ts';
+import { exprOfValue } from './expr-of-value.ts';
+import type { Comprehension } from './walk.ts';
 
 export type Variables = ReadonlyMap<string, Expr>;
 
 export interface PartialEvaluator {
+  /** Whether each `require` counts as met. */
+  readonly assumesRequirements: boolean;
   /** The normal form of an expression, with the values of the variables in it. */
   reduce(expr: Expr, variables: Variables): Expr;
   constantOf(reduced: Expr): Value | undefined;
@@ -16,22 +18,29 @@ export interface PartialEvaluator {
   mayContinue(): boolean;
 }
 
-/** A statement, or the start of an iteration. */
-type Step = BodyStatement | { readonly do: 'iterate'; readonly variables: Variables };
+/** A longer loop stays a loop. */
+export const MAX_UNROLLED_ITEMS = 100;
 
 /** Each branch on an unknown condition can double the expression. */
 const MAX_NESTED_BRANCHES = 50;
 
-/** `undefined` for recursion, `while`, `break`, and for loops, indices and requirements that depend on unknown values. */
-export function returnedExpr(
+type Loop<Do> = Extract<BodyStatement, { do: Do }>;
+
+/** A statement, or a part of a loop that has started. */
+type Step =
+  | BodyStatement
+  | { readonly do: 'bind'; readonly loop: Loop<'for'>; readonly nBound: number; readonly variables?: Variables }
+  | { readonly do: 'test'; readonly loop: Loop<'while'>; readonly nDone: number }
+  | typeof END_OF_LOOP;
+
+const END_OF_LOOP = { do: 'end' } as const;
+
+/** `undefined` if the length of a loop, the index of an assignment or a requirement depends on unknown values. */
+export const returnedExpr = (
   { statements }: FunctionDefinition,
   args: Variables,
   evaluator: PartialEvaluator,
-): Expr | undefined {
-  if (!evaluator.mayContinue()) return undefined;
-  const isRecursive = statementsIn(statements).flatMap(exprsOfStatement).flatMap(subexpressions).some(isRecursiveCall);
-  return isRecursive ? undefined : execute(statements, args, evaluator, 0);
-}
+): Expr | undefined => execute(statements, args, evaluator, 0);
 
 function execute(
   steps: readonly Step[],
@@ -41,31 +50,45 @@ function execute(
 ): Expr | undefined {
   const variables = new Map(start);
   const reduce = (expr: Expr): Expr => evaluator.reduce(expr, variables);
+  // A counter would otherwise grow into a long sum.
+  const assigned = (expr: Expr): Expr => {
+    const value = reduce(expr);
+    const isOfLiterals = value.op === 'binary' && value.left.op === 'literal' && value.right.op === 'literal';
+    const constant = isOfLiterals ? evaluator.constantOf(value) : undefined;
+    return constant === undefined ? value : exprOfValue(constant);
+  };
   const pending = [...steps];
   for (let step = pending.shift(); step && evaluator.mayContinue(); step = pending.shift()) {
     switch (step.do) {
-      case 'iterate':
-        for (const [name, value] of step.variables) variables.set(name, value);
-        break;
       case 'let':
-        variables.set(step.name, reduce(step.value));
+        variables.set(step.name, assigned(step.value));
         break;
       case 'assign': {
         const indices = step.indices.map((index) => Number(evaluator.constantOf(reduce(index))));
-        const value = withItem(variables.get(step.name), indices, reduce(step.value));
+        const value = withItem(variables.get(step.name), indices, assigned(step.value));
         if (!value) return undefined;
         variables.set(step.name, value);
         break;
       }
-      case 'for': {
-        const { bindings, body } = step;
-        // The body can change the range of a later variable.
-        const inner = bindings.length > 1 ? [{ ...step, bindings: bindings.slice(1) }] : body;
-        const rows = evaluator.iterations(bindings.slice(0, 1), variables);
-        if (!rows) return undefined;
-        pending.unshift(...rows.flatMap((row): Step[] => [{ do: 'iterate', variables: row }, ...inner]));
+      case 'for':
+        pending.unshift({ do: 'bind', loop: step, nBound: 0 }, END_OF_LOOP);
+        break;
+      case 'while':
+        pending.unshift({ do: 'test', loop: step, nDone: 0 }, END_OF_LOOP);
+        break;
+      case 'bind':
+      case 'test': {
+        if (step.do === 'bind') for (const [name, value] of step.variables ?? []) variables.set(name, value);
+        const next = nextSteps(step, variables, evaluator);
+        if (!next) return undefined;
+        pending.unshift(...next);
         break;
       }
+      case 'break':
+        pending.splice(0, pending.indexOf(END_OF_LOOP));
+        break;
+      case 'end':
+        break;
       case 'if': {
         const condition = reduce(step.condition);
         const holds = evaluator.constantOf(condition);
@@ -76,10 +99,10 @@ function execute(
         if (depth === MAX_NESTED_BRANCHES) return undefined;
         const whenTrue = execute([...step.whenTrue, ...pending], variables, evaluator, depth + 1);
         const whenFalse = whenTrue && execute([...step.whenFalse, ...pending], variables, evaluator, depth + 1);
-        return whenTrue && whenFalse && { op: 'if', condition, whenTrue, whenFalse };
+        return whenTrue && whenFalse && conditional(condition, whenTrue, whenFalse);
       }
       case 'require':
-        if (evaluator.constantOf(reduce(step.condition)) !== true) return undefined;
+        if (!evaluator.assumesRequirements && evaluator.constantOf(reduce(step.condition)) !== true) return undefined;
         break;
       case 'return':
         return reduce(step.value);
@@ -88,6 +111,33 @@ function execute(
     }
   }
   return undefined;
+}
+
+function nextSteps(
+  step: Extract<Step, { do: 'bind' | 'test' }>,
+  variables: Variables,
+  evaluator: PartialEvaluator,
+): readonly Step[] | undefined {
+  if (step.do === 'test') {
+    const holds = evaluator.constantOf(evaluator.reduce(step.loop.condition, variables));
+    if (holds === false) return [];
+    return holds && step.nDone < MAX_UNROLLED_ITEMS
+      ? [...step.loop.body, { ...step, nDone: step.nDone + 1 }]
+      : undefined;
+  }
+  const { loop, nBound } = step;
+  if (nBound === loop.bindings.length) return loop.body;
+  return evaluator
+    .iterations([loop.bindings[nBound]], variables)
+    ?.map((row) => ({ ...step, nBound: nBound + 1, variables: row }));
+}
+
+/** `if c { return true } return false` is `c`. */
+export function conditional(condition: Expr, whenTrue: Expr, whenFalse: Expr): Expr {
+  const [a, b] = [whenTrue, whenFalse].map((branch) => (branch.op === 'literal' ? branch.value : undefined));
+  if (a === true && b === false) return condition;
+  if (a === false && b === true) return { op: 'unary', operator: 'not', value: condition };
+  return { op: 'if', condition, whenTrue, whenFalse };
 }
 
 function withItem(list: Expr | undefined, [index, ...rest]: readonly number[], item: Expr): Expr | undefined {

@@ -4,6 +4,7 @@ import type { Expr } from '../../api/expr.ts';
 import type { Direction } from '../../api/run.ts';
 import { listCallName } from '../../base/expr/call-names.ts';
 import { asCurveValue } from '../../base/expr/curve-value.ts';
+import { resultOfCall } from '../../base/expr/normal-form.ts';
 import { namesIn, partsOf } from '../../base/expr/walk.ts';
 
 export interface DirectionContext {
@@ -81,6 +82,8 @@ function createSigns(context: DirectionContext, loops: Loops): Signs {
     if (asCurveValue(part)) return signOf(partsOf(part)[0]);
     if (part.op === 'unary') return -signOf(part.value);
     if (part.op === 'binary') return signOfBinary(part);
+    const result = part.op === 'call' && part.definition && resultOfCall(part);
+    if (result) return signOf(result);
     const signs = partsOf(part).map(signOf);
     if (part.op === 'if') {
       const jump = Math.sign(constantOf(part.whenTrue) - constantOf(part.whenFalse));
