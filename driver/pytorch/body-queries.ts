@@ -1,6 +1,7 @@
 /** Questions about the statements and expressions of a body. */
 import { type BodyStatement, statementsIn } from '../../runtime/api/body.ts';
 import type { Expr } from '../../runtime/api/expr.ts';
+import { assignedNames } from '../../runtime/base/compiler/assigned-names.ts';
 import { partsOf } from '../../runtime/base/expr/walk.ts';
 import { isPure, type Word } from '../../runtime/bodies/methods/words/word.ts';
 import { wordOfCall } from '../../runtime/bodies/methods/words/words.ts';
@@ -54,3 +55,14 @@ export const isUpdate = ({ name, value, indices }: Of<'assign'>): boolean =>
   isName(value.args[1], name);
 
 export const isName = (expr: Expr, name: string): boolean => expr.op === 'name' && expr.name === name;
+
+/** Whether it is certainly a number, or a new list of such values. */
+export function isFresh(expr: Expr): boolean {
+  if (expr.op === 'list') return expr.items.every(isFresh);
+  if (expr.op === 'comprehension') return isFresh(expr.item);
+  return expr.op === 'literal' || expr.op === 'unary' || expr.op === 'binary' || calledWord(expr)?.gives === 'number';
+}
+
+/** The variables that a loop iterates over and assigns. */
+export const changedLists = ({ bindings, body }: Of<'for'>): readonly string[] =>
+  [...assignedNames(body)].filter((name) => bindings.some(({ values }) => isName(values, name)));

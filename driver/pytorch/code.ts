@@ -75,5 +75,5 @@ export const called = (name: string, args: readonly (string | false | undefined)
 export function copied(code: Code): string {
   if (!code.shares) return code.text;
   if (code.form === 'vectors') return `[item.clone() for item in ${operand(code, BINDS.or)}]`;
-  return code.form === 'vector' ? `${operand(code)}.clone()` : `copy.deepcopy(${code.text})`;
+  return code.form === 'vector' ? `${operand(code)}.clone()` : `copyLists(${code.text})`;
 }

@@ -28,7 +28,7 @@ export interface SupportCode {
 
 /** What translated code can use besides the support package. */
 const LIBRARIES: readonly Import[] = [
-  ...['copy', 'math', 'torch'].map((module) => ({ module, names: [] })),
+  ...['math', 'torch'].map((module) => ({ module, names: [] })),
   { module: 'collections.abc', names: ['Sequence'] },
   { module: 'typing', names: ['Any'] },
   { module: 'torch', names: ['Tensor'] },

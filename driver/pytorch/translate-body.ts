@@ -16,9 +16,11 @@ import {
   allExprs,
   assignmentsIn,
   calledWord,
+  changedLists,
   compresses,
   exprsIn,
   exprsOf,
+  isFresh,
   isName,
   isSpeculable,
   isUpdate,
@@ -57,6 +59,10 @@ interface Walk extends Scope {
   /** Names that a statement assigns, and those whose memory one changes. */
   readonly assigned: ReadonlySet<string>;
   readonly mutated: ReadonlySet<string>;
+  /** Names whose items a statement assigns. */
+  readonly indexed: ReadonlySet<string>;
+  /** The variables that the enclosing loops iterate over and assign. */
+  readonly iterated: readonly string[];
   /** Names of the attributes of the `State`. */
   readonly attributes: Set<string>;
   readonly isConditional: boolean;
@@ -96,7 +102,12 @@ export function translateBody(body: Body, name: string, kind: KindExpr, module: 
     comments: commentsIn(source.declaration),
     nodes: source.nodes,
     assigned: new Set(assignmentsIn(statements).map((one) => one.name)),
-    mutated: new Set([...inLayers, ...inPlace].map((one) => one.name)),
+    mutated: new Set([
+      ...[...inLayers, ...inPlace].map((one) => one.name),
+      ...statementsIn(statements).flatMap((one) => (one.do === 'for' ? changedLists(one) : [])),
+    ]),
+    indexed: new Set(assignmentsIn(statements).flatMap((one) => (one.indices.length > 0 ? [one.name] : []))),
+    iterated: [],
     attributes: new Set(STATE_MEMBERS),
     isConditional: false,
     fuses,
@@ -246,7 +257,7 @@ function translateStatement(statement: BodyStatement, node: AstNode, walk: Walk)
     case 'let': {
       const value = translateExpr(statement.value, walk);
       const variable = declare(statement.name, localName(statement.name, walk), value, walk);
-      return [assignment(variable, stored(value, variable))];
+      return [assignment(variable, stored(value, variable, statement.value))];
     }
     case 'state':
       return translateState(statement, walk);
@@ -272,8 +283,14 @@ function translateStatement(statement: BodyStatement, node: AstNode, walk: Walk)
       ];
     }
     case 'for': {
-      const loops = bindAll(statement.bindings, walk);
-      const inside = translateBlock(statement.body, node, { ...branch, ...loops.at(-1)?.scope, isConditional: true });
+      const loops = bindAll(statement.bindings, walk, statement.body);
+      const iterated = [...walk.iterated, ...changedLists(statement)];
+      const inside = translateBlock(statement.body, node, {
+        ...branch,
+        ...loops.at(-1)?.scope,
+        isConditional: true,
+        iterated,
+      });
       return loops.reduceRight((lines, loop) => [() => `${loop.header()}:`, ...nested(lines)], inside);
     }
     case 'each':
@@ -308,7 +325,7 @@ function asSelection({ condition, whenTrue, whenFalse }: Of<'if'>, { names }: Wa
 
 function declare(name: string, text: string, value: Code, walk: Walk, isKept = false): Variable {
   const { form, isGathered, compressed } = value;
-  const isMutable = walk.mutated.has(name);
+  const isMutable = (form === 'plain' ? walk.indexed : walk.mutated).has(name);
   const shares = isMutable ? 'mutable' : form !== 'plain' || value.shares ? 'constant' : undefined;
   const code: Code = {
     ...number(text),
@@ -327,9 +344,12 @@ function declare(name: string, text: string, value: Code, walk: Walk, isKept = f
 }
 
 /** The text of a value that a variable can keep. */
-function stored(value: Code, { code, isKept }: Variable): string {
-  if (value.form === 'plain')
-    return value.shares && (code.shares === 'mutable' || value.shares === 'mutable') ? copied(value) : value.text;
+function stored(value: Code, { code, isKept }: Variable, source: Expr): string {
+  if (value.form === 'plain') {
+    // A list whose items are assigned shares no row with any other value.
+    const mayShare = code.shares === 'mutable' && (value.shares || !isFresh(source));
+    return mayShare || value.shares === 'mutable' ? copied({ ...value, shares: 'mutable' }) : value.text;
+  }
   const isSafe = !isKept && (value.shares === 'buffer' || (value.shares === 'constant' && code.shares !== 'mutable'));
   return isSafe ? value.text : copied(value);
 }
@@ -348,7 +368,10 @@ function translateState({ name, value: first, isPlain }: Of<'state'>, walk: Walk
   const attribute = freeName(name, (one) => walk.attributes.has(one));
   walk.attributes.add(attribute);
   const variable = declare(name, `${walk.state}.${attribute}`, value, walk, true);
-  return [() => `if "${attribute}" not in ${walk.state}:`, ...nested([assignment(variable, stored(value, variable))])];
+  return [
+    () => `if "${attribute}" not in ${walk.state}:`,
+    ...nested([assignment(variable, stored(value, variable, first))]),
+  ];
 }
 
 function translateAssignment(statement: Of<'assign'>, walk: Walk): Line[] {
@@ -389,7 +412,7 @@ function assignmentLines(statement: Of<'assign'>, variable: Variable, walk: Walk
   const given = translate(expr);
   if (indices.length > 0 && target.form !== 'vector') {
     const item = `${target.text}[${indices.join('][')}]`;
-    if (target.form === 'plain') return fixed([`${item} = ${copied(given)}`]);
+    if (target.form === 'plain') return fixed([`${item} = ${stored(given, variable, expr)}`]);
     if (given.compressed) variable.code = { ...target, compressed: whole ? 'lost' : given.compressed };
     const value = widened(given, vector(''), walk, `${item}.shape`);
     return fixed([whole ? `${item}[:] = ${value.text}` : `${item} = ${copied(value)}`]);
@@ -404,9 +427,11 @@ function assignmentLines(statement: Of<'assign'>, variable: Variable, walk: Walk
   if (variable.isInPlace && !keepsMessages) {
     return fixed([`${target.text}[:] = ${value.text.includes('.mT') ? copied(value) : value.text}`]);
   }
+  // As in the simulation, the loop goes on with the new vectors.
+  if (target.form === 'vectors' && walk.iterated.includes(name)) return fixed([`${target.text}[:] = ${copied(value)}`]);
   const shape = name === 'result' && !whole ? undefined : `${target.text}.shape`;
   if (value.form === 'plain' && target.form === 'vector') variable.isRead = true;
-  const line = assignment(variable, stored(widened(value, target, walk, shape), variable));
+  const line = assignment(variable, stored(widened(value, target, walk, shape), variable, expr));
   if (!whole) return [line];
   return [line, () => `${whole.code.text} = ${walk.state}.store(${whole.code.text}, ${target.text})`];
 }

@@ -1,13 +1,15 @@
 /** Translates the expressions of a body to Python. */
 
 import type { BodyBinding } from '../../runtime/api/body.ts';
+import { type BodyStatement, statementsIn } from '../../runtime/api/body.ts';
 import type { Expr } from '../../runtime/api/expr.ts';
+import { iteratesCopy } from '../../runtime/base/compiler/assigned-names.ts';
 import { isPluginCall, writtenName } from '../../runtime/base/expr/call-names.ts';
 import { partsOf } from '../../runtime/base/expr/walk.ts';
 import { readOnce } from '../../runtime/bodies/methods/lower-expr.ts';
 import type { Word } from '../../runtime/bodies/methods/words/word.ts';
 import { wordOfCall } from '../../runtime/bodies/methods/words/words.ts';
-import { isSpeculable } from './body-queries.ts';
+import { isFresh, isSpeculable } from './body-queries.ts';
 import {
   asCondition,
   asInt,
@@ -259,14 +261,24 @@ interface Loop {
 }
 
 /** Nested loops, the outermost first. */
-export function bindAll(bindings: readonly BodyBinding[], outer: Scope): readonly Loop[] {
+export function bindAll(
+  bindings: readonly BodyBinding[],
+  outer: Scope,
+  body: readonly BodyStatement[] = [],
+): readonly Loop[] {
   const loops: Loop[] = [];
-  for (const binding of bindings) loops.push(bind(binding, loops.at(-1)?.scope ?? outer));
+  for (const binding of bindings) loops.push(bind(binding, loops.at(-1)?.scope ?? outer, body));
   return loops;
 }
 
-function bind({ name, values }: BodyBinding, outer: Scope): Loop {
-  const list = translateExpr(values, outer);
+function bind({ name, values }: BodyBinding, outer: Scope, body: readonly BodyStatement[]): Loop {
+  const shared = translateExpr(values, outer);
+  const isCopy = shared.shares && iteratesCopy(values, body);
+  const list: Code = isCopy ? { ...shared, text: copied(shared), binds: BINDS.atom } : shared;
+  // `for each layer` changes the vectors of a list in place, but not the variable of a loop around it.
+  const clonesItems =
+    list.form === 'vectors' && list.shares === 'mutable' && statementsIn(body).some((one) => one.do === 'each');
+  const items = clonesItems ? number(`map(torch.clone, ${list.text})`) : list;
   const inside = innerScope(outer);
   const text = localName(name, inside);
   const isInt = values.op === 'span' && list.text.startsWith('range(');
@@ -275,7 +287,7 @@ function bind({ name, values }: BodyBinding, outer: Scope): Loop {
   const code: Code =
     list.form === 'vectors'
       ? { ...vector(text), shares: 'mutable' }
-      : { ...number(text), isInt, mayBeTensor: list.mayBeTensor };
+      : { ...number(text), isInt, mayBeTensor: list.mayBeTensor, shares: list.shares };
   const variable: Variable = { code };
   inside.names.set(name, variable);
   return {
@@ -284,8 +296,8 @@ function bind({ name, values }: BodyBinding, outer: Scope): Loop {
       const item = variable.isRead || (pass.isUsed && countsItself) ? text : '_';
       const isCounted = pass.isUsed && !countsItself;
       return isCounted
-        ? `for ${pass.name}, ${item} in enumerate(${list.text})`
-        : `for ${item} in ${operand(list, BINDS.or)}`;
+        ? `for ${pass.name}, ${item} in enumerate(${items.text})`
+        : `for ${item} in ${operand(items, BINDS.or)}`;
     },
   };
 }
@@ -330,5 +342,10 @@ function translateApply({ params, body }: Of<'apply'>, args: readonly Code[], ou
   ]);
   const state = scope.frame.sites.size > 0 ? siteOf(name, outer) : outer.state;
   const text = called(name, [...(hasState ? [state, 'worker'] : []), ...args.map((arg) => arg.text)]);
-  return { ...result, text, binds: BINDS.atom, test: undefined, condition: undefined };
+  const passesList =
+    result.form === 'plain' &&
+    !isFresh(body) &&
+    args.some(({ form, shares }) => form === 'plain' && shares === 'mutable');
+  const shares = passesList ? 'mutable' : result.shares;
+  return { ...result, shares, text, binds: BINDS.atom, test: undefined, condition: undefined };
 }

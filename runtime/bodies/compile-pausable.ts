@@ -111,7 +111,7 @@ export function compilePausable(
     const plain = compileLoop(bindings, compileStatements(body, slots, runtime, compileOwn), slots, runtime, body);
     if (bindings.length === 0) return plainIfShort(plain, compileBlock(body, runtime));
     const [{ name, values }, ...inner] = bindings;
-    const itemsOf = compileItems(values, slots, runtime);
+    const itemsOf = compileItems(values, slots, runtime, body);
     const slot = slotOf(slots, name);
     const iteration = compileFor(inner, body, runtime);
     return plainIfShort(plain, function* (frame) {

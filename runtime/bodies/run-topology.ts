@@ -71,7 +71,7 @@ export function runTopology(
   const watcher = watchStatements({ body, slots, given: [], bindFunctions: bindNetworkFunctions, kindOf, progress });
   const functions = { ...bindNetworkFunctions(interpreter), ...bindRandomFunctions(interpreter) };
   const loops: (LoopVariable & { isReached: boolean; hasRun: boolean })[] = [];
-  const compileFor: BodyRuntime['compileFor'] = ({ at, bindings }, body) =>
+  const compileFor: BodyRuntime['compileFor'] = ({ at, bindings, body: statements }, body) =>
     bindings.reduceRight<Run>((inner, binding) => {
       const loop = { at, binding, isReached: false, hasRun: false };
       loops.push(loop);
@@ -79,7 +79,7 @@ export function runTopology(
         loop.hasRun = true;
         inner(frame);
       };
-      const run = compileLoop([binding], iterate, slots, runtime);
+      const run = compileLoop([binding], iterate, slots, runtime, statements);
       return (frame) => {
         loop.isReached = true;
         run(frame);

@@ -80,7 +80,7 @@ function sampleOnce(
   };
 
   const compileFor: BodyRuntime['compileFor'] = ({ bindings, body }, iteration) => {
-    if (assignedNames(body).size > 0 || hasBreak(body)) return compileLoop(bindings, iteration, slots, runtime);
+    if (assignedNames(body).size > 0 || hasBreak(body)) return compileLoop(bindings, iteration, slots, runtime, body);
     return bindings.reduceRight<Run>((run, { name, values }) => {
       const itemsOf = compileItems(values, slots, runtime);
       const slot = slotOf(slots, name);

@@ -1,7 +1,7 @@
 /**
  * Random bodies give the same values as an optimizer, as a problem, on a device, as exported Python and in plain
  * PyTorch, and have the gradients of autograd.
- * `SYNCLINE_SEED` and `SYNCLINE_BODIES` choose other bodies and their number.
+ * `SYNCLINE_SEED` and `SYNCLINE_BODIES` choose other bodies and their number, `SYNCLINE_LISTS` the number of those with lists.
  */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
@@ -21,13 +21,15 @@ import {
 } from '../runtime/bodies/methods/differential/evaluators.ts';
 import { DIMENSION, randomBody } from '../runtime/bodies/methods/differential/random-bodies.ts';
 import { SEED, seededStream } from '../seeded.ts';
-import { cases as countOf } from '../size.ts';
+import { cases as countOf, IS_EXHAUSTIVE } from '../size.ts';
 import { asWeight, DEVICE_MODEL, onDevice } from './differential/on-device.ts';
+import { LIST_DECLARATIONS, randomLists } from './differential/random-lists.ts';
 import { type Case, MESSAGE_DECLARATIONS, randomMessages } from './differential/random-messages.ts';
 import { trustedFolder } from './run-model.ts';
 
 const FOLDER = path.resolve('out/torch-differential');
 const N_BODIES = Number(process.env.SYNCLINE_BODIES ?? countOf(48));
+const N_LISTS = Number(process.env.SYNCLINE_LISTS ?? (IS_EXHAUSTIVE ? 200 : 12));
 const TOLERANCE = 1e-9;
 
 const read = <T>(name: string): T =>
@@ -41,6 +43,7 @@ describe(`random bodies (seed ${SEED})`, () => {
   const cases: readonly Case[] = [
     ...bodies.map((body, index) => ({ ...body, experiment: asOptimizer(body, index) })),
     ...Array.from({ length: Math.ceil(N_BODIES / 4) }, (_, index) => randomMessages(random, index)),
+    ...Array.from({ length: N_LISTS }, (_, index) => randomLists(random, index)),
   ];
   const device = trustedFolder({ 'model.py': DEVICE_MODEL, 'bodies.syncline': bodies.map(onDevice).join('\n') });
   let simulated: readonly ReturnType<typeof optimizerValues>[];
@@ -63,7 +66,7 @@ describe(`random bodies (seed ${SEED})`, () => {
     rmSync(FOLDER, { recursive: true, force: true });
     mkdirSync(FOLDER, { recursive: true });
     const methods = await exportAll(
-      DECLARATIONS + MESSAGE_DECLARATIONS + cases.map(({ experiment }) => experiment).join(''),
+      DECLARATIONS + MESSAGE_DECLARATIONS + LIST_DECLARATIONS + cases.map(({ experiment }) => experiment).join(''),
     );
     for (const [index, { exported }] of methods.entries()) {
       assert.ok('python' in exported, `${cases[index].experiment}: ${JSON.stringify(exported)}`);

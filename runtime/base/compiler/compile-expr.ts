@@ -16,10 +16,11 @@ import { modulo, OPERATORS, type Operator } from '../expr/operators.ts';
 import { labelsOf, sameValue } from '../expr/same-value.ts';
 import type { CallExpr } from '../expr/walk.ts';
 import { findCall } from '../expr/walk.ts';
+import { iteratesCopy } from './assigned-names.ts';
 import { type CompiledFunction, compileDeclaredCall } from './compile-function.ts';
 import { type Filter, generateFilter } from './generated-filter.ts';
 import { type Frame, type Interpreter, type Run, spend } from './interpreter.ts';
-import { checkListLength, checkRoom, sizeOfList } from './list-memory.ts';
+import { checkListLength, checkRoom, copied, sizeOfList } from './list-memory.ts';
 
 export type Compiled = (frame: Frame) => unknown;
 export type CompiledNumber = (frame: Frame) => number;
@@ -291,10 +292,26 @@ export function compileBounds(expr: Extract<Expr, { op: 'span' }>, slots: Slots,
 
 export type Items = Pick<readonly unknown[], 'length' | 'at'>;
 
+/** The list of a loop with this body. */
+export function compileIterated(
+  values: Expr,
+  slots: Slots,
+  runtime: BodyRuntime,
+  body: readonly BodyStatement[],
+): Compiled {
+  const list = compile(values, slots, runtime);
+  return iteratesCopy(values, body) ? (frame) => copied(list(frame)) : list;
+}
+
 /** The values of a loop variable. A range needs no list. */
-export function compileItems(values: Expr, slots: Slots, runtime: BodyRuntime): (frame: Frame) => Items {
+export function compileItems(
+  values: Expr,
+  slots: Slots,
+  runtime: BodyRuntime,
+  body: readonly BodyStatement[] = [],
+): (frame: Frame) => Items {
   if (values.op !== 'span') {
-    const list = compile(values, slots, runtime);
+    const list = compileIterated(values, slots, runtime, body);
     return (frame) => asList(list(frame), 'in');
   }
   const bounds = compileBounds(values, slots, runtime);

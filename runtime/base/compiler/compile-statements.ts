@@ -6,7 +6,15 @@ import { type BodyBinding, type BodyStatement, hasReturn } from '../../api/body.
 import { namesIn } from '../expr/walk.ts';
 import { assignedNames, hasBreak } from './assigned-names.ts';
 import { compileAssignment } from './compile-assignment.ts';
-import { type BodyRuntime, compile, compileBounds, drawsRandomly, type Slots, slotOf } from './compile-expr.ts';
+import {
+  type BodyRuntime,
+  compile,
+  compileBounds,
+  compileIterated,
+  drawsRandomly,
+  type Slots,
+  slotOf,
+} from './compile-expr.ts';
 import { BodyError, type Frame, type Interpreter, type Run, spend } from './interpreter.ts';
 import { keptCopy } from './list-memory.ts';
 
@@ -162,7 +170,7 @@ export function compileLoop(
         }
       };
     }
-    const list = compile(values, slots, runtime);
+    const list = compileIterated(values, slots, runtime, statements);
     const slot = slotOf(slots, name);
     return (frame) => {
       for (const value of list(frame) as readonly unknown[]) {

@@ -33,6 +33,8 @@ export interface Builder {
   block<T>(work: () => T): readonly [Instruction[], T];
   /** A variable with the value of the expression. */
   stored(value: Lowered): Variable;
+  /** A new variable with this value. */
+  copied(value: Lowered): Variable;
   error(code: string, message: string, hint?: string, source?: Expr): void;
 }
 
@@ -65,9 +67,8 @@ export function createBuilder(isMarked = false): Builder {
       builder.at = at;
       return [inner, result];
     },
-    stored({ expr, form, isGathered }) {
-      const known = expr.op === 'name' && builder.variables.get(expr.name);
-      if (known) return known;
+    stored: (value) => (value.expr.op === 'name' && builder.variables.get(value.expr.name)) || builder.copied(value),
+    copied({ expr, form, isGathered }) {
       const target = builder.variable('', form, isGathered);
       builder.add({ do: 'set', target, value: expr, declares: true });
       return target;

@@ -33,13 +33,8 @@ export function inlineFunction(
   builder: Builder,
 ): Lowered {
   const assigned = assignedNames(definition.statements);
-  const copyOf = ({ expr, form, isGathered }: Lowered): Variable => {
-    const copy = builder.variable('', form, isGathered);
-    builder.add({ do: 'set', target: copy, value: expr, declares: true });
-    return copy;
-  };
   const params = new Map(
-    definition.params.map((name, i) => [name, (assigned.has(name) ? copyOf : builder.stored)(args[i])]),
+    definition.params.map((name, i) => [name, (assigned.has(name) ? builder.copied : builder.stored)(args[i])]),
   );
   const { inlined: outer, inFunction: caller } = builder;
   let target: Variable | undefined;

@@ -149,7 +149,13 @@ export function lowerStatements(
         break;
       }
       case 'for':
-        lowerLoops(statement.bindings, names, builder, (inside) => lowerStatements(statement.body, inside, builder));
+        lowerLoops(
+          statement.bindings,
+          names,
+          builder,
+          (inside) => lowerStatements(statement.body, inside, builder),
+          statement.body,
+        );
         break;
       case 'each': {
         const body = block(statement.body);

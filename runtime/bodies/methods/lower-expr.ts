@@ -1,6 +1,8 @@
 /** Converts an expression of a body to instructions for its calls and lists, and an expression for the rest. */
 
+import type { BodyStatement } from '../../api/body.ts';
 import type { Expr } from '../../api/expr.ts';
+import { iteratesCopy } from '../../base/compiler/assigned-names.ts';
 import { mapParts } from '../../base/expr/walk.ts';
 import { type Builder, type Lowered, type Names, read } from './builder.ts';
 import { canInline, inlineFunction } from './inline-function.ts';
@@ -189,19 +191,23 @@ function lowerComprehension({ item, bindings, filter }: Of<'comprehension'>, nam
   return read(target as Variable);
 }
 
-/** Nested loops, one for each binding; `body` adds the instructions of the innermost. */
+/** Nested loops, one for each binding; `body` adds the instructions of the innermost, whose source is `statements`. */
 export function lowerLoops(
   [binding, ...rest]: Of<'comprehension'>['bindings'],
   names: Names,
   builder: Builder,
   body: (inside: Names) => void,
+  statements: readonly BodyStatement[] = [],
 ): void {
   if (!binding) {
     body(names);
     return;
   }
-  const values = lowerExpr(binding.values, names, builder);
+  const shared = lowerExpr(binding.values, names, builder);
+  const values = iteratesCopy(binding.values, statements) ? read(builder.copied(shared)) : shared;
   const target = builder.variable(binding.name, values.form === 'vectors' ? 'vector' : 'plain');
-  const [inner] = builder.block(() => lowerLoops(rest, new Map(names).set(binding.name, target), builder, body));
+  const [inner] = builder.block(() =>
+    lowerLoops(rest, new Map(names).set(binding.name, target), builder, body, statements),
+  );
   builder.add({ do: 'for', target, values: single(values, '`for`', builder), body: inner });
 }

@@ -20,6 +20,7 @@ from .random_k import RandomK
 from .sampling import categorical, normal, permutation, random, uniform
 from .scalars import (
     ceil,
+    copyLists,
     cos,
     divide,
     either,

@@ -106,6 +106,11 @@ def either(condition: Any, whenTrue: Any, whenFalse: Any) -> Any:
     return mapTensors(whenTrue if condition else whenFalse, lambda chosen: chosen.clone())
 
 
+def copyLists(value: Any) -> Any:
+    """Copies nested lists. Unlike `copy.deepcopy`, it separates rows that are the same object."""
+    return [copyLists(item) for item in value] if isinstance(value, (list, tuple)) else value
+
+
 def span(start: Any, end: Any, by: Any = 1, inclusive: bool = False) -> list[Any]:
     """Like `range`, for any numbers."""
     steps = float((end - start) / by)
