@@ -4,6 +4,7 @@ import { pathToFileURL } from 'node:url';
 import type { Analysis, PlacedIssue } from '../language/analyze.ts';
 import { type Origin, type Overridden, type Setting, SettingError } from '../language/override.ts';
 import type { PlannedFile } from '../runtime/api/plan.ts';
+import { axisLabelsOf, withLabelsOf } from '../runtime/base/expr/axis-labels.ts';
 import { decodeText, TextError } from '../runtime/base/text/decode-text.mjs';
 import { readText } from '../runtime/host/files/read-text.ts';
 import { withAxesOf, withoutAbsentValues } from './absent-values.ts';
@@ -64,14 +65,39 @@ export async function loadFile(
     // If the settings only fail in another experiment, that one is not run, so its issues do not matter.
     return found.planned || !alone ? [overridden, narrowed(found)] : [alone, narrowed(await analyzeText(alone.text))];
   };
+  // If the file needs a setting to be valid, only its axes are left as they are written.
+  const writtenPlan = async (axes: readonly string[]): Promise<PlannedFile | undefined> =>
+    narrowed(await analyzeText(text)).planned ??
+    (await analyze(settings.filter(({ name }) => !axes.includes(name))))[1].planned;
   const [overridden, found] = await analyze(settings);
   const reduced = found.planned ? undefined : withoutAbsentValues(overridden.text, found.issues, settings);
   const changed = reduced && narrowed(await analyzeText(reduced.text));
-  if (!changed?.planned) return inOldText(file, overridden, found);
+  if (!changed?.planned) return inOldText(file, overridden, await withWrittenLabels(found, writtenPlan));
   const [before, whole] = await analyze(settings.filter(({ name }) => !reduced?.axes.includes(name)));
   if (!whole.planned) return inOldText(file, overridden, found);
   const planned = withAxesOf(whole.planned, changed.planned);
-  return { ...inOldText(file, before, { ...whole, planned }), reducedAxes: reduced?.axes };
+  const labelled = await withWrittenLabels({ ...whole, planned }, writtenPlan);
+  return { ...inOldText(file, before, labelled), reducedAxes: reduced?.axes };
+}
+
+/** Keeps the labels of charts with the values that the file gives to the labelled `axes`. */
+async function withWrittenLabels(
+  found: Analysis,
+  writtenPlan: (axes: readonly string[]) => Promise<PlannedFile | undefined>,
+): Promise<Analysis> {
+  const { planned } = found;
+  const labels = planned?.plan.experiments.flatMap(({ charts }) => charts.flatMap(axisLabelsOf)) ?? [];
+  if (!planned || labels.length === 0) return found;
+  const written = (await writtenPlan(labels.map(({ axis }) => axis)))?.plan.experiments;
+  const experiments = planned.plan.experiments.map((one) =>
+    // Without the written values, no label is known to be right.
+    withLabelsOf(written?.find(({ name }) => name === one.name) ?? { ...one, axes: [] }, one),
+  );
+  return {
+    ...found,
+    issues: found.issues.filter(({ code }) => code !== 'chart/unused-text'),
+    planned: { ...planned, plan: { ...planned.plan, experiments } },
+  };
 }
 
 export const addressOf = (file: string, { cwd }: Environment): string =>

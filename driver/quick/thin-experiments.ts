@@ -6,6 +6,7 @@ import { createTimes, estimateSeconds, type Times } from '../../language/semanti
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 import type { Expr, Value } from '../../runtime/api/expr.ts';
 import type { AxisGroup, AxisValues, Experiment } from '../../runtime/api/plan.ts';
+import { withLabelsOf } from '../../runtime/base/expr/axis-labels.ts';
 import { rowsOf } from '../../runtime/base/expr/axis-values.ts';
 import { countRuns } from '../../runtime/base/expr/searched-axes.ts';
 import { count } from '../count.ts';
@@ -95,7 +96,12 @@ function thinned(
   const notes = lines.flatMap(({ note }) => note ?? []);
   const isFewer = repeat < experiment.repeat;
   return {
-    experiment: { ...experiment, axes: lines.map(({ group }) => group), allAxes: experiment.axes, repeat },
+    experiment: withLabelsOf(experiment, {
+      ...experiment,
+      axes: lines.map(({ group }) => group),
+      allAxes: experiment.axes,
+      repeat,
+    }),
     thinnedAxes: lines.flatMap(({ note, group }) => (note ? group.axes.map(({ name }) => name) : [])),
     ...(isFewer && { allSeeds: experiment.repeat }),
     notes: isFewer ? [...notes, `${repeat} of ${count(experiment.repeat, 'seed')}`] : notes,

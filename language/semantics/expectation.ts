@@ -251,7 +251,7 @@ function expectedInArgument(argument: ast.Argument, catalog: Catalog, seen: Seen
   if (!ast.isCall(owner)) {
     const kind = statementKindOf(owner, catalog);
     const match = kind && (paramOfArgument(kind, owner, argument) ?? misspeltParam(kind, argument));
-    const isList = match?.param.takesSeveral && ast.isList(argument.value);
+    const isList = match?.param.takesSeveral && isListValue(argument.value);
     return (
       match && expectedOfStatementParam(isList ? { ...match, param: { ...match.param, list: true } } : match, owner)
     );

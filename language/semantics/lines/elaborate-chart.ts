@@ -123,7 +123,13 @@ function elaborated(argument: ast.Argument, name: string, param: Param, context:
 }
 
 function constant(argument: ast.Argument, name: string, param: Param, context: Context): ChartArg | undefined {
-  const value = constantOf(elaborateInPlace(argument.value, { ...context, phase: 'constant' }).expr);
+  const { expr } = elaborateInPlace(argument.value, { ...context, phase: 'constant' });
+  const value = constantOf(expr);
+  if (expr && value === undefined)
+    context.report({
+      ...outOfRange(`\`${name}\` of the chart`, 'cannot be computed before the run'),
+      spot: { node: argument.value },
+    });
   if (value === undefined) return undefined;
   const problem = checkParamValue(param.takesSeveral && Array.isArray(value) ? { ...param, list: true } : param, value);
   if (!problem && isChartConstant(value)) return { is: 'value', value };

@@ -60,7 +60,9 @@ Means that are printed alike are all bold. Bold does not say that a difference i
       doc: 'The rows among which the best value is bold.',
     },
     rowTitle: { kind: 'text', optional: true, doc: 'Heading of the first column, instead of `row`.' },
-    rowLabels: textsParam('A text for each value of `row`, in the order of its `vary` line.'),
+    rowLabels: textsParam(
+      'A text for each value of `row`, in the order of its `vary` line. With `--set`, each stays with its value.',
+    ),
     columnLabels: textsParam('A heading for each value of `column`, in the order of its `vary` line.'),
     ...CAPTION_PARAM,
   },

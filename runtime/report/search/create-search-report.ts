@@ -103,7 +103,7 @@ export function createSearchReport(
   const ofAll = collectResults(all.experiment, all.records);
   const charts = experiment.charts.map((chart, place) =>
     showsAllTrials(chart, experiment)
-      ? createChart(chart, place, ofAll, all.experiment)
+      ? createChart(all.experiment.charts[place], place, ofAll, all.experiment)
       : createChart(chart, place, atBest, best.experiment),
   );
   const named = namedSearches(experiment, ranked).filter((search) => search.ranked.length > 0);

@@ -6,6 +6,7 @@
 import type { Expr } from '../../api/expr.ts';
 import type { AxisGroup, Column, Experiment } from '../../api/plan.ts';
 import type { RunRecord } from '../../api/run.ts';
+import { withLabelsOf } from '../../base/expr/axis-labels.ts';
 import { printAxisValue, rowsOf } from '../../base/expr/axis-values.ts';
 import { exprOfValue } from '../../base/expr/expr-of-value.ts';
 import { createGrid } from '../../base/expr/grid.ts';
@@ -41,9 +42,10 @@ export function viewOfAll(experiment: Experiment, searches: readonly (readonly T
     searched: { form: 'values' },
   };
   const records = trials.flatMap((trial, point) => trial.records.map((record) => ({ ...record, point })));
-  if (!records.some(isStopped)) return { experiment: { ...experiment, axes: [all] }, records };
+  const tried = withLabelsOf(experiment, { ...experiment, axes: [all] });
+  if (!records.some(isStopped)) return { experiment: tried, records };
   const metrics = [...experiment.metrics, { name: STOPPED, unit: '' }];
-  return { experiment: { ...experiment, axes: [all], metrics }, records: records.map(withStopped) };
+  return { experiment: { ...tried, metrics }, records: records.map(withStopped) };
 }
 
 /** The column that is 1 for runs which the search has ended early. */
