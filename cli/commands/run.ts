@@ -23,6 +23,7 @@ import { encodeRecord } from '../../runtime/base/records/encode.ts';
 import type { Runner } from '../../runtime/host/process/start-run.ts';
 import { whyStoreIsIgnored } from '../../runtime/host/runs/project-store.ts';
 import { exitCodeOf, worse } from '../exit-code-of.ts';
+import { formatWarnings } from '../print/format-claims.ts';
 import { formatCharts, formatReport } from '../print/format-report.ts';
 import { importEarlier, readEarlier } from '../results/import-earlier.ts';
 import { describeRuns, storeAbove } from '../results/recorded-run.ts';
@@ -133,6 +134,7 @@ export async function run(
         describe && (await runRecorded(store, describe(each.experiment), resuming, (execute) => execute(...given)));
       const outcome = recorded ?? (await runOne(...given));
       onEnd(outcome);
+      if (format !== 'table' && format !== 'charts') stderr.write(formatWarnings(outcome.report, '', false));
       if (exporter?.writeAll) waiting.push(outcome);
       else if (exporter) print([outcome]);
       else if (format === 'charts') stdout.write(formatCharts(outcome, environment));

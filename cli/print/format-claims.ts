@@ -32,8 +32,14 @@ export function formatClaims(
   ].join('');
 }
 
-/** Each distinct reason once, with its points. */
-export function formatFailures({ failures, axes }: ExperimentReport, indent: string, colors: boolean): string {
+export function formatWarnings({ warnings = [] }: ExperimentReport, indent: string, colors: boolean): string {
+  const { yellow } = pc.createColors(colors);
+  return warnings.map(({ message }) => `${indent}${yellow('warning')}: ${plainText(message)}\n`).join('');
+}
+
+/** Each distinct reason once, with its points. Values that could not be computed follow the failed runs. */
+export function formatFailures(report: ExperimentReport, indent: string, colors: boolean): string {
+  const { failures, axes } = report;
   const { red } = pc.createColors(colors);
   const byReason = new Map<string, PointFailure[]>();
   for (const failure of failures) {
@@ -46,7 +52,10 @@ export function formatFailures({ failures, axes }: ExperimentReport, indent: str
   return [...byReason]
     .slice(0, SHOWN_FAILURES)
     .map(([reason, struck]) => `${indent}${red('✗')} ${plainText(`${pointsOf(struck, axes)}: ${reason}`)}\n`)
-    .concat(nHidden > 0 ? `${indent}  and ${count(nHidden, 'other reason')}\n` : [])
+    .concat(
+      nHidden > 0 ? `${indent}  and ${count(nHidden, 'other reason')}\n` : [],
+      formatWarnings(report, indent, colors),
+    )
     .join('');
 }
 

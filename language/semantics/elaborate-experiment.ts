@@ -19,6 +19,7 @@ import type { Context } from './context.ts';
 import { trainsBody } from './estimates/estimate-time.ts';
 import { isOperation, type Operation } from './expectation.ts';
 import { checkFnArguments } from './functions/check-fn-arguments.ts';
+import { fallibleCalls } from './functions/fallible-calls.ts';
 import { pluginFunctionsOf } from './functions/plugin-functions.ts';
 import { simpleError } from './issues.ts';
 import { withTitles } from './lines/chart-titles.ts';
@@ -244,5 +245,6 @@ function columnOf(node: ast.LetDeclaration, context: Context): Column | undefine
     context.report({ ...simpleError('type/mismatch', message), spot: { node, property: 'value' } });
     return undefined;
   }
-  return expr && { name: node.name, unit: unitOfType(type), expr };
+  const calls = expr ? fallibleCalls(expr) : [];
+  return expr && { name: node.name, unit: unitOfType(type), expr, ...(calls.length > 0 && { calls }) };
 }

@@ -83,6 +83,8 @@ def reports_of(source: Source, options: Dict[str, Any]) -> List[Dict[str, Any]]:
     for issue in reports[0]["issues"] if reports else []:
         warnings.warn(str(Issue.of(issue)), SynclineWarning, CALLER)
     for report in reports:
+        for found in report.get("warnings", []):
+            warnings.warn(f"{report['experiment']}: {found['message']}", SynclineWarning, CALLER)
         failures = report["failures"]
         if failures:
             runs = f"{len(failures)} of {report['progress']['total']} runs failed"

@@ -212,6 +212,8 @@ export interface Column {
   /** `''` for plain numbers. Derived units are written out: `B^2`, `1/s`. */
   readonly unit: string;
   readonly expr: Expr;
+  /** For messages: the called functions that can fail, and whose names `expr` does not have. */
+  readonly calls?: readonly string[];
 }
 
 /** `chart KIND(...)`, with expressions that are not yet evaluated. */
@@ -294,7 +296,7 @@ export interface PlannedFile {
   readonly places: PlanPlaces;
 }
 
-export interface ComputedCall extends Column {
-  /** Whether the call is in a branch, or in a claim with `where`. An error then gives no value, and does not fail the run. */
+export interface ComputedCall extends Omit<Column, 'calls'> {
+  /** Whether the call is in a branch, or in a claim with `where`. Versions up to 0.7.0 failed the run for errors of other calls. */
   readonly isOptional?: true;
 }

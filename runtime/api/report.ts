@@ -24,6 +24,12 @@ export interface ReportColumn {
   readonly shownAs?: ShownUnit;
 }
 
+export interface EvaluationWarning {
+  /** The columns with such cells; none if only a chart is affected. */
+  readonly columns: readonly string[];
+  readonly message: string;
+}
+
 /** What an experiment has found, in one sentence. */
 export interface Answer {
   /** Names are in backticks. */
@@ -51,6 +57,8 @@ export interface ExperimentReport {
   readonly engines: readonly { readonly name: string; readonly nRuns: number }[];
   /** What the times of these runs do not include, in sentences; absent if they include everything. */
   readonly notes?: readonly string[];
+  /** Values that are missing because their evaluation has failed. They do not count as failed runs. */
+  readonly warnings?: readonly EvaluationWarning[];
   /**
    * One row per finished run, in the order of the grid and then of the seeds. Contains axes, metrics and derived
    * columns by name.

@@ -264,6 +264,8 @@ export interface SummaryRecord
   readonly engine?: string;
   /** The algorithm that ran, if the requested one selects among several. */
   readonly chosen?: string;
+  /** Why function calls of columns, charts and claims have failed, by the name of their metric. */
+  readonly failedCalls?: Readonly<Record<string, string>>;
   /** What the times of the run do not include, in sentences. */
   readonly notes?: readonly string[];
   readonly collisions?: Collisions;

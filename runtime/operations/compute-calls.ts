@@ -5,9 +5,10 @@ import type { ComputedCall, Experiment } from '../api/plan.ts';
 import type { SummaryRecord } from '../api/run.ts';
 import { BodyError, createInterpreter, MOST_STATEMENTS } from '../base/compiler/interpreter.ts';
 import { evaluate, type Scope } from '../base/expr/evaluate.ts';
+import { FunctionError } from '../base/expr/evaluation-error.ts';
 import { createGrid } from '../base/expr/grid.ts';
 import { createPointScopes, NoValue } from '../base/expr/point-scope.ts';
-import { namesIn } from '../base/expr/walk.ts';
+import { namesIn, namesRead } from '../base/expr/walk.ts';
 import { createLruCache } from '../base/numbers/lru-cache.ts';
 import { computeValue } from '../bodies/compute-value.ts';
 import { callsWithCurves } from '../report/curves-of-calls.ts';
@@ -21,37 +22,38 @@ const MAX_CACHED_CALLS = 100;
 /**
  * Returns a function that adds the values to a record. A call has no value if a metric that it reads has none, or is a
  * cost of an incomplete run, and so only a bound.
- * @throws BodyError from the returned function.
+ * A call that fails has no value either, and the record has the reason.
  */
 export function createCallComputer(experiment: Experiment, catalog: Catalog): (record: SummaryRecord) => SummaryRecord {
   const { computed, columns, run } = experiment;
   if (!computed) return (record) => record;
   const grid = createGrid(experiment.axes);
   const until = 'stop' in run && run.stop.form === 'until' ? run.stop.condition : undefined;
-  const cache = createLruCache<number>(MAX_CACHED_CALLS, () => 1);
+  const cache = createLruCache<number | string>(MAX_CACHED_CALLS, () => 1);
 
   const { isCost } = createQuantities(experiment);
   const isConstant = createConstancyTest(experiment);
   const withCurves = callsWithCurves(experiment);
 
-  function numberOf({ name, expr, isOptional }: ComputedCall, scope: Scope): number | null {
+  /** A text is the reason of a failure. */
+  function outcomeOf({ name, expr }: ComputedCall, scope: Scope): number | string | null {
     const values = unlessMissing(() => new Map([...namesIn(expr)].map((one) => [one, scope.lookup(one)])));
     if (!values) return null;
-    const compute = (): number => {
+    const compute = (): number | string => {
       try {
         return Number(
           computeValue(expr, (one) => values.get(one) as Value, catalog, createInterpreter(MOST_STATEMENTS)),
         );
       } catch (error) {
-        if (isOptional && error instanceof BodyError) return Number.NaN;
-        throw error;
+        if (!(error instanceof BodyError)) throw error;
+        return error.cause instanceof FunctionError ? error.message : `in \`${name}\`: ${error.message}`;
       }
     };
     const value = cache.get(
       JSON.stringify([name, ...values], (_, part) => (typeof part === 'number' ? [String(part)] : part)),
       compute,
     );
-    return Number.isFinite(value) ? value : null;
+    return typeof value === 'string' || Number.isFinite(value) ? value : null;
   }
 
   const scopeWith = (record: SummaryRecord, read: (metric: string) => number | null | undefined): Scope =>
@@ -68,7 +70,8 @@ export function createCallComputer(experiment: Experiment, catalog: Catalog): (r
     const samples = curve.steps.map((_, k) => {
       const read = (metric: string) =>
         isConstant(record, metric) ? record.metrics[metric] : samplesIn(curve, metric)?.[k];
-      return numberOf({ ...call, isOptional: true }, scopeWith(record, read));
+      const outcome = outcomeOf(call, scopeWith(record, read));
+      return typeof outcome === 'number' ? outcome : null;
     });
     return {
       ...record,
@@ -76,7 +79,7 @@ export function createCallComputer(experiment: Experiment, catalog: Catalog): (r
     };
   }
 
-  return (record) => {
+  return ({ failedCalls: _, ...record }) => {
     const metrics = { ...record.metrics };
     const holds = (condition: Expr): boolean =>
       unlessMissing(() =>
@@ -87,10 +90,18 @@ export function createCallComputer(experiment: Experiment, catalog: Catalog): (r
       ) === true;
     const isComplete = !isIncomplete(outcomeOfRun(record, until, holds));
     const scope = scopeWith(record, (metric) => (isComplete || !isCost(metric) ? metrics[metric] : null));
-    // A call can read an earlier one.
-    for (const call of computed)
-      metrics[call.name] = numberOf(isComplete ? call : { ...call, isOptional: true }, scope);
-    return computed.filter(({ name }) => withCurves.includes(name)).reduce(withCurve, { ...record, metrics });
+    const failures = new Map<string, string>();
+    for (const call of computed) {
+      // A call can read an earlier one.
+      const outcome =
+        outcomeOf(call, scope) ?? [...failures].find(([name]) => namesRead([call.expr], columns).has(name))?.[1];
+      metrics[call.name] = typeof outcome === 'number' ? outcome : null;
+      if (typeof outcome === 'string' && !metrics.diverged) failures.set(call.name, outcome);
+    }
+    const failed = failures.size > 0 && { failedCalls: Object.fromEntries(failures) };
+    return computed
+      .filter(({ name }) => withCurves.includes(name))
+      .reduce(withCurve, { ...record, metrics, ...failed });
   };
 }
 

@@ -14,6 +14,7 @@ import { bisectionRangeNotes } from './chart-networks.ts';
 import { createChart } from './charts.ts';
 import { judge } from './claims.ts';
 import { comparedAlgorithms } from './compared-algorithms.ts';
+import { evaluationWarnings, type FailedCell } from './evaluation-warnings.ts';
 import { collectResults, type Results, resultsSoFar } from './results.ts';
 import { chosenColumn, figuresOf, outcomeColumn, rowsOfResults, SEED, showsSeed } from './rows.ts';
 import { notesOfRuns } from './run-notes.ts';
@@ -70,6 +71,11 @@ function plainReport(
   const algorithms = comparedAlgorithms(experiment, results);
   const header = records.find((record) => record.type === 'header' && record.experiment === experiment.name);
   const origin = header?.type === 'header' ? header.origin : undefined;
+  const failedCells: FailedCell[] = [];
+  const rows = rowsOfResults(results, experiment, (column, record, error) =>
+    failedCells.push({ column, record, error }),
+  );
+  const warnings = evaluationWarnings(failedCells, results, experiment);
   const report: ExperimentReport = {
     experiment: experiment.name,
     title: experiment.title,
@@ -77,7 +83,8 @@ function plainReport(
     metrics: [...chosenColumn(results, experiment), ...figuresOf(experiment), ...outcomeColumn(results, experiment)],
     engines: enginesOf(results),
     ...(notes.length > 0 && { notes }),
-    rows: rowsOfResults(results, experiment),
+    ...(warnings.length > 0 && { warnings }),
+    rows,
     ...statisticsOfReport(drawn, figuresOf(experiment)),
     failures: failuresOf(results, hasSeed),
     ...(faults.length > 0 && { faults }),

@@ -19,11 +19,12 @@ export function headlineOf(report: ExperimentReport): Headline {
   const sentences = sentencesOf(report.answer?.text ?? '');
   const answer = sentences.find((text) => !LEADING_WARNING.test(text) && !isDescription(text)) ?? sentences.at(0);
   const others = [...sentences.filter((text) => text !== answer), ...searchWarnings(report), ...(report.notes ?? [])];
+  const failed = report.warnings?.map(({ message }) => message) ?? [];
   const engines = report.engines.map(({ name }) => `\`${name}\``).join(' and ');
   const fidelity = engines ? [`the network is simulated with fidelity ${engines}`] : [];
   return {
     answer,
-    warnings: others.filter((text) => !isDescription(text)).map(asSentence),
+    warnings: [...failed, ...others.filter((text) => !isDescription(text))].map(asSentence),
     notes: [...others.filter(isDescription), ...fidelity].map(asSentence),
   };
 }

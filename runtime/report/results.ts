@@ -194,6 +194,8 @@ export function collectResults(experiment: Experiment, records: readonly RunReco
         if (onCurve) return curveValue(record, withoutRaw(onCurve.metric), onCurve);
         const value = figureOf(record, metric);
         if (typeof value === 'number') return value;
+        const failure = record.failedCalls?.[withoutRaw(metric)];
+        if (typeof failure === 'string') return { reason: 'undefined', point, repeat, message: failure, isError: true };
         return { reason: 'undefined', point, repeat, ...whyNone(record, metric) };
       }
       if (!record) return { reason: 'pending', point, message: 'not finished', repeat };

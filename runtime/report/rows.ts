@@ -4,8 +4,10 @@ import type { Expr } from '../api/expr.ts';
 import { isOperation, operationOf } from '../api/operations.ts';
 import type { Experiment } from '../api/plan.ts';
 import { type Cell, OUTCOME, type ReportColumn } from '../api/report.ts';
+import type { SummaryRecord } from '../api/run.ts';
 import { toAxisValue } from '../base/expr/axis-values.ts';
 import { EvaluationError, evaluate, type Scope } from '../base/expr/evaluate.ts';
+import { NoValue } from '../base/expr/point-scope.ts';
 import { readsOtherRuns } from '../base/expr/walk.ts';
 import type { Results } from './results.ts';
 import { isIncomplete } from './statistics/outcomes.ts';
@@ -49,7 +51,11 @@ export function figuresOf(experiment: Experiment): { readonly name: string; read
 }
 
 /** Rows in grid order, repeats by seed; only for successful runs. */
-export function rowsOfResults(results: Results, experiment: Experiment): Row[] {
+export function rowsOfResults(
+  results: Results,
+  experiment: Experiment,
+  onError?: (column: string, record: SummaryRecord, error: EvaluationError) => void,
+): Row[] {
   const hasSeed = showsSeed(experiment);
   const metrics = shownMetrics(experiment).map(({ name }) => name);
   const axes = results.grid.axes.map(({ name }) => name);
@@ -80,20 +86,22 @@ export function rowsOfResults(results: Results, experiment: Experiment): Row[] {
     if (hasSeed) row[SEED] = results.seed + record.repeat;
     for (const name of chosen) row[name] = record.chosen ?? null;
     for (const name of metrics) row[name] = record.metrics[name] ?? null;
-    for (const { name, expr, scopeAt } of columns) row[name] = cellOf(expr, scopeAt(record.point, record.repeat));
+    for (const { name, expr, scopeAt } of columns)
+      row[name] = cellOf(expr, scopeAt(record.point, record.repeat), (error) => onError?.(name, record, error));
     for (const name of outcome) row[name] = results.outcomeOf(record);
     rows.push(row);
   }
   return rows;
 }
 
-/** `null` if a value is missing or not finite. */
-export function cellOf(expr: Expr, scope: Scope): Cell {
+/** `null` if a value is missing or not finite, and after an error. */
+export function cellOf(expr: Expr, scope: Scope, onError?: (error: EvaluationError) => void): Cell {
   try {
     const cell = toAxisValue(evaluate(expr, scope));
     return typeof cell === 'number' && !Number.isFinite(cell) ? null : cell;
   } catch (error) {
-    if (error instanceof EvaluationError) return null;
-    throw error;
+    if (!(error instanceof EvaluationError)) throw error;
+    if (!(error instanceof NoValue) || error.missing.isError) onError?.(error);
+    return null;
   }
 }

@@ -15,7 +15,6 @@ import * as ast from '../../generated/ast.ts';
 import type { SpottedIssue } from '../context.ts';
 import { expectationAt } from '../expectation.ts';
 import { replaceBy, warning } from '../issues.ts';
-import { wholeModel } from '../names/visible-declarations.ts';
 import { type Origin, originsOf } from './origins.ts';
 
 interface Habit {
@@ -45,12 +44,12 @@ export function bitsOrBytes(node: ast.Quantity, catalog: Catalog): Issue | undef
   return issue && isLinkRate(node, catalog) ? issue : undefined;
 }
 
-/** For rates that reach the parameter `param` through constants, functions or imports, and have no warning in this file. */
+/** For rates that reach the parameter `param` through constants, functions or imports, and have no warning at their text. */
 export function passedBitsOrBytes(argument: Origin, param: string, catalog: Catalog): readonly SpottedIssue[] {
   return originsOf(argument, { items: null }).flatMap(({ node, usedAt }) => {
     if (!ast.isQuantity(node) || isSwept(node)) return [];
     const issue = unusualRate(node, param);
-    if (!issue || (wholeModel(node) === wholeModel(usedAt ?? node) && bitsOrBytes(node, catalog))) return [];
+    if (!issue || bitsOrBytes(node, catalog)) return [];
     return [usedAt ? { ...issue, fixes: [], spot: { node: usedAt } } : { ...issue, spot: { node } }];
   });
 }

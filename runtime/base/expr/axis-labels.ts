@@ -7,7 +7,7 @@ import type { Value } from '../../api/expr.ts';
 import type { Chart, Experiment } from '../../api/plan.ts';
 import { toAxisValue } from './axis-values.ts';
 import { createGrid } from './grid.ts';
-import { sameValue } from './same-value.ts';
+import { sameContent, sameValue } from './same-value.ts';
 
 /** The arguments of a chart that label the values of an axis: `rowLabels` for `row`. */
 export function axisLabelsOf({ args }: Chart): readonly { param: string; axis: string; texts: readonly string[] }[] {
@@ -43,14 +43,11 @@ export function withLabelsOf(written: Experiment, changed: Experiment): Experime
 const valuesOfAxis = ({ axes }: Experiment, axis: string): readonly Value[] =>
   createGrid(axes.filter((group) => group.axes.some(({ name }) => name === axis))).valuesOf(axis);
 
-/** A range computes 0.30000000000000004 for 0.3, and the label of a kind depends on how it is written. */
-const contentOf = (value: Value): string =>
-  JSON.stringify(value, function (name, part) {
-    if (name === 'label' && 'category' in this) return undefined;
-    return typeof part === 'number' ? part.toPrecision(14) : part;
-  });
-
+/** By label first, so that `sgd(rate)` keeps its text if the constant `rate` changes. */
 function positionIn(known: readonly Value[], value: Value): number {
   const named = known.findIndex((one) => toAxisValue(one) === toAxisValue(value));
-  return named >= 0 ? named : known.map(contentOf).indexOf(contentOf(value));
+  return named >= 0 ? named : known.findIndex((one) => sameContent(rounded(one), rounded(value)));
 }
+
+/** A range computes 0.30000000000000004 for 0.3. */
+const rounded = (value: Value): Value => (typeof value === 'number' ? Number(value.toPrecision(14)) : value);

@@ -17,7 +17,7 @@ import type { CallExpr } from './walk.ts';
 const MAX_CACHED_CALLS = 10_000;
 
 /** An endless loop takes seconds to reach the limit. After this number of them, a function gets the short limit. */
-const MAX_ENDLESS_CALLS = 3;
+const MAX_ENDLESS_CALLS = 2;
 const SHORT_LIMIT = 3_000_000;
 
 let limit = MOST_STATEMENTS;
@@ -57,16 +57,14 @@ function createCallable(call: CallExpr, definition: FunctionDefinition): Callabl
   let nEndless = 0;
 
   function outcomeOf(args: readonly Value[]): Outcome {
-    const isCutShort = nEndless >= MAX_ENDLESS_CALLS;
-    interpreter.left = isCutShort ? SHORT_LIMIT : interpreter.limit;
+    interpreter.left = nEndless >= MAX_ENDLESS_CALLS ? SHORT_LIMIT : interpreter.limit;
     try {
       return { value: run([...args]) as Value };
     } catch (error) {
       if (error instanceof EvaluationError) return error;
       if (!(error instanceof BodyError)) throw error;
       nEndless++;
-      const subject = isCutShort ? 'the call was stopped, because others take' : 'the call takes';
-      const message = `${subject} more than ${spellNumber(interpreter.limit)} statements; check that its loops and recursion end`;
+      const message = `calls take more than ${spellNumber(interpreter.limit)} statements; check that its loops and recursion end`;
       return new FunctionError(error.code, message, { name: writtenName(call.fn), definition, at: 0 });
     }
   }

@@ -1,6 +1,7 @@
 /** Lists in expressions: items, ranges and comprehensions. The evaluator and this file call each other. */
 
 import type { Expr, Value } from '../../api/expr.ts';
+import { sizeOfList } from '../compiler/list-memory.ts';
 import { asBoolean, asNumber, describeValue, EvaluationError, evaluate, type Scope } from './evaluate.ts';
 import { applyListFunction, type ListFunction } from './list-functions.ts';
 
@@ -78,16 +79,24 @@ export function spanLength(start: number, end: number, step: number, inclusive: 
   return inclusive || whole < steps - 1e-9 ? whole + 1 : Math.max(0, whole);
 }
 
+/** Rows that are the same list cost nothing to create, but a plan writes each of them out. */
+const MAX_NESTED_ITEMS = 10 * MOST_ITEMS;
+
 type ComprehensionExpr = Extract<Expr, { op: 'comprehension' }>;
 
 export function evaluateComprehension({ item, bindings, filter }: ComprehensionExpr, scope: Scope): Value {
   const items: Value[] = [];
   const names = new Map<string, Value>();
   const inner = withNames(scope, names);
+  let size = 0;
   const visit = (depth: number): void => {
     if (depth === bindings.length) {
       if (filter && !asBoolean(evaluate(filter, inner), 'if')) return;
-      items.push(evaluate(item, inner));
+      const value = evaluate(item, inner);
+      size += sizeOfList(value);
+      if (size > MAX_NESTED_ITEMS)
+        throw new EvaluationError(`expected lists of at most ${MAX_NESTED_ITEMS} items in total, found more`);
+      items.push(value);
       return;
     }
     const { name, values } = bindings[depth];

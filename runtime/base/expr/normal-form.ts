@@ -19,12 +19,14 @@ import { primed } from './substitute.ts';
 import {
   type CallExpr,
   type Comprehension,
+  calledExprs,
   findCall,
   mapParts,
   type NamedExpr,
   namesIn,
   partsOf,
   readsOtherRuns,
+  subexpressions,
 } from './walk.ts';
 
 /** Of a function that calls itself. */
@@ -187,7 +189,10 @@ class Normalizer implements PartialEvaluator {
     if (expr.op === 'apply' && !expr.better && this.mayContinue())
       return this.reduce(expr.body, variablesOf(expr.params, expr.args));
     if (expr.op !== 'call') return undefined;
-    return isDeclaredCall(expr) ? this.#inline(expr) : ofLists(expr.fn, expr.args);
+    if (!isDeclaredCall(expr)) return ofLists(expr.fn, expr.args);
+    const returned = ifSmall(this.#inline(expr));
+    // A function may create longer lists than an expression.
+    return returned && calledExprs(expr).some(hasRange) && hasRange(returned) ? undefined : returned;
   }
 
   #unroll(expr: Comprehension, variables: Variables): Expr | undefined {
@@ -222,6 +227,8 @@ class Normalizer implements PartialEvaluator {
     return { ...inner, bindings: inner.bindings.map(({ values }, i) => ({ name: names[i], values })) };
   }
 }
+
+const hasRange = (expr: Expr): boolean => subexpressions(expr).some(({ op }) => op === 'span');
 
 const variablesOf = (names: readonly string[], values: readonly Expr[]): Variables =>
   new Map(names.map((name, i) => [name, values[i]]));

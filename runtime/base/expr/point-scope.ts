@@ -29,6 +29,8 @@ export interface Missing {
   readonly isCensored?: true;
   /** `true` if more steps would not have reached the condition of `until`, because the run has diverged. */
   readonly isUnreachable?: true;
+  /** `true` if an evaluation has failed, such as a function call in the run. */
+  readonly isError?: true;
 }
 
 /** Of V8; other engines ignore it. */

@@ -1,8 +1,10 @@
 /** Converts the statements of a `fn` to one expression, by executing them with expressions as values. */
 import type { BodyStatement, FunctionDefinition } from '../../api/body.ts';
 import type { Expr, Value } from '../../api/expr.ts';
+import { assignedNames } from '../compiler/assigned-names.ts';
 import { exprOfValue } from './expr-of-value.ts';
 import type { Comprehension } from './walk.ts';
+import { namesIn } from './walk.ts';
 
 export type Variables = ReadonlyMap<string, Expr>;
 
@@ -71,6 +73,7 @@ function execute(
         break;
       }
       case 'for':
+        if (changesItsList(step)) return undefined;
         pending.unshift({ do: 'bind', loop: step, nBound: 0 }, END_OF_LOOP);
         break;
       case 'while':
@@ -139,6 +142,12 @@ export function conditional(condition: Expr, whenTrue: Expr, whenFalse: Expr): E
   if (a === false && b === true) return { op: 'unary', operator: 'not', value: condition };
   return { op: 'if', condition, whenTrue, whenFalse };
 }
+
+/** Such a loop can see the items that it assigns. */
+const changesItsList = ({ bindings, body }: Extract<BodyStatement, { do: 'for' }>): boolean =>
+  [...assignedNames(body)].some((name) =>
+    bindings.some(({ values }) => values.op !== 'span' && namesIn(values).has(name)),
+  );
 
 function withItem(list: Expr | undefined, [index, ...rest]: readonly number[], item: Expr): Expr | undefined {
   if (index === undefined) return item;

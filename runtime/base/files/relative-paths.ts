@@ -33,7 +33,11 @@ export function withRelativePaths(record: RunRecord, origins: readonly string[])
   if (record.type !== 'summary' && record.type !== 'failure') return record;
   const fault = record.fault && { fault: { ...record.fault, message: change(record.fault.message) } };
   if (record.type === 'failure') return { ...record, message: change(record.message), ...fault };
-  return record.notes || fault ? { ...record, notes: record.notes?.map(change), ...fault } : record;
+  const reasons = Object.entries(record.failedCalls ?? {}).map(([call, reason]) => [call, change(reason)]);
+  const failed = reasons.length > 0 && { failedCalls: Object.fromEntries(reasons) };
+  return record.notes || fault || failed
+    ? { ...record, notes: record.notes?.map(change), ...fault, ...failed }
+    : record;
 }
 
 /**

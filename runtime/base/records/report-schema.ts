@@ -125,6 +125,7 @@ export const reportSchema = v.object({
   asked: v.exactOptional(list(v.string())),
   engines: v.optional(list(v.object({ name: v.string(), nRuns: count })), []),
   notes: v.optional(list(v.string())),
+  warnings: v.exactOptional(list(v.object({ columns: list(v.string()), message: v.string() }))),
   rows: list(valuesByName(cell)),
   directions: v.exactOptional(valuesByName(v.picklist(DIRECTIONS))),
   statistics: v.exactOptional(list(pointStatistics)),

@@ -76,6 +76,7 @@ export const recordSchema: v.GenericSchema<unknown, RunRecord> = v.variant('type
     engine: v.optional(text),
     chosen: v.optional(text),
     notes: v.optional(v.array(text)),
+    failedCalls: v.exactOptional(valuesByName(text)),
     busiestLink: v.optional(v.object({ name: text, utilization: v.number(), isOverloaded: flag })),
     network: v.exactOptional(recordedNetworkSchema),
     collisions: v.optional(

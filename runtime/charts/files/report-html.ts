@@ -86,7 +86,10 @@ function experimentOf(report: ExperimentReport, isOneOfMany: boolean): string {
     );
   });
   const about = [escapeMarkup(facts.join(' · ')), ...(report.notes ?? []).map((note) => `Note: ${withNames(note)}`)];
-  const head = `${heading}${answerFirst(report)}<p class="faint">${about.join('<br>')}</p>`;
+  const warnings = (report.warnings ?? []).map(
+    ({ message }) => `<p class="warning">Warning: ${withNames(message)}</p>`,
+  );
+  const head = `${heading}${answerFirst(report)}${warnings.join('')}<p class="faint">${about.join('<br>')}</p>`;
   return `<section>${head}${drawings.join('')}${searchesOf(report)}${claimsOf(report)}${tableOf(report)}</section>`;
 }
 

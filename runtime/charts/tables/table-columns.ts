@@ -34,11 +34,15 @@ export function tableColumns(report: ExperimentReport, lets: readonly string[] =
   return { asked, telling, folded: others.filter((metric) => !telling.includes(metric)) };
 }
 
-/** Leaves out the metrics for which no row has a value. */
+/** Leaves out the metrics for which no row has a value, unless an error is the reason. */
 export function withoutEmptyColumns(report: ExperimentReport): ExperimentReport {
   const { metrics, rows } = report;
   if (rows.length === 0) return report;
-  return { ...report, metrics: metrics.filter(({ name }) => rows.some((row) => (row[name] ?? null) !== null)) };
+  const failed = report.warnings?.flatMap(({ columns }) => columns) ?? [];
+  return {
+    ...report,
+    metrics: metrics.filter(({ name }) => failed.includes(name) || rows.some((row) => (row[name] ?? null) !== null)),
+  };
 }
 
 /** The axes without `seed` if all rows have the same one. */

@@ -319,7 +319,7 @@ const experiment = v.object({
   axes,
   allAxes: v.optional(axes),
   search: v.exactOptional(search),
-  columns: v.array(v.object({ name: text, unit: text, expr })),
+  columns: v.array(v.object({ name: text, unit: text, expr, calls: v.exactOptional(v.array(text)) })),
   charts: v.array(chart),
   claims: v.array(
     v.object({

@@ -5,7 +5,7 @@ export const json = defineExporter({
   name: 'json',
   summary: 'The whole report as one line of JSON: rows, claims, failures, charts.',
   doc: `Numbers are in base units under their own names; \`axes\` and \`metrics\` have their units. \`rows\` has an object per run, \`expectations\` a
-result per claim, \`failures\` an error message per failed run, and \`charts\` the points of each chart. \`answer\` is the
+result per claim, \`failures\` an error message per failed run, \`warnings\` the columns that could not be computed, and \`charts\` the points of each chart. \`answer\` is the
 result in one sentence. A missing value is \`null\`.`,
   cites: [],
   params: {},

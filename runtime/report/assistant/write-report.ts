@@ -37,6 +37,7 @@ export function writeReport(report: ExperimentReport, { lets, notes }: ReportDet
   return [
     `${experiment}${title && title !== experiment ? `: ${title}` : ''}`,
     ...(answer ? [answer.text] : []),
+    ...(report.warnings ?? []).map(({ message }) => `warning: ${message}`),
     ...[...notes, ...(report.notes ?? []), seedsNote(report)].flatMap((note) => (note ? `note: ${note}` : [])),
     ...answersOfSearches(report).flatMap(({ best, mattered, tried }) => [
       ...(answer?.text.includes(best) ? [] : [`best: ${best}`]),

@@ -36,7 +36,9 @@ export function createSeedColumns(results: Results): SeedColumns {
       return Number(evaluate(target, scopeAt(point, repeat).at({ [String(fold.over)]: place })));
     } catch (error) {
       if (!(error instanceof EvaluationError)) throw error;
-      return error instanceof NoValue ? error.missing : { reason: 'undefined', point, message: error.message };
+      return error instanceof NoValue
+        ? error.missing
+        : { reason: 'undefined', point, message: error.message, isError: true };
     }
   };
   const scopeAt: ScopeAt = createPointScopes(grid, columns, metricAt, repeatsOf, true, (point) => scopeAt(point));
