@@ -2,6 +2,7 @@
  * Results of plugins that are not plain data: how the process of a plugin sends them, and what the checker makes of
  * them.
  */
+import { isDeepStrictEqual } from 'node:util';
 import type { BoundKind } from '../../api/descriptor.ts';
 import type { Schedule } from '../../api/schedule.ts';
 import type { TrainedLayer } from '../../api/trained-layer.ts';
@@ -32,7 +33,15 @@ function withDescriptors(sent: unknown, given: readonly (Partial<BoundKind> | un
   if (!('$kind' in sent))
     return Object.fromEntries(Object.entries(sent).map(([name, inner]) => [name, withDescriptors(inner, given)]));
   const { category, label } = (sent as KindInTransit).$kind;
-  const found = given.find((one) => one?.descriptor?.category === category && one.label === label);
+  const labelled = given.filter((one) => one?.descriptor?.category === category && one.label === label);
+  // Kinds from one function have the same label.
+  const found =
+    labelled.find((one) =>
+      isDeepStrictEqual(
+        packed(one, () => undefined),
+        sent,
+      ),
+    ) ?? labelled[0];
   if (!found) throw new PluginFault(`expected one of the kinds among its values, found \`${label}\``);
   return found;
 }
