@@ -6,6 +6,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { PlannedFile } from '../../runtime/api/plan.ts';
 import { headerIn } from '../../runtime/base/records/scan.ts';
 import { readPlain, writePlain } from '../../runtime/host/files/plain-files.ts';
+import { findConfig, readConfig, withTimeout } from '../../runtime/host/plugins/config.ts';
 import type { Runner } from '../../runtime/host/process/start-run.ts';
 import { recordsIn } from '../../runtime/host/records/read-results.ts';
 import { compareRecords } from '../../runtime/host/runs/compare-records.ts';
@@ -116,7 +117,10 @@ function environmentIn(
   if (!run.plugins) return withPlugins(environment, [], [file]);
   const moved = (url: string): string =>
     url.startsWith('file:') ? pathToFileURL(copy.pathOf(fileURLToPath(url))).href : url;
-  const refs = run.plugins.map(({ module, from }) => ({ module: moved(module), from: moved(from) }));
+  // Today's time limit applies, so that a run can be continued after the limit was raised.
+  const configFile = findConfig(path.dirname(fileURLToPath(run.source)));
+  const config = configFile === undefined ? undefined : readConfig(configFile);
+  const refs = run.plugins.map(({ module, from }) => withTimeout({ module: moved(module), from: moved(from) }, config));
   // A run has no copy of a plugin that it does not use.
   const isGone = ({ module, from }: (typeof refs)[number]): boolean =>
     /^(?:\.|file:)/.test(module) && from.startsWith('file:') && !existsSync(new URL(module, from));
