@@ -25,6 +25,8 @@ export function withBundledTypes(files: Files, exported: PackageExports): Files 
     ...files,
     'tsconfig.json': `${JSON.stringify(tsconfig, null, 2)}\n`,
     'package.json': `${JSON.stringify(manifest, null, 2)}\n`,
+    // This also keeps the declarations out of the editor's searches.
+    '.gitignore': `${files['.gitignore']}${TYPES.copy}/\n`,
     'README.md': files['README.md'] + README_NOTE,
   };
 }

@@ -50,6 +50,7 @@ experiment study "On a wheel" {
   const panel = (): FrameLocator =>
     page.frameLocator('iframe.webview.ready:visible').frameLocator('iframe#active-frame');
   const lens = (text: string) => page.locator('.codelens-decoration a', { hasText: text }).first();
+  const openInExplorer = (name: string) => page.locator('.explorer-folders-view').getByText(name).dblclick();
 
   async function createTopology(name: string): Promise<void> {
     await workbench.command('Syncline: New Plugin...');
@@ -78,7 +79,7 @@ experiment study "On a wheel" {
   it('is charted by a file of the project', async () => {
     await workbench.command('View: Close All Editors');
     writeFileSync(path.join(workspace.folder, 'study.syncline'), STUDY);
-    await page.locator('.explorer-folders-view').getByText('study.syncline').dblclick();
+    await openInExplorer('study.syncline');
     await lens('Run (3 points)').click();
     await panel().locator('.badge[data-state=done]').waitFor();
     await panel().locator('canvas').first().waitFor();
@@ -92,7 +93,7 @@ experiment study "On a wheel" {
     await workbench.putCursorBehind('wheel', { line: 'allreduce' });
     await workbench.command('Syncline: Show Network');
     await panel().getByText('7 cables of 16 GB/s').waitFor();
-    await workbench.openFile('wheel.ts');
+    await openInExplorer('wheel.ts');
     for (const line of ['link(0, rank', 'link(rank, 0']) {
       await workbench.putCursorBehind('bandwidth', { line });
       await person.type(' * 2');
