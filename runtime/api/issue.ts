@@ -52,3 +52,6 @@ export interface Finding {
   /** Arguments that solve the problem together. Each is added, or replaces the one of its name. */
   readonly setArguments?: readonly { readonly name: string; readonly text: string }[];
 }
+
+/** Whether a finding prevents the run. */
+export const isErrorFinding = ({ severity = 'error' }: Pick<Finding, 'severity'>): boolean => severity === 'error';

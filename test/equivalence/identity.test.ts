@@ -115,6 +115,13 @@ describe('a component from a function', () => {
       }`));
 });
 
+describe('a component with an information', () => {
+  it('keeps its experiment', async () => {
+    const line = 'pretrain transformer(2, 512) with parallel(batch: 8, weights: fp8) on h100(1)';
+    assert.ok(Number((await columnOf('stepTime', line))[0]) > 0);
+  });
+});
+
 describe('keys', () => {
   it('tell the points of many coupled axes apart', () => {
     const axes = Array.from({ length: 60 }, (_, i) => ({ name: `a${i}`, unit: '' }));

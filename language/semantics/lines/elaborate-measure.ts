@@ -6,6 +6,7 @@
 import type { Kept } from '../../../runtime/api/chart.ts';
 import type { Param } from '../../../runtime/api/descriptor.ts';
 import type { Expr, Value } from '../../../runtime/api/expr.ts';
+import { isErrorFinding } from '../../../runtime/api/issue.ts';
 import type { MetricDescriptor } from '../../../runtime/api/metric.ts';
 import type { DerivedMetric, Experiment } from '../../../runtime/api/plan.ts';
 import { MEASURE_KINDS, type MeasureKind } from '../../../runtime/api/statement-kinds.ts';
@@ -110,7 +111,7 @@ function isConsistent(
     const node = (param && args.get(param)) || line;
     context.report({ ...simpleError(code, message, hint), severity, spot: { node } });
   }
-  return findings.every(({ severity }) => severity === 'warning');
+  return !findings.some(isErrorFinding);
 }
 
 /** The value or default of every parameter; only constants, because a metric covers a whole run. */

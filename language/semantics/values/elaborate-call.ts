@@ -11,6 +11,7 @@ import type {
   PlainValue,
 } from '../../../runtime/api/descriptor.ts';
 import type { Expr, KindExpr } from '../../../runtime/api/expr.ts';
+import { isErrorFinding } from '../../../runtime/api/issue.ts';
 import { checkParamValue } from '../../../runtime/base/expr/check-param.ts';
 import { NOT_GIVEN } from '../../../runtime/base/expr/not-given.ts';
 import { NUMBER, sameDimension } from '../../../runtime/base/units/dimension.ts';
@@ -431,7 +432,7 @@ function checkAcross(
     const drawn = code === DISCONNECTED_CODE && kind.body && { unconnected: kind };
     context.report({ ...simpleError(code, message + where, hint, fixes), severity, spot, ...drawn });
   }
-  return findings.every(({ severity }) => severity === 'warning');
+  return !findings.some(isErrorFinding);
 }
 
 export function constantArgs(args: Readonly<Record<string, Expr>>): Record<string, ParamValue> | undefined {

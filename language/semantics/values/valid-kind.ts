@@ -4,6 +4,7 @@
  */
 import type { AnyDescriptor, BoundKind, Catalog, Category, KindsByCategory } from '../../../runtime/api/descriptor.ts';
 import type { Expr, KindValue, Value } from '../../../runtime/api/expr.ts';
+import { isErrorFinding } from '../../../runtime/api/issue.ts';
 import { checkParamValue } from '../../../runtime/base/expr/check-param.ts';
 import { isKindValue, type Scope } from '../../../runtime/base/expr/evaluate.ts';
 import { boundValues } from '../../../runtime/bodies/bind-kinds.ts';
@@ -18,8 +19,7 @@ export const hasValidArguments = (descriptor: AnyDescriptor, args: KindValue['ar
   innerKinds(args).every((value) => validKind(value.category, value, catalog) !== undefined);
 
 export const hasValidValues = (descriptor: AnyDescriptor, args: KindValue['args'], catalog: Catalog): boolean =>
-  hasValidArguments(descriptor, args, catalog) &&
-  findingsOf(descriptor, args, catalog).every(({ severity }) => severity === 'warning');
+  hasValidArguments(descriptor, args, catalog) && !findingsOf(descriptor, args, catalog).some(isErrorFinding);
 
 export const innerKinds = (args: KindValue['args']): KindValue[] => Object.values(args).flat().filter(isKind);
 

@@ -1,6 +1,7 @@
 /** Conformance rules for optimizers, with the values of their examples, on every given problem that they accept. */
 
 import assert from 'node:assert/strict';
+import { isErrorFinding } from '../../api/issue.ts';
 import type { OptimizerDescriptor } from '../../api/method.ts';
 import type { ProblemDescriptor } from '../../api/problem.ts';
 import { builtinCatalog } from '../../plugins/catalog.ts';
@@ -47,9 +48,7 @@ export function optimizerRules(
 ): ConformanceRule[] {
   const settings = once(() => examplesOf(kind));
   const pairs = once(() => pairsOf(kind, settings(), problems()));
-  const fitting = once(() =>
-    pairs().filter(({ findings }) => findings.every(({ severity }) => severity === 'warning')),
-  );
+  const fitting = once(() => pairs().filter(({ findings }) => !findings.some(isErrorFinding)));
   return [
     rule('has examples without errors', () => {
       for (const { label, values } of settings()) assert.deepEqual(kind.check?.(values) ?? [], [], label);

@@ -4,6 +4,7 @@
  */
 
 import assert from 'node:assert/strict';
+import { isErrorFinding } from '../../api/issue.ts';
 import type { Problem, ProblemDescriptor } from '../../api/problem.ts';
 import { createStream } from '../../base/random/random-stream.ts';
 import { writeMeasured } from '../../training/methods/measured-figures.ts';
@@ -23,11 +24,7 @@ export function problemRules(kind: ProblemDescriptor): ConformanceRule[] {
   return [
     rule('has examples without errors', () => {
       for (const { label, findings } of cases()) {
-        assert.deepEqual(
-          findings.filter(({ severity }) => severity !== 'warning'),
-          [],
-          label,
-        );
+        assert.deepEqual(findings.filter(isErrorFinding), [], label);
       }
     }),
 

@@ -7,6 +7,7 @@ import type { AggregationMeter } from '../../../api/clock.ts';
 import type { BoundKind, Category } from '../../../api/descriptor.ts';
 import { buildOptimizer } from '../../../api/device/device.ts';
 import { isOnDevice } from '../../../api/device/vectors.ts';
+import { isErrorFinding } from '../../../api/issue.ts';
 import type { OptimizerDescriptor, OptimizerRun } from '../../../api/method.ts';
 import type { Layer, ProblemFacts } from '../../../api/problem.ts';
 import type { AggregatorDescriptor, CompressorDescriptor, ScheduleDescriptor, TeamSetting } from '../../../api/team.ts';
@@ -247,7 +248,7 @@ export const KIND_CALLS: readonly Word[] = [
       // The shape has a row for each vector, so that the aggregator is built again when a list changes its length.
       let ofVector: Shape = out;
       const forShape = kept(({ descriptor, values }: BoundKind<AggregatorDescriptor>, { rows: nWorkers }) => {
-        const [fault] = descriptor.requires(values, nWorkers).filter((one) => one.severity !== 'warning');
+        const [fault] = descriptor.requires(values, nWorkers).filter(isErrorFinding);
         if (fault) throw new EvaluationError(fault.message);
         return descriptor.build(values, { ...teamSetting(site, ofVector, 'aggregator'), nWorkers });
       });
