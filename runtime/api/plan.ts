@@ -297,6 +297,6 @@ export interface PlannedFile {
 }
 
 export interface ComputedCall extends Omit<Column, 'calls'> {
-  /** Whether the call is in a branch, or in a claim with `where`. Versions up to 0.7.0 failed the run for errors of other calls. */
+  /** Whether the call is in a branch, or in a claim with `where`. An error then gives no value, and does not fail the run. */
   readonly isOptional?: true;
 }

@@ -22,38 +22,38 @@ const MAX_CACHED_CALLS = 100;
 /**
  * Returns a function that adds the values to a record. A call has no value if a metric that it reads has none, or is a
  * cost of an incomplete run, and so only a bound.
- * A call that fails has no value either, and the record has the reason.
+ * If an optional call fails, or any call of an incomplete run, the record has the reason.
+ * @throws BodyError from the returned function, if another call fails.
  */
 export function createCallComputer(experiment: Experiment, catalog: Catalog): (record: SummaryRecord) => SummaryRecord {
   const { computed, columns, run } = experiment;
   if (!computed) return (record) => record;
   const grid = createGrid(experiment.axes);
   const until = 'stop' in run && run.stop.form === 'until' ? run.stop.condition : undefined;
-  const cache = createLruCache<number | string>(MAX_CACHED_CALLS, () => 1);
+  const cache = createLruCache<number | BodyError>(MAX_CACHED_CALLS, () => 1);
 
   const { isCost } = createQuantities(experiment);
   const isConstant = createConstancyTest(experiment);
   const withCurves = callsWithCurves(experiment);
 
-  /** A text is the reason of a failure. */
-  function outcomeOf({ name, expr }: ComputedCall, scope: Scope): number | string | null {
+  function outcomeOf({ name, expr }: ComputedCall, scope: Scope): number | BodyError | null {
     const values = unlessMissing(() => new Map([...namesIn(expr)].map((one) => [one, scope.lookup(one)])));
     if (!values) return null;
-    const compute = (): number | string => {
+    const compute = (): number | BodyError => {
       try {
         return Number(
           computeValue(expr, (one) => values.get(one) as Value, catalog, createInterpreter(MOST_STATEMENTS)),
         );
       } catch (error) {
         if (!(error instanceof BodyError)) throw error;
-        return error.cause instanceof FunctionError ? error.message : `in \`${name}\`: ${error.message}`;
+        return error;
       }
     };
     const value = cache.get(
       JSON.stringify([name, ...values], (_, part) => (typeof part === 'number' ? [String(part)] : part)),
       compute,
     );
-    return typeof value === 'string' || Number.isFinite(value) ? value : null;
+    return value instanceof BodyError || Number.isFinite(value) ? value : null;
   }
 
   const scopeWith = (record: SummaryRecord, read: (metric: string) => number | null | undefined): Scope =>
@@ -92,11 +92,15 @@ export function createCallComputer(experiment: Experiment, catalog: Catalog): (r
     const scope = scopeWith(record, (metric) => (isComplete || !isCost(metric) ? metrics[metric] : null));
     const failures = new Map<string, string>();
     for (const call of computed) {
-      // A call can read an earlier one.
-      const outcome =
-        outcomeOf(call, scope) ?? [...failures].find(([name]) => namesRead([call.expr], columns).has(name))?.[1];
+      const outcome = outcomeOf(call, scope);
+      if (outcome instanceof BodyError && isComplete && !call.isOptional) throw outcome;
       metrics[call.name] = typeof outcome === 'number' ? outcome : null;
-      if (typeof outcome === 'string' && !metrics.diverged) failures.set(call.name, outcome);
+      if (typeof outcome === 'number' || metrics.diverged) continue;
+      // A call can read an earlier one.
+      const reason = outcome
+        ? reasonOf(outcome, call)
+        : [...failures].find(([name]) => namesRead([call.expr], columns).has(name))?.[1];
+      if (reason) failures.set(call.name, reason);
     }
     const failed = failures.size > 0 && { failedCalls: Object.fromEntries(failures) };
     return computed
@@ -104,6 +108,9 @@ export function createCallComputer(experiment: Experiment, catalog: Catalog): (r
       .reduce(withCurve, { ...record, metrics, ...failed });
   };
 }
+
+const reasonOf = ({ cause, message }: BodyError, { name }: ComputedCall): string =>
+  cause instanceof FunctionError ? message : `in \`${name}\`: ${message}`;
 
 function unlessMissing<T>(read: () => T): T | undefined {
   try {

@@ -11,7 +11,6 @@ import { spellNumber } from '../../../runtime/api/limits.ts';
 import { normalForm } from '../../../runtime/base/expr/normal-form.ts';
 import { mapParts, namesIn, partsOf } from '../../../runtime/base/expr/walk.ts';
 import * as ast from '../../generated/ast.ts';
-import { nodesIn } from '../../syntax/walk-tree.ts';
 import { localsAround } from '../bodies/body-locals.ts';
 import { valueOfLocal } from '../bodies/elaborate-lists.ts';
 import { spotInFunction } from '../bodies/spot-in-body.ts';
@@ -59,7 +58,7 @@ export function precomputed(node: ast.Expression, found: Elaborated, context: Co
   return BROKEN;
 }
 
-/** A failure is an error, unless a condition can exclude its arguments, or it only empties cells of a column. */
+/** A failure is an error unless a condition can exclude the arguments that cause it. */
 function afterFailure(
   node: ast.Expression,
   found: Elaborated & { readonly expr: Expr },
@@ -68,15 +67,6 @@ function afterFailure(
 ): Elaborated {
   // The expression with the condition is tried as a whole.
   if (isInBranch(node)) return found;
-  if (namesIn(found.expr).size > 0 && isInResultColumn(node)) {
-    if (expressionAround(node) && found.type.is === 'list') return found;
-    const postponed = asMetric(node, found, context) ?? (needsOf(found.expr) < NEEDS.catalog ? found : undefined);
-    if (!postponed) return reportFailure(node, failure, context);
-    // The results have the warning.
-    const issue = simpleError(failure.code, `this column will have empty cells: ${failure.message}`, failure.hint);
-    context.report({ ...issue, severity: 'info', spot: { node } });
-    return postponed;
-  }
   const where = whereAround(node);
   const condition = where && elaborate(where, { ...context, report: () => {} }).expr;
   if (!condition) return reportFailure(node, failure, context);
@@ -84,20 +74,6 @@ function afterFailure(
   if (typeof selected === 'object' && !('op' in selected)) return reportFailure(node, selected, context);
   if (expressionAround(node) && found.type.is === 'list') return found;
   return asMetric(node, found, context) ?? reportFailure(node, failure, context);
-}
-
-/** Whether the node is in a column that only charts, claims, goals and such columns read. */
-function isInResultColumn(node: AstNode): boolean {
-  const column = AstUtils.getContainerOfType(node, ast.isLetDeclaration);
-  if (!column || !ast.isExperiment(column.$container)) return false;
-  const readsResults = (line: AstNode): boolean =>
-    [ast.isLetDeclaration, ast.isChart, ast.isExpect, ast.isGoal].some((is) => is(line));
-  const needed = new Set<AstNode>(column.$container.statements.filter((line) => !readsResults(line)));
-  for (const line of needed) {
-    for (const { target } of nodesIn(line).filter(ast.isNameReference))
-      if (ast.isLetDeclaration(target?.ref)) needed.add(target.ref);
-  }
-  return !needed.has(column);
 }
 
 /** The `where` of the claim whose condition contains the node. */

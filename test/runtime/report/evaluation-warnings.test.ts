@@ -1,4 +1,4 @@
-/** A function that fails in a column gives one warning, wherever it is evaluated. */
+/** A function that fails in a column gives one warning instead of a silently empty cell. */
 
 import assert from 'node:assert/strict';
 import { headlineOf } from '../../../runtime/report/headline.ts';
@@ -33,8 +33,8 @@ describe('a function that fails in a column', () => {
     ['endless', 'too deep'],
   ]) {
     itLong(`is named with its reason: ${fn}`, async () => {
-      for (const argument of ['n', 'steps']) {
-        const [report] = await reportsOfText(textWith(`let a = ${fn}(${argument})\nlet b = 2 * a`));
+      for (const call of [`if steps > 0 then ${fn}(steps) else 0`, ...(fn === 'degree' ? [] : [`${fn}(steps)`])]) {
+        const [report] = await reportsOfText(textWith(`let a = ${call}\nlet b = 2 * a`));
         assert.deepEqual(
           report.rows.map(({ b }) => b),
           [4, null, null],
@@ -50,7 +50,7 @@ describe('a function that fails in a column', () => {
   }
 
   itLong('is named in a chart, and fails a claim that reads it', async () => {
-    const text = textWith('chart line(x: n, y: checked(steps))\nexpect degree(steps) > 0');
+    const text = textWith('chart line(x: n, y: checked(steps))\nexpect checked(steps) > 0');
     const [{ warnings, expectations }] = await reportsOfText(text, { mayFail: true });
     assert.match(warnings?.[0].message ?? '', /^a chart .*too large/);
     assert.equal(expectations[0].passed, false);
@@ -68,16 +68,22 @@ describe('a function that fails in a column', () => {
     assert.deepEqual([warnings, ...rows.map(({ early }) => early)], [undefined, null, null]);
   });
 
-  it('is an error if the run needs the column', async () => {
-    const { issues } = await analyze(textWith('let length = checked(n)').replace('for n steps', 'for length steps'));
+  it('is an error if the checker finds it', async () => {
+    const { issues } = await analyze(textWith('let length = checked(n)'));
     assert.deepEqual(
       issues.map(({ code, severity }) => [code, severity]),
       [['body/require', 'error']],
     );
   });
 
+  it('fails the run that computes it', async () => {
+    const [{ rows, failures }] = await reportsOfText(textWith('let a = degree(steps)'), { mayFail: true });
+    assert.deepEqual([rows.length, failures.length], [1, 2]);
+    assert.match(failures[0].message, /found 3/);
+  });
+
   itLong('keeps its column and the exit code, also in stored results', () =>
-    inFolder({ 'a.syncline': textWith('let lost = degree(steps + 5)') }, async ({ call }) => {
+    inFolder({ 'a.syncline': textWith('let lost = if steps > 0 then degree(steps + 5) else 0') }, async ({ call }) => {
       for (const args of [
         ['run', 'a.syncline', '--out', 'o'],
         ['report', 'o'],

@@ -281,14 +281,14 @@ describe('a call that fails for some values of an axis', () => {
     );
   });
 
-  it('is an error in a claim, and is noted in a column, if they are not excluded', () =>
+  it('is an error if they are not excluded', () =>
     expectIssues(`
       ${RING}
       experiment e {
         allreduce k * 1 MiB on pod using ring
         vary k = [1, 2, 4]
         let a = sum([ports(k, of: pod) for j in [1] if k > j])
-                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info body/value found 4
+                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ body/value found 4
         expect ports(k, of: pod) > 0 where k > 1
                ^^^^^^^^^^^^^^^^^ body/value found 4
       }`));
