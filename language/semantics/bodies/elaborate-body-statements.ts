@@ -33,8 +33,8 @@ export interface BodyWalk {
   readonly collective?: Body['collective'];
   /** The node of each statement, by its number. */
   readonly nodes: AstNode[];
-  /** Declarations without a value. Their error can be elsewhere, such as in a constant of the file. */
-  readonly undefinedVariables: AstNode[];
+  /** Statements that were left out. Their error can be elsewhere, such as in a constant of the file. */
+  readonly omittedStatements: AstNode[];
   /** In a function: the values of its `return` statements. */
   readonly results?: { readonly node: ast.Expression; readonly type: Type }[];
   readonly isInStep: boolean;
@@ -96,8 +96,7 @@ function elaborateStatement(node: ast.BodyStatement, walk: BodyWalk): BodyStatem
   }
   const at = walk.nodes.push(node) - 1;
   const elaborated = elaborateByType(node, walk);
-  if (!elaborated && (ast.isState(node) || ast.isLetDeclaration(node) || walk.results))
-    walk.undefinedVariables.push(node);
+  if (!elaborated) walk.omittedStatements.push(node);
   return elaborated && { at, ...elaborated };
 }
 

@@ -62,18 +62,18 @@ export function elaborateBody(
   }
   checkParameters(declaration, context);
   const nodes: AstNode[] = [];
-  const undefinedVariables: AstNode[] = [];
+  const omittedStatements: AstNode[] = [];
   const collective = collectiveOfBody(declaration, context);
   const statements = elaborateBlock(declaration.body, {
     context,
     category,
     collective,
     nodes,
-    undefinedVariables,
+    omittedStatements,
     isInStep: false,
     depth: 0,
   });
-  if (undefinedVariables.length > 0) isWhole = false;
+  if (omittedStatements.length > 0) isWhole = false;
   checkEffect(declaration, category, context);
   checkLets(nodes, isWhole, context);
   checkOmittedLength(statements, nodes, context);

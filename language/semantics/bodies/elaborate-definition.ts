@@ -62,7 +62,7 @@ function elaborateStatements(declaration: ast.FnDeclaration, assumed: Type, oute
   }
   const results: NonNullable<BodyWalk['results']> = [];
   const category = methodAround(declaration) ? 'vectorFn' : 'fn';
-  const walk: BodyWalk = { context, category, nodes: [], undefinedVariables: [], results, isInStep: false, depth: 0 };
+  const walk: BodyWalk = { context, category, nodes: [], omittedStatements: [], results, isInStep: false, depth: 0 };
   const statements = elaborateBlock(declaration.body, walk);
   let type = UNKNOWN;
   for (const result of results) {
@@ -72,7 +72,7 @@ function elaborateStatements(declaration: ast.FnDeclaration, assumed: Type, oute
       context.report({ ...simpleError('type/mismatch', message), spot: { node: result.node } });
     }
   }
-  return { type, statements, nodes: walk.nodes, isComplete: walk.undefinedVariables.length === 0 };
+  return { type, statements, nodes: walk.nodes, isComplete: walk.omittedStatements.length === 0 };
 }
 
 function checkPaths(
