@@ -3,7 +3,7 @@ import type { Expr } from '../api/expr.ts';
 import type { Column } from '../api/plan.ts';
 import type { ExperimentGrid } from '../base/expr/grid.ts';
 import { normalForm } from '../base/expr/normal-form.ts';
-import { forEachPart } from '../base/expr/walk.ts';
+import { scopedPartsOf } from '../base/expr/walk.ts';
 
 /** Metrics depend on all axes, columns on what they read. In grid order. */
 export function freeAxes(expr: Expr, grid: ExperimentGrid, columns: readonly Column[]): ReadonlySet<string> {
@@ -12,11 +12,11 @@ export function freeAxes(expr: Expr, grid: ExperimentGrid, columns: readonly Col
   const of = (e: Expr, variables: readonly string[]): readonly string[] => {
     if (e.op === 'name') return variables.includes(e.name) ? [] : all.includes(e.name) ? [e.name] : all;
     const ofParts: (readonly string[])[] = [];
-    forEachPart(e, (part, bound) => ofParts.push(of(part, [...variables, ...bound])));
+    for (const { part, bound } of scopedPartsOf(e)) ofParts.push(of(part, [...variables, ...bound]));
     const selected = e.op === 'at' ? Object.keys(e.axes) : e.op === 'fold' && e.over !== null ? [e.over] : [];
     const fixed = selected.flatMap((axis) => fixedBy(axis, grid));
     const [ofTarget = [], ...ofOthers] = ofParts;
-    return [...ofTarget.filter((axis) => !fixed.includes(axis)), ...ofOthers.flat()];
+    return [...new Set([...ofTarget.filter((axis) => !fixed.includes(axis)), ...ofOthers.flat()])];
   };
   const found = new Set(of(normalForm(expr, columns), []));
   return new Set(all.filter((axis) => found.has(axis)));

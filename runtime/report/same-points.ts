@@ -43,7 +43,10 @@ function pointsOf(experiment: Experiment): string {
   visit(parts);
   const unlabelled = JSON.stringify([run, derived], withoutLabel);
   const others = parts.filter((part) => part !== run && part !== derived);
-  return unlabelled + JSON.stringify([others, columns.filter(({ name }) => used.has(name))]);
+  return (
+    unlabelled +
+    JSON.stringify([others, columns.filter(({ name }) => used.has(name)).map(({ calls: _, ...column }) => column)])
+  );
 }
 
 /** Labels are the text as written, such as the path of a data file. Outside of axes, no result depends on them. */

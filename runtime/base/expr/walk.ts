@@ -25,7 +25,8 @@ export function mapParts(expr: Expr, replace: PartMapper): Expr {
     case 'unary':
       return { ...expr, value: map(expr.value) };
     case 'binary':
-      return { ...expr, left: map(expr.left), right: map(expr.right) };
+      // A long sum is nested on the left, where a call less for each term keeps it within the stack.
+      return { ...expr, left: replace(expr.left, NO_NAMES), right: map(expr.right) };
     case 'call':
     case 'apply':
       return { ...expr, args: expr.args.map(map) };
@@ -55,19 +56,23 @@ function mapValues(exprs: Readonly<Record<string, Expr>>, map: (part: Expr) => E
   return mapped;
 }
 
-export function forEachPart(expr: Expr, visit: (part: Expr, bound: readonly string[]) => void): void {
-  if (expr.op === 'literal' || expr.op === 'name') return;
-  mapParts(expr, (part, bound) => {
-    visit(part, bound);
-    return part;
-  });
-}
-
 /** The direct subexpressions. */
 export function partsOf(expr: Expr): readonly Expr[] {
-  const parts: Expr[] = [];
-  forEachPart(expr, (part) => parts.push(part));
-  return parts;
+  return collectParts(expr, (part) => part);
+}
+
+/** The same, each with the variables that the expression declares for it. */
+export const scopedPartsOf = (expr: Expr): readonly { readonly part: Expr; readonly bound: readonly string[] }[] =>
+  collectParts(expr, (part, bound) => ({ part, bound }));
+
+function collectParts<T>(expr: Expr, convert: (part: Expr, bound: readonly string[]) => T): readonly T[] {
+  const found: T[] = [];
+  if (expr.op === 'literal' || expr.op === 'name') return found;
+  mapParts(expr, (part, bound) => {
+    found.push(convert(part, bound));
+    return part;
+  });
+  return found;
 }
 
 /** An expression and all its subexpressions, outermost first. */
@@ -76,10 +81,10 @@ export const subexpressions = (expr: Expr): readonly Expr[] => [expr, ...partsOf
 /** The free names of an expression: axes, columns, metrics, and variables that are declared around it. */
 export function namesIn(expr: Expr, names: Set<string> = new Set()): Set<string> {
   if (expr.op === 'name') return names.add(expr.name);
-  forEachPart(expr, (part, bound) => {
+  for (const { part, bound } of scopedPartsOf(expr)) {
     if (bound.length === 0) namesIn(part, names);
     else for (const name of namesIn(part)) if (!bound.includes(name)) names.add(name);
-  });
+  }
   return names;
 }
 
