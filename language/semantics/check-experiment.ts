@@ -54,8 +54,6 @@ export function checkAxesAreUsed(
   }
 }
 
-export { namesRead };
-
 const FEWER_POINTS = 'vary fewer axes or fewer values; `by *4` instead of `by *2` halves an axis';
 const FEWER_RUNS = 'give the search a smaller budget, such as `within 60 runs`';
 

@@ -5,9 +5,8 @@
 import type { Expr } from '../../../runtime/api/expr.ts';
 import type { Claim, Column } from '../../../runtime/api/plan.ts';
 import { createNormalizer } from '../../../runtime/base/expr/normal-form.ts';
-import { namesIn, readsOtherRuns } from '../../../runtime/base/expr/walk.ts';
+import { namesIn, namesRead, readsOtherRuns } from '../../../runtime/base/expr/walk.ts';
 import type * as ast from '../../generated/ast.ts';
-import { namesRead } from '../check-experiment.ts';
 import { type Context, constantOf, type SpottedIssue, sourceText } from '../context.ts';
 import { warning } from '../issues.ts';
 import { combinations, MOST_PICKS, picksOf, type Varied, valueAt } from '../values/picks.ts';

@@ -1,9 +1,9 @@
 /** Warns about messages that are much smaller or larger than those from whose times a network was calibrated. */
 import type { Finding } from '../../../runtime/api/issue.ts';
 import type { AllReduce, Column } from '../../../runtime/api/plan.ts';
+import { namesRead } from '../../../runtime/base/expr/walk.ts';
 import { formatQuantity } from '../../../runtime/base/units/format.ts';
 import type * as ast from '../../generated/ast.ts';
-import { namesRead } from '../check-experiment.ts';
 import type { Context } from '../context.ts';
 import { boundAs, isError, kindAt, placed, reportFindings } from '../operations/findings-at-points.ts';
 import { picksOf, type Varied, valueAt } from '../values/picks.ts';

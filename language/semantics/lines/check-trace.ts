@@ -2,8 +2,8 @@
 import { checkTraceLength } from '../../../runtime/api/limits.ts';
 import type { Column, Train } from '../../../runtime/api/plan.ts';
 import { describeLength, RUN_LENGTH_CODE } from '../../../runtime/api/usage.ts';
+import { namesRead } from '../../../runtime/base/expr/walk.ts';
 import * as ast from '../../generated/ast.ts';
-import { namesRead } from '../check-experiment.ts';
 import type { Context } from '../context.ts';
 import { replaceLikelyBy, simpleError, warning } from '../issues.ts';
 import { picksOf, type Varied, valueAt } from '../values/picks.ts';

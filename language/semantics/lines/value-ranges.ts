@@ -4,10 +4,9 @@ import type { Column } from '../../../runtime/api/plan.ts';
 import type { MetricRange, WatchSpec } from '../../../runtime/api/run.ts';
 import { normalForm } from '../../../runtime/base/expr/normal-form.ts';
 import { sameValue } from '../../../runtime/base/expr/same-value.ts';
-import { mapParts } from '../../../runtime/base/expr/walk.ts';
+import { mapParts, namesRead } from '../../../runtime/base/expr/walk.ts';
 import { ANY, type Bounds, boundsOfOperator } from '../../../runtime/report/statistics/bounds.ts';
 import { MONOTONIC } from '../../../runtime/report/statistics/directions.ts';
-import { namesRead } from '../check-experiment.ts';
 import type { Context } from '../context.ts';
 import { type Pick, valueAt } from '../values/picks.ts';
 

@@ -2,12 +2,12 @@
 
 import { isMethodCategory } from '../../../runtime/api/body.ts';
 import { expressionsOf } from '../../../runtime/api/operations.ts';
+import { namesRead } from '../../../runtime/base/expr/walk.ts';
 import { createKindOf } from '../../../runtime/bodies/kind-of-value.ts';
 import { type TracedFinding, traceTraining } from '../../../runtime/bodies/methods/checks/trace-training.ts';
 import { statementText } from '../../../runtime/bodies/methods/statement-text.ts';
 import { bodiesIn } from '../../../runtime/bodies/watch/measures-in.ts';
 import { spotInBody } from '../bodies/spot-in-body.ts';
-import { namesRead } from '../check-experiment.ts';
 import type { Context } from '../context.ts';
 import { createContentCache } from '../values/content-cache.ts';
 import { type Pick, picksOf, valueAt } from '../values/picks.ts';

@@ -3,8 +3,7 @@
 import type { Expr } from '../../../runtime/api/expr.ts';
 import type { Column } from '../../../runtime/api/plan.ts';
 import { EvaluationError } from '../../../runtime/base/expr/evaluation-error.ts';
-import { readsOtherRuns } from '../../../runtime/base/expr/walk.ts';
-import { namesRead } from '../check-experiment.ts';
+import { namesRead, readsOtherRuns } from '../../../runtime/base/expr/walk.ts';
 import type { Context } from '../context.ts';
 import { simpleError } from '../issues.ts';
 import { combinations, MOST_PICKS, type Pick, picksOf, scopeOf, type Varied } from '../values/picks.ts';

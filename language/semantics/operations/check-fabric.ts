@@ -17,6 +17,7 @@ import type { Finding } from '../../../runtime/api/issue.ts';
 import { isOperation } from '../../../runtime/api/operations.ts';
 import type { Column, Experiment, Job } from '../../../runtime/api/plan.ts';
 import type { RoutingDescriptor } from '../../../runtime/api/routing.ts';
+import { namesRead } from '../../../runtime/base/expr/walk.ts';
 import { listedMessages } from '../../../runtime/bodies/listed-messages.ts';
 import {
   checkFlowCount,
@@ -35,7 +36,6 @@ import {
 } from '../../../runtime/networks/routing/fabric-of.ts';
 import { sprayedFlows } from '../../../runtime/networks/routing/next-links.ts';
 import * as ast from '../../generated/ast.ts';
-import { namesRead } from '../check-experiment.ts';
 import type { Context } from '../context.ts';
 import type { Operation } from '../expectation.ts';
 import { settingIn } from '../lines/setting-in.ts';

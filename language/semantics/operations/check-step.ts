@@ -2,10 +2,10 @@
 import type { AlgorithmDescriptor, BoundKind } from '../../../runtime/api/descriptor.ts';
 import type { Column, WorkloadStep } from '../../../runtime/api/plan.ts';
 import { isKindValue } from '../../../runtime/base/expr/evaluate.ts';
+import { namesRead } from '../../../runtime/base/expr/walk.ts';
 import { isLeftToOthers, unfitImbalance } from '../../../runtime/collectives/schedule/collective-refusal.ts';
 import { unfitGroups } from '../../../runtime/collectives/schedule/in-groups.ts';
 import type * as ast from '../../generated/ast.ts';
-import { namesRead } from '../check-experiment.ts';
 import type { Context } from '../context.ts';
 import { collectivesOfStep, type Sent } from '../estimates/sent-in-step.ts';
 import { settingIn } from '../lines/setting-in.ts';

@@ -10,7 +10,7 @@ import type { Finding } from '../../../runtime/api/issue.ts';
 import type { Column } from '../../../runtime/api/plan.ts';
 import { checkParamValue } from '../../../runtime/base/expr/check-param.ts';
 import { isKindValue } from '../../../runtime/base/expr/evaluate.ts';
-import { namesIn } from '../../../runtime/base/expr/walk.ts';
+import { namesIn, namesRead } from '../../../runtime/base/expr/walk.ts';
 import { boundKind } from '../../../runtime/bodies/bind-kinds.ts';
 import { descriptorOf } from '../../../runtime/bodies/kind-of-value.ts';
 import { LIMIT_CODES } from '../../../runtime/bodies/methods/costs/limits.ts';
@@ -19,7 +19,6 @@ import type { AdvisedFinding } from '../../../runtime/workloads/pretraining/unfi
 import * as ast from '../../generated/ast.ts';
 import { isLinkedFromOutside } from '../bodies/linked-from-outside.ts';
 import { spotInBody } from '../bodies/spot-in-body.ts';
-import { namesRead } from '../check-experiment.ts';
 import type { Context, Spot, SpottedIssue } from '../context.ts';
 import { finished } from '../estimates/run-steps.ts';
 import { descriptorOfCall, findAxis, paramOfArgument } from '../expectation.ts';

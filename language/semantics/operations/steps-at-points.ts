@@ -1,9 +1,9 @@
 /** The step of a `pretrain` or `calibrate` line at each point, computed once for all checks that read it. */
 import type { Column } from '../../../runtime/api/plan.ts';
 import type { Pretrain } from '../../../runtime/api/pretraining.ts';
+import { namesRead } from '../../../runtime/base/expr/walk.ts';
 import { type DividedStep, dividedStep, type UnfitStep } from '../../../runtime/workloads/pretraining/divided-step.ts';
 import * as ast from '../../generated/ast.ts';
-import { namesRead } from '../check-experiment.ts';
 import type { Context } from '../context.ts';
 import { createContentCache } from '../values/content-cache.ts';
 import { oncePerValues, type Pick as Point } from '../values/picks.ts';

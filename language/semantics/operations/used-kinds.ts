@@ -2,7 +2,7 @@
 
 import { isOperation } from '../../../runtime/api/operations.ts';
 import type { Column, Experiment } from '../../../runtime/api/plan.ts';
-import { namesRead } from '../check-experiment.ts';
+import { namesRead } from '../../../runtime/base/expr/walk.ts';
 import { combinations, picksOf, type Varied, valueAt } from '../values/picks.ts';
 import type { IsUsed } from './metrics-of.ts';
 
