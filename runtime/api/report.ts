@@ -25,7 +25,7 @@ export interface ReportColumn {
 }
 
 export interface EvaluationWarning {
-  /** The columns with such cells; none if only a chart is affected. */
+  /** The columns with such cells; none if only a chart or a goal is affected. */
   readonly columns: readonly string[];
   readonly message: string;
 }

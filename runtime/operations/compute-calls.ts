@@ -67,14 +67,16 @@ export function createCallComputer(experiment: Experiment, catalog: Catalog): (r
   function withCurve(record: SummaryRecord, call: ComputedCall): SummaryRecord {
     const curve = record.trace ?? record.course;
     if (!curve || isConstant(record, call.name)) return record;
-    const samples = curve.steps.map((_, k) => {
+    const outcomes = curve.steps.map((_, k) => {
       const read = (metric: string) =>
         isConstant(record, metric) ? record.metrics[metric] : samplesIn(curve, metric)?.[k];
-      const outcome = outcomeOf(call, scopeWith(record, read));
-      return typeof outcome === 'number' ? outcome : null;
+      return outcomeOf(call, scopeWith(record, read));
     });
+    const samples = outcomes.map((outcome) => (typeof outcome === 'number' ? outcome : null));
+    const failure = !record.metrics.diverged && outcomes.find((outcome) => outcome instanceof BodyError);
     return {
       ...record,
+      ...(failure && { failedCalls: { [call.name]: reasonOf(failure, call), ...record.failedCalls } }),
       [record.trace ? 'trace' : 'course']: { ...curve, values: { ...curve.values, [call.name]: samples } },
     };
   }

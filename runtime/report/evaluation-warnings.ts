@@ -4,18 +4,21 @@ import type { Expr } from '../api/expr.ts';
 import type { Experiment } from '../api/plan.ts';
 import type { EvaluationWarning } from '../api/report.ts';
 import type { SummaryRecord } from '../api/run.ts';
-import { isDeclaredCall } from '../base/expr/call-names.ts';
 import type { EvaluationError } from '../base/expr/evaluation-error.ts';
-import { findCall, namesIn } from '../base/expr/walk.ts';
+import type { ScopeAt } from '../base/expr/point-scope.ts';
+import { calledExprs, namesRead, subexpressions } from '../base/expr/walk.ts';
 import { groupBy } from '../base/group-by.ts';
 import { counted } from './answers/words.ts';
 import { figuresOf } from './asked-columns.ts';
+import { isOverSteps, withStoredCurves } from './chart-samples.ts';
 import type { Results } from './results.ts';
 import { cellOf } from './rows.ts';
+import { curveOf, indexAt, samplesIn } from './statistics/curves.ts';
 
 export interface FailedCell {
-  /** Absent for an expression of a chart. */
   readonly column?: string;
+  /** Describes an expression that is no column. */
+  readonly place?: string;
   readonly record: SummaryRecord;
   readonly error: EvaluationError;
 }
@@ -26,13 +29,15 @@ export function evaluationWarnings(
   experiment: Experiment,
 ): readonly EvaluationWarning[] {
   // A function need not accept the values of a diverged run.
-  const cells = [...ofRows, ...failuresInCharts(results, experiment)].filter(({ record }) => !record.metrics.diverged);
+  const cells = [...ofRows, ...failuresOutsideOfRows(results, experiment)].filter(
+    ({ record }) => !record.metrics.diverged,
+  );
   const explained = cells.map((cell) => ({ ...cell, reason: reasonOf(cell, results) }));
   return [...groupBy(explained, ({ reason }) => withoutNumbers(reason)).values()].map((same) => {
-    const [{ record, reason, column }] = same;
+    const [{ record, reason, column, place }] = same;
     const columns = [...new Set(same.flatMap((cell) => cell.column ?? []))];
     const calls = NAMES_FUNCTION.test(reason) ? undefined : results.columns.find(({ name }) => name === column)?.calls;
-    const subject = columns.length > 0 ? listed(columns) : 'a chart';
+    const subject = columns.length > 0 ? listed(columns) : place;
     const point = results.describePoint(record.point);
     const nOthers = new Set(same.map((cell) => cell.record)).size - 1;
     const where = point ? ` at ${point}${nOthers > 0 ? ` and in ${counted(nOthers, 'other run')}` : ''}` : '';
@@ -57,20 +62,45 @@ function reasonOf({ column, record, error }: FailedCell, { rawScopeAt }: Results
   });
   return reason;
 }
-
-/** The calls in charts, at the end of each run. */
-function failuresInCharts(
-  { finished, rawScopeAt }: Results,
-  { charts, computed = [] }: Experiment,
-): readonly FailedCell[] {
+/** The calls in the goals of a search and in charts, at the end of each run or along its curve. */
+function failuresOutsideOfRows(results: Results, experiment: Experiment): readonly FailedCell[] {
+  const { charts, search, columns, computed = [] } = experiment;
+  const isComputed = (name: string): boolean => computed.some((call) => call.name === name);
   const hasCall = (expr: Expr): boolean =>
-    findCall(expr, isDeclaredCall) !== undefined || computed.some(({ name }) => namesIn(expr).has(name));
+    subexpressions(expr).some((part) => calledExprs(part).length > 0 || (part.op === 'name' && isComputed(part.name)));
+  const reachesCall = (expr: Expr): boolean =>
+    hasCall(expr) || columns.some((column) => namesRead([expr], columns).has(column.name) && hasCall(column.expr));
   const cells: FailedCell[] = [];
-  for (const expr of charts.flatMap(figuresOf).filter(hasCall)) {
-    for (const record of finished) {
+
+  function addFailures(expr: Expr, place: string, isCurve: boolean): void {
+    for (const record of results.finished) {
       if (record?.type !== 'summary') continue;
-      cellOf(expr, rawScopeAt(record.point, record.repeat), (error) => cells.push({ record, error }));
+      const nBefore = cells.length;
+      for (const scopeAt of isCurve ? scopesAlong(record, results) : [results.rawScopeAt]) {
+        cellOf(expr, scopeAt(record.point, record.repeat), (error) => cells.push({ place, record, error }));
+        if (cells.length > nBefore) break;
+      }
+    }
+  }
+
+  for (const { expr } of search?.goals ?? []) if (hasCall(expr)) addFailures(expr, 'the goal', false);
+  for (const chart of charts) {
+    for (const expr of figuresOf(chart).filter(reachesCall)) {
+      if (isOverSteps(withStoredCurves(chart, experiment, results), experiment))
+        addFailures(expr, 'a part of a curve', true);
+      else if (hasCall(expr)) addFailures(expr, 'a chart', false);
     }
   }
   return cells;
+}
+
+/** For each stored step of a run. */
+function* scopesAlong(record: SummaryRecord, results: Results): Generator<ScopeAt> {
+  let current = 0;
+  const scopeAt = results.scopesWith((run, metric) => {
+    const curve = curveOf(run);
+    const samples = curve && samplesIn(curve, metric);
+    return samples ? samples[indexAt(curve.steps, current)] : run.metrics[metric];
+  });
+  for (current of curveOf(record)?.steps ?? []) yield scopeAt;
 }

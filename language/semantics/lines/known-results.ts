@@ -46,13 +46,14 @@ export function knownResults(
   varied: readonly Varied[],
   columns: readonly Column[],
   measures: readonly string[],
-  { catalog, watches, linkMetrics }: Context,
+  { catalog, watches, linkMetrics, computed }: Context,
 ): KnownResults {
   const metrics = [...metricsAt(node, catalog), ...(linkMetrics?.values() ?? [])];
   const metricNamed = (name: string) => metrics.find((metric) => metric.name === name);
   const ranges = new Map<string, MetricRange>();
   const named: readonly Column[] = [
     ...columns,
+    ...(computed?.values() ?? []),
     ...[...watches.values()].map(({ name, unit, condition }) => ({ name, unit, expr: condition })),
   ];
   const problem = 'problem' in run && !measures.includes('loss') ? run.problem : undefined;

@@ -5,7 +5,7 @@
 
 import type { FunctionDefinition } from '../../api/body.ts';
 import type { Expr, Value } from '../../api/expr.ts';
-import { isDeclaredCall, listCallName } from './call-names.ts';
+import { isDeclaredCall, isRecursiveCall, listCallName } from './call-names.ts';
 import { EMPTY_SCOPE, EvaluationError, evaluate } from './evaluate.ts';
 import { exprOfValue } from './expr-of-value.ts';
 import {
@@ -112,7 +112,11 @@ class Normalizer implements PartialEvaluator {
       expr.op === 'if' ? this.#choose(expr, variables) : mapParts(expr, (part) => this.reduce(part, variables));
     // Measured now, because a chain of assignments can become too deep for a recursion.
     sizeOf(inner);
-    return (expr.op !== 'if' && ifSmall(this.#simplify(inner))) || inner;
+    const simpler = expr.op !== 'if' && ifSmall(inner) && ifSmall(this.#simplify(inner));
+    if (simpler && keepsCalls(inner, simpler)) return simpler;
+    // A call of itself has no meaning outside of its function.
+    if (this.#running && isRecursiveCall(inner)) this.#running.hasFailed = true;
+    return inner;
   }
 
   constantOf(expr: Expr): Value | undefined {
@@ -226,6 +230,14 @@ class Normalizer implements PartialEvaluator {
     for (const name of names) this.#taken.delete(name);
     return { ...inner, bindings: inner.bindings.map(({ values }, i) => ({ name: names[i], values })) };
   }
+}
+
+/** An argument that is never read must still fail its `require`. */
+function keepsCalls(expr: Expr, simpler: Expr): boolean {
+  const calls = partsOf(expr)
+    .flatMap(subexpressions)
+    .filter((part) => part.op === 'call' && isDeclaredCall(part));
+  return calls.every((call) => findCall(simpler, (other) => other === call));
 }
 
 const hasRange = (expr: Expr): boolean => subexpressions(expr).some(({ op }) => op === 'span');

@@ -2,9 +2,10 @@
 import type { BodyStatement, FunctionDefinition } from '../../api/body.ts';
 import type { Expr, Value } from '../../api/expr.ts';
 import { assignedNames } from '../compiler/assigned-names.ts';
+import { isDeclaredCall } from './call-names.ts';
 import { exprOfValue } from './expr-of-value.ts';
 import type { Comprehension } from './walk.ts';
-import { namesIn } from './walk.ts';
+import { findCall, namesIn } from './walk.ts';
 
 export type Variables = ReadonlyMap<string, Expr>;
 
@@ -52,9 +53,12 @@ function execute(
 ): Expr | undefined {
   const variables = new Map(start);
   const reduce = (expr: Expr): Expr => evaluator.reduce(expr, variables);
-  // A counter would otherwise grow into a long sum.
-  const assigned = (expr: Expr): Expr => {
+  /** `undefined` for a call that can fail, which must be evaluated even if its variable is never read. */
+  const assigned = (expr: Expr): Expr | undefined => {
     const value = reduce(expr);
+    if (!evaluator.assumesRequirements && findCall(expr, isDeclaredCall) && findCall(value, isDeclaredCall))
+      return undefined;
+    // A counter would otherwise grow into a long sum.
     const isOfLiterals = value.op === 'binary' && value.left.op === 'literal' && value.right.op === 'literal';
     const constant = isOfLiterals ? evaluator.constantOf(value) : undefined;
     return constant === undefined ? value : exprOfValue(constant);
@@ -63,11 +67,11 @@ function execute(
   for (let step = pending.shift(); step && evaluator.mayContinue(); step = pending.shift()) {
     switch (step.do) {
       case 'let':
-        variables.set(step.name, assigned(step.value));
-        break;
       case 'assign': {
-        const indices = step.indices.map((index) => Number(evaluator.constantOf(reduce(index))));
-        const value = withItem(variables.get(step.name), indices, assigned(step.value));
+        const indices =
+          step.do === 'let' ? [] : step.indices.map((index) => Number(evaluator.constantOf(reduce(index))));
+        const item = assigned(step.value);
+        const value = item && withItem(variables.get(step.name), indices, item);
         if (!value) return undefined;
         variables.set(step.name, value);
         break;

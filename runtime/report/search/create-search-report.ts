@@ -12,6 +12,7 @@ import { importance } from '../../search/importance.ts';
 import { type Place, placeOf } from '../../search/space.ts';
 import { createChart } from '../charts.ts';
 import { judge } from '../claims.ts';
+import { evaluationWarnings } from '../evaluation-warnings.ts';
 import { axisValueAt, collectResults, type Results } from '../results.ts';
 import { axesAtEnds } from './at-ends.ts';
 import { hasFreshSeeds, onFreshSeeds, valuesOfPoint } from './fresh-seeds.ts';
@@ -112,8 +113,13 @@ export function createSearchReport(
   const done = ranked.flat().reduce((n, trial) => n + trial.records.length, 0);
   const hasEnded = records.some(({ type }) => type === 'end');
   const total = header?.type === 'header' ? (header.nRuns ?? header.nPoints * header.nRepeats) : done;
+  const warnings = [
+    ...(report.warnings ?? []),
+    ...evaluationWarnings([], ofAll, { ...all.experiment, search: experiment.search }),
+  ];
   return {
     ...report,
+    ...(warnings.length > 0 && { warnings }),
     axes: [...experiment.axes.flatMap((group) => group.axes), ...report.axes.slice(axisCount(experiment))],
     expectations: experiment.claims.map((claim, i) =>
       judge(claim, atSettled, settled.experiment.columns, claimPlaces[i]),

@@ -3,6 +3,7 @@
 import { stopConditionOf } from '../../api/operations.ts';
 import type { Experiment } from '../../api/plan.ts';
 import { asNumber, EvaluationError, evaluate } from '../../base/expr/evaluate.ts';
+import { normalForm } from '../../base/expr/normal-form.ts';
 import { groupAt } from '../../base/expr/row-at.ts';
 import type { Outcome } from '../../search/scores.ts';
 import { type Assessment, assess } from '../assess.ts';
@@ -22,12 +23,12 @@ export function judgeTrial(experiment: Experiment, record: TrialRecord): Outcome
   // The costs so far still guide the search among trials that miss the target.
   const scope = results.scopeAtEnd(0);
   const until = stopConditionOf(run);
-  const reached = until && assess(until, scope, columns);
+  const reached = until && assess(normalForm(until), scope, columns);
   const [ending] = results.outcomesAt(0);
   const isLost = ending === 'diverged' && !awaitsDivergence(until);
   const isMissed = ending === 'missed' || (isLost && typeof record.metrics.elapsedTime === 'number');
   const values = goals.map(({ expr, direction }) => {
-    const value = valueIn(() => asNumber(evaluate(expr, scope), direction));
+    const value = valueIn(() => asNumber(evaluate(normalForm(expr, columns), scope), direction));
     return direction === 'minimize' ? value : -value;
   });
   const finite = values.map((value) =>

@@ -12,6 +12,10 @@ fn checked(k: real) {
   require k < 3 "too large"
   return k
 }
+fn unused(k: real) {
+  let ignored = checked(k)
+  return k
+}
 fn item(k: real) = [0, 1, 2][k]
 fn returned(k: real) { return [0, 1, 2][k] }
 fn degree(k: real) = length(neighbors(k, of: ring(3, bandwidth: 1 GB/s)))
@@ -75,6 +79,20 @@ describe('a function that fails in a column', () => {
       [['body/require', 'error']],
     );
   });
+
+  for (const [lines, message] of [
+    ['let a = unused(steps)', /^`a` .*too large/],
+    ['let a = [steps, checked(steps)][0]', /^`a` .*too large/],
+    ['let a = checked(7 * loss)\nchart line(x: step, y: a)', /^a part of a curve .*too large/],
+    ['chart line(x: step, y: degree(floor(7 * loss)))', /^a part of a curve .*degree.*found 3/],
+    ['search k = [1, 2]\nminimize checked(k * steps)', /^the goal .*too large/],
+  ] as const) {
+    it(`is reported for ${lines.replace('\n', '; ')}`, async () => {
+      const [{ warnings = [] }] = await reportsOfText(textWith(lines));
+      assert.equal(warnings.length, 1);
+      assert.match(warnings[0].message, message);
+    });
+  }
 
   it('fails the run that computes it', async () => {
     const [{ rows, failures }] = await reportsOfText(textWith('let a = degree(steps)'), { mayFail: true });
