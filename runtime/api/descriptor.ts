@@ -173,7 +173,7 @@ export interface BoundKind<D = AnyDescriptor> {
   readonly values: Readonly<Record<string, BoundValue>>;
   /** Name in charts and messages. */
   readonly label: string;
-  /** The text of the call, if `label` had to be changed to differ from other values of its axis. */
+  /** The text of the call, if its axis has an equal call with another text. It then equals only calls with this text. */
   readonly writtenLabel?: string;
 }
 

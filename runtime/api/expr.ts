@@ -81,7 +81,7 @@ export interface KindExpr {
   readonly category: Category;
   readonly kind: string;
   readonly label: string;
-  /** The text of the call, if other values of its axis have the same text. `label` then shows what differs. */
+  /** The text of the call, if its axis has an equal call with another text. It then equals only calls with this text. */
   readonly writtenLabel?: string;
   readonly args: Readonly<Record<string, Expr>>;
   /**

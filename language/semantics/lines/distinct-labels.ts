@@ -5,11 +5,12 @@
 import type { Catalog, Param } from '../../../runtime/api/descriptor.ts';
 import type { Expr, KindValue, Value } from '../../../runtime/api/expr.ts';
 import { toAxisValue } from '../../../runtime/base/expr/axis-values.ts';
+import { hasOtherSpelling, kindsIn, mapKinds } from '../../../runtime/base/expr/equal-calls.ts';
 import { isKindValue } from '../../../runtime/base/expr/evaluate.ts';
 import { exprOfValue } from '../../../runtime/base/expr/expr-of-value.ts';
 import { normalForm } from '../../../runtime/base/expr/normal-form.ts';
 import { NOT_GIVEN } from '../../../runtime/base/expr/not-given.ts';
-import { sameContent, sameValue } from '../../../runtime/base/expr/same-value.ts';
+import { isWrittenAlike, sameContent } from '../../../runtime/base/expr/same-value.ts';
 import { groupBy } from '../../../runtime/base/group-by.ts';
 import { descriptorOf } from '../../../runtime/bodies/kind-of-value.ts';
 import type * as ast from '../../generated/ast.ts';
@@ -44,19 +45,15 @@ function labelledByValue(cells: readonly Expr[], values: readonly Value[], catal
   const ambiguous = [...groupBy(colliding.flatMap(kindsIn), ({ label }) => label).values()]
     .filter((alike) => alike.some((kind) => !sameContent(kind, alike[0])))
     .flat();
-  const labels = newLabels(ambiguous, new Set(values.flatMap(kindsIn).map(({ label }) => label)), catalog);
-  const relabelled = (value: Value): Value => {
-    if (Array.isArray(value)) return value.map(relabelled);
-    const label = isKindValue(value) && labels.get(value);
-    return label ? { ...value, label, writtenLabel: value.label } : value;
-  };
-  return values.map((value, r) =>
-    kindsIn(value).some((kind) => labels.has(kind)) ? exprOfValue(relabelled(value)) : cells[r],
-  );
+  const kinds = values.flatMap(kindsIn);
+  const labels = newLabels(ambiguous, new Set(kinds.map(({ label }) => label)), catalog);
+  const relabelled = (kind: KindValue): KindValue => ({
+    ...kind,
+    label: labels.get(kind) ?? kind.label,
+    ...(hasOtherSpelling(kind, kinds) && { writtenLabel: kind.label }),
+  });
+  return values.map((value) => exprOfValue(mapKinds(value, relabelled)));
 }
-
-const kindsIn = (value: Value): readonly KindValue[] =>
-  Array.isArray(value) ? value.flatMap(kindsIn) : isKindValue(value) ? [value] : [];
 
 /** Kinds that their arguments cannot tell apart are numbered. */
 function newLabels(
@@ -70,7 +67,8 @@ function newLabels(
     kinds.map((kind) => {
       const text = describe(kind);
       let label = text;
-      for (let n = 2; taken.has(label) || !sameValue(owners.get(label) ?? kind, kind); n++) label = `${text} #${n}`;
+      for (let n = 2; taken.has(label) || !isWrittenAlike(owners.get(label) ?? kind, kind); n++)
+        label = `${text} #${n}`;
       owners.set(label, kind);
       return [kind, label];
     }),
@@ -84,7 +82,7 @@ function createDescriber(kinds: readonly KindValue[], catalog: Catalog): (kind: 
   );
   return (kind) => {
     const args = (printers.get(kind.kind) ?? []).flatMap((print) => print(kind) ?? []);
-    return args.length > 0 ? `${kind.kind}(${args.join(', ')})` : kind.kind;
+    return `${kind.kind}(${args.join(', ')})`;
   };
 }
 
@@ -124,6 +122,6 @@ function labelledByText(cells: readonly Expr[], axis: ast.Axis): readonly Expr[]
     const collides = kinds.some(
       (other, k) => other.op === 'kind' && other.label === kind.label && texts[k] !== texts[r],
     );
-    return collides ? { ...kind, label: texts[r], writtenLabel: kind.label } : cells[r];
+    return collides ? { ...kind, label: texts[r] } : cells[r];
   });
 }

@@ -4,10 +4,9 @@ import type { AstNode } from 'langium';
 import type { Catalog } from '../../../runtime/api/descriptor.ts';
 import type { Expr, Value } from '../../../runtime/api/expr.ts';
 import type { AxisGroup, AxisValues, Searched } from '../../../runtime/api/plan.ts';
-import { AxisValueError, rowsOf } from '../../../runtime/base/expr/axis-values.ts';
+import { AxisValueError, rowsOf, toAxisValue } from '../../../runtime/base/expr/axis-values.ts';
 import { EMPTY_SCOPE, EvaluationError, evaluate } from '../../../runtime/base/expr/evaluate.ts';
 import { exprOfValue } from '../../../runtime/base/expr/expr-of-value.ts';
-import { sameValue } from '../../../runtime/base/expr/same-value.ts';
 import * as ast from '../../generated/ast.ts';
 import { BROKEN, type Context, constantOf, type Elaborated, type Spot, sourceText } from '../context.ts';
 import { type Expectation, expectedOfAxis } from '../expectation.ts';
@@ -318,13 +317,16 @@ function repeatedValue(
   context: Context,
 ): { readonly node: AstNode; readonly text: string } | undefined {
   if (values.form !== 'list') return undefined;
-  const rows = values.rows.map((row) => row.map((cell) => evaluate(cell, EMPTY_SCOPE)));
-  const same = (a: readonly Value[], b: readonly Value[]) => a.every((value, i) => sameValue(value, b[i]));
+  const rows = values.rows.map((row) => row.map((cell) => toAxisValue(evaluate(cell, EMPTY_SCOPE))));
+  const same = (a: readonly Value[], b: readonly Value[]) => a.every((value, i) => value === b[i]);
   const again = rows.findIndex((row, r) => rows.slice(0, r).some((before) => same(row, before)));
   if (again < 0) return undefined;
   const list = node.values.start;
   const item = ast.isList(list) && list.iterations.length === 0 ? list.items[again] : undefined;
   if (item) return { node: item, text: sourceText(item) };
   const types = node.axes.map((axis) => context.axisTypes.get(axis));
-  return { node: node.values, text: rows[again].map((cell, i) => printValue(cell, types[i])).join(', ') };
+  return {
+    node: node.values,
+    text: values.rows[again].map((cell, i) => printValue(evaluate(cell, EMPTY_SCOPE), types[i])).join(', '),
+  };
 }

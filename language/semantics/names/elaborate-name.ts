@@ -8,7 +8,7 @@ import type { MetricInfo, WatchSpec } from '../../../runtime/api/run.ts';
 import { EMPTY_SCOPE, EvaluationError, evaluate, isKindValue } from '../../../runtime/base/expr/evaluate.ts';
 import { exprOfKind, exprOfValue } from '../../../runtime/base/expr/expr-of-value.ts';
 import { LIST_CALLS } from '../../../runtime/base/expr/list-functions.ts';
-import { selectedValue } from '../../../runtime/base/expr/same-value.ts';
+import { sameValue } from '../../../runtime/base/expr/same-value.ts';
 import { findCall, namesIn } from '../../../runtime/base/expr/walk.ts';
 import * as ast from '../../generated/ast.ts';
 import { nameInBody } from '../bodies/declare-local.ts';
@@ -347,7 +347,7 @@ function isOnGrid(axis: ast.Axis, { expr, type }: Elaborated, argument: ast.Axis
   }
   const value = constantOf(expr);
   const values = context.axisValues.get(axis.name);
-  if (value === undefined || !values || selectedValue(value, values) !== undefined) return true;
+  if (value === undefined || !values || values.some((v) => sameValue(v, value))) return true;
   const texts = values.map((v) => printValue(v, type));
   // The label of a kind from a function does not show the arguments.
   const found = isKindValue(value) ? canonicalText(argument.value) : printValue(value, type);

@@ -16,7 +16,6 @@ import { BROKEN, type Context, constantOf, type Elaborated, sourceText } from '.
 import { calleeName, type Expectation, expectationAt } from '../expectation.ts';
 import { precomputed } from '../functions/precompute.ts';
 import { replaceBy, simpleError, wrongType } from '../issues.ts';
-import { comparedItem } from '../lines/compared-item.ts';
 import { labelAt } from '../lines/labelled-axis.ts';
 import { asList, asNumber, isSortedList } from '../methods/conversions.ts';
 import { called } from '../methods/elaborate-word.ts';
@@ -276,9 +275,7 @@ function elaborateBinary(node: Binary, context: Context): Elaborated {
   const first = operand(labelAt(node.left, context) ?? elaborate(node.left, context));
   const second = operand(labelAt(node.right, context) ?? rightSide(node.right, first.type, context));
   const hasList = first.type.is === 'list' || second.type.is === 'list';
-  const [left, right] = hasList
-    ? [first, second].map(asList)
-    : [comparedItem(first, node.right, context), comparedItem(second, node.left, context)];
+  const [left, right] = hasList ? [first, second].map(asList) : [first, second];
   if (node.operator === '@') return elaborateProduct(node, left, right, context);
   if (node.operator === '+' && hasList && left.type.is !== 'vector' && right.type.is !== 'vector')
     return elaborateConcatenation(node, left, right, context);

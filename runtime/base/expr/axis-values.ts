@@ -6,6 +6,7 @@ import type { Expr, Value } from '../../api/expr.ts';
 import type { AxisGroup, AxisValues } from '../../api/plan.ts';
 import type { AxisValue } from '../../api/run.ts';
 import { formatQuantity } from '../units/format.ts';
+import { withEqualCallsApart } from './equal-calls.ts';
 import { asNumber, EMPTY_SCOPE, evaluate, isKindValue } from './evaluate.ts';
 import { AxisValueError, countValues, factorValues, MAX_AXIS_VALUES, stepValues } from './range-values.ts';
 
@@ -31,7 +32,7 @@ function workOut(group: AxisGroup): readonly (readonly Value[])[] {
     throw new AxisValueError(`expected at most ${MAX_AXIS_VALUES} values on an axis, found ${rows.length}`);
   }
   refuseRepeated(group, rows);
-  return rows;
+  return group.values.form === 'list' ? withEqualCallsApart(rows) : rows;
 }
 
 /** The form in tables and records: quantities in base units, kinds by their label, lists as text. */

@@ -6,7 +6,7 @@ import type { Value } from '../../api/expr.ts';
 import type { AxisGroup } from '../../api/plan.ts';
 import type { AxisValue } from '../../api/run.ts';
 import { AxisValueError, rowsOf, toAxisValue } from './axis-values.ts';
-import { sameValue, selectedValue } from './same-value.ts';
+import { sameValue } from './same-value.ts';
 
 /** Larger grids are rejected before anything is built, because a report has a row per point in memory. */
 export const MAX_POINTS = 1_000_000;
@@ -188,11 +188,7 @@ function rowsWith(group: Group, column: number, value: Value): readonly number[]
   const exact = group.rowsByValue(column).get(key);
   // Trials of a search share the label of a choice, such as `sgd(lr)`.
   if (typeof value === 'object' && !group.isTried && !exact?.some((r) => sameValue(group.rows[r][column], value))) {
-    const selected = selectedValue(
-      value,
-      group.rows.map((row) => row[column]),
-    );
-    return selected === undefined ? [] : (group.rowsByValue(column).get(toAxisValue(selected)) ?? []);
+    return group.rows.flatMap((row, r) => (sameValue(row[column], value) ? r : []));
   }
   if (exact || typeof key !== 'number') return exact ?? [];
   // Computed values such as 3 * 0.1 match a value on the grid in spite of rounding errors.

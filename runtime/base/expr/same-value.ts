@@ -1,7 +1,7 @@
 /** Equality of values in all evaluators. Separate from the evaluator, because the built-in functions use it too. */
 import type { Body } from '../../api/body.ts';
 import type { BoundKind } from '../../api/descriptor.ts';
-import type { KindValue, Value } from '../../api/expr.ts';
+import type { KindValue } from '../../api/expr.ts';
 
 type Kind = KindValue | BoundKind;
 
@@ -13,16 +13,18 @@ export const labelsOf = ({ label, writtenLabel }: Labels): Labels =>
   writtenLabel === undefined ? { label } : { label, writtenLabel };
 
 /**
- * Kinds are equal if they have the same content and are written alike, so that two names for one kind stay two points.
+ * Kinds are equal if they have the same content. A name equals only itself, so that two names for one kind stay two points.
  * A text, as in stored results, equals the kind with this label. Lists are compared item by item.
  */
 export function sameValue(a: unknown, b: unknown): boolean {
   if (Array.isArray(a) && Array.isArray(b)) {
     return a.length === b.length && a.every((item, i) => sameValue(item, b[i]));
   }
-  if (isKind(a) && isKind(b)) return (a.writtenLabel ?? a.label) === (b.writtenLabel ?? b.label) && sameContent(a, b);
+  if (isKind(a) && isKind(b)) return haveMatchingLabels(a, b) && sameContent(a, b);
   return (isKind(a) ? a.label : a) === (isKind(b) ? b.label : b);
 }
+
+export const isWrittenAlike = (a: Kind, b: Kind): boolean => a.label === b.label && sameContent(a, b);
 
 /** Ignores labels. */
 export function sameContent(a: unknown, b: unknown): boolean {
@@ -41,18 +43,11 @@ export function sameContent(a: unknown, b: unknown): boolean {
   return Object.entries(a.values).every(([name, value]) => !(name in b.values) || sameContent(value, b.values[name]));
 }
 
-/**
- * The value of an axis that a selection means. Two calls, such as `sgd(0.1)` and `tuned(0.1)`, can be written
- * differently, unless that is ambiguous. A name selects only itself.
- */
-export function selectedValue(wanted: Value, values: readonly Value[]): Value | undefined {
-  const same = values.find((value) => sameValue(value, wanted));
-  if (same !== undefined || !isCall(wanted)) return same;
-  const [first, ...others] = values.filter((value) => isCall(value) && sameContent(value, wanted));
-  return others.every((other) => sameValue(other, first)) ? first : undefined;
-}
+const haveMatchingLabels = (a: Kind, b: Kind): boolean =>
+  (a.writtenLabel ?? a.label) === (b.writtenLabel ?? b.label) || (isAnonymous(a) && isAnonymous(b));
 
-const isCall = (value: Value): boolean => isKind(value) && value.label.includes('(');
+/** Whether only its content identifies a kind. */
+const isAnonymous = ({ label, writtenLabel }: Kind): boolean => writtenLabel === undefined && label.includes('(');
 
 const sameBody = (a: Body | undefined, b: Body | undefined): boolean =>
   a === b || (a !== undefined && b !== undefined && textOf(a) === textOf(b));

@@ -4,7 +4,7 @@ import type { Params } from '../../../api/descriptor.ts';
 import type { Dataset } from '../../../api/oracles.ts';
 import type { ProblemSetting, SampleSelection } from '../../../api/problem.ts';
 import type { RandomStream } from '../../../api/random.ts';
-import { sameValue } from '../../../base/expr/same-value.ts';
+import { isWrittenAlike } from '../../../base/expr/same-value.ts';
 import { createStream } from '../../../base/random/random-stream.ts';
 import {
   MIXTURE_PARAMS,
@@ -75,7 +75,7 @@ export function createProblemSamples(
 ): ProblemSamples {
   const known: PartitionedData[] = [];
   const partitioned = (given: Data): PartitionedData =>
-    known.find((one) => sameValue(one.given, given)) ?? prepare(given);
+    known.find((one) => isWrittenAlike(one.given, given)) ?? prepare(given);
   function prepare(given: Data): PartitionedData {
     const { train: data, validation } = probe
       ? { train: probeData(given, probe), validation: undefined }
