@@ -169,7 +169,7 @@ describe('the package', function () {
       expect linprog([-1, -1], [[0, 0, 2], [1, 1, 1], [1, 1, 2]], [4, 6], sparse: true)[0] == -4
       expect linprog([0, 0, 1], [[1 / 25e9, 0, -1], [0, 1 / 50e9, -1]], [0, 0], [[1, 1, 0]], [3e9])[0] == 0.04 within 0.001%
       expect linprog([2e-10, 1e-10, 3e-10], [[-1, -1, -1]], [-1e9])[0] == 0.1 within 0.001%
-      expect linprog([1, 0], [[-4e10, 1], [0, -1e-10]], [0, -9], integers: [0])[0] == 3
+      expect linprog([1, 0], [[-4e10, 1], [0, -1e-10]], [0, -9], integers: [0])[0] == 3 and linprog([0, 1], [[1, -1e9], [-1, 0]], [0, -1], integers: [1])[0] == 1
     }`;
     writeFileSync(path.join(solver, 'x.syncline'), paper.slice(0, paper.indexOf('fn mooreSteps')) + experiment);
     const args = ['test', '--plugin', 'syncline-plugin-linear-programs', 'x.syncline'];

@@ -12,6 +12,7 @@
 const WELL_SCALED = { min: 1e-4, max: 1e6 };
 /** The solver cannot tell smaller numbers from 0 reliably. */
 const MIN_SIZE = 1e-6;
+const MAX_SIZE = 1e15;
 const MAX_PASSES = 200;
 
 /**
@@ -22,7 +23,7 @@ const MAX_PASSES = 200;
 export function scale(program) {
   const entries = entriesOf(program);
   const unchanged = { scaled: program, units: program.costs.map(() => 1) };
-  if (entries.every(({ size }) => size >= WELL_SCALED.min && size <= WELL_SCALED.max)) return unchanged;
+  if (isWellScaled(program)) return unchanged;
 
   const { rows, columns } = balance(entries, program.constraints.length + 1, program.costs.length + 1);
   if (entries.some(({ row, column, size }) => size * rows[row] * columns[column] < MIN_SIZE)) {
@@ -41,6 +42,17 @@ export function scale(program) {
   }));
   return { scaled: { ...program, costs, constraints }, units };
 }
+
+/** @param {Program} program */
+export const isWellScaled = (program) =>
+  entriesOf(program).every(({ size }) => size >= WELL_SCALED.min && size <= WELL_SCALED.max);
+
+/**
+ * Whether the solver accepts all coefficients as they are.
+ * @param {Program} program
+ */
+export const isSolvableUnscaled = ({ constraints }) =>
+  constraints.every(({ values }) => values.every((value) => Math.abs(value) >= MIN_SIZE && Math.abs(value) < MAX_SIZE));
 
 /**
  * The column of each variable. Integers keep their unit, and so share column 0 with the bounds.
