@@ -2,6 +2,7 @@
 import { parentPort, Worker } from 'node:worker_threads';
 import type { Delegate, Order } from '../language/background/portable-work.ts';
 import { WORKS } from '../language/background/works.ts';
+import type { Catalog } from '../runtime/api/descriptor.ts';
 import { usesPlugins } from '../runtime/host/plugins/uses-plugins.ts';
 import { builtinCatalog } from '../runtime/plugins/catalog.ts';
 import { shareBodies } from './shared-bodies.ts';
@@ -37,8 +38,8 @@ export function createCheckThread(path: string): Delegate {
     return worker;
   };
 
-  return (order, catalog) => {
-    if (catalog !== builtinCatalog && usesPlugins({ experiments: [order.input] } as never, catalog)) return undefined;
+  const delegate: Delegate = (order, catalog) => {
+    if (!accepts(order, catalog)) return undefined;
     clearTimeout(rest);
     thread ??= started();
     const [id, worker] = [nOrders++, thread];
@@ -57,7 +58,11 @@ export function createCheckThread(path: string): Delegate {
     };
     return { result, stop };
   };
+  return Object.assign(delegate, { accepts });
 }
+
+const accepts = ({ input }: Order, catalog: Catalog): boolean =>
+  catalog === builtinCatalog || !usesPlugins({ experiments: [input] } as never, catalog);
 
 /** Works on the orders in turn, so that a hint does not wait for a long proof. A message without an order cancels the one with this number. */
 export function answerOrders(): void {

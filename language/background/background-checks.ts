@@ -45,6 +45,7 @@ import { brokenPlugin } from '../semantics/names/broken-plugin.ts';
 import { ownFault } from '../semantics/own-fault.ts';
 import { type BackgroundIssue, mergeByPlace } from './merge-by-place.ts';
 import type { Delegate, Order, PortableWork } from './portable-work.ts';
+import { createRetainedIssues } from './retained-issues.ts';
 import { createWorkQueue, type Idle, type Steps, type Work } from './work-queue.ts';
 
 export interface BackgroundTask extends Work<unknown> {
@@ -236,8 +237,9 @@ function createTaskLists(
           continue;
         }
         if (one) {
+          const isBuiltIn = one.order && delegate?.accepts?.(one.order, catalog);
           // A plugin that was edited can replace a kind by one with the same name.
-          const key = `${numberOf(catalog)} ${one.key}`;
+          const key = `${isBuiltIn ? 'built-in' : numberOf(catalog)} ${one.key}`;
           const ready = { ...one, key, work: () => delegated(one, catalog, delegate) };
           prepared.set(one, ready);
           found.push(ready);
@@ -253,7 +255,7 @@ function createTaskLists(
 export interface BackgroundChecks {
   /** Lists the tasks of a linked document in steps, so that the other functions need no time for it. */
   listTasks(document: LangiumDocument): Generator<void, unknown, void>;
-  /** The results that are known for a linked document. */
+  /** The results that are known for a linked document; see also `retained-issues.ts`. */
   issuesOf(document: LangiumDocument): readonly SpottedIssue[];
   isFinished(uri: URI): boolean;
   /** Whether all results for this version are known. */
@@ -291,6 +293,7 @@ export function createBackgroundChecks(
     for (const resolve of all) resolve();
   };
 
+  const withRetained = createRetainedIssues(catalogs);
   const listTasks = createTaskLists(checks, catalogs, delegate);
   const tasksOf = (document: LangiumDocument): readonly BackgroundTask[] => finished(listTasks(document));
 
@@ -337,13 +340,14 @@ export function createBackgroundChecks(
     listTasks,
     issuesOf(document) {
       incomplete.delete(document);
-      return mergeByPlace(
+      const issues = mergeByPlace(
         tasksOf(document).flatMap(({ key, issuesOf }) => {
           const known = queue.known(key);
           if (!known) incomplete.add(document);
           return known?.result === undefined ? [] : issuesOf(known.result);
         }),
       );
+      return withRetained(document, issues, !incomplete.has(document));
     },
     knowsAll: (document) => tasksOf(document).every(({ key }) => queue.known(key)),
     isFinished: (uri) => !pending.has(uri.toString()),

@@ -26,5 +26,9 @@ export interface Ordered {
   stop(): void;
 }
 
-/** Gives an order to another thread. Returns `undefined` if this must be done here, as with kinds of plugins. */
-export type Delegate = (order: Order, catalog: Catalog) => Ordered | undefined;
+export interface Delegate {
+  /** Gives an order to another thread. Returns `undefined` if this must be done here, as with kinds of plugins. */
+  (order: Order, catalog: Catalog): Ordered | undefined;
+  /** Whether the order needs only the built-in catalog. Its result is then valid for each catalog for which this holds. */
+  accepts?(order: Order, catalog: Catalog): boolean;
+}
