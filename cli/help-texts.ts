@@ -26,7 +26,8 @@ Formats:
   sarif  SARIF 2.1.0, for code scanning services
   github inline annotations, for GitHub Actions
 
-Exits with 1 on an error, not on a warning.
+Exits with 1 on an error, not on a warning. If the plugins of one project cannot be loaded, checks the files of
+the other projects and exits with 2.
 
 Examples:
   $ syncline check examples/*.syncline

@@ -3,8 +3,8 @@ import { count } from '../../driver/count.ts';
 import type { Environment, ExitCode } from '../../driver/environment.ts';
 import { annotationsOf, formatIssues, hasErrors, issuesAsJson } from '../../driver/format-issues.ts';
 import { type LoadedFile, loadFile } from '../../driver/load-file.ts';
-import { createEnvironmentOf } from '../../driver/with-plugins.ts';
 import { withTriedFixes } from '../../driver/with-tried-fixes.ts';
+import { loadProjects, uncheckedFile } from '../load-projects.ts';
 import { formatSarif } from '../print/format-sarif.ts';
 import { repositoryPath } from '../print/repository-path.ts';
 
@@ -14,17 +14,21 @@ export interface CheckOptions {
   readonly plugin?: readonly string[];
 }
 
-/** Returns 1 if a file has an error; warnings do not matter. */
+/** Returns 1 if a file has an error, 2 if its plugins cannot be loaded; warnings do not matter. */
 export async function check(
   files: readonly string[],
   { format, plugin = [] }: CheckOptions,
   environment: Environment,
 ): Promise<ExitCode> {
   const { stdout, stderr, colors, version } = environment;
-  const environmentOf = createEnvironmentOf(environment, plugin);
+  const environments = await loadProjects(environment, plugin, files);
   const loaded = [];
-  for (const file of files) {
-    const own = await environmentOf(file);
+  for (const [index, file] of files.entries()) {
+    const own = environments[index];
+    if (!own) {
+      loaded.push(uncheckedFile(file));
+      continue;
+    }
     const one = await loadFile(file, own);
     loaded.push(format === 'json' || format === 'sarif' ? await withTriedFixes(one, own) : one);
   }
@@ -43,5 +47,6 @@ export async function check(
     const nWarnings = severities.filter((severity) => severity === 'warning').length;
     stderr.write(`${count(files.length, 'file')}: ${count(nErrors, 'error')}, ${count(nWarnings, 'warning')}\n`);
   }
+  if (environments.includes(undefined)) return 2;
   return loaded.some(hasErrors) ? 1 : 0;
 }

@@ -5,9 +5,9 @@ import { type LoadedFile, loadFile } from '../../driver/load-file.ts';
 import { prepareRuns } from '../../driver/prepare-runs.ts';
 import { type RunOutcome, runOne } from '../../driver/run-one.ts';
 import type { SweepOptions } from '../../driver/sweep-options.ts';
-import { createEnvironmentOf } from '../../driver/with-plugins.ts';
 import { withoutUnusableModels } from '../../driver/with-torch.ts';
 import { exitCodeOf, worse } from '../exit-code-of.ts';
+import { loadProjects, uncheckedFile } from '../load-projects.ts';
 import { createGithubReporter } from '../reporters/github.ts';
 import { createJsonReporter } from '../reporters/json.ts';
 import { createJunitReporter } from '../reporters/junit.ts';
@@ -32,28 +32,32 @@ export interface TestOptions extends SweepOptions {
 }
 
 /**
- * Returns 1 if a claim or point failed or a file has errors, 75 if only runs that were killed are missing, 130 after
- * Ctrl-C.
+ * Returns 1 if a claim or point failed or a file has errors, 2 if the plugins of a file cannot be loaded, 75 if only
+ * runs that were killed are missing, 130 after Ctrl-C.
  */
 export async function test(
   files: readonly string[],
   { reporter: kind, set = [], plugin = [], ...sweep }: TestOptions,
   environment: Environment,
 ): Promise<ExitCode> {
-  const environmentOf = createEnvironmentOf(environment, plugin);
+  const environments = await loadProjects(environment, plugin, files);
   const loaded: LoadedFile[] = [];
-  for (const file of files) loaded.push(withoutUnusableModels(await loadFile(file, await environmentOf(file), set)));
+  for (const [index, file] of files.entries()) {
+    const own = environments[index];
+    loaded.push(own ? withoutUnusableModels(await loadFile(file, own, set)) : uncheckedFile(file));
+  }
   const reporter = REPORTERS[kind](environment);
   const preparedOf = ({ planned, reducedAxes }: LoadedFile, { catalog }: Environment) => {
     const options = { ...sweep, isChanged: set.length > 0, reducedAxes };
     return planned ? prepareRuns(planned, planned.plan.experiments, options, catalog) : [];
   };
   let code: ExitCode = loaded.every(({ planned, isPartial }) => planned && !isPartial) ? 0 : 1;
+  if (environments.includes(undefined)) code = 2;
   const tally = await withRunner(environment, async (runner) => {
     let sum: Tally = { passed: 0, failed: 0, undecided: 0, skipped: 0, broken: 0, interrupted: false };
     for (const [index, file] of loaded.entries()) {
       if (sum.interrupted) break;
-      const own = await environmentOf(files[index]);
+      const own = environments[index] ?? environment;
       reporter.file(file);
       environment.stderr.write(formatIssues(file, false));
       if (!file.planned || file.isPartial) sum = { ...sum, broken: sum.broken + 1 };

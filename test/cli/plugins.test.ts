@@ -144,6 +144,24 @@ describe('plugins on the command line', () => {
     });
   });
 
+  itLong('that fail to load stop only the files of their own project', () => {
+    const text = 'experiment e { allreduce 1 MB on ring(2, bandwidth: 1 GB/s) using ring expect time > 0 s }';
+    const texts = { 'bad/a.syncline': text, 'good.syncline': text, 'bad/b.syncline': text };
+    const names = Object.keys(texts);
+    return inFolder({ ...texts, 'bad/syncline.config.json': CONFIG }, async ({ call }) => {
+      await call(['trust', 'bad']);
+      const cause = 'error: plugin `./plugins/star.ts`: this file does not exist\n';
+      const checked = await call(['check', ...names, '--format', 'json']);
+      const failing = JSON.parse(checked.stdout).map(({ file }: { file: string }) => file);
+      assert.deepEqual([checked.code, checked.stderr, failing], [2, cause, ['bad/a.syncline', 'bad/b.syncline']]);
+      const tested = await call(['test', ...names, '--reporter', 'json']);
+      const { passed, failed } = JSON.parse(tested.stdout);
+      assert.deepEqual([tested.code, passed, failed], [2, 1, 2]);
+      const alone = await call(['check', 'bad/a.syncline', 'bad/b.syncline', '--format', 'json']);
+      assert.deepEqual([alone.code, alone.stdout, alone.stderr], [2, '', cause]);
+    });
+  });
+
   itLong('belong to the files of their own project', () => {
     const plugin = readFileSync('test/fixtures/plugins/gated.mjs', 'utf8');
     const projectWith = (factor: number) => ({

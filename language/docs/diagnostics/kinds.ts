@@ -5,7 +5,7 @@ export const KIND_DIAGNOSTICS: readonly DiagnosticDoc[] = [
   {
     code: 'plugin/fault',
     severity: 'error',
-    when: 'plugin code throws, times out or returns an invalid value while a file is checked.',
+    when: 'plugin code throws, times out or returns an invalid value while a file is checked, or the plugins of its project cannot be loaded.',
     why: 'The kind would fail in a run too.',
     fix: 'Correct the function of the plugin that the message names, or use another kind.',
   },
