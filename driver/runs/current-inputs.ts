@@ -39,6 +39,7 @@ export function currentInputs(
   const packages = packageHashes(file, plugins);
   const changedPlugin =
     plugins.find((input) => !stored.has(contentOf(input)))?.path ??
-    changedPaths(run.packages ?? {}, packages ?? {}).at(0);
+    changedPaths(run.packages ?? {}, packages ?? {}).at(0) ??
+    run.changedModule;
   return { inputs: [...others, ...plugins], packages, changedPlugin };
 }

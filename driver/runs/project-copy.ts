@@ -18,6 +18,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { isInside } from '../../runtime/host/files/is-inside.ts';
 import { statOf } from '../../runtime/host/files/plain-files.ts';
+import { COPY_PREFIX } from '../../runtime/host/runs/copy-folder.ts';
 import { readSource } from '../../runtime/host/runs/run-sources.ts';
 
 export interface ProjectCopy {
@@ -31,7 +32,7 @@ export interface ProjectCopy {
 export function copyProject(root: string, files: ReadonlyMap<string, string>): ProjectCopy {
   if ([...files].every(([file, text]) => readSource(file) === text))
     return { pathOf: (file) => file, originalOf: (file) => file, remove() {} };
-  const top = realpathSync(mkdtempSync(path.join(tmpdir(), 'syncline-repeat-')));
+  const top = realpathSync(mkdtempSync(path.join(tmpdir(), COPY_PREFIX)));
   const drive = path.parse(root).root;
   const pathOf = (file: string): string => path.join(top, file.slice(path.parse(file).root.length));
   const folders = new Set<string>();

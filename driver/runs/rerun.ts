@@ -11,6 +11,7 @@ import type { Runner } from '../../runtime/host/process/start-run.ts';
 import { recordsIn } from '../../runtime/host/records/read-results.ts';
 import { compareRecords } from '../../runtime/host/runs/compare-records.ts';
 import { damageOfRecords } from '../../runtime/host/runs/damage.ts';
+import { changedModuleIn } from '../../runtime/host/runs/module-log.ts';
 import { changedPaths, hashesOf, isQuickRun, type PastRun, type RerunMode } from '../../runtime/host/runs/past-run.ts';
 import type { ProjectStore } from '../../runtime/host/runs/project-store.ts';
 import { restartNotice } from '../../runtime/host/runs/restart-notice.ts';
@@ -68,16 +69,18 @@ export function wholeRecords(store: ProjectStore, run: PastRun): string {
 }
 
 /** @throws UsageError if the run is damaged, if its texts have an error, or have code and the project is not trusted. */
-export async function rerun(request: Rerun, runner: Runner, environment: Environment): Promise<RecordedOutcome> {
-  const { store, mode, run, original } = request;
+export async function rerun(asked: Rerun, runner: Runner, environment: Environment): Promise<RecordedOutcome> {
+  const { store, mode, original } = asked;
   const text = wholeRecords(store, original);
-  if (original.isReal || !run.source.startsWith('file:'))
+  if (original.isReal || !asked.run.source.startsWith('file:'))
     throw new UsageError(`run ${original.id} was not made from a file of this project`);
-  const hasCode = run.modules !== undefined || (run.plugins ?? []).length > 0;
+  const hasCode = asked.run.modules !== undefined || (asked.run.plugins ?? []).length > 0;
   if (hasCode && !environment.trust.isTrusted(store.root))
     throw new UsageError(
       `run ${original.id} has Python or plugin code; run \`syncline trust\` in \`${store.root}\` to allow it`,
     );
+  const run = hasCode ? withChangedModule(asked) : asked.run;
+  const request = { ...asked, run };
   return runRecorded(store, run, environment, async (executeRun) => {
     copyFileOfRun(request, 'stop');
     const copy = copyProject(store.root, filesOf(run));
@@ -95,6 +98,11 @@ export async function rerun(request: Rerun, runner: Runner, environment: Environ
       copy.remove();
     }
   });
+}
+
+/** The change is stored with the run, because a restart removes the input log before it replaces the records. */
+function withChangedModule({ store, original, run }: Rerun): PastRun {
+  return { ...run, changedModule: run.changedModule ?? changedModuleIn(store.fileOf(original.id, 'inputs')) };
 }
 
 /** Gives a new run a file of its original. */

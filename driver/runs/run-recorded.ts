@@ -64,7 +64,7 @@ export async function runRecorded(
     describe({ ...systemOf(version), settings, note: run.note ?? prepared.note });
     // Until its records are replaced, a continued run keeps the inputs from which they were computed.
     const factsSink = afterFirstRecords(() => {
-      if (facts && !sink?.problem()) describe(facts);
+      if (facts && !sink?.problem()) describe({ ...facts, changedModule: undefined });
     });
     const recording: RunOneOptions = {
       ...options,

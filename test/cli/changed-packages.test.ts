@@ -1,14 +1,16 @@
 /** A continued run never mixes the results of two versions of a plugin package. */
 import assert from 'node:assert/strict';
-import { mkdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, realpathSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { decodeRecords } from '../../runtime/base/records/decode.ts';
+import { createModuleFinder } from '../../runtime/host/plugins/required-modules.ts';
+import { changedModuleIn, createModuleLogger } from '../../runtime/host/runs/module-log.ts';
 import { packageHashes } from '../../runtime/host/runs/package-hashes.ts';
 import { IS_EXHAUSTIVE, itLong } from '../size.ts';
-import { inProject, type Project, study } from './in-project.ts';
+import { inProject, type Project, runOf, study } from './in-project.ts';
 
 const PACKAGE = 'node_modules/gauge';
-const pluginOf = (factor: number): string => `import { defineMetric, definePlugin } from 'syncline/plugin';
+const pluginOf = (factor: number | string): string => `import { defineMetric, definePlugin } from 'syncline/plugin';
 import base from './base.cjs';
 const gauge = defineMetric({ name: 'gauge', summary: 'A gauge.', doc: 'A gauge.', cites: [], unit: '', params: {}, examples: ['gauge'], needs: () => [], measure: () => ${factor} * base });
 export default definePlugin({ apiVersion: 1, kinds: [gauge] });`;
@@ -21,6 +23,16 @@ function install({ path: root, write }: Project): void {
   write(`${PACKAGE}/base.json`, '1');
   write('node_modules/solver/package.json', '{ "version": "1.0.0" }');
   write('syncline.config.json', '{ "plugins": ["gauge"] }');
+}
+
+/** A plugin of the project. Its metric is the expression `factor`, which can call `load`, times `base.json`. */
+function writeOwnPlugin({ write }: Project, factor: string): void {
+  write('own.mjs', `import load from './load.cjs';\n${pluginOf(factor)}`);
+  write('load.cjs', 'module.exports = require;');
+  write('base.cjs', "module.exports = require('./base.json');");
+  write('base.json', '1');
+  write('late.json', '1');
+  write('syncline.config.json', '{ "plugins": ["./own.mjs"] }');
 }
 
 /** Leaves a cancelled run with one of two results. Its file is edited, so that it continues in a copy. */
@@ -80,4 +92,66 @@ describe('a changed plugin package', () => {
       install(project);
       assert.deepEqual(hashes(), before);
     }));
+});
+
+describe('a changed module that a plugin loads with `require`', () => {
+  itLong('makes a run start again, once, also after an attempt without records', () =>
+    inProject(async (project) => {
+      writeOwnPlugin(project, "load('./late.json')");
+      await runHalf(project);
+      project.write('late.json', '3');
+      await project.call(['runs', 'continue'], { runnerPath: path.join(project.path, 'missing.cjs') });
+      await assertContinued(project, /: late.json has changed, so/, 3);
+      await assertContinued(project, /reuses 2 results/, 3);
+    }),
+  );
+
+  for (const [file, factor] of [
+    ['base.json', '1'],
+    ['late.json', "load('./late.json')"],
+  ])
+    itLong(`is not hidden by the cache: ${file}`, () =>
+      inProject(async (project) => {
+        writeOwnPlugin(project, factor);
+        project.write('study.syncline', study('measure gauge()'));
+        await project.call(['trust', '.']);
+        const store = { folder: path.join(project.path, 'cache'), limit: 1e8 };
+        for (const value of [2, 3]) {
+          project.write(file, String(value));
+          const { stdout } = await project.call(['run', 'study.syncline', '--format', 'jsonl'], { store });
+          assert.equal(decodeRecords(stdout).find((record) => record.type === 'summary')?.metrics.gauge, value);
+        }
+      }),
+    );
+
+  it('is named after the project has moved, and also if it was added or removed', () =>
+    inProject(async ({ path: root, write }) => {
+      const at = (name: string): string => path.join(realpathSync(root), name);
+      mkdirSync(at('old/store'), { recursive: true });
+      write('old/a.json', '1');
+      const find = createModuleFinder();
+      const modules = [at('old/a.json'), './optional.json'].map((specifier) => find(at('old/own.mjs'), specifier));
+      createModuleLogger(at('old/store/log'), modules)();
+      renameSync(at('old'), at('new'));
+      assert.equal(changedModuleIn(at('new/store/log')), undefined);
+      write('new/optional.json', '1');
+      assert.equal(changedModuleIn(at('new/store/log')), 'optional.json');
+      rmSync(at('new/a.json'));
+      assert.equal(changedModuleIn(at('new/store/log')), './a.json');
+    }));
+});
+
+describe('a continued run with a plugin', () => {
+  itLong('has the current `pluginTimeoutSeconds`', () =>
+    inProject(async ({ call, store, write, path: root }) => {
+      write('loop.mjs', 'for (;;);');
+      write('syncline.config.json', '{ "pluginTimeoutSeconds": 0.1 }');
+      const run = runOf(root, study());
+      const plugins = [{ module: './loop.mjs', from: run.source }];
+      store.begin(run, process.pid);
+      store.end({ ...run, plugins, state: 'cancelled' });
+      await call(['trust', '.']);
+      assert.match((await call(['runs', 'continue'])).stderr, /took longer than 0.1 s; .*`pluginTimeoutSeconds`/);
+    }),
+  );
 });

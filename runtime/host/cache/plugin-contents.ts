@@ -3,19 +3,23 @@ import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
+import { types } from 'node:util';
+import type { RequiredModule } from '../plugins/required-modules.ts';
 
 /** Modules that give code access to data outside of its own files. */
 const OUTSIDE =
   /['"`](?:node:)?(?:fs|child_process|cluster|dgram|dns|http|http2|https|inspector|module|net|os|process|tls|vm|worker_threads)(?:\/\w+)?['"`]/;
 
 /**
- * `urls` are those of the loaded modules. Returns `undefined` if the content is not certain: a file has changed since
+ * `urls` are those of the imported modules. Returns `undefined` if the content is not certain: a file has changed since
  * the start of the process, is missing, or uses a module that can read other data.
  */
-export function contentsOf(urls: readonly string[]): string | undefined {
+export function contentsOf(urls: readonly string[], required: readonly RequiredModule[]): string | undefined {
+  // The imports of an ES module are unknown if it was loaded with `require`.
+  const { cache } = createRequire(__filename);
+  if (required.some(({ file }) => file && types.isModuleNamespaceObject(cache[file]?.exports))) return undefined;
   const hash = createHash('sha256');
-  const required = Object.keys(createRequire(__filename).cache).filter((file) => file.includes('node_modules'));
-  const files = new Set([...urls.map((url) => fileURLToPath(url)), ...required]);
+  const files = new Set([...urls.map((url) => fileURLToPath(url)), ...required.flatMap(({ file }) => file ?? [])]);
   try {
     for (const file of [...files].sort()) {
       // Archives and copies set the time of modification, which can be any date.

@@ -7,17 +7,21 @@ import { PluginFault } from '../../sdk/validation/plugin-fault.ts';
 import { catalogWith, type KindsOfPlugin } from './catalog-with.ts';
 import { createPluginLoader } from './load-plugin.ts';
 import { pluginPaths } from './plugin-paths.ts';
+import { type RequiredModule, trackRequiredModules } from './required-modules.ts';
 import { LOADING } from './time-limits.ts';
 
 export interface LoadedKinds {
   readonly catalog: Catalog;
   /** URLs of the files that were read for the plugins; `undefined` if one could not be loaded. */
   readonly files: readonly string[] | undefined;
+  /** What they have loaded with `require`. The list can grow with each call. */
+  readonly required: readonly RequiredModule[];
 }
 
 /** Plugins that cannot be loaded are omitted. If one of their kinds is used, the error explains why. */
 export async function loadKinds(refs: readonly PluginRef[], watch: Watch): Promise<LoadedKinds> {
   const loader = createPluginLoader(pluginPaths());
+  const required = trackRequiredModules();
   const reasons: string[] = [];
   const plugins: KindsOfPlugin<PluginRef>[] = [];
   for (const ref of refs) {
@@ -35,5 +39,5 @@ export async function loadKinds(refs: readonly PluginRef[], watch: Watch): Promi
     }
   }
   const { catalog } = catalogWith(builtinCatalog, plugins, () => reasons[0]);
-  return { catalog, files: reasons.length === 0 ? loader.allFiles() : undefined };
+  return { catalog, files: reasons.length === 0 ? loader.allFiles() : undefined, required };
 }

@@ -33,7 +33,7 @@ export interface RunRequest {
   readonly finished?: string;
   /** The file that lists the points which the user has stopped. */
   readonly stopFile?: string;
-  /** The file that receives the inputs of PyTorch models; see `input-log.ts`. */
+  /** The file that receives the inputs of PyTorch models and plugins; see `input-log.ts` and `module-log.ts`. */
   readonly inputLog?: string;
   /** Records of finished runs, one per line. These runs are not computed again. */
   readonly earlierAttempt?: string;

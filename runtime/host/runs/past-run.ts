@@ -93,6 +93,8 @@ const schema = v.object({
   evicted: v.optional(v.string()),
   /** The hashes of the installed packages of its plugins, by their paths in `inputs`. Absent up to 0.7.0. */
   packages: v.optional(v.record(v.string(), v.string())),
+  /** A module of its plugins that has changed since its records were computed. Kept until they are replaced. */
+  changedModule: v.optional(v.string()),
 });
 
 export type PastRun = v.InferOutput<typeof schema> & {
@@ -149,7 +151,8 @@ export function rerunOf(run: PastRun, mode: RerunMode, started: Date): PastRun {
   const { source, file, experiment, text, fileText, inputs, plugins, modules, seed, set, resumeKey, settings } = run;
   const facts = { source, file, experiment, text, fileText, inputs, plugins, modules, seed, set, resumeKey, settings };
   const out = mode === 'continue' ? run.out : undefined;
-  const fresh = newRun({ ...facts, packages: run.packages, isQuick: isQuickRun(run), out }, started);
+  const { packages, changedModule } = run;
+  const fresh = newRun({ ...facts, packages, changedModule, isQuick: isQuickRun(run), out }, started);
   if (mode === 'repeat' || run.state === 'done') return fresh;
   const { id, runs, claims, nFailures, incomplete, metric, seconds, versions, host, reusedFrom, name, comment } = run;
   const kept = { id, runs, claims, nFailures, incomplete, metric, seconds, versions, host, reusedFrom, name, comment };

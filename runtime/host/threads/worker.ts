@@ -30,7 +30,8 @@ import { loadKinds } from '../plugins/load-kinds.ts';
 import type { ThreadProgress } from '../process/progress-pipe.ts';
 import { createSendDelay } from '../process/send-delay.ts';
 import { tellMemory } from '../process/tell-memory.ts';
-import { loggingInputs } from '../torch/input-log.ts';
+import { createModuleLogger } from '../runs/module-log.ts';
+import { inputLogFile, loggingInputs } from '../torch/input-log.ts';
 import { connectTorch, type TorchLink } from '../torch/torch-link.ts';
 import { earlierAttempt } from './earlier-attempt.ts';
 import { sendProgress } from './send-progress.ts';
@@ -99,6 +100,7 @@ let started: Promise<Started> | undefined;
 let cutOff: Readonly<Record<string, string>> = {};
 let runs: FinishedRuns['runs'][number][] = [];
 let entries: NewEntry[] = [];
+let logModules: (() => void) | undefined;
 const hold = createSendDelay();
 
 /** The results of a batch are sent as messages; a drawing returns its line, and a run of a search its record. */
@@ -143,6 +145,7 @@ async function runBatch(
 
 /** Finished results are sent together, before a point that may take long and after the last one. */
 function send(progress?: ThreadProgress): void {
+  logModules?.();
   if (runs.length === 0 && entries.length === 0 && !progress) return;
   parentPort?.postMessage({ runs, entries, progress } satisfies FinishedRuns);
   runs = [];
@@ -163,20 +166,28 @@ async function start({
   sendProgress(send);
   connectTorch(torch);
   for (const file of data) keepLargeFile(file);
-  const { catalog, files } = plugins
+  const { catalog, files, required } = plugins
     ? await loadKinds(
         plugins.refs,
         takeSlot(plugins.calls, threadId, (method) => cutOff[method]),
       )
-    : { catalog: builtinCatalog, files: [] };
+    : { catalog: builtinCatalog, files: [], required: [] };
+  const log = inputLogFile();
+  if (log) logModules = createModuleLogger(log, required);
   const compute = loggingInputs(createPointRunner(catalog, gradients && createGradientThreads(gradients)));
   const isAlike = createSimilarCost();
   const runPoint: PointRunner = (spec) => {
     if (!isAlike(spec)) send();
     return compute(spec);
   };
-  const contents = store && files && (plugins ? contentsOf(files) : '');
-  const stored = store && contents !== undefined ? createPointStore(store, runPoint, contents, keep) : undefined;
+  const contents = store && files && (plugins ? contentsOf(files, required) : '');
+  const nHashed = required.length;
+  // The key of an entry does not cover a module that a plugin loads during a call.
+  const keepIfHashed = (entry: NewEntry): void => {
+    if (required.length === nHashed) keep(entry);
+  };
+  const stored =
+    store && contents !== undefined ? createPointStore(store, runPoint, contents, keepIfHashed) : undefined;
   const finishedRecord = earlierAttempt(experiment.search !== undefined);
   const options = { seed, runPoint: stored?.runPoint ?? runPoint, sha256, finishedRecord };
   return { catalog, options, ...(!experiment.search && { run: createExperimentRun(experiment, catalog, options) }) };

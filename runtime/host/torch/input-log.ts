@@ -10,6 +10,7 @@ import type { PointRunner } from '../../operations/run-point.ts';
 import { modelsOf, torchInputs } from '../cache/torch-inputs.ts';
 import { appendPlain } from '../files/plain-files.ts';
 import { errorOf } from '../records/records-file.ts';
+import { isModuleLine } from '../runs/module-log.ts';
 import { parseJson } from '../runs/past-run.ts';
 
 const FILE = 'syncline.inputLog';
@@ -31,9 +32,12 @@ export function useInputLog(file: string | undefined): void {
   setEnvironmentData(FILE, file ?? '');
 }
 
+/** `undefined` if the run is not stored. */
+export const inputLogFile = (): string | undefined => (getEnvironmentData(FILE) as string | undefined) || undefined;
+
 /** `known` are the inputs of a result from the cache. Inputs that Python cannot tell are logged as an invalid line. */
 export function logInputs(spec: RunSpec, known?: readonly TorchInputs[]): void {
-  const file = getEnvironmentData(FILE) as string | undefined;
+  const file = inputLogFile();
   const models = file ? modelsOf(spec) : [];
   if (!file || models.length === 0) return;
   const inputs = known ?? torchInputs(spec);
@@ -53,7 +57,12 @@ export const loggingInputs =
 
 /** `undefined` if the inputs of some results are unknown. */
 export function readInputLog(text = ''): readonly LoggedInputs[] | undefined {
-  const lines = new Set(text.split('\n').slice(0, -1));
+  const lines = new Set(
+    text
+      .split('\n')
+      .slice(0, -1)
+      .filter((line) => !isModuleLine(line)),
+  );
   const entries = [...lines].flatMap((line) => parseJson(entrySchema, line) ?? []);
   return entries.length > 0 && entries.length === lines.size ? entries : undefined;
 }
