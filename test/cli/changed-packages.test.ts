@@ -10,10 +10,21 @@ import { IS_EXHAUSTIVE, itLong } from '../size.ts';
 import { inProject, type Project, runOf, study } from './in-project.ts';
 
 const PACKAGE = 'node_modules/gauge';
-const pluginOf = (factor: number | string): string => `import { defineMetric, definePlugin } from 'syncline/plugin';
+const pluginOf = (
+  factor: number | string,
+): string => `import { defineFunction, defineMetric, definePlugin } from 'syncline/plugin';
 import base from './base.cjs';
 const gauge = defineMetric({ name: 'gauge', summary: 'A gauge.', doc: 'A gauge.', cites: [], unit: '', params: {}, examples: ['gauge'], needs: () => [], measure: () => ${factor} * base });
-export default definePlugin({ apiVersion: 1, kinds: [gauge] });`;
+const gain = defineFunction({ name: 'gain', doc: 'A gain.', params: [{ name: 't', takes: 'count', doc: 'A step.' }], gives: 'count', apply: () => ${factor} * base });
+export default definePlugin({ apiVersion: 1, kinds: [gauge], functions: [gain] });`;
+
+/** Ends at the distance `gain`. The call is part of the cached training, unlike that of a metric. */
+const SCALED = `optimizer scaled() {
+  state t: count = 0
+  t = t + 1
+  if t == 50 { x = x * gain(t) }
+}
+experiment study { train quadratic([1]) with scaled() for 60 steps }`;
 
 function install({ path: root, write }: Project): void {
   for (const folder of [PACKAGE, 'node_modules/solver']) mkdirSync(path.join(root, folder), { recursive: true });
@@ -25,7 +36,7 @@ function install({ path: root, write }: Project): void {
   write('syncline.config.json', '{ "plugins": ["gauge"] }');
 }
 
-/** A plugin of the project. Its metric is the expression `factor`, which can call `load`, times `base.json`. */
+/** A plugin of the project. Its value is the expression `factor`, which can call `load`, times `base.json`. */
 function writeOwnPlugin({ write }: Project, factor: string): void {
   write('own.mjs', `import load from './load.cjs';\n${pluginOf(factor)}`);
   write('load.cjs', 'module.exports = require;');
@@ -113,13 +124,13 @@ describe('a changed module that a plugin loads with `require`', () => {
     itLong(`is not hidden by the cache: ${file}`, () =>
       inProject(async (project) => {
         writeOwnPlugin(project, factor);
-        project.write('study.syncline', study('measure gauge()'));
+        project.write('study.syncline', SCALED);
         await project.call(['trust', '.']);
         const store = { folder: path.join(project.path, 'cache'), limit: 1e8 };
         for (const value of [2, 3]) {
           project.write(file, String(value));
           const { stdout } = await project.call(['run', 'study.syncline', '--format', 'jsonl'], { store });
-          assert.equal(decodeRecords(stdout).find((record) => record.type === 'summary')?.metrics.gauge, value);
+          assert.equal(decodeRecords(stdout).find((record) => record.type === 'summary')?.metrics.distance, value);
         }
       }),
     );
