@@ -8,7 +8,6 @@ import { buildOptimizer } from '../../api/device/device.ts';
 import { addScaled, assign, writeMean } from '../../api/device/formulas.ts';
 import { isOnDevice, newVector } from '../../api/device/vectors.ts';
 import type { Finding } from '../../api/issue.ts';
-import { isErrorFinding } from '../../api/issue.ts';
 import {
   defineOptimizer,
   type Fragment,
@@ -264,7 +263,7 @@ optimizer streamingSteps(
     ...checkCuts(fragments, outer, facts),
     ...checkRuleOn('inner', inner, facts, around),
     // The mean change is not a gradient of the problem, so warnings of `outer` do not apply.
-    ...checkRuleOn('outer', outer, facts, around).filter(isErrorFinding),
+    ...checkRuleOn('outer', outer, facts, around).filter(({ severity }) => severity !== 'warning'),
   ],
   onDevice: 'build',
   build: ({ inner, outer, period, delay, keep, participation, fragments }) => ({
