@@ -5,7 +5,7 @@ import { groupBy } from '../../../runtime/base/group-by.ts';
 import { parseQuantity } from '../../../runtime/base/units/quantity.ts';
 import * as ast from '../../generated/ast.ts';
 import { paramOfArgument } from '../expectation.ts';
-import { fits, numberOf } from '../types.ts';
+import { fits, numberOf, PURE_NUMBER } from '../types.ts';
 
 const indexes = new WeakMap<Catalog['kinds'], ReadonlyMap<string, readonly AnyDescriptor[]>>();
 
@@ -23,12 +23,13 @@ export function kindByArguments(
   return named.find((kind) => call && fitsCall(kind, call)) ?? named[0] ?? called[0];
 }
 
-/** Whether every argument has a parameter, with the right unit if it is a quantity, and no parameter is missing. */
+/** Whether every argument has a parameter, with the right unit if it is a number, and no parameter is missing. */
 function fitsCall(kind: AnyDescriptor, call: ast.Call): boolean {
   const given = call.args.map((argument) => {
     const match = paramOfArgument(kind, call, argument);
     const quantity = ast.isQuantity(argument.value) ? parseQuantity(argument.value.text ?? '') : undefined;
-    return match && (!quantity || fits(numberOf(quantity.unit.dimension), match.item)) ? match.name : undefined;
+    const type = quantity ? numberOf(quantity.unit.dimension) : ast.isNumberLiteral(argument.value) && PURE_NUMBER;
+    return match && (!type || fits(type, match.item)) ? match.name : undefined;
   });
   const isMissing = ([name, param]: [string, Param]): boolean => isRequired(param) && !given.includes(name);
   return !given.includes(undefined) && !Object.entries(kind.params).some(isMissing);

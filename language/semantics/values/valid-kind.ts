@@ -10,7 +10,7 @@ import { isKindValue, type Scope } from '../../../runtime/base/expr/evaluate.ts'
 import { boundValues } from '../../../runtime/bodies/bind-kinds.ts';
 import { descriptorIn } from '../../../runtime/bodies/kind-of-value.ts';
 import { createContentCache } from './content-cache.ts';
-import { findingsOf } from './kind-findings.ts';
+import { DEFERRED, findingsOf } from './kind-findings.ts';
 import { evaluateShared } from './shared-kinds.ts';
 
 /** Checks each argument by itself. */
@@ -19,7 +19,8 @@ export const hasValidArguments = (descriptor: AnyDescriptor, args: KindValue['ar
   innerKinds(args).every((value) => validKind(value.category, value, catalog) !== undefined);
 
 export const hasValidValues = (descriptor: AnyDescriptor, args: KindValue['args'], catalog: Catalog): boolean =>
-  hasValidArguments(descriptor, args, catalog) && !findingsOf(descriptor, args, catalog).some(isErrorFinding);
+  hasValidArguments(descriptor, args, catalog) &&
+  !findingsOf(descriptor, args, catalog).some((one) => one === DEFERRED || isErrorFinding(one));
 
 export const innerKinds = (args: KindValue['args']): KindValue[] => Object.values(args).flat().filter(isKind);
 
