@@ -12,6 +12,7 @@ import { LINK_KIND, MEASURE_KINDS, type StatementKind } from '../../runtime/api/
 import { parseQuantity } from '../../runtime/base/units/quantity.ts';
 import * as ast from '../generated/ast.ts';
 import { nodesIn } from '../syntax/walk-tree.ts';
+import { localsAround } from './bodies/body-locals.ts';
 import { kindNamed } from './bodies/declared-kinds.ts';
 import { expectedInBody, expectedOfParameter } from './bodies/expected-in-body.ts';
 import { parameterOf } from './bodies/parameter-of.ts';
@@ -230,7 +231,7 @@ function expectedInComparison(
 ): Expectation | undefined {
   const other = (node === comparison.left ? comparison.right : comparison.left) as ast.Expression | undefined;
   const target = other && ast.isIndex(other) ? other.target : other;
-  if (!ast.isNameReference(target)) return undefined;
+  if (!ast.isNameReference(target) || isLocal(target)) return undefined;
   const name = referredName(target);
   const what = `the comparison with \`${name}\``;
   const axis = findAxis(target, name);
@@ -240,6 +241,9 @@ function expectedInComparison(
   // An axis for a parameter that takes a number or a kind may hold either.
   return ofAxis?.param?.or ? { ...ofAxis, what } : { type, what };
 }
+
+/** A loop variable hides the axis or the metric of its name. */
+const isLocal = (node: ast.NameReference): boolean => localsAround(node, referredName(node)).length > 0;
 
 function metricType(node: AstNode, name: string, catalog: Catalog): Type | undefined {
   const metric = metricNamed(node, name, catalog);
@@ -347,7 +351,7 @@ function expectedByUses(axis: ast.Axis, catalog: Catalog, seen: Seen): Expectati
   const experiment = AstUtils.getContainerOfType(axis, ast.isExperiment);
   for (const line of experiment?.statements.filter(isPartOfRun) ?? []) {
     for (const node of nodesIn(line)) {
-      if (!ast.isNameReference(node) || referredName(node) !== axis.name) continue;
+      if (!ast.isNameReference(node) || referredName(node) !== axis.name || isLocal(node)) continue;
       const expected = expectedIn(node, catalog, within);
       if (expected) return expected;
     }

@@ -1,12 +1,19 @@
 /** Where a rewrite does change something. `documented` is the start of the reason in docs/reference/equivalence.md. */
 import type { AstNode } from 'langium';
-import { isPerStep, type Places, textOf } from './places.ts';
+import * as ast from '../../language/generated/ast.ts';
+import { isInside, isPerStep, type Places, textOf } from './places.ts';
 
 export const EXCEPTIONS = {
   columnsDuringRuns: {
     documented: 'Columns are computed after the run',
     excludes: (node: AstNode, places: Places): boolean =>
       isPerStep(node) && places.inputsOf(node).some((input) => !places.axes.includes(textOf(input))),
+  },
+  conditionsOnAxes: {
+    documented: 'The checker computes it, and keeps only true or false',
+    excludes: (node: AstNode, places: Places): boolean =>
+      isInside(node, (one) => one.$containerProperty === 'condition' && ast.isExpect(one.$container)) &&
+      places.inputsOf(node).every((input) => places.axes.includes(textOf(input))),
   },
   movedComparisons: {
     documented: 'A function or a column can serve several purposes',

@@ -70,6 +70,11 @@ describe('a component from a function', () => {
       'expect loss == h / 2 * (1 - lr * h) ^ 10 within 1e-9 where method == sgd',
     ));
 
+  it('gives its type to no loop variable with the name of its axis', async () => {
+    const lines = ['vary rule = [tuned(0.1)]', 'let count = length([1 for rule in [0.1, 1] if loss < rule])'];
+    assert.deepEqual(await columnOf('count', TRAIN, ...lines), [1]);
+  });
+
   it('has its own row in the table of a call', async () => {
     const lines = [
       'allreduce 1 MB on net using ring',

@@ -120,7 +120,9 @@ export const REWRITES: Readonly<Record<string, Rewrite>> = {
 
   'a condition moves into a function or a column': (places, random) => ({
     ...several(places.conditions(), random, (node, name) =>
-      random.integer(2) ? asFunction(places, random, node, name) : asColumn(places)(node, name),
+      random.integer(2) && !EXCEPTIONS.conditionsOnAxes.excludes(node, places)
+        ? asFunction(places, random, node, name)
+        : asColumn(places)(node, name),
     ),
     warnings: EXCEPTIONS.movedComparisons.warnings,
   }),

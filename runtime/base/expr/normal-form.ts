@@ -19,7 +19,6 @@ import { primed } from './substitute.ts';
 import {
   type CallExpr,
   type Comprehension,
-  calledExprs,
   findCall,
   mapParts,
   type NamedExpr,
@@ -64,7 +63,7 @@ export function createNormalizer(
   return normalize;
 }
 
-/** What a call returns if it does not fail a `require`. `undefined` if that cannot be written out. */
+/** What a call returns if it does not fail. `undefined` if that cannot be written out. */
 export function resultOfCall(call: CallExpr): Expr | undefined {
   const normalizer = new Normalizer(
     () => undefined,
@@ -196,7 +195,7 @@ class Normalizer implements PartialEvaluator {
     if (!isDeclaredCall(expr)) return ofLists(expr.fn, expr.args);
     const returned = ifSmall(this.#inline(expr));
     // A function may create longer lists than an expression.
-    return returned && calledExprs(expr).some(hasRange) && hasRange(returned) ? undefined : returned;
+    return returned && !this.assumesRequirements && addsRange(expr, returned) ? undefined : returned;
   }
 
   #unroll(expr: Comprehension, variables: Variables): Expr | undefined {
@@ -240,7 +239,10 @@ function keepsCalls(expr: Expr, simpler: Expr): boolean {
   return calls.every((call) => findCall(simpler, (other) => other === call));
 }
 
-const hasRange = (expr: Expr): boolean => subexpressions(expr).some(({ op }) => op === 'span');
+function addsRange(call: CallExpr, returned: Expr): boolean {
+  const given = new Set(subexpressions(call));
+  return subexpressions(returned).some((part) => part.op === 'span' && !given.has(part));
+}
 
 const variablesOf = (names: readonly string[], values: readonly Expr[]): Variables =>
   new Map(names.map((name, i) => [name, values[i]]));
