@@ -36,9 +36,10 @@ export function trackRequiredModules(): readonly RequiredModule[] {
     apply(original, parent: Module | undefined, [specifier]) {
       const from = parent?.filename;
       const key = `${from}\0${specifier}`;
-      if (from && typeof specifier === 'string' && !seen.has(key) && !isBuiltin(specifier)) {
+      if (from && typeof specifier === 'string' && !seen.has(key)) {
+        // This comes first, because the bundle itself calls `require` at the first use of `isBuiltin`.
         seen.add(key);
-        modules.push(find(from, specifier));
+        if (!isBuiltin(specifier)) modules.push(find(from, specifier));
       }
       return original.call(parent, specifier);
     },
