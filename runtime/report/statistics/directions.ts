@@ -144,6 +144,8 @@ function createSigns(context: DirectionContext, loops: Loops): Signs {
     if (part.op === 'name') return context.isNonNegative(part.name);
     if (part.op === 'at' || (part.op === 'fold' && MONOTONIC.has(part.fn))) return isNonNegative(part.target);
     if (asCurveValue(part)) return isNonNegative(partsOf(part)[0]);
+    const result = part.op === 'call' && part.definition && resultOfCall(part);
+    if (result) return isNonNegative(result);
     if (part.op === 'call') return ['abs', 'sqrt', 'exp'].includes(part.fn);
     const keepsSign = part.op === 'binary' ? part.operator !== '-' : part.op === 'apply' && part.better;
     return Boolean(keepsSign) && partsOf(part).every(isNonNegative);
