@@ -8,6 +8,7 @@ const reading = (uri: string): Experiment =>
   ({
     run: { file: referenceText({ hash: 'ab', form: 'text', uri }) },
     charts: [],
+    axes: [],
     columns: [],
   }) as unknown as Experiment;
 
