@@ -1,5 +1,5 @@
 /**
- * Adds plugins to the environment of a command: those named on the command line, and those of the nearest configuration
+ * Adds plugins to the environment of a command: from the command line, and from the nearest configuration
  * of a file, if it is trusted.
  */
 import { existsSync } from 'node:fs';
@@ -19,8 +19,8 @@ import { type Environment, UsageError } from './environment.ts';
 import { readImported, readImportedBytes, readImportedFolder } from './read-imported.ts';
 
 /**
- * `named` are the values of `--plugin`. The configuration is that of the first of `files` that has one; without files,
- * that of the working directory.
+ * `named` are the values of `--plugin`. The configuration comes from the first of `files` that has one; without files,
+ * from the working directory.
  * @throws UsageError for a plugin that cannot be loaded.
  */
 export async function withPlugins(

@@ -7,6 +7,7 @@
 import type { Catalog } from '../../runtime/api/descriptor.ts';
 import type { KindValue } from '../../runtime/api/expr.ts';
 import type { Finding } from '../../runtime/api/issue.ts';
+import { isErrorFinding } from '../../runtime/api/issue.ts';
 import { isOperation } from '../../runtime/api/operations.ts';
 import { fitFindings, ONE_WAY_CODE, type TrainedParts } from '../../runtime/training/methods/check-fit.ts';
 import { graphOf } from '../../runtime/training/methods/gossip/graph-of.ts';
@@ -122,8 +123,5 @@ function faultOf({ workers, reduces, ...together }: Together, catalog: Catalog):
 }
 
 function errorOf(findings: readonly Finding[]): Finding | undefined {
-  return (
-    findings.find(({ severity = 'error' }) => severity === 'error') ??
-    findings.find(({ code }) => code === ONE_WAY_CODE)
-  );
+  return findings.find(isErrorFinding) ?? findings.find(({ code }) => code === ONE_WAY_CODE);
 }

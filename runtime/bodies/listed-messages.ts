@@ -3,6 +3,7 @@ import type { ListedMessage } from '../api/collective.ts';
 import type { Catalog } from '../api/descriptor.ts';
 import type { KindValue } from '../api/expr.ts';
 import type { Finding } from '../api/issue.ts';
+import { isErrorFinding } from '../api/issue.ts';
 import { messagesOfRows, sentOf, unfitMessages } from '../collectives/schedule/message-list.ts';
 import { boundValues } from './bind-kinds.ts';
 import { descriptorIn, valuesOf } from './kind-of-value.ts';
@@ -21,6 +22,6 @@ function read(table: KindValue, catalog: Catalog): readonly ListedMessage[] | Fi
   const descriptor = descriptorIn('measurement', table, catalog);
   if (!descriptor) return { code: 'name/unknown', message: `expected a table of messages, found \`${table.label}\`` };
   const values = boundValues(valuesOf(descriptor, table), catalog);
-  const wrong = descriptor.check?.(values).find(({ severity = 'error' }) => severity === 'error');
+  const wrong = descriptor.check?.(values).find(isErrorFinding);
   return wrong ?? messagesOfRows(descriptor.read(values));
 }

@@ -1,5 +1,6 @@
 /** Builds the topology that a `use` statement inserts: the network of a kind, and the names in its body. */
 import type { BoundKind, TopologyDescriptor } from '../api/descriptor.ts';
+import { isErrorFinding } from '../api/issue.ts';
 import { MAX_LINKS, MAX_RANKS } from '../api/limits.ts';
 import type { Network } from '../api/network.ts';
 import { BodyError } from '../base/compiler/interpreter.ts';
@@ -25,7 +26,7 @@ export function partOf({ descriptor, values, label }: BoundKind<TopologyDescript
       throw new BodyError(error.code, at, `\`${label}\` cannot be built: ${error.message}`, error.hint);
     }
   }
-  const problem = descriptor.check?.(values).find(({ severity = 'error' }) => severity === 'error');
+  const problem = descriptor.check?.(values).find(isErrorFinding);
   if (problem) throw new BodyError(problem.code, at, problem.message, problem.hint);
   const { nRanks, nLinks } = descriptor.shape(values);
   if (!(nRanks <= MAX_RANKS && nLinks <= MAX_LINKS)) throw tooLarge(at, `${MAX_RANKS.toLocaleString('en')} ranks`);

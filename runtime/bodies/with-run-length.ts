@@ -2,6 +2,7 @@
 import type { AnyDescriptor, Catalog, ParamValue } from '../api/descriptor.ts';
 import type { KindValue } from '../api/expr.ts';
 import type { Finding } from '../api/issue.ts';
+import { isErrorFinding } from '../api/issue.ts';
 import type { Usage } from '../api/usage.ts';
 import { checkParamValue } from '../base/expr/check-param.ts';
 import { NOT_GIVEN } from '../base/expr/not-given.ts';
@@ -54,5 +55,5 @@ export function withRunLength(value: KindValue, usage: Usage, catalog: Catalog):
   }
   const complete = { ...value, args };
   const findings = descriptor.check?.(boundKind(complete, catalog).values) ?? [];
-  return findings.find(({ severity = 'error' }) => severity === 'error') ?? complete;
+  return findings.find(isErrorFinding) ?? complete;
 }

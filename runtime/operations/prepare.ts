@@ -7,6 +7,7 @@ import { type Collective, infoOf } from '../api/collective.ts';
 import type { AnyDescriptor, BoundKind, Catalog, Category, KindsByCategory, ParamValue } from '../api/descriptor.ts';
 import type { KindValue, Value } from '../api/expr.ts';
 import type { Finding } from '../api/issue.ts';
+import { isErrorFinding } from '../api/issue.ts';
 import { checkSize } from '../api/limits.ts';
 import type { Network } from '../api/network.ts';
 import type { Schedule } from '../api/schedule.ts';
@@ -158,7 +159,7 @@ function kindsIn(value: ParamValue): readonly KindValue[] {
 
 /** The first finding that prevents a run. Warnings, such as a step size that is known to diverge, do not. */
 export function firstError(findings: readonly Finding[]): RunFailure | undefined {
-  return findings.find(({ severity = 'error' }) => severity === 'error');
+  return findings.find(isErrorFinding);
 }
 
 function unknownKind(value: KindValue, catalog: Catalog): Prepared<never> {

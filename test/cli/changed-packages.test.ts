@@ -18,7 +18,7 @@ const gauge = defineMetric({ name: 'gauge', summary: 'A gauge.', doc: 'A gauge.'
 const gain = defineFunction({ name: 'gain', doc: 'A gain.', params: [{ name: 't', takes: 'count', doc: 'A step.' }], gives: 'count', apply: () => ${factor} * base });
 export default definePlugin({ apiVersion: 1, kinds: [gauge], functions: [gain] });`;
 
-/** Ends at the distance `gain`. The call is part of the cached training, unlike that of a metric. */
+/** Ends at the distance `gain`. The call is part of the cached training, unlike a call in a metric. */
 const SCALED = `optimizer scaled() {
   state t: count = 0
   t = t + 1

@@ -16,7 +16,7 @@ const MAX_SIZE = 1e15;
 const MAX_PASSES = 200;
 
 /**
- * Returns an equivalent program, and the factors that turn its solution into that of `program`.
+ * Returns an equivalent program, and the factors that turn its solution into a solution of `program`.
  * @param {Program} program
  * @returns {{ scaled: Program, units: readonly number[] }}
  */

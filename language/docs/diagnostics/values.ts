@@ -27,7 +27,7 @@ export const VALUE_DIAGNOSTICS: readonly DiagnosticDoc[] = [
     code: 'name/hidden',
     severity: 'warning',
     when: 'a parameter of an algorithm or optimizer has the same name as a built-in input of its body, such as `n` or `step`.',
-    why: 'The body reads the built-in input, so the parameter has no effect. If their types are incompatible, as those of an aggregator and a number, the parameter hides the input.',
+    why: 'The body reads the built-in input, so the parameter has no effect. If their types are incompatible, as for an aggregator and a number, the parameter hides the input.',
     fix: 'Rename the parameter.',
   },
   {

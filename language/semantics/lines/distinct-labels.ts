@@ -75,7 +75,7 @@ function newLabels(
   );
 }
 
-/** Returns a function that prints one of the kinds with the arguments in which those of its name differ. */
+/** Returns a function that prints one of the kinds with the arguments in which kinds of its name differ. */
 function createDescriber(kinds: readonly KindValue[], catalog: Catalog): (kind: KindValue) => string {
   const printers = new Map(
     [...groupBy(kinds, ({ kind }) => kind)].map(([name, alike]) => [name, differingArguments(alike, catalog)]),

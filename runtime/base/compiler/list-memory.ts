@@ -5,9 +5,9 @@ import { type Interpreter, spend } from './interpreter.ts';
 
 const MAX_LIST_LENGTH = 2 ** 24;
 
-/** Items in all variables together, with those of nested lists: about 500 MB. */
+/** Items in all variables together, including nested lists: about 500 MB. */
 const MAX_HELD_ITEMS = 2 ** 26;
-/** A small budget of statements, such as that of the checker, allows fewer. */
+/** A small budget of statements, as in the checker, allows fewer. */
 const HELD_PER_STATEMENT = 8;
 /** An empty list takes the memory of this number of items. */
 const LIST_OVERHEAD = 6;

@@ -40,7 +40,7 @@ export function withPrimedVariables(expr: Comprehension, taken: ReadonlySet<stri
 }
 
 /** The values of the variables in each iteration that passes the filter. @throws EvaluationError */
-export function iterationsOf(
+function iterationsOf(
   { bindings, filter }: Pick<Comprehension, 'bindings' | 'filter'>,
   scope: Scope,
 ): readonly ReadonlyMap<string, Value>[] {

@@ -2,6 +2,7 @@
 import type { Collective, Holders } from '../../api/collective.ts';
 import type { AlgorithmDescriptor, BoundKind, ParamValue } from '../../api/descriptor.ts';
 import type { Finding } from '../../api/issue.ts';
+import { isErrorFinding } from '../../api/issue.ts';
 import type { Network } from '../../api/network.ts';
 import type { Schedule } from '../../api/schedule.ts';
 import { checkParamValue } from '../../base/expr/check-param.ts';
@@ -49,6 +50,5 @@ function checkCallable({ descriptor, values }: Algorithm, { shape }: Network): F
     const problem = typeof [values[name]].flat()[0] === 'number' && checkParamValue(param, values[name] as ParamValue);
     if (problem) return { code: 'value/range', message: `\`${name}\` ${problem}` };
   }
-  const isError = ({ severity = 'error' }: Finding): boolean => severity === 'error';
-  return descriptor.check?.(values).find(isError) ?? descriptor.requires(shape, values).find(isError);
+  return descriptor.check?.(values).find(isErrorFinding) ?? descriptor.requires(shape, values).find(isErrorFinding);
 }

@@ -2,6 +2,7 @@
 
 import type { AlgorithmDescriptor, BoundKind, PlainValue } from '../../api/descriptor.ts';
 import type { Finding } from '../../api/issue.ts';
+import { isErrorFinding } from '../../api/issue.ts';
 import type { Network, NetworkShape } from '../../api/network.ts';
 import { inverse } from '../../networks/arrange/arrange.ts';
 import { buildNetwork } from '../../networks/build/network-builder.ts';
@@ -27,7 +28,7 @@ export function participantsOf(
   const servers = descriptor.servers?.(values, shape.nRanks) ?? [];
   const own = shapeOfRanks(shape, servers.length + nOthers);
   const errorWith = (args: Participants['args']): Finding | undefined =>
-    descriptor.requires(own, { ...values, ...args }).find(({ severity = 'error' }) => severity === 'error');
+    descriptor.requires(own, { ...values, ...args }).find(isErrorFinding);
   const { param = '' } = errorWith({}) ?? {};
   const usual = servers.length > 0 && descriptor.params[param]?.list ? descriptor.params[param].default : undefined;
   const args = usual === undefined ? {} : { [param]: usual };

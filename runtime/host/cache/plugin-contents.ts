@@ -11,7 +11,7 @@ const OUTSIDE =
   /['"`](?:node:)?(?:fs|child_process|cluster|dgram|dns|http|http2|https|inspector|module|net|os|process|tls|vm|worker_threads)(?:\/\w+)?['"`]/;
 
 /**
- * `urls` are those of the imported modules. Returns `undefined` if the content is not certain: a file has changed since
+ * `urls` locate the imported modules. Returns `undefined` if the content is not certain: a file has changed since
  * the start of the process, is missing, or uses a module that can read other data.
  */
 export function contentsOf(urls: readonly string[], required: readonly RequiredModule[]): string | undefined {

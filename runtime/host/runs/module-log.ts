@@ -22,7 +22,7 @@ export const isModuleLine = (line: string): boolean => line.startsWith('{"requir
 /** Without links, like the paths of modules. */
 const projectOf = (log: string): string => realpathSync(path.resolve(log, '../..'));
 
-/** Returns a function that appends those of the growing list `modules` which are not yet in the file `log`. */
+/** Returns a function that appends the items of the growing list `modules` which are not yet in the file `log`. */
 export function createModuleLogger(log: string, modules: readonly RequiredModule[]): () => void {
   let nLogged = 0;
   function append(): void {

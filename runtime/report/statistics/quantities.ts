@@ -129,7 +129,14 @@ export function createQuantities(
     return plain.op === 'name' && metrics.has(plain.name) ? plain.name : undefined;
   }
 
+  // Charts ask at each point, and the inference can read all runs.
+  const monotonic = new WeakMap<Expr, string | undefined>();
   function monotonicIn(expr: Expr): string | undefined {
+    if (!monotonic.has(expr)) monotonic.set(expr, findMonotonicMetric(expr));
+    return monotonic.get(expr);
+  }
+
+  function findMonotonicMetric(expr: Expr): string | undefined {
     const plain = withoutDirections(resolve(expr));
     const [metric, ...others] = [...namesIn(plain)].filter(context.isMetric);
     if (others.length > 0 || readsOtherRuns(plain)) return undefined;

@@ -6,6 +6,7 @@
 import type { AlgorithmDescriptor, BoundKind } from '../../api/descriptor.ts';
 import type { Graph } from '../../api/graph.ts';
 import type { Finding } from '../../api/issue.ts';
+import { isErrorFinding } from '../../api/issue.ts';
 import type { OptimizerDescriptor, OptimizerFacts } from '../../api/method.ts';
 import type { NetworkShape } from '../../api/network.ts';
 import type { OracleName } from '../../api/oracles.ts';
@@ -89,7 +90,7 @@ export function fitFindings(parts: TrainedParts): readonly FitFinding[] {
         ...checkSenders(team, ofOptimizer, facts, graph),
       ]
     : [];
-  const hasError = [...common, ...ofTeam].some(({ severity = 'error' }) => severity === 'error');
+  const hasError = [...common, ...ofTeam].some(isErrorFinding);
   const around = surroundingsOf({ ...parts, workers });
   const own = hasError ? [] : optimizer.descriptor.requires(facts, optimizer.values, around);
   const nOwners = around.nWorkers - (team?.nWithoutData ?? 0);
@@ -108,9 +109,7 @@ export function fitFindings(parts: TrainedParts): readonly FitFinding[] {
     ...(workers ? checkOverlap(parts, team) : []).map((finding) => ({ part: 'workers' as const, finding })),
     ...[...common, ...own].map((finding) => ({ part: 'optimizer' as const, finding })),
     ...ofTeam.map((finding) => ({ part: 'workers' as const, finding })),
-    ...(hasError || own.some(({ severity = 'error' }) => severity === 'error')
-      ? []
-      : checkCompression({ ...parts, workers })),
+    ...(hasError || own.some(isErrorFinding) ? [] : checkCompression({ ...parts, workers })),
     ...(hasError
       ? []
       : checkMemory(parts, { problem: facts, optimizer: ofOptimizer, team, nWorkers: around.nWorkers })),

@@ -53,7 +53,7 @@ export interface CodeServerOptions {
   readonly vsix?: string;
   /** Folders of other extensions, which are available from the first start. */
   readonly extensions?: readonly string[];
-  /** Names of built-in extensions beside those of `BUILT_IN`. */
+  /** Names of built-in extensions in addition to `BUILT_IN`. */
   readonly moreBuiltIn?: readonly string[];
 }
 

@@ -1,5 +1,6 @@
 /** Starts the run of an optimizer with a body: as a rule for the mean gradient, as the program of each worker, or in meetings. */
 import { newVector } from '../../../api/device/vectors.ts';
+import { isErrorFinding } from '../../../api/issue.ts';
 import type { OptimizerRun, Setting, State, Transform } from '../../../api/method.ts';
 import type { GradientOrigin } from '../../../api/problem.ts';
 import { BodyError } from '../../../base/compiler/interpreter.ts';
@@ -22,7 +23,7 @@ export function startOptimizer(checked: CheckedBody, values: Values, kindOf: Kin
   if (!checked.own) return startRule(checked, values, kindOf, setting);
   if (isOfMeetings(checked.program.instructions)) return startMeetings(checked, values, kindOf, setting);
   const apart = checkedFor(checked, setting.facts.role);
-  const fault = apart !== checked && apart.findings.find(({ severity = 'error' }) => severity === 'error');
+  const fault = apart !== checked && apart.findings.find(isErrorFinding);
   if (fault) throw new BodyError(fault.code, fault.statement ?? 0, fault.message, fault.hint);
   return startWorkers(apart, values, kindOf, setting);
 }

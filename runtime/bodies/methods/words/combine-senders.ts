@@ -1,6 +1,7 @@
 /** Combines the vectors of one call of `average`: in each group, by the weighted mean or the workers' aggregator. */
 import { assign } from '../../../api/device/formulas.ts';
 import { isOnDevice, newVector, release } from '../../../api/device/vectors.ts';
+import { isErrorFinding } from '../../../api/issue.ts';
 import type { Messages } from '../../../api/method.ts';
 import type { Aggregator } from '../../../api/team.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
@@ -68,7 +69,7 @@ function createAggregators({ aggregatorOf, checkAggregator }: Messages) {
   return (group: number, nSenders: number): Aggregator | undefined => {
     const key = `${group} ${nSenders}`;
     if (!built.has(key)) {
-      const fault = checkAggregator?.(nSenders).find(({ severity = 'error' }) => severity === 'error');
+      const fault = checkAggregator?.(nSenders).find(isErrorFinding);
       if (fault) throw new TooFewSendersError(`too few workers send in this call: ${fault.message}`);
       built.set(key, aggregatorOf?.(nSenders));
     }

@@ -1,6 +1,7 @@
 /** The word that applies a symmetry group to points. */
 import type { BoundKind } from '../../../api/descriptor.ts';
 import type { Action, GroupDescriptor } from '../../../api/group.ts';
+import { isErrorFinding } from '../../../api/issue.ts';
 import { EvaluationError } from '../../../base/expr/evaluate.ts';
 import { createTensor, reshape, type Shape, type Tensor } from '../tensor.ts';
 import { transposed } from './matrices.ts';
@@ -9,7 +10,7 @@ import { type Outline, perComponent, type Word } from './word.ts';
 type Group = BoundKind<GroupDescriptor>;
 
 function shapeOfOrbit({ descriptor, values }: Group, { rows, columns }: Shape): Shape {
-  const [fault] = descriptor.requires(values, rows).filter(({ severity = 'error' }) => severity === 'error');
+  const [fault] = descriptor.requires(values, rows).filter(isErrorFinding);
   if (fault) throw new EvaluationError(`${fault.message}; \`orbit\` takes a point in each column`);
   return { rows, columns: columns * descriptor.size(values) };
 }

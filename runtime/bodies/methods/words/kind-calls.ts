@@ -87,7 +87,7 @@ export function checkValues({ descriptor, values, label }: BoundKind): void {
     const problem = typeof value === 'number' && checkParamValue(descriptor.params[name], value);
     if (problem) throw new EvaluationError(`\`${name}\` of \`${label}\` ${problem}`);
   }
-  const fault = descriptor.check?.(values).find(({ severity = 'error' }) => severity === 'error');
+  const fault = descriptor.check?.(values).find(isErrorFinding);
   if (fault) throw new EvaluationError(fault.message);
 }
 
