@@ -1,6 +1,6 @@
 /** The metrics before a step, for the debugger, which can ask for them long after the run has moved on. */
 import type { Problem, ProblemMetric } from '../../api/problem.ts';
-import { createObserver, type Observer } from '../../training/loop/observer.ts';
+import { createMeter, type Meter } from '../../training/loop/meter.ts';
 import type { Training } from '../../training/loop/start-training.ts';
 
 type MetricReader = (name: string) => number | undefined;
@@ -16,7 +16,7 @@ export function createStepMetrics(
 ): (step: number, iterates: Float64Array) => MetricReader {
   const optimizerRun = { ...run.optimizerRun, measure: undefined, present: undefined };
   const unmeasured = { ...run.problem, measure: () => {} };
-  const ofClock = createObserver({ ...run, optimizerRun, problem: unmeasured }, { ofProblem: [], ofMethod: [] });
+  const ofClock = createMeter({ ...run, optimizerRun, problem: unmeasured }, { ofProblem: [], ofMethod: [] });
   return (step, x) => {
     const readClock = measured(ofClock, step);
     let readProblem: MetricReader | undefined;
@@ -24,14 +24,14 @@ export function createStepMetrics(
       // A maximum over all earlier steps cannot be computed from one iterate.
       if (!ofProblem.some((metric) => metric.name === name && metric.fold === 'last')) return readClock(name);
       const past = { ...run, optimizerRun: { ...optimizerRun, x }, problem: secondProblem() };
-      readProblem ??= measured(createObserver(past, { ofProblem, ofMethod: [] }), step);
+      readProblem ??= measured(createMeter(past, { ofProblem, ofMethod: [] }), step);
       return readProblem(name);
     };
   };
 }
 
-function measured(observer: Observer, step: number): MetricReader {
-  observer.measure(step);
-  const values = [...observer.values];
-  return (name) => values[observer.metrics.findIndex((metric) => metric.name === name)];
+function measured(meter: Meter, step: number): MetricReader {
+  meter.measure(step);
+  const values = [...meter.values];
+  return (name) => values[meter.metrics.findIndex((metric) => metric.name === name)];
 }

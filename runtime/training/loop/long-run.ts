@@ -1,6 +1,8 @@
 /** Decides which runs are too long to repeat for a chart. It counts work, so that records do not depend on the machine. */
+
 import { historyStride, MOST_SAMPLES } from '../methods/history-stride.ts';
 import type { Training } from './start-training.ts';
+import type { Stop } from './train.ts';
 
 /** Multiplications; about half a second. */
 const LONG_WORK = 1e9;
@@ -47,4 +49,19 @@ export function firstStride(
 ): number {
   if (!isAlwaysMeasured) return historyStride(facts, nWorkers, nSteps);
   return 2 ** Math.max(0, Math.floor(Math.log2(keptFrom / MOST_SAMPLES)));
+}
+
+/** Steps that are assumed for a budget before the first one has shown its cost. */
+const ASSUMED_STEPS = 100;
+
+/** Extrapolates from the steps so far, which have `used` this much of a budget. Epochs start with one gradient per worker and step. */
+export function expectedSteps(
+  { epochs }: Training,
+  { steps, epochs: nEpochs, budget }: Stop,
+  step = 0,
+  used = 0,
+): number {
+  if (budget) return Math.min(steps, used > 0 ? Math.ceil((step * budget.amount) / used) : step + ASSUMED_STEPS);
+  if (!nEpochs || !epochs) return steps;
+  return Math.ceil(nEpochs / ((step > 0 && epochs.read() / step) || epochs.perRound));
 }

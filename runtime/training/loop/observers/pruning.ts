@@ -1,0 +1,18 @@
+/** Ends a run early if it can no longer win its search. */
+import type { Pruner } from '../train.ts';
+import type { ObservedRun, Observer } from './observer.ts';
+
+export function observePruner(run: ObservedRun, pruner: Pruner): Observer {
+  let due = pruner.after(0);
+  return {
+    nextStep: () => due,
+    prepare: (step) => step === due,
+    observe(step) {
+      if (step !== due || run.isLast) return undefined;
+      if (pruner.stops(run.metrics(step))) return { ...run.resultAt(step), isStopped: true };
+      due = pruner.after(step);
+      return undefined;
+    },
+    result: () => pruner.atRungs && { atRungs: pruner.atRungs },
+  };
+}
