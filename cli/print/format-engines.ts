@@ -7,7 +7,7 @@ import type { ExperimentReport } from '../../runtime/api/report.ts';
  * `engine: flow`, or `engines: flow (12 runs), analytic (3 runs)`; empty if nothing ran on a network. Adds a warning if
  * one engine used several modes, such as `packet(sharing: flit)` and `packet(sharing: packet)`.
  */
-export function formatEngines({ engines }: ExperimentReport): string {
+export function formatEngines({ engines, charts }: ExperimentReport): string {
   if (engines.length === 0) return '';
   if (engines.length === 1) return `engine: ${engines[0].name}\n`;
   const line = `engines: ${engines.map(({ name, nRuns }) => `${name} (${count(nRuns, 'run')})`).join(', ')}\n`;
@@ -15,7 +15,8 @@ export function formatEngines({ engines }: ExperimentReport): string {
   const other = ways.find(({ name }, i) =>
     ways.slice(0, i).some((earlier) => engineNamed(earlier.name) === engineNamed(name)),
   );
-  if (!other) return line;
+  // A change within a series has a warning in the report.
+  if (!other || charts.some((chart) => chart.engineChange)) return line;
   const warning = `warning: \`${engineNamed(other.name)}\` used two different models, so a curve can jump where they meet`;
   return `${line}${warning}\n  hint: select one of them with \`fidelity\`\n`;
 }

@@ -37,8 +37,9 @@ export function drawSeries(model: SeriesChartModel, width: number, paint: Paint)
     (1 - y.share(heightOf(up))) * (dots.height - 1),
   ];
   for (const line of verticals) {
-    if (x.share(line.x) < 0 || x.share(line.x) > 1) continue;
-    const right = x.share(line.x) * (dots.width - 1);
+    const share = x.share(line.before === undefined ? line.x : positionOf(line.before) - 0.5);
+    if (share < 0 || share > 1) continue;
+    const right = share * (dots.width - 1);
     dots.line([right, 0], [right, dots.height - 1], PLAIN, 3);
   }
   // Draws the first series last, so that it is on top.

@@ -194,7 +194,7 @@ export function* buildPair(
     const halves = halvesOf(descriptor, collective);
     if (halves) return { network, schedule: halves(network, values) };
     const schedule = descriptor.buildInSlices
-      ? yield* descriptor.buildInSlices(network, values)
+      ? yield* descriptor.buildInSlices(network, values, collective ?? 'allReduce')
       : descriptor.build(network, values);
     return { network, schedule };
   } catch (error) {

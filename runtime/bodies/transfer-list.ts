@@ -15,12 +15,22 @@ const IN_BLOCK = 2 ** BLOCK_BITS - 1;
 
 export class TransferList {
   length = 0;
+  /** Chunks in all transfers. */
+  nMoves = 0;
+  /** Once it is set, further transfers are only counted, and the list cannot become a schedule. */
+  isCountOnly = false;
   private block = new Int32Array(64 * STRIDE);
   private readonly blocks = [this.block];
   private readonly stepStart = [0];
   /** The path of each transfer plus 1, in blocks. A block without paths is absent. */
   private readonly pathBlocks: (Int32Array | undefined)[] = [];
   private highestVertex = 0;
+  private readonly onFullBlock: ((statement: number) => void) | undefined;
+
+  /** `onFullBlock` is called before the list takes more memory. */
+  constructor(onFullBlock?: (statement: number) => void) {
+    this.onFullBlock = onFullBlock;
+  }
 
   get nSteps(): number {
     return this.stepStart.length - 1;
@@ -34,7 +44,8 @@ export class TransferList {
     const at = (this.length & IN_BLOCK) * STRIDE;
     if (at === this.block.length) this.block = this.blocks[0] = enlarged(this.block, 2 * at);
     else if (at === 0 && this.length > 0) {
-      this.block = new Int32Array(this.block.length);
+      this.onFullBlock?.(statement);
+      if (!this.isCountOnly) this.block = new Int32Array(this.block.length);
       this.blocks.push(this.block);
     }
     const { block } = this;
@@ -44,11 +55,13 @@ export class TransferList {
     block[at + COUNT] = count;
     block[at + ORIGIN] = 2 * statement + (isCopy ? 1 : 0);
     this.highestVertex = Math.max(this.highestVertex, block[at + SRC], block[at + DST]);
+    this.nMoves += count;
     this.length++;
   }
 
   /** Sets the path of the last transfer. */
   setPath(path: number): void {
+    if (this.isCountOnly) return;
     const t = this.length - 1;
     const block = this.pathBlocks[t >> BLOCK_BITS] ?? new Int32Array(IN_BLOCK + 1);
     this.pathBlocks[t >> BLOCK_BITS] = block;

@@ -30,6 +30,7 @@ import type { CurveFacts } from './curve-samples.ts';
 import { withCurveSummaries } from './curve-summaries.ts';
 import { noteOnCallsWithoutCurve } from './curves-of-calls.ts';
 import { withNote } from './empty-note.ts';
+import { withEngines } from './engines/engine-marks.ts';
 import { figureCaption } from './figure-caption.ts';
 import { incompleteRuns } from './incomplete-runs.ts';
 import { labelMixedPositions } from './label-mixed-positions.ts';
@@ -83,15 +84,13 @@ export function createChart(chart: Chart, place: number, results: Results, exper
       : (model.kind !== 'heatmap' &&
           figureCaption(model, { groups, curves, pointsRead, band: values.band }, results)) ||
         undefined;
-  return asFigure(
-    {
-      ...model,
-      ...(caption !== undefined && { caption }),
-      ...(incomplete && { incomplete }),
-      ...(ofBounds && { hasBounds: true }),
-    },
-    values,
-  );
+  const annotated: ChartModel = {
+    ...model,
+    ...(caption !== undefined && { caption }),
+    ...(incomplete && { incomplete }),
+    ...(ofBounds && { hasBounds: true }),
+  };
+  return asFigure(withEngines(annotated, chart, results, experiment), values);
 }
 
 interface PlotData {

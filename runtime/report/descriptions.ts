@@ -11,7 +11,7 @@ const DESCRIPTIONS = [
   /^Other jobs do not slow it down\.$/,
   /^vectors: on the (host|device `[^`]+`), in float\d+$/,
   new RegExp(`^${SAVED_WEIGHTS}[^;]+\\.\\w+$`),
-  /^messages take fixed routes \(`inTurn`\), planned so that regular traffic does not collide; try [^;]+ `routes spray`$/,
+  /^messages take fixed routes \(`inTurn`\), (which are spread over the shortest paths but can share links|planned so that regular traffic does not collide); try [^;]+ `routes spray`$/,
   /^messages take fixed routes without hash collisions; to see what these cost, time a collective with `routes ecmp`$/,
   /^messages take the routes that the algorithm has planned; try [^;]+ `routes spray`$/,
   /^messages take the routes of `[^`]+`(, unless the algorithm names their path)?$/,

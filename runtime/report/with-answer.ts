@@ -20,11 +20,14 @@ import { planAnswer } from './answers/plan-answer.ts';
 import { divergence, trainingAnswer } from './answers/training-answer.ts';
 import { counted, quoted } from './answers/words.ts';
 import { askedColumns } from './asked-columns.ts';
+import { isFromOutside } from './charts.ts';
 import { collectiveCharts, stepCharts } from './default-charts/collective-chart.ts';
 import { measureCharts } from './default-charts/measure-charts.ts';
 import { planCharts } from './default-charts/plan-charts.ts';
 import { settingCharts } from './default-charts/setting-charts.ts';
 import { trainingCharts } from './default-charts/training-chart.ts';
+import { changeInGrid, engineWarning } from './engines/engine-changes.ts';
+import { withEngineSweep } from './engines/with-engine-sweep.ts';
 import { type FinishedPoint, finishedPoints } from './finished-points.ts';
 import { collectResults, type Results } from './results.ts';
 import { goalsOfGrid, withTestSelectionNote } from './search/test-selection.ts';
@@ -85,12 +88,16 @@ export function withAnswer(
   const trend = isTraining ? columnTrend(shown[0], experiment) : undefined;
   const ofChart = isDefault && isTraining ? undefined : (chartAnswer(shown) ?? trend);
   const ofTuning = tuning && tunedAnswer(tuning, tunedTable(tuning), divergence({ points, results }));
-  const found = ofTuning ?? summary.answer(experiment, results, points, ofChart);
+  const found =
+    ofTuning ??
+    withEngineSweep(summary.answer(experiment, results, points, ofChart), experiment, results, points, ofChart);
   const answer = isOperation('allreduce', experiment.run)
     ? withFabric(found, results, points)
     : withBusiestLink(found, results, points);
   const goals = [...goalsOfGrid(experiment, results), ...(tuning ? [tuning.goal.expr] : [])];
-  const whole = completed(report, experiment, withIdenticalPoints(answer, experiment, results), charts);
+  const hasSeries = charts.some((chart) => chart.kind !== 'heatmap' && chart.series.length > 0);
+  const change = hasSeries && !experiment.charts.some(isFromOutside) ? undefined : changeInGrid(results, experiment);
+  const whole = completed(report, experiment, withIdenticalPoints(answer, experiment, results), charts, change);
   return withTestSelectionNote(whole, experiment, goals);
 }
 
@@ -184,11 +191,13 @@ function allFailed({ failures, progress }: ExperimentReport): Answer | undefined
 
 /** Fields are in the order of the schema of reports, so that a stored report is written again with the same bytes. */
 function completed(
-  { experiment: name, title, axes, metrics, ...others }: ExperimentReport,
+  { experiment: name, title, axes, metrics, engines, notes, warnings = [], ...others }: ExperimentReport,
   experiment: Experiment,
   answer: Answer | undefined,
   charts: readonly ChartModel[],
+  change = charts.find((chart) => chart.engineChange)?.engineChange,
 ): ExperimentReport {
+  const allWarnings = change ? [...warnings, engineWarning(change)] : warnings;
   const { done, total } = others.progress;
   return {
     experiment: name,
@@ -199,6 +208,9 @@ function completed(
     axes,
     metrics: metrics.map((metric) => shownColumn(metric, experiment)),
     asked: askedColumns(experiment),
+    engines,
+    ...(notes && { notes }),
+    ...(allWarnings.length > 0 && { warnings: allWarnings }),
     ...others,
     expectations: others.expectations.map((claim) => shownClaim(claim, experiment)),
     charts: charts.map((chart) => withShownUnits(chart, experiment)),

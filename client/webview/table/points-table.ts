@@ -76,7 +76,10 @@ function captionOf({ contours, verticals = [] }: Partial<SeriesChartModel>, nPoi
   const count = nPoints > MOST_ROWS ? `The first ${MOST_ROWS} of ${nPoints} points.` : `${nPoints} points.`;
   const levels = contours?.levels.map(({ level }) => readableCell(level, contours.value.unit)) ?? [];
   const below = contours ? ` Contours of ${contours.value.label} at ${levels.join(', ')}.` : '';
-  const lines = verticals.length > 0 ? ` Lines at ${verticals.map(({ name, x }) => `${name} = ${x}`).join(', ')}.` : '';
+  const lines =
+    verticals.length > 0
+      ? ` Lines at ${verticals.map(({ name, x, before }) => `${name} = ${before ?? x}`).join(', ')}.`
+      : '';
   return count + below + lines;
 }
 

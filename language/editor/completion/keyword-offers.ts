@@ -82,6 +82,8 @@ function makesSense(rule: string, word: string, place: Continuation, catalog: Ca
     case 'Calibrate with':
     case 'CalibrateLoss to':
       return /^calibrate\s+loss\b/.test(around(ast.isStatement)?.$cstNode?.text ?? '') === (word === 'to');
+    case 'ScheduleMode pipelined':
+      return bodyAround(node)?.category === 'algorithm';
     case 'ForEach each':
       return isMethodCategory(bodyAround(node)?.category);
     case 'Range log':

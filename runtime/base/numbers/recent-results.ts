@@ -2,6 +2,7 @@
  * A small cache for schedules and other results of slow searches. The checks of a file, the choice of an engine and the
  * run need the same result, and computing it takes longer than the run.
  */
+import type { Collective } from '../../api/collective.ts';
 import type { Network } from '../../api/network.ts';
 
 /** Number of cached results: files compare only a few. */
@@ -26,8 +27,8 @@ export function cacheRecent<V, T>(build: (network: Network, values: V) => T): (n
 }
 
 interface Builders<V, T> {
-  build(network: Network, values: V): T;
-  buildInSlices(network: Network, values: V): Generator<void, T, void>;
+  build(network: Network, values: V, use?: Collective): T;
+  buildInSlices(network: Network, values: V, use?: Collective): Generator<void, T, void>;
 }
 
 /**
@@ -38,7 +39,7 @@ export function sharedWithChecks<V extends object, T extends object>(builders: B
   let last: { readonly network: Network; readonly values: V; readonly built: WeakRef<T> } | undefined;
   const keyOf = ({ shape, interfaces }: Network): string => JSON.stringify([shape, interfaces]);
   return {
-    build(network, values) {
+    build(network, values, use) {
       const known = last;
       last = undefined;
       const isSame =
@@ -46,10 +47,10 @@ export function sharedWithChecks<V extends object, T extends object>(builders: B
         haveSameEntries(known.values, values) &&
         keyOf(known.network) === keyOf(network) &&
         isSameNetwork(known.network, network);
-      return (isSame && known.built.deref()) || builders.build(network, values);
+      return (isSame && known.built.deref()) || builders.build(network, values, use);
     },
-    *buildInSlices(network, values) {
-      const built = yield* builders.buildInSlices(network, values);
+    *buildInSlices(network, values, use) {
+      const built = yield* builders.buildInSlices(network, values, use);
       if (network.shape.nRanks >= FEWEST_SHARED) last = { network, values, built: new WeakRef(built) };
       return built;
     },

@@ -166,11 +166,14 @@ function contourLines({ contours }: SeriesChartModel, plot: Plot): readonly Line
   });
 }
 
-function verticalLines({ verticals = [] }: SeriesChartModel, { area, line, measure, ...plot }: Plot): readonly Shape[] {
+function verticalLines(model: SeriesChartModel, { area, line, measure, ...plot }: Plot): readonly Shape[] {
   const [top, right, bottom] = [area.y, area.x + area.width, area.y + area.height];
-  return verticals.flatMap(({ name, x }, i): readonly Shape[] => {
+  const groups = drawnAxes(model).groups ?? [];
+  return (model.verticals ?? []).flatMap(({ name, x, before }, i): readonly Shape[] => {
+    if (before !== undefined && !groups.includes(before)) return [];
+    const exact = before === undefined ? plot.x(x) : area.x + (area.width * groups.indexOf(before)) / groups.length;
     // Kept inside the plot, so that a line at the end of the axis is not cut.
-    const at = Math.min(Math.max(Math.round(plot.x(x)) + 0.5, area.x + 1), right - 1);
+    const at = Math.min(Math.max(Math.round(exact) + 0.5, area.x + 1), right - 1);
     // The name is on the side with more room; several names are stacked.
     const isLeft = at + measure(name) + 6 > right;
     return [

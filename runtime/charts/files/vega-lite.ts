@@ -228,10 +228,10 @@ function seriesView(chart: SeriesChartModel): Specification {
             },
           ]
         : []),
-      ...verticals.map(({ name, x: at }) => ({
-        data: { values: [{ x: at, name: unicodeText(name) }] },
+      ...verticals.map(({ name, x: at, before }) => ({
+        data: { values: [{ x: before ?? at, name: unicodeText(name) }] },
         mark: { type: 'rule', strokeDash: [6, 4], tooltip: true },
-        encoding: { x: along },
+        encoding: { x: before === undefined ? along : { ...along, bandPosition: 0 } },
       })),
     ],
     // A series has the same colour in all layers.

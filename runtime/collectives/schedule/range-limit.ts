@@ -9,12 +9,13 @@ import type { Schedule, TransferSink } from '../../api/schedule.ts';
 import { LONG_RUN } from './chunk-runs.ts';
 import { checkHopCount } from './hop-limit.ts';
 import { checkScheduleSize } from './size-limit.ts';
+import { LimitReached } from './transfer-counter.ts';
 import { countTransfers } from './write-out.ts';
 
 /** Each message takes up to 1 kB. Swing on a 128 x 128 torus is just below the limit. */
 export const MAX_RANGE_MESSAGES = 2 ** 21;
 /** Ranks times chunks. Deriving other collectives still visits every chunk. */
-const MAX_CELLS = 2 ** 30;
+export const MAX_CELLS = 2 ** 30;
 /** Links on the paths of all messages, which are stored. */
 const MAX_HOPS = 50_000_000;
 
@@ -44,9 +45,6 @@ function isSentInRanges(schedule: Schedule): boolean {
   known.set(schedule, found);
   return found;
 }
-
-/** Interrupts a step, which can have billions of transfers. */
-class LimitReached extends Error {}
 
 function hasFewLongMessages(schedule: Schedule): boolean {
   if (schedule.nRanks * schedule.nChunks > MAX_CELLS) return false;

@@ -50,7 +50,7 @@ export const checkLeastMoves = (
   where = 'in a schedule',
 ): Finding | undefined => checkMoves(Math.max(leastMoves, nRanks - 1) * nChunks, where);
 
-function checkMoves(moves: number, where: string): Finding | undefined {
+export function checkMoves(moves: number, where = 'in a schedule'): Finding | undefined {
   if (moves <= MAX_CHUNK_MOVES) return undefined;
   const [most, found] = [MAX_CHUNK_MOVES, moves].map((n) => n.toLocaleString('en'));
   return {

@@ -27,19 +27,27 @@ export class TransferCounter implements BatchTaker {
   }
 }
 
+/** Interrupts a step, which can have billions of transfers. */
+export class LimitReached extends Error {}
+
 /** Limits, proofs and lists all ask for the counts of a schedule. */
 const counted = new WeakMap<Schedule, TransferCounter>();
 
-/** The counts of all steps. They may end with the step that exceeds `mostMoves`. */
+/** The counts of all steps. Counting stops soon after `mostMoves`, also within a step. */
 export function countSteps(schedule: Schedule, mostMoves = Number.POSITIVE_INFINITY): Readonly<TransferCounter> {
   const known = counted.get(schedule);
   if (known && known.nMoves <= mostMoves) return known;
   const counter = new TransferCounter(schedule.nRanks);
-  for (let step = 0; step < schedule.nSteps; step++) {
-    if (counter.nMoves > mostMoves) return counter;
-    readSteps(schedule, step, step + 1, counter);
+  const take = (batch: Batch): void => {
+    counter.take(batch);
+    if (counter.nMoves > mostMoves) throw new LimitReached();
+  };
+  try {
+    readSteps(schedule, 0, schedule.nSteps, { take });
+    counted.set(schedule, counter);
+  } catch (error) {
+    if (!(error instanceof LimitReached)) throw error;
   }
-  counted.set(schedule, counter);
   return counter;
 }
 

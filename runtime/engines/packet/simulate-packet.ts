@@ -3,6 +3,7 @@
  * tables of the MultiTree co-design. Huang et al., Communication Algorithm-Architecture Co-Design for Distributed Deep Learning, ISCA 2021.
  * Adaptive routing is not modelled.
  */
+
 import type { SpannedRun } from '../../api/engine.ts';
 import type { Network } from '../../api/network.ts';
 import type { Schedule, Transfers, WrittenSchedule } from '../../api/schedule.ts';
@@ -20,6 +21,7 @@ import { numberInterfaces } from './interfaces.ts';
 import { PACKET_DEFAULTS, type PacketOptions } from './options.ts';
 import { createPacketCarrier, type Optimizations } from './packet-carrier.ts';
 import { createPacketPaths } from './packet-paths.ts';
+import { phaseWait } from './phase-wait.ts';
 import { createRanks, type Pace, type Ranks } from './ranks.ts';
 import { numberServers } from './server-numbers.ts';
 import { writeTables } from './tables.ts';
@@ -35,6 +37,8 @@ export interface PacketRun extends SpannedRun, Pick<WrittenSchedule, 'pathOf'> {
   readonly linkFlits: Float64Array;
   /** Whether transfers competed for a link or an interface. */
   readonly hasContention: boolean;
+  /** s for which complete sums waited until their rank had ended its first table. */
+  readonly phaseWait: number;
 }
 
 /**
@@ -138,6 +142,7 @@ export function simulatePacket(
     finish,
     pathOf: written.pathOf,
     hasContention: hasContention(network, written, traffic, { start, finish }),
+    phaseWait: phaseWait(tables, written, finish),
   };
 }
 
