@@ -53,9 +53,12 @@ export function createSizeGuard(state: CallerState, collective: Collective | und
   };
 }
 
-const isRange = (chunks: readonly number[]): boolean => chunks.every((chunk, i) => chunk === chunks[0] + i);
+function isRange(chunks: readonly number[]): boolean {
+  for (let i = 1; i < chunks.length; i++) if (chunks[i] !== chunks[0] + i) return false;
+  return true;
+}
 
-/** Calls with the same algorithm, ranks and size share their `positions`. */
+/** Calls with the same `GroupSchedule` share their `positions`. */
 function perSchedule<T>(compute: (call: Call) => T): (call: Call) => T {
   const known = new Map<Call['positions'], T>();
   return (call) => {

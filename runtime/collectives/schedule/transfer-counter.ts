@@ -43,7 +43,7 @@ export function countSteps(schedule: Schedule, mostMoves = Number.POSITIVE_INFIN
     if (counter.nMoves > mostMoves) throw new LimitReached();
   };
   try {
-    readSteps(schedule, 0, schedule.nSteps, { take });
+    for (let step = 0; step < schedule.nSteps; step++) readSteps(schedule, step, step + 1, { take });
     counted.set(schedule, counter);
   } catch (error) {
     if (!(error instanceof LimitReached)) throw error;
