@@ -10,7 +10,8 @@ import type { Network } from '../../runtime/api/network.ts';
 import { isOperation } from '../../runtime/api/operations.ts';
 import { partOf } from '../../runtime/collectives/schedule/collective-schedule.ts';
 import { unfitConcatenation } from '../../runtime/collectives/schedule/concatenated.ts';
-import { networkOfRanks, participantsOf } from '../../runtime/collectives/schedule/participants.ts';
+import { participantsOf } from '../../runtime/collectives/schedule/participants.ts';
+import { placedNetwork } from '../../runtime/networks/arrange/placed-network.ts';
 import { nTakingPart, sentBy } from '../../runtime/training/clock/sent-by.ts';
 import { workersOf } from '../../runtime/training/methods/check-fit.ts';
 import * as ast from '../generated/ast.ts';
@@ -132,7 +133,7 @@ function replacementOf({ topology, algorithm, nSenders, gathered }: Task, catalo
   if (gathered === null || servers || candidates || buildInHalves || gathersForOthers) return undefined;
   const whole = smallNetwork(topology, catalog);
   if (!whole) return undefined;
-  const network = isWhole ? whole : networkOfRanks(whole, ranksWith(new Array<number>(nOthers).keys()));
+  const network = isWhole ? whole : placedNetwork(whole, ranksWith(new Array<number>(nOthers).keys()));
   const why = unfitGathering(kind, network, nSenders * gathered);
   return why === undefined ? undefined : replaced('all-gather messages that are not summed', why, `write \`${other}\``);
 }

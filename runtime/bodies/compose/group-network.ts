@@ -1,7 +1,7 @@
 /** The network that a called algorithm sees: its ranks are numbered from 0, and the vertices between them are switches. */
 import type { Grid, Groups, Network, NetworkShape } from '../../api/network.ts';
-import { shapeOfRanks } from '../../collectives/schedule/participants.ts';
 import { describeLinks } from '../../networks/arrange/arrange.ts';
+import { shapeOfAnyRanks } from '../../networks/arrange/placed-network.ts';
 import { buildNetwork } from '../../networks/build/network-builder.ts';
 import { relayVertices } from './relay-vertices.ts';
 
@@ -19,7 +19,7 @@ export function groupNetwork(whole: Network, ranks: readonly number[], keepsOrde
   const numberOf = new Map([...ranks, ...switches].map((vertex, number) => [vertex, number]));
   const links = [...from.keys()].filter((link) => numberOf.has(from[link]) && numberOf.has(to[link]));
   if (ranks.length === shape.nRanks && ranks.every((rank, i) => rank === i)) return { network: whole, switches, links };
-  const partShape = { ...shapeOfRanks(shape, ranks.length), nSwitches: switches.length, nLinks: links.length };
+  const partShape = { ...shapeOfAnyRanks(shape, ranks.length), nSwitches: switches.length, nLinks: links.length };
   const built = buildNetwork(partShape, whole.interfaces, (add) => {
     for (const link of links)
       add(numberOf.get(from[link])!, numberOf.get(to[link])!, bandwidth[link], latency[link], linkClass?.[link]);

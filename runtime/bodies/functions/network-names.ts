@@ -81,6 +81,8 @@ export const RANK_FUNCTIONS: readonly NetworkFunction[] = [
       const size = shape.groups?.size ?? 1;
       return (rank: number) => {
         checkRank(rank, shape.nRanks);
+        const partial = shape.partialNodes?.ranks.find((node) => node.includes(rank));
+        if (partial) return [...partial];
         const first = Math.floor(placeOf(rank) / size) * size;
         return Array.from({ length: size }, (_, place) => rankAt(first + place)).sort((a, b) => a - b);
       };

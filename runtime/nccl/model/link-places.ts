@@ -1,5 +1,5 @@
 /** Tells the links inside nodes from those between nodes, because NCCL reaches different shares of their bandwidth. */
-import type { Network } from '../../api/network.ts';
+import type { Network, PartialNodes } from '../../api/network.ts';
 import { arranged } from '../../networks/arrange/arrange.ts';
 
 export interface LinkPlaces {
@@ -32,6 +32,8 @@ export function linkPlaces(network: Network): LinkPlaces {
 function placesIn(network: Network): LinkPlaces {
   const { shape, from, to, rated = network.bandwidth } = network;
   const { nRanks, groups } = shape;
+  if (shape.partialNodes && network.isInsideHost)
+    return placesOfPartialNodes(network, shape.partialNodes, network.isInsideHost);
   const isInside = new Uint8Array(from.length);
   if (!groups || groups.size === nRanks) return { isInside: isInside.fill(1), nCards: 1, nNodes: 1 };
   const nodeOf = nodesOfVertices(network, groups.size);
@@ -58,6 +60,23 @@ function placesIn(network: Network): LinkPlaces {
   if (isNetwork) return { isInside: isInside.fill(0), nCards: 1, nNodes: nRanks };
   const fewest = nLeaving.reduce((a, b) => Math.min(a, b), groups.size);
   return { isInside, nCards: Math.max(1, fewest), nNodes };
+}
+
+function placesOfPartialNodes(network: Network, { ranks }: PartialNodes, isInside: Uint8Array): LinkPlaces {
+  const { shape, to, outStart, outLinks } = network;
+  if (!isInside.includes(1)) return { isInside, nCards: 1, nNodes: shape.nRanks };
+  const nicCountOf = (node: readonly number[]): number => {
+    const vertices = new Set(node);
+    let nLeaving = 0;
+    for (const vertex of vertices) {
+      for (const link of outLinks.subarray(outStart[vertex], outStart[vertex + 1])) {
+        if (isInside[link]) vertices.add(to[link]);
+        else nLeaving++;
+      }
+    }
+    return Math.min(node.length, nLeaving);
+  };
+  return { isInside, nCards: Math.max(1, Math.min(...ranks.map(nicCountOf))), nNodes: ranks.length };
 }
 
 const UNKNOWN = -2;

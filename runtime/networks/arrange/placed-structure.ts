@@ -6,7 +6,7 @@ export function placedStructure(
   { groups, grid, asWritten }: NetworkShape,
   ranks: readonly number[],
 ): Pick<NetworkShape, 'groups' | 'grid'> {
-  if (asWritten === 'mixed') return {};
+  if (asWritten === 'mixed') return groups ? { groups: { size: 1 } } : {};
   const box = grid && subgridOf(grid, ranks);
   return { ...(groups && { groups: nodesOf(groups, ranks) }), ...(box && { grid: box }) };
 }
@@ -21,7 +21,7 @@ function nodesOf(nodes: Groups, ranks: readonly number[]): Groups {
   return { size, ...(hasRails && { rails: true }), ...(hasRails && nodes.mesh && size > 2 && { mesh: true }) };
 }
 
-/** The grid of ranks that fill a box of two or more dimensions, in ascending order. */
+/** The grid of ranks that fill a line or a box, in ascending order. */
 function subgridOf({ dims, wrap }: Grid, ranks: readonly number[]): Grid | undefined {
   if (ranks.some((rank, i) => rank < ranks[i - 1])) return undefined;
   let stride = dims.reduce((a, b) => a * b, 1);
@@ -31,6 +31,6 @@ function subgridOf({ dims, wrap }: Grid, ranks: readonly number[]): Grid | undef
     return Math.max(...used) - Math.min(...used) + 1;
   });
   const sides = extents.filter((extent) => extent > 1);
-  if (sides.length < 2 || sides.reduce((a, b) => a * b) !== ranks.length) return undefined;
+  if (sides.length === 0 || sides.reduce((a, b) => a * b) !== ranks.length) return undefined;
   return { dims: sides, wrap: wrap && extents.every((extent, d) => extent === 1 || extent === dims[d]), routed: true };
 }

@@ -41,7 +41,7 @@ export function resultOnCluster(
 /** s per link. Nodes and rails count as identical, so each link of a GPU is as busy as the busiest one of its kind. */
 export function linkBusyOnCluster({ mostBusy }: RunOnCluster, network: Network): Float64Array {
   const { from, to, shape } = network;
-  const { isInside } = linkPlaces(network);
+  const { isInside } = linkPlaces(network.placement?.whole ?? network);
   return network.bandwidth.map((_, link) => {
     if (Math.min(from[link], to[link]) >= shape.nRanks) return 0;
     return isInside[link] ? mostBusy.inside : mostBusy.card;

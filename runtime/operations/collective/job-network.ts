@@ -2,18 +2,27 @@
  * The network on which a placed job plans its collective: without the GPUs that it does not own, and for algorithms
  * that choose among others with its ranks sorted by host.
  */
-import type { AlgorithmDescriptor } from '../../api/descriptor.ts';
-import type { Network, NetworkShape } from '../../api/network.ts';
+import type { AlgorithmDescriptor, Catalog } from '../../api/descriptor.ts';
+import type { Network } from '../../api/network.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
+import { descriptorIn } from '../../bodies/kind-of-value.ts';
 import { linkPlaces } from '../../nccl/model/link-places.ts';
 import { type Arranged, arranged, inverse } from '../../networks/arrange/arrange.ts';
+import { arrangedPlaces, irregularStructure } from '../../networks/arrange/irregular-structure.ts';
+import { placedVertices } from '../../networks/arrange/placed-network.ts';
 import { placedStructure } from '../../networks/arrange/placed-structure.ts';
 import { buildNetwork } from '../../networks/build/network-builder.ts';
+import { linksBetween } from '../../networks/routing/fabric-router.ts';
+import { prepareSchedule } from '../prepare.ts';
 
 const THROUGH_IDLE_RANKS =
-  'the placed ranks are only connected through idle ranks, which forward messages here; a library cannot use GPUs that its job does not own';
+  'the ranks of the collective are only connected through idle ranks, which forward messages here; a library cannot use GPUs that its job does not own';
 const HOSTS_UNKNOWN =
-  'each placed rank counts as a node, because its hosts have different numbers of ranks or are not in order; NCCL may be faster';
+  'each placed rank counts as a node, because the ranks are not listed host by host; NCCL may be faster';
+const NEEDS_EQUAL_NODES =
+  'each rank counts as a node, because the algorithm fails on nodes with different numbers of ranks';
+
+export const PLACEMENT_NOTES: readonly string[] = [THROUGH_IDLE_RANKS, HOSTS_UNKNOWN, NEEDS_EQUAL_NODES];
 
 /** `vertices` and `links` list all of the placed network, and end with the ones that `network` does not have. */
 export interface JobNetwork extends Arranged {
@@ -23,6 +32,21 @@ export interface JobNetwork extends Arranged {
 }
 
 const known = new WeakMap<Network, Map<string, JobNetwork>>();
+
+/** The job's network for the algorithm of `spec`. A written algorithm may assume that all nodes have the same size. */
+export function plannedNetwork(catalog: Catalog, network: Network, spec: AllReduceSpec): JobNetwork {
+  const { algorithm, collective, imbalance } = spec;
+  const job = jobNetwork(network, descriptorIn('algorithm', algorithm, catalog), spec);
+  const { partialNodes, ...shape } = job.network.shape;
+  if (!partialNodes || !algorithm.body) return job;
+  if (prepareSchedule(catalog, algorithm, job.network, collective, imbalance).ok) return job;
+  return {
+    ...job,
+    network: { ...job.network, shape },
+    key: `${job.key} flat`,
+    notes: [...job.notes, NEEDS_EQUAL_NODES],
+  };
+}
 
 export function jobNetwork(
   network: Network,
@@ -52,8 +76,7 @@ export function inPlacedNumbers(order: Arranged, { vertices, links }: Arranged):
 function derive(network: Network, sortsRanks: boolean, isLibrary: boolean): Omit<JobNetwork, 'key'> {
   const { whole, ranks } = network.placement!;
   const inOrder = arranged(whole);
-  const placeOf = inOrder.vertices && inverse(inOrder.vertices);
-  const places = ranks.map((rank) => placeOf?.[rank] ?? rank);
+  const places = arrangedPlaces(whole, ranks);
   const hostSize = whole.shape.groups ? whole.shape.nRanks / linkPlaces(whole).nNodes : 1;
   const hosts = places.map((place) => Math.floor(place / hostSize));
   const order = [...ranks.keys()];
@@ -62,25 +85,46 @@ function derive(network: Network, sortsRanks: boolean, isLibrary: boolean): Omit
     const firstOnHost = hosts.map((host) => hosts.indexOf(host));
     order.sort((a, b) => firstOnHost[a] - firstOnHost[b] || places[a] - places[b]);
   }
-  const { groups } = isSorted
-    ? placedStructure(
-        inOrder.network.shape,
-        order.map((rank) => places[rank]),
-      )
-    : network.shape;
-  const notes = isLibrary && groups?.size === 1 && new Set(hosts).size < ranks.length ? [HOSTS_UNKNOWN] : [];
+  const sorted = order.map((rank) => places[rank]);
+  const { groups } = isSorted ? placedStructure(inOrder.network.shape, sorted) : network.shape;
+  const irregular = isSorted ? irregularStructure(inOrder.network, sorted) : irregularStructure(whole, ranks);
+  const losesHosts = groups?.size === 1 && !irregular.partialNodes && new Set(hosts).size < ranks.length;
+  const notes = isLibrary && losesHosts ? [HOSTS_UNKNOWN] : [];
+  const structured: Network = {
+    ...network,
+    shape: { ...network.shape, ...(groups && { groups }), ...irregular },
+    ...(irregular.partialNodes && { isInsideHost: linksInsideHosts(network) }),
+  };
 
   const nOwn = ranks.length + whole.shape.nSwitches;
-  const vertices = [...network.outStart.subarray(1).keys()];
   // The ranks of a grid have routers, through which a library still cannot plan paths.
-  const hasRouters = whole.shape.grid !== undefined;
-  const dropsIdle =
-    (isLibrary || !hasRouters) && vertices.slice(nOwn).some((idle) => neighborsOf(network, idle).size > 1);
+  const hasRouters = whole.shape.grid !== undefined || whole.shape.isPartOfGrid;
+  const dropsIdle = (isLibrary || !hasRouters) && canForward(network, nOwn);
   const used = dropsIdle ? usedVertices(network, nOwn) : undefined;
   if (dropsIdle && !used && !hasRouters) notes.push(THROUGH_IDLE_RANKS);
-  if (!used && !isSorted) return { network, notes };
-  const switches = vertices.slice(ranks.length).filter((vertex) => used?.has(vertex) ?? true);
-  return { ...subnetwork(network, [...order, ...switches], groups), notes };
+  if (!used && !isSorted) return { network: structured, notes };
+  const switches = [...network.outStart.subarray(1).keys()]
+    .slice(ranks.length)
+    .filter((vertex) => used?.has(vertex) ?? true);
+  return { ...subnetwork(structured, [...order, ...switches]), notes };
+}
+
+/** Per link of a placed network, 1 if it is inside a host. */
+function linksInsideHosts({ placement, from, to }: Network): Uint8Array {
+  const { whole, ranks } = placement!;
+  const { isInside } = linkPlaces(whole);
+  if (from.length === isInside.length) return isInside;
+  // A cable was removed after the placement, so links have other numbers.
+  const vertices = placedVertices(whole.shape, ranks);
+  return Uint8Array.from(from, (tail, link) => isInside[linksBetween(whole, vertices[tail], vertices[to[link]])[0]]);
+}
+
+/** Whether a vertex from `first` on has several neighbors. */
+function canForward({ from, to, outStart, outLinks }: Network, first: number): boolean {
+  for (let i = outStart[first] + 1; i < outLinks.length; i++) {
+    if (from[outLinks[i]] === from[outLinks[i - 1]] && to[outLinks[i]] !== to[outLinks[i - 1]]) return true;
+  }
+  return false;
 }
 
 const neighborsOf = ({ outStart, outLinks, to }: Network, vertex: number): ReadonlySet<number> =>
@@ -111,18 +155,23 @@ function usedVertices(network: Network, nOwn: number): ReadonlySet<number> | und
 }
 
 /** `kept` begins with all ranks. */
-function subnetwork(network: Network, kept: readonly number[], groups: NetworkShape['groups']): Arranged {
-  const { from, to, bandwidth, latency, interfaces, reducers, rated } = network;
+function subnetwork(network: Network, kept: readonly number[]): Arranged {
+  const { from, to, bandwidth, latency, interfaces, reducers, rated, isInsideHost, placement } = network;
   const { reduces: _, ...shape } = network.shape;
   const { nRanks } = shape;
-  const vertices = Int32Array.from(new Set([...kept, ...network.outStart.subarray(1).keys()]));
+  const vertices = followedByOthers(kept, network.outStart.length - 1);
   const numberOf = inverse(vertices);
-  const own = [...from.keys()].filter((link) => Math.max(numberOf[from[link]], numberOf[to[link]]) < kept.length);
+  const own: number[] = [];
+  for (let link = 0; link < from.length; link++) {
+    if (Math.max(numberOf[from[link]], numberOf[to[link]]) < kept.length) own.push(link);
+  }
   const canReduce = Uint8Array.from(kept.slice(nRanks), (vertex) => reducers?.[vertex - nRanks] ?? 0);
   const reduces = canReduce.includes(1);
   const counts = { nSwitches: kept.length - nRanks, nLinks: own.length };
+  const { complete, groups } = placement!.whole.shape;
+  const isFullMesh = (complete || groups?.mesh) && counts.nSwitches === 0 && own.length === nRanks * (nRanks - 1);
   const built = buildNetwork(
-    { ...shape, ...counts, groups, ...(reduces && { reduces: 'some' }) },
+    { ...shape, ...counts, ...(isFullMesh && { complete: true }), ...(reduces && { reduces: 'some' }) },
     interfaces,
     (add) => {
       for (const link of own)
@@ -133,9 +182,21 @@ function subnetwork(network: Network, kept: readonly number[], groups: NetworkSh
     network: {
       ...built,
       ...(reduces && { reducers: canReduce }),
+      ...(isInsideHost && { isInsideHost: Uint8Array.from(own, (link) => isInsideHost[link]) }),
       ...(rated && { rated: Float64Array.from(own, (link) => rated[link]) }),
     },
     vertices,
-    links: Int32Array.from(new Set([...own, ...from.keys()])),
+    links: followedByOthers(own, from.length),
   };
+}
+
+/** All numbers below `count`, starting with `first`. */
+function followedByOthers(first: readonly number[], count: number): Int32Array {
+  const isListed = new Uint8Array(count);
+  for (const number of first) isListed[number] = 1;
+  const all = new Int32Array(count);
+  all.set(first);
+  let next = first.length;
+  for (let number = 0; number < count; number++) if (!isListed[number]) all[next++] = number;
+  return all;
 }

@@ -55,6 +55,18 @@ export function onOtherRanks(network: Network, load: Load, { simulated, actual }
   });
 }
 
+/** On a cluster of equal nodes, moves a load by `shift` ranks. Each of its links must have a rank at one end. */
+export function shiftedLoad({ from, to, outStart, outLinks, shape }: Network, load: Load, shift: number): Load {
+  const linksFrom = (vertex: number): Int32Array => outLinks.subarray(outStart[vertex], outStart[vertex + 1]);
+  const portTo = (tail: number, head: number): number => linksFrom(tail).findIndex((link) => to[link] === head);
+  const shifted = (vertex: number, peer: number): number =>
+    vertex < shape.nRanks ? vertex + shift : to[linksFrom(peer + shift)[portTo(peer, vertex)]];
+  return mapLoad(load, (link) => {
+    const tail = shifted(from[link], to[link]);
+    return linksFrom(tail)[portTo(tail, shifted(to[link], from[link]))];
+  });
+}
+
 /** Adds the interfaces of `ranks`. What a rank forwards counts too, up to the whole duration. */
 export function withInterfaces({ first, ids }: NetworkHistory, load: Load, ranks: readonly number[]): Load {
   const { interfaces, from, to } = first.network;

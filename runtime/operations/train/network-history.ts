@@ -1,4 +1,5 @@
 /** The network of a training run over time: a sequence of phases, in each of which links and routes are constant. */
+import type { Cluster } from '../../api/cluster.ts';
 import type { Catalog } from '../../api/descriptor.ts';
 import type { KindValue, Value } from '../../api/expr.ts';
 import type { Network } from '../../api/network.ts';
@@ -27,8 +28,8 @@ export interface Cabling {
   readonly topology: KindValue;
   readonly network: Network;
   readonly fabric: Fabric;
-  /** Whether it is a predefined machine of equal nodes. */
-  readonly isCluster: boolean;
+  /** Present for a predefined machine of equal nodes. */
+  readonly cluster?: Cluster;
 }
 
 export interface Phase {
@@ -73,7 +74,7 @@ export function networkHistory(
       topology: healthy,
       network: faulty === named ? built : required(prepareNetwork(catalog, healthy)),
       fabric: fabricOf(kind),
-      isCluster: kind.descriptor.cluster?.(kind.values) !== undefined,
+      cluster: kind.descriptor.cluster?.(kind.values),
     };
   }
 

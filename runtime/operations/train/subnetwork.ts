@@ -1,14 +1,18 @@
 /**
- * The part of a network that a collective among some ranks can use. Idle ranks with a single neighbour forward nothing
- * and are left out, so that the size of the part, and whether two parts are equal, do not depend on them.
+ * A fast path for placed jobs on trees and complete graphs, which have no routes to choose. Idle ranks that forward
+ * nothing are left out, so that the size of the part, and whether two parts are equal, do not depend on them.
  */
-import type { Network } from '../../api/network.ts';
-import { shapeOfRanks } from '../../collectives/schedule/participants.ts';
+import type { Network, NetworkShape } from '../../api/network.ts';
+import { irregularStructure } from '../../networks/arrange/irregular-structure.ts';
+import { placedShape, shapeOfAnyRanks } from '../../networks/arrange/placed-network.ts';
+import { type CopiedLink, linksBeside } from './clients-beside.ts';
 import type { ListedNetwork } from './unlisted-kinds.ts';
 
 export interface Subnetworks {
   /** Whether all ranks have one cable, to the same switch. */
   readonly isStar: boolean;
+  readonly isTree: boolean;
+  readonly isComplete: boolean;
   /** Whether all links are equal. */
   readonly isUniform: boolean;
   /** On a uniform star or complete graph, groups share no links, and only their size matters. */
@@ -41,6 +45,8 @@ function createSubnetworks(network: Network): Subnetworks {
   const { nRanks, nSwitches, nLinks } = shape;
   const nominal = rated ?? bandwidth;
   const isStar = nSwitches === 1 && nLinks === 2 * nRanks && from.every((tail, i) => Math.max(tail, to[i]) === nRanks);
+  const isTree = !shape.oneWay && nLinks === 2 * (nRanks + nSwitches - 1);
+  const hasNodes = shape.groups !== undefined && shape.groups.size > 1 && shape.groups.size < nRanks;
   const isUniform = bandwidth.every((speed, i) => speed === bandwidth[0] && latency[i] === latency[0]);
   const isComplete = shape.complete === true && nLinks === nRanks * (nRanks - 1);
   const linksFrom = (vertex: number): Int32Array => outLinks.subarray(outStart[vertex], outStart[vertex + 1]);
@@ -50,11 +56,15 @@ function createSubnetworks(network: Network): Subnetworks {
     (vertex) => !isLeaf(vertex),
   );
 
-  /** Copies of the fastest cable of a rank lead to its switch, or else to the rank itself. */
-  function cableBeside(rank: number): { readonly out: number; readonly into: number; readonly peer: number } {
-    const out = linksFrom(rank).reduce((best, link) => (bandwidth[link] > bandwidth[best] ? link : best));
-    const into = linksFrom(to[out]).find((link) => to[link] === rank) ?? out;
-    return { out, into, peer: to[out] >= nRanks ? to[out] : rank };
+  function shapeOf(ranks: readonly number[]): NetworkShape {
+    // Choosing among routes would read the speeds, and keep the schedule from being shared.
+    const unrouted = { ...shape, spread: undefined, uneven: undefined };
+    if (ranks.some((rank) => rank < 0)) return shapeOfAnyRanks(unrouted, ranks.length);
+    return {
+      ...placedShape(unrouted, ranks),
+      ...irregularStructure(network, ranks),
+      ...(isComplete && { complete: true }),
+    };
   }
 
   const placeOf = (tail: number, head: number): number =>
@@ -70,8 +80,10 @@ function createSubnetworks(network: Network): Subnetworks {
       return linkAt[placeOf(tail, head)];
     },
     isStar,
+    isTree,
+    isComplete,
     isUniform,
-    isSymmetric: isUniform && (isStar || isComplete),
+    isSymmetric: isUniform && !hasNodes && (isStar || isComplete),
     compareLinks(a, b) {
       const ofA = outLinks[outStart[a]];
       const ofB = outLinks[outStart[b]];
@@ -79,19 +91,15 @@ function createSubnetworks(network: Network): Subnetworks {
     },
     of(ranks) {
       const members = new Set(ranks);
-      const others = forwarding.filter((vertex) => !members.has(vertex));
-      // In a complete graph, a few idle ranks are enough for detours around broken cables.
-      const vertices = [...ranks, ...(isComplete ? others.slice(0, 4) : others)];
+      const vertices = isComplete ? ranks : [...ranks, ...forwarding.filter((vertex) => !members.has(vertex))];
       const numberOf = new Int32Array(nRanks + nSwitches).fill(-1);
       for (const [number, vertex] of vertices.entries()) if (vertex >= 0) numberOf[vertex] = number;
-      const kept: (readonly [tail: number, head: number, link: number])[] = [];
+      const kept: CopiedLink[] = [];
       for (const [number, vertex] of vertices.entries()) {
         if (vertex < 0) {
-          const { out, into, peer } = cableBeside(~vertex);
-          kept.push([number, numberOf[peer], out], [numberOf[peer], number, into]);
-          // A complete graph stays complete, so that other servers are reached directly.
-          for (const link of isComplete ? linksFrom(~vertex).filter((one) => members.has(to[one])) : []) {
-            kept.push([number, numberOf[to[link]], link], [numberOf[to[link]], number, link]);
+          for (const [tail, head, link] of linksBeside(network, ~vertex)) {
+            const peer = numberOf[Math.max(tail, head)];
+            if (peer >= 0) kept.push(tail < 0 ? [number, peer, link] : [peer, number, link]);
           }
           continue;
         }
@@ -102,11 +110,8 @@ function createSubnetworks(network: Network): Subnetworks {
       if (isStar) kept.sort((a, b) => a[0] - b[0] || a[1] - b[1]);
       const switches = vertices.slice(ranks.length);
       const canReduce = (vertex: number): number => (vertex < nRanks ? 0 : (reducers?.[vertex - nRanks] ?? 1));
-      // A tree has no routes to choose. Choosing would read the speeds, and keep its schedule from being shared.
-      const isTree = !shape.oneWay && kept.length === 2 * (vertices.length - 1);
-      const routed = isTree ? { ...shape, spread: undefined, uneven: undefined } : shape;
       const listed: ListedNetwork = {
-        shape: { ...shapeOfRanks(routed, ranks.length), nSwitches: switches.length, nLinks: kept.length },
+        shape: { ...shapeOf(ranks), nSwitches: switches.length, nLinks: kept.length },
         interfaces,
         links: kept.map(([tail, head, link]) => [tail, head, bandwidth[link], latency[link]]),
         ...(linkClass && { classes: kept.map(([, , link]) => linkClass[link] ?? '') }),

@@ -5,8 +5,11 @@
 
 import type { Finding } from '../../api/issue.ts';
 import type { NetworkShape } from '../../api/network.ts';
-import { dimensionsOf, emitSweepStep, type Sweep, sweepSteps } from '../../collectives/index.ts';
+import type { Schedule } from '../../api/schedule.ts';
+import { dimensionsOf, emitSweepStep, mostChannels, type Sweep, sweepSteps } from '../../collectives/index.ts';
 import { defineOrderingAlgorithm } from '../../networks/index.ts';
+import { partialNodesSchedule } from './hierarchical/partial-nodes-schedule.ts';
+import { ring } from './ring.ts';
 import { nodeExchangePart } from './shared/cluster-parts.ts';
 import { hierarchicalRun } from './shared/cluster-runs.ts';
 import { nodeExchange } from './shared/exchange.ts';
@@ -23,6 +26,9 @@ levels, the fastest one first: rows, then columns, and so on.
 (h - 1) (L2 + S / (n B2))\`. On a torus of sides k1, k2, ..: \`2 (sum of (k - 1)) L + 2 (n - 1) S / (n B)\`, as few bytes as a ring, with
 far fewer latencies. Only one direction of one dimension is used at a time; \`bucket\` uses all. On a mesh, the message from the last
 rank of a row to the first one crosses the whole row, with several latencies.
+
+**Unequal nodes** If a \`placed\` job or a round lacks some ranks, there is one shard for each rail that all nodes have. If fewer than half of the rails
+remain, shards share NICs instead. A reduce-scatter or an all-gather needs equal parts, and uses one ring through all ranks per NIC.
 
 **Large clusters** On more than 512 GPUs of a predefined machine or \`superpod\`, the time comes from this formula; for an all-to-all, it comes from the
 messages of one node.
@@ -81,27 +87,39 @@ the same on its RingxRing of 2 x 4, 4 x 4 and 8 x 8 within 0.15 % (1 MiB to 1 Gi
       ? (hierarchicalRun(cluster, message) ?? nodeExchangePart(cluster, message))
       : undefined,
   exchange: ({ shape }, { group }, loads) => nodeExchange(loads, levelsOf(shape, group)!.at(-1)!),
-  build: ({ shape }, { group }) => {
-    const { nRanks } = shape;
-    // Row-major order: the last dimension is the innermost and comes first.
-    const levels = levelsOf(shape, group)!;
-    const dimensions = dimensionsOf(levels).toReversed();
-    const sweep: Sweep = { dimensions, forward: true, firstChunk: 0 };
-    const stepsPerPhase = sweepSteps(dimensions);
-    return {
-      nRanks,
-      nChunks: nRanks,
-      nSteps: 2 * stepsPerPhase,
-      stepsPerPhase,
-      symmetry: {
-        dims: levels,
-        parts: [{ order: levels.map((_, d) => levels.length - 1 - d), forward: true }],
-        emitAtZero: (step, out) => emitSweepStep(sweep, nRanks, step, out, true),
-      },
-      emit: (step, out) => emitSweepStep(sweep, nRanks, step, out),
-    };
+  build: ({ shape }, { group }) =>
+    shape.partialNodes && group === 0
+      ? partialNodesSchedule(shape.nRanks, shape.partialNodes)
+      : sweepSchedule(shape, group),
+  buildInHalves: (network, { group }) => {
+    const { shape } = network;
+    const isUnequal = shape.partialNodes && shape.groups?.size === 1 && group === 0;
+    return isUnequal
+      ? ring.build(network, { order: 'rank', channels: mostChannels(shape) })
+      : sweepSchedule(shape, group);
   },
 });
+
+function sweepSchedule(shape: NetworkShape, group: number): Schedule {
+  const { nRanks } = shape;
+  // Row-major order: the last dimension is the innermost and comes first.
+  const levels = levelsOf(shape, group)!;
+  const dimensions = dimensionsOf(levels).toReversed();
+  const sweep: Sweep = { dimensions, forward: true, firstChunk: 0 };
+  const stepsPerPhase = sweepSteps(dimensions);
+  return {
+    nRanks,
+    nChunks: nRanks,
+    nSteps: 2 * stepsPerPhase,
+    stepsPerPhase,
+    symmetry: {
+      dims: levels,
+      parts: [{ order: levels.map((_, d) => levels.length - 1 - d), forward: true }],
+      emitAtZero: (step, out) => emitSweepStep(sweep, nRanks, step, out, true),
+    },
+    emit: (step, out) => emitSweepStep(sweep, nRanks, step, out),
+  };
+}
 
 /** Side lengths of the hierarchy, outermost first; `undefined` if the network has none. */
 function levelsOf({ nRanks, grid, groups }: NetworkShape, group: number): readonly number[] | undefined {

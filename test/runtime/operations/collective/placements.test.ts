@@ -63,7 +63,7 @@ describe('placed jobs', () => {
     const notesOn = async (ranks: string) =>
       String((await resultOfLine(`allreduce 1 GiB on placed(h100(2), [${ranks}]) using nccl`)).notes);
     assert.match(await notesOn('0, 9'), /only connected through idle ranks/);
-    assert.match(await notesOn('0, 1, 8'), /each placed rank counts as a node/);
+    assert.doesNotMatch(await notesOn('0, 1, 8'), /counts as a node/);
   });
 });
 

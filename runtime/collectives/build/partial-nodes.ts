@@ -1,0 +1,121 @@
+/** Assigns NICs to the channels of rings and trees if nodes differ in their ranks. */
+import type { PartialNodes } from '../../api/network.ts';
+
+/** The two ranks whose NICs connect a node to the next one. */
+interface Hop {
+  readonly exit: number;
+  readonly entry: number;
+}
+
+/** The number of rings that share no NIC. */
+export const disjointRingCount = (nodes: PartialNodes): number =>
+  hopsBetween(nodes).reduce((fewest, { length }) => Math.min(fewest, length), Infinity);
+
+const knownRings = new WeakMap<PartialNodes, readonly (readonly number[])[]>();
+
+/** The ranks of each ring in order. Between two nodes, the rings take the rails that both have in turn. */
+export function ringsOnPartialNodes(nodes: PartialNodes, nChannels: number): readonly (readonly number[])[] {
+  const known = knownRings.get(nodes);
+  if (known?.length === nChannels) return known;
+  const hops = hopsOfChannels(nodes, nChannels);
+  const paths = nodes.ranks.map((ranks, node) => {
+    const inOrder = hops[node].map(({ exit }, nth) => pathBetween(ranks, hops.at(node - 1)![nth].entry, exit));
+    return nodes.mesh ? spreadOverMesh(inOrder) : inOrder;
+  });
+  const rings = Array.from({ length: nChannels }, (_, nth) => paths.flatMap((ofNode) => ofNode[nth]));
+  knownRings.set(nodes, rings);
+  return rings;
+}
+
+/**
+ * For each channel of a tree or a hierarchy, the rank of each node that communicates with other nodes. Channels use the
+ * rails that all nodes have. If these are few, they use all rails of the largest node, and share NICs in the others.
+ */
+export function leadersOfChannels({ ranks, railOf }: PartialNodes): readonly (readonly number[])[] {
+  const largest = ranks.reduce((most, node) => (node.length > most.length ? node : most));
+  const all = largest.map((leader, nth) =>
+    ranks.map((node) => (railOf ? node.find((rank) => railOf[rank] === railOf[leader]) : node.at(nth))),
+  );
+  const common = all.filter((leaders) => !leaders.includes(undefined));
+  const nReplaced = ranks.map(() => 0);
+  return (2 * common.length >= all.length ? common : all).map((leaders) =>
+    leaders.map((leader, node) => leader ?? ranks[node][nReplaced[node]++ % ranks[node].length]),
+  );
+}
+
+/** The ranks of each node, starting with its leader in channel `nth`. */
+export function chainsOfChannel(nodes: PartialNodes, nth: number): readonly (readonly number[])[] {
+  const leaders = leadersOfChannels(nodes);
+  return leaders[nth % leaders.length].map((leader, node) => pathBetween(nodes.ranks[node], leader, leader));
+}
+
+/** For each node, the possible hops to the next one. */
+function hopsBetween({ ranks, railOf }: PartialNodes): readonly (readonly Hop[])[] {
+  return ranks.map((own, node) => {
+    const next = ranks[(node + 1) % ranks.length];
+    const onRails = own.flatMap((exit) =>
+      next.filter((entry) => railOf && railOf[entry] === railOf[exit]).map((entry) => ({ exit, entry })),
+    );
+    return onRails.length > 0 ? onRails : own.slice(0, next.length).map((exit, i) => ({ exit, entry: next[i] }));
+  });
+}
+
+/** By node and channel. The hops are rotated so that a ring enters and leaves a node at different ranks, if possible. */
+function hopsOfChannels(nodes: PartialNodes, nChannels: number): readonly (readonly Hop[])[] {
+  const chosen: (readonly Hop[])[] = [];
+  for (const hops of hopsBetween(nodes)) {
+    const isConflict = ({ exit, entry }: Hop, nth: number): boolean =>
+      exit === chosen.at(-1)?.[nth].entry || entry === chosen[0]?.[nth].exit;
+    const rotations = hops.map((_, shift) =>
+      Array.from({ length: nChannels }, (_, nth) => hops[(nth + shift) % hops.length]),
+    );
+    const nConflicts = rotations.map((rotation) => rotation.filter(isConflict).length);
+    chosen.push(rotations[nConflicts.indexOf(Math.min(...nConflicts))]);
+  }
+  return chosen;
+}
+
+/** Visits `ranks` cyclically from `entry`, and `exit` last if it is another rank. */
+function pathBetween(ranks: readonly number[], entry: number, exit: number): readonly number[] {
+  const first = ranks.indexOf(entry);
+  const rotated = [...ranks.slice(first), ...ranks.slice(0, first)];
+  return entry === exit ? rotated : [...rotated.filter((rank) => rank !== exit), exit];
+}
+
+/** Limit of the backtracking search for paths in one node. */
+const MAX_SEARCH_STEPS = 200_000;
+
+/** Reorders the inner ranks of paths through a full mesh, so that as few as possible share a link. */
+function spreadOverMesh(paths: readonly (readonly number[])[]): readonly (readonly number[])[] {
+  const size = paths[0].length;
+  for (let limit = Math.ceil(paths.length / size); size > 3 && limit < paths.length; limit++) {
+    const found = pathsWithin(paths, limit);
+    if (found) return found;
+  }
+  return paths;
+}
+
+/** Paths with the same ends, of which at most `limit` use any link; `undefined` if the search finds none. */
+function pathsWithin(given: readonly (readonly number[])[], limit: number): number[][] | undefined {
+  const [ranks] = given;
+  const size = ranks.length;
+  const paths = given.map((path) => path.map((rank) => ranks.indexOf(rank)));
+  const uses = new Int32Array(size * size);
+  let nSteps = 0;
+  function extend(nth: number, place: number): boolean {
+    if (place === size) return nth === paths.length - 1 || extend(nth + 1, 1);
+    const path = paths[nth];
+    for (let other = place; other <= Math.max(place, size - 2) && nSteps < MAX_SEARCH_STEPS; other++) {
+      const link = path[place - 1] * size + path[other];
+      if (uses[link] === limit) continue;
+      nSteps++;
+      uses[link]++;
+      [path[place], path[other]] = [path[other], path[place]];
+      if (extend(nth, place + 1)) return true;
+      [path[place], path[other]] = [path[other], path[place]];
+      uses[link]--;
+    }
+    return false;
+  }
+  return extend(0, 1) ? paths.map((path) => path.map((i) => ranks[i])) : undefined;
+}
