@@ -57,6 +57,8 @@ export function createRouter(network: Network): Router {
 /** The same paths as new arrays, for callers that limit their own cache. */
 export function createUncachedRouter(network: Network): Router {
   const search = network.shape.asWritten ? arrangedSearch(arranged(network)) : createPathSearch(network);
+  const { inheritedRoute } = network;
+  if (inheritedRoute) return (src, dst) => inheritedRoute(src, dst) ?? search(src, dst);
   return network.parts ? routesOfParts(network.parts, createRouter, search) : search;
 }
 

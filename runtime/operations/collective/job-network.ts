@@ -15,7 +15,7 @@ import { buildNetwork } from '../../networks/build/network-builder.ts';
 import { linksBetween } from '../../networks/routing/fabric-router.ts';
 import { prepareSchedule } from '../prepare.ts';
 
-const THROUGH_IDLE_RANKS =
+export const THROUGH_IDLE_RANKS =
   'the ranks of the collective are only connected through idle ranks, which forward messages here; a library cannot use GPUs that its job does not own';
 const HOSTS_UNKNOWN =
   'each placed rank counts as a node, because the ranks are not listed host by host; NCCL may be faster';

@@ -2,6 +2,7 @@
 import type { Network, NetworkShape } from '../../api/network.ts';
 import { shapeOfAnyRanks } from '../../networks/arrange/placed-network.ts';
 import { buildNetwork } from '../../networks/build/network-builder.ts';
+import { createRouter } from '../../networks/routing/routing.ts';
 
 /** A link with the speed and latency of `original`. `~rank` is the machine beside that rank. */
 export type CopiedLink = readonly [tail: number, head: number, original: number];
@@ -31,7 +32,7 @@ export function numberWithClients({ nRanks }: NetworkShape, servers: readonly nu
   return vertex < nRanks ? vertex : vertex + servers.length;
 }
 
-/** Appends a rank beside each of `servers`, and its `linksBeside`. All other ranks keep their routes. */
+/** Appends a rank beside each of `servers`, and its `linksBeside`. It takes the routes of its server. */
 export function withClientsBeside(network: Network, servers: readonly number[]): Network {
   const { shape, from, to, bandwidth, latency, interfaces, reducers } = network;
   const links = [
@@ -48,5 +49,34 @@ export function withClientsBeside(network: Network, servers: readonly number[]):
   const built = buildNetwork(extended, interfaces, (add) => {
     for (const [tail, head, link] of links) add(numberOf(tail), numberOf(head), bandwidth[link], latency[link]);
   });
-  return { ...built, reducers, parts: [{ firstRank: 0, firstLink: 0, network }] };
+  return { ...built, reducers, inheritedRoute: inheritedRoutes(network, servers, links) };
+}
+
+function inheritedRoutes(
+  network: Network,
+  servers: readonly number[],
+  links: readonly CopiedLink[],
+): Network['inheritedRoute'] {
+  const { nRanks, nLinks } = network.shape;
+  const route = createRouter(network);
+  const copies = links.slice(nLinks);
+  const copyBetween = (tail: number, head: number): number | undefined => {
+    const index = copies.findIndex((copy) => copy[0] === tail && copy[1] === head);
+    return index < 0 ? undefined : nLinks + index;
+  };
+  return (src, dst) => {
+    if (src < nRanks && dst < nRanks) return route(src, dst);
+    const [source, target] = [src, dst].map((rank) => (rank < nRanks ? rank : servers[rank - nRanks]));
+    if (source === target || Math.min(src, dst) >= nRanks) return undefined;
+    const path = [...route(source, target)];
+    // The client's cable replaces the server's, or else leads to the server.
+    const isSender = src >= nRanks;
+    const replacing = isSender
+      ? copyBetween(~source, network.to[path[0]])
+      : copyBetween(network.from[path[path.length - 1]], ~target);
+    const own = replacing ?? (isSender ? copyBetween(~source, source) : copyBetween(target, ~target));
+    if (own === undefined) return undefined;
+    const nReplaced = replacing === undefined ? 0 : 1;
+    return Int32Array.from(path.toSpliced(isSender ? 0 : path.length - nReplaced, nReplaced, own));
+  };
 }

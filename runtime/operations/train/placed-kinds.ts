@@ -22,7 +22,7 @@ export const withRanks = (network: KindValue, ranks: readonly number[], keepsRou
   category: 'topology',
   kind: SOME_RANKS,
   label: network.label,
-  args: { network, ranks, keepsRoutes, sharing: [] },
+  args: { network, ranks, keepsRoutes, sharing: [], forwards: false },
 });
 
 /** For a result of `withRanks`. `sharing`: by link, among how many collectives its bandwidth is divided. */
@@ -30,6 +30,12 @@ export const withSharing = (placed: KindValue, sharing: readonly number[]): Kind
   ...placed,
   args: { ...placed.args, sharing },
 });
+
+/** The same job with idle ranks that forward like switches; `undefined` if that changes nothing. */
+export const withForwarding = (placed: KindValue): KindValue | undefined =>
+  placed.kind === SOME_RANKS && !placed.args.forwards
+    ? { ...placed, args: { ...placed.args, forwards: true } }
+    : undefined;
 
 /**
  * The same network, checked and built once for all rounds. Merged switches stay merged, so that links have the numbers
@@ -49,6 +55,7 @@ export const someRanks = defineTopology({
     network: { kind: 'kind', of: 'topology', doc: '' },
     ranks: { kind: 'count', list: true, doc: '' },
     keepsRoutes: { kind: 'boolean', doc: '' },
+    forwards: { kind: 'boolean', doc: '' },
     sharing: { kind: 'count', list: true, doc: '' },
   },
   fabric: ({ network, ranks, keepsRoutes }) =>
@@ -56,8 +63,9 @@ export const someRanks = defineTopology({
   shape: ({ network, ranks }) => placedShape(network.descriptor.shape(network.values), ranks),
   cluster: ({ network, ranks, sharing }) =>
     sharing.length > 0 ? undefined : placedCluster(network.descriptor.cluster?.(network.values), ranks),
-  build({ network, ranks, sharing }) {
-    const placed = placedNetwork(network.descriptor.build(network.values), ranks);
+  build({ network, ranks, sharing, forwards }) {
+    const job = placedNetwork(network.descriptor.build(network.values), ranks);
+    const placed = forwards ? { ...job, placement: undefined } : job;
     if (sharing.length === 0) return placed;
     // A group plans as if it were alone, like a job beside others.
     const { bandwidth, rated = bandwidth } = placed;

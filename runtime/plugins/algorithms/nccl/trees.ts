@@ -40,7 +40,9 @@ function chainsOfChannels(network: Network, channels: number): readonly (readonl
   const places = linkPlaces(network);
   if (partialNodes && places.nNodes < nRanks) {
     const nChannels = channels || Math.min(places.nCards, leadersOfChannels(partialNodes).length);
-    return Array.from({ length: nChannels }, (_, nth) => chainsOfChannel(partialNodes, nth));
+    const throughNode = (ranks: readonly number[]): readonly number[] =>
+      wayThroughNode(ranks.length, partialNodes.mesh === true, 0, 1).map((place) => ranks[place]);
+    return Array.from({ length: nChannels }, (_, nth) => chainsOfChannel(partialNodes, nth).map(throughNode));
   }
   const size = nRanks / places.nNodes > MOST_IN_CHAIN ? 1 : nRanks / places.nNodes;
   const isGrid = size === nRanks && grid !== undefined && !complete;

@@ -9,7 +9,7 @@ import { prepareNetwork } from '../../../../runtime/operations/prepare.ts';
 import { required } from '../../../../runtime/operations/train/network-history.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { SEED } from '../../../seeded.ts';
-import { itLong, sample, sampleGenerated } from '../../../size.ts';
+import { cases, itLong, sample, sampleGenerated } from '../../../size.ts';
 import { assertNear } from '../../bodies/methods/run-file.ts';
 import { timesOf } from '../../training/clock/run-line.ts';
 import { resultOf, runCollective, specOf, timeOfLine } from '../collective/timed-text.ts';
@@ -50,6 +50,7 @@ describe('a mean among some workers', () => {
     [`${RAILS} using ring(channels: 2)`, 'weight: worker mod 5 != 0', ring(12) / 2],
     [`${RAILS} using hierarchical`, 'weight: worker != 5', ring(4) / 3 + 2 / 100],
     [`fullyConnected(16, ${SPEED}) using ring(channels: 14)`, 'weight: worker != 5', ring(15) / 14],
+    [`linkFault(fullyConnected(16, ${SPEED}), from: 0, to: 1, speed: 0) using ring`, asGroup([0, 1]), ring(2)],
     [`ring(16, ${SPEED}) using ring(channels: 2)`, 'weight: worker != 5', ring(15) / 2],
   ];
   for (const [line, options, seconds] of sample(closedForms, 3)) {
@@ -67,7 +68,9 @@ describe('a mean among some workers', () => {
       [CLOS, 16, 4, 'multitree'],
     ] as const) {
       const line = `${network} using ${algorithm}`;
-      const placed = await timeOfLine(`allreduce 1 GB on placed(${network}, [${[...Array(size).keys()]}]) using ${algorithm}`);
+      const placed = await timeOfLine(
+        `allreduce 1 GB on placed(${network}, [${[...Array(size).keys()]}]) using ${algorithm}`,
+      );
       for (const options of [`among: ${size}`, `group: worker div ${size}`])
         assertNear((await meanTime(nRanks, line, options)) / placed, 1, `${line}, ${options}`, 1e-6);
     }
@@ -81,7 +84,7 @@ describe('a placed job on unequal nodes', () => {
         const timeOn = (network: string) => timeOfLine(`allreduce 10 GB on ${network} using ${algorithm}`);
         const unequal = await timeOn(`placed(${machine}(4), [r for r in 0 ..< 32 if r != 13])`);
         const ratio = unequal / (await timeOn(`${machine}(4, gpus: 7)`));
-        console.log(machine, algorithm, unequal, ratio, await timeOn(`${machine}(4)`));
+        assert.ok(ratio < 1.15, `${algorithm} on ${machine}: ${ratio}`);
       }
     }
   });
@@ -93,10 +96,12 @@ describe('a placed job on unequal nodes', () => {
         step { for r in 1 ..< n { reduce 0 from r to 0 } }
         step { for r in 1 ..< n { copy 0 from 0 to r } }
       }`;
-      return String(resultOf(await specOf('allreduce 1 GB on placed(h100(2), [0, 1, 8]) using viaZero', algorithm)).notes);
+      return String(
+        resultOf(await specOf('allreduce 1 GB on placed(h100(2), [0, 1, 8]) using viaZero', algorithm)).notes,
+      );
     };
-    assert.doesNotMatch(await notesWith('len(nodeOf(0)) == 2'), /counts as a node/);
-    assert.match(await notesWith('len(nodeOf(0)) == len(nodeOf(2))'), /counts as a node/);
+    assert.doesNotMatch(await notesWith('length(nodeOf(0)) == 2'), /counts as a node/);
+    assert.match(await notesWith('length(nodeOf(0)) == length(nodeOf(2))'), /counts as a node/);
   });
 });
 
@@ -113,8 +118,14 @@ function drawRanks(nRanks: number, random: RandomStream): readonly number[] {
 }
 
 /** Slows a cable one or two hops from `rank`. */
-function withFault(text: string, { from, to, outStart, outLinks }: Network, rank: number, random: RandomStream): string {
-  const linkFrom = (vertex: number): number => outLinks[outStart[vertex] + random.integer(outStart[vertex + 1] - outStart[vertex])];
+function withFault(
+  text: string,
+  { from, to, outStart, outLinks }: Network,
+  rank: number,
+  random: RandomStream,
+): string {
+  const linkFrom = (vertex: number): number =>
+    outLinks[outStart[vertex] + random.integer(outStart[vertex + 1] - outStart[vertex])];
   const link = random.integer(2) === 0 ? linkFrom(rank) : linkFrom(to[linkFrom(rank)]);
   return `${['linkFault', 'weakLink'][random.integer(2)]}(${text}, from: ${from[link]}, to: ${to[link]}, speed: 0.1)`;
 }
@@ -138,13 +149,16 @@ describe('a group takes as long as a placed job on its ranks, also with faults',
   const algorithms = examplesOf('algorithm');
   const topologies = examplesOf('topology').filter(({ kind, text }) => text === kind.examples[0]);
 
-  for (const [nth, { text: healthy }] of topologies.entries()) {
+  for (const [nth, { text }] of sampleGenerated(topologies, { reduced: 2, complete: 2 }).entries()) {
+    // The examples of machines have a single node.
+    const healthy = text.replace(/\(1\)$/, '(3)');
     itLong(`on ${healthy}`, async () => {
       const { topology } = await specOf(`allreduce 1 GB on ${healthy} using ring`);
       const network = required(prepareNetwork(builtinCatalog, topology));
       const { nRanks } = network.shape;
-      for (const { kind, text: algorithm } of sampleGenerated(algorithms, { reduced: 40, complete: 23 }, nth)) {
-        const random = createStream(SEED, nth, algorithm);
+      const random = createStream(SEED, nth, 'cases');
+      for (let trial = 0; trial < cases(8); trial++) {
+        const { kind, text: algorithm } = algorithms[random.integer(algorithms.length)];
         const ranks = drawRanks(nRanks, random);
         const whole = random.integer(2) === 0 ? healthy : withFault(healthy, network, ranks[0], random);
         const routes = random.integer(4) === 0 ? 'routes ecmp' : '';
@@ -154,8 +168,7 @@ describe('a group takes as long as a placed job on its ranks, also with faults',
         if (placed === undefined || !fitsWhole) continue;
         // The servers of a round stay on their ranks.
         for (const options of [asGroup(ranks), ...('servers' in kind ? [] : [`weight: ${isAmong(ranks)}`])]) {
-          const time = await meanTime(nRanks, line, options, routes).catch((e)=>{console.log(e.message);return NaN}); //DBG
-          if (!(Math.abs(time/placed-1)<1e-6)) {console.log('DIFF',line,options.slice(0,6),`${ranks}`,routes,time,placed);continue} //DBG
+          const time = await meanTime(nRanks, line, options, routes);
           assertNear(time / placed, 1, `${line} ${routes}, ${options}`, 1e-6);
         }
       }
