@@ -179,10 +179,11 @@ export type BuiltPair =
 export function* buildPair(
   { topology, algorithm, collective, least, groups, isSized }: Pair,
   catalog: Catalog,
+  given?: Network,
 ): Generator<void, BuiltPair | undefined, void> {
   const kind = validKind('algorithm', algorithm, catalog);
   if (!kind) return undefined;
-  const whole = smallNetwork(topology, catalog);
+  const whole = given ?? smallNetwork(topology, catalog);
   if (!whole || (groups && unfitGroups(groups, whole.shape.nRanks))) return undefined;
   const network = groups ? networkOfGroup(whole, groups) : whole;
   yield;

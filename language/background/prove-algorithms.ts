@@ -14,6 +14,7 @@ import { collectiveRefusal, noWayFor } from '../../runtime/collectives/schedule/
 import { partOf } from '../../runtime/collectives/schedule/collective-schedule.ts';
 import { describeGroups, inAllGroups } from '../../runtime/collectives/schedule/in-groups.ts';
 import { faultAs, firstTransfer, verifiedAs } from '../../runtime/collectives/schedule/own-collective.ts';
+import { irregularStructure } from '../../runtime/networks/arrange/irregular-structure.ts';
 import * as ast from '../generated/ast.ts';
 import { spotInBody } from '../semantics/bodies/spot-in-body.ts';
 import { isOperation, type Operation } from '../semantics/expectation.ts';
@@ -23,7 +24,16 @@ import { besideLines } from '../semantics/operations/collective-words.ts';
 import { validKind } from '../semantics/values/valid-kind.ts';
 import { type BackgroundCheck, contentKey, portable } from './background-checks.ts';
 import type { BackgroundIssue } from './merge-by-place.ts';
-import { buildPair, keyOfPair, type OtherPair, otherPairsOf, type Pair, pairsOf, validShape } from './pairs.ts';
+import {
+  buildPair,
+  keyOfPair,
+  type OtherPair,
+  otherPairsOf,
+  type Pair,
+  pairsOf,
+  smallNetwork,
+  validShape,
+} from './pairs.ts';
 import type { PortableWork } from './portable-work.ts';
 import { takesShortWay, tooLargeSchedule } from './too-large.ts';
 
@@ -63,7 +73,7 @@ export const proveAlgorithms: BackgroundCheck = function* ({ experiments }, cata
 /** The error of an algorithm on a network. */
 export const PROOF: PortableWork<Pair & { readonly collective: Collective }, Finding | undefined> = {
   name: 'proof',
-  run: prove,
+  run: proveOnAnyNodes,
 };
 
 function issueOf(
@@ -84,10 +94,23 @@ function issueOf(
   };
 }
 
+/** A written algorithm runs on the unequal nodes of a placed job, or else with each rank as a node. */
+function* proveOnAnyNodes(
+  pair: Pair & { readonly collective: Collective },
+  catalog: Catalog,
+): Generator<void, Finding | undefined, void> {
+  const found = yield* prove(pair, catalog);
+  const network = found && pair.algorithm.body && smallNetwork(pair.topology, catalog);
+  if (!network?.placement) return found;
+  const { partialNodes } = irregularStructure(network.placement.whole, network.placement.ranks);
+  return partialNodes ? yield* prove(pair, catalog, { ...network, shape: { ...network.shape, partialNodes } }) : found;
+}
+
 /** `undefined` if the pair is correct, too large, or refused for another reason. */
 function* prove(
   pair: Pair & { readonly collective: Collective },
   catalog: Catalog,
+  given?: Network,
 ): Generator<void, Finding | undefined, void> {
   const { collective } = pair;
   const kind = validKind('algorithm', pair.algorithm, catalog);
@@ -97,7 +120,7 @@ function* prove(
   const tooLarge = tooLargeSchedule(pair, catalog);
   // Without an all-reduce there is no schedule to prove.
   if (tooLarge || (infoOf(collective).madeBy && !kind.descriptor.collectiveOf)) return tooLarge;
-  const built = yield* buildPair(pair, catalog);
+  const built = yield* buildPair(pair, catalog, given);
   if (!built) return undefined;
   if ('refusal' in built) return built.refusal;
   const { network, schedule } = built;

@@ -2,10 +2,13 @@
 import type { Network } from '../../api/network.ts';
 import type { Flow, FlowsOf, LinkFault } from '../../api/routing.ts';
 import { buildNetwork } from '../build/network-builder.ts';
-import { createRouter, distancesTo } from './routing.ts';
+import { createRouter, distancesTo, type Router } from './routing.ts';
 
 /** A routing with its arguments and its seed. */
 export type Routing = (network: Network) => FlowsOf;
+
+/** The rounds of a training are many jobs on one network. */
+const routers = new WeakMap<Network, Router>();
 
 /**
  * Without a routing, the network routes as usual. On rails, the library chooses the GPU that forwards a message to
@@ -14,7 +17,8 @@ export type Routing = (network: Network) => FlowsOf;
 export function fabricRouter(network: Network, routing: Routing | undefined): FlowsOf {
   const { groups, nRanks } = network.shape;
   if (routing && !groups?.rails) return routing(network);
-  const route = createRouter(network);
+  const route = routers.get(network) ?? createRouter(network);
+  routers.set(network, route);
   if (!routing) return (src, dst) => [{ links: route(src, dst) }];
   const flowsOf = routing(network);
   return (src, dst, connection) => {

@@ -34,7 +34,7 @@ export interface JobNetwork extends Arranged {
 const known = new WeakMap<Network, Map<string, JobNetwork>>();
 
 /** The job's network for the algorithm of `spec`. A written algorithm may assume that all nodes have the same size. */
-export function plannedNetwork(catalog: Catalog, network: Network, spec: AllReduceSpec): JobNetwork {
+export function jobNetworkFor(catalog: Catalog, network: Network, spec: AllReduceSpec): JobNetwork {
   const { algorithm, collective, imbalance } = spec;
   const job = jobNetwork(network, descriptorIn('algorithm', algorithm, catalog), spec);
   const { partialNodes, ...shape } = job.network.shape;
@@ -56,6 +56,10 @@ export function jobNetwork(
   if (!network.placement) return { network, key: '', notes: [] };
   const sortsRanks = algorithm?.candidates !== undefined && !groups && !messages && collective !== 'sendReceive';
   const isLibrary = algorithm?.hasLibraryCosts === true;
+  // The links of a single node would be analyzed again, with the whole network around them.
+  if (algorithm?.byLinks && !algorithm.candidates && isOnOneSwitch(network)) {
+    return { network: { ...network, shape: { ...network.shape, groups: undefined } }, key: 'one switch', notes: [] };
+  }
   const key = `${sortsRanks} ${isLibrary}`;
   const ofNetwork = known.get(network) ?? new Map<string, JobNetwork>();
   const found = ofNetwork.get(key) ?? { ...derive(network, sortsRanks, isLibrary), key };
@@ -107,6 +111,12 @@ function derive(network: Network, sortsRanks: boolean, isLibrary: boolean): Omit
     .slice(ranks.length)
     .filter((vertex) => used?.has(vertex) ?? true);
   return { ...subnetwork(structured, [...order, ...switches]), notes };
+}
+
+/** Whether the job is one node, whose ranks each have a single link to the same switch. */
+function isOnOneSwitch({ shape: { nRanks, groups }, to, outStart, outLinks }: Network): boolean {
+  const links = outLinks.subarray(0, outStart[nRanks]);
+  return groups?.size === nRanks && links.length === nRanks && links.every((link) => to[link] === to[links[0]]);
 }
 
 /** Per link of a placed network, 1 if it is inside a host. */

@@ -13,7 +13,7 @@ import { inNumbersOfFile } from '../../networks/arrange/renumber-schedule.ts';
 import { failed } from '../point-result.ts';
 import { bytesOfChunks, type Prepared, prepareKind, prepareNetwork, prepareSchedule } from '../prepare.ts';
 import { chooseLanes } from './choose-lanes.ts';
-import { plannedNetwork } from './job-network.ts';
+import { jobNetworkFor } from './job-network.ts';
 import { byLinksOf, type CandidateInForm, formsOf } from './network-forms.ts';
 import { forMessage } from './prepare-collective.ts';
 import { createAllReduceRunner } from './run-all-reduce.ts';
@@ -34,7 +34,7 @@ export function pointSchedule(catalog: Catalog, given: AllReduceSpec): Prepared<
   if (spec.messages) return failed({ code: 'run/file', message: 'a list of messages can only be written as a trace' });
   const written = prepareNetwork(catalog, topology);
   if (!written.ok) return written;
-  const job = plannedNetwork(catalog, written.value, spec);
+  const job = jobNetworkFor(catalog, written.value, spec);
   const forms = formsOf(job.network, byLinksOf(catalog, spec.algorithm, collective));
   const found = candidateOf(catalog, spec);
   if (!found.ok) return found;
