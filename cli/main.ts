@@ -7,6 +7,7 @@ import { createEnvironment } from '../driver/create-environment.ts';
 import { type Output, TryAgainError } from '../driver/environment.ts';
 import { notWritten } from '../driver/system-errors.ts';
 import { fileOutput, isFile } from './file-output.ts';
+import { tuneGcForLongRun } from './long-run-gc.ts';
 import { wantsColors } from './print/colors.ts';
 import { runCli } from './run-cli.ts';
 
@@ -70,6 +71,7 @@ export function commandLine(folder: string): void {
     interrupt: interrupt.signal,
     catchSignals,
     runsHere: true,
+    onLongRun: tuneGcForLongRun,
   };
 
   runCli(process.argv.slice(2), createEnvironment(caller, folder)).then((code) => {

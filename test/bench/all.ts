@@ -26,6 +26,7 @@ const FILES = [
   'watching.ts',
   'seed-curves.ts',
   'clock-cost.ts',
+  'studies.ts',
   'stored-runs.ts',
   'bodies.ts',
   'written-algorithms.ts',

@@ -17,7 +17,7 @@ const REPORTER = `if (require('node:worker_threads').isMainThread) process.on('e
 });`;
 
 /** `dist`: the folder of the bundles. The cache of results is off. */
-export function costOfRun(dist: string, text: string): CommandCost {
+export function costOfRun(dist: string, text: string, flags: readonly string[] = []): CommandCost {
   const folder = mkdtempSync(path.join(tmpdir(), 'command-cost-'));
   const [file, reporter, usage] = ['study.syncline', 'reporter.cjs', 'usage'].map((name) => path.join(folder, name));
   try {
@@ -25,7 +25,7 @@ export function costOfRun(dist: string, text: string): CommandCost {
     writeFileSync(reporter, REPORTER);
     const options = `--require ${JSON.stringify(reporter)}`;
     const env = { ...process.env, SYNCLINE_CACHE: 'off', USAGE: usage, NODE_OPTIONS: options };
-    execFileSync(process.execPath, [path.join(dist, 'cli.cjs'), 'run', file], { env, stdio: 'pipe' });
+    execFileSync(process.execPath, [path.join(dist, 'cli.cjs'), 'run', file, ...flags], { env, stdio: 'pipe' });
     const processes = readFileSync(usage, 'utf8')
       .trim()
       .split('\n')

@@ -14,6 +14,8 @@ import { checkRoom, keptCopy } from './list-memory.ts';
 export interface CompiledFunction {
   readonly definition: FunctionDefinition;
   run: Run;
+  /** Each call copies it. V8 would convert the element type of a new array of numbers in every call. */
+  emptyFrame: Frame;
 }
 
 /** A call takes about as long as this number of statements. */
@@ -31,9 +33,9 @@ export function compileDeclaredCall(call: CallExpr, args: readonly Compiled[], r
   // A recursion keeps the new lists of all its levels.
   const created = call.args.flatMap(({ op }, i) => (op === 'call' || op === 'comprehension' ? [i] : []));
   return (frame) => {
-    const inner: Frame = [];
-    for (let i = 0; i < args.length; i++) inner.push(args[i](frame));
-    interpreter.onCall?.(definition.params, inner);
+    const inner = fn.emptyFrame.slice();
+    for (let i = 0; i < args.length; i++) inner[i] = args[i](frame);
+    interpreter.onCall?.(definition.params, inner.slice(0, args.length));
     const { at, depth, held } = interpreter;
     if (depth > MAX_CALL_DEPTH && !call.definition) throw recursionError({ name, definition, at });
     spend(interpreter, STATEMENTS_PER_CALL);
@@ -70,7 +72,7 @@ function compileFunction(definition: FunctionDefinition, caller: BodyRuntime): C
   compiled.set(interpreter, known);
   const cached = known.get(definition);
   if (cached) return cached;
-  const fn: CompiledFunction = { definition, run: () => {} };
+  const fn: CompiledFunction = { definition, run: () => {}, emptyFrame: [] };
   const slots = createSlots();
   for (const name of definition.params) slotOf(slots, name);
   const watcher = caller.statementWatcher?.watchFunction(definition, slots);
@@ -78,6 +80,7 @@ function compileFunction(definition: FunctionDefinition, caller: BodyRuntime): C
   const run = compileStatements(definition.statements, slots, runtime, (statement) => {
     throw new Error(`expected a statement of a function, found \`${statement.do}\``);
   });
+  fn.emptyFrame = Array.from({ length: slots.count.n });
   const assigned = assignedNames(definition.statements);
   const changed = definition.params.flatMap((name, slot) => (assigned.has(name) ? [slot] : []));
   const runOnCopies: Run = (frame) => {

@@ -2,6 +2,7 @@
 import { EigenvalueDecomposition, Matrix } from 'ml-matrix';
 import type { Dataset } from '../../../api/oracles.ts';
 import type { SamplingFacts } from '../../../api/problem.ts';
+import { cacheBySamples } from './cache-by-samples.ts';
 
 /**
  * Maximum number of features for which the equations are solved, because the editor needs the result while the user
@@ -28,14 +29,8 @@ export interface NormalEquations {
   samplingOf(batch: number): SamplingFacts;
 }
 
-/** The editor asks after each key press. */
-const solutions = new WeakMap<Dataset, NormalEquations>();
-
-export function normalEquations(data: Dataset): NormalEquations {
-  const solution = solutions.get(data) ?? solve(data);
-  solutions.set(data, solution);
-  return solution;
-}
+/** The editor asks after each key press, and each run several times. */
+export const normalEquations = cacheBySamples(solve);
 
 /** Stores no data per sample, because there may be a million of them. */
 function solve(data: Dataset): NormalEquations {
@@ -64,6 +59,7 @@ function solve(data: Dataset): NormalEquations {
     noise += residual * residual * squaredLength(row);
   }
   const curvatures = values.map((value, i) => (isZero[i] ? 0 : value));
+  const byBatch = new Map<number, SamplingFacts>();
   let ofBatch: NormalEquations['samplingOf'] | undefined;
   return {
     largest,
@@ -74,7 +70,9 @@ function solve(data: Dataset): NormalEquations {
     samplingOf(batch) {
       if (batch === 0) return { smoothness: largest, condition: 1 };
       ofBatch ??= samplingOf(data, V, curvatures);
-      return ofBatch(batch);
+      const facts = byBatch.get(batch) ?? ofBatch(batch);
+      byBatch.set(batch, facts);
+      return facts;
     },
   };
 }

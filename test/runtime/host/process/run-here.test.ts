@@ -57,7 +57,12 @@ async function run(
     };
     return { ...store, keep };
   };
-  const options = { placementOf: () => placement, clock: { now }, openStore: opened };
+  const longRuns: string[] = [];
+  const onLongRun = () => {
+    longRuns.push('start');
+    return () => longRuns.push('end');
+  };
+  const options = { placementOf: () => placement, clock: { now }, openStore: opened, onLongRun };
   const end = await runHereIfShort(apart, options).run(request, {
     onRecord: (each) => records.push(each),
     onUnderway({ runs }) {
@@ -65,7 +70,7 @@ async function run(
       if (fractions.length === 1) onProgress();
     },
   });
-  return { end, records, isApart: asked.length > 0, nKept, fractions };
+  return { end, records, isApart: asked.length > 0, nKept, fractions, longRuns };
 }
 
 describe('a run in the current process', () => {
@@ -85,9 +90,11 @@ describe('a run in the current process', () => {
     const expected = [...runExperiment(steps, builtinCatalog)];
     // A machine on which a minute passes between any two readings of the clock.
     let minutes = 0;
-    const { records, isApart, fractions } = await run(steps, 'quick', {}, () => 60_000 * minutes++);
+    const { records, isApart, fractions, longRuns } = await run(steps, 'quick', {}, () => 60_000 * minutes++);
     assert.deepEqual([records, isApart], [expected, false]);
     assert.deepEqual(fractions.slice(0, 3), [0.001, 0.002, 0.003]);
+    assert.deepEqual(longRuns, ['start', 'end']);
+    assert.deepEqual((await run(steps, 'quick')).longRuns, []);
   });
 
   it('stores points that take longer than reading them, and uses them again', async () => {
