@@ -7,18 +7,31 @@ import type { Schedule, TransferSink, Transfers } from '../../api/schedule.ts';
 import { groupBy } from '../../base/group-by.ts';
 import { createRouter } from '../../networks/routing/routing.ts';
 import { dependencies } from './dependencies.ts';
+import { spreadOverPlanes } from './spread-over-planes.ts';
 import { countTransfers, writeOut } from './write-out.ts';
 
 /** Larger schedules only run on fast paths, which assume the routes of the network. */
 const MAX_TRANSFERS = 4_000_000;
 
 const originals = new WeakMap<Schedule, Schedule>();
+const withPlanes = new WeakSet<Schedule>();
 const singles = new WeakSet<Schedule>();
 
-/** The schedule from which `spreadOverLanes` or `onOneLane` has made this one; `undefined` for other schedules. */
+/** The schedule from which `onPlanes`, `spreadOverLanes` or `onOneLane` has made this one; `undefined` for other schedules. */
 export const beforeLanes = (schedule: Schedule): Schedule | undefined => originals.get(schedule);
 
 export const isOnOneLane = (schedule: Schedule): boolean => singles.has(schedule);
+
+export const isOnPlanes = (schedule: Schedule): boolean => withPlanes.has(schedule);
+
+/** The channels on the planes of the network in turn; `undefined` if it has no planes, or the schedule no channels. */
+export function onPlanes(schedule: Schedule, network: Network): Schedule | undefined {
+  const spread = spreadOverPlanes(schedule, network);
+  if (spread === schedule) return undefined;
+  originals.set(spread, schedule);
+  withPlanes.add(spread);
+  return spread;
+}
 
 /** One link on the path of a transfer. */
 interface Hop {
@@ -77,7 +90,7 @@ export function spreadOverLanes(schedule: Schedule, network: Network): Schedule 
   }
   if (changed.size === 0) return schedule;
   const spread = withPaths(schedule, transfers, changed);
-  originals.set(spread, schedule);
+  originals.set(spread, beforeLanes(schedule) ?? schedule);
   return spread;
 }
 
@@ -121,8 +134,9 @@ function lanesIn(network: Network): readonly (readonly number[])[] | undefined {
     return isRepeated;
   });
   if (!hasLanes) return undefined;
+  const latency = network.ratedLatency ?? network.latency;
   const lanesOf = new Array<readonly number[]>(from.length);
-  for (const lanes of groupBy(from.keys(), (link) => `${from[link]} ${to[link]} ${network.latency[link]}`).values())
+  for (const lanes of groupBy(from.keys(), (link) => `${from[link]} ${to[link]} ${latency[link]}`).values())
     for (const link of lanes) lanesOf[link] = lanes;
   return lanesOf;
 }

@@ -6,6 +6,7 @@ import { checkFlowCount } from '../../collectives/schedule/fabric-limits.ts';
 import { TooLargeError } from '../../collectives/schedule/size-limit.ts';
 import { inverse } from '../../networks/arrange/arrange.ts';
 import { degradedRouter, fabricRouter, type Routing, speedsUnder } from '../../networks/routing/fabric-router.ts';
+import { countPlanes, pathsOnPlanes } from '../../networks/routing/planes.ts';
 import { createRouter } from '../../networks/routing/routing.ts';
 import type { Job, Placement } from './job.ts';
 
@@ -45,7 +46,7 @@ export function routeJob(job: Job, nth: number, network: Network, routing: Routi
     return (leavesJob && onOwnLinks(src, dst, connection)) || found;
   };
   const counted = { nFlows: 0, nLinks: 0 };
-  const flows = job.connections.map(({ src, dst, channel, path }) => {
+  const routed = job.connections.map(({ src, dst, channel, path }) => {
     const found = path ? [{ links: path }] : flowsOf(src, dst, nth * PER_JOB + channel);
     counted.nFlows += found.length;
     for (const { links } of found) counted.nLinks += links.length;
@@ -53,6 +54,7 @@ export function routeJob(job: Job, nth: number, network: Network, routing: Routi
     if (tooLarge) throw new TooLargeError(tooLarge.message);
     return found.map(packed);
   });
+  const flows = routing?.alternatesPlanes ? onPlanes(job, network, routed) : routed;
   const flowsAt: RoutedJob['flowsAt'] = (speeds) => {
     const around = routerAt(speeds);
     return job.connections.map(({ src, dst, channel, path }, c) => {
@@ -73,6 +75,16 @@ function plannedRouter({ network, vertices, links }: Placement): FlowsOf {
     const path = route(inJob?.[src] ?? src, inJob?.[dst] ?? dst);
     return [{ links: links ? path.map((link) => links[link]) : path }];
   };
+}
+
+/** Moves the connections that the routing has given one path to the planes of their channels. */
+function onPlanes({ connections }: Job, network: Network, flows: RoutedJob['flows']): RoutedJob['flows'] {
+  if (connections.every(({ channel }) => channel === 0) || countPlanes(network) === 1) return flows;
+  const paths = connections.map(({ channel, path }, c) => {
+    const [{ links, shares }, ...others] = flows[c];
+    return { channel, links: path || shares || others.length > 0 ? [] : links };
+  });
+  return pathsOnPlanes(network, paths).map((links, c) => (links ? [packed({ links })] : flows[c]));
 }
 
 const packed = ({ links, shares }: Flow): PackedFlow => ({

@@ -1,11 +1,11 @@
 /** The flows of connections on a network: those of a routing or of the network itself, also while links are faulty. */
 import type { Network } from '../../api/network.ts';
-import type { Flow, FlowsOf, LinkFault } from '../../api/routing.ts';
+import type { Flow, FlowsOf, LinkFault, RoutingDescriptor } from '../../api/routing.ts';
 import { buildNetwork } from '../build/network-builder.ts';
 import { createRouter, distancesTo, type Router } from './routing.ts';
 
 /** A routing with its arguments and its seed. */
-export type Routing = (network: Network) => FlowsOf;
+export type Routing = ((network: Network) => FlowsOf) & Pick<RoutingDescriptor, 'alternatesPlanes'>;
 
 /** The rounds of a training are many jobs on one network. */
 const routers = new WeakMap<Network, Router>();

@@ -57,7 +57,7 @@ export function createTurnSearch(network: Network): Router {
 }
 
 /** Spreads the destinations of a source evenly over `n` ports, and the sources of a destination or of a shift too. */
-const portFor = (src: number, dst: number, n: number): number => (src + dst + Math.floor(src / n)) % n;
+export const portFor = (src: number, dst: number, n: number): number => (src + dst + Math.floor(src / n)) % n;
 
 /** Replaces the first link by one of the parallel ones, because the ranks of a switch share the paths to that switch. */
 function withLaneFor(network: Network, path: Int32Array, dst: number): Int32Array {

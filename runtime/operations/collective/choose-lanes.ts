@@ -4,7 +4,7 @@
  */
 import type { Network } from '../../api/network.ts';
 import type { Schedule } from '../../api/schedule.ts';
-import { onOneLane, spreadOverLanes } from '../../collectives/schedule/spread-over-lanes.ts';
+import { onOneLane, onPlanes, spreadOverLanes } from '../../collectives/schedule/spread-over-lanes.ts';
 import { simulateFlow } from '../../engines/flow/simulate-flow.ts';
 import { writeSchedule } from '../../engines/written-schedule.ts';
 
@@ -13,8 +13,10 @@ const MAX_TRANSFERS = 10_000;
 /** B per chunk, so that latencies do not matter. */
 const TRIAL_CHUNK = 1e12;
 
-/** The fastest for large messages in `flow`: spread over the lanes, on the routes of the network, or on one lane. */
+/** Channels take the planes in turn. Otherwise, the fastest for large messages in `flow`: spread over the lanes, on the routes of the network, or on one lane. */
 export function chooseLanes(schedule: Schedule, network: Network): Schedule {
+  const inTurn = onPlanes(schedule, network);
+  if (inTurn) return spreadOverLanes(inTurn, network);
   const spread = spreadOverLanes(schedule, network);
   const single = onOneLane(schedule, network, MAX_TRANSFERS);
   if (!single) return spread;

@@ -1,12 +1,12 @@
 /** The network that an algorithm sees: that of its topology, or the forms that follow from the links (`AlgorithmDescriptor.byLinks`). */
 import type { Collective } from '../../api/collective.ts';
-import type { AlgorithmCandidate, AlgorithmDescriptor, AnyValues, Catalog } from '../../api/descriptor.ts';
+import type { AlgorithmCandidate, AnyValues, Catalog } from '../../api/descriptor.ts';
 import type { KindValue } from '../../api/expr.ts';
 import type { Network } from '../../api/network.ts';
 import { descriptorIn, valuesOf } from '../../bodies/kind-of-value.ts';
-import { formsAsIfIntact, formsByLinks } from '../../networks/arrange/arrange.ts';
+import { type FormRule, formRuleOf } from '../../collectives/build/planning-forms.ts';
 
-type ByLinks = AlgorithmDescriptor['byLinks'];
+export { formsOf } from '../../collectives/build/planning-forms.ts';
 
 export interface CandidateInForm extends AlgorithmCandidate {
   /** The place of its network among the forms; 0 if absent. */
@@ -14,27 +14,10 @@ export interface CandidateInForm extends AlgorithmCandidate {
   readonly withChunks?: (nChunks: number) => CandidateInForm | undefined;
 }
 
-export function byLinksOf(catalog: Catalog, algorithm: KindValue, collective?: Collective): ByLinks {
+export function byLinksOf(catalog: Catalog, algorithm: KindValue, collective?: Collective): FormRule {
   const descriptor = descriptorIn('algorithm', algorithm, catalog);
-  const ordersRanks = descriptor?.ordersRanks?.(valuesOf(descriptor, algorithm) as AnyValues, collective);
-  return ordersRanks === false ? undefined : descriptor?.byLinks;
+  return descriptor && formRuleOf(descriptor, valuesOf(descriptor, algorithm) as AnyValues, collective);
 }
-
-const known = new WeakMap<Network, { [byLinks in NonNullable<ByLinks>]?: readonly Network[] }>();
-
-/** At least one network. All have the numbers of `network`. */
-export function formsOf(network: Network, byLinks: ByLinks): readonly Network[] {
-  if (!byLinks) return [network];
-  const found = known.get(network) ?? {};
-  known.set(network, found);
-  found[byLinks] ??= withIntact(formsByLinks(network, byLinks === 'everyForm'), byLinks === 'everyForm');
-  return found[byLinks];
-}
-
-const withIntact = (forms: readonly Network[], every: boolean): readonly Network[] => [
-  ...forms,
-  ...formsAsIfIntact(forms[0], every),
-];
 
 /** The candidates of all forms. Those of further forms name it in their label, by its sides if these tell it apart. */
 export function candidatesInForms(

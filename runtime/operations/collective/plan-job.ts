@@ -97,7 +97,8 @@ export function planJob(
 
   // A library chooses by the speeds of links, without knowing the routes.
   const isBlind = (!routing && !fabric.vertices) || descriptorIn('algorithm', spec.algorithm, catalog)?.hasLibraryCosts;
-  const chosen = collective.isChosen ? collective.fastest(isBlind ? undefined : { run, leastOf }) : undefined;
+  const hasChoice = collective.isChosen || collective.candidates.length > 1;
+  const chosen = hasChoice ? collective.fastest(isBlind ? undefined : { run, leastOf }) : undefined;
   if (chosen && !chosen.result.ok) return chosen.result;
   const planned = asJob(chosen?.candidate ?? collective.candidates[0]);
   return planned.ok ? { ok: true, value: { ...planned.value, fabric, cables } } : planned;
@@ -107,7 +108,7 @@ export function planJob(
 export function seeded(catalog: Catalog, routing: BoundRouting | undefined, seed: number): Routing | undefined {
   if (!routing) return undefined;
   const { descriptor, values } = routing;
-  return (network) => {
+  const create: Routing = (network) => {
     const flowsOf = descriptor.create(network, values, seed);
     if (catalog.isBuiltIn?.('routing', descriptor.name) && !descriptor.source) return flowsOf;
     return (src, dst, connection) => {
@@ -117,6 +118,7 @@ export function seeded(catalog: Catalog, routing: BoundRouting | undefined, seed
       return flows;
     };
   };
+  return Object.assign(create, { alternatesPlanes: descriptor.alternatesPlanes });
 }
 
 /** The schedule of a job with its routes, in the form that its engine can run. */

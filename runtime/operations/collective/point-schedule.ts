@@ -36,7 +36,7 @@ export function pointSchedule(catalog: Catalog, given: AllReduceSpec): Prepared<
   if (!written.ok) return written;
   const job = jobNetworkFor(catalog, written.value, spec);
   const forms = formsOf(job.network, byLinksOf(catalog, spec.algorithm, collective));
-  const found = candidateOf(catalog, spec);
+  const found = candidateOf(catalog, spec, forms.length);
   if (!found.ok) return found;
   const { label, protocol, form = 0, isChosen } = found.value;
   const network = forms[form];
@@ -63,12 +63,12 @@ export function pointSchedule(catalog: Catalog, given: AllReduceSpec): Prepared<
 
 type Candidate = CandidateInForm & { readonly isChosen: boolean };
 
-function candidateOf(catalog: Catalog, spec: AllReduceSpec): Prepared<Candidate> {
+function candidateOf(catalog: Catalog, spec: AllReduceSpec, nForms: number): Prepared<Candidate> {
   const { algorithm } = spec;
   const kind = prepareKind(catalog, 'algorithm', algorithm);
   if (!kind.ok) return kind;
   let value: Candidate = { algorithm, isChosen: false };
-  if (!kind.value.descriptor.candidates) return { ok: true, value };
+  if (!kind.value.descriptor.candidates && nForms === 1) return { ok: true, value };
   const run = createAllReduceRunner(catalog)(spec, (winner) => {
     value = winner;
   });

@@ -38,7 +38,7 @@ export function createTrafficCounter(catalog: Catalog): (spec: AllReduceSpec) =>
     const isOnFabric =
       spec.routes || spec.beside || spec.messages || (topology.ok && hasLayers(fabricOf(topology.value)));
     const winners: Winner[] = [];
-    if (isChosen || isOnFabric) {
+    if (isChosen || candidates.length > 1 || isOnFabric) {
       const result = run(spec, (winner) => winners.push(winner));
       if (!result.ok) return result;
       if (winners[0]?.onFabric) return trafficOnFabric(winners[0].onFabric, result.metrics.time ?? 0);

@@ -8,12 +8,15 @@ import { defineOrderingAlgorithm } from '../../networks/index.ts';
 import { fastRegions } from './synthesized/fast-regions.ts';
 import { leastTime } from './synthesized/least-time.ts';
 import { type Matching, type MatchRule, matchLinks } from './synthesized/match-links.ts';
+import { spareLinks } from './synthesized/spare-links.ts';
 
 /** The search takes a few seconds with this number of ranks. */
 const MAX_DIRECT = 1024;
 const MAX_SWITCHED = 256;
 /** B, the assumed size if no message is known, and for smaller messages. */
 const UNKNOWN_SIZE = 2 ** 20;
+/** Share of the all-gather by which chunks must arrive over slow links, which leaves time to forward them. */
+const LAST_SLOW_ARRIVAL = 0.8;
 
 export const synthesized = defineOrderingAlgorithm({
   name: 'synthesized',
@@ -24,6 +27,9 @@ schedule in reverse; if the two directions of the links differ, it is constructe
 same network always gives the same schedule. Four variants are tried and the fastest is taken: links choose in index order, or those with the fewest
 candidate chunks first; and a link is free again once a chunk has been sent, or once it has arrived. Where links differ, the same is tried with all of
 them as slow as the slowest, and with slow links that prefer chunks which no rank behind them can supply over fast links.
+
+**Slow links** stay idle if using them would finish later: the search is repeated without the slow links that the network can do without, and with
+these links for early chunks only. A very slow cable therefore costs about as much as a missing one.
 
 **Cost** \`2 T (L + S / (n B))\` for large messages with T rounds, latency L and bandwidth B of a link. T is at least \`n (n - 1) / links\`
 and \`(n - 1) / links of the rank with the fewest links\`: the matching reaches these bounds on square meshes of side 3 to 8, on tori of
@@ -73,14 +79,32 @@ GB/s and 150 ns it takes \`2 T (L + S / (n B))\` within 3 % on these meshes and 
   }),
 });
 
+/** Tries all links, and then leaves slow ones idle: always, or once their chunk would arrive too late to help. */
 function fastestMatching(network: Network, chunkSize: number): Matching {
+  const onAllLinks = bestOfRules(network, chunkSize);
+  const others = spareLinks(network, chunkSize).flatMap((links) => {
+    const without = bestOfRules(withoutSpeedsOf(network, links), chunkSize, { links, deadline: 0 });
+    const deadline = LAST_SLOW_ARRIVAL * Math.min(without.time, onAllLinks.time);
+    return [without, bestOfRules(network, chunkSize, { links, deadline })];
+  });
+  return others.reduce((best, found) => (expected(found) < expected(best) ? found : best), onAllLinks);
+}
+
+/** Gives idle links the speed of a link in use, so that they do not affect the rules. */
+function withoutSpeedsOf(network: Network, isIdle: Uint8Array): Network {
+  const used = isIdle.indexOf(0);
+  const masked = (values: Float64Array): Float64Array => values.map((own, link) => (isIdle[link] ? values[used] : own));
+  return { ...network, bandwidth: masked(network.bandwidth), latency: masked(network.latency) };
+}
+
+function bestOfRules(network: Network, chunkSize: number, spare?: MatchRule['spare']): Matching {
   let best: Matching | undefined;
   for (const each of [network, ...asSlowest(network)]) {
     for (const rule of rulesFor(each)) {
       // If links are free before a chunk has arrived, ranks are not synchronized.
       const least = { time: leastTime(each, chunkSize, rule), isLockstep: rule.freeAfter === 'arrival' };
       if (best && expected(least) >= expected(best)) continue;
-      const found = matchLinks(each, chunkSize, rule);
+      const found = matchLinks(each, chunkSize, { ...rule, spare });
       if (!best || expected(found) < expected(best)) best = found;
     }
   }

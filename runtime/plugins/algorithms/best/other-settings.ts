@@ -1,7 +1,8 @@
 /** The arguments with which `best` tries an algorithm beside its defaults. Each setting changes one parameter. */
 import type { AlgorithmDescriptor } from '../../../api/descriptor.ts';
-import type { NetworkShape } from '../../../api/network.ts';
-import { isChannelCountTried, mostChannels } from '../../../collectives/index.ts';
+import type { Network, NetworkShape } from '../../../api/network.ts';
+import { isChannelCountTried, MOST_CHANNELS, mostChannels } from '../../../collectives/index.ts';
+import { countPlanes } from '../../../networks/index.ts';
 import { treePacking } from '../tree-packing.ts';
 
 export type Setting = Readonly<Record<string, number | string | boolean>>;
@@ -34,8 +35,17 @@ export function withAllChannels(kind: AlgorithmDescriptor, shape: NetworkShape):
   return 'channels' in kind.params && channels > 1 ? [{ channels }] : [];
 }
 
-export function otherSettings(kind: AlgorithmDescriptor, shape: NetworkShape): readonly Setting[] {
-  const ofChannels = isChannelCountTried(shape, mostChannels(shape)) ? withAllChannels(kind, shape) : [];
+/** One channel for each card, for each plane, and for each card in each plane. */
+function channelSettings(network: Network): readonly Setting[] {
+  const [nCards, nPlanes] = [mostChannels(network.shape), countPlanes(network)];
+  return [...new Set([nCards, nPlanes, nCards * nPlanes])]
+    .filter((channels) => channels > 1 && channels <= MOST_CHANNELS && isChannelCountTried(network.shape, channels))
+    .map((channels) => ({ channels }));
+}
+
+export function otherSettings(kind: AlgorithmDescriptor, network: Network): readonly Setting[] {
+  const { shape } = network;
+  const ofChannels = 'channels' in kind.params ? channelSettings(network) : [];
   if (shape.nRanks > MOST_RANKS_IN_DETAIL) return ofChannels;
   if (kind === treePacking) return [...FEW_CHUNKS.map((chunks) => ({ chunks })), { shares: 1 }];
   const ofParams = Object.entries(kind.params).flatMap(([name, param]): readonly Setting[] => {

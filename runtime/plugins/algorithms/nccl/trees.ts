@@ -11,11 +11,12 @@ import {
 } from '../../../collectives/index.ts';
 import { linkPlaces } from '../../../nccl/index.ts';
 import { twinTrees } from '../double-binary-tree/twin-trees.ts';
+import { channelsOfPorts } from './rings.ts';
 
 /** No machine has more GPUs. In a larger network without nodes, the binary trees join single ranks. */
 const MOST_IN_CHAIN = 72;
 
-/** `channels`: 0 takes one for each card of a node; in a single node, one from each GPU. */
+/** `channels`: 0 takes one for each port of a node; in a single node, one from each GPU. */
 export function treeSchedule(network: Network, channels: number, nPieces: number): Schedule {
   const chains = chainsOfChannels(network, channels);
   const nNodes = chains[0].length;
@@ -46,7 +47,7 @@ function chainsOfChannels(network: Network, channels: number): readonly (readonl
   }
   const size = nRanks / places.nNodes > MOST_IN_CHAIN ? 1 : nRanks / places.nNodes;
   const isGrid = size === nRanks && grid !== undefined && !complete;
-  const nChannels = channels || (isGrid ? 1 : size < nRanks ? places.nCards : size);
+  const nChannels = channels || (isGrid ? 1 : size < nRanks ? channelsOfPorts(network) : size);
   const onGrid = ringOrder(network, 'hamiltonian');
   return Array.from({ length: nChannels }, (_, nth) => {
     const way = isGrid

@@ -17,12 +17,22 @@ const SLACK = 3;
  * Fast links are above the largest gap between bandwidths. Returns `undefined`
  * if there is a single region, or if a region may not be connected in both directions.
  */
-export function fastRegions({ shape, bandwidth, to, outStart, outLinks }: Network): Regions | undefined {
+export function fastRegions(network: Network): Regions | undefined {
+  const { shape, bandwidth } = network;
   const speeds = [...new Set(bandwidth)].sort((a, b) => a - b);
   const ratios = speeds.slice(1).map((speed, i) => speed / speeds[i]);
   const gap = ratios.reduce((a, b) => Math.max(a, b), 1);
   if (gap < MIN_RATIO || shape.oneWay) return undefined;
   const slow = speeds[ratios.indexOf(gap)];
+  const regions = regionsWithout(network, (link) => bandwidth[link] <= slow);
+  return regions.some((region) => region > 0) ? { regionOf: regions, minMissing: SLACK * gap } : undefined;
+}
+
+/** Per vertex: the first rank that reaches it without slow links, or -1. */
+export function regionsWithout(
+  { shape, to, outStart, outLinks }: Network,
+  isSlow: (link: number) => boolean,
+): Int32Array {
   const regions = new Int32Array(shape.nRanks + shape.nSwitches).fill(-1);
   for (let rank = 0; rank < shape.nRanks; rank++) {
     if (regions[rank] >= 0) continue;
@@ -30,11 +40,11 @@ export function fastRegions({ shape, bandwidth, to, outStart, outLinks }: Networ
     const queue = [rank];
     for (const vertex of queue) {
       for (const link of outLinks.subarray(outStart[vertex], outStart[vertex + 1])) {
-        if (bandwidth[link] <= slow || regions[to[link]] >= 0) continue;
+        if (isSlow(link) || regions[to[link]] >= 0) continue;
         regions[to[link]] = rank;
         queue.push(to[link]);
       }
     }
   }
-  return regions.some((region) => region > 0) ? { regionOf: regions, minMissing: SLACK * gap } : undefined;
+  return regions;
 }

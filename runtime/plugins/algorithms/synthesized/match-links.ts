@@ -18,6 +18,8 @@ export interface MatchRule {
   readonly freeAfter: 'bytes' | 'arrival';
   /** Keeps slow links for the chunks that cannot arrive over fast ones. */
   readonly regions?: Regions;
+  /** Slow links, 1 for each, that stay idle unless their chunk arrives by the `deadline`, in s. */
+  readonly spare?: { readonly links: Uint8Array; readonly deadline: number };
 }
 
 export interface Matching {
@@ -32,7 +34,11 @@ export interface Matching {
 const NOTHING: readonly number[] = [];
 
 /** `chunkSize` in bytes; each rank has one chunk. @throws an error with a message for the user if a rank cannot be reached. */
-export function matchLinks(network: Network, chunkSize: number, { order, freeAfter, regions }: MatchRule): Matching {
+export function matchLinks(
+  network: Network,
+  chunkSize: number,
+  { order, freeAfter, regions, spare }: MatchRule,
+): Matching {
   const { from, to, bandwidth, latency } = network;
   const { nRanks: n, nLinks } = network.shape;
   const nEdges = n * (n - 1);
@@ -59,7 +65,8 @@ export function matchLinks(network: Network, chunkSize: number, { order, freeAft
 
   /** Times with a smaller difference are treated as equal, because of rounding. */
   const sameMoment = (1e-9 * chunkSize) / bandwidth.reduce((a, b) => Math.max(a, b), 1);
-  const isFree = (link: number) => freeAt[link] <= now + sameMoment;
+  const isTooLate = (link: number) => spare?.links[link] === 1 && now + latency[link] + onWire[link] > spare.deadline;
+  const isFree = (link: number) => freeAt[link] <= now + sameMoment && !isTooLate(link);
   const ways = createFreePaths(network, isFree);
 
   while (nAdded < nEdges) {
