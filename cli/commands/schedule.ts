@@ -117,9 +117,10 @@ function shownOf(
   if (needsSelection || (isSized && (options.size !== undefined || algorithm.body)))
     return scheduleForSize(spec, options, environment);
   const whole = readyOf(prepareNetwork(catalog, topology));
-  if (whole.placement) return scheduleForSize(spec, options, environment);
+  const [network, ...others] = formsOf(whole, byLinksOf(catalog, algorithm, collective), collective);
+  const needsTrial = others.length > 0 && !selectsAlgorithm(spec, catalog);
+  if (whole.placement || needsTrial) return scheduleForSize(spec, options, environment);
   if (isSized) stderr.write('note: this is the default schedule; `--size` selects the schedule for a message size\n');
-  const [network] = formsOf(whole, byLinksOf(catalog, algorithm, collective));
   return { network, schedule: readyOf(prepareSchedule(catalog, algorithm, network, collective)) };
 }
 

@@ -4,22 +4,12 @@ import assert from 'node:assert/strict';
 import { createStream } from '../../runtime/base/random/random-stream.ts';
 import { resultOf, specOf, timeOfLine } from '../runtime/operations/collective/timed-text.ts';
 import { cases, itLong } from '../size.ts';
-import { type Cabling, plainTopology, randomCabling } from './random-networks.ts';
+import { plainTopology, randomCabling, withCable } from './random-networks.ts';
 
 const WORDS = ['allreduce', 'allgather', 'alltoall', 'broadcast'];
 /** Of a cable that changes by 1 %. */
 const MOST_CHANGE = 0.04;
 const N_NETWORKS = cases(8);
-
-/** The cable of this link has another speed in both directions. */
-function withCable(cabling: Cabling, link: number, factor: number): Cabling {
-  const [a, b] = cabling.links[link % cabling.links.length];
-  const isOfCable = (from: number, to: number): boolean => (from === a && to === b) || (from === b && to === a);
-  const links = cabling.links.map(
-    ([from, to, bandwidth, latency]) => [from, to, bandwidth * (isOfCable(from, to) ? factor : 1), latency] as const,
-  );
-  return { ...cabling, links };
-}
 
 const cubeMesh = (cable: string): string => `topology cubeMesh {
   node g[8]
@@ -36,7 +26,10 @@ describe('a network with one cable that is 1 % slower or faster', () => {
       for (const algorithm of ['nccl', 'best']) {
         const line = `${WORDS[(seed >> 1) % WORDS.length]} 4 MiB on plain using ${algorithm}`;
         const before = await timeOfLine(line, plainTopology(cabling));
-        const after = await timeOfLine(line, plainTopology(withCable(cabling, 7 * seed, seed % 3 === 0 ? 1.01 : 0.99)));
+        const after = await timeOfLine(
+          line,
+          plainTopology(withCable(cabling, 7 * seed, { bandwidth: seed % 3 === 0 ? 1.01 : 0.99 })),
+        );
         assert(Math.abs(after / before - 1) < MOST_CHANGE, `${line}: ${before} s, then ${after} s`);
       }
     });
@@ -56,7 +49,7 @@ describe('a network with faster cables', () => {
         ([a, b, speed, latency]) =>
           [a, b, speed * (which === 2 || speed === cabling.links[link][2] ? factor : 1), latency] as const,
       );
-      const faster = which === 0 ? withCable(cabling, link, factor) : { ...cabling, links };
+      const faster = which === 0 ? withCable(cabling, link, { bandwidth: factor }) : { ...cabling, links };
       const [word, size] = [WORDS[random.integer(WORDS.length)], ['64 KiB', '4 MiB'][random.integer(2)]];
       for (const algorithm of ['nccl', 'best']) {
         const line = `${word} ${size} on plain using ${algorithm}`;

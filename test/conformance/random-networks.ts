@@ -106,6 +106,16 @@ export const cablingOf = ({ shape, from, to, bandwidth, latency }: Network): Cab
   links: range(from.length).map((link) => [from[link], to[link], bandwidth[link], latency[link]]),
 });
 
+/** The cable of this link has its bandwidth and its latency multiplied, in both directions. */
+export function withCable(cabling: Cabling, link: number, { bandwidth = 1, latency = 1 }): Cabling {
+  const ends = cabling.links[link % cabling.links.length].slice(0, 2);
+  const links = cabling.links.map((own) => {
+    const [from, to, speed, delay] = own;
+    return ends.includes(from) && ends.includes(to) ? ([from, to, speed * bandwidth, delay * latency] as const) : own;
+  });
+  return { ...cabling, links };
+}
+
 /** Other numbers of ranks and switches, and another order of links. */
 function renumbered({ nRanks, nSwitches, links }: Cabling, integer: Integer): Cabling {
   const numberOf = [...shuffled(range(nRanks), integer), ...shuffled(range(nSwitches), integer).map((i) => nRanks + i)];

@@ -5,6 +5,7 @@ import type { KindValue } from '../../api/expr.ts';
 import type { Network } from '../../api/network.ts';
 import { descriptorIn, valuesOf } from '../../bodies/kind-of-value.ts';
 import { type FormRule, formRuleOf } from '../../collectives/build/planning-forms.ts';
+import { asRated } from '../../networks/arrange/nominal-speeds.ts';
 
 export { formsOf } from '../../collectives/build/planning-forms.ts';
 
@@ -18,6 +19,10 @@ export function byLinksOf(catalog: Catalog, algorithm: KindValue, collective?: C
   const descriptor = descriptorIn('algorithm', algorithm, catalog);
   return descriptor && formRuleOf(descriptor, valuesOf(descriptor, algorithm) as AnyValues, collective);
 }
+
+/** The network without the slow cables that are not noticed, if these could change its forms or its routes. */
+export const plannedNetwork = (network: Network, rule: FormRule): Network =>
+  rule || network.shape.asWritten ? asRated(network) : network;
 
 /** The candidates of all forms. Those of further forms name it in their label, by its sides if these tell it apart. */
 export function candidatesInForms(

@@ -8,13 +8,13 @@ import type { AllReduceSpec } from '../../api/run.ts';
 import type { Schedule } from '../../api/schedule.ts';
 import { withDelegate } from '../../bodies/with-delegate.ts';
 import { checkScheduleSize } from '../../collectives/schedule/size-limit.ts';
-import { arranged } from '../../networks/arrange/arrange.ts';
+import { arranged, withBandwidths } from '../../networks/arrange/arrange.ts';
 import { inNumbersOfFile } from '../../networks/arrange/renumber-schedule.ts';
 import { failed } from '../point-result.ts';
 import { bytesOfChunks, type Prepared, prepareKind, prepareNetwork, prepareSchedule } from '../prepare.ts';
 import { chooseLanes } from './choose-lanes.ts';
 import { jobNetworkFor } from './job-network.ts';
-import { byLinksOf, type CandidateInForm, formsOf } from './network-forms.ts';
+import { byLinksOf, type CandidateInForm, formsOf, plannedNetwork } from './network-forms.ts';
 import { forMessage } from './prepare-collective.ts';
 import { createAllReduceRunner } from './run-all-reduce.ts';
 
@@ -34,8 +34,10 @@ export function pointSchedule(catalog: Catalog, given: AllReduceSpec): Prepared<
   if (spec.messages) return failed({ code: 'run/file', message: 'a list of messages can only be written as a trace' });
   const written = prepareNetwork(catalog, topology);
   if (!written.ok) return written;
-  const job = jobNetworkFor(catalog, written.value, spec);
-  const forms = formsOf(job.network, byLinksOf(catalog, spec.algorithm, collective));
+  const rule = byLinksOf(catalog, spec.algorithm, collective);
+  const planned = plannedNetwork(written.value, rule);
+  const job = jobNetworkFor(catalog, planned, spec);
+  const forms = formsOf(job.network, rule, collective);
   const found = candidateOf(catalog, spec, forms.length);
   if (!found.ok) return found;
   const { label, protocol, form = 0, isChosen } = found.value;
@@ -48,13 +50,14 @@ export function pointSchedule(catalog: Catalog, given: AllReduceSpec): Prepared<
   const tooLarge = checkScheduleSize(schedule.value, 'when every message is inspected', 1);
   if (tooLarge) return failed(tooLarge);
   const onLanes = spec.routes ? schedule.value : chooseLanes(schedule.value, order.network);
+  const actual = planned === written.value || job.vertices ? network : withBandwidths(network, written.value.bandwidth);
   const name = label ?? algorithm.label;
   return {
     ok: true,
     value: {
       algorithm: name,
       title: `${name} on ${topology.label}`,
-      network: job.vertices ? written.value : (protocol?.on(network) ?? network),
+      network: job.vertices ? written.value : (protocol?.on(actual) ?? actual),
       schedule: inNumbersOfFile(inNumbersOfFile(onLanes, order), job),
       size: bytesOfChunks(size, collective, imbalance, network) * (schedule.value.bufferFactor ?? 1),
     },

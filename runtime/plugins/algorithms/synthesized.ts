@@ -5,18 +5,17 @@ import type { Network, NetworkShape } from '../../api/network.ts';
 import { cacheRecent } from '../../base/index.ts';
 import { reversedNetwork, treeSchedule } from '../../collectives/index.ts';
 import { defineOrderingAlgorithm } from '../../networks/index.ts';
-import { fastRegions } from './synthesized/fast-regions.ts';
-import { leastTime } from './synthesized/least-time.ts';
-import { type Matching, type MatchRule, matchLinks } from './synthesized/match-links.ts';
-import { spareLinks } from './synthesized/spare-links.ts';
+import { matchingsOf } from './synthesized/matchings.ts';
+import type { Schedule } from '../../api/schedule.ts';
+import { simulateFlow, writeSchedule } from '../../engines/index.ts';
 
 /** The search takes a few seconds with this number of ranks. */
 const MAX_DIRECT = 1024;
 const MAX_SWITCHED = 256;
 /** B, the assumed size if no message is known, and for smaller messages. */
 const UNKNOWN_SIZE = 2 ** 20;
-/** Share of the all-gather by which chunks must arrive over slow links, which leaves time to forward them. */
-const LAST_SLOW_ARRIVAL = 0.8;
+/** Up to this number of ranks, a simulation takes some tenths of a second. */
+const MAX_SIMULATED = 128;
 
 export const synthesized = defineOrderingAlgorithm({
   name: 'synthesized',
@@ -29,7 +28,7 @@ candidate chunks first; and a link is free again once a chunk has been sent, or 
 them as slow as the slowest, and with slow links that prefer chunks which no rank behind them can supply over fast links.
 
 **Slow links** stay idle if using them would finish later: the search is repeated without the slow links that the network can do without, and with
-these links for early chunks only. A very slow cable therefore costs about as much as a missing one.
+these links for early chunks only. On up to ${MAX_SIMULATED} ranks, a simulation selects among these schedules. A very slow cable therefore costs about as much as a missing one.
 
 **Cost** \`2 T (L + S / (n B))\` for large messages with T rounds, latency L and bandwidth B of a link. T is at least \`n (n - 1) / links\`
 and \`(n - 1) / links of the rank with the fewest links\`: the matching reaches these bounds on square meshes of side 3 to 8, on tori of
@@ -69,83 +68,25 @@ GB/s and 150 ns it takes \`2 T (L + S / (n B))\` within 3 % on these meshes and 
   requires: needsFewRanks,
   forMessage: (values, size) =>
     values.size > 0 || size <= UNKNOWN_SIZE ? values : { ...values, size: nearestPower(size) },
-  build: cacheRecent((network, { size }: { readonly size: number }) => {
-    const chunkSize = (size || UNKNOWN_SIZE) / network.shape.nRanks;
-    const gathering = fastestMatching(network, chunkSize);
-    const reversed = reversedNetwork(network, true);
-    const reducing = reversed && fastestMatching(reversed, chunkSize);
-    const lockstep = gathering.isLockstep && (reducing?.isLockstep ?? true);
-    return { ...treeSchedule(network, gathering.trees, reducing?.trees), lockstep };
-  }),
+  build: cacheRecent((network, { size }: { readonly size: number }) => fastestSchedule(network, size || UNKNOWN_SIZE)),
 });
 
-/** Tries all links, and then leaves slow ones idle: always, or once their chunk would arrive too late to help. */
-function fastestMatching(network: Network, chunkSize: number): Matching {
-  const onAllLinks = bestOfRules(network, chunkSize);
-  const others = spareLinks(network, chunkSize).flatMap((links) => {
-    const without = bestOfRules(withoutSpeedsOf(network, links), chunkSize, { links, deadline: 0 });
-    const deadline = LAST_SLOW_ARRIVAL * Math.min(without.time, onAllLinks.time);
-    return [without, bestOfRules(network, chunkSize, { links, deadline })];
-  });
-  return others.reduce((best, found) => (expected(found) < expected(best) ? found : best), onAllLinks);
-}
-
-/** Gives idle links the speed of a link in use, so that they do not affect the rules. */
-function withoutSpeedsOf(network: Network, isIdle: Uint8Array): Network {
-  const used = isIdle.indexOf(0);
-  const masked = (values: Float64Array): Float64Array => values.map((own, link) => (isIdle[link] ? values[used] : own));
-  return { ...network, bandwidth: masked(network.bandwidth), latency: masked(network.latency) };
-}
-
-function bestOfRules(network: Network, chunkSize: number, spare?: MatchRule['spare']): Matching {
-  let best: Matching | undefined;
-  for (const each of [network, ...asSlowest(network)]) {
-    for (const rule of rulesFor(each)) {
-      // If links are free before a chunk has arrived, ranks are not synchronized.
-      const least = { time: leastTime(each, chunkSize, rule), isLockstep: rule.freeAfter === 'arrival' };
-      if (best && expected(least) >= expected(best)) continue;
-      const found = matchLinks(each, chunkSize, { ...rule, spare });
-      if (!best || expected(found) < expected(best)) best = found;
-    }
-  }
-  return best as Matching;
+/** Planned times ignore that the two phases overlap, so the alternatives for uneven links are simulated. */
+function fastestSchedule(network: Network, size: number): Schedule {
+  const { nRanks } = network.shape;
+  const reversed = reversedNetwork(network, true);
+  const reducing = reversed && matchingsOf(reversed, size / nRanks)[0];
+  const schedules = matchingsOf(network, size / nRanks).map((gathering) => ({
+    ...treeSchedule(network, gathering.trees, reducing?.trees),
+    lockstep: gathering.isLockstep && (reducing?.isLockstep ?? true),
+  }));
+  if (schedules.length === 1 || nRanks > MAX_SIMULATED) return schedules[0];
+  const times = schedules.map((schedule) => simulateFlow(network, writeSchedule(network, schedule), size).time);
+  return schedules[times.indexOf(Math.min(...times))];
 }
 
 /** A training step has messages of many sizes. They share one schedule per power of two. */
 const nearestPower = (size: number): number => 2 ** Math.round(Math.log2(size));
-
-/** Ranks that are not synchronized compete for links, which costs about 15 % on grids. */
-function expected({ time, isLockstep }: Pick<Matching, 'time' | 'isLockstep'>): number {
-  return isLockstep ? time : 1.15 * time;
-}
-
-/**
- * The network with the lowest speed for all links, if they differ. Its schedule is at least as fast on the real links, so a faster link
- * never leads to a slower schedule.
- */
-function asSlowest(network: Network): readonly Network[] {
-  const slowest = network.bandwidth.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
-  const longest = network.latency.reduce((a, b) => Math.max(a, b), 0);
-  if (network.bandwidth.every((b) => b === slowest) && network.latency.every((l) => l === longest)) return [];
-  const { bandwidth, latency } = network;
-  return [{ ...network, bandwidth: bandwidth.map(() => slowest), latency: latency.map(() => longest) }];
-}
-
-const RULES = (['byNumber', 'scarceFirst'] as const).flatMap((order) =>
-  (['arrival', 'bytes'] as const).map((freeAfter) => ({ order, freeAfter })),
-);
-
-function rulesFor(network: Network): readonly MatchRule[] {
-  const regions = fastRegions(network);
-  if (!regions) return RULES;
-  const byRegion = [regions.minMissing, Number.POSITIVE_INFINITY].flatMap((minMissing) =>
-    RULES.filter(({ freeAfter }) => freeAfter === 'arrival').map((rule) => ({
-      ...rule,
-      regions: { ...regions, minMissing },
-    })),
-  );
-  return [...RULES, ...byRegion];
-}
 
 function needsFewRanks({ nRanks, nSwitches }: NetworkShape): readonly Finding[] {
   const [most, where] = nSwitches > 0 ? [MAX_SWITCHED, ' and switches'] : [MAX_DIRECT, ''];

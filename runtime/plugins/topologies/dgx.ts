@@ -19,7 +19,7 @@ choose their own links can use the others.
 - **Bisection** g directed links for even g (\`g p\` if not striped): all pairs can communicate at full speed at the same time.
 - **Order of links** at a rank: by plane; at a switch: to the GPUs in ascending order.
 
-**Routes** without striping use plane \`src mod p\`.
+**Routes** without striping use plane \`src mod p\`; several channels take the planes in turn.
 
 **Published bandwidths** per direction: an A100 node is \`dgx(8, planes: 6, bandwidth: 50 GB/s)\`, 300 GB/s per GPU; an H100 node has 18
 links of 25 GB/s on four switches, 450 GB/s per GPU: \`dgx(8, planes: 18, bandwidth: 25 GB/s)\`, with \`inNetworkReduction: true\` for

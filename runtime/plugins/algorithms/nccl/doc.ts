@@ -26,8 +26,8 @@ algorithms have ideal times: to compare them with NCCL, apply its overheads to t
 
 | chosen | runs |
 | --- | --- |
-| \`Ring\` | a ring for each NIC of a node, or rings on all cables between its GPUs |
-| \`Tree\` | for each NIC, a chain through every node and two binary trees between the nodes |
+| \`Ring\` | a ring for each NIC of a node and each plane, or rings on all cables between its GPUs |
+| \`Tree\` | for each NIC and plane, a chain through every node and two binary trees between the nodes |
 | \`NVLS\` | \`inSwitch(sums: fromRank)\`, in one node whose switches can reduce |
 | \`NVLSTree\` | \`nvlsTree\`, on several such nodes of at most 32 GPUs |
 
