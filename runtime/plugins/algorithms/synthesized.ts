@@ -2,12 +2,12 @@
 
 import type { Finding } from '../../api/issue.ts';
 import type { Network, NetworkShape } from '../../api/network.ts';
+import type { Schedule } from '../../api/schedule.ts';
 import { cacheRecent } from '../../base/index.ts';
 import { reversedNetwork, treeSchedule } from '../../collectives/index.ts';
+import { simulateFlow, writeSchedule } from '../../engines/index.ts';
 import { defineOrderingAlgorithm } from '../../networks/index.ts';
 import { matchingsOf } from './synthesized/matchings.ts';
-import type { Schedule } from '../../api/schedule.ts';
-import { simulateFlow, writeSchedule } from '../../engines/index.ts';
 
 /** The search takes a few seconds with this number of ranks. */
 const MAX_DIRECT = 1024;

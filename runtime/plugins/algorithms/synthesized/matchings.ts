@@ -45,7 +45,10 @@ function inRounds(network: Network, chunkSize: number): readonly Matching[] {
 /** Gives idle links the speed of the slowest link in use, so that they do not affect the rules. */
 function withoutSpeedsOf(network: Network, isIdle: Uint8Array): Network {
   const { bandwidth } = network;
-  const used = isIdle.reduce((best, idle, link) => (!idle && bandwidth[link] < bandwidth[best] ? link : best), isIdle.indexOf(0));
+  const used = isIdle.reduce(
+    (best, idle, link) => (!idle && bandwidth[link] < bandwidth[best] ? link : best),
+    isIdle.indexOf(0),
+  );
   const masked = (values: Float64Array): Float64Array => values.map((own, link) => (isIdle[link] ? values[used] : own));
   return { ...network, bandwidth: masked(bandwidth), latency: masked(network.latency) };
 }
@@ -96,4 +99,3 @@ function rulesFor(network: Network): readonly MatchRule[] {
   );
   return [...RULES, ...byRegion];
 }
-
