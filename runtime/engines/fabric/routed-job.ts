@@ -54,7 +54,8 @@ export function routeJob(job: Job, nth: number, network: Network, routing: Routi
     if (tooLarge) throw new TooLargeError(tooLarge.message);
     return found.map(packed);
   });
-  const flows = routing?.alternatesPlanes ? onPlanes(job, network, routed) : routed;
+  const alternatesPlanes = routing ? routing.alternatesPlanes : !job.placement.keepsPaths && network.shape.spread;
+  const flows = alternatesPlanes ? onPlanes(job, network, routed) : routed;
   const flowsAt: RoutedJob['flowsAt'] = (speeds) => {
     const around = routerAt(speeds);
     return job.connections.map(({ src, dst, channel, path }, c) => {

@@ -5,7 +5,7 @@ import type { RoutingDescriptor } from '../../api/routing.ts';
 import type { AllReduceSpec } from '../../api/run.ts';
 import { descriptorIn } from '../../bodies/kind-of-value.ts';
 import { checkRankCount, unfitEngine } from '../../collectives/schedule/fabric-limits.ts';
-import { beforeLanes } from '../../collectives/schedule/spread-over-lanes.ts';
+import { beforeLanes, isOnPlanes } from '../../collectives/schedule/spread-over-lanes.ts';
 import { fabricRun, type Surroundings } from '../../engines/fabric/fabric-run.ts';
 import { type Job, jobOf } from '../../engines/fabric/job.ts';
 import { hasOnePathEach, linkShares, type RoutedJob, routeJob, withPaths } from '../../engines/fabric/routed-job.ts';
@@ -58,8 +58,9 @@ export function planJob(
     const found = collective.runnableOf(candidate);
     if (!found.ok) return found;
     const { network, vertices, links } = collective.orderOf(candidate);
-    // A routing chooses among parallel links itself.
-    const original = routing && beforeLanes(found.value.schedule);
+    // A routing chooses among parallel links itself, and the paths of a placed job through planes depend on its ports.
+    const { schedule } = found.value;
+    const original = (routing || (!keepsPaths && isOnPlanes(schedule))) && beforeLanes(schedule);
     const runnable = original ? runnableOf(original, network) : found.value;
     const inFabric = vertices?.map((vertex) => fabric.vertices?.[vertex] ?? vertex) ?? fabric.vertices;
     const job = jobOf(runnable, { network, vertices: inFabric, links, keepsPaths }, routing !== undefined);

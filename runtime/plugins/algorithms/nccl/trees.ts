@@ -40,7 +40,8 @@ function chainsOfChannels(network: Network, channels: number): readonly (readonl
   const { nRanks, grid, complete, groups, partialNodes } = network.shape;
   const places = linkPlaces(network);
   if (partialNodes && places.nNodes < nRanks) {
-    const nChannels = channels || Math.min(places.nCards, leadersOfChannels(partialNodes).length);
+    const nChannels =
+      channels || channelsOfPorts(network, Math.min(places.nCards, leadersOfChannels(partialNodes).length));
     const throughNode = (ranks: readonly number[]): readonly number[] =>
       wayThroughNode(ranks.length, partialNodes.mesh === true, 0, 1).map((place) => ranks[place]);
     return Array.from({ length: nChannels }, (_, nth) => chainsOfChannel(partialNodes, nth).map(throughNode));

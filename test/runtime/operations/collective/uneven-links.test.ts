@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { itLong } from '../../../size.ts';
 import { runText } from '../run-text.ts';
-import { timeOfLine } from './timed-text.ts';
+import { resultOf, specOf, timeOfLine } from './timed-text.ts';
 
 const LINKS = 'bandwidth: 1 GB/s';
 /** s for a ring all-reduce of 16 MB on n ranks at 1 GB/s. */
@@ -95,6 +95,19 @@ describe('channels on planes', () => {
 
   it('do so among some ranks', async () => {
     assertClose(await timeOf(`placed(${fabric(2)}, [0, 1, 4, 5, 9])`, 'ring(channels: 2)'), ringTime(5) / 2);
+  });
+
+  it('do so in groups that share the spines', async () => {
+    const jobs = [0, 1, 2, 3].map(
+      (i) => `allreduce 16 MB on placed(${fabric(2)}, [${[i, i + 4, i + 8, i + 12]}]) using ring(channels: 2)`,
+    );
+    assertClose(await timeOfLine(jobs.join('\nbeside ')), ringTime(4) / 2);
+    for (const across of [undefined, true] as const) {
+      const timeOn = async (planes: number): Promise<number> =>
+        resultOf({ ...(await specOf(`allreduce 4 GB on ${fabric(planes)} using nccl`)), groups: { size: 4, across } })
+          .time;
+      assert((await timeOn(2)) < 0.52 * (await timeOn(1)), `across: ${across}`);
+    }
   });
 
   it('skip a plane only if sharing the other one is faster', async () => {
