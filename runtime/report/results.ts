@@ -21,6 +21,7 @@ import {
 import { shownUnit } from '../base/units/format.ts';
 import { formatProgress } from '../base/units/format-progress.ts';
 import { notReached } from './not-reached.ts';
+import { isStandIn, NO_BEST_POINT } from './search/no-best-point.ts';
 import { valueOrMissing } from './statistics/bounds.ts';
 import { valueAtProgress } from './statistics/curves.ts';
 import { createMean, type MetricOfRun, meansWithout, withCachedMeans } from './statistics/means.ts';
@@ -190,6 +191,14 @@ export function collectResults(experiment: Experiment, records: readonly RunReco
     (point: number, metric: string, repeat: number): number | Missing => {
       const record = finished[point * nRepeats + repeat];
       if (record?.type === 'summary') {
+        if (figureOf !== metricAtEnd && isStandIn(record))
+          return {
+            reason: 'undefined',
+            point,
+            message: NO_BEST_POINT,
+            isLost: true,
+            ...(until && { isUnreached: true }),
+          };
         const onCurve = parseCurveValueName(metric);
         if (onCurve) return curveValue(record, withoutRaw(onCurve.metric), onCurve);
         const value = figureOf(record, metric);
@@ -208,10 +217,7 @@ export function collectResults(experiment: Experiment, records: readonly RunReco
   const means = withCachedMeans(meansOf(readerOf()));
   const scopeAt = scopesWith(finalMetric);
   const rawScopeAt = scopesWith(rawMetric, noValue);
-  const scopeAtEnd = scopesWith(
-    ({ metrics }, metric) => metrics[metric] ?? (metric === 'wallClock' ? metrics.elapsedTime : null),
-    noValue,
-  );
+  const scopeAtEnd = scopesWith(metricAtEnd, noValue);
   const without: ScopeAt[] = [];
   const scopesWithout = (left: number): ScopeAt => {
     const others: RepeatsOf = (point) => repeatsOf(point).filter((repeat) => repeat !== left);
@@ -248,6 +254,9 @@ export function collectResults(experiment: Experiment, records: readonly RunReco
       typeof missing === 'string' ? missing : MISSING[missing.reason](describeRun(missing), missing.message),
   };
 }
+
+const metricAtEnd: FigureOf = ({ metrics }, metric) =>
+  metrics[metric] ?? (metric === 'wallClock' ? metrics.elapsedTime : null);
 
 const rawMetric: FigureOf = ({ metrics }, metric) => metrics[withoutRaw(metric)];
 

@@ -1,8 +1,9 @@
 /**
  * The runs of one search, in order. Run k is chosen from the outcomes of the runs up to k - `AT_ONCE`, also if later ones have already
- * ended. So the runs depend neither on their speed, nor on the number of workers, nor on how many will follow.
+ * ended. So the runs depend neither on their speed nor on the number of workers. With several seeds, the search finally reads all
+ * outcomes, and repeats the leaders.
  */
-import { mean } from 'simple-statistics';
+import { finalRepeats, hasResult, meanOf, seedBudget, type TrialSoFar, worthRepeating } from './repeat-trials.ts';
 import type { Outcome } from './scores.ts';
 import { MOST_REMEMBERED, stillRemembered } from './select-trials.ts';
 import { allPoints, type Point, type Space } from './space.ts';
@@ -38,14 +39,8 @@ export interface PointSearch {
   /** The next run; `wait` if it depends on runs in progress; `undefined` if there are no more. */
   next(): SearchRun | 'wait' | undefined;
   finish(run: SearchRun, outcome: Outcome): void;
-}
-
-interface TrialSoFar {
-  readonly point: Point;
-  /** By repeat; `undefined` while the search may not read it yet. */
-  readonly outcomes: (Outcome | undefined)[];
-  /** The mean of these. */
-  outcome?: Outcome;
+  /** The time is over: only the repeats of a leader follow. */
+  close(): void;
 }
 
 export function createSearch(space: Space, { seed, nRepeats, budget, stopping }: SearchOptions): PointSearch {
@@ -62,6 +57,15 @@ export function createSearch(space: Space, { seed, nRepeats, budget, stopping }:
   const stops = stopping === 'clock' && runsAll ? undefined : stopping;
   // The first run has no limit and sets that of the next ones, and the ends of a range are most often too slow.
   const suggest = createSuggester(space, seed, stops === 'clock');
+  const { nSeeds, nReserved } = seedBudget(nRepeats, runsAll ? Number.POSITIVE_INFINITY : budget);
+  /** Whether every point gets one run before any is repeated. */
+  const triesAll = all !== undefined && all.length + nSeeds - 1 <= budget;
+  let nAllowed = budget;
+  let isExploring = true;
+  let isClosed = false;
+  let nRead = 0;
+  /** The trials of the next runs, once the exploration has ended. */
+  let repeats: number[] = [];
 
   const unrepeated = (): SearchRun | undefined => {
     const point = isWhole ? all[trials.length] : suggest(trials, remembered);
@@ -71,28 +75,51 @@ export function createSearch(space: Space, { seed, nRepeats, budget, stopping }:
     const limit = stops && limitAfter(known, stops);
     return point && { trial: trials.length, repeat: 0, point, ...(limit && { limit }) };
   };
-  const chosen = (): SearchRun | undefined => {
-    const last = trials.length - 1;
-    const isOpen = isWhole && trials[last]?.outcomes.length < nRepeats;
-    const again = isOpen ? last : nRepeats > 1 && !isWhole ? worthRepeating(trials, remembered, nRepeats) : undefined;
-    if (again === undefined) return unrepeated();
-    return { trial: again, repeat: trials[again].outcomes.length, point: trials[again].point };
-  };
+  const repeated = (trial: number): SearchRun => ({
+    trial,
+    repeat: trials[trial].outcomes.length,
+    point: trials[trial].point,
+  });
+
+  /** Returns whether the first `count` runs have ended. */
+  function read(count: number): boolean {
+    for (; nRead < count; nRead++) {
+      const run = runs[nRead];
+      if (!outcomes.has(run)) return false;
+      trials[run.trial].outcomes[run.repeat] = outcomes.get(run);
+      trials[run.trial].outcome = meanOf(trials[run.trial]);
+    }
+    return true;
+  }
+
+  function explore(): SearchRun | 'wait' | undefined {
+    if (!triesAll && runs.length >= budget - nReserved) return undefined;
+    // Runs that start together have no limit from each other, so the first ones of a search for time take turns.
+    const nFirst = stops === 'clock' ? Math.min(runs.length, AT_ONCE) : 0;
+    if (!read(isWhole && !stops ? 0 : Math.max(nFirst, runs.length - AT_ONCE + 1))) return 'wait';
+    const again = nSeeds > 1 && !triesAll ? worthRepeating(trials, remembered, nSeeds) : undefined;
+    return again === undefined ? unrepeated() : repeated(again);
+  }
+
+  function conclude(): SearchRun | 'wait' | undefined {
+    if (nSeeds === 1) return undefined;
+    const nLeft = nAllowed - runs.length;
+    if (repeats.length === 0) {
+      if (!read(runs.length)) return 'wait';
+      repeats = finalRepeats(trials, nSeeds, nLeft, runsAll && !stops && !isClosed);
+    }
+    const trial = repeats.shift();
+    if (trial !== undefined) return repeated(trial);
+    return !isClosed && (nLeft >= nSeeds || !trials.some(hasResult)) ? unrepeated() : undefined;
+  }
+
   return {
     next: () => {
-      if (runs.length >= budget) return undefined;
-      // Runs that start together have no limit from each other, so the first ones of a search for time take turns.
-      const nFirst = stops === 'clock' ? Math.min(runs.length, AT_ONCE) : 0;
-      const nReadable = isWhole && !stops ? 0 : Math.max(nFirst, runs.length - AT_ONCE + 1);
-      const readable = runs[nReadable - 1];
-      if (readable) {
-        if (!outcomes.has(readable)) return 'wait';
-        const trial = trials[readable.trial];
-        trial.outcomes[readable.repeat] = outcomes.get(readable);
-        trial.outcome = meanOf(trial);
-      }
-      const run = chosen();
-      if (!run) return undefined;
+      if (runs.length >= nAllowed) return undefined;
+      const explored = isExploring ? explore() : undefined;
+      isExploring = explored !== undefined;
+      const run = explored ?? conclude();
+      if (typeof run !== 'object') return run;
       runs.push(run);
       if (run.trial === trials.length) {
         trials.push({ point: run.point, outcomes: [] });
@@ -102,46 +129,17 @@ export function createSearch(space: Space, { seed, nRepeats, budget, stopping }:
       return run;
     },
     finish: (run, outcome) => outcomes.set(run, outcome),
+    close: () => {
+      nAllowed = Math.min(nAllowed, runs.length + nSeeds - 1);
+      isExploring = false;
+      isClosed = true;
+      repeats = [];
+    },
   };
 }
 
 /** A search whose points are known before its first run. */
 export function searchOfPoints(points: readonly Point[]): PointSearch {
   const runs = points.map((point, trial): SearchRun => ({ trial, repeat: 0, point }));
-  return { next: () => runs.shift(), finish: () => {} };
-}
-
-/** The mean over the finished runs of a point. It misses its condition as soon as one of them does. */
-function meanOf({ outcomes }: TrialSoFar): Outcome | undefined {
-  const finished = outcomes.filter((outcome) => outcome !== undefined);
-  if (finished.length === 0) return undefined;
-  const missedBy = mean(finished.map((outcome) => outcome.missedBy ?? 0));
-  const values = finished[0].values.map((_, goal) => {
-    const each = finished.map((outcome) => outcome.values[goal]);
-    // The compensated sum of `mean` would give NaN.
-    return each.includes(Number.POSITIVE_INFINITY) ? Number.POSITIVE_INFINITY : mean(each);
-  });
-  return { values, ...(missedBy > 0 && { missedBy }), atRungs: finished[0].atRungs };
-}
-
-/** Points before one is repeated. */
-const FEWEST_TRIALS = 5;
-
-/**
- * The point that looks best, if it has not had all its runs. One that was only lucky soon falls behind, and the next one is repeated; the others
- * keep a single run.
- */
-function worthRepeating(
-  trials: readonly TrialSoFar[],
-  remembered: readonly number[],
-  nRepeats: number,
-): number | undefined {
-  if (trials.length < FEWEST_TRIALS) return undefined;
-  let best: { readonly trial: number; readonly value: number } | undefined;
-  for (const index of remembered) {
-    const found = trials[index].outcome;
-    if (!found || found.missedBy || !(found.values[0] < (best?.value ?? Number.POSITIVE_INFINITY))) continue;
-    best = { trial: index, value: found.values[0] };
-  }
-  return best && trials[best.trial].outcomes.length < nRepeats ? best.trial : undefined;
+  return { next: () => runs.shift(), finish: () => {}, close: () => runs.splice(0) };
 }

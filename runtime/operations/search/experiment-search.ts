@@ -54,7 +54,7 @@ export interface ExperimentSearch {
   isSkipped(order: number): boolean;
   /** The next run; `wait` if all depend on runs in progress; `undefined` if there are no more. */
   next(): StartedRun | 'wait' | undefined;
-  /** The time is over: only the runs that measure the answers follow. */
+  /** The time is over: only the runs that confirm and measure the answers follow. */
   stopChoosing(): void;
   end(): EndRecord;
 }
@@ -217,7 +217,7 @@ export function createExperimentSearch(
       return isWaiting ? 'wait' : undefined;
     },
     stopChoosing: () => {
-      for (const state of searches) state.isChoosing = false;
+      for (const { search } of searches) search.close();
     },
     end: () => ({ type: 'end', experiment: name, nSucceeded, nFailed }),
   };

@@ -2,6 +2,7 @@
  * The report of a search. Its table has all trials, like that of an ordinary experiment. Claims are judged at the best
  * point, and charts show the best points, unless they read a searched axis or have `trials: all`.
  */
+
 import type { Chart, Experiment, Place as TextPlace } from '../../api/plan.ts';
 import type { ExperimentReport, SearchResult } from '../../api/report.ts';
 import type { HeaderRecord, RunRecord } from '../../api/run.ts';
@@ -16,10 +17,11 @@ import { evaluationWarnings } from '../evaluation-warnings.ts';
 import { axisValueAt, collectResults, type Results } from '../results.ts';
 import { axesAtEnds } from './at-ends.ts';
 import { hasFreshSeeds, onFreshSeeds, valuesOfPoint } from './fresh-seeds.ts';
+import { asStandIn } from './no-best-point.ts';
 import { frontOf, isValid, type RankedTrial, rankedTrials } from './rank-trials.ts';
 import { frontChart, type NamedSearch, progressChart } from './search-charts.ts';
 import { type SearchedSpace, searchedSpace } from './searched-space.ts';
-import { isStopped, triedPoints } from './trials.ts';
+import { isStopped, type TriedPoint, triedPoints } from './trials.ts';
 import { describeSearched, resultsOfView, type View, viewOfAll, viewOfBest } from './views.ts';
 
 /** With more searches, what mattered takes too long to be computed again during the run. */
@@ -46,8 +48,8 @@ export function viewsOf(experiment: Experiment, records: readonly RunRecord[]): 
     return { experiment: plain, records: [...shifted, ...own], chosen };
   };
   const nSeeds = records.find((record) => record.type === 'header')?.nFreshSeeds ?? 0;
-  const firsts = ranked.map(([first]) => first);
-  const viewOf = (best: readonly (RankedTrial | undefined)[]): View =>
+  const firsts = ranked.map(([first]) => (!first || isValid(first) ? first : asStandIn(first)));
+  const viewOf = (best: readonly (TriedPoint | undefined)[]): View =>
     best.some((trial) => hasFreshSeeds(trial, nSeeds))
       ? withDrawn(viewOfBest(experiment, onFreshSeeds(best, nSeeds)), experiment.repeat)
       : withDrawn(viewOfBest(experiment, best));
@@ -137,7 +139,7 @@ function withSearched(results: Results, experiment: Experiment, ranked: readonly
   return {
     ...results,
     describePoint: (point, only) => {
-      const best = ranked[point]?.[0];
+      const best = ranked[point]?.find(isValid);
       const parts = [results.describePoint(point, only), best ? describeSearched(experiment, best.axes) : ''];
       return parts.filter((part) => part !== '').join(', ');
     },

@@ -7,7 +7,7 @@ import type { Experiment } from '../../api/plan.ts';
 import type { FoundPoint } from '../../api/report.ts';
 import { intervalOfMean } from '../../base/expr/intervals.ts';
 import { describeOutcomes } from '../statistics/outcomes.ts';
-import { judgeTrial, resultsOfTrial } from './judge-trial.ts';
+import { judgeTrial, resultsOfTrial, statisticsOfRuns } from './judge-trial.ts';
 import { isValid, type RankedTrial } from './rank-trials.ts';
 import { goalValue } from './search-charts.ts';
 import type { TriedPoint } from './trials.ts';
@@ -19,10 +19,14 @@ export function valuesOfPoint(experiment: Experiment, trial: RankedTrial, nSeeds
   if (!hasFreshSeeds(trial, nSeeds)) return { values: inSearch };
   const valid = trial.fresh.map((record) => ({ outcome: judgeTrial(experiment, record) })).filter(isValid);
   const ofGoals = goals.map((goal, i) => valid.map((run) => goalValue(goal, run, i)));
-  const intervals = valid.length > 1 && ofGoals.map(intervalOfMean);
+  const statistics = statisticsOfRuns(experiment, trial.fresh).map(
+    (value, i) => value && (goals[i].direction === 'minimize' ? value : -value),
+  );
+  const intervals =
+    valid.length > 1 && ofGoals.map((values, i) => (statistics[i] === undefined ? intervalOfMean(values) : 0));
   const outcome = describeOutcomes(trial.fresh.flatMap((record) => resultsOfTrial(experiment, record).outcomesAt(0)));
   return {
-    values: valid.length > 0 ? ofGoals.map((values) => mean(values)) : inSearch,
+    values: valid.length > 0 ? ofGoals.map((values, i) => statistics[i] ?? mean(values)) : inSearch,
     fresh: { nSeeds, nValid: valid.length, ...(intervals && { intervals }), inSearch, ...(outcome && { outcome }) },
   };
 }

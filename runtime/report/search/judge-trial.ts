@@ -1,10 +1,12 @@
 /** The outcome of a run for its search: the values of the goals, and by how much it missed the condition of `until`. */
 
+import type { Expr } from '../../api/expr.ts';
 import { stopConditionOf } from '../../api/operations.ts';
 import type { Experiment } from '../../api/plan.ts';
 import { asNumber, EvaluationError, evaluate } from '../../base/expr/evaluate.ts';
 import { normalForm } from '../../base/expr/normal-form.ts';
 import { groupAt } from '../../base/expr/row-at.ts';
+import { subexpressions } from '../../base/expr/walk.ts';
 import type { Outcome } from '../../search/scores.ts';
 import { type Assessment, assess } from '../assess.ts';
 import { collectResults, type Results } from '../results.ts';
@@ -40,10 +42,31 @@ export function judgeTrial(experiment: Experiment, record: TrialRecord): Outcome
   return { ...outcome, missedBy: reached ? distanceTo(reached) : record.isStopped ? NEAR : FAR };
 }
 
-/** One run as the results of an experiment with one point. */
-export function resultsOfTrial({ search: _, ...experiment }: Experiment, record: TrialRecord): Results {
-  const alone = { ...experiment, repeat: 1, axes: experiment.axes.map((group) => groupAt(group, record.axes)) };
-  return collectResults(alone, [{ ...record, point: 0, repeat: 0 }]);
+/**
+ * For each goal that is a statistic of the seeds, such as `median(loss)`: its value for these runs of one point, with the
+ * sign of an `Outcome`. `undefined` for the other goals, which are averaged.
+ */
+export function statisticsOfRuns(
+  experiment: Experiment,
+  records: readonly TrialRecord[],
+): readonly (number | undefined)[] {
+  return (experiment.search?.goals ?? []).map(({ expr, direction }) => {
+    const goal = records.length > 1 && normalForm(expr, experiment.columns);
+    const isStatistic = (part: Expr): boolean =>
+      part.op === 'fold' && part.over === null && !(part === goal && part.fn === 'mean');
+    if (!goal || !subexpressions(goal).some(isStatistic)) return undefined;
+    const value = valueIn(() => asNumber(evaluate(goal, resultsOfTrial(experiment, ...records).scopeAt(0)), direction));
+    return Number.isFinite(value) ? (direction === 'minimize' ? value : -value) : undefined;
+  });
+}
+
+/** The runs of a trial as the results of an experiment with one point. */
+export function resultsOfTrial({ search: _, ...experiment }: Experiment, ...records: readonly TrialRecord[]): Results {
+  const axes = experiment.axes.map((group) => groupAt(group, records[0].axes));
+  return collectResults(
+    { ...experiment, repeat: records.length, axes },
+    records.map((record, repeat) => ({ ...record, point: 0, repeat })),
+  );
 }
 
 /** `margin` is relative to the larger side; the distance is relative to the goal. */

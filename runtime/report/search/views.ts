@@ -7,7 +7,7 @@ import type { Expr } from '../../api/expr.ts';
 import type { AxisGroup, Column, Experiment } from '../../api/plan.ts';
 import type { RunRecord } from '../../api/run.ts';
 import { withLabelsOf } from '../../base/expr/axis-labels.ts';
-import { printAxisValue, rowsOf } from '../../base/expr/axis-values.ts';
+import { printAxisValue } from '../../base/expr/axis-values.ts';
 import { exprOfValue } from '../../base/expr/expr-of-value.ts';
 import { createGrid } from '../../base/expr/grid.ts';
 import { rowAt } from '../../base/expr/row-at.ts';
@@ -15,6 +15,7 @@ import { searchedAxes, variedAxes } from '../../base/expr/searched-axes.ts';
 import { shownUnit } from '../../base/units/format.ts';
 import { chosenTexts } from '../../charts/drawing/series-looks.ts';
 import { collectResults, type Results } from '../results.ts';
+import { isStandIn, NO_SETTING } from './no-best-point.ts';
 import { isStopped, type TrialRecord, type TriedPoint } from './trials.ts';
 
 export interface View {
@@ -64,10 +65,8 @@ export function viewOfBest(experiment: Experiment, best: readonly (TriedPoint | 
   const varied = variedAxes(experiment);
   const grid = createGrid(varied);
   const valuesAt = best.map((trial) =>
-    experiment.axes.flatMap((group) =>
-      group.searched
-        ? (trial ? rowAt(group, trial.axes) : exampleRow(group)).map((expr, i) => [group.axes[i].name, expr] as const)
-        : [],
+    searchedAxes(experiment).flatMap((group) =>
+      settingsOf(group, trial).map((expr, i) => [group.axes[i].name, expr] as const),
     ),
   );
   const columns = (valuesAt[0] ?? []).map(([name], i): Column => {
@@ -83,11 +82,15 @@ export function viewOfBest(experiment: Experiment, best: readonly (TriedPoint | 
   return {
     experiment: { ...experiment, axes: varied, repeat, columns: [...columns, ...experiment.columns] },
     records: best.flatMap((trial, point) => (trial?.records ?? []).map((record) => ({ ...record, point }))),
-    chosen: best.map((trial) => trial && searchedTexts(experiment, trial.axes)),
+    chosen: best.map((trial) => (isChosen(trial) ? searchedTexts(experiment, trial.axes) : undefined)),
   };
 }
 
-const exampleRow = (group: AxisGroup): readonly Expr[] => rowsOf(group)[0].map(exprOfValue);
+const isChosen = (trial: TriedPoint | undefined): trial is TriedPoint =>
+  trial !== undefined && !trial.records.some(isStandIn);
+
+const settingsOf = (group: AxisGroup, trial: TriedPoint | undefined): readonly Expr[] =>
+  isChosen(trial) ? rowAt(group, trial.axes) : group.axes.map(() => NO_SETTING);
 
 /** `if bandwidth == 1 GB/s then 0.1 else ...` */
 function chosenBy(

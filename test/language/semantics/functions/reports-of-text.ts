@@ -1,9 +1,11 @@
 /** Checks a text, runs its experiments in this thread, and returns their reports. */
+
 import assert from 'node:assert/strict';
 import { createAnalyzer } from '../../../../language/analyze.ts';
 import type { Catalog } from '../../../../runtime/api/descriptor.ts';
 import type { ExperimentReport } from '../../../../runtime/api/report.ts';
 import { runExperiment } from '../../../../runtime/operations/run-experiment.ts';
+import { searchInThread } from '../../../../runtime/operations/search/search-in-thread.ts';
 import { builtinCatalog } from '../../../../runtime/plugins/catalog.ts';
 import { createReport } from '../../../../runtime/report/create-report.ts';
 import { analyze } from '../../marks.ts';
@@ -25,7 +27,9 @@ export async function reportsOfText(
   // A plan reaches its runner as JSON.
   const plan = JSON.parse(JSON.stringify(planned?.plan)) as NonNullable<typeof planned>['plan'];
   return plan.experiments.map((experiment) => {
-    const report = createReport(experiment, [...runExperiment(experiment, catalog)]);
+    const report = createReport(experiment, [
+      ...(experiment.search ? searchInThread : runExperiment)(experiment, catalog),
+    ]);
     if (!mayFail) assert.deepEqual([...report.failures, ...report.expectations.filter(({ passed }) => !passed)], []);
     return report;
   });
