@@ -33,6 +33,7 @@ import { elaborateCurveValue } from '../values/elaborate-curve-value.ts';
 import { elaborate, elaborateInPlace, literal } from '../values/elaborate-expression.ts';
 import { unitBehindSlash } from '../values/unit-behind-slash.ts';
 import { dimensionOfUnit } from '../values/unit-dimension.ts';
+import { unknownDuringRun } from '../values/unknown-during-run.ts';
 import { unknownBoolean } from './boolean-spellings.ts';
 import { brokenImport } from './broken-import.ts';
 import { MOST_NESTED, usedInOrder } from './deep-declarations.ts';
@@ -173,7 +174,11 @@ function elaborateLetUse(node: ast.NameReference, declaration: ast.LetDeclaratio
   const column = elaborateColumn(declaration, node, context);
   if (context.phase !== 'result' && column.expr && isUnavailable(column.expr, declaration, context)) {
     const message = `\`${declaration.name}\` reads results of the run and is not known before it runs`;
-    context.report({ ...simpleError('name/not-yet', message), spot: { node } });
+    context.report(
+      context.phase === 'step'
+        ? unknownDuringRun(node, true)
+        : { ...simpleError('name/not-yet', message), spot: { node } },
+    );
     return BROKEN;
   }
   return { type: column.type, expr: column.expr && { op: 'name', name: declaration.name } };
@@ -300,7 +305,8 @@ export function elaborateIndex(node: ast.Index, context: Context): Elaborated {
   const target = elaborate(node.target, context);
   const axes = new Map<string, Expr>();
   let whole = context.phase === 'result';
-  if (!whole) {
+  if (context.phase === 'step') context.report(unknownDuringRun(node));
+  else if (!whole) {
     const message = 'a result at another point of the sweep can only be read in `let`, `chart` and `expect`';
     context.report({ ...simpleError('name/not-yet', message), spot: { node } });
   }

@@ -21,6 +21,7 @@ import { addWatch } from './add-watch.ts';
 import { elaborate, elaborateAs, isDefined } from './elaborate-expression.ts';
 import { elaborateLinkMetric } from './elaborate-link-metric.ts';
 import { checkSingleDisplay, ownerOfValue } from './stated-traits.ts';
+import { unknownDuringRun } from './unknown-during-run.ts';
 
 /** `min(a, b)` is a function, `min(a, over: x)` a fold. */
 export function foldOfCall(call: ast.Call): FoldInfo | undefined {
@@ -39,7 +40,8 @@ export function elaborateFold(
   const isOfList = ofLists && first?.type.is === 'list';
   if (!isOfList && context.phase !== 'result') {
     const message = `\`${fold.name}\` aggregates results of the run, which are not available here`;
-    context.report({ ...simpleError('name/not-yet', message), spot: { node } });
+    const isOfRuns = context.phase === 'step' && !fold.better && !fold.display;
+    context.report(isOfRuns ? unknownDuringRun(node) : { ...simpleError('name/not-yet', message), spot: { node } });
     return BROKEN;
   }
   for (const issue of issues) context.report(issue);
